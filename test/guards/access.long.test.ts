@@ -199,6 +199,10 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/lapangan/api/ponsel/:ponsel_id/keadaan': { open: SENDERS },
   'POST /petugas/lapangan/api/ponsel/:ponsel_id/kiriman/:kiriman_id': { open: SENDERS },
   'POST /petugas/lapangan/api/ponsel/:ponsel_id/kiriman/:kiriman_id/foto/:sidik': { open: SENDERS },
+  // the last two are led to the rounded figures; names need a purpose (bnba.test.ts)
+  'GET /petugas/bnba': { open: [...SEARCHERS, 'provinsi', 'kemendagri'] },
+  'GET /api/v1/bnba': { open: SEARCHERS },
+  'GET /api/v1/bnba/nama': { open: [] },
   'GET /petugas/desa': { open: ['operator_desa'], plain: ['operator_desa'] },
   'GET /petugas/kabar/surat.pdf': {
     open: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'],

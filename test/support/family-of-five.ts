@@ -62,7 +62,7 @@ export async function createFive(
 /** The family receives a programme, and its payer has reported these states for October, November and so on. */
 export async function payFive(
   { testDb }: Regency,
-  { keluarga_id }: Five,
+  { keluarga_id }: Pick<Five, 'keluarga_id'>,
   program: string,
   states: readonly string[],
 ): Promise<void> {

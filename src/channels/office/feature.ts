@@ -3,6 +3,8 @@ import { BUKAAN_JOB, deleteOldHours } from '../../platform/audit/opening-budget.
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { countUnqueued } from './repair/board-store.ts'
 import { mendIndividu } from '../../records/individu/mend-individu.ts'
+import { READERS } from '../../measures/bnba/conditions.ts'
+import { BNBA } from './bnba/address.ts'
 import { checkBukaan } from './bukaan/check-bukaan.ts'
 import { extendBukaan } from './bukaan/extend-bukaan.ts'
 import { chooseBukaan, lookBukaan } from './bukaan/look-bukaan.ts'
@@ -193,6 +195,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
       peran: ['operator_desa'],
       count: null,
     },
+    { path: BNBA, nama: 'menu.bnba', keterangan: 'menu.bnba.petunjuk', peran: READERS, count: null },
     {
       path: '/petugas/kemajuan',
       nama: 'menu.kemajuan',

@@ -6,6 +6,7 @@ import { addActPages } from './act-routes.tsx'
 import { addIndikatorPage } from './lists/indikator-routes.tsx'
 import { addApiRoutes } from './api/api-routes.ts'
 import { addBatchPage } from './lists/batch-routes.tsx'
+import { addBnbaPage } from './bnba/bnba-routes.tsx'
 import { addOpenersPage } from './bukaan/openers-routes.tsx'
 import { addCasePage } from './case/case-routes.tsx'
 import { addExportPages } from './lists/export-routes.tsx'
@@ -63,6 +64,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addPenyerahanPages(scope, deps)
       addJawabanPage(scope, deps)
       addDesaPages(scope, deps)
+      addBnbaPage(scope, deps)
       addKabarPages(scope, deps)
       addFamilyPage(scope, deps)
       addPersonPage(scope, deps)

@@ -12,7 +12,7 @@ import { ask, compile, tableOf, withListed } from './question.ts'
 import { walkStretches } from './stretches.ts'
 
 /** The places by which a total is split: the digits of their codes, and within a village the parts of an address. */
-const LEVELS = {
+export const LEVELS = {
   provinsi: { digits: 2, parts: [] },
   kabkota: { digits: 4, parts: [] },
   kecamatan: { digits: 6, parts: [] },

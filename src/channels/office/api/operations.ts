@@ -12,6 +12,7 @@ import { takeOne } from '../../../core/perkara/record-step.ts'
 import { recordedSteps, stepsOfAct } from '../../../core/perkara/steps.ts'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import { indikatorOperation } from './indikator-operation.ts'
+import { bnbaOperations } from '../bnba/bnba-operations.ts'
 import { readCase } from '../case/case-store.ts'
 import {
   hasPart,
@@ -65,6 +66,7 @@ export function operationsOf(deps: OfficeDeps): Operation[] {
     ...officeActsOf(deps.acts).map(officeOperation),
     fileOperation(deps),
     indikatorOperation(deps),
+    ...bnbaOperations(),
   ].map(deps.adapt)
 }
 

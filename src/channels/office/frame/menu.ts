@@ -11,6 +11,7 @@ const TASKS = {
   tugas: ['tugas'],
   usulan: ['desa', 'musyawarah', 'formulir'],
   warga: ['individu', 'cari', 'kabar', 'rute', 'giliran', 'pendataan', 'panggilan'],
+  bnba: ['bnba'],
   data: ['perbaiki', 'telaah', 'lintas', 'pemadanan', 'impor', 'impor/register', 'desil'],
   bantuan: ['program', 'daerah', 'peserta', 'penerima', 'catatan_bantuan'],
   bulan: ['bulan', 'penetapan', 'pengesahan'],

@@ -2,6 +2,8 @@ import { say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { CountedSection } from '../../../core/petugas/home.ts'
+import type { ReadyList } from '../../../measures/bnba/ready-lists.ts'
+import { ReadyLinks } from '../bnba/ready-links.tsx'
 import type { NextStep } from '../bulan/next-steps.ts'
 import { HomeFigures, type OwnFigures } from '../figures/home-figures.tsx'
 import { type Frame, type MenuLink, tellCount } from '../frame/frame.tsx'
@@ -32,6 +34,7 @@ interface HomePageProps {
   records: readonly MenuLink[]
   /** What this officer often begins. */
   starts: readonly MenuLink[]
+  ready: readonly ReadyList[]
   /** For the head: cases that no appointed officer may go on with. */
   stuck: readonly Section[]
   /** For those who answer for a place: its five T. */
@@ -48,6 +51,7 @@ export function HomePage({
   sections,
   records,
   starts,
+  ready,
   stuck,
   figures,
   now,
@@ -87,6 +91,7 @@ export function HomePage({
       )}
       {isIdle && <p>{`${say('tidak_menunggu')} ${say(`nanti.${frame.officer.peran}`)}`}</p>}
       {starts.length > 0 && <Starts starts={starts} />}
+      {ready.length > 0 && <ReadyLinks lists={ready} hasOwn />}
       {figures !== null && <HomeFigures {...figures} />}
     </>
   )

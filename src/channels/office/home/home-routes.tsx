@@ -6,6 +6,8 @@ import { isHourly } from '../../../core/perkara/due.ts'
 import { countSections } from '../../../core/petugas/home.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { VISIT_OF } from '../../../benefits/verifikasi/visit-people.ts'
+import { listReady } from '../../../measures/bnba/ready-lists.ts'
+import { HOME_READERS } from '../bnba/ready-links.tsx'
 import { findOwnFigures } from '../figures/home-figures.tsx'
 import { isNamedBy, listNextSteps } from '../bulan/next-steps.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
@@ -54,6 +56,7 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
       sections={await countSections(act, sections)}
       records={[...(await findWaitingRecords(act, deps)), ...frame.usulLinks]}
       starts={listStarts(act, deps)}
+      ready={HOME_READERS.includes(act.actor.peran) ? listReady(act) : []}
       stuck={await lookStuck(act, deps)}
       figures={await findOwnFigures(act, deps.wilayah)}
       now={act.now}

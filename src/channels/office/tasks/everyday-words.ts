@@ -123,6 +123,7 @@ export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
   recordPerawatan: 'opname inap rumah sakit pasien',
   program: 'pkh bpnt sembako blt syarat kriteria',
   daerah: 'apbd blt',
+  bnba: 'rekap statistik hitung berapa nama alamat penerima kpm lansia disabilitas desil saring filter excel',
   takePenerima: 'unduh bnba kpm excel pkh bpnt',
   pembayaran: 'bayar uang transfer',
   bulan: 'jadwal tenggat',

@@ -97,7 +97,15 @@ function Choose({ context, peta, measures, measure }: PetaProps) {
 function Shaded({ context: { bahasa }, peta, measure, areas }: PetaProps) {
   const origins = peta.regions.flatMap(({ batas }) => batas ?? [])
   const note = wordsIn(bahasa).peta.lihatTabel
-  return <ShadedPeta bahasa={bahasa} areas={areas} origins={origins} unit={measure.isPercent ? '%' : ''} note={note} />
+  return (
+    <ShadedPeta
+      bahasa={bahasa}
+      areas={areas}
+      origins={origins}
+      unit={measure.isPercent ? '%' : ''}
+      note={note}
+    />
+  )
 }
 
 /** A picture of the map that leads to it. It is a file of its own, so that the page stays light. */

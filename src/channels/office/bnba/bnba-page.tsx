@@ -1,0 +1,141 @@
+import type { ComponentChildren } from 'preact'
+import type { Act } from '../../../platform/audit/act.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
+import { describeProblem, type Problem } from '../../../platform/lib/problem.ts'
+import { addressOf } from '../../../platform/lib/words/words.ts'
+import { CONDITION_KEYS, type Reader } from '../../../measures/bnba/conditions.ts'
+import { type Filter, filterQuery, type Query, TEAM_READERS } from '../../../measures/bnba/filter.ts'
+import { listReady } from '../../../measures/bnba/ready-lists.ts'
+import { sayCondition } from '../../../measures/bnba/words.ts'
+import { Marked } from '../frame/in-language.tsx'
+import { BNBA, hrefOf, namesHref, type View } from './address.ts'
+import { Chosen, Unknowns } from './chosen.tsx'
+import { FilterForm } from './filter-form.tsx'
+import { sayPlace } from './places.ts'
+import { ReadyLinks } from './ready-links.tsx'
+
+interface AnswerProps {
+  act: Act
+  title: string
+  filter: Filter
+  view: View
+  total: number
+  /** Nothing is asked yet. */
+  isStart: boolean
+  isNames: boolean
+  children: ComponentChildren
+}
+
+/** The number first, then the ways to ask otherwise, then its places or its names. */
+export function AnswerPage(props: AnswerProps) {
+  const { act, title, filter, isStart, children } = props
+  const query = Object.fromEntries(new URLSearchParams(filterQuery(filter)))
+  return (
+    <div class="bnba">
+      <Heading title={title} />
+      <Answer {...props} />
+      <div class="folds">
+        <details open={isStart}>
+          <summary>{say('bnba.siap')}</summary>
+          <ReadyLinks lists={listReady(act, filter.wilayah)} />
+        </details>
+        <details open={isStart}>
+          <summary>{say(isStart ? 'bnba.saring' : 'bnba.ubah')}</summary>
+          <FilterForm reader={act.actor} query={query} />
+        </details>
+      </div>
+      {children}
+      <Protected reader={act.actor} filter={filter} />
+    </div>
+  )
+}
+
+function Heading({ title }: { title: string }) {
+  return (
+    <div class="row">
+      <h1>{title}</h1>
+    </div>
+  )
+}
+
+function Answer({ act, filter, view, total, isNames }: AnswerProps) {
+  const unit = filter.dilindungi ? `dilindungi.${filter.unit}` : filter.unit
+  return (
+    <section class="card answer" aria-label={say('bnba.hasil')}>
+      <div>
+        <p>
+          <strong>{say(`bnba.jumlah.${unit}`, { jumlah: total })}</strong>{' '}
+          <Marked text={sayPlace(filter.wilayah, act.actor)} />
+        </p>
+        <Chosen filter={filter} menurut={view.menurut} />
+        <Unknowns reader={act.actor} filter={filter} />
+      </div>
+      {total > 0 && (
+        <div class="row">
+          <a class={isNames ? 'button quiet' : 'button'} href={isNames ? hrefOf(filter) : namesHref(filter)}>
+            {say(isNames ? 'bnba.lihat_jumlah' : 'bnba.lihat_nama')}
+          </a>
+        </div>
+      )}
+    </section>
+  )
+}
+
+/** The same words for every filter, and the same link whether or not the officer has a client. */
+function Protected({ reader, filter }: { reader: Reader; filter: Filter }) {
+  const other = hrefOf({ ...filter, dilindungi: !filter.dilindungi })
+  return (
+    <p class="hint">
+      {say(filter.dilindungi ? 'bnba.hanya_dilindungi' : 'bnba.tanpa_dilindungi')}{' '}
+      {TEAM_READERS.includes(reader.peran) && (
+        <a href={other}>{say(filter.dilindungi ? 'bnba.ke_biasa' : 'bnba.ke_dilindungi')}</a>
+      )}
+    </p>
+  )
+}
+
+/** The form without an answer: nothing was asked yet, or the filter was refused. What was chosen stays in it. */
+export function UnansweredPage({ act, query, problem }: { act: Act; query: Query; problem?: Problem }) {
+  return (
+    <div class="bnba">
+      <Heading title={say('menu.bnba')} />
+      {problem ? <Refusal problem={problem} /> : <ReadyLinks lists={listReady(act)} />}
+      <FilterForm reader={act.actor} query={query} faulty={Object.keys(problem?.fields ?? {})} />
+      <p class="hint">{say('bnba.tanpa_dilindungi')}</p>
+    </div>
+  )
+}
+
+function Refusal({ problem }: { problem: Problem }) {
+  const { pesan, langkah } = describeProblem(problem)
+  const names = Object.keys(problem.fields).map((name) => {
+    const key = CONDITION_KEYS.find((one) => one === name)
+    return key ? sayCondition(key) : say([`bnba.isian.${name}`, 'bnba.isian.lain'], { nama: name })
+  })
+  return (
+    <div class="card problem" role="alert">
+      <h2>{pesan}</h2>
+      <ul>
+        {names.map((name) => (
+          <li>{name}</li>
+        ))}
+      </ul>
+      <p>
+        {langkah} <a href={BNBA}>{say('bnba.mulai_lagi')}</a>
+      </p>
+    </div>
+  )
+}
+
+/** For the roles that read no person. */
+export function RoundedPage() {
+  return (
+    <>
+      <h1>{say('menu.bnba')}</h1>
+      <p>{say('bnba.dibulatkan')}</p>
+      <a class="button" href={addressOf(bahasaShown(), '/angka')}>
+        {say('angka.semua')}
+      </a>
+    </>
+  )
+}

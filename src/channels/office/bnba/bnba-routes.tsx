@@ -1,0 +1,96 @@
+import type { FastifyInstance } from 'fastify'
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { FIGURES_ONLY } from '../../../core/petugas/petugas.ts'
+import { READERS } from '../../../measures/bnba/conditions.ts'
+import type { Filter, Query } from '../../../measures/bnba/filter.ts'
+import { findReady } from '../../../measures/bnba/ready-lists.ts'
+import { showNames } from '../../../measures/bnba/show-names.ts'
+import { countBnba, LEVELS } from '../../../measures/bnba/totals.ts'
+import { findBatasBulk } from '../../../measures/peta/batas-store.ts'
+import { addPage, type Shown } from '../frame/add-page.tsx'
+import type { OfficeDeps } from '../frame/office.ts'
+import { BNBA, findShortHref, readAddress, type View } from './address.ts'
+import { AnswerPage, RoundedPage, UnansweredPage } from './bnba-page.tsx'
+import { AskPurpose, NamesTable } from './names-table.tsx'
+import { listOwnLevels, listRegions } from './places.ts'
+import { TotalsView } from './totals-view.tsx'
+
+/** `readAddress` checks the rest, so that a fault is shown beside the form. */
+const AnyQuery = Type.Record(Type.String(), Type.Union([Type.String(), Type.Array(Type.String())]))
+
+/** GET /petugas/bnba: the totals of any filter, and with a purpose its names. */
+export function addBnbaPage(scope: FastifyInstance, deps: OfficeDeps): void {
+  addPage(scope, deps, {
+    path: BNBA,
+    peran: [...READERS, ...FIGURES_ONLY],
+    query: AnyQuery,
+    movedTo: (_act, query) => findShortHref(query),
+    async show(act, { query }) {
+      if (FIGURES_ONLY.includes(act.actor.peran)) return { title: say('menu.bnba'), body: <RoundedPage /> }
+      try {
+        return await showAnswer(act, query)
+      } catch (problem) {
+        if (!isOfFilter(problem)) throw problem
+        const body = <UnansweredPage act={act} query={query} problem={problem} />
+        return { title: say('menu.bnba'), body, status: problem.status }
+      }
+    },
+  })
+}
+
+function isOfFilter(error: unknown): error is Problem {
+  return error instanceof Problem && (error.code.startsWith('bnba.') || error.code === 'sesi.di_luar_wilayah')
+}
+
+async function showAnswer(act: Act, query: Query): Promise<Shown> {
+  const { filter, view } = readAddress(query, act.actor)
+  const ready = findReady(act, filter)
+  const title = ready ? say(`bnba.siap.${ready.key}`) : say('menu.bnba')
+  const isStart = Object.keys(query).length === 0
+  // a click in the menu must not count the nation
+  if (isStart && act.actor.tugas.includes(''))
+    return { title, body: <UnansweredPage act={act} query={query} /> }
+  const isNames = view.lihat !== undefined || view.keperluan !== undefined
+  const { total, content } = await (isNames ? readNames : readTotals)(act, filter, view)
+  const body = (
+    <AnswerPage
+      act={act}
+      title={title}
+      filter={filter}
+      view={view}
+      total={total}
+      isStart={isStart}
+      isNames={isNames}
+    >
+      {total > 0 && content}
+    </AnswerPage>
+  )
+  return { title, body }
+}
+
+async function readTotals(act: Act, filter: Filter, { per, menurut }: View) {
+  const levels = listOwnLevels(filter, act.actor)
+  let level = per ?? levels[0] ?? 'desa'
+  let totals = await countBnba(act, filter, { by: level, and: menurut })
+  // a town has no hamlets
+  if (!per && level === 'dusun' && totals.places.length === 1) {
+    level = 'rt'
+    totals = await countBnba(act, filter, { by: level, and: menurut })
+  }
+  const regions = LEVELS[level].parts.length > 0 ? [] : listRegions(filter.wilayah, level, act.actor)
+  const shapes = regions.length > 1 ? await findBatasBulk(act, regions) : []
+  const content = (
+    <TotalsView reader={act.actor} totals={totals} level={level} menurut={menurut} shapes={shapes} />
+  )
+  return { total: totals.total, content }
+}
+
+async function readNames(act: Act, filter: Filter, { keperluan, sesudah }: View) {
+  const { total } = await countBnba(act, filter)
+  if (!keperluan) return { total, content: <AskPurpose filter={filter} /> }
+  const names = await showNames(act, filter, { keperluan, after: sesudah })
+  return { total, content: <NamesTable filter={filter} total={total} names={names} keperluan={keperluan} /> }
+}

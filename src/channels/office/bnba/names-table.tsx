@@ -1,0 +1,90 @@
+import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { familyHref } from '../../../core/penduduk/family-href.ts'
+import type { ColumnKey } from '../../../measures/bnba/columns.ts'
+import type { BnbaRow } from '../../../measures/bnba/describe.ts'
+import { type Filter, VILLAGE_DIGITS } from '../../../measures/bnba/filter.ts'
+import { type Names, PAGE_ROWS, SHOWN_COLUMNS } from '../../../measures/bnba/show-names.ts'
+import { sayCell, sayColumn } from '../../../measures/bnba/words.ts'
+import { Marked } from '../frame/in-language.tsx'
+import { BNBA, hrefOf } from './address.ts'
+import { HiddenFilter } from './filter-form.tsx'
+
+/** Stands where the names will. */
+export function AskPurpose({ filter }: { filter: Filter }) {
+  return (
+    <form class="card" action={BNBA}>
+      <h2>{say('bnba.untuk_apa')}</h2>
+      <HiddenFilter filter={filter} />
+      <div class="row">
+        {KEPERLUAN_ORANG.map((keperluan) => (
+          <button class="send" name="keperluan" value={keperluan}>
+            {say(`bnba.keperluan.${keperluan}`)}
+          </button>
+        ))}
+      </div>
+      <p class="hint">{say('orang.dicatat')}</p>
+    </form>
+  )
+}
+
+interface NamesProps {
+  filter: Filter
+  total: number
+  names: Names
+  keperluan: KeperluanOrang
+}
+
+/** One page of names. Each leads to its family under the same purpose. */
+export function NamesTable({ filter, total, names: { rows, next }, keperluan }: NamesProps) {
+  const isVillage = filter.wilayah.length === VILLAGE_DIGITS
+  const columns = SHOWN_COLUMNS[filter.unit].filter((key) => key !== 'nama' && !(isVillage && key === 'desa'))
+  const first: ColumnKey = filter.unit === 'keluarga' ? 'kepala' : 'nama'
+  return (
+    <>
+      {total > PAGE_ROWS && <p>{say('bnba.sebagian', { jumlah: rows.length, semua: total })}</p>}
+      <div class="slide" tabIndex={0} role="region" aria-label={say('bnba.kolom.nama')}>
+        <table class="stack names">
+          <thead>
+            <tr>
+              {[first, ...columns].map((key) => (
+                <th scope="col">{sayColumn(key, filter.unit)}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <Row row={row} columns={columns} filter={filter} keperluan={keperluan} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {next !== null && (
+        <p>
+          <a href={hrefOf(filter, { keperluan, sesudah: next })}>{say('halaman_berikutnya')}</a>
+        </p>
+      )}
+    </>
+  )
+}
+
+type RowProps = Pick<NamesProps, 'filter' | 'keperluan'> & { row: BnbaRow; columns: readonly ColumnKey[] }
+
+function Row({ row: { individu_id, values }, columns, filter, keperluan }: RowProps) {
+  const textOf = (key: ColumnKey): string =>
+    sayCell(key, values[key] ?? null) || say('bnba.nilai.tidak_diketahui')
+  return (
+    <tr>
+      <td>
+        <a href={familyHref(individu_id, keperluan)}>
+          <Marked text={textOf('nama')} />
+        </a>
+      </td>
+      {columns.map((key) => (
+        <td data-kolom={sayColumn(key, filter.unit)} class={values[key] === null ? 'dim' : undefined}>
+          <Marked text={textOf(key)} />
+        </td>
+      ))}
+    </tr>
+  )
+}

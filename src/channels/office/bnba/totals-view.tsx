@@ -1,0 +1,181 @@
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { type ConditionKey, listDimensions, type Reader, UNKNOWN } from '../../../measures/bnba/conditions.ts'
+import {
+  type Count,
+  type Level,
+  LEVELS,
+  type PlaceCount,
+  type Totals,
+} from '../../../measures/bnba/totals.ts'
+import { sayCondition, sayUnit, sayValue } from '../../../measures/bnba/words.ts'
+import type { Batas } from '../../../measures/peta/batas-store.ts'
+import { Bar } from '../figures/charts.tsx'
+import { Figures } from '../figures/lima-t.tsx'
+import { ShadedPeta } from '../figures/shaded-peta.tsx'
+import { Marked } from '../frame/in-language.tsx'
+import { BNBA, hrefOf, namesHref } from './address.ts'
+import { HiddenFilter, Select } from './filter-form.tsx'
+import { listOwnLevels, sayCounted } from './places.ts'
+
+interface TotalsProps {
+  reader: Reader
+  totals: Totals
+  level: Level
+  menurut: ConditionKey | undefined
+  /** Of the regions that the map shows; none within a village. */
+  shapes: readonly Batas[]
+}
+
+/** A row of the bar chart. `href`: where its name leads. */
+interface Line extends Count {
+  text: string
+  href?: string | undefined
+  isUnknown?: boolean
+}
+
+const [SHADE, UNKNOWN_SHADE] = [3, 0]
+
+/** Bars beside the map: of the places, or of a dimension, whose numbers by place then follow in a table. */
+export function TotalsView(props: TotalsProps) {
+  const { totals, level, menurut, shapes } = props
+  const lines = menurut ? listCells(totals, menurut) : sortPlaces(props).map((place) => lineOf(place, props))
+  return (
+    <>
+      <Splitter {...props} />
+      <Figures>
+        <div class="split">
+          <Bars
+            head={menurut ? sayCondition(menurut) : say(`bnba.tingkat.${level}`)}
+            totals={totals}
+            lines={lines}
+          />
+          {shapes.length > 0 && <Peta {...props} />}
+        </div>
+      </Figures>
+      {menurut && <CrossTable {...props} menurut={menurut} />}
+    </>
+  )
+}
+
+function Splitter({ reader, totals: { filter }, level, menurut }: TotalsProps) {
+  const levels = listOwnLevels(filter, reader).map((value) => ({ value, text: say(`bnba.tingkat.${value}`) }))
+  const keys = listDimensions(reader, filter.unit).map((value) => ({ value, text: sayCondition(value) }))
+  const dimensions = [{ value: '', text: '–' }, ...keys]
+  return (
+    <form class="row splitter" action={BNBA} aria-label={say('bnba.rinci')}>
+      <HiddenFilter filter={filter} />
+      <Select name="per" label={say('bnba.isian.per')} choices={levels} chosen={level} />
+      <Select name="menurut" label={say('bnba.isian.menurut')} choices={dimensions} chosen={menurut ?? ''} />
+      <button class="plain">{say('bnba.rinci')}</button>
+    </form>
+  )
+}
+
+function listCells({ cells }: Totals, menurut: ConditionKey): Line[] {
+  return cells.map((cell) => ({
+    ...cell,
+    text: sayValue(menurut, cell.value),
+    isUnknown: cell.value === UNKNOWN,
+  }))
+}
+
+/** Regions with the most come first. Hamlets and RTs keep the order of a walk. */
+function sortPlaces({ totals: { places }, level }: TotalsProps): readonly PlaceCount[] {
+  return LEVELS[level].parts.length > 0 ? places : places.toSorted((a, b) => b.total - a.total)
+}
+
+function lineOf(place: PlaceCount, { level, menurut }: TotalsProps): Line {
+  const { total, filter, parts } = place
+  const href = level === 'rt' ? undefined : hrefOf(filter, { menurut })
+  return { total, filter, text: sayCounted(place), href, isUnknown: (parts.rt ?? parts.dusun) === UNKNOWN }
+}
+
+function Bars({ head, totals, lines }: { head: string; totals: Totals; lines: readonly Line[] }) {
+  const most = Math.max(...lines.map(({ total }) => total))
+  return (
+    <table class="bars">
+      <thead>
+        <tr>
+          <th scope="col">{head}</th>
+          <th scope="col" class="n">
+            {sayUnit(totals.filter.unit)}
+          </th>
+          <td />
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map((line) => (
+          <tr>
+            <RowHead {...line} />
+            <Total count={line} />
+            <td>
+              <Bar
+                parts={[{ width: (100 * line.total) / most, shade: line.isUnknown ? UNKNOWN_SHADE : SHADE }]}
+              />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function RowHead({ text, href }: Line) {
+  const name = <Marked text={text} />
+  return <th scope="row">{href === undefined ? name : <a href={href}>{name}</a>}</th>
+}
+
+/** A number leads to its names. */
+function Total({ count }: { count: Count | undefined }) {
+  if (!count) return <td class="n dim">0</td>
+  return (
+    <td class="n">
+      <a href={namesHref(count.filter)}>{formatAngka(bahasaShown(), count.total)}</a>
+    </td>
+  )
+}
+
+function Peta({ totals: { filter, places }, menurut, shapes }: TotalsProps) {
+  const shapeOf = new Map(shapes.map(({ kode, bentuk }) => [kode, bentuk]))
+  const totalOf = new Map(places.map(({ kode, total }) => [kode, total]))
+  const areas = [...new Set([...shapeOf.keys(), ...totalOf.keys()])].map((kode) => {
+    const value = totalOf.get(kode) ?? 0
+    const href = hrefOf({ ...filter, wilayah: kode }, { menurut })
+    const text = formatAngka(bahasaShown(), value)
+    return { nama: loadWilayah().nama(kode), text, value, href, bentuk: shapeOf.get(kode) ?? null }
+  })
+  return <ShadedPeta bahasa={bahasaShown()} areas={areas} origins={shapes} />
+}
+
+function CrossTable(props: TotalsProps & { menurut: ConditionKey }) {
+  const { totals, level, menurut } = props
+  return (
+    <div class="slide" tabIndex={0} role="region" aria-label={sayCondition(menurut)}>
+      <table class="cross">
+        <thead>
+          <tr>
+            <th scope="col">{say(`bnba.tingkat.${level}`)}</th>
+            {[say('semua'), ...totals.cells.map(({ value }) => sayValue(menurut, value))].map((text) => (
+              <th scope="col" class="n">
+                <Marked text={text} />
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {sortPlaces(props).map((place) => (
+            <tr>
+              <RowHead {...lineOf(place, props)} />
+              <Total count={place} />
+              {totals.cells.map(({ value }) => (
+                <Total count={place.cells.find((cell) => cell.value === value)} />
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
