@@ -15,11 +15,11 @@ const read = async (peran: PeranPetugas, url: string) => (await ask(peran, url))
 
 /** The pages in each role's menu and its rows of tabs: with all parties, and in a regency on its own. Join before adding one. */
 const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]>> = {
-  operator_desa: [13, 13],
+  operator_desa: [14, 14],
   camat: [2, 1],
-  petugas_lapangan: [6, 6],
-  verifikator: [12, 15],
-  kepala_opd: [11, 13],
+  petugas_lapangan: [7, 7],
+  verifikator: [13, 16],
+  kepala_opd: [12, 14],
   penandatangan: [2, 2],
   admin_kabkota: [9, 9],
   pengawas: [1, 1],
@@ -32,7 +32,7 @@ const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]
   dukcapil: [2, 0],
   petugas_faskes: [2, 2],
   pemilik_program: [2, 0],
-  pusdatin: [14, 0],
+  pusdatin: [15, 0],
   menteri: [4, 0],
 }
 

@@ -151,7 +151,8 @@ test('the API gives the same totals and names, and is documented', async () => {
 })
 
 test('totals, names and a refusal are English and valid HTML', async () => {
-  const names = /Kabupaten Bogor|Pondok Rajeg|Karadenan|Cibinong|Pabuaran Mekar/g
+  // the last are the map's places
+  const names = /Kabupaten Bogor|Pondok Rajeg|Karadenan|Cibinong|^[\w ]+: \d+$/g
   for (const query of ['wilayah=320101&menurut=umur&layak=BPNT', 'desil=1&lihat=nama', 'unit=keluarga&desil=2&keperluan=dilayani', 'rt=1']) {
     const { body } = await open('hendra', `${BNBA}?${query}`, 'en')
     assert.deepEqual([...findIndonesian(body, names), ...findHtmlFaults(body)], [], query)

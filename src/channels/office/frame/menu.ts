@@ -11,9 +11,9 @@ const TASKS = {
   tugas: ['tugas'],
   usulan: ['desa', 'musyawarah', 'formulir'],
   warga: ['individu', 'cari', 'kabar', 'rute', 'giliran', 'pendataan', 'panggilan'],
-  bnba: ['bnba'],
   data: ['perbaiki', 'telaah', 'lintas', 'pemadanan', 'impor', 'impor/register', 'desil'],
   bantuan: ['program', 'daerah', 'peserta', 'penerima', 'catatan_bantuan'],
+  bnba: ['bnba'],
   bulan: ['bulan', 'penetapan', 'pengesahan'],
   pantau: ['kemajuan', 'papan', 'rencana', 'survei', 'penjangkauan', 'bukaan', 'mutu'],
   kantor: ['kantor', 'petugas', 'pengakuan', 'admin'],
@@ -35,7 +35,12 @@ export function arrangeMenu(pages: readonly MenuLink[]): MenuEntry[] {
   const home = { href: '/petugas', text: say('menunggu_anda'), pages: [] }
   const sorted = pages.toSorted((a, b) => placeOf(a).order - placeOf(b).order)
   if (sorted.length <= MOST_TASKS) return [home, ...sorted.map((page) => ({ ...page, pages: [page] }))]
-  const groups = Map.groupBy(sorted, (page) => placeOf(page).task)
+  const tasks = new Set(sorted.map((page) => placeOf(page).task))
+  const groups = Map.groupBy(sorted, (page): Task => {
+    const { task } = placeOf(page)
+    // lists have an entry of their own where there is room
+    return task === 'bnba' && tasks.size > MOST_TASKS ? 'bantuan' : task
+  })
   return [home, ...[...groups].flatMap(([task, own]) => entryOf(task, own))]
 }
 
