@@ -42,7 +42,8 @@ async function take(clerk: Clerk, step: Step): Promise<void> {
   const main = clerk.page.locator('main')
   if (typeof step === 'string') return clerk.go(step)
   if ('unfold' in step) return clerk.unfold(step.unfold)
-  if ('numberOf' in step) return clerk.press(main.locator('.bars tr', { hasText: step.numberOf }).locator('td a'))
+  if ('numberOf' in step)
+    return clerk.press(main.locator('.bars tr', { hasText: step.numberOf }).locator('td a'))
   const field = main.getByLabel(step.field, { exact: true })
   if (await field.getAttribute('type')) await field.fill(step.value)
   else await field.selectOption({ label: step.value })
@@ -97,7 +98,8 @@ for (const [who, clerk, questions] of [
       await clerk.page.goto('/petugas')
       for (const step of steps) await take(clerk, step)
       await clerk.sees(words)
-      if (names) assert.deepEqual(await clerk.page.locator('main td a[href*="/keluarga/"]').allInnerTexts(), names)
+      if (names)
+        assert.deepEqual(await clerk.page.locator('main td a[href*="/keluarga/"]').allInnerTexts(), names)
     })
 
 test('the map leads into a district, and a condition is taken away with one click', async () => {
@@ -110,7 +112,13 @@ test('the map leads into a district, and a condition is taken away with one clic
 
 test('each view fits a laptop and a telephone, and axe finds nothing', async () => {
   const { page } = head
-  const views = ['', '?menurut=umur&umur_dari=5', '?lihat=nama', '?desil=1,2&keperluan=diperiksa', '?hamil=ya&jenis_kelamin=L']
+  const views = [
+    '',
+    '?menurut=umur&umur_dari=5',
+    '?lihat=nama',
+    '?desil=1,2&keperluan=diperiksa',
+    '?hamil=ya&jenis_kelamin=L',
+  ]
   for (const viewport of [LAPTOP, PHONE])
     for (const path of [...views.map((query) => `/petugas/bnba${query}`), '/petugas']) {
       await page.setViewportSize(viewport)

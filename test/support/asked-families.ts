@@ -58,16 +58,30 @@ const familyOf = (head: string): string => uuidFrom('keluarga', head)
  * family receives PKH, whose last payment failed; Sunandar receives BPNT.
  */
 export async function createAskedFamilies(regency: Regency): Promise<void> {
-  const families = [...NAMED, ...listOthers()].map((one) => ({ ...one, keluarga_id: familyOf(one.members[0]?.[0] ?? '') }))
-  const people = families.flatMap((family, n) => family.members.map((member, at) => personOf(family, member, n, at)))
+  const families = [...NAMED, ...listOthers()].map((one) => ({
+    ...one,
+    keluarga_id: familyOf(one.members[0]?.[0] ?? ''),
+  }))
+  const people = families.flatMap((family, n) =>
+    family.members.map((member, at) => personOf(family, member, n, at)),
+  )
   await act(regency, 'sistem', async (a) => {
     await createIndividuBulk(a, people)
     await createKeluargaBulk(
       a,
-      families.map(({ keluarga_id, kode_desa }) => ({ keluarga_id, kode_desa, no_kk: null, sumber: 'impor' })),
+      families.map(({ keluarga_id, kode_desa }) => ({
+        keluarga_id,
+        kode_desa,
+        no_kk: null,
+        sumber: 'impor',
+      })),
     )
     await addAnggotaBulk(a, people)
-    await insertBatas(a, generateBatas(['3201']).filter(({ kode }) => kode.startsWith('3201')), GENERATED)
+    await insertBatas(
+      a,
+      generateBatas(['3201']).filter(({ kode }) => kode.startsWith('3201')),
+      GENERATED,
+    )
   })
   const ranked = families.filter(({ desil }) => desil !== null)
   await regency.testDb.owner.query(
@@ -80,7 +94,12 @@ export async function createAskedFamilies(regency: Regency): Promise<void> {
   await seal(regency, orang(HIDDEN))
 }
 
-function personOf(family: Family & { keluarga_id: string }, [nama, sex, born, more]: Member, n: number, at: number) {
+function personOf(
+  family: Family & { keluarga_id: string },
+  [nama, sex, born, more]: Member,
+  n: number,
+  at: number,
+) {
   const { keluarga_id, kode_desa, alamat, isListed } = family
   const person = orang(nama, {
     nik: `320101${sex === 'P' ? 52 : 12}06${String(born).slice(2)}${1000 + n * 10 + at}`,

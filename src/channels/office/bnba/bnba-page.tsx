@@ -13,6 +13,7 @@ import { Chosen, Unknowns } from './chosen.tsx'
 import { FilterForm } from './filter-form.tsx'
 import { sayPlace } from './places.ts'
 import { ReadyLinks } from './ready-links.tsx'
+import { TakeAlong } from './take-along.tsx'
 
 interface AnswerProps {
   act: Act
@@ -75,6 +76,7 @@ function Answer({ act, filter, view, total, isNames }: AnswerProps) {
           <a class={isNames ? 'button quiet' : 'button'} href={isNames ? hrefOf(filter) : namesHref(filter)}>
             {say(isNames ? 'bnba.lihat_jumlah' : 'bnba.lihat_nama')}
           </a>
+          <TakeAlong filter={filter} total={total} peran={act.actor.peran} />
         </div>
       )}
     </section>

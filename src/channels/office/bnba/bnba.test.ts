@@ -38,12 +38,19 @@ test('every number of a table leads to just so many names, also the unknown', as
 
 test('names wait for a purpose; then each is on record and counts toward the hour, and totals cost nothing', async () => {
   const hour = async () =>
-    (await testDb.owner.query('select jumlah from bukaan where petugas_id = $1', [regency.petugas.sri])).rows
+    (
+      await testDb.owner.query('select cardinality(tampil) as jumlah from bukaan where petugas_id = $1', [
+        regency.petugas.sri,
+      ])
+    ).rows
   await read('sri', 'desil=1')
   const asked = await read('sri', 'desil=1&lihat=nama')
   assert.match(asked, /3 orang .*Untuk apa nama-nama ini dibuka/)
   assert.deepEqual([asked.includes('Sutarno'), await hour()], [false, []])
-  assert.match(await read('sri', 'desil=1&keperluan=dikunjungi'), /Tole 14 laki-laki Dusun Krajan RT 01 RW 02 Pondok Rajeg ya 1 tidak ada/)
+  assert.match(
+    await read('sri', 'desil=1&keperluan=dikunjungi'),
+    /Tole 14 laki-laki Dusun Krajan RT 01 RW 02 Pondok Rajeg ya 1 tidak ada/,
+  )
   assert.deepEqual(await hour(), [{ jumlah: 3 }])
   const entry = await act(regency, 'sistem', async (a) => {
     const rows = await findAuditBySubject(a, orang('Tole').individu_id)
@@ -61,7 +68,8 @@ test('a long list is counted and goes on by a key, and no address has a name or 
   assert.equal(new Set([...namesIn(first), ...namesIn(second)]).size, 71)
   assert.doesNotMatch(second, /Halaman berikutnya/)
   for (const { href } of linksOf(first)) assert.doesNotMatch(href, /warga|sutarno|\d{16}/i)
-  const form = /<form class="card" action="\/petugas\/bnba".*?<\/form>/s.exec(await htmlOf('rina', BNBA))?.[0] ?? ''
+  const form =
+    /<form class="card" action="\/petugas\/bnba".*?<\/form>/s.exec(await htmlOf('rina', BNBA))?.[0] ?? ''
   const typed = [...form.matchAll(/<input[^>]*>/g)].map(([input]) => /type="(\w+)"/.exec(input)?.[1])
   assert.deepEqual([...new Set(typed)], ['number', 'date'])
 })
@@ -96,7 +104,11 @@ test('a filter that is closed, contradicts itself or is not understood says so, 
     assert.equal(statusCode, status, query)
     assert.match(textOf(mainOf(body), ' '), words)
     assert.match(body, /<option value="tidak" selected[^>]*>tanpa bantuan/, query)
-    assert.equal((await call(who, `${query.includes('keperluan') ? '/nama' : ''}?${query}`)).statusCode, status, query)
+    assert.equal(
+      (await call(who, `${query.includes('keperluan') ? '/nama' : ''}?${query}`)).statusCode,
+      status,
+      query,
+    )
   }
 })
 
@@ -121,16 +133,23 @@ test('Pusdatin counts the nation when it asks; a province and Kemendagri are led
   assert.match(await read('ratna', 'unit=individu'), /71 orang Seluruh Indonesia .*Jawa Barat 71/)
   for (const who of ['gita', 'dian'] as const) {
     const html = await htmlOf(who, `${BNBA}?desil=1&keperluan=diperiksa`)
-    assert.deepEqual(linksOf(html).map(({ href }) => href), ['/angka'])
+    assert.deepEqual(
+      linksOf(html).map(({ href }) => href),
+      ['/angka'],
+    )
     assert.equal((await call(who, '')).statusCode, 403)
   }
 })
 
 test('the home pages of the head and the village link to their ready lists, and each one opens', async () => {
-  for (const [who, count] of [['hendra', 11], ['rina', 9]] as const) {
+  for (const [who, count] of [
+    ['hendra', 11],
+    ['rina', 9],
+  ] as const) {
     const links = linksOf(await htmlOf(who, '/petugas')).filter(({ href }) => href.startsWith(`${BNBA}?`))
     assert.equal(links.length, count)
-    for (const { href, text } of links) assert.ok((await htmlOf(who, href)).includes(`<h1>${text}</h1>`), href)
+    for (const { href, text } of links)
+      assert.ok((await htmlOf(who, href)).includes(`<h1>${text}</h1>`), href)
   }
 })
 
@@ -147,13 +166,21 @@ test('the API gives the same totals and names, and is documented', async () => {
   assert.deepEqual([baris.length, baris[0].nama, baris[0].bantuan, sesudah], [1, 'Sariyem', ['PKH'], null])
   const { paths } = (await app.inject('/api/openapi.json')).json()
   const documented = paths['/api/v1/bnba/nama'].get.responses[200].content['application/json'].schema
-  assert.deepEqual(Object.keys(baris[0]).filter((key) => !(key in documented.properties.baris.items.properties)), [])
+  assert.deepEqual(
+    Object.keys(baris[0]).filter((key) => !(key in documented.properties.baris.items.properties)),
+    [],
+  )
 })
 
 test('totals, names and a refusal are English and valid HTML', async () => {
   // the last are the map's places
   const names = /Kabupaten Bogor|Pondok Rajeg|Karadenan|Cibinong|^[\w ]+: \d+$/g
-  for (const query of ['wilayah=320101&menurut=umur&layak=BPNT', 'desil=1&lihat=nama', 'unit=keluarga&desil=2&keperluan=dilayani', 'rt=1']) {
+  for (const query of [
+    'wilayah=320101&menurut=umur&layak=BPNT',
+    'desil=1&lihat=nama',
+    'unit=keluarga&desil=2&keperluan=dilayani',
+    'rt=1',
+  ]) {
     const { body } = await open('hendra', `${BNBA}?${query}`, 'en')
     assert.deepEqual([...findIndonesian(body, names), ...findHtmlFaults(body)], [], query)
   }
