@@ -7,7 +7,7 @@ create index catatan_bantuan_tujuan on catatan_bantuan (tujuan_id) where tujuan_
 alter table catatan_bantuan drop constraint catatan_bantuan_jenis_check;
 alter table catatan_bantuan add constraint catatan_bantuan_jenis_check check (jenis in ('petugas', 'impor', 'pembayaran', 'bpjs',
   'penerima', 'identitas', 'lama', 'hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi', 'batal_lahir', 'jawaban_aktif',
-  'jawaban_nonaktif')) not valid;
+  'jawaban_nonaktif', 'segel')) not valid;
 alter table catatan_bantuan drop constraint catatan_bantuan_utuh;
 alter table catatan_bantuan add constraint catatan_bantuan_utuh check ((jenis = 'penerima') = (keluarga_id is not null)
   and (jenis = 'identitas') = (versi is not null) and (jenis = 'pisah') = (tujuan_id is not null)
@@ -19,7 +19,7 @@ alter table catatan_bantuan add constraint catatan_bantuan_diakui
 
 -- A refusal would end nothing here, and would only take the note off the page.
 alter table catatan_putusan add constraint catatan_tak_ditolak
-  check (diterima or jenis not in ('hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi')) not valid;
+  check (diterima or jenis not in ('hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi', 'segel')) not valid;
 
 -- The report came while the person's own "I am alive" was open, and completes no proof of the death.
 alter table kematian_keterangan add column ditahan boolean not null default false;

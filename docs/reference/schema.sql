@@ -5640,7 +5640,7 @@ create table catatan_bantuan (
   constraint catatan_bantuan_diakui check (((jenis <> all (array['petugas', 'impor', 'pembayaran', 'bpjs', 'lama']))
       or diakui_sesi())) not valid,
   check ((jenis = any (array['petugas', 'impor', 'pembayaran', 'bpjs', 'penerima', 'identitas', 'lama', 'hidup', 'pisah',
-      'pulih', 'kelahiran', 'reaktivasi', 'batal_lahir', 'jawaban_aktif', 'jawaban_nonaktif']))) not valid,
+      'pulih', 'kelahiran', 'reaktivasi', 'batal_lahir', 'jawaban_aktif', 'jawaban_nonaktif', 'segel']))) not valid,
   constraint catatan_bantuan_utuh check ((((jenis = 'penerima') = (keluarga_id is not null))
       and ((jenis = 'identitas') = (versi is not null)) and ((jenis = 'pisah') = (tujuan_id is not null))
       and ((jenis = any (array['impor', 'pembayaran', 'bpjs', 'lama'])) = (individu_id is null)))) not valid
@@ -5689,7 +5689,7 @@ create table catatan_putusan (
       or ((peran_pemutus = 'verifikator') and (peran_pencatat = 'kepala_opd'))) else ((impor_id = bundel_id)
       and (jenis = 'impor') and (peran_pemutus = 'pusdatin')) end),
   constraint catatan_tak_ditolak check ((diterima
-      or (jenis <> all (array['hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi'])))) not valid,
+      or (jenis <> all (array['hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi', 'segel'])))) not valid,
   constraint catatan_putusan_catatan foreign key (catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat,
       kode_kabkota) references catatan_bantuan(catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota),
   constraint catatan_putusan_impor foreign key (impor_id, pencatat_id, pemutus_id)

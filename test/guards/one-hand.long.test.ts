@@ -28,7 +28,8 @@ await createCitizen(regency, 'Bu Sariyem')
 /** Acts of one officer that change the list, each with the reason why it may. */
 const EXEMPT: Readonly<Record<string, string>> = {
   confirmCatatan: 'this officer is the second human',
-  sealIndividu: 'safety does not wait: her line leaves the list that others read',
+  sealIndividu:
+    'safety does not wait: her line leaves the list that others read, and another payee is reviewed afterwards',
 }
 
 /** They need another region, or a local programme's file, which this installation lacks. A copy's sample forges a month, which holds every list. */

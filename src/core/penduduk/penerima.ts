@@ -2,7 +2,13 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { countedSql, insertCatatanBantuan, isUndecidedSql, isOneHand } from './catatan-bantuan.ts'
+import {
+  countedSql,
+  insertCatatanBantuan,
+  isUndecidedSql,
+  isOneHand,
+  noteTindakan,
+} from './catatan-bantuan.ts'
 import { withProtected } from '../../platform/db/protection.ts'
 import { isListableSql } from './awaited.ts'
 
@@ -91,6 +97,23 @@ export async function keepPenerima(
       kode_kabkota,
     })),
   )
+}
+
+/** Seals people. Safety does not wait, so where that pays another member of a family, a second human reviews it afterwards. */
+export async function reviewPenerima(
+  act: Act,
+  individuIds: readonly string[],
+  seal: () => Promise<void>,
+): Promise<void> {
+  if (!act.luar.includes('kementerian') || !isOneHand(act)) return seal()
+  const families = await withProtected(act, () => findAided(act, { keluargaIds: [], individuIds }))
+  const findPaid = () => withProtected(act, () => findPenerima(act, families))
+  const before = await findPaid()
+  await seal()
+  const after = await findPaid()
+  for (const { keluarga_id, individu_id, kode_kabkota } of before.values())
+    if (after.get(keluarga_id)?.individu_id !== individu_id)
+      await withProtected(act, () => noteTindakan(act, 'segel', { individu_id, kode_kabkota }))
 }
 
 /** Those of these families, and of these people's, that have had aid. */

@@ -5,6 +5,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { sealIndividu, unsealIndividu } from '../../core/penduduk/change-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findRecord, mayOpen, type Person } from './open-person.ts'
+import { reviewPenerima } from '../../core/penduduk/penerima.ts'
 
 /** Who asked for a protection, or for its end. The id is that of the act. */
 export interface Asked {
@@ -18,7 +19,11 @@ export const SEALERS: readonly string[] = ['verifikator', 'kepala_opd']
  * Seals people under all their records; their other rows follow at the commit. The first is the one who asked, the
  * others are covered with her. A verifier or head who does it joins their case team. Problem individu.tidak_ada.
  */
-export async function protectPeople(act: Act, individuIds: readonly string[], asked: Asked): Promise<void> {
+export function protectPeople(act: Act, individuIds: readonly string[], asked: Asked): Promise<void> {
+  return reviewPenerima(act, individuIds, () => sealAll(act, individuIds, asked))
+}
+
+async function sealAll(act: Act, individuIds: readonly string[], asked: Asked): Promise<void> {
   for (const [at, individu_id] of [...new Set(individuIds)].entries()) {
     const person = await findRecord(act, individu_id)
     // sealing somebody again must be no way into their team

@@ -55,6 +55,7 @@ const ACT_NOTES: Readonly<Record<JenisTindakan, ActNote>> = {
     isCorrected: true,
   },
   reaktivasi: { stands: sql`${place(sql`true`)} and ${NOT_BEING_ENDED}`, isCorrected: true },
+  segel: { stands: person(sql`x.protection_level = 'tersegel'`), isCorrected: true },
   batal_lahir: {
     stands: BY_BIRTH,
     follow: async (act, { individu_id, kode_kabkota }) => {

@@ -57,9 +57,12 @@ function formatHeading(
   if (jenis === 'jawaban_aktif' || jenis === 'jawaban_nonaktif')
     return { title: say('catatan_bantuan.jenis.jawaban'), href: null }
   if (individu_id === null) return { title: say([`catatan_bantuan.jenis.${jenis}`]), href: null }
-  // a child whose birth was undone has no family
+  // a child whose birth was undone has no family, and a sealed person's page is for her case team
   if (isAboutAct(jenis))
-    return { title: nama, href: jenis === 'batal_lahir' ? null : familyHref(individu_id, 'diperiksa') }
+    return {
+      title: nama,
+      href: jenis === 'batal_lahir' || jenis === 'segel' ? null : familyHref(individu_id, 'diperiksa'),
+    }
   return { title: say('catatan_bantuan.keluarga', { nama }), href: familyHref(bundel_id, 'diperiksa') }
 }
 
