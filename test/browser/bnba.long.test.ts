@@ -69,7 +69,7 @@ const OF_HEAD: readonly Question[] = [
   ['who is pregnant without insurance', ['Hamil, tanpa jaminan PBI', ...NAMES], '1 orang', ['Wati']],
   ['who is listed without a NIK', ['Terdaftar, tanpa NIK', ...NAMES], '1 orang', ['Mbah Karto']],
   ['how many families receive each programme',
-    ['Keluarga penerima bantuan', { field: 'Menurut', value: 'Menerima' }, 'Rinci'], /2 keluarga .*Menerima Keluarga BPNT 1 PKH 1/],
+    ['Keluarga penerima bantuan', { field: 'Menurut', value: 'Menerima' }, 'Rinci'], /2 keluarga .*Menerima Keluarga (BPNT 1 PKH 1|PKH 1 BPNT 1)/],
   ['who in one village is eligible for BPNT and does not receive it',
     ['Memenuhi syarat BPNT', 'Cibinong', { numberOf: 'Pondok Rajeg' }, 'Menyiapkan kunjungan'], 'Pondok Rajeg', ['Sariyem', 'Sutarno']],
   ['whose payment failed', ['Gagal dibayar', ...NAMES], '1 keluarga', ['Sariyem']],
@@ -83,7 +83,7 @@ const OF_VILLAGE: readonly Question[] = [
   ['which families live in one RT',
     [OWN, { field: 'Hitung', value: 'Keluarga' }, 'Tampilkan', 'Krajan', { numberOf: 'RW 2, RT 1' }, 'Melayani warga'],
     '1 keluarga Pondok Rajeg', ['Sutarno']],
-  ['who receives aid, and which', ['Keluarga penerima bantuan', ...NAMES], /Desil: 2 .*PKH|2 PKH/, ['Sariyem']],
+  ['who receives aid, and which', ['Keluarga penerima bantuan', ...NAMES], /Sariyem .*RW 03.*PKH/, ['Sariyem']],
   ['which old person lives alone and gets nothing, and what is known of them',
     ['Lansia sendiri', 'Lihat nama', 'Menyiapkan kunjungan', 'Mbah Karto'], /Keluarga Mbah Karto .*Desil 2 .*Bantuan: belum ada/],
 ]
@@ -105,9 +105,9 @@ for (const [who, clerk, questions] of [
 test('the map leads into a district, and a condition is taken away with one click', async () => {
   await head.page.goto('/petugas/bnba?unit=keluarga&desil=1,2&bantuan=tidak')
   await head.press(head.page.locator('.peta-warna a[href*="wilayah=320101&"] path'))
-  await head.sees('2 keluarga Cibinong')
+  await head.sees('2 keluarga Kabupaten Bogor › Cibinong')
   await head.go('Bantuan: tanpa bantuan')
-  await head.sees('3 keluarga Cibinong')
+  await head.sees('3 keluarga Kabupaten Bogor › Cibinong')
 })
 
 test('each view fits a laptop and a telephone, and axe finds nothing', async () => {

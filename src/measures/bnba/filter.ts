@@ -46,9 +46,11 @@ export function readFilter(query: Query, reader: Reader, others: readonly string
   if (odd !== undefined) throw unreadable(odd.replace(/\W/g, '').slice(0, LONGEST_KEY))
   const asked = CONDITION_KEYS.map((key) => [key, readValues(key, textsOf(query[key]), reader)] as const)
   const [onlyTugas = ''] = reader.tugas.length === 1 ? reader.tugas : []
+  const wilayah = readOne(query, 'wilayah', readKode) ?? ''
   const filter: Filter = {
     unit: readOne(query, 'unit', (text) => UNITS.find((unit) => unit === text)) ?? 'individu',
-    wilayah: readOne(query, 'wilayah', readKode) ?? onlyTugas,
+    // an address that a wider office passed on must not name more than is counted
+    wilayah: onlyTugas.startsWith(wilayah) ? onlyTugas : wilayah,
     dilindungi: readOne(query, 'dilindungi', (text) => (text === 'ya' ? true : null)) ?? false,
     conditions: Object.fromEntries(asked.filter(([, values]) => values.length > 0)),
   }

@@ -29,6 +29,7 @@ export const UNRANKED_SECTIONS: readonly OfficeSection[] = [
 ]
 
 const MOST_SHOWN = 20
+const ALL_UNRANKED = '/petugas/bnba?unit=keluarga&keluarga_terdaftar=ya&desil=tidak_diketahui'
 
 /** Who is listed without a decile, those that are due first, each with the link that records one. */
 export async function lookListedUnranked(act: Act): Promise<Section[]> {
@@ -61,7 +62,8 @@ export async function lookListedUnranked(act: Act): Promise<Section[]> {
     const desa = loadWilayah().nama(fakta.kode_desa)
     return [[fakta.nama_lengkap, due, next, fakta.nik ?? none, cards.get(individu_id) ?? none, desa]]
   })
-  const title = say('lihat_individu.tanpa_desil', { jumlah: await countUnranked(act) })
+  const jumlah = await countUnranked(act)
+  const title = say('lihat_individu.tanpa_desil', { jumlah })
   const columns = [
     say('label.nama'),
     say('lihat_individu.paling_lambat'),
@@ -70,5 +72,6 @@ export async function lookListedUnranked(act: Act): Promise<Section[]> {
     say('label.no_kk'),
     say('label.desa'),
   ]
-  return [{ title, columns, rows }]
+  const all = { text: say('lihat_individu.semua_tanpa_desil'), href: ALL_UNRANKED }
+  return [{ title, columns, rows, ...(jumlah > MOST_SHOWN && { next: all }) }]
 }

@@ -1,5 +1,8 @@
+import { listDimensions } from '../../../src/measures/bnba/conditions.ts'
+import { filterQuery, UNITS } from '../../../src/measures/bnba/filter.ts'
+import { listReady } from '../../../src/measures/bnba/ready-lists.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
-import { DESA } from '../regency.ts'
+import { actor, DESA, WINDOW_OPEN } from '../regency.ts'
 import { HUSBAND, MOTHER } from './people.ts'
 import type { Register } from './registers.ts'
 import type { Twins } from './twins.ts'
@@ -59,6 +62,23 @@ export function fillPath(path: string, params: Params): string[] {
   )
 }
 
+/** The one outside role that has lists. */
+const VILLAGE = actor('rina')
+/** Every total that it can ask, of people and of families. */
+const SPLITS = UNITS.flatMap((unit) =>
+  listDimensions(VILLAGE, unit).map((key) => `unit=${unit}&per=rt&menurut=${key}`),
+)
+/** Everybody, its ready lists, and filters that fit the protected mother and her daughters. */
+const LISTS = [
+  ...listReady({ actor: VILLAGE, now: new Date(WINDOW_OPEN) }).map(({ filter }) => filterQuery(filter)),
+  ...UNITS.flatMap((unit) =>
+    ['', '&jenis_kelamin=P&umur_sampai=40', '&menerima=BPNT&desil=1', '&rw=5&rt=2'].map(
+      (more) => `unit=${unit}${more}`,
+    ),
+  ),
+]
+const withNames = (query: string): string => `${query}&keperluan=diperiksa`
+
 /** What pages ask for before they show anything. */
 const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^\/petugas\/(individu|keluarga)\/:\w+$/, ['keperluan=dilayani']],
@@ -67,6 +87,9 @@ const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
     /ekspor\.csv$/,
     ['siks', 'opensid', 'opensid_xlsx', 'dtks'].map((bentuk) => `kode_desa=${DESA}&bentuk=${bentuk}`),
   ],
+  [/^\/petugas\/bnba$/, [...SPLITS.slice(0, 2), ...LISTS, ...LISTS.map(withNames)]],
+  [/^\/api\/v1\/bnba$/, [...SPLITS, ...LISTS]],
+  [/^\/api\/v1\/bnba\/nama$/, LISTS.map(withNames)],
   [/^\/mitra\/penerima\/daftar/, ['program=BPNT&periode=2026-11&wilayah=3201']],
   [/agenda\.pdf$/, [`kode_desa=${DESA}`]],
   [/^\/mitra\/penerima$/, ['sejak=2026-01-01T00:00:00Z']],

@@ -60,7 +60,7 @@ function totalsOperation(): Operation {
     roles: READERS,
     query: {
       ...describeFilter(),
-      per: Type.Optional(Type.Enum(Object.keys(LEVELS))),
+      per: Type.Optional(Type.Enum(Object.keys(LEVELS), { description: say('api.bnba.per') })),
       menurut: Type.Optional(Type.Enum(listDimensions(WIDEST, 'individu'))),
     },
     answer: Type.Object({

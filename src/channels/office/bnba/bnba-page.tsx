@@ -7,13 +7,11 @@ import { CONDITION_KEYS, type Reader } from '../../../measures/bnba/conditions.t
 import { type Filter, filterQuery, type Query, TEAM_READERS } from '../../../measures/bnba/filter.ts'
 import { listReady } from '../../../measures/bnba/ready-lists.ts'
 import { sayCondition } from '../../../measures/bnba/words.ts'
-import { Marked } from '../frame/in-language.tsx'
 import { BNBA, hrefOf, namesHref, type View } from './address.ts'
-import { Chosen, Unknowns } from './chosen.tsx'
+import { Chosen, Place, Unknowns } from './chosen.tsx'
 import { FilterForm } from './filter-form.tsx'
-import { sayPlace } from './places.ts'
 import { ReadyLinks } from './ready-links.tsx'
-import { TakeAlong } from './take-along.tsx'
+import { mayTake, TakeAlong } from './take-along.tsx'
 
 interface AnswerProps {
   act: Act
@@ -47,6 +45,7 @@ export function AnswerPage(props: AnswerProps) {
       </div>
       {children}
       <Protected reader={act.actor} filter={filter} />
+      <TakeAlong filter={filter} total={props.total} peran={act.actor.peran} />
     </div>
   )
 }
@@ -66,7 +65,7 @@ function Answer({ act, filter, view, total, isNames }: AnswerProps) {
       <div>
         <p>
           <strong>{say(`bnba.jumlah.${unit}`, { jumlah: total })}</strong>{' '}
-          <Marked text={sayPlace(filter.wilayah, act.actor)} />
+          <Place reader={act.actor} filter={filter} menurut={view.menurut} />
         </p>
         <Chosen filter={filter} menurut={view.menurut} />
         <Unknowns reader={act.actor} filter={filter} />
@@ -76,7 +75,11 @@ function Answer({ act, filter, view, total, isNames }: AnswerProps) {
           <a class={isNames ? 'button quiet' : 'button'} href={isNames ? hrefOf(filter) : namesHref(filter)}>
             {say(isNames ? 'bnba.lihat_jumlah' : 'bnba.lihat_nama')}
           </a>
-          <TakeAlong filter={filter} total={total} peran={act.actor.peran} />
+          {mayTake(act.actor) && (
+            <a class="button quiet" href="#bawa">
+              {say('bnba.unduh')}
+            </a>
+          )}
         </div>
       )}
     </section>

@@ -16,6 +16,7 @@ import { BNBA, findShortHref, readAddress, type View } from './address.ts'
 import { AnswerPage, RoundedPage, UnansweredPage } from './bnba-page.tsx'
 import { AskPurpose, NamesTable } from './names-table.tsx'
 import { listOwnLevels, listRegions } from './places.ts'
+import { mayTake } from './take-along.tsx'
 import { TotalsView } from './totals-view.tsx'
 
 /** `readAddress` checks the rest, so that a fault is shown beside the form. */
@@ -92,5 +93,16 @@ async function readNames(act: Act, filter: Filter, { keperluan, sesudah }: View)
   const { total } = await countBnba(act, filter)
   if (!keperluan) return { total, content: <AskPurpose filter={filter} /> }
   const names = await showNames(act, filter, { keperluan, after: sesudah })
-  return { total, content: <NamesTable filter={filter} total={total} names={names} keperluan={keperluan} /> }
+  return {
+    total,
+    content: (
+      <NamesTable
+        filter={filter}
+        total={total}
+        hasFiles={mayTake(act.actor)}
+        names={names}
+        keperluan={keperluan}
+      />
+    ),
+  }
 }

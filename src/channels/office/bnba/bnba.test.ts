@@ -29,7 +29,10 @@ const namesIn = (html: string) =>
 
 test('every number of a table leads to just so many names, also the unknown', async () => {
   const html = await htmlOf('hendra', `${BNBA}?unit=keluarga&wilayah=320101&menurut=desil`)
-  assert.match(textOf(html, ' '), /6 keluarga Cibinong .* 1 1 2 2 3 1 8 1 belum ada desil 1 /)
+  assert.match(
+    textOf(html, ' '),
+    /6 keluarga Kabupaten Bogor › Cibinong .* 1 1 2 2 3 1 8 1 belum ada desil 1 /,
+  )
   const numbers = linksOf(html).filter(({ text }) => /^\d+$/.test(text))
   assert.equal(numbers.length, 12)
   for (const { href, text } of numbers)
@@ -62,7 +65,7 @@ test('names wait for a purpose; then each is on record and counts toward the hou
 
 test('a long list is counted and goes on by a key, and no address has a name or a NIK', async () => {
   const first = await htmlOf('hendra', `${BNBA}?keperluan=diperiksa`)
-  assert.match(textOf(first, ' '), /memuat 50 dari 71 nama/)
+  assert.match(textOf(first, ' '), /memuat 50 dari 71 nama\. Ambil semuanya sebagai berkas.* Unduh Excel/)
   const next = linksOf(first).find(({ text }) => text === 'Halaman berikutnya')
   const second = await htmlOf('hendra', next?.href ?? '')
   assert.equal(new Set([...namesIn(first), ...namesIn(second)]).size, 71)
@@ -114,7 +117,7 @@ test('a filter that is closed, contradicts itself or is not understood says so, 
 
 test('the village is offered nothing about health, and its numbers never claim a wider place', async () => {
   assert.doesNotMatch(await htmlOf('rina', BNBA), /disabilitas|hamil/i)
-  assert.match(await read('rina', 'wilayah=3201'), /8 orang (Wilayah tugas Anda|Pondok Rajeg)/)
+  assert.match(await read('rina', 'wilayah=3201'), /8 orang Pondok Rajeg/)
 })
 
 test('a protected woman is in no list but that of her own case team', async () => {

@@ -3,7 +3,31 @@ import { type ConditionKey, conditionOf, type Reader, UNKNOWN } from '../../../m
 import { askedBy, type Filter } from '../../../measures/bnba/filter.ts'
 import { findContradiction } from '../../../measures/bnba/contradictions.ts'
 import { sayCondition, sayFilter } from '../../../measures/bnba/words.ts'
+import { Marked } from '../frame/in-language.tsx'
 import { changeFilter, hrefOf, type View } from './address.ts'
+import { listAbove, sayPlace } from './places.ts'
+
+/** The filter's place, after the way back up to the officer's own. */
+export function Place({
+  reader,
+  filter,
+  menurut,
+}: { reader: Reader; filter: Filter } & Pick<View, 'menurut'>) {
+  const whole = changeFilter(filter, { dusun: undefined, rw: undefined, rt: undefined })
+  return (
+    <span class="place">
+      {listAbove(filter.wilayah, reader).map((wilayah) => (
+        <>
+          <a href={hrefOf({ ...whole, wilayah }, { menurut })}>
+            <Marked text={sayPlace(wilayah, reader)} />
+          </a>
+          <span aria-hidden="true"> › </span>
+        </>
+      ))}
+      <Marked text={sayPlace(filter.wilayah, reader)} />
+    </span>
+  )
+}
 
 /** Each condition in plain words. Its link takes it away. */
 export function Chosen({ filter, menurut }: { filter: Filter } & Pick<View, 'menurut'>) {

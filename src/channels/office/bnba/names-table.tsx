@@ -31,18 +31,25 @@ export function AskPurpose({ filter }: { filter: Filter }) {
 interface NamesProps {
   filter: Filter
   total: number
+  /** The officer may take the list along. */
+  hasFiles: boolean
   names: Names
   keperluan: KeperluanOrang
 }
 
 /** One page of names. Each leads to its family under the same purpose. */
-export function NamesTable({ filter, total, names: { rows, next }, keperluan }: NamesProps) {
+export function NamesTable({ filter, total, hasFiles, names: { rows, next }, keperluan }: NamesProps) {
   const isVillage = filter.wilayah.length === VILLAGE_DIGITS
   const columns = SHOWN_COLUMNS[filter.unit].filter((key) => key !== 'nama' && !(isVillage && key === 'desa'))
   const first: ColumnKey = filter.unit === 'keluarga' ? 'kepala' : 'nama'
   return (
     <>
-      {total > PAGE_ROWS && <p>{say('bnba.sebagian', { jumlah: rows.length, semua: total })}</p>}
+      {total > PAGE_ROWS && (
+        <p>
+          {say('bnba.sebagian', { jumlah: rows.length, semua: total })}{' '}
+          {hasFiles && <a href="#bawa">{say('bnba.ke_berkas')}</a>}
+        </p>
+      )}
       <div class="slide" tabIndex={0} role="region" aria-label={say('bnba.kolom.nama')}>
         <table class="stack names">
           <thead>

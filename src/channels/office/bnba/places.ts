@@ -19,15 +19,19 @@ export function isOwnPlace(kode: string, { tugas }: Reader): boolean {
   return tugas.some((own) => kode.startsWith(own))
 }
 
+/** The officer's places that hold this one, the widest first. '' is all of them, for who has several. */
+export function listAbove(wilayah: string, reader: Reader): string[] {
+  const above = new Set(['', ...Object.values(LEVELS).map(({ digits }) => wilayah.slice(0, digits))])
+  above.delete(wilayah)
+  return [...above].filter((kode) => isOwnPlace(kode, reader) || (kode === '' && reader.tugas.length > 1))
+}
+
 /** What the form offers: the way down to the chosen place, and the places in it or, for a village, beside it. */
 export function listPlaceChoices(wilayah: string, reader: Reader): string[] {
   const parent = wilayah.length === VILLAGE_DIGITS ? wilayah.slice(0, LEVELS.kecamatan.digits) : wilayah
-  const above = Object.values(LEVELS).map(({ digits }) => parent.slice(0, digits))
   const inside = loadWilayah().children(parent || null)
-  const own = [...above, wilayah, ...inside.map(({ kode }) => kode)].filter((kode) =>
-    isOwnPlace(kode, reader),
-  )
-  return [...new Set([...(reader.tugas.length > 1 ? [''] : []), ...reader.tugas, ...own])].toSorted()
+  const own = inside.map(({ kode }) => kode).filter((kode) => isOwnPlace(kode, reader))
+  return [...new Set([...listAbove(wilayah, reader), wilayah, ...reader.tugas, ...own])].toSorted()
 }
 
 /** Every region of a level in the officer's part of a place, also those in which nobody was counted. */

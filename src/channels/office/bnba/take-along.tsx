@@ -21,7 +21,7 @@ export function TakeAlong({
   total: number
   peran: string
 }): VNode | null {
-  if (total === 0 || !TAKERS.some((one) => one === peran)) return null
+  if (total === 0 || !mayTake({ peran })) return null
   const offered = BENTUK.filter((bentuk) => findObstacle(bentuk, filter, total) === null)
   const tooLong = (['xlsx', 'pdf'] as const).find((bentuk) => !offered.includes(bentuk))
   return (
@@ -40,6 +40,10 @@ export function TakeAlong({
       )}
     </section>
   )
+}
+
+export function mayTake({ peran }: { peran: string }): boolean {
+  return TAKERS.some((one) => one === peran)
 }
 
 function hrefOf(filter: Filter, bentuk: Bentuk): string {

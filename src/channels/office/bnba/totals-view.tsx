@@ -146,7 +146,8 @@ function Peta({ totals: { filter, places }, menurut, shapes }: TotalsProps) {
     const text = formatAngka(bahasaShown(), value)
     return { nama: loadWilayah().nama(kode), text, value, href, bentuk: shapeOf.get(kode) ?? null }
   })
-  return <ShadedPeta bahasa={bahasaShown()} areas={areas} origins={shapes} />
+  const note = menurut && say('bnba.warna_peta')
+  return <ShadedPeta bahasa={bahasaShown()} areas={areas} origins={shapes} note={note} />
 }
 
 function CrossTable(props: TotalsProps & { menurut: ConditionKey }) {

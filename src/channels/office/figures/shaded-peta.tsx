@@ -9,7 +9,7 @@ interface ShadedProps {
   origins: readonly Origin[]
   /** Stands after each number of the key. */
   unit?: string
-  note?: string
+  note?: string | undefined
 }
 
 /** A shaded map with its key, and where its shapes come from. */
