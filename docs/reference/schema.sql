@@ -1365,15 +1365,16 @@ create table sms_tujuan (
   kode_kabkota text not null,
   whatsapp_bi bytea,
   segel smallint default 0 not null,
+  tanpa_perkara uuid[] default '{}'::uuid[] not null,
   primary key (individu_id, kode_kabkota),
   foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index sms_tujuan_pengirim on sms_tujuan (pengirim_bi);
 create policy lingkup on sms_tujuan using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 grant select on sms_tujuan to setara_nasional, setara_pekerja, setara_petugas;
-grant update (pengirim_bi, nomor_enc, berhenti, whatsapp_bi) on sms_tujuan to setara_pekerja;
+grant update (pengirim_bi, nomor_enc, berhenti, whatsapp_bi, tanpa_perkara) on sms_tujuan to setara_pekerja;
 grant insert on sms_tujuan to setara_pekerja, setara_petugas;
-grant update (pengirim_bi, nomor_enc, berhenti) on sms_tujuan to setara_petugas;
+grant update (pengirim_bi, nomor_enc, berhenti, tanpa_perkara) on sms_tujuan to setara_petugas;
 
 create table sms_kirim (
   kabar_id uuid not null,
@@ -1434,6 +1435,7 @@ create table anomali (
   constraint anomali_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
 create index anomali_perkara_id on anomali (perkara_id);
+create index anomali_tim on anomali (kode_kabkota) where ((segel = 2) and (status = 'terbuka'));
 create policy lingkup on anomali using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
     and segel_tampak(segel));
 grant insert, select, update (status, ditutup_oleh, ditutup_pada) on anomali to setara_nasional, setara_pekerja,
@@ -3425,13 +3427,15 @@ create table kejadian_orang (
   perkara_id uuid not null,
   kejadian_id uuid not null,
   kode_kabkota text not null,
+  segel smallint default 0 not null,
   primary key (perkara_id, kode_kabkota),
   constraint kejadian_orang_kejadian foreign key (kejadian_id, kode_kabkota)
       references kejadian(perkara_id, kode_kabkota),
   constraint kejadian_orang_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
 create index kejadian_orang_kejadian_id on kejadian_orang (kejadian_id);
-create policy lingkup on kejadian_orang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
+create policy lingkup on kejadian_orang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+    and segel_tampak(segel));
 grant insert, select on kejadian_orang to setara_nasional, setara_pekerja, setara_petugas;
 
 create table kepesertaan (
@@ -4968,6 +4972,7 @@ create table survei_jawaban (
   tautan uuid[] not null,
   wilayah_lain text[] not null,
   kode_kabkota text not null,
+  tersembunyi boolean default false not null,
   primary key (cacah_id, urutan, kode_kabkota),
   unique (cacah_id, kiriman_id, kode_kabkota),
   check ((hasil = any (array['selesai', 'menolak', 'tidak_ditemui', 'bukan_keluarga']))),
@@ -6084,7 +6089,8 @@ begin
   join public.perkara p on p.individu_id = s.individu_id and p.kode_kabkota = s.kode_kabkota
   join public.tiket t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
   join public.individu i on i.individu_id = s.individu_id and i.kode_kabkota = s.kode_kabkota
-  where s.pengirim_bi = pengirim and s.berhenti is null and i.protection_level = 'biasa' and p.jenis = 'usulan' and t.sebagai = 'pembuat' and t.pengusul is distinct from 'lain'
+  where s.pengirim_bi = pengirim and s.berhenti is null and i.protection_level = 'biasa' and p.jenis = 'usulan'
+    and p.jalur <> 'khusus' and t.sebagai = 'pembuat' and t.pengusul is distinct from 'lain'
   order by t.created_at desc limit 1;
 end $$;
 -- may call it: setara_petugas
@@ -6094,7 +6100,19 @@ create or replace function tugas_lintas_wilayah(pasangan uuid default null::uuid
       kolom_sama text[], batas date, created_at timestamptz, status text, kabar text,
       menunggu boolean) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
 #variable_conflict use_column
+declare
+  desa text[];
+  pergi uuid[] := '{}';
 begin
+  if public.peran_sesi() = 'operator_desa' then
+    desa := array(select distinct i.kode_desa from public.tugas_lintas t
+      join public.individu i on i.individu_id = t.individu_id and i.kode_kabkota = t.kode_kabkota
+      where t.status <> 'beda' and public.dalam_lingkup(t.kode_kabkota, i.kode_desa));
+    -- arrivedIdOf() in leavers.ts
+    pergi := array(select encode(set_byte(set_byte(h.b, 6, get_byte(h.b, 6) & 15 | 128), 8, get_byte(h.b, 8) & 63 | 128), 'hex')::uuid
+      from (select substring(sha256(decode('pindah\000' || i.pindah_id || '\000' || i.individu_id || '\000', 'escape')) for 16) as b
+        from public.individu i where i.kode_desa = any (desa) and i.pindah_id is not null) h);
+  end if;
   return query
     with sini as materialized (
       select t.*, i.kode_desa, i.nik_bi from public.tugas_lintas t
@@ -6112,7 +6130,7 @@ begin
     from sini s
     join public.individu l on l.individu_id = s.individu_id_lain and l.kode_kabkota = s.kode_kabkota_lain
     left join kata k on k.pasangan_id = s.pasangan_id and k.kode_kabkota = s.kode_kabkota
-    where l.protection_level = 'biasa' and l.digabung_ke is null
+    where l.protection_level = 'biasa' and l.digabung_ke is null and l.individu_id <> all (pergi)
       and (s.status = 'sama' or s.asal <> 'nik' or s.nik_bi = l.nik_bi);
 end $$;
 -- may call it: setara_petugas

@@ -11,7 +11,7 @@ after(() => testDb.close())
 /** Tables that name a person, a family or a case, that an outside role may read, and that have no `segel`. */
 const WITHOUT_LEVEL: Readonly<Record<string, string>> = {
   'details of a case, reached by its id': `
-    dampingan_perubahan diberitahu keberatan kejadian kejadian_orang kelayakan_setuju kelayakan_utang
+    dampingan_perubahan diberitahu keberatan kejadian kelayakan_setuju kelayakan_utang
     musyawarah_beda panggilan_balik pbi pbi_setuju pelaku pelayanan penelaah_luar penilaian perubahan rujukan sanggahan
     tiket usulan verifikasi`,
   'details of a person, reached by her id': `

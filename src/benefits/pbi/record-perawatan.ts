@@ -9,6 +9,8 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Tanggal } from '../../core/perkara/fields.ts'
 import { passOn } from './pass-on.ts'
 import { findSubject, WHO } from './subject.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { heedWish } from '../../records/individu/offer-protection.ts'
 
 const MOST_DAYS = 366
 
@@ -19,7 +21,7 @@ const MOST_DAYS = 366
 export const recordPerawatan = defineOfficeAct('peserta', 'recordPerawatan', {
   correction: { final: 'berakhir_sendiri' },
   oleh: ['petugas_faskes', 'operator_desa', 'verifikator'],
-  fields: { individu_id: WHO.individu_id, nik: WHO.nik, dirawat_sampai: Tanggal },
+  fields: { individu_id: WHO.individu_id, nik: WHO.nik, dirawat_sampai: Tanggal, ...PROTECTION_FIELDS },
   async run(act, input) {
     const { peristiwa_id: perawatan_id, dirawat_sampai: sampai, ...who } = input
     const last = dateOf(new Date(act.now.getTime() + MOST_DAYS * DAY_MS))
@@ -37,5 +39,6 @@ export const recordPerawatan = defineOfficeAct('peserta', 'recordPerawatan', {
       subject_id: individu_id,
       isi: { sampai },
     })
+    await heedWish(act, individu_id, input)
   },
 })

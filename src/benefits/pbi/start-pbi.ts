@@ -8,6 +8,8 @@ import { pbi } from './steps.ts'
 import { isDead } from '../../core/penduduk/record-kematian.ts'
 import { beginFor, handOwnTiket, Hands, insertPbi, requireNoOther, WHO } from './subject.ts'
 import { findInsured } from './tempat.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { heedWish } from '../../records/individu/offer-protection.ts'
 
 /**
  * Proposes that the state pays somebody's health insurance. Problems: individu.tidak_ada; pbi.meninggal; pbi.sudah_peserta;
@@ -16,7 +18,7 @@ import { findInsured } from './tempat.ts'
 export const startPbi = defineAct(pbi, 'startPbi', {
   correction: { by: 'withdrawPbi' },
   ke: { calon: {} },
-  fields: { ...WHO, sumber_pbi: Type.Enum([...SUMBER_USULAN]) },
+  fields: { ...WHO, sumber_pbi: Type.Enum([...SUMBER_USULAN]), ...PROTECTION_FIELDS },
   hands: Hands,
   begin(act, input) {
     passOn(act, 'startPbi', input)
@@ -35,6 +37,7 @@ export const startPbi = defineAct(pbi, 'startPbi', {
       return { perkara, rinci: { perubahan: 'tambah' as const, sumber_pbi } }
     })
     await insertPbi(act, rows)
+    for (const { perkara, input } of cases) await heedWish(act, perkara.individu_id, input)
   },
   hand: handOwnTiket,
 })

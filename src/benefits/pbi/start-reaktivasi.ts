@@ -10,6 +10,8 @@ import { pbi } from './steps.ts'
 import { isDead } from '../../core/penduduk/record-kematian.ts'
 import { beginFor, handOwnTiket, Hands, insertPbi, requireNoOther, WHO } from './subject.ts'
 import { findInsured } from './tempat.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { heedWish } from '../../records/individu/offer-protection.ts'
 
 /**
  * Asks that somebody's insurance works again: for the poor, the chronically ill, and within 24 hours in an emergency.
@@ -19,7 +21,7 @@ import { findInsured } from './tempat.ts'
 export const startReaktivasi = defineAct(pbi, 'startReaktivasi', {
   correction: { by: 'withdrawPbi' },
   ke: { reaktivasi_diusulkan: {} },
-  fields: { ...WHO, keperluan_reaktivasi: Type.Enum([...REAKTIVASI]), bukti: Kata },
+  fields: { ...WHO, keperluan_reaktivasi: Type.Enum([...REAKTIVASI]), bukti: Kata, ...PROTECTION_FIELDS },
   hands: Hands,
   begin(act, input) {
     // before the person is looked for: what is passed on must not fail for words that its sender could have changed
@@ -46,6 +48,7 @@ export const startReaktivasi = defineAct(pbi, 'startReaktivasi', {
         return { catatan_id, perkara, jenis: 'bukti' as const, isi }
       }),
     )
+    for (const { perkara, input } of cases) await heedWish(act, perkara.individu_id, input)
   },
   hand: handOwnTiket,
 })

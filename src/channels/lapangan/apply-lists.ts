@@ -9,6 +9,7 @@ import type { Applied } from './judge-kiriman.ts'
 import type { KirimanRow } from './kiriman-store.ts'
 import type { Kiriman } from './protocol.ts'
 import { pickAnswers, textOf } from './read-kiriman.ts'
+import { readProtection } from '../../platform/lib/form/protection-question.ts'
 
 /** Every numbered dwelling gets a row and can be drawn: the visit to it then says that no family answers there. */
 const NO_NAME: Readonly<Record<string, string>> = { kosong: '(rumah kosong)', menolak: '(menolak dicacah)' }
@@ -33,6 +34,7 @@ export async function applyKejadian(act: Act, row: KirimanRow, kiriman: Kiriman)
     ...pickAnswers(one, ['jenis_kelamin', 'umur', 'keterangan']),
     nama_lengkap: textOf(one, 'nama_lengkap') ?? '',
     satu_keluarga: true,
+    ...readProtection(one),
   }))
   const input = {
     ...pickAnswers(jawaban, ['tempat_sekarang']),

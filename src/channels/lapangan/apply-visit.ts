@@ -19,6 +19,9 @@ import { markVisit } from './mark-visit.ts'
 import type { Kiriman } from './protocol.ts'
 import { pickAnswers, type Read, textOf } from './read-kiriman.ts'
 import { recordTemuan } from './record-temuan.ts'
+import { passWish } from '../../core/perkara/pass-wish.ts'
+import { findMembers } from './find-known.ts'
+import { isSecret } from '../../platform/lib/form/protection-question.ts'
 
 /** A visit or an attempt: a step on each member's case, the family's own visit, then the facts that were seen. */
 export async function applyVisit(act: Act, row: KirimanRow, read: Read): Promise<Applied> {
@@ -27,6 +30,7 @@ export async function applyVisit(act: Act, row: KirimanRow, read: Read): Promise
   await sql`select pg_advisory_xact_lock(hashtext(${`kunjungan ${row.petugas_id}`}))`.execute(act.tx)
   const about = await findAbout(act, kiriman.sasaran)
   if (about === null) return { bagian: holdAll('sasaran') }
+  await passWishes(act, row, kiriman, about)
   const before = row.bagian.filter(({ sebab }) => sebab === null)
   const isOpen = (kunci: string) => !before.some((one) => one.kunci === kunci)
   const cases = about.cases.filter(({ perkara_id }) => isOpen(`perkara/${perkara_id}`))
@@ -42,6 +46,18 @@ export async function applyVisit(act: Act, row: KirimanRow, read: Read): Promise
   const tanda = await markVisit(act, kiriman, about)
   await recordTemuan(act, row, read, { about, lampiran: null })
   return { bagian: [...bagian, ...(await applyFacts(act, row, kiriman, about))], tanda }
+}
+
+/** A wish for secrecy waits for nothing else of the visit. Somebody whom the register does not know is held for a verifier. */
+async function passWishes(act: Act, row: KirimanRow, { anggota }: Kiriman, about: About): Promise<void> {
+  const asking = anggota.filter(isSecret)
+  if (asking.length === 0) return
+  const known = [...(await findMembers(act, [about.keluarga_id ?? []].flat())), ...about.cases]
+  for (const answers of asking) {
+    const individu_id = textOf(answers, 'individu_id')
+    if (individu_id !== undefined && known.some((one) => one.individu_id === individu_id))
+      await passWish(act, individu_id, row.terima_id, answers)
+  }
 }
 
 /** A second interview: its answers are compared with the visit's, and never become facts. */

@@ -1,5 +1,6 @@
 // The phone's bundle imports this file, so it imports nothing but plain data.
 import { JOBS_ON_CARD } from '../../core/penduduk/jobs-on-card.ts'
+import type { Cover } from '../../platform/lib/form/protection-question.ts'
 
 /** A visit, a second interview, the listing of a survey's area, or the list of a disaster. */
 export type Tujuan = 'kunjungan' | 'wawancara' | 'cacah' | 'bencana'
@@ -334,14 +335,43 @@ const ORANG: Blok = {
   ],
 }
 
-/** What new visits ask. */
-export const INSTRUMEN: Instrumen = {
+const FIRST: Instrumen = {
   versi: 1,
   blok: [RESULT, ANGGOTA, KRITERIA, RUMAH, ASET, FOTO, LETAK, KESIMPULAN, CACAH, TEMPAT, ORANG],
 }
 
+const COVERS: Readonly<Record<Cover, string>> = {
+  tidak: 'Tidak',
+  ya: 'Ya, juga anaknya dan yang ikut pindah',
+  sendiri: 'Ya, ia saja',
+}
+
+/** The question of every form about secrecy and a chosen name. */
+const PROTECTION: readonly Soal[] = [
+  {
+    ...oneOf('tersegel', 'Perlu dirahasiakan dari desa?', Object.entries(COVERS)),
+    petunjuk:
+      'Boleh kosong. Tanyakan hanya saat ia sendirian, tanpa menanyakan sebabnya. Bila ada kekerasan: SAPA 129.',
+  },
+  {
+    nama: 'nama_pilihan',
+    teks: 'Nama pilihan',
+    jenis: 'teks',
+    batas: [1, 100],
+    jika: { tersegel: ['ya', 'sendiri'] },
+  },
+]
+
+/** What new visits ask. */
+export const INSTRUMEN: Instrumen = {
+  versi: 2,
+  blok: FIRST.blok.map((blok) =>
+    blok.tiap_anggota ? { ...blok, soal: [...blok.soal, ...PROTECTION] } : blok,
+  ),
+}
+
 /** A released version is never changed or removed: phones still hold work that was answered by it. */
-const VERSIONS: readonly Instrumen[] = [INSTRUMEN]
+const VERSIONS: readonly Instrumen[] = [FIRST, INSTRUMEN]
 
 export function findInstrumen(versi: number): Instrumen | undefined {
   return VERSIONS.find((one) => one.versi === versi)

@@ -6,6 +6,7 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { openJob, sealJob } from '../../platform/keys/sealed-job.ts'
 import { saveTarget, type SmsTarget } from './sms-target.ts'
+import { releaseCase } from './withheld.ts'
 
 export const OFFER_JOB = 'kabar.telepon_usulan'
 
@@ -35,6 +36,8 @@ export async function takePhone(setara: ActDeps, sistem: Actor, isi: unknown): P
     const { rows } = await sql`
       select from perkara where individu_id = ${target.individu_id} and kode_kabkota = ${target.kode_kabkota}
         and akar_id <> ${perkara_id} and right(jalur, 6) = 'khusus' limit 1`.execute(act.tx)
-    if (rows.length === 0) await saveTarget(act, [target])
+    if (rows.length > 0) return
+    await saveTarget(act, [target])
+    await releaseCase(act, { ...target, perkara_id })
   })
 }

@@ -6,6 +6,7 @@ import { NEWS, SMS_ONLY } from './kabar-rules.ts'
 import { isOvertakenSql } from './overtaken.ts'
 import { FALLBACK, type KabarKey, recordOutcome } from './record-report.ts'
 import { CHOSE_WHATSAPP } from './sms-target.ts'
+import { IS_WITHHELD } from './withheld.ts'
 
 export const LETTER_JOB = 'kabar.surat'
 
@@ -28,8 +29,8 @@ interface Carriers {
 }
 
 /**
- * Job kabar.surat: a notice that can't go by SMS becomes a letter. There is no operator, the number has said STOP,
- * the operator has not taken it, or has never reported its delivery. News never becomes a letter.
+ * Job kabar.surat: a notice that can't go by SMS becomes a letter. There is no operator, the number has said STOP or
+ * must not hear of the case, the operator has not taken it, or has never reported its delivery. News never becomes a letter.
  */
 export async function sendLetters(setara: ActDeps, sistem: Actor, carriers: Carriers): Promise<void> {
   for (let turned = AT_ONCE; turned === AT_ONCE; )
@@ -75,7 +76,7 @@ async function turnSome({ tx, now }: Act, { hasSms, hasWhatsapp }: Carriers): Pr
     where p.kanal = 'sms' and p.status = 'antre' and p.kode <> all (${SMS_ONLY}::text[])
       and (k.waktu is null or k.waktu <= ${answered})
       and (not (${hasSms} or ${hasWhatsapp} and ${CHOSE_WHATSAPP})
-        or t.individu_id is null or k.percobaan >= ${SMS_TRIES} or p.created_at <= ${tooOld})
+        or t.individu_id is null or ${IS_WITHHELD} or k.percobaan >= ${SMS_TRIES} or p.created_at <= ${tooOld})
     limit ${AT_ONCE}`.execute(tx)
   if (rows.length === 0) return 0
   await sql`update kabar p set kanal = ${FALLBACK}

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { IS_PUBLIC_FORM, seesProtected } from '../../platform/db/protection.ts'
-import type { Tx } from '../../platform/db/transaction.ts'
+import { withoutLeavers } from './leavers.ts'
 import { findAkarBulk } from './merged-store.ts'
 import { admitSecondHolders, findHolders } from './second-holder.ts'
 
@@ -11,6 +11,8 @@ export interface NikClaim {
   individu_id: string
   kode_kabkota: string
 }
+
+type Session = Pick<Act, 'tx' | 'actor'>
 
 /** What `claimNikBulk` needs to know of a person. */
 export interface Claimant extends Omit<NikClaim, 'nik_bi'> {
@@ -23,7 +25,7 @@ export interface Claimant extends Omit<NikClaim, 'nik_bi'> {
  * in the order of their hashes, so that two imports can't deadlock.
  */
 export async function claimNikBulk(
-  act: Pick<Act, 'tx' | 'keystore'>,
+  act: Pick<Act, 'tx' | 'keystore' | 'actor'>,
   people: readonly Claimant[],
 ): Promise<Map<string, string>> {
   const hashed = people.map(({ nik, ...person }) => {
@@ -31,10 +33,10 @@ export async function claimNikBulk(
     return { claim: { ...person, nik_bi }, older }
   })
   // A claim under a replaced key counts until reindex.ts has moved it.
-  const taken = await findTaken(act.tx, hashed)
+  const taken = await findTaken(act, hashed)
   const free = hashed.filter(({ claim }) => !taken.has(claim.individu_id))
   const late = await claimHashes(
-    act.tx,
+    act,
     free.map(({ claim }) => claim),
   )
   return new Map([...taken, ...late])
@@ -42,12 +44,16 @@ export async function claimNikBulk(
 
 /** The people whose NIK somebody else has claimed under an earlier key → that person. */
 async function findTaken(
-  tx: Tx,
+  act: Session,
   hashed: readonly { claim: NikClaim; older: readonly Buffer[] }[],
 ): Promise<Map<string, string>> {
   const older = hashed.flatMap((one) => one.older)
   if (older.length === 0) return new Map()
-  const ownerOf = await findOwners(tx, older)
+  const ownerOf = await findOwners(
+    act,
+    older,
+    hashed.map(({ claim }) => claim),
+  )
   return new Map(
     hashed.flatMap(({ claim: { individu_id }, older: own }) => {
       const pemilik = own.flatMap((bi) => ownerOf.get(bi.toString('hex')) ?? [])[0]
@@ -56,31 +62,41 @@ async function findTaken(
   )
 }
 
-async function findOwners(tx: Tx, hashes: readonly Buffer[]): Promise<ReadonlyMap<string, string>> {
-  const { rows } = await sql<{ nik_bi: Buffer; individu_id: string }>`
-    select nik_bi, individu_id from nik_indeks where nik_bi = any(${hashes}::bytea[])
-      and not (segel = 2 and ${IS_PUBLIC_FORM})`.execute(tx)
-  return new Map(rows.map((row) => [row.nik_bi.toString('hex'), row.individu_id]))
+async function findOwners(
+  act: Session,
+  hashes: readonly Buffer[],
+  claims: readonly NikClaim[],
+): Promise<ReadonlyMap<string, string>> {
+  const { rows } = await sql<NikClaim>`
+    select nik_bi, individu_id, kode_kabkota from nik_indeks where nik_bi = any(${hashes}::bytea[])
+      and not (segel = 2 and ${IS_PUBLIC_FORM})`.execute(act.tx)
+  const owners = await withoutLeavers(
+    act,
+    rows,
+    claims.map(({ individu_id }) => individu_id),
+  )
+  return new Map(owners.map((row) => [row.nik_bi.toString('hex'), row.individu_id]))
 }
 
-async function claimHashes(tx: Tx, claims: readonly NikClaim[]): Promise<Map<string, string>> {
+async function claimHashes(act: Session, claims: readonly NikClaim[]): Promise<Map<string, string>> {
   if (claims.length === 0) return new Map()
   const firsts = new Map(claims.toReversed().map((claim) => [claim.nik_bi.toString('hex'), claim]))
   const sorted = [...firsts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, claim]) => claim)
-  const written = await insertRows(tx, 'nik_indeks', sorted, sql`do nothing`)
+  const written = await insertRows(act.tx, 'nik_indeks', sorted, sql`do nothing`)
   if (written === claims.length) return new Map()
   // This must be a separate statement: only then it sees what another transaction committed while the insert was
   // waiting.
   const ownerOf = await findOwners(
-    tx,
+    act,
     sorted.map(({ nik_bi }) => nik_bi),
+    claims,
   )
   const late = claims.flatMap(({ nik_bi, individu_id }) => {
     const pemilik = ownerOf.get(nik_bi.toString('hex'))
     return pemilik && pemilik !== individu_id ? [[individu_id, pemilik] as const] : []
   })
   const unseen = claims.filter(({ nik_bi }) => !ownerOf.has(nik_bi.toString('hex')))
-  return new Map([...late, ...(await admitSecondHolders({ tx }, unseen))])
+  return new Map([...late, ...(await admitSecondHolders(act, unseen))])
 }
 
 /**
@@ -124,9 +140,10 @@ export async function findClaims(act: Act, hashes: readonly Buffer[]): Promise<N
   const { rows } = await sql<NikClaim>`select nik_bi, individu_id, kode_kabkota from nik_indeks
     where nik_bi = any(${hashes}::bytea[])`.execute(act.tx)
   if (seesProtected(act.actor)) return rows
-  const claimed = new Set(rows.map(({ nik_bi }) => nik_bi.toString('hex')))
+  const seen = await withoutLeavers(act, rows)
+  const claimed = new Set(seen.map(({ nik_bi }) => nik_bi.toString('hex')))
   const unclaimed = hashes.filter((hash) => !claimed.has(hash.toString('hex')))
-  return [...(await findHolders(act, unclaimed)), ...rows]
+  return [...(await findHolders(act, unclaimed)), ...seen]
 }
 
 /** Like `findNikOwners`, but if the owner's record was merged into another, returns the other one. */

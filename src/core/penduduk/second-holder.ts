@@ -8,7 +8,7 @@ import type { NikClaim } from './nik-store.ts'
 
 // An outside role does not see the claim of a protected person to her NIK, and must not learn that it is taken. So a
 // record that such a role gives that NIK is stored without a claim, and counts as the NIK's owner for outside roles.
-// The same holds for a public form.
+// The same holds for a public form, and in a village for those who have moved away from it (leavers.ts).
 
 /** Job for records that have the NIK of somebody whom their maker can't see. */
 export const SECOND_HOLDER_JOB = 'pemadanan.nik_dilindungi'

@@ -8,6 +8,11 @@ import type { ImporRun } from './store/impor-run.ts'
 import type { Impor } from './store/impor-store.ts'
 import { openResult } from './result-store.ts'
 import { barisReader } from './read/row.ts'
+import { isSecret, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
+import { type ExtraColumns, readExtraColumns } from './read/extra-columns.ts'
+import { coverChild, findCovering, readWish } from './read/wish.ts'
+import type { Refusal } from './read/refusal.ts'
+import { say } from '../../platform/lib/language.ts'
 
 /** One kind of finding as text, with the first records that have it and the text that was read. */
 export interface FindingGroup extends CatalogueError {
@@ -19,6 +24,7 @@ export interface FindingGroup extends CatalogueError {
 
 /** The current content of a record: corrected, or as in the file. */
 export interface RowNow {
+  wish: ProtectionWish
   header: Header
   cells: readonly string[]
   galat: readonly Galat[]
@@ -66,6 +72,12 @@ export function isUnstored(kode: Kode): boolean {
   return UNSTORED.includes(kode)
 }
 
+/** A secret row that is stored has a hidden case: correcting the row would make a second one. */
+export function refuseSecret({ wish, galat }: RowNow): Pick<Refusal, 'kolom' | 'pesan'> | null {
+  if (!isSecret(wish) || galat.some(({ kode }) => isUnstored(kode))) return null
+  return { pesan: say('lihat_lindung.baris_rahasia') }
+}
+
 /** One record of a finished import; undefined when it does not exist. */
 export async function readRow(run: ImporRun, impor: Impor, baris: number): Promise<RowNow | undefined> {
   return (await readRows(run, impor, new Set([baris]))).get(baris)
@@ -97,16 +109,20 @@ async function readFile(
   const masks = await masksOf(Math.min(...wanted), Math.max(...wanted))
   const rows = new Map<number, RowNow>()
   let header: Header | null = null
+  let extra: ExtraColumns = new Map()
+  const cards = await findCovering(records)
   let context: FindingContext | null = null
   for await (const batch of records()) {
     for (const { baris, cells } of batch) {
       if (!header || !context) {
         header = readHeader(cells)
+        extra = readExtraColumns(cells)
         context = header && { places: placeColumns(cells, header), tujuan: impor.tujuan, wilayah }
       } else if (wanted.has(baris)) {
         const read = barisReader(header, impor.kamus, Number(impor.tanggal.slice(0, 4)))(cells)
         const galat = describeFinding(masks.get(baris) ?? 0, read, cells, context)
-        rows.set(baris, { header, cells, galat, kali: 0 })
+        const wish = coverChild({ read, wish: readWish(cells, extra) }, cards, impor.tanggal)
+        rows.set(baris, { header, cells, galat, kali: 0, wish })
       }
     }
     if ((batch.at(-1)?.baris ?? 0) >= Math.max(...wanted)) break

@@ -4,6 +4,11 @@ import { COLUMNS, type Column } from './read/header.ts'
 import type { ImporDeps } from './store/impor-run.ts'
 import type { Impor } from './store/impor-store.ts'
 import { runImpor } from './run-impor.ts'
+import {
+  hasWish,
+  PROTECTION_NAMES,
+  type ProtectionWish,
+} from '../../platform/lib/form/protection-question.ts'
 
 /** The corrected cells, as they were typed on the page. */
 export interface MendedRow {
@@ -11,6 +16,8 @@ export interface MendedRow {
   /** Number of earlier corrections. It makes a repeated submit idempotent. */
   kali: number
   cells: Readonly<Partial<Record<Column, string>>>
+  /** What the row asked for in its file. */
+  wish?: ProtectionWish
 }
 
 /**
@@ -18,12 +25,17 @@ export interface MendedRow {
  * becomes a second proposal. Returns the finished import.
  */
 export function mendRow(deps: ImporDeps, actor: Actor, impor: Impor, row: MendedRow): Promise<Impor> {
-  const { baris, kali, cells } = row
+  const { baris, kali, cells, wish = {} } = row
+  const asked = hasWish(wish) ? PROTECTION_NAMES : []
   const { impor_id: mengganti_id, nama_berkas, kamus } = impor
   // the import ignores this extra column; it makes each correction a different file
   const lines = [
-    [...COLUMNS, 'perbaikan'],
-    [...COLUMNS.map((kolom) => cells[kolom] ?? ''), `${mengganti_id}/${baris}/${kali}`],
+    [...COLUMNS, ...asked, 'perbaikan'],
+    [
+      ...COLUMNS.map((kolom) => cells[kolom] ?? ''),
+      ...asked.map((kolom) => wish[kolom] ?? ''),
+      `${mengganti_id}/${baris}/${kali}`,
+    ],
   ]
   return runImpor(deps, actor, {
     ...{ nama_berkas, kamus, mengganti: { mengganti_id, mengganti_baris: baris } },

@@ -11,6 +11,8 @@ import { openAllRecords, withoutErased } from './read/open-file.ts'
 import type { ResultInput } from './result.ts'
 import { berkasOf, fileOf, idRange, idsOf, MOST_ROWS } from './store/row-ids.ts'
 import { openKept } from './run-impor.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
+import { withoutSecret } from './read/wish.ts'
 
 /** Everybody whose name is in the file reads that it was opened. */
 const PURPOSE: Keperluan = 'berkas'
@@ -31,7 +33,11 @@ export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInp
     }),
   )
   if (tujuan === 'register') await run.act((act) => noteForPeople(act, impor))
-  const withErased = await openAllRecords(await openKept(run, impor), { ...impor, wilayah: run.wilayah })
+  const all = await openAllRecords(await openKept(run, impor), { ...impor, wilayah: run.wilayah })
+  const readsAll = await run.act(
+    async ({ actor }) => seesProtected(actor) || actor.petugas_id === impor.petugas_id,
+  )
+  const withErased = readsAll ? all : withoutSecret(all)
   const perkaraOf = await run.act((act) => findPerkara(act, impor))
   return {
     records: withoutErased(withErased),

@@ -13,6 +13,7 @@ import type { Progress } from './run-impor.ts'
 import { storeDesil } from './register/store-desil.ts'
 import { storePeople } from './register/store-people.ts'
 import { storeBatch } from './store/store-batch.ts'
+import { withWishes } from './read/wish.ts'
 
 const LANES = 2
 const TRIES = 5
@@ -78,9 +79,10 @@ async function storeAfter(
       await run.act(async (act) => {
         const masks = await findMasks(act, impor, first + 1, last)
         const rows = list.map((unmasked) => ({ ...unmasked, mask: masks.get(unmasked.baris) ?? 0 }))
-        const due = rows.flatMap((row): RowToStore[] =>
+        const read = rows.flatMap((row): RowToStore[] =>
           row.mask & skipped ? [] : [{ ...row, fakta: individuOf(row, header, impor.tanggal) }],
         )
+        const due = withWishes(read, extra, impor.tanggal)
         const made = await findEarlier(act, impor, first + 1, last)
         const context = { impor, header, extra, taken, mended, earlier: pairRows(due, made) }
         const { free, taken: waiting } = splitTaken(due, keysOf, isTaken)

@@ -12,6 +12,8 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, KodeDesa, Uuid } from '../../core/perkara/fields.ts'
 import { proposeIndividu, type UsulIndividu } from '../usulan/propose-individu.ts'
 import { submitPendataan } from '../usulan/submit-pendataan.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
+import { isSecret } from '../../platform/lib/form/protection-question.ts'
 
 /** A tent, a family, a page of the paper list (print-sheet.ts). */
 export const MOST_PEOPLE = 12
@@ -23,6 +25,7 @@ const Orang = Type.Object({
   keterangan: Type.Optional(Type.String({ maxLength: 200 })),
   /** Of the same family as whoever stands before them in the list. */
   satu_keluarga: Type.Optional(Type.Boolean()),
+  ...PROTECTION_FIELDS,
 })
 
 /**
@@ -50,15 +53,22 @@ export const addPeople = defineOfficeAct('pendataan', 'addPeople', {
     const kode_kabkota = kode_desa.slice(0, 4)
     await requireOpen(act, kejadian_id, kode_kabkota)
     const idOf = (n: number) => uuidFrom(peristiwa_id, String(n))
-    const list = orang.map((one, n) =>
-      usulOf(act, one, {
+    const firsts = orang.map((_, n) =>
+      orang.findLastIndex((other, at) => at === 0 || (at <= n && !other.satu_keluarga)),
+    )
+    const list = orang.map((one, n) => {
+      const family = orang.filter((_, at) => firsts[at] === firsts[n])
+      const tersegel = isSecret(one) || family.some((other) => other.tersegel === 'ya')
+      return usulOf(act, one, {
         id: idOf(n),
-        familyOf: idOf(orang.findLastIndex((other, at) => at === 0 || (at <= n && !other.satu_keluarga))),
+        familyOf: idOf(firsts[n] ?? n),
         kejadian_id,
         kode_desa,
-        tempat_sekarang,
-      }),
-    )
+        // a member who is not covered must not lead to her tent
+        tempat_sekarang: tersegel || !family.some(isSecret) ? tempat_sekarang : undefined,
+        tersegel,
+      })
+    })
     const receipts = await proposeIndividu(act, list, submitPendataan)
     await insertRows(
       act.tx,
@@ -88,12 +98,13 @@ interface Place {
   kejadian_id: string
   kode_desa: string
   tempat_sekarang: string | undefined
+  tersegel: boolean
 }
 
 function usulOf(
   { now }: Act,
-  { nama_lengkap, jenis_kelamin, umur, keterangan }: Static<typeof Orang>,
-  { id, familyOf, kejadian_id, kode_desa, tempat_sekarang = '' }: Place,
+  { nama_lengkap, jenis_kelamin, umur, keterangan, nama_pilihan }: Static<typeof Orang>,
+  { id, familyOf, kejadian_id, kode_desa, tempat_sekarang = '', tersegel }: Place,
 ): UsulIndividu {
   const year = Number(dateOf(now).slice(0, 4))
   const tanggal_lahir = umur === undefined ? null : `${year - umur}-01-01`
@@ -104,6 +115,7 @@ function usulOf(
     nama_ibu_kandung: null,
     jenis_kelamin,
     telepon: null,
+    ...(nama_pilihan && { nama_pilihan }),
   }
   const alamat = tempat_sekarang.trim() || null
   return {
@@ -127,7 +139,7 @@ function usulOf(
         presisi_tanggal: 'perkiraan',
       },
     },
-    ...{ no_kk: null, kriteria: tickedKriteria([]), tersegel: false, bukti: ['belum_ada'], kenal: 'semua' },
+    ...{ no_kk: null, kriteria: tickedKriteria([]), tersegel, bukti: ['belum_ada'], kenal: 'semua' },
     ...{ nomor: null, pernyataan: keterangan?.trim() || null },
   }
 }

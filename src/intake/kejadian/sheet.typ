@@ -15,15 +15,15 @@
 #show table.cell.where(y: 0): set text(weight: "bold")
 
 = #isi.nama
-Nama saja cukup. Tanpa NIK, KTP, atau surat pun diterima. Gratis. Tulis satu keluarga berurutan, dan satukan dengan kurung.
+Nama saja cukup. Tanpa NIK, KTP, atau surat pun diterima. Gratis. Tulis satu keluarga berurutan, dan satukan dengan kurung. Lembar dengan nama rahasia diserahkan ke Dinas Sosial, jangan ke kantor desa.
 
 Desa: #garis(6.5cm) #h(0.8em) Tempat sekarang, misalnya tenda atau sekolah: #garis(1fr)
 
 #table(
-  columns: (auto, 1fr, auto, 2cm, 7cm),
-  align: (right + horizon, left, center + horizon, center, left),
-  table.header([No.], [Nama], [L / P], [Umur], [Yang perlu diketahui petugas]),
-  ..range(isi.baris).map(n => (str(n + 1), v(1.35em), [#kotak L #h(0.3em) #kotak P], [], [])).flatten(),
+  columns: (auto, 1fr, auto, 2cm, 6cm, auto),
+  align: (right + horizon, left, center + horizon, center, left, center + horizon),
+  table.header([No.], [Nama], [L / P], [Umur], [Yang perlu diketahui petugas], [Rahasiakan?]),
+  ..range(isi.baris).map(n => (str(n + 1), v(1.35em), [#kotak L #h(0.3em) #kotak P], [], [], [#kotak keluarga #h(0.3em) #kotak ia saja])).flatten(),
 )
 
 Ditulis oleh: #garis(6cm) #h(0.8em) Hari dan jam: #garis(5cm) #h(1fr) Catat di *#isi.alamat*

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { offerPhone } from '../../core/kabar/offer-phone.ts'
-import { saveTarget, type SmsTarget, stopOtherTarget } from '../../core/kabar/sms-target.ts'
+import { saveTarget, type SmsTarget } from '../../core/kabar/sms-target.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { type NewCatatan, recordCatatan } from '../../core/perkara/catatan.ts'
@@ -15,6 +15,7 @@ import { usulan } from './steps.ts'
 import { submitUsulan } from './submit-usulan.ts'
 import { noteWish } from '../../core/perkara/protection-wish.ts'
 import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
+import { withholdCase } from '../../core/kabar/withheld.ts'
 
 type Submitted = Parameters<typeof submitUsulan.take>[1][number]
 
@@ -101,10 +102,10 @@ async function proposeFirst(
     for (const one of placed.filter(({ isNew }) => !isNew))
       for (const target of targetOf(one)) await offerPhone(act, one.perkara_id, target)
   // whoever proposed them before must hear nothing by SMS of a case on the special path
-  for (const { individu_id, nomor = null } of placed.filter(
+  for (const { perkara_id, individu_id, nomor = null } of placed.filter(
     (one) => !one.isNew && (one.tersegel || one.jalur === 'khusus'),
   ))
-    await stopOtherTarget(act, individu_id, nomor)
+    await withholdCase(act, { perkara_id, individu_id, nomor })
   await referUsulan(
     act,
     placed.filter(({ fakta }) => fakta.nik === null),
@@ -118,6 +119,8 @@ async function proposeFirst(
 
 /** A form that has found a protected person is on the special path, also when she forgot to ask for it. */
 function pathOf({ actor }: Act, { isSealed, tersegel, jalur }: Placed): Placed['jalur'] {
+  // the list of a disaster keeps its speed; it passes no village, and whoever asks for secrecy gets a sealed record
+  if (jalur === 'kemensos') return jalur
   return tersegel || (isSealed && actor.petugas_id === null) ? 'khusus' : jalur
 }
 

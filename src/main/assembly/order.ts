@@ -11,6 +11,7 @@ export const KIND_ORDER: readonly string[] = [
 /** Menu entries, as the home page lists their waiting work. Each is named by its path after /petugas/. */
 // biome-ignore format: related pages share a line
 export const MENU_ORDER: readonly string[] = [
+  'individu#nik-dilindungi',
   'bulan', 'kantor', 'pengakuan', 'permintaan', 'penetapan#halaman', 'musyawarah#halaman',
   'luar', 'kabar',
   'temuan_bukaan', 'kiriman', 'kematian', 'desil#halaman', 'perbaiki', 'bukaan#halaman',

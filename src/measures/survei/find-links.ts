@@ -26,16 +26,17 @@ type Member = Identity['anggota'][number]
 /**
  * For each family, the records that certainly are its members: by NIK or family card together with a name or birth date,
  * else by village, name and birth date. A NIK is also followed to other regencies and to sealed people, so show nobody
- * the result.
+ * the result. `tersembunyi`: in a register without sealed people nobody would have been found.
  */
 export async function findLinks(
   act: Act,
   kode_kabkota: string,
   families: readonly { kode_desa: string; identity: Identity | null }[],
-): Promise<{ tautan: string[]; wilayah_lain: string[] }[]> {
+): Promise<{ tautan: string[]; wilayah_lain: string[]; tersembunyi: boolean }[]> {
   const identities = families.flatMap(({ identity }) => identity ?? [])
   const members = identities.flatMap(({ anggota }) => anggota)
   const byNik = await withProtected(act, () => findByNik(act, members))
+  const shownByNik = await findByNik(act, members)
   const cards = await findKeluargaByNoKkBulk(
     act,
     identities.flatMap(({ no_kk }) => no_kk ?? []),
@@ -51,17 +52,24 @@ export async function findLinks(
   const byName = Map.groupBy(named, (one) => `${one.kode_desa}/${one.nama_norm}/${one.tanggal_lahir}`)
   return families.map(({ kode_desa, identity }) => {
     const ofCard = byCard.get(cards.get(identity?.no_kk ?? '') ?? '') ?? []
-    const found = (identity?.anggota ?? []).flatMap((member) => {
-      const owner = byNik.get(member.nik ?? '')
-      if (owner && agrees(member, owner)) return [owner]
-      const onCard = ofCard.find((one) => agrees(member, one))
-      if (onCard) return [onCard]
-      const same = byName.get(`${kode_desa}/${normOf(member)}/${member.tanggal_lahir}`) ?? []
-      return same.length === 1 && member.tanggal_lahir !== null ? same : []
-    })
+    const findWith = (owners: typeof byNik) =>
+      (identity?.anggota ?? []).flatMap((member) => {
+        const owner = owners.get(member.nik ?? '')
+        if (owner && agrees(member, owner)) return [owner]
+        const onCard = ofCard.find((one) => agrees(member, one))
+        if (onCard) return [onCard]
+        const same = byName.get(`${kode_desa}/${normOf(member)}/${member.tanggal_lahir}`) ?? []
+        return same.length === 1 && member.tanggal_lahir !== null ? same : []
+      })
+    const found = findWith(byNik)
+    const tersembunyi = found.length > 0 && findWith(shownByNik).length === 0
     const regencies = new Set(found.map((one) => one.kode_desa.slice(0, 4)))
     regencies.delete(kode_kabkota)
-    return { tautan: [...new Set(found.map((one) => one.individu_id))], wilayah_lain: [...regencies] }
+    return {
+      tautan: [...new Set(found.map((one) => one.individu_id))],
+      wilayah_lain: [...regencies],
+      tersembunyi,
+    }
   })
 }
 

@@ -150,7 +150,7 @@ function lookInterviews({ survei, drawn }: Progress): Section {
 function lookLinks({ survei, drawn }: Progress, act: Act): Section {
   const answered = drawn.filter(({ answer }) => answer?.hasil === 'selesai')
   if (answered.length === 0) return stepOf('4. Tautan ke register', ['Belum ada wawancara yang selesai.'])
-  const linked = answered.filter(({ answer }) => answer?.tautan.length).length
+  const linked = answered.filter(({ answer }) => answer?.isFound).length
   const refused = answered.filter(({ answer }) => !answer?.isi_enc).length
   const waiting = answered.filter(needsReview).length
   const own = answered.filter((one) => waitsFor(act, one)).length

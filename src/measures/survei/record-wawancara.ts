@@ -157,7 +157,7 @@ async function storeAnswers(
     const key = keys.get(cacah_id)
     const cell = cellOf('survei_jawaban', cacah_id)
     const isi_enc = key && identity ? act.keystore.encryptField(key, cell, JSON.stringify(identity)) : null
-    const { tautan = [], wilayah_lain = [] } = links[at] ?? {}
+    const { tautan = [], wilayah_lain = [], tersembunyi = false } = links[at] ?? {}
     const urutan = (answer?.urutan ?? 0) + 1
     return {
       cacah_id,
@@ -169,6 +169,7 @@ async function storeAnswers(
       isi_enc,
       tautan,
       wilayah_lain,
+      tersembunyi,
       kode_kabkota,
     }
   })

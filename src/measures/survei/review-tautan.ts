@@ -100,9 +100,7 @@ const ERASED: Identity = { no_kk: null, anggota: [] }
 
 /** It agreed to the link, nobody of it was found for certain, and fewer than two people have looked. */
 export function needsReview({ answer, reviews }: Drawn): boolean {
-  return (
-    answer !== null && answer.isi_enc !== null && answer.tautan.length === 0 && reviews.length < REVIEWERS
-  )
+  return answer !== null && answer.isi_enc !== null && !answer.isFound && reviews.length < REVIEWERS
 }
 
 export function waitsFor({ actor }: Pick<Act, 'actor'>, family: Drawn): boolean {

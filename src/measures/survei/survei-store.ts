@@ -27,6 +27,8 @@ export interface StoredAnswer {
   isi_enc: Buffer | null
   tautan: readonly string[]
   wilayah_lain: readonly string[]
+  /** Researchers are told that somebody of the family was found. A link to protected people counts only in the results. */
+  isFound: boolean
 }
 
 export interface Review {
@@ -117,7 +119,8 @@ export async function listBlok({ tx }: Act, { survei_id, kode_kabkota }: Survei)
 export async function listDrawn({ tx }: Act, survei: Survei, areas: readonly StoredBlok[]): Promise<Drawn[]> {
   const own = sql`survei_id = ${survei.survei_id} and kode_kabkota = ${survei.kode_kabkota}`
   const answers = await sql<StoredAnswer & { cacah_id: string }>`
-    select distinct on (cacah_id) cacah_id, urutan, hasil, miskin, isi_enc, tautan::text[], wilayah_lain
+    select distinct on (cacah_id) cacah_id, urutan, hasil, miskin, isi_enc, tautan::text[], wilayah_lain,
+      cardinality(tautan) > 0 and not tersembunyi as "isFound"
     from survei_jawaban where ${own} order by cacah_id, urutan desc`.execute(tx)
   const judged = await sql<Review & { cacah_id: string; urutan: number }>`
     select cacah_id, urutan, putusan, individu_id, petugas_id from survei_telaah where ${own}`.execute(tx)

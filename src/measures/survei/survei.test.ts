@@ -161,12 +161,12 @@ test('answers with a faulty cell, a substitute or a name without consent are ref
 test('two people review what was not found, and see no sealed person, no other regency and no aid', async () => {
   const page = await read('ayu', `/petugas/survei/${survei_id}/telaah`)
   const asked = [...page.matchAll(/Blok 1, nomor (\d+)/g)].map(([, nomor]) => nomor)
-  assert.deepEqual(asked, ['5', '6', '14'])
+  assert.deepEqual(asked, ['1', '5', '6', '14'], 'a sealed person’s family reads as not found')
   assert.ok(page.includes(siti) && page.includes(ujang))
-  assert.doesNotMatch(page, /Qomariyah|Darsih/)
-  const unknown = ordinary
-    .filter((one) => !one.isKnown)
-    .map(({ blok, nomor }) => ({ blok, nomor, tautan: 'tidak_ada' }))
+  assert.doesNotMatch(page, new RegExp(`${sealed}|Darsih`))
+  const unknown = [{ blok: 1, nomor: 1 }, ...ordinary.filter((one) => !one.isKnown)].map(
+    ({ blok, nomor }) => ({ blok, nomor, tautan: 'tidak_ada' }),
+  )
   const judged = (sixth: string) => ({
     telaah_tautan: [{ blok: 1, nomor: 5, tautan: siti }, { blok: 1, nomor: 6, tautan: sixth }, ...unknown],
   })

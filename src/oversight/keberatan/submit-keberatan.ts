@@ -19,7 +19,7 @@ import { keberatan } from './steps.ts'
 import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { isSecret } from '../../platform/lib/form/protection-question.ts'
-import { stopOtherTarget } from '../../core/kabar/sms-target.ts'
+import { withholdCase } from '../../core/kabar/withheld.ts'
 
 /** Programmes about which a month decides. */
 const DECIDED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
@@ -84,8 +84,8 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
       await insertRows(act.tx, 'keberatan', [row])
       const wishes = noteWish(perkara, input)
       if (wishes.length > 0) await recordCatatan(act, keberatan, wishes)
-      // the register may have the telephone of whom she hides from
-      if (isSecret(input)) await stopOtherTarget(act, subjectOf(keberatan, perkara), null)
+      if (isSecret(input))
+        await withholdCase(act, { perkara_id, individu_id: subjectOf(keberatan, perkara), nomor: null })
     }
   },
 })

@@ -768,6 +768,7 @@ export const COLUMNS = {
     perkara_id: 'uuid',
     kejadian_id: 'uuid',
     kode_kabkota: 'text',
+    segel: 'smallint',
   },
   kelayakan: {
     perkara_id: 'uuid',
@@ -2340,6 +2341,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     whatsapp_bi: 'bytea',
     segel: 'smallint',
+    tanpa_perkara: 'uuid[]',
   },
   surat_periksa: {
     surat_id: 'uuid',
@@ -2396,6 +2398,7 @@ export const COLUMNS = {
     tautan: 'uuid[]',
     wilayah_lain: 'text[]',
     kode_kabkota: 'text',
+    tersembunyi: 'boolean',
   },
   survei_kerangka: {
     survei_id: 'uuid',

@@ -832,6 +832,7 @@ export interface KejadianOrang {
   perkara_id: string
   kejadian_id: string
   kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Kelayakan {
@@ -2539,6 +2540,7 @@ export interface SmsTujuan {
   kode_kabkota: string
   whatsapp_bi: Buffer | null
   segel: Generated<number>
+  tanpa_perkara: Generated<string[]>
 }
 
 export interface SuratPeriksa {
@@ -2601,6 +2603,7 @@ export interface SurveiJawaban {
   tautan: string[]
   wilayah_lain: string[]
   kode_kabkota: string
+  tersembunyi: Generated<boolean>
 }
 
 export interface SurveiKerangka {

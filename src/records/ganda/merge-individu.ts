@@ -12,9 +12,11 @@ import { lockPasangan, type Pasangan } from './pasangan-store.ts'
 import { PERAN_TELAAH, pickTujuan } from './telaah.ts'
 import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah-store.ts'
 import { findChildren } from '../../core/penduduk/find-children.ts'
-import { endHandedPins, protectPeople } from '../individu/protect-people.ts'
+import { endHandedPins } from '../individu/handed-pins.ts'
+import { protectPeople } from '../individu/protect-people.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
+import { stopWithheld } from '../../core/kabar/withheld.ts'
 
 /**
  * Merges two records that two officers have judged to be one person: one record gets a pointer to the other, and
@@ -54,6 +56,7 @@ async function hideOther(act: Act, { orang: [a, b], kode_kabkota }: Pasangan, pe
   const { individu_id } = a.protection_level === 'biasa' ? a : b
   // they would lead to her; undoing the merge leaves them sealed, for an officer to decide
   const children = await findChildren(act, { records: [individu_id], kode_kabkota }, dateOf(act.now))
+  await stopWithheld(act, [individu_id, ...children])
   await protectPeople(act, children, { perlindungan_id, diminta_oleh: 'petugas' })
   await endHandedPins(act, { records: [individu_id], kode_kabkota })
   return { ikut_tersegel: individu_id, versi_tersegel: await setTersegel(act, individu_id, 'tersegel') }

@@ -4,7 +4,7 @@ import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { anomaliOf } from '../../intake/usulan/record-nik-elsewhere.ts'
+import { anomaliOf, enqueueKlaim } from '../../intake/usulan/record-nik-elsewhere.ts'
 import type { GandaDeps } from './find-ganda.ts'
 import { putPasangan } from './pasangan-store.ts'
 import { type Both, weighPasangan } from './weigh-pasangan.ts'
@@ -16,11 +16,13 @@ interface Holder {
   kode_kabkota: string
   pemilik_id: string
   kode_kabkota_pemilik: string
+  /** The owner is not protected, but has moved away from the record's village. */
+  hasMoved: boolean
 }
 
 /**
  * Job pemadanan.nik_dilindungi: an outside role or a public form gave these records the NIK of a protected person. Their
- * proposals get a mark that only the case team reads. In her regency the two records also go to the verifiers as a pair.
+ * open requests get a mark that only the case team reads. In her regency the two records also go to the verifiers as a pair.
  */
 export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unknown): Promise<void> {
   const ids = Value.Parse(Holders, isi).individu.split(',')
@@ -31,6 +33,11 @@ export async function pairSecondHolders(deps: GandaDeps, sistem: Actor, isi: unk
       if (near.length > 0)
         await putPasangan(act, await weighPasangan(act, deps.openModel(), near.map(pairOf)))
       await markCases(act, kabkota, own)
+      const back = own.filter(({ hasMoved }) => hasMoved)
+      await enqueueKlaim(
+        act,
+        back.map(({ individu_id }) => individu_id),
+      )
     })
 }
 
@@ -39,8 +46,13 @@ async function findOwners({ tx }: Act, ids: readonly string[]): Promise<Holder[]
   const { rows } = await sql<{ individu_id: string; kode_kabkota: string; nik_bi: Buffer }>`
     select individu_id, kode_kabkota, nik_bi from individu
     where individu_id = any (${ids}::uuid[]) and nik_bi is not null`.execute(tx)
-  const { rows: claims } = await sql<{ individu_id: string; kode_kabkota: string; nik_bi: Buffer }>`
-    select individu_id, kode_kabkota, nik_bi from nik_indeks
+  const { rows: claims } = await sql<{
+    individu_id: string
+    kode_kabkota: string
+    nik_bi: Buffer
+    segel: number
+  }>`
+    select individu_id, kode_kabkota, nik_bi, segel from nik_indeks
     where nik_bi = any (${rows.map(({ nik_bi }) => nik_bi)}::bytea[])`.execute(tx)
   const ownerOf = new Map(claims.map((claim) => [claim.nik_bi.toString('hex'), claim]))
   return rows.flatMap(({ individu_id, kode_kabkota, nik_bi }) => {
@@ -51,6 +63,7 @@ async function findOwners({ tx }: Act, ids: readonly string[]): Promise<Holder[]
       kode_kabkota,
       pemilik_id: owner.individu_id,
       kode_kabkota_pemilik: owner.kode_kabkota,
+      hasMoved: owner.segel !== FOR_TEAM && owner.kode_kabkota !== kode_kabkota,
     }
   })
 }
@@ -67,7 +80,9 @@ async function markCases(act: Act, kode_kabkota: string, holders: readonly Holde
   const { rows } = await sql<{ perkara_id: string; kode_kabkota: string }>`
     select perkara_id, kode_kabkota from perkara
     where individu_id = any (${holders.map(({ individu_id }) => individu_id)}::uuid[])
-      and kode_kabkota = ${kode_kabkota} and jenis = 'usulan' and tenggat is not null`.execute(act.tx)
+      and kode_kabkota = ${kode_kabkota} and jenis in ('usulan', 'pbi') and tenggat is not null`.execute(
+    act.tx,
+  )
   const marks = rows.map((row) => ({ ...anomaliOf(row), segel: FOR_TEAM }))
   await insertRows(act.tx, 'anomali', marks, sql`do nothing`)
 }

@@ -43,6 +43,7 @@ import { runUnranked } from './unranked-store.ts'
 import { KEMATIAN_SECTION } from './waiting-kematian.ts'
 import { chooseCovered } from './covered.ts'
 import { MEND_JOB, mendProtection } from './mend-protection.ts'
+import { EXPOSED_SECTION } from './exposed-records.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
   await deleteOldFoto(deps, sistem)
@@ -97,6 +98,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     program_bantuan: chooseProgram,
   },
   menu: [
+    EXPOSED_SECTION,
     ...UNRANKED_SECTIONS,
     KEMATIAN_SECTION,
     {
@@ -140,7 +142,8 @@ export const feature: Feature<unknown, { alamat: string }> = {
       run: () => finishErasures(deps, sistem),
     },
     [MEND_JOB]: {
-      about: 'Hides the rows of protected people that an earlier version has stored.',
+      about:
+        'Hides the rows of protected people that an earlier version has stored, and ends PINs that others may know.',
       cron: '55 17 * * *',
       atStart: true,
       run: () => mendProtection(deps, sistem),

@@ -7,6 +7,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import { lookPindah } from './look-pindah.ts'
+import { lookExposed } from './exposed-records.ts'
 
 /** Neither list can be paged or filtered: nobody browses the register. */
 const MOST = 10
@@ -26,7 +27,7 @@ interface Listed {
 
 /** The people with whom this officer is likely to go on, and the moves between regencies that wait. */
 export async function lookIndividu(act: Act): Promise<Look> {
-  const moves = await lookPindah(act)
+  const moves = [...(await lookExposed(act)), ...(await lookPindah(act))]
   if (!PERAN_CARI.includes(act.actor.peran)) return { sections: moves }
   const opened: Section = {
     title: 'Yang Anda buka sejak kemarin',

@@ -6,6 +6,7 @@ import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { findWish } from '../../core/perkara/protection-wish.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { SEALERS } from './protect-people.ts'
+import { findExposed, linkToSeal } from './exposed-records.ts'
 
 /**
  * For the page of any case: what was asked about secrecy and a chosen name, and the way to grant it. On the special path
@@ -26,15 +27,12 @@ export async function lookProtection(
     rows.push([say('tersegel'), say(`tersegel.${tersegel === 'ya' ? 'ya' : 'sendiri'}`)])
   if (nama_pilihan) rows.push([say('nama_pilihan'), nama_pilihan])
   if (isOffered) rows.push([say('label.selanjutnya'), say('lihat_lindung.masih_tampak')])
+  const isExposed = !isSealed && (await findExposed(act, perkara.perkara_id)).length > 0
+  if (isExposed) rows.push([say('lihat_lindung.terbuka'), say('lihat_lindung.hubungi')])
   if (rows.length === 0) return { sections: [] }
-  const next = {
-    href: `/petugas/individu/sealIndividu?individu_id=${individu_id}`,
-    text: say('sealIndividu'),
-  }
+  const next = (isOffered || isExposed) && individu_id !== null && linkToSeal(individu_id)
   return {
-    sections: [
-      { title: say('lihat_lindung.judul'), rows, ...(isOffered && individu_id !== null && { next }) },
-    ],
+    sections: [{ title: say('lihat_lindung.judul'), rows, ...(next && { next }) }],
     values: { ...(tersegel && { tersegel }), ...(nama_pilihan && { nama_pilihan }) },
   }
 }

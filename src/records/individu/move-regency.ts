@@ -6,7 +6,6 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { createSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findIndividuByNik } from '../../core/penduduk/nik-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Kata, KodeDesa, KodeKabkota, Tanggal, Uuid } from '../../core/perkara/fields.ts'
@@ -145,11 +144,6 @@ export const withdrawPindah = defineOfficeAct('individu', 'withdrawPindah', {
     await enqueue(act.tx, { nama: PINDAH_JOB, isi: { ditarik: pindah_id }, key: `tarik ${pindah_id}` })
   },
 })
-
-/** The id that a record, or `keluarga`, gets in the regency to which it moves. */
-export function arrivedIdOf(pindah_id: string, id: string): string {
-  return uuidFrom('pindah', pindah_id, id)
-}
 
 /** The regencies in which somebody can answer a move. */
 export async function findAnswering({ tx }: Act): Promise<string[]> {

@@ -1,15 +1,16 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { isSecret, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
+import { hasWish, isSecret, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { PROTECTION } from '../../core/perkara/catatan.ts'
 import { findChildren } from '../../core/penduduk/find-children.ts'
-import type { Person } from './open-person.ts'
+import { findPerson, type Person } from './open-person.ts'
 import { protectPeople, SEALERS } from './protect-people.ts'
 import { findFamily } from './split-keluarga.ts'
+import { passWish } from '../../core/perkara/pass-wish.ts'
 
 /** An officer's form that stores where somebody lives, with the answer to the question about secrecy. */
 interface Answered extends ProtectionWish {
@@ -62,6 +63,13 @@ export async function storeProtected(
   if (!isSecret(said)) return
   const perlindungan_id = uuidFrom(said.peristiwa_id, 'perlindungan')
   await protectPeople(act, [individu_id, ...covered], { perlindungan_id, diminta_oleh: 'diri' })
+}
+
+/** For a form that stores no facts about her. Who may seal grants the wish at once; any other role passes it on. */
+export async function heedWish(act: Act, individu_id: string | null, said: Answered): Promise<void> {
+  if (individu_id === null || !hasWish(said)) return
+  if (!SEALERS.includes(act.actor.peran)) return passWish(act, individu_id, said.peristiwa_id, said)
+  await storeProtected(act, await findPerson(act, individu_id), said, async () => {})
 }
 
 async function findCovered(

@@ -6,6 +6,8 @@ import { sealIndividu, unsealIndividu } from '../../core/penduduk/change-individ
 import { dateOf } from '../../core/periode/wib.ts'
 import { findRecord, mayOpen, type Person } from './open-person.ts'
 import { reviewPenerima } from '../../core/penduduk/penerima.ts'
+import { stopWithheld } from '../../core/kabar/withheld.ts'
+import { endHandedPins } from './handed-pins.ts'
 
 /** Who asked for a protection, or for its end. The id is that of the act. */
 export interface Asked {
@@ -24,10 +26,12 @@ export function protectPeople(act: Act, individuIds: readonly string[], asked: A
 }
 
 async function sealAll(act: Act, individuIds: readonly string[], asked: Asked): Promise<void> {
+  const records: string[] = []
   for (const [at, individu_id] of [...new Set(individuIds)].entries()) {
     const person = await findRecord(act, individu_id)
     // sealing somebody again must be no way into their team
     if (!(await mayOpen(act, person))) continue
+    records.push(...person.records)
     if (SEALERS.includes(act.actor.peran) && (at === 0 || !person.isSealed)) {
       const perlindungan_id = at === 0 ? asked.perlindungan_id : coveredIdOf(asked.perlindungan_id, person)
       await recordProtection(act, person, { ...asked, perlindungan_id, arah: 'tersegel' })
@@ -36,17 +40,7 @@ async function sealAll(act: Act, individuIds: readonly string[], asked: Asked): 
     for (const one of person.records) await sealIndividu(act, changeOf(act, one))
     await endHandedPins(act, person)
   }
-}
-
-/** The village or her household may have read a PIN that was handed to her. Those of open cases stay: she must answer there. */
-export async function endHandedPins(
-  { tx }: Act,
-  { records, kode_kabkota }: Pick<Person, 'records' | 'kode_kabkota'>,
-): Promise<void> {
-  await sql`update tiket t set pin_bi = null from perkara p
-    where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.tenggat is null
-      and right(p.jalur, 6) <> 'khusus' and t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
-      and t.sebagai = 'subjek' and t.pin_sendiri is not true`.execute(tx)
+  await stopWithheld(act, records)
 }
 
 /** The id under which a member is sealed along with somebody else. */

@@ -15,6 +15,8 @@ import { checkPerubahan, grantPerubahan, settlePerubahan } from './settle-peruba
 import { FOLLOW_JOB } from './steps.ts'
 import { startPerubahan, submitPerubahan } from './submit-perubahan.ts'
 import { PASS_JOB, passOnPerubahan, runPassOn } from './pass-on.ts'
+import { WISH_JOB } from '../../core/perkara/pass-wish.ts'
+import { openWishCase } from './open-wish.ts'
 
 /** The acts on a correction of somebody's data. */
 export const PERUBAHAN = {
@@ -46,6 +48,10 @@ export const feature: Feature = {
       about: 'Advances corrections whose visit, decile or answer has arrived.',
       cron: '*/10 * * * *',
       run: () => followWaiting(deps, sistem),
+    },
+    [WISH_JOB]: {
+      about: 'Opens a hidden case for a wish for secrecy that came with an officer’s form or a file.',
+      run: (isi) => openWishCase(deps, sistem, isi),
     },
     [PASS_JOB]: {
       about: 'Passes on cases of protected people that wait for the village or the university.',

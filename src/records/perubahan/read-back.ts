@@ -21,7 +21,7 @@ const READERS: Readonly<Partial<Record<KolomLaporan, readonly Reader[]>>> = {
   pembayaran: [readPayment, readFacts(['nama_lengkap', 'nik', 'tanggal_lahir', 'pekerjaan']), readAlive],
   nik_dipakai: [readFacts(['nik'])],
   ditandai: [readAlive, readKept, readPayment, readFacts(['nik', 'pekerjaan'])],
-  lainnya: [readFacts(FACT_NAMES), readFamily, readAlive],
+  lainnya: [readFacts(FACT_NAMES), readFamily, readAlive, readProtected],
 }
 
 /** What the register says now about each part of a matter that has changed since a moment. Empty: nothing has. */
@@ -48,6 +48,15 @@ export async function namePlace({ tx }: Act, kode: string): Promise<string> {
     select nama from wilayah where kode = any (${[kode, kode.slice(0, 6), kode.slice(0, 4)]}::text[])
     order by kode desc`.execute(tx)
   return rows.map(({ nama }) => nama).join(', ')
+}
+
+/** A wish for secrecy has been granted, also if only her children were still to be sealed. */
+async function readProtected(act: Act, person: Person, since: Date): Promise<string[]> {
+  const { records, kode_kabkota } = person
+  const { rows } = await sql`select from perlindungan
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and arah = 'tersegel'
+      and waktu >= ${since}`.execute(act.tx)
+  return rows.length > 0 ? [textOf('id', 'kantor.lihat_lindung.dikabulkan')] : []
 }
 
 function readFacts(names: readonly FactName[]): Reader {

@@ -18,7 +18,7 @@ import { perubahan } from './steps.ts'
 import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { isSecret } from '../../platform/lib/form/protection-question.ts'
-import { stopOtherTarget } from '../../core/kabar/sms-target.ts'
+import { withholdCase } from '../../core/kabar/withheld.ts'
 import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 
 const Text = Type.String({ maxLength: 2000 })
@@ -115,9 +115,9 @@ export async function requestPerubahan(act: Act, list: readonly Koreksi[]): Prom
       { ...wish, hasMoved: hasMoved || (wish.rincian?.ikut ?? 'tidak') !== 'tidak' },
       person,
     )
-    // the register may have the telephone of whom she hides from
+    const nomor = readPhoneNumber(fakta.telepon ?? '')
     if (person && isSecret(wish))
-      await stopOtherTarget(act, person.individu_id, readPhoneNumber(fakta.telepon ?? ''))
+      await withholdCase(act, { perkara_id, individu_id: person.individu_id, nomor })
     inputs.push({
       ...wish,
       ...(person && { individu_id: person.individu_id }),

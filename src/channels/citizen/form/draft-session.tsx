@@ -221,7 +221,8 @@ export class FormPages {
         today: dateOf(this.#deps.now()),
       }),
     }))
-    return sendPage(reply, 200, <ReviewPage {...context} rows={rows} />)
+    const secrecy = jalan.find(({ kendali }) => kendali.some(({ isian }) => isian === 'tersegel'))?.nama
+    return sendPage(reply, 200, <ReviewPage {...context} rows={rows} secrecy={secrecy} />)
   }
 
   /** `turnAway` may answer for a form that stayed unsent. */

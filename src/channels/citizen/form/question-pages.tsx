@@ -13,6 +13,7 @@ import { type FormWords, sayFault, wordsOfQuestion } from './question-words.ts'
 import type { GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
 import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 import { SECRET_MINUTES } from './secret-form.ts'
+import { WarningText } from '../../../platform/web/components/warning-text/warning-text.tsx'
 
 /** What each page of a form knows: its texts, and its base URL. */
 export interface FormContext {
@@ -194,8 +195,14 @@ function SaveLink({ context, dasar }: FormContext) {
   )
 }
 
+interface ReviewProps extends FormContext {
+  rows: readonly { nama: string; value: string }[]
+  /** The question that asks about secrecy, if the form has one. */
+  secrecy: string | undefined
+}
+
 /** All answers, each with a link to change it, before the form is sent. */
-export function ReviewPage(props: FormContext & { rows: readonly { nama: string; value: string }[] }) {
+export function ReviewPage(props: ReviewProps) {
   const { context, kata, dasar, rows } = props
   const { usul, umum, lindung } = wordsIn(context.bahasa)
   const last = rows.at(-1)?.nama ?? ''
@@ -224,6 +231,16 @@ export function ReviewPage(props: FormContext & { rows: readonly { nama: string;
         <p class="govuk-body">
           {lindung.sesudahPeriksa} {fill(lindung.tutupSendiri, { menit: SECRET_MINUTES })}
         </p>
+      )}
+      {!props.isSecret && props.secrecy !== undefined && (
+        <>
+          <WarningText prefix={umum.penting}>{lindung.terbuka}</WarningText>
+          <p class="govuk-body">
+            <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, `${dasar}/${props.secrecy}`)}>
+              {lindung.minta}
+            </a>
+          </p>
+        </>
       )}
       <p class="govuk-body">{kata.kirimKata}</p>
       <form method="post" action={addressOf(context.bahasa, `${dasar}/kirim`)}>

@@ -245,7 +245,7 @@ export class SmsDesk {
     const isOwn = await runAct(this.#deps, senderOf({ perkara_id, kode_desa: kode_kabkota }), async (act) => {
       const perkara = await getRow(act, perkara_id)
       // somebody else may have the telephone
-      if (perkara.jalur === 'khusus' || (await namesOther(act, perkara, asal))) return false
+      if (await namesOther(act, perkara, asal)) return false
       await issuePin(act, usulan, perkara, { tiket, pin })
       return true
     })

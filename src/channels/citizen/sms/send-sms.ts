@@ -12,6 +12,7 @@ import { CHOSE_WHATSAPP, NEVER_ASKED, targetCell } from '../../../core/kabar/sms
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
 import { type Carrier, Refused } from './carrier.ts'
 import { referenceOf } from './smpp-link.ts'
+import { IS_WITHHELD } from '../../../core/kabar/withheld.ts'
 
 export const KABAR_SMS = 'kabar.sms'
 
@@ -87,7 +88,7 @@ const DUE = sql`
   left join sms_kirim k using (kabar_id, kode_kabkota)
   where p.kanal = 'sms' and p.status = 'antre' and k.hasil is null
     and (t.berhenti is null or t.berhenti = ${NEVER_ASKED} and p.kode = any (${TO_PHONE_ON_RECORD}::text[]))
-    and not ${isOvertakenSql('p')}
+    and not ${isOvertakenSql('p')} and not ${IS_WITHHELD}
     and (k.percobaan is null or (k.diterima is null and k.percobaan < ${sql.lit(SMS_TRIES)}
       and k.waktu < jam() - interval '5 minutes' * (2 ^ (k.percobaan - 1))))`
 

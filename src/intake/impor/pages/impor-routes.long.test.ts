@@ -162,7 +162,7 @@ test('the template has the columns, with text cells that keep sixteen digits', a
     yield rawPayload
   }
   for await (const batch of readXlsx(source)) rows.push(...batch.map(({ cells }) => cells))
-  assert.deepEqual(rows[0], [...COLUMNS])
+  assert.deepEqual(rows[0], [...COLUMNS, 'tersegel', 'nama_pilihan'])
   assert.ok(rows.length > 1 && rows.slice(1).every((cells) => cells.join('') === ''))
 })
 

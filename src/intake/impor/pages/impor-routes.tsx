@@ -22,7 +22,7 @@ import { tellRow } from '../account/account.ts'
 import { findAccount } from '../account/account-store.ts'
 import { previewFamilies } from '../account/preview-families.ts'
 import { openAccount } from '../account/open-account.ts'
-import { groupFindings, readRow } from '../findings.ts'
+import { groupFindings, readRow, refuseSecret } from '../findings.ts'
 import { type Column, COLUMNS } from '../read/header.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import { DaftarImporPage, IMPOR, ImporPage, mayRead } from './impor-pages.tsx'
@@ -286,7 +286,10 @@ function addRowPage(app: FastifyInstance, deps: ImporDeps): void {
       const { kali: before, ...cells } = request.body
       const kali = Number(before)
       const at = `${IMPOR}/${impor_id}`
-      const penolakan = refusalOf(await mendRow(deps, requireActor(request), impor, { baris, kali, cells }))
+      const row = await readRow(run, impor, baris)
+      const mended = { baris, kali, cells, wish: row?.wish ?? {} }
+      const penolakan =
+        (row && refuseSecret(row)) ?? refusalOf(await mendRow(deps, requireActor(request), impor, mended))
       if (!penolakan) return sendAnswer(reply, redirectAnswer(at))
       const place = await placeOf(run, impor, baris)
       const props = { context: pageContext(request), at, baris, place, kali, cells, galat: [], penolakan }

@@ -18,7 +18,7 @@ interface RowPageProps {
   cells: Readonly<Partial<Record<Column, string>>>
   galat: readonly Galat[]
   /** Set when the typed values can't be read as a row. */
-  penolakan: Refusal | null
+  penolakan: Pick<Refusal, 'kolom' | 'pesan'> | null
 }
 
 /** One row of a file, to correct: each column with its value and its findings. */

@@ -1,7 +1,8 @@
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { PROTECTION_NAMES } from '../../../platform/lib/form/protection-question.ts'
 import { type Column, COLUMNS } from './header.ts'
 
-/** Columns that only a file of the existing register has: where somebody lives by name, aid, dwelling, rank. */
+/** Columns beside those of a proposal: where somebody lives by name, aid, dwelling, rank, a wish for secrecy. */
 export const REGISTER_COLUMNS = [
   'nama_kabkota',
   'nama_kecamatan',
@@ -22,6 +23,7 @@ export const REGISTER_COLUMNS = [
   'daya',
   'jamban',
   'luas_lantai',
+  ...PROTECTION_NAMES,
 ] as const
 
 /** Columns whose cells go into ours: a part of the address, two facts in one cell, a mark for the sex, a death. */
@@ -95,6 +97,8 @@ const NAMES: Readonly<Record<Kolom, string>> = {
   daya: 'dayalistrik dayaterpasang',
   jamban: 'fasilitasbab fasilitastempatbab',
   luas_lantai: 'luaslantai',
+  tersegel: 'rahasia rahasiakan dirahasiakan perludirahasiakan',
+  nama_pilihan: '',
 }
 
 /** Alone, these names stand in people's rows more often than in a head. */
@@ -127,7 +131,15 @@ export function kolomOf(tujuan: 'usulan' | 'register' | 'desil'): readonly Kolom
   if (tujuan === 'register')
     return KOLOM.filter((kolom) => !['program_usulan', 'alasan', 'sumber_usulan'].includes(kolom))
   if (tujuan === 'desil') return ['nik', 'no_kk', 'nama_lengkap', 'desil', 'kode_desa']
-  return [...COLUMNS, ...PART_COLUMNS, 'nama_kabkota', 'nama_kecamatan', 'nama_desa', 'status_dasar']
+  return [
+    ...COLUMNS,
+    ...PART_COLUMNS,
+    'nama_kabkota',
+    'nama_kecamatan',
+    'nama_desa',
+    'status_dasar',
+    ...PROTECTION_NAMES,
+  ]
 }
 
 /** A record must name a person, or a family and its rank. */

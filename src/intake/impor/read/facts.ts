@@ -8,6 +8,7 @@ import { WIFE, PARENT_OR_IN_LAW, HUSBAND, SPOUSE } from '../../../core/penduduk/
 import { BIT, hasWordCode } from './codes.ts'
 import { readDisabilitas } from './disability-words.ts'
 import { readSumberUsulan } from './mark-words.ts'
+import type { ProtectionWish } from '../../../platform/lib/form/protection-question.ts'
 
 /** A record to store, with its codes. */
 export interface RowToStore {
@@ -19,6 +20,8 @@ export interface RowToStore {
   kode_desa: string
   /** The person's data in the record. */
   fakta: Fakta
+  /** Only in a file that asks about secrecy. */
+  wish?: ProtectionWish
 }
 type Fakta = Omit<NewIndividu, 'individu_id'>
 

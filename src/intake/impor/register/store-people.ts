@@ -19,6 +19,8 @@ import { readDesil, recordRanks } from './desil.ts'
 import { recordDwellings } from './dwelling.ts'
 import { recordJejak } from './jejak-store.ts'
 import { matchPeople, type PeopleMatched, splitRepeated } from './match-people.ts'
+import { isSecretRow } from '../read/wish.ts'
+import { passWishes } from '../store/pass-wishes.ts'
 
 /**
  * Brings a batch of an existing register in: people, families, dwellings, aid and welfare tenths, without any
@@ -72,7 +74,14 @@ async function storeOnce(act: Act, due: readonly RowToStore[], context: BatchCon
     'anggota',
     placed.map(({ individu_id, simpan }) => ({ individu_id, kode_kabkota: kabkotaOf(simpan) })),
   )
-  await mendPeople(act, old, matched.holders, context)
+  // the village reads the facts of somebody known until an officer has sealed her
+  await mendPeople(
+    act,
+    old.filter(({ simpan }) => !isSecretRow(simpan)),
+    matched.holders,
+    context,
+  )
+  await passWishes(act, rows, context)
   await listPeople(
     act,
     old.map(({ individu_id }) => individu_id),

@@ -18,6 +18,7 @@ import {
 } from './known-store.ts'
 import { idsOf, type RowIds } from './row-ids.ts'
 import { type Ciri, isSamePerson } from './same-person.ts'
+import { isSecretRow } from '../read/wish.ts'
 
 /** A record that becomes a new proposal, for a new person or for a known one. */
 export interface Fresh extends RowIds {
@@ -83,7 +84,9 @@ export async function matchRows(
     const holder = near.get(simpan)
     const own = isNamedLike(simpan, holder) ? holder?.individu_id : undefined
     const isFree = ({ perkara_id }: OpenUsulan) => [undefined, simpan.baris].includes(taken.get(perkara_id))
-    const open = mended ?? (own === undefined ? likely.get(simpan)?.find(isFree) : openOf.get(own))
+    const found = mended ?? (own === undefined ? likely.get(simpan)?.find(isFree) : openOf.get(own))
+    // the village reads an open proposal and its person, so a secret row updates neither
+    const open = isSecretRow(simpan) ? undefined : found
     const person = open?.individu_id ?? own ?? personKey(simpan) ?? ids.individu_id
     if (seen.has(person)) matched.later.push(simpan)
     else if (open) matched.again.push({ simpan, open })

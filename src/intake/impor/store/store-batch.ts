@@ -23,6 +23,9 @@ import { recordAnomaliBulk } from '../check/record-anomali.ts'
 import { idRange, idsOf } from './row-ids.ts'
 import type { Earlier } from '../mend/find-earlier.ts'
 import { mendUsulan, updateUsulan } from './update-usulan.ts'
+import { isSecretRow } from '../read/wish.ts'
+import { passWishes } from './pass-wishes.ts'
+import { withholdCase } from '../../../core/kabar/withheld.ts'
 
 export interface BatchContext extends MatchContext {
   header: Header
@@ -55,6 +58,11 @@ export async function storeBatch(
   const keluargaOf = await placeFamilies(act, { fresh, again }, context)
   await storeFresh(act, fresh, { ...context, keluargaOf })
   await updateUsulan(act, again, { ...context, keluargaOf, holders })
+  await passWishes(
+    act,
+    [...fresh, ...again.map(({ simpan, open }) => ({ ...open, simpan, isNew: false }))],
+    context,
+  )
   const more = await storeBatch(act, later, context)
   return { tersimpan: fresh.length + more.tersimpan, diperbarui: reread + again.length + more.diperbarui }
 }
@@ -137,10 +145,21 @@ async function storeFresh(
     })),
   )
   await enqueueKlaim(act, [...claimedBefore.keys()])
+  for (const { perkara_id, individu_id } of fresh.filter(
+    ({ isNew, simpan }) => !isNew && isSecretRow(simpan),
+  ))
+    await withholdCase(act, { perkara_id, individu_id, nomor: null })
 }
 
-export function personOf({ individu_id, simpan: { fakta, mask } }: Fresh): NewIndividu {
-  return { ...fakta, individu_id, nik_diragukan: (mask & BIT.A04) !== 0 }
+export function personOf({ individu_id, simpan }: Fresh): NewIndividu {
+  const { fakta, mask, wish } = simpan
+  return {
+    ...fakta,
+    individu_id,
+    nik_diragukan: (mask & BIT.A04) !== 0,
+    ...(isSecretRow(simpan) && { protection_level: 'tersegel' }),
+    ...(wish?.nama_pilihan && { nama_pilihan: wish.nama_pilihan }),
+  }
 }
 
 /** A person is in one family at a time: people who already are in one stay there. */
@@ -166,6 +185,7 @@ function submissionOf(
 ) {
   return {
     ...usulanOf(simpan, header, act.actor.peran),
+    ...(isSecretRow(simpan) && { jalur: 'khusus' as const, sumber_usulan: 'warga' as const }),
     ...{ perkara_id, peristiwa_id: perkara_id, ke: 'diajukan' as const, kanal: 'impor' as const },
     ...{ individu_id, keluarga_id: keluargaOf.get(simpan) ?? keluarga_id, kode_desa: simpan.kode_desa },
     ...{ impor_id: impor.impor_id, baris: simpan.baris },

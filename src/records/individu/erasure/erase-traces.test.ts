@@ -26,7 +26,8 @@ import { recordMusyawarah } from '../../../benefits/verifikasi/record-musyawarah
 import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
 import { carryOutPindah } from '../carry-out-pindah.ts'
 import { eraseIndividu, finishErasures } from '../erase-individu.ts'
-import { answerPindah, arrivedIdOf, sendPindah } from '../move-regency.ts'
+import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
+import { answerPindah, sendPindah } from '../move-regency.ts'
 import { recordPindahKeluar } from '../record-pindah.ts'
 import { formatErased } from './format-erased.ts'
 

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findRecordBulk, type Person } from '../open-person.ts'
-import { arrivedIdOf } from '../move-regency.ts'
+import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { isAmong } from './declare.ts'
 
 /** Whether erasure would end somebody's aid or case. Who has moved away is served by the new regency. */
