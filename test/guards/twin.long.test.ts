@@ -3,12 +3,13 @@ import { after, test } from 'node:test'
 import { PERAN_PETUGAS } from '../../src/core/petugas/petugas.ts'
 import { INSIDE } from '../../src/platform/db/protection.ts'
 import { KINDS } from '../../src/main/assembly/features.ts'
-import { DESA, runWithout } from '../support/regency.ts'
+import { runWithout } from '../support/regency.ts'
 import { DOORS, fieldsOf, isOf, nameOf, sendAll, TABLES } from '../support/twin/acts.ts'
 import { MOTHER, NEIGHBOUR } from '../support/twin/people.ts'
-import { askBySms, fillForms, listPosts, postAll } from '../support/twin/posts.ts'
-import { findIds, listRoutes, namesIn, type Params, readAll } from '../support/twin/reads.ts'
+import { askBySms, fillForms, listPosts, pathsOf, postAll } from '../support/twin/posts.ts'
+import { findIds, listRoutes, namesIn, type Params, readAll, VALUES } from '../support/twin/reads.ts'
 import { PUBLIC, Twins } from '../support/twin/twins.ts'
+import { usePhone } from '../support/twin/phone.ts'
 
 // Two registers, of which one has protected people. The public, a partner and each role outside the case team ask both
 // for every route and send both every act; the answers must be equal. Routes and acts come from their declarations, so
@@ -34,20 +35,6 @@ twins.excepted = [
   },
 ]
 
-/** Parameters that are no ids of rows. */
-const VALUES: Params = new Map([
-  ['bentuk', ['csv', 'xlsx']],
-  ['program', ['BPNT']],
-  ['periode', ['2026-11', '2026-12']],
-  ['kode', ['3201']],
-  ['kode_kabkota', ['3201']],
-  ['kode_desa', [DESA]],
-  ['indikator', ['mutakhir']],
-  ['baris', ['2', '4']],
-  ['nama', ['hasil.csv']],
-  ['nomor', ['1']],
-])
-
 /** Parameters for which this register has no row, with the reason. Their routes are asked with an id that nothing has. */
 const UNFILLED: Readonly<Record<string, readonly string[]>> = {
   'only the case team opens it (access.long.test.ts)': [
@@ -58,14 +45,7 @@ const UNFILLED: Readonly<Record<string, readonly string[]>> = {
     'penyerahan_id',
     'usulan_id',
   ],
-  'it holds what its sender wrote, and nothing of the register': [
-    'kiriman_id',
-    'ponsel_id',
-    'sidik',
-    'terima_id',
-  ],
-  'there is no survey here: its tests are in src/measures/survei': ['survei_id', 'tugas_id'],
-  'there is no disaster here: its list is made of proposals, which are read by their ids': ['kejadian_id'],
+  'a phone chooses it for what it sends: see the test of the field app': ['kiriman_id', 'sidik'],
   'a companion opens only her own clients (row-06-false-companion.long.test.ts)': ['tiket'],
   'the auditor’s copy, and published figures: see the exceptions': ['salinan_id', 'jenis', 'triwulan'],
   'it names no person': ['logo_id', 'pertanyaan'],
@@ -82,7 +62,9 @@ const UNASKED: Readonly<Record<string, readonly string[]>> = {
   ],
   'it opens with the link that a provider was given for one referral': ['/penyedia'],
   'the regency has no programme of its own here': ['/petugas/daerah/:id/lampiran.pdf'],
-  'there is no survey': ['/petugas/survei/:survei_id/berkas/:nama'],
+  'its files hold what the researchers wrote, and nothing of the register': [
+    '/petugas/survei/:survei_id/berkas/:nama',
+  ],
 }
 
 /** Acts that are not sent, with the reason. */
@@ -100,23 +82,6 @@ const OTHER_FILES = [
 
 const [GETS, POSTS] = [listRoutes(twins.real, 'GET'), listPosts(twins)]
 const NAMES = [...new Set([...GETS, ...POSTS].flatMap(namesIn))]
-const FOR_OFFICERS =
-  /^\/(petugas|api\/v1|impor|dukcapil|sanggahan|keberatan|panggilan|pengesahan|persetujuan)\b/
-
-/**
- * Each route is asked by those who have its kind of key, and an act's form by the act's roles. access.long.test.ts shows
- * that the others are refused.
- */
-function pathsOf(role: string, all: readonly string[]): string[] {
-  const others = DOORS.filter((declared) => !isOf(declared, role))
-  const closed = new Set(others.map((declared) => `/petugas/${nameOf(declared)}`))
-  const paths = all.filter((path) => !closed.has(path))
-  const ownerOf = (path: string) => {
-    if (/^\/(mitra|registry)\b/.test(path)) return 'mitra'
-    return FOR_OFFICERS.test(path) ? 'petugas' : PUBLIC
-  }
-  return paths.filter((path) => ownerOf(path) === ([PUBLIC, 'mitra'].includes(role) ? role : 'petugas'))
-}
 
 async function readParams(): Promise<Params> {
   const ids = await findIds(twins, NAMES)
@@ -142,13 +107,16 @@ test('every parameter of a route and every file of an act is filled, or declared
   )
 })
 
-test('the mother has a case of every kind that can be about a person; the protected have aid, payments and notices', async () => {
+test('the mother has a case of every kind that can be about a person; the protected have aid, payments, notices, a disaster, a survey and a visit', async () => {
   const { rows } = await twins.real.testDb.owner.query(
     `select array(select distinct jenis from perkara where individu_id = $1) as kinds,
        exists (select from kabar where individu_id = $1) and exists (select from bpjs_butir join perkara
          using (perkara_id, kode_kabkota) where individu_id = $1)
        and exists (select from penetapan_butir join individu using (individu_id, kode_kabkota)
          where protection_level = 'tersegel' and nomor is not null)
+       and exists (select from kejadian_orang where segel = 2)
+       and exists (select from survei_jawaban where $1 = any (tautan))
+       and exists (select from temuan join keluarga k using (keluarga_id) where k.segel = 2)
        and exists (select from pembayaran where segel = 2) as "hasAll"`,
     [MOTHER.individu_id],
   )
@@ -180,6 +148,11 @@ for (const role of [PUBLIC, 'mitra', ...OFFICERS])
 test('the check by SMS finds the neighbour, and answers the same about the protected', async () => {
   const [neighbour, mother] = await askBySms(twins, [NEIGHBOUR, ...twins.hidden])
   assert.notEqual(neighbour, mother)
+  assertSame()
+})
+
+test('the field app gives the village and the researchers the same lists and receipts', async () => {
+  for (const role of ['operator_desa', 'peneliti', 'perguruan_tinggi']) await usePhone(twins, role)
   assertSame()
 })
 

@@ -6,7 +6,7 @@ import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { flatten, type Samples, sampleOf } from '../forms.ts'
 import { DESA } from '../regency.ts'
 import { paymentsOf, TODAY } from './history.ts'
-import { enterProtected, HUSBAND, NEIGHBOUR, type Sought, woman } from './people.ts'
+import { enterFamily, enterProtected, HUSBAND, moveAway, NEIGHBOUR, type Sought, woman } from './people.ts'
 import type { Twins } from './twins.ts'
 
 /** The acts that have a door. */
@@ -43,6 +43,7 @@ function typedAbout(her: Sought): Samples {
     sasaran: { nama_lengkap, kode_desa: DESA },
     anggota_keluarga: [{ nama_lengkap, nik, tanggal_lahir, hubungan: 'kepala_keluarga' }],
     orang: [{ nama_lengkap }],
+    anggota_survei: [{ nama_lengkap, nik, tanggal_lahir }],
   }
 }
 
@@ -72,6 +73,7 @@ const USUAL: Samples = {
   bukti: 'Dilihat di loket.',
   petugas_id: uuidFrom('petugas', 'mimin'),
   berjalan: 'sulit_sekali',
+  setuju_tautan: true,
 }
 
 /** Each act of this role, sent about the protected people in every way that its fields allow. Returns the acts that never got past their input. */
@@ -158,12 +160,17 @@ async function idsOf({ real, hidden }: Twins, her: Sought, perkara_id?: string):
 let met = 100
 
 /** One more protected woman, whose numbers nobody has typed yet. */
-export function meetAnother({ real }: Twins): Promise<Sought> {
+export async function meetAnother({ real, twin, haveMoved }: Twins): Promise<Sought> {
   met += 1
   const name = [...String(met)].map(
     (digit) => ['ba', 'ci', 'du', 'fe', 'go', 'ha', 'ji', 'ku', 'le', 'mo'][Number(digit)],
   )
-  return enterProtected(real, woman(`Nyai ${name.toReversed().join('')}`, met, 1940 + (met % 50)))
+  const her = woman(`Nyai ${name.toReversed().join('')}`, met, 1940 + (met % 50))
+  if (haveMoved) {
+    await enterFamily(twin, [her])
+    await moveAway(twin, her)
+  }
+  return enterProtected(real, her)
 }
 
 async function upload(twins: Twins, text: string): Promise<string> {

@@ -25,7 +25,7 @@ import { askAgain, payFor } from '../pbi.ts'
 import { askFor, giveOwnTicket } from '../pelayanan.ts'
 import { appointPenandatangan, freeze, print } from '../pengesahan.ts'
 import { createPendampingForTest, dampingi, dampinganOf } from '../pendamping.ts'
-import { act, DESA, listCitizen, WINDOW_OPEN } from '../regency.ts'
+import { act, appointElsewhere, DESA, listCitizen, WINDOW_OPEN } from '../regency.ts'
 import { objectTo } from '../sanggahan.ts'
 import {
   DAUGHTERS,
@@ -33,12 +33,14 @@ import {
   GRANDMOTHER,
   HUSBAND,
   MOTHER,
+  moveAway,
   NEIGHBOUR,
   type Sought,
   seal,
   woman,
 } from './people.ts'
 import type { Register } from './registers.ts'
+import { workInField } from './field-work.ts'
 
 /** Whom the register first meets through the special path, by three doors. */
 const BY_WEB = woman('Lestari Laman', 6)
@@ -65,10 +67,40 @@ export async function liveHistory(register: Register, hasProtected: boolean): Pr
   await register.testDb.setJam(`${TODAY}T09:00:00+07:00`)
   for (const one of [NEIGHBOUR, ...hidden.slice(0, 1)]) await openLaterCases(register, one)
   await pay(register, [NEIGHBOUR, HUSBAND, MOTHER, BY_WEB])
+  await workInField(register, hasProtected)
   const kolom_mitra = [...IZIN.kolom_mitra, 'no_kk']
   register.tokens.set('mitra', await createMitra(register, { kolom_mitra }))
   await register.work()
   return hidden
+}
+
+/**
+ * The same village in both registers, where the mother is known, refused once, listed and paid. Then she and her daughters
+ * are sealed, or move to another regency. Returns these three.
+ */
+export async function liveAndVanish(register: Register, hides: boolean): Promise<Sought[]> {
+  const { individu_id, keluarga_id } = MOTHER
+  const citizen = { individu_id, keluarga_id, kode_desa: DESA }
+  await payFor(register, 20)
+  await register.testDb.setJam(WINDOW_OPEN)
+  await enterFamily(register, [NEIGHBOUR])
+  await enterFamily(register, [HUSBAND, GRANDMOTHER, MOTHER, ...DAUGHTERS])
+  const usul = { ...citizen, kanal: 'web', jenis_usulan: 'bansos', sumber_usulan: 'warga', jalur: 'langsung' }
+  await refuse(register, uuidFrom('ditolak', individu_id), { ...usul, program: 'BPNT' })
+  await askFor(register, uuidFrom('pelayanan', individu_id), citizen, 'alat_bantu')
+  await giveOwnTicket(register, citizen)
+  await rank(register, [NEIGHBOUR, HUSBAND])
+  await playMonth(register, NOVEMBER)
+  await register.work()
+  await register.testDb.setJam(`${TODAY}T08:00:00+07:00`)
+  await pay(register, [NEIGHBOUR, HUSBAND])
+  await workInField(register, false)
+  await appointElsewhere(register, 'tarno', '3301')
+  if (hides) await seal(register, MOTHER)
+  else for (const one of [MOTHER, ...DAUGHTERS]) await moveAway(register, one)
+  await register.work()
+  await register.testDb.setJam(`${TODAY}T09:00:00+07:00`)
+  return [MOTHER, ...DAUGHTERS]
 }
 
 async function hidePeople(register: Register): Promise<Sought[]> {

@@ -5,7 +5,9 @@ import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { sealIndividu } from '../../../src/records/individu/seal-individu.ts'
 import { sendOffice } from '../cases.ts'
 import { orang } from '../people.ts'
-import { act, DESA, type Regency } from '../regency.ts'
+import { act, actor, DESA, type Regency } from '../regency.ts'
+import { runPindah } from '../../../src/benefits/pbi/move-insured.ts'
+import { answerPindah, sendPindah } from '../../../src/records/individu/move-regency.ts'
 
 /** What somebody who looks for a person can know of her. */
 export interface Sought {
@@ -82,4 +84,24 @@ export async function enterProtected(regency: Regency, one: Sought): Promise<Sou
   await enterFamily(regency, [one])
   await seal(regency, one)
   return one
+}
+
+/** She moves to Cilacap, whose verifier `appointElsewhere` has appointed as tarno. */
+export async function moveAway(
+  regency: Regency,
+  { individu_id }: Pick<Sought, 'individu_id'>,
+): Promise<void> {
+  const pindah_id = uuidFrom('pindah', individu_id)
+  const bukti = 'Surat pindah.'
+  const move = { individu_id, sekeluarga: false, kode_kabkota_tujuan: '3301', mulai: '2026-12-01', bukti }
+  await sendOffice(regency, 'budi', sendPindah, { ...move, peristiwa_id: pindah_id })
+  const tarno = {
+    ...actor('budi'),
+    petugas_id: uuidFrom('petugas', 'tarno', '3301'),
+    kabkota: '3301',
+    tugas: ['3301'],
+  }
+  const answer = { pindah_id, setuju: true, bukti, kode_desa: '3301012001' }
+  await sendOffice(regency, tarno, answerPindah, { ...answer, peristiwa_id: uuidFrom(pindah_id) })
+  await runPindah(regency.setara, actor('sistem'))
 }

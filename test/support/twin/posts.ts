@@ -6,11 +6,11 @@ import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { type FormAnswers, fillQuestions, openCase, Reader, receiptOf } from '../browser.ts'
 import { messageOf, searchOf } from '../mitra.ts'
 import { act, DESA, type Regency } from '../regency.ts'
-import { DOORS, meetAnother, nameOf } from './acts.ts'
+import { DOORS, isOf, meetAnother, nameOf } from './acts.ts'
 import { paymentsOf, TODAY } from './history.ts'
 import { HUSBAND, NEIGHBOUR, type Sought } from './people.ts'
 import { fillPath, listRoutes, type Params } from './reads.ts'
-import { readAnswer, type Twins } from './twins.ts'
+import { PUBLIC, readAnswer, type Twins } from './twins.ts'
 
 function birthOf({ tanggal_lahir }: Sought) {
   const [tahun = '', bulan = '', hari = ''] = tanggal_lahir.split('-')
@@ -138,16 +138,18 @@ function answersOf(her: Sought): FormAnswers {
 }
 
 /** The cases that the village and the administrator read, without their ids, which follow from a draft's. */
-async function listCases(register: Regency): Promise<string> {
+async function listCases(register: Regency, offices: readonly ('rina' | 'agus')[]): Promise<string> {
   const cases = sql`select p.jenis, p.jalur, p.status, i.nama_lengkap, count(*) as cases, count(a.kode) as marks
     from perkara p left join individu i using (individu_id) left join anomali a using (perkara_id)
     group by 1, 2, 3, 4 order by 1, 2, 3, 4`
   const read = (who: 'rina' | 'agus') => act(register, who, async ({ tx }) => (await cases.execute(tx)).rows)
-  return JSON.stringify([await read('rina'), await read('agus')])
+  return JSON.stringify(await Promise.all(offices.map(read)))
 }
 
 /** Somebody fills in each form about her, opens the ticket that it gives, and looks for the case in an office. */
 export async function fillForms(twins: Twins): Promise<void> {
+  // an administrator sees people who have moved away
+  const offices = twins.haveMoved ? (['rina'] as const) : (['rina', 'agus'] as const)
   for (const [n, her] of twins.hidden.slice(0, 2).entries())
     for (const path of ['/usul', '/sanggah', '/berhenti']) {
       const pages = await twins.both(async ({ app, work }) => {
@@ -163,7 +165,10 @@ export async function fillForms(twins: Twins): Promise<void> {
         return page.replaceAll(/name="(sesi|perkara_id|peristiwa_id)" value="[^"]*"/g, '')
       })
       twins.compare(`publik ${path} ${her.nama_lengkap}`, ...pages)
-      twins.compare(`cases after ${path} ${her.nama_lengkap}`, ...(await twins.both(listCases)))
+      twins.compare(
+        `cases after ${path} ${her.nama_lengkap}`,
+        ...(await twins.both((register) => listCases(register, offices))),
+      )
     }
 }
 
@@ -180,4 +185,22 @@ export async function askBySms(twins: Twins, people: readonly Sought[]): Promise
   })
   twins.compare('publik SMS', real.join('\n'), twin.join('\n'))
   return real
+}
+
+const FOR_OFFICERS =
+  /^\/(petugas|api\/v1|impor|dukcapil|sanggahan|keberatan|panggilan|pengesahan|persetujuan)\b/
+
+/**
+ * Each route is asked by those who have its kind of key, and an act's form by the act's roles. access.long.test.ts shows
+ * that the others are refused.
+ */
+export function pathsOf(role: string, all: readonly string[]): string[] {
+  const others = DOORS.filter((declared) => !isOf(declared, role))
+  const closed = new Set(others.map((declared) => `/petugas/${nameOf(declared)}`))
+  const paths = all.filter((path) => !closed.has(path))
+  const ownerOf = (path: string) => {
+    if (/^\/(mitra|registry)\b/.test(path)) return 'mitra'
+    return FOR_OFFICERS.test(path) ? 'petugas' : PUBLIC
+  }
+  return paths.filter((path) => ownerOf(path) === ([PUBLIC, 'mitra'].includes(role) ? role : 'petugas'))
 }

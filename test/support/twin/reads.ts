@@ -6,9 +6,26 @@ import { actor, DESA, WINDOW_OPEN } from '../regency.ts'
 import { HUSBAND, MOTHER } from './people.ts'
 import type { Register } from './registers.ts'
 import type { Twins } from './twins.ts'
+import { KEJADIAN } from './field-work.ts'
 
 /** The values of each parameter of a route. */
 export type Params = ReadonlyMap<string, readonly string[]>
+
+/** Parameters that are no ids of rows. */
+export const VALUES: Params = new Map([
+  ['bentuk', ['csv', 'xlsx']],
+  ['program', ['BPNT']],
+  ['periode', ['2026-11', '2026-12']],
+  ['kode', ['3201']],
+  ['kode_kabkota', ['3201']],
+  ['kode_desa', [DESA]],
+  ['indikator', ['mutakhir']],
+  ['baris', ['2', '4']],
+  ['nama', ['hasil.csv']],
+  ['nomor', ['1']],
+  ['kejadian_id', [KEJADIAN]],
+  ['tugas_id', [KEJADIAN, HUSBAND.keluarga_id]],
+])
 
 /** The same page in another language, and the program's own files: they ask no database. */
 const ASIDE =
@@ -32,9 +49,11 @@ export async function findIds(twins: Twins, names: readonly string[]): Promise<P
   for (const name of names) {
     const [real, twin] = await twins.both((register) => readIds(register, name))
     const shared = real.filter((id) => twin.includes(id))
-    const own = real.filter((id) => !twin.includes(id))
+    // who has moved away has left her ids in both
+    const own = real.filter((id) => twins.haveMoved || !twin.includes(id))
     const near = shared.filter((id) => id === HUSBAND.individu_id || id === HUSBAND.keluarga_id)
-    if (real.length > 0) found.set(name, [...(near.length > 0 ? near : shared.slice(0, 1)), ...own])
+    if (real.length > 0)
+      found.set(name, [...new Set([...(near.length > 0 ? near : shared.slice(0, 1)), ...own])])
   }
   return found
 }

@@ -2,7 +2,7 @@ import type { InjectOptions, LightMyRequestResponse } from 'fastify'
 import { openTableFile, sourceOf } from '../../../src/platform/lib/formats/table-file.ts'
 import { createKeystoreForTest } from '../keystore.ts'
 import { readBoldText, readPlainText } from '../pdf-text.ts'
-import { liveHistory, TODAY } from './history.ts'
+import { liveAndVanish, liveHistory, TODAY } from './history.ts'
 import type { Sought } from './people.ts'
 import { openRegister, type Register } from './registers.ts'
 
@@ -13,6 +13,8 @@ export class Twins {
   readonly real: Register
   readonly twin: Register
   readonly hidden: readonly Sought[]
+  /** In the twin register they have lived too, and have moved to another regency. */
+  readonly haveMoved: boolean
   #differences: string[] = []
   #asked = 0
   #now = Date.parse(`${TODAY}T09:00:00+07:00`)
@@ -21,17 +23,19 @@ export class Twins {
   /** Text that may differ, in answers whose label matches. */
   excepted: readonly { label: RegExp; text: RegExp }[] = []
 
-  constructor(real: Register, twin: Register, hidden: readonly Sought[]) {
+  constructor(real: Register, twin: Register, hidden: readonly Sought[], haveMoved: boolean) {
+    this.haveMoved = haveMoved
     this.real = real
     this.twin = twin
     this.hidden = hidden
   }
 
-  static async open(): Promise<Twins> {
+  static async open({ haveMoved = false } = {}): Promise<Twins> {
     const keystore = createKeystoreForTest()
     const [real, twin] = [await openRegister(keystore), await openRegister(keystore)]
-    const [hidden] = await Promise.all([liveHistory(real, true), liveHistory(twin, false)])
-    return new Twins(real, twin, hidden)
+    const live = haveMoved ? liveAndVanish : liveHistory
+    const [hidden] = await Promise.all([live(real, true), live(twin, false)])
+    return new Twins(real, twin, hidden, haveMoved)
   }
 
   both<T>(fn: (register: Register) => Promise<T>): Promise<[T, T]> {
@@ -127,6 +131,7 @@ const CHANCE: readonly (readonly [RegExp, string])[] = [
   [/name="kode" value="\w{11}"/g, '<code of a form>'],
   [/\b[0-9A-Z]{4}[‑-][0-9A-Z]{4}[‑-][0-9A-Z]{3}\b/g, '<number of a paper form>'],
   [/name="belum_sampai" value="[^"]*"/g, '<letter of a print with a random id>'],
+  [/"kunci":"[^"]*"/g, '<key of a phone>'],
   [/"challenge":"[^"]*"/g, '<challenge>'],
   [/"(message_ts|timestamp)":"[^"]*"/g, '<time>'],
   [/"signature":"(\\.|[^"\\])*"/g, '<signature over the time>'],

@@ -1,0 +1,79 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { NEIGHBOURS } from '../../src/platform/db/protection.ts'
+import { DOORS, sendAll } from '../support/twin/acts.ts'
+import { MOTHER, NEIGHBOUR } from '../support/twin/people.ts'
+import { usePhone } from '../support/twin/phone.ts'
+import { askBySms, fillForms, listPosts, pathsOf, postAll } from '../support/twin/posts.ts'
+import { findIds, listRoutes, namesIn, type Params, readAll, VALUES } from '../support/twin/reads.ts'
+import { PUBLIC, Twins } from '../support/twin/twins.ts'
+
+// The village knew a mother and her daughters. In one register they are sealed, in the other they have moved to another
+// regency. Neither the village nor the public can tell which. twin.long.test.ts checks that every route can be filled.
+const twins = await Twins.open({ haveMoved: true })
+after(() => twins.both((register) => register.close()))
+// The process counts its answers, also those to the officers who sealed or moved them.
+twins.excepted = [{ label: /^publik GET \/metrics/, text: /^setara_.*\n?/gm }]
+
+const [GETS, POSTS] = [listRoutes(twins.real, 'GET'), listPosts(twins)]
+
+async function readParams(names: readonly string[]): Promise<Params> {
+  return new Map([...(await findIds(twins, names)), ...VALUES])
+}
+
+function assertSame(): void {
+  const differences = twins.takeDifferences()
+  assert.ok(differences.length === 0, differences.join('\n'))
+}
+
+const params = await readParams([...new Set([...GETS, ...POSTS].flatMap(namesIn))])
+
+test('she is sealed with her daughters in one register and has moved with them in the other, as her case team sees', async () => {
+  const states = await twins.both(async ({ testDb }) => {
+    const { rows } = await testDb.owner.query(
+      'select distinct protection_level, status_hidup from individu where individu_id = any ($1)',
+      [twins.hidden.map(({ individu_id }) => individu_id)],
+    )
+    return rows
+  })
+  assert.deepEqual(states, [
+    [{ protection_level: 'tersegel', status_hidup: 'hidup' }],
+    [{ protection_level: 'biasa', status_hidup: 'pindah' }],
+  ])
+  await twins.ask('verifikator', { url: `/petugas/individu/${MOTHER.individu_id}?keperluan=dilayani` })
+  assert.equal(twins.takeDifferences().length, 1)
+})
+
+for (const role of [PUBLIC, ...NEIGHBOURS])
+  test(`${role} reads the same in both registers`, async () => {
+    await readAll(twins, role, pathsOf(role, GETS), params)
+    assertSame()
+  })
+
+test('the public gets the same answers to what it sends about her, also by SMS', async () => {
+  await askBySms(twins, [NEIGHBOUR, ...twins.hidden])
+  await postAll(twins, PUBLIC, pathsOf(PUBLIC, POSTS), params)
+  assertSame()
+})
+
+test('the village gets the same answers to what it sends about her, and reads the same after the jobs', async () => {
+  const role = 'operator_desa'
+  await usePhone(twins, role)
+  await sendAll(twins, role, DOORS)
+  await postAll(twins, role, pathsOf(role, POSTS), params)
+  await twins.both((register) => register.work())
+  await readAll(twins, role, pathsOf(role, GETS), await readParams(['impor_id']))
+  assertSame()
+})
+
+test('whoever fills in a form about her gets the same receipt, page of the case, and cases in the village', async () => {
+  await fillForms(twins)
+  assertSame()
+})
+
+test('the verifiers still hear that the NIK of somebody who has moved is used again; the village is not asked', async () => {
+  const { rows } = await twins.twin.testDb.owner.query(`select from tugas_lintas where kode_kabkota = '3201'`)
+  assert.ok(rows.length > 0)
+  await twins.ask('operator_desa', { url: '/petugas/lintas' })
+  assertSame()
+})
