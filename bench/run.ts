@@ -18,6 +18,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   jawaban: () => import('./jawaban.ts'),
   log: () => import('./log.ts'),
   penetapan: () => import('./penetapan.ts'),
+  bnba: () => import('./bnba.ts'),
   negeri: () => import('./negeri.ts'),
   cadangan: () => import('./cadangan.ts'),
   publik: () => import('./publik.ts'),

@@ -39,12 +39,18 @@ export async function storePopulation(
     ...(isRecorded ? answersOf(known) : listsOf(known, keystore)),
     ...newsOf(known),
   }
+  await storeUnguarded(owner, tables, '3201')
+}
+
+/** Takes the tables' keys and checks away, and writes these rows of one regency; a required column that they lack gets a filler. */
+export async function storeUnguarded(owner: pg.Client, tables: Tables, kode_kabkota: string): Promise<void> {
   for (const [table, rows] of Object.entries(tables)) {
     const guards = await owner.query<{ name: string }>(
       `select conname as name from pg_constraint where conrelid = $1::regclass and contype in ('f', 'c')`,
       [table],
     )
     for (const { name } of guards.rows) await owner.query(`alter table ${table} drop constraint "${name}"`)
+    if (rows.length === 0) continue
     const required = await owner.query<{ name: string; type: string }>(
       `select attname as name, atttypid::regtype::text as type from pg_attribute
        where attrelid = $1::regclass and attnum > 0 and attnotnull and not atthasdef and attname <> 'kode_kabkota'`,
@@ -54,8 +60,8 @@ export async function storePopulation(
     const filled = required.rows.filter(({ name }) => !given.includes(name))
     await owner.query(
       `insert into ${table} (${[...given, ...filled.map(({ name }) => name)].join()}, kode_kabkota)
-       select ${[...given, ...filled.map(({ type }) => FILLERS[type])].join()}, '3201' from json_populate_recordset(null::${table}, $1)`,
-      [JSON.stringify(rows)],
+       select ${[...given, ...filled.map(({ type }) => FILLERS[type])].join()}, $2 from json_populate_recordset(null::${table}, $1)`,
+      [JSON.stringify(rows), kode_kabkota],
     )
     await owner.query(`analyze ${table}`)
   }

@@ -68,13 +68,13 @@ export async function findAround(
     const people = [...(await findSeorangBulk(act, ids)).values()]
     for (const [, ...others] of people) for (const id of others) merged.add(id)
     for (const id of people.flat()) records.add(id)
-    const { rows } = await sql<{ keluarga_id: string; isNow: boolean }>`
-      select keluarga_id, bool_or(sampai is null) as "isNow" from anggota_keluarga
-      where kode_kabkota = ${kode_kabkota} and individu_id = any (${uuids(people.flat())}) group by 1`.execute(
-      act.tx,
-    )
-    for (const { keluarga_id } of rows) families.add(keluarga_id)
-    return rows.flatMap(({ keluarga_id, isNow }) => (isNow ? keluarga_id : []))
+    const rows = await findMemberships(act, kode_kabkota, people.flat())
+    const now = rows.filter(([, , isNow]) => isNow)
+    const members = new Set(now.map(([individu_id]) => individu_id))
+    for (const [, keluarga_id] of rows) families.add(keluarga_id)
+    // somebody without a family has a decile under their own id
+    for (const id of people.flat()) if (!members.has(id)) families.add(id)
+    return [...new Set(now.map(([, keluarga_id]) => keluarga_id))]
   }
   const present = await add(individuIds)
   if (hasRelatives)
@@ -86,6 +86,15 @@ export async function findAround(
     ids: { records: [...records], families: [...families] },
     merged: merged.size === 0 ? null : await findMerged(act, kode_kabkota, theirs),
   }
+}
+
+type Membership = [individu_id: string, keluarga_id: string, isNow: boolean]
+
+async function findMemberships({ tx }: Act, kode_kabkota: string, ids: readonly string[]): Promise<Membership[]> {
+  const { rows } = await sql<{ all: Membership[] | null }>`
+    select json_agg(json_build_array(individu_id, keluarga_id, sampai is null)) as all from anggota_keluarga
+    where kode_kabkota = ${kode_kabkota} and individu_id = any (${uuids(ids)})`.execute(tx)
+  return rows[0]?.all ?? []
 }
 
 async function findMemberIds(

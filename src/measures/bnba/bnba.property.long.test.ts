@@ -1,0 +1,167 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import fc from 'fast-check'
+import { ageOf, aidOf, listByHand, type Seen, valueOf } from '../../../test/support/bnba/count-by-hand.ts'
+import { makePopulation, VILLAGES } from '../../../test/support/bnba/population.ts'
+import { addressOf, secondId, storeBnba } from '../../../test/support/bnba/store.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { act, actor, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { listColumns } from './columns.ts'
+import { CONDITION_KEYS, type ConditionKey, conditionOf, listDimensions, type Unit } from './conditions.ts'
+import { describeBnba } from './describe.ts'
+import { type Filter, filterQuery, type Query, readFilter, UNITS } from './filter.ts'
+import { listBnba, readBnba } from './rows.ts'
+import { type Count, countBnba, type Level, listLevels } from './totals.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const people = makePopulation(260, 49)
+await storeBnba(regency, people)
+
+const TYPED: Partial<Record<ConditionKey, string[]>> = {
+  dusun: ['Krajan', "ci'awi", 'Dusun II', 'tidak_diketahui'],
+  rw: ['05', 'tidak_diketahui'],
+  rt: ['1', '02', 'tidak_diketahui'],
+  desil: ['1', '2', '4', '1-2', '6-10', '3-6', 'tidak_diketahui'],
+  pekerjaan: ['1', '5', '9', 'tidak_diketahui'],
+  umur_dari: ['0', '6', '19', '60'],
+  umur_sampai: ['0', '12', '18', '59'],
+  belum_dikunjungi_sejak: ['2024-06-01', '2025-08-01', '2026-06-02'],
+}
+const valuesOf = (key: ConditionKey): readonly string[] => TYPED[key] ?? conditionOf(key).choices(actor('hendra'))
+const byHand = (nama: OfficerName, filter: Filter): Seen[] => listByHand(people, actor(nama).tugas[0] ?? '', filter)
+const idsOf = (seen: readonly Seen[]): string[] => seen.map(({ one }) => one.id).toSorted()
+
+/** Null for a filter that is refused. */
+function tryFilter(query: Query, nama: OfficerName): Filter | null {
+  try {
+    return readFilter(query, actor(nama))
+  } catch (error) {
+    if (error instanceof Problem) return null
+    throw error
+  }
+}
+
+async function listAll(nama: OfficerName, filter: Filter, limit: number): Promise<string[]> {
+  const ids: string[] = []
+  for (let cursor: string | undefined; ; ) {
+    const { rows, next } = await act(regency, nama, (one) => listBnba(one, filter, { columns: [], after: cursor, limit }))
+    ids.push(...rows.map(({ individu_id }) => individu_id))
+    if (next === null) return ids
+    cursor = next
+  }
+}
+
+/** Compares a total and all of its cells with the count by hand, and returns them. */
+async function checkTotals(nama: OfficerName, filter: Filter, by?: Level, and?: ConditionKey): Promise<Count[]> {
+  const totals = await act(regency, nama, (one) => countBnba(one, filter, { by, and }))
+  const expected = byHand(nama, filter)
+  const said = `${nama} ${filterQuery(filter)} by ${by} and ${and}`
+  assert.equal(totals.total, expected.length, said)
+  const split = (seen: Seen): string[] =>
+    and === 'menerima' ? aidOf(seen, filter.unit) : and ? [valueOf(seen, filter.unit, and)] : []
+  const counted = Object.entries(Object.groupBy(expected.flatMap(split), String))
+  assert.deepEqual(
+    Object.fromEntries(totals.cells.map(({ value, total }) => [value, total])),
+    Object.fromEntries(counted.map(([value, all]) => [value, all?.length])),
+    said,
+  )
+  if (by) assert.equal(totals.places.flatMap(({ total }) => Array.from({ length: total })).length, totals.total, said)
+  const cells = [...totals.cells, ...totals.places.flatMap((place) => [place, ...place.cells])]
+  for (const cell of cells) {
+    const address = filterQuery(cell.filter)
+    const again = readFilter(Object.fromEntries(new URLSearchParams(address)), actor(nama))
+    assert.equal(cell.total, byHand(nama, again).length, `${said}: cell ${address}`)
+  }
+  return cells
+}
+
+test('each value of each condition counts the same people and families as a count by hand', async () => {
+  const unused: string[] = []
+  for (const unit of UNITS)
+    for (const key of CONDITION_KEYS) {
+      const wilayah = conditionOf(key).sealed === 'alamat' ? DESA : '3201'
+      const isDimension = listDimensions(actor('hendra'), unit).includes(key)
+      if (isDimension) await checkTotals('hendra', readFilter({ unit }, actor('hendra')), 'desa', key)
+      for (const value of isDimension ? valuesOf(key).slice(0, 1) : valuesOf(key)) {
+        const filter = tryFilter({ unit, wilayah, [key]: value }, 'hendra')
+        if (filter) await checkTotals('hendra', filter)
+        if (key === 'layak' && filter && byHand('hendra', filter).length === 0) unused.push(value)
+      }
+    }
+  assert.deepEqual(unused, [], 'the population has somebody whom each programme overlooks')
+})
+
+const anyCondition = fc
+  .constantFrom(...CONDITION_KEYS.filter((key) => !/^(kepala_tidak|khawatir|pangan|tanpa_[bj]|dinding|listrik)/.test(key)))
+  .chain((key) => {
+    const maxLength = ['any', 'text'].includes(conditionOf(key).kind) ? 2 : 1
+    return fc.tuple(fc.constant(key), fc.subarray([...valuesOf(key)], { minLength: 1, maxLength }))
+  })
+
+const anyQuestion = fc.record({
+  nama: fc.constantFrom<OfficerName>('hendra', 'hendra', 'budi', 'rina', 'ratna'),
+  unit: fc.constantFrom<Unit>(...UNITS),
+  wilayah: fc.constantFrom('', '', '32', '320101', DESA, ...VILLAGES),
+  isTeam: fc.constantFrom(false, false, false, true),
+  conditions: fc.array(anyCondition, { maxLength: 3 }),
+  pick: fc.nat(9_999),
+})
+
+test('random filters give the totals and names of a count by hand, and a cell lists as many as it says', async () => {
+  let listed = 0
+  await fc.assert(
+    fc.asyncProperty(anyQuestion, async ({ nama, unit, wilayah, isTeam, conditions, pick }) => {
+      const dilindungi = isTeam && nama === 'hendra' ? 'ya' : ''
+      const filter = tryFilter({ unit, wilayah, dilindungi, ...Object.fromEntries(conditions) }, nama)
+      fc.pre(filter !== null)
+      const choose = <T>(all: readonly T[]): T | undefined => all[pick % all.length]
+      const cells = await checkTotals(nama, filter, choose(listLevels(filter)), choose(listDimensions(actor(nama), unit)))
+      const ids = await listAll(nama, filter, 40 + (pick % 200))
+      assert.deepEqual(ids.toSorted(), idsOf(byHand(nama, filter)), filterQuery(filter))
+      const cell = choose(cells)
+      if (cell) assert.equal((await listAll(nama, cell.filter, 999)).length, cell.total, filterQuery(cell.filter))
+      listed += Number(ids.length > 0)
+    }),
+    { numRuns: 120, seed: 49, unbiased: true, endOnFailure: true },
+  )
+  assert.ok(listed > 80, `only ${listed} filters found anybody`)
+})
+
+test('a whole list has each row once, with its columns, and goes on from any cursor', async () => {
+  const run = <T>(fn: Parameters<typeof act<T>>[2]): Promise<T> => act(regency, 'ratna', fn)
+  const columns = listColumns(actor('ratna'))
+  for (const unit of UNITS) {
+    const filter = readFilter({ unit }, actor('ratna'))
+    const batches = await Array.fromAsync(readBnba(run, filter, { columns }))
+    const rows = batches.flatMap((batch) => batch.rows)
+    const said = rows.map(({ individu_id, anggota, values: { nama, alamat, umur, desil, bantuan, kepala } }) =>
+      JSON.stringify([individu_id, anggota, nama, alamat, umur, desil, bantuan, kepala]),
+    )
+    const expected = byHand('ratna', filter).map((seen) => {
+      const { one, members } = seen
+      const facts = [addressOf(one), ageOf(one, '12-31'), one.family.desil, aidOf(seen, unit), members[0].nama]
+      return JSON.stringify([one.id, members.map(({ id }) => id), one.nama, ...facts])
+    })
+    assert.deepEqual(said.toSorted(), expected.toSorted())
+    const rest = await Array.fromAsync(readBnba(run, filter, { columns, after: batches[0]?.cursor }))
+    assert.ok(rest.length > 0)
+    assert.deepEqual(rest, batches.slice(1))
+  }
+})
+
+test('given ids describe only who is on a list, and a merged record describes its person', async () => {
+  const ids = people.map((one) => (one.second ? secondId(one) : one.id))
+  for (const nama of ['hendra', 'rina'] as const) {
+    const rows = await act(regency, nama, (one) => describeBnba(one, ids, { columns: ['nama'] }))
+    const found = [...rows.values()].map(({ individu_id }) => individu_id)
+    assert.deepEqual(found.toSorted(), idsOf(byHand(nama, readFilter({}, actor(nama)))))
+  }
+})
+
+test('an officer who is of no case team has no protected clients', async () => {
+  const totals = await act(regency, 'budi', (one) => countBnba(one, readFilter({ dilindungi: 'ya' }, one.actor)))
+  assert.equal(totals.total, 0)
+})
