@@ -16,11 +16,12 @@ import type { RegisterRun } from './register.ts'
  * The import of `bench register`, in a process of its own, so that its memory can be measured: reports when it is ready,
  * starts when its input ends, and prints its figures.
  */
-const [dir = '', path = '', petugas_id = '', urls = ''] = process.argv.slice(2)
+const [dir = '', path = '', petugas_id = '', urls = '', second_id] = process.argv.slice(2)
 const db = openDatabase(JSON.parse(urls), { petugas: 4, pekerja: 1, publik: 1 })
 const keystore = openKeystore(join(dir, 'kunci'))
 const deps = { db, keystore, wilayah: loadWilayah(), files: createImporFiles(db) }
 const actor = await findActor(db, petugas_id)
+const approver = second_id ? await findActor(db, second_id) : actor
 console.log('siap')
 await once(process.stdin.resume(), 'end')
 
@@ -31,10 +32,11 @@ const impor = await runImpor(deps, actor, {
   chunks: readChunks(path),
   nama_berkas: 'register.csv',
   ...purpose,
+  ...(second_id && { terdaftar_sejak: '2026-01' }),
 })
 const checked = since()
 const { impor_id } = impor
-await runAct(deps, actor, (act) =>
+await runAct(deps, approver, (act) =>
   approveImpor.run(act, { peristiwa_id: uuidFrom(impor_id), impor_id }, null),
 )
 const steps: [number, number][] = []

@@ -40,8 +40,10 @@ export async function bench(people = PEOPLE): Promise<BenchRow[]> {
   }
 }
 
-export async function importRegister(testDb: TestDatabase, dir: string, path: string): Promise<RegisterRun> {
-  const term = { peran: 'admin_kabkota', wilayah: '3201', dasar: 'SK 1/2026', mulai: '2020-01-01' }
+/** `isListing`: two officers of Pusdatin bring it in, so that its people are listed and its aid counts. */
+export async function importRegister(testDb: TestDatabase, dir: string, path: string, isListing = false): Promise<RegisterRun> {
+  const role = isListing ? { peran: 'pusdatin', wilayah: '' } : { peran: 'admin_kabkota', wilayah: '3201' }
+  const term = { ...role, dasar: 'SK 1/2026', mulai: '2020-01-01' }
   const deps = { db: testDb.db, keystore: openKeystore(join(dir, 'kunci')) }
   const petugas_id = await addPetugas(deps, { nama: 'Agus', ...term })
   const child = spawn(
@@ -52,6 +54,7 @@ export async function importRegister(testDb: TestDatabase, dir: string, path: st
       path,
       petugas_id,
       JSON.stringify(roleUrls(testDb.url)),
+      ...(isListing ? [await addPetugas(deps, { nama: 'Joko', ...term })] : []),
     ],
     { stdio: ['pipe', 'pipe', 'inherit'] },
   )
