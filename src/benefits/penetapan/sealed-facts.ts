@@ -9,7 +9,7 @@ import { isEdgeClass, levelOn } from '../program/school.ts'
 import { type Scope, within } from './scope.ts'
 
 /** What rules may ask and is stored encrypted. The same for many people. */
-type Ciri = Pick<
+export type Ciri = Pick<
   FaktaOrang,
   'hamil' | 'disabilitas' | 'disabilitas_berat' | 'pekerjaan' | 'jenjang_sekolah' | 'kelas_ujung'
 >
@@ -24,9 +24,18 @@ const [PERSON, YEAR] = [2 * BLOCK, 2]
  */
 export async function openSealed(
   act: Pick<Act, 'tx' | 'keystore'>,
-  scope: Pick<Scope, 'kode_kabkota' | 'periode'>,
-  whose: RawBuilder<unknown> = within(scope, 'i'),
+  scope: Scope,
 ): Promise<RawBuilder<unknown>> {
+  return (await openSealedOf(act, scope, within(scope, 'i'), () => true)).joins
+}
+
+/** The same for the people `i` who meet `whose`. Whose facts `matter` refuses is left out, as if nothing were known; `ids`: the others. */
+export async function openSealedOf(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  scope: Pick<Scope, 'periode'>,
+  whose: RawBuilder<unknown>,
+  matter: (ciri: Ciri) => boolean,
+): Promise<{ joins: RawBuilder<unknown>; ids: RawBuilder<unknown> }> {
   const { rows } = await sql<{ isi: Buffer; lahir: Buffer }>`
     select string_agg(uuid_send(i.individu_id) || i.rentan_enc, '') as isi,
       string_agg(int2send(coalesce(date_part('year', i.tanggal_lahir), 0)::smallint), '') as lahir
@@ -34,22 +43,29 @@ export async function openSealed(
   const { all, numberOf } = numberCiri(scope)
   const told = new Map<number, Told>()
   const numbers: number[] = []
-  for (const { isi, lahir } of rows) {
-    const see = (at: number, one: Told) =>
-      numbers.push(numberOf(one, lahir.readInt16BE((at / PERSON) * YEAR)))
+  const matters: boolean[] = []
+  const kept = rows.map(({ isi, lahir }) => {
+    let end = 0
+    const see = (at: number, one: Told): void => {
+      const ciri = numberOf(one, lahir.readInt16BE((at / PERSON) * YEAR))
+      if (!(matters[ciri] ??= matter(all[ciri] as Ciri))) return
+      numbers.push(ciri)
+      // every block is opened before the first is seen, so those that are kept can move up
+      if (end < at) isi.copyWithin(end, at, at + BLOCK)
+      end += PERSON
+    }
     openTold(act.keystore, isi, see, told)
-  }
-  const ids = uuidsIn(
-    rows.map(({ isi }) => isi),
-    PERSON,
-  )
+    return isi.subarray(0, end)
+  })
+  const ids = uuidsIn(kept, PERSON)
   const column = <K extends keyof Ciri>(name: K) => all.map((one) => one[name])
-  return sql`
+  const joins = sql`
     left join unnest(${ids}, ${arrayOf('integer', numbers)}) s (individu_id, ciri) on s.individu_id = i.individu_id
     left join unnest(${all.map((_, n) => n)}::int[], ${column('hamil')}::boolean[], ${column('disabilitas')}::boolean[],
       ${column('disabilitas_berat')}::boolean[], ${column('pekerjaan')}::smallint[], ${column('jenjang_sekolah')}::text[],
       ${column('kelas_ujung')}::boolean[])
       r (ciri, hamil, disabilitas, disabilitas_berat, pekerjaan, jenjang_sekolah, kelas_ujung) on r.ciri = s.ciri`
+  return { joins, ids }
 }
 
 /** Numbers what rules ask, worked out once for all who are alike: by what was told, and the year of birth (0: not known). */

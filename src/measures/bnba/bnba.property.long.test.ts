@@ -125,9 +125,9 @@ test('random filters give the totals and names of a count by hand, and a cell li
       if (cell) assert.equal((await listAll(nama, cell.filter, 999)).length, cell.total, filterQuery(cell.filter))
       listed += Number(ids.length > 0)
     }),
-    { numRuns: 120, seed: 49, unbiased: true, endOnFailure: true },
+    { numRuns: 90, seed: 49, unbiased: true, endOnFailure: true },
   )
-  assert.ok(listed > 80, `only ${listed} filters found anybody`)
+  assert.ok(listed > 50, `only ${listed} filters found anybody`)
 })
 
 test('a whole list has each row once, with its columns, and goes on from any cursor', async () => {

@@ -111,14 +111,18 @@ function reviewsSql(circle: Circle): RawBuilder<unknown> {
  */
 async function collect({ tx }: Act, circle: Circle, rows: RawBuilder<unknown>): Promise<Holders[]> {
   const { merged } = circle
-  const person = merged ? sql`coalesce(g.akar_id, h.individu_id)` : sql`h.individu_id`
+  const folded = merged
+    ? sql`coalesce(g.akar_id, h.individu_id) as individu_id, g.keluarga_id as folded_id from (${rows}) h
+      left join ${merged} on g.catatan_id = h.individu_id`
+    : sql`h.individu_id, null::uuid as folded_id from (${rows}) h`
   const isFamily = sql`(h.individu_id is null or h.program = any (${FOR_FAMILIES}::text[]))`
   const family = sql`(select a.keluarga_id from anggota_keluarga a
-    where a.individu_id = ${person} and ${inCircle(circle, 'a')} and a.sampai is null)`
+    where a.individu_id = h.individu_id and ${inCircle(circle, 'a')} and a.sampai is null)`
+  // `offset 0`: under a row policy, an index is used for a plain column and not for an expression
   const found = await sql<{ program: string; isFamily: boolean; ids: Buffer | null }>`
     select h.program, ${isFamily} as "isFamily", string_agg(uuid_send(case when h.individu_id is null then h.keluarga_id
-      when ${isFamily} then coalesce(${family}, ${merged ? sql`g.keluarga_id,` : sql``} ${person}) else ${person} end), '') as ids
-    from (${rows}) h ${merged ? sql`left join ${merged} on g.catatan_id = h.individu_id` : sql``}
+      when ${isFamily} then coalesce(${family}, h.folded_id, h.individu_id) else h.individu_id end), '') as ids
+    from (select h.program, h.keluarga_id, ${folded} offset 0) h
     group by 1, 2`.execute(tx)
   return found.rows.flatMap(({ ids, ...kind }) => (ids ? { ...kind, ids: uuidsIn([ids], UUID_BYTES) } : []))
 }

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { agesSql, HAS_NIK } from '../../benefits/program/facts-sql.ts'
-import { openSealed } from '../../benefits/penetapan/sealed-facts.ts'
+import { openSealedOf } from '../../benefits/penetapan/sealed-facts.ts'
 import { type Circle, inCircle } from './circle.ts'
 import {
   findLeaving,
@@ -15,6 +15,7 @@ import {
   type Holders,
 } from './holders.ts'
 import { placeOf } from './place.ts'
+import { SEALED_FACTS, type Sieve } from './sieve.ts'
 
 type Sql = RawBuilder<unknown>
 
@@ -25,20 +26,13 @@ export interface Wanted {
   /** Conditions on `i`. Only those who meet `among` have a row, and only of those who also meet `opened` are sealed facts known. */
   among: Sql
   opened: Sql
+  sieve: Sieve
   /** The only programme whose recipients matter. */
   program?: string
   /** The day for `dikunjungi`. */
   since?: string
 }
 
-export const SEALED_FACTS = [
-  'disabilitas',
-  'disabilitas_berat',
-  'hamil',
-  'pekerjaan',
-  'jenjang_sekolah',
-  'kelas_ujung',
-]
 export const ADDRESS_PARTS = ['dusun', 'rw', 'rt'] as const
 
 /** The columns for which nobody's family is looked up. */
@@ -63,8 +57,8 @@ export async function peopleSql(
   circle: Circle,
   wanted: Wanted,
 ): Promise<{ rows: Sql; programs: string[] }> {
-  const { columns, among, opened } = wanted
-  const { kode_kabkota, merged, dilindungi } = circle
+  const { columns, among, opened, sieve } = wanted
+  const { merged, dilindungi } = circle
   const periode = periodeOf(act.now)
   const needs = (names: readonly string[]): boolean => names.some((name) => columns.has(name))
   const held = await findHeld(act, circle, wanted)
@@ -79,13 +73,14 @@ export async function peopleSql(
   if ([...columns].some((name) => !OF_ONESELF.includes(name)))
     joins.push(sql`left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
       and ${inCircle(circle, 'a', 'individu_id')} and a.sampai is null`)
-  if (needs(SEALED_FACTS))
-    joins.push(await openSealed(act, { kode_kabkota, periode }, sql`${living} and ${opened}`))
+  const sealed = needs(SEALED_FACTS) && (await openSealedOf(act, { periode }, sql`${living} and ${opened}`, sieve.matters))
+  if (sealed) joins.push(sealed.joins)
+  const sifted = sealed && sieve.isDecisive ? sql`and i.individu_id = any (${sealed.ids})` : sql``
   if (needs(ADDRESS_PARTS)) joins.push(await openAddresses(act, circle))
   // `offset 0`: each column is worked out once, however often the rules name it
   const rows = sql`select ${sql.join([sql`i.individu_id, i.kode_desa`, ...chosen])}
     from individu i ${sql.join(joins, sql` `)}
-    where ${living} ${merged ? sql`and g.meninggal is not true` : sql``} offset 0`
+    where ${living} ${sifted} ${merged ? sql`and g.meninggal is not true` : sql``} offset 0`
   return { rows, programs: [...new Set([...held.receiving, ...held.refusing].map(({ program }) => program))] }
 }
 

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { withSettings } from '../../platform/db/citus.ts'
+import { setLocal } from '../../platform/db/citus.ts'
 import { withoutProtected } from '../../platform/db/protection.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { type AskedFact, askedIn } from '../../benefits/program/facts-in.ts'
@@ -12,7 +12,9 @@ import { conditionOf, type Unit } from './conditions.ts'
 import { familyJoinsSql, isSummed, listReadBy, membersSql } from './families-sql.ts'
 import { askedBy, type Filter } from './filter.ts'
 import type { Clause } from './list-facts.ts'
-import { peopleSql, SEALED_FACTS, type Wanted } from './people-sql.ts'
+import { peopleSql, type Wanted } from './people-sql.ts'
+import { withPlanner } from './planner.ts'
+import { SEALED_FACTS, type Sieve, sieveOf } from './sieve.ts'
 import { inStretch, type Stretch } from './stretches.ts'
 
 type Sql = RawBuilder<unknown>
@@ -32,6 +34,7 @@ export interface Question {
   hasRelatives: boolean
   /** A sealed fact is asked of other members than the one who meets the filter. */
   opensRelatives: boolean
+  sieve: Sieve
 }
 
 /** `also`: further columns of `o` and `k` that the statement will read. */
@@ -57,6 +60,7 @@ export async function compile(act: Act, filter: Filter, also: readonly AskedFact
   const place: AskedFact[] = unit === 'keluarga' ? [{ subject: 'keluarga', name: 'kode_desa' }] : []
   const asked = [...clauses.flat().flatMap(({ tree }) => askedIn(tree)), ...also, ...place]
   const family = new Set(asked.flatMap(({ subject, name }) => (subject === 'individu' ? [] : name)))
+  const hasRelatives = isSummed(family) || answers.length > 0
   const ofMembers = clauses.flat().flatMap(({ tree }) => aboutMembers(tree).flatMap(askedIn))
   return {
     filter,
@@ -65,7 +69,8 @@ export async function compile(act: Act, filter: Filter, also: readonly AskedFact
     answers,
     asked,
     family,
-    hasRelatives: isSummed(family) || answers.length > 0,
+    hasRelatives,
+    sieve: sieveOf(clauses, also, hasRelatives),
     opensRelatives: ofMembers.some(({ name }) => SEALED_FACTS.includes(name)),
   }
 }
@@ -84,13 +89,13 @@ const aboutMembers = (tree: Tree): Tree[] => partsOf(tree).filter((part) => !('r
 export const tableOf = (unit: Unit): string => (unit === 'individu' ? 'o' : 'k')
 
 /** Runs `fn` with the rows that this filter's lists are made of. */
-export function withListed<T>(
+export async function withListed<T>(
   act: Act,
   { dilindungi }: Pick<Filter, 'dilindungi'>,
   fn: () => Promise<T>,
 ): Promise<T> {
-  const settings = { jit: ['off', 'off'], work_mem: ['64MB', '64MB'] } as const
-  return withSettings(act.tx, settings, () => (dilindungi ? fn() : withoutProtected(act, fn)))
+  await setLocal(act.tx, { jit: 'off', work_mem: '64MB' })
+  return dilindungi ? fn() : withoutProtected(act, fn)
 }
 
 /**
@@ -126,17 +131,14 @@ export async function ask<R>(
       from ${isPerson ? people : members} ${familyJoinsSql(circle, family, isPerson ? 'o' : 'm', periode)}
       where ${sql.join([sql`true`, ...where], sql` and `)}`)}`
   }
-  // Under the row policies the planner expects a few rows where there are thousands, and would loop over them.
-  const hashed = <T>(fn: () => Promise<T>): Promise<T> =>
-    withSettings(act.tx, { enable_nestloop: ['off', 'on'] }, fn)
   const run = async (statement: Sql): Promise<R[]> => (await sql<R>`${statement}`.execute(act.tx)).rows
-  if (!circle.ids) return hashed(async () => run(await read()))
+  if (!circle.ids) return withPlanner(act, 'whole', async () => run(await read()))
   const statement = await read()
-  return hashed(() => run(statement))
+  return withPlanner(act, 'hashed', () => run(statement))
 }
 
 function wantedOf(question: Question, periode: string, stretch: Stretch | undefined): Wanted {
-  const { filter, asked, family, hasRelatives, opensRelatives } = question
+  const { filter, asked, family, hasRelatives, opensRelatives, sieve } = question
   const own = asked.flatMap(({ subject, name }) => (subject === 'individu' ? name : []))
   const aid = asked.filter(({ name }) => ['program', 'menerima', 'bantuan'].includes(name))
   const [program, ...others] = new Set(aid.map(({ value }) => value))
@@ -146,6 +148,7 @@ function wantedOf(question: Question, periode: string, stretch: Stretch | undefi
     columns: new Set([...own, ...listReadBy(family), ...(hasRelatives ? ['keluarga_id'] : [])]),
     among: hasRelatives ? sql`true` : sql`${stretch ? inStretch(stretch) : sql`true`} and ${narrowed}`,
     opened: opensRelatives || !hasRelatives ? sql`true` : narrowed,
+    sieve,
     ...(program !== undefined && others.length === 0 && { program }),
     ...(since !== undefined && { since }),
   }

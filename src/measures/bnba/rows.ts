@@ -21,8 +21,8 @@ interface Found {
   kode_desa: string
 }
 
-/** A page first looks among so many records, then among the next so many, and then at all that are left. */
-const FIRST_LOOKS = [300, 3_000]
+/** A page looks among ever more records, so many for each of its rows, before it reads all that are left. */
+const LOOKS = [6, 60, 400]
 
 /**
  * One page of a list, by village and then by name. `next` is null on the last one. Writes no audit entry: who shows the names does.
@@ -58,7 +58,7 @@ function readCursor(text: string): Found {
 async function findPage(act: Act, filter: Filter, after: Found | null, most: number): Promise<Found[]> {
   const question = await compileRows(act, filter)
   const behind = after ? await behindSql(act, filter, after) : sql`true`
-  const looks = filter.dilindungi ? [] : [...FIRST_LOOKS]
+  const looks = filter.dilindungi ? [] : LOOKS.map((each) => each * most)
   let found: Found[] = []
   for await (const whole of walkStretches(act, filter, after?.kode_desa)) {
     for (let rest = whole; rest.from <= rest.to; ) {

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { type Filter, VILLAGE_DIGITS } from './filter.ts'
+import { withPlanner } from './planner.ts'
 
 /** Neighbouring villages of one regency. Every statement is about one stretch, so Citus sends it to one worker. */
 export interface Stretch {
@@ -24,7 +25,7 @@ export async function* walkStretches(
     const last = prefix.padEnd(VILLAGE_DIGITS, '9')
     let first: string | undefined = later(prefix.padEnd(VILLAGE_DIGITS, '0'), from)
     while (first <= last) {
-      if (prefix.length < REGENCY_DIGITS) first = await findInhabited(act, first, last)
+      if (prefix.length < REGENCY_DIGITS) first = await findVillage(act, sql`kode_desa between ${first} and ${last}`, 0)
       if (first === undefined) break
       const kode_kabkota = first.slice(0, REGENCY_DIGITS)
       const to = prefix.length > REGENCY_DIGITS ? last : kode_kabkota.padEnd(VILLAGE_DIGITS, '9')
@@ -52,22 +53,17 @@ export function villageAfter(kode_desa: string): string {
   return next.length > VILLAGE_DIGITS ? `${kode_desa}9` : next
 }
 
-async function findInhabited({ tx }: Act, from: string, to: string): Promise<string | undefined> {
-  const { rows } = await sql<{ kode_desa: string }>`
-    select kode_desa from individu where kode_desa between ${from} and ${to} order by kode_desa limit 1`.execute(
-    tx,
-  )
-  return rows[0]?.kode_desa
+/** The first villages of a stretch that have more than so many records together, or all of them. */
+export async function cutStretch(act: Act, stretch: Stretch, records: number): Promise<Stretch> {
+  if (stretch.from === stretch.to) return stretch
+  return { ...stretch, to: (await findVillage(act, inStretch(stretch), records)) ?? stretch.to, isWide: false }
 }
 
-/** The first villages of a stretch that have more than so many records together, or all of them. */
-export async function cutStretch({ tx }: Act, stretch: Stretch, records: number): Promise<Stretch> {
-  if (stretch.from === stretch.to) return stretch
-  const { rows } = await sql<{ kode_desa: string }>`
-    select kode_desa from individu i where ${inStretch(stretch)} order by kode_desa offset ${records} limit 1`.execute(
-    tx,
-  )
-  return { ...stretch, to: rows[0]?.kode_desa ?? stretch.to, isWide: false }
+/** The village of the first record that is left when so many are skipped. */
+async function findVillage(act: Act, among: RawBuilder<unknown>, skipped: number): Promise<string | undefined> {
+  const query = sql<{ kode_desa: string }>`select kode_desa from individu i where ${among} order by kode_desa offset ${skipped} limit 1`
+  const { rows } = await withPlanner(act, 'ordered', () => query.execute(act.tx))
+  return rows[0]?.kode_desa
 }
 
 /** Person `i` lives there. */
