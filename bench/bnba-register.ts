@@ -39,7 +39,9 @@ export interface Loaded {
 export async function writeFiles(dir: string, people: number, few: number): Promise<string> {
   const wilayah = loadWilayah()
   const codes = wilayah.children(KABKOTA).flatMap(({ kode }) => wilayah.children(kode))
-  const chosen = new Map(codes.slice(0, Math.ceil((codes.length * few) / people)).map(({ kode }) => [kode, 0]))
+  const chosen = new Map(
+    codes.slice(0, Math.ceil((codes.length * few) / people)).map(({ kode }) => [kode, 0]),
+  )
   const [all, some] = [createWriteStream(join(dir, 'all.csv')), createWriteStream(join(dir, 'few.csv'))]
   const pieces = registerFile(Math.round(people / PEOPLE_PER_FAMILY))
   const head = `${String(pieces.next().value).trimEnd()},disabilitas\n`

@@ -65,7 +65,11 @@ async function measure(loaded: Loaded, question: Question): Promise<BenchRow> {
 }
 
 async function compareVillage(all: Loaded, few: Loaded, wilayah: string): Promise<BenchRow> {
-  const question: Question = { nama: "one village's families", query: { unit: 'keluarga', wilayah }, and: 'menerima' }
+  const question: Question = {
+    nama: "one village's families",
+    query: { unit: 'keluarga', wilayah },
+    and: 'menerima',
+  }
   const small = await bestOf(3 * RUNS, () => askProgram(few, question))
   const large = await bestOf(3 * RUNS, () => askProgram(all, question))
   const ratio = large.ms / small.ms
@@ -98,9 +102,14 @@ function askProgram({ setara, head }: Loaded, { query, and }: Question): Promise
 }
 
 /** Its page has only what is stored in plaintext beside the name. */
-async function askOwner({ testDb: { owner } }: Loaded, { rows, and }: NonNullable<Question['plain']>): Promise<number> {
+async function askOwner(
+  { testDb: { owner } }: Loaded,
+  { rows, and }: NonNullable<Question['plain']>,
+): Promise<number> {
   await owner.query(`set work_mem = '64MB'`)
-  const counted = await owner.query<{ n: number }>(`select left(i.kode_desa, 6), ${and}, count(*)::int as n ${rows} group by 1, 2`)
+  const counted = await owner.query<{ n: number }>(
+    `select left(i.kode_desa, 6), ${and}, count(*)::int as n ${rows} group by 1, 2`,
+  )
   await owner.query(`select i.individu_id, i.nama_lengkap, i.tanggal_lahir, i.kode_desa ${rows}
     order by i.kode_desa, i.nama_norm collate "C" limit ${PAGE}`)
   return sumBy(counted.rows, ({ n }) => n)

@@ -41,7 +41,12 @@ export async function bench(people = PEOPLE): Promise<BenchRow[]> {
 }
 
 /** `isListing`: two officers of Pusdatin bring it in, so that its people are listed and its aid counts. */
-export async function importRegister(testDb: TestDatabase, dir: string, path: string, isListing = false): Promise<RegisterRun> {
+export async function importRegister(
+  testDb: TestDatabase,
+  dir: string,
+  path: string,
+  isListing = false,
+): Promise<RegisterRun> {
   const role = isListing ? { peran: 'pusdatin', wilayah: '' } : { peran: 'admin_kabkota', wilayah: '3201' }
   const term = { ...role, dasar: 'SK 1/2026', mulai: '2020-01-01' }
   const deps = { db: testDb.db, keystore: openKeystore(join(dir, 'kunci')) }

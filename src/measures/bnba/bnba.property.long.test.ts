@@ -30,8 +30,10 @@ const TYPED: Partial<Record<ConditionKey, string[]>> = {
   umur_sampai: ['0', '12', '18', '59'],
   belum_dikunjungi_sejak: ['2024-06-01', '2025-08-01', '2026-06-02'],
 }
-const valuesOf = (key: ConditionKey): readonly string[] => TYPED[key] ?? conditionOf(key).choices(actor('hendra'))
-const byHand = (nama: OfficerName, filter: Filter): Seen[] => listByHand(people, actor(nama).tugas[0] ?? '', filter)
+const valuesOf = (key: ConditionKey): readonly string[] =>
+  TYPED[key] ?? conditionOf(key).choices(actor('hendra'))
+const byHand = (nama: OfficerName, filter: Filter): Seen[] =>
+  listByHand(people, actor(nama).tugas[0] ?? '', filter)
 const idsOf = (seen: readonly Seen[]): string[] => seen.map(({ one }) => one.id).toSorted()
 
 /** Null for a filter that is refused. */
@@ -47,7 +49,9 @@ function tryFilter(query: Query, nama: OfficerName): Filter | null {
 async function listAll(nama: OfficerName, filter: Filter, limit: number): Promise<string[]> {
   const ids: string[] = []
   for (let cursor: string | undefined; ; ) {
-    const { rows, next } = await act(regency, nama, (one) => listBnba(one, filter, { columns: [], after: cursor, limit }))
+    const { rows, next } = await act(regency, nama, (one) =>
+      listBnba(one, filter, { columns: [], after: cursor, limit }),
+    )
     ids.push(...rows.map(({ individu_id }) => individu_id))
     if (next === null) return ids
     cursor = next
@@ -55,7 +59,12 @@ async function listAll(nama: OfficerName, filter: Filter, limit: number): Promis
 }
 
 /** Compares a total and all of its cells with the count by hand, and returns them. */
-async function checkTotals(nama: OfficerName, filter: Filter, by?: Level, and?: ConditionKey): Promise<Count[]> {
+async function checkTotals(
+  nama: OfficerName,
+  filter: Filter,
+  by?: Level,
+  and?: ConditionKey,
+): Promise<Count[]> {
   const totals = await act(regency, nama, (one) => countBnba(one, filter, { by, and }))
   const expected = byHand(nama, filter)
   const said = `${nama} ${filterQuery(filter)} by ${by} and ${and}`
@@ -68,7 +77,12 @@ async function checkTotals(nama: OfficerName, filter: Filter, by?: Level, and?: 
     Object.fromEntries(counted.map(([value, all]) => [value, all?.length])),
     said,
   )
-  if (by) assert.equal(totals.places.flatMap(({ total }) => Array.from({ length: total })).length, totals.total, said)
+  if (by)
+    assert.equal(
+      totals.places.flatMap(({ total }) => Array.from({ length: total })).length,
+      totals.total,
+      said,
+    )
   const cells = [...totals.cells, ...totals.places.flatMap((place) => [place, ...place.cells])]
   for (const cell of cells) {
     const address = filterQuery(cell.filter)
@@ -95,7 +109,11 @@ test('each value of each condition counts the same people and families as a coun
 })
 
 const anyCondition = fc
-  .constantFrom(...CONDITION_KEYS.filter((key) => !/^(kepala_tidak|khawatir|pangan|tanpa_[bj]|dinding|listrik)/.test(key)))
+  .constantFrom(
+    ...CONDITION_KEYS.filter(
+      (key) => !/^(kepala_tidak|khawatir|pangan|tanpa_[bj]|dinding|listrik)/.test(key),
+    ),
+  )
   .chain((key) => {
     const maxLength = ['any', 'text'].includes(conditionOf(key).kind) ? 2 : 1
     return fc.tuple(fc.constant(key), fc.subarray([...valuesOf(key)], { minLength: 1, maxLength }))
@@ -118,11 +136,17 @@ test('random filters give the totals and names of a count by hand, and a cell li
       const filter = tryFilter({ unit, wilayah, dilindungi, ...Object.fromEntries(conditions) }, nama)
       fc.pre(filter !== null)
       const choose = <T>(all: readonly T[]): T | undefined => all[pick % all.length]
-      const cells = await checkTotals(nama, filter, choose(listLevels(filter)), choose(listDimensions(actor(nama), unit)))
+      const cells = await checkTotals(
+        nama,
+        filter,
+        choose(listLevels(filter)),
+        choose(listDimensions(actor(nama), unit)),
+      )
       const ids = await listAll(nama, filter, 40 + (pick % 200))
       assert.deepEqual(ids.toSorted(), idsOf(byHand(nama, filter)), filterQuery(filter))
       const cell = choose(cells)
-      if (cell) assert.equal((await listAll(nama, cell.filter, 999)).length, cell.total, filterQuery(cell.filter))
+      if (cell)
+        assert.equal((await listAll(nama, cell.filter, 999)).length, cell.total, filterQuery(cell.filter))
       listed += Number(ids.length > 0)
     }),
     { numRuns: 90, seed: 49, unbiased: true, endOnFailure: true },
@@ -137,12 +161,19 @@ test('a whole list has each row once, with its columns, and goes on from any cur
     const filter = readFilter({ unit }, actor('ratna'))
     const batches = await Array.fromAsync(readBnba(run, filter, { columns }))
     const rows = batches.flatMap((batch) => batch.rows)
-    const said = rows.map(({ individu_id, anggota, values: { nama, alamat, umur, desil, bantuan, kepala } }) =>
-      JSON.stringify([individu_id, anggota, nama, alamat, umur, desil, bantuan, kepala]),
+    const said = rows.map(
+      ({ individu_id, anggota, values: { nama, alamat, umur, desil, bantuan, kepala } }) =>
+        JSON.stringify([individu_id, anggota, nama, alamat, umur, desil, bantuan, kepala]),
     )
     const expected = byHand('ratna', filter).map((seen) => {
       const { one, members } = seen
-      const facts = [addressOf(one), ageOf(one, '12-31'), one.family.desil, aidOf(seen, unit), members[0].nama]
+      const facts = [
+        addressOf(one),
+        ageOf(one, '12-31'),
+        one.family.desil,
+        aidOf(seen, unit),
+        members[0].nama,
+      ]
       return JSON.stringify([one.id, members.map(({ id }) => id), one.nama, ...facts])
     })
     assert.deepEqual(said.toSorted(), expected.toSorted())
@@ -162,6 +193,8 @@ test('given ids describe only who is on a list, and a merged record describes it
 })
 
 test('an officer who is of no case team has no protected clients', async () => {
-  const totals = await act(regency, 'budi', (one) => countBnba(one, readFilter({ dilindungi: 'ya' }, one.actor)))
+  const totals = await act(regency, 'budi', (one) =>
+    countBnba(one, readFilter({ dilindungi: 'ya' }, one.actor)),
+  )
   assert.equal(totals.total, 0)
 })

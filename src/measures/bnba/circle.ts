@@ -90,7 +90,11 @@ export async function findAround(
 
 type Membership = [individu_id: string, keluarga_id: string, isNow: boolean]
 
-async function findMemberships({ tx }: Act, kode_kabkota: string, ids: readonly string[]): Promise<Membership[]> {
+async function findMemberships(
+  { tx }: Act,
+  kode_kabkota: string,
+  ids: readonly string[],
+): Promise<Membership[]> {
   const { rows } = await sql<{ all: Membership[] | null }>`
     select json_agg(json_build_array(individu_id, keluarga_id, sampai is null)) as all from anggota_keluarga
     where kode_kabkota = ${kode_kabkota} and individu_id = any (${uuids(ids)})`.execute(tx)

@@ -73,7 +73,8 @@ export async function peopleSql(
   if ([...columns].some((name) => !OF_ONESELF.includes(name)))
     joins.push(sql`left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
       and ${inCircle(circle, 'a', 'individu_id')} and a.sampai is null`)
-  const sealed = needs(SEALED_FACTS) && (await openSealedOf(act, { periode }, sql`${living} and ${opened}`, sieve.matters))
+  const sealed =
+    needs(SEALED_FACTS) && (await openSealedOf(act, { periode }, sql`${living} and ${opened}`, sieve.matters))
   if (sealed) joins.push(sealed.joins)
   const sifted = sealed && sieve.isDecisive ? sql`and i.individu_id = any (${sealed.ids})` : sql``
   if (needs(ADDRESS_PARTS)) joins.push(await openAddresses(act, circle))

@@ -25,7 +25,11 @@ export interface Sieve {
 }
 
 /** `shown`: facts whose values are read themselves. */
-export function sieveOf(clauses: readonly Clause[], shown: readonly AskedFact[], hasRelatives: boolean): Sieve {
+export function sieveOf(
+  clauses: readonly Clause[],
+  shown: readonly AskedFact[],
+  hasRelatives: boolean,
+): Sieve {
   const answerOf = (tree: Tree, individu: Ciri): boolean | null =>
     judge(tree, { individu, keluarga: {}, hunian: {}, anggota: [] }).value
   const leaves = clauses.flat().flatMap(({ tree, answer }) => sealedLeaves(tree, answer))
@@ -33,13 +37,20 @@ export function sieveOf(clauses: readonly Clause[], shown: readonly AskedFact[],
   // where a yes is looked for, "no" and "not known" are alike
   const effectOf = (ciri: Ciri): string =>
     JSON.stringify([
-      leaves.map(({ tree, answer }) => (answer === null ? answerOf(tree, ciri) : answerOf(tree, ciri) === answer)),
+      leaves.map(({ tree, answer }) =>
+        answer === null ? answerOf(tree, ciri) : answerOf(tree, ciri) === answer,
+      ),
       names.map((name) => ciri[name]),
     ])
   const idle = effectOf(NOTHING_KNOWN)
   const refusesIdle = (clause: Clause): boolean =>
-    clause.every(({ tree, answer }) => askedIn(tree).every(isSealed) && answerOf(tree, NOTHING_KNOWN) !== answer)
-  return { matters: (ciri) => effectOf(ciri) !== idle, isDecisive: !hasRelatives && clauses.some(refusesIdle) }
+    clause.every(
+      ({ tree, answer }) => askedIn(tree).every(isSealed) && answerOf(tree, NOTHING_KNOWN) !== answer,
+    )
+  return {
+    matters: (ciri) => effectOf(ciri) !== idle,
+    isDecisive: !hasRelatives && clauses.some(refusesIdle),
+  }
 }
 
 const isSealed = ({ name }: AskedFact): boolean => SEALED_FACTS.includes(name)

@@ -25,7 +25,8 @@ export async function* walkStretches(
     const last = prefix.padEnd(VILLAGE_DIGITS, '9')
     let first: string | undefined = later(prefix.padEnd(VILLAGE_DIGITS, '0'), from)
     while (first <= last) {
-      if (prefix.length < REGENCY_DIGITS) first = await findVillage(act, sql`kode_desa between ${first} and ${last}`, 0)
+      if (prefix.length < REGENCY_DIGITS)
+        first = await findVillage(act, sql`kode_desa between ${first} and ${last}`, 0)
       if (first === undefined) break
       const kode_kabkota = first.slice(0, REGENCY_DIGITS)
       const to = prefix.length > REGENCY_DIGITS ? last : kode_kabkota.padEnd(VILLAGE_DIGITS, '9')
@@ -56,12 +57,22 @@ export function villageAfter(kode_desa: string): string {
 /** The first villages of a stretch that have more than so many records together, or all of them. */
 export async function cutStretch(act: Act, stretch: Stretch, records: number): Promise<Stretch> {
   if (stretch.from === stretch.to) return stretch
-  return { ...stretch, to: (await findVillage(act, inStretch(stretch), records)) ?? stretch.to, isWide: false }
+  return {
+    ...stretch,
+    to: (await findVillage(act, inStretch(stretch), records)) ?? stretch.to,
+    isWide: false,
+  }
 }
 
 /** The village of the first record that is left when so many are skipped. */
-async function findVillage(act: Act, among: RawBuilder<unknown>, skipped: number): Promise<string | undefined> {
-  const query = sql<{ kode_desa: string }>`select kode_desa from individu i where ${among} order by kode_desa offset ${skipped} limit 1`
+async function findVillage(
+  act: Act,
+  among: RawBuilder<unknown>,
+  skipped: number,
+): Promise<string | undefined> {
+  const query = sql<{
+    kode_desa: string
+  }>`select kode_desa from individu i where ${among} order by kode_desa offset ${skipped} limit 1`
   const { rows } = await withPlanner(act, 'ordered', () => query.execute(act.tx))
   return rows[0]?.kode_desa
 }

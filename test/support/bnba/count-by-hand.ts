@@ -23,13 +23,17 @@ export function listByHand(people: readonly Person[], tugas: string, filter: Fil
   const seen = people
     .filter((one) => one.state === state && !one.second?.isDead && one.desa.startsWith(tugas))
     // a village reads nothing of a visit in another one
-    .map((one) => (one.family.desa.startsWith(tugas) ? one : { ...one, family: { ...one.family, visited: null } }))
+    .map((one) =>
+      one.family.desa.startsWith(tugas) ? one : { ...one, family: { ...one.family, visited: null } },
+    )
   const asked = Object.entries(filter.conditions)
   return [...Map.groupBy(seen, ({ family }) => family.id).values()].flatMap((unsorted) => {
     const [head, ...others] = unsorted.toSorted((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1))
     if (!head) return []
     const members = [head, ...others] as const
-    const fitting = members.filter((one) => asked.every(([key, values]) => meets({ one, members }, filter, key, values)))
+    const fitting = members.filter((one) =>
+      asked.every(([key, values]) => meets({ one, members }, filter, key, values)),
+    )
     const shown = filter.unit === 'individu' ? fitting : fitting.slice(0, 1).map(() => head)
     return shown.filter(({ desa }) => desa.startsWith(filter.wilayah)).map((one) => ({ one, members }))
   })
@@ -55,7 +59,10 @@ function meets(seen: Seen, { unit }: Filter, key: string, values: readonly strin
   if (key === 'layak') return values.every((kode) => answerTo(seen, kode) === 'ya')
   if (key === 'mungkin_layak') return values.every((kode) => answerTo(seen, kode) === 'belum')
   if (key === 'belum_dikunjungi_sejak') {
-    const days = [one.family.visited, ...members.map((each) => (each.case === 'dikunjungi' ? CASE_VISIT : null))]
+    const days = [
+      one.family.visited,
+      ...members.map((each) => (each.case === 'dikunjungi' ? CASE_VISIT : null)),
+    ]
     return !days.some((day) => day !== null && day >= first)
   }
   const value = valueOf(seen, unit, key)
@@ -87,11 +94,16 @@ export function valueOf(seen: Seen, unit: Filter['unit'], key: string): string {
     desil: one.family.desil,
     bantuan: aidOf(seen, unit).length > 0,
     jaminan: one.pbi,
-    gagal_bayar: one.family.payment === 'gagal' || (unit === 'individu' ? [one] : members).some(({ isUnpaid }) => isUnpaid),
+    gagal_bayar:
+      one.family.payment === 'gagal' ||
+      (unit === 'individu' ? [one] : members).some(({ isUnpaid }) => isUnpaid),
     umur: group ?? null,
     jenis_kelamin: one.sex,
     nik: hasNik(one),
-    rentan: isOldAlone === true || own['disabilitas'] === true || (isOldAlone === null ? null : (own['disabilitas'] ?? null)),
+    rentan:
+      isOldAlone === true ||
+      own['disabilitas'] === true ||
+      (isOldAlone === null ? null : (own['disabilitas'] ?? null)),
     sekolah: own['jenjang_sekolah'] ?? null,
     kepala_perempuan: head.sex === null || (!isAlone && relationOf(head) === null) ? null : head.sex === 'P',
     sendiri: isAlone,
@@ -113,7 +125,11 @@ const ownAid = ({ pbi, pip }: Person): string[] => [...(pbi ? ['PBI'] : []), ...
 
 export function aidOf({ one, members }: Seen, unit: Filter['unit']): string[] {
   const { blt, bpnt, pkh } = one.family
-  const shared = [...(blt ? ['BLT_DESA'] : []), ...(bpnt === 'ikut' ? ['BPNT'] : []), ...(pkh === 'ikut' ? ['PKH'] : [])]
+  const shared = [
+    ...(blt ? ['BLT_DESA'] : []),
+    ...(bpnt === 'ikut' ? ['BPNT'] : []),
+    ...(pkh === 'ikut' ? ['PKH'] : []),
+  ]
   return [...new Set([...shared, ...(unit === 'individu' ? [one] : members).flatMap(ownAid)])].toSorted()
 }
 

@@ -80,21 +80,23 @@ const NAMES = ['Wati', 'Asep', 'Siti', 'Dedi', 'Euis', 'Ujang', 'Asep']
 
 /** A register with everything that makes counting hard. The same for the same seed. */
 export function makePopulation(families: number, seed: number): Person[] {
-  return fc.sample(anyFamily, { numRuns: families, seed, unbiased: true }).flatMap(({ members, ...drawn }, f) => {
-    const home = { ...drawn, id: uuidFrom('bnba keluarga', String(f)) }
-    return members.map((one, n): Person => {
-      const id = uuidFrom('bnba orang', `${f} ${n}`)
-      const away = home.desa === DESA ? DESA_LAIN : DESA
-      return {
-        ...one,
-        id,
-        // a case about the whole family is one that every officer who sees the family sees too
-        case: one.case === 'dikecualikan' && members.length > 1 ? 'tanpa' : one.case,
-        nama: NAMES[(f + n) % NAMES.length] ?? '',
-        desa: one.isAway && home.desa.startsWith('3201') ? away : home.desa,
-        hubungan: home.hasCard ? (n === 0 && home.hasHead ? 1 : one.hubungan) : null,
-        family: home.hasCard ? home : { ...home, id, house: null, visited: null },
-      }
+  return fc
+    .sample(anyFamily, { numRuns: families, seed, unbiased: true })
+    .flatMap(({ members, ...drawn }, f) => {
+      const home = { ...drawn, id: uuidFrom('bnba keluarga', String(f)) }
+      return members.map((one, n): Person => {
+        const id = uuidFrom('bnba orang', `${f} ${n}`)
+        const away = home.desa === DESA ? DESA_LAIN : DESA
+        return {
+          ...one,
+          id,
+          // a case about the whole family is one that every officer who sees the family sees too
+          case: one.case === 'dikecualikan' && members.length > 1 ? 'tanpa' : one.case,
+          nama: NAMES[(f + n) % NAMES.length] ?? '',
+          desa: one.isAway && home.desa.startsWith('3201') ? away : home.desa,
+          hubungan: home.hasCard ? (n === 0 && home.hasHead ? 1 : one.hubungan) : null,
+          family: home.hasCard ? home : { ...home, id, house: null, visited: null },
+        }
+      })
     })
-  })
 }

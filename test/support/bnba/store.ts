@@ -26,8 +26,14 @@ export async function storeBnba(regency: Regency, people: readonly Person[]): Pr
   await changeRecords(owner, people)
   const tables = REGENCIES.map((kode) => {
     const own = people.filter(({ desa }) => desa.startsWith(kode))
-    const families = [...Map.groupBy(own, ({ family }) => family.id).values()].flatMap((members) => members.slice(0, 1))
-    const all = { ...homesOf(own, families), ...aidOf(own, families), ...casesOf(own, regency.petugas.hendra) }
+    const families = [...Map.groupBy(own, ({ family }) => family.id).values()].flatMap((members) =>
+      members.slice(0, 1),
+    )
+    const all = {
+      ...homesOf(own, families),
+      ...aidOf(own, families),
+      ...casesOf(own, regency.petugas.hendra),
+    }
     return [kode, all] as const
   })
   for (const [kode, all] of tables) await storeUnguarded(owner, all, kode)
@@ -65,12 +71,28 @@ async function changeRecords(owner: pg.Client, people: readonly Person[]): Promi
     owner.query(`update individu set ${change} where individu_id = any ($1)`, [ids])
   const own = (is: (one: Person) => boolean): string[] => people.filter(is).map(({ id }) => id)
   const seconds = (is: (one: Person) => boolean | undefined): string[] => people.filter(is).map(secondId)
-  await set('nik_bi = uuid_send(individu_id)', [...own((one) => one.nik !== 'tanpa'), ...seconds((one) => one.second?.hasNik)])
-  await set(`status_padan = 'nik_nonaktif'`, own((one) => one.nik === 'nik_nonaktif'))
-  await set('kematian_id = individu_id', [...own((one) => one.state === 'meninggal'), ...seconds((one) => one.second?.isDead)])
-  await set('pindah_id = individu_id', own((one) => one.state === 'pindah'))
-  await set(`dihapus_pada = '2026-01-01'`, own((one) => one.state === 'dihapus'))
-  for (const one of people.filter(({ second }) => second)) await set(`digabung_ke = '${one.id}'`, [secondId(one)])
+  await set('nik_bi = uuid_send(individu_id)', [
+    ...own((one) => one.nik !== 'tanpa'),
+    ...seconds((one) => one.second?.hasNik),
+  ])
+  await set(
+    `status_padan = 'nik_nonaktif'`,
+    own((one) => one.nik === 'nik_nonaktif'),
+  )
+  await set('kematian_id = individu_id', [
+    ...own((one) => one.state === 'meninggal'),
+    ...seconds((one) => one.second?.isDead),
+  ])
+  await set(
+    'pindah_id = individu_id',
+    own((one) => one.state === 'pindah'),
+  )
+  await set(
+    `dihapus_pada = '2026-01-01'`,
+    own((one) => one.state === 'dihapus'),
+  )
+  for (const one of people.filter(({ second }) => second))
+    await set(`digabung_ke = '${one.id}'`, [secondId(one)])
 }
 
 /** `firsts`: one member of each family. */
@@ -80,9 +102,13 @@ function homesOf(people: readonly Person[], firsts: readonly Person[]): Record<s
     return { individu_id, keluarga_id, hubungan_keluarga, dari: '2026-10-25', sampai: null }
   }
   return {
-    keluarga: families.filter(({ hasCard }) => hasCard).map(({ id, desa }) => ({ keluarga_id: id, kode_desa: desa })),
+    keluarga: families
+      .filter(({ hasCard }) => hasCard)
+      .map(({ id, desa }) => ({ keluarga_id: id, kode_desa: desa })),
     anggota_keluarga: people.flatMap((one) => [
-      ...(one.family.hasCard ? [member(one.second?.hasFamily ? secondId(one) : one.id, one.family.id, one.hubungan)] : []),
+      ...(one.family.hasCard
+        ? [member(one.second?.hasFamily ? secondId(one) : one.id, one.family.id, one.hubungan)]
+        : []),
       { ...member(holderOf(one), oldFamilyOf(one), 4), dari: '2020-01-01', sampai: '2026-10-25' },
     ]),
     desil: families.flatMap(ranksOf),
@@ -117,20 +143,37 @@ function ranksOf({ id, desil }: Family): Rows {
 /** PKH and PIP by the month's lists, village aid by the regency's own, BPNT and insurance by what was recorded. */
 function aidOf(people: readonly Person[], firsts: readonly Person[]): Record<string, Rows> {
   const line = (program: string, one: Person, keluarga_id: string) => {
-    return { program, keluarga_id, individu_id: holderOf(one), kode_desa: one.desa, periode: '2026-10', nomor: 1 }
+    return {
+      program,
+      keluarga_id,
+      individu_id: holderOf(one),
+      kode_desa: one.desa,
+      periode: '2026-10',
+      nomor: 1,
+    }
   }
   const homeOf = (one: Person): string => (one.family.hasCard ? one.family.id : holderOf(one))
   const familyOf = (one: Person) =>
-    one.family.hasCard ? { individu_id: null, keluarga_id: one.family.id } : { individu_id: holderOf(one), keluarga_id: null }
+    one.family.hasCard
+      ? { individu_id: null, keluarga_id: one.family.id }
+      : { individu_id: holderOf(one), keluarga_id: null }
   const selfOf = (one: Person) => ({ individu_id: holderOf(one), keluarga_id: null })
-  const said = (status: string, tanggal_sumber: string, warisan = true) => ({ status, tanggal_sumber, warisan })
+  const said = (status: string, tanggal_sumber: string, warisan = true) => ({
+    status,
+    tanggal_sumber,
+    warisan,
+  })
   const BPNT: Record<string, object[]> = {
     ikut: [said('berhenti', '2025-01-01'), said('ikut', '2026-01-01')],
     berhenti: [said('ikut', '2025-01-01'), said('berhenti', '2026-01-01')],
     menolak: [said('menolak', '2026-01-01')],
     belum_dipastikan: [said('ikut', '2026-01-01', false)],
   }
-  const PKH: Record<string, object[]> = { ikut: [{}], antre: [{ nomor: null }], dulu: [{ periode: '2026-09' }] }
+  const PKH: Record<string, object[]> = {
+    ikut: [{}],
+    antre: [{ nomor: null }],
+    dulu: [{ periode: '2026-09' }],
+  }
   const failed = { keadaan: 'gagal_omspan', tanggal: '2026-09-10', periode: '2026-09' }
   const PAID: Record<string, object[]> = {
     gagal: [failed],
@@ -142,17 +185,27 @@ function aidOf(people: readonly Person[], firsts: readonly Person[]): Record<str
     penetapan_program: months.flatMap((periode) => ['PKH', 'PIP'].map((program) => ({ periode, program }))),
     daftar_daerah: [{ program: 'BLT_DESA', periode: '2026-10' }],
     penetapan_butir: [
-      ...firsts.flatMap((one) => (PKH[one.family.pkh] ?? []).map((how) => ({ ...line('PKH', one, homeOf(one)), ...how }))),
+      ...firsts.flatMap((one) =>
+        (PKH[one.family.pkh] ?? []).map((how) => ({ ...line('PKH', one, homeOf(one)), ...how })),
+      ),
       ...firsts.filter(({ family }) => family.blt).map((one) => line('BLT_DESA', one, homeOf(one))),
       ...people.filter(({ pip }) => pip).map((one) => line('PIP', one, oldFamilyOf(one))),
     ],
     kepesertaan: [
-      ...firsts.flatMap((one) => (BPNT[one.family.bpnt] ?? []).map((how) => ({ program: 'BPNT', ...familyOf(one), ...how }))),
-      ...people.filter(({ pbi }) => pbi).map((one) => ({ program: 'PBI', ...selfOf(one), ...said('ikut', '2026-01-01') })),
+      ...firsts.flatMap((one) =>
+        (BPNT[one.family.bpnt] ?? []).map((how) => ({ program: 'BPNT', ...familyOf(one), ...how })),
+      ),
+      ...people
+        .filter(({ pbi }) => pbi)
+        .map((one) => ({ program: 'PBI', ...selfOf(one), ...said('ikut', '2026-01-01') })),
     ],
     pembayaran: [
-      ...firsts.flatMap((one) => (PAID[one.family.payment] ?? []).map((how) => ({ program: 'PKH', ...familyOf(one), ...how }))),
-      ...people.filter(({ isUnpaid }) => isUnpaid).map((one) => ({ program: 'PIP', ...selfOf(one), ...failed })),
+      ...firsts.flatMap((one) =>
+        (PAID[one.family.payment] ?? []).map((how) => ({ program: 'PKH', ...familyOf(one), ...how })),
+      ),
+      ...people
+        .filter(({ isUnpaid }) => isUnpaid)
+        .map((one) => ({ program: 'PIP', ...selfOf(one), ...failed })),
     ],
   }
 }
@@ -168,7 +221,10 @@ function casesOf(people: readonly Person[], petugas_id: string): Record<string, 
   const withCase = (...kinds: string[]) =>
     people
       .filter((one) => kinds.includes(one.case))
-      .map((one) => ({ one, about: { perkara_id: uuidFrom('case', one.id), individu_id: holderOf(one), kode_desa: one.desa } }))
+      .map((one) => ({
+        one,
+        about: { perkara_id: uuidFrom('case', one.id), individu_id: holderOf(one), kode_desa: one.desa },
+      }))
   return {
     perkara: withCase(...Object.keys(CASES)).map(({ one, about }) => {
       return { ...about, ...CASES[one.case], akar_id: about.perkara_id, periode: '2026-11' }
