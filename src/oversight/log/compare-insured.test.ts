@@ -11,6 +11,7 @@ import {
   payFor,
   step,
 } from '../../../test/support/pbi.ts'
+import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { openPublicLog } from '../../../test/support/public-log.ts'
 import { act, actor, createRegency, DESA } from '../../../test/support/regency.ts'
 import { listBpjsFiles, openBpjsFile } from '../../benefits/pbi/bpjs-store.ts'
@@ -100,8 +101,13 @@ test('a forged place stops a partner’s answer about it until two officers acce
     requireLogged(regency.setara, [{ kode_kabkota: '3201', villages: [DESA], ids: [id] }])
   await query(`insert into pbi_tempat (tempat_id, kolom, individu_id, kode_kabkota)
     values ('${uuidFrom('tempat')}', 'di_luar', '${stranger}', '3201')`)
+  const ask = createOfficeClient(regency)
+  const isTold = async (who: 'hendra' | 'ratna') =>
+    (await ask(who, 'GET', '/petugas')).body.includes('Selisih yang belum selesai')
   await search(karto)
+  assert.equal(await isTold('hendra'), false)
   await assert.rejects(search(stranger), SELISIH)
+  assert.deepEqual([await isTold('hendra'), await isTold('ratna')], [true, true])
   const [{ selisih_id }] = await query(`select selisih_id from log_selisih where keadaan = 'berbeda'`)
   const input = { peristiwa_id: uuidFrom('terima'), selisih_id, dasar: 'Berita acara 3/2026' }
   for (const who of ['ratna', 'lestari'] as const) await sendOffice(regency, who, acceptSelisih, input)

@@ -23,7 +23,7 @@ type OfVillages = { villages: readonly string[]; ids?: readonly string[] }
 type OfInsured = { isInsured: true }
 
 /** The `bagian` of recorded aid that is health insurance. */
-const INSURED = 'pbi'
+export const INSURED = 'pbi'
 
 const SISTEM: Actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '' }
 

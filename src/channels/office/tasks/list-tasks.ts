@@ -49,7 +49,9 @@ export function listStarts(act: Act, deps: OfficeDeps): Task[] {
 export function listTasks(act: Act, deps: OfficeDeps): Task[] {
   if (act.actor.ditelaah) return []
   const pages = listPages(act, deps)
-  const sections = sectionsOf(act, deps).map(({ path, nama, keterangan }) => ({
+  // a rare notice that leads to a public page is no task
+  const own = sectionsOf(act, deps).filter(({ path, isRare }) => !isRare || path.startsWith('/petugas/'))
+  const sections = own.map(({ path, nama, keterangan }) => ({
     // the practice register has an address of its own
     key: path.startsWith('/petugas/') ? keyOf(path) : 'latihan',
     href: path,
