@@ -30,12 +30,12 @@ test('officers read no file names of the program and no English, and find every 
   }
 })
 
-/** Columns of the tables that officers upload. */
+/** Columns of the tables that officers upload or download. */
 // biome-ignore format: a list to read
 const COLUMNS = [
   'acuan', 'alamat', 'blok', 'jatah', 'jatuh_tempo', 'jumlah', 'jumlah_bulan', 'jumlah_keluarga', 'keadaan', 'keterangan',
   'kode_desa', 'kode_wilayah', 'lewat', 'nama_kepala', 'nik', 'nomor', 'periode', 'program', 'psu', 'status', 'strata',
-  'tanggal',
+  'tanggal', 'sudah_keluar', 'jumlah_sudah_keluar',
 ]
 
 /** An officer types addresses, keys, words of an SMS, and a table's columns and cells. Other code is the program's own. */
