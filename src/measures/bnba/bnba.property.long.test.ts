@@ -198,3 +198,12 @@ test('an officer who is of no case team has no protected clients', async () => {
   )
   assert.equal(totals.total, 0)
 })
+
+test('a pregnancy of somebody recorded as male is listed, and where there is none the filter is said to contradict itself', async () => {
+  const count = (more: Query): Promise<Count> =>
+    act(regency, 'hendra', (one) =>
+      countBnba(one, readFilter({ hamil: 'ya', jenis_kelamin: 'L', ...more }, one.actor)),
+    )
+  assert.ok((await count({})).total > 0)
+  await assert.rejects(count({ wilayah: '3201011003' }), { code: 'bnba.bertentangan' })
+})

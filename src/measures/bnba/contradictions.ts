@@ -1,3 +1,4 @@
+import { Problem } from '../../platform/lib/problem.ts'
 import { boundsOf, type ConditionKey, OLDEST, UNKNOWN } from './conditions.ts'
 import type { Filter } from './filter.ts'
 import { INSURANCE, listByUnit } from './programs.ts'
@@ -10,14 +11,28 @@ type Pair = readonly [ConditionKey, ConditionKey]
 const EXCLUDING: readonly (readonly [ConditionKey, string, ConditionKey, string])[] = [
   ['terdaftar', 'ya', 'keluarga_terdaftar', 'tidak'],
   ['jaminan', 'ya', 'bantuan', 'tidak'],
-  ['hamil', 'ya', 'jenis_kelamin', 'L'],
   ['disabilitas', 'ya', 'rentan', 'tidak'],
   ['disabilitas_berat', 'ya', 'disabilitas', 'tidak'],
   ['disabilitas_berat', 'ya', 'rentan', 'tidak'],
 ]
 
-/** Two conditions of a filter that nobody can meet together; null when none are found. */
-export function findContradiction(filter: Filter): Pair | null {
+/** Problem bnba.bertentangan when two conditions of a filter can't hold together. */
+export function requirePossible(filter: Filter): void {
+  const clash = findContradiction(filter)
+  if (clash) throw contradiction(clash)
+}
+
+/** The same for a filter that found nobody. The register may hold a pregnancy of somebody who is recorded as male, and then lists him. */
+export function explainEmpty({ conditions: { hamil, jenis_kelamin } }: Filter): void {
+  if (hamil?.join() === 'ya' && jenis_kelamin?.join() === 'L') throw contradiction(['jenis_kelamin', 'hamil'])
+}
+
+function contradiction(keys: Pair): Problem {
+  const fields = Object.fromEntries(keys.map((key) => [key, 'masalah.bnba.bertentangan']))
+  return new Problem('bnba.bertentangan', { syarat: keys.join() }, undefined, fields)
+}
+
+function findContradiction(filter: Filter): Pair | null {
   const isOnly = (key: ConditionKey, value: string): boolean => filter.conditions[key]?.join() === value
   const excluding = EXCLUDING.find(([one, a, other, b]) => isOnly(one, a) && isOnly(other, b))
   if (excluding) return [excluding[0], excluding[2]]

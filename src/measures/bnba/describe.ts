@@ -118,28 +118,29 @@ export async function describe(
     columns.length === 0 ? [] : [...ids, ...(columns.includes('kepala') ? shown.map(headOf) : [])]
   const facts = await findFaktaBulk(act, opened)
   const cards = await findNoKkBulk(act, columns.includes('no_kk') ? ids : [])
+  const wilayah = loadWilayah()
   return shown.map((one) => {
     const { individu_id, keluarga_id, kode_desa } = one
     const members = familyOf(one)
     const [fakta, head] = [facts.get(individu_id), facts.get(headOf(one))]
-    // they are in the order of succession already
-    const relations = relationsShown(members.map((member) => ({ ...member, tanggal_lahir: null })))
-    const values: Partial<Record<ColumnKey, Value>> = {
-      ...one,
-      ...placeNames(kode_desa),
-      ...(fakta && toldValues(fakta)),
-      no_kk: cards.get(individu_id) ?? null,
-      hubungan: relations.get(individu_id) ?? null,
-      kepala: head ? shownName(head) : null,
-      jumlah_anggota: members.length,
+    const derived: Partial<Record<ColumnKey, () => Value>> = {
+      no_kk: () => cards.get(individu_id) ?? null,
+      hubungan: () => relationOf(individu_id, members),
+      kepala: () => (head ? shownName(head) : null),
+      jumlah_anggota: () => members.length,
+      desa: () => wilayah.nama(kode_desa),
+      kecamatan: () => wilayah.nama(kode_desa.slice(0, 6)),
+      kabkota: () => wilayah.nama(circle.kode_kabkota),
     }
+    const told = fakta ? toldValues(fakta) : {}
+    const valueOf = (key: ColumnKey): Value => derived[key]?.() ?? told[key] ?? one[key] ?? null
     return {
       individu_id,
       keluarga_id: keluarga_id === individu_id ? null : keluarga_id,
       kode_desa,
       kode_kabkota: circle.kode_kabkota,
       anggota: members.map((member) => member.individu_id),
-      values: Object.fromEntries(columns.map((key) => [key, values[key] ?? null])),
+      values: Object.fromEntries(columns.map((key) => [key, valueOf(key)])),
     }
   })
 }
@@ -173,9 +174,9 @@ async function findPeople(
   )
 }
 
-function placeNames(kode_desa: string): Partial<Record<ColumnKey, Value>> {
-  const nameOf = (digits: number): string => loadWilayah().nama(kode_desa.slice(0, digits))
-  return { desa: nameOf(10), kecamatan: nameOf(6), kabkota: nameOf(4) }
+/** The members are in the order of succession already. */
+function relationOf(individu_id: string, members: readonly Person[]): number | null {
+  return relationsShown(members.map((one) => ({ ...one, tanggal_lahir: null }))).get(individu_id) ?? null
 }
 
 function toldValues(fakta: IndividuFakta): Partial<Record<ColumnKey, Value>> {

@@ -11,9 +11,11 @@ import { sayColumn, sayCondition, sayFilter, sayValue } from './words.ts'
 
 function read(address: string, nama: OfficerName = 'hendra'): Filter {
   const query = new URLSearchParams(address)
-  return readFilter(Object.fromEntries(query.keys().map((key) => [key, query.getAll(key)])), actor(nama), [
-    'per',
-  ])
+  return readFilter(
+    Object.fromEntries([...query.keys()].map((key) => [key, query.getAll(key)])),
+    actor(nama),
+    ['per'],
+  )
 }
 
 /** The problem's code and the fields that it marks. */

@@ -9,7 +9,7 @@ import {
   READERS,
   type Unit,
 } from './conditions.ts'
-import { findContradiction } from './contradictions.ts'
+import { requirePossible } from './contradictions.ts'
 import { listRuled } from './programs.ts'
 
 /** Whom a list or a total is about. All of its parts must hold. */
@@ -55,8 +55,7 @@ export function readFilter(query: Query, reader: Reader, others: readonly string
     conditions: Object.fromEntries(asked.filter(([, values]) => values.length > 0)),
   }
   requireReadable(filter, reader)
-  const clash = findContradiction(filter)
-  if (clash) throw contradiction(clash)
+  requirePossible(filter)
   return filter
 }
 
@@ -121,9 +120,4 @@ function readValues(key: ConditionKey, texts: readonly string[], reader: Reader)
 
 function unreadable(isian: string): Problem {
   return new Problem('bnba.tidak_terbaca', { isian })
-}
-
-function contradiction(keys: readonly ConditionKey[]): Problem {
-  const fields = Object.fromEntries(keys.map((key) => [key, 'masalah.bnba.bertentangan']))
-  return new Problem('bnba.bertentangan', { syarat: keys.join() }, undefined, fields)
 }

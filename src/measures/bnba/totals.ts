@@ -6,6 +6,7 @@ import type { AskedFact } from '../../benefits/program/facts-in.ts'
 import type { Row } from '../../benefits/program/judge.ts'
 import { findCircle } from './circle.ts'
 import { type ConditionKey, listDimensions, UNKNOWN } from './conditions.ts'
+import { explainEmpty } from './contradictions.ts'
 import { dimensionOf } from './dimension.ts'
 import { type Filter, requireReadable, VILLAGE_DIGITS } from './filter.ts'
 import { ask, compile, tableOf, withListed } from './question.ts'
@@ -65,7 +66,7 @@ interface Group {
 
 /**
  * Counts who meets a filter, by place and by one more dimension (`listDimensions`). Writes no audit entry, because it names nobody.
- * Problems: those of `requireReadable`, also with `isian` 'per' for `by` and 'menurut' for `and`.
+ * Problems: those of `requireReadable`, also with `isian` 'per' for `by` and 'menurut' for `and`; bnba.bertentangan.
  */
 export async function countBnba(
   act: Act,
@@ -83,6 +84,7 @@ export async function countBnba(
   const dimension = and && dimensionOf(and, filter.unit, act.actor)
   const facts = [...parts.map((name) => ({ subject: filter.unit, name })), ...(dimension?.facts ?? [])]
   const groups = await withListed(act, filter, () => findGroups(act, filter, digits, facts))
+  if (groups.length === 0) explainEmpty(filter)
   const count = (own: readonly Group[], within: Filter): Count & { cells: Cell[] } => ({
     total: sumBy(own, ({ jumlah }) => jumlah),
     filter: within,

@@ -33,7 +33,7 @@ const anyPerson = fc.record({
   state: often('hidup', 16, 'meninggal', 'pindah', 'dihapus', 'tersegel', 'klien', 'klien'),
   /** They live in the next village of their regency. */
   isAway: oneIn(10),
-  hubungan: fc.constantFrom(3, 4, 4, 4, 7, null),
+  hubungan: fc.constantFrom<number | null>(3, 4, 4, 4, 7, null),
   born: fc.constantFrom(...BIRTHS),
   sex: fc.constantFrom<'L' | 'P' | null>('L', 'L', 'P', 'P', null),
   nik: often('ada', 4, 'tanpa', 'nik_nonaktif'),
