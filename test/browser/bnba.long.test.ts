@@ -69,7 +69,7 @@ const OF_HEAD: readonly Question[] = [
   ['who is pregnant without insurance', ['Hamil, tanpa jaminan PBI', ...NAMES], '1 orang', ['Wati']],
   ['who is listed without a NIK', ['Terdaftar, tanpa NIK', ...NAMES], '1 orang', ['Mbah Karto']],
   ['how many families receive each programme',
-    ['Keluarga penerima bantuan', { field: 'Menurut', value: 'Menerima' }, 'Rinci'], /2 keluarga .*Menerima Keluarga (BPNT 1 PKH 1|PKH 1 BPNT 1)/],
+    ['Keluarga penerima bantuan', { field: 'Menurut', value: 'Menerima' }, 'Rinci'], /2 keluarga .*Menerima Keluarga PKH 1 BPNT 1/],
   ['who in one village is eligible for BPNT and does not receive it',
     ['Memenuhi syarat BPNT', 'Cibinong', { numberOf: 'Pondok Rajeg' }, 'Menyiapkan kunjungan'], 'Pondok Rajeg', ['Sariyem', 'Sutarno']],
   ['whose payment failed', ['Gagal dibayar', ...NAMES], '1 keluarga', ['Sariyem']],

@@ -54,6 +54,7 @@ export function TotalsView(props: TotalsProps) {
           {shapes.length > 0 && <Peta {...props} />}
         </div>
       </Figures>
+      {menurut === 'menerima' && <p class="hint">{say('bnba.tumpang')}</p>}
       {menurut && <CrossTable {...props} menurut={menurut} />}
     </>
   )
