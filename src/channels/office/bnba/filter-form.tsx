@@ -22,7 +22,15 @@ interface FormProps {
   faulty?: readonly string[]
 }
 
-const FIRST: readonly ConditionKey[] = ['dusun', 'rw', 'rt', 'terdaftar', 'keluarga_terdaftar', 'desil', 'bantuan']
+const FIRST: readonly ConditionKey[] = [
+  'dusun',
+  'rw',
+  'rt',
+  'terdaftar',
+  'keluarga_terdaftar',
+  'desil',
+  'bantuan',
+]
 const GROUPS = ['bantuan', 'individu', 'keluarga', 'rumah'] as const
 /** Deciles that are often asked together. */
 const POOREST = ['1,2', '1,2,3,4', '1,2,3,4,5']
