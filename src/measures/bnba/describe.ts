@@ -93,7 +93,7 @@ function factsOf(unit: Unit): Partial<Record<ColumnKey, AskedFact>> {
 
 const DESIL = sql`case when k.desil_sampai > k.desil then k.desil || '-' || k.desil_sampai else k.desil::text end`
 
-type Person = Partial<Record<ColumnKey, Value>> & {
+type Person = Partial<Record<Exclude<ColumnKey, 'kode_desa' | 'jenis_kelamin'>, Value>> & {
   individu_id: string
   keluarga_id: string
   kode_desa: string
