@@ -32,7 +32,7 @@ function contradiction(keys: Pair): Problem {
   return new Problem('bnba.bertentangan', { syarat: keys.join() }, undefined, fields)
 }
 
-function findContradiction(filter: Filter): Pair | null {
+export function findContradiction(filter: Filter): Pair | null {
   const isOnly = (key: ConditionKey, value: string): boolean => filter.conditions[key]?.join() === value
   const excluding = EXCLUDING.find(([one, a, other, b]) => isOnly(one, a) && isOnly(other, b))
   if (excluding) return [excluding[0], excluding[2]]
