@@ -275,7 +275,7 @@ test('the regent decides the rice by a decree, and Inah receives it', async () =
   await hendra.send()
   await site.work()
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Program bantuan', 'Catat keputusannya')
+  await sri.go('Urus bantuan', 'Catat keputusannya')
   await sri.send({ nomor_dokumen: '400/7/2026', tanggal_dokumen: '2026-11-24' })
   await agree(site, 'Catat keputusan bupati')
   await reads(site, inah, 'Status sekarang Disetujui bupati atau wali kota', 'Beras untuk lansia Menerima')
