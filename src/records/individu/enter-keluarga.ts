@@ -7,6 +7,7 @@ import { createKeluargaBulk, endAnggota, moveAnggotaBulk } from '../../core/pend
 import { followDesil } from './copy-desil.ts'
 import type { Person } from './open-person.ts'
 import { protectPeople } from './protect-people.ts'
+import { shareAid } from './share-aid.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 
 /** The place of a person in a family, from a day on, and what shows it. */
@@ -59,17 +60,18 @@ async function isProtectedKeluarga({ tx }: Act, keluarga_id: string, kode_kabkot
   return rows[0]?.isProtected === true
 }
 
-/** Gives a person a family of their own, whose head they are. It keeps the welfare rank of the family that they leave. */
+/** Gives a person a family of their own, whose head they are. It keeps the welfare rank and the aid of the family that they leave. */
 export async function createOwnKeluarga(
   act: Act,
   person: Person,
   { keluarga_id, mulai, bukti }: Omit<Place, 'hubungan_keluarga'>,
 ): Promise<void> {
-  const { kode_desa, kode_kabkota } = person
+  const { individu_id, kode_desa, kode_kabkota } = person
   const asal_id = await findKeluarga(act, person)
   await createKeluargaBulk(act, [{ keluarga_id, no_kk: null, kode_desa, sumber: 'petugas' }])
   const hubungan_keluarga = HUBUNGAN.kepala_keluarga
   await enterKeluarga(act, person, { keluarga_id, hubungan_keluarga, mulai, bukti })
   // somebody without a family has a decile under their own id
-  await followDesil(act, { asal_id: asal_id ?? person.individu_id, keluarga_id, kode_kabkota })
+  await followDesil(act, { asal_id: asal_id ?? individu_id, keluarga_id, kode_kabkota })
+  if (asal_id !== null) await shareAid(act, { individu_id, asal_id, keluarga_id, kode_kabkota })
 }

@@ -8,7 +8,7 @@ import { createFamily, nextNik, type Relative } from '../../../../test/support/j
 import { createMitra, createMitraApp, searchNames } from '../../../../test/support/mitra.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
 import { readPaymentList } from '../../../../test/support/payment-list.ts'
-import { act, createRegency, DESA, runWithout } from '../../../../test/support/regency.ts'
+import { act, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../test/support/regency.ts'
 import { createRegisterDesk } from '../../../../test/support/register-files.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { findSurat } from '../../../channels/office/kabar/surat.ts'
@@ -103,7 +103,10 @@ test('one verifikator puts nobody on the list and takes nobody off, until the he
   const both = [ipar.keluarga_id, sariyem.keluarga_id]
   for (const who of ['budi', 'sri'] as const)
     assert.equal((await decide(who, 'confirm', ...both)).statusCode, 409)
-  assert.match(await preview(...both), /Keluar dari daftar.*Sariyem.*Masuk daftar.*Ipar Budi/)
+  assert.match(
+    await preview(...both),
+    /Buktinya: Kartunya.*Keluar dari daftar.*Sariyem.*Masuk daftar.*Ipar Budi/,
+  )
   const sent = { peristiwa_id: randomUUID(), catatan_dipilih: both }
   await post('hendra', 'catatan_bantuan/confirmCatatan', sent)
   await post('hendra', 'catatan_bantuan/confirmCatatan', sent)
@@ -237,8 +240,8 @@ test('a village clerk who puts a friend at the head of a family, or empties one,
   await join(ketut, halimah)
   assert.deepEqual([await paid(), await searchNames(partners, kunci)], before)
   assert.match(await pageOf(halimah), /masih menyebut orang yang lama/)
-  const both = [halimah.keluarga_id, ketut.keluarga_id]
-  assert.match(await preview(...both), /Keluar dari daftar.*Ketut.*berganti.*Halimah menjadi Teman Rina/)
+  assert.match(await preview(ketut.keluarga_id), /Keluar dari daftar.*Ketut/)
+  assert.match(await preview(halimah.keluarga_id), /berganti.*Halimah menjadi Teman Rina/)
   assert.equal((await decide('hendra', 'refuse', halimah.keluarga_id)).statusCode, 200)
   assert.equal((await decide('hendra', 'confirm', ketut.keluarga_id)).statusCode, 200)
   assert.deepEqual(
@@ -246,6 +249,34 @@ test('a village clerk who puts a friend at the head of a family, or empties one,
     before[0]?.filter((line) => line !== lineOf(ketut)),
   )
   assert.equal((await casesOf(ketut)).length, 1)
+})
+
+test('a wife who leaves a family with aid gets it too once the head agrees, and the others keep theirs', async () => {
+  const darto = await family('Darto', 'PKH', ['Warsini'])
+  const warsini = darto.others[0] ?? assert.fail()
+  const before = await paid()
+  await post('rina', 'individu/leaveKeluarga', { individu_id: warsini.individu_id, ...SINCE })
+  assert.deepEqual(await paid(), before)
+  assert.match(await pageOf(warsini), /belum berlaku.*keluarga asalnya.*Menunggu persetujuan/)
+  assert.match(await preview(darto.keluarga_id), /Warsini berpisah dari keluarga.*Masuk daftar.*Warsini/)
+  assert.equal((await decide('hendra', 'confirm', darto.keluarga_id)).statusCode, 200)
+  assert.deepEqual(await paid(), [...before, lineOf(warsini)].toSorted())
+})
+
+test('who is paid and moves out, alone or from a family, is on the list once, before and after the head agrees', async () => {
+  const [tukul, wagiyem] = [await family('Tukul', 'PKH', ['Susi']), await family('Wagiyem', 'PKH')]
+  const before = await paid()
+  for (const { individu_id } of [tukul, wagiyem])
+    await post('budi', 'individu/moveIndividu', {
+      individu_id,
+      kode_desa: DESA_LAIN,
+      sekeluarga: false,
+      ...SINCE,
+    })
+  assert.deepEqual(await paid(), before)
+  assert.equal((await decide('hendra', 'confirm', tukul.keluarga_id, wagiyem.keluarga_id)).statusCode, 200)
+  assert.deepEqual(await paid(), [...before, ...tukul.others.map(lineOf)].toSorted())
+  assert.deepEqual(await casesOf(wagiyem), [], 'nobody tells her that her aid has ended')
 })
 
 test('a recipient’s new NIK and name reach the lists only when the head has compared them with the old ones', async () => {

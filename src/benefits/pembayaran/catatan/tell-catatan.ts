@@ -6,9 +6,11 @@ import { familyHref } from '../../../core/penduduk/family-href.ts'
 import { findListed } from '../../../core/penduduk/list-individu.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
+import { FROM_SPLIT } from '../../../records/individu/share-aid.ts'
 import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import { type Catatan, countSaid, type Said } from './catatan-store.ts'
+import { findEvidence } from './find-evidence.ts'
 import { isAboutAct } from './act-notes.ts'
 
 /** The waiting notes of a family or a file, in words. */
@@ -30,6 +32,11 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
     notes.flatMap(({ individu_id }) => individu_id ?? []),
   )
   const senders = await findSenders(act, notes)
+  // words about somebody whose name is not shown may name her
+  const evidence = await findEvidence(
+    act,
+    notes.filter(({ individu_id }) => nameOf(individu_id) !== nameOf(null)),
+  )
   return [...Map.groupBy(notes, ({ bundel_id }) => bundel_id)].flatMap(([bundel_id, own]) => {
     const [first] = own
     if (!first) return []
@@ -38,7 +45,10 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
     const lines =
       individu_id === null
         ? formatCounts(own.flatMap(factsOf))
-        : own.flatMap((note) => formatNote(note, nameOf(note.individu_id), factsOf(note)))
+        : own.flatMap((note) => [
+            ...formatNote(note, nameOf(note.individu_id), factsOf(note)),
+            ...formatEvidence(evidence.get(note.catatan_id)),
+          ])
     const who = new Set(own.map((note) => senders.get(note.pencatat_id) ?? say('catatan_bantuan.mitra')))
     const isEarlier = jenis === 'lama'
     return {
@@ -97,12 +107,16 @@ function formatCounts(facts: readonly Said[]): string[] {
 function formatNote({ jenis }: Catatan, nama: string, facts: readonly Said[]): string[] {
   if (jenis === 'penerima' || jenis === 'identitas' || isAboutAct(jenis))
     return [say(`catatan_bantuan.${jenis}`, { nama })]
-  return facts.map(({ program, status, tanggal_sumber }) =>
-    say('catatan_bantuan.satu', {
+  return facts.map(({ program, status, sumber, tanggal_sumber }) =>
+    say(sumber === FROM_SPLIT ? 'catatan_bantuan.berpisah' : 'catatan_bantuan.satu', {
       nama,
       bantuan: formatBantuan(program),
       keadaan: say(`keadaan_bantuan.${status}`),
       tanggal: formatTanggal(tanggal_sumber),
     }),
   )
+}
+
+function formatEvidence(bukti: string | undefined): string[] {
+  return bukti === undefined ? [] : [say('catatan_bantuan.bukti', { bukti })]
 }
