@@ -188,8 +188,9 @@ test('each marker is found before the erasure, and none after it, in the databas
   ]
   const [shown] = cases.map(({ perkara_id }) => `/petugas/kasus/${perkara_id}`)
   assert.notDeepEqual(markers.in((await ask('budi', 'GET', shown ?? '')).body), [])
-  // in place of the months in which these cases and listings would end
-  await query('update perkara set tenggat = null; update individu set terdaftar_sejak = null')
+  // in place of the months in which these cases, listings and aid would end
+  await query(`update perkara set tenggat = null; update individu set terdaftar_sejak = null;
+    delete from pbi_tempat; update kepesertaan set status = 'berhenti'; update penetapan_butir set nomor = null`)
   await eraseAll(
     regency,
     people.map(({ individu_id }) => individu_id),

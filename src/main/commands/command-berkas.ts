@@ -1,26 +1,25 @@
 import { writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import { type Act, runAct } from '../../platform/audit/act.ts'
 import { isSixteenDigits } from '../../platform/lib/nik.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { eraseUnrecorded } from '../../records/individu/files/erase-files.ts'
 import { formatErasedFiles } from '../../records/individu/files/erased-files.ts'
 import { openWithheld } from '../../records/individu/files/expire-files.ts'
 import type { Spelling } from '../../records/individu/files/marks.ts'
-import { openSetara } from '../assembly/setara.ts'
+import { runByDecree } from './run-by-decree.ts'
 import type { CommandInput } from './command.ts'
 
 /** Erases somebody who stands only in files. It reads who from its input: an argument would stay in the shell's history. */
 export async function runErase(input: CommandInput): Promise<void> {
   const said = await readPerson()
-  const done = await runAsSystem(input, (act) => eraseUnrecorded(act, said))
+  const done = await runByDecree(input, (act) => eraseUnrecorded(act, said))
   for (const line of formatErasedFiles(done)) console.log(line)
 }
 
 /** Writes a withheld scan to a new file. */
 export async function runFetch(input: CommandInput): Promise<void> {
   const [nama = '', path = ''] = input.arguments
-  const bytes = await runAsSystem(input, (act) => openWithheld(act, nama))
+  const bytes = await runByDecree(input, (act) => openWithheld(act, nama))
   writeFileSync(path, bytes, { flag: 'wx', mode: 0o600 })
   console.log(`Pindaian ditulis ke ${path}, dan pengambilannya dicatat. Hapus berkas itu sesudah dipakai.`)
 }
@@ -36,18 +35,4 @@ async function readPerson(): Promise<Spelling> {
   const isWhole = /\p{L}/u.test(nama_lengkap) && /^\d{4}-\d\d-\d\d$/.test(tanggal_lahir)
   if (!isWhole || (nik !== '' && !isSixteenDigits(nik))) throw new Problem('berkas.orang_kurang')
   return { nik, nama_lengkap, tanggal_lahir }
-}
-
-async function runAsSystem<T>({ config, options }: CommandInput, fn: (act: Act) => Promise<T>): Promise<T> {
-  const setara = await openSetara(config)
-  try {
-    const dasar = options['dasar'] ?? ''
-    return await runAct(
-      setara,
-      { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar },
-      fn,
-    )
-  } finally {
-    await setara.close()
-  }
 }

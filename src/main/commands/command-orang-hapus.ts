@@ -1,18 +1,19 @@
-import { runAct } from '../../platform/audit/act.ts'
+import { Value } from 'typebox/value'
+import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { Uuid } from '../../core/perkara/fields.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
 import { formatErased } from '../../records/individu/erasure/format-erased.ts'
 import type { CommandInput } from './command.ts'
-import { openSetara } from '../assembly/setara.ts'
+import { runByDecree } from './run-by-decree.ts'
 
 /** Erases a person. It takes the id from the address of the person's page: a NIK would stay in the shell's history. */
-export async function run({ config, options, arguments: [individu_id = ''] }: CommandInput): Promise<void> {
-  const setara = await openSetara(config)
-  try {
-    const dasar = options['dasar'] ?? ''
-    const sistem = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar }
-    const erased = await runAct(setara, sistem, (act) => eraseIndividu(act, individu_id))
-    console.log(formatErased(erased).join('\n'))
-  } finally {
-    await setara.close()
-  }
+export async function run(input: CommandInput): Promise<void> {
+  const [individu_id = ''] = input.arguments
+  if (!Value.Check(Uuid, individu_id))
+    throw new LaunchProblem(
+      'Itu bukan nomor halaman orang. NIK tidak dipakai di sini, karena akan tertinggal di riwayat perintah.',
+      'Buka halaman orangnya, dan salin 36 tanda sesudah /petugas/individu/ di alamatnya. Belum ada yang dihapus.',
+    )
+  const erased = await runByDecree(input, (act) => eraseIndividu(act, individu_id))
+  console.log(formatErased(erased).join('\n'))
 }

@@ -72,7 +72,7 @@ function parseStrictly(command: Command, argv: string[], bahasa: Config['bahasa'
   )
   try {
     const parsed = parseArgs({ args: argv, allowPositionals: true, options: Object.fromEntries(entries) })
-    const missing = requiredOptions(command).filter((name) => !parsed.values[name])
+    const missing = requiredOptions(command).filter((name) => String(parsed.values[name] ?? '').trim() === '')
     if (missing.length === 0 && fits(command.argumen ?? [], parsed.positionals.length)) return parsed
   } catch (error) {
     const key = isUnknownOption(error) ? 'terminal.galat.opsiAsing' : 'terminal.galat.isiOpsi'

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { act, createCitizen, createRegency } from '../../../test/support/regency.ts'
+import { createFamily } from '../../../test/support/jawaban.ts'
+import { act, createCitizen, createRegency, DESA } from '../../../test/support/regency.ts'
 import { findAuditBySubject, openAudit } from '../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
@@ -55,4 +56,12 @@ test('nobody loses aid by erasure: who is listed or has an open case stays', asy
   ])
   await assert.rejects(erase(individu_id), { code: 'individu.masih_dilayani' })
   await assert.rejects(erase(uuidFrom('nobody')), { code: 'individu.tidak_ada' })
+})
+
+test('nor is a recipient erased who is not listed, unless somebody else of the family can be paid', async () => {
+  const alone = await createFamily(regency, 'Bu Inah', DESA, { program: 'BPNT' })
+  await assert.rejects(erase(alone.individu_id), { code: 'individu.masih_dilayani' })
+  const couple = await createFamily(regency, 'Pak Ujang', DESA, { program: 'BPNT', others: ['Bu Euis'] })
+  await erase(couple.individu_id)
+  await assert.rejects(erase(couple.others[0]?.individu_id ?? ''), { code: 'individu.masih_dilayani' })
 })

@@ -8,7 +8,8 @@ import { eraseSubject } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { ERASURE } from './erasure/columns.ts'
 import { type Keyed, ofPerson, toAssignments } from './erasure/declare.ts'
-import { findElsewhere, isServed } from './erasure/find-records.ts'
+import { findElsewhere } from './erasure/find-records.ts'
+import { isServed } from './erasure/find-losses.ts'
 import { findTraces, type Traces } from './erasure/find-traces.ts'
 import { passMoves } from './erasure/leave-all.ts'
 import { blankMarks } from './erasure/marks.ts'
@@ -33,7 +34,7 @@ export interface Erased {
 /**
  * Erases a person (UU 27/2022 articles 43 and 44), as `ERASURE` declares for each column. Ids and decisions stay. It can
  * be repeated. Only the system may do this, under a decree. Problems: individu.tidak_ada; individu.masih_dilayani while
- * the person is listed or has an open case, because erasure would end their aid.
+ * the person is listed, receives aid or has an open case.
  */
 export async function eraseIndividu(act: Act, individu_id: string): Promise<Erased> {
   const person = await findRecord(act, individu_id)

@@ -1,14 +1,12 @@
-import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
-import { findKeluarga } from '../individu/enter-keluarga.ts'
+import { findLosses } from '../individu/erasure/find-losses.ts'
 import { eraseIndividu } from '../individu/erase-individu.ts'
 import { FOLLOW_JOB, perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
@@ -65,20 +63,10 @@ async function requireFree(act: Act, request: Request): Promise<void> {
 /** What has to end before the person of a request can be erased, in words for officers. */
 export async function findObstacles(act: Act, request: Request): Promise<string[]> {
   const person = await getSubject(act, request)
-  const { records, kode_kabkota } = person
-  const keluarga_id = await findKeluarga(act, person)
-  const keluargaIds = keluarga_id ? [keluarga_id] : []
-  const aid = await findReceives(act, { kode_kabkota, individuIds: records, keluargaIds })
-  const own = aid.filter(
-    ({ status, individu_id, penerima_id }) =>
-      status === 'ikut' && records.includes(individu_id ?? penerima_id ?? ''),
-  )
-  const { rows: open } = await sql`
-    select from perkara where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
-      and tenggat is not null and perkara_id <> ${request.perkara_id} limit 1`.execute(act.tx)
+  const { isListed, programs, hasCase } = await findLosses(act, person, request.perkara_id)
   return [
-    ...(person.terdaftar_sejak === null ? [] : [say('lihat_perubahan.masih_terdaftar')]),
-    ...own.map(({ program }) => say('lihat_perubahan.masih_menerima', { program })),
-    ...(open.length === 0 ? [] : [say('lihat_perubahan.masih_terbuka')]),
+    ...(isListed ? [say('lihat_perubahan.masih_terdaftar')] : []),
+    ...programs.map((program) => say('lihat_perubahan.masih_menerima', { program })),
+    ...(hasCase ? [say('lihat_perubahan.masih_terbuka')] : []),
   ]
 }

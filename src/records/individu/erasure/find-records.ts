@@ -4,15 +4,6 @@ import { findRecordBulk, type Person } from '../open-person.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { isAmong } from './declare.ts'
 
-/** Whether erasure would end somebody's aid or case. Who has moved away is served by the new regency. */
-export async function isServed({ tx }: Act, person: Person): Promise<boolean> {
-  if (person.terdaftar_sejak !== null && person.status_hidup !== 'pindah') return true
-  const { rows } = await sql`
-    select from perkara where ${isAmong('individu_id', person.records)} and kode_kabkota = ${person.kode_kabkota}
-      and tenggat is not null limit 1`.execute(tx)
-  return rows.length > 0
-}
-
 /** The same person in other regencies: before and after each move, and where two officers have judged so. */
 export async function findElsewhere(act: Act, first: Person): Promise<Person[]> {
   const found = [first]

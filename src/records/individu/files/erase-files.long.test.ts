@@ -249,6 +249,7 @@ test('the files to and from BPJS lose her row, and the other cases in them go on
   const jawaban_bpjs = ['acuan,nik,status,keterangan', ...rows].join('\n')
   const berkas_id = await call('budi', 'peserta/recordBerkasBpjs', { ...BOGOR, jawaban_bpjs })
   await testDb.owner.query('update perkara set tenggat = null where perkara_id = $1', [cases[0]])
+  await testDb.owner.query('delete from pbi_tempat where perkara_id = $1', [cases[0]])
   assert.equal((await findMarked(people[0].marker)).length, 2)
   await erase(await idOf(people[0].nik))
   assert.deepEqual(await findMarked(people[0].marker), [])
