@@ -85,11 +85,7 @@ export const moveIndividu = defineOfficeAct('individu', 'moveIndividu', {
     const event = { peristiwa_penting_id: peristiwa_id, jenis: 'pindah_desa', mulai, bukti } as const
     const move = async () => {
       const together = sekeluarga ? await moveHome(act, person, kode_desa) : []
-      // whoever moves along would lead to her new home
-      if (person.isSealed && together.length > 0) {
-        const asked = { perlindungan_id: peristiwa_id, diminta_oleh: 'petugas' } as const
-        await protectPeople(act, [person.individu_id, ...together], asked)
-      }
+      await protectMovers(act, person, together, peristiwa_id)
       const said = { sumber: 'petugas', tanggal_sumber: mulai, bukti, fakta: { kode_desa, alamat } }
       for (const one of new Set([person.individu_id, ...together]))
         await changeIndividu(act, { ...said, individu_id: one })
@@ -99,6 +95,17 @@ export const moveIndividu = defineOfficeAct('individu', 'moveIndividu', {
     await storeProtected(act, person, input, () => recordPeristiwa(act, [person], event, move))
   },
 })
+
+/** Whoever moves along with a sealed person would lead to her new home, and is sealed too. */
+export async function protectMovers(
+  act: Act,
+  { individu_id, isSealed }: Person,
+  along: readonly string[],
+  perlindungan_id: string,
+): Promise<void> {
+  if (isSealed && along.length > 0)
+    await protectPeople(act, [individu_id, ...along], { perlindungan_id, diminta_oleh: 'petugas' })
+}
 
 /** The family's own village changes too. Returns its members. */
 async function moveHome(act: Act, person: Person, kode_desa: string): Promise<string[]> {

@@ -13,7 +13,7 @@ import { findFamily } from './split-keluarga.ts'
 import { passWish } from '../../core/perkara/pass-wish.ts'
 
 /** An officer's form that stores where somebody lives, with the answer to the question about secrecy. */
-interface Answered extends ProtectionWish {
+export interface Answered extends ProtectionWish {
   peristiwa_id: string
   sekeluarga?: boolean
   anggota_ikut?: readonly string[]

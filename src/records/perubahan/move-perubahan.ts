@@ -6,7 +6,7 @@ import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { Kata, KodeDesa, KodeKabkota, Tanggal } from '../../core/perkara/fields.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
-import { Followers, leaveKeluarga, moveIndividu } from '../individu/change-keluarga.ts'
+import { Followers, leaveKeluarga, moveIndividu, protectMovers } from '../individu/change-keluarga.ts'
 import { findAnswering, sendPindah } from '../individu/move-regency.ts'
 import { findPerson, type Person } from '../individu/open-person.ts'
 import { requirePast } from '../individu/require-past.ts'
@@ -16,7 +16,9 @@ import { readAddress } from './read-back.ts'
 import { perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
 import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
-import { requireOffered, storeProtected } from '../individu/offer-protection.ts'
+import { requireOffered } from '../individu/offer-protection.ts'
+import { storeAsked } from './store-asked.ts'
+import { isSecret, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
 
 const MOVERS = {
   sekeluarga: Type.Boolean(),
@@ -29,7 +31,7 @@ const Street = Type.Optional(Type.String({ minLength: 1, maxLength: 200, pattern
 /** For the acts that this one runs: it asks about secrecy, and seals, by itself. */
 const ASKED = { tersegel: 'tidak' } as const
 
-interface Movers {
+interface Movers extends ProtectionWish {
   peristiwa_id: string
   sekeluarga: boolean
   anggota_ikut?: string[]
@@ -67,7 +69,7 @@ export const movePerubahan = defineAct(perubahan, 'movePerubahan', {
   async write(act, cases) {
     for (const { perkara, input } of cases) {
       const person = await findPerson(act, (await getSubject(act, perkara)).individu_id)
-      await storeProtected(act, person, input, () =>
+      await storeAsked(act, perkara, person, input, () =>
         input.ke === 'diubah' ? moveWithin(act, perkara, person, input) : sendAway(act, person, input),
       )
     }
@@ -93,6 +95,10 @@ async function moveWithin(
       null,
     )
   } else if (alamat !== undefined) {
+    // who hides must not stay in the family that she leaves: its aid and letters go to the old door
+    if ((person.isSealed || isSecret(input)) && new Set(along).size < family.length)
+      await leave(act, person, input)
+    await protectMovers(act, person, along, input.peristiwa_id)
     const said = { fakta: { alamat }, sumber: 'petugas', tanggal_sumber: mulai, bukti }
     for (const one of [individu_id, ...along]) await changeIndividu(act, { ...said, individu_id: one })
   }
@@ -119,14 +125,15 @@ async function isElsewhere(act: Act, kode_kabkota: string): Promise<boolean> {
 
 /** Some members who go along become a family of their own first. Returns whether a whole family moves now. */
 async function gatherMovers(act: Act, person: Person, input: Movers): Promise<boolean> {
-  const { sekeluarga, anggota_ikut = [], mulai, bukti } = input
+  const { sekeluarga, anggota_ikut = [] } = input
   if (sekeluarga || (await findFamily(act, person)).length === new Set(anggota_ikut).size) return true
   if (anggota_ikut.length === 0) return false
-  const peristiwa_id = uuidFrom(input.peristiwa_id, 'pisah')
-  await leaveKeluarga.run(
-    act,
-    { peristiwa_id, individu_id: person.individu_id, anggota_ikut, mulai, bukti },
-    null,
-  )
+  await leave(act, person, input)
   return true
+}
+
+async function leave(act: Act, { individu_id }: Person, input: Movers): Promise<void> {
+  const { anggota_ikut = [], mulai, bukti } = input
+  const peristiwa_id = uuidFrom(input.peristiwa_id, 'pisah')
+  await leaveKeluarga.run(act, { peristiwa_id, individu_id, anggota_ikut, mulai, bukti }, null)
 }

@@ -16,7 +16,8 @@ import { readAddress, readChanges } from './read-back.ts'
 import { perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
 import { findWish, PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
-import { requireOffered, storeProtected } from '../individu/offer-protection.ts'
+import { requireOffered } from '../individu/offer-protection.ts'
+import { storeAsked } from './store-asked.ts'
 import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
 
 /** How the officer made sure, and what is stored. Without `nilai` it is what the person asked for. */
@@ -79,7 +80,7 @@ type Taken = Settled & { input: { ke: string; peristiwa_id: string } & Protectio
 
 async function changeAll(act: Act, cases: readonly Taken[]): Promise<void> {
   for (const one of cases.filter(({ input }) => input.ke === 'diubah'))
-    await storeProtected(act, await getSubject(act, one.perkara), one.input, () => change(act, one))
+    await storeAsked(act, one.perkara, await getSubject(act, one.perkara), one.input, () => change(act, one))
 }
 
 async function requireReadable(act: Act, one: Settled): Promise<void> {
