@@ -17,6 +17,7 @@ import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/o
 import { type PreparedView, viewPrepared } from '../forms/prepared-card.tsx'
 import { type Beside, lookSides } from '../forms/sides.ts'
 import { REVIEW } from '../stuck/invite-penelaah.ts'
+import { findRecord, mayOpen } from '../../../records/individu/open-person.ts'
 import { lookProtection } from '../../../records/individu/look-protection.ts'
 
 /** Roles that see a case only while it waits for them. */
@@ -54,7 +55,8 @@ export async function readCase(
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
   const isProtected = await isSealed(act, perkara)
   const isErased = await isErasedCase(act, kind, perkara)
-  const lookCase = isErased ? lookErased : deps.cases[kind.jenis]
+  const isWithheld = isProtected && !isErased && (await isForTeamOnly(act, perkara))
+  const lookCase = isErased ? lookErased : isWithheld ? lookWithheld : deps.cases[kind.jenis]
   const look: Look = (await lookCase?.(act, perkara, deps.wilayah)) ?? { sections: [] }
   const { individu_id, tenggat } = perkara
   const { declared } = look
@@ -64,9 +66,11 @@ export async function readCase(
       ? await lookSides(act, { individu_id, declared }, asked, mayAsk ? askHref : null)
       : []
   const taken = (await readHistory(act, kind, perkara)).map(hideDokumen(act, isProtected))
-  const history = isNeighbour ? taken.map(hideWords(options)) : taken
+  const history = isNeighbour || isWithheld ? taken.map(hideWords(isWithheld ? [] : options)) : taken
   const records = act.luar.length > 0 && !isErased ? await findPrepared(act, kind, perkara) : []
-  const asks = await lookProtection(act, kind, perkara, isProtected || isErased)
+  const asks: Look = isWithheld
+    ? { sections: [] }
+    : await lookProtection(act, kind, perkara, isProtected || isErased)
   const prepared = viewPrepared(act, perkara, acts, records.at(-1))
   return {
     kind,
@@ -74,7 +78,7 @@ export async function readCase(
     prepared,
     options: options.filter(({ step }) => !isErased && !(prepared?.isWaiting && step.peran === 'luar')),
     // anybody's NIK can be typed there, and must not tell where they live
-    perkara: isHospital ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,
+    perkara: isHospital || isWithheld ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,
     title: look.title ?? noteEnglish(`${say(`jenis.${kind.jenis}`)} ${kodeOf(perkara_id)}`),
     look: {
       ...look,
@@ -90,6 +94,21 @@ export async function readCase(
 async function lookErased(): Promise<Look> {
   const rows = [[say('lihat_perubahan.tidak_terbaca')]]
   return { sections: [{ title: say('lihat_perubahan.sudah_dihapus'), rows }] }
+}
+
+/** Roles that join a case team by taking a step. */
+const CASE_WORKERS: readonly string[] = ['verifikator', 'petugas_lapangan', 'kepala_opd']
+
+/** Any of them may take up a sealed person's open case, and needs her earlier ones for it. Without one, her cases are as closed as her page. */
+async function isForTeamOnly(act: Act, { individu_id, tenggat, kode_kabkota }: Perkara): Promise<boolean> {
+  if (individu_id === null || tenggat !== null || !CASE_WORKERS.includes(act.actor.peran)) return false
+  const { rows: open } = await sql`select from perkara where individu_id = ${individu_id}
+    and kode_kabkota = ${kode_kabkota} and tenggat is not null limit 1`.execute(act.tx)
+  return open.length === 0 && !(await mayOpen(act, await findRecord(act, individu_id)))
+}
+
+async function lookWithheld(): Promise<Look> {
+  return { sections: [{ title: say('lihat_individu.dilindungi'), rows: [[say('lihat_lindung.hanya_tim')]] }] }
 }
 
 /** Who opened a case this long ago may still be writing. */

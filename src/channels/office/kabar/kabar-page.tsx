@@ -1,6 +1,7 @@
 import type { VNode } from 'preact'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { langOf, say } from '../../../platform/lib/language.ts'
+import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { daysUntil, formatDay, formatMinute } from '../frame/clock.ts'
 import { CellText, Sections } from '../frame/sections.tsx'
@@ -110,7 +111,7 @@ function Row({ letter, hasVillages, now }: { letter: Letter } & Pick<Props, 'has
   const text = formatAddressee(letter)
   const place = [alamat, hasVillages && first.isOpen && first.desa].filter(Boolean).join(', ')
   const people = new Set(notices.map((one) => one.individu_id)).size
-  const href = first.perkara_id === null ? undefined : `/petugas/kasus/${first.perkara_id}`
+  const href = hrefOf(first)
   return (
     <tr>
       <td>
@@ -135,6 +136,12 @@ function Row({ letter, hasVillages, now }: { letter: Letter } & Pick<Props, 'has
       </td>
     </tr>
   )
+}
+
+/** A sealed person's letter has no address, so whoever brings it needs her page. */
+function hrefOf({ perkara_id, individu_id, nama_lengkap }: Letter['first']): string | undefined {
+  if (perkara_id !== null) return `/petugas/kasus/${perkara_id}`
+  return nama_lengkap === null ? familyHref(individu_id) : undefined
 }
 
 function formatDue({ notices }: Letter, now: Date): Cell {

@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findKeluargaOfCards } from '../../../core/penduduk/keluarga-store.ts'
 import { findByNumber } from '../../../core/perkara/find-by-number.ts'
+import { findIndividuByNik } from '../../../core/penduduk/nik-store.ts'
+import { findRecordBulk, mayOpen } from '../../individu/open-person.ts'
 import type { OpenModel } from '../../linkage/score-online.ts'
 import { recordShown, type SearchCandidate } from './search-candidates.ts'
 import { rankFound, type SearchResult } from './search-individu.ts'
@@ -13,6 +15,14 @@ import { rankFound, type SearchResult } from './search-individu.ts'
 export async function findExact(act: Act, typed: string): Promise<string | null> {
   const digits = typed.replaceAll(/[\s.-]/g, '')
   return (await findByNumber(act, typed)) ?? (/^\d{16}$/.test(digits) ? findByCard(act, digits) : null)
+}
+
+/** A sealed holder of a typed NIK, for her case team alone: she may come to the counter without a ticket. */
+export async function findClient(act: Act, typed: string): Promise<string | null> {
+  const digits = typed.replaceAll(/[\s.-]/g, '')
+  const owner = /^\d{16}$/.test(digits) ? await findIndividuByNik(act, digits) : null
+  const [person] = owner ? await findRecordBulk(act, [owner.individu_id]) : []
+  return person?.isSealed && (await mayOpen(act, person)) ? person.individu_id : null
 }
 
 async function findByCard(act: Act, no_kk: string): Promise<string | null> {

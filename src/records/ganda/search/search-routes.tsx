@@ -18,7 +18,7 @@ import { listDesa, listKabkota } from '../../../core/wilayah/scope.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findByTicket } from '../../../core/perkara/find-by-number.ts'
 import type { FindTasks } from '../../../core/petugas/home.ts'
-import { findExact, showExact } from './find-exact.ts'
+import { findClient, findExact, showExact } from './find-exact.ts'
 import { cariIndividu } from './search-individu.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { type CariIsian, readCari } from './search-fields.ts'
@@ -108,7 +108,7 @@ function sendPage(reply: FastifyReply, page: VNode, status = 200): FastifyReply 
 async function findOnly(act: Act, typed: string): Promise<string | null> {
   const perkara_id = await findByTicket(act, typed)
   if (perkara_id !== null) return `/petugas/kasus/${perkara_id}`
-  const individu_id = await findExact(act, typed)
+  const individu_id = (await findExact(act, typed)) ?? (await findClient(act, typed))
   return individu_id === null ? null : familyHref(individu_id)
 }
 
