@@ -65,6 +65,8 @@ test('a fact counts only when the database has a second human’s confirmation o
   const noted = factOf(budi, { catatan_id: note.catatan_id, pencatat_id: budi.petugas_id })
   await direct(testDb, budi, [factOf(budi), noted], { keep: true })
   assert.equal(await count(), 0)
+  await direct(testDb, hendra, [wordOf(hendra, note, { diterima: false })], { keep: true })
+  assert.equal(await count(), 0, 'a refusal is no confirmation')
   await direct(testDb, hendra, [wordOf(hendra, note)], { keep: true })
   assert.equal(await count(), 1)
 })
