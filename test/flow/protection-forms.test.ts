@@ -12,11 +12,21 @@ import { findFakta } from '../../src/core/penduduk/open-individu.ts'
 import { CariDesa } from '../../src/core/wilayah/village-search.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { EXIT } from '../../src/platform/web/client/offline.ts'
-import { fillQuestions, type FormAnswers, hiddenOf, openCase, Reader, receiptOf } from '../support/browser.ts'
+import {
+  answerQuestions,
+  fillQuestions,
+  type FormAnswers,
+  hiddenOf,
+  openCase,
+  Reader,
+  receiptOf,
+} from '../support/browser.ts'
 import { caseWeb } from '../support/case-web.ts'
 import { createCase } from '../support/cases.ts'
 import { createSampleApp } from '../support/citizen-app.ts'
 import { createTestDatabase } from '../support/database.ts'
+import { createFamily } from '../support/jawaban.ts'
+import { findClient } from '../../src/records/ganda/search/find-exact.ts'
 import { createOfficeClient, doorsOf } from '../support/office-client.ts'
 import { readBoldText } from '../support/pdf-text.ts'
 import { createPendampingForTest, dampinganOf, dampingi } from '../support/pendamping.ts'
@@ -252,6 +262,77 @@ test('a wife moves away with her daughter: the request hides nobody, the officer
   assert.doesNotMatch(letter, /Warsini/)
 })
 
+/** She asks on the web to move to this street of her village, and Budi grants it. */
+async function moveStreet(nama: string, kabar: Record<string, string>) {
+  const move = await send(
+    about(nama, {
+      minta: { minta: 'perubahan' },
+      keliru: { keliru: 'pindah' },
+      tujuan: { desa_lain: DESA, alamat_baru: 'Gang Kutilang 42' },
+      ikut: { ikut: 'sendiri' },
+      kabar,
+    }),
+  )
+  const { perkara_id } = await read(move.tiket)
+  const step = {
+    ke: 'diubah',
+    kode_desa: DESA,
+    alamat: 'Gang Kutilang 42',
+    mulai: TODAY,
+    bukti: 'Ditelepon.',
+  }
+  const said = { ...step, sekeluarga: false, tersegel: kabar['tersegel'] }
+  assert.match((await post('budi', `perkara/${perkara_id}/movePerubahan`, said)).body, /"diubah"/)
+  return { ...move, perkara_id }
+}
+
+test('who hides within her village leaves the family, reads that she is hidden, and is called on her own telephone', async () => {
+  const { individu_id } = await createFamily(regency, 'Lastri', DESA, { others: ['Parjo'] })
+  const move = await moveStreet('Lastri', { tersegel: 'ya', telepon: '081299887766' })
+  assert.deepEqual((await read(move.tiket)).sealed, [true])
+  assert.equal((await act(regency, 'sistem', (a) => findFakta(a, individu_id))).telepon, '081299887766')
+  assert.match((await openCase(app, move)).body, /Kutilang 42[^<]*sekarang dirahasiakan dari desa/)
+})
+
+test('whoever moves to a sealed person’s new street with her is sealed too', async () => {
+  const { individu_id, others } = await createFamily(regency, 'Rukmini', DESA, { others: ['Adik Rukmini'] })
+  await post('budi', 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' })
+  const { tiket } = await send(
+    about('Rukmini', {
+      minta: { minta: 'perubahan' },
+      keliru: { keliru: 'pindah' },
+      tujuan: { desa_lain: DESA, alamat_baru: 'Gang Nuri 7' },
+      ikut: { ikut: 'sekeluarga' },
+    }),
+  )
+  const step = { ke: 'diubah', kode_desa: DESA, alamat: 'Gang Nuri 7', mulai: TODAY, bukti: 'Datang.' }
+  const said = { ...step, individu_id, sekeluarga: true }
+  assert.match(
+    (await post('budi', `perkara/${(await read(tiket)).perkara_id}/movePerubahan`, said)).body,
+    /"diubah"/,
+  )
+  const sister = await ask('rina', 'GET', `/petugas/individu/${others[0]?.individu_id}?keperluan=dilayani`)
+  assert.equal(sister.statusCode, 404)
+})
+
+test('once her cases have ended, only her case team reads them, and finds her by her NIK', async () => {
+  const { individu_id, nik } = await createFamily(regency, 'Sulastri', DESA)
+  const { perkara_id } = await moveStreet('Sulastri', { tersegel: 'ya', nama_pilihan: 'Kak Senja' })
+  assert.match((await caseFor('budi', perkara_id)).body, /Kutilang/)
+  for (const who of ['sri', 'hendra'] as const)
+    for (const url of [`/petugas/kasus/${perkara_id}`, `/api/v1/perkara/${perkara_id}`]) {
+      const { statusCode, body } = await ask(who, 'GET', url)
+      assert.equal(statusCode, 200)
+      assert.doesNotMatch(body, new RegExp(`Kutilang|Sulastri|Senja|Ditelepon|${nik}|${DESA}`))
+    }
+  const find = (who: OfficerName) => act(regency, who, (a) => findClient(a, nik))
+  assert.deepEqual([await find('budi'), await find('sri'), await find('rina')], [individu_id, null, null])
+  assert.match(
+    (await ask('budi', 'GET', '/petugas/kabar')).body,
+    /href="\/petugas\/keluarga\/[^>]*>Nama dirahasiakan/,
+  )
+})
+
 test('the officer’s own move form seals who moves along, unless she says otherwise', async () => {
   for (const [tersegel, sealed] of [
     ['ya', [true, true]],
@@ -328,6 +409,19 @@ test('a secret receipt is shown once, and the telephone keeps no way to it', asy
       assert.doesNotMatch((await reader.get(path)).body, /class="kode"/)
     assert.equal((await openCase(app, receiptOf(body))).statusCode, 200, 'nothing is lost')
   }
+})
+
+test('the list of answers has a row for secrecy, and promises none that was asked for on a path which she has left', async () => {
+  const reader = new Reader(app)
+  const review = async () => (await reader.get('/usul/periksa')).body
+  await reader.post('/usul/mulai')
+  await answerQuestions(reader, about('Sutini', { cara: SECRET }))
+  assert.match(await review(), /Kerahasiaan[^]{0,80}Rahasiakan, juga anak[^]*Formulir ini rahasia/)
+  await reader.post('/usul/minta', { minta: 'perubahan' })
+  const correction = { keliru: { keliru: 'telepon' }, benar: { benar: '080000000009' }, tunjuk: {} }
+  await answerQuestions(reader, about('Sutini', correction))
+  assert.match(await review(), /Periksa jawaban Anda/)
+  assert.doesNotMatch(await review(), /Formulir ini rahasia/)
 })
 
 test('an unsent secret form leaves the browser by itself, and no address names the chosen village', async () => {

@@ -80,9 +80,15 @@ export async function fillQuestions(
   isi: FormAnswers,
 ): Promise<LightMyRequestResponse> {
   await reader.post(`${dasar}/mulai`)
+  await answerQuestions(reader, isi)
+  return reader.post(`${dasar}/kirim`)
+}
+
+/** Answers from the page at which the reader stands, up to the list of answers. */
+export async function answerQuestions(reader: Reader, isi: FormAnswers): Promise<void> {
   for (let at = 0; at < 30; at++) {
     const nama = reader.path.split('/').at(-1) ?? ''
-    if (nama === 'periksa') return reader.post(`${dasar}/kirim`)
+    if (nama === 'periksa') return
     const fields = isi[nama]
     if (!fields) throw new Error(`no answer to ${nama}`)
     const answer = await reader.post(reader.path, fields)

@@ -25,7 +25,9 @@ import {
 import type { Draft } from './draft-store.ts'
 import { wordsOfQuestion } from './question-words.ts'
 import { readFormCookie, setFormCookie } from './cookie.ts'
+import { PROTECTION_CONTROLS, splitProtection } from '../../../platform/lib/form/protection-question.ts'
 import {
+  appliedOf,
   besideOf,
   isReachable,
   type Answers,
@@ -207,11 +209,14 @@ export class FormPages {
     const draft = await this.#find(request)
     if (!draft) return this.#lost(request, reply)
     if (draft.receipt) return this.#go(request, reply, '/tanda-terima')
-    const { jalan, berikut } = walkQuestions(this.#deps.form.spec.questions, draft.answers)
+    const journey = walkQuestions(this.#deps.form.spec.questions, draft.answers)
+    const { jalan, berikut } = journey
     if (berikut) return this.#go(request, reply, `/${berikut.nama}`)
-    const context = this.#context(request, draft.answers)
-    const rows = jalan.map((pertanyaan) => ({
+    // secrecy that was asked for on a path which she has left is not sent, so the page must not promise it
+    const context = this.#context(request, appliedOf(journey, draft.answers))
+    const rows = jalan.flatMap(splitProtection).map((pertanyaan) => ({
       nama: pertanyaan.nama,
+      isProtection: pertanyaan.kendali === PROTECTION_CONTROLS,
       value: sayAnswer({
         bahasa: context.context.bahasa,
         tanya: wordsOfQuestion(context.kata, pertanyaan.nama),

@@ -196,7 +196,7 @@ function SaveLink({ context, dasar }: FormContext) {
 }
 
 interface ReviewProps extends FormContext {
-  rows: readonly { nama: string; value: string }[]
+  rows: readonly { nama: string; value: string; isProtection: boolean }[]
   /** The question that asks about secrecy, if the form has one. */
   secrecy: string | undefined
 }
@@ -206,6 +206,8 @@ export function ReviewPage(props: ReviewProps) {
   const { context, kata, dasar, rows } = props
   const { usul, umum, lindung } = wordsIn(context.bahasa)
   const last = rows.at(-1)?.nama ?? ''
+  const labelOf = (nama: string, isProtection: boolean) =>
+    isProtection ? lindung.singkat : wordsOfQuestion(kata, nama).singkat
   return (
     <Page
       context={{ ...context, path: `${dasar}/periksa` }}
@@ -215,14 +217,14 @@ export function ReviewPage(props: ReviewProps) {
       <h1 class="govuk-heading-l">{usul.periksaJudul}</h1>
       <p class="govuk-body">{usul.periksaKata}</p>
       <SummaryList
-        rows={rows.map(({ nama, value }) => ({
-          key: wordsOfQuestion(kata, nama).singkat,
+        rows={rows.map(({ nama, value, isProtection }) => ({
+          key: labelOf(nama, isProtection),
           value: value.includes('\n') ? <span class="isi-asli">{value}</span> : value || usul.tidakDiisi,
           actions: [
             {
               href: addressOf(context.bahasa, `${dasar}/${nama}`),
               text: umum.ubah,
-              hiddenText: wordsOfQuestion(kata, nama).singkat.toLowerCase(),
+              hiddenText: labelOf(nama, isProtection).toLowerCase(),
             },
           ],
         }))}

@@ -48,3 +48,10 @@ export function withProtection(question: Question): Question {
     },
   }
 }
+
+/** A question with these fields as two, for the list of answers: there secrecy has a row of its own. */
+export function splitProtection(question: Question): Question[] {
+  const own = question.kendali.filter((one) => !PROTECTION_CONTROLS.includes(one))
+  if (own.length === question.kendali.length) return [question]
+  return [own, PROTECTION_CONTROLS].map((kendali) => ({ ...question, kendali }))
+}
