@@ -61,11 +61,17 @@ export function sayCell(key: ColumnKey, value: Value): string {
   if (value === null) return type === 'boolean' || type === 'code' ? say(`bnba.nilai.${UNKNOWN}`) : ''
   if (typeof value === 'object') return value.map(sayProgram).join(', ') || say('bnba.nilai.tanpa_bantuan')
   if (typeof value === 'boolean') return say(`bnba.nilai.${value ? 'ya' : 'tidak'}`)
+  if (key === 'dusun') return sayHamlet(String(value))
   if (key === 'hubungan') return tellHubungan(Number(value))
   if (key === 'jenis_kelamin' || key === 'sekolah') return sayValue(key, String(value))
   if (key === 'status_kawin' || key === 'pendidikan' || key === 'pekerjaan')
     return sayCoded(key, Number(value))
   return String(value)
+}
+
+/** A filter spells a hamlet in small letters. */
+export function sayHamlet(dusun: string): string {
+  return dusun.replaceAll(/(?<=^| )\p{L}/gu, (first) => first.toUpperCase())
 }
 
 /** Officers know programmes by their codes. */

@@ -3,6 +3,7 @@ import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { type Reader, UNKNOWN } from '../../../measures/bnba/conditions.ts'
 import { type Filter, VILLAGE_DIGITS } from '../../../measures/bnba/filter.ts'
 import { type Level, LEVELS, listLevels, type PlaceCount } from '../../../measures/bnba/totals.ts'
+import { sayHamlet } from '../../../measures/bnba/words.ts'
 
 /** A third level would be a table of thousands of rows. */
 const MOST_LEVELS = 2
@@ -59,7 +60,7 @@ export function sayCounted({ kode, parts: { dusun, rw, rt } }: PlaceCount): stri
   if (dusun === undefined) return loadWilayah().nama(kode)
   const isKnown = (part: string | undefined): part is string => part !== undefined && part !== UNKNOWN
   const known = [
-    ...(isKnown(dusun) ? [dusun.replaceAll(/(?<=^| )\p{L}/gu, (first) => first.toUpperCase())] : []),
+    ...(isKnown(dusun) ? [sayHamlet(dusun)] : []),
     ...(isKnown(rw) ? [`RW ${rw}`] : []),
     ...(isKnown(rt) ? [`RT ${rt}`] : []),
   ]

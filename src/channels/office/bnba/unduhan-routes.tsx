@@ -89,9 +89,9 @@ function File({ file }: { file: OwnFile }): VNode {
           <p>
             <a class="button" href={`${UNDUHAN_PAGE}/${unduhan_id}/berkas`}>
               {say(`unduhan.unduh.${bentuk}`)}
-            </a>{' '}
-            <span class="dim">{say('unduhan.sampai', { kapan: formatMinute(sampai) })}</span>
+            </a>
           </p>
+          <p class="dim">{say('unduhan.sampai', { kapan: formatMinute(sampai) })}</p>
         </>
       ) : (
         <p data-follow="">

@@ -129,7 +129,7 @@ function Field(props: FieldProps) {
     if (!isFolded) return group
     // a list that is rarely needed takes one line, which matters on a page with twenty-five people
     const isOpen = Object.entries(form.body).some(
-      ([key, value]) => key.startsWith(`${name}.`) && value !== '',
+      ([key, value]) => (key === name || key.startsWith(`${name}.`)) && value !== '',
     )
     return (
       <details class={`field ${shownFor}`} open={isOpen || error !== undefined}>

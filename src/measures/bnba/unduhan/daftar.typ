@@ -1,8 +1,12 @@
 // A list by name and address. All changing text comes in as data (print-daftar.ts), never as markup.
 #let isi = json(bytes(sys.inputs.isi))
 
+#let isWide = isi.kolom.len() > 5
+// Many columns get smaller letters, so that a NIK stays whole. A digit is half as wide as the letters' size.
+#let ukuran = calc.min(9pt, 2 * (if isWide { 26.7cm } else { 18cm }) / isi.kolom.map(((_, lebar)) => lebar).sum())
+
 #set document(title: isi.judul, author: isi.kop.last(), date: none)
-#set page(paper: "a4", flipped: isi.kolom.len() > 5, margin: (x: 1.5cm, top: 1.6cm, bottom: 1.9cm), footer: context align(right, text(size: 8.5pt)[
+#set page(paper: "a4", flipped: isWide, margin: (x: 1.5cm, top: 1.6cm, bottom: 1.9cm), footer: context align(right, text(size: 8.5pt)[
   #isi.diambil Halaman #counter(page).display() dari #counter(page).final().first()
 ]))
 #set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
@@ -15,10 +19,11 @@
   = #isi.judul
 ]
 
+#v(0.6em)
 #for (nama, nilai) in isi.tentang [#strong(nama): #nilai \ ]
 
 #{
-  set text(size: 9pt)
+  set text(size: ukuran)
   table(
     stroke: 0.5pt,
     inset: 4pt,

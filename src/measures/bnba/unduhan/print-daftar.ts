@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Act } from '../../../platform/audit/act.ts'
 import { printable } from '../../../platform/lib/formats/printable.ts'
-import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
+import { renderLongPdf } from '../../../platform/lib/formats/render-long-pdf.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import { ownKabkota } from '../../../core/perkara/usul-store.ts'
@@ -14,7 +14,7 @@ import type { About } from './unduhan.ts'
 const TEMPLATE = readFileSync(new URL('daftar.typ', import.meta.url), 'utf8')
 /** The name of who signs by hand: the register does not know a village's head. */
 const BLANK = '(........................................)'
-const NUMBER_WIDTH = 5
+const NUMBER_WIDTH = 7
 
 interface Signer {
   atas: string
@@ -38,17 +38,22 @@ interface Table {
 }
 
 /** A list as a tagged PDF. It is in Indonesian, because an office in Indonesia files it. */
-export function printDaftar(letterhead: Letterhead, { about, diambil, columns, rows }: Table): Buffer {
+export function printDaftar(letterhead: Letterhead, { about, diambil, columns, rows }: Table): Promise<Buffer> {
   const isi = {
     ...letterhead,
     judul: 'Daftar Nama dan Alamat (BNBA)',
     tentang: about,
     diambil: `Memuat data pribadi. Diambil ${diambil}.`,
-    kolom: [['No.', NUMBER_WIDTH], ...columns],
+    kolom: [['No.', NUMBER_WIDTH], ...columns.map(fitHeading)],
     baris: rows.map((cells, n) => [n + 1, ...cells].map(String)),
   }
   const text = JSON.stringify(isi, (_, value) => (typeof value === 'string' ? printable(value) : value))
-  return renderPdf(TEMPLATE, { isi: text })
+  return renderLongPdf(TEMPLATE, { isi: text })
+}
+
+/** A word does not break, so the longest one of a heading must fit its column. */
+function fitHeading([heading, width]: readonly [string, number]): [string, number] {
+  return [heading, Math.max(width, ...heading.split(' ').map((word) => word.length + 2))]
 }
 
 /** The officer's own office: the village's, the regency's social office, or the ministry's. */

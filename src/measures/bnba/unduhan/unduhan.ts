@@ -76,7 +76,7 @@ export function widthOf(key: ColumnKey): number {
   return WIDTHS[key] ?? WIDTH_OF_TYPE[COLUMNS[key].type]
 }
 
-/** A PDF is set in memory while the server waits. A sheet's first row has the headings. */
+/** A PDF is set in memory. A sheet's first row has the headings. */
 export const MOST_ROWS = { pdf: 2_000, xlsx: LIMITS.sheetRows - 1 } as const
 /** More do not fit across a page. */
 export const MOST_PDF_COLUMNS = 12

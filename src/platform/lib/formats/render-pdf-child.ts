@@ -1,0 +1,6 @@
+import { json } from 'node:stream/consumers'
+import { renderPdf } from './render-pdf.ts'
+
+/** The process of `renderLongPdf`: reads a template and its inputs, and prints the PDF. */
+const [template, inputs] = (await json(process.stdin)) as Parameters<typeof renderPdf>
+process.stdout.write(renderPdf(template, inputs))
