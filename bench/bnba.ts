@@ -8,6 +8,7 @@ import { readFilter } from '../src/measures/bnba/filter.ts'
 import { listBnba } from '../src/measures/bnba/rows.ts'
 import { countBnba, listLevels } from '../src/measures/bnba/totals.ts'
 import { createTestDatabase } from '../test/support/database.ts'
+import { measureFile } from './bnba-file.ts'
 import { QUESTIONS, type Question } from './bnba-questions.ts'
 import { type Loaded, loadRegister, writeFiles } from './bnba-register.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
@@ -35,6 +36,7 @@ export async function bench(jumlah = 1_000_000): Promise<BenchRow[]> {
     const rows: BenchRow[] = []
     for (const question of QUESTIONS) rows.push(await measure(all, question))
     rows.push(await compareVillage(all, few, village))
+    rows.push(...(await measureFile(dir, all, few)))
     return rows.map((row) => ({ ...row, nama: `Lists, ${printCount(jumlah)} people: ${row.nama}` }))
   } finally {
     await large.close()

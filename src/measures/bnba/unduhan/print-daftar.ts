@@ -38,7 +38,10 @@ interface Table {
 }
 
 /** A list as a tagged PDF. It is in Indonesian, because an office in Indonesia files it. */
-export function printDaftar(letterhead: Letterhead, { about, diambil, columns, rows }: Table): Promise<Buffer> {
+export function printDaftar(
+  letterhead: Letterhead,
+  { about, diambil, columns, rows }: Table,
+): Promise<Buffer> {
   const isi = {
     ...letterhead,
     judul: 'Daftar Nama dan Alamat (BNBA)',
