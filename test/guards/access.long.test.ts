@@ -134,6 +134,11 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/panduan/:panduan': { open: [] },
   'GET /petugas/panduan/:panduan/cetak.pdf': { open: [] },
   'GET /petugas/panduan/gambar/:panduan': { open: [] },
+  'GET /petugas/bnba/cocokkan': { open: SEARCHERS },
+  'POST /petugas/bnba/cocokkan': { open: SEARCHERS },
+  // no act is chosen, so nobody is named
+  'GET /petugas/bnba/tindak': { open: SEARCHERS },
+  'POST /petugas/bnba/tindak': { open: SEARCHERS },
   'GET /petugas/perbaiki': { open: MENDERS },
   // nothing is wrong about these two people, so nobody may open them from here
   'GET /petugas/perbaiki/:individu_id': { open: [] },

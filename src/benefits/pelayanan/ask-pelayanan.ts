@@ -16,7 +16,7 @@ import { pelayanan } from './steps.ts'
 
 export const MAX_NEED = 2_000
 const Line = Type.Optional(Type.String({ maxLength: 200 }))
-const ASKED = {
+export const ASKED = {
   jenis_pelayanan: Type.Enum([...JENIS_PELAYANAN]),
   penyedia_id: Type.Optional(Uuid),
   kebutuhan: Type.String({ minLength: 1, maxLength: MAX_NEED, pattern: '\\S' }),
@@ -25,7 +25,7 @@ const ASKED = {
 }
 
 /** Neighbours in the village office must not learn of these. */
-const PRIVATE: readonly JenisPelayanan[] = ['tempat_aman', 'rehabilitasi']
+export const PRIVATE: readonly JenisPelayanan[] = ['tempat_aman', 'rehabilitasi']
 
 /** A citizen's or a companion's request. Without `individu_id`, an officer finds out who asks. */
 export const submitPelayanan = defineAct(pelayanan, 'submitPelayanan', {
@@ -63,11 +63,14 @@ export const submitPelayanan = defineAct(pelayanan, 'submitPelayanan', {
   hand: handTickets,
 })
 
+/** How somebody consents to an officer. */
+export const CONSENTS = ['lisan', 'tertulis', 'wali'] as const
+
 /** An officer asks for somebody of the register, who gets the ticket. Problem individu.tidak_ada. */
 export const askPelayanan = defineAct(pelayanan, 'askPelayanan', {
   correction: { by: 'withdrawPelayanan' },
   ke: { diajukan: {} },
-  fields: { individu_id: Uuid, ...ASKED, cara_setuju: Type.Enum(['lisan', 'tertulis', 'wali']) },
+  fields: { individu_id: Uuid, ...ASKED, cara_setuju: Type.Enum([...CONSENTS]) },
   hands: TiketAndPin,
   async begin(act, { individu_id, jenis_pelayanan }) {
     const person = await findPerson(act, individu_id)

@@ -7,6 +7,8 @@ import { addIndikatorPage } from './lists/indikator-routes.tsx'
 import { addApiRoutes } from './api/api-routes.ts'
 import { addBatchPage } from './lists/batch-routes.tsx'
 import { addBnbaPage } from './bnba/bnba-routes.tsx'
+import { addListActPages } from './bnba/act/act-routes.tsx'
+import { addMatchPages } from './bnba/match/match-routes.tsx'
 import { addOpenersPage } from './bukaan/openers-routes.tsx'
 import { addCasePage } from './case/case-routes.tsx'
 import { addExportPages } from './lists/export-routes.tsx'
@@ -69,6 +71,8 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addFamilyPage(scope, deps)
       addPersonPage(scope, deps)
       addOpenersPage(scope, deps)
+      addMatchPages(scope, deps)
+      addListActPages(scope, deps)
       addGuidePages(scope, deps)
       addRepairPages(scope, deps)
       addRencanaPages(scope, deps)

@@ -12,6 +12,7 @@ import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { withTypedJawaban } from '../../benefits/jawaban/look-jawaban.ts'
 import { lineOrang } from '../../benefits/verifikasi/line-orang.ts'
 import { ACTS, CHOICES, KINDS, LINES, NOUN_LOOKS, OFFICE_SECTIONS } from './features.ts'
+import { openModelIndividu } from './model-individu.ts'
 
 interface PracticeLinks {
   /** This register is one to practise in. */
@@ -47,6 +48,7 @@ export function createOfficeDeps(
     adapt: withFormerAnswer,
     sections: latihan === '' ? OFFICE_SECTIONS : [...OFFICE_SECTIONS, { ...PRACTICE_LINK, path: latihan }],
     wilayah,
+    padan: openModelIndividu,
     ...(practice && { findCoach: (actor) => practice.findCoach(actor) }),
   }
 }

@@ -32,6 +32,9 @@ export type Keperluan =
   | 'berkas_kunjungan'
   | 'berkas_bantuan'
   | 'berkas_laporan'
+  // somebody else's list was checked: the answer on a page, or as a file
+  | 'cocok'
+  | 'cocok_berkas'
   // a list for the civil registry office to check
   | 'pemadanan'
   // the files for a ministry that is not on this installation

@@ -21,7 +21,7 @@ export const ALARM_NAMES = 3000
 export const MOST_OPENINGS = 3000
 
 /** The officer chose these people. All other purposes follow from cases that wait for the officer. */
-const CHOSEN: readonly string[] = ['cari', 'formulir', 'pengawasan', ...KEPERLUAN_ORANG]
+const CHOSEN: readonly string[] = ['cari', 'cocok', 'formulir', 'pengawasan', ...KEPERLUAN_ORANG]
 
 export function budgetOf(peran: string): number {
   return MOST[peran] ?? MOST_OTHERS

@@ -40,6 +40,9 @@ export const LIMITS = {
   sheetRows: 1_048_576,
   /** Of a table in an officer's form or a partner's request. They are held in memory. */
   formRows: 500_000,
+  /** Somebody else's list that is checked against the register. Its form carries it until the result is taken as a file. */
+  matchBytes: 5_000_000,
+  matchRows: 5_000,
   columns: 512,
   /** As many as a spreadsheet's cell holds. */
   cellCharacters: 32_767,
@@ -94,6 +97,8 @@ const WORDS: Readonly<Record<LimitName, readonly [what: string, unit: string, la
   rows: ['Jumlah baris', 'baris', SPLIT],
   sheetRows: ['Jumlah baris dalam satu lembar', 'baris', 'Pakai CSV, atau bagi menjadi beberapa berkas.'],
   formRows: ['Jumlah baris', 'baris', SPLIT],
+  matchBytes: ['Ukuran berkas', 'bita', SPLIT],
+  matchRows: ['Jumlah orang dalam daftar', 'orang', SPLIT],
   columns: ['Jumlah kolom', 'kolom', 'Hapus kolom yang tidak dipakai, lalu kirim lagi.'],
   cellCharacters: ['Isi satu sel', 'huruf', 'Pendekkan isi sel itu, lalu kirim lagi.'],
   nameCharacters: ['Panjang satu nama', 'huruf', 'Tulis nama seperti pada KTP atau KK, lalu kirim lagi.'],

@@ -87,6 +87,8 @@ export const feature: Feature<unknown, { alamat: string }> = {
   nouns: { individu: lookIndividu },
   choices: {
     kunjungan_id: chooseVisit,
+    // they are chosen on a list, so the act's own form does not ask for them
+    keluarga_dipilih: async () => [],
     peristiwa_penting_id: choosePeristiwa,
     hubungan_keluarga: chooseHubungan,
     anggota_ikut: chooseFamily,

@@ -43,6 +43,22 @@ const SENDERS: Readonly<Record<string, Send>> = {
       for (const nama of [her.nama_lengkap, her.nik])
         await twins.ask(role, { method: 'POST', url, payload: { nama, wilayah: '3201' } }, nama)
   },
+  async '/petugas/bnba/cocokkan'(twins, role, url) {
+    const rows = [HUSBAND, ...twins.hidden].flatMap(({ nik, nama_lengkap, tanggal_lahir }) => [
+      `${nik},,\n`,
+      `${nik.slice(0, 12)}0000,${nama_lengkap},\n`,
+      `,${nama_lengkap},${tanggal_lahir}\n`,
+    ])
+    const berkas = Buffer.from(`NIK,Nama,Tanggal lahir\n${rows.join('')}`).toString('base64')
+    for (const bentuk of ['', 'xlsx'])
+      await twins.ask(role, { method: 'POST', url, payload: { berkas, bentuk, asal_daftar: 'sekolah' } })
+  },
+  async '/petugas/bnba/tindak'(twins, role, url) {
+    const pilih = [HUSBAND, ...twins.hidden].map(({ individu_id }) => individu_id)
+    const form = { peristiwa_id: uuidFrom(url, role), pilih, diusulkan_untuk: 'PKH', sumber_pbi: 'phk' }
+    for (const tindakan of ['program', 'musyawarah', 'pbi', 'nik'])
+      await twins.ask(role, { method: 'POST', url: `${url}?tindakan=${tindakan}`, payload: form })
+  },
   async '/petugas/formulir'(twins, role, url) {
     const her = await meetAnother(twins)
     for (const sama of ['', 'lain'])

@@ -8,8 +8,11 @@ import { type Filter, filterQuery, type Query, TEAM_READERS } from '../../../mea
 import { listReady } from '../../../measures/bnba/ready-lists.ts'
 import { sayCondition } from '../../../measures/bnba/words.ts'
 import { BNBA, hrefOf, namesHref, type View } from './address.ts'
+import { ListActs } from './act/act-pages.tsx'
+import { offerListActs } from './act/list-acts.ts'
 import { Chosen, Place, Unknowns } from './chosen.tsx'
 import { FilterForm } from './filter-form.tsx'
+import { MATCH_PATH } from './match/match-pages.tsx'
 import { ReadyLinks } from './ready-links.tsx'
 import { mayTake, TakeAlong } from './take-along.tsx'
 
@@ -45,6 +48,7 @@ export function AnswerPage(props: AnswerProps) {
       </div>
       {children}
       <Protected reader={act.actor} filter={filter} />
+      {props.total > 0 && <ListActs filter={filter} offers={offerListActs(act)} />}
       <TakeAlong filter={filter} total={props.total} peran={act.actor.peran} />
     </div>
   )
@@ -54,6 +58,9 @@ function Heading({ title }: { title: string }) {
   return (
     <div class="row">
       <h1>{title}</h1>
+      <a class="last" href={MATCH_PATH}>
+        {say('cocok.judul')}
+      </a>
     </div>
   )
 }

@@ -7,6 +7,7 @@ import { type Filter, VILLAGE_DIGITS } from '../../../measures/bnba/filter.ts'
 import { type Names, PAGE_ROWS, SHOWN_COLUMNS } from '../../../measures/bnba/show-names.ts'
 import { sayCell, sayColumn } from '../../../measures/bnba/words.ts'
 import { Marked } from '../frame/in-language.tsx'
+import { TICKS_FORM } from './act/act-pages.tsx'
 import { BNBA, hrefOf } from './address.ts'
 import { HiddenFilter } from './filter-form.tsx'
 
@@ -83,7 +84,16 @@ function Row({ row: { individu_id, values }, columns, filter, keperluan }: RowPr
   return (
     <tr>
       <td>
-        <a href={familyHref(individu_id, keperluan)}>
+        {!filter.dilindungi && (
+          <input
+            type="checkbox"
+            form={TICKS_FORM}
+            name="pilih"
+            value={individu_id}
+            aria-labelledby={`nama-${individu_id}`}
+          />
+        )}
+        <a href={familyHref(individu_id, keperluan)} id={`nama-${individu_id}`}>
           <Marked text={textOf('nama')} />
         </a>
       </td>

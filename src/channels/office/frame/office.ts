@@ -11,6 +11,7 @@ import {
 } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun } from '../../../core/perkara/look.ts'
+import type { OpenModel } from '../../../records/linkage/score-online.ts'
 import type { RegistryDoor } from '../../../records/padan/registry-door.ts'
 import type { Usul } from '../../../core/perkara/usul-store.ts'
 import { isOn, type Kind, PIHAK_OF, RECORDERS, stepsOfAct } from '../../../core/perkara/steps.ts'
@@ -31,6 +32,8 @@ export interface OfficeDeps extends ActDeps {
   /** Pages other than the derived ones. */
   sections: readonly OfficeSection[]
   wilayah: WilayahList
+  /** The linkage model. */
+  padan: () => OpenModel
   /** The civil registry, if this installation has one. */
   registry?: RegistryDoor
   /** Routes for other systems, as paths of the OpenAPI document. */

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import type { Family } from '../../../records/individu/open-family.ts'
+import type { Family, Member } from '../../../records/individu/open-family.ts'
 import { POOR_AND_LISTED } from '../../../benefits/pbi/details.ts'
 import { findUninsured, proposePbi } from '../../../benefits/pbi/propose-pbi.ts'
 import { isOffered } from '../frame/office.ts'
@@ -32,11 +32,16 @@ async function offerUsulan(act: Act, family: Family, aid: Aid): Promise<FamilyAc
   return [{ tindakan, href: hrefOf(family, proposeKeluarga.tindakan, query) }]
 }
 
-async function offerInsurance(act: Act, family: Family, { receives }: Aid): Promise<FamilyAct[]> {
+/** The members who are not insured by anybody's word, and not proposed. */
+export async function findInsurable(act: Act, family: Family, { receives }: Aid): Promise<Member[]> {
   const insured = receives.filter(({ program, status }) => program === 'PBI' && status === 'ikut')
-  const uninsured = (await findUninsured(act, family)).filter(
+  return (await findUninsured(act, family)).filter(
     ({ records }) => !insured.some(({ individu_id }) => records.includes(individu_id ?? '')),
   )
+}
+
+async function offerInsurance(act: Act, family: Family, aid: Aid): Promise<FamilyAct[]> {
+  const uninsured = await findInsurable(act, family, aid)
   if (uninsured.length === 0) return []
   const chosen = family.isAsked && uninsured.includes(family.person) ? [family.person] : uninsured
   const query = chosen.map(({ individu_id }): [string, string] => ['anggota_pbi', individu_id])

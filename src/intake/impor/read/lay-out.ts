@@ -1,7 +1,13 @@
 import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-file.ts'
 import { openTableFile, type TableFile } from '../../../platform/lib/formats/table-file.ts'
 import type { TableSheet } from '../../../platform/lib/formats/table-sheet.ts'
-import { findHead, type Head, HEAD_WITHIN, headingKey } from '../../../platform/lib/formats/table-head.ts'
+import {
+  findHead,
+  type Head,
+  HEAD_WITHIN,
+  headingKey,
+  type NameOf,
+} from '../../../platform/lib/formats/table-head.ts'
 import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { findKolom, isReadable, type Kolom } from './column-names.ts'
@@ -32,19 +38,19 @@ export interface SheetLayout {
 const SAMPLE = 1_000
 const LEAST_WIDTH = 3
 
-/** Finds the lists of people in a file, and their columns. Throws what `explainFault` explains. */
-export async function layOut(source: FileSource): Promise<Layout> {
-  const { format, sheets } = await openTableFile(source, countNamed)
+/** Finds the lists of people in a file, and their columns. Throws what `explainFault` explains. `nameOf` reads a heading. */
+export async function layOut(source: FileSource, nameOf: NameOf<Kolom> = findKolom): Promise<Layout> {
+  const { format, sheets } = await openTableFile(source, (cells) => countNamed(cells, nameOf))
   const sampled: Pick<SheetLayout, 'sheet' | 'sample' | 'head'>[] = []
   for (const sheet of sheets) {
     const sample = await sampleOf(sheet)
-    const head = findHead(withoutLabels(sample), findKolom)
+    const head = findHead(withoutLabels(sample), nameOf)
     sampled.push({ sheet, sample, head: head && isReadable(head.names) ? head : null })
   }
   const visible = sampled.filter(({ sheet }) => !sheet.isHidden)
   const first = visible.find(({ head }) => head !== null)?.head
   if (first) for (const one of sampled) one.head ??= continueHead(first, one.sample)
-  else takeLikelyHeads(visible.length > 0 ? visible : sampled)
+  else takeLikelyHeads(visible.length > 0 ? visible : sampled, nameOf)
   const columns: FileColumn[] = []
   const placed = sampled.map((one) => ({
     ...one,
@@ -78,8 +84,8 @@ export async function layOutPlainly(source: FileSource, baris_judul?: number): P
   return { format, sheets: [{ sheet, sample, head, places: headings.map((_, n) => n) }], headings, names }
 }
 
-function countNamed(cells: readonly string[]): number {
-  return cells.filter((cell) => findKolom(cell) !== '').length
+function countNamed(cells: readonly string[], nameOf: NameOf<Kolom> = findKolom): number {
+  return cells.filter((cell) => nameOf(cell) !== '').length
 }
 
 async function sampleOf(sheet: TableSheet): Promise<FileRecord[]> {
@@ -103,27 +109,32 @@ function continueHead(head: Head<Kolom>, [first]: readonly FileRecord[]): Head<K
 }
 
 /** No sheet names its people in words that we know: the longest that looks like a table is taken, with its likes. */
-function takeLikelyHeads(sheets: readonly Pick<SheetLayout, 'sample' | 'head'>[]): void {
+function takeLikelyHeads(
+  sheets: readonly Pick<SheetLayout, 'sample' | 'head'>[],
+  nameOf: NameOf<Kolom>,
+): void {
   const found = sheets
-    .map((one) => ({ one, head: findLikelyHead(withoutLabels(one.sample)) }))
+    .map((one) => ({ one, head: findLikelyHead(withoutLabels(one.sample), nameOf) }))
     .filter(({ head }) => head !== null)
     .toSorted((a, b) => b.one.sample.length - a.one.sample.length)
   const keyOf = (head?: Head<Kolom> | null) => head?.headings.map(headingKey).join()
   for (const { one, head } of found) if (keyOf(head) === keyOf(found[0]?.head)) one.head = head
 }
 
-function findLikelyHead(records: readonly FileRecord[]): Head<Kolom> | null {
-  const named = findHead(records, findKolom)
+function findLikelyHead(records: readonly FileRecord[], nameOf: NameOf<Kolom>): Head<Kolom> | null {
+  const named = findHead(records, nameOf)
   if (named) return named
   const isWide = (cells: readonly string[]) =>
     cells.filter((cell) => cell.trim() !== '').length >= LEAST_WIDTH
-  const record = records.slice(0, HEAD_WITHIN).find(({ cells }) => isWide(cells) || countNamed(cells) > 0)
+  const record = records
+    .slice(0, HEAD_WITHIN)
+    .find(({ cells }) => isWide(cells) || countNamed(cells, nameOf) > 0)
   if (!record) return null
   // a row with a NIK is a person's: the list has no head
   const [baris, headings] = record.cells.some(isNumber)
     ? [record.baris - 1, record.cells.map(() => '')]
     : [record.baris, record.cells]
-  return { baris, last: baris, headings, names: headings.map(findKolom) }
+  return { baris, last: baris, headings, names: headings.map(nameOf) }
 }
 
 function isNumber(cell: string | undefined): boolean {

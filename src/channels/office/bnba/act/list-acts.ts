@@ -1,0 +1,24 @@
+import type { Act } from '../../../../platform/audit/act.ts'
+import { isOffered } from '../../frame/office.ts'
+import type { ListAct } from './list-act.ts'
+import { proposeFamilies, putOnAgenda } from './propose-families.ts'
+import { proposeInsurance } from './propose-insurance.ts'
+import { referForNik, referToService } from './refer-people.ts'
+import { sendVisits } from './send-visits.ts'
+
+export const ACT_PATH = '/petugas/bnba/tindak'
+
+/** What can be done with a list, by its name in the address. */
+export const LIST_ACTS: Readonly<Record<string, ListAct>> = {
+  kunjungan: sendVisits,
+  musyawarah: putOnAgenda,
+  program: proposeFamilies,
+  pbi: proposeInsurance,
+  pelayanan: referToService,
+  nik: referForNik,
+}
+
+/** The names of those that this officer may take. */
+export function offerListActs(act: Pick<Act, 'actor' | 'luar'>): string[] {
+  return Object.entries(LIST_ACTS).flatMap(([name, { declared }]) => (isOffered(declared, act) ? [name] : []))
+}

@@ -1,0 +1,189 @@
+import { Type } from 'typebox'
+import type { Act } from '../../../../platform/audit/act.ts'
+import { langOf, say } from '../../../../platform/lib/language.ts'
+import { LIMITS } from '../../../../platform/lib/limits.ts'
+import { familyHref } from '../../../../core/penduduk/family-href.ts'
+import { TABLE_FILES } from '../../../../core/perkara/fields.ts'
+import type { Tone } from '../../../../core/perkara/look.ts'
+import { listKabkota } from '../../../../core/wilayah/scope.ts'
+import type { Checked } from '../../../../measures/bnba/match/check-list.ts'
+import { formatAnswer, sayHeadings, sayNotes } from '../../../../measures/bnba/match/format-matches.ts'
+import type { Certainty } from '../../../../measures/bnba/match/judge-match.ts'
+import { Again, errorsOf, type Sent } from '../../forms/again.tsx'
+import { Fields } from '../../forms/fields.tsx'
+import type { Shown } from '../../frame/add-page.tsx'
+import { Marked } from '../../frame/in-language.tsx'
+import type { OfficeDeps } from '../../frame/office.ts'
+import { CellText } from '../../frame/sections.tsx'
+import { mayTake } from '../take-along.tsx'
+import { carryUpload, type Upload, UPLOAD_FIELDS } from './read-upload.ts'
+
+export const MATCH_PATH = '/petugas/bnba/cocokkan'
+/** A longer list is answered only as a file, which needs the passkey. */
+export const MOST_ON_PAGE = 600
+
+const TONES: Readonly<Record<Certainty, Tone>> = {
+  cocok: 'good',
+  mungkin: 'warn',
+  ragu: 'warn',
+  tidak_ditemukan: 'info',
+  tidak_terbaca: 'bad',
+}
+
+export function showUpload({ actor }: Act, { wilayah }: OfficeDeps, again?: Sent): Shown {
+  const title = say('cocok.judul')
+  const errors = errorsOf(again?.verdicts ?? [])
+  const regencies = listKabkota(actor, wilayah).map(({ kode, nama }) => ({ value: kode, text: nama }))
+  const { asal_daftar } = UPLOAD_FIELDS
+  const properties = { asal_daftar, ...(regencies.length > 1 && { kode_kabkota: Type.String() }) }
+  const form = { body: again?.body ?? {}, errors, choices: { kode_kabkota: regencies } }
+  const body = (
+    <>
+      <h1>{title}</h1>
+      {again && <Again sent={again} errors={errors} />}
+      <p>{say('cocok.pengantar')}</p>
+      <form method="post" action={MATCH_PATH} enctype="multipart/form-data" class="card">
+        <div class="field">
+          <label for="berkas">{say('cocok.berkas')}</label>
+          <span class="hint" id="berkas-petunjuk">
+            {say('cocok.berkas.petunjuk', { jumlah: LIMITS.matchRows })}
+          </span>
+          <input
+            type="file"
+            id="berkas"
+            name="berkas"
+            accept={TABLE_FILES}
+            aria-describedby="berkas-petunjuk"
+            required
+          />
+        </div>
+        <Fields properties={properties} at="" form={form} />
+        <p class="hint">{say('cocok.dicatat')}</p>
+        <button class="send">{say('cocok.tombol')}</button>
+      </form>
+    </>
+  )
+  return { title, body }
+}
+
+/** The list in its own order and with its own columns, and the answer beside each row. */
+export function showMatches(act: Act, upload: Upload, checked: readonly Checked[]): Shown {
+  const title = say('cocok.hasil')
+  const counts = Map.groupBy(checked, ({ kepastian }) => kepastian)
+  const body = (
+    <>
+      <Heading title={title} />
+      <p class="row" role="status">
+        {(Object.keys(TONES) as Certainty[]).map((one) => (
+          <span class={`tag ${TONES[one]}`}>
+            {say(`cocok.kepastian.${one}`)}: {counts.get(one)?.length ?? 0}
+          </span>
+        ))}
+      </p>
+      <Notes upload={upload} />
+      <FileForm act={act} upload={upload} />
+      <MatchTable headings={upload.list.headings} checked={checked} />
+    </>
+  )
+  return { title, body }
+}
+
+function MatchTable({ headings, checked }: { headings: readonly string[]; checked: readonly Checked[] }) {
+  const title = say('cocok.orang', { jumlah: checked.length })
+  const columns = [
+    ...headings.map((text, n) => text || say('cocok.kolom_ke', { nomor: n + 1 })),
+    ...sayHeadings(),
+  ]
+  return (
+    <section class="card slide cocok" tabIndex={0} aria-label={title}>
+      <h2>{title}</h2>
+      <table class="stack">
+        <thead>
+          <tr>
+            {columns.map((name) => (
+              <th scope="col" lang={langOf(name)}>
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {checked.map((one) => (
+            <MatchRow one={one} columns={columns} />
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+}
+
+function MatchRow({ one, columns }: { one: Checked; columns: readonly string[] }) {
+  const [tag = '', who = '', ...answers] = formatAnswer(one)
+  const [only, other] = one.orang
+  const cells = [
+    ...one.sel.map((text) => <Marked text={text} />),
+    <span class={`tag ${TONES[one.kepastian]}`}>{tag}</span>,
+    <CellText cell={only && !other ? { text: who, href: familyHref(only.individu_id) } : who} />,
+    ...answers.map((text) => <Marked text={text} />),
+  ]
+  return (
+    <tr>
+      {cells.map((cell, n) => (
+        <td data-kolom={columns[n]}>{cell}</td>
+      ))}
+    </tr>
+  )
+}
+
+/** No count of matches either: it would answer about anybody, hidden among filler rows, without a record. */
+export function showTooLong(act: Act, upload: Upload): Shown {
+  const title = say('cocok.judul')
+  const values = { jumlah: upload.list.rows.length, batas: MOST_ON_PAGE }
+  const body = (
+    <>
+      <Heading title={title} />
+      <p role="status">{say(mayTake(act.actor) ? 'cocok.panjang' : 'cocok.panjang_tanpa_berkas', values)}</p>
+      <FileForm act={act} upload={upload} />
+      <Notes upload={upload} />
+    </>
+  )
+  return { title, body }
+}
+
+function Heading({ title }: { title: string }) {
+  return (
+    <div class="row">
+      <h1>{title}</h1>
+      <a class="last" href={MATCH_PATH}>
+        {say('cocok.lagi')}
+      </a>
+    </div>
+  )
+}
+
+function Notes({ upload }: { upload: Upload }) {
+  return (
+    <section class="card">
+      <h2>{say('cocok.dibaca')}</h2>
+      {sayNotes(upload).map((text) => (
+        <p lang={langOf(text)}>{text}</p>
+      ))}
+    </section>
+  )
+}
+
+function FileForm({ act, upload }: { act: Act; upload: Upload }) {
+  if (!mayTake(act.actor)) return null
+  return (
+    <form method="post" action={MATCH_PATH} enctype="multipart/form-data" class="row">
+      {Object.entries(carryUpload(upload)).map(([name, value]) => (
+        <input type="hidden" name={name} value={value} />
+      ))}
+      {['xlsx', 'csv'].map((bentuk) => (
+        <button class="button" name="bentuk" value={bentuk}>
+          {say('cocok.unduh', { bentuk: bentuk.toUpperCase() })}
+        </button>
+      ))}
+    </form>
+  )
+}

@@ -1,0 +1,98 @@
+import { buffer } from 'node:stream/consumers'
+import type { FastifyReply } from 'fastify'
+import { type Act, runAct } from '../../../../platform/audit/act.ts'
+import { recordAudit } from '../../../../platform/audit/audit-store.ts'
+import { type Download, sendDownload } from '../../../../platform/http/download.ts'
+import { requireRole } from '../../../../platform/http/session.ts'
+import { sidikOf } from '../../../../platform/keys/file-store.ts'
+import { csvLine } from '../../../../platform/lib/formats/csv-write.ts'
+import { writeXlsx, XLSX_TYPE } from '../../../../platform/lib/formats/xlsx-write.ts'
+import { say } from '../../../../platform/lib/language.ts'
+import { Problem } from '../../../../platform/lib/problem.ts'
+import { uuid7 } from '../../../../platform/lib/uuid.ts'
+import { formatPukul, formatTanggalOf } from '../../../../platform/lib/words/format.ts'
+import { dateOf } from '../../../../core/periode/wib.ts'
+import { isUuidText } from '../../../../core/perkara/read-input.ts'
+import { askTanda, recordTanda, requireTanda } from '../../../../core/petugas/tanda-kunci.ts'
+import { checkList } from '../../../../measures/bnba/match/check-list.ts'
+import { formatAnswer, sayHeadings, sayNotes } from '../../../../measures/bnba/match/format-matches.ts'
+import { TAKERS } from '../../../../measures/bnba/unduhan/unduhan.ts'
+import { showSign } from '../../forms/sign-page.tsx'
+import { sendPage } from '../../frame/add-page.tsx'
+import type { OfficeDeps } from '../../frame/office.ts'
+import { MATCH_PATH } from './match-pages.tsx'
+import { carryUpload, type Upload } from './read-upload.ts'
+
+const COLUMN_WIDTH = 22
+
+/**
+ * The checked list as a file, which costs what every file with names costs: a role that may take one, and a signature. That
+ * covers the list and the day, so it serves for no other.
+ */
+export async function sendMatchFile(
+  reply: FastifyReply,
+  deps: OfficeDeps,
+  upload: Upload,
+  isProgram: boolean,
+): Promise<FastifyReply> {
+  const actor = requireRole(reply.request, TAKERS)
+  const { peristiwa_id: sent, isi_tanda, tanda } = upload.body
+  const peristiwa_id = isUuidText(sent) ? String(sent) : uuid7(new Date())
+  if (typeof isi_tanda === 'string' && typeof tanda === 'string')
+    await recordTanda(deps, actor, { peristiwa_id, isi_tanda, tanda }).catch(ignoreRefused)
+  try {
+    const file = await runAct(deps, actor, (act) =>
+      takeFile(act, deps, upload, { peristiwa_id, taker: actor.nama ?? '' }),
+    )
+    return await sendDownload(reply, file)
+  } catch (error) {
+    if (!(error instanceof Problem) || error.code !== 'petugas.perlu_tanda' || isProgram) throw error
+    const asked = await askTanda(deps, actor, String(error.data['sidik']))
+    const body = { ...carryUpload(upload), bentuk: upload.bentuk ?? '', peristiwa_id }
+    return sendPage(reply, deps, {
+      show(_, { frame }) {
+        const rows = [
+          [say('ekspor.berkas'), say('cocok.berkas_hasil', { jumlah: upload.list.rows.length })],
+          [say('asal_daftar'), say(`asal_daftar.${upload.asal_daftar}`)],
+        ] as const
+        return showSign({ frame, body, rows, asked, file: { from: MATCH_PATH } })
+      },
+    })
+  }
+}
+
+async function takeFile(
+  act: Act,
+  deps: OfficeDeps,
+  upload: Upload,
+  { peristiwa_id, taker }: { peristiwa_id: string; taker: string },
+): Promise<Download> {
+  const { list, bytes, asal_daftar, kode_kabkota, bentuk } = upload
+  const hari = dateOf(act.now)
+  const nama = `hasil-pencocokan-${hari}.${bentuk}`
+  const content = { peristiwa_id, tindakan: 'export', nama, asal_daftar, kode_kabkota, sidik: sidikOf(bytes) }
+  await requireTanda(act, content)
+  const checked = await checkList(act, deps.padan(), upload, 'cocok_berkas')
+  await recordAudit(act, { jenis: 'berkas.export', kode_kabkota, subject_id: null, isi: content })
+  const headings = [...list.headings, ...sayHeadings()]
+  const waktu = `${formatTanggalOf('id', act.now)}, ${formatPukul('id', act.now, kode_kabkota)}`
+  const notes = [
+    '',
+    say('cocok.diambil', { nama: taker, peran: act.actor.peran, waktu }),
+    ...sayNotes(upload),
+  ]
+  const rows = [
+    headings,
+    ...checked.map((one) => [...one.sel, ...formatAnswer(one)]),
+    ...notes.map((text) => headings.map((_, n) => (n === 0 ? text : ''))),
+  ]
+  if (bentuk === 'csv')
+    return { name: nama, type: 'text/csv; charset=utf-8', body: `\ufeff${rows.map(csvLine).join('')}` }
+  const sheet = { nama: 'Hasil', widths: headings.map(() => COLUMN_WIDTH), rows }
+  return { name: nama, type: XLSX_TYPE, body: await buffer(writeXlsx(sheet)) }
+}
+
+/** A signature that was used already, because the button was pressed twice, is asked for again. */
+function ignoreRefused(error: unknown): void {
+  if (!(error instanceof Problem)) throw error
+}

@@ -1,0 +1,186 @@
+import { strictNama } from '../../../platform/lib/text/strict-name.ts'
+import type { OpenModel } from '../../../records/linkage/score-online.ts'
+import type { Candidate } from './find-candidates.ts'
+import type { Wanted } from './read-wanted.ts'
+
+/** `mungkin`: one person fits, but a stranger might too. `ragu`: several fit, or something speaks against the one. */
+export type Certainty = 'cocok' | 'mungkin' | 'ragu' | 'tidak_ditemukan' | 'tidak_terbaca'
+
+/** Why a match is as certain as it is. */
+export type Ground =
+  | 'nik'
+  | 'nik_nama'
+  | 'nik_hampir'
+  | 'nama_lahir'
+  | 'nama_saja'
+  | 'nama_umum'
+  | 'nama_mirip'
+  | 'lahir_lain'
+  | 'desa_lain'
+  | 'nik_lain'
+  | 'nik_orang_lain'
+  | 'nik_tanpa_nama'
+  | 'beberapa'
+
+export interface Match {
+  certainty: Certainty
+  ground: Ground | null
+  /** One for `cocok` and `mungkin`, up to three for `ragu`. */
+  people: readonly Candidate[]
+}
+
+interface Found {
+  holders: readonly Candidate[]
+  namesakes: readonly Candidate[]
+  /** Only one village was searched. */
+  isVillage: boolean
+}
+
+/** `spelled`: another spelling. `part`: a word more or less, or a nickname. */
+type NameFit = 'same' | 'spelled' | 'part' | 'other'
+type BirthFit = 'same' | 'near' | 'unknown' | 'other'
+
+interface Compared {
+  one: Candidate
+  name: NameFit
+  birth: BirthFit
+  isElsewhere: boolean
+  bits: number
+  /** By the model, which knows how common the name and the date are. */
+  isLinked: boolean
+}
+
+const NAME_FITS: Readonly<Record<string, NameFit>> = {
+  sama: 'same',
+  urutan: 'spelled',
+  satu_huruf: 'spelled',
+  bunyi: 'spelled',
+  vokal_akhir: 'spelled',
+  inisial: 'spelled',
+  beberapa: 'part',
+  bagian: 'part',
+  panggilan: 'part',
+  sebagian_besar: 'part',
+}
+const NEAR_DATES: readonly string[] = ['hari_bulan_tukar', 'satu_angka', 'tahun_dekat', 'pengganti']
+/** Somebody within so many bits of the best is a rival. */
+const RIVAL_BITS = 6
+const MOST_SHOWN = 3
+
+/** The holder of the row's NIK, if the row can only mean them. */
+export function judgeByNik(padan: OpenModel, wanted: Wanted, holders: readonly Candidate[]): Match | null {
+  const isRounded = wanted.faults.includes('nik_dibulatkan')
+  if (wanted.nama === null)
+    return holders.length > 0 && !isRounded ? { certainty: 'cocok', ground: 'nik', people: holders } : null
+  // Twins have neighbouring NIKs and often names that differ by a letter.
+  const fitting = compareAll(padan, wanted, holders).filter(({ name }) =>
+    isRounded ? name === 'same' : name !== 'other',
+  )
+  if (fitting.length !== 1) return null
+  const people = fitting.map(({ one }) => one)
+  return { certainty: 'cocok', ground: isRounded ? 'nik_hampir' : 'nik_nama', people }
+}
+
+/** For a row that its NIK does not settle. A name is never certain without the birth date: the register does not have everybody. */
+export function judgeByName(
+  padan: OpenModel,
+  wanted: Wanted,
+  { holders, namesakes, isVillage }: Found,
+): Match {
+  if (wanted.nama === null) {
+    if (holders.length > 0) return doubt('nik_tanpa_nama', [])
+    return { certainty: wanted.nik === null ? 'tidak_terbaca' : 'tidak_ditemukan', ground: null, people: [] }
+  }
+  const rivals = chooseRivals(compareAll(padan, wanted, namesakes).filter(isPlausible))
+  const people = rivals.map(({ one }) => one)
+  if (holders.length > 0 && !wanted.faults.includes('nik_dibulatkan'))
+    return doubt('nik_orang_lain', [
+      ...new Map([...holders, ...people].map((one) => [one.individu_id, one])).values(),
+    ])
+  const [best] = rivals
+  if (!best) return { certainty: 'tidak_ditemukan', ground: null, people }
+  if (rivals.length > 1) return doubt('beberapa', people)
+  const hasOtherNik =
+    wanted.nik !== null && best.one.hasNik && !holders.some((one) => one.individu_id === best.one.individu_id)
+  const ground = groundOf(best, hasOtherNik)
+  if (ground === 'nama_lahir') return { certainty: 'cocok', ground, people }
+  const isNarrowed = isVillage || wanted.kode_desa !== null || wanted.lahir !== null
+  return isLikely(best, isNarrowed) ? { certainty: 'mungkin', ground, people } : doubt(ground, people)
+}
+
+/** In a whole regency, the only bearer of a common name is too often a stranger. */
+function isLikely({ name, birth, bits }: Compared, isNarrowed: boolean): boolean {
+  if (birth === 'same') return name !== 'part'
+  return name === 'same' && birth === 'unknown' && (isNarrowed || bits >= 0)
+}
+
+function doubt(ground: Ground, people: readonly Candidate[]): Match {
+  return { certainty: 'ragu', ground, people: people.slice(0, MOST_SHOWN) }
+}
+
+function compareAll(padan: OpenModel, wanted: Wanted, people: readonly Candidate[]): Compared[] {
+  const encode = (nama_lengkap: string | null, { lahir, kode_desa }: Wanted | Candidate) =>
+    padan.encode({ nama_lengkap, tanggal_lahir: lahir?.length === 10 ? lahir : null, kode_desa })
+  const asked = encode(wanted.nama, wanted)
+  const strict = strictNama(wanted.nama ?? '')
+  return people.map((one) => {
+    const isSame = strict === strictNama(one.nama_lengkap)
+    // a title or a space is no evidence against a name
+    const own = isSame ? encode(one.nama_lengkap, wanted) : asked
+    const { bits, padan: isLinked, fields } = padan.score(own, encode(one.nama_lengkap, one))
+    const levelOf = (name: string): string => fields.find(({ kolom }) => kolom === name)?.taraf ?? ''
+    return {
+      one,
+      name: isSame ? 'same' : (NAME_FITS[levelOf('nama_lengkap')] ?? 'other'),
+      birth: compareBirths(wanted.lahir, one.lahir, levelOf('tanggal_lahir')),
+      isElsewhere: wanted.kode_desa !== null && wanted.kode_desa !== one.kode_desa,
+      bits,
+      isLinked,
+    }
+  })
+}
+
+/** A year alone can only speak against somebody. */
+function compareBirths(one: string | null, other: string | null, level: string): BirthFit {
+  if (one === null || other === null) return 'unknown'
+  if (one.length < 10 || other.length < 10)
+    return Math.abs(Number.parseInt(one, 10) - Number.parseInt(other, 10)) <= 1 ? 'unknown' : 'other'
+  if (one === other) return 'same'
+  return NEAR_DATES.includes(level) ? 'near' : 'other'
+}
+
+function isPlausible({ name, birth, isElsewhere, bits }: Compared): boolean {
+  switch (birth) {
+    case 'same':
+      return name !== 'other'
+    case 'near':
+      return name === 'same' || (name === 'spelled' && !isElsewhere)
+    case 'unknown':
+      return (name === 'same' || name === 'spelled') && !isElsewhere
+    case 'other':
+      return name === 'same' && bits >= 0
+  }
+}
+
+/** Those who fit best: by the birth date, then by the name as it is written, then by the model. */
+function chooseRivals(plausible: readonly Compared[]): Compared[] {
+  let rivals = plausible.toSorted(
+    (a, b) => b.bits - a.bits || a.one.individu_id.localeCompare(b.one.individu_id),
+  )
+  const preferences = [
+    ({ birth }: Compared) => birth === 'same',
+    ({ name }: Compared) => name === 'same',
+    ({ isElsewhere }: Compared) => !isElsewhere,
+  ]
+  for (const isBetter of preferences) if (rivals.some(isBetter)) rivals = rivals.filter(isBetter)
+  return rivals.filter(({ bits, name }) => name === 'same' || bits >= (rivals[0]?.bits ?? 0) - RIVAL_BITS)
+}
+
+function groundOf({ name, birth, isElsewhere, isLinked }: Compared, hasOtherNik: boolean): Ground {
+  if (hasOtherNik) return 'nik_lain'
+  if (birth === 'near' || birth === 'other') return 'lahir_lain'
+  if (name !== 'same') return 'nama_mirip'
+  if (birth === 'unknown') return 'nama_saja'
+  if (isElsewhere) return 'desa_lain'
+  return isLinked ? 'nama_lahir' : 'nama_umum'
+}

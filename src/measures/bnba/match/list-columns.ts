@@ -1,0 +1,55 @@
+import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { findKolom, type Kolom } from '../../../intake/impor/read/column-names.ts'
+import type { Layout } from '../../../intake/impor/read/lay-out.ts'
+
+/** The columns by which a person is found. All others are only carried along. */
+const USED: readonly (Kolom | '')[] = [
+  'nik',
+  'nama_lengkap',
+  'tanggal_lahir',
+  'tempat_tanggal_lahir',
+  'kode_desa',
+  'nama_desa',
+  'nama_kecamatan',
+]
+
+/** What schools, hospitals and homes call the people on their lists. */
+const PERSON =
+  /calon|pesertadidik|peserta|siswai?|siswi|murid|pelajar|mahasiswa|santri(wati)?|pasien|penderita|anak|balita|bayi|lansia|ibuhamil|bumil|klien|pemohon|penghuni|kpm|sesuai(ktp|kk|akta|akte|ijazah)/g
+const ENGLISH: readonly (readonly [RegExp, Kolom])[] = [
+  [/^(full|patient|student)?name$/, 'nama_lengkap'],
+  [/^(dateofbirth|birthdate)$/, 'tanggal_lahir'],
+  [/^village$/, 'nama_desa'],
+]
+/** Others who stand on the person's row. */
+const RELATIVE = /ayah|ibu|wali|orangtua|ortu|suami|istri|penanggung|dokter|guru|petugas|kepala/
+
+/** The column that a heading of another institution names, or '': "Nama Peserta Didik", "NIK Pasien", "No. KTP/NIK". */
+export function nameListColumn(heading: string): Kolom | '' {
+  const key = headingKey(heading)
+  const bare = key.replace(PERSON, '').replace(/^nmr?$/, 'nama')
+  if (/^(no(mor)?)?(identitas|(ktp|kia|nik)(no)?(ktp|kia|nik))$/.test(bare)) return 'nik'
+  return findKolom(heading) || findKolom(bare) || ENGLISH.find(([pattern]) => pattern.test(key))?.[1] || ''
+}
+
+/**
+ * The columns that describe the row's own person. A father's NIK beside a pupil's name is not the pupil's, however full its
+ * column is; a list that names only mothers is about them.
+ */
+export function chooseColumns({ headings, names }: Layout, guessed: readonly (Kolom | '')[]): (Kolom | '')[] {
+  const whose = headings.map((heading) => RELATIVE.exec(headingKey(heading).replace(PERSON, ''))?.[0] ?? '')
+  const meanings = headings.map((heading, n) => {
+    const bare = headingKey(heading).replace(RELATIVE, '').replace(/^data/, '')
+    return whose[n] ? nameListColumn(bare) || guessed[n] : guessed[n] || names[n]
+  })
+  const named = meanings.flatMap((kolom, n) => (kolom === 'nama_lengkap' ? [whose[n]] : []))
+  const person = named.length === 0 || named.includes('') ? '' : named[0]
+  const kolom = headings.map((): Kolom | '' => '')
+  for (const one of USED) {
+    const own = [...meanings.keys()].filter((n) => meanings[n] === one && ['', person].includes(whose[n]))
+    const at = own.find((n) => guessed[n] === one) ?? own[0]
+    // the guess rejects a code of the statistics office beside the village's name
+    if (at !== undefined && (one !== 'kode_desa' || guessed[at] === one)) kolom[at] = one
+  }
+  return kolom
+}
