@@ -225,7 +225,7 @@ export const CONDITIONS = {
   sendiri: yesNo('keluarga', YES_NO, () => ALONE),
   belum_dikunjungi_sejak: {
     ...typed('date', 'keluarga', () => ({ tree: holds('keluarga.dikunjungi'), answer: false })),
-    read: (text) => (isDate(text) ? text : null),
+    read: (text) => (isDate(text) && text >= '1900' ? text : null),
   },
   ...HOUSE,
 } satisfies Record<string, Condition>

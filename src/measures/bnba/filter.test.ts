@@ -49,6 +49,8 @@ test('what is not understood is refused with its place, and never widens the lis
     'menerima=LAIN',
     'belum_dikunjungi_sejak=2026-02-30',
     'wilayah=320',
+'wilayah=3201999999',
+'belum_dikunjungi_sejak=0000-01-01',
     'rt=satu',
     'dusun=a%00',
     'constructor=1',

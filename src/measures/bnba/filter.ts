@@ -1,6 +1,6 @@
 import { INSIDE } from '../../platform/db/protection.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { readKode } from '../../core/wilayah/code.ts'
+import { loadWilayah, readKode } from '../../core/wilayah/wilayah.ts'
 import {
   CONDITION_KEYS,
   type ConditionKey,
@@ -46,7 +46,7 @@ export function readFilter(query: Query, reader: Reader, others: readonly string
   if (odd !== undefined) throw unreadable(odd.replace(/\W/g, '').slice(0, LONGEST_KEY))
   const asked = CONDITION_KEYS.map((key) => [key, readValues(key, textsOf(query[key]), reader)] as const)
   const [onlyTugas = ''] = reader.tugas.length === 1 ? reader.tugas : []
-  const wilayah = readOne(query, 'wilayah', readKode) ?? ''
+  const wilayah = readOne(query, 'wilayah', readWilayah) ?? ''
   const filter: Filter = {
     unit: readOne(query, 'unit', (text) => UNITS.find((unit) => unit === text)) ?? 'individu',
     // an address that a wider office passed on must not name more than is counted
@@ -101,6 +101,12 @@ function readOne<T>(query: Query, key: string, read: (text: string) => T | null 
   const value = second === undefined ? read(text) : null
   if (value === null || value === undefined) throw unreadable(key)
   return value
+}
+
+/** People may still be recorded under a code that was abolished. */
+function readWilayah(text: string): string | null {
+  const kode = readKode(text)
+  return kode === null || loadWilayah().read(kode).arti === 'tidak_dikenal' ? null : kode
 }
 
 const BY_NUMBER = new Intl.Collator('id', { numeric: true })

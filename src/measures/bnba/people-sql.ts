@@ -36,7 +36,7 @@ export interface Wanted {
 export const ADDRESS_PARTS = ['dusun', 'rw', 'rt'] as const
 
 /** The columns for which nobody's family is looked up. */
-const OF_ONESELF = [
+export const OF_ONESELF = [
   ...SEALED_FACTS,
   ...ADDRESS_PARTS,
   'umur',
@@ -78,10 +78,10 @@ export async function peopleSql(
   if (sealed) joins.push(sealed.joins)
   const sifted = sealed && sieve.isDecisive ? sql`and i.individu_id = any (${sealed.ids})` : sql``
   if (needs(ADDRESS_PARTS)) joins.push(await openAddresses(act, circle))
-  // `offset 0`: each column is worked out once, however often the rules name it
+  // With an offset each column is worked out once, however often the rules name it; as a bigint it leaves the plan parallel.
   const rows = sql`select ${sql.join([sql`i.individu_id, i.kode_desa`, ...chosen])}
     from individu i ${sql.join(joins, sql` `)}
-    where ${living} ${sifted} ${merged ? sql`and g.meninggal is not true` : sql``} offset 0`
+    where ${living} ${sifted} ${merged ? sql`and g.meninggal is not true` : sql``} offset '0'::bigint`
   return { rows, programs: [...new Set([...held.receiving, ...held.refusing].map(({ program }) => program))] }
 }
 

@@ -12,7 +12,7 @@ import { conditionOf, type Unit } from './conditions.ts'
 import { familyJoinsSql, isSummed, listReadBy, membersSql } from './families-sql.ts'
 import { askedBy, type Filter } from './filter.ts'
 import type { Clause } from './list-facts.ts'
-import { peopleSql, type Wanted } from './people-sql.ts'
+import { OF_ONESELF, peopleSql, type Wanted } from './people-sql.ts'
 import { withPlanner } from './planner.ts'
 import { SEALED_FACTS, type Sieve, sieveOf } from './sieve.ts'
 import { inStretch, type Stretch } from './stretches.ts'
@@ -108,7 +108,7 @@ export async function ask<R>(
   { circle, stretch }: { circle: Circle; stretch?: Stretch },
   select: (rows: Sql) => Sql,
 ): Promise<R[]> {
-  const { filter, family, answers, hasRelatives, onMember } = question
+  const { filter, asked, family, answers, hasRelatives, onMember } = question
   if (circle.ids?.records.length === 0) return []
   const periode = periodeOf(act.now)
   const read = async (): Promise<Sql> => {
@@ -131,10 +131,10 @@ export async function ask<R>(
       from ${isPerson ? people : members} ${familyJoinsSql(circle, family, isPerson ? 'o' : 'm', periode)}
       where ${sql.join([sql`true`, ...where], sql` and `)}`)}`
   }
-  const run = async (statement: Sql): Promise<R[]> => (await sql<R>`${statement}`.execute(act.tx)).rows
-  if (!circle.ids) return withPlanner(act, 'whole', async () => run(await read()))
-  const statement = await read()
-  return withPlanner(act, 'hashed', () => run(statement))
+  const statement = await (circle.ids ? read() : withPlanner(act, 'parallel', read))
+  const isOneTable = family.size === 0 && asked.every(({ name }) => OF_ONESELF.includes(name) && !SEALED_FACTS.includes(name))
+  const kind = circle.ids ? 'hashed' : isOneTable ? 'parallel' : 'whole'
+  return (await withPlanner(act, kind, () => sql<R>`${statement}`.execute(act.tx))).rows
 }
 
 function wantedOf(question: Question, periode: string, stretch: Stretch | undefined): Wanted {
