@@ -132,7 +132,8 @@ export async function ask<R>(
       where ${sql.join([sql`true`, ...where], sql` and `)}`)}`
   }
   const statement = await (circle.ids ? read() : withPlanner(act, 'parallel', read))
-  const isOneTable = family.size === 0 && asked.every(({ name }) => OF_ONESELF.includes(name) && !SEALED_FACTS.includes(name))
+  const isOneTable =
+    family.size === 0 && asked.every(({ name }) => OF_ONESELF.includes(name) && !SEALED_FACTS.includes(name))
   const kind = circle.ids ? 'hashed' : isOneTable ? 'parallel' : 'whole'
   return (await withPlanner(act, kind, () => sql<R>`${statement}`.execute(act.tx))).rows
 }
