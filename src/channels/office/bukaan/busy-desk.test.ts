@@ -7,6 +7,7 @@ import { createOfficeApp, clientOf, doorsOf, tokenOf } from '../../../../test/su
 import { orang } from '../../../../test/support/people.ts'
 import { act, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
 import { ALARM_NAMES, MOST_NAMES } from '../../../platform/audit/opening-budget.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
 import { giveCards } from '../../../core/penduduk/keluarga-store.ts'
@@ -54,11 +55,12 @@ async function counted(who: OfficerName): Promise<unknown> {
 
 /** As if the officer had done more in this hour. */
 async function pretend(who: OfficerName, opened: number, names: number): Promise<void> {
-  await testDb.owner.query(
-    `update bukaan set orang = array(select gen_random_uuid() from generate_series(1, $2)),
-       tampil = array(select gen_random_uuid() from generate_series(1, $3)) where petugas_id = $1`,
-    [regency.petugas[who], opened, names],
-  )
+  const some = (length: number): string[] => Array.from({ length }, (_, n) => uuidFrom('lain', String(n)))
+  await testDb.owner.query('update bukaan set orang = $2, tampil = $3 where petugas_id = $1', [
+    regency.petugas[who],
+    some(opened),
+    some(names),
+  ])
 }
 
 test('a family card opens its family and counts one; a name that was shown counts once', async () => {

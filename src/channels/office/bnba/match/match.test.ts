@@ -168,10 +168,10 @@ test('each name counts toward the hour and is on record; nothing else is stored'
   const before = await count()
   await check('sri', SCHOOL)
   assert.deepEqual(await count(), { ...before, entries: 2 })
-  await testDb.owner.query(
-    'update bukaan set tampil = array(select gen_random_uuid() from generate_series(1, $2)) where petugas_id = $1',
-    [regency.petugas.sri, MOST_NAMES],
-  )
+  await testDb.owner.query('update bukaan set tampil = $2 where petugas_id = $1', [
+    regency.petugas.sri,
+    Array.from({ length: MOST_NAMES }, (_, n) => uuidFrom('lain', String(n))),
+  ])
   const refused = await send('sri', SCHOOL)
   assert.deepEqual([refused.statusCode, refused.body.includes('Amanah')], [429, false])
 })
