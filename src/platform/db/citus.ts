@@ -103,7 +103,9 @@ function blockOf(settings: readonly (readonly [string, string])[]): string {
 /** Runs a query that sees every case of the session's regions. Only a yes or no that follows from its rows may reach the caller. */
 export async function readAllCases<R>(tx: Tx, query: RawBuilder<R>): Promise<R[]> {
   const wide = { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '', 'app.segel': '2' }
-  const pairs = Object.keys(wide).map((name) => sql`${sql.lit(name)}, current_setting(${name})`)
+  const pairs = Object.keys(wide).map(
+    (name) => sql`${sql.lit(name)}, coalesce(current_setting(${name}, true), '')`,
+  )
   const settings = await sql<{
     own: Record<string, string>
   }>`select json_build_object(${sql.join(pairs)}) as own`.execute(tx)
