@@ -14,7 +14,9 @@ export interface FileRun {
 }
 
 /** The heap is collected lazily, so a longer run peaks higher with the same live data. */
-const FLAT = 1.5
+const FLAT = 1.25
+/** The same for any size: a file that grew in memory would end the run. */
+const HEAP = '--max-old-space-size=256'
 
 /** Everybody as XLSX, from the act to the last byte: against their import, and against the memory for a small register. */
 export async function measureFile(dir: string, all: Loaded, few: Loaded): Promise<BenchRow[]> {
@@ -43,6 +45,6 @@ export async function measureFile(dir: string, all: Loaded, few: Loaded): Promis
 async function runChild(home: string, { testDb, head }: Loaded): Promise<FileRun> {
   const child = join(import.meta.dirname, 'bnba-file-child.ts')
   const urls = JSON.stringify(roleUrls(testDb.url))
-  const { stdout } = await promisify(execFile)(process.execPath, [child, home, head.petugas_id ?? '', urls])
+  const { stdout } = await promisify(execFile)(process.execPath, [HEAP, child, home, head.petugas_id ?? '', urls])
   return JSON.parse(stdout)
 }

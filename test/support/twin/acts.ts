@@ -74,6 +74,7 @@ const USUAL: Samples = {
   petugas_id: uuidFrom('petugas', 'mimin'),
   berjalan: 'sulit_sekali',
   setuju_tautan: true,
+  saringan_bnba: 'unit=keluarga',
 }
 
 /** Each act of this role, sent about the protected people in every way that its fields allow. Returns the acts that never got past their input. */

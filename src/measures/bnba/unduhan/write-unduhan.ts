@@ -86,8 +86,8 @@ async function* readPieces<T>(
   { run, unduhan }: Opened,
   read: (act: Act, ids: readonly string[]) => Promise<{ rows: T[]; named: readonly Named[] }>,
 ): AsyncGenerator<T[]> {
-  for (let urutan = 1; urutan <= unduhan.pieces; urutan++)
-    yield await run(async (act) => {
+  const readPiece = (urutan: number): Promise<T[]> =>
+    run(async (act) => {
       const { ids, others } = await getPiece(act, unduhan, urutan)
       if (ids.length === 0) return []
       const { rows, named } = await read(act, ids)
@@ -99,6 +99,15 @@ async function* readPieces<T>(
       )
       return rows
     })
+  // the database reads the next piece while this one is decrypted and sent
+  let next = readPiece(1)
+  for (let urutan = 1; urutan <= unduhan.pieces; urutan++) {
+    const own = next
+    if (urutan < unduhan.pieces) next = readPiece(urutan + 1)
+    // it fails where it is awaited, or not at all when the download was broken off
+    next.catch(() => {})
+    yield await own
+  }
 }
 
 function readResidents(opened: Opened) {

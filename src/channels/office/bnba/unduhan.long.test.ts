@@ -120,7 +120,7 @@ test('a village’s families go to OpenSID with all their members, and to paper 
 })
 
 test('what a role may not take, or a file can’t hold, is refused with its reason and leaves no trace', async () => {
-  const count = () => read(`select (select count(*) from unduhan) a, count(*) b from audit`)
+  const count = () => Promise.all(['unduhan', 'audit'].map((table) => read(`select count(*) from ${table}`)))
   const before = await count()
   const refused = async (...asked: Parameters<typeof take>) => (await take(...asked)).answer.body
   assert.equal((await take('asep', '', 'csv')).answer.statusCode, 403)
