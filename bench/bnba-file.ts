@@ -45,6 +45,12 @@ export async function measureFile(dir: string, all: Loaded, few: Loaded): Promis
 async function runChild(home: string, { testDb, head }: Loaded): Promise<FileRun> {
   const child = join(import.meta.dirname, 'bnba-file-child.ts')
   const urls = JSON.stringify(roleUrls(testDb.url))
-  const { stdout } = await promisify(execFile)(process.execPath, [HEAP, child, home, head.petugas_id ?? '', urls])
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    HEAP,
+    child,
+    home,
+    head.petugas_id ?? '',
+    urls,
+  ])
   return JSON.parse(stdout)
 }

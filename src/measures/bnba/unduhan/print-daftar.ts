@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Act } from '../../../platform/audit/act.ts'
 import { printable } from '../../../platform/lib/formats/printable.ts'
-import { renderLongPdf } from '../../../platform/lib/formats/render-long-pdf.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
 import { ownKabkota } from '../../../core/perkara/usul-store.ts'
@@ -9,6 +8,7 @@ import { currentKantor } from '../../../core/petugas/kantor-store.ts'
 import { findOwnName } from '../../../core/petugas/petugas-store.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { type Filter, VILLAGE_DIGITS } from '../filter.ts'
+import { renderLongPdf } from './render-long-pdf.ts'
 import type { About } from './unduhan.ts'
 
 const TEMPLATE = readFileSync(new URL('daftar.typ', import.meta.url), 'utf8')
