@@ -8,6 +8,8 @@ export const NATION = '0000'
 const FIRST_YEAR = 2022
 /** A site that is not restarted for so many years still has its holidays. */
 const YEARS_AHEAD = 2
+/** By their rule, the days that the calendar library names wrongly. */
+const NAMES: Readonly<Record<string, string>> = { '27 Rajab': 'Isra Mikraj Nabi Muhammad' }
 
 /** One statement about a day. `waktu` is null for a computed one, which has always held. */
 export interface Holiday {
@@ -64,9 +66,10 @@ export async function loadHolidays(owner: pg.Client): Promise<void> {
   const { default: Holidays } = await import('date-holidays')
   const calendar = new Holidays('ID', { languages: ['id'], types: ['public'] })
   const days = rows.flatMap(({ tahun }) => calendar.getHolidays(tahun))
+  const values = days.flatMap(({ date, rule, name }) => [date.slice(0, 10), NAMES[rule] ?? name])
   await owner.query(
     `insert into hari_libur (peristiwa_id, tanggal, kode_wilayah, libur, nama)
      values ${days.map((_, n) => `($1, $${2 * n + 3}, $2, true, $${2 * n + 4})`).join()} on conflict do nothing`,
-    [uuidFrom('hari_libur'), NATION, ...days.flatMap(({ date, name }) => [date.slice(0, 10), name])],
+    [uuidFrom('hari_libur'), NATION, ...values],
   )
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { assertGuard, DENIED, direct, policyPart, type Sql } from '../../../../test/guards/guard.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
@@ -26,6 +27,16 @@ const send = (who: OfficerName, tindakan: string, fields: object) =>
 test('Nyepi and Idul Fitri are no working days', async () => {
   // Without them the thirtieth working day would be 13 April. Nyepi, one weekday of Idul Fitri and Good Friday lie before.
   assert.equal(await lastDay('2026-03-02T09:00'), '2026-04-16')
+})
+
+test('27 Rajab is Isra Mikraj, also where an earlier version stored it as Maulid', async () => {
+  const named = /16 Januari 2026[^]*?Isra Mikraj[^]*?17 Februari 2026[^]*25 Agustus 2026[^]*?Maulid/
+  assert.match((await ask('agus', 'GET', '/petugas/hari_libur')).body, named)
+  await testDb.owner.query(`update hari_libur set nama = 'Maulid Nabi Muhammad' where nama like 'Isra%'`)
+  await testDb.owner.query(
+    readFileSync(new URL('../../../../migrations/0137-isra-mikraj.sql', import.meta.url), 'utf8'),
+  )
+  assert.match((await ask('agus', 'GET', '/petugas/hari_libur')).body, named)
 })
 
 test('a regency adds days of its own, and taking one back shortens no running deadline', async () => {
