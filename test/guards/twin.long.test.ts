@@ -49,7 +49,7 @@ const UNFILLED: Readonly<Record<string, readonly string[]>> = {
   'a companion opens only her own clients (row-06-false-companion.long.test.ts)': ['tiket'],
   'the auditor’s copy, and published figures: see the exceptions': ['salinan_id', 'jenis', 'triwulan'],
   'it names no person': ['logo_id', 'pertanyaan'],
-  'the acts below make it, and it is read after them': ['impor_id'],
+  'the acts below make it, and it is read after them': ['impor_id', 'unduhan_id'],
 }
 
 /** Routes that refuse what they are asked with here, with the reason. */
