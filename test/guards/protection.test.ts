@@ -112,7 +112,7 @@ async function handTicket(individu_id: string): Promise<() => Promise<boolean>> 
 
 test('no outside role reads a row of hers, whether it was stored before or after she was sealed', async () => {
   const { perkara_id, warga } = await createCase(regency, 'Bu Ratih', 'daftar_akhir')
-  await payFive(regency, { keluarga_id: warga.keluarga_id, of: () => '' }, 'PKH', ['dibayar'])
+  await payFive(regency, { keluarga_id: warga.keluarga_id }, 'PKH', ['dibayar'])
   const ids = [perkara_id, warga.individu_id, warga.keluarga_id]
   const before = await tablesShown(actor('rina'), ids)
   assert.ok(before.length >= 7, before.join())
