@@ -1,5 +1,6 @@
 import type { Actor } from '../../platform/db/transaction.ts'
-import { HEALTH_READERS, HOUSE_FACTS, READERS, type Unit } from './conditions.ts'
+import { HEALTH_READERS, READERS, type Unit } from './conditions.ts'
+import { HOUSE_FACTS } from './house.ts'
 
 /** What a row holds under a column; null: not known. `sayCell` (words.ts) writes it for a reader. */
 export type Value = string | number | boolean | readonly string[] | null

@@ -2,11 +2,11 @@ import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { isDate } from '../../platform/lib/date.ts'
 import { CODE_WORDS } from '../../core/penduduk/code-tables.ts'
-import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { foldHamlet } from '../../core/penduduk/read-place.ts'
 import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import type { Program } from '../../benefits/program/program.ts'
 import type { Tree } from '../../benefits/program/tree.ts'
+import { HOUSE_FACTS, type HouseFact, recordedName } from './house.ts'
 import { allOf, anyOf, type Clause, compare, type FactName, has, holds, type Test } from './list-facts.ts'
 import { readNumber } from './place.ts'
 import { asksHealth, INSURANCE, listReceivable, listRuled, overlookedBy } from './programs.ts'
@@ -179,11 +179,11 @@ const ALONE = compare('keluarga.jumlah_anggota', '==', 1)
 const JOBS = CODE_WORDS.pekerjaan.map((_, n) => String(n + 1))
 const SCHOOLS = ['sd', 'smp', 'sma', 'lain', 'tidak']
 
-export const HOUSE_FACTS = KRITERIA_262
-type HouseFact = (typeof HOUSE_FACTS)[number]
-
 const HOUSE = Object.fromEntries(
-  HOUSE_FACTS.map((name) => [name, yesNo('keluarga', YES_NO_UNKNOWN, () => holds(`hunian.${name}`))]),
+  HOUSE_FACTS.map((name) => [
+    name,
+    yesNo('keluarga', YES_NO_UNKNOWN, () => holds(`hunian.${recordedName(name)}`)),
+  ]),
 ) as Record<HouseFact, Condition>
 
 /** Every condition, by its key in the address, in the order in which it is said. */

@@ -11,7 +11,8 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { AskedFact } from '../../benefits/program/facts-in.ts'
 import { type Circle, findAround, findClients } from './circle.ts'
 import { type ColumnKey, listColumns, type Value } from './columns.ts'
-import { HOUSE_FACTS, type Unit } from './conditions.ts'
+import type { Unit } from './conditions.ts'
+import { HOUSE_FACTS, recordedName } from './house.ts'
 import { type Filter, requireReadable } from './filter.ts'
 import { placeOf } from './place.ts'
 import { ask, compile, withListed } from './question.ts'
@@ -78,7 +79,7 @@ export function findCircleOf(
 function factsOf(unit: Unit): Partial<Record<ColumnKey, AskedFact>> {
   const person = (name: string): AskedFact => ({ subject: 'individu', name })
   return {
-    ...Object.fromEntries(HOUSE_FACTS.map((name) => [name, { subject: 'hunian', name }])),
+    ...Object.fromEntries(HOUSE_FACTS.map((name) => [name, { subject: 'hunian', name: recordedName(name) }])),
     umur: person('umur'),
     terdaftar: { subject: unit, name: 'pernah_terdaftar' },
     desil: { subject: 'keluarga', name: 'desil' },

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { desilSql, hunianSql, waitedSql } from '../../benefits/program/facts-sql.ts'
 import { type Circle, inCircle } from './circle.ts'
-import { HOUSE_FACTS } from './conditions.ts'
+import { houseColumns } from './house.ts'
 import { ADDRESS_PARTS, codesSql } from './people-sql.ts'
 
 type Sql = RawBuilder<unknown>
@@ -107,10 +107,10 @@ export function familyJoinsSql(
     joins.push(sql`left join (${desilSql(rowsOf('desil', 'd'), periode)}) d on d.keluarga_id = ${id}`)
     columns.push(sql`d.desil, coalesce(d.desil_sampai, d.desil) as desil_sampai`)
   }
-  const house = HOUSE_FACTS.filter((name) => facts.has(name))
+  const house = houseColumns(facts)
   if (house.length > 0)
     joins.push(sql`left join (${hunianSql(rowsOf('hunian', 'h'))}) h on h.keluarga_id = ${id}`)
-  columns.push(...house.map((name) => sql.ref(`h.${name}`)))
+  columns.push(...house)
   if (columns.length === 0) return sql``
   return sql`${sql.join(joins, sql` `)} cross join lateral (select ${sql.join(columns)}) k`
 }

@@ -68,12 +68,16 @@ export function requireReadable(filter: Filter, reader: Reader): void {
   if (dilindungi && !TEAM_READERS.includes(reader.peran))
     throw new Problem('bnba.tertutup', { isian: 'dilindungi' })
   for (const [key, values] of askedBy(filter)) {
-    const { roles, kind, choices, sealed } = conditionOf(key)
-    const isOffered = kind !== 'each' || values.every((value) => choices(reader).includes(value))
-    if (!roles.includes(reader.peran) || !isOffered) throw new Problem('bnba.tertutup', { isian: key })
-    if (sealed === 'alamat' && wilayah.length !== VILLAGE_DIGITS)
+    if (!mayAsk(reader, key, values)) throw new Problem('bnba.tertutup', { isian: key })
+    if (conditionOf(key).sealed === 'alamat' && wilayah.length !== VILLAGE_DIGITS)
       throw new Problem('bnba.perlu_desa', { isian: key })
   }
+}
+
+export function mayAsk(reader: Reader, key: ConditionKey, values: readonly string[]): boolean {
+  const { roles, kind, choices } = conditionOf(key)
+  const isOffered = kind !== 'each' || values.every((value) => choices(reader).includes(value))
+  return roles.includes(reader.peran) && isOffered
 }
 
 /** The conditions of a filter with their values, in the order of their declaration. */

@@ -1,5 +1,6 @@
 import { FACTS, type Fact, type FactType, type Subject } from '../../benefits/program/facts.ts'
 import type { Comparison, Constant, FactRef, Tree } from '../../benefits/program/tree.ts'
+import { HOUSE_FACTS, recordedName } from './house.ts'
 
 /**
  * What a list may ask besides FACTS. They stand here and not there, so that no programme's file can name them.
@@ -33,7 +34,7 @@ const LIST_FACTS = {
     rw: 'text',
     rt: 'text',
   },
-  hunian: {},
+  hunian: Object.fromEntries(HOUSE_FACTS.map((name) => [recordedName(name), 'bool' as const])),
 } as const satisfies Record<Subject, Record<string, FactType>>
 
 /** Only a fact's type reaches the compiler; a list has words of its own. */

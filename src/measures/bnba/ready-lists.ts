@@ -1,8 +1,8 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { conditionOf, HEALTH_READERS, type Reader, UNKNOWN, type Unit } from './conditions.ts'
-import { askedBy, type Filter, filterQuery } from './filter.ts'
+import { HEALTH_READERS, type Reader, UNKNOWN, type Unit } from './conditions.ts'
+import { askedBy, type Filter, filterQuery, mayAsk } from './filter.ts'
 
 /** A question that offices often ask. Its name is `kantor.bnba.siap.<key>`. */
 export interface ReadyList {
@@ -30,7 +30,7 @@ export function listReady({ actor, now }: Pick<Act, 'actor' | 'now'>, wilayah = 
         return { key, group, filter: { unit, wilayah, dilindungi: false, conditions } }
       }),
     )
-    .filter(({ filter }) => isOffered(filter, actor))
+    .filter(({ filter }) => askedBy(filter).every(([key, values]) => mayAsk(actor, key, values)))
 }
 
 /** The ready list that asks just what this filter does. */
@@ -60,14 +60,4 @@ function listOthers(now: Date): Declared[] {
     ['tanpa_desil', 'keluarga', { keluarga_terdaftar: YES, desil: [UNKNOWN] }],
     ['belum_dikunjungi', 'keluarga', { keluarga_terdaftar: YES, belum_dikunjungi_sejak: [since] }],
   ]
-}
-
-function isOffered(filter: Filter, reader: Reader): boolean {
-  return askedBy(filter).every(([key, values]) => {
-    const { roles, kind, choices } = conditionOf(key)
-    return (
-      roles.includes(reader.peran) &&
-      (kind !== 'each' || values.every((one) => choices(reader).includes(one)))
-    )
-  })
 }

@@ -20,6 +20,7 @@ export function sayValue(key: ConditionKey, value: string): string {
   const { kind } = conditionOf(key)
   if (kind === 'each') return sayProgram(value)
   if (kind === 'date') return formatTanggal(bahasaShown(), value)
+  if (key === 'dusun') return sayHamlet(value)
   if (kind !== 'any' || key === 'desil') return value
   if (key === 'pekerjaan') return sayCoded('pekerjaan', Number(value))
   if (key !== 'umur') return say([`bnba.nilai.${key}.${value}`, `bnba.nilai.${value}`])
@@ -58,7 +59,8 @@ export function sayColumn(key: ColumnKey, unit: Unit): string {
 /** A row's value as text. What is not known is empty where it would have been typed, and otherwise says so. */
 export function sayCell(key: ColumnKey, value: Value): string {
   const { type } = COLUMNS[key]
-  if (value === null) return type === 'boolean' || type === 'code' ? say(`bnba.nilai.${UNKNOWN}`) : ''
+  if (value === null)
+    return type === 'boolean' || type === 'code' || key === 'desil' ? say(`bnba.nilai.${UNKNOWN}`) : ''
   if (typeof value === 'object') return value.map(sayProgram).join(', ') || say('bnba.nilai.tanpa_bantuan')
   if (typeof value === 'boolean') return say(`bnba.nilai.${value ? 'ya' : 'tidak'}`)
   if (key === 'dusun') return sayHamlet(String(value))

@@ -6,6 +6,7 @@ import { addIndonesianOnly } from '../../../platform/http/indonesian-only.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { ApiPage } from './api-page.tsx'
+import { describeMatch } from '../bnba/match/match-api.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { describeApi } from './openapi.ts'
 import { type Call, operationsOf } from './operations.ts'
@@ -20,7 +21,7 @@ const JSON_BYTES = LIMITS.jsonBytes
  */
 export function addApiRoutes(app: FastifyInstance, deps: OfficeDeps): void {
   const operations = operationsOf(deps)
-  const described = describeApi(operations, deps.others)
+  const described = describeApi(operations, { ...describeMatch(), ...deps.others })
   app.get('/api/openapi.json', async (_request, reply) => sendAnswer(reply, jsonAnswer(described)))
   addIndonesianOnly(app, '/api')
   app.get('/api', async (request, reply) =>

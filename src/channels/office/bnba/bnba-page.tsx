@@ -4,17 +4,18 @@ import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { describeProblem, type Problem } from '../../../platform/lib/problem.ts'
 import { addressOf } from '../../../platform/lib/words/words.ts'
 import { CONDITION_KEYS, type Reader } from '../../../measures/bnba/conditions.ts'
-import { type Filter, filterQuery, type Query, TEAM_READERS } from '../../../measures/bnba/filter.ts'
+import { askedBy, type Filter, filterQuery, type Query, TEAM_READERS } from '../../../measures/bnba/filter.ts'
 import { listReady } from '../../../measures/bnba/ready-lists.ts'
 import { sayCondition } from '../../../measures/bnba/words.ts'
 import { BNBA, hrefOf, namesHref, type View } from './address.ts'
 import { ListActs } from './act/act-pages.tsx'
 import { offerListActs } from './act/list-acts.ts'
-import { Chosen, Place, Unknowns } from './chosen.tsx'
+import { Chosen, Place } from './chosen.tsx'
 import { FilterForm } from './filter-form.tsx'
 import { MATCH_PATH } from './match/match-pages.tsx'
 import { ReadyLinks } from './ready-links.tsx'
 import { mayTake, TakeAlong } from './take-along.tsx'
+import { type Lacking, Unknowns } from './unknowns.tsx'
 
 interface AnswerProps {
   act: Act
@@ -22,6 +23,7 @@ interface AnswerProps {
   filter: Filter
   view: View
   total: number
+  lacking: readonly Lacking[]
   /** Nothing is asked yet. */
   isStart: boolean
   isNames: boolean
@@ -65,7 +67,8 @@ function Heading({ title }: { title: string }) {
   )
 }
 
-function Answer({ act, filter, view, total, isNames }: AnswerProps) {
+function Answer({ act, filter, view, total, lacking, isNames }: AnswerProps) {
+  const isEmpty = total === 0 && !filter.dilindungi && askedBy(filter).length === 0
   const unit = filter.dilindungi ? `dilindungi.${filter.unit}` : filter.unit
   return (
     <section class="card answer" aria-label={say('bnba.hasil')}>
@@ -75,7 +78,8 @@ function Answer({ act, filter, view, total, isNames }: AnswerProps) {
           <Place reader={act.actor} filter={filter} menurut={view.menurut} />
         </p>
         <Chosen filter={filter} menurut={view.menurut} />
-        <Unknowns reader={act.actor} filter={filter} />
+        <Unknowns lacking={lacking} total={total} />
+        {isEmpty && <p>{say('bnba.kosong')}</p>}
       </div>
       {total > 0 && (
         <div class="row">

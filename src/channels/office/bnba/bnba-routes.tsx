@@ -18,6 +18,7 @@ import { AskPurpose, NamesTable } from './names-table.tsx'
 import { listOwnLevels, listRegions } from './places.ts'
 import { mayTake } from './take-along.tsx'
 import { TotalsView } from './totals-view.tsx'
+import { findLacking } from './unknowns.tsx'
 
 /** `readAddress` checks the rest, so that a fault is shown beside the form. */
 const AnyQuery = Type.Record(Type.String(), Type.Union([Type.String(), Type.Array(Type.String())]))
@@ -63,6 +64,7 @@ async function showAnswer(act: Act, query: Query): Promise<Shown> {
       filter={filter}
       view={view}
       total={total}
+      lacking={await findLacking(act, filter, total)}
       isStart={isStart}
       isNames={isNames}
     >

@@ -10,6 +10,9 @@ import { orang } from '../../../../test/support/people.ts'
 import { act, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
 import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { createHunianBulk } from '../../../core/penduduk/hunian-store.ts'
+import { tickedKriteria } from '../../../core/penduduk/keluarga.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -18,6 +21,21 @@ await createAskedFamilies(regency)
 const app = createOfficeApp(doorsOf(regency))
 
 const BNBA = '/petugas/bnba'
+const NOTHING_TOLD = {
+  ...tickedKriteria([]),
+  lantai: null,
+  dinding: null,
+  atap: null,
+  air: null,
+  penerangan: null,
+  daya: null,
+  jamban: null,
+  luas_lantai: null,
+  aset: null,
+  sumber: 'impor',
+  tanggal_sumber: '2026-10-01',
+  kode_kabkota: '3201',
+} as const
 const open = (who: OfficerName, url: string, bahasa = 'id') =>
   app.inject({ url, headers: { cookie: `petugas=${tokenOf(who)}; bahasa=${bahasa}`, accept: 'text/html' } })
 const call = (who: OfficerName, url: string) =>
@@ -87,6 +105,43 @@ test('those of whom an asked fact is unknown are a link away', async () => {
   assert.match(textOf(html, ' '), /2 orang .*Tidak dihitung bila datanya belum ada: Disabilitas/)
   const { href = '' } = linksOf(html).find(({ text }) => text === 'Disabilitas') ?? {}
   assert.match(textOf(await htmlOf('hendra', href), ' '), /60 orang .*Disabilitas: tidak diketahui/)
+})
+
+test('a zero says of how many it is not known, and an empty place says how people get in', async () => {
+  assert.match(
+    await read('hendra', 'disabilitas=ya&desil=5'),
+    /0 orang .*Nol belum berarti tidak ada\. Data ini belum diketahui: Desil \(1 orang\) ?Disabilitas \(60 orang\)/,
+  )
+  assert.doesNotMatch(await read('rina', 'dusun=sawah&umur_dari=90'), /Nol belum|Belum ada yang tercatat/)
+  assert.match(await read('hendra', 'wilayah=3201011003'), /0 orang .*Belum ada yang tercatat di sini/)
+  assert.match(await read('rina', 'dusun=sawah'), /2 orang .*Dusun: Sawah/)
+})
+
+test('a house that a register’s file describes is found by it, unless the family was asked', async () => {
+  // biome-ignore format: one house, one line
+  const houses = [
+    ['Sutarno', { lantai: 8, dinding: 4, jamban: 6, penerangan: 4 }],
+    ['Sariyem', { lantai: 2, dinding: 1, jamban: 1, penerangan: 1, daya: 900 }],
+    ['Mbah Karto', { lantai: 8, lantai_tanah: false, dinding: 7, jamban: 2, daya: 450 }],
+    ['Haji Umar', { lantai: 9, penerangan: 1 }],
+  ] as const
+  const rows = houses.map(([head, told]) => ({
+    ...NOTHING_TOLD,
+    ...told,
+    hunian_id: uuidFrom('hunian', head),
+    keluarga_id: uuidFrom('keluarga', head),
+  }))
+  await act(regency, 'sistem', (a) => createHunianBulk(a, rows))
+  const split = async (key: string) => {
+    const { rincian } = (await call('rina', `?unit=keluarga&menurut=${key}`)).json()
+    return rincian.map(({ nilai, jumlah }: { nilai: string; jumlah: number }) => `${nilai} ${jumlah}`).join()
+  }
+  assert.equal(await split('lantai_tanah'), 'ya 1,tidak 2,tidak_diketahui 1')
+  assert.equal(await split('dinding_bambu'), 'ya 1,tidak 1,tidak_diketahui 2')
+  assert.equal(await split('tanpa_jamban'), 'ya 2,tidak 1,tidak_diketahui 1')
+  assert.equal(await split('listrik_450'), 'ya 2,tidak 1,tidak_diketahui 1')
+  const html = await htmlOf('rina', `${BNBA}?unit=keluarga&lantai_tanah=ya&keperluan=diperiksa`)
+  assert.deepEqual(namesIn(html), ['Sutarno'])
 })
 
 test('a filter that is closed, contradicts itself or is not understood says so, and keeps the rest', async () => {

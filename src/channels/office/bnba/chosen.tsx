@@ -1,8 +1,7 @@
 import { say } from '../../../platform/lib/language.ts'
-import { type ConditionKey, conditionOf, type Reader, UNKNOWN } from '../../../measures/bnba/conditions.ts'
+import type { Reader } from '../../../measures/bnba/conditions.ts'
 import { askedBy, type Filter } from '../../../measures/bnba/filter.ts'
-import { findContradiction } from '../../../measures/bnba/contradictions.ts'
-import { sayCondition, sayFilter } from '../../../measures/bnba/words.ts'
+import { sayFilter } from '../../../measures/bnba/words.ts'
 import { Marked } from '../frame/in-language.tsx'
 import { changeFilter, hrefOf, type View } from './address.ts'
 import { listAbove, sayPlace } from './places.ts'
@@ -45,38 +44,4 @@ export function Chosen({ filter, menurut }: { filter: Filter } & Pick<View, 'men
       ))}
     </ul>
   )
-}
-
-/** Whoever lacks a fact that the filter asks is not in its number. A link leads to them, for each such fact. */
-export function Unknowns({ reader, filter }: { reader: Reader; filter: Filter }) {
-  const found = askedBy(filter).flatMap(([key, values]) => findUnknown(key, values, filter, reader))
-  const links = [...new Map(found)].filter(([, other]) => findContradiction(other) === null)
-  if (links.length === 0) return null
-  return (
-    <p class="unknowns dim">
-      {say('bnba.belum_dihitung')}{' '}
-      {links.map(([text, other]) => (
-        <a href={hrefOf(other)}>{text}</a>
-      ))}
-    </p>
-  )
-}
-
-function findUnknown(
-  key: ConditionKey,
-  values: readonly string[],
-  filter: Filter,
-  reader: Reader,
-): [text: string, other: Filter][] {
-  if (key === 'layak')
-    return [[say('bnba.syarat_kurang'), changeFilter(filter, { layak: undefined, mungkin_layak: values })]]
-  if (key === 'umur_dari' || key === 'umur_sampai') {
-    const other = changeFilter(filter, { umur_dari: undefined, umur_sampai: undefined, umur: [UNKNOWN] })
-    return [[say('bnba.kolom.umur'), other]]
-  }
-  const { choices, sealed } = conditionOf(key)
-  const mayLack = sealed === 'alamat' || choices(reader).includes(UNKNOWN)
-  return mayLack && !values.includes(UNKNOWN)
-    ? [[sayCondition(key), changeFilter(filter, { [key]: [UNKNOWN] })]]
-    : []
 }

@@ -3,12 +3,12 @@ import type { Choice } from '../../../core/perkara/look.ts'
 import {
   type ConditionKey,
   conditionOf,
-  HOUSE_FACTS,
   listConditions,
   OLDEST,
   type Reader,
   UNKNOWN,
 } from '../../../measures/bnba/conditions.ts'
+import { HOUSE_FACTS } from '../../../measures/bnba/house.ts'
 import { type Filter, filterQuery, type Query, UNITS, VILLAGE_DIGITS } from '../../../measures/bnba/filter.ts'
 import { sayCondition, sayUnit, sayValue } from '../../../measures/bnba/words.ts'
 import { BNBA } from './address.ts'

@@ -191,6 +191,6 @@ async function takeExport(
   return file
 }
 
-function ignoreRefused(error: unknown): void {
+export function ignoreRefused(error: unknown): void {
   if (!(error instanceof Problem)) throw error
 }

@@ -4,7 +4,8 @@ import type { Candidate } from './find-candidates.ts'
 import type { Wanted } from './read-wanted.ts'
 
 /** `mungkin`: one person fits, but a stranger might too. `ragu`: several fit, or something speaks against the one. */
-export type Certainty = 'cocok' | 'mungkin' | 'ragu' | 'tidak_ditemukan' | 'tidak_terbaca'
+export const CERTAINTIES = ['cocok', 'mungkin', 'ragu', 'tidak_ditemukan', 'tidak_terbaca'] as const
+export type Certainty = (typeof CERTAINTIES)[number]
 
 /** Why a match is as certain as it is. */
 export type Ground =

@@ -18,6 +18,8 @@ import { hasRoundedNik, isNikCell, readWanted, type Wanted } from './read-wanted
 /** Somebody else's list, as it was understood. */
 export interface OtherList {
   headings: readonly string[]
+  /** The places of the columns by which people were looked for. */
+  used: readonly number[]
   /** The people in the file's order. `cells` are as the file has them. */
   rows: readonly { baris: number; cells: readonly string[]; wanted: Wanted }[]
   account: Account
@@ -59,6 +61,7 @@ export async function readList(bytes: Buffer, reading: Reading): Promise<OtherLi
   const isRounded = hasRoundedNik(read.map(({ arranged }) => arranged[kolom.indexOf('nik')] ?? ''))
   return {
     headings: columns.map((n) => layout.headings[n] ?? ''),
+    used: columns.filter((n) => susunan.kolom[n]),
     rows: read.map(({ record, arranged }) => ({
       baris: record.baris,
       cells: columns.map((n) => record.cells[n] ?? ''),

@@ -8,7 +8,8 @@ import type { Tone } from '../../../../core/perkara/look.ts'
 import { listKabkota } from '../../../../core/wilayah/scope.ts'
 import type { Checked } from '../../../../measures/bnba/match/check-list.ts'
 import { formatAnswer, sayHeadings, sayNotes } from '../../../../measures/bnba/match/format-matches.ts'
-import type { Certainty } from '../../../../measures/bnba/match/judge-match.ts'
+import { CERTAINTIES, type Certainty } from '../../../../measures/bnba/match/judge-match.ts'
+import type { OtherList } from '../../../../measures/bnba/match/read-list.ts'
 import { Again, errorsOf, type Sent } from '../../forms/again.tsx'
 import { Fields } from '../../forms/fields.tsx'
 import type { Shown } from '../../frame/add-page.tsx'
@@ -66,7 +67,7 @@ export function showUpload({ actor }: Act, { wilayah }: OfficeDeps, again?: Sent
   return { title, body }
 }
 
-/** The list in its own order and with its own columns, and the answer beside each row. */
+/** The list in its own order, and the answer beside each row. The file has its other columns: here they would push the answer out of sight. */
 export function showMatches(act: Act, upload: Upload, checked: readonly Checked[]): Shown {
   const title = say('cocok.hasil')
   const counts = Map.groupBy(checked, ({ kepastian }) => kepastian)
@@ -74,7 +75,7 @@ export function showMatches(act: Act, upload: Upload, checked: readonly Checked[
     <>
       <Heading title={title} />
       <p class="row" role="status">
-        {(Object.keys(TONES) as Certainty[]).map((one) => (
+        {CERTAINTIES.map((one) => (
           <span class={`tag ${TONES[one]}`}>
             {say(`cocok.kepastian.${one}`)}: {counts.get(one)?.length ?? 0}
           </span>
@@ -82,16 +83,16 @@ export function showMatches(act: Act, upload: Upload, checked: readonly Checked[
       </p>
       <Notes upload={upload} />
       <FileForm act={act} upload={upload} />
-      <MatchTable headings={upload.list.headings} checked={checked} />
+      <MatchTable list={upload.list} checked={checked} />
     </>
   )
   return { title, body }
 }
 
-function MatchTable({ headings, checked }: { headings: readonly string[]; checked: readonly Checked[] }) {
+function MatchTable({ list: { headings, used }, checked }: { list: OtherList; checked: readonly Checked[] }) {
   const title = say('cocok.orang', { jumlah: checked.length })
   const columns = [
-    ...headings.map((text, n) => text || say('cocok.kolom_ke', { nomor: n + 1 })),
+    ...used.map((n) => headings[n] || say('cocok.kolom_ke', { nomor: n + 1 })),
     ...sayHeadings(),
   ]
   return (
@@ -109,7 +110,7 @@ function MatchTable({ headings, checked }: { headings: readonly string[]; checke
         </thead>
         <tbody>
           {checked.map((one) => (
-            <MatchRow one={one} columns={columns} />
+            <MatchRow one={one} used={used} columns={columns} />
           ))}
         </tbody>
       </table>
@@ -117,11 +118,19 @@ function MatchTable({ headings, checked }: { headings: readonly string[]; checke
   )
 }
 
-function MatchRow({ one, columns }: { one: Checked; columns: readonly string[] }) {
+function MatchRow({
+  one,
+  used,
+  columns,
+}: {
+  one: Checked
+  used: readonly number[]
+  columns: readonly string[]
+}) {
   const [tag = '', who = '', ...answers] = formatAnswer(one)
   const [only, other] = one.orang
   const cells = [
-    ...one.sel.map((text) => <Marked text={text} />),
+    ...used.map((n) => <Marked text={one.sel[n] ?? ''} />),
     <span class={`tag ${TONES[one.kepastian]}`}>{tag}</span>,
     <CellText cell={only && !other ? { text: who, href: familyHref(only.individu_id) } : who} />,
     ...answers.map((text) => <Marked text={text} />),

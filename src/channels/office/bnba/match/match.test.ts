@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { buffer } from 'node:stream/consumers'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../../test/support/database.ts'
+import { assertDescribed, schemaAt } from '../../../../../test/support/described.ts'
 import { createFive, payFive } from '../../../../../test/support/family-of-five.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../../../../../test/support/office-client.ts'
 import { orang } from '../../../../../test/support/people.ts'
@@ -86,6 +87,14 @@ test('a school’s list comes back in its order and with its columns; only a cer
     /Mungkin<[^]*belum pasti[^]*Hanya bila benar orangnya: terdaftar ya, desil 2, bantuan PKH/i,
   )
   assert.doesNotMatch(body, /<b>Tidak/)
+  assert.match(body, /<th[^>]*>Nama Peserta Didik</)
+  assert.doesNotMatch(body, /<th[^>]*>Kelas</)
+})
+
+test('the answer for a program is as the API describes it', async () => {
+  const { paths } = (await app.inject('/api/openapi.json')).json()
+  const answer = await send('rina', SCHOOL, {}, 'application/json')
+  assertDescribed(schemaAt(paths, MATCH_PATH, 'post', 'responses', '200'), answer.json())
 })
 
 test('a NIK decides only with a name that fits, and a name only with the birth date', async () => {

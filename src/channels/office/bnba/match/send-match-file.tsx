@@ -17,6 +17,7 @@ import { askTanda, recordTanda, requireTanda } from '../../../../core/petugas/ta
 import { checkList } from '../../../../measures/bnba/match/check-list.ts'
 import { formatAnswer, sayHeadings, sayNotes } from '../../../../measures/bnba/match/format-matches.ts'
 import { TAKERS } from '../../../../measures/bnba/unduhan/unduhan.ts'
+import { ignoreRefused } from '../../lists/export-routes.tsx'
 import { showSign } from '../../forms/sign-page.tsx'
 import { sendPage } from '../../frame/add-page.tsx'
 import type { OfficeDeps } from '../../frame/office.ts'
@@ -90,9 +91,4 @@ async function takeFile(
     return { name: nama, type: 'text/csv; charset=utf-8', body: `\ufeff${rows.map(csvLine).join('')}` }
   const sheet = { nama: 'Hasil', widths: headings.map(() => COLUMN_WIDTH), rows }
   return { name: nama, type: XLSX_TYPE, body: await buffer(writeXlsx(sheet)) }
-}
-
-/** A signature that was used already, because the button was pressed twice, is asked for again. */
-function ignoreRefused(error: unknown): void {
-  if (!(error instanceof Problem)) throw error
 }
