@@ -1,10 +1,12 @@
 import type { Static, TObject, TProperties } from 'typebox'
+import { Value } from 'typebox/value'
 import type { Act } from '../../../../platform/audit/act.ts'
 import type { KeperluanOrang } from '../../../../platform/audit/keperluan.ts'
 import type { OfficeKey } from '../../../../platform/lib/language.ts'
 import type { Problem } from '../../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../../platform/lib/uuid.ts'
-import type { AnyAct } from '../../../../core/perkara/act.ts'
+import type { AnyAct, CaseAct } from '../../../../core/perkara/act.ts'
+import { TiketAndPin } from '../../../../core/perkara/tiket.ts'
 import type { Choice } from '../../../../core/perkara/look.ts'
 import { readForm, readOffice } from '../../../../core/perkara/read-input.ts'
 import type { FormBody } from '../../forms/take-form.ts'
@@ -43,7 +45,7 @@ interface Spec<F extends TProperties> {
   keperluan: KeperluanOrang
   /** Asked once for the whole list. */
   fields: F
-  /** Options that only this form has, by field. */
+  /** Options that only this form has, by field. Without any to choose, the act is not offered. */
   choose?(act: Act): Readonly<Record<string, readonly Choice[]>>
   /** Runs in a transaction of its own. A thrown Problem leaves the whole family as it was. */
   take(act: Act, turn: Turn<Static<TObject<F>>>): Promise<Outcome[]>
@@ -67,4 +69,18 @@ export function defineListAct<F extends TProperties>(spec: Spec<F>): ListAct {
         spec.take(act, { ...turn, input, peristiwa_id: uuidFrom(turn.peristiwa_id, answers) })
     },
   }
+}
+
+/** Takes the first step of a case for one person. */
+export async function openCase(
+  act: Act,
+  declared: CaseAct,
+  perkara_id: string,
+  fields: { individu_id: string },
+): Promise<Outcome> {
+  const { individu_id } = fields
+  const peristiwa_id = uuidFrom(perkara_id, declared.tindakan)
+  const [verdict] = await declared.call(act, { perkara: [{ ...fields, perkara_id, peristiwa_id }] })
+  if (verdict?.masalah) return { individu_id, why: verdict.masalah }
+  return { individu_id, tickets: Value.Check(TiketAndPin, verdict?.hasil) ? [verdict.hasil] : [] }
 }

@@ -3,6 +3,7 @@ import { isOffered } from '../../frame/office.ts'
 import type { ListAct } from './list-act.ts'
 import { proposeFamilies, putOnAgenda } from './propose-families.ts'
 import { proposeInsurance } from './propose-insurance.ts'
+import { proposePersonal } from './propose-personal.ts'
 import { referForNik, referToService } from './refer-people.ts'
 import { sendVisits } from './send-visits.ts'
 
@@ -13,12 +14,16 @@ export const LIST_ACTS: Readonly<Record<string, ListAct>> = {
   kunjungan: sendVisits,
   musyawarah: putOnAgenda,
   program: proposeFamilies,
+  program_orang: proposePersonal,
   pbi: proposeInsurance,
   pelayanan: referToService,
   nik: referForNik,
 }
 
 /** The names of those that this officer may take. */
-export function offerListActs(act: Pick<Act, 'actor' | 'luar'>): string[] {
-  return Object.entries(LIST_ACTS).flatMap(([name, { declared }]) => (isOffered(declared, act) ? [name] : []))
+export function offerListActs(act: Act): string[] {
+  return Object.entries(LIST_ACTS).flatMap(([name, { declared, choose }]) => {
+    const hasOptions = Object.values(choose?.(act) ?? {}).every((options) => options.length > 0)
+    return isOffered(declared, act) && hasOptions ? [name] : []
+  })
 }

@@ -1,16 +1,13 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
-import { Value } from 'typebox/value'
 import type { Act } from '../../../../platform/audit/act.ts'
 import { uuidFrom } from '../../../../platform/lib/uuid.ts'
-import type { CaseAct } from '../../../../core/perkara/act.ts'
-import { TiketAndPin } from '../../../../core/perkara/tiket.ts'
 import { openRujukan } from '../../../../intake/rujukan/open-rujukan.ts'
 import { lockFamily } from '../../../../records/individu/family-usulan.ts'
 import { ASKED, askPelayanan, PRIVATE } from '../../../../benefits/pelayanan/ask-pelayanan.ts'
 import { JENIS_PELAYANAN } from '../../../../benefits/pelayanan/penyedia-store.ts'
 import { findReferrals } from '../../../../benefits/pelayanan/request-store.ts'
-import { defineListAct, type Outcome } from './list-act.ts'
+import { defineListAct, openCase, type Outcome } from './list-act.ts'
 import type { Target } from './targets.ts'
 
 /** Refers each person who has consented to a social service. A private service is asked for alone, never on a sheet with neighbours. */
@@ -52,19 +49,6 @@ export const referForNik = defineListAct({
     return outcomes
   },
 })
-
-async function openCase(
-  act: Act,
-  declared: CaseAct,
-  perkara_id: string,
-  fields: { individu_id: string },
-): Promise<Outcome> {
-  const { individu_id } = fields
-  const peristiwa_id = uuidFrom(perkara_id, declared.tindakan)
-  const [verdict] = await declared.call(act, { perkara: [{ ...fields, perkara_id, peristiwa_id }] })
-  if (verdict?.masalah) return { individu_id, why: verdict.masalah }
-  return { individu_id, tickets: Value.Check(TiketAndPin, verdict?.hasil) ? [verdict.hasil] : [] }
-}
 
 /** Is another request of this kind under way, as far as this officer may know? */
 async function isReferred(act: Act, person: Target, jenis: string, own: string): Promise<boolean> {
