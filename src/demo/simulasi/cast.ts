@@ -1,3 +1,4 @@
+import { budgetOf } from '../../platform/audit/opening-budget.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import type { SyntheticIndividu, SyntheticKeluarga, Truth } from './make-family.ts'
 import type { Resident } from './month/stage.ts'
@@ -40,7 +41,7 @@ export interface Cast {
 const INSURED = 24
 const WAITING = 16
 /** As many as raise an alarm. */
-const LOOKED_UP = 300
+const LOOKED_UP = budgetOf('petugas_lapangan')
 
 /** Chooses the people of the stories. The same families give the same people. Throws RangeError when there are too few. */
 export function chooseCast(families: readonly SyntheticKeluarga[]): Cast {
@@ -76,6 +77,8 @@ export function chooseCast(families: readonly SyntheticKeluarga[]): Cast {
     insured: Array.from({ length: INSURED }, head),
     waiting: Array.from({ length: WAITING }, head),
     lookedUp: families
+      // two records that were merged meanwhile count as one opening
+      .filter(({ kebenaran }) => kebenaran.every(({ duplikat_dari }) => !duplikat_dari))
       .flatMap(({ anggota }) => anggota.filter(isOpen))
       .slice(0, LOOKED_UP)
       .map(idOf),
