@@ -65,7 +65,7 @@ export function isNoNikMark(nik: string): boolean {
   return NO_NIK_YET.test(nik)
 }
 
-const NO_CARD = /^00\d{9}0{5}$/
+const NO_CARD = /^00(?!0{9})\d{9}0{5}$/
 
 /** What our file for OpenSID has for a family without a card (register/opensid.ts). */
 export function isNoCardMark(no_kk: string): boolean {
