@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { PROGRAM_BANTUAN } from './program-bantuan.ts'
+import { nextPeriode } from '../periode/wib.ts'
 import { countedSql, isUndecidedSql } from '../penduduk/catatan-bantuan.ts'
 
 /** Whom and which day a question is about. Without ids: everybody in the regency. */
@@ -52,13 +53,14 @@ const BEST_FIRST = sql`tegas desc, tanggal_sumber desc, created_at desc nulls la
 export function receivesSql(asked: Asked): RawBuilder<unknown> {
   // `anggota`: a local programme may serve several members of one family. The last `where` tells Citus the region
   // of the tables that callers join; without it such a left join ends the server process.
+  // The ids stand first, because a sort is quickest when its first key tells the rows apart.
   return sql`
     select program, status, individu_id, keluarga_id, sumber, tanggal_sumber, periode, penerima_id, kode_desa, pencatatan_id,
       kode_kabkota
     from (
-      select distinct on (kode_kabkota, program, individu_id, keluarga_id, anggota) *
+      select distinct on (individu_id, keluarga_id, program, anggota, kode_kabkota) *
       from (${wordsSql(asked)} union all ${linesSql(asked)} union all ${insuredSql(asked)}) r
-      order by kode_kabkota, program, individu_id, keluarga_id, anggota, ${BEST_FIRST}) r
+      order by individu_id, keluarga_id, program, anggota, kode_kabkota, ${BEST_FIRST}) r
     where ${within({ kode_kabkota: asked.kode_kabkota }, 'r')}`
 }
 
@@ -157,13 +159,16 @@ function linesSql(asked: Asked): RawBuilder<unknown> {
   const isPersonal = sql`b.program = any (${PERSONAL}::text[])`
   const whose = sql`and b.keluarga_id = any (${[...keluargaIds, ...individuIds]}::uuid[])
     and (not ${isPersonal} or b.individu_id = any (${individuIds}::uuid[]))`
+  // it decides nothing, but the planner weighs each id once for each year's partition that it can't rule out
+  const untilMonth = asked.periode === undefined ? sql`` : sql`and b.periode < ${nextPeriode(asked.periode)}`
   return sql`
     select b.program, 'ikut', case when ${isPersonal} then b.individu_id end, case when not ${isPersonal} then b.keluarga_id end,
       'penetapan', l.hari, b.periode, b.individu_id, b.kode_desa, case when b.program <> all (${KNOWN}::text[]) then b.individu_id end,
       null::uuid, true, null::timestamptz, null::uuid, b.kode_kabkota
     from (${listsSql(asked)}) l
     join penetapan_butir b on b.periode = l.periode and b.kode_kabkota = l.kode_kabkota and b.program = l.program
-    where ${within(asked, 'b')} and b.nomor is not null ${isAboutSome(asked) ? whose : inForceSql(asked, 'b')}`
+    where ${within(asked, 'b')} and b.nomor is not null ${untilMonth}
+      ${isAboutSome(asked) ? whose : inForceSql(asked, 'b')}`
 }
 
 /**
