@@ -1,7 +1,9 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { comparePlaces, type Place } from '../../core/penduduk/read-place.ts'
+import { shownName } from '../../core/penduduk/individu.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { comparePlaces, readPlace } from '../../core/penduduk/read-place.ts'
 import type { RunAct } from '../../benefits/pembayaran/recipients.ts'
 import { type Circle, findCircle } from './circle.ts'
 import type { ColumnKey } from './columns.ts'
@@ -142,8 +144,6 @@ export async function* readBnba(
   }
 }
 
-const FOR_WALK: readonly ColumnKey[] = ['dusun', 'rw', 'rt', 'nama']
-
 async function readBatch(
   act: Act,
   filter: Filter,
@@ -158,22 +158,23 @@ async function readBatch(
   const found = await findIn(act, await compileRows(act, filter), { circle, stretch })
   const ids = found.map(({ individu_id }) => individu_id)
   if (ids.length === 0) return { rows: [], cursor: stretch.to }
-  const rows = await describe(act, circle, ids, { unit, columns: [...columns, ...FOR_WALK] })
-  const chosen = sortForWalk(rows).map((row) => {
-    return { ...row, values: Object.fromEntries(columns.map((key) => [key, row.values[key] ?? null])) }
-  })
-  return { rows: chosen, cursor: stretch.to }
+  const rows = await describe(act, circle, ids, { unit, columns })
+  return { rows: await sortForWalk(act, rows), cursor: stretch.to }
 }
 
-/** A family stands where the first of its rows lives. */
-function sortForWalk(rows: readonly BnbaRow[]): BnbaRow[] {
+/** A family stands where the first of its rows lives, so only that one's address is opened. */
+async function sortForWalk(act: Act, rows: readonly BnbaRow[]): Promise<BnbaRow[]> {
   const rankOf = (row: BnbaRow): number => row.anggota.indexOf(row.individu_id)
   const groups = Map.groupBy(rows, (row) => `${row.kode_desa} ${row.keluarga_id ?? row.individu_id}`)
-  const families = [...groups].map(([key, own]) => {
-    const members = own.toSorted((a, b) => rankOf(a) - rankOf(b))
-    const text = (column: ColumnKey): string => String(members[0]?.values[column] ?? '')
-    const place: Place = { dusun: text('dusun'), rw: text('rw'), rt: text('rt') }
-    return { members, place, village: key.slice(0, key.indexOf(' ')), nama: text('nama') }
+  const ranked = [...groups.values()].map((own) => own.toSorted((a, b) => rankOf(a) - rankOf(b)))
+  const facts = await findFaktaBulk(
+    act,
+    ranked.flatMap(([first]) => first?.individu_id ?? []),
+  )
+  const families = ranked.map((members) => {
+    const fakta = facts.get(members[0]?.individu_id ?? '')
+    const place = readPlace(fakta?.alamat ?? null)
+    return { members, place, village: members[0]?.kode_desa ?? '', nama: fakta ? shownName(fakta) : '' }
   })
   families.sort(
     (a, b) =>
