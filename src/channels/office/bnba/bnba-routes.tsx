@@ -93,6 +93,8 @@ async function readTotals(act: Act, filter: Filter, { per, menurut }: View) {
 
 async function readNames(act: Act, filter: Filter, { keperluan, sesudah }: View) {
   const { total } = await countBnba(act, filter)
+  // the search for a first name would read the whole region again
+  if (total === 0) return { total, content: null }
   if (!keperluan) return { total, content: <AskPurpose filter={filter} /> }
   const names = await showNames(act, filter, { keperluan, after: sesudah })
   return {
