@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { FirstDue } from '../../../core/petugas/home.ts'
-import { inRegency } from '../../../platform/db/citus.ts'
+import { inRegency, withSettings } from '../../../platform/db/citus.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { ACT_KINDS, actStandsSql } from './act-notes.ts'
@@ -34,11 +34,27 @@ function isMineSql({ actor: { petugas_id, peran } }: Act): RawBuilder<unknown> {
   return sql`c.pencatat_id <> ${petugas_id} ${peran === 'kepala_opd' ? sql`` : sql`and c.peran_pencatat = 'kepala_opd'`}`
 }
 
+/**
+ * A condition for the notes `c` that wait for this officer; null when all are decided. Nearly all notes are, so those are set aside
+ * first: in one statement the planner asks of each of them whether its act still stands.
+ */
+async function findMineSql(act: Act): Promise<RawBuilder<unknown> | null> {
+  const undecided = sql<{ catatan_id: string }>`
+    select c.catatan_id from catatan_bantuan c
+    where ${inRegency(act.tx, 'c')} and ${isMineSql(act)} and ${isUndecidedSql('c')}`
+  const { rows } = await withSettings(act.tx, { enable_nestloop: ['off', 'on'] }, () =>
+    undecided.execute(act.tx),
+  )
+  if (rows.length === 0) return null
+  return sql`c.catatan_id = any (${rows.map(({ catatan_id }) => catatan_id)}::uuid[]) and ${waitingSql(act)}`
+}
+
 /** How many families and files wait for this officer. */
 export async function countBundles(act: Act): Promise<number> {
+  const mine = await findMineSql(act)
+  if (!mine) return 0
   const { rows } = await sql<{ jumlah: number }>`
-    select count(distinct c.bundel_id)::int as jumlah from catatan_bantuan c
-    where ${waitingSql(act)} and ${isMineSql(act)}`.execute(act.tx)
+    select count(distinct c.bundel_id)::int as jumlah from catatan_bantuan c where ${mine}`.execute(act.tx)
   return rows[0]?.jumlah ?? 0
 }
 
@@ -47,9 +63,11 @@ const REVIEW_DAYS = 3
 
 /** When the oldest act that waits for this officer is due. */
 export async function findFirstDue(act: Act): Promise<FirstDue | null> {
+  const mine = await findMineSql(act)
+  if (!mine) return null
   const { rows } = await sql<{ waktu: Date | null }>`
     select min(c.waktu) as waktu from catatan_bantuan c
-    where c.jenis = any (${ACT_KINDS}::text[]) and ${waitingSql(act)} and ${isMineSql(act)}`.execute(act.tx)
+    where c.jenis = any (${ACT_KINDS}::text[]) and ${mine}`.execute(act.tx)
   const waktu = rows[0]?.waktu
   if (!waktu) return null
   const hari = addDays(dateOf(waktu), REVIEW_DAYS)
@@ -58,8 +76,10 @@ export async function findFirstDue(act: Act): Promise<FirstDue | null> {
 
 /** The bundles that wait for this officer: acts that are due, then files, then families, each oldest first. */
 export async function findBundles(act: Act, most: number): Promise<string[]> {
+  const mine = await findMineSql(act)
+  if (!mine) return []
   const { rows } = await sql<{ bundel_id: string }>`
-    select c.bundel_id from catatan_bantuan c where ${waitingSql(act)} and ${isMineSql(act)}
+    select c.bundel_id from catatan_bantuan c where ${mine}
     group by c.bundel_id
     order by bool_or(c.jenis = any (${ACT_KINDS}::text[])) desc, bool_or(c.individu_id is not null), min(c.waktu), c.bundel_id limit ${most}`.execute(
     act.tx,
