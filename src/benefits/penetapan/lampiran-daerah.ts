@@ -20,10 +20,11 @@ export async function findRecipients(
   )
   const calon = lists[0]?.calon
   if (!calon) return null
+  const people = await peopleOfListSql(act, usul_daerah_id, kode_kabkota)
   const { rows } = await sql<Member>`
     select i.individu_id, i.nama_lengkap as nama, left(i.tanggal_lahir::text, 4) as lahir, i.kode_desa,
       coalesce(a.keluarga_id, i.individu_id) as family, a.hubungan_keluarga as hubungan, ${kode_kabkota}::text as kode_kabkota
-    from ${peopleOfListSql(act, usul_daerah_id, kode_kabkota)} i
+    from ${people} i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
     where i.individu_id = any (${calon}::uuid[]) order by i.individu_id`.execute(act.tx)
   return rows

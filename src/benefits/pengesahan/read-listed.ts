@@ -19,10 +19,21 @@ export function isSignatory({ actor }: Pick<Act, 'actor'>): boolean {
 }
 
 /** The unsealed people whom this officer may read on a list, as a table. The signatory reads nobody else. */
-export function peopleOfListSql(act: Act, list_id: string, kode_kabkota: string): RawBuilder<unknown> {
-  if (isSignatory(act)) return sql`(select * from orang_daftar(${list_id}::uuid, ${kode_kabkota}))`
-  return sql`(select individu_id, nama_lengkap, tanggal_lahir, kode_desa from individu
-    where kode_kabkota = ${kode_kabkota} and protection_level = 'biasa')`
+export async function peopleOfListSql(
+  act: Act,
+  list_id: string,
+  kode_kabkota: string,
+): Promise<RawBuilder<unknown>> {
+  if (!isSignatory(act))
+    return sql`(select individu_id, nama_lengkap, tanggal_lahir, kode_desa from individu
+      where kode_kabkota = ${kode_kabkota} and protection_level = 'biasa')`
+  // by a statement of its own: in a join, Citus would send the function to a worker, where it can read no table
+  const { rows } = await sql<{ people: string }>`
+    select coalesce(json_agg(o), '[]')::text as people from orang_daftar(${list_id}::uuid, ${kode_kabkota}) o`.execute(
+    act.tx,
+  )
+  return sql`(select * from json_to_recordset(${rows[0]?.people}::text::json)
+    as o (individu_id uuid, nama_lengkap text, tanggal_lahir date, kode_desa text))`
 }
 
 /** The cases of a batch, by village. For the signatory it is as if protected people were not in it. */
@@ -30,6 +41,7 @@ export async function readListed(
   act: Act,
   { pengesahan_id, kode_kabkota }: Pick<PengesahanRow, 'pengesahan_id' | 'kode_kabkota'>,
 ): Promise<Listed[]> {
+  const people = await peopleOfListSql(act, pengesahan_id, kode_kabkota)
   const { rows } = await sql<Listed>`
     select p.perkara_id, p.status, b.individu_id, p.kode_desa, p.kode_kabkota,
       i.individu_id is null or p.jalur like '%khusus' as "isProtected",
@@ -41,7 +53,7 @@ export async function readListed(
     join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
     left join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     left join kelayakan k on k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota
-    left join ${peopleOfListSql(act, pengesahan_id, kode_kabkota)} i on i.individu_id = b.individu_id
+    left join ${people} i on i.individu_id = b.individu_id
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
       and p.jalur not like '%khusus'
     where b.pengesahan_id = ${pengesahan_id} and b.kode_kabkota = ${kode_kabkota}
