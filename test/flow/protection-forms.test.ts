@@ -97,9 +97,11 @@ async function read(tiket: string) {
   }>(
     `select p.perkara_id, p.individu_id, p.jalur, array(
        select i.protection_level = 'tersegel' from anggota_keluarga own
-       join anggota_keluarga a using (keluarga_id) join individu i on i.individu_id = a.individu_id
-       where own.individu_id = p.individu_id and own.sampai is null and a.sampai is null order by i.tanggal_lahir) as sealed
-     from tiket t join perkara p using (perkara_id) where t.tiket = $1`,
+       join anggota_keluarga a on a.keluarga_id = own.keluarga_id and a.kode_kabkota = own.kode_kabkota
+       join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+       where own.individu_id = p.individu_id and own.kode_kabkota = p.kode_kabkota and own.sampai is null and a.sampai is null
+       order by i.tanggal_lahir) as sealed
+     from tiket t join perkara p on p.perkara_id = t.perkara_id and p.kode_kabkota = t.kode_kabkota where t.tiket = $1`,
     [tiket],
   )
   return rows[0] ?? assert.fail(`no case for the ticket "${tiket}"`)

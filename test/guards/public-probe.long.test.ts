@@ -77,10 +77,11 @@ function readAsVillage(perkara_id: string): Promise<unknown[]> {
   return act(register, 'rina', async ({ tx }) => {
     const { rows } =
       await sql`select p.jalur, p.status, i.nik_bi is not null as nik, k.no_kk_bi is not null as card,
-        array(select kode from anomali a where a.perkara_id = p.perkara_id) as marks,
-        (select count(*) from perkara q where q.individu_id = p.individu_id) as cases
-      from perkara p join individu i using (individu_id) left join keluarga k on k.keluarga_id = p.keluarga_id
-      where p.perkara_id = ${perkara_id}`.execute(tx)
+        array(select kode from anomali a where a.perkara_id = p.perkara_id and a.kode_kabkota = p.kode_kabkota) as marks,
+        (select count(*) from perkara q where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota) as cases
+      from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
+      left join keluarga k on k.keluarga_id = p.keluarga_id and k.kode_kabkota = p.kode_kabkota
+      where p.perkara_id = ${perkara_id} and p.kode_kabkota = '3201'`.execute(tx)
     return rows
   })
 }

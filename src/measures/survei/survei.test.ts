@@ -238,6 +238,12 @@ test('erasing a person destroys their survey family’s key, and all names go 18
     const id = cacahIdOf({ survei_id }, 1, nomor)
     return (await testDb.owner.query('select from keys.subject_key where subject_id = $1', [id])).rowCount
   }
+  // nobody is erased who still receives aid
+  await testDb.owner.query(
+    `update kepesertaan set status = 'berhenti'
+     where keluarga_id in (select keluarga_id from anggota_keluarga where individu_id = any ($1))`,
+    [[sariyem, siti]],
+  )
   for (const individu_id of [sariyem, siti]) {
     await listCitizen(regency, individu_id, null)
     await act(regency, 'sistem', (own) => eraseIndividu(own, individu_id))
