@@ -76,8 +76,8 @@ export function chooseCast(families: readonly SyntheticKeluarga[]): Cast {
     migrant: take(findMigrant),
     insured: Array.from({ length: INSURED }, head),
     waiting: Array.from({ length: WAITING }, head),
-    lookedUp: families
-      // two records that were merged meanwhile count as one opening
+    // each must count as one opening: nobody of a story, who may move or hide, and no record that may be merged
+    lookedUp: free
       .filter(({ kebenaran }) => kebenaran.every(({ duplikat_dari }) => !duplikat_dari))
       .flatMap(({ anggota }) => anggota.filter(isOpen))
       .slice(0, LOOKED_UP)
