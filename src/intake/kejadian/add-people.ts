@@ -139,7 +139,12 @@ function usulOf(
         presisi_tanggal: 'perkiraan',
       },
     },
-    ...{ no_kk: null, kriteria: tickedKriteria([]), tersegel, bukti: ['belum_ada'], kenal: 'semua' },
-    ...{ nomor: null, pernyataan: keterangan?.trim() || null },
+    no_kk: null,
+    kriteria: tickedKriteria([]),
+    tersegel,
+    bukti: ['belum_ada'],
+    kenal: 'semua',
+    nomor: null,
+    pernyataan: keterangan?.trim() || null,
   }
 }
