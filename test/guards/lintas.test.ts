@@ -128,12 +128,12 @@ test('officers can read tasks only through the function, and cannot create any',
 })
 
 /** Removes a condition from the function that returns tasks. */
-const unasked = (part: string) => functionPart(testDb, 'tugas_lintas_wilayah(uuid)', part, 'true')
+const unasked = (part: string | RegExp) => functionPart(testDb, 'tugas_lintas_wilayah(uuid)', part, 'true')
 const TUGAS = 'select from tugas_lintas_wilayah()'
 
 test('the function returns tasks of the session’s regency and villages, only to the roles that may answer', async () => {
   await see(teller, TUGAS)()
-  const scope = 'public.dalam_lingkup(t.kode_kabkota, i.kode_desa)'
+  const scope = /public\.dalam_lingkup\(t\.kode_kabkota, i\.kode_desa\)/g
   for (const who of [judge, stranger])
     await assertGuard(testDb, see(who, TUGAS), DENIED, await unasked(scope))
   const asked = { ...teller, peran: 'camat' }
