@@ -15,10 +15,9 @@ import { kelayakan } from './steps.ts'
 import { retractNotices } from '../../core/perkara/retract-notices.ts'
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { restoreAid } from './catatan-berhenti.ts'
-import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
+import { isUndecidedSql, noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { isRestoreWaitingSql } from '../../core/penduduk/awaited.ts'
 
 type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
 
@@ -105,16 +104,16 @@ export const restoreKelayakan = defineAct(kelayakan, 'restoreKelayakan', {
   },
 })
 
-/** Is the case's last step a restoring that no second human has confirmed? */
+/** Is the last step of the case, as it is given, a restoring that no second human has confirmed? A take-back has changed its row already. */
 export async function isRestoreWaiting(
   { tx }: Act,
-  { perkara_id, kode_kabkota }: PerkaraRow,
+  { perkara_id, urutan, kode_kabkota }: PerkaraRow,
 ): Promise<boolean> {
   const { rows } = await sql`
-    select p.perkara_id from perkara p
-    where p.perkara_id = ${perkara_id} and p.kode_kabkota = ${kode_kabkota} and ${isRestoreWaitingSql('p')}`.execute(
-    tx,
-  )
+    select w.catatan_id from peristiwa e
+    join catatan_bantuan w on w.catatan_id = e.peristiwa_id and w.kode_kabkota = e.kode_kabkota
+    where e.perkara_id = ${perkara_id} and e.urutan = ${urutan} and e.kode_kabkota = ${kode_kabkota}
+      and ${isUndecidedSql('w', 'confirmed')}`.execute(tx)
   return rows.length > 0
 }
 

@@ -40,7 +40,7 @@ export function mergedIntoSql(table: string, within: Within): RawBuilder<unknown
 }
 
 /** A condition on a case of `kelayakan`: its last step is one officer's restoring, which no second human has confirmed. */
-export function isRestoreWaitingSql(table: string): RawBuilder<unknown> {
+function isRestoreWaitingSql(table: string): RawBuilder<unknown> {
   const row = sql.ref(table)
   return sql`(${row}.status = 'dipulihkan' and exists (select w.catatan_id from peristiwa we
     join catatan_bantuan w on w.catatan_id = we.peristiwa_id and w.kode_kabkota = we.kode_kabkota
