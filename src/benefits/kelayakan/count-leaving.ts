@@ -164,7 +164,8 @@ async function countRecipients(
   const { rows } = await sql<Place & Pick<Leaving, 'penerima'>>`
     select r.program, coalesce(r.kode_desa, k.kode_desa) as kode_wilayah, count(*)::int as penerima
     from (${receivesSql({ kode_kabkota })}) r
-    left join keluarga k on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
+    left join (select * from keluarga where kode_kabkota = ${kode_kabkota}) k
+      on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
     where r.status = 'ikut' and r.program = any (${others}::text[]) and coalesce(r.kode_desa, k.kode_desa) is not null
     group by 1, 2
     union all

@@ -52,7 +52,7 @@ const BEST_FIRST = sql`tegas desc, tanggal_sumber desc, created_at desc nulls la
  */
 export function receivesSql(asked: Asked): RawBuilder<unknown> {
   // `anggota`: a local programme may serve several members of one family. The last `where` tells Citus the region
-  // of the tables that callers join; without it such a left join ends the server process.
+  // of the tables that callers join. A left join must take a subquery: with a bare table, Citus's server process crashes.
   // The ids stand first, because a sort is quickest when its first key tells the rows apart.
   return sql`
     select program, status, individu_id, keluarga_id, sumber, tanggal_sumber, periode, penerima_id, kode_desa, pencatatan_id,

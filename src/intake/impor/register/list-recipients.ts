@@ -78,7 +78,8 @@ async function noteListed(
 async function findUnlisted({ tx }: Act, kode_kabkota: string): Promise<string[]> {
   const { rows } = await sql<{ individu_id: string }>`
     select distinct i.individu_id from (${receivesSql({ kode_kabkota })}) r
-    left join anggota_keluarga a on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota and a.sampai is null
+    left join (select * from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null) a
+      on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota
     join individu i on i.individu_id = coalesce(r.individu_id, a.individu_id) and i.kode_kabkota = r.kode_kabkota
     where r.status = 'ikut' and r.sumber = 'impor' and r.program = any (${FOR_LISTED}::text[])
       and i.terdaftar_sejak is null and i.status_hidup = 'hidup' and i.digabung_ke is null

@@ -62,8 +62,10 @@ export async function withKelompok(
       where kode_kabkota = ${kode_kabkota} and sampai is null
         and keluarga_id in (select keluarga_id from baris where individu_id is null)
       order by keluarga_id, hubungan_keluarga, individu_id) k on k.keluarga_id = r.keluarga_id and r.individu_id is null
-    left join individu i on i.individu_id = coalesce(r.individu_id, k.individu_id) and i.kode_kabkota = ${kode_kabkota}
-    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = ${kode_kabkota} and a.sampai is null`
+    left join (select * from individu where kode_kabkota = ${kode_kabkota}) i
+      on i.individu_id = coalesce(r.individu_id, k.individu_id)
+    left join (select * from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null) a
+      on a.individu_id = i.individu_id`
 }
 
 /** One key opens the whole regency, as for the monthly decision; no person's own key is used. */

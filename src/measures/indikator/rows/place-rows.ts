@@ -49,8 +49,10 @@ export function placesSql({ luar }: Act, { kode_kabkota, periode }: Month): RawB
     return sql`select ${whose}, r.kode_desa from (${places}) r where r.status = 'ikut' and starts_with(r.periode, ${periode})`
   return sql`
     select ${whose}, coalesce(r.kode_desa, k.kode_desa, i.kode_desa) as kode_desa from (${places}) r
-    left join keluarga k on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
-    left join individu i on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and r.kode_desa is null
+    left join (select * from keluarga where kode_kabkota = ${kode_kabkota}) k
+      on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
+    left join (select * from individu where kode_kabkota = ${kode_kabkota}) i
+      on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and r.kode_desa is null
     where r.status = 'ikut' and (i.individu_id is null or i.status_hidup = 'hidup')`
 }
 
