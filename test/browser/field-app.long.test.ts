@@ -328,7 +328,7 @@ test('7. an upgrade with work waiting: old drafts open and arrive, and a bad sub
     headers['setara-versi'] = 'berikutnya'
     return text
       .replace(versi, 'berikutnya')
-      .replace(/versi:\d+,blok/, 'versi:999,blok')
+      .replace(/versi:\d+,blok/g, 'versi:999,blok')
       .replace('Tidak punya tempat tinggal tetap', 'Tunawisma')
   }
   phone.line.mischief = (path) => (path.includes('/api/') ? { isCut: true } : { rewrite })
