@@ -42,7 +42,7 @@ async function begin(phone: Phone, { nama }: Family): Promise<void> {
   await phone.tap(new RegExp(nama))
   await phone.choose('hasil', 'Ditemui')
   await phone.choose('setuju', 'Ya')
-  await phone.tap('Lanjut', 'Masih sama', 'Lanjut')
+  await phone.tap('Lanjut', 'Masih sama', 'Lanjut', 'Lewati, tidak ditanyakan')
 }
 
 /** From the criteria to the last screen. Without a home there is no screen about it. */

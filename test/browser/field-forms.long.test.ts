@@ -105,7 +105,8 @@ test('an unchanged family of five takes at most 20 taps, with its place, and all
       .button(/Masih sama$/)
       .nth(n)
       .click()
-  await phone.tap('Lanjut', 'Masih sama', 'Masih sama', 'Masih sama', 'Lanjut', 'Ambil letak di sini')
+  await phone.tap('Lanjut', 'Tidak ada satu pun')
+  await phone.tap('Masih sama', 'Masih sama', 'Masih sama', 'Lanjut', 'Ambil letak di sini')
   await phone.see('±10 m')
   await phone.tap('Lanjut')
   await phone.choose('rekomendasi', 'Layak')
@@ -142,17 +143,29 @@ test('axe finds nothing on any screen at 320 px, and a wrong answer is named whe
   await phone.tap('Lanjut', 'Ubah', 'Masih sama', 'Tambah orang')
   await phone.page.fill('[id="anggota.2.nama_lengkap"]', 'Bayi <b>Sariyem</b>')
   await phone.page.fill('[id="anggota.2.umur"]', '1,5')
-  await phone.choose('anggota.2.keberadaan', 'Tinggal bersama')
+  await phone.choose('anggota.2.jenis_kelamin', 'Perempuan')
+  await phone.page.selectOption('[id="anggota.2.hubungan_keluarga"]', 'Cucu')
   await phone.tap('Lanjut')
   await look('Isi bilangan 0 sampai 110.')
   await phone.page.fill('[id="anggota.2.umur"]', '1')
   await phone.tap('Lanjut')
+  await look('Adakah anggota keluarga')
+  await phone.choose('kesehatan', 'Sulit berjalan atau naik tangga')
+  await phone.tap('Lanjut', 'Lanjut')
+  await look('Isi pada orangnya.')
+  await phone.choose('anggota.0.sulit_berjalan', 'Sangat sulit')
+  await phone.tap('Lanjut')
   await look('Catatan terakhir')
-  for (const text of ['Pernah khawatir', 'Luas lantai', 'Tidak ada satu pun']) {
-    await phone.tap('Ada yang berubah')
-    await look(text)
-    await phone.tap('Lanjut')
-  }
+  await phone.tap('Ada yang berubah')
+  await look('Pernah khawatir')
+  await phone.tap('Lanjut', 'Ada yang berubah')
+  await phone.page.selectOption('#lantai', 'Marmer/granit')
+  await phone.tap('Lanjut')
+  await look('Tidak cocok dengan “Lantai tanah atau plesteran: Ya”')
+  await phone.choose('lantai_tanah', 'Tidak')
+  await phone.tap('Lanjut', 'Ada yang berubah')
+  await look('Tidak ada satu pun')
+  await phone.tap('Lanjut')
   await phone.page.setInputFiles('#foto_depan', {
     name: 'a.jpg',
     mimeType: 'image/jpeg',
@@ -253,6 +266,7 @@ test('a form that is corrected before it is sent keeps its answers, and only the
     'Lanjut',
     'Masih sama',
     'Lanjut',
+    'Tidak ada satu pun',
     'Masih sama',
     'Masih sama',
     'Masih sama',
@@ -260,7 +274,7 @@ test('a form that is corrected before it is sent keeps its answers, and only the
     'Lanjut',
   )
   await phone.choose('rekomendasi', 'Layak')
-  await phone.tap('Lanjut', /^Selesai/, 'Kiriman', 'Betulkan', 'Lanjut', 'Lanjut', 'Lanjut')
+  await phone.tap('Lanjut', /^Selesai/, 'Kiriman', 'Betulkan', 'Lanjut', 'Lanjut', 'Lanjut', 'Lanjut')
   await phone.page.fill('#luas_lantai', '24')
   await phone.tap('Lanjut', 'Lanjut', 'Lanjut', 'Lanjut', 'Lanjut', /^Selesai/)
   await phone.rest()

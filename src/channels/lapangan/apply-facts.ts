@@ -9,6 +9,7 @@ import { correctIndividu } from '../../records/individu/correct-individu.ts'
 import { recordSekolah } from '../../records/individu/life-events.ts'
 import { findPeristiwa } from '../../records/individu/peristiwa-penting.ts'
 import { tellKematian } from '../../records/padan/settle-kematian.ts'
+import { applyHealth, type Seen } from './apply-health.ts'
 import { attempt, attemptBagian, type Bagian } from './bagian.ts'
 import type { About } from './find-about.ts'
 import { answersOf, DWELLING, findHomes, findMembers } from './find-known.ts'
@@ -39,7 +40,7 @@ export async function applyFacts(
     if (fakta && answers['keberadaan'] === 'meninggal')
       await reportDeath(act, row, kiriman.tanggal, fakta.individu_id)
     if (fakta && answers['keberadaan'] === 'tinggal')
-      bagian.push(...(await applyMember(act, row, kiriman.tanggal, { fakta, answers })))
+      bagian.push(...(await applyMember(act, { ...kiriman, terima_id: row.terima_id }, fakta, answers)))
     else bagian.push({ kunci: `anggota/${individu_id ?? n}`, sebab: 'anggota' })
   }
   return bagian
@@ -83,12 +84,14 @@ async function applyDwelling(act: Act, { tanggal, jawaban }: Kiriman, about: Abo
   return [await attemptBagian(act, 'rumah', () => recordHunian262(act, [hunian]))]
 }
 
-async function applyMember(
+/** A member's job, schooling and health, where they differ from the register's. */
+export async function applyMember(
   act: Act,
-  { terima_id }: KirimanRow,
-  mulai: string,
-  { fakta, answers }: { fakta: IndividuVersi; answers: Jawaban },
+  seen: Seen,
+  fakta: IndividuVersi,
+  answers: Jawaban,
 ): Promise<Bagian[]> {
+  const { terima_id, tanggal: mulai } = seen
   const { individu_id, kode_desa } = fakta
   const known = answersOf(fakta, mulai)
   const differs = (nama: string) => answers[nama] !== undefined && answers[nama] !== known[nama]
@@ -114,5 +117,8 @@ async function applyMember(
         : await attemptBagian(act, kunci, () => recordSekolah.call(act, input)),
     )
   }
+  // parts are stored in the clear, so this one names neither the member nor what was said
+  if (!(await applyHealth(act, seen, individu_id, answers)))
+    bagian.push({ kunci: 'kesehatan', sebab: 'kesehatan' })
   return bagian
 }

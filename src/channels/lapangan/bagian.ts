@@ -17,6 +17,8 @@ const HELD = {
   menolak: 'Keluarganya tidak bersedia ditanya.',
   sudah_dicatat: 'Hasil lain sudah dicatat untuk kunjungan ini.',
   anggota: 'Anggota keluarga berbeda dengan register.',
+  kesehatan:
+    'Jawaban tentang kesehatan tidak cocok dengan register. Yang tercatat tetap berlaku sampai verifikator mengubahnya.',
   lebih_baru: 'Register punya keterangan yang lebih baru.',
   cacah: 'Nomor ini sudah dipakai rumah lain, atau pencacahan bloknya sudah ditutup.',
 } as const

@@ -2,6 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { fromIso, yearsBetween } from '../../platform/lib/date.ts'
 import { say } from '../../platform/lib/language.ts'
 import { type IndividuVersi, shownName } from '../../core/penduduk/individu.ts'
+import { mayBeMother } from '../../core/penduduk/kehamilan.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
@@ -101,7 +102,9 @@ function describeFamily(family: Family, known: Known, wilayah: string): NewTugas
       const hubungan = members.find((one) => one.individu_id === individu_id)?.hubungan_keluarga ?? null
       const age = tanggal_lahir && `${yearsBetween(fromIso(tanggal_lahir), fromIso(hari))} tahun`
       const keterangan = [tellHubungan(hubungan), age].filter(Boolean).join(', ')
-      return { individu_id, nama: shownName(fakta), keterangan, awal: isVisit ? answersOf(fakta, hari) : {} }
+      const awal = isVisit ? answersOf(fakta, hari) : {}
+      const lewati = isVisit && !mayBeMother(fakta, hari) ? ['hamil_bulan'] : []
+      return { individu_id, nama: shownName(fakta), keterangan, awal, lewati }
     }),
     desa: [],
   }
@@ -133,10 +136,12 @@ function tellVisitor(
 
 const VISIT = blocksFor(INSTRUMEN, 'kunjungan')
 
-/** An imported value that is no option of its question can't be confirmed, so it is asked anew. */
+/** An imported value that is no option of its question can't be confirmed, so it is asked anew. A contradiction stays, to be asked back. */
 function keepSound(jawaban: Jawaban): Jawaban {
   const faults = findFaults(VISIT, { jawaban: { ...jawaban, hasil: 'ditemui', setuju: true }, anggota: [] })
   return Object.fromEntries(
-    Object.entries(jawaban).filter(([nama]) => !faults.some(({ tempat }) => tempat === nama)),
+    Object.entries(jawaban).filter(
+      ([nama]) => !faults.some(({ tempat, lawan }) => tempat === nama && !lawan),
+    ),
   )
 }

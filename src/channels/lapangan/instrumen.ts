@@ -1,6 +1,8 @@
 // The phone's bundle imports this file, so it imports nothing but plain data.
 import { JOBS_ON_CARD } from '../../core/penduduk/jobs-on-card.ts'
+import { CONTRADICTIONS, TERNAK } from '../../core/penduduk/rumah.ts'
 import type { Cover } from '../../platform/lib/form/protection-question.ts'
+import { HEALTH, WHO } from './instrumen-kesehatan.ts'
 
 /** A visit, a second interview, the listing of a survey's area, or the list of a disaster. */
 export type Tujuan = 'kunjungan' | 'wawancara' | 'cacah' | 'bencana'
@@ -15,21 +17,27 @@ export type Nilai = boolean | number | string | readonly string[] | Titik
 /** By the name of the question. A question that is missing was not asked, which is not a "no". */
 export type Jawaban = Readonly<Record<string, Nilai>>
 
-/** Holds when each named question has one of these answers; null stands for no answer. */
-export type Syarat = Readonly<Record<string, readonly (boolean | number | string | null)[]>>
+/** Some answers to one question: null stands for no answer, '*' for any. Of a list, one item is enough. */
+export type Wanted = readonly (boolean | number | string | null)[]
+/** Holds when each named question has one of these answers. A member's question also sees the family's answers. */
+export type Syarat = Readonly<Record<string, Wanted>>
 export type Pilihan = readonly [nilai: string | number, teks: string]
 
 export interface Soal {
   nama: string
   teks: string
   petunjuk?: string
-  /** `banyak`: any of the options. `desa`: one of the task's villages. A `foto` travels beside the answers. */
-  jenis: 'ya_tidak' | 'pilihan' | 'banyak' | 'angka' | 'teks' | 'desa' | 'titik' | 'foto'
+  /** `banyak`: any of the options. `desa`: one of the task's villages. A `foto` travels beside the answers. A `tanggal` is not after the visit. */
+  jenis: 'ya_tidak' | 'pilihan' | 'banyak' | 'angka' | 'teks' | 'tanggal' | 'desa' | 'titik' | 'foto'
   pilihan?: readonly Pilihan[]
   /** The range of a number, or of a text's length. */
   batas?: readonly [number, number]
   wajib?: true | Syarat
   jika?: Syarat
+  /** These answers to it can't be true together with those to an earlier question. */
+  bukan?: readonly (readonly [nilai: Wanted, lain: string, nilai_lain: Wanted])[]
+  /** "None" is the usual answer, so on the phone one tap gives it and goes on. */
+  isMostlyNone?: true
   /** Without it, every purpose of its block. */
   untuk?: readonly Tujuan[]
 }
@@ -41,6 +49,8 @@ export interface Blok {
   jika?: Syarat
   /** Asked for each member. A member whom the register knows has the answer `individu_id`. */
   tiap_anggota?: true
+  /** It asks who has what the family named, question by question. Each asked question needs somebody. */
+  siapa?: true
   soal: readonly Soal[]
 }
 
@@ -362,17 +372,140 @@ const PROTECTION: readonly Soal[] = [
   },
 ]
 
-/** What new visits ask. */
-export const INSTRUMEN: Instrumen = {
+const SECOND: Instrumen = {
   versi: 2,
   blok: FIRST.blok.map((blok) =>
     blok.tiap_anggota ? { ...blok, soal: [...blok.soal, ...PROTECTION] } : blok,
   ),
 }
 
+const LEFT: Syarat = { keberadaan: ['pindah', 'luar_negeri'] }
+
+/** Enough to find somebody in the register, or to enter them. */
+const NEW_MEMBER: readonly Soal[] = [
+  { nama: 'nama_lengkap', teks: 'Nama lengkap', jenis: 'teks', batas: NAME, wajib: true, jika: IS_NEW },
+  {
+    ...oneOf('jenis_kelamin', 'Jenis kelamin', [
+      ['P', 'Perempuan'],
+      ['L', 'Laki-laki'],
+    ]),
+    wajib: true,
+    jika: IS_NEW,
+  },
+  { nama: 'tanggal_lahir', teks: 'Tanggal lahir', jenis: 'tanggal', jika: IS_NEW },
+  {
+    nama: 'umur',
+    teks: 'Bila tanggalnya tidak diketahui: umur (tahun)',
+    jenis: 'angka',
+    batas: [0, 110],
+    wajib: true,
+    jika: { ...IS_NEW, tanggal_lahir: [null] },
+  },
+  { nama: 'nik', teks: 'NIK, bila ada', jenis: 'teks', batas: [16, 16], jika: IS_NEW },
+  {
+    // the codes of the family card, without the head
+    ...oneOf(
+      'hubungan_keluarga',
+      'Hubungan dengan kepala keluarga',
+      coded(
+        '',
+        'Suami',
+        'Istri',
+        'Anak',
+        'Menantu',
+        'Cucu',
+        'Orang tua',
+        'Mertua',
+        'Famili lain',
+        'Pembantu',
+        'Lainnya',
+      ).slice(1),
+    ),
+    wajib: true,
+    jika: IS_NEW,
+    bukan: [
+      [[2], 'jenis_kelamin', ['P']],
+      [[3], 'jenis_kelamin', ['L']],
+    ],
+  },
+]
+
+const MEMBERS: Blok = {
+  ...ANGGOTA,
+  soal: [
+    ...NEW_MEMBER,
+    { ...questionOf(ANGGOTA, 'keberadaan'), jika: { individu_id: ['*'] } },
+    {
+      nama: 'sejak',
+      teks: 'Bila meninggal atau pindah: tanggalnya',
+      jenis: 'tanggal',
+      jika: { keberadaan: ['meninggal', 'pindah', 'luar_negeri'] },
+    },
+    { nama: 'pindah_ke', teks: 'Bila pindah: ke mana', jenis: 'teks', batas: [1, 200], jika: LEFT },
+    questionOf(ANGGOTA, 'pekerjaan'),
+    questionOf(ANGGOTA, 'pendidikan'),
+    { ...questionOf(ANGGOTA, 'kelas'), bukan: [[['*'], 'pendidikan', [6, 7, 8, 9, 10]]] },
+    ...PROTECTION,
+  ],
+}
+
+const KLOSET: Soal = {
+  ...oneOf(
+    'kloset',
+    'Bila ada jamban: klosetnya',
+    coded('Leher angsa', 'Plengsengan dengan tutup', 'Plengsengan tanpa tutup', 'Cemplung/cubluk'),
+  ),
+  jika: { jamban: [1, 2, 3, 4, 5, null] },
+}
+
+const HOUSE: Blok = {
+  ...RUMAH,
+  soal: RUMAH.soal
+    .flatMap((soal) => (soal.nama === 'jamban' ? [soal, KLOSET] : [soal]))
+    .map((soal) => ({
+      ...soal,
+      bukan: CONTRADICTIONS.flatMap(([nama, ...rest]) => (nama === soal.nama ? [rest] : [])),
+    })),
+}
+
+const BELONGINGS: Blok = {
+  ...ASET,
+  soal: [
+    ...ASET.soal,
+    ...TERNAK.map(
+      (nama): Soal => ({
+        nama: `jumlah_${nama}`,
+        teks: `Bila punya ${nama}: berapa ekor`,
+        jenis: 'angka',
+        batas: [1, 999],
+        jika: { aset: [nama] },
+      }),
+    ),
+  ],
+}
+
+/** The blocks that take the place of one of the second version. */
+const RENEWED: Readonly<Record<string, readonly Blok[]>> = {
+  anggota: [MEMBERS, HEALTH, WHO],
+  rumah: [HOUSE],
+  aset: [BELONGINGS],
+}
+
+/** What new visits ask. */
+export const INSTRUMEN: Instrumen = {
+  versi: 3,
+  blok: SECOND.blok.flatMap((blok) => RENEWED[blok.nama] ?? [blok]),
+}
+
 /** A released version is never changed or removed: phones still hold work that was answered by it. */
-const VERSIONS: readonly Instrumen[] = [FIRST, INSTRUMEN]
+const VERSIONS: readonly Instrumen[] = [FIRST, SECOND, INSTRUMEN]
 
 export function findInstrumen(versi: number): Instrumen | undefined {
   return VERSIONS.find((one) => one.versi === versi)
+}
+
+function questionOf({ soal }: Blok, name: string): Soal {
+  const found = soal.find(({ nama }) => nama === name)
+  if (!found) throw new Error(`no question ${name}`)
+  return found
 }

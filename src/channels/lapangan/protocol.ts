@@ -44,7 +44,14 @@ export interface Tugas {
   titik: Titik | null
   /** What the register has. It becomes an answer only when the officer confirms it. Empty for a second interview. */
   awal: Jawaban
-  anggota: readonly { individu_id: string; nama: string; keterangan: string; awal: Jawaban }[]
+  /** `lewati`: questions that can't be about this member. Nothing about health is here. */
+  anggota: readonly {
+    individu_id: string
+    nama: string
+    keterangan: string
+    awal: Jawaban
+    lewati?: readonly string[]
+  }[]
   /** The options of a question of the kind `desa`. */
   desa: readonly Pilihan[]
 }

@@ -8,8 +8,8 @@ import type { Jawaban, Soal } from './instrumen.ts'
 import type { KirimanRow } from './kiriman-store.ts'
 import { type Read, textOf } from './read-kiriman.ts'
 
-/** These have rows of their own. */
-const APART = ['rekomendasi', 'setuju_titik', 'titik']
+/** These have rows of their own. Health is told only of the member who has it. */
+const APART = ['rekomendasi', 'setuju_titik', 'titik', 'kesehatan']
 
 /** Keeps what a visit found for who decides, after the inbox's copy is gone. `lampiran`: why held work is attached. */
 export async function recordTemuan(

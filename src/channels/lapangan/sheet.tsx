@@ -27,6 +27,7 @@ export function Sheet({ tugas }: { tugas: NewTugas }) {
     <>
       <p>Tanggal: ____________ (pertanyaan versi {INSTRUMEN.versi})</p>
       {blocksFor(INSTRUMEN, tujuan).map((blok) => {
+        if (blok.siapa) return <Who blok={blok} />
         if (blok.tiap_anggota) return <Rows kode={kode} blok={blok} names={names} />
         if (tujuan === 'cacah')
           return <Rows kode={kode} blok={blok} names={Array.from({ length: DWELLINGS }, () => '')} />
@@ -47,6 +48,24 @@ function Questions({ blok }: { blok: Blok }) {
             <td class={soal.jenis === 'teks' ? 'line' : undefined}>
               <Boxes soal={soal} />
             </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+/** A line for the names under each thing that the family named. */
+function Who({ blok }: { blok: Blok }) {
+  const degrees = blok.soal[0]?.pilihan?.map(([, teks]) => teks).join('; ')
+  return (
+    <table>
+      <caption>{`${blok.judul}: tulis nama dan jawabannya (${degrees})`}</caption>
+      <tbody>
+        {blok.soal.map(({ teks }) => (
+          <tr>
+            <th scope="row">{teks}</th>
+            <td class="line" />
           </tr>
         ))}
       </tbody>

@@ -31,6 +31,7 @@ const PARTS: Readonly<Record<string, string>> = {
   anggota: 'Anggota keluarga',
   pekerjaan: 'Pekerjaan atau pendidikan',
   kelas: 'Kelas',
+  kesehatan: 'Kesulitan dan kesehatan',
 }
 const RAW_CHARACTERS = 8_000
 

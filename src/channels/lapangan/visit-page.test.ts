@@ -94,7 +94,14 @@ test('a wrong answer is named at its place, and everything typed comes back', as
   const { statusCode, body } = await send({ ...typed, aset: ['sapi', 'mobil'], 'anggota.2.umur': '3' })
   assert.equal(statusCode, 422)
   const named = [...body.matchAll(/<li><a href="#([^"]+)"/g)].map(([, tempat]) => tempat)
-  assert.deepEqual(named, ['tanggal', 'anggota.2.nama_lengkap', 'luas_lantai', 'alasan'])
+  assert.deepEqual(named, [
+    'tanggal',
+    'anggota.2.nama_lengkap',
+    'anggota.2.jenis_kelamin',
+    'anggota.2.hubungan_keluarga',
+    'luas_lantai',
+    'alasan',
+  ])
   assert.match(
     body,
     /value="tiga puluh"[^]*value="mobil" checked[^]*value="ragu" selected[^]*Atap &lt;bocor>/,

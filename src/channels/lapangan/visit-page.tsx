@@ -46,9 +46,10 @@ export function showVisit({ blocks, previous, names, ...form }: VisitPageProps):
             <Said name="tanggal" form={form} />
             <input id="tanggal" name="tanggal" type="date" value={typedTexts(typed, 'tanggal')[0]} required />
           </div>
-          {blocks.map((blok) =>
-            blok.tiap_anggota ? <Members blok={blok} form={form} /> : <Block blok={blok} form={form} />,
-          )}
+          {blocks.map((blok) => {
+            const Part = blok.siapa ? Who : blok.tiap_anggota ? Members : Block
+            return <Part blok={blok} form={form} />
+          })}
           {isVisit && (
             <button class="send" name="lanjut" value="ya">
               Catat, lalu keluarga berikutnya
@@ -114,9 +115,11 @@ function Members({ blok, form }: { blok: Blok; form: Form }) {
   const fresh = rows.filter((row) => idOf(row) === undefined)
   const added = fresh.map((row) => (
     <div class="baris">
-      {blok.soal.map((soal) => (
-        <Field soal={soal} at={`anggota.${row}.`} known={{}} form={form} />
-      ))}
+      {blok.soal
+        .filter((soal) => mayBeAsked(blok, soal, {}))
+        .map((soal) => (
+          <Field soal={soal} at={`anggota.${row}.`} known={{}} form={form} />
+        ))}
     </div>
   ))
   return (
@@ -166,7 +169,7 @@ function Member({
       </summary>
       <input type="hidden" name={`${at}individu_id`} value={individu_id} />
       {blok.soal
-        .filter((soal) => isAsked(soal, { individu_id }))
+        .filter((soal) => mayBeAsked(blok, soal, { individu_id }))
         .map((soal) => (
           <Field soal={soal} at={at} known={facts} form={form} />
         ))}
@@ -174,7 +177,47 @@ function Member({
   )
 }
 
-function isTouched({ typed }: Form, at: string): boolean {
+/** Without a script a question stands there if any answer on the page can lead to it. */
+function mayBeAsked(blok: Blok, { jika = {} }: Soal, fixed: Jawaban): boolean {
+  return Object.entries(jika).every(([name, wanted]) => {
+    const earlier = blok.soal.find(({ nama }) => nama === name)
+    const holdsNow = isAsked({ jika: { [name]: wanted } }, fixed)
+    return holdsNow || (earlier !== undefined && mayBeAsked(blok, earlier, fixed))
+  })
+}
+
+/** Each thing that a family may name, folded, with a line for each member. */
+function Who({ blok, form }: { blok: Blok; form: Form }) {
+  const people = rowsOf(form.typed).map((row, n) => {
+    const [id] = typedTexts(form.typed, `anggota.${row}.individu_id`)
+    const [typed] = typedTexts(form.typed, `anggota.${row}.nama_lengkap`)
+    const known = form.tugas?.anggota.find(({ individu_id }) => individu_id === id)
+    const fresh = typed ?? `Anggota baru ke-${n + 1 - (form.tugas?.anggota.length ?? 0)}`
+    return { at: `anggota.${row}.`, teks: known?.nama ?? (id ? kodeOf(id) : fresh), lewati: known?.lewati }
+  })
+  const isOpen = ({ nama }: Soal) =>
+    form.faults.some(({ tempat }) => tempat === nama) ||
+    people.some(({ at }) => typedTexts(form.typed, at + nama).length > 0)
+  return (
+    <details class="part" open={blok.soal.some(isOpen)}>
+      <summary>{blok.judul}</summary>
+      {blok.soal.map((soal) => (
+        <details id={soal.nama} open={isOpen(soal)}>
+          <summary>{soal.teks}</summary>
+          <Said name={soal.nama} form={form} hint={soal.petunjuk ?? ''} />
+          {people
+            .filter(({ lewati }) => !lewati?.includes(soal.nama))
+            .map(({ at, teks }) => (
+              <Field soal={{ ...soal, teks, petunjuk: '' }} at={at} known={{}} form={form} />
+            ))}
+        </details>
+      ))}
+    </details>
+  )
+}
+
+function isTouched({ typed, faults }: Form, at: string): boolean {
+  if (faults.some(({ tempat }) => tempat.startsWith(at))) return true
   const names = Object.keys(typed).filter((name) => name.startsWith(at) && name !== `${at}individu_id`)
   return names.some((name) => typedTexts(typed, name).some((text) => text !== 'tinggal'))
 }
@@ -252,7 +295,9 @@ function Control({ soal, name, form }: { soal: Soal; name: string; form: Form })
         ))}
       </select>
     )
-  if (soal.jenis === 'angka') return <input {...same} type="text" inputMode="numeric" value={value} />
+  if (soal.jenis === 'tanggal') return <input {...same} type="date" value={value} />
+  if (soal.jenis === 'angka' || soal.nama === 'nik')
+    return <input {...same} type="text" inputMode="numeric" value={value} />
   if ((soal.batas?.[1] ?? 0) > LINE_CHARACTERS) return <textarea {...same} rows={2} value={value} />
   // the style sheet shows the next row of a list when this one has a name
   const input = (

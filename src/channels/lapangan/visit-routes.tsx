@@ -129,7 +129,7 @@ function readVisit(body: Typed) {
   const blocks = blocksFor(instrumen, sasaran.tujuan)
   const { jawaban, anggota, rows } = readForm(blocks, body)
   const onPage = (tempat: string) => tempat.replace(/(?<=^anggota\.)\d+/, (n) => String(rows[Number(n)]))
-  const missing = findFaults(blocks, { jawaban, anggota })
+  const missing = findFaults(blocks, { jawaban, anggota, tanggal })
   // a missing answer skips questions too, and is all that is wrong then
   const found = missing.length > 0 ? missing : findSkipped(blocks, { jawaban, anggota })
   const faults = found.map((one) => ({ ...one, tempat: onPage(one.tempat) }))

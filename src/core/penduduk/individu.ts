@@ -30,6 +30,8 @@ export interface IndividuFakta {
   disabilitas: string[] | null
   /** Something is impossible for them, so they need help every day. Older records don't say. */
   disabilitas_berat?: boolean | null
+  /** They need treatment all the time. Never what for. Older records don't say. */
+  sakit_menahun?: boolean | null
   hamil_sampai: string | null
   /** The year in which they were in class 1, counted from the class that was told. Older records don't say. */
   mulai_sekolah?: number | null
@@ -85,6 +87,7 @@ export function faktaOf(row: IndividuFakta): IndividuFakta & JsonObject {
     pekerjaan: row.pekerjaan,
     disabilitas: row.disabilitas,
     disabilitas_berat: row.disabilitas_berat ?? null,
+    ...(row.sakit_menahun && { sakit_menahun: true }),
     hamil_sampai: row.hamil_sampai,
     mulai_sekolah: row.mulai_sekolah ?? null,
   }

@@ -129,33 +129,51 @@ const Kesulitan = Type.Optional(Type.Enum(['tidak_bisa', 'sulit_sekali', 'agak_s
 
 /**
  * What is difficult for a person, in nine domains of functioning and not by diagnosis. A domain counts as a disability when it is very
- * difficult or impossible (Washington Group). No paper is needed. What was not asked this time stays as it is.
+ * difficult or impossible (Washington Group). No paper is needed. Also whether they are chronically ill, without the illness. What was
+ * not asked this time stays as it is.
  */
 export const recordDisabilitas = defineOfficeAct('individu', 'recordDisabilitas', {
   correction: { by: 'undoPeristiwa' },
   oleh: VISITORS,
-  fields: { ...CHANGE, kesulitan: Type.Object(Object.fromEntries(RANAH.map((one) => [one, Kesulitan]))) },
-  async run(act, { peristiwa_id, individu_id, kesulitan, mulai, bukti }) {
+  fields: {
+    ...CHANGE,
+    kesulitan: Type.Object(Object.fromEntries(RANAH.map((one) => [one, Kesulitan]))),
+    sakit_menahun: Type.Optional(Type.Enum(['ya', 'tidak'])),
+  },
+  async run(act, { peristiwa_id, individu_id, kesulitan, sakit_menahun, mulai, bukti }) {
     requirePast(act, mulai)
     const person = await findPerson(act, individu_id)
-    if (!RANAH.some((one) => one in kesulitan))
+    if (!RANAH.some((one) => one in kesulitan) && sakit_menahun === undefined)
       throw new Problem('masukan.tidak_sah', {}, undefined, { kesulitan: 'galat.required' })
-    const said = { mulai, bukti, rincian: JSON.stringify(kesulitan) }
+    const said = { mulai, bukti, rincian: JSON.stringify({ ...kesulitan, sakit_menahun }) }
     await recordPeristiwa(act, [person], eventOf(peristiwa_id, 'disabilitas', said), async () => {
       const known = await findFakta(act, person.individu_id)
-      await changeFacts(act, person, addAnswers(known, await findAnswers(act, person), kesulitan), bukti)
+      const fakta = addAnswers(known, (await findAnswers(act, person)).answers, kesulitan)
+      const illness = sakit_menahun && { sakit_menahun: sakit_menahun === 'ya' }
+      await changeFacts(act, person, { ...fakta, ...illness }, bukti)
     })
   },
 })
 
 type Answers = Readonly<Record<string, unknown>>
 
-/** What was answered about a person so far, the newest answer of each domain. */
-async function findAnswers(act: Act, person: Person): Promise<Answers> {
+/** The newest answer of each domain, and the day of the last one: '' when nothing was asked yet. */
+interface Asked {
+  answers: Answers
+  sejak: string
+}
+
+/** What was answered about a person so far. */
+export async function findKesulitan(act: Act, individu_id: string): Promise<Asked> {
+  return findAnswers(act, await findPerson(act, individu_id))
+}
+
+async function findAnswers(act: Act, person: Person): Promise<Asked> {
   const events = (await findPeristiwa(act, person)).filter(
     ({ jenis, dibatalkan }) => jenis === 'disabilitas' && !dibatalkan,
   )
-  return Object.assign({}, ...events.toReversed().map(({ rincian }): unknown => JSON.parse(rincian ?? '{}')))
+  const told = events.toReversed().map(({ rincian }): unknown => JSON.parse(rincian ?? '{}'))
+  return { answers: Object.assign({}, ...told), sejak: events[0]?.mulai ?? '' }
 }
 
 /** The facts after new answers. What came from elsewhere, without a word on how difficult it is, stays too. */

@@ -1,6 +1,6 @@
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { type Fault, isAsked, keepAsked, tellAnswer } from '../../check-answers.ts'
-import type { Blok, Jawaban, Soal } from '../../instrumen.ts'
+import type { Blok, Jawaban, Nilai, Soal } from '../../instrumen.ts'
 import { type Draft, withAnswer } from '../draft.ts'
 import { FotoQuestion } from './foto-question.tsx'
 import { Question } from './question.tsx'
@@ -22,7 +22,6 @@ export function Block({ blok, editor, faults, onNext }: BlockProps) {
   const known = pickAnswers(blok, draft.tugas.awal)
   const hasAnswers = (jawaban: Jawaban) => Object.keys(jawaban).length > 0
   const [isAsking, setAsking] = useState(!hasAnswers(known) || hasAnswers(pickAnswers(blok, draft.jawaban)))
-  const [busy, setBusy] = useState(0)
   const copy = () => change(({ jawaban }) => ({ jawaban: { ...jawaban, ...known } }))
   if (!isAsking) {
     const choose = (then: () => unknown) => () => {
@@ -47,14 +46,36 @@ export function Block({ blok, editor, faults, onNext }: BlockProps) {
       </>
     )
   }
+  return <Questions blok={blok} editor={editor} faults={faults} onNext={onNext} />
+}
+
+function Questions({ blok, editor, faults, onNext }: BlockProps) {
+  const { draft, change } = editor
+  const [busy, setBusy] = useState(0)
   const asked = keepAsked(draft.blocks, draft).jawaban
-  const onBusy = (step: number) => setBusy((n) => n + step)
-  const questions = blok.soal.filter((soal) => isAsked(soal, asked))
+  const answer = (nama: string, nilai: Nilai | undefined) =>
+    change(({ jawaban }) => ({ jawaban: withAnswer(jawaban, nama, nilai) }))
+  // a contradicted answer of an earlier screen is asked again here, and stays while it is mended
+  const again = useRef(new Map<string, Soal>()).current
+  const earlier = draft.blocks.flatMap((one) => (one.nama === blok.nama ? [] : one.soal))
+  for (const { tempat, lawan } of faults) {
+    const soal = earlier.find(({ nama }) => nama === lawan)
+    if (soal && ![...again.values()].includes(soal)) again.set(tempat, soal)
+  }
+  const questions = blok.soal
+    .filter((soal) => isAsked(soal, asked))
+    .flatMap((soal) => [soal, again.get(soal.nama) ?? []].flat())
+  const none = questions.find(({ nama, isMostlyNone }) => isMostlyNone && !(nama in asked))
   return (
     <>
       {questions.map((soal) =>
         soal.jenis === 'foto' ? (
-          <FotoQuestion key={soal.nama} soal={soal} editor={editor} onBusy={onBusy} />
+          <FotoQuestion
+            key={soal.nama}
+            soal={soal}
+            editor={editor}
+            onBusy={(step) => setBusy((n) => n + step)}
+          />
         ) : (
           <Question
             key={soal.nama}
@@ -62,14 +83,17 @@ export function Block({ blok, editor, faults, onNext }: BlockProps) {
             soal={soal.jenis === 'desa' ? { ...soal, pilihan: draft.tugas.desa } : soal}
             nilai={draft.jawaban[soal.nama]}
             faults={faults}
-            onAnswer={(nilai) =>
-              change(({ jawaban }) => ({ jawaban: withAnswer(jawaban, soal.nama, nilai) }))
-            }
+            onAnswer={(nilai) => answer(soal.nama, nilai)}
           />
         ),
       )}
-      <button type="button" class="main" disabled={busy > 0} onClick={() => onNext()}>
-        Lanjut
+      {none && (
+        <button type="button" class="main" onClick={() => onNext(answer(none.nama, []))}>
+          Tidak ada satu pun
+        </button>
+      )}
+      <button type="button" class={none ? '' : 'main'} disabled={busy > 0} onClick={() => onNext()}>
+        {none ? 'Lewati, tidak ditanyakan' : 'Lanjut'}
       </button>
     </>
   )

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { type Fault, findFaults } from '../../check-answers.ts'
+import { type Fault, findFaults, isFaultOf } from '../../check-answers.ts'
 import type { Blok } from '../../instrumen.ts'
 import type { Tugas } from '../../protocol.ts'
 import { askedBlocks, type Draft, titleOf } from '../draft.ts'
@@ -11,6 +11,7 @@ import { LastScreen } from './last-screen.tsx'
 import { Members } from './members.tsx'
 import { type Editor, type SaveState, useDraft } from './use-draft.ts'
 import { downloadRescueFile } from './use-work.ts'
+import { Who } from './who.tsx'
 
 interface FormProps {
   first: Draft
@@ -45,6 +46,7 @@ export function Form({ first, store, counts, onLeave, onFinish }: FormProps) {
     else goTo(askedBlocks(now)[at + 1]?.nama ?? '')
   }
   const faults = blok && refusals > 0 ? faultsOf(draft, blok) : []
+  const Screen = blok?.siapa ? Who : blok?.tiap_anggota ? Members : Block
   const [text, tone] = STATES[state]
   const bar = (
     <>
@@ -61,12 +63,7 @@ export function Form({ first, store, counts, onLeave, onFinish }: FormProps) {
     <Frame title={blok?.judul ?? 'Periksa dan selesaikan'} caption={caption} bar={bar} counts={counts}>
       {state === 'failed' && <NotSaved editor={editor} />}
       {at === 0 && <Directions tugas={draft.tugas} />}
-      {blok?.tiap_anggota && (
-        <Members key={blok.nama} blok={blok} editor={editor} faults={faults} onNext={next} />
-      )}
-      {blok && !blok.tiap_anggota && (
-        <Block key={blok.nama} blok={blok} editor={editor} faults={faults} onNext={next} />
-      )}
+      {blok && <Screen key={blok.nama} blok={blok} editor={editor} faults={faults} onNext={next} />}
       {!blok && <LastScreen editor={editor} onFault={(step) => goTo(step, true)} onFinish={onFinish} />}
       {at > 0 && (
         <button type="button" onClick={() => goTo(blocks[at - 1]?.nama ?? '')}>
@@ -78,10 +75,8 @@ export function Form({ first, store, counts, onLeave, onFinish }: FormProps) {
   )
 }
 
-function faultsOf(draft: Draft, { tiap_anggota, soal }: Blok): Fault[] {
-  return findFaults(draft.blocks, draft).filter(({ tempat }) =>
-    tiap_anggota ? tempat.startsWith('anggota') : soal.some(({ nama }) => nama === tempat),
-  )
+function faultsOf(draft: Draft, blok: Blok): Fault[] {
+  return findFaults(draft.blocks, draft).filter((fault) => isFaultOf(blok, fault))
 }
 
 function NotSaved({ editor: { store, change } }: { editor: Editor }) {

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { findFaults, isTitik } from '../../check-answers.ts'
+import { findFaults, isFaultOf, isTitik } from '../../check-answers.ts'
 import { guessToday, isDay, isWithin, tellDay } from '../days.ts'
 import { askedBlocks, type Draft, toKiriman } from '../draft.ts'
 import { MishapNote } from './frame.tsx'
@@ -20,10 +20,7 @@ export function LastScreen({ editor: { draft, store, change }, onFault, onFinish
   const finish = () => {
     const [fault] = findFaults(draft.blocks, draft)
     if (!fault) return void store.finish(change(() => ({}))).then(onFinish, () => setFailed(true))
-    const blok = askedBlocks(draft).find(({ tiap_anggota, soal }) =>
-      tiap_anggota ? fault.tempat.startsWith('anggota') : soal.some(({ nama }) => nama === fault.tempat),
-    )
-    onFault(blok?.nama ?? '')
+    onFault(askedBlocks(draft).find((blok) => isFaultOf(blok, fault))?.nama ?? '')
   }
   const today = guessToday(days, new Date())
   const latest = isWithin(days, today) ? today : days.berlaku_sampai
@@ -63,7 +60,8 @@ export function LastScreen({ editor: { draft, store, change }, onFault, onFinish
 function Summary({ draft }: { draft: Draft }) {
   const { jawaban, anggota, foto } = toKiriman(draft, 0)
   const rows = askedBlocks(draft).map(({ judul, soal, tiap_anggota }) => {
-    if (tiap_anggota) return [judul, `${anggota.length} orang`]
+    const answered = anggota.filter((one) => soal.some(({ nama }) => one[nama]))
+    if (tiap_anggota) return [judul, `${answered.length} orang`]
     if (soal.some(({ jenis }) => jenis === 'foto')) return [judul, `${foto.length} foto`]
     if (soal.some(({ jenis }) => jenis === 'titik'))
       return [judul, isTitik(jawaban.titik) ? 'Ada' : 'Tidak ada']

@@ -32,7 +32,7 @@ function Member({ n, blok, editor: { draft, change }, faults }: Omit<BlockProps,
   const known = draft.tugas.anggota.find(({ individu_id }) => individu_id === own.individu_id)
   const same: Jawaban = known ? { individu_id: known.individu_id, keberadaan: 'tinggal', ...known.awal } : {}
   const isAnswered = Object.keys(own).length > 1
-  const isSame = JSON.stringify(own) === JSON.stringify(same)
+  const isSame = isAnswered && blok.soal.every(({ nama }) => own[nama] === same[nama])
   const [isEditing, setEditing] = useState(isAnswered && !isSame)
   const set = (how: (one: Jawaban) => Jawaban) =>
     change(({ anggota }) => ({ anggota: anggota.map((one, at) => (at === n ? how(one) : one)) }))

@@ -32,7 +32,7 @@ export function Question({ faults, ...props }: InputProps & { faults: readonly F
       )}
     </>
   )
-  const isTyped = soal.jenis === 'teks' || soal.jenis === 'angka'
+  const isTyped = ['teks', 'angka', 'tanggal'].includes(soal.jenis)
   if (isTyped || (soal.jenis !== 'banyak' && (soal.pilihan?.length ?? 0) > FEW))
     return (
       <div class="question">
@@ -84,10 +84,12 @@ function Many({ soal, nilai, onAnswer }: InputProps) {
   }
   return (
     <div class="choices">
-      <label class={isNone ? 'chosen' : ''}>
-        <input type="checkbox" checked={isNone} onChange={() => onAnswer(isNone ? undefined : [])} />
-        Tidak ada satu pun
-      </label>
+      {(isNone || !soal.isMostlyNone) && (
+        <label class={isNone ? 'chosen' : ''}>
+          <input type="checkbox" checked={isNone} onChange={() => onAnswer(isNone ? undefined : [])} />
+          Tidak ada satu pun
+        </label>
+      )}
       {soal.pilihan?.map(([value, text]) => (
         <label class={chosen.includes(String(value)) ? 'chosen' : ''}>
           <input
@@ -124,7 +126,8 @@ function Typed({ id, soal, nilai, onAnswer }: InputProps) {
       onAnswer(value === '' ? undefined : isNumber && /^\s*\d{1,9}\s*$/.test(value) ? Number(value) : value),
   }
   if (!isNumber && (soal.batas?.[1] ?? 0) > ONE_LINE) return <textarea rows={3} {...shared} />
-  return <input type="text" inputMode={isNumber ? 'numeric' : 'text'} {...shared} />
+  if (soal.jenis === 'tanggal') return <input type="date" {...shared} />
+  return <input type="text" inputMode={isNumber || soal.nama === 'nik' ? 'numeric' : 'text'} {...shared} />
 }
 
 function Place({ nilai, onAnswer }: InputProps) {

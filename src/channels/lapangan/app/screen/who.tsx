@@ -1,0 +1,47 @@
+import { isAsked, keepAsked, listAsked, tellAnswer } from '../../check-answers.ts'
+import { withAnswer } from '../draft.ts'
+import type { BlockProps } from './block.tsx'
+import { Question } from './question.tsx'
+
+/** Each thing that the family named, with the members who may have it. */
+export function Who({ blok, editor: { draft, change }, faults, onNext }: BlockProps) {
+  const kept = keepAsked(draft.blocks, draft)
+  const cards = blok.soal.map((soal) => {
+    if (!isAsked(soal, kept.jawaban)) return null
+    const fault = faults.find(({ tempat }) => tempat === soal.nama)
+    return (
+      <section class="card" key={soal.nama}>
+        <h2>{soal.teks}</h2>
+        <p class="dim">Isi hanya yang mengalaminya. {soal.petunjuk}</p>
+        {fault && <p class="note bad fault">{fault.pesan}</p>}
+        {listAsked(soal, kept).map((n) => {
+          const own = draft.anggota[n] ?? {}
+          const known = draft.tugas.anggota.find(({ individu_id }) => individu_id === own.individu_id)
+          if (known?.lewati?.includes(soal.nama)) return null
+          return (
+            <Question
+              key={n}
+              id={`anggota.${n}.${soal.nama}`}
+              soal={{ ...soal, teks: known?.nama ?? tellAnswer(soal, own.nama_lengkap ?? ''), petunjuk: '' }}
+              nilai={own[soal.nama]}
+              faults={faults}
+              onAnswer={(nilai) =>
+                change(({ anggota }) => ({
+                  anggota: anggota.map((one, at) => (at === n ? withAnswer(one, soal.nama, nilai) : one)),
+                }))
+              }
+            />
+          )
+        })}
+      </section>
+    )
+  })
+  return (
+    <>
+      {cards}
+      <button type="button" class="main" onClick={() => onNext()}>
+        Lanjut
+      </button>
+    </>
+  )
+}
