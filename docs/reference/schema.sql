@@ -5843,6 +5843,57 @@ grant select on unduhan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on unduhan to setara_nasional, setara_petugas;
 grant delete on unduhan to setara_pekerja;
 
+create table pertolongan (
+  pertolongan_id uuid not null,
+  pengirim_bi bytea not null,
+  pembaca text not null,
+  kode_wilayah text not null,
+  ditebak boolean not null,
+  mendesak boolean not null,
+  isi_enc bytea not null,
+  tenggat timestamptz not null,
+  dikabarkan smallint default 0 not null,
+  created_at timestamptz default jam() not null,
+  hasil text,
+  petugas_id uuid,
+  selesai timestamptz,
+  primary key (pertolongan_id),
+  check (((dikabarkan >= 0) and (dikabarkan <= 2))),
+  check ((hasil = any (array['terhubung', 'dikunjungi', 'dirujuk', 'bukan_bahaya', 'ditutup']))),
+  check (kode_wilayah ~ '^[0-9]{4}$'),
+  check ((pembaca = any (array['dinas', 'pengawas']))),
+  constraint pertolongan_selesai check ((num_nulls(hasil, petugas_id, selesai) = any (array[0, 3])))
+);
+create index pertolongan_antrean on pertolongan (kode_wilayah, tenggat) where (selesai is null);
+create index pertolongan_lama on pertolongan (selesai) where (selesai is not null);
+create unique index pertolongan_terbuka on pertolongan (pengirim_bi) where (selesai is null);
+create policy baca on pertolongan for select to setara_nasional, setara_petugas using ((((pembaca = 'dinas')
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'pusdatin']))) or ((pembaca = 'pengawas')
+      and (peran_sesi() = 'pengawas'))) and (dalam_lingkup(kode_wilayah, null) and ((peran_sesi() <> 'pusdatin')
+      or (kode_wilayah = '0000') or ((pertolongan_id) = current_setting('app.diteruskan', true)) or (mendesak
+      and (tenggat < (jam() - '1 day'::interval))))));
+create policy sistem on pertolongan to setara_pekerja using (peran_sesi() = 'sistem');
+create policy ubah on pertolongan for update to setara_nasional, setara_petugas using ((selesai is null)
+    and dalam_lingkup(kode_wilayah, null) and (((pembaca = 'dinas')
+      and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'pusdatin']))) or ((pembaca = 'pengawas')
+      and (peran_sesi() = 'pengawas')))) with check ((selesai is null) or ((petugas_id = petugas_sesi())
+      and baru_saja(selesai)));
+grant select on pertolongan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (kode_wilayah, ditebak, isi_enc, dikabarkan, hasil, petugas_id,
+    selesai) on pertolongan to setara_nasional, setara_petugas;
+grant delete, insert, update (kode_wilayah, ditebak, mendesak, isi_enc, tenggat,
+    dikabarkan) on pertolongan to setara_pekerja;
+
+create table senyap (
+  pengirim_bi bytea not null,
+  boleh_balas boolean default false not null,
+  created_at timestamptz default jam() not null,
+  primary key (pengirim_bi)
+);
+create policy baca on senyap for select using true;
+create policy ubah on senyap using (peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'pusdatin']));
+grant delete, insert, select, update (boleh_balas) on senyap to setara_nasional, setara_pekerja, setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

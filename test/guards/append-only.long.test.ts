@@ -87,10 +87,12 @@ const CHANGEABLE = [
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
   'delete paraf', // one's own initials that no step has used; the audit trail keeps them
   'delete pbi_tempat', // free places that no decree pays for; a place beside the quota that is no longer needed
+  'delete pertolongan', // ninety days after its outcome, or by an erasure
   'delete pesan_dijawab', // ids of messages that can't come again
   'delete petugas_perangkat', // browsers of an officer who lost all keys
   'delete petugas_sesi', // signed out
   'delete pratinjau', // the expected result of a decision, counted again
+  'delete senyap', // its owner has told an officer that the number is safe again
   'delete sms_dialog', // expired conversations, by setara_pekerja
   'delete subject_key', // erasure, by setara_pekerja
   'delete tantangan', // used once
@@ -174,6 +176,7 @@ const CHANGEABLE = [
   'update permintaan', // a text about somebody who is erased, by setara_pekerja
   'update permintaan_jawaban', // a text about somebody who is erased, by setara_pekerja
   'update persetujuan', // withdrawn
+  'update pertolongan', // further messages, another regency, the outcome
   'update perubahan', // what was written into the register for it
   'update petugas', // their own address for reminders
   'update petugas_kunci', // counters; revoked
@@ -186,6 +189,7 @@ const CHANGEABLE = [
   'update ponsel', // when it was last heard from
   'update sambungan', // how a service outside answered last
   'update sanggahan', // the person it is about; its numbers for the limits; the time to answer
+  'update senyap', // its own messages are answered again
   'update sms_dialog', // the state of the conversation
   'update sms_kirim', // the next attempt, and that the operator accepted the message
   'update sms_tujuan', // another number, or STOP

@@ -10,6 +10,7 @@ import { createCase, holderOf, sendOffice } from './cases.ts'
 import { invitePetugas } from '../../src/core/petugas/petugas-command.ts'
 import { useLink } from './accounts.ts'
 import { createOfficeApp } from './office-client.ts'
+import { askForHelp } from './pertolongan.ts'
 import { offer } from './pelayanan.ts'
 import { appointElsewhere, act, createCitizen, DESA } from './regency.ts'
 import { failJob, fillBudget, officerOf, type Prepare } from './occasion.ts'
@@ -101,6 +102,16 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   addPenyedia: () => ({ nama_pelayanan: 'Kursi roda' }),
   changePenyedia: async ({ regency }) => ({ layanan_id: await offer(regency, 'modal') }),
   endPenyedia: async ({ regency }) => ({ layanan_id: await offer(regency, 'pelatihan') }),
+  answerPertolongan: async ({ regency, periode }) => ({
+    pertolongan_id: await askForHelp(regency, `Minta ditelepon ${periode}`),
+  }),
+  async passPertolongan({ regency, periode }) {
+    return {
+      pertolongan_id: await askForHelp(regency, `Salah daerah ${periode}`),
+      kode_kabkota_tujuan: '3201',
+    }
+  },
+  recordSenyap: () => ({ telepon: '0812 0000 0905' }),
   recordPenjangkauan: ({ hari }) => ({ kode_desa: DESA, tanggal: hari }),
   recordPenduduk: () => ({ ...BOGOR, tahun: 2025, tabel_penduduk: 'kode_wilayah,jumlah\n32.01.01,380.000' }),
   loadBatas: async ({ regency }) => ({

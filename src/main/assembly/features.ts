@@ -1,6 +1,7 @@
 import type { AnyAct } from '../../core/perkara/act.ts'
 import { refuseUsulOf } from '../../core/perkara/refuse-usul.ts'
 import { feature as perkara } from '../../core/perkara/feature.ts'
+import { feature as pertolongan } from '../../intake/pertolongan/feature.ts'
 import { feature as usulan } from '../../intake/usulan/feature.ts'
 import { feature as impor } from '../../intake/impor/feature.ts'
 import { feature as kejadian } from '../../intake/kejadian/feature.ts'
@@ -42,6 +43,7 @@ import { feature as sharedKinds } from './kinds.ts'
 /** Every feature, in the order of the folders. Pages, API, queues, menus and jobs are derived from this list. */
 export const FEATURES = [
   perkara,
+  pertolongan,
   usulan,
   impor,
   kejadian,

@@ -2064,6 +2064,21 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     segel: 'smallint',
   },
+  pertolongan: {
+    pertolongan_id: 'uuid',
+    pengirim_bi: 'bytea',
+    pembaca: 'text',
+    kode_wilayah: 'text',
+    ditebak: 'boolean',
+    mendesak: 'boolean',
+    isi_enc: 'bytea',
+    tenggat: 'timestamp with time zone',
+    dikabarkan: 'smallint',
+    created_at: 'timestamp with time zone',
+    hasil: 'text',
+    petugas_id: 'uuid',
+    selesai: 'timestamp with time zone',
+  },
   perubahan: {
     perkara_id: 'uuid',
     kolom: 'text',
@@ -2306,6 +2321,11 @@ export const COLUMNS = {
     induk_id: 'uuid',
     jawab_hari: 'smallint',
     kode_kabkota: 'text',
+  },
+  senyap: {
+    pengirim_bi: 'bytea',
+    boleh_balas: 'boolean',
+    created_at: 'timestamp with time zone',
   },
   sidik_tindakan: {
     sidik_tindakan_id: 'uuid',

@@ -2238,6 +2238,22 @@ export interface Persetujuan {
   segel: Generated<number>
 }
 
+export interface Pertolongan {
+  pertolongan_id: string
+  pengirim_bi: Buffer
+  pembaca: string
+  kode_wilayah: string
+  ditebak: boolean
+  mendesak: boolean
+  isi_enc: Buffer
+  tenggat: Date
+  dikabarkan: Generated<number>
+  created_at: Generated<Date>
+  hasil: string | null
+  petugas_id: string | null
+  selesai: Date | null
+}
+
 export interface Perubahan {
   perkara_id: string
   kolom: string
@@ -2501,6 +2517,12 @@ export interface Sanggahan {
   induk_id: string | null
   jawab_hari: number | null
   kode_kabkota: string
+}
+
+export interface Senyap {
+  pengirim_bi: Buffer
+  boleh_balas: Generated<boolean>
+  created_at: Generated<Date>
 }
 
 export interface SidikTindakan {
@@ -3053,6 +3075,7 @@ export interface DB {
   permintaan_jawaban: PermintaanJawaban
   perpanjangan: Perpanjangan
   persetujuan: Persetujuan
+  pertolongan: Pertolongan
   perubahan: Perubahan
   pesan_dijawab: PesanDijawab
   petugas: Petugas
@@ -3075,6 +3098,7 @@ export interface DB {
   salinan_izin: SalinanIzin
   sambungan: Sambungan
   sanggahan: Sanggahan
+  senyap: Senyap
   sidik_tindakan: SidikTindakan
   sms_dialog: SmsDialog
   sms_kirim: SmsKirim

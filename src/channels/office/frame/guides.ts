@@ -32,6 +32,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   penelaah: 'keberatan',
   penerima: 'pembayaran',
   catatan_bantuan: 'catatan-bantuan',
+  pertolongan: 'pertolongan',
   penyedia: 'pelayanan',
   pengakuan: 'kantor',
   perbaikan: 'pemadanan',

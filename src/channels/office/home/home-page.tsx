@@ -2,6 +2,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { CountedSection } from '../../../core/petugas/home.ts'
+import type { Waiting as WaitingRequests } from '../../../intake/pertolongan/look-pertolongan.ts'
 import type { ReadyList } from '../../../measures/bnba/ready-lists.ts'
 import { ReadyLinks } from '../bnba/ready-links.tsx'
 import type { NextStep } from '../bulan/next-steps.ts'
@@ -23,6 +24,8 @@ export interface WaitingWork extends Waiting {
 
 interface HomePageProps {
   frame: Frame
+  /** Citizens' requests for help. Null for a role that reads none. */
+  requests: WaitingRequests | null
   work: readonly WaitingWork[]
   /** The case with the earliest due date of all. */
   first: string | undefined
@@ -45,6 +48,7 @@ interface HomePageProps {
 /** The start page: the work that waits for an officer. */
 export function HomePage({
   frame,
+  requests,
   work,
   first,
   steps,
@@ -62,12 +66,13 @@ export function HomePage({
     <>
       <div class="row">
         <h1>{say('menunggu_anda')}</h1>
-        {first !== undefined && (
+        {first !== undefined && !requests?.urgent && (
           <a class="button last" href={`/petugas/kasus/${first}`}>
             {say('mulai_mendesak')}
           </a>
         )}
       </div>
+      {requests !== null && <UrgentRequests {...requests} now={now} />}
       {WALKERS.includes(frame.officer.peran) && (
         <p>
           <a class="button" href="/petugas/lapangan/">
@@ -94,6 +99,22 @@ export function HomePage({
       {ready.length > 0 && <ReadyLinks lists={ready} hasOwn />}
       {figures !== null && <HomeFigures {...figures} />}
     </>
+  )
+}
+
+/** Messages about danger stand above all other work. */
+function UrgentRequests({ urgent, tenggat, now }: WaitingRequests & { now: Date }) {
+  if (urgent === 0) return null
+  return (
+    <section class="card">
+      <h2>
+        {say('pertolongan.mendesak', { jumlah: urgent })}{' '}
+        {tenggat !== null && tenggat <= now && <span class="tag bad">{say('pertolongan.terlambat')}</span>}
+      </h2>
+      <a class="button" href="/petugas/pertolongan">
+        {say('pertolongan.buka')}
+      </a>
+    </section>
   )
 }
 

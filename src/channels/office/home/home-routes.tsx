@@ -4,6 +4,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { isHourly } from '../../../core/perkara/due.ts'
 import { countSections } from '../../../core/petugas/home.ts'
+import { countPertolongan } from '../../../intake/pertolongan/look-pertolongan.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { VISIT_OF } from '../../../benefits/verifikasi/visit-people.ts'
 import { listReady } from '../../../measures/bnba/ready-lists.ts'
@@ -50,6 +51,9 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
   const body = (
     <HomePage
       frame={frame}
+      requests={
+        sections.some(({ path }) => path === '/petugas/pertolongan') ? await countPertolongan(act) : null
+      }
       work={work}
       first={(firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id}
       steps={steps}

@@ -11,6 +11,7 @@ import {
   ofPerson,
   type Reach,
 } from './declare.ts'
+import { erasePertolongan } from './erase-pertolongan.ts'
 import { erasePlainAudit, eraseProposals } from './erase-proposals.ts'
 import type { Traces } from './find-traces.ts'
 
@@ -135,6 +136,9 @@ export const CASES: Declarations = {
       what: 'formulir yang belum dikirim',
     },
   },
+  pertolongan: { custom: { columns: 'pengirim_bi isi_enc', erase: erasePertolongan } },
+  // a keyed hash of a telephone, tied to no person: without it, messages would go there again
+  senyap: { nobody: 'pengirim_bi' },
   sms_dialog: {
     expires: { columns: 'pengirim_bi wrapped isi_enc', job: 'sms.bersih', days: 1, what: 'percakapan SMS' },
   },

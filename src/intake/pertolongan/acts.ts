@@ -1,0 +1,122 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { isSilenced, liftSilence, saveSilence } from '../../core/kabar/silence.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { Kata, KodeKabkota, Uuid } from '../../core/perkara/fields.ts'
+import { ownKabkota } from '../../core/perkara/usul-store.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { withSettings } from '../../platform/db/citus.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import type { JsonObject } from '../../platform/lib/jcs.ts'
+import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { listDesks } from './find-desk.ts'
+import { dangersOf, findNewest, PERTOLONGAN_JOB } from './pertolongan.ts'
+import { listPertolongan, type Pertolongan, sealContent } from './pertolongan-store.ts'
+
+export const ANSWERERS = ['verifikator', 'kepala_opd', 'pengawas', 'pusdatin'] as const
+/** Failed calls before a request may be closed without having reached anybody. */
+const FEWEST_TRIES = 2
+
+/** Records what an officer did. A call that reached nobody leaves the request open. */
+export const answerPertolongan = defineOfficeAct('pertolongan', 'answerPertolongan', {
+  correction: { final: 'tugas' },
+  oleh: ANSWERERS,
+  isFromRow: true,
+  fields: {
+    pertolongan_id: Uuid,
+    hasil_pertolongan: Type.Enum([
+      'terhubung',
+      'dikunjungi',
+      'dirujuk',
+      'bukan_bahaya',
+      'tidak_terhubung',
+      'ditutup',
+    ]),
+    catatan: Kata,
+  },
+  async run(act, { peristiwa_id, pertolongan_id, hasil_pertolongan: hasil, catatan }) {
+    const open = await lockOpen(act, pertolongan_id, peristiwa_id)
+    if (!open) return
+    if (hasil === 'ditutup' && (await needsAnotherTry(act, open))) throw new Problem('pertolongan.coba_lagi')
+    const isi_enc = sealNote(act, open, { peristiwa_id, hasil, catatan })
+    const ending =
+      hasil === 'tidak_terhubung'
+        ? sql``
+        : sql`, hasil = ${hasil}, petugas_id = ${act.actor.petugas_id}, selesai = ${act.now}`
+    await sql`update pertolongan set isi_enc = ${isi_enc} ${ending} where pertolongan_id = ${pertolongan_id}`.execute(
+      act.tx,
+    )
+    await audit(act, 'pertolongan.answer', { pertolongan_id, hasil })
+  },
+})
+
+/** Gives a request to the regency where its sender is. The due time stays. */
+export const passPertolongan = defineOfficeAct('pertolongan', 'passPertolongan', {
+  correction: { final: 'dikirim' },
+  oleh: ANSWERERS,
+  isFromRow: true,
+  fields: { pertolongan_id: Uuid, kode_kabkota_tujuan: KodeKabkota, catatan: Kata },
+  async run(act, { peristiwa_id, pertolongan_id, kode_kabkota_tujuan: tujuan, catatan }) {
+    const open = await lockOpen(act, pertolongan_id, peristiwa_id)
+    if (!open) return
+    if (!(await listDesks(act, open.pembaca)).includes(tujuan)) throw new Problem('pertolongan.tanpa_petugas')
+    const isi_enc = sealNote(act, open, { peristiwa_id, hasil: 'diteruskan', catatan })
+    // an update must leave a row that its session can read
+    const { kabkota } = act.actor
+    const wider = kabkota === '*' ? kabkota : `${kabkota},${tujuan}`
+    await withSettings(
+      act.tx,
+      { 'app.diteruskan': [pertolongan_id, ''], 'app.kabkota': [wider, kabkota] },
+      () =>
+        sql`update pertolongan set kode_wilayah = ${tujuan}, ditebak = false, dikabarkan = 0, isi_enc = ${isi_enc}
+        where pertolongan_id = ${pertolongan_id}`.execute(act.tx),
+    )
+    await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
+    await audit(act, 'pertolongan.pass', { pertolongan_id, tujuan })
+  },
+})
+
+/** Silences a number at its owner's wish, or ends the silence after she has said so in person. */
+export const recordSenyap = defineOfficeAct('pertolongan', 'recordSenyap', {
+  correction: 'again',
+  oleh: ['verifikator', 'kepala_opd', 'pusdatin'],
+  fields: { telepon: Type.String({ maxLength: 40 }), senyap: Type.Enum(['mulai', 'akhiri']) },
+  async run(act, { telepon, senyap }) {
+    const nomor = readPhoneNumber(telepon)
+    if (nomor === null) throw new Problem('masukan.tidak_sah', {}, undefined, { telepon: 'galat.pattern' })
+    await (senyap === 'mulai' ? saveSilence : liftSilence)(act, nomor)
+    const sidik = act.keystore.blindIndex('telepon', `senyap/${nomor}`).toString('hex')
+    await audit(act, 'pertolongan.senyap', { senyap, sidik })
+  },
+})
+
+/** Null when this very form was taken before. */
+async function lockOpen(act: Act, pertolongan_id: string, peristiwa_id: string): Promise<Pertolongan | null> {
+  const isIt = sql`pertolongan_id = ${pertolongan_id}`
+  const [open] = await listPertolongan(act, sql`${isIt} for update`)
+  const [known] = open ? [open] : await listPertolongan(act, isIt)
+  if (known?.content.notes.some((note) => note.peristiwa_id === peristiwa_id)) return null
+  if (!open) throw new Problem('pertolongan.tidak_ada')
+  return open
+}
+
+async function needsAnotherTry(act: Act, { content }: Pertolongan): Promise<boolean> {
+  const telepon = findNewest(content, 'telepon')
+  if (!telepon || dangersOf(content).includes('silence') || (await isSilenced(act, telepon))) return false
+  return content.notes.filter(({ hasil }) => hasil === 'tidak_terhubung').length < FEWEST_TRIES
+}
+
+function sealNote(
+  { keystore, now }: Act,
+  { pertolongan_id, content }: Pertolongan,
+  note: Omit<Pertolongan['content']['notes'][number], 'waktu'>,
+): Buffer {
+  const notes = [...content.notes, { ...note, waktu: now.toISOString() }]
+  return sealContent(keystore, pertolongan_id, { ...content, notes })
+}
+
+async function audit(act: Act, jenis: string, isi: JsonObject): Promise<void> {
+  await recordAudit(act, { jenis, kode_kabkota: ownKabkota(act), subject_id: null, isi })
+}

@@ -1,0 +1,33 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { ANSWERERS, answerPertolongan, passPertolongan, recordSenyap } from './acts.ts'
+import { choosePertolongan, countPertolongan, findFirstDue, lookPertolongan } from './look-pertolongan.ts'
+import { KEPT_DAYS, PERTOLONGAN_JOB } from './pertolongan.ts'
+import { watchPertolongan } from './watch-pertolongan.ts'
+
+export const feature: Feature = {
+  acts: [answerPertolongan, passPertolongan, recordSenyap],
+  nouns: { pertolongan: lookPertolongan },
+  choices: { pertolongan_id: choosePertolongan },
+  menu: [
+    {
+      path: '/petugas/pertolongan',
+      nama: 'menu.pertolongan',
+      keterangan: 'menu.pertolongan.petunjuk',
+      peran: ANSWERERS,
+      async count(act) {
+        const { urgent, callBacks } = await countPertolongan(act)
+        return urgent + callBacks
+      },
+      due: findFirstDue,
+      isDerived: true,
+      isRare: true,
+    },
+  ],
+  jobs: (deps, sistem) => ({
+    [PERTOLONGAN_JOB]: {
+      about: `Tells officers of urgent and overdue requests for help, moves those that nobody reads, and deletes them ${KEPT_DAYS} days after their end.`,
+      cron: '*/10 * * * *',
+      run: () => watchPertolongan(deps, sistem),
+    },
+  }),
+}

@@ -1,0 +1,37 @@
+import { sql } from 'kysely'
+import { inForce } from '../../core/petugas/petugas-store.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { NASIONAL } from '../../platform/audit/entry.ts'
+import { isServed } from '../../platform/db/layanan.ts'
+import { type Pembaca, READERS } from './pertolongan.ts'
+
+/** The regencies that have a reader today, and 0000 if the ministry has one. */
+export async function listDesks(act: Act, pembaca: Pembaca): Promise<string[]> {
+  const hasMinistry = pembaca === 'dinas' && !act.luar.includes('kementerian')
+  const { rows } = await sql<{ kode: string }>`
+    select distinct coalesce(w.kode, g.kode_wilayah) as kode from penugasan g
+    left join wilayah w on length(g.kode_wilayah) = 2 and w.kode_induk = g.kode_wilayah
+    where ${inForce('g')} and (g.peran = any (${READERS[pembaca]}::text[]) and length(g.kode_wilayah) in (2, 4)
+      or ${hasMinistry} and g.peran = 'pusdatin' and g.kode_wilayah = '')
+    order by 1`.execute(act.tx)
+  return rows.flatMap(({ kode }) => {
+    if (kode === '') return [NASIONAL]
+    return isServed(act.layanan, kode) ? [kode] : []
+  })
+}
+
+/**
+ * Who gets a request from this regency, or from an unknown one: the regency's own officers; else the only regency that
+ * has any; else the ministry; else the first regency. They can pass it on. Null where nobody is appointed.
+ */
+export function chooseDesk(desks: readonly string[], kode_kabkota: string | undefined): string | null {
+  if (kode_kabkota !== undefined && desks.includes(kode_kabkota)) return kode_kabkota
+  const regencies = desks.filter((kode) => kode !== NASIONAL)
+  if (regencies.length === 1 && kode_kabkota === undefined) return regencies[0] ?? null
+  return desks.includes(NASIONAL) ? NASIONAL : (regencies[0] ?? null)
+}
+
+/** A call is promised by the officers of the sender's regency, or by any when it is unknown. */
+export function isStaffed(desks: readonly string[], kode_kabkota: string | undefined): boolean {
+  return kode_kabkota === undefined ? desks.length > 0 : desks.includes(kode_kabkota)
+}

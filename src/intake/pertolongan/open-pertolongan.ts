@@ -1,0 +1,146 @@
+import { sql } from 'kysely'
+import { senderIndex } from '../../core/kabar/sms-target.ts'
+import { isSilenced } from '../../core/kabar/silence.ts'
+import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { NASIONAL } from '../../platform/audit/entry.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+import { chooseDesk, isStaffed, listDesks } from './find-desk.ts'
+import {
+  CALL_BACK_WORKING_DAYS,
+  type Content,
+  type Pembaca,
+  PERTOLONGAN_JOB,
+  type Pesan,
+} from './pertolongan.ts'
+import { listPertolongan, type Pertolongan, sealContent } from './pertolongan-store.ts'
+
+export interface Asked extends Pesan {
+  pembaca?: Pembaca
+  /** The id of the form that has these words. All that one form says is one request. */
+  form_id?: string
+}
+
+/** Requests are read across regencies here, and nothing of what is read reaches the sender. */
+export const RECEIVER: Actor = {
+  petugas_id: null,
+  peran: 'sistem',
+  tugas: [],
+  kabkota: '*',
+  desa: '',
+  dasar: 'pertolongan',
+}
+
+/** With more call-backs waiting at one desk, no further call is promised. Danger is always taken. */
+export const MOST_CALL_BACKS = 300
+/** The messages that one request keeps: its first ones, and the newest. */
+const FIRST_KEPT = 10
+const LAST_KEPT = 20
+const MOST_CHARACTERS = 4_000
+
+/**
+ * Hands a citizen's words to an officer, in a transaction of its own. They join the sender's open request, if there is
+ * one. `isPromised`: officers of the sender's regency have it; for a call-back also that they can call.
+ */
+export function openPertolongan(deps: ActDeps, asked: Asked): Promise<{ isPromised: boolean }> {
+  return runAct(deps, RECEIVER, async (act) => {
+    const desks = await listDesks(act, asked.pembaca ?? 'dinas')
+    const named = asked.kode_wilayah?.slice(0, 4)
+    const isPromised = isStaffed(desks, named)
+    const isUrgent = Boolean(asked.bahaya?.length)
+    if (!isUrgent && !(isPromised && asked.telepon)) return { isPromised: false }
+    const pengirim_bi = sourceOf(act, asked)
+    const kode_kabkota = named ?? (await findOnRecord(act, asked))
+    const desk = { kode_wilayah: chooseDesk(desks, kode_kabkota) ?? NASIONAL, ditebak: named === undefined }
+    // Asked before the sender's own request is looked for, so that the answer does not tell whether there is one.
+    if (!isUrgent && (await isFull(act, desk.kode_wilayah))) return { isPromised: false }
+    const [open] = await listPertolongan(
+      act,
+      sql`pengirim_bi = ${pengirim_bi} and selesai is null for update`,
+    )
+    if (open) await joinRequest(act, open, asked, desk)
+    else await createRequest(act, pengirim_bi, asked, desk)
+    if (isUrgent) await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
+    // On the web anybody can type a number, and must not learn that it asked for silence.
+    const isMute = !isUrgent && asked.kanal !== 'web' && (await isSilenced(act, asked.telepon ?? ''))
+    return { isPromised: isPromised && !isMute }
+  })
+}
+
+/** Whether a call could be promised to somebody of this village or regency, or of an unknown one. */
+export function canCallBack(deps: ActDeps, kode_wilayah?: string): Promise<boolean> {
+  return runAct(deps, RECEIVER, async (act) =>
+    isStaffed(await listDesks(act, 'dinas'), kode_wilayah?.slice(0, 4)),
+  )
+}
+
+type Desk = Pick<Pertolongan, 'kode_wilayah' | 'ditebak'>
+
+/** A number typed on the web may be a stranger's, so it never joins what that telephone itself has sent. */
+function sourceOf({ keystore }: Act, { kanal, telepon, form_id, kode_wilayah = '', kata }: Asked): Buffer {
+  if (form_id !== undefined) return keystore.blindIndex('telepon', `pertolongan/form/${form_id}`)
+  const source = kanal === 'web' ? `web/${kode_wilayah.slice(0, 4)}` : 'sms'
+  return keystore.blindIndex('telepon', `pertolongan/${source}/${telepon ?? kata}`)
+}
+
+/** The regency to which notices for this telephone belong. */
+async function findOnRecord(act: Act, { kanal, telepon }: Asked): Promise<string | undefined> {
+  if (kanal === 'web' || telepon === null) return undefined
+  const { rows } = await sql<{ kode_kabkota: string }>`
+    select kode_kabkota from sms_tujuan where pengirim_bi = ${senderIndex(act.keystore, telepon)}
+    order by created_at desc limit 1`.execute(act.tx)
+  return rows[0]?.kode_kabkota
+}
+
+async function isFull({ tx }: Act, kode_wilayah: string): Promise<boolean> {
+  const { rows } = await sql`
+    select from pertolongan where kode_wilayah = ${kode_wilayah} and selesai is null and not mendesak
+    offset ${MOST_CALL_BACKS - 1} limit 1`.execute(tx)
+  return rows.length > 0
+}
+
+async function createRequest(act: Act, pengirim_bi: Buffer, asked: Asked, desk: Desk): Promise<void> {
+  const id = uuid7(act.now)
+  const isi_enc = sealContent(act.keystore, id, addPesan({ pesan: [], notes: [] }, asked, act.now))
+  await sql`
+    insert into pertolongan (pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, isi_enc, tenggat, created_at)
+    values (${id}, ${pengirim_bi}, ${asked.pembaca ?? 'dinas'}, ${desk.kode_wilayah}, ${desk.ditebak},
+      ${Boolean(asked.bahaya?.length)}, ${isi_enc}, ${dueOf(asked, act.now)}, ${act.now})`.execute(act.tx)
+}
+
+async function joinRequest(act: Act, open: Pertolongan, asked: Asked, desk: Desk): Promise<void> {
+  const { kode_wilayah, ditebak } = open.ditebak && !desk.ditebak ? desk : open
+  const due = dueOf(asked, act.now)
+  const tenggat = due < open.tenggat ? due : open.tenggat
+  const mendesak = open.mendesak || Boolean(asked.bahaya?.length)
+  const isNews = kode_wilayah !== open.kode_wilayah || mendesak !== open.mendesak || due < open.tenggat
+  const isi_enc = sealContent(act.keystore, open.pertolongan_id, addPesan(open.content, asked, act.now))
+  await sql`
+    update pertolongan set kode_wilayah = ${kode_wilayah}, ditebak = ${ditebak}, mendesak = ${mendesak},
+      tenggat = ${tenggat}, isi_enc = ${isi_enc}, dikabarkan = ${isNews ? 0 : open.dikabarkan}
+    where pertolongan_id = ${open.pertolongan_id}`.execute(act.tx)
+}
+
+/** The same words again replace the earlier ones. Beyond the limit a message goes, but not the dangers that it told of. */
+function addPesan(
+  content: Content,
+  { pembaca: _reader, form_id: _form, ...sent }: Asked,
+  now: Date,
+): Content {
+  const kata = sent.kata.slice(0, MOST_CHARACTERS)
+  const same = content.pesan.find((one) => one.kata === kata)
+  const others = content.pesan.filter((one) => one !== same)
+  const dropped = others.length >= FIRST_KEPT + LAST_KEPT ? others[FIRST_KEPT] : undefined
+  const bahaya = [...new Set([same, dropped, sent].flatMap((one) => one?.bahaya ?? []))]
+  const newest = { ...sent, kata, bahaya, waktu: same?.waktu ?? now.toISOString() }
+  return { ...content, pesan: [...others.filter((one) => one !== dropped), newest] }
+}
+
+function dueOf({ bahaya = [] }: Pesan, now: Date): Date {
+  if (bahaya.length === 0) return endOfDate(addWorkingDays(dateOf(now), CALL_BACK_WORKING_DAYS))
+  const canWait = bahaya.every((one) => one === 'hunger' || one === 'silence')
+  return new Date(now.getTime() + (canWait ? DAY_MS : HOUR_MS))
+}

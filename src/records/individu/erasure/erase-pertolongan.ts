@@ -1,0 +1,18 @@
+import { sql } from 'kysely'
+import { listPertolongan } from '../../../intake/pertolongan/pertolongan-store.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Traces } from './find-traces.ts'
+import { blankMarks } from './marks.ts'
+
+/** Deletes the requests for help that came with one of the person's cases, or have their number, or their name and village. */
+export async function erasePertolongan(act: Act, { marks, cases, villages }: Traces): Promise<void> {
+  const theirs = (await listPertolongan(act, sql`true`)).filter(({ content }) => {
+    if (content.pesan.some(({ perkara_id = '' }) => cases.includes(perkara_id))) return true
+    const isNear = content.pesan.some(({ kode_wilayah = '' }) => villages.includes(kode_wilayah))
+    const text = JSON.stringify(content)
+    return blankMarks(text, marks, isNear) !== text
+  })
+  const ids = theirs.map((one) => one.pertolongan_id)
+  if (ids.length > 0)
+    await sql`delete from pertolongan where pertolongan_id = any (${ids}::uuid[])`.execute(act.tx)
+}
