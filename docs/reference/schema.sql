@@ -1679,7 +1679,9 @@ create table verifikasi (
   titik_enc bytea,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  akurasi_m integer,
   primary key (verifikasi_id, kode_kabkota),
+  constraint verifikasi_akurasi check (akurasi_m >= 0) not valid,
   constraint verifikasi_jawaban check (((jawaban is null) or (jenis = 'mutu'))),
   check ((jenis = any (array['lapangan', 'meja', 'penegasan', 'mutu']))),
   constraint verifikasi_langkah foreign key (verifikasi_id, kode_kabkota)

@@ -1,10 +1,12 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { say, sayCode } from '../../platform/lib/language.ts'
+import { isPoor } from '../../platform/lib/position.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
+import { createPositionCell } from './position-cell.ts'
 import { findTemuan, type Temuan, type TitikRumah } from './temuan-store.ts'
 
 const TONES: Readonly<Record<string, Tone>> = { layak: 'good', tidak_layak: 'bad', ragu: 'warn' }
@@ -66,12 +68,9 @@ function tellTemuan({ oleh, isi: { rekomendasi, titik, lampiran } }: Temuan): Ce
   return rows
 }
 
-function tellTitik({ lintang, bujur, akurasi_m, isTepat }: TitikRumah): Cell[] {
-  const accuracy = isTepat && akurasi_m !== undefined ? ` (± ${Math.round(akurasi_m)} m)` : ''
-  return [
-    isTepat ? say('lihat_verifikasi.letak_tepat') : say('lihat_verifikasi.letak_kasar'),
-    { text: `${lintang}, ${bujur}${accuracy}`, href: `geo:${lintang},${bujur}` },
-  ]
+function tellTitik(titik: TitikRumah): Cell[] {
+  const label = titik.isTepat ? say('lihat_verifikasi.letak_tepat') : say('lihat_verifikasi.letak_kasar')
+  return [isPoor(titik) ? say('label.di_sekitar') : label, createPositionCell(titik)]
 }
 
 /** A finding stores the purpose of its visit as an Indonesian text. */

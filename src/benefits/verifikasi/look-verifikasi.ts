@@ -9,6 +9,7 @@ import type { Kind } from '../../core/perkara/steps.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { findDissent } from './dissent.ts'
+import { createPositionCell, readPosition } from './position-cell.ts'
 import type { Kunjungan } from './verifikasi.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
@@ -29,6 +30,7 @@ interface Row {
   oleh: string | null
   bukti_enc: Buffer | null
   titik_enc: Buffer | null
+  akurasi_m: number | null
 }
 
 /** The officers' findings on a case, newest first, then the latest answers about the criteria. */
@@ -40,13 +42,13 @@ export async function lookVerifikasi(
   if (!DECIDERS.includes(act.actor.peran)) return []
   const { perkara_id, kode_kabkota } = perkara
   const { rows } = await sql<Row>`
-    select v.verifikasi_id, v.jenis, v.hasil, v.kunjungan, g.nama as oleh, v.bukti_enc, v.titik_enc
+    select v.verifikasi_id, v.jenis, v.hasil, v.kunjungan, g.nama as oleh, v.bukti_enc, v.titik_enc, v.akurasi_m
     from verifikasi v left join petugas g on g.petugas_id = v.petugas_id
     where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} and ${verifikasiStandsSql('v', act.tx)}
     order by v.waktu desc`.execute(act.tx)
   const subject = subjectOf(kind, perkara)
   const key = (await openSubjectKeys(act, [subject])).get(subject)
-  const looks = rows.map(({ verifikasi_id, jenis, hasil, kunjungan, oleh, ...sealed }) => {
+  const looks = rows.map(({ verifikasi_id, jenis, hasil, kunjungan, oleh, akurasi_m, ...sealed }) => {
     const [bukti, titik] = (['bukti_enc', 'titik_enc'] as const).map((column) => {
       const text = sealed[column]
       return key && text
@@ -59,7 +61,7 @@ export async function lookVerifikasi(
       ...(oleh ? [[say('label.oleh'), oleh]] : []),
       ...visits,
       ...(bukti ? [[say('label.bukti'), bukti]] : []),
-      ...(titik ? [[say('label.di_sekitar'), { text: titik, href: `geo:${titik.replace(' ', '')}` }]] : []),
+      ...(titik ? [[say('label.di_sekitar'), createPositionCell(readPosition(titik, akurasi_m))]] : []),
     ]
     return { title: findWords(`jenis_verifikasi.${jenis}`) ?? jenis, rows: said }
   })

@@ -44,6 +44,8 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
     kriteria: Type.Optional(Kriteria),
     bukti: Type.Optional(Catatan),
     titik: Type.Optional(Titik),
+    /** How far off the phone said that `titik` may be, in metres. */
+    akurasi_m: Type.Optional(Type.Integer({ minimum: 0, maximum: 10_000_000 })),
   },
   async check(act, { perkara, input: { hasil, kunjungan, kriteria, bukti } }) {
     requirePast(act, kunjungan)
@@ -57,6 +59,7 @@ export const recordVerifikasiLapangan = defineAct(usulan, 'recordVerifikasiLapan
       ...{ ...one, hasil: one.input.hasil, kunjungan: one.input.kunjungan },
       // nobody on the special path is to be found by a place
       titik: one.perkara.jalur === 'khusus' ? null : (one.input.titik ?? null),
+      akurasi_m: one.input.akurasi_m ?? null,
       hunian_id: hunian.get(one.perkara.keluarga_id ?? '') ?? null,
     }))
     await insertVerifikasi(act, usulan, 'lapangan', seen)

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { getSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { pickPosition } from '../../platform/lib/position.ts'
 
 /** A house's place. It is exact only with the family's consent, and otherwise rounded to about 100 m. */
 export interface TitikRumah {
@@ -82,18 +83,33 @@ export async function findAdvice(
   )
 }
 
-/** Where each family was last found, and on which day. Writes no audit entry. */
+type DatedTitik = TitikRumah & { tanggal: string }
+
+/** Where each family's house is, by the newest position that is not poor, and on which day. Writes no audit entry. */
 export async function findTitikBulk(
   act: Act,
   keluargaIds: readonly string[],
-): Promise<ReadonlyMap<string, TitikRumah & { tanggal: string }>> {
+): Promise<ReadonlyMap<string, DatedTitik>> {
+  const found = [...(await listTitikBulk(act, keluargaIds))]
+  return new Map(
+    found.flatMap(([keluarga_id, all]) => {
+      const best = pickPosition(all)
+      return best ? [[keluarga_id, best]] : []
+    }),
+  )
+}
+
+/** Every position of each family, newest first. Writes no audit entry. */
+export async function listTitikBulk(
+  act: Act,
+  keluargaIds: readonly string[],
+): Promise<ReadonlyMap<string, DatedTitik[]>> {
   const found = await readTemuan(act, sql`t.bertitik and t.keluarga_id = any (${keluargaIds}::uuid[])`, null)
   return new Map(
-    found
-      .toReversed()
-      .flatMap(({ keluarga_id, tanggal, isi: { titik } }) =>
-        keluarga_id && titik ? [[keluarga_id, { ...titik, tanggal }]] : [],
-      ),
+    [...Map.groupBy(found, ({ keluarga_id }) => keluarga_id ?? '')].map(([keluarga_id, own]) => [
+      keluarga_id,
+      own.flatMap(({ tanggal, isi: { titik } }) => (titik ? [{ ...titik, tanggal }] : [])),
+    ]),
   )
 }
 

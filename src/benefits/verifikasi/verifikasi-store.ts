@@ -17,6 +17,7 @@ export interface NewVerifikasi {
   kunjungan?: readonly Kunjungan[]
   /** Where it was, to about 100 m: "-6.482, 106.831". */
   titik?: string | null
+  akurasi_m?: number | null
   hunian_id?: string | null
   /** Of a blind interview. */
   jawaban?: object | null
@@ -36,7 +37,16 @@ export async function insertVerifikasi(
     ),
   )
   const rows = list.map(
-    ({ perkara, input, hasil, kunjungan = [], titik, hunian_id = null, jawaban = null }) => {
+    ({
+      perkara,
+      input,
+      hasil,
+      kunjungan = [],
+      titik,
+      akurasi_m = null,
+      hunian_id = null,
+      jawaban = null,
+    }) => {
       const { peristiwa_id: verifikasi_id, ke, bukti } = input
       const { perkara_id, kode_kabkota } = perkara
       const seal = (column: string, text: string | null | undefined) => {
@@ -59,6 +69,7 @@ export async function insertVerifikasi(
           bukti_enc: seal('bukti_enc', bukti),
           titik_enc: seal('titik_enc', titik),
         },
+        akurasi_m: titik ? akurasi_m : null,
         kode_kabkota,
       }
     },

@@ -109,6 +109,7 @@ async function visitCases(
     hasil,
     kriteria: pickAnswers(jawaban, KRITERIA_262),
     ...(isTitik(titik) && { titik: `${titik.lintang.toFixed(3)}, ${titik.bujur.toFixed(3)}` }),
+    ...(isTitik(titik) && titik.akurasi_m !== undefined && { akurasi_m: Math.round(titik.akurasi_m) }),
   }
   const met = { declared: recordVerifikasiLapangan, cases: cases.filter(isThere) }
   return [

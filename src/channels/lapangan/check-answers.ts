@@ -84,9 +84,14 @@ export function isTitik(nilai: unknown): nilai is Titik {
 export function tellAnswer({ pilihan = [] }: Soal, nilai: Nilai): string {
   const tell = (one: unknown) => pilihan.find(([value]) => value === one)?.[1] ?? String(one)
   if (typeof nilai === 'boolean') return nilai ? 'Ya' : 'Tidak'
-  if (isTitik(nilai)) return `${nilai.lintang}, ${nilai.bujur}`
+  if (isTitik(nilai)) return tellTitik(nilai)
   if (Array.isArray(nilai)) return nilai.map(tell).join(', ') || 'Tidak ada'
   return typeof nilai === 'object' ? JSON.stringify(nilai) : tell(nilai)
+}
+
+/** As the plain page also reads it. */
+export function tellTitik({ lintang, bujur, akurasi_m }: Titik): string {
+  return `${lintang}, ${bujur}${akurasi_m === undefined ? '' : ` (±${akurasi_m} m)`}`
 }
 
 function holds(syarat: Syarat, jawaban: Jawaban): boolean {

@@ -16,7 +16,7 @@ import { findTries } from '../../benefits/verifikasi/visit-people.ts'
 import { blocksFor, findFaults } from './check-answers.ts'
 import type { Family } from './find-families.ts'
 import { answersOf, findHomes, findMembers } from './find-known.ts'
-import { INSTRUMEN, type Jawaban } from './instrumen.ts'
+import { INSTRUMEN, type Jawaban, type Titik } from './instrumen.ts'
 import type { Tugas } from './protocol.ts'
 import { hasTujuan } from './roles.ts'
 
@@ -95,7 +95,7 @@ function describeFamily(family: Family, known: Known, wilayah: string): NewTugas
     alamat: reached.find((one) => one.alamat)?.alamat ?? null,
     telepon: reached.find((one) => one.telepon)?.telepon ?? null,
     pesan: isVisit ? tellVisitor(family, known, proposed) : [],
-    titik: place ? { lintang: place.lintang, bujur: place.bujur } : null,
+    titik: place ? positionOf(place) : null,
     awal: keepSound(known.homes.get(tugas_id)?.jawaban ?? {}),
     anggota: people.map((fakta) => {
       const { individu_id, tanggal_lahir } = fakta
@@ -108,6 +108,10 @@ function describeFamily(family: Family, known: Known, wilayah: string): NewTugas
     }),
     desa: [],
   }
+}
+
+function positionOf({ lintang, bujur, akurasi_m }: Titik): Titik {
+  return { lintang, bujur, ...(akurasi_m !== undefined && { akurasi_m }) }
 }
 
 function tellVisitor(

@@ -1,4 +1,5 @@
 import { formatAngka } from '../../platform/lib/words/format.ts'
+import { metresBetween } from '../../platform/lib/position.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { findPlaced, findTitikBulk } from '../../benefits/verifikasi/temuan-store.ts'
 import { isTitik } from './check-answers.ts'
@@ -20,7 +21,6 @@ const SAME_HOUSE_M = 300
 const SAME_VILLAGE_M = 5_000
 /** A village's middle is taken from its newest visits, once it has a few. */
 const NEIGHBOURS = { least: 3, most: 25 }
-const EARTH_M = 6_371_000
 
 /** What is odd about a visit. Call it before its own findings are stored. */
 export async function markVisit(act: Act, { jawaban, lama_detik }: Kiriman, about: About): Promise<Tanda[]> {
@@ -50,7 +50,7 @@ export function tellTanda({ jenis, nilai }: Tanda): string {
 async function markPlace(act: Act, titik: Titik, { keluarga_id, kode_desa }: About): Promise<Tanda[]> {
   const marks: Tanda[] = []
   const markBeyond = (jenis: Tanda['jenis'], from: Titik, most_m: number) => {
-    const nilai = Math.round(distanceOf(titik, from))
+    const nilai = Math.round(metresBetween(titik, from))
     if (nilai > most_m + (titik.akurasi_m ?? 0) + (from.akurasi_m ?? 0)) marks.push({ jenis, nilai })
   }
   const outside = findMetresOutside(await findBatas(act, kode_desa), titik)
@@ -67,19 +67,9 @@ async function markPlace(act: Act, titik: Titik, { keluarga_id, kode_desa }: Abo
     }
     markBeyond('jauh_dari_desa', middle, SAME_VILLAGE_M)
   }
-  if (others.some((one) => one.isTepat && distanceOf(one, titik) === 0))
+  if (others.some((one) => one.isTepat && metresBetween(one, titik) === 0))
     marks.push({ jenis: 'titik_sama', nilai: 0 })
   return marks
-}
-
-/** In metres, by the haversine formula. */
-function distanceOf(a: Titik, b: Titik): number {
-  const rad = Math.PI / 180
-  const half = (degrees: number) => Math.sin((degrees * rad) / 2) ** 2
-  const h =
-    half(a.lintang - b.lintang) +
-    Math.cos(a.lintang * rad) * Math.cos(b.lintang * rad) * half(a.bujur - b.bujur)
-  return 2 * EARTH_M * Math.asin(Math.sqrt(h))
 }
 
 function medianOf(values: readonly number[]): number {

@@ -7,6 +7,9 @@ import { sealIndividu } from '../../core/penduduk/change-individu.ts'
 import type { PetaView } from '../../core/perkara/look.ts'
 import { generateBentuk, generateTitik } from '../../demo/simulasi/generate-batas.ts'
 import { insertBatas } from '../../measures/peta/batas-store.ts'
+import { findStrays } from '../../measures/peta/find-strays.ts'
+import { formatWay } from './app/format-way.ts'
+import type { Titik } from './instrumen.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -77,4 +80,50 @@ test('a point far outside the boundary is a hint on the map and for the supervis
   await visit(['Bu Jauh'], { lintang: lintang + 0.2, bujur })
   assert.match((await read(VILLAGE)).body, /Bu Jauh[^]*mungkin di luar desa/)
   assert.match((await read('/petugas/kiriman')).body, /km di luar batas desanya/)
+})
+
+test('a position is shown with its accuracy, one without is unknown, and a later poor one replaces no good one', async () => {
+  const { keluarga_id, members: own } = await createWaitingFamily(regency, ['Bu Teliti', 'Ani', 'Adi'])
+  const make = await phone.begin(keluarga_id)
+  const { sasaran } = make()
+  const send = (n: number, titik: Titik) => {
+    const perkara = sasaran.perkara?.filter(({ perkara_id }) => perkara_id === own[n]?.perkara_id) ?? []
+    return phone.send(make({ sasaran: { ...sasaran, perkara }, jawaban: { ...MET, titik } }))
+  }
+  const readCase = (n: number) => read(`/petugas/kasus/${own[n]?.perkara_id}`)
+  await send(0, { lintang, bujur, akurasi_m: 9 })
+  await send(1, { lintang: lintang + 0.02, bujur, akurasi_m: 3500 })
+  const poor = await readCase(1)
+  assert.match(poor.body, /± 3\.500 m[^]{0,80}kurang teliti/)
+  assert.equal(poor.peta?.titik[0]?.lintang, lintang)
+  const listed = (await phone.download()).tugas.find(({ tugas_id }) => tugas_id === keluarga_id)
+  assert.deepEqual(listed?.titik, { lintang, bujur, akurasi_m: 9 })
+  await send(2, { lintang, bujur })
+  assert.match((await readCase(2)).body, /ketelitian tidak diketahui/)
+})
+
+test('without a boundary, a stray is a point far from most others', () => {
+  const hamlet = [0, 0.002, 0.004, 0.009].map((east) => ({ lintang, bujur: bujur + east }))
+  const strays = [
+    { lintang: 0, bujur: 0 },
+    { lintang, bujur: bujur + 0.3 },
+  ]
+  assert.deepEqual([...findStrays(null, [...strays, ...hamlet])], strays)
+  assert.equal(findStrays(null, hamlet).size, 0)
+})
+
+test('the work list says how far and which way, and no direction that the errors could turn round', () => {
+  const here = { lintang: -6.48231, bujur: 106.83112, akurasi_m: 10 }
+  const ways = [
+    { lintang: -6.48001, bujur: 106.83342, akurasi_m: 8 },
+    { lintang: -6.50031, bujur: 106.83112 },
+    { lintang: -6.48231, bujur: 106.82112, akurasi_m: 300 },
+    { lintang: -6.482, bujur: 106.831, akurasi_m: 8 },
+  ].map((house) => formatWay(here, house))
+  assert.deepEqual(ways, [
+    '360 m ke timur laut',
+    '2,0 km ke selatan',
+    '1,1 km ke barat (±310 m)',
+    'Dalam 130 m dari sini',
+  ])
 })

@@ -5,7 +5,7 @@ export type Typed = Readonly<Record<string, unknown>>
 
 /** Ticked among the options of a question of the kind `banyak`, it says "none", which differs from not asked. */
 export const NONE = '-'
-const PLACE = /^(-?\d{1,2}(?:\.\d+)?)\s*[,; ]\s*(-?\d{1,3}(?:\.\d+)?)$/
+const PLACE = /^(-?\d{1,2}(?:\.\d+)?)\s*[,; ]\s*(-?\d{1,3}(?:\.\d+)?)(?:\s*\(?±\s*(\d{1,7})\s*m\)?)?$/
 
 /**
  * The answers of the plain page. What can't be read stays text, so that the check names it. `rows`: the row of the
@@ -54,6 +54,11 @@ function readAnswer({ jenis, pilihan = [] }: Soal, texts: readonly string[]): Ni
   if (jenis === 'ya_tidak' && ['true', 'false'].includes(text)) return text === 'true'
   if (jenis === 'angka' && /^\d{1,9}$/.test(text)) return Number(text)
   const place = jenis === 'titik' && PLACE.exec(text)
-  if (place) return { lintang: Number(place[1]), bujur: Number(place[2]) }
+  if (place)
+    return {
+      lintang: Number(place[1]),
+      bujur: Number(place[2]),
+      ...(place[3] && { akurasi_m: Number(place[3]) }),
+    }
   return pilihan.find(([nilai]) => String(nilai) === text)?.[0] ?? text
 }

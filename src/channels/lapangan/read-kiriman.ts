@@ -1,9 +1,10 @@
 import { isUtf8 } from 'node:buffer'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
+import { roundPosition } from '../../platform/lib/position.ts'
 import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { blocksFor, type Fault, findFaults, isTitik, keepAsked } from './check-answers.ts'
-import { type Blok, findInstrumen, type Jawaban, type Titik } from './instrumen.ts'
+import { type Blok, findInstrumen, type Jawaban } from './instrumen.ts'
 import type { Kiriman } from './protocol.ts'
 
 const Count = Type.Integer({ minimum: 0, maximum: 2_000_000_000 })
@@ -82,12 +83,7 @@ export function readKiriman(sent: Kiriman): Read | null {
 /** The answers with the place as exact as the family allows. */
 export function hideExact(jawaban: Jawaban): Jawaban {
   const { titik, setuju_titik } = jawaban
-  return isTitik(titik) && setuju_titik !== true ? { ...jawaban, titik: roundTitik(titik) } : jawaban
-}
-
-/** To three decimals, which is about 100 m. */
-export function roundTitik({ lintang, bujur }: Titik): Titik {
-  return { lintang: Number(lintang.toFixed(3)), bujur: Number(bujur.toFixed(3)) }
+  return isTitik(titik) && setuju_titik !== true ? { ...jawaban, titik: roundPosition(titik) } : jawaban
 }
 
 export function textOf(jawaban: Jawaban, nama: string): string | undefined {

@@ -7,6 +7,7 @@ import type { Blok, Jawaban, Pilihan, Soal } from './instrumen.ts'
 import { NONE, rowsOf, type Typed, typedTexts } from './read-form.ts'
 import { Saved, Whereabouts } from './route-page.tsx'
 import { YES_NO } from './sheet.tsx'
+import { PlaceButton } from '../office/forms/place-button.tsx'
 
 export interface VisitPageProps {
   /** Undefined when the form comes back and its task waits no longer. */
@@ -307,9 +308,7 @@ function Control({ soal, name, form }: { soal: Soal; name: string; form: Form })
   return (
     <>
       {input}
-      <button type="button" class="plain" data-titik={name} data-tepat="" hidden>
-        {say('titik.ambil')}
-      </button>
+      <PlaceButton name={name} isExact />
     </>
   )
 }

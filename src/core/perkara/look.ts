@@ -23,9 +23,22 @@ export interface Section {
 }
 
 export interface PetaView {
+  /** The village's name. */
+  nama: string
   /** The outline of the village, as the coordinates of a GeoJSON MultiPolygon. */
   batas: readonly unknown[] | null
-  titik: readonly { lintang: number; bujur: number; text: string; href: string; isDue: boolean }[]
+  tetangga: readonly { nama: string; batas: readonly unknown[] }[]
+  /** The map is not fitted to a point that `isStray`. */
+  titik: readonly {
+    lintang: number
+    bujur: number
+    text: string
+    href: string
+    isDue: boolean
+    isStray: boolean
+  }[]
+  /** The text of the button that shows those too. */
+  showAll: string
 }
 
 /** `tag` is a short highlighted word; `tone` gives its colour and adds no information to the word. */

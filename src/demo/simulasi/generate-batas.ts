@@ -4,12 +4,15 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { type NewBatas, type Origin, prepareBatas } from '../../measures/peta/batas-store.ts'
 import type { Bentuk, Box, Point } from '../../measures/peta/bentuk.ts'
 import { MAP } from '../../channels/open/angka/map.ts'
+import { LAND } from './land.ts'
 
 export const GENERATED: Origin = { sumber: 'Bentuk buatan', buatan: true }
 
 /** The provinces' squares in degrees, so that all of them lie within Indonesia. */
 const GRID = { west: 95, north: 6, wide: 3.3, high: 2.4, sea: 0.2 }
 const POINTS_A_SIDE = 24
+/** `pointIn` moves no point by more degrees. */
+const MOST_BEND = 0.05
 
 /** Invented shapes: all provinces and regencies, and the subdistricts and villages of these regencies. */
 export function generateBatas(regencies: readonly string[]): NewBatas[] {
@@ -28,14 +31,22 @@ export function generateBentuk(kode: string): Bentuk {
     ...steps.map((along) => pointIn(box, 0, 1 - along)),
     pointIn(box, 0, 0),
   ]
-  return [[ring]]
+  return [[kode.length > 4 ? ring.map(createLanding(kode)) : ring]]
 }
 
 /** A house in the invented shape of a village, as a visit writes it. It is the same for the same `key`. */
 export function generateTitik(kode_desa: string, key: string): string {
   const [across = 0, up = 0] = [...uuidBytes(uuidFrom('titik', key))].map((byte) => 0.1 + (0.8 * byte) / 255)
-  const [bujur, lintang] = pointIn(cellOf(kode_desa), across, up)
+  const [bujur, lintang] = createLanding(kode_desa)(pointIn(cellOf(kode_desa), across, up))
   return `${lintang.toFixed(3)}, ${bujur.toFixed(3)}`
+}
+
+/** Moves the points inside a regency from the grid, which is mostly sea, onto its province's land. A map shows one level only. */
+function createLanding(kode: string): (point: Point) => Point {
+  const { west, south, east, north } = cellOf(kode.slice(0, 4))
+  const [bujur = 0, lintang = 0, side = 0] = LAND[kode.slice(0, 2)] ?? []
+  const scale = side / (Math.max(east - west, north - south) + 2 * MOST_BEND)
+  return ([x, y]) => [bujur + (x - (west + east) / 2) * scale, lintang + (y - (south + north) / 2) * scale]
 }
 
 /** A region's share of the cell of the region above it. */

@@ -5,9 +5,12 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { PERAN_FOTO } from '../../intake/usulan/foto.ts'
+import { createPositionCell } from '../../benefits/verifikasi/position-cell.ts'
 import { WAITING } from '../../benefits/verifikasi/visit-villages.ts'
 import { type Batas, findBatas, findMetresOutside } from './batas-store.ts'
+import { findStrays } from './find-strays.ts'
 import { type House, openHouses, type Titik } from './open-houses.ts'
+import { viewVillage } from './view-village.ts'
 
 /** Who sees a house's photos sees where it stands: those who visit or decide, and no neighbours. */
 export const PERAN_PETA = PERAN_FOTO
@@ -27,12 +30,14 @@ export async function lookRumah(act: Act, perkara: PerkaraRow): Promise<Section[
   const batas = await findBatas(act, kode_desa)
   const href = `/petugas/peta/${kode_desa}`
   const text = say('lihat_peta.peta_desa')
+  const isStray = findStrays(batas?.bentuk ?? null, [house.titik]).size > 0
+  const point = { lintang, bujur, text: say('lihat_peta.letak_rumah'), href, isDue: false, isStray }
   return [
     {
       title: say('lihat_peta.letak_rumah'),
-      peta: { batas: batas?.bentuk ?? null, titik: [{ lintang, bujur, text, href, isDue: false }] },
+      peta: await viewVillage(act, kode_desa, batas, [point]),
       rows: [
-        [say('label.di_sekitar'), tellTitik(house.titik, batas)],
+        [say('label.di_sekitar'), tellTitik(house.titik, batas, isStray)],
         [say('lihat_peta.dicatat'), tanggal],
         [say('lihat_peta.batas_desa'), tellBatas(batas)],
       ],
@@ -57,26 +62,23 @@ export async function lookVisits(act: Act, kode_desa: string): Promise<Section[]
       ? `/petugas/kasus/${perkara_id}`
       : `/petugas/individu/${individu_id}?keperluan=dikunjungi`,
   })
-  const count = (isDue: boolean) => {
-    const [all = 0, drawn = 0] = [houses, placed].map(
-      (list) => list.filter((one) => one.isDue === isDue).length,
-    )
-    return all === drawn
-      ? `${all} rumah`
-      : `${all} rumah; ${all - drawn} di antaranya belum tercatat letaknya`
-  }
+  const strays = findStrays(
+    batas?.bentuk ?? null,
+    placed.map((one) => one.titik),
+  )
   const titik = placed.map((one) => ({
     ...linkOf(one),
     lintang: one.titik.lintang,
     bujur: one.titik.bujur,
     isDue: one.isDue,
+    isStray: strays.has(one.titik),
   }))
   const summary: Section = {
     title: 'Kunjungan di desa ini',
-    ...((batas || titik.length > 0) && { peta: { batas: batas?.bentuk ?? null, titik } }),
+    ...((batas || titik.length > 0) && { peta: await viewVillage(act, kode_desa, batas, titik) }),
     rows: [
-      ['Menunggu (cincin jingga)', count(true)],
-      [`Dikunjungi dalam ${DONE_DAYS} hari (titik hijau)`, count(false)],
+      ['Menunggu (cincin jingga)', formatCount(houses, true)],
+      [`Dikunjungi dalam ${DONE_DAYS} hari (titik hijau)`, formatCount(houses, false)],
       ...(found.length > MOST_HOUSES
         ? [['Tidak semua', `Hanya ${MOST_HOUSES} rumah pertama, yang menunggu dahulu.`]]
         : []),
@@ -86,9 +88,10 @@ export async function lookVisits(act: Act, kode_desa: string): Promise<Section[]
   const rows = placed.map((one): Cell[] => [
     linkOf(one),
     one.isDue ? { text: '', tag: 'menunggu', tone: 'warn' } : { text: '', tag: 'dikunjungi', tone: 'good' },
-    tellTitik(one.titik, batas),
+    facts.get(one.individu_id)?.alamat ?? '',
+    tellTitik(one.titik, batas, strays.has(one.titik)),
   ])
-  return [summary, { title: 'Rumah di peta', columns: ['Nama', 'Kunjungan', 'Di sekitar'], rows }]
+  return [summary, { title: 'Rumah di peta', columns: ['Nama', 'Kunjungan', 'Alamat', 'Di sekitar'], rows }]
 }
 
 /** One for each family, those that wait first. A family without a case is named by its head. */
@@ -115,12 +118,16 @@ async function findVisits({ tx }: Act, kode_desa: string): Promise<Visit[]> {
   )
 }
 
-function tellTitik(titik: Titik, batas: Batas | null): Cell {
-  const place = [titik.lintang, titik.bujur].map((one) => one.toFixed(3))
-  const cell = { text: place.join(', '), href: `geo:${place.join()}` }
-  return findMetresOutside(batas, titik) === null
-    ? cell
-    : { ...cell, tag: say('lihat_peta.di_luar_desa'), tone: 'warn' }
+function formatCount(houses: readonly (Visit & { titik: Titik | null })[], isDue: boolean): string {
+  const all = houses.filter((one) => one.isDue === isDue)
+  const unplaced = all.filter(({ titik }) => titik === null).length
+  return `${all.length} rumah${unplaced === 0 ? '' : `; ${unplaced} di antaranya belum tercatat letaknya`}`
+}
+
+function tellTitik(titik: Titik, batas: Batas | null, isStray: boolean): Cell {
+  if (findMetresOutside(batas, titik) !== null)
+    return createPositionCell(titik, say('lihat_peta.di_luar_desa'))
+  return createPositionCell(titik, isStray ? say('lihat_peta.terpencil') : undefined)
 }
 
 function tellBatas(batas: Batas | null): string {

@@ -2,7 +2,9 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
-import { findTitikBulk } from '../../benefits/verifikasi/temuan-store.ts'
+import { metresBetween, pickPosition, type Position, roundPosition } from '../../platform/lib/position.ts'
+import { readPosition } from '../../benefits/verifikasi/position-cell.ts'
+import { listTitikBulk, type TitikRumah } from '../../benefits/verifikasi/temuan-store.ts'
 
 /** A family's house, by one of its members. Somebody without a family has one of their own. */
 export interface House {
@@ -12,14 +14,12 @@ export interface House {
 }
 
 /** Where a visit found a house, to three decimals: about 100 m. */
-export interface Titik {
-  lintang: number
-  bujur: number
+export interface Titik extends Position {
   tanggal: string
 }
 
 /**
- * The houses that may stand on a map, each with its newest point, if any. A house is left out whole when anybody in it is
+ * The houses that may stand on a map, each with its newest point that is not poor, or else its best. A house is left out whole when anybody in it is
  * protected or on the special path. Each point is an opening that the person can read.
  */
 export async function openHouses<H extends House>(
@@ -38,18 +38,19 @@ export async function openHouses<H extends House>(
     [house, ...(membersOf.get(house.keluarga_id ?? '') ?? [])].map((one) => one.individu_id)
   const plain = await findPlain(act, kode_kabkota, houses.flatMap(peopleOf))
   const shown = houses.filter((house) => peopleOf(house).every((id) => plain.has(id)))
-  const ofFamily = await findTitikBulk(
+  const ofFamily = await listTitikBulk(
     act,
     shown.flatMap(({ keluarga_id }) => keluarga_id ?? []),
   )
   const ofCases = await findCaseTitik(act, kode_kabkota, shown)
   const placed = shown.map((house) => {
-    const known = [
-      ofFamily.get(house.keluarga_id ?? '') ?? [],
-      ofCases.get(house.keluarga_id ?? house.individu_id) ?? [],
-    ].flat()
-    const [newest] = known.toSorted((a, b) => b.tanggal.localeCompare(a.tanggal))
-    return { ...house, titik: newest ? roundTitik(newest) : null }
+    const seen = (ofFamily.get(house.keluarga_id ?? '') ?? []).map(toMapPoint)
+    // a phone's visit is in both, and only its findings are sure to have the accuracy
+    const isCopy = (one: Titik): boolean =>
+      seen.some((other) => other.tanggal === one.tanggal && metresBetween(one, other) === 0)
+    const stepped = (ofCases.get(house.keluarga_id ?? house.individu_id) ?? []).filter((one) => !isCopy(one))
+    const known = [...seen, ...stepped].toSorted((a, b) => b.tanggal.localeCompare(a.tanggal))
+    return { ...house, titik: pickPosition(known) ?? null }
   })
   const entries = placed
     .filter(({ titik }) => titik !== null)
@@ -81,6 +82,7 @@ interface CaseVisit {
   verifikasi_id: string
   kunjungan: readonly { tanggal: string }[]
   titik_enc: Buffer
+  akurasi_m: number | null
 }
 
 /** The points that were recorded with the visit of a proposal, by family or else by person. */
@@ -91,7 +93,8 @@ async function findCaseTitik(
 ): Promise<Map<string, Titik[]>> {
   const ids = houses.map(({ keluarga_id, individu_id }) => keluarga_id ?? individu_id)
   const { rows } = await sql<CaseVisit>`
-    select coalesce(p.keluarga_id, p.individu_id) as rumah_id, p.individu_id, v.verifikasi_id, v.kunjungan, v.titik_enc
+    select coalesce(p.keluarga_id, p.individu_id) as rumah_id, p.individu_id, v.verifikasi_id, v.kunjungan, v.titik_enc,
+      v.akurasi_m
     from perkara p join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.jalur <> 'khusus' and v.titik_enc is not null
       and (p.keluarga_id = any (${ids}::uuid[]) or p.individu_id = any (${ids}::uuid[]))
@@ -100,15 +103,13 @@ async function findCaseTitik(
     act,
     rows.map((row) => row.individu_id),
   )
-  const read = ({ individu_id, verifikasi_id: id, kunjungan, titik_enc }: CaseVisit): Titik[] => {
+  const read = ({ individu_id, verifikasi_id: id, kunjungan, titik_enc, akurasi_m }: CaseVisit): Titik[] => {
     const key = keys.get(individu_id)
     if (!key) return []
     const text = act.keystore.decryptField(key, { table: 'verifikasi', column: 'titik_enc', id }, titik_enc)
-    const [lintang = 0, bujur = 0] = text.split(',').map(Number)
     return [
       {
-        lintang,
-        bujur,
+        ...readPosition(text, akurasi_m),
         tanggal:
           kunjungan
             .map((one) => one.tanggal)
@@ -120,6 +121,6 @@ async function findCaseTitik(
   return new Map([...Map.groupBy(rows, (row) => row.rumah_id)].map(([id, own]) => [id, own.flatMap(read)]))
 }
 
-function roundTitik({ lintang, bujur, tanggal }: Titik): Titik {
-  return { lintang: Number(lintang.toFixed(3)), bujur: Number(bujur.toFixed(3)), tanggal }
+function toMapPoint({ isTepat: _exact, ...titik }: TitikRumah & Titik): Titik {
+  return roundPosition(titik)
 }

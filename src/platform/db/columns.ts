@@ -2639,6 +2639,7 @@ export const COLUMNS = {
     titik_enc: 'bytea',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    akurasi_m: 'integer',
   },
   wilayah: {
     kode: 'text',

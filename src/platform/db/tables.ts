@@ -2866,6 +2866,7 @@ export interface Verifikasi {
   titik_enc: Buffer | null
   waktu: Generated<Date>
   kode_kabkota: string
+  akurasi_m: number | null
 }
 
 export interface Wilayah {

@@ -1,3 +1,4 @@
+import { roundPosition } from '../../../platform/lib/position.ts'
 import { blocksFor, type Isian, isAsked, isTitik, keepAsked } from '../check-answers.ts'
 import { type Blok, INSTRUMEN, type Jawaban, type Nilai } from '../instrumen.ts'
 import type { Kiriman, Tugas } from '../protocol.ts'
@@ -99,6 +100,5 @@ export function toKiriman(draft: Draft, nomor: number): Kiriman {
 function roundTitik(jawaban: Jawaban): Jawaban {
   const { titik } = jawaban
   if (!isTitik(titik) || jawaban.setuju_titik === true) return jawaban
-  const round = (degrees: number) => Number(degrees.toFixed(3))
-  return { ...jawaban, titik: { ...titik, lintang: round(titik.lintang), bujur: round(titik.bujur) } }
+  return { ...jawaban, titik: roundPosition(titik) }
 }

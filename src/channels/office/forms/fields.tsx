@@ -9,6 +9,7 @@ import { Marked } from '../frame/in-language.tsx'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { isUuid } from '../frame/office.ts'
 import { findOption, sayFault } from '../frame/words.ts'
+import { PlaceButton } from './place-button.tsx'
 
 /** The state of a form: typed values by name, errors, and options that depend on the case. */
 export interface FormState {
@@ -313,10 +314,7 @@ function Control({ schema, name, field, form, hint }: FieldProps & { hint: strin
   // a script shows the button where the device knows its place
   return (
     <>
-      {input}{' '}
-      <button type="button" class="plain" data-titik={name} hidden>
-        {say('titik.ambil')}
-      </button>
+      {input} <PlaceButton name={name} />
     </>
   )
 }

@@ -95,6 +95,14 @@ export class Officer {
     return sidik
   }
 
+  async addFoto(perkara_id: string, jpeg: Buffer): Promise<void> {
+    const form = new FormData()
+    form.set('foto', new Blob([new Uint8Array(jpeg)]), 'rumah.jpg')
+    const packed = new Response(form)
+    const type = packed.headers.get('content-type') ?? ''
+    await this.#send(`/petugas/kasus/${perkara_id}/foto`, Buffer.from(await packed.arrayBuffer()), type)
+  }
+
   /** Uploads a file and waits until it is stored. `purpose`: of an existing register, whose findings the officer accepts. */
   async importFile(
     name: string,

@@ -8,7 +8,7 @@ import { neighbourOf } from './officers.ts'
 import type { Saga } from './stage.ts'
 import { askMore, holdMeetings, sendFiles } from './village.ts'
 import { Visitor } from './visitor.ts'
-import { proposeRefusal, visit } from './visits.ts'
+import { proposeRefusal, visitWithFoto } from './visits.ts'
 
 // The last days before today leave work of a normal day for every role, most of it in time.
 
@@ -64,7 +64,7 @@ export async function verifySome(saga: Saga): Promise<void> {
 }
 
 const visitAll = (saga: Saga, cases: readonly WaitingCase[]) =>
-  forEachCase(cases, (one) => visit(saga, saga.team.lapangan, one))
+  forEachCase(cases, (one) => visitWithFoto(saga, saga.team.lapangan, one))
 
 function leaveSome<T>(list: readonly T[], most: number): readonly T[] {
   return list.slice(0, -Math.min(most, Math.ceil(list.length / 3)))

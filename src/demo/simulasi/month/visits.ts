@@ -3,7 +3,8 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { ALASAN_TIDAK_LAYAK, type AlasanTidakLayak } from '../../../intake/usulan/alasan.ts'
 import { forEachCase, type Officer, type WaitingCase } from './client.ts'
 import type { Fate } from './fate.ts'
-import { fateOf, type Stage } from './stage.ts'
+import { fateOf, isAmong, type Stage } from './stage.ts'
+import { drawFoto } from '../draw-foto.ts'
 import { generateTitik } from '../generate-batas.ts'
 
 /** Visits to everybody on the final lists and to those who proposed themselves; some visits are late. */
@@ -14,7 +15,7 @@ export async function visitPeople(stage: Stage): Promise<void> {
     stage.fates.set(perkara_id, DIRECT[at] ?? 'plain')
   const cases = [...direct, ...(await lapangan.list('usulan', 'daftar_akhir'))]
   const inTime = cases.filter(({ perkara_id }) => fateOf(stage, perkara_id) !== 'late')
-  await forEachCase(inTime, (one) => visit(stage, lapangan, one))
+  await forEachCase(inTime, (one) => (direct.includes(one) ? visitWithFoto : visit)(stage, lapangan, one))
 }
 
 /** Fates of the last people who proposed themselves, so that their tickets show different results. */
@@ -29,6 +30,12 @@ export async function visitLate(stage: Stage): Promise<void> {
   ]
   await forEachCase(cases, (one) => visit(stage, lapangan, one))
   await verify(stage)
+}
+
+/** For the cases that a visitor of the demo opens. A picture for each of the past months' visits would slow its start. */
+export async function visitWithFoto(stage: Stage, officer: Officer, one: WaitingCase): Promise<void> {
+  await officer.addFoto(one.perkara_id, await drawFoto(one.perkara_id))
+  await visit(stage, officer, one)
 }
 
 export async function visit(
@@ -51,6 +58,7 @@ export async function visit(
         kunjungan: [once],
         kriteria: dwellingIn(kode_desa),
         titik: generateTitik(kode_desa, perkara_id),
+        akurasi_m: isAmong(5, 'akurasi', perkara_id) ? 900 : 12,
       }
   await officer.take(perkara_id, 'recordVerifikasiLapangan', found)
 }

@@ -120,15 +120,42 @@ async function load(link) {
 // The place of a visit, rounded before it is typed in. A form that asks for consent gets it to about a metre.
 const DECIMALS = 3
 const EXACT_DECIMALS = 5
+/** As GOOD_M in src/platform/lib/position.ts. */
+const GOOD_M = 50
 for (const button of document.querySelectorAll('[data-titik]')) {
   button.hidden = !navigator.geolocation
-  button.addEventListener('click', () =>
-    navigator.geolocation.getCurrentPosition(({ coords }) => {
-      const decimals = 'tepat' in button.dataset ? EXACT_DECIMALS : DECIMALS
-      const place = [coords.latitude, coords.longitude].map((one) => one.toFixed(decimals))
-      document.getElementById(button.dataset.titik).value = place.join(', ')
-    }),
-  )
+  const note = document.createElement('p')
+  note.setAttribute('role', 'status')
+  button.after(note)
+  let stop
+  button.addEventListener('click', () => {
+    stop?.()
+    stop = seekPlace(button, note)
+  })
+}
+
+/** Fills in each better position, until one is good or the officer types. Returns how to stop. */
+function seekPlace({ dataset }, note) {
+  const field = document.getElementById(dataset.titik)
+  const accuracyField = document.getElementById(dataset.titik.replace(/titik$/, 'akurasi_m'))
+  const stop = () => navigator.geolocation.clearWatch(watch)
+  let best_m = Infinity
+  const keep = ({ coords: { latitude, longitude, accuracy } }) => {
+    if (accuracy >= best_m) return
+    best_m = Math.round(accuracy)
+    const isExact = 'tepat' in dataset
+    const place = [latitude, longitude].map((one) => one.toFixed(isExact ? EXACT_DECIMALS : DECIMALS))
+    field.value = place.join(', ') + (isExact ? ` (±${best_m} m)` : '')
+    if (accuracyField) accuracyField.value = best_m
+    note.textContent = best_m > GOOD_M ? dataset.kasar : ''
+    if (best_m <= GOOD_M) stop()
+  }
+  const fail = () => {
+    if (best_m === Infinity) note.textContent = dataset.gagal
+  }
+  const watch = navigator.geolocation.watchPosition(keep, fail, { enableHighAccuracy: true, maximumAge: 0 })
+  field.addEventListener('input', stop)
+  return stop
 }
 
 // Copies the value beside the button, for a system that takes only typing. The last one copied stays marked.

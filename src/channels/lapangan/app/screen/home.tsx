@@ -1,13 +1,16 @@
 import { useState } from 'preact/hooks'
+import { metresBetween, type Position } from '../../../../platform/lib/position.ts'
 import type { Tujuan } from '../../instrumen.ts'
 import type { Tugas } from '../../protocol.ts'
 import { guessToday, isWithin, tellDay } from '../days.ts'
 import { type Draft, isOpenEnded, titleOf } from '../draft.ts'
+import { formatWay } from '../format-way.ts'
 import type { Note, Overview, Store, WorkList } from '../store.ts'
 import { MishapNote } from './frame.tsx'
 import { Receipt } from './receipts.tsx'
 import { Safety, SafetyNote, useSafety } from './safety.tsx'
 import type { Desk } from './use-work.ts'
+import { useHere, WaySwitch } from './way.tsx'
 
 interface HomeProps {
   desk: Desk
@@ -85,7 +88,7 @@ export function Home({ desk, overview, store, finished, onTask, onOpen }: HomePr
 
 function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'> & { list: WorkList }) {
   const [typed, setTyped] = useState('')
-  const today = guessToday(list.days, new Date())
+  const here = useHere()
   const open = list.tugas.filter((tugas) => isOpen(tugas, overview))
   const sought = open.length > SHORT_LIST ? typed.trim().toLowerCase() : ''
   const found = open.filter(({ judul, alamat, wilayah, anggota }) =>
@@ -93,13 +96,7 @@ function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'
   )
   return (
     <>
-      {!isWithin(list.days, today) && (
-        <p class="note warn">Jam telepon ini mundur. Betulkan, dan periksa tanggal di setiap formulir.</p>
-      )}
-      <p class="dim">
-        {`Daftar berlaku sampai ${tellDay(list.days.berlaku_sampai)}. `}
-        {today <= list.tutup && `Masa usulan ditutup ${tellDay(list.tutup)}: kirim sebelum itu.`}
-      </p>
+      <Days list={list} />
       {open.length > SHORT_LIST && (
         <div class="question">
           <label for="cari">Cari nama atau alamat</label>
@@ -111,6 +108,7 @@ function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'
           />
         </div>
       )}
+      {(here.isOn || open.some(({ titik }) => titik)) && <WaySwitch here={here} />}
       {found.length === 0 && (
         <p>{sought === '' ? 'Tidak ada lagi yang menunggu di daftar ini.' : 'Tidak ada yang cocok.'}</p>
       )}
@@ -119,8 +117,14 @@ function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'
         return own.length === 0 ? null : (
           <section key={tujuan}>
             <h2>{`${heading} (${own.length})`}</h2>
-            {own.map((tugas) => (
-              <Task key={tugas.tugas_id} tugas={tugas} notes={overview.notes} onTask={onTask} />
+            {sortByDistance(own, here.position).map((tugas) => (
+              <Task
+                key={tugas.tugas_id}
+                tugas={tugas}
+                notes={overview.notes}
+                here={here.position}
+                onTask={onTask}
+              />
             ))}
           </section>
         )
@@ -129,17 +133,42 @@ function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'
   )
 }
 
-function Task({
-  tugas,
-  notes,
-  onTask,
-}: Pick<HomeProps, 'onTask'> & { tugas: Tugas; notes: readonly Note[] }) {
+function Days({ list }: { list: WorkList }) {
+  const today = guessToday(list.days, new Date())
+  return (
+    <>
+      {!isWithin(list.days, today) && (
+        <p class="note warn">Jam telepon ini mundur. Betulkan, dan periksa tanggal di setiap formulir.</p>
+      )}
+      <p class="dim">
+        {`Daftar berlaku sampai ${tellDay(list.days.berlaku_sampai)}. `}
+        {today <= list.tutup && `Masa usulan ditutup ${tellDay(list.tutup)}: kirim sebelum itu.`}
+      </p>
+    </>
+  )
+}
+
+/** Houses without a position follow, in the order of the route. */
+function sortByDistance(tasks: Tugas[], here: Position | null): Tugas[] {
+  const metresTo = ({ titik }: Tugas): number =>
+    here && titik ? metresBetween(here, titik) : Number.MAX_VALUE
+  return tasks.sort((a, b) => metresTo(a) - metresTo(b))
+}
+
+interface TaskProps extends Pick<HomeProps, 'onTask'> {
+  tugas: Tugas
+  notes: readonly Note[]
+  here: Position | null
+}
+
+function Task({ tugas, notes, here, onTask }: TaskProps) {
   const [last] = notes.filter(({ tugas_id }) => tugas_id === tugas.tugas_id)
   const people = tugas.anggota.length > 1 && `${tugas.anggota.length} orang`
   return (
     <button type="button" class="entry" onClick={() => onTask(tugas)}>
       <strong>{tugas.judul}</strong>
       <span class="dim">{[tugas.alamat, tugas.wilayah, people].filter(Boolean).join(' · ')}</span>
+      {here && tugas.titik && <span>{formatWay(here, tugas.titik)}</span>}
       {last?.isAttempt && <span class="tag info">{`Belum ditemui ${tellDay(last.tanggal)}`}</span>}
       {last && isOpenEnded(tugas) && <span class="tag info">{`Terakhir: ${last.judul}`}</span>}
     </button>

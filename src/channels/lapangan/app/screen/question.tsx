@@ -1,6 +1,6 @@
-import { useState } from 'preact/hooks'
-import { type Fault, isTitik } from '../../check-answers.ts'
+import type { Fault } from '../../check-answers.ts'
 import type { Nilai, Soal } from '../../instrumen.ts'
+import { Place } from './place.tsx'
 
 interface InputProps {
   /** The answer's place, as a fault names it. */
@@ -13,7 +13,6 @@ interface InputProps {
 /** More options than these stand in the phone's own list. */
 const FEW = 5
 const ONE_LINE = 200
-const GPS_MS = 60_000
 const YES_NO = [
   [true, 'Ya'],
   [false, 'Tidak'],
@@ -128,39 +127,4 @@ function Typed({ id, soal, nilai, onAnswer }: InputProps) {
   if (!isNumber && (soal.batas?.[1] ?? 0) > ONE_LINE) return <textarea rows={3} {...shared} />
   if (soal.jenis === 'tanggal') return <input type="date" {...shared} />
   return <input type="text" inputMode={isNumber || soal.nama === 'nik' ? 'numeric' : 'text'} {...shared} />
-}
-
-function Place({ nilai, onAnswer }: InputProps) {
-  const [state, setState] = useState<'idle' | 'seeking' | 'failed'>('idle')
-  const seek = () => {
-    setState('seeking')
-    const keep = ({ coords: { latitude, longitude, accuracy } }: GeolocationPosition) => {
-      const [lintang, bujur] = [Number(latitude.toFixed(6)), Number(longitude.toFixed(6))]
-      onAnswer({ lintang, bujur, akurasi_m: Math.round(accuracy) })
-      setState('idle')
-    }
-    // an age of 0, because the phone's last position is the last house
-    const how = { enableHighAccuracy: true, maximumAge: 0, timeout: GPS_MS }
-    navigator.geolocation.getCurrentPosition(keep, () => setState('failed'), how)
-  }
-  return (
-    <>
-      <div aria-live="polite">
-        {isTitik(nilai) && (
-          <p class="note good">{`${nilai.lintang}, ${nilai.bujur} (±${nilai.akurasi_m} m)`}</p>
-        )}
-        {state === 'failed' && (
-          <p class="note warn">Letak tidak didapat. Coba di luar rumah, atau lanjutkan tanpa letak.</p>
-        )}
-      </div>
-      <button type="button" disabled={state === 'seeking'} onClick={seek}>
-        {state === 'seeking' ? 'Mencari letak…' : 'Ambil letak di sini'}
-      </button>
-      {nilai !== undefined && (
-        <button type="button" class="plain" onClick={() => onAnswer(undefined)}>
-          Hapus letak
-        </button>
-      )}
-    </>
-  )
 }

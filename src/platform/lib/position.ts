@@ -1,0 +1,42 @@
+// The field app's bundle imports this file.
+
+/** Degrees, and how far off the phone said that it may be. Without `akurasi_m` that is unknown. */
+export interface Position {
+  lintang: number
+  bujur: number
+  akurasi_m?: number
+}
+
+/** Beyond this a position no longer tells a house from the next lane's. A phone under the open sky does better. */
+export const GOOD_M = 50
+const EARTH_M = 6_371_000
+const RAD = Math.PI / 180
+
+export function isPoor({ akurasi_m = 0 }: Position): boolean {
+  return akurasi_m > GOOD_M
+}
+
+/** Of a house's positions, newest first: the newest that is not poor, or else the least poor. */
+export function pickPosition<P extends Position>(newestFirst: readonly P[]): P | undefined {
+  const least_m = Math.min(...newestFirst.map(({ akurasi_m = 0 }) => akurasi_m))
+  return newestFirst.find((one) => !isPoor(one) || one.akurasi_m === least_m)
+}
+
+/** To three decimals, which is about 100 m. The accuracy stays that of the measurement. */
+export function roundPosition<P extends Position>(position: P): P {
+  const round = (degrees: number): number => Number(degrees.toFixed(3))
+  return { ...position, lintang: round(position.lintang), bujur: round(position.bujur) }
+}
+
+/** By the haversine formula. */
+export function metresBetween(a: Position, b: Position): number {
+  const half = (degrees: number): number => Math.sin((degrees * RAD) / 2) ** 2
+  const across = Math.cos(a.lintang * RAD) * Math.cos(b.lintang * RAD) * half(a.bujur - b.bujur)
+  return 2 * EARTH_M * Math.asin(Math.sqrt(half(a.lintang - b.lintang) + across))
+}
+
+/** Degrees clockwise from north, on a flat map: enough within a province. */
+export function bearingOf(from: Position, to: Position): number {
+  const east = (to.bujur - from.bujur) * Math.cos(from.lintang * RAD)
+  return (Math.atan2(east, to.lintang - from.lintang) / RAD + 360) % 360
+}
