@@ -442,11 +442,11 @@ for (const [mode, luar, n] of [
   )
 
   testMode('a reactivation is finished only when BPJS has answered', async () => {
-    await createCitizen(regency, named('Pak Sakit'))
+    await createCitizen(regency, named('Pak Marto'))
     await citizen.page.goto(`${home}/usul?untuk=diri&minta=jaminan`)
     await citizen.go('Mulai')
     await answer({ jaminan: 'darurat' })
-    const ticket = await sayWho(named('Pak Sakit'))
+    const ticket = await sayWho(named('Pak Marto'))
     const { perkara_id } = await caseOf(ticket)
     await act(regency, 'budi', (a) =>
       decideReaktivasi.take(a, [{ ...step(perkara_id), ke: 'didaftarkan_bpjs' }]),

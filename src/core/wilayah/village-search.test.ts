@@ -48,6 +48,23 @@ test('forgives spaces, short forms, and the order of village and district', () =
   assert.ok(names('Kp sawah').includes('Kampung Sawah, Rumpin, Kabupaten Bogor, Jawa Barat'))
 })
 
+test('a label says which name is the village, wherever its hamlet or street stands', () => {
+  const kiarapandak = ['Kiarapandak, Sukajaya, Kabupaten Bogor, Jawa Barat']
+  for (const typed of [
+    'kp. urug ds kiarapandak',
+    'Desa Kiarapandak Kp Urug RT 1/2',
+    'kec sukajaya, kampung urug lebak, desa kiara pandak',
+    'Jl. Raya Pasir Madang No. 12 Ds. Kiarapandak 16660',
+    'belakang masjid ds kiarapandak',
+  ])
+    assert.deepEqual([cari.find(typed).hasil, names(typed)], ['desa', kiarapandak], typed)
+  for (const typed of ['kp urug kiarapandak', 'kp urug ds kiarapandk'])
+    assert.deepEqual([cari.find(typed).hasil, names(typed)], ['mirip', kiarapandak], typed)
+  assert.match(names('kp sukamaju ds jonggol kab bogor').join(), /^Jonggol, Jonggol/)
+  assert.match(names('jonggol ds sukamaju').join(), /^Sukamaju, Jonggol[^,]*, Kabupaten Bogor, Jawa Barat$/)
+  assert.match(names('desa kampung sawah kec rumpin').join(), /^Kampung Sawah, Rumpin/)
+})
+
 test('one wrong letter, or two in a long name, finds names that are alike, but none for certain', () => {
   for (const typed of ['kotabatuu', 'ktabatu', 'kotabaut']) {
     const hasil = cari.find(typed, '3201')

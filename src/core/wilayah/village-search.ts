@@ -1,3 +1,4 @@
+import { fold } from '../../platform/lib/text/everyday.ts'
 import { osaDistance } from '../../platform/lib/text/similar-text.ts'
 import { foldPlace, placeWords } from './place-name.ts'
 import { type NamedAlike, type VillageIndex, villageIndexOf } from './village-index.ts'
@@ -28,8 +29,13 @@ interface Match {
 const MAX_SHOWN = 20
 /** No place is described with more words. */
 const MOST_WORDS = 8
-/** "RT 02/RW 05", "rt.2/5": no part of a village's name. */
-const NEIGHBOURHOOD = /\br[tw](?:\s*\/\s*rw)?[\s.:]*\d+(?:\s*\/\s*\d+)?/gi
+/** "RT 02/RW 05", "rt.2/5", "no. 12", a postal code: no part of a village's name. */
+const NEIGHBOURHOOD = /\b(?:r[tw](?:\s*\/\s*rw)?|no)[\s.:]*\d+(?:\s*\/\s*\d+)?|\b\d{5}\b/gi
+/** Words that say what the name after them is. */
+const LABELS: ReadonlyMap<string, string> = new Map([
+  ...['desa', 'ds', 'kelurahan', 'kel'].map((word) => [word, 'village'] as const),
+  ...['kecamatan', 'kec', 'kabupaten', 'kab', 'provinsi', 'prov'].map((word) => [word, 'region'] as const),
+])
 /** Words before the name of a village's part, or of a street. */
 const PARTS = new Set([
   'kampung',
@@ -68,11 +74,11 @@ export class CariDesa {
   find(typed: string, near = ''): VillageSearch {
     const kode = readKode(typed)
     if (kode !== null) return this.#findKode(kode)
-    const words = wordsOf(typed)
+    const words = this.#wordsOf(typed)
     if (words.length === 0) return { hasil: 'desa', desa: [], jumlah: 0 }
     const named = this.#findNamed(words)
     const isNear = ({ wilayah }: Match) => wilayah.kode.startsWith(near)
-    const alike = named.some(isNear) ? [] : this.#match(words, (index, name) => index.alike(name))
+    const alike = named.some(isNear) ? [] : this.#findAlike(words)
     const sorted = [...named, ...(named.length === 0 ? alike : alike.filter(isNear))]
       .map((match) => ({ ...match, far: match.edits + distanceOf(near, match.wilayah.kode) }))
       .toSorted((a, b) => a.far - b.far || a.edits - b.edits || (a.wilayah.kode < b.wilayah.kode ? -1 : 1))
@@ -90,7 +96,7 @@ export class CariDesa {
 
   /** Is this village among those with the typed name, and not only spelled alike? */
   isNamed(typed: string, kode: string): boolean {
-    return this.#findNamed(wordsOf(typed)).some(({ wilayah }) => wilayah.kode === kode)
+    return this.#findNamed(this.#wordsOf(typed)).some(({ wilayah }) => wilayah.kode === kode)
   }
 
   /** Codes of the villages in a regency whose own name, or whose district's name, begins with the typed text. */
@@ -119,6 +125,25 @@ export class CariDesa {
       return { hasil: 'kode_mati', nama: riwayat.nama, desa }
     }
     return { hasil: 'desa', desa: [], jumlah: 0 }
+  }
+
+  /** The words to search. Where `ds` or `kel` says which of them name the village, its hamlet and street are left out. */
+  #wordsOf(typed: string): string[] {
+    const plain = typed.replace(NEIGHBOURHOOD, ' ')
+    const all = wordsOf(plain)
+    const labelled = readLabelled(plain).map(wordsOf)
+    if (labelled.every((words) => words.join() === all.join())) return all
+    const isNamed = (words: readonly string[]) => this.#findNamed(words).length > 0
+    return [...labelled, all].find(isNamed) ?? labelled.at(-1) ?? all
+  }
+
+  /** Villages that are spelled alike. In `kp urug kiarapandak` the last word may be a village or a district: a guess too. */
+  #findAlike(words: readonly string[]): Match[] {
+    const alike = this.#match(words, (index, name) => index.alike(name))
+    if (alike.length > 0 || !PARTS.has(words[0] ?? '')) return alike
+    const index = villageIndexOf(this.#list)
+    const ends = words.slice(2).map((_, at) => index.named(words.slice(at + 2).join('')))
+    return (ends.find((villages) => villages.length > 0) ?? []).map((wilayah) => ({ wilayah, edits: 1 }))
   }
 
   /** Villages that have exactly the typed name, then those whose name begins with it. */
@@ -161,7 +186,34 @@ export class CariDesa {
 }
 
 function wordsOf(typed: string): string[] {
-  return placeWords(typed.replace(NEIGHBOURHOOD, ' ')).slice(0, MOST_WORDS)
+  return placeWords(typed).slice(0, MOST_WORDS)
+}
+
+/**
+ * An address in which a label names the village, as that village and the labelled regions: first with the words before any label,
+ * which may be a region, then without them. Empty when no label names a village.
+ */
+function readLabelled(typed: string): string[] {
+  const parts: { kind: string; words: string[] }[] = [{ kind: 'none', words: [] }]
+  for (const word of splitWordsAsTyped(typed)) {
+    const last = parts.at(-1)
+    const kind = LABELS.get(word) ?? (PARTS.has(placeWords(word)[0] ?? '') ? 'part' : null)
+    // in `desa Kampung Sawah` the second word is a name
+    if (kind !== null && (last?.kind === 'none' || last?.words.length)) parts.push({ kind, words: [] })
+    else last?.words.push(word)
+  }
+  const of = (kind: string) => parts.flatMap((part) => (part.kind === kind ? part.words : [])).join(' ')
+  if (of('village') === '') return []
+  const named = `${of('village')} ${of('region')}`
+  return [`${named} ${of('none')}`, named]
+}
+
+function splitWordsAsTyped(typed: string): string[] {
+  return (
+    fold(typed)
+      .replace(/['’`]/g, '')
+      .match(/[a-z0-9]+/g) ?? []
+  )
 }
 
 interface Split {

@@ -13,6 +13,11 @@ test('an Indonesian number is the same number however it is typed, and the one t
     '6281234567890',
     '+081234567890',
     'WA: O812.3456.7890',
+    '0812 3456 7890 (anak)',
+    'hp anak saya: 0812-3456-7890',
+    '081234567890 a/n Oom, orang tua',
+    '+62 812 3456 7890, WA saja',
+    'no. tetangga 081234567890.',
   ])
     assert.equal(readPhoneNumber(typed), readSenderNumber('6281234567890'), typed)
   assert.equal(readPhoneNumber('(021) 875-0000'), '62218750000')
@@ -26,6 +31,7 @@ test('a number abroad keeps its country', () => {
 
 test('a number that was right is stored as before; "gak punya" is none; the rest is asked again', () => {
   assert.equal(readTypedPhone('0812 3456 7890'), '0812 3456 7890')
+  assert.equal(readTypedPhone('0812 3456 7890 (anak)'), '0812 3456 7890')
   assert.equal(readTypedPhone('81234567890'), '6281234567890')
   for (const typed of [
     'gak punya',
@@ -44,6 +50,10 @@ test('a number that was right is stored as before; "gak punya" is none; the rest
     '3201010101010001',
     '081234567890 / 081234567891',
     'nomor anak',
+    '081234567890 jangan ditelepon',
+    '081234567890 (dipegang suami)',
+    '081234567890 sdh tdk aktif',
+    '0812 anak 34567890',
     '12345678',
   ])
     assert.equal(readTypedPhone(typed), null, typed)

@@ -1,5 +1,6 @@
 import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { remarkOf } from '../../../platform/lib/form/read-fields.ts'
 import type { QuestionWords } from './question-words.ts'
 import type { GivenAnswer, FieldControl, Question } from '../../../platform/lib/form/journey.ts'
 
@@ -29,6 +30,7 @@ export function sayAnswer(input: SayInput): string {
 
 function sayControl({ bahasa, tanya, jawaban, today }: SayInput, kendali: FieldControl): string {
   const value = jawaban[kendali.isian] ?? ''
+  const remark = jawaban[remarkOf(kendali.isian)]
   switch (kendali.kendali) {
     case 'pilih':
     case 'centang':
@@ -40,7 +42,7 @@ function sayControl({ bahasa, tanya, jawaban, today }: SayInput, kendali: FieldC
     case 'tanggal':
       return sayTanggal(bahasa, jawaban)
     case 'teks':
-      return sayNumber(bahasa, kendali.isian, value)
+      return sayNumber(bahasa, kendali.isian, value) + (remark ? ` (${remark})` : '')
     case 'panjang':
       return today && kendali.explain ? kendali.explain(value, bahasa, today) : value
   }

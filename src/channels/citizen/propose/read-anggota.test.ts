@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
 import { readAnggota, readAnggotaLines } from './read-anggota.ts'
+import { sayAnggota } from './say-anggota.ts'
 
 const TODAY = '2026-11-21'
 
@@ -57,6 +58,24 @@ test('commas and order do not matter, and names that are also words stay names',
     'Tukiyem, ibu': 'Tukiyem | ? | orang tua',
     'Alma, 5, anak': 'Alma | 2021-01-01 | anak',
   })
+})
+
+test('an illness, a job or a remark is never part of a name, and is said back as a note', () => {
+  assertLines({
+    'Yanto adik ODGJ 30 th': 'Yanto | 1996-01-01 | famili lain',
+    'yanto odgj adik 30 th': 'yanto | 1996-01-01 | famili lain',
+    'Karta tukang becak 50an suami': 'Karta | 1976-01-01 | suami',
+    'Siti Aminah ibu rumah tangga 40 th': 'Siti Aminah | 1986-01-01 | ?',
+    'Darmi Stroke, 70, mertua': 'Darmi | 1956-01-01 | mertua',
+    'Rudi HIV, 25 th, anak': 'Rudi | 2001-01-01 | anak',
+    'Dodi anak suka kejang, 6 th': 'Dodi | 2020-01-01 | anak',
+    'Siti Asma, 9, anak': 'Siti Asma | 2017-01-01 | anak',
+    'Nur Islam, 9, anak': 'Nur Islam | 2017-01-01 | anak',
+    'Karta suami lumpuh 20 tahun': 'anggotaUmur',
+    'suami buruh 40 th': 'catatan',
+    'Bapak sakit parah 2 tahun': 'catatan',
+  })
+  assert.match(sayAnggota('Yanto adik ODGJ 30 th', 'id', TODAY), /• Yanto: .*"ODGJ": catatan untuk petugas/)
 })
 
 test('what is unclear is asked, the dead are no members, and a story is a note', () => {

@@ -1,4 +1,5 @@
 import { NOT, splitWords, wordSet } from '../../../platform/lib/text/everyday.ts'
+import { isState, markRemarks, splitRemark } from '../../../platform/lib/text/name-remarks.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import {
   type Birth,
@@ -16,9 +17,9 @@ import { type NamedRelation, splitRelation } from './relation-words.ts'
 /** What a line leaves open: whether the person lives, how old they are, or who is meant. */
 export type Doubt = 'anggotaWafat' | 'anggotaUmur' | 'anggotaKelas' | 'anggotaSatu'
 
-/** What one line says. A `catatan` is no member: the officer reads it at the visit. */
+/** What one line says. A `catatan` is no member: the officer reads it at the visit, like a member's `remark`. */
 export type AnggotaLine = { typed: string } & (
-  | { jenis: 'anggota'; nama: string; birth: Birth | null; hubungan: number | null }
+  | { jenis: 'anggota'; nama: string; birth: Birth | null; hubungan: number | null; remark: string }
   | { jenis: 'catatan' | 'wafat' }
   | { jenis: 'ragu'; doubt: Doubt }
 )
@@ -71,10 +72,10 @@ const SEPARATOR = /[,;:()/|=]|\s[-–]+\s|\.{2,}/
 /** No name has these words. */
 const STORY =
   wordSet(`saya sy kami kita aku kula kulo dia mereka yang yg sudah sdh udah sejak selama dengan dgn
-  karena krn untuk utk dari di ke ada punya tinggal rumah sakit kerja bekerja orang semua jumlah total sedang
+  karena krn untuk utk dari di ke ada punya tinggal rumah kerja bekerja orang semua jumlah total sedang
   lagi hanya cuma ikut numpang bantuan anak keluarga tanggungan hamil sekolah dua tiga empat
-  banyak kecil lumpuh stroke cacat buta tuli pikun pergi kabur merantau cerai dipenjara nganggur menganggur
-  pengangguran phk bocor rusak ngontrak kontrak menumpang butuh perlu biaya utang hutang janda duda pernah`)
+  banyak kecil pergi kabur cerai phk bocor rusak ngontrak kontrak menumpang butuh perlu biaya utang hutang pernah
+  gaji upah penghasilan`)
 const AND = wordSet('dan lan karo kaliyan sareng jeung and')
 const MOST_NAME_WORDS = 6
 /** Stands where an age or a date stood. */
@@ -90,7 +91,7 @@ function readLine(typed: string, today: string): AnggotaLine {
     .replace(new RegExp(`${LATE.source}|${DIED.source}`, 'giu'), ',')
     .replace(LEADS, ' ')
     .split(SEPARATOR)
-  const named = splitRelation(parts.flatMap((part) => part.split(MARK)))
+  const named = splitRelation(parts.flatMap((part) => markRemarks(part, MARK).split(MARK)))
   const { nama, hubungan } = named
   const hasSchool = plain.search(SCHOOL) >= 0
   const isDescribed = births.length > 0 || hubungan !== null || hasSchool
@@ -106,7 +107,7 @@ function readLine(typed: string, today: string): AnggotaLine {
   if (typeof birth === 'string' || /\d/.test(rest) || isOtherTime(parts, named)) return ask('anggotaUmur')
   if (birth === null && hasSchool) return ask('anggotaKelas')
   if (birth && isTooYoung(birth, hubungan, today)) return ask('anggotaUmur')
-  return { typed, jenis: 'anggota', nama, birth, hubungan }
+  return { typed, jenis: 'anggota', nama, birth, hubungan, remark: named.others.join(' ') }
 }
 
 /** A number alone is an age in years; but `anak 2` may be the second child. */
@@ -133,7 +134,7 @@ function isName(nama: string): boolean {
   const words = splitWords(nama.replace(/^anak agung/i, ''))
   const isStory = words.some((word) => STORY.has(word) || (word.length > 2 && NOT.has(word)))
   const isShort = words.length <= MOST_NAME_WORDS && nama.length <= MAX_NAMA
-  return isShort && !isStory && normalizeNama(nama).norm !== ''
+  return isShort && !isStory && splitRemark(nama).remark === '' && normalizeNama(nama).norm !== ''
 }
 
 /** In `Siti, 8 tahun, ayah meninggal` somebody else has died. */
@@ -147,11 +148,18 @@ function isSeveral({ nama, relations }: NamedRelation): boolean {
   return relations > 1 || /[&+]/.test(nama) || splitWords(nama).some((word) => AND.has(word))
 }
 
-/** `sakit 2 tahun` is no age: a word that we don't know stands right before the number. */
+/** `sakit 2 tahun` is no age: a word that does not say what somebody is stands right before the number. */
 function isOtherTime(parts: readonly string[], { others }: NamedRelation): boolean {
   const before = parts.find((part) => part.includes(MARK))?.split(MARK)[0] ?? ''
   const last = splitWords(before).at(-1)
-  return last !== undefined && others.some((other) => splitWords(other).at(-1) === last)
+  const at = others.findIndex((other) => splitWords(other).at(-1) === last)
+  // in `tukang becak 40 th` the last word only says which job
+  return at >= 0 && !isState(others[at] ?? '') && !isJobDetail(others, at)
+}
+
+function isJobDetail(others: readonly string[], at: number): boolean {
+  const detail = others[at] ?? ''
+  return isState(others[at - 1] ?? '') && isName(detail) && splitWords(detail).length === 1
 }
 
 const GROWN: ReadonlySet<number | null> = new Set([

@@ -1,4 +1,5 @@
 import { fold, wordSet } from '../../../platform/lib/text/everyday.ts'
+import { isState } from '../../../platform/lib/text/name-remarks.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 
 /** How families name their members. A space in a phrase is written as `_`. */
@@ -56,7 +57,7 @@ export function splitRelation(typed: readonly string[]): NamedRelation {
     .map((part) => part.split(/\s+/).filter((word) => /[\p{L}&+]/u.test(word)))
     .filter((words) => words.length > 0)
   const [first = [], ...later] = parts
-  const reads = later.map(readLeading)
+  const reads = later.map((words) => (isState(words.join(' ')) ? null : readLeading(words)))
   const found = reads.filter((read) => read !== null)
   const others = later.flatMap((words, at) => {
     const rest = reads[at]?.rest ?? words.filter((word) => !MORE.has(keyOf(word)))
@@ -76,7 +77,8 @@ export function splitRelation(typed: readonly string[]): NamedRelation {
       relations: 1,
       others: others.slice(1),
     }
-  return { ...splitOne(first, leading), others }
+  const one = splitOne(first, leading)
+  return { ...one, others: [...one.others, ...others] }
 }
 
 /** `Cucu, 30 tahun` names a person. */
@@ -84,18 +86,19 @@ function isAlsoName(words: readonly string[]): boolean {
   return words.length === 1 && keyOf(words[0]) === 'cucu'
 }
 
-/** Name and relation without a comma: `Ujang anak`, `anak saya Ujang`. */
-function splitOne(words: readonly string[], leading: Leading | null): Omit<NamedRelation, 'others'> {
+/** Name and relation without a comma: `Ujang anak`, `anak saya Ujang`. A relation in small letters ends the name, whatever follows. */
+function splitOne(words: readonly string[], leading: Leading | null): NamedRelation {
   const isBalinese = keyOf(words[0]) === 'anak' && keyOf(words[1]) === 'agung'
   const isLed = LEADING.has(keyOf(words[0])) || MINE.has(keyOf(words[1]))
   if (leading && isLed && !isBalinese)
-    return { nama: nameOf(leading.rest), hubungan: leading.hubungan, relations: 1 }
+    return { nama: nameOf(leading.rest), hubungan: leading.hubungan, relations: 1, others: [] }
   for (let at = 1; at < words.length; at += 1) {
     const read = NAMES_TOO.has(keyOf(words[at])) ? null : readLeading(words.slice(at))
-    if (read?.rest.length === 0)
-      return { nama: nameOf(words.slice(0, at)), hubungan: read.hubungan, relations: 1 }
+    if (!read || (read.rest.length > 0 && /\p{Lu}/u.test(words[at] ?? ''))) continue
+    const others = read.rest.length > 0 ? [read.rest.join(' ')] : []
+    return { nama: nameOf(words.slice(0, at)), hubungan: read.hubungan, relations: 1, others }
   }
-  return { nama: nameOf(words), hubungan: null, relations: 0 }
+  return { nama: nameOf(words), hubungan: null, relations: 0, others: [] }
 }
 
 interface Leading {

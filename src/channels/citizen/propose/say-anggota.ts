@@ -13,10 +13,11 @@ function sayLine(line: AnggotaLine, bahasa: Bahasa): string {
   const { anggota } = wordsIn(bahasa).usul
   if (line.jenis !== 'anggota')
     return fill(line.jenis === 'wafat' ? anggota.wafat : anggota.catatan, { baris: line.typed })
-  const { nama, birth, hubungan } = line
+  const { nama, birth, hubungan, remark } = line
   const relations: Readonly<Record<string, string>> = anggota.hubungan
   const [name = ''] = Object.entries(HUBUNGAN).find(([, kode]) => kode === hubungan) ?? []
   const lahir =
     birth && (birth.age ? sayBirth(bahasa, birth) : fill(anggota.lahir, { lahir: sayBirth(bahasa, birth) }))
-  return `${nama}: ${lahir ?? anggota.tanpaUmur}, ${relations[name] ?? anggota.tanpaHubungan}`
+  const member = `${nama}: ${lahir ?? anggota.tanpaUmur}, ${relations[name] ?? anggota.tanpaHubungan}`
+  return remark === '' ? member : `${member}. ${fill(anggota.keterangan, { kata: remark })}`
 }

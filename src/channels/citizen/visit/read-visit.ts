@@ -1,6 +1,7 @@
 import type { FoundVillage, VillageSearch } from '../../../core/wilayah/village-search.ts'
 import { type Answers, leaveRest, type Question } from '../../../platform/lib/form/journey.ts'
 import { readNama, readPhone, readTyped } from '../../../platform/lib/form/read-fields.ts'
+import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { FOR_WHOM } from '../propose/questions.ts'
 import { readProtection } from '../../../platform/lib/form/protection-question.ts'
 
@@ -19,7 +20,7 @@ export interface TypedVisit {
   nama_pilihan?: string
 }
 
-export type VisitFaults = Readonly<Record<string, string>>
+export type VisitFaults = FieldFaults
 
 const MAX_ADDRESS = 200
 const MAX_STORY = 2_000
@@ -60,14 +61,14 @@ export function readVisit(
     {},
     ...readings.map((reading) => ('jawaban' in reading ? reading.jawaban : {})),
   )
-  const { nama_lengkap = '', alamat = '', telepon = '', cerita = '' } = said
+  const { nama_lengkap = '', alamat = '', telepon = '', telepon_catatan, cerita = '' } = said
   const answers = leaveRest(questions, {
     untuk: { untuk },
     minta: { minta: 'masuk_dtks' },
     tempat: { kode_desa: sure[0]?.kode ?? '', alamat },
     nama: { nama_lengkap },
     cara: { cerita, tersegel: '', ...readProtection(typed) },
-    kabar: { telepon },
+    kabar: { telepon, ...(telepon_catatan && { telepon_catatan }) },
   })
   return { answers }
 }

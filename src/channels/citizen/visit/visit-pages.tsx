@@ -165,5 +165,6 @@ function sayFault({ context, galat }: VisitProps, isian: string): string {
     luar: luar.desa,
     ...{ desaKosong: cek.cariGalat, desa: kunjungi.desaGalat, kode_desa: kunjungi.desaPilih },
   }
-  return said[galat?.[isian] ?? ''] ?? ''
+  const fault = galat?.[isian] ?? ''
+  return typeof fault === 'string' ? (said[fault] ?? '') : `"${fault.tertulis}": ${said[fault.key]}`
 }

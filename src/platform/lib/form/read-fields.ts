@@ -1,6 +1,7 @@
 import { normalizeNama } from '../text/name.ts'
 import { readDigits } from '../nik.ts'
-import { readTypedPhone } from '../phone-number.ts'
+import { splitRemark } from '../text/name-remarks.ts'
+import { readTypedPhone, splitPhone } from '../phone-number.ts'
 import { checkAge } from '../text/typed-age.ts'
 import {
   type Birth,
@@ -37,11 +38,13 @@ export function readVillage({ kode_desa = '' }: GivenAnswer): Reading {
   return /^\d{10}$/.test(kode_desa) ? { jawaban: { kode_desa } } : { galat: { kode_desa: 'desa' } }
 }
 
-/** A name: at least one letter, at most 100 characters. One word is enough. */
+/** A name: at least one letter, at most 100 characters. One word is enough. An illness, a job or an age is no part of it. */
 export function readNama(typed: GivenAnswer, isian: string): Reading {
   const value = squeeze(typed[isian])
   if (value.length > MAX_NAMA) return { galat: { [isian]: 'namaPanjang' } }
   if (normalizeNama(value).norm === '') return { galat: { [isian]: 'nama' } }
+  const { nama, remark } = splitRemark(value)
+  if (nama !== '' && remark !== '') return { galat: { [isian]: { key: 'namaSaja', tertulis: remark } } }
   return { jawaban: { [isian]: value } }
 }
 
@@ -67,11 +70,19 @@ export function readMonth(typed: GivenAnswer, isian: string): Reading {
   return /^[1-9]?$/.test(value) ? { jawaban: { [isian]: value } } : { galat: { [isian]: 'hamil' } }
 }
 
-/** A telephone number, or nothing: an empty field, or words such as "gak punya". */
+/** A telephone number, or nothing: an empty field, or words such as "gak punya". Whose it is stays beside it. */
 export function readPhone(typed: GivenAnswer, isian: string): Reading {
   const value = readTypedPhone(squeeze(typed[isian]))
   if (value === null) return { galat: { [isian]: 'telepon' } }
-  return { jawaban: { [isian]: value.replace(/[\s().-]/g, '') } }
+  const { remark } = splitPhone(squeeze(typed[isian]))
+  return {
+    jawaban: { [isian]: value.replace(/[\s().-]/g, ''), ...(remark && { [remarkOf(isian)]: remark }) },
+  }
+}
+
+/** Where an answer keeps the words that were typed beside a field's value. */
+export function remarkOf(isian: string): string {
+  return `${isian}_catatan`
 }
 
 const BIRTH_FAULTS: Readonly<Record<BirthFault, string>> = {

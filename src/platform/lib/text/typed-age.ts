@@ -52,6 +52,20 @@ export function ageOf(match: readonly (string | undefined)[]): Age | null {
   return checkAge({ count: Math.round(days / DAYS[finer]), unit: finer })
 }
 
+const ABOUT =
+  /(?<!\p{L})(?:se?ki?ta?r(?:an)?|kira(?:[ -]?kira|2)?|kurang\s+lebih|kurleb|lebih|hampir|mungkin|kayaknya|kinten(?:[ -]kinten|2)?|udakara|about|around|over)(?!\p{L})|[±~+]\/?-?|(?<=\d|puluh|belas|seket|widak)\s?-?an(?!\p{L})/giu
+const FILLER =
+  /(?<!\p{L})(?:umur\p{L}*|usia\p{L}*|yuswa|sudah|sdh|udah|saya|sy|dia|ya|lah|pak|bu|tahun|taun|thn|th)(?!\p{L})|[.!]+$/giu
+const YEARS = new RegExp(`^(?:\\d{1,3}|(?:(?:${NUMBER_WORD})\\s*){1,4})$`, 'iu')
+
+/** A whole answer that is a rough age in years: `50an`, `sekitar 60`, `lima puluhan`. Null for bare digits, which may be a year of birth. */
+export function readRoughAge(text: string): Age | null {
+  const plain = text.replace(ABOUT, ' ').replace(FILLER, ' ').replace(/\s+/g, ' ').trim()
+  const isRough = !/\d/.test(plain) || text.search(ABOUT) >= 0
+  const count = isRough && YEARS.test(plain) ? countOf(plain) : 0
+  return count >= 1 ? checkAge({ count, unit: 'tahun' }) : null
+}
+
 /** The same age, or null when nobody is that old. */
 export function checkAge(age: Age): Age | null {
   return age.count * DAYS[age.unit] <= OLDEST_YEARS * DAYS.tahun ? age : null

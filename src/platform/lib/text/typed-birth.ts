@@ -1,6 +1,6 @@
 import { daysInMonth } from '../date.ts'
 import { findMonth } from '../formats/cell-values.ts'
-import { AGE, type Age, ageOf, bornOn } from './typed-age.ts'
+import { AGE, type Age, ageOf, bornOn, readRoughAge } from './typed-age.ts'
 
 /** A birth date as far as somebody knows it. What is not known is the first day or month. */
 export interface Birth {
@@ -55,9 +55,11 @@ export function boxesOf({ tanggal_lahir, presisi_tanggal }: Birth): Record<keyof
 /** The one date, year or age in a text. Null when there is none, or when other numbers stand beside it. */
 export function readBirth(text: string, today: string): Birth | BirthFault | null {
   const found = findBirth(text.replace(/kira2/gi, ' '), today)
+  const rest = found ? `${found.before} ${found.after}` : ''
+  if (found && !/\d/.test(rest)) return found.birth
+  const rough = readRoughAge(text)
+  if (rough) return birthAt(rough, today)
   if (!found) return null
-  const rest = `${found.before} ${found.after}`
-  if (!/\d/.test(rest)) return found.birth
   const other = findBirth(rest, today)
   const isAlone = other !== null && !/\d/.test(other.before + other.after)
   return isAlone && isSameBirth(found.birth, other.birth) ? found.birth : null
