@@ -90,8 +90,8 @@ test('a blind person: every page by its headings, labels and names alone, read i
     )
     await page.getByRole('button', { name: 'Lanjut' }).click()
     assert.match(await page.title(), /^Kesalahan: /, 'a fault is the first thing that is heard')
-    await page.getByRole('link', { name: 'Pilih salah satu' }).click()
-    await page.getByRole('radio', { name: 'Ya, ada alamat tetap' }).check()
+    await page.getByRole('link', { name: 'Pilih salah satu' }).first().click()
+    await page.getByRole('radio', { name: 'Ada alamat tetap', exact: true }).check()
     await page.getByLabel('Siapa nama Anda?').fill('Rahmat Hidayat')
     for (const [label, value] of [
       ['Tanggal', '3'],
@@ -99,7 +99,6 @@ test('a blind person: every page by its headings, labels and names alone, read i
       ['Tahun', '1970'],
     ] as const)
       await page.getByLabel(label, { exact: true }).fill(value)
-    await page.getByRole('button', { name: 'Lanjut' }).click()
     await finish(page, { nik: '3201010305700001' })
     const { usulan } = await receipt(page)
     assert.equal(usulan.pengusul, 'diri')
@@ -134,7 +133,6 @@ async function begin(page: Page, nama: string, bahasa = ''): Promise<void> {
   await page.check('#alamat_jenis-2')
   await page.fill('#nama_lengkap', nama)
   await page.fill('#lahir-tahun', '1955')
-  await next(page)
 }
 
 test('a deaf person: sign language is one of the choices, no telephone is needed, the case continues in writing', () =>
@@ -165,10 +163,9 @@ test('a person who uses a switch: only the keyboard', () =>
     await hands.press('Cari desa')
     await hands.mark('Karadenan')
     await hands.press('Lanjut')
-    await hands.mark('Ya, ada alamat tetap')
+    await hands.mark('Ada alamat tetap')
     await hands.type('Siapa nama Anda?', 'Yusuf')
     await hands.type('Tahun', '1968')
-    await hands.press('Lanjut')
     await hands.mark('Belum punya NIK')
     for (let at = 0; at < 8 && !page.url().endsWith('/periksa'); at++) await hands.press('Lanjut')
     await hands.press('Kirim usulan')
@@ -200,7 +197,7 @@ test('a person with an old telephone on 2G: no script, 320 pixels, few and small
       await finish(page, {})
       await receipt(page)
     })
-    assert.ok(pages <= 10, `${pages} pages`)
+    assert.ok(pages <= 7, `${pages} pages`)
     assert.ok(requests <= 50, `${requests} requests`)
     assert.ok(bytes <= 130_000, `${bytes} bytes for all pages together`)
   }))
@@ -208,7 +205,12 @@ test('a person with an old telephone on 2G: no script, 320 pixels, few and small
 test('a person without NIK, KTP or fixed address: a provisional number and help to get documents', () =>
   withPage({}, async (page) => {
     await begin(page, 'Wa Ode')
-    await finish(page, { tick: ['Dua orang yang bisa menjadi saksi'] })
+    await page.check('#punya_nik-2')
+    while (!page.url().endsWith('/periksa')) await next(page)
+    await page.getByRole('link', { name: 'Surat atau saksi' }).click()
+    await page.getByRole('checkbox', { name: 'Dua orang yang bisa menjadi saksi' }).check()
+    await next(page)
+    await next(page)
     const { usulan } = await receipt(page)
     assert.match(usulan.nomor_sementara, /^T-/)
     const { rows } = await testDb.owner.query(
@@ -234,6 +236,8 @@ for (const [bahasa, nama] of [
 test('a person who is proposed by a neighbour: the neighbour only learns that the proposal came in', () =>
   withPage({}, async (page) => {
     await begin(page, 'Mbah Surip')
+    await page.check('#punya_nik-2')
+    await next(page)
     await page.goto(`${base}/usul/untuk`)
     await page.check('#untuk-3')
     await next(page)

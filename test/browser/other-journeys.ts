@@ -119,14 +119,12 @@ export const JOURNEYS = {
   },
   async sanggah({ hands, person }) {
     const kata = await begin(hands, person, ({ depan }) => depan.sanggah.judul)
-    const { alasan, nama, pelapor } = kata.sanggah.pertanyaan
+    const { alasan, tempat, nama, pelapor } = kata.sanggah.pertanyaan
+    await hands.mark(alasan.pilihan.pindah.teks)
+    await hands.type(tempat.judul, 'Pondok Rajeg')
     await hands.press(kata.usul.mulai)
     if (person.isHasty) await hands.press(kata.umum.lanjut)
-    await hands.mark(alasan.pilihan.pindah.teks)
-    await hands.press(kata.umum.lanjut)
-    await choosePlace(hands, kata)
     await hands.type(nama.judul, LISTED)
-    await hands.press(kata.umum.lanjut)
     await hands.type(pelapor.isian.nama_pelapor.label, person.nama)
     await hands.press(kata.umum.lanjut)
     await hands.press(kata.sanggah.kirim)

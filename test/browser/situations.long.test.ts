@@ -164,7 +164,7 @@ for (const [mode, luar, n] of [
   test(`${mode}: a mother and her child move to another village, and the grandfather stays`, async () => {
     await runWithout(regency, luar)
     const [ibu, anak, kakek] = await createFamily(named('Sari'))
-    await begin('Pindah rumah', named('Ibu Sari'))
+    await begin('Perbaiki data saya', named('Ibu Sari'), { keliru: 'pindah' })
     await answer({ desa_lain: 'sukamaju', alamat_baru: 'Gang Mawar 5' })
     await citizen.sees('Yang mana?')
     await answer({ desa_lain: 'sukamaju jongol' })
@@ -211,7 +211,7 @@ for (const [mode, luar, n] of [
     const [ibu] = await createFamily(named('Tini'))
     const village = n === 1 ? '3301012001' : '3471011001'
     const tarno = n === 1 ? await appointElsewhere(regency, 'tarno', '3301') : null
-    await begin('Pindah rumah', named('Ibu Tini'))
+    await begin('Perbaiki data saya', named('Ibu Tini'), { keliru: 'pindah' })
     await answer({ desa_lain: village, alamat_baru: 'Jalan Melati 2' })
     await answer({ ikut: 'sekeluarga' })
     const ticket = await finish()
@@ -288,7 +288,7 @@ for (const [mode, luar, n] of [
 
   test(`${mode}: from the front page, a stranger reads nothing about the family whose decile they contest`, async () => {
     await rank(await createCitizen(regency, named('Pak Haji')), 9, '2026-07-01')
-    await begin('Desil tidak sesuai', named('Pak Haji'))
+    await begin('Perbaiki data saya', named('Pak Haji'), { keliru: 'desil' })
     await answer({ keadaan: 'tanpa_jamban' })
     await answer({ kisah: '' })
     const ticket = await finish()
@@ -336,7 +336,7 @@ for (const [mode, luar, n] of [
         ...change,
       })
     await correct(other, { nik, tanggal_lahir: '1980-01-02' })
-    await begin('NIK dipakai orang lain', named('Bu Asli'), { punya_nik: 'ada' })
+    await begin('Perbaiki data saya', named('Bu Asli'), { keliru: 'nik_dipakai', punya_nik: 'ada' })
     await answer({ nik })
     await answer({ kisah: 'Kata bank, NIK saya atas nama orang lain.' })
     const ticket = await finish()
@@ -369,7 +369,9 @@ for (const [mode, luar, n] of [
 test('at 320 px the header shows WhatsApp and SMS, and the rights page sends a bribe to the complaint', async () => {
   await citizen.page.goto(`${home}/bantuan/hak`)
   const shown = await citizen.page.locator('header .kontak li:visible').allInnerTexts()
-  assert.match(shown.join('\n'), /Telepon.*\nWhatsApp.*\nSMS/)
+  assert.match(shown.join(' '), /Telepon.*WhatsApp.*SMS/s)
+  const header = await citizen.page.locator('header').boundingBox()
+  assert.ok(header && header.height <= 170, `the header is ${header?.height} px high`)
   await assertFit(citizen.page, 'rights')
   await citizen.sees('Ada yang meminta uang? Sampaikan pengaduan.')
   await citizen.go('Sampaikan pengaduan')

@@ -86,16 +86,24 @@ export async function fillQuestions(
 
 /** Answers from the page at which the reader stands, up to the list of answers. */
 export async function answerQuestions(reader: Reader, isi: FormAnswers): Promise<void> {
-  for (let at = 0; at < 30; at++) {
-    const nama = reader.path.split('/').at(-1) ?? ''
-    if (nama === 'periksa') return
+  const answer = async (path: string) => {
+    const nama = path.split('/').at(-1) ?? ''
     const fields = isi[nama]
     if (!fields) throw new Error(`no answer to ${nama}`)
-    const answer = await reader.post(reader.path, fields)
-    if (answer.statusCode !== 200) throw new Error(`${nama}: ${answer.statusCode} ${answer.body}`)
+    const { statusCode, body } = await reader.post(path, fields)
+    if (statusCode !== 200) throw new Error(`${nama}: ${statusCode} ${body}`)
+    return body
   }
-  throw new Error('the form has no end')
+  let page = ''
+  for (let at = 0; !reader.path.endsWith('/periksa'); at++) {
+    if (at === 30) throw new Error('the form has no end')
+    page = await answer(reader.path)
+  }
+  for (const [, path = '', nama = ''] of page.matchAll(OPTIONAL)) if (nama in isi) await answer(path)
 }
+
+/** The links of the list of answers to the questions that are not asked on the way. */
+const OPTIONAL = /href="([^"]*\/usul\/(bukti|kesulitan))"/g
 
 /** Opens the page of a case with ticket and PIN, and gives access to its forms. */
 export async function openCase(

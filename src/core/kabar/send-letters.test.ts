@@ -126,7 +126,7 @@ test('the form promises news by telephone only where an operator is configured',
     await app.close()
     return body
   }
-  assert.match(await readQuestion(OPERATOR), /Ke nomor HP mana kami boleh mengirim kabar/)
+  assert.match(await readQuestion(OPERATOR), /Nomor HP untuk kabar/)
   const without = await readQuestion({ SETARA_SMPP_NOMOR: '1500' })
   assert.match(without, /Kabar datang lewat surat, bukan SMS/)
   assert.doesNotMatch(without, /mengirim kabar|sms:1500/)

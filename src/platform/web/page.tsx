@@ -140,7 +140,7 @@ function Header({ context }: { context: PageContext }) {
   const logo_id = kantor?.logo_id ?? null
   const runBy = kantor?.nama ?? home?.nama
   const languages = BAHASA.map((bahasa) => ({
-    text: wordsIn(bahasa).bahasa,
+    text: <LanguageName name={wordsIn(bahasa).bahasa} />,
     lang: bahasa,
     href: bahasa === context.bahasa ? undefined : choiceAddress(bahasa, context.path),
   }))
@@ -183,6 +183,17 @@ function Header({ context }: { context: PageContext }) {
   )
 }
 
+/** A telephone shows only the last word, so that all languages fit on one line. */
+function LanguageName({ name }: { name: string }) {
+  const at = name.lastIndexOf(' ') + 1
+  return (
+    <span>
+      {at > 0 && <span class="lebar">{name.slice(0, at)}</span>}
+      {name.slice(at)}
+    </span>
+  )
+}
+
 /** Whom to call, on every page. */
 function Contact({ context }: { context: PageContext }) {
   const { umum, bantuan } = wordsIn(context.bahasa)
@@ -198,9 +209,9 @@ function Contact({ context }: { context: PageContext }) {
       <ul class="govuk-width-container">
         {numbers.map(({ kind, nomor, link }) => (
           <li>
-            {kind}{' '}
             <a class="govuk-link" href={link(nomor)}>
-              {nomor}
+              {kind}
+              <span class="lebar"> {nomor}</span>
             </a>
           </li>
         ))}

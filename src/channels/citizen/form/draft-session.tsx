@@ -47,6 +47,10 @@ import { ReceiptPage } from './receipt-pages.tsx'
 import { openChoice, type PlaceQuery, sealChoice } from './place-choice.ts'
 import { isSecretForm } from './secret-form.ts'
 
+/** The draft keeps here the village's name that was typed on the start page. It is no question, so it is never sent. */
+const TYPED_VILLAGE = 'desa_dicari'
+const MAX_VILLAGE = 200
+
 /** What each URL of a form does, in all languages. */
 export class FormPages {
   readonly #deps: FormDeps
@@ -73,6 +77,15 @@ export class FormPages {
     const isReport = Object.hasOwn(context.kata.pertanyaan['keliru']?.pilihan ?? {}, keliru)
     const settled: GivenAnswer = isReport ? { minta: 'perubahan', keliru } : {}
     const asked = this.#firstPage().filter(({ nama }) => !(nama in settled))
+    // who has moved is asked for the former village, on a page that says so
+    const hasVillage = asked.length > 0 && keliru !== 'pindah'
+    const readVillage: ReadOut = (bahasa) =>
+      hasVillage
+        ? [
+            wordsOfQuestion(this.#deps.wordsIn(bahasa, {}, true), 'tempat').judul,
+            wordsIn(bahasa).usul.desaPetunjuk,
+          ]
+        : []
     return sendPage(
       reply,
       200,
@@ -82,7 +95,8 @@ export class FormPages {
         asked={asked}
         typed={typed}
         settled={settled}
-        read={this.#readOut(request, asked)}
+        hasVillage={hasVillage}
+        read={(bahasa) => [...this.#readOut(request, asked)(bahasa), ...readVillage(bahasa)]}
       />,
     )
   }
@@ -95,10 +109,15 @@ export class FormPages {
     setFormCookie(request, reply, form.spec.kind, kode)
     const asked = this.#firstPage()
     const read = readPage(asked, typed, dateOf(now()))
+    const cari = (typed['cari'] ?? '').trim().slice(0, MAX_VILLAGE).toWellFormed()
+    const given = {
+      ...('jawaban' in read && this.#withChosen(read.jawaban, typed)),
+      ...(cari !== '' && { [TYPED_VILLAGE]: { cari } }),
+    }
+    const answers = Object.keys(given).length > 0 ? await form.answer(kode, given) : {}
     const draft = 'galat' in read && Object.keys(typed).length > 0 ? await form.find(kode) : null
     if (draft && 'galat' in read && asked[0])
       return this.#sendTanya(request, reply, { pertanyaan: asked[0], draft, typed, galat: read.galat })
-    const answers = 'jawaban' in read ? await form.answer(kode, this.#withChosen(read.jawaban, typed)) : {}
     const { berikut } = walkQuestions(form.spec.questions, answers ?? {})
     return this.#go(request, reply, `/${berikut?.nama ?? 'periksa'}`)
   }
@@ -160,6 +179,7 @@ export class FormPages {
       this.#back(draft, nama),
       query.pilih === undefined ? query : openChoice(this.#deps.form.keystore, draft, query.pilih),
       typed,
+      draft.answers[TYPED_VILLAGE]?.['cari'],
     )
     if ('page' in asked) return sendPage(reply, asked.status, asked.page)
     return this.#sendTanya(request, reply, { pertanyaan, draft, typed: asked.typed })
@@ -317,6 +337,7 @@ export class FormPages {
 
   #back(draft: Draft, nama: string): string {
     const { form, dasar } = this.#deps
+    if (this.#pertanyaan(nama).isOptional) return `${dasar}/periksa`
     const before = previousOf(walkQuestions(form.spec.questions, draft.answers), nama)
     return before ? `${dasar}/${before.nama}` : dasar
   }

@@ -21,16 +21,23 @@ export class PlaceQuestion {
     this.#say = say
   }
 
-  /** Returns the page that asks for the village, or the first fields of the question when one is chosen. */
+  /** Returns the page that asks for the village, or the first fields of the question when one is chosen. `cari`: what was typed on the start page. */
   ask(
     isian: FormContext,
     kembali: string,
     query: { wilayah?: string; di?: string; ganti?: string },
     typed: GivenAnswer,
+    cari = '',
   ): PickedPlace | { typed: GivenAnswer } {
     const { wilayah, di, ganti } = query
-    const isChosen = typed['kode_desa'] !== undefined && wilayah === undefined && di === undefined && !ganti
-    if (isChosen) return { typed }
+    const isFirst = wilayah === undefined && di === undefined && !ganti
+    if (isFirst && typed['kode_desa'] !== undefined) return { typed }
+    if (isFirst && cari !== '' && !isian.kata.isFormerPlace) {
+      const { hasil, desa } = this.#pilih.searchTyped(isian.context, cari)
+      const [only, other] = desa
+      if (hasil !== 'desa' || !only || other) return this.search(isian, kembali, { cari })
+      return this.ask(isian, kembali, { wilayah: only.kode }, typed)
+    }
     const asked = this.#pilih.ask(isian.context, placeAskerOf(isian, kembali), {
       ...(wilayah !== undefined && { wilayah }),
       ...(di !== undefined && { di }),

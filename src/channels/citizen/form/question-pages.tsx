@@ -5,6 +5,7 @@ import { ErrorSummary } from '../../../platform/web/components/error-summary/err
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type ReadOut, Voice } from '../help/voice.tsx'
 import { ServedNote } from '../place/outside-pages.tsx'
@@ -38,36 +39,45 @@ interface StartProps extends FormContext {
   typed: GivenAnswer
   /** Answers of that link that are sent along, and not asked again. */
   settled: GivenAnswer
+  /** The village can be typed here, which saves the pages that ask for it. */
+  hasVillage: boolean
   read: ReadOut
 }
 
-/** Start page: what the form is for, what the reader needs, and that they may stop at any time. */
-export function StartPage({ context, kata, dasar, hasIsian, asked, typed, settled, read }: StartProps) {
-  const { usul, umum } = wordsIn(context.bahasa)
+/** Start page: what the reader must know, and the first questions. */
+export function StartPage(props: StartProps) {
+  const { context, kata, dasar, hasIsian, asked, typed, settled, read } = props
+  const { usul } = wordsIn(context.bahasa)
   const to = (path: string) => addressOf(context.bahasa, dasar + path)
   const wish = asked.map(({ nama }) => wordsOfQuestion(kata, nama).pilihan?.[typed[nama] ?? '']).at(-1)
   const wrong = kata.pertanyaan['keliru']?.pilihan?.[settled['keliru'] ?? '']
   const judul = wrong?.teks ?? wish?.teks ?? kata.judul
+  const pembuka = wrong?.petunjuk ?? wish?.petunjuk ?? (asked.length === 0 && kata.pembuka)
   const asking = wrong ? withPlainForWhom(kata) : kata
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/')}>
       <h1 class="govuk-heading-l">{judul}</h1>
-      <p class="govuk-body-l">{wrong?.petunjuk ?? wish?.petunjuk ?? kata.pembuka}</p>
+      {pembuka && <p class="govuk-body-l">{pembuka}</p>}
       <ServedNote context={context} />
-      <h2 class="govuk-heading-m">{usul.perlu}</h2>
       <ul class="govuk-list govuk-list--bullet">
         {kata.perluDaftar.map((satu) => (
           <li>{satu}</li>
         ))}
       </ul>
-      <p class="govuk-body">
-        <strong>{umum.gratis}</strong>
-      </p>
       <Voice context={context} read={read} />
       <form method="post" action={to('/mulai')}>
         {asked.map((pertanyaan) => (
           <Fields context={context} kata={asking} pertanyaan={pertanyaan} typed={typed} galat={{}} />
         ))}
+        {props.hasVillage && (
+          <Input
+            name="cari"
+            label={{ children: wordsOfQuestion(kata, 'tempat').judul, classes: 'govuk-label--m' }}
+            hint={{ text: usul.desaPetunjuk }}
+            autocomplete="off"
+            spellcheck={false}
+          />
+        )}
         {Object.entries(settled).map(([name, value]) => (
           <input type="hidden" name={name} value={value} />
         ))}
@@ -129,7 +139,7 @@ export function QuestionPage(props: QuestionProps) {
       kembali={addressOf(context.bahasa, props.kembali)}
     >
       {list.length > 0 && <ErrorSummary title={umum.galatJudul} list={list} />}
-      <p class="govuk-body">{fill(usul.langkahKe, step)}</p>
+      {!pertanyaan.isOptional && <p class="govuk-body">{fill(usul.langkahKe, step)}</p>}
       <Voice context={context} read={props.read} />
       {!isHeading && <h1 class="govuk-heading-l">{tanya.judul}</h1>}
       {!isHeading && tanya.petunjuk && <p class="govuk-body">{tanya.petunjuk}</p>}
@@ -215,20 +225,22 @@ export function ReviewPage(props: ReviewProps) {
       kembali={addressOf(context.bahasa, `${dasar}/${last}`)}
     >
       <h1 class="govuk-heading-l">{usul.periksaJudul}</h1>
-      <p class="govuk-body">{usul.periksaKata}</p>
       <SummaryList
-        rows={rows.map(({ nama, value, isProtection }) => ({
-          key: labelOf(nama, isProtection),
-          value: value.includes('\n') ? <span class="isi-asli">{value}</span> : value || usul.tidakDiisi,
-          actions: [
-            {
-              href: addressOf(context.bahasa, `${dasar}/${nama}`),
-              text: umum.ubah,
-              hiddenText: labelOf(nama, isProtection).toLowerCase(),
-            },
-          ],
-        }))}
+        rows={rows
+          .filter(({ value }) => value !== '')
+          .map(({ nama, value, isProtection }) => ({
+            key: labelOf(nama, isProtection),
+            value: value.includes('\n') ? <span class="isi-asli">{value}</span> : value,
+            actions: [
+              {
+                href: addressOf(context.bahasa, `${dasar}/${nama}`),
+                text: umum.ubah,
+                hiddenText: labelOf(nama, isProtection).toLowerCase(),
+              },
+            ],
+          }))}
       />
+      <Unanswered {...props} />
       {props.isSecret && (
         <p class="govuk-body">
           {lindung.sesudahPeriksa} {fill(lindung.tutupSendiri, { menit: SECRET_MINUTES })}
@@ -250,6 +262,21 @@ export function ReviewPage(props: ReviewProps) {
       </form>
       <SaveLink {...props} />
     </Page>
+  )
+}
+
+/** Links to what was left empty, and to the questions that are not asked on the way. */
+function Unanswered({ context, kata, dasar, rows }: ReviewProps) {
+  const empty = rows.filter(({ value, isProtection }) => value === '' && !isProtection)
+  if (empty.length === 0) return null
+  return (
+    <>
+      <h2 class="govuk-heading-m">{wordsIn(context.bahasa).usul.tambah}</h2>
+      <LinkList
+        context={context}
+        links={empty.map(({ nama }) => [`${dasar}/${nama}`, wordsOfQuestion(kata, nama).singkat] as const)}
+      />
+    </>
   )
 }
 

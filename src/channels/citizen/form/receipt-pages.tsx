@@ -6,7 +6,7 @@ import { Page } from '../../../platform/web/page.tsx'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
 import { LogReceiptSection, type ShownReceipt } from '../../../oversight/log/receipt-section.tsx'
 import { KantorDesaSection } from '../help/kantor-pages.tsx'
-import { SmsWay } from '../front/front-pages.tsx'
+import { MessageWay } from '../front/front-pages.tsx'
 import { type FormContext, LargeCode } from './question-pages.tsx'
 import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 
@@ -57,13 +57,12 @@ export function ReceiptPage(props: ReceiptProps) {
       <TicketAndPin context={context} tiket={tiket} pin={pin} />
       {!isSecret && (
         <>
-          <p class="govuk-body">{usul.terimaCetak}</p>
           <p class="govuk-body tak-cetak">
             <a class="govuk-link tautan-besar" href={sms}>
               {usul.terimaSms}
             </a>
           </p>
-          <SmsWay context={context} />
+          <MessageWay context={context} way="whatsapp" />
         </>
       )}
       <h2 class="govuk-heading-m">{usul.terimaLangkahJudul}</h2>

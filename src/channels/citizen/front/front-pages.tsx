@@ -12,7 +12,6 @@ const CHOICES = [
   ['kunjungi', 'M6 19L20 7l14 12M10 16v18h20V16M20 20v9M15.5 24.5h9'],
   ['usul', 'M14 7a6 6 0 100 12 6 6 0 000-12M4 33c0-8 4-12 10-12s10 4 10 12M31 12v12M25 18h12'],
 ] as const
-const MATTERS = ['pindah', 'desil', 'pembayaran', 'nik_dipakai', 'ditandai'] as const
 const WRONG = 'M6 7h28v20H18l-8 7v-7H6zM20 12v7M20 22.5v.2'
 
 /** The front page: what the service is, that it is free, and the things that people can do here. */
@@ -20,15 +19,9 @@ export function FrontPage({ context, more }: { context: PageContext; more: VNode
   const { depan, umum, usul } = wordsIn(context.bahasa)
   const to = (path: string) => addressOf(context.bahasa, path)
   const wrong = [
-    ['/sanggah', depan.sanggah.judul],
+    ['/usul?untuk=diri&minta=perubahan&keliru=pembayaran', usul.pertanyaan.keliru.pilihan.pembayaran.teks],
     ['/usul?untuk=diri&minta=perubahan', depan.keliru.data],
-    ...MATTERS.map(
-      (kolom) =>
-        [
-          `/usul?untuk=diri&minta=perubahan&keliru=${kolom}`,
-          usul.pertanyaan.keliru.pilihan[kolom].teks,
-        ] as const,
-    ),
+    ['/sanggah', depan.sanggah.judul],
     ['/aduan', depan.keliru.pungutan],
   ] as const
   return (
@@ -101,37 +94,30 @@ function OtherWays({ context }: { context: PageContext }) {
     <>
       <h2 class="govuk-heading-m">{depan.ponsel}</h2>
       <p class="govuk-body">{depan.ponselKata}</p>
-      <SmsWay context={context} />
+      <MessageWay context={context} way="sms" />
+      <MessageWay context={context} way="whatsapp" />
       <LinkList context={context} links={links} />
     </>
   )
 }
 
 /** Which word to send to which number. */
-export function SmsWay({ context }: { context: PageContext }) {
+export function MessageWay({ context, way }: { context: PageContext; way: 'sms' | 'whatsapp' }) {
   const { depan, whatsapp } = wordsIn(context.bahasa)
-  const { nomorSms = '', nomorWhatsapp = '' } = context.service ?? {}
-  const ways = [
-    { text: depan.sms, nomor: nomorSms, link: DIAL.sms },
-    { text: whatsapp.depan, nomor: nomorWhatsapp, link: DIAL.whatsapp },
-  ].filter(({ nomor }) => nomor !== '')
+  const nomor = way === 'sms' ? context.service?.nomorSms : context.service?.nomorWhatsapp
+  if (!nomor) return null
+  const link = (
+    <a class="govuk-link" href={DIAL[way](nomor)}>
+      {nomor}
+    </a>
+  )
   return (
-    <>
-      {ways.map(({ text, nomor, link }) => (
-        <p class="govuk-body">
-          <Sentence
-            bahasa={context.bahasa}
-            text={text}
-            values={{
-              nomor: (
-                <a class="govuk-link" href={link(nomor)}>
-                  {nomor}
-                </a>
-              ),
-            }}
-          />
-        </p>
-      ))}
-    </>
+    <p class="govuk-body">
+      <Sentence
+        bahasa={context.bahasa}
+        text={way === 'sms' ? depan.sms : whatsapp.depan}
+        values={{ nomor: link }}
+      />
+    </p>
   )
 }

@@ -51,6 +51,7 @@ test('a question is read aloud as one recording, in English too; Javanese and Su
   const app = createSampleApp({ setara: NOWHERE })
   const src = (body: string) => /<audio[^>]* src="(\/suara\/kalimat[^"]+)"/.exec(body)?.[1] ?? ''
   const page = await app.inject('/kunjungi')
+  assert.match(page.body, />Dengarkan<\/figcaption><audio/)
   const whole = await app.inject(src(page.body))
   assert.equal(whole.headers['content-type'], 'audio/ogg')
   for (const [range, status, sent] of [
@@ -68,7 +69,7 @@ test('a question is read aloud as one recording, in English too; Javanese and Su
     parts.flatMap(({ rawPayload }) => readOpusPackets(rawPayload)),
   )
   const { body: english } = await app.inject('/en/kunjungi')
-  assert.match(english, /in English[^<]*<\/figcaption><audio/)
+  assert.match(english, />Listen<\/figcaption><audio/)
   assert.equal(src(english).replaceAll('&amp;', '&'), speechOf('en', readOutVisit('en')))
   for (const [path, says] of [
     ['/jv/kunjungi', 'ing basa Indonesia'],

@@ -8,6 +8,7 @@ import { readOut } from '../form/read-out.ts'
 import { sayLeave } from '../leave/leave-routes.ts'
 import { LEAVE_FORM } from '../leave/questions.ts'
 import { SANGGAHAN_FORM } from '../object/questions.ts'
+import { saySanggahan } from '../object/say-sanggahan.ts'
 import { readOutPlace } from '../place/read-out-place.ts'
 import { USUL } from '../propose/questions.ts'
 import { sayWishes } from '../propose/say-usul.ts'
@@ -18,10 +19,10 @@ const LEVELS = [1, 2, 3, 4] as const
 
 /** Every sentence that a question to citizens can have, each once. */
 export function listSentences(bahasa: AudioLanguage): string[] {
-  const { sanggah, aduan, usul, cek, kasus } = wordsIn(bahasa)
+  const { aduan, usul, cek, kasus } = wordsIn(bahasa)
   const forms: readonly [readonly Question[], Pick<FormWords, 'pertanyaan'>][] = [
     [USUL, sayWishes(bahasa)],
-    [SANGGAHAN_FORM, sanggah],
+    [SANGGAHAN_FORM, saySanggahan(bahasa)],
     [PENGADUAN_FORM, aduan],
     [LEAVE_FORM, sayLeave(bahasa)],
   ]
@@ -40,6 +41,7 @@ export function listSentences(bahasa: AudioLanguage): string[] {
     ...new Set([
       ...asked,
       ...titles,
+      usul.desaPetunjuk,
       usul.koreksi.benar,
       usul.laporan.judul,
       usul.laporan.petunjuk,

@@ -7,17 +7,17 @@ import { speechOf } from './sentences.ts'
 export type ReadOut = (bahasa: AudioLanguage) => readonly string[]
 
 /**
- * Reads a page's questions aloud; nothing is loaded before it is played. A page that is not Indonesian says first in which
+ * Reads a page's questions aloud; nothing is loaded before it is played. The label says when the voice speaks another
  * language. Where the browser has a voice of its own, a script puts that in its place.
  */
 export function Voice({ context, read }: { context: PageContext; read: ReadOut }) {
-  const { dengar, dengarKata } = wordsIn(context.bahasa).bantuan
+  const { dengar, dengarSingkat } = wordsIn(context.bahasa).bantuan
   const spoken = spokenOn(context.bahasa)
   const suara = speechOf(spoken, read(spoken))
   if (suara === null) return null
   return (
     <figure class="suara">
-      {context.bahasa !== 'id' && <figcaption class="govuk-body">{dengarKata}</figcaption>}
+      <figcaption class="govuk-body">{dengarSingkat}</figcaption>
       <audio controls preload="none" src={suara} aria-label={dengar} />
     </figure>
   )

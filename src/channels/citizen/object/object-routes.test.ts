@@ -17,9 +17,10 @@ import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { askAnswer, recordTold } from '../../../oversight/sanggahan/answer-sanggahan.ts'
 import { screenSanggahan } from '../../../oversight/sanggahan/screen-sanggahan.ts'
 import { concludeSanggahan, verifySanggahan } from '../../../oversight/sanggahan/verify-sanggahan.ts'
-import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
+import { BAHASA } from '../../../platform/lib/words/words.ts'
 import { wordsOfQuestion } from '../form/question-words.ts'
 import { SANGGAHAN_FORM } from './questions.ts'
+import { saySanggahan } from './say-sanggahan.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -74,7 +75,8 @@ test('the person objected to sees the reason, not who objected, and answers; a d
     (
       await object({
         ...ISI,
-        alasan: { alasan: 'pensiunan' },
+        alasan: { alasan: 'mampu' },
+        tepatnya: { tepatnya: 'pensiunan' },
         pelapor: { nama_pelapor: 'Sugeng', telepon: '' },
       })
     ).body,
@@ -155,7 +157,7 @@ test('the whole form in Sundanese; every question has texts in every language', 
   assert.match(receiptOf(done.body).pin, /^\d{6}$/)
   for (const bahasa of BAHASA)
     for (const { nama, kendali } of SANGGAHAN_FORM) {
-      const tanya = wordsOfQuestion(wordsIn(bahasa).sanggah, nama)
+      const tanya = wordsOfQuestion(saySanggahan(bahasa), nama)
       for (const field of kendali) {
         assert.ok(tanya.isian?.[field.isian]?.label, `${bahasa} ${nama} ${field.isian}`)
         if ('pilihan' in field)

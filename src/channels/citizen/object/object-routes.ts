@@ -1,14 +1,14 @@
 import type { FastifyInstance } from 'fastify'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
-import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { Form } from '../form/form.ts'
 import { addFormRoutes } from '../form/form-routes.ts'
 import { PlaceChooser } from '../place/choose-place.tsx'
 import type { FormRoutesDeps } from '../propose/propose-routes.ts'
 import { sanggahanOf, SANGGAHAN_FORM } from './questions.ts'
+import { saySanggahan } from './say-sanggahan.ts'
 
-/** /sanggah in each language: an objection, on three pages. The ticket opens at /kasus. */
+/** /sanggah in each language: an objection, on two pages. The ticket opens at /kasus. */
 export function addSanggahanRoutes(app: FastifyInstance, deps: FormRoutesDeps): void {
   const { setara, wilayah, now, sharedCounts, batas } = deps
   const form = new Form(setara, {
@@ -25,7 +25,7 @@ export function addSanggahanRoutes(app: FastifyInstance, deps: FormRoutesDeps): 
   addFormRoutes(app, {
     form,
     dasar: '/sanggah',
-    wordsIn: (bahasa) => wordsIn(bahasa).sanggah,
+    wordsIn: saySanggahan,
     tempat: new PlaceChooser(wilayah),
     sayWilayah: ({ kode }) => wilayah.path(kode).toReversed().join(', '),
     now,

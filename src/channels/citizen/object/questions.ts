@@ -1,5 +1,5 @@
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { KODE_SANGGAHAN } from '../../../oversight/sanggahan/alasan.ts'
+import { KODE_SANGGAHAN, type KodeAlasanSanggahan } from '../../../oversight/sanggahan/alasan.ts'
 import type { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
 import {
   lahirOf,
@@ -16,16 +16,28 @@ import { ASK_NAMA } from '../../../platform/lib/form/person-questions.ts'
 const MAX_STORY = 2_000
 const always = () => true
 
-/**
- * The objection, on three pages: why, against whom, what was seen and who objects. The objector's name stays
- * encrypted.
- */
+/** Reasons that are offered as one, and told apart by a second question. */
+const GROUPS: Readonly<Record<string, readonly KodeAlasanSanggahan[]>> = {
+  mampu: ['asn_tni_polri', 'pensiunan', 'upah_di_atas_ump', 'punya_usaha_besar', 'aset', 'pendamping_sosial'],
+  data_keliru: ['tidak_ditemukan', 'ganda', 'salah_identitas'],
+}
+const FIRST_CHOICES = [
+  'meninggal',
+  'pindah',
+  ...Object.keys(GROUPS),
+  'belum_masuk',
+  'keliru_dikeluarkan',
+  'lainnya',
+]
+
+/** The objection, on two pages: why; then against whom, what was seen and who objects. The objector's name stays encrypted. */
 export const SANGGAHAN_FORM: readonly Question[] = [
   {
     nama: 'alasan',
-    kendali: [{ kendali: 'pilih', isian: 'alasan', pilihan: KODE_SANGGAHAN }],
+    isAtStart: true,
+    kendali: [{ kendali: 'pilih', isian: 'alasan', pilihan: FIRST_CHOICES }],
     isAsked: always,
-    read: (typed) => readPicked(typed, 'alasan', KODE_SANGGAHAN),
+    read: (typed) => readPicked(typed, 'alasan', [...FIRST_CHOICES, ...KODE_SANGGAHAN]),
   },
   {
     nama: 'tempat',
@@ -41,8 +53,10 @@ export const SANGGAHAN_FORM: readonly Question[] = [
     isAsked: always,
     read: readLahirIfKnown,
   },
+  ...Object.entries(GROUPS).map(([group, pilihan]) => askWhich(group, pilihan)),
   {
     nama: 'cerita',
+    isBeside: true,
     kendali: [{ kendali: 'panjang', isian: 'cerita' }],
     isAsked: always,
     read: (typed) => readTyped(typed, 'cerita', MAX_STORY),
@@ -58,6 +72,17 @@ export const SANGGAHAN_FORM: readonly Question[] = [
     read: readReporter,
   },
 ]
+
+function askWhich(group: string, pilihan: readonly string[]): Question {
+  return {
+    nama: 'tepatnya',
+    isBeside: true,
+    kendali: [{ kendali: 'pilih', isian: 'tepatnya', pilihan }],
+    isAsked: (jawaban) => jawaban['alasan']?.['alasan'] === group,
+    isOutdated: ({ tepatnya = '' }) => !pilihan.includes(tepatnya),
+    read: (typed) => readPicked(typed, 'tepatnya', pilihan),
+  }
+}
 
 function readPlace(typed: GivenAnswer): Reading {
   const desa = readVillage(typed)
@@ -87,7 +112,7 @@ type NewSanggahan = Parameters<typeof submitSanggahan.take>[1][number]
 /** Turns the applicable answers of a complete form into an objection. `today` is YYYY-MM-DD in WIB. */
 export function sanggahanOf(perkara_id: string, jawaban: Answers, today: string): NewSanggahan {
   const said = (pertanyaan: string, isian = pertanyaan) => jawaban[pertanyaan]?.[isian] ?? ''
-  const alasan_sanggahan = KODE_SANGGAHAN.find((kode) => kode === said('alasan'))
+  const alasan_sanggahan = KODE_SANGGAHAN.find((kode) => kode === (said('tepatnya') || said('alasan')))
   if (!alasan_sanggahan) throw new RangeError('an answer of the form is missing')
   const lahir = jawaban['lahir'] ?? {}
   return {

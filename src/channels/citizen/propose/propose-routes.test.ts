@@ -344,9 +344,9 @@ test('a question opens only after those before it; answers to questions that no 
   for (const nama of ['untuk', 'minta', 'tempat', 'nama', 'lahir', 'kelamin', 'punya_nik', 'nik'])
     await reader.post(`/usul/${nama}`, KARTINI[nama])
   await reader.post('/usul/punya_nik', { punya_nik: 'lupa' })
-  assert.equal(reader.path, '/usul/bukti')
+  assert.equal(reader.path, '/usul/ibu')
   await reader.get('/usul/nik')
-  assert.equal(reader.path, '/usul/bukti', 'the page of the NIK is no longer on the way')
+  assert.equal(reader.path, '/usul/ibu', 'the page of the NIK is no longer on the way')
 })
 
 test('a form continues on another telephone with its code, and is closed on this one', async () => {

@@ -15,7 +15,13 @@ import {
   readTyped,
   readVillage,
 } from '../../../platform/lib/form/read-fields.ts'
-import type { Reading, Answers, GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
+import {
+  besideIf,
+  type Reading,
+  type Answers,
+  type GivenAnswer,
+  type Question,
+} from '../../../platform/lib/form/journey.ts'
 import { ASK_LAHIR, ASK_NAMA, ASK_PHONE } from '../../../platform/lib/form/person-questions.ts'
 import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { MOVE_QUESTIONS } from './move-questions.ts'
@@ -59,7 +65,7 @@ const TOLD: readonly KolomPerubahan[] = ['desil', 'pembayaran', 'nik_dipakai', '
 export const isReport = (jawaban: Answers) => TOLD.some((kolom) => isWrong(kolom)(jawaban))
 
 /**
- * The proposal. Short questions stand on a page together: at most ten pages from the first to the last. The form does
+ * The proposal. Short questions stand on a page together: four pages and the list of answers. The form does
  * not ask why somebody wants another way to be visited, and requires no photo, account or e-mail address. A NIK is only
  * one of several ways to identify a person. Who has their data corrected says what is wrong, and then answers as it is
  * right.
@@ -114,6 +120,7 @@ const WHO: readonly Question[] = [
 const DETAILS: readonly Question[] = [
   {
     ...choice('kelamin', KELAMIN, true),
+    isBeside: true,
     isAsked: (jawaban) => isUsulan(jawaban) || isWrong('jenis_kelamin')(jawaban),
   },
   { ...choice('punya_nik', NIK), isBeside: true, isAsked: (jawaban) => !isWrong('nik')(jawaban) },
@@ -125,17 +132,20 @@ const DETAILS: readonly Question[] = [
   },
   {
     nama: 'bukti',
+    isOptional: true,
     kendali: [{ kendali: 'centang', isian: 'bukti', pilihan: BUKTI }],
     isAsked: (jawaban) => isUsulan(jawaban) && !hasNik(jawaban),
     read: (typed) => ({ jawaban: readTicks(typed, 'bukti', BUKTI) }),
   },
-  {
-    nama: 'ibu',
-    isBeside: true,
-    kendali: [{ kendali: 'teks', isian: 'nama_ibu_kandung' }],
-    isAsked: (jawaban) => isUsulan(jawaban) || isWrong('nama_ibu_kandung')(jawaban),
-    read: (typed) => readTyped(typed, 'nama_ibu_kandung', 100),
-  },
+  ...besideIf(
+    {
+      nama: 'ibu',
+      kendali: [{ kendali: 'teks', isian: 'nama_ibu_kandung' }],
+      isAsked: (jawaban) => isUsulan(jawaban) || isWrong('nama_ibu_kandung')(jawaban),
+      read: (typed) => readTyped(typed, 'nama_ibu_kandung', 100),
+    },
+    (jawaban) => hasNik(jawaban) || !isUsulan(jawaban),
+  ),
   {
     nama: 'kk',
     isBeside: true,
@@ -143,16 +153,19 @@ const DETAILS: readonly Question[] = [
     isAsked: (jawaban) => isUsulan(jawaban) && hasNik(jawaban),
     read: (typed) => readSixteen(typed, 'no_kk', true),
   },
-  {
-    nama: 'keadaan',
-    kendali: [
-      { kendali: 'centang', isian: 'keadaan', pilihan: KRITERIA_262 },
-      { kendali: 'panjang', isian: 'anggota', explain: sayAnggota },
-    ],
-    isAsked: (jawaban) => isUsulan(jawaban) || isWrong('desil')(jawaban),
-    read: (typed, today) =>
-      together({ jawaban: readTicks(typed, 'keadaan', KRITERIA_262) }, readFamily(typed, today)),
-  },
+  ...besideIf(
+    {
+      nama: 'keadaan',
+      kendali: [
+        { kendali: 'centang', isian: 'keadaan', pilihan: KRITERIA_262 },
+        { kendali: 'panjang', isian: 'anggota', explain: sayAnggota },
+      ],
+      isAsked: (jawaban) => isUsulan(jawaban) || isWrong('desil')(jawaban),
+      read: (typed, today) =>
+        together({ jawaban: readTicks(typed, 'keadaan', KRITERIA_262) }, readFamily(typed, today)),
+    },
+    isUsulan,
+  ),
   kesulitan(
     [{ kendali: 'teks', isian: 'hamil_bulan', angka: true, pendek: true }],
     (jawaban) => !isMan(jawaban),
@@ -230,6 +243,7 @@ function choice(nama: string, pilihan: readonly string[], isOptional = false): Q
 function kesulitan(more: Question['kendali'], isFor: Question['isAsked']): Question {
   return {
     nama: 'kesulitan',
+    isOptional: true,
     kendali: [{ kendali: 'centang', isian: 'kesulitan', pilihan: RANAH }, ...more],
     isAsked: (jawaban) => isUsulan(jawaban) && jawaban['untuk']?.['untuk'] !== 'lain' && isFor(jawaban),
     read: (typed) =>

@@ -49,11 +49,11 @@ export function sayUsul(bahasa: Bahasa, answers: Answers, hasSms = true): FormWo
   if (isCorrection(answers)) return correctionWords(usul, answers)
   if (isInsurance(answers)) return { ...usul, terimaKata: usul.koreksi.terimaKata, ...usul.jaminan }
   if (untuk === undefined) return usul
-  const [read = '', , result = '', ...more] = usul.terimaLangkah
+  const [read = '', , result = ''] = usul.terimaLangkah
   const { temui } = usul[untuk]
   return {
     ...usul,
-    terimaLangkah: [read, temui, untuk === 'lain' ? usul.lain.terimaHasil : result, ...more],
+    terimaLangkah: [read, temui, untuk === 'lain' ? usul.lain.terimaHasil : result],
   }
 }
 

@@ -24,7 +24,11 @@ export class Visitor {
     await this.#post(`${form}/mulai`, {})
     for (let pages = 0; pages < MOST_PAGES; pages++) {
       const page = this.#path.split('/').at(-1) ?? ''
-      if (page === 'periksa') return receiptOf(await this.#post(`${form}/kirim`, {}))
+      if (page === 'periksa') {
+        // it is not asked on the way
+        if (answers['bukti']) await this.#post(`${form}/bukti`, answers['bukti'])
+        return receiptOf(await this.#post(`${form}/kirim`, {}))
+      }
       await this.#post(this.#path, answers[page] ?? {})
     }
     throw new MonthBroken(`${form} bertanya terus: ${this.#path}`)

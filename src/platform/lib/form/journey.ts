@@ -26,6 +26,8 @@ export interface Question {
   isBeside?: true
   /** Its page is the start page, if the reader answers there. */
   isAtStart?: true
+  /** It is not asked on the way. The list of answers links to its page, where it stands alone. */
+  isOptional?: true
   isAsked(jawaban: Answers): boolean
   /** An earlier answer has changed, and this one is no longer among the options: it is asked again. */
   isOutdated?(given: GivenAnswer): boolean
@@ -49,7 +51,7 @@ export function walkQuestions(list: readonly Question[], jawaban: Answers): Jour
   const jalan = list.filter((pertanyaan) => pertanyaan.isAsked(jawaban))
   const berikut = jalan.find((pertanyaan) => {
     const given = jawaban[pertanyaan.nama]
-    return given === undefined || pertanyaan.isOutdated?.(given)
+    return given === undefined ? !pertanyaan.isOptional : pertanyaan.isOutdated?.(given)
   })
   return { jalan, berikut: berikut ?? null }
 }
@@ -67,23 +69,41 @@ export function isReachable({ jalan, berikut }: Journey, nama: string): boolean 
 }
 
 /** The questions that stand on a page together, from this one on. */
-export function besideOf({ jalan }: Journey, nama: string): readonly Question[] {
+export function besideOf(journey: Journey, nama: string): readonly Question[] {
+  const alone = journey.jalan.filter((one) => one.nama === nama && one.isOptional)
+  if (alone.length > 0) return alone
+  const jalan = wayOf(journey)
   const at = jalan.findIndex((pertanyaan) => pertanyaan.nama === nama)
   const end = jalan.findIndex(({ isBeside }, n) => n > at && !isBeside)
   return at === -1 ? [] : jalan.slice(at, end === -1 ? undefined : end)
 }
 
 /** The first question of the previous page, or null at the beginning. */
-export function previousOf({ jalan }: Journey, nama: string): Question | null {
+export function previousOf(journey: Journey, nama: string): Question | null {
+  const jalan = wayOf(journey)
   const at = jalan.findIndex((pertanyaan) => pertanyaan.nama === nama)
   return jalan.findLast(({ isBeside }, n) => n < at && !isBeside) ?? null
 }
 
 /** How many pages there are up to this question, and in all. */
-export function stepOf({ jalan }: Journey, nama: string): { ke: number; semua: number } {
+export function stepOf(journey: Journey, nama: string): { ke: number; semua: number } {
+  const jalan = wayOf(journey)
   const at = jalan.findIndex((pertanyaan) => pertanyaan.nama === nama)
   const pages = [...jalan.keys()].filter((n) => !jalan[n]?.isBeside)
   return { ke: pages.filter((n) => n <= at).length, semua: pages.length }
+}
+
+/** The questions that the reader is led through. */
+function wayOf({ jalan }: Journey): readonly Question[] {
+  return jalan.filter(({ isOptional }) => !isOptional)
+}
+
+/** A question that joins the page before it only after some answers. */
+export function besideIf(question: Question, isBeside: Question['isAsked']): Question[] {
+  return [
+    { ...question, isBeside: true, isAsked: (jawaban) => question.isAsked(jawaban) && isBeside(jawaban) },
+    { ...question, isAsked: (jawaban) => question.isAsked(jawaban) && !isBeside(jawaban) },
+  ]
 }
 
 /**
