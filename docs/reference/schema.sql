@@ -813,6 +813,15 @@ create table hunian (
   created_at timestamptz default jam() not null,
   kode_kabkota text not null,
   segel smallint default 0 not null,
+  kepemilikan smallint,
+  bahan_bakar smallint,
+  kloset smallint,
+  pembuangan smallint,
+  jumlah_sapi smallint,
+  jumlah_kerbau smallint,
+  jumlah_kuda smallint,
+  jumlah_babi smallint,
+  jumlah_kambing smallint,
   primary key (hunian_id, versi, kode_kabkota),
   unique (keluarga_id, versi, kode_kabkota),
   constraint hunian_bukan_survei check ((not oleh_peneliti())) not valid,
@@ -2174,7 +2183,8 @@ create unlogged table fakta_orang (
   jenjang_sekolah text,
   kelas_ujung boolean,
   kode_desa text not null,
-  kode_kabkota text not null
+  kode_kabkota text not null,
+  sakit_menahun boolean
 );
 grant delete, insert, select, update on fakta_orang to setara_nasional, setara_pekerja;
 
@@ -2198,7 +2208,25 @@ create unlogged table fakta_keluarga (
   sejak text not null,
   kode_desa text not null,
   kode_kabkota text not null,
-  desil_sampai smallint
+  desil_sampai smallint,
+  kepemilikan text,
+  luas_lantai smallint,
+  lantai text,
+  dinding text,
+  atap text,
+  air text,
+  penerangan text,
+  daya smallint,
+  bahan_bakar text,
+  jamban text,
+  kloset text,
+  pembuangan text,
+  aset text[],
+  jumlah_sapi smallint,
+  jumlah_kerbau smallint,
+  jumlah_kuda smallint,
+  jumlah_babi smallint,
+  jumlah_kambing smallint
 );
 grant delete, insert, select, update on fakta_keluarga to setara_nasional, setara_pekerja;
 

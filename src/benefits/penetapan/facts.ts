@@ -5,6 +5,7 @@ import type { Tx } from '../../platform/db/transaction.ts'
 import { ANSWERS_WITHOUT_NIK } from '../../records/padan/pemadanan.ts'
 import { obstacleSql } from '../program/answers-sql.ts'
 import { monthOf } from '../../core/periode/periode.ts'
+import { factsIn } from '../program/facts-in.ts'
 import { agesSql } from '../program/facts-sql.ts'
 import type { Program } from '../program/program.ts'
 import { insertKeluarga } from './family-facts.ts'
@@ -34,7 +35,11 @@ export async function readFacts(
   await insertOrang(act, scope, await openSealed(act, scope))
   await foldMerged(act, scope)
   await (scope.daerah ? keepRegister(act, scope) : refuseEntrants(act, scope, dtks))
-  await insertKeluarga(act, scope)
+  await insertKeluarga(
+    act,
+    scope,
+    programs.flatMap(({ rule }) => factsIn(rule)),
+  )
   await (scope.daerah ? followNewFamilies(act, scope) : followFamilies(act, scope))
   await insertProgramFacts(act, scope, programs)
   if (!(await isCitus(act.tx)))
@@ -75,7 +80,7 @@ async function insertOrang({ tx }: { tx: Tx }, scope: Scope, sealed: RawBuilder<
   await sql`
     insert into fakta_orang (keluarga_id, individu_id, digabung_ke, urutan, masuk, keluar, hilang, lebur, terdaftar_sejak,
       kepala_keluarga, umur, umur_tertua, hamil, disabilitas, disabilitas_berat, pekerjaan, jenjang_sekolah, kelas_ujung, kode_desa,
-      kode_kabkota)
+      kode_kabkota, sakit_menahun)
     select coalesce(a.keluarga_id, i.individu_id), i.individu_id, i.digabung_ke,
       (case when i.nik_bi is null or i.status_padan = any (${ANSWERS_WITHOUT_NIK}::text[]) then 4 else 0 end
         + case when a.hubungan_keluarga = 1 then 0 when a.hubungan_keluarga in (2, 3) then 1
@@ -84,7 +89,7 @@ async function insertOrang({ tx }: { tx: Tx }, scope: Scope, sealed: RawBuilder<
       case when i.status_hidup = 'meninggal' then 'meninggal' when i.status_hidup <> 'hidup' then 'pindah_luar_wilayah'
         when i.digabung_ke is not null then 'ganda' end, false, i.terdaftar_sejak,
       a.hubungan_keluarga = 1, ${agesSql(scope.periode)}, coalesce(r.hamil, false), r.disabilitas, r.disabilitas_berat,
-      r.pekerjaan, r.jenjang_sekolah, r.kelas_ujung, i.kode_desa, i.kode_kabkota
+      r.pekerjaan, r.jenjang_sekolah, r.kelas_ujung, i.kode_desa, i.kode_kabkota, coalesce(r.sakit_menahun, false)
     from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
       and a.kode_kabkota = ${scope.kode_kabkota} and a.sampai is null

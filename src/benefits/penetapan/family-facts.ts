@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { nextPeriode } from '../../core/periode/periode.ts'
+import { DWELLING_FACTS, dwellingColumns } from '../program/dwelling-facts.ts'
+import type { AskedFact } from '../program/facts-in.ts'
 import { peopleSql, type Scope } from './scope.ts'
 
 const ANSWERS = sql.join(KRITERIA_262.map((kode) => sql.ref(kode)))
@@ -12,15 +14,23 @@ const receiver = (column: string) =>
 
 /**
  * Families with a living member: the person who receives for it, and every fact that a rule may ask, except what it
- * receives. Who is in the register receives before the others.
+ * receives. Who is in the register receives before the others. Of the house and its goods only what is `asked`: the facts are kept
+ * and go to auditors.
  */
-export async function insertKeluarga({ tx }: { tx: Tx }, scope: Scope): Promise<void> {
+export async function insertKeluarga(
+  { tx }: { tx: Tx },
+  scope: Scope,
+  asked: readonly AskedFact[],
+): Promise<void> {
   const { kode_kabkota, periode } = scope
+  const house = Object.keys(DWELLING_FACTS).filter((one) => asked.some(({ name }) => name === one))
+  const names = [sql`kode_kabkota`, ...house.map((name) => sql.ref(name))]
   await sql`
     insert into fakta_keluarga (keluarga_id, individu_id, jumlah_anggota, terdaftar, nik_sah, desil, desil_sampai, ${ANSWERS},
-      kriteria_262, sejak, kode_desa, kode_kabkota)
+      kriteria_262, sejak, kode_desa, ${sql.join(names)})
     select k.keluarga_id, k.individu_id, k.jumlah_anggota, k.terdaftar, case when k.terdaftar then k.nik_sah end, d.desil,
-      d.desil_sampai, ${ANSWERS}, case when h.tanpa_tempat_tinggal then 9 else h.kriteria_262 end, k.sejak, k.kode_desa, k.kode_kabkota
+      d.desil_sampai, ${ANSWERS}, case when h.tanpa_tempat_tinggal then 9 else h.kriteria_262 end, k.sejak, k.kode_desa,
+      ${sql.join([sql`k.kode_kabkota`, ...dwellingColumns(house)])}
     from (
       select keluarga_id, kode_kabkota, count(*) as jumlah_anggota, bool_or(terdaftar) as terdaftar,
         coalesce(min(coalesce(terdaftar_sejak, ${periode})) filter (where terdaftar), ${periode}) as sejak,

@@ -31,7 +31,6 @@ export interface Saved extends Pick<Scope, 'benih' | 'lalu'> {
 const [compress, decompress] = [promisify(zstdCompress), promisify(zstdDecompress)]
 /** Most of it are random ids, which no effort makes smaller. */
 const QUICK = { params: { [constants.ZSTD_c_compressionLevel]: 1 } }
-const FAMILY_COLUMNS = Object.keys(COLUMNS.fakta_keluarga).length
 /** Bytes that are sealed as one piece, at least. */
 const PIECE = 4_000_000
 
@@ -166,7 +165,9 @@ export async function insertLines(
   table: string,
   lines: readonly string[],
 ): Promise<void> {
-  const rows = lines.map((line) => widen(table, line.startsWith('(') ? line : recordOf(line)))
+  const known = FACT_TABLES.find((name) => name === table)
+  const width = known ? Object.keys(COLUMNS[known]).length : 0
+  const rows = lines.map((line) => widen(line, width))
   await sql`
     insert into ${sql.table(table)}
     select (t.baris).* from (
@@ -179,10 +180,11 @@ function recordOf(line: string): string {
   return `(${cells.join()})`
 }
 
-/** Facts that were kept before a decile could be a range lack its column, which is the last one. */
-function widen(table: string, record: string): string {
-  const isShort = table === 'fakta_keluarga' && record.split(',').length < FAMILY_COLUMNS
-  return isShort ? `${record.slice(0, -1)},)` : record
+/** A line as a record of this width. Facts that an earlier version kept lack the columns that were added since. */
+function widen(line: string, width: number): string {
+  const isRecord = line.startsWith('(')
+  const missing = Math.max(0, width - line.split(isRecord ? ',' : '\t').length)
+  return `${(isRecord ? line : recordOf(line)).slice(0, -1)}${','.repeat(missing)})`
 }
 
 async function readPiece(act: Act, where: Which, urutan: number): Promise<Buffer | null> {

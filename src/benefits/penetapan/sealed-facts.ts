@@ -11,7 +11,13 @@ import { type Scope, within } from './scope.ts'
 /** What rules may ask and is stored encrypted. The same for many people. */
 export type Ciri = Pick<
   FaktaOrang,
-  'hamil' | 'disabilitas' | 'disabilitas_berat' | 'pekerjaan' | 'jenjang_sekolah' | 'kelas_ujung'
+  | 'hamil'
+  | 'disabilitas'
+  | 'disabilitas_berat'
+  | 'pekerjaan'
+  | 'jenjang_sekolah'
+  | 'kelas_ujung'
+  | 'sakit_menahun'
 >
 
 /** Bytes of what is read of each: an id with a sealed value, and the year of birth. */
@@ -63,8 +69,8 @@ export async function openSealedOf(
     left join unnest(${ids}, ${arrayOf('integer', numbers)}) s (individu_id, ciri) on s.individu_id = i.individu_id
     left join unnest(${all.map((_, n) => n)}::int[], ${column('hamil')}::boolean[], ${column('disabilitas')}::boolean[],
       ${column('disabilitas_berat')}::boolean[], ${column('pekerjaan')}::smallint[], ${column('jenjang_sekolah')}::text[],
-      ${column('kelas_ujung')}::boolean[])
-      r (ciri, hamil, disabilitas, disabilitas_berat, pekerjaan, jenjang_sekolah, kelas_ujung) on r.ciri = s.ciri`
+      ${column('kelas_ujung')}::boolean[], ${column('sakit_menahun')}::boolean[])
+      r (ciri, hamil, disabilitas, disabilitas_berat, pekerjaan, jenjang_sekolah, kelas_ujung, sakit_menahun) on r.ciri = s.ciri`
   return { joins, ids }
 }
 
@@ -89,5 +95,6 @@ function ciriOf(awal: string, told: Told, umur: number | null): Ciri {
   return {
     ...{ hamil: (hamil_sampai ?? '') >= awal, disabilitas, disabilitas_berat, pekerjaan },
     ...{ jenjang_sekolah: levelOn(awal, { ...told, umur }), kelas_ujung: isEdgeClass(awal, told) },
+    sakit_menahun: told.sakit_menahun,
   }
 }

@@ -1,7 +1,8 @@
 import { textOf } from '../../platform/lib/words/words.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { DWELLING } from '../../core/penduduk/rumah.ts'
 
-/** The columns of a hand-over's files, in order. */
+/** The columns of a hand-over's files, in order. Programs read them by their place, so new ones go to the end. */
 export const COLUMN_NAMES = [
   'nomor',
   'nomor_surat',
@@ -25,6 +26,15 @@ export const COLUMN_NAMES = [
   'titik',
   ...KRITERIA_262,
   'foto',
+  'pekerjaan',
+  'pendidikan',
+  'kelas',
+  'disabilitas',
+  'disabilitas_berat',
+  'sakit_menahun',
+  'hamil',
+  ...DWELLING,
+  'rekomendasi',
 ] as const
 export type Column = (typeof COLUMN_NAMES)[number]
 

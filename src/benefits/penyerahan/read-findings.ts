@@ -5,6 +5,8 @@ import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
 import type { SumberPbi } from '../pbi/details.ts'
 import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
+import { DWELLING, tellDwelling } from '../../core/penduduk/rumah.ts'
+import { findAdvice } from '../verifikasi/temuan-store.ts'
 import type { Kunjungan } from '../verifikasi/verifikasi.ts'
 import type { Column } from './columns.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
@@ -66,8 +68,11 @@ export async function readRequests(
   return new Map(rows.map((row) => [row.perkara_id, tell(row)]))
 }
 
-interface Visit extends Kriteria262 {
+type Dwelling = Record<(typeof DWELLING)[number], number | string[] | null>
+
+interface Visit extends Kriteria262, Dwelling {
   perkara_id: string
+  kode_desa: string
   verifikasi_id: string
   hasil: string
   kunjungan: readonly Kunjungan[]
@@ -81,10 +86,11 @@ export async function readFindings(
   items: readonly CaseItem[],
 ): Promise<CellsByCase> {
   const { rows } = await sql<Visit>`
-    select distinct on (v.perkara_id) v.perkara_id, v.verifikasi_id, v.hasil, v.kunjungan, v.titik_enc,
-      ${sql.join(KRITERIA_262.map((kode) => sql.ref(`w.${kode}`)))}
+    select distinct on (v.perkara_id) v.perkara_id, p.kode_desa, v.verifikasi_id, v.hasil, v.kunjungan, v.titik_enc,
+      ${sql.join([...KRITERIA_262, ...DWELLING].map((kode) => sql.ref(`w.${kode}`)))}
     from verifikasi v
     join peristiwa e on e.peristiwa_id = v.verifikasi_id and e.kode_kabkota = v.kode_kabkota
+    join perkara p on p.perkara_id = v.perkara_id and p.kode_kabkota = v.kode_kabkota
     left join hunian w on w.hunian_id = v.hunian_id and w.kode_kabkota = v.kode_kabkota
     where v.perkara_id = any (${items.map(({ perkara_id }) => perkara_id)}::uuid[]) and v.kode_kabkota = ${kode_kabkota}
       and v.jenis = 'lapangan' and ${standsSql()}
@@ -98,6 +104,7 @@ export async function readFindings(
       ]),
   )
   const keys = await openSubjectKeys(act, [...subjects.values()])
+  const advice = await findAdvice(act, rows)
   const tell = (visit: Visit) => {
     const { perkara_id, verifikasi_id: id, hasil, kunjungan, titik_enc } = visit
     const key = keys.get(subjects.get(perkara_id) ?? '')
@@ -112,7 +119,18 @@ export async function readFindings(
       hasil_kunjungan: inWords(hasil),
       titik: key && titik_enc ? act.keystore.decryptField(key, cell, titik_enc) : '',
       ...Object.fromEntries(seen.map((kode) => [kode, visit[kode] ? 'YA' : 'TIDAK'])),
+      ...tellHouse(visit),
+      rekomendasi: inWords(advice.get(perkara_id)?.rekomendasi),
     }
   }
   return new Map(rows.map((row) => [row.perkara_id, tell(row)]))
+}
+
+function tellHouse(house: Dwelling): Partial<Record<Column, string>> {
+  return Object.fromEntries(
+    DWELLING.flatMap((nama) => {
+      const nilai = house[nama]
+      return nilai === null ? [] : [[nama, tellDwelling(nama, nilai)]]
+    }),
+  )
 }

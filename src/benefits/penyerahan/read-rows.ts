@@ -3,11 +3,14 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { isProtected } from '../../records/individu/case-team.ts'
-import { birthOf } from '../../core/penduduk/individu.ts'
+import { birthOf, type IndividuFakta } from '../../core/penduduk/individu.ts'
+import { CODE_WORDS } from '../../core/penduduk/code-tables.ts'
 import { HUBUNGAN, tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { LAST_CLASS, schoolYear } from '../../records/individu/sekolah.ts'
 import { findChosenPlaces } from '../../records/individu/chosen-place.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { askOnce } from './ask-once.ts'
@@ -116,12 +119,28 @@ export async function readRows(
       kode_desa: place.kode_desa,
       desa: wilayah.nama(place.kode_desa),
       kecamatan: wilayah.nama(place.kode_desa.slice(0, 6)),
+      ...tellLife(fakta, dateOf(penyerahan.waktu)),
       ...requests.get(item.perkara_id),
       ...findings.get(item.perkara_id),
       foto: photos.map(({ nama }) => nama).join(' '),
     }
     return [{ cells, photos, nomor_keluarga: item.nomor_keluarga }]
   })
+}
+
+/** Work, school and health on a day. What is not known stays empty. */
+function tellLife(fakta: IndividuFakta, hari: string): LeavingRow['cells'] {
+  const { disabilitas, disabilitas_berat = null, mulai_sekolah } = fakta
+  const kelas = mulai_sekolah ? schoolYear(hari) - mulai_sekolah + 1 : 0
+  return {
+    pekerjaan: CODE_WORDS.pekerjaan[(fakta.pekerjaan ?? 0) - 1] ?? '',
+    pendidikan: CODE_WORDS.pendidikan[(fakta.pendidikan ?? 0) - 1] ?? '',
+    kelas: kelas >= 1 && kelas <= LAST_CLASS ? String(kelas) : '',
+    disabilitas: disabilitas === null ? '' : disabilitas.join(', ').replaceAll('_', ' ') || 'TIDAK',
+    disabilitas_berat: disabilitas_berat === null ? '' : disabilitas_berat ? 'YA' : 'TIDAK',
+    sakit_menahun: fakta.sakit_menahun ? 'YA' : '',
+    hamil: (fakta.hamil_sampai ?? '') >= hari ? 'YA' : '',
+  }
 }
 
 /** A family's programmes go to its head, or else to its oldest member. `bornOf` is undefined for who was erased. */

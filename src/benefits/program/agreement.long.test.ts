@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import { celEnv, isCelError, plan } from '@bufbuild/cel'
 import fc from 'fast-check'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { anyKnown, anyRow, CODES, factsOf, NUMBERS } from '../../../test/support/program/any-known.ts'
+import { anyKnown, anyRow, codesOf, factsOf, NUMBERS } from '../../../test/support/program/any-known.ts'
 import type { Subject } from './facts.ts'
 import { judge, type Known, type Row } from './judge.ts'
 import { parseCel, readRule } from './read-rule.ts'
@@ -19,7 +19,7 @@ function anyTest(subject: Subject, owner: string): fc.Arbitrary<string> {
   return fc.constantFrom(...factsOf(subject)).chain(([name, fact]) => {
     const path = `${owner}.${name}`
     if (fact.type === 'bool') return fc.constantFrom(path, `${path} == false`, `${path} != true`)
-    if (fact.type === 'list') return fc.constantFrom(...CODES).map((code) => `'${code}' in ${path}`)
+    if (fact.type === 'list') return fc.constantFrom(...codesOf(fact)).map((code) => `'${code}' in ${path}`)
     const values =
       fact.type === 'int' ? NUMBERS.map(String) : Object.keys(fact.words).map((word) => `'${word}'`)
     const operators = fact.type === 'int' ? ['==', '!=', '<', '<=', '>', '>='] : ['==', '!=']

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { Values } from '../../platform/lib/words/message.ts'
 import { fill } from '../../platform/lib/words/words.ts'
 import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
+import { ASSETS, DWELLING_CODES } from '../../core/penduduk/rumah.ts'
 import type { Program } from './program.ts'
 import { readDecided } from './published-store.ts'
 import { mergeRange } from './say-rule.ts'
@@ -113,8 +114,15 @@ function sayComparison({ ref, op, value }: Extract<Tree, { kind: 'compare' }>, p
 
 /** `akhir` is the last number that `n` names, which decides the plural: "1 to 3 members", "at least 1 member". */
 function sayFact({ subject, name, fact }: FactRef, n: Constant, phrases: Phrases, akhir = Number(n)): string {
-  if (subject === 'hunian') return sayPoverty(name, phrases)
+  if (subject === 'hunian' && fact.type === 'bool') return sayPoverty(name, phrases)
+  // an answer about the house stands in the words of the visit's questions
+  if (subject === 'hunian') return say(phrases, `hunian.${name}`, { n: tellWord(name, String(n)) })
   return say(phrases, `${subject}.${name}${fact.type === 'text' ? `.${n}` : ''}`, { n: String(n), akhir })
+}
+
+function tellWord(name: string, word: string): string {
+  const all: Readonly<Record<string, Readonly<Record<string, string>>>> = { ...DWELLING_CODES, aset: ASSETS }
+  return all[name]?.[word.replaceAll(' ', '_')] ?? word.replaceAll('_', ' ')
 }
 
 function sayPoverty(kode: string, phrases: Phrases): string {

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import { receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
 import { ANSWERS_WITHOUT_NIK } from '../../records/padan/pemadanan.ts'
 import { monthOf, nextPeriode } from '../../core/periode/wib.ts'
+import { DWELLING_FACTS, dwellingColumns } from './dwelling-facts.ts'
 import type { Member } from './members.ts'
 import { isExcludedSql } from '../../core/penduduk/awaited.ts'
 
@@ -21,7 +22,7 @@ function orangSql(periode: string): RawBuilder<unknown> {
   return sql`orang as materialized (
       select s.individu_id, s.keluarga_id, s.kode_kabkota, i.kode_desa, i.protection_level = 'tersegel' as dilindungi,
         i.sumber, i.tanggal_sumber, s.disabilitas, s.disabilitas_berat, s.hamil, s.pekerjaan, s.jenjang_sekolah, s.kelas_ujung,
-        ${agesSql(periode)},
+        s.sakit_menahun, ${agesSql(periode)},
         c.hidup, c.terdaftar_sejak, c.terdaftar_sejak is not null as pernah_terdaftar,
         u.individu_id is not null as usulan_lolos, w.individu_id is not null as ingin_keluar,
         c.hidup and w.individu_id is null and (c.terdaftar_sejak is not null or u.individu_id is not null) as terdaftar,
@@ -59,7 +60,7 @@ function keluargaSql(periode: string): RawBuilder<unknown> {
       select f.*, d.desil, d.desil_sampai, d.sumber as desil_sumber, d.tanggal as desil_tanggal,
         h.tanpa_tempat_tinggal, h.kepala_tidak_bekerja, h.khawatir_makan, h.pangan_lebih_separuh, h.tanpa_belanja_pakaian,
         h.lantai_tanah, h.dinding_bambu, h.tanpa_jamban, h.listrik_450, h.sumber as hunian_sumber,
-        h.tanggal_sumber as hunian_tanggal,
+        h.tanggal_sumber as hunian_tanggal, ${sql.join(dwellingColumns(Object.keys(DWELLING_FACTS)))},
         case when h.tanpa_tempat_tinggal then 9 else h.kriteria_262::int end as kriteria_262,
         coalesce(b.ikut, '{}') as program, coalesce(b.menolak, '{}') as menolak
       from (
@@ -148,8 +149,9 @@ function peopleSql(members: readonly Member[]): RawBuilder<unknown> {
   return sql`siapa as materialized (
       select * from unnest(${column('individu_id')}::uuid[], ${column('keluarga_id')}::uuid[],
         ${column('kode_kabkota')}::text[], ${column('disabilitas')}::boolean[], ${column('disabilitas_berat')}::boolean[],
-        ${column('hamil')}::boolean[], ${column('pekerjaan')}::int[], ${column('jenjang_sekolah')}::text[], ${column('kelas_ujung')}::boolean[])
-        as s (individu_id, keluarga_id, kode_kabkota, disabilitas, disabilitas_berat, hamil, pekerjaan, jenjang_sekolah, kelas_ujung)),
+        ${column('hamil')}::boolean[], ${column('pekerjaan')}::int[], ${column('jenjang_sekolah')}::text[], ${column('kelas_ujung')}::boolean[],
+        ${column('sakit_menahun')}::boolean[])
+        as s (individu_id, keluarga_id, kode_kabkota, disabilitas, disabilitas_berat, hamil, pekerjaan, jenjang_sekolah, kelas_ujung, sakit_menahun)),
     catatan as materialized (
       select * from unnest(${records.map((one) => one.individu_id)}::uuid[], ${records.map((one) => one.record)}::uuid[],
         ${records.map((one) => one.kode_kabkota)}::text[]) as c (individu_id, catatan_id, kode_kabkota))`

@@ -1,3 +1,5 @@
+import { DWELLING_FACTS } from './dwelling-facts.ts'
+
 /**
  * Every fact that a programme's rule may read. What is not here can't be read, because the compiler does not know it:
  * religion, belief, ethnicity, orientation, gender identity, sex, every diagnosis, protection, name, NIK, birthplace,
@@ -62,11 +64,12 @@ export interface Named extends Known {
   /** Every value, as a phrase. */
   words: Readonly<Record<string, string>>
 }
-/** Codes of programmes. */
+/** Codes of programmes, or with `words` some of these things. */
 export interface Listed extends Known {
   type: 'list'
   ya: string
   tidak: string
+  words?: Readonly<Record<string, string>>
 }
 export type Fact = YesNo | Whole | Named | Listed
 export type FactType = Fact['type']
@@ -132,6 +135,8 @@ export const FACTS: Readonly<Record<Subject, Readonly<Record<string, Fact>>>> = 
       tidak: 'tidak punya disabilitas berat',
       menunggu: 'menunggu_disabilitas',
     },
+    // never which illness; as with a pregnancy, what was not said counts as no
+    sakit_menahun: { type: 'bool', ya: 'sakit menahun', tidak: 'tidak tercatat sakit menahun' },
     jenjang_sekolah: {
       type: 'text',
       menunggu: 'menunggu_sekolah',
@@ -209,7 +214,7 @@ export const FACTS: Readonly<Record<Subject, Readonly<Record<string, Fact>>>> = 
       tidak: 'keluarga tidak menolak {n}',
     },
   },
-  // as it was last seen: the gate and the eight questions of Kepmensos 262/HUK/2022
+  // as it was last seen: the gate and the eight questions of Kepmensos 262/HUK/2022, the house and its goods
   hunian: {
     tanpa_tempat_tinggal: {
       ...ANSWER,
@@ -254,5 +259,6 @@ export const FACTS: Readonly<Record<Subject, Readonly<Record<string, Fact>>>> = 
       menunggu: 'menunggu_hunian',
       isForOrder: true,
     },
+    ...DWELLING_FACTS,
   },
 }

@@ -80,7 +80,8 @@ function judgeFact(tree: Extract<Tree, { ref: FactRef }>, known: Known): Judgeme
   const row = known[ref.subject] ?? {}
   const found = row[ref.name] ?? null
   if (tree.kind === 'has') {
-    const value = Array.isArray(found) && found.includes(tree.value)
+    const isMissing = found === null && ref.fact.menunggu !== undefined
+    const value = isMissing ? null : Array.isArray(found) && found.includes(tree.value)
     return { value, because: [{ ref, row, value: tree.value }] }
   }
   const answer = (op: Comparison, value: Constant) => compareFact(ref, row, op, value)

@@ -18,6 +18,7 @@ export interface Member extends Family {
   disabilitas: boolean | null
   disabilitas_berat: boolean | null
   hamil: boolean
+  sakit_menahun: boolean
   pekerjaan: number | null
   jenjang_sekolah: string | null
   kelas_ujung: boolean | null
@@ -80,6 +81,7 @@ function openedFacts(awal: string, opened: Opened | undefined) {
       disabilitas: null,
       disabilitas_berat: null,
       hamil: false,
+      sakit_menahun: false,
       pekerjaan: null,
       jenjang_sekolah: null,
       kelas_ujung: null,
@@ -88,6 +90,7 @@ function openedFacts(awal: string, opened: Opened | undefined) {
   const umur = born === null ? null : Number(awal.slice(0, 4)) - Number(born.slice(0, 4))
   return {
     ...{ disabilitas, disabilitas_berat, pekerjaan, hamil: hamil_sampai !== null && hamil_sampai >= awal },
+    sakit_menahun: opened.sakit_menahun,
     jenjang_sekolah: levelOn(awal, { ...opened, umur }),
     kelas_ujung: isEdgeClass(awal, opened),
   }

@@ -36,7 +36,7 @@ export function findClashes(path: string, program: Program, all: ByFile): string
     ...boleh,
     ...tidak,
     ...periksa,
-    ...factsIn(program).flatMap(({ value }) => value ?? []),
+    ...factsIn(program).flatMap(({ subject, value }) => (subject === 'hunian' ? [] : (value ?? []))),
   ])
   return [
     ...others

@@ -155,8 +155,10 @@ function readComparison(r: Reading, left: Expr, op: Comparison, right: Expr): Tr
 function readIn(r: Reading, left: Expr, right: Expr): Tree {
   if (left.exprKind.case === 'constExpr') {
     const [ref, value] = [readFact(r, right), readConstant(r, left)]
-    if (ref.fact.type === 'list' && typeof value === 'string') return { kind: 'has', ref, value }
-    return refuse(r, right, `${nameOf(ref)} bukan daftar kode program`)
+    if (ref.fact.type !== 'list' || typeof value !== 'string')
+      return refuse(r, right, `${nameOf(ref)} bukan daftar kode program`)
+    requireWord(r, left, ref, [value])
+    return { kind: 'has', ref, value }
   }
   const ref = readFact(r, left)
   const values = readConstant(r, right)
@@ -172,10 +174,11 @@ function readIn(r: Reading, left: Expr, right: Expr): Tree {
 
 /** A misspelt word would quietly be "no" for everybody. */
 function requireWord(r: Reading, expr: Expr, { fact }: FactRef, values: readonly Constant[]): void {
-  if (fact.type !== 'text') return
-  const odd = values.find((one) => !(String(one) in fact.words))
+  const words = 'words' in fact ? fact.words : undefined
+  if (!words) return
+  const odd = values.find((one) => !Object.hasOwn(words, String(one)))
   if (odd !== undefined)
-    refuse(r, expr, `'${odd}' tidak dikenal; pilihannya ${Object.keys(fact.words).join(', ')}`)
+    refuse(r, expr, `'${odd}' tidak dikenal; pilihannya ${Object.keys(words).join(', ')}`)
 }
 
 /** `anggota.exists(a, …)` and `anggota.all(a, …)`, as CEL has unfolded them. */

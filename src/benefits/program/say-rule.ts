@@ -142,5 +142,5 @@ function sayOneOf({ ref: { fact }, values, said }: Extract<Tree, { kind: 'in' }>
 
 function sayHas(fact: Fact, value: string, has: boolean): string {
   if (fact.type !== 'list') return ''
-  return (has ? fact.ya : fact.tidak).replace('{n}', value.replaceAll('_', ' '))
+  return (has ? fact.ya : fact.tidak).replace('{n}', fact.words?.[value] ?? value.replaceAll('_', ' '))
 }

@@ -4,6 +4,7 @@ import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { KRITERIA_262, tickedKriteria } from '../../core/penduduk/keluarga.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { recordHunian262 } from '../../core/penduduk/record-hunian.ts'
+import { DWELLING } from '../../core/penduduk/rumah.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { correctIndividu } from '../../records/individu/correct-individu.ts'
 import { recordSekolah } from '../../records/individu/life-events.ts'
@@ -12,11 +13,11 @@ import { tellKematian } from '../../records/padan/settle-kematian.ts'
 import { applyHealth, type Seen } from './apply-health.ts'
 import { attempt, attemptBagian, type Bagian } from './bagian.ts'
 import type { About } from './find-about.ts'
-import { answersOf, DWELLING, findHomes, findMembers } from './find-known.ts'
+import { answersOf, findHomes, findMembers } from './find-known.ts'
 import type { Jawaban } from './instrumen.ts'
 import type { KirimanRow } from './kiriman-store.ts'
 import type { Kiriman } from './protocol.ts'
-import { numberOf, pickAnswers, textOf } from './read-kiriman.ts'
+import { pickAnswers, textOf } from './read-kiriman.ts'
 
 /**
  * Writes the dwelling, and the jobs and classes that differ from the register's. Field officers don't change who
@@ -72,10 +73,8 @@ async function applyDwelling(act: Act, { tanggal, jawaban }: Kiriman, about: Abo
   if (known && known.tanggal_sumber > tanggal) return []
   const hunian = {
     ...tickedKriteria([]),
-    ...pickAnswers({ ...known?.jawaban, ...jawaban }, KRITERIA_262),
+    ...pickAnswers(jawaban, KRITERIA_262),
     ...seen,
-    // only a house with a meter has a size of connection
-    ...((numberOf(seen, 'penerangan') ?? 1) !== 1 && { daya: null }),
     keluarga_id,
     kode_kabkota: kode_desa.slice(0, 4),
     sumber: about.cases.length > 0 ? 'verifikasi' : 'kunjungan',

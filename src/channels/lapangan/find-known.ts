@@ -3,21 +3,9 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { DWELLING } from '../../core/penduduk/rumah.ts'
 import { LAST_CLASS, schoolYear } from '../../records/individu/sekolah.ts'
 import type { Jawaban, Nilai } from './instrumen.ts'
-
-/** The questions that are columns of the register's dwelling. */
-export const DWELLING = [
-  'lantai',
-  'dinding',
-  'atap',
-  'air',
-  'penerangan',
-  'daya',
-  'jamban',
-  'luas_lantai',
-  'aset',
-]
 
 export interface Member {
   individu_id: string

@@ -1,6 +1,6 @@
 // The phone's bundle imports this file, so it imports nothing but plain data.
 import { JOBS_ON_CARD } from '../../core/penduduk/jobs-on-card.ts'
-import { CONTRADICTIONS, TERNAK } from '../../core/penduduk/rumah.ts'
+import { ASSETS, type Coded, CONTRADICTIONS, DWELLING_CODES, TERNAK } from '../../core/penduduk/rumah.ts'
 import type { Cover } from '../../platform/lib/form/protection-question.ts'
 import { HEALTH, WHO } from './instrumen-kesehatan.ts'
 
@@ -61,6 +61,7 @@ export interface Instrumen {
 
 /** Options with the codes 1, 2, 3 ... */
 const coded = (...texts: readonly string[]): Pilihan[] => texts.map((teks, n) => [n + 1, teks])
+const codesOf = (nama: Coded): Pilihan[] => coded(...Object.values(DWELLING_CODES[nama]))
 const yesNo = (nama: string, teks: string): Soal => ({ nama, teks, jenis: 'ya_tidak' })
 const oneOf = (nama: string, teks: string, pilihan: readonly Pilihan[]): Soal => ({
   nama,
@@ -178,17 +179,17 @@ const RUMAH: Blok = {
   jika: { setuju: [true], tanpa_tempat_tinggal: [false, null] },
   // biome-ignore format: one question, one line
   soal: [
-    oneOf('kepemilikan', 'Status rumah', coded('Milik sendiri', 'Kontrak/sewa', 'Bebas sewa', 'Dinas', 'Lainnya')),
+    oneOf('kepemilikan', 'Status rumah', codesOf('kepemilikan')),
     { nama: 'luas_lantai', teks: 'Luas lantai (m²)', jenis: 'angka', batas: [1, 2000] },
-    oneOf('lantai', 'Lantai', coded('Marmer/granit', 'Keramik', 'Parket/vinil/karpet', 'Ubin/tegel/teraso', 'Kayu/papan', 'Semen/bata merah', 'Bambu', 'Tanah', 'Lainnya')),
-    oneOf('dinding', 'Dinding', coded('Tembok', 'Plesteran anyaman bambu/kawat', 'Kayu/papan/GRC', 'Anyaman bambu', 'Batang kayu', 'Bambu', 'Lainnya')),
-    oneOf('atap', 'Atap', coded('Beton', 'Genteng', 'Seng', 'Asbes', 'Kayu/sirap', 'Bambu', 'Jerami/ijuk/rumbia', 'Lainnya')),
-    oneOf('air', 'Air minum', coded('Air kemasan', 'Air isi ulang', 'Leding', 'Sumur bor/pompa', 'Sumur terlindung', 'Sumur tak terlindung', 'Mata air terlindung', 'Mata air tak terlindung', 'Air permukaan', 'Air hujan', 'Lainnya')),
-    oneOf('penerangan', 'Penerangan', coded('PLN dengan meteran', 'PLN tanpa meteran', 'Listrik bukan PLN', 'Bukan listrik')),
+    oneOf('lantai', 'Lantai', codesOf('lantai')),
+    oneOf('dinding', 'Dinding', codesOf('dinding')),
+    oneOf('atap', 'Atap', codesOf('atap')),
+    oneOf('air', 'Air minum', codesOf('air')),
+    oneOf('penerangan', 'Penerangan', codesOf('penerangan')),
     { ...oneOf('daya', 'Bila ada meteran: daya', [[450, '450 VA'], [900, '900 VA'], [1300, '1.300 VA'], [2200, '2.200 VA'], [3500, 'Di atas 2.200 VA']]), jika: { penerangan: [1, null] } },
-    oneOf('bahan_bakar', 'Bahan bakar memasak', coded('Listrik', 'Elpiji 5,5 kg', 'Elpiji 12 kg', 'Elpiji 3 kg', 'Gas kota', 'Biogas', 'Minyak tanah', 'Briket', 'Arang', 'Kayu bakar', 'Lainnya', 'Tidak memasak')),
-    oneOf('jamban', 'Jamban', coded('Sendiri', 'Bersama keluarga tertentu', 'MCK komunal', 'MCK umum', 'Ada, tidak digunakan', 'Tidak ada')),
-    oneOf('pembuangan', 'Pembuangan tinja', coded('Tangki septik', 'IPAL', 'Kolam/sawah/sungai/laut', 'Lubang tanah', 'Tanah lapang/kebun', 'Lainnya')),
+    oneOf('bahan_bakar', 'Bahan bakar memasak', codesOf('bahan_bakar')),
+    oneOf('jamban', 'Jamban', codesOf('jamban')),
+    oneOf('pembuangan', 'Pembuangan tinja', codesOf('pembuangan')),
   ],
 }
 
@@ -202,29 +203,7 @@ const ASET: Blok = {
       nama: 'aset',
       teks: 'Yang dimiliki keluarga',
       jenis: 'banyak',
-      pilihan: [
-        ['tabung_gas', 'Tabung gas 5,5 kg atau lebih'],
-        ['lemari_es', 'Lemari es'],
-        ['ac', 'AC'],
-        ['pemanas_air', 'Pemanas air'],
-        ['telepon_rumah', 'Telepon rumah'],
-        ['televisi', 'Televisi'],
-        ['emas_10_gram', 'Emas 10 gram atau lebih'],
-        ['komputer', 'Komputer'],
-        ['telepon_pintar', 'Telepon pintar'],
-        ['sepeda', 'Sepeda'],
-        ['sepeda_motor', 'Sepeda motor'],
-        ['mobil', 'Mobil'],
-        ['perahu', 'Perahu'],
-        ['perahu_motor', 'Perahu motor'],
-        ['lahan', 'Lahan lain'],
-        ['rumah_lain', 'Rumah lain'],
-        ['sapi', 'Sapi'],
-        ['kerbau', 'Kerbau'],
-        ['kuda', 'Kuda'],
-        ['babi', 'Babi'],
-        ['kambing', 'Kambing/domba'],
-      ],
+      pilihan: Object.entries(ASSETS),
     },
   ],
 }
@@ -450,11 +429,7 @@ const MEMBERS: Blok = {
 }
 
 const KLOSET: Soal = {
-  ...oneOf(
-    'kloset',
-    'Bila ada jamban: klosetnya',
-    coded('Leher angsa', 'Plengsengan dengan tutup', 'Plengsengan tanpa tutup', 'Cemplung/cubluk'),
-  ),
+  ...oneOf('kloset', 'Bila ada jamban: klosetnya', codesOf('kloset')),
   jika: { jamban: [1, 2, 3, 4, 5, null] },
 }
 

@@ -4,6 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Sumber } from './individu.ts'
 import { KRITERIA_262, type Kriteria262, tickedKriteria } from './keluarga.ts'
+import { DWELLING, isOutdated } from './rumah.ts'
 
 /** The answers to the criteria of Kepmensos 262/HUK/2022, as seen at a family's dwelling on a given day. */
 export interface Hunian262 extends Kriteria262, Sumber {
@@ -13,13 +14,13 @@ export interface Hunian262 extends Kriteria262, Sumber {
 
 type Version = Hunian262 & { hunian_id: string; versi: number }
 
-const DWELLING = ['lantai', 'dinding', 'atap', 'air', 'penerangan', 'daya', 'jamban', 'luas_lantai', 'aset']
 const FACTS = [...KRITERIA_262, ...DWELLING]
 /** Sources of a proposal. Nobody has seen what it says, so a visit replaces all its criteria, whatever the day. */
 const UNSEEN = ['musdes', 'warga', 'pendamping', 'dinsos', 'kemensos']
 
 /**
- * Adds a new version of families' dwellings. Earlier versions stay, and what a visit did not ask keeps its last value.
+ * Adds a new version of families' dwellings. Earlier versions stay, and what a visit did not ask keeps its last value
+ * unless the visit contradicts it.
  * The highest version is always the newest observation: an older one that arrives later is stored, and the newer one
  * again after it. Returns the dwellings' ids by family. If members of one family are visited at the same time, the
  * second call waits and continues from the first one's version. Errors: a family that occurs twice.
@@ -53,11 +54,12 @@ function nextVersions(hunian: Hunian262, last: Version | undefined): Version[] {
   return [fillGaps(next, {}), fillGaps({ ...last, versi: next.versi + 1 }, hunian)]
 }
 
-/** A version with every fact: its own, else the older one's, else null. */
+/** A version with every fact: its own, else the older one's if it can still be true, else null. */
 function fillGaps(version: Version, older: object): Version {
   const [own, known] = [new Map(Object.entries(version)), new Map(Object.entries(older))]
+  const kept = (name: string): unknown => (isOutdated(name, known.get(name), own) ? null : known.get(name))
   return {
     ...version,
-    ...Object.fromEntries(FACTS.map((name) => [name, own.get(name) ?? known.get(name) ?? null])),
+    ...Object.fromEntries(FACTS.map((name) => [name, own.get(name) ?? kept(name) ?? null])),
   }
 }

@@ -54,10 +54,17 @@ test('rules read occupation, schooling and how severe a disability is; what nobo
   const nothing = {
     ...{ disabilitas: null, disabilitas_berat: null, hamil_sampai: null },
     ...{ pekerjaan: null, pendidikan: null, mulai_sekolah: null },
+    sakit_menahun: false,
   }
   assert.deepEqual(open({}), nothing)
   assert.deepEqual(open({ disabilitas: [] }), { ...nothing, disabilitas: false, disabilitas_berat: false })
-  const told = { pekerjaan: 3, pendidikan: 10, mulai_sekolah: 2019, disabilitas_berat: false }
+  const told = {
+    pekerjaan: 3,
+    pendidikan: 10,
+    mulai_sekolah: 2019,
+    disabilitas_berat: false,
+    sakit_menahun: true,
+  }
   assert.deepEqual(open({ ...told, disabilitas: ['melihat'] }), { ...nothing, ...told, disabilitas: true })
   assert.equal(open({ pekerjaan: 999 }).pekerjaan, null)
 })

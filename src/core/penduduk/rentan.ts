@@ -10,7 +10,7 @@ import { uuidBytes } from '../../platform/lib/uuid.ts'
  * themselves stand in `fakta_enc`, under the person's own key.
  *
  * The content: 1 byte disability (DISABILITY), 2 bytes last day of pregnancy, 1 byte occupation, 1 byte schooling, 1 byte
- * the year in which school began. 0 means not known.
+ * the year in which school began. 0 means not known. The highest bit of schooling says chronically ill.
  */
 export interface Rentan {
   individu_id: string
@@ -23,6 +23,7 @@ export interface Told {
   disabilitas: boolean | null
   disabilitas_berat: boolean | null
   hamil_sampai: string | null
+  sakit_menahun: boolean
   pekerjaan: number | null
   pendidikan: number | null
   mulai_sekolah: number | null
@@ -31,12 +32,14 @@ export type RuleFacts = Told & { individu_id: string }
 
 const PURPOSE = 'rentan'
 const DISABILITY = { none: 1, some: 2, severe: 3, notSevere: 4 } as const
+const CHRONIC = 0x80
 /** School years are counted from here. */
 const FIRST_YEAR = 1900
 
 /** The facts behind it. */
-interface Said extends Partial<Omit<RuleFacts, 'disabilitas'>> {
+interface Said extends Partial<Omit<RuleFacts, 'disabilitas' | 'sakit_menahun'>> {
   individu_id: string
+  sakit_menahun?: boolean | null
   disabilitas: readonly string[] | null
   hamil_sampai: string | null
 }
@@ -44,8 +47,10 @@ interface Said extends Partial<Omit<RuleFacts, 'disabilitas'>> {
 export function sealRentan(keystore: Keystore, said: Said): Buffer {
   const { individu_id, hamil_sampai, pekerjaan, pendidikan, mulai_sekolah } = said
   const day = hamil_sampai === null ? 0 : Date.parse(hamil_sampai) / DAY_MS
+  const schooling =
+    (byteOf(pendidikan) < CHRONIC ? byteOf(pendidikan) : 0) | (said.sakit_menahun ? CHRONIC : 0)
   const content = Buffer.of(
-    ...[disabilityOf(said), day >> 8, day & 0xff, byteOf(pekerjaan), byteOf(pendidikan)],
+    ...[disabilityOf(said), day >> 8, day & 0xff, byteOf(pekerjaan), schooling],
     byteOf((mulai_sekolah ?? 0) - FIRST_YEAR),
   )
   return sealBlock(keystore, PURPOSE, uuidBytes(individu_id), content)
@@ -104,12 +109,14 @@ export function openTold(
 }
 
 function readTold(block: Buffer): Told {
-  const [disability = 0, , , pekerjaan, pendidikan, year] = block
+  const [disability = 0, , , pekerjaan, schooling = 0, year] = block
   return {
     disabilitas: disability === 0 ? null : disability !== DISABILITY.none,
     disabilitas_berat: [0, DISABILITY.some].includes(disability) ? null : disability === DISABILITY.severe,
     hamil_sampai: dayOf(block.readUInt16BE(1)),
-    ...{ pekerjaan: pekerjaan || null, pendidikan: pendidikan || null },
+    sakit_menahun: schooling >= CHRONIC,
+    pekerjaan: pekerjaan || null,
+    pendidikan: schooling % CHRONIC || null,
     mulai_sekolah: year ? FIRST_YEAR + year : null,
   }
 }

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { dwellingColumns } from '../../benefits/program/dwelling-facts.ts'
 import { desilSql, hunianSql, waitedSql } from '../../benefits/program/facts-sql.ts'
 import { type Circle, inCircle } from './circle.ts'
 import { houseColumns } from './house.ts'
@@ -107,7 +108,7 @@ export function familyJoinsSql(
     joins.push(sql`left join (${desilSql(rowsOf('desil', 'd'), periode)}) d on d.keluarga_id = ${id}`)
     columns.push(sql`d.desil, coalesce(d.desil_sampai, d.desil) as desil_sampai`)
   }
-  const house = houseColumns(facts)
+  const house = [...houseColumns(facts), ...dwellingColumns(facts)]
   if (house.length > 0)
     joins.push(sql`left join (${hunianSql(rowsOf('hunian', 'h'))}) h on h.keluarga_id = ${id}`)
   columns.push(...house)

@@ -30,7 +30,7 @@ export function listByUnit(unit: 'individu' | 'keluarga'): string[] {
   return [...named, ...ruled.map(({ program }) => program)]
 }
 
-const HEALTH: readonly string[] = ['hamil', 'disabilitas', 'disabilitas_berat']
+const HEALTH: readonly string[] = ['hamil', 'disabilitas', 'disabilitas_berat', 'sakit_menahun']
 
 /** Who is eligible by such a rule and has no other reason to be, is ill, disabled or pregnant. */
 export function asksHealth(kode: string): boolean {

@@ -8,6 +8,7 @@ const NOTHING_KNOWN: Ciri = {
   disabilitas: null,
   disabilitas_berat: null,
   hamil: false,
+  sakit_menahun: false,
   pekerjaan: null,
   jenjang_sekolah: null,
   kelas_ujung: null,

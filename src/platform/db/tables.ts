@@ -366,6 +366,24 @@ export interface FaktaKeluarga {
   kode_desa: string
   kode_kabkota: string
   desil_sampai: number | null
+  kepemilikan: string | null
+  luas_lantai: number | null
+  lantai: string | null
+  dinding: string | null
+  atap: string | null
+  air: string | null
+  penerangan: string | null
+  daya: number | null
+  bahan_bakar: string | null
+  jamban: string | null
+  kloset: string | null
+  pembuangan: string | null
+  aset: string[] | null
+  jumlah_sapi: number | null
+  jumlah_kerbau: number | null
+  jumlah_kuda: number | null
+  jumlah_babi: number | null
+  jumlah_kambing: number | null
 }
 
 export interface FaktaOrang {
@@ -390,6 +408,7 @@ export interface FaktaOrang {
   kelas_ujung: boolean | null
   kode_desa: string
   kode_kabkota: string
+  sakit_menahun: boolean | null
 }
 
 export interface FaktaPecah {
@@ -483,6 +502,15 @@ export interface Hunian {
   created_at: Generated<Date>
   kode_kabkota: string
   segel: Generated<number>
+  kepemilikan: number | null
+  bahan_bakar: number | null
+  kloset: number | null
+  pembuangan: number | null
+  jumlah_sapi: number | null
+  jumlah_kerbau: number | null
+  jumlah_kuda: number | null
+  jumlah_babi: number | null
+  jumlah_kambing: number | null
 }
 
 export interface Impor {

@@ -37,13 +37,14 @@ export async function lookPerson(
     (name) =>
       (!NEIGHBOURS.includes(act.actor.peran) || !PRIVATE.includes(name)) &&
       (name !== 'nama_pilihan' || held[0]?.nama_pilihan) &&
+      (name !== 'sakit_menahun' || held[0]?.sakit_menahun) &&
       (name !== 'hamil_sampai' || isPregnant),
   )
   return { title, sections: [lookFacts(held, names, wilayah), ...family, ...events] }
 }
 
 /** What neighbours in the village office don't read, even when one of them wrote it down. */
-const PRIVATE: readonly FactName[] = ['disabilitas', 'hamil_sampai']
+const PRIVATE: readonly FactName[] = ['disabilitas', 'sakit_menahun', 'hamil_sampai']
 
 /**
  * The facts of the newest of these versions. Each has the source and the day of the oldest version since which it has not changed.

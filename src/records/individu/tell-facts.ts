@@ -21,6 +21,7 @@ export const FACT_NAMES = [
   'pendidikan',
   'pekerjaan',
   'disabilitas',
+  'sakit_menahun',
   'hamil_sampai',
 ] as const satisfies readonly (keyof IndividuFakta)[]
 export type FactName = (typeof FACT_NAMES)[number]
@@ -42,6 +43,7 @@ export function tellFact(name: FactName, fakta: IndividuFakta, namaDesa: (kode: 
   const value = fakta[name] ?? null
   if (value === null || value === '') return say('sebutan.belum_diketahui')
   if (Array.isArray(value)) return value.map((one) => sayCode(one)).join(', ') || say('sebutan.tidak_ada')
+  if (typeof value === 'boolean') return say(`sakit_menahun.${value ? 'ya' : 'tidak'}`)
   if (name === 'tanggal_lahir') {
     const tanggal = formatTanggal(String(value))
     return fakta.presisi_tanggal === 'hari'

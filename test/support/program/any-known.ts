@@ -1,11 +1,13 @@
 import fc from 'fast-check'
-import { type Fact, FACTS, type Subject } from '../../../src/benefits/program/facts.ts'
+import { type Fact, FACTS, type Listed, type Subject } from '../../../src/benefits/program/facts.ts'
 import type { Known, Row } from '../../../src/benefits/program/judge.ts'
 
 export const NUMBERS = [0, 1, 5, 6, 7, 21, 59, 60, 69, 70]
-export const CODES = ['PKH', 'PBI']
+const CODES = ['PKH', 'PBI']
 export const factsOf = (subject: Subject) =>
   Object.entries(FACTS[subject]).filter(([, fact]) => !fact.isForOrder)
+
+export const codesOf = ({ words }: Listed): string[] => (words ? Object.keys(words).slice(0, 2) : CODES)
 
 function anyValue(fact: Fact): fc.Arbitrary<Row[string]> {
   const known: fc.Arbitrary<Row[string]> =
@@ -15,7 +17,7 @@ function anyValue(fact: Fact): fc.Arbitrary<Row[string]> {
         ? fc.constantFrom(true, fact.isNeverNo === true)
         : fact.type === 'text'
           ? fc.constantFrom(...Object.keys(fact.words))
-          : fc.subarray(CODES)
+          : fc.subarray(codesOf(fact))
   return fact.menunggu ? fc.option(known, { freq: 3 }) : known
 }
 

@@ -4,6 +4,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createHunianBulk } from '../../../core/penduduk/hunian-store.ts'
 import { KRITERIA_262, type NewHunian, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
+import { DWELLING } from '../../../core/penduduk/rumah.ts'
 import { mappedWords, wasDwelling } from '../mend/earlier-reading.ts'
 import { noteColumns, recordRalat } from '../mend/ralat-store.ts'
 import { DWELLING_COLUMNS, type DwellingColumn, readDwellingCell } from '../read/dwelling-words.ts'
@@ -101,12 +102,12 @@ function isTold(dwelling: Dwelling): boolean {
   return Object.values(dwelling).some((fact) => fact !== null)
 }
 
-const FACTS = sql.join([...DWELLING_COLUMNS, ...KRITERIA_262].map((kolom) => sql.ref(kolom)))
+const FACTS = sql.join([...DWELLING, ...KRITERIA_262].map((kolom) => sql.ref(kolom)))
 
 /** The newest version of each family's dwelling. */
 async function findDwellings({ tx }: Act, ids: readonly string[]): Promise<ReadonlyMap<string, Stored>> {
   const { rows } = await sql<Stored>`
-    select distinct on (keluarga_id) hunian_id, keluarga_id, versi, sumber, tanggal_sumber, aset, kode_kabkota, ${FACTS}
+    select distinct on (keluarga_id) hunian_id, keluarga_id, versi, sumber, tanggal_sumber, kode_kabkota, ${FACTS}
     from hunian where keluarga_id = any (${ids}::uuid[]) order by keluarga_id, versi desc`.execute(tx)
   return new Map(rows.map((row) => [row.keluarga_id, row]))
 }

@@ -114,7 +114,9 @@ export const PEOPLE: Declarations = {
   // by id and without names; an auditor computes the month again from it
   penetapan_fakta: { stays: 'isi_enc' },
   fakta_orang: { stays: 'keluar hilang tolak terdaftar_sejak jenjang_sekolah' },
-  fakta_keluarga: { stays: 'sejak' },
+  fakta_keluarga: {
+    stays: 'sejak kepemilikan lantai dinding atap air penerangan bahan_bakar jamban kloset pembuangan aset',
+  },
   fakta_program: { stays: 'dari' },
   fakta_butir: { stays: 'sejak alasan kelas_posisi' },
 
