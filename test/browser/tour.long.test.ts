@@ -61,12 +61,10 @@ for (const { bahasa, nama, hour, eligible, invented } of WALKS)
 
     await takeStep(page, bahasa, 'kunjungan', 'Dedi Kurniawan')
     assert.equal(await page.locator('main h1').innerText(), nama)
-    await decide(page, 'recordVerifikasiLapangan', async () => {
-      await page.locator('main [name$="hasil"]:visible').selectOption('ditemui')
-      await page.locator('main [type=date]:visible').first().fill(TODAY)
-      await page.locator('main [name$="bukti"]:visible').fill('Lantainya tanah.')
-      await page.locator('main select[name$="cara"]:visible').first().selectOption('kunjungan')
-    })
+    await click(page, 'main a.button[href^="/petugas/rute/"]')
+    const met = { hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', rekomendasi: 'layak' }
+    for (const [name, value] of Object.entries(met)) await page.selectOption(`[name="${name}"]`, value)
+    await click(page, 'main form button.plain:not([type])')
 
     await takeStep(page, bahasa, 'verifikasi', 'Yusuf Hidayat')
     assert.equal(await page.locator('main h1').innerText(), nama)
@@ -137,9 +135,8 @@ async function propose(page: Page, nama_lengkap: string): Promise<{ tiket: strin
 }
 
 /** Chooses a step on the page of a case, and sends it. */
-async function decide(page: Page, step: string, fill = async () => {}): Promise<void> {
+async function decide(page: Page, step: string): Promise<void> {
   await page.locator(`main [name$="langkah"][value^="${step}"]`).first().check()
-  await fill()
   await click(page, 'main form:has([name$="langkah"]) button.send')
   assert.equal(await page.locator('main .problem:visible').count(), 0, await read(page))
 }

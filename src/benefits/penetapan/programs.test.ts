@@ -12,12 +12,14 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Answer } from '../program/answer.ts'
 import { factsIn } from '../program/facts-in.ts'
 import { isDecidedMonthly, programsOf } from '../program/load-programs.ts'
+import { withNumbers } from '../program/numbers.ts'
 import { insertAmounts, openAmount } from './amounts.ts'
 import { readFacts } from './facts.ts'
 import { insertDtks, insertProgram } from './lines.ts'
 import { insertReceived } from './program-facts.ts'
 import type { Listed } from './programs.ts'
 import { askedPrograms } from './recipients.ts'
+import { insertLines } from './saved-facts.ts'
 
 const { among, close } = await openFamilies()
 after(close)
@@ -184,3 +186,44 @@ async function endKomponen(tx: Tx, individu_id: string, komponen: Komponen): Pro
   const why = { program: 'PKH', sumber_kelayakan: 'lapangan', alasan: 'mampu', terbuka: false }
   await insertRows(tx, 'kelayakan', [{ ...own, ...why, komponen_bi }])
 }
+
+test('a rule reads the house, its goods and chronic illness, and waits for what nobody has asked', async () => {
+  const { file } = listed('BPNT').rule
+  const cel = `hunian.lantai == 'tanah' && !('mobil' in hunian.aset) && hunian.jumlah_sapi < 3
+    || anggota.exists(a, a.sakit_menahun)`
+  const syarat = [
+    { kode: 'rumah', cel, dasar: file.syarat[0]?.dasar ?? '', tidak: { alasan: 'belum_terdaftar' } },
+  ]
+  const rule = withNumbers({ file: { ...file, syarat } }, {})
+  const family = (nama: string, hunian: NonNullable<MadeFamily['hunian']>, more = {}): MadeFamily => {
+    return { nama, desil: 1, hunian, anggota: [{ umur: 40, ...more }], harap: {} }
+  }
+  const families = [
+    family('tanpa apa-apa', { lantai: 8, aset: [] }),
+    family('dua sapi', { lantai: 8, aset: ['sapi'], jumlah_sapi: 2 }),
+    family('tiga sapi', { lantai: 8, aset: ['sapi'], jumlah_sapi: 3 }),
+    family('bermobil', { lantai: 8, aset: ['mobil'] }),
+    family('marmer', { lantai: 1 }),
+    family('aset belum ditanya', { lantai: 8 }),
+    family('sakit', { lantai: 1 }, { sakit_menahun: true }),
+  ]
+  const lines = await among(families, (tx) => decide(tx, [listed('BPNT', { rule })], false))
+  const answerOf = ({ nama }: MadeFamily) =>
+    lines.find((one) => one.program === 'BPNT' && one.keluarga_id === familyId(nama))?.alasan ?? 'tidak'
+  const [yes, waits] = ['program.masuk_kuota', 'program.menunggu_hunian']
+  assert.deepEqual(families.map(answerOf), [yes, yes, 'tidak', 'tidak', 'tidak', waits, yes])
+})
+
+test('facts that were kept before the house had columns still load, and so does a list of goods', async () => {
+  const id = familyId('lama')
+  const old = [id, id, 1, 't', 't', 2, ...Array(10).fill('\\N'), PERIODE, '3201011001', '3201']
+  const now = [...old, ...Array(13).fill('\\N'), '{sapi,mobil}', 2, 0, 0, 0, 0]
+  const { rows } = await among(FAMILIES.slice(0, 1), async (tx) => {
+    await insertLines({ tx }, 'fakta_keluarga', [old.join('\t'), now.join('\t')])
+    return sql`select desil, aset, jumlah_sapi from fakta_keluarga order by aset nulls first`.execute(tx)
+  })
+  assert.deepEqual(rows, [
+    { desil: 2, aset: null, jumlah_sapi: null },
+    { desil: 2, aset: ['sapi', 'mobil'], jumlah_sapi: 2 },
+  ])
+})

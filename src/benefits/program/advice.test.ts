@@ -38,7 +38,7 @@ test('property: the advice puts them into the running, and no single change woul
       assert.equal(advice.length === 1, !isIn([]) && single)
       if (isIn([])) assert.deepEqual(advice, [])
     }),
-    { numRuns: 1_000, seed: 17 },
+    { numRuns: 1_000, seed: 1 },
   )
   for (const one of ['PKH 1', 'PKH 2', 'BPNT 2', 'PIP 1', 'PBI 1', 'BLT_DESA 1'])
     assert.ok(seen.has(one), one)

@@ -48,7 +48,8 @@ async function applyDifficulties(
   fakta: IndividuVersi,
   answers: Jawaban,
 ): Promise<boolean> {
-  const recorded = await findKesulitan(act, fakta.individu_id)
+  const recorded = await attempt(act, () => findKesulitan(act, fakta.individu_id))
+  if (recorded instanceof Problem) return false
   const isVerifier = act.actor.peran === 'verifikator'
   const changed = RANAH.map(
     (ranah) => [ranah, textOf(answers, `sulit_${ranah}`) ?? 'tidak_sulit'] as const,

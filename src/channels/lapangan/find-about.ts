@@ -24,7 +24,7 @@ export interface About {
   kunjungan: { kunjungan_id: string } | null
   keluarga_id: string | null
   kode_desa: string
-  /** Nobody on the special path is to be found by a place or through their family. */
+  /** Nobody on the special path, or visited alone under protection, is to be found by a place or through their family. */
   isSpecial: boolean
 }
 
@@ -42,8 +42,18 @@ export async function findAbout(act: Act, { perkara = [], kunjungan_id }: Sasara
     .map(({ perkara_id }): Bagian => ({ kunci: `perkara/${perkara_id}`, sebab: 'perkara.tidak_ada' }))
   if (kunjungan_id && !kunjungan) unknown.push({ kunci: 'kunjungan', sebab: 'kunjungan.tidak_ada' })
   const { keluarga_id, kode_desa } = first
-  const isSpecial = cases.some(({ jalur }) => jalur === 'khusus')
+  const isSpecial = cases.some(({ jalur }) => jalur === 'khusus') || (await areSealed(act, cases))
   return { cases, unknown, kunjungan, keluarga_id, kode_desa, isSpecial }
+}
+
+async function areSealed({ tx }: Act, cases: readonly VisitedCase[]): Promise<boolean> {
+  const ids = cases.flatMap(({ individu_id }) => individu_id ?? [])
+  if (ids.length === 0) return false
+  const { rows } = await sql`
+    select individu_id from individu where individu_id = any (${ids}::uuid[]) and protection_level = 'biasa'`.execute(
+    tx,
+  )
+  return rows.length === 0
 }
 
 async function findCases({ tx, actor }: Act, named: NonNullable<Sasaran['perkara']>): Promise<VisitedCase[]> {

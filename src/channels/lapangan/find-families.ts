@@ -81,6 +81,13 @@ export async function readFamilies(act: Act, ids: readonly string[]): Promise<Fa
   })
 }
 
+/** A protected person's waiting case. She is on no list, and is visited alone, by the id of the case. */
+export async function readSealed(act: Act, perkara_id: string): Promise<Family | undefined> {
+  if (!hasTujuan(act, 'kunjungan')) return undefined
+  const [own] = await readCases(act, sql`p.perkara_id = ${perkara_id} and i.protection_level <> 'biasa'`)
+  return own && { tugas_id: perkara_id, keluarga_id: null, kode_desa: own.kode_desa, cases: [own] }
+}
+
 function actOf(act: Act) {
   if (hasTujuan(act, 'kunjungan')) return recordVerifikasiLapangan
   return hasTujuan(act, 'wawancara') ? recordQa : null

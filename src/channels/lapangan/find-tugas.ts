@@ -4,7 +4,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { addDays } from '../../platform/lib/date.ts'
-import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
+import { say } from '../../platform/lib/language.ts'
+import { kodeOf, uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import { closeOf, periodeTujuan } from '../../core/periode/periode.ts'
 import { findPlace } from '../../core/periode/periode-store.ts'
@@ -13,7 +14,7 @@ import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { findVisitVillages, type VisitVillage } from '../../benefits/verifikasi/visit-villages.ts'
 import { listBlok, listOwnSurvei } from '../../measures/survei/survei-store.ts'
 import { describeFamilies, type NewTugas } from './describe-families.ts'
-import { findFamilies, readFamilies } from './find-families.ts'
+import { type Family, findFamilies, readFamilies, readSealed } from './find-families.ts'
 import type { Pilihan } from './instrumen.ts'
 import { notePonsel, type PonselRow } from './ponsel-store.ts'
 import type { Daftar } from './protocol.ts'
@@ -63,7 +64,32 @@ export async function openTugas(
 ): Promise<NewTugas | undefined> {
   const families = await describeFamilies(act, wilayah, await readFamilies(act, [tugas_id]))
   await auditTugas(act, families)
-  return families[0] ?? (await findLists(act, wilayah)).find((one) => one.tugas_id === tugas_id)
+  if (families[0]) return families[0]
+  const sealed = await readSealed(act, tugas_id)
+  if (sealed) return describeSealed(sealed)
+  return (await findLists(act, wilayah)).find((one) => one.tugas_id === tugas_id)
+}
+
+/** The form of a protected person says nothing about her: name and address are on her case's page. */
+function describeSealed({ tugas_id, kode_desa, cases }: Family): NewTugas {
+  return {
+    ...NOBODY,
+    tugas_id,
+    sasaran: {
+      tujuan: 'kunjungan',
+      kode_wilayah: kode_desa,
+      perkara: cases.map(({ perkara_id, urutan }) => ({ perkara_id, urutan })),
+    },
+    judul: kodeOf(tugas_id),
+    alamat: say('rute.tersegel'),
+    wilayah: '',
+    anggota: cases.map(({ individu_id }) => ({
+      individu_id,
+      nama: kodeOf(tugas_id),
+      keterangan: '',
+      awal: {},
+    })),
+  }
 }
 
 /** The villages that were given to this officer. */

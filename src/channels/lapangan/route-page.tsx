@@ -100,7 +100,7 @@ export function Whereabouts({ tugas }: { tugas: NewTugas }) {
   return (
     <>
       <p>
-        {[...street, wilayah].join(', ')}{' '}
+        {[...street, wilayah].filter(Boolean).join(', ')}{' '}
         {titik && <a href={`geo:${titik.lintang},${titik.bujur}`}>Letak rumah</a>}
       </p>
       {anggota.length > 1 && <p class="dim">{anggota.map(({ nama }) => nama).join(', ')}</p>}

@@ -53,7 +53,7 @@ test('a verifikator assigns a village to a field officer, whose telephone shows 
 test('nobody at home: the attempt is recorded, the case still waits, and the page shows when somebody was there', async () => {
   const { perkara_id } = await createCase(regency, 'Bu Sawah', 'daftar_akhir')
   const url = `/petugas/kasus/${perkara_id}`
-  assert.match(await read('asep', url), /value="2026-11-10"/, 'the day of the visit is filled in')
+  assert.doesNotMatch(await read('asep', url), /missVisit|recordVerifikasiLapangan/, 'only its route stays')
   const { urutan } = await readCase(regency, perkara_id)
   const answer = await ask('asep', 'POST', url, {
     peristiwa_id: uuidFrom('sawah'),

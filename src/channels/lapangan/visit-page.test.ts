@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { hash } from 'node:crypto'
 import { after, test } from 'node:test'
 import sharp from 'sharp'
 import { textOf } from '../../platform/lib/words/words.ts'
@@ -8,12 +9,13 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { beginCase } from '../../../test/support/first-case.ts'
 import { findHtmlFaults } from '../../../test/support/html.ts'
 import { createFieldClient, createWaitingFamily } from '../../../test/support/lapangan.ts'
+import { seal } from '../../../test/support/penyerahan.ts'
 import { createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
 import type { Step } from '../../core/perkara/steps.ts'
 import { kejadian } from '../../intake/kejadian/steps.ts'
 import { DWELLING_WORDS } from '../../intake/impor/read/dwelling-words.ts'
 import { blocksFor } from './check-answers.ts'
-import { INSTRUMEN } from './instrumen.ts'
+import { findInstrumen, INSTRUMEN } from './instrumen.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -118,6 +120,50 @@ test('a form that is sent after its case was withdrawn is kept, and says that it
   await step(regency, members[0]?.perkara_id ?? '', 'warga', 'withdrawUsulan', 'ditarik')
   const { location = '' } = (await send({ ...MET, catatan: 'Sakit keras.', lanjut: 'ya' })).headers
   assert.match(await read('asep', location), /ditahan[^]*Sakit keras/)
+})
+
+test('contradictions, a difficulty that nobody has and a birth after the visit are asked back', async () => {
+  const send = await openForm((await createWaitingFamily(regency, ['Bu Marmer'])).keluarga_id)
+  const { body } = await send({
+    ...MET,
+    kesehatan: 'melihat',
+    lantai_tanah: 'true',
+    lantai: '1',
+    'anggota.1.nama_lengkap': 'Dik Baru',
+    'anggota.1.jenis_kelamin': 'L',
+    'anggota.1.tanggal_lahir': '2026-11-11',
+    'anggota.1.nik': '3201 0101',
+    'anggota.1.hubungan_keluarga': '3',
+  })
+  assert.deepEqual(findHtmlFaults(body), [])
+  const named = [...body.matchAll(/<li><a href="#([^"]+)"/g)].map(([, tempat = '']) => tempat)
+  const member = ['tanggal_lahir', 'nik', 'hubungan_keluarga'].map((nama) => `anggota.1.${nama}`)
+  assert.deepEqual(named, [...member, 'sulit_melihat', 'lantai'])
+  for (const tempat of named) assert.ok(body.includes(`id="${tempat}"`), tempat)
+  assert.match(body, /Lantai: Tidak cocok dengan “Lantai tanah atau plesteran: Ya”/)
+})
+
+test('a protected person is visited by the same form, which names nobody and keeps no place or family', async () => {
+  const { keluarga_id, members } = await createWaitingFamily(regency, ['Bu Sembunyi'])
+  const { perkara_id = '', individu_id = '' } = members[0] ?? {}
+  await seal(regency, individu_id)
+  assert.ok((await read('asep', `/petugas/kasus/${perkara_id}`)).includes(`/petugas/rute/${perkara_id}`))
+  assert.doesNotMatch(await read('asep', `/petugas/rute/${perkara_id}`), /Sembunyi|Pondok Rajeg/)
+  assert.equal((await ask('asep', 'GET', `/petugas/rute/${keluarga_id}`)).statusCode, 404)
+  const health = { kesehatan: 'berjalan', 'anggota.0.sulit_berjalan': 'tidak_bisa' }
+  const typed = { ...MET, ...health, titik: '-6.48231, 106.83117', setuju_titik: 'true' }
+  const { location = '' } = (await (await openForm(perkara_id))(typed)).headers
+  assert.doesNotMatch(await read('asep', location), /Sembunyi|tidak diterapkan/)
+  assert.equal((await readCase(regency, perkara_id)).status, 'terverifikasi_lapangan')
+  const kept = 'select keluarga_id, bertitik from temuan where perkara = array[$1::uuid]'
+  assert.deepEqual((await testDb.owner.query(kept, [perkara_id])).rows, [
+    { keluarga_id: null, bertitik: false },
+  ])
+})
+
+test('the released versions of the instrument are as they were released', () => {
+  const marks = [1, 2].map((versi) => hash('sha256', JSON.stringify(findInstrumen(versi))).slice(0, 16))
+  assert.deepEqual(marks, ['e6ca724b9147fac4', 'e1b1108f1a877b10'])
 })
 
 test('the same page lists the people of a disaster and shows their tickets', async () => {

@@ -79,6 +79,8 @@ export interface Look {
   values?: Readonly<Record<string, string>>
   /** Suggested texts for the person, by reason code. The officer can change them. */
   words?: Readonly<Record<string, string>>
+  /** A form on another page that takes these steps. The case's page leads there instead of asking their fields. */
+  elsewhere?: { tindakan: readonly string[]; title: string; href: string; text: string }
 }
 export interface Choice {
   value: string

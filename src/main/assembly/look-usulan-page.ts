@@ -36,6 +36,6 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   const isVisitor = act.actor.peran === 'petugas_lapangan'
   const visit = await lookTugas(act, perkara)
   const asked = isVisitor ? await lookHealth(act, perkara.individu_id) : []
-  const sections = [...visit, ...(person ? [person] : []), ...found, ...said, ...asked]
-  return { ...look, values: isVisitor ? visitToday(act) : {}, sections }
+  const sections = [...(person ? [person] : []), ...found, ...said, ...asked]
+  return { ...look, ...visit, values: isVisitor ? visitToday(act) : {}, sections }
 }

@@ -43,6 +43,12 @@ test('data are old after two years, and not a day before; a file that was import
   )
 })
 
+/** The first visit that the act's own form offers. */
+async function findOffered(): Promise<string | undefined> {
+  const { body } = await ask('asep', 'GET', '/petugas/kunjungan/recordKunjungan')
+  return /(?<!peristiwa_id" )value="([0-9a-f-]{36})"/.exec(body)?.[1]
+}
+
 test('a birth that was expected puts the family on the list on that day, and once more two weeks after; the visitor reads what to ask', async () => {
   const { individu_id, keluarga_id } = await checked('Bu Hamil', '2026-11-01')
   await sendOffice(regency, 'asep', recordKehamilan, {
@@ -62,7 +68,8 @@ test('a birth that was expected puts the family on the list on that day, and onc
   const { body } = await ask('asep', 'GET', '/petugas/giliran')
   assert.match(body, /Bu Hamil: apakah anaknya sudah lahir\?/)
   assert.doesNotMatch((await ask('rina', 'GET', '/petugas/giliran')).body, /anaknya/, 'neighbours do not')
-  const [, kunjungan_id] = /recordKunjungan\?kunjungan_id=([0-9a-f-]+)/.exec(body) ?? []
+  assert.ok(body.includes(`/petugas/rute/${keluarga_id}`))
+  const kunjungan_id = await findOffered()
   const met = { kunjungan_id, hasil: 'ditemui', mulai: '2026-12-01' }
   await sendOffice(regency, 'asep', recordKunjungan, { ...met, peristiwa_id: uuidFrom('belum lahir') })
   await testDb.setJam('2026-12-14T09:00:00+07:00')
@@ -113,7 +120,7 @@ test('visits are given from the list, each family once; after the visit the data
   assert.deepEqual(more, { dibagikan: 0 })
   const { body } = await ask('asep', 'GET', '/petugas/giliran')
   assert.match(body, /Pak Sepuh/)
-  const [, kunjungan_id] = /recordKunjungan\?kunjungan_id=([0-9a-f-]+)/.exec(body) ?? []
+  const kunjungan_id = await findOffered()
   assert.ok(kunjungan_id)
   const { rows } = await testDb.owner.query<{ kunjungan_id: string }>(
     'select kunjungan_id from kunjungan_keluarga where keluarga_id = $1',

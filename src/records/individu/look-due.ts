@@ -127,11 +127,11 @@ export async function lookOwnVisits(act: Act): Promise<Section[]> {
     rows.map((row) => row.individu_id),
   )
   const questions = await askAll(act, rows, rows[0]?.kode_desa ?? '')
-  const list = rows.map(({ kunjungan_id, keluarga_id, individu_id, hari, nama, desa }): Cell[] => [
+  const list = rows.map(({ keluarga_id, individu_id, hari, nama, desa }): Cell[] => [
     { text: nama, href: `/petugas/individu/${individu_id}` },
     [facts.get(individu_id)?.alamat, desa].filter(Boolean).join(', '),
     (questions.get(keluarga_id) ?? ['apakah datanya masih sama?']).join(' '),
-    { text: 'Catat hasil', href: `/petugas/kunjungan/recordKunjungan?kunjungan_id=${kunjungan_id}` },
+    { text: 'Catat hasil', href: `/petugas/rute/${keluarga_id}` },
     hari,
   ])
   return [

@@ -13,6 +13,7 @@ interface MadeMember {
   /** Only the year of birth is known. */
   tahunnya?: true
   hamil?: true
+  sakit_menahun?: true
   sekolah?: keyof typeof BEGAN
   disabilitas?: 'berat' | 'ringan' | 'ada' | null
   nik?: 'tanpa' | 'nik_nonaktif'
@@ -35,7 +36,7 @@ export interface MadeFamily {
   desil: number | null
   desil_sampai?: number
   /** Answers about the dwelling; without it nobody has seen it. */
-  hunian?: Readonly<Record<string, boolean>>
+  hunian?: Readonly<Record<string, boolean | number | string[]>>
   ikut?: string
   menolak?: string
   desa?: string
@@ -99,6 +100,7 @@ function rowOf(
     ...{ individu_id, pekerjaan, pendidikan, hamil_sampai: one.hamil ? '2027-02-01' : null },
     disabilitas: disabilitas === undefined ? [] : disabilitas === null ? null : ['melihat'],
     disabilitas_berat: disabilitas ? DISABILITY[disabilitas] : null,
+    sakit_menahun: one.sakit_menahun ?? null,
     mulai_sekolah: sekolah ? BEGAN[sekolah] : null,
   }
   return {

@@ -52,7 +52,9 @@ const ASKS: readonly string[] = ['requestCompletion', 'returnRujukan']
 
 /** One case on one screen: the known data, and beside it the possible steps. */
 export function showCase(props: CasePageProps): Shown {
-  const { frame, view, family, village, again, saved, queue, foto, form } = props
+  const { frame, family, village, again, saved, queue, foto, form } = props
+  // a form that comes back keeps all its steps, so that nothing typed is lost
+  const view = again ? props.view : withoutElsewhere(props.view)
   const { perkara, title, look, steps, others } = view
   const { status, tenggat, created_at } = perkara
   const last = steps.at(-1)
@@ -99,7 +101,7 @@ export function showCase(props: CasePageProps): Shown {
             <Sections sections={look.sections} />
           </div>
         </div>
-        <Decide {...props} />
+        <Decide {...props} view={view} />
         <div>
           {foto !== null && <Foto view={view} result={foto} />}
           <History perkara_id={perkara.perkara_id} steps={view.history} />
@@ -108,6 +110,11 @@ export function showCase(props: CasePageProps): Shown {
     </>
   )
   return { title, body: content }
+}
+
+function withoutElsewhere(view: CaseView): CaseView {
+  const taken = view.look.elsewhere?.tindakan ?? []
+  return { ...view, options: view.options.filter(({ act }) => !taken.includes(act.tindakan)) }
 }
 
 /** Above the case: the way back to its queue, and to the cases around it. */
@@ -125,7 +132,7 @@ function QueueRow({ queue, saved }: Pick<CasePageProps, 'queue' | 'saved'>) {
   )
 }
 
-/** The possible steps, and above them a record that was prepared. */
+/** The possible steps, and above them a record that was prepared or the way to their form. */
 function Decide({ view, family, form, peristiwa_id }: CasePageProps) {
   const { perkara, options, prepared } = view
   // the id of a record belongs to that record, also after its confirmation failed
@@ -133,17 +140,26 @@ function Decide({ view, family, form, peristiwa_id }: CasePageProps) {
   const own = isUsed ? { ...form, body: { ...form.body, peristiwa_id } } : form
   const members = family && <FamilyFields family={family} options={options} form={own} />
   const steps = <ActForm cases={[{ perkara, options, members }]} form={own} peristiwa_id={peristiwa_id} />
-  if (!prepared) return steps
+  const { elsewhere } = view.look
+  if (!prepared && !elsewhere) return steps
   return (
     <div class="prepared">
-      <PreparedCard view={prepared} choices={form.choices} />
+      {prepared && <PreparedCard view={prepared} choices={form.choices} />}
+      {elsewhere && (
+        <div class="card">
+          <h2>{elsewhere.title}</h2>
+          <a class="button" href={elsewhere.href}>
+            {elsewhere.text}
+          </a>
+        </div>
+      )}
       {hasSteps(view) && steps}
     </div>
   )
 }
 
-function hasSteps({ prepared, options }: CaseView): boolean {
-  return !prepared?.isWaiting || options.some(({ problem }) => problem === null)
+function hasSteps({ prepared, options, look }: CaseView): boolean {
+  return !(prepared?.isWaiting || look.elsewhere) || options.some(({ problem }) => problem === null)
 }
 
 function Foto({ view, result }: { view: CaseView; result: string }) {

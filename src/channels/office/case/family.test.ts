@@ -259,13 +259,8 @@ test('a step that one member can’t take is taken for nobody, and the page name
     ['2026-11-08', 'kunjungan'],
     ['2026-11-09', 'telepon'],
   ]) {
-    const tried = { 'kunjungan.0.tanggal': tanggal, 'kunjungan.0.cara': cara }
-    await (await openDecision('asep', head))({
-      ...tried,
-      langkah: 'missVisit.diajukan',
-      kecualikan: 'lainnya',
-      sebab_kecualikan: 'Di pasar.',
-    })
+    const tried = { peristiwa_id: crypto.randomUUID(), ke: 'diajukan', kunjungan: [{ tanggal, cara }] }
+    await ask('asep', 'POST', `/api/v1/perkara/${head.perkara_id}/missVisit`, tried)
   }
   for (const { perkara_id } of members) await visit(regency, perkara_id, 'asep')
   const answer = await (await openDecision('budi', head))({ ...REFUSE, alasan: 'tidak_ditemukan' })

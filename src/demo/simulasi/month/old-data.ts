@@ -33,8 +33,8 @@ export async function visitOldData(saga: Saga): Promise<void> {
   await team.operator.act('kunjungan', 'assignFamilies', kode_desa, {
     ...{ kode_desa, pengunjung_id: officer?.[1], jumlah_kunjungan: 100 },
   })
-  const list = (await team.lapangan.download('/petugas/giliran')).toString()
-  for (const [, kunjungan_id = ''] of list.matchAll(/recordKunjungan\?kunjungan_id=([0-9a-f-]{36})/g))
+  const list = (await team.lapangan.download('/petugas/kunjungan/recordKunjungan')).toString()
+  for (const [, kunjungan_id = ''] of list.matchAll(/(?<!peristiwa_id" )value="([0-9a-f-]{36})"/g))
     await team.lapangan.act('kunjungan', 'recordKunjungan', kunjungan_id, {
       ...{ kunjungan_id, hasil: 'ditemui', mulai, kriteria: dwellingOf(kunjungan_id) },
     })
