@@ -5188,7 +5188,7 @@ create table kiriman (
   constraint kiriman_orang_lain check ((penelitian or (penyelesai_id <> petugas_id))),
   check ((status = any (array['diterima', 'diterapkan', 'ditahan', 'dilampirkan', 'dikembalikan', 'disisihkan',
       'diganti']))),
-  check ((tujuan = any (array['kunjungan', 'wawancara', 'cacah', 'bencana']))),
+  check ((tujuan = any (array['kunjungan', 'wawancara', 'cacah', 'bencana', 'usulan']))) not valid,
   foreign key (petugas_id) references petugas(petugas_id)
 );
 create index kiriman_antrean on kiriman (kode_kabkota, tenggat) where (tenggat is not null);
@@ -6976,3 +6976,11 @@ begin
   perform public.tarik_baris_impor(berkas, kabkota, batal, dibuat, lama, keluarga_dibuat, keluarga_lama, senama);
 end $$;
 -- may call it: setara_pekerja
+
+create or replace function tiket_tercatat(kode text)
+    returns boolean language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+begin
+  perform from public.tiket t where t.tiket = kode and t.kode_kabkota = left(kode, 4);
+  return found;
+end $$;
+-- may call it: setara_publik

@@ -48,6 +48,7 @@ const FUNCTIONS = [
   'periksa_pengesahan(text)',
   'periksa_surat(uuid,text)',
   'tanpa_petugas(text[])',
+  'tiket_tercatat(text)',
 ]
 
 async function asPublic(text: string): Promise<number> {

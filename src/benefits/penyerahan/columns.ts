@@ -35,6 +35,7 @@ export const COLUMN_NAMES = [
   'hamil',
   ...DWELLING,
   'rekomendasi',
+  'akurasi_m',
 ] as const
 export type Column = (typeof COLUMN_NAMES)[number]
 

@@ -77,6 +77,7 @@ interface Visit extends Kriteria262, Dwelling {
   hasil: string
   kunjungan: readonly Kunjungan[]
   titik_enc: Buffer | null
+  akurasi_m: number | null
 }
 
 /** What the last visit of each case found. */
@@ -86,7 +87,7 @@ export async function readFindings(
   items: readonly CaseItem[],
 ): Promise<CellsByCase> {
   const { rows } = await sql<Visit>`
-    select distinct on (v.perkara_id) v.perkara_id, p.kode_desa, v.verifikasi_id, v.hasil, v.kunjungan, v.titik_enc,
+    select distinct on (v.perkara_id) v.perkara_id, p.kode_desa, v.verifikasi_id, v.hasil, v.kunjungan, v.titik_enc, v.akurasi_m,
       ${sql.join([...KRITERIA_262, ...DWELLING].map((kode) => sql.ref(`w.${kode}`)))}
     from verifikasi v
     join peristiwa e on e.peristiwa_id = v.verifikasi_id and e.kode_kabkota = v.kode_kabkota
@@ -118,6 +119,7 @@ export async function readFindings(
           .at(-1) ?? '',
       hasil_kunjungan: inWords(hasil),
       titik: key && titik_enc ? act.keystore.decryptField(key, cell, titik_enc) : '',
+      akurasi_m: key && titik_enc ? String(visit.akurasi_m ?? '') : '',
       ...Object.fromEntries(seen.map((kode) => [kode, visit[kode] ? 'YA' : 'TIDAK'])),
       ...tellHouse(visit),
       rekomendasi: inWords(advice.get(perkara_id)?.rekomendasi),

@@ -75,7 +75,7 @@ function tellTitik(titik: TitikRumah): Cell[] {
 
 /** A finding stores the purpose of its visit as an Indonesian text. */
 function sayJudul(judul: string): string {
-  const purposes = ['kunjungan', 'wawancara', 'cacah', 'bencana'] as const
+  const purposes = ['kunjungan', 'wawancara', 'cacah', 'bencana', 'usulan'] as const
   const tujuan = purposes.find((one) => textOf('id', `kantor.tujuan_kiriman.${one}`) === judul)
   return tujuan ? say(`tujuan_kiriman.${tujuan}`) : judul
 }

@@ -19,6 +19,7 @@ const HELD = {
   anggota: 'Anggota keluarga berbeda dengan register.',
   kesehatan:
     'Jawaban tentang kesehatan tidak cocok dengan register. Yang tercatat tetap berlaku sampai verifikator mengubahnya.',
+  mirip: 'Orang dengan nama dan umur ini baru saja diusulkan di desa yang sama.',
   lebih_baru: 'Register punya keterangan yang lebih baru.',
   cacah: 'Nomor ini sudah dipakai rumah lain, atau pencacahan bloknya sudah ditutup.',
 } as const

@@ -18,6 +18,7 @@ export interface Fault {
 export const MOST_MEMBERS = 40
 /** Sixteen digits that are not all the same. */
 const NIK = /^(\d)(?!\1{15})\d{15}$/
+const PHONE = /^(\+?62|0)8\d{8,11}$/
 
 /** The blocks of a purpose, each with only the questions of that purpose. */
 export function blocksFor({ blok }: Instrumen, tujuan: Tujuan): Blok[] {
@@ -169,7 +170,12 @@ function findFault(
         `Isi bilangan ${batas.join(' sampai ')}.`,
       )
     case 'teks':
-      if (nama === 'nik')
+      if (nama === 'telepon')
+        return unless(
+          typeof nilai === 'string' && PHONE.test(nilai.replace(/[\s.-]/g, '')),
+          'Tulis nomornya, misalnya 0812 3456 7890, atau kosongkan.',
+        )
+      if (nama === 'nik' || nama === 'no_kk')
         return unless(typeof nilai === 'string' && NIK.test(nilai), 'Tulis 16 angkanya, atau kosongkan.')
       if (typeof nilai !== 'string' || !isBetween(nilai.length, batas))
         return `Tulis ${batas.join(' sampai ')} huruf.`

@@ -3,7 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { recordQa } from '../../benefits/penetapan/draw-sample.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
-import { findTurns, readQueue } from '../office/frame/queue-store.ts'
+import { findTurns, findWaitingAmong, readQueue } from '../office/frame/queue-store.ts'
+import { findHandedOver } from './find-handed-over.ts'
 import { hasTujuan } from './roles.ts'
 
 export interface WaitingCase {
@@ -49,6 +50,8 @@ export async function findFamilies(act: Act, villages: readonly string[], most: 
   const tugas = villages.length > 0 ? villages : act.actor.tugas
   const turns = findTurns(act, [declared])
   const queue = await readQueue({ ...act, actor: { ...act.actor, tugas } }, turns, {}, most * CASES_A_FAMILY)
+  const handed = villages.length > 0 && hasTujuan(act, 'kunjungan') ? await findHandedOver(act, most) : []
+  queue.push(...(await findWaitingAmong(act, turns, handed)))
   const due = await readCases(act, sql`p.perkara_id = any (${queue.map((row) => row.perkara_id)}::uuid[])`)
   const given = await readGiven(act, sql`true`)
   const ids = [
@@ -93,7 +96,7 @@ function actOf(act: Act) {
   return hasTujuan(act, 'wawancara') ? recordQa : null
 }
 
-/** Cases whose next step is this officer's visit or interview. Nobody visits a case twice. */
+/** Cases whose next step is this officer's visit or interview. Nobody visits a case twice, or one that they proposed. */
 async function readCases(act: Act, where: ReturnType<typeof sql>): Promise<WaitingCase[]> {
   const steps = usulan.steps.filter(({ tindakan }) => tindakan === actOf(act)?.tindakan)
   const { rows } = await sql<WaitingCase>`
@@ -106,6 +109,8 @@ async function readCases(act: Act, where: ReturnType<typeof sql>): Promise<Waiti
       and not exists (select e.urutan from peristiwa e
         where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
           and e.petugas_id = ${act.actor.petugas_id} and e.syarat = 'sekali')
+      and not exists (select a.kelas from pelaku a where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
+        and a.petugas_id = ${act.actor.petugas_id} and a.kelas = 'pengisi')
     order by p.tenggat, p.perkara_id`.execute(act.tx)
   return rows
 }

@@ -10,19 +10,23 @@ import { todayOf } from '../../core/periode/local-day.ts'
 import { closeOf, periodeTujuan } from '../../core/periode/periode.ts'
 import { findPlace } from '../../core/periode/periode-store.ts'
 import { dateOf, lastOf } from '../../core/periode/wib.ts'
+import { createSlip } from '../../core/perkara/slip.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { findVisitVillages, type VisitVillage } from '../../benefits/verifikasi/visit-villages.ts'
 import { listBlok, listOwnSurvei } from '../../measures/survei/survei-store.ts'
+import { listFieldOffers } from '../../measures/survei/tawaran.ts'
 import { describeFamilies, type NewTugas } from './describe-families.ts'
 import { type Family, findFamilies, readFamilies, readSealed } from './find-families.ts'
 import type { Pilihan } from './instrumen.ts'
 import { notePonsel, type PonselRow } from './ponsel-store.ts'
-import type { Daftar } from './protocol.ts'
+import type { Daftar, Tugas } from './protocol.ts'
 import { hasTujuan } from './roles.ts'
 
 /** A PIN does not resist somebody who copies a phone's storage, so a list is small and short-lived. */
 const MOST_FAMILIES = 200
 const VALID_DAYS = 7
+/** More families than an officer proposes in the days of one list. */
+const SLIPS = 100
 const PURPOSE: Keperluan = 'kunjungan'
 
 /** A phone's work list. `punya`: the marks of tasks that it holds; those are neither sent nor audited again. */
@@ -34,11 +38,13 @@ export async function downloadDaftar(
 ): Promise<Daftar> {
   const villages = (await findOwnVillages(act)).map(({ kode_desa }) => kode_desa)
   const { families } = await findFamilies(act, villages, MOST_FAMILIES)
-  const all = [...(await describeFamilies(act, wilayah, families)), ...(await findLists(act, wilayah))]
+  const all = [
+    ...(await describeFamilies(act, wilayah, families)),
+    ...(await findOffers(act, wilayah, villages)).slice(0, MOST_FAMILIES - families.length),
+    ...(await findLists(act, wilayah)),
+  ]
   const held = new Set(punya)
-  const tugas = all
-    .map((one) => ({ ...one, cap: hash('sha256', JSON.stringify(one)).slice(0, 24) }))
-    .filter(({ cap }) => !held.has(cap))
+  const tugas = all.map(withCap).filter(({ cap }) => !held.has(cap))
   await auditTugas(act, tugas)
   await notePonsel(act, ponsel, { hasWork: all.length > 0 })
   const tempat = await findPlace(act.tx, ponsel.kode_kabkota)
@@ -53,7 +59,20 @@ export async function downloadDaftar(
     tutup,
     urutan: all.map((one) => one.tugas_id),
     tugas,
+    ...(hasTujuan(act, 'usulan') && { usulan: offerProposing(act, wilayah) }),
   }
+}
+
+function withCap(one: NewTugas): Tugas {
+  return { ...one, cap: hash('sha256', JSON.stringify(one)).slice(0, 24) }
+}
+
+function offerProposing(act: Act, wilayah: WilayahList): NonNullable<Daftar['usulan']> {
+  const tugas = listProposing(act, wilayah).map(withCap)
+  const slip = tugas.flatMap(({ sasaran }) =>
+    Array.from({ length: SLIPS }, () => createSlip(act.keystore, sasaran.kode_wilayah)),
+  )
+  return { tugas, slip }
 }
 
 /** One task of this officer, opened; undefined when it waits no longer. */
@@ -67,7 +86,9 @@ export async function openTugas(
   if (families[0]) return families[0]
   const sealed = await readSealed(act, tugas_id)
   if (sealed) return describeSealed(sealed)
-  return (await findLists(act, wilayah)).find((one) => one.tugas_id === tugas_id)
+  const isAsked = (one: NewTugas): boolean => one.tugas_id === tugas_id
+  const lists = [...listProposing(act, wilayah), ...(await findLists(act, wilayah))]
+  return lists.find(isAsked) ?? (await findOffers(act, wilayah, [])).find(isAsked)
 }
 
 /** The form of a protected person says nothing about her: name and address are on her case's page. */
@@ -131,13 +152,52 @@ export async function findLists(act: Act, wilayah: WilayahList): Promise<NewTuga
     sasaran: { tujuan: 'bencana', kode_wilayah: kode_kabkota, kejadian_id: perkara_id },
     judul: nama,
     wilayah: wilayah.nama(kode_kabkota),
-    desa: wilayah.children(kode_kabkota).flatMap((district) =>
-      wilayah
-        .children(district.kode)
-        .filter(({ kode }) => act.actor.tugas.some((own) => kode.startsWith(own)))
-        .map(({ kode, nama: desa }): Pilihan => [kode, `${desa}, ${district.nama}`]),
-    ),
+    desa: listVillages(act, wilayah, kode_kabkota),
   }))
+}
+
+/** For each regency of this officer, the task that proposes a family met on the way. */
+export function listProposing(act: Act, wilayah: WilayahList): NewTugas[] {
+  const regencies = hasTujuan(act, 'usulan') ? act.actor.kabkota.split(',') : []
+  return regencies.map((kode_kabkota) => ({
+    ...NOBODY,
+    tugas_id: uuidFrom('usulan', kode_kabkota),
+    sasaran: { tujuan: 'usulan', kode_wilayah: kode_kabkota },
+    judul: 'Usulkan keluarga',
+    wilayah: wilayah.nama(kode_kabkota),
+    desa: listVillages(act, wilayah, kode_kabkota),
+  }))
+}
+
+/**
+ * The families that a survey found missing and that agreed to a visit, in these villages or else anywhere in the
+ * officer's region. A name leaves the list in time for the phone to erase it by the day that the survey promised.
+ */
+export async function findOffers(
+  act: Act,
+  wilayah: WilayahList,
+  villages: readonly string[],
+): Promise<NewTugas[]> {
+  if (!hasTujuan(act, 'kunjungan')) return []
+  const offers = await listFieldOffers(act, villages.length > 0 ? villages : act.actor.tugas, VALID_DAYS + 1)
+  return offers.map(({ tugas_id, kode_desa, nama_kepala, alamat }) => ({
+    ...NOBODY,
+    tugas_id,
+    sasaran: { tujuan: 'tawaran', kode_wilayah: kode_desa, tawaran_id: tugas_id },
+    judul: nama_kepala,
+    wilayah: wilayah.nama(kode_desa),
+    alamat,
+    pesan: [say('rute.tawaran')],
+  }))
+}
+
+function listVillages({ actor }: Act, wilayah: WilayahList, kode_kabkota: string): Pilihan[] {
+  return wilayah.children(kode_kabkota).flatMap((district) =>
+    wilayah
+      .children(district.kode)
+      .filter(({ kode }) => actor.tugas.some((own) => kode.startsWith(own)))
+      .map(({ kode, nama: desa }): Pilihan => [kode, `${desa}, ${district.nama}`]),
+  )
 }
 
 async function findAreas(act: Act, wilayah: WilayahList): Promise<NewTugas[]> {

@@ -3,9 +3,10 @@ import { JOBS_ON_CARD } from '../../core/penduduk/jobs-on-card.ts'
 import { ASSETS, type Coded, CONTRADICTIONS, DWELLING_CODES, TERNAK } from '../../core/penduduk/rumah.ts'
 import type { Cover } from '../../platform/lib/form/protection-question.ts'
 import { HEALTH, WHO } from './instrumen-kesehatan.ts'
+import { createUsulanBlocks } from './instrumen-usulan.ts'
 
-/** A visit, a second interview, the listing of a survey's area, or the list of a disaster. */
-export type Tujuan = 'kunjungan' | 'wawancara' | 'cacah' | 'bencana'
+/** A visit, a second interview, the listing of a survey's area, the list of a disaster, or a proposal: of a family met on the way, or one that a survey found missing. */
+export type Tujuan = 'kunjungan' | 'wawancara' | 'cacah' | 'bencana' | 'usulan' | 'tawaran'
 
 /** Degrees, and how far off the phone says it may be. */
 export interface Titik {
@@ -469,7 +470,10 @@ const RENEWED: Readonly<Record<string, readonly Blok[]>> = {
 /** What new visits ask. */
 export const INSTRUMEN: Instrumen = {
   versi: 3,
-  blok: SECOND.blok.flatMap((blok) => RENEWED[blok.nama] ?? [blok]),
+  blok: [
+    ...SECOND.blok.flatMap((blok) => RENEWED[blok.nama] ?? [blok]),
+    ...createUsulanBlocks([...NEW_MEMBER, ...PROTECTION], LETAK),
+  ],
 }
 
 /** A released version is never changed or removed: phones still hold work that was answered by it. */

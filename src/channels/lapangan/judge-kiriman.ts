@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { applyKejadian, applyCacah } from './apply-lists.ts'
+import { applyUsulan, findDoubtful } from './apply-usulan.ts'
 import { applyInterview, applyVisit } from './apply-visit.ts'
 import { holdAll, type Sebab } from './bagian.ts'
 import {
@@ -50,6 +51,9 @@ export function applyKiriman(act: Act, row: KirimanRow, read: Read): Promise<App
       return applyCacah(act, row, read.kiriman)
     case 'bencana':
       return applyKejadian(act, row, read.kiriman)
+    case 'usulan':
+    case 'tawaran':
+      return applyUsulan(act, row, read)
   }
 }
 
@@ -65,13 +69,15 @@ async function isReplaced(act: Act, { kiriman_id, petugas_id }: KirimanRow): Pro
 }
 
 /** Why a person must look at the whole submission before anything is done. */
-async function findDoubt(act: Act, row: KirimanRow, { kiriman, faults }: Read): Promise<Sebab | null> {
+async function findDoubt(act: Act, row: KirimanRow, read: Read): Promise<Sebab | null> {
+  const { kiriman, faults } = read
   if (row.dari_berkas) return 'berkas'
   if (row.kembar) return 'kembar'
   if (faults.length > 0) return 'jawaban'
   if (!hasTujuan(act, kiriman.sasaran.tujuan)) return 'peran'
   if (!isPlausibleDay(act, row, kiriman)) return 'tanggal'
-  return (await replaceEarlier(act, row)) ? null : 'koreksi'
+  if (!(await replaceEarlier(act, row))) return 'koreksi'
+  return (await findDoubtful(act, read)).length > 0 ? 'mirip' : null
 }
 
 /** A phone's clock can be anything. The plain page also takes the paper sheets of earlier days. */

@@ -44,6 +44,8 @@ export interface KirimanRow {
 /** What goes back to who sent it. */
 export interface Balasan {
   kata?: string
+  /** What the officer should know of a proposal. */
+  pesan?: readonly string[]
   tiket?: TandaTerima['tiket']
 }
 
@@ -87,7 +89,8 @@ export async function storeKiriman(
     pengunggah_id: act.actor.petugas_id,
     dari_berkas,
     penelitian: isResearcher(act),
-    tujuan: sent?.sasaran.tujuan ?? null,
+    // the row outlives the survey's names, and must not say that its people were asked
+    tujuan: sent?.sasaran.tujuan === 'tawaran' ? 'usulan' : (sent?.sasaran.tujuan ?? null),
     kode_wilayah,
     tentang: [...new Set(bytes.toString('latin1').match(UUIDS))],
     mengganti: sent?.mengganti ?? null,

@@ -25,6 +25,8 @@ export interface Sasaran {
   kejadian_id?: string
   survei_id?: string
   blok?: number
+  /** It is no id of the survey. */
+  tawaran_id?: string
 }
 
 /** A family to visit. An area to list and a disaster take any number of submissions. */
@@ -65,6 +67,14 @@ export interface Daftar {
   /** All tasks in the order of the route. Those that are not in `tugas` are unchanged: the phone has them. */
   urutan: readonly string[]
   tugas: readonly Tugas[]
+  /** For who may propose: a task in each regency that takes any number of families, and slips to give them. */
+  usulan?: { tugas: readonly Tugas[]; slip: readonly Slip[] }
+}
+
+/** A ticket and PIN for a family, before its proposal has arrived. The ticket begins with its regency's code. */
+export interface Slip {
+  tiket: string
+  pin: string
 }
 
 /** It never changes. A correction is a new one that names it in `mengganti`. */
@@ -82,6 +92,8 @@ export interface Kiriman extends Isian {
   /** `label`: the name of the question. `sidik`: SHA-256 of the picture's bytes, in hex. */
   foto: readonly { label: string; sidik: string }[]
   mengganti?: string
+  /** What the family of a proposal was given. */
+  slip?: Slip
 }
 
 /**
@@ -106,7 +118,7 @@ export interface TandaTerima {
   pesan: readonly string[]
   /** How many photos it announced, and the hashes of those that have arrived. */
   foto: { jumlah: number; diterima: readonly string[] }
-  /** For the people of a disaster list, once they are registered. */
+  /** For the people of a disaster list or a proposal, once they are registered. */
   tiket: readonly { nama_lengkap: string; tiket: string; pin: string | null }[]
 }
 

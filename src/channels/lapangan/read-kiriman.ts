@@ -13,7 +13,7 @@ export const Sidik = Type.String({ pattern: '^[0-9a-f]{64}$' })
 export const MOST_FOTO = 6
 
 export const SasaranSchema = Type.Object({
-  tujuan: Type.Enum(['kunjungan', 'wawancara', 'cacah', 'bencana']),
+  tujuan: Type.Enum(['kunjungan', 'wawancara', 'cacah', 'bencana', 'usulan', 'tawaran']),
   kode_wilayah: Type.String({ pattern: '^[0-9]{4}([0-9]{6})?$' }),
   keluarga_id: Type.Optional(Uuid),
   perkara: Type.Optional(Type.Array(Type.Object({ perkara_id: Uuid, urutan: Count }), { maxItems: 200 })),
@@ -21,6 +21,7 @@ export const SasaranSchema = Type.Object({
   kejadian_id: Type.Optional(Uuid),
   survei_id: Type.Optional(Uuid),
   blok: Type.Optional(Count),
+  tawaran_id: Type.Optional(Uuid),
 })
 
 /** What every version has around its answers. */
@@ -38,6 +39,9 @@ const Envelope = Type.Object({
     maxItems: MOST_FOTO,
   }),
   mengganti: Type.Optional(Uuid),
+  slip: Type.Optional(
+    Type.Object({ tiket: Type.String({ maxLength: 20 }), pin: Type.String({ maxLength: 20 }) }),
+  ),
 })
 
 /** A submission with the questions of its version. Answers to skipped questions are left out. */

@@ -62,13 +62,13 @@ export async function readReceipts(act: Act, list: readonly KirimanRow[]): Promi
   const arrived = Map.groupBy(rows, (row) => row.terima_id)
   const receipts: TandaTerima[] = []
   for (const row of list) {
-    const { kata, tiket = [] } = await openBalasan(act, row)
+    const { kata, pesan = [], tiket = [] } = await openBalasan(act, row)
     const diterima = (arrived.get(row.terima_id) ?? []).map(({ sidik }) => sidik)
     receipts.push({
       kiriman_id: row.kiriman_id,
       sidik: row.sidik,
       status: statusOf(row),
-      pesan: row.tenggat === null ? [kata ?? []].flat() : tellHeld(row),
+      pesan: row.tenggat === null ? [kata ?? [], pesan].flat() : tellHeld(row),
       foto: { jumlah: row.foto.length, diterima },
       tiket,
     })

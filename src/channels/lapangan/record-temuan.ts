@@ -53,7 +53,7 @@ export async function recordTemuan(
   })
 }
 
-function titikOf({ titik, setuju_titik }: Jawaban): TitikRumah | null {
+export function titikOf({ titik, setuju_titik }: Jawaban): TitikRumah | null {
   if (!isTitik(titik)) return null
   const { lintang, bujur, akurasi_m } = titik
   return { lintang, bujur, ...(akurasi_m !== undefined && { akurasi_m }), isTepat: setuju_titik === true }

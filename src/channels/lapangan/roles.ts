@@ -4,11 +4,11 @@ import type { Tujuan } from './instrumen.ts'
 
 /** The field work of each role. */
 export const TUJUAN_OF: Readonly<Record<string, readonly Tujuan[]>> = {
-  petugas_lapangan: ['kunjungan', 'bencana'],
+  petugas_lapangan: ['kunjungan', 'bencana', 'usulan', 'tawaran'],
   perguruan_tinggi: ['wawancara', 'cacah'],
   peneliti: ['cacah'],
   operator_desa: ['bencana'],
-  verifikator: ['bencana'],
+  verifikator: ['bencana', 'usulan', 'tawaran'],
 }
 export const SENDERS = Object.keys(TUJUAN_OF)
 /** Who has a route. */

@@ -11,6 +11,8 @@ interface RoutePageProps {
   /** A university asks again, and gets no villages. */
   isInterview: boolean
   tasks: readonly NewTugas[]
+  /** The forms that propose a family met on the way. */
+  proposing: readonly NewTugas[]
   /** The cases of protected people. */
   sealed: readonly string[]
   /** The villages that are assigned to this officer. */
@@ -25,16 +27,8 @@ interface RoutePageProps {
 }
 
 /** An officer's work, for a telephone: who, where, what to ask, and a number to call. Also as a sheet to print. */
-export function showRoute({
-  isInterview,
-  tasks,
-  sealed,
-  own,
-  desa,
-  isSheet,
-  saved,
-  previous,
-}: RoutePageProps): Shown {
+export function showRoute(props: RoutePageProps): Shown {
+  const { isInterview, tasks, proposing, sealed, own, desa, isSheet, saved, previous } = props
   const order = isInterview ? 'rute.wawancara' : own.length > 0 ? 'rute.urut' : 'rute.belum_dibagi'
   const sheet = new URLSearchParams({ ...(desa !== undefined && { desa }), lembar: 'ya' })
   const body = (
@@ -54,6 +48,7 @@ export function showRoute({
       {previous !== undefined && <Saved terima_id={previous} />}
       {!isSheet && own.length > 1 && <Villages own={own} desa={desa} />}
       {!isSheet && !isInterview && <Maps tasks={tasks} />}
+      {!isSheet && <Proposing tasks={proposing} />}
       {tasks.length + sealed.length === 0 && <p>{say('antrean_kosong')}</p>}
       {tasks.map((tugas) => (
         <section class={isSheet ? 'card sheet' : 'card visit'}>
@@ -96,7 +91,7 @@ export function Saved({ terima_id }: { terima_id: string }) {
 
 export function Whereabouts({ tugas }: { tugas: NewTugas }) {
   const { alamat, wilayah, telepon, titik, pesan, anggota } = tugas
-  const street = anggota.length > 0 ? [alamat ?? say('rute.tanpa_alamat')] : []
+  const street = anggota.length > 0 || alamat !== null ? [alamat ?? say('rute.tanpa_alamat')] : []
   return (
     <>
       <p>
@@ -113,6 +108,19 @@ export function Whereabouts({ tugas }: { tugas: NewTugas }) {
         <p class="dim">{text}</p>
       ))}
     </>
+  )
+}
+
+function Proposing({ tasks }: Pick<RoutePageProps, 'tasks'>) {
+  if (tasks.length === 0) return null
+  return (
+    <p class="row">
+      {tasks.map(({ tugas_id, wilayah }) => (
+        <a href={`/petugas/rute/${tugas_id}`}>
+          {say('rute.usulkan') + (tasks.length > 1 ? ` (${wilayah})` : '')}
+        </a>
+      ))}
+    </p>
   )
 }
 

@@ -5,7 +5,7 @@ import { addPage } from '../office/frame/add-page.tsx'
 import type { OfficeDeps } from '../office/frame/office.ts'
 import { describeFamilies } from './describe-families.ts'
 import { findFamilies } from './find-families.ts'
-import { auditTugas, findLists, findOwnVillages } from './find-tugas.ts'
+import { auditTugas, findLists, findOffers, findOwnVillages, listProposing } from './find-tugas.ts'
 import { isResearcher, WALKERS } from './roles.ts'
 import { showRoute } from './route-page.tsx'
 
@@ -38,10 +38,15 @@ export function addRoutePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const here = families.filter(({ kode_desa }) => (desa ?? kode_desa) === kode_desa)
       const visits = await describeFamilies(act, deps.wilayah, here)
       await auditTugas(act, visits)
-      const tasks = [...visits, ...(await findLists(act, deps.wilayah))]
+      const tasks = [
+        ...visits,
+        ...(await findOffers(act, deps.wilayah, villages)).slice(0, MOST),
+        ...(await findLists(act, deps.wilayah)),
+      ]
       return showRoute({
         isInterview,
         tasks,
+        proposing: listProposing(act, deps.wilayah),
         sealed,
         own,
         desa,

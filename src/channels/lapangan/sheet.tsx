@@ -6,7 +6,7 @@ import { type Blok, INSTRUMEN, type Pilihan, type Soal } from './instrumen.ts'
 /** More options than these are written out by hand. */
 const MOST_BOXES = 25
 /** Empty rows for people whom the register does not know. */
-const NEW_PEOPLE = { kunjungan: 2, bencana: 12, wawancara: 0, cacah: 0 }
+const NEW_PEOPLE = { kunjungan: 2, bencana: 12, wawancara: 0, cacah: 0, usulan: 8, tawaran: 8 }
 /** A listing has many dwellings on one sheet. */
 const DWELLINGS = 20
 

@@ -6,6 +6,7 @@ import { dateOf, lastOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { lookFotoKiriman } from '../../benefits/verifikasi/look-temuan.ts'
+import { lookDoubtful } from './apply-usulan.ts'
 import { type Bagian, tellSebab } from './bagian.ts'
 import { compareKiriman } from './compare-kiriman.ts'
 import { getKiriman, type KirimanRow, listKiriman, openBalasan, openBytes } from './kiriman-store.ts'
@@ -40,10 +41,11 @@ export async function viewKiriman(act: Act, wilayah: WilayahList, terima_id: str
   const row = await getKiriman(act, terima_id)
   const isSupervisor = isSupervised(act, row)
   if (!isSupervisor && row.petugas_id !== act.actor.petugas_id) throw new Problem('kiriman.tidak_ada')
-  const { kata, tiket = [] } = await openBalasan(act, row)
+  const { kata, pesan = [], tiket = [] } = await openBalasan(act, row)
   const summary = [
     ['Keadaan', tellStatus(row)],
     ...(kata === undefined ? [] : [['Kata pemeriksa', kata]]),
+    ...pesan.map((one) => ['Catatan', one]),
     ['Oleh', row.oleh],
     ['Wilayah', wilayah.nama(row.kode_wilayah)],
     ['Tiba', dateOf(row.waktu)],
@@ -61,6 +63,7 @@ export async function viewKiriman(act: Act, wilayah: WilayahList, terima_id: str
       columns: ['Nama', 'Tiket', 'PIN'],
       rows: tiket.map(({ nama_lengkap, tiket: nomor, pin }) => [nama_lengkap, nomor, pin ?? '']),
     },
+    ...(read && isSupervisor ? [await lookDoubtful(act, read)] : []),
     ...(read ? await compareKiriman(act, read) : await lookUnread(act, row)),
   ]
   return {

@@ -97,7 +97,7 @@ async function findOnward(
 }
 
 /** Empty rows for people whom the register does not know. */
-const NEW_ROWS = { kunjungan: 3, bencana: 20, wawancara: 0, cacah: 0 }
+const NEW_ROWS = { kunjungan: 3, bencana: 20, wawancara: 0, cacah: 0, usulan: 12, tawaran: 12 }
 
 /** No answer of the register is filled in: it would count as seen today. */
 function startForm(act: Act, { sasaran, anggota }: NewTugas): Typed {

@@ -28,6 +28,8 @@ export interface NewTiket {
   kode_kabkota: string
   /** Chosen by the holder. `null`: no PIN is issued now, and the ticket can't be used until it has one. */
   pin?: string | null
+  /** That of a slip. If it is taken, another is drawn. */
+  tiket?: string
 }
 
 /** What the holder receives. */
@@ -63,7 +65,7 @@ export async function handTiket(act: Act, list: readonly NewTiket[]): Promise<Re
   const known = new Map<string, string>()
   for (let missing = list; missing.length > 0; missing = missing.filter((one) => !known.has(keyOf(one)))) {
     const rows = missing.map((one) => {
-      const tiket = createTiket(one.kode_kabkota)
+      const tiket = (missing === list ? one.tiket : undefined) ?? createTiket(one.kode_kabkota)
       const pin = pinOf(act.keystore, one)
       return {
         ...{ tiket, perkara_id: one.perkara_id, kiriman_id: one.kiriman_id, sebagai: one.sebagai },
@@ -103,7 +105,7 @@ function pinOf(keystore: Keystore, { pin, kiriman_id, sebagai }: NewTiket): stri
 }
 
 /** Derives six digits from these bytes, but none that is easy to guess. */
-function drawPin(bytesOf: (round: number) => Buffer): string {
+export function drawPin(bytesOf: (round: number) => Buffer): string {
   for (let round = 0; ; round++) {
     const drawn = String(bytesOf(round).readUInt32BE(0) % 1_000_000).padStart(6, '0')
     if (isPin(drawn)) return drawn

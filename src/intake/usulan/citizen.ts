@@ -23,7 +23,7 @@ const PROPOSER: Audience = {
   },
 }
 
-const NEIGHBOUR_ACTS = ['submitUsulan', 'requestCompletion', 'completeUsulan']
+const NEIGHBOUR_ACTS = ['submitUsulan', 'submitLapangan', 'requestCompletion', 'completeUsulan']
 
 /**
  * Somebody who proposed another person sees that the proposal was received, waits for their answer, or was withdrawn.

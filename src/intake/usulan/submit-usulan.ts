@@ -55,7 +55,7 @@ export const submitUsulan = defineAct(usulan, 'submitUsulan', {
   },
 })
 
-function tiketOf({
+export function tiketOf({
   perkara: { perkara_id, kode_kabkota },
   input: { peristiwa_id, pengusul, pin },
 }: {

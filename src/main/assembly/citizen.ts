@@ -6,6 +6,7 @@ import { TICKET_LIMITS, TicketLock } from '../../channels/citizen/case/ticket-lo
 import { CHECK_LIMITS, CheckLimits } from '../../channels/citizen/check/check-limits.ts'
 import { StatusCheck } from '../../channels/citizen/check/check-store.ts'
 import type { CaseAct } from '../../core/perkara/act.ts'
+import { isAwaited } from '../../core/perkara/slip.ts'
 import { CariDesa } from '../../core/wilayah/village-search.ts'
 import { loadWilayah, type WilayahList } from '../../core/wilayah/wilayah.ts'
 import { ACTS } from './features.ts'
@@ -34,7 +35,12 @@ export function createPublicParts(setara: Pick<Setara, 'db' | 'keystore' | 'log'
     desa: new CariDesa(wilayah),
     status: new StatusCheck(setara.db.publik, setara.keystore),
     batas: new CheckLimits(CHECK_LIMITS, sharedCounts),
-    lock: new TicketLock((tiket, pin) => openTicket(setara, tiket, pin), TICKET_LIMITS, sharedCounts),
+    lock: new TicketLock(
+      (tiket, pin) => openTicket(setara, tiket, pin),
+      TICKET_LIMITS,
+      sharedCounts,
+      (slip) => isAwaited(setara, slip),
+    ),
     desk: createCaseDesk(setara, CASE_ACTS),
     sharedCounts,
   }

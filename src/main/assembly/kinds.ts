@@ -11,6 +11,7 @@ import {
   withdrawUsulan,
 } from '../../intake/usulan/small-acts.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
+import { submitLapangan } from '../../intake/usulan/submit-lapangan.ts'
 import { submitPendataan } from '../../intake/usulan/submit-pendataan.ts'
 import { submitUsulan } from '../../intake/usulan/submit-usulan.ts'
 import { acceptMatch } from '../../records/padan/accept-difference.ts'
@@ -87,6 +88,7 @@ import { endStop, recordStop } from '../../benefits/kelayakan/catatan-berhenti.t
 /** The acts on a proposal: one declaration for each act of its step table. */
 const USULAN = {
   submitUsulan,
+  submitLapangan,
   submitPendataan,
   requestCompletion,
   completeUsulan,

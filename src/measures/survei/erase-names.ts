@@ -5,7 +5,7 @@ import { listSurvei } from './published-store.ts'
 import { auditSurvei } from './survei-store.ts'
 
 /** Time for the office to visit those who were missed. The interview sheet promises both. */
-const AFTER_PUBLICATION_DAYS = 180
+export const AFTER_PUBLICATION_DAYS = 180
 const UNPUBLISHED_DAYS = 730
 
 /** Job: destroys the keys of the families of finished and abandoned surveys. Their answers stay, without any name. */

@@ -1,3 +1,4 @@
+import { createHmac } from 'node:crypto'
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
@@ -5,11 +6,14 @@ import { recordAudit, recordAuditBulk } from '../../platform/audit/audit-store.t
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { openedSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { DAY_MS } from '../../platform/lib/duration.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import type { Cell, FindChoices, LookNoun } from '../../core/perkara/look.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { AFTER_PUBLICATION_DAYS } from './erase-names.ts'
 import type { Compared } from './find-outcomes.ts'
 import type { Survei } from './published-store.ts'
 import { type Address, cellOf, openAddresses, openRows } from './survei-store.ts'
@@ -89,6 +93,27 @@ export const chooseTawaran: FindChoices = async (act, chosen) => {
     value: one.cacah_id,
     text: `${one.nama_kepala}, ${one.alamat}`,
   }))
+}
+
+/**
+ * The open offers in these regions whose names may still be kept for so many days, for a work list. `tugas_id` is made
+ * with the family's key: what a phone sends leads to no answer of the survey once that key is destroyed.
+ */
+export async function listFieldOffers(
+  act: Act,
+  regions: readonly string[],
+  kept_days: number,
+): Promise<(Offer & Address & { tugas_id: string })[]> {
+  const oldest_ms = act.now.getTime() - (AFTER_PUBLICATION_DAYS - kept_days) * DAY_MS
+  const own = (await listOpen(act)).filter(
+    ({ kode_desa, waktu }) =>
+      waktu.getTime() > oldest_ms && regions.some((kode) => kode_desa.startsWith(kode)),
+  )
+  if (own.length === 0) return []
+  return (await openOffers(act, own)).map((one) => {
+    const mark = createHmac('sha256', openedSubjectKey(act, one.cacah_id)).update('tugas').digest('hex')
+    return { ...one, tugas_id: uuidFrom(mark) }
+  })
 }
 
 interface Offer {

@@ -2,6 +2,7 @@ import { DAY_MS, HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import type { Slip } from '../../../core/perkara/slip.ts'
 import type { Holder } from './holder.ts'
 
 export interface TicketLimits {
@@ -20,6 +21,7 @@ export const TICKET_LIMITS: TicketLimits = { wrongPerTicket: 5, triesPerNetwork:
  */
 export class TicketLock {
   readonly #find: (tiket: string, pin: string) => Promise<Holder | null>
+  readonly #isAwaited: (slip: Slip) => Promise<boolean>
   readonly #wrong: RateLimit
   readonly #tries: RateLimit
 
@@ -27,21 +29,24 @@ export class TicketLock {
     find: (tiket: string, pin: string) => Promise<Holder | null>,
     { wrongPerTicket, triesPerNetwork }: TicketLimits,
     counts: SharedCounts,
+    isAwaited: (slip: Slip) => Promise<boolean> = async () => false,
   ) {
+    this.#isAwaited = isAwaited
     this.#find = find
     this.#wrong = counts.createLimit('tiket.salah', { most: wrongPerTicket, window_ms: DAY_MS })
     this.#tries = counts.createLimit('tiket.asal', { most: triesPerNetwork, window_ms: HOUR_MS })
   }
 
-  /** `from` is the network or telephone whose attempts are counted. Problem: batas.terlalu_sering. */
+  /** `from` is the network or telephone whose attempts are counted. Problems: batas.terlalu_sering; tiket.belum_tercatat for a slip that has no case yet, which is no wrong PIN. */
   async open(from: string, tiket: string, pin: string): Promise<Holder | null> {
     if (!this.#tries.take(from))
       throw new Problem('batas.terlalu_sering', { tunggu_s: this.#tries.waitS(from) })
     const isOpen = this.#wrong.take(tiket) // counted before the work, so that parallel attempts can't pass
     const holder = await this.#find(tiket, pin)
-    if (!isOpen || holder === null) return null
+    if (!isOpen || (holder === null && !(await this.#isAwaited({ tiket, pin })))) return null
     this.#wrong.giveBack(tiket)
     this.#tries.giveBack(from)
+    if (holder === null) throw new Problem('tiket.belum_tercatat')
     return holder
   }
 }

@@ -40,6 +40,7 @@ import {
 } from './sms.ts'
 import { findDialog, saveDialog, type SmsRecord } from './sms-store.ts'
 import { grantWish, readWish, sayOnWhatsapp } from './whatsapp-talk.ts'
+import { sayUnopened } from './say-unopened.ts'
 
 export interface SmsDeps extends ActDeps {
   desa: CariDesa
@@ -230,7 +231,7 @@ export class SmsDesk {
       const holder = await this.#deps.lock.open(asal, tiket, pin)
       return sayStatus(bahasa, holder && (await this.#deps.desk.read(holder, true)))
     } catch (error) {
-      if (error instanceof Problem) return sayAnswer(bahasa, 'coba_lagi')
+      if (error instanceof Problem) return sayUnopened(bahasa, error)
       throw error
     }
   }

@@ -14,6 +14,7 @@ import type { Reply, Talk } from './contest-sms.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from './gsm7.ts'
 import { readProgram } from './read-penilaian.ts'
 import { readStatus } from './read-sms.ts'
+import { sayUnopened } from './say-unopened.ts'
 
 export interface KeberatanDeps {
   lock: TicketLock
@@ -97,7 +98,7 @@ async function open(deps: KeberatanDeps, talk: Talk, draft: KeberatanDraft, text
   try {
     holder = await deps.lock.open(talk.asal, typed.tiket, typed.pin)
   } catch (error) {
-    if (error instanceof Problem) return { jawab: sms.cek.coba_lagi, draft: null }
+    if (error instanceof Problem) return { jawab: sayUnopened(talk.bahasa, error), draft: null }
     throw error
   }
   if (!holder) return { jawab: sms.tidakCocok, draft }

@@ -9,6 +9,7 @@ import { readIntent } from './read-intent.ts'
 import { readCommand, readStatus } from './read-sms.ts'
 import { type Rated, readKeyword, readProgram, readReply } from './read-penilaian.ts'
 import type { SmsDialog, SmsStep } from './sms.ts'
+import { sayUnopened } from './say-unopened.ts'
 
 /** A rating under way. The PIN is not kept. */
 export interface PenilaianDraft {
@@ -76,7 +77,7 @@ async function open(
       ? end(bahasa, sms.nilai.kosong)
       : ask(bahasa, { holder, programs, answers: [] })
   } catch (error) {
-    if (error instanceof Problem) return end(bahasa, sms.cek.coba_lagi)
+    if (error instanceof Problem) return end(bahasa, sayUnopened(bahasa, error))
     throw error
   }
 }

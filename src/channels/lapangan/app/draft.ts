@@ -54,9 +54,14 @@ export function createId(): string {
   })
 }
 
-/** An area and a disaster take any number of forms. */
+/** An area, a disaster and proposing take any number of forms. */
 export function isOpenEnded({ sasaran }: Tugas): boolean {
-  return sasaran.tujuan === 'cacah' || sasaran.tujuan === 'bencana'
+  return ['cacah', 'bencana', 'usulan'].includes(sasaran.tujuan)
+}
+
+/** Its family gets a slip. */
+export function isUsulan({ sasaran, anggota }: Kiriman): boolean {
+  return ['usulan', 'tawaran'].includes(sasaran.tujuan) && anggota.length > 0
 }
 
 export function askedBlocks(draft: Draft): Blok[] {
@@ -72,7 +77,7 @@ export function withAnswer(jawaban: Jawaban, nama: string, nilai: Nilai | undefi
 
 export function titleOf({ tugas, jawaban, anggota }: Draft): string {
   if (!isOpenEnded(tugas)) return tugas.judul
-  const words = [jawaban.nomor, jawaban.nama_kepala ?? jawaban.alamat ?? anggota[0]?.nama_lengkap]
+  const words = [jawaban.nomor, jawaban.nama_kepala ?? anggota[0]?.nama_lengkap ?? jawaban.alamat]
   return words.filter((one) => typeof one === 'string' || typeof one === 'number').join('. ') || tugas.judul
 }
 

@@ -1,6 +1,6 @@
-import type { Daftar, Kiriman, TandaTerima, Tugas } from '../protocol.ts'
+import type { Daftar, Kiriman, Slip, TandaTerima, Tugas } from '../protocol.ts'
 import { dayOf, guessToday, type ListDays } from './days.ts'
-import { type Draft, titleOf, toKiriman } from './draft.ts'
+import { type Draft, isUsulan, titleOf, toKiriman } from './draft.ts'
 import { type Bytes, decode, encode, hashOf, type Key, seal, unseal } from './vault.ts'
 
 /** Null deletes. */
@@ -35,6 +35,8 @@ export interface Note {
   isAttempt: boolean
   foto: number
   mengganti?: string | undefined
+  /** Null: a proposal for which no slip was left. */
+  slip?: Slip | null
   isSent?: boolean
   receipt?: TandaTerima
   /** Photos that arrived whole and that the server could not read. */
@@ -57,7 +59,7 @@ export interface Overview {
 }
 
 /**
- * One officer's work on this phone, encrypted. Below `<ponsel_id>/` stand `daftar`, `nomor`, `draf/<id>`,
+ * One officer's work on this phone, encrypted. Below `<ponsel_id>/` stand `daftar`, `nomor`, `slip`, `draf/<id>`,
  * `kiriman/<id>`, `foto/<id>/<hash>` and `catatan/<id>`; only `batas`, the list's days, is in clear. A part is received
  * when it is gone, so a receipt needs no free space.
  */
@@ -100,13 +102,17 @@ export class Store {
   saveList(daftar: Daftar, before: readonly Tugas[], now: Date): Promise<void> {
     const known = new Map([...before, ...daftar.tugas].map((one) => [one.tugas_id, one]))
     const days = { hari: daftar.hari, berlaku_sampai: daftar.berlaku_sampai, taken: dayOf(now) }
-    const tugas = daftar.urutan.flatMap((id) => known.get(id) ?? [])
+    const tugas = [...daftar.urutan.flatMap((id) => known.get(id) ?? []), ...(daftar.usulan?.tugas ?? [])]
     return this.#inTurn(async () => {
       const judged = (await this.#readAll<Note>('catatan/'))
         .filter(({ receipt }) => !['diterima', 'ditahan'].includes(receipt?.status ?? 'diterima'))
         .map(({ kiriman_id }) => kiriman_id)
       const list: WorkList = { daftar_id: daftar.daftar_id, days, tutup: daftar.tutup, tugas, judged }
-      await this.#write([await this.#put('daftar', list), ['batas', encode(JSON.stringify(days))]])
+      await this.#write([
+        await this.#put('daftar', list),
+        await this.#put('slip', daftar.usulan?.slip ?? []),
+        ['batas', encode(JSON.stringify(days))],
+      ])
     })
   }
 
@@ -138,7 +144,10 @@ export class Store {
     const id = draft.kiriman_id
     return this.#inTurn(async () => {
       if ((await this.#names(`catatan/${id}`)).length > 0) return
-      const kiriman = toKiriman(draft, ((await this.#read<number>('nomor')) ?? 0) + 1)
+      const form = toKiriman(draft, ((await this.#read<number>('nomor')) ?? 0) + 1)
+      const unused = (await this.#read<Slip[]>('slip')) ?? []
+      const slip = await this.#findSlip(form, unused)
+      const kiriman = slip ? { ...form, slip } : form
       const named = new Set(kiriman.foto.map(({ sidik }) => `foto/${id}/${sidik}`))
       const spare = (await this.#names(`foto/${id}/`)).filter((name) => !named.has(name))
       await this.#write([
@@ -146,6 +155,14 @@ export class Store {
         await this.#put(`kiriman/${id}`, kiriman),
         await this.#put(`catatan/${id}`, await noteOf(draft, kiriman)),
         await this.#put('nomor', kiriman.nomor),
+        ...(slip
+          ? [
+              await this.#put(
+                'slip',
+                unused.filter((one) => one !== slip),
+              ),
+            ]
+          : []),
       ])
       this.unsaved.delete(id)
     })
@@ -181,6 +198,15 @@ export class Store {
 
   seal(bytes: Bytes): Promise<Bytes> {
     return seal(this.#key, bytes)
+  }
+
+  /** A slip is taken only by a finished form, so no two families get the same. A correction keeps the one that was handed over. */
+  async #findSlip(kiriman: Kiriman, unused: readonly Slip[]): Promise<Slip | undefined> {
+    if (!isUsulan(kiriman)) return undefined
+    const earlier = kiriman.mengganti === undefined ? null : await this.readNote(kiriman.mengganti)
+    return (
+      earlier?.slip ?? unused.find(({ tiket }) => tiket.startsWith(kiriman.sasaran.kode_wilayah.slice(0, 4)))
+    )
   }
 
   /** Encrypting takes time, so without turns an older answer could be written after a newer one. */
@@ -261,5 +287,6 @@ async function noteOf(draft: Draft, kiriman: Kiriman): Promise<Note> {
     isAttempt: jawaban.hasil === 'belum_ditemui',
     foto: new Set(foto.map(({ sidik }) => sidik)).size,
     mengganti: draft.mengganti,
+    ...(isUsulan(kiriman) && { slip: kiriman.slip ?? null }),
   }
 }

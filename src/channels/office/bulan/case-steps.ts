@@ -29,7 +29,7 @@ const WORK: readonly CaseWork[] = [
   {
     name: 'usulan',
     jenis: 'usulan',
-    acts: ['submitUsulan', 'submitPendataan'],
+    acts: ['submitUsulan', 'submitLapangan', 'submitPendataan'],
     isWaiting: (cases) => isAtVillage(cases) || isIn('daftar_awal', 'perlu_dilengkapi')(cases),
   },
   {

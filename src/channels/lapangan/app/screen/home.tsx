@@ -27,6 +27,7 @@ const HEADINGS: readonly (readonly [Tujuan, string])[] = [
   ['cacah', 'Pencacahan'],
   ['wawancara', 'Wawancara ulang'],
   ['kunjungan', 'Kunjungan'],
+  ['tawaran', 'Tawaran usulan'],
 ]
 /** A longer list gets a search field. */
 const SHORT_LIST = 8
@@ -89,7 +90,7 @@ export function Home({ desk, overview, store, finished, onTask, onOpen }: HomePr
 function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'> & { list: WorkList }) {
   const [typed, setTyped] = useState('')
   const here = useHere()
-  const open = list.tugas.filter((tugas) => isOpen(tugas, overview))
+  const open = list.tugas.filter((tugas) => tugas.sasaran.tujuan !== 'usulan' && isOpen(tugas, overview))
   const sought = open.length > SHORT_LIST ? typed.trim().toLowerCase() : ''
   const found = open.filter(({ judul, alamat, wilayah, anggota }) =>
     [judul, alamat, wilayah, ...anggota.map(({ nama }) => nama)].join(' ').toLowerCase().includes(sought),
@@ -97,6 +98,7 @@ function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'
   return (
     <>
       <Days list={list} />
+      <Proposing list={list} onTask={onTask} />
       {open.length > SHORT_LIST && (
         <div class="question">
           <label for="cari">Cari nama atau alamat</label>
@@ -129,6 +131,19 @@ function Tasks({ list, overview, onTask }: Pick<HomeProps, 'overview' | 'onTask'
           </section>
         )
       })}
+    </>
+  )
+}
+
+function Proposing({ list, onTask }: Pick<HomeProps, 'onTask'> & { list: WorkList }) {
+  const tasks = list.tugas.filter(({ sasaran }) => sasaran.tujuan === 'usulan')
+  return (
+    <>
+      {tasks.map((tugas) => (
+        <button type="button" key={tugas.tugas_id} onClick={() => onTask(tugas)}>
+          {`Usulkan keluarga yang belum terdaftar${tasks.length > 1 ? ` (${tugas.wilayah})` : ''}`}
+        </button>
+      ))}
     </>
   )
 }

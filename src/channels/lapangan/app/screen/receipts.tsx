@@ -1,4 +1,4 @@
-import type { StatusKiriman } from '../../protocol.ts'
+import type { Slip, StatusKiriman } from '../../protocol.ts'
 import { isDay, tellDay } from '../days.ts'
 import type { Note, Overview } from '../store.ts'
 
@@ -73,6 +73,7 @@ export function Receipt({ note, overview }: { note: Note; overview: Overview }) 
         <span class="dim block">{`Kode ${slipOf(kiriman_id)}`}</span>
         <span class={`tag ${tone}`}>{text}</span>
       </p>
+      {note.slip !== undefined && <SlipText slip={note.slip} />}
       {foto > 0 && (
         <p>{`Foto diterima: ${arrived} dari ${foto}${rusak > 0 ? `; ${rusak} tidak terbaca` : ''}`}</p>
       )}
@@ -83,6 +84,23 @@ export function Receipt({ note, overview }: { note: Note; overview: Overview }) 
         <p>{`${nama_lengkap}: tiket ${tiket}${pin === null ? '' : `, PIN ${pin}`}`}</p>
       ))}
     </>
+  )
+}
+
+/** What the officer copies by hand. */
+function SlipText({ slip }: { slip: Slip | null }) {
+  if (!slip)
+    return <p class="note warn">Slip habis. Tiket keluarga ini tampil di sini sesudah dicatat kantor.</p>
+  return (
+    <div class="note info">
+      <p>Salin ke kertas, dan berikan hanya kepada orangnya:</p>
+      <p class="slip">
+        <span class="block">{`Tiket ${slip.tiket.replace(/(.{4})(?=.)/g, '$1-')}`}</span>
+        <span class="block">{`PIN ${slip.pin}`}</span>
+        <span class="block">{`${location.host}/kasus`}</span>
+      </p>
+      <p>Slip ini membuka usulannya sesudah dicatat kantor.</p>
+    </div>
   )
 }
 

@@ -1,0 +1,125 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { HUBUNGAN, tickedKriteria } from '../../core/penduduk/keluarga.ts'
+import { isGenuine, type Slip } from '../../core/perkara/slip.ts'
+import { handTiket, type Receipt } from '../../core/perkara/tiket.ts'
+import { proposeIndividu, type UsulIndividu } from '../../intake/usulan/propose-individu.ts'
+import { submitLapangan } from '../../intake/usulan/submit-lapangan.ts'
+import { writeForm } from '../../intake/usulan/write-form.ts'
+import type { Balasan } from './kiriman-store.ts'
+import { type Known, matchFamily } from './match-family.ts'
+import type { Kiriman } from './protocol.ts'
+import { textOf } from './read-kiriman.ts'
+import { type ProposedPerson, readProposedFamily } from './read-usulan.ts'
+
+type Member = ProposedPerson & { perkara_id: string; known: Known | undefined }
+
+interface Proposed {
+  /** The new proposals. */
+  cases: readonly string[]
+  /** Those who were in the register already. */
+  known: readonly string[]
+  balasan: Balasan
+}
+
+/**
+ * Proposes each member who is neither listed nor proposed. Nobody leaves their family by it. The slip opens the proposal
+ * of the first member who has one, and that of somebody who asks for secrecy only if all do.
+ */
+export async function proposeFamily(act: Act, terima_id: string, kiriman: Kiriman): Promise<Proposed> {
+  const family = readProposedFamily(kiriman)
+  const { known } = await matchFamily(act, family)
+  const members = family.people
+    .map((one, n): Member => ({ ...one, known: known[n], perkara_id: uuidFrom(terima_id, String(n)) }))
+    .filter((one, n) => !one.known || known.indexOf(one.known) === n)
+  const isOpen = (one: Member): boolean => !one.tersegel && Boolean(one.known?.perkara_id)
+  const isDue = (one: Member): boolean => one.tersegel || !(isOpen(one) || one.known?.isListed)
+  const shown = members.some((one) => !one.tersegel) ? members.filter((one) => !one.tersegel) : members
+  // a listed family that asks is looked at again, as on the public form
+  const holder = shown.find((one) => isDue(one) || isOpen(one)) ?? shown[0]
+  const fresh = members.filter((one) => isDue(one) || (one === holder && !isOpen(one)))
+  const slip = readSlip(act, kiriman, family.kode_desa)
+  const list = fresh.map((one) => ({ ...describe(one, members, kiriman), ...(one === holder && slip) }))
+  const receipts = list.length > 0 ? await proposeIndividu(act, list, submitLapangan) : []
+  const handed = new Map(fresh.map((one) => [one, receipts.find((own) => own.perkara_id === one.perkara_id)]))
+  if (holder && isOpen(holder)) handed.set(holder, await addTiket(act, holder, slip))
+  const tiket = [...handed].flatMap(([{ fakta }, receipt]) =>
+    receipt ? [{ nama_lengkap: fakta.nama_lengkap, tiket: receipt.tiket, pin: receipt.pin }] : [],
+  )
+  const isLost = kiriman.slip !== undefined && !tiket.some((one) => one.tiket === kiriman.slip?.tiket)
+  const pesan = [
+    ...members
+      .filter((one) => !fresh.includes(one))
+      .map(
+        (one) =>
+          `${one.fakta.nama_lengkap} sudah ${isOpen(one) ? 'diusulkan' : 'terdaftar'}, jadi tidak diusulkan lagi.`,
+      ),
+    ...(fresh.length > 0 ? ['Yang mengunjunginya nanti adalah petugas lain.'] : []),
+    ...(isLost ? ['Slipnya tidak membuka usulan ini. Berikan tiket di bawah kepada keluarganya.'] : []),
+  ]
+  return {
+    cases: fresh.map((one) => one.perkara_id),
+    known: known.flatMap((one) => one?.individu_id ?? []),
+    balasan: { tiket, pesan },
+  }
+}
+
+/** A phone can't choose a ticket: only what this installation made for the regency counts. */
+function readSlip({ keystore }: Act, { slip }: Kiriman, kode_desa: string): Slip | undefined {
+  if (!slip?.tiket.startsWith(kode_desa.slice(0, 4)) || !isGenuine(keystore, slip)) return undefined
+  return { tiket: slip.tiket, pin: slip.pin }
+}
+
+function describe(one: Member, members: readonly Member[], { jawaban }: Kiriman): UsulIndividu {
+  const { perkara_id, fakta, tersegel, known, hubungan_keluarga } = one
+  const no_kk = textOf(jawaban, 'no_kk') ?? null
+  const plain = members.filter((other) => !other.tersegel)
+  // only a family that nobody has looked at yet takes members: to any other, one officer's word would add a recipient
+  const twin = tersegel ? undefined : plain.find((other) => other.known?.isFromField)?.known?.keluarga_id
+  const isApart =
+    !tersegel && !twin && plain.some((other) => other.known) && plain.some((other) => !other.known)
+  const pesan = [
+    // the officer's words may be about her
+    tersegel || plain.length === members.length ? textOf(jawaban, 'pesan') : undefined,
+    isApart && `Tinggal bersama: ${plain.map((other) => other.fakta.nama_lengkap).join(', ')}.`,
+  ]
+  const isHeadTaken = twin && hubungan_keluarga === HUBUNGAN.kepala_keluarga
+  return {
+    perkara_id,
+    fakta,
+    no_kk,
+    tersegel,
+    hubungan_keluarga,
+    dipilih: known?.individu_id,
+    familyOf: twin ? undefined : members.find((other) => !other.known)?.perkara_id,
+    ...(twin && { joins: { keluarga_id: twin, hubungan_keluarga: isHeadTaken ? null : hubungan_keluarga } }),
+    kanal: 'loket',
+    jalur: 'langsung',
+    jenis_usulan: 'masuk_dtks',
+    sumber_usulan: tersegel ? 'warga' : 'dinsos',
+    program: null,
+    kriteria: tickedKriteria([]),
+    bukti: [],
+    // matchFamily has matched them already
+    kenal: 'tidak',
+    // a known person's number is changed by the office, which has seen their papers
+    nomor: known ? null : fakta.telepon,
+    pesan: pesan.filter(Boolean).join('\n'),
+    pernyataan: writeForm({ ...fakta, no_kk }),
+  }
+}
+
+/** A second ticket for a proposal that exists. Of one that came another way, it shows only that it was received. */
+async function addTiket(act: Act, one: Member, slip: Slip | undefined): Promise<Receipt | undefined> {
+  const [receipt] = await handTiket(act, [
+    {
+      ...slip,
+      perkara_id: one.known?.perkara_id ?? '',
+      kiriman_id: one.perkara_id,
+      sebagai: 'pembuat',
+      pengusul: one.known?.isFromField ? null : 'lain',
+      kode_kabkota: one.fakta.kode_desa.slice(0, 4),
+    },
+  ])
+  return receipt
+}
