@@ -1178,6 +1178,8 @@ create table tiket (
   kode_kabkota text not null,
   pin_sendiri boolean,
   dibuka timestamptz[] default '{}'::timestamptz[] not null,
+  asal_id uuid,
+  asal_pin_bi bytea,
   primary key (tiket, kode_kabkota),
   constraint tiket_kiriman unique (kiriman_id, sebagai, kode_kabkota),
   check ((starts_with(tiket, kode_kabkota) or (length(tiket) = 11))) not valid,
@@ -1187,7 +1189,9 @@ create table tiket (
 );
 create index tiket_perkara_id on tiket (perkara_id);
 create policy lingkup on tiket using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
-grant insert, select, update (pin_bi, pin_sendiri, dibuka) on tiket to setara_nasional, setara_pekerja, setara_petugas;
+grant update (pin_bi, pin_sendiri, dibuka) on tiket to setara_nasional, setara_pekerja;
+grant insert, select on tiket to setara_nasional, setara_pekerja, setara_petugas;
+grant update (pin_bi, pin_sendiri, dibuka, asal_id, asal_pin_bi) on tiket to setara_petugas;
 
 create table catatan (
   catatan_id uuid not null,

@@ -30,6 +30,7 @@ export const citizen: CitizenPage<Kelayakan> = {
       isKnown: () => true,
     },
   },
+  toldTo: 'person',
   hasCounterPin: true,
   read: ({ now }, { status, rinci }) => ({
     keepsReason: !STAYS.includes(status),

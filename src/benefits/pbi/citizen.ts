@@ -19,6 +19,7 @@ export const citizen: CitizenPage = {
       isKnown: () => true,
     },
   },
+  toldTo: 'person',
   hasCounterPin: true,
   askAgain: {
     nonaktif: { startReaktivasi: { keperluan_reaktivasi: Type.Enum([...REAKTIVASI]), bukti: Kata } },

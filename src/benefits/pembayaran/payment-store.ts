@@ -19,8 +19,7 @@ import { tellPayments } from './tell-payments.ts'
 import { noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
 
 /** What a programme said about somebody's aid. */
-export interface Payment
-  extends Omit<PaymentRow, 'baris' | 'lembar' | 'nik' | 'jatuh_tempo' | 'jumlah_bulan'> {
+export interface Payment extends Omit<PaymentRow, 'baris' | 'lembar' | 'nik' | 'jumlah_bulan'> {
   /** The person, or their family: one of them is null. */
   individu_id: string | null
   keluarga_id: string | null
@@ -116,7 +115,10 @@ function idOf(pemilik_id: string | null, said: Omit<PaymentRow, 'nik' | 'baris' 
   return uuidFrom('pembayaran', ...content.map((part) => String(part ?? '')))
 }
 
-type Found = Omit<Payment, 'jumlah' | 'lewat'> & { pembayaran_id: string; kode_kabkota: string }
+type Found = Omit<Payment, 'jumlah' | 'lewat' | 'jatuh_tempo'> & {
+  pembayaran_id: string
+  kode_kabkota: string
+}
 
 /** Notes who takes part in a programme, as far as this news says it and no fact or waiting note does. */
 async function noteServed(act: Act, berkas_id: string, rows: readonly Found[]): Promise<void> {
@@ -165,10 +167,12 @@ async function noteServed(act: Act, berkas_id: string, rows: readonly Found[]): 
 export async function findPayments(
   { tx }: Pick<Act, 'tx'>,
   { ids, kode_kabkota }: { ids: readonly string[]; kode_kabkota: string },
-  since: string,
+  since = '',
 ): Promise<Payment[]> {
   const { rows } = await sql<Payment>`
-    select program, periode, keadaan, kata_pengirim, tanggal, jumlah, lewat, individu_id, keluarga_id from pembayaran
+    select program, periode, keadaan, kata_pengirim, tanggal, jumlah, lewat, individu_id, keluarga_id,
+      max(jatuh_tempo) as jatuh_tempo
+    from pembayaran
     where kode_kabkota = ${kode_kabkota} and (periode >= ${since} or to_char(tanggal, 'YYYY-MM') >= ${since})
       and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
     group by 1, 2, 3, 4, 5, 6, 7, 8, 9

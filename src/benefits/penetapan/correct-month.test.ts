@@ -245,7 +245,7 @@ test('people and the ministry read the corrected list', async () => {
   const [nama = ''] = added
   const individu_id = individuOf(nama)
   const person = { individu_id, records: [individu_id], kode_kabkota: '3201' }
-  const aid = await act(regency, 'sistem', (a) => findAid(a, person, '2026-10'))
+  const aid = await act(regency, 'sistem', (a) => findAid(a, person))
   const bpnt = aid?.list.find(({ program }) => program.program === 'BPNT')
   assert.deepEqual([aid?.periode, bpnt?.isReceiving], ['2026-11.1', true])
   const { sections } = await act(regency, 'lestari', lookPenetapan)

@@ -4,10 +4,11 @@ import type { Act } from '../../platform/audit/act.ts'
 import { findReceives, listsSql, type Receives } from '../../core/kepesertaan/receives.ts'
 import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import { findAdvice } from '../program/advice.ts'
-import { answerOf } from '../program/answer.ts'
+import { answerOf, payOf } from '../program/answer.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
+import { findHousehold } from '../program/household.ts'
 import type { Known, Row } from '../program/judge.ts'
-import { findFamily, findKnown, type KnownFamily } from '../program/known.ts'
+import { findKnown, type KnownFamily } from '../program/known.ts'
 import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
 import type { Family } from '../program/members.ts'
 import type { Program } from '../program/program.ts'
@@ -29,6 +30,8 @@ export interface Aid {
   decided: Decided | null
   /** The people or the family whose aid this is; nobody who is protected from the reader. */
   whose: readonly string[]
+  /** Of a premium: for how many of the household's living members it is paid. */
+  insured?: { jumlah: number; dari: number }
 }
 
 /** What a month decided about a programme in a regency. */
@@ -41,11 +44,9 @@ export interface Decided {
 /** The newest decided month, as it concerns one person and their family. */
 export interface FamilyAid {
   periode: string
-  /** The ministry decides elsewhere: `periode` is this month, and its aid is what was recorded until now. */
+  /** The ministry decides elsewhere, or has decided no month yet: `periode` is this month, and its aid is what was recorded until now. */
   isRecorded: boolean
   list: readonly Aid[]
-  /** The family's rank and where it comes from. */
-  desil: { desil: number; desil_sampai: number | null; sumber: string; tanggal: string } | null
 }
 
 interface Line {
@@ -58,29 +59,24 @@ interface Line {
 }
 
 /**
- * Every programme for this person and their family: by the lines of its newest list, by the ministry's recorded word, and where there
- * is neither by the same rules. Null when the ministry decides here and no month since `since` was decided. Says nothing that would
- * tell about a protected member.
+ * Every programme for this person and their household (`findHousehold`): by the lines of its newest list, by the ministry's recorded
+ * word, and where there is neither by the same rules. Null when nobody of the household is alive here.
  */
 export async function findAid(
-  act: Pick<Act, 'tx' | 'keystore' | 'luar' | 'now'>,
+  act: Act,
   person: { individu_id: string; records: readonly string[]; kode_kabkota: string },
-  since: string,
 ): Promise<FamilyAid | null> {
   const { kode_kabkota } = person
   const isRecorded = act.luar.includes('kementerian')
   const { rows: lists } = await sql<Decided>`
-    select program, periode, waktu from (${listsSql({ kode_kabkota })}) l where periode >= ${since}`.execute(
-    act.tx,
-  )
-  const periode = isRecorded ? periodeOf(act.now) : await findNewest(act, kode_kabkota, lists, since)
-  if (periode === undefined) return null
-  const family = await findFamily(act, person)
-  const known = await findKnown(act, family, periode)
+    select program, periode, waktu from (${listsSql({ kode_kabkota })}) l`.execute(act.tx)
+  const newest = isRecorded ? undefined : await findNewest(act, kode_kabkota, lists)
+  const periode = newest ?? periodeOf(act.now)
+  const family = await findHousehold(act, person)
+  const known = await findKnown(act, family, periode, family.individuIds)
   if (!known) return null
   const people = [...known.people.keys()]
   const own = person.records.find((id) => known.people.has(id)) ?? person.individu_id
-  const isOpen = ![...known.people].some(([id, row]) => id !== own && row['dilindungi'] === true)
   const lines = await findMonth(act, family, people, lists)
   const individuIds = [...people, ...person.records]
   const words = await findReceives(act, { kode_kabkota, individuIds, keluargaIds: [family.keluarga_id] })
@@ -88,7 +84,7 @@ export async function findAid(
   const list = (await readRules(act, kode_kabkota, periode, lists))
     .filter(({ program }) => program !== DTKS)
     .map((program) => {
-      const asked = program.unit === 'pelajar' && isOpen ? people : [own]
+      const asked = program.unit === 'pelajar' ? people : [own]
       const whose = program.isPersonal ? asked : [family.keluarga_id, own]
       const decided = lists.find((one) => one.program === program.program) ?? null
       const holders = [...whose, ...person.records]
@@ -107,17 +103,35 @@ export async function findAid(
           line.program === program.program && (!program.isPersonal || asked.includes(line.individu_id)),
       )
       if (mine.length === 0 && awaited.includes(program.program)) return { program, ...AWAITED, whose }
-      const one = { known, asked, lines: mine, isOpen, isListed: decided !== null }
+      const one = { known, asked, lines: mine, isListed: decided !== null }
       const told = tellProgram(act, program, one)
       const nasihat = told.isReceiving ? [] : adviceFor(program, one)
       return { ...told, nasihat, decided, whose }
     })
     .filter(({ alasan }) => alasan !== 'program.di_luar_wilayah')
     .toSorted((a, b) => Number(b.isReceiving) - Number(a.isReceiving))
-  const ended = await findEnded(act, family, people, periode)
-  const told = { isReceiving: false, jumlah: null, alasan: 'program.berakhir', nasihat: [], decided: null }
-  const gone = ended.map((program) => ({ ...told, program, whose: [family.keluarga_id, own] }))
-  return { periode, isRecorded, list: [...list, ...gone], desil: rankOf(known) }
+  const insured = list.map((one) =>
+    one.program.file.bentuk === 'iuran' ? countInsured(one, known, words) : one,
+  )
+  const gone = (await findEnded(act, family, people, periode)).map((program) => {
+    return { ...AWAITED, alasan: 'program.berakhir', program, whose: [family.keluarga_id, own] }
+  })
+  return { periode, isRecorded: newest === undefined, list: [...insured, ...gone] }
+}
+
+/** A place that BPJS has not confirmed pays no doctor yet. */
+function countInsured(aid: Aid, { anggota }: KnownFamily, words: readonly Receives[]): Aid {
+  const isInsured = (row: Row) =>
+    aid.whose.includes(String(row['individu_id']))
+      ? aid.isReceiving
+      : words.some(
+          ({ program, status, tanggal_sumber, individu_id }) =>
+            program === aid.program.program &&
+            status === 'ikut' &&
+            tanggal_sumber !== null &&
+            individu_id === row['individu_id'],
+        )
+  return { ...aid, insured: { jumlah: anggota.filter(isInsured).length, dari: anggota.length } }
 }
 
 const AWAITED = {
@@ -128,16 +142,15 @@ const AWAITED = {
   decided: null,
 }
 
-/** The newest list since a month. A month that decided only who is in the register is one too. */
+/** The newest list. A month that decided only who is in the register is one too. */
 async function findNewest(
   { tx }: Pick<Act, 'tx'>,
   kode_kabkota: string,
   lists: readonly Decided[],
-  since: string,
 ): Promise<string | undefined> {
   const { rows } = await sql<{ periode: string }>`
     select periode from penetapan_kabkota
-    where kode_kabkota = ${kode_kabkota} and periode >= ${since} order by periode desc limit 1`.execute(tx)
+    where kode_kabkota = ${kode_kabkota} order by periode desc limit 1`.execute(tx)
   return [...rows, ...lists]
     .map(({ periode }) => periode)
     .toSorted()
@@ -208,8 +221,6 @@ interface Asked {
   /** The people whom a personal programme is asked about. */
   asked: readonly string[]
   lines: readonly Line[]
-  /** No other member is protected. */
-  isOpen: boolean
   /** This month decided who gets it here. */
   isListed: boolean
 }
@@ -241,10 +252,9 @@ function peopleIn({ asked, known }: Asked): Row[] {
   return asked.map((id) => known.people.get(id)).filter((row) => row !== undefined)
 }
 
-/** The shortest advice for one of these people, or for the family. None where it could tell about a protected member. */
+/** The shortest advice for one of these people, or for the family. */
 function adviceFor(program: Program, one: Asked): string[] {
-  const { known, isOpen } = one
-  if (!isOpen) return []
+  const { known } = one
   const found = askedOf(program, known, peopleIn(one))
     .map((about) => findAdvice(program, about, known.kode_desa))
     .filter(({ length }) => length > 0)
@@ -257,16 +267,11 @@ function askedOf(program: Program, known: KnownFamily, people: readonly Row[]): 
   return program.isPersonal ? people.map((individu) => ({ ...known, individu })) : [known]
 }
 
-/** Rupiah of these places together. */
-function worthOf(
-  act: Pick<Act, 'keystore'>,
-  { file, komponen }: Program,
-  places: readonly Line[],
-  { isOpen }: Asked,
-) {
-  if (komponen.length === 0) return file.jumlah?.nilai ?? null
-  if (!isOpen) return null
-  return sumBy(places, ({ nilai_enc, ...place }) => (nilai_enc ? openAmount(act, place, nilai_enc) : 0))
+/** Rupiah of these places together. A sum that the household's own members don't explain could tell of a sealed one. */
+function worthOf(act: Pick<Act, 'keystore'>, program: Program, places: readonly Line[], { known }: Asked) {
+  if (program.komponen.length === 0) return program.file.jumlah?.nilai ?? null
+  const sum = sumBy(places, ({ nilai_enc, ...place }) => (nilai_enc ? openAmount(act, place, nilai_enc) : 0))
+  return program.isPersonal || sum <= (payOf(program, known)?.sampai ?? 0) ? sum : null
 }
 
 function gets(row: Row, { program }: Program): boolean {
@@ -283,13 +288,7 @@ function whyNot(program: Program, { known, isListed }: Asked, people: readonly R
   }
   const waiting = answers.find((answer) => answer.jawaban === 'belum')
   if (waiting) return waiting.menunggu
-  const refused = answers.find((answer) => answer.jawaban === 'tidak')
-  return refused?.tidak.alasan ?? 'belum_diputuskan'
-}
-
-function rankOf({ keluarga }: KnownFamily): FamilyAid['desil'] {
-  const { desil, desil_sampai: last, desil_sumber: sumber, desil_tanggal: tanggal } = keluarga
-  return typeof desil === 'number' && typeof sumber === 'string' && typeof tanggal === 'string'
-    ? { desil, desil_sampai: typeof last === 'number' ? last : null, sumber, tanggal }
-    : null
+  // a grandmother's age does not say why her grandchild gets no school money
+  const refused = answers.flatMap((answer) => (answer.jawaban === 'tidak' ? answer.tidak.alasan : []))
+  return refused.find((alasan) => alasan !== 'umur_di_luar_sasaran') ?? refused[0] ?? 'belum_diputuskan'
 }

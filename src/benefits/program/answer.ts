@@ -33,7 +33,7 @@ export function answerOf(program: Program, known: Known, kode_desa: string): Ans
 }
 
 /** Rupiah, for the time that the file names: a year for components. null: aid without an amount, as a place in the register. */
-function payOf({ file, komponen, isPersonal }: Program, known: Known): Amount | null {
+export function payOf({ file, komponen, isPersonal }: Program, known: Known): Amount | null {
   if (komponen.length === 0)
     return file.jumlah ? { dari: file.jumlah.nilai, sampai: file.jumlah.nilai } : null
   const asked = isPersonal ? [known.individu ?? {}] : known.anggota

@@ -13,14 +13,19 @@ export interface KnownFamily extends Omit<Known, 'individu'> {
   kode_desa: string
 }
 
-/** Reads a family's facts in a month, or that of a list; null when nobody in it is alive. Writes no audit entry: who shows them does. */
+/**
+ * Reads a family's facts in a month, or that of a list; null when nobody in it is alive. With `only`, as if the other members had
+ * left. Writes no audit entry: who shows them does.
+ */
 export async function findKnown(
   act: Pick<Act, 'tx' | 'keystore'>,
   family: Family,
   list: string,
+  only?: readonly string[],
 ): Promise<KnownFamily | null> {
   const periode = monthOf(list)
-  const members = await findMembers(act, [family], `${periode}-01`)
+  const all = await findMembers(act, [family], `${periode}-01`)
+  const members = all.filter(({ records }) => !only || records.some((id) => only.includes(id)))
   const { rows } = await sql<{
     orang: (Row & { individu_id: string })[] | null
     keluarga: Row | null

@@ -45,9 +45,9 @@ export type Block =
   | 'notes'
   /** The reason of a refusal, from the catalogue in src/intake/usulan/alasan.ts. */
   | 'reason'
-  /** The family's aid since the case began, once the case is decided. */
+  /** The family's aid, once the case has passed its checks. A holder who is known (`isKnown`) has it anyway. */
   | 'aid'
-  /** The family's aid in any status, and for the month before the case too. */
+  /** The family's aid in any status: an officer, a letter or a code has tied the ticket to them. */
   | 'pastAid'
   /** The form to contest the aid that was refused. */
   | 'contestAid'

@@ -42,5 +42,6 @@ export const citizen: CitizenPage = {
   historyTexts: 'bulan.langkahKata',
   smsTexts: 'sms.status',
   audiences: { pembuat: PROPOSER, lain: NEIGHBOUR },
+  toldTo: 'household',
   hasCounterPin: true,
 }

@@ -5,7 +5,7 @@ import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { type Aid, type Decided, findAid } from '../../benefits/penetapan/find-aid.ts'
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { findDaysOff } from '../../core/periode/holidays.ts'
-import { addWorkingDays, dateOf, monthOf, periodeOf } from '../../core/periode/wib.ts'
+import { addWorkingDays, dateOf, monthOf } from '../../core/periode/wib.ts'
 import type { Keberatan } from './details.ts'
 
 /** Deadline for an appeal, in working days after the day on which the decision reached the person. */
@@ -30,10 +30,10 @@ export function isRefused({
 
 /** The newest month that decided about this programme, when the person or family of this case did not get it. */
 export async function findRefused(act: Act, decided: PerkaraRow, program: string): Promise<Decided | null> {
-  const { individu_id, kode_kabkota, created_at } = decided
+  const { individu_id, kode_kabkota } = decided
   if (individu_id === null) return null
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
-  const aid = await findAid(act, { individu_id, records, kode_kabkota }, periodeOf(created_at))
+  const aid = await findAid(act, { individu_id, records, kode_kabkota })
   const line = aid?.list.find((one) => one.program.program === program)
   return line && isRefused(line) ? line.decided : null
 }
@@ -78,10 +78,10 @@ async function findRefusedByRegent(
   return new Map(rows.map((row) => [row.perkara_id, row]))
 }
 
-/** The appeals of a case against what months decided about programmes: `BPNT 2026-11`. Withdrawn ones don't count. */
-export async function findContested({ tx }: Act, akar_id: string): Promise<ReadonlySet<string>> {
+/** The appeals of these cases against what months decided about programmes: `BPNT 2026-11`. Withdrawn ones don't count. */
+export async function findContested({ tx }: Act, akarIds: readonly string[]): Promise<ReadonlySet<string>> {
   const { rows } = await sql<{ program: string; periode: string }>`
-    select program, periode from keberatan where akar_id = ${akar_id} and berlaku and program is not null`.execute(
+    select program, periode from keberatan where akar_id = any (${akarIds}::uuid[]) and berlaku and program is not null`.execute(
     tx,
   )
   return new Set(rows.map(({ program, periode }) => `${program} ${periode}`))

@@ -33,6 +33,7 @@ export const keberatan = defineKind('keberatan', {
     historyTexts: 'bulan.langkahKata',
     // read on the page of the case that it contests, with that case's ticket
     audiences: { pembuat: person([]), subjek: person([]) },
+    toldTo: 'person',
     hasCounterPin: false,
   },
   // biome-ignore format: one row of the table, one line

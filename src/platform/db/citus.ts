@@ -100,7 +100,7 @@ function blockOf(settings: readonly (readonly [string, string])[]): string {
   return `begin ${citus_own} ${set.join(' ')} end`
 }
 
-/** Runs a query that sees every case of the session's regions. Only a yes or no that follows from its rows may reach the caller. */
+/** Runs a query that sees every case of the session's regions. Of its rows, only what the session may know may reach the answer. */
 export async function readAllCases<R>(tx: Tx, query: RawBuilder<R>): Promise<R[]> {
   const wide = { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '', 'app.segel': '2' }
   const pairs = Object.keys(wide).map(

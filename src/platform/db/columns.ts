@@ -2579,6 +2579,8 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     pin_sendiri: 'boolean',
     dibuka: 'timestamp with time zone[]',
+    asal_id: 'uuid',
+    asal_pin_bi: 'bytea',
   },
   tiket_gagal: {
     tiket: 'text',

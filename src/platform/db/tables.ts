@@ -2799,6 +2799,8 @@ export interface Tiket {
   kode_kabkota: string
   pin_sendiri: boolean | null
   dibuka: Generated<Date[]>
+  asal_id: string | null
+  asal_pin_bi: Buffer | null
 }
 
 export interface TiketGagal {

@@ -20,11 +20,13 @@ interface Asked extends ProtectionWish {
   benar: string
   /** The address may lie in another village than the register has. */
   hasMoved: boolean
+  /** It says that what a page tells of a programme is wrong. */
+  isAboutAid?: boolean | undefined
 }
 
 /** Who works on a request. `person` is null for somebody who was not found. */
 export function branchOf(
-  { kolom, benar, hasMoved, ...wish }: Asked,
+  { kolom, benar, hasMoved, isAboutAid, ...wish }: Asked,
   person: { isSealed: boolean; nama_lengkap: string | null } | null,
 ): Branch {
   if (kolom === 'pindah' || (kolom === 'alamat' && hasMoved)) return 'pindah_khusus'
@@ -33,7 +35,9 @@ export function branchOf(
   const isHidden = person === null || person.isSealed || hasWish(wish)
   // neighbours read nothing about somebody's money, or what they were flagged for
   if (!isFakta(kolom))
-    return !isHidden && (kolom === 'keluarga' || kolom === 'lainnya') ? 'laporan' : 'laporan_khusus'
+    return !isHidden && !isAboutAid && (kolom === 'keluarga' || kolom === 'lainnya')
+      ? 'laporan'
+      : 'laporan_khusus'
   if (isHidden) return 'khusus'
   return isSmall(kolom, person.nama_lengkap, benar) ? 'desa' : 'langsung'
 }

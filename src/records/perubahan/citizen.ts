@@ -19,6 +19,7 @@ export const citizen: CitizenPage<Perubahan> = {
     },
     lain: outsider(['notes', 'services'], [], (status) => (status === 'ditarik' ? status : 'diajukan')),
   },
+  toldTo: 'person',
   hasCounterPin: true,
   read: readCorrection,
 }

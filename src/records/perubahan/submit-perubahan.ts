@@ -98,6 +98,7 @@ export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul' | 'rincian' | '
   salah: string
   benar: string
   bukti: string
+  isAboutAid?: boolean
 }
 
 /**
@@ -107,12 +108,12 @@ export interface Koreksi extends Pick<Sent, 'kanal' | 'pengusul' | 'rincian' | '
 export async function requestPerubahan(act: Act, list: readonly Koreksi[]): Promise<Receipt[]> {
   const inputs = []
   for (const one of list) {
-    const { fakta, perkara_id, individu_id, ...wish } = one
+    const { fakta, perkara_id, individu_id, isAboutAid, ...wish } = one
     const { nama_lengkap, tanggal_lahir } = fakta
     const person = await describeSubject(act, individu_id ?? (await findSubject(act, one)), one)
     const hasMoved = person ? person.kode_desa !== fakta.kode_desa : wish.rincian?.ikut === undefined
     const jalur = branchOf(
-      { ...wish, hasMoved: hasMoved || (wish.rincian?.ikut ?? 'tidak') !== 'tidak' },
+      { ...wish, isAboutAid, hasMoved: hasMoved || (wish.rincian?.ikut ?? 'tidak') !== 'tidak' },
       person,
     )
     const nomor = readPhoneNumber(fakta.telepon ?? '')

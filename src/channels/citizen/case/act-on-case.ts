@@ -5,10 +5,11 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { recordCatatan } from '../../../core/perkara/catatan.ts'
-import { getPerkara } from '../../../core/perkara/perkara-store.ts'
+import { getPerkara, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { readForm } from '../../../core/perkara/read-input.ts'
 import { issuePin } from '../../../core/perkara/tiket.ts'
 import type { Holder } from './holder.ts'
+import { readTie } from './tie.ts'
 import { WORDS } from './own-case.ts'
 import { claimAnswers } from '../../../core/perkara/same-answers.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
@@ -64,6 +65,9 @@ export async function actOnCase(
       const { isi = '', program } = typedOf(sent.tindakan === 'contestAid' ? fields : WORDS, sent)
       if (sent.tindakan === 'contestAid' && (!program || isi.trim() === ''))
         throw new Problem('masukan.tidak_sah', { isian: program ? 'isi' : 'program' })
+      // the answer would tell anybody who has typed a neighbour's name what the neighbour gets
+      if (program && !(await mayContestAid(act, perkara, holder)))
+        throw new Problem('perkara.langkah_salah', { tindakan: sent.tindakan })
       const ids = {
         perkara_id: uuidFrom(sent.id, 'keberatan'),
         peristiwa_id: sent.id,
@@ -87,6 +91,11 @@ export async function actOnCase(
       return {}
     }
   }
+}
+
+async function mayContestAid(act: Act, perkara: PerkaraRow, holder: Holder): Promise<boolean> {
+  const { shows } = audienceOf(perkara.jenis, holder)
+  return shows.includes('contestAid') && (await readTie(act, perkara, holder)) !== null
 }
 
 /** Begins a new case that the same ticket opens. */

@@ -39,12 +39,14 @@ interface ActionsProps {
  */
 export function ActionsSection(props: ActionsProps) {
   const { tindakan: words } = wordsIn(props.context.bahasa).kasus
-  const acts = props.forms.map(({ tindakan }) => tindakan)
+  // that form stands under each programme
+  const forms = props.forms.filter(({ tindakan }) => tindakan !== 'contestAid')
+  const acts = forms.map(({ tindakan }) => tindakan)
   return (
     <section>
       <h2 class="govuk-heading-m">{words.judul}</h2>
       <Voice context={props.context} read={(bahasa) => readOutActs(bahasa, acts)} />
-      {props.forms.map((form) => (
+      {forms.map((form) => (
         <ActionForm {...props} form={form} />
       ))}
     </section>
@@ -55,20 +57,31 @@ export function ActionsSection(props: ActionsProps) {
 const URGENT = ['completeUsulan', 'answerSanggahan', 'answerKelayakan']
 const APPEALS = ['submitKeberatan', 'contestAid']
 
-function ActionForm(props: ActionsProps & { form: HolderForm }) {
-  const { context, form, session, outcome } = props
+/** A form that stands under one programme, and so does not ask which. */
+interface About {
+  program: string
+  title: string
+  lead: string
+}
+
+export function ActionForm(props: Omit<ActionsProps, 'forms'> & { form: HolderForm; about?: About }) {
+  const { context, session, outcome, about } = props
+  const form = narrowForm(props.form, about?.program)
   const { tindakan, perkara_id, ke, fields } = form
   const words = wordsOfAct(context.bahasa, tindakan)
-  const isWrong = outcome?.tindakan === tindakan && !outcome.isDone
+  const isWrong =
+    outcome?.tindakan === tindakan && !outcome.isDone && outcome.typed['isi.program'] === about?.program
   const typed = isWrong ? outcome.typed : {}
   const ticket = tindakan === 'changePin' ? props.ticket : undefined
   return (
     <details class="tindakan" open={isWrong || URGENT.includes(tindakan) || ticket?.isHanded === true}>
-      <summary>{words.judul}</summary>
+      <summary>{about?.title ?? words.judul}</summary>
       <form method="post" action={addressOf(context.bahasa, '/kasus/tindakan')} autocomplete="off">
         {ticket?.isHanded && <p class="govuk-body">{wordsIn(context.bahasa).kasus.pinLain}</p>}
         {ticket && <TicketOpenings context={context} ticket={ticket} />}
+        {about && <p class="govuk-body">{about.lead}</p>}
         <p class="govuk-body">{words.petunjuk}</p>
+        {about && <input type="hidden" name="isi.program" value={about.program} />}
         <input type="hidden" name="sesi" value={session} />
         <input type="hidden" name="id" value={props.newId()} />
         <input type="hidden" name="tindakan" value={tindakan} />
@@ -81,7 +94,7 @@ function ActionForm(props: ActionsProps & { form: HolderForm }) {
           <ProtectionFields
             context={context}
             typed={{ tersegel: typed['isi.tersegel'], nama_pilihan: typed['isi.nama_pilihan'] }}
-            prefix={{ name: 'isi.', id: `isi-${tindakan}-` }}
+            prefix={{ name: 'isi.', id: prefixOf(form) }}
           />
         )}
         <Button classes="tombol-kedua">{words.tombol}</Button>
@@ -92,16 +105,29 @@ function ActionForm(props: ActionsProps & { form: HolderForm }) {
 
 interface FieldProps {
   context: PageContext
-  form: HolderForm
+  form: ShownForm
   name: string
   schema: TSchema
   /** Set when the form was sent and has errors. */
   outcome: FormOutcome | undefined
 }
 
-/** The anchor that the error summary links to for a form. */
-export function anchorOfForm({ tindakan, fields }: Pick<HolderForm, 'tindakan' | 'fields'>): string {
-  return `isi-${tindakan}-${Object.keys(fields)[0] ?? ''}`
+type ShownForm = HolderForm & { program?: string }
+
+function narrowForm(form: HolderForm, program: unknown): ShownForm {
+  if (typeof program !== 'string') return form
+  const { program: _chosen, ...fields } = form.fields
+  return { ...form, fields, program }
+}
+
+function prefixOf({ tindakan, program }: ShownForm): string {
+  return program === undefined ? `isi-${tindakan}-` : `isi-${tindakan}-${program}-`
+}
+
+/** The anchor that the error summary links to for a form that was sent. */
+export function anchorOfForm(sent: HolderForm, { typed }: FormOutcome): string {
+  const form = narrowForm(sent, typed['isi.program'])
+  return `${prefixOf(form)}${Object.keys(form.fields)[0] ?? ''}`
 }
 
 function ActionField({ context, form, name, schema, outcome }: FieldProps) {
@@ -112,7 +138,7 @@ function ActionField({ context, form, name, schema, outcome }: FieldProps) {
   const label = isOnly ? words.label : (labels[name] ?? name)
   const typed = outcome?.typed[`isi.${name}`]
   const field = {
-    ...{ id: `isi-${form.tindakan}-${name}`, name: `isi.${name}`, label: { children: label } },
+    ...{ id: `${prefixOf(form)}${name}`, name: `isi.${name}`, label: { children: label } },
     value: typeof typed === 'string' && name !== 'pin' ? typed : undefined,
     error: outcome && isOnly ? { text: words.galat, prefix: umum.galat } : undefined,
   }

@@ -1,79 +1,72 @@
-import { tellDesil } from '../../../core/penduduk/desil.ts'
-import { isRefused } from '../../../oversight/keberatan/contest-aid.ts'
-import { tellSource } from '../../../records/individu/tell-facts.ts'
-import type { Aid } from '../../../benefits/penetapan/find-aid.ts'
+import { KEADAAN } from '../../../benefits/pembayaran/keadaan.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { criterionOf } from '../../../benefits/program/criterion.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
-import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import type { AidPart } from './own-case.ts'
-import { CONTEST, CORRECT, PaymentPart } from './payment-part.tsx'
-import { sayProgram } from '../../../benefits/program/program-name.ts'
-import { REPORT } from './report-section.tsx'
+import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { ActionForm, type FormOutcome } from './action-pages.tsx'
+import { Fold } from './fold.tsx'
+import type { AidPart, OwnCase, ShownAid } from './own-case.ts'
+import { PaymentPart } from './payment-part.tsx'
 import { sayAlasan, saySyarat } from './reason-words.ts'
+import type { TypedReport } from './report-matter.ts'
+import { AidReportForm, type ReportOutcome } from './report-section.tsx'
+import { isCash, isHeld, splitAid } from './summary.ts'
+import { sayAmount, sayStop } from './summary-words.ts'
 
-/** Which aid the person and their family get, how much, why or why not, and what they can do about it. */
-export function AidSection(props: { context: PageContext; aid: AidPart; canContest: boolean }) {
-  const { context, aid, canContest } = props
-  const { bahasa } = context
-  const { kasus, depan, umum } = wordsIn(bahasa)
+interface Props {
+  context: PageContext
+  own: OwnCase
+  aid: AidPart
+  session: string
+  newId(): string
+  outcome: { form?: FormOutcome; report?: ReportOutcome }
+}
+
+export function anchorOfAid(program: string): string {
+  return `bantuan-${program}`
+}
+
+/** Each programme that concerns the family: how much, why or why not, and a form to say that this is wrong. */
+export function AidSection(props: Props) {
+  const { context, own, aid, outcome } = props
+  const { kasus, saya } = wordsIn(context.bahasa)
   const { bantuan: kata } = kasus
+  const [theirs, others] = splitAid(aid, own.saya?.stops ?? [])
+  const { form, report } = outcome
+  const mistyped =
+    report?.receipt === null ? report.typed.program : form?.isDone === false && form.typed['isi.program']
   return (
     <section id="bantuan">
       <h2 class="govuk-heading-m">{kata.judul}</h2>
       <p class="govuk-body">
-        {aid.isRecorded ? kata.tercatat : fill(kata.kata, { bulan: formatPeriode(bahasa, aid.periode) })}
+        {aid.isRecorded
+          ? kata.tercatat
+          : fill(kata.kata, { bulan: formatPeriode(context.bahasa, aid.periode) })}
       </p>
-      {aid.list.map((one) => (
-        <AidCard bahasa={bahasa} aid={one} canContest={canContest} />
+      {theirs.map((one) => (
+        <AidCard {...props} one={one} />
       ))}
-      {aid.desil && (
-        <p class="govuk-body">
-          {fill(kata.peringkat, {
-            desil: tellDesil(aid.desil),
-            sumber: tellSource(aid.desil.sumber),
-            tanggal: formatTanggal(bahasa, aid.desil.tanggal),
-          })}
-        </p>
+      {others.length > 0 && (
+        <Fold title={saya.lipat.program} isOpen={others.some(({ program }) => program.program === mistyped)}>
+          {others.map((one) => (
+            <AidCard {...props} one={one} />
+          ))}
+        </Fold>
       )}
-      <h3 class="govuk-heading-s">{kata.keliru}</h3>
-      {canContest && (
-        <p class="govuk-body">
-          <a class="govuk-link" href={CONTEST}>
-            {fill(kata.sampai, { tanggal: formatTanggal(bahasa, aid.contestUntil) })}
-          </a>
-        </p>
-      )}
-      <ul class="govuk-list govuk-list--bullet">
-        {[
-          [CORRECT, depan.keliru.data],
-          ['/usul', umum.usulKaki],
-          [REPORT, kasus.pembayaran.gugat.pengaduan],
-          ['/aduan', umum.aduanKaki],
-        ].map(([path = '', text], n) => (
-          <li>
-            {kata.cara[n]}{' '}
-            <a class="govuk-link" href={path === REPORT ? path : addressOf(bahasa, path)}>
-              {text}
-            </a>
-          </li>
-        ))}
-      </ul>
     </section>
   )
 }
 
-function AidCard(props: { bahasa: Bahasa; aid: AidPart['list'][number]; canContest: boolean }) {
-  const { bahasa, aid, canContest } = props
+function AidCard(props: Props & { one: ShownAid }) {
+  const { context, own, one } = props
+  const { bahasa } = context
   const { bantuan: kata } = wordsIn(bahasa).kasus
-  const { program, isReceiving, alasan } = aid
-  const words = sayAlasan(bahasa, findAlasan(alasan, program.program))
-  const criterion = isReceiving ? null : criterionOf(program, alasan)
-  const advice = aid.nasihat.map((kode) => sayAlasan(bahasa, findAlasan(kode)).ubah)
+  const { program, isReceiving, alasan, payments } = one
   return (
-    <div class="kartu">
+    <div class="kartu kartu--bantuan" id={anchorOfAid(program.program)}>
       <h3 class="govuk-heading-s">
         {sayProgram(bahasa, program.program)}{' '}
         {alasan !== 'program.berakhir' && (
@@ -82,40 +75,86 @@ function AidCard(props: { bahasa: Bahasa; aid: AidPart['list'][number]; canConte
           </Tag>
         )}
       </h3>
-      {isReceiving && <p class="govuk-body">{sayAmount(bahasa, aid)}</p>}
-      <p class="govuk-body" lang={words.lang}>
-        {words.kata} {alasan !== 'program.masuk_kuota' && advice.length === 0 && words.ubah}
-      </p>
-      {criterion && <p class="govuk-body">{saySyarat(bahasa, criterion)}</p>}
-      {advice.length > 0 && <p class="govuk-body">{advice.join(' ')}</p>}
-      {(isReceiving || aid.payments.length > 0) && (
-        <PaymentPart
-          bahasa={bahasa}
-          payments={aid.payments}
-          isMoney={['uang', 'belanja'].includes(program.file.bentuk)}
-          canContest={canContest && isRefused(aid)}
-        />
+      {isReceiving && <Worth bahasa={bahasa} aid={one} />}
+      <Reason bahasa={bahasa} own={own} aid={one} />
+      {(isReceiving || payments.length > 0) && (
+        <PaymentPart bahasa={bahasa} program={program.program} payments={payments} />
       )}
+      <WrongForm {...props} />
     </div>
   )
 }
 
-/** How much, how often, and through whom. A family that keeps its place until an officer has checked may count for nothing now. */
-function sayAmount(bahasa: Bahasa, { program: { file, komponen }, jumlah }: Aid) {
-  const { bantuan: kata } = wordsIn(bahasa).kasus
-  const { penyaluran } = file
-  const rupiah = `Rp${formatAngka('id', jumlah ?? 0)}`
+/** How much, how often, and through whom. What is not money has no amount: nobody should wait for it. */
+function Worth({ bahasa, aid }: { bahasa: Bahasa; aid: ShownAid }) {
+  const { kasus, saya } = wordsIn(bahasa)
+  const { bantuan: kata } = kasus
+  const { bentuk, penyaluran } = aid.program.file
+  if (!isCash(aid.program.program))
+    return <p class="govuk-body">{bentuk === 'iuran' ? saya.bentuk.iuran : saya.bentuk.lain}</p>
+  const amount = sayAmount(bahasa, aid)
   return (
-    <>
-      {jumlah !== null && jumlah > 0 && (
-        <strong>
-          {fill(kata.per[komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun')], { jumlah: rupiah })}.
-        </strong>
-      )}{' '}
+    <p class="govuk-body">
+      {amount && <strong>{amount}.</strong>}{' '}
       {penyaluran &&
         fill(kata.bayar[penyaluran.irama], {
           lewat: penyaluran.lewat.map((way) => kata.lewat[way]).join(` ${kata.atau} `),
         })}
+    </p>
+  )
+}
+
+/** These say what to do in the words of money, or that nothing is to do. */
+const WITHOUT_ADVICE: readonly string[] = ['program.masuk_kuota', 'program.tercatat']
+
+function Reason({ bahasa, own, aid }: { bahasa: Bahasa; own: OwnCase; aid: ShownAid }) {
+  const { program, isReceiving, alasan, nasihat, isProposed } = aid
+  const words = sayAlasan(bahasa, findAlasan(alasan, program.program))
+  const criterion = isReceiving ? null : criterionOf(program, alasan)
+  const stop = own.saya?.stops.find((one) => one.program === program.program && one.alasan !== alasan)
+  const said = stop && sayStop(bahasa, stop)
+  const advice = isProposed
+    ? [wordsIn(bahasa).saya.diusulkan]
+    : nasihat.map((kode) => sayAlasan(bahasa, findAlasan(kode)).ubah)
+  return (
+    <>
+      <p class="govuk-body" lang={words.lang}>
+        {words.kata} {!WITHOUT_ADVICE.includes(alasan) && advice.length === 0 && words.ubah}
+      </p>
+      {said && (
+        <p class="govuk-body">
+          {said.kata} {said.quoted !== null && <q lang="id">{said.quoted}</q>}
+        </p>
+      )}
+      {criterion && <p class="govuk-body">{saySyarat(bahasa, criterion)}</p>}
+      {advice.length > 0 && <p class="govuk-body">{advice.join(' ')}</p>}
     </>
   )
+}
+
+/** An appeal while a month's refusal can be contested; otherwise a report to the Dinas Sosial. */
+function WrongForm({ context, own, aid, one, session, newId, outcome }: Props & { one: ShownAid }) {
+  const { kasus, saya } = wordsIn(context.bahasa)
+  const { program } = one.program
+  const shared = { context, session, newId }
+  const form = own.forms.find(({ tindakan }) => tindakan === 'contestAid')
+  const offered: { enum?: readonly string[] } = form?.fields['program'] ?? {}
+  if (form && offered.enum?.includes(program)) {
+    const lead = fill(kasus.bantuan.sampai, { tanggal: formatTanggal(context.bahasa, aid.contestUntil) })
+    return (
+      <ActionForm
+        {...shared}
+        form={form}
+        outcome={outcome.form}
+        about={{ program, title: saya.keliru, lead }}
+      />
+    )
+  }
+  if (!own.mayReport) return null
+  return <AidReportForm {...shared} outcome={outcome.report} program={program} kolom={matterOf(one)} />
+}
+
+function matterOf({ program, isReceiving, payments: [newest] }: ShownAid): NonNullable<TypedReport['kolom']> {
+  if (newest && isHeld(newest) && KEADAAN[newest.keadaan].isServed === false) return 'ditandai'
+  return isCash(program.program) && (isReceiving || newest) ? 'pembayaran' : 'lainnya'
 }

@@ -32,11 +32,13 @@ import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 import { readOutTicket } from './read-out-case.ts'
 import { ReasonSection } from './reason-section.tsx'
 import { RecordedSection } from './recorded-section.tsx'
-import { ReportBanner, type ReportOutcome, ReportSection } from './report-section.tsx'
+import { RankSection, ReportBanner, type ReportOutcome, ReportSection } from './report-section.tsx'
 import { RujukanSection } from './referral-sheet.tsx'
 import { RelatedSection, StatusSection } from './status-section.tsx'
 import { tellStep } from './step-words.ts'
 import { stepsAhead } from './steps-ahead.ts'
+import { Fold } from './fold.tsx'
+import { SummarySection, TurnsSection } from './summary-section.tsx'
 import { SuratSection } from './surat-pages.tsx'
 
 export interface TicketFault {
@@ -149,57 +151,99 @@ export function isWrong({ form, foto, penilaian, report }: Outcome): boolean {
  */
 export function CasePage({ context, own, session, newId, outcome = {}, alamat = '' }: CaseProps) {
   if (own.status === 'dihapus') return <ErasedPage context={context} />
-  const { kasus: kata, bantuan } = wordsIn(context.bahasa)
-  const { form, foto, penilaian } = outcome
-  const title = textOf(context.bahasa, own.part.title ?? pageOf(own.jenis).title)
+  const { bahasa } = context
+  const { kasus: kata, saya: words } = wordsIn(bahasa)
+  const { form, foto, penilaian, report } = outcome
+  const { saya } = own
+  const title = textOf(bahasa, own.part.title ?? pageOf(own.jenis).title)
   const shared = { context, session }
+  const forms = { ...shared, own, newId }
+  // a ticket that was made only to open this page has no case to tell of
+  const hasCase = !saya || own.audience.shows.includes('notes') || own.audience.hidesStatus === true
   return (
-    <Page context={{ ...context, path: '/kasus' }} judul={title} hasError={isWrong(outcome)} isSave>
+    <Page
+      context={{ ...context, path: '/kasus' }}
+      judul={saya ? words.judul : title}
+      hasError={isWrong(outcome)}
+      isSave
+    >
       {form && <FormBanner context={context} form={form} own={own} />}
-      {outcome.report && <ReportBanner context={context} outcome={outcome.report} />}
+      {report && <ReportBanner context={context} outcome={report} />}
       {foto && <FotoBanner context={context} foto={foto} />}
       {penilaian && <PenilaianBanner context={context} own={own} outcome={penilaian} />}
-      <h1 class="govuk-heading-l">{title}</h1>
-      {!outcome.report?.receipt && <AliveSection {...shared} own={own} newId={newId} />}
-      <State context={context} own={own} />
-      {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
+      <h1 class="govuk-heading-l">{saya ? words.judul : title}</h1>
+      {!report?.receipt && <AliveSection {...forms} />}
+      {saya && <SummarySection bahasa={bahasa} own={own} saya={saya} />}
+      {saya && hasCase && <h2 class="govuk-heading-m">{title}</h2>}
+      {hasCase && <State context={context} own={own} />}
       <ReasonSection context={context} own={own} />
       {own.part.isErasure && isWaiting(own) && <ErasureFacts context={context} />}
-      {own.hasSurat && <SuratSection {...shared} />}
-      {own.bantuan && <AidSection context={context} aid={own.bantuan} canContest={canContestAid(own)} />}
-      <PenilaianSection {...shared} own={own} outcome={penilaian} />
-      <ReportSection {...shared} own={own} newId={newId} outcome={outcome.report} />
       {own.related && <RelatedSection context={context} related={own.related} />}
+      {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
+      {own.bantuan && <AidSection {...forms} aid={own.bantuan} outcome={outcome} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
       {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
-      <ActionsSection {...{ ...shared, newId }} forms={own.forms} outcome={form} ticket={own.ticket} />
-      <PelayananSection {...shared} own={own} />
-      <History context={context} own={own} />
-      {own.usulan && (
-        <FotoSection
-          {...shared}
-          fotoList={own.usulan.fotoList}
-          isOpen={own.forms.some(({ tindakan }) => tindakan === 'addBukti')}
-          galat={foto === 'ada' ? undefined : foto}
-        />
-      )}
-      {own.openings && <OpeningsSection context={context} openings={own.openings} />}
-      <LogReceiptSection context={context} receipt={own.logged} alamat={alamat} />
-      <ProofSection {...shared} own={own} />
-      <KantorDesaSection context={context} kantor={own.kantorDesa} />
-      {own.kantor && (
-        <section>
-          <h2 class="govuk-heading-m">{bantuan.kantorTanya}</h2>
-          <KantorContact context={context} kantor={own.kantor} />
-        </section>
-      )}
+      <ReportSection {...forms} outcome={report} />
+      <ActionsSection {...shared} newId={newId} forms={own.forms} outcome={form} ticket={own.ticket} />
+      <PenilaianSection {...shared} own={own} outcome={penilaian} />
+      <Rest {...forms} outcome={outcome} alamat={alamat} />
       <InsetText>{kata.tutup}</InsetText>
     </Page>
   )
 }
 
-function canContestAid({ forms }: OwnCase): boolean {
-  return forms.some(({ tindakan }) => tindakan === 'contestAid')
+/** What few readers came for. On "Bantuan saya" it is folded. */
+function Rest({ context, own, session, newId, outcome, alamat }: Required<CaseProps>) {
+  const { saya, bantuan } = wordsIn(context.bahasa)
+  const { foto, report } = outcome
+  const shared = { context, session }
+  const isFolded = Boolean(own.saya)
+  const isRankWrong = report?.receipt === null && report.typed.kolom === 'desil'
+  return (
+    <>
+      {own.hasSurat && (
+        <Fold title={saya.lipat.surat} isFolded={isFolded}>
+          <SuratSection {...shared} />
+        </Fold>
+      )}
+      <Fold title={saya.lipat.data} isFolded={isFolded} isOpen={isRankWrong}>
+        {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
+        {own.peringkat && (
+          <RankSection {...shared} own={own} newId={newId} outcome={report} peringkat={own.peringkat} />
+        )}
+      </Fold>
+      <Fold
+        title={saya.lipat.layanan}
+        isFolded={isFolded && !own.outside}
+        isOpen={own.pelayanan?.some(isWaiting) ?? false}
+      >
+        <PelayananSection {...shared} own={own} />
+      </Fold>
+      <Fold title={saya.lipat.riwayat} isFolded={isFolded} isOpen={isWaiting(own) || foto !== undefined}>
+        <History context={context} own={own} />
+        {own.usulan && (
+          <FotoSection
+            {...shared}
+            fotoList={own.usulan.fotoList}
+            isOpen={own.forms.some(({ tindakan }) => tindakan === 'addBukti')}
+            galat={foto === 'ada' ? undefined : foto}
+          />
+        )}
+        <LogReceiptSection context={context} receipt={own.logged} alamat={alamat} />
+        <ProofSection {...shared} own={own} />
+      </Fold>
+      {own.openings && <OpeningsSection context={context} openings={own.openings} />}
+      <Fold title={saya.lipat.kantor} isFolded={isFolded && (own.kantor ?? own.kantorDesa) !== null}>
+        <KantorDesaSection context={context} kantor={own.kantorDesa} />
+        {own.kantor && (
+          <section>
+            <h2 class="govuk-heading-m">{bantuan.kantorTanya}</h2>
+            <KantorContact context={context} kantor={own.kantor} />
+          </section>
+        )}
+      </Fold>
+    </>
+  )
 }
 
 /** Where the case stands. A ticket that only opens the reader's data has nothing to wait for. */
@@ -222,7 +266,7 @@ function FormBanner({ context, form, own }: { context: PageContext; form: FormOu
     return (
       <ErrorSummary
         title={umum.galatJudul}
-        list={[{ text: words.galat, href: shown ? `#${anchorOfForm(shown)}` : '#isi' }]}
+        list={[{ text: words.galat, href: shown ? `#${anchorOfForm(shown, form)}` : '#isi' }]}
       />
     )
   return (

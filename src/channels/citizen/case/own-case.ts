@@ -20,6 +20,8 @@ import type { OwnReferral } from '../pelayanan/read-own.ts'
 import type { Holder } from './holder.ts'
 import type { Opening } from './read-openings.ts'
 import type { LogReceipt } from '../../../oversight/log/receipt-store.ts'
+import type { Words } from '../../../platform/lib/words/words.ts'
+import type { Tie } from './tie.ts'
 import type { TicketUse } from './ticket-use.ts'
 import type { Recorded } from './read-recorded.ts'
 
@@ -74,6 +76,8 @@ export interface OwnCase {
   isPastContest?: boolean
   /** What the newest monthly decision gives the person and the family. */
   bantuan: AidPart | null
+  /** Set when the ticket is tied to a person: the page is "Bantuan saya". */
+  saya?: MyAid | null
   /** Who opened the person's data. `nanti`: first an officer makes sure who asks. Null: the reader is somebody else. */
   openings: readonly Opening[] | 'nanti' | null
   /** On a ticket that an officer gave to somebody for their own data. */
@@ -113,7 +117,49 @@ export interface Related
 export interface AidPart extends FamilyAid {
   /** The nearest day on which the time to contest one of these decisions ends, YYYY-MM-DD. */
   contestUntil: string
-  list: readonly (Aid & { payments: readonly Payment[] })[]
+  list: readonly ShownAid[]
+}
+
+export interface ShownAid extends Aid {
+  payments: readonly Payment[]
+  /** A proposal of the family has named this programme. */
+  isAsked: boolean
+  /** An open proposal asks for it, so nobody is advised to propose. */
+  isProposed: boolean
+}
+
+/** What a tied ticket opens besides the programmes. */
+export interface MyAid {
+  reach: Tie['reach']
+  isProtected: boolean
+  /** YYYY-MM-DD */
+  today: string
+  /** Of all programmes, newest first. */
+  payments: readonly Payment[]
+  stops: readonly Stop[]
+  turns: readonly Turn[]
+}
+
+/** Why a programme's aid has stopped. */
+export interface Stop {
+  program: string
+  alasan: string
+  words: string | null
+  waktu: Date | null
+}
+
+/** Who can owe a family the next step. */
+export type Party = keyof Words['saya']['pihak']
+
+/** An open case, and who has to act on it. */
+export interface Turn extends Due {
+  jenis: string
+  status: string
+  party: Party
+  /** The ticket's own case, or its appeal. */
+  isHere: boolean
+  /** It is about the reader, and not about another member. */
+  isOwn: boolean
 }
 
 /** Fields that only a proposal has. */

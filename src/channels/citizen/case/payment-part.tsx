@@ -1,48 +1,43 @@
-import { Type } from 'typebox'
 import { KEADAAN } from '../../../benefits/pembayaran/keadaan.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { anchorOfForm } from './action-pages.tsx'
-import { REPORT } from './report-section.tsx'
+import { CORRECT } from './report-section.tsx'
+import { isCash, isHeld } from './summary.ts'
 
 const MOST_EARLIER = 6
 
 /** Where the money of one programme is, who has to do something now, and what the person can do. */
-export function PaymentPart(props: {
-  bahasa: Bahasa
-  payments: readonly Payment[]
-  isMoney: boolean
-  /** The page has the form for an appeal about this aid. Without it, who disagrees can report it. */
-  canContest: boolean
-}) {
-  const { bahasa, payments, isMoney, canContest } = props
+export function PaymentPart(props: { bahasa: Bahasa; program: string; payments: readonly Payment[] }) {
+  const { bahasa, program, payments } = props
   const { pembayaran: kata } = wordsIn(bahasa).kasus
-  const [newest, ...earlier] = payments
-  if (!newest) return isMoney ? <p class="govuk-body">{kata.belum}</p> : null
-  const { next, contest: own } = KEADAAN[newest.keadaan]
-  const contest = own === 'keberatan' && !canContest ? 'pengaduan' : own
-  const words = kata.keadaan[newest.keadaan]
+  // how money travels is no news about a premium or about goods
+  const told = payments.filter((one) => isCash(program) || isHeld(one) || one.keadaan === 'dibayar')
+  const [newest, ...earlier] = told
+  if (!newest) return isCash(program) ? <p class="govuk-body">{kata.belum}</p> : null
+  const { next, contest } = KEADAAN[newest.keadaan]
   return (
     <>
       <p class="govuk-body">
-        <strong>{sayStatus(bahasa, newest)}</strong> {sayPayment(bahasa, newest)}
+        <strong>{sayPaymentStatus(bahasa, newest)}</strong> {sayPayment(bahasa, newest)}
       </p>
-      <p class="govuk-body">
-        {next && kata.giliran[next]} {words.langkah}{' '}
-        {contest && (
-          <a class="govuk-link" href={contest === 'perubahan' ? addressOf(bahasa, CORRECT) : FORMS[contest]}>
-            {kata.gugat[contest]}
-          </a>
-        )}
-      </p>
+      {(isCash(program) || isHeld(newest)) && (
+        <p class="govuk-body">
+          {next && kata.giliran[next]} {kata.keadaan[newest.keadaan].langkah}{' '}
+          {contest === 'perubahan' && (
+            <a class="govuk-link" href={addressOf(bahasa, CORRECT)}>
+              {kata.gugat.perubahan}
+            </a>
+          )}
+        </p>
+      )}
       {earlier.length > 0 && (
         <details class="tindakan">
           <summary>{kata.lalu}</summary>
           <ul class="govuk-list govuk-list--bullet tindakan__isi">
             {earlier.slice(0, MOST_EARLIER).map((one) => (
               <li>
-                {sayStatus(bahasa, one)} {sayPayment(bahasa, one)}
+                {sayPaymentStatus(bahasa, one)} {sayPayment(bahasa, one)}
               </li>
             ))}
           </ul>
@@ -52,22 +47,16 @@ export function PaymentPart(props: {
   )
 }
 
-/** The form for an appeal about aid. */
-export const CONTEST = `#${anchorOfForm({ tindakan: 'contestAid', fields: { program: Type.String() } })}`
-
-/** The form for a correction. */
-export const CORRECT = '/usul?untuk=diri&minta=perubahan'
-
-const FORMS = { keberatan: CONTEST, pengaduan: REPORT } as const
-
-function sayStatus(bahasa: Bahasa, { keadaan, kata_pengirim }: Payment): string {
-  return fill(wordsIn(bahasa).kasus.pembayaran.keadaan[keadaan].nama, { kata: kata_pengirim ?? '' })
+export function sayPaymentStatus(bahasa: Bahasa, { program, keadaan, kata_pengirim }: Payment): string {
+  const { kasus, saya } = wordsIn(bahasa)
+  if (keadaan === 'dibayar' && !isCash(program)) return saya.bentuk.disalurkan
+  return fill(kasus.pembayaran.keadaan[keadaan].nama, { kata: kata_pengirim ?? '' })
 }
 
 /** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */
-function sayPayment(bahasa: Bahasa, { jumlah, periode, lewat, tanggal }: Payment): string {
+export function sayPayment(bahasa: Bahasa, { program, jumlah, periode, lewat, tanggal }: Payment): string {
   const { pembayaran: kata, bantuan } = wordsIn(bahasa).kasus
-  return fill(jumlah === null ? kata.kabar : kata.untuk, {
+  return fill(jumlah === null || !isCash(program) ? kata.kabar : kata.untuk, {
     jumlah: `Rp${formatAngka('id', jumlah ?? 0)}`,
     bulan: formatPeriode(bahasa, periode),
     cara: lewat ?? 'tanpa',

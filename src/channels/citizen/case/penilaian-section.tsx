@@ -69,11 +69,10 @@ export function PenilaianSection(props: Props & { session: string; outcome: Peni
   }
   return (
     <section id="nilai">
-      <h2 class="govuk-heading-m">{kata.judul}</h2>
-      <p class="govuk-body">{kata.kata}</p>
       <details class="tindakan" open={typed !== undefined}>
-        <summary>{kata.buka}</summary>
+        <summary>{kata.judul}</summary>
         <form class="tindakan__isi" method="post" action={addressOf(context.bahasa, '/kasus/nilai')}>
+          <p class="govuk-body">{kata.kata}</p>
           <input type="hidden" name="sesi" value={session} />
           {ask(
             'program',

@@ -8,7 +8,6 @@ import { type Kind, listCitizenKinds } from '../../../core/perkara/steps.ts'
 import { wordsCell, subjectOf } from '../../../core/perkara/write-steps.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { currentKantor, type Kantor } from '../../../core/petugas/kantor-store.ts'
-import { closeOf, periodeTujuan } from '../../../core/periode/periode.ts'
 import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import { isDead } from '../../../core/penduduk/record-kematian.ts'
 import { findLastDay } from '../../../oversight/keberatan/contest-aid.ts'
@@ -19,14 +18,16 @@ import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { findCriterion } from '../../../benefits/program/criterion.ts'
 import type { Usulan } from '../../../intake/usulan/details.ts'
 import type { Holder } from './holder.ts'
-import { BEFORE_LETTER, contestForm, formsOf, type OwnCase, type Related } from './own-case.ts'
+import { contestForm, formsOf, type OwnCase, type Related } from './own-case.ts'
 import { hasSurat } from './own-surat.ts'
 import { readDue } from '../../../core/perkara/read-due.ts'
 import { readOpenings } from './read-openings.ts'
 import { readRecorded } from './read-recorded.ts'
 import { readRujukan } from './read-rujukan.ts'
 import { findShown } from '../../../benefits/pengesahan/shown-status.ts'
-import { findContestable, readAid, readUsulanPart } from './read-usulan-part.ts'
+import { readMyAid } from './read-aid.ts'
+import { dueOf } from './read-turns.ts'
+import { readUsulanPart } from './read-usulan-part.ts'
 import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../core/perkara/standing.ts'
 import { type Audience, audienceOf, relationOf } from '../../../core/perkara/audience.ts'
 
@@ -67,14 +68,13 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const shown = await findShown(act, perkara, own)
   const said = part.keepsReason ? own.findLast(({ alasan }) => alasan !== null) : last
   const told = said && audience.hears(said) ? said : null
-  const bantuan = await readAid(act, perkara, shows)
+  const { saya, bantuan, contestable } = await readMyAid(act, perkara, holder, audience)
   const contest = child && readContest(act, child.perkara, own)
   const isContestable = mayContest(of.kind, perkara, child, contest, last)
   const contestUntil = isContestable ? await findContestEnd(act, perkara) : null
   const isPastContest = contestUntil !== null && contestUntil < dateOf(act.now)
   const options = listOptions(act, rujukan ? [...family, rujukan.perkara] : family, acts)
-  const contestable = shows.includes('contestAid') ? await findContestable(act, perkara, bantuan) : []
-  const due = audience.hasDue && shown.hasDue ? (letterDue(act, perkara) ?? perkara.tenggat) : null
+  const due = audience.hasDue && shown.hasDue ? dueOf(act, perkara) : null
   return {
     jenis,
     audience,
@@ -103,6 +103,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     kantorDesa: hasUsulan ? await findKantor(act, kode_kabkota, perkara.kode_desa) : null,
     usulan: hasUsulan ? await readUsulanPart(act, perkara, rujukan?.part ?? null) : null,
     bantuan,
+    saya,
     ...part.answer,
   }
 }
@@ -231,16 +232,6 @@ async function tellChild(
     isKeberatan: contest !== null,
     ...contest,
   }
-}
-
-/**
- * A case that waits for the regent's letter waits at most until the month's `pengesahan` window closes. Who became eligible
- * after that, for example by an appeal, comes into the next month's letter.
- */
-function letterDue({ now }: Act, { status, periode }: Perkara): Date | null {
-  if (!BEFORE_LETTER.includes(status)) return null
-  const next = periodeTujuan('pengesahan', now)
-  return closeOf('pengesahan', status === 'layak' && next > periode ? next : periode)
 }
 
 async function findSteps(act: Act, cases: readonly Perkara[]): Promise<Step[]> {

@@ -19,18 +19,23 @@ import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts
 import { type Holder, holderActor } from './holder.ts'
 import type { OwnCase } from './own-case.ts'
 import { isAskerKnown } from './own-surat.ts'
+import { isGone, readOrigin, recordOrigin } from './tie.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
 import { isDisputed } from '../../../core/penduduk/bantahan-kematian.ts'
 
 /** What a case page reports with one form. The rank has a form of its own. */
 export const REPORTS = ['pembayaran', 'nik_dipakai', 'ditandai'] as const
 export const MAX_REPORT = 2_000
+const SENT_FROM_PAGE = 'Dikirim dari halaman kasusnya sendiri, dengan tiket dan PIN.'
 
 const Kriteria = Type.Enum([...KRITERIA_262])
 export const ReportBody = Type.Object({
   sesi: Type.String({ maxLength: 400 }),
   id: Uuid,
-  kolom: Type.Optional(Type.Enum([...REPORTS, 'desil'])),
+  kolom: Type.Optional(Type.Enum([...REPORTS, 'desil', 'lainnya'])),
+  /** The programme under which the form stands. */
+  program: Type.Optional(Type.String({ maxLength: 24 })),
   isi: Type.String({ maxLength: 12_000, default: '' }),
   keadaan: Type.Optional(Type.Union([Kriteria, Type.Array(Kriteria, { maxItems: KRITERIA_262.length })])),
 })
@@ -41,16 +46,15 @@ export async function readReportPart(
   act: Act,
   perkara: PerkaraRow,
   holder: Holder,
-  own: Pick<OwnCase, 'bantuan' | 'recorded' | 'steps' | 'isBrief'>,
+  own: Pick<OwnCase, 'saya' | 'recorded' | 'steps' | 'isBrief'>,
 ): Promise<{ mayReport: boolean; peringkat: FamilyRank | null } & Pick<OwnCase, 'rankDue' | 'death'>> {
   // before sending a visit, the officer made sure who asks
   const isVisited = !own.isBrief && own.steps.some(({ tindakan }) => tindakan === 'visitPerubahan')
-  const mayRead = Boolean(own.bantuan ?? own.recorded) || isVisited
+  const mayRead = Boolean(own.saya ?? own.recorded) || isVisited
   const mayReport = mayRead || (await isAskerKnown(act, perkara, holder))
   if (perkara.individu_id === null || !mayReport) return { mayReport: false, peringkat: null }
   const person = await findRecord(act, perkara.individu_id)
-  // the record of who has moved away belongs to another office
-  if (person.status_hidup === 'pindah') return { mayReport: false, peringkat: null }
+  if (isGone(person, perkara, holder)) return { mayReport: false, peringkat: null }
   const peringkat = mayRead ? await findFamilyRank(act, person) : null
   const isAwaited = peringkat && !peringkat.rank?.desil && takesCases(act, person.kode_desa)
   const last = isAwaited ? await findRankDue(act, person) : null
@@ -76,7 +80,7 @@ async function readDeath(act: Act, individu_id: string): Promise<ShownDeath | nu
 export async function reportMatter(
   deps: ActDeps,
   holder: Holder,
-  { id, kolom, isi, keadaan = [] }: TypedReport,
+  { id, kolom, isi, program, keadaan = [] }: TypedReport,
   readOwn: (act: Act) => Promise<OwnCase>,
 ): Promise<Receipt | null> {
   const benar = isi.trim()
@@ -85,12 +89,17 @@ export async function reportMatter(
   // the same form sent twice is one case; with other words it is another
   const perkara_id = uuidFrom(holder.akar_id, id, kolom, benar, ticked.join())
   const actor = { ...holderActor(holder), peran: 'pembuat' as const, perkara: [perkara_id] }
-  const fakta = await runAct(deps, holderActor(holder), async (act) => {
+  const { fakta, origin } = await runAct(deps, holderActor(holder), async (act) => {
     const perkara = await getRow(act, holder.akar_id)
     const { individu_id } = perkara
-    const { mayReport } = await readReportPart(act, perkara, holder, await readOwn(act))
-    if (individu_id === null || !mayReport) throw new Problem('perkara.langkah_salah')
-    return findFakta(act, (await findRecord(act, individu_id)).individu_id)
+    const own = await readOwn(act)
+    const { mayReport } = await readReportPart(act, perkara, holder, own)
+    const isShown = program === undefined || own.bantuan?.list.some((one) => one.program.program === program)
+    if (individu_id === null || !mayReport || !isShown) throw new Problem('perkara.langkah_salah')
+    return {
+      fakta: await findFakta(act, (await findRecord(act, individu_id)).individu_id),
+      origin: own.saya ? await readOrigin(act, holder) : undefined,
+    }
   })
   const wish = {
     perkara_id,
@@ -101,9 +110,13 @@ export async function reportMatter(
     kolom,
     benar,
     salah: '',
-    bukti: 'Dikirim dari halaman kasusnya sendiri, dengan tiket dan PIN.',
+    bukti: [SENT_FROM_PAGE, ...(program ? [`Tentang: ${sayProgram('id', program)}.`] : [])].join(' '),
+    isAboutAid: true,
     ...(kolom === 'desil' && { rincian: { keadaan: ticked } }),
   }
-  const [receipt = null] = await runAct(deps, actor, (act) => requestPerubahan(act, [wish]))
-  return receipt
+  return runAct(deps, actor, async (act) => {
+    const [receipt = null] = await requestPerubahan(act, [wish])
+    if (receipt && origin) await recordOrigin(act, { ...holder, tiket: receipt.tiket }, origin)
+    return receipt
+  })
 }

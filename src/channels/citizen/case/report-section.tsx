@@ -14,6 +14,7 @@ import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
+import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Deadline } from '../../../platform/web/deadline.tsx'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
@@ -40,51 +41,78 @@ interface Props {
 /** The form that reports missing money, a misused NIK or a wrong flag. */
 export const REPORT = '#lapor-kolom'
 
-/** The family's rank with the facts that this register holds, and the forms that say what is wrong. */
+/** The form for a correction. */
+export const CORRECT = '/usul?untuk=diri&minta=perubahan'
+
+/** The forms that say what else is wrong. */
 export function ReportSection(props: Props) {
   const { context, own, outcome } = props
   if (!own.mayReport) return null
   const { kasus, usul, depan, umum } = wordsIn(context.bahasa)
-  const typed = outcome?.receipt === null && outcome.typed.kolom !== 'desil' ? outcome.typed : undefined
+  const typed =
+    outcome?.receipt === null && anchorOfStory(outcome.typed) === 'lapor-isi' ? outcome.typed : undefined
   const { pilihan } = usul.pertanyaan.keliru
   return (
-    <>
-      {own.peringkat && <RankSection {...props} peringkat={own.peringkat} />}
-      <section>
-        <h2 class="govuk-heading-m">{depan.keliru.judul}</h2>
-        <details class="tindakan" open={typed !== undefined}>
-          <summary>{kasus.lapor.buka}</summary>
-          <form class="tindakan__isi" method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
-            <Hidden {...props} />
-            <Radios
-              name="kolom"
-              idPrefix="lapor-kolom"
-              fieldset={{ legend: { text: kasus.lapor.apa } }}
-              error={typed && !typed.kolom ? { text: usul.galat.pilih, prefix: umum.galat } : undefined}
-              items={REPORTS.map((value) => ({
-                value,
-                text: pilihan[value].teks,
-                isChecked: value === typed?.kolom,
-              }))}
-            />
-            <Story context={context} id="lapor-isi" typed={typed} />
-            <Button classes="tombol-kedua">{usul.koreksi.kirim}</Button>
-          </form>
-        </details>
-        <p class="govuk-body">
-          <a
-            class="govuk-link tautan-besar"
-            href={addressOf(context.bahasa, '/usul?untuk=diri&minta=perubahan&keliru=pindah')}
-          >
-            {pilihan.pindah.teks}
-          </a>
-        </p>
-      </section>
-    </>
+    <section>
+      <h2 class="govuk-heading-m">{depan.keliru.judul}</h2>
+      <details class="tindakan" open={typed !== undefined}>
+        <summary>{kasus.lapor.buka}</summary>
+        <form class="tindakan__isi" method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
+          <Hidden {...props} />
+          <Radios
+            name="kolom"
+            idPrefix="lapor-kolom"
+            fieldset={{ legend: { text: kasus.lapor.apa } }}
+            error={typed && !typed.kolom ? { text: usul.galat.pilih, prefix: umum.galat } : undefined}
+            items={REPORTS.map((value) => ({
+              value,
+              text: pilihan[value].teks,
+              isChecked: value === typed?.kolom,
+            }))}
+          />
+          <Story context={context} id="lapor-isi" typed={typed} />
+          <Button classes="tombol-kedua">{usul.koreksi.kirim}</Button>
+        </form>
+      </details>
+      <LinkList
+        context={context}
+        links={[
+          [CORRECT, depan.keliru.data],
+          [`${CORRECT}&keliru=pindah`, pilihan.pindah.teks],
+          ['/aduan', umum.aduanKaki],
+        ]}
+      />
+    </section>
   )
 }
 
-function RankSection(props: Props & { peringkat: FamilyRank }) {
+/** "This is wrong" under one programme. */
+export function AidReportForm(props: Omit<Props, 'own'> & Required<Pick<TypedReport, 'program' | 'kolom'>>) {
+  const { context, outcome, program, kolom } = props
+  const { saya, usul } = wordsIn(context.bahasa)
+  const typed = outcome?.receipt === null && outcome.typed.program === program ? outcome.typed : undefined
+  return (
+    <details class="tindakan" open={typed !== undefined}>
+      <summary>{saya.keliru}</summary>
+      <form method="post" action={addressOf(context.bahasa, '/kasus/lapor')}>
+        <p class="govuk-body">{saya.keliruKata}</p>
+        <Hidden {...props} />
+        <input type="hidden" name="kolom" value={kolom} />
+        <input type="hidden" name="program" value={program} />
+        <Story context={context} id={anchorOfStory({ program, kolom })} typed={typed} />
+        <Button classes="tombol-kedua">{usul.koreksi.kirim}</Button>
+      </form>
+    </details>
+  )
+}
+
+function anchorOfStory({ program, kolom }: Pick<TypedReport, 'program' | 'kolom'>): string {
+  if (program !== undefined) return `keliru-${program}`
+  return kolom === 'desil' ? 'desil-isi' : 'lapor-isi'
+}
+
+/** The family's rank, with the facts that this register holds. */
+export function RankSection(props: Props & { peringkat: FamilyRank }) {
   const { context, own, outcome, peringkat } = props
   const { bahasa } = context
   const { rank, hunian } = peringkat
@@ -104,7 +132,7 @@ function RankSection(props: Props & { peringkat: FamilyRank }) {
     <section id="desil">
       <h2 class="govuk-heading-m">{kata.judul}</h2>
       <p class="govuk-body">
-        {!own.bantuan?.desil && told} {kata.kata}
+        {told} {kata.kata}
       </p>
       {own.rankDue && (
         <>
@@ -170,7 +198,7 @@ function tellHome(bahasa: Bahasa, hunian: NonNullable<FamilyRank['hunian']>) {
   ]
 }
 
-function Hidden({ session, newId }: Props) {
+function Hidden({ session, newId }: Pick<Props, 'session' | 'newId'>) {
   return (
     <>
       <input type="hidden" name="sesi" value={session} />
@@ -198,7 +226,7 @@ export function ReportBanner({ context, outcome }: { context: PageContext; outco
   const { kasus, usul, umum } = wordsIn(context.bahasa)
   const { receipt, typed } = outcome
   if (receipt === null) {
-    const story = { text: kasus.lapor.galat, href: typed.kolom === 'desil' ? '#desil-isi' : '#lapor-isi' }
+    const story = { text: kasus.lapor.galat, href: `#${anchorOfStory(typed)}` }
     return (
       <ErrorSummary
         title={umum.galatJudul}

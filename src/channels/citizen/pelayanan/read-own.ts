@@ -30,10 +30,12 @@ export interface OwnReferral {
 export async function readPelayananPart(
   act: Act,
   perkara: PerkaraRow,
-  own: Pick<OwnCase, 'audience' | 'mayReport' | 'notes' | 'forms'>,
+  own: Pick<OwnCase, 'audience' | 'mayReport' | 'saya' | 'notes' | 'forms'>,
 ): Promise<Partial<OwnCase>> {
   if (!own.audience.shows.includes('referral'))
-    return own.mayReport ? { pelayanan: await readOfPerson(act, perkara) } : {}
+    return own.mayReport && own.saya?.reach !== 'household'
+      ? { pelayanan: await readOfPerson(act, perkara) }
+      : {}
   return {
     pelayanan: await tellReferrals(act, [perkara]),
     words: null,

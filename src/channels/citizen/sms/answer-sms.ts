@@ -22,6 +22,7 @@ import type { CheckLimits } from '../check/check-limits.ts'
 import type { StatusCheck } from '../check/check-store.ts'
 import { declareUsulan } from '../propose/declare-usulan.ts'
 import { readStatement } from '../propose/read-statement.ts'
+import { sayAid } from '../case/aid-sms.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { TicketLock } from '../case/ticket-lock.ts'
 import { converseContest } from './contest-sms.ts'
@@ -143,7 +144,7 @@ export class SmsDesk {
     const dialog = catatan?.dialog ?? SMS_START
     const wish = masuk.isWhatsapp ? readWish(masuk.text) : null
     const langkah: SmsStep = wish ? { dialog, jawab: '' } : await this.#converse(dialog, masuk, asal, tahu)
-    const ready = await this.#prepare(langkah, asal, now)
+    const ready = await this.#prepare(langkah, asal, now, masuk.isWhatsapp)
     return runAct(this.#deps, senderOf(ready.usul), async (act) => {
       const { bahasa } = langkah.dialog
       let jawab = ready.usul ? await this.#propose(act, ready.usul, masuk, bahasa) : ready.jawab
@@ -189,7 +190,7 @@ export class SmsDesk {
   }
 
   /** Does the lookups that are needed before anything is written. */
-  async #prepare(langkah: SmsStep, asal: string, now: Date): Promise<Ready> {
+  async #prepare(langkah: SmsStep, asal: string, now: Date, isWhatsapp?: true): Promise<Ready> {
     const { bahasa } = langkah.dialog
     if ('jawab' in langkah) return { jawab: langkah.jawab, usul: null, isStop: false }
     const { tugas } = langkah
@@ -201,7 +202,7 @@ export class SmsDesk {
         return { jawab, usul: null, isStop: false }
       }
       case 'status':
-        return { jawab: await this.#status(asal, bahasa, tugas), usul: null, isStop: false }
+        return { jawab: await this.#status(asal, bahasa, tugas, isWhatsapp), usul: null, isStop: false }
       case 'lupa':
         return { jawab: await this.#renewPin(asal, bahasa, tugas.pin), usul: null, isStop: false }
       case 'usul':
@@ -226,10 +227,12 @@ export class SmsDesk {
     asal: string,
     bahasa: Bahasa,
     { tiket, pin }: { tiket: string; pin: string },
+    isWhatsapp?: true,
   ): Promise<string> {
     try {
       const holder = await this.#deps.lock.open(asal, tiket, pin)
-      return sayStatus(bahasa, holder && (await this.#deps.desk.read(holder, true)))
+      const own = holder && (await this.#deps.desk.read(holder, true))
+      return sayAid(bahasa, own, sayStatus(bahasa, own), isWhatsapp)
     } catch (error) {
       if (error instanceof Problem) return sayUnopened(bahasa, error)
       throw error

@@ -85,7 +85,7 @@ export const CASES: Declarations = {
     stays: 'hasil kunjungan jawaban',
   },
   jawaban_luar: underSubject('kata_enc'),
-  tiket: { stays: 'tiket pin_bi' },
+  tiket: { stays: 'tiket pin_bi asal_pin_bi' },
   tiket_gagal: { stays: 'tiket' },
   anomali: { stays: 'kode kolom sumber' },
   usulan: { keyed: { records: 'pesan_enc' }, mentions: ofRelatives('pesan_enc', 'perkara_id') },

@@ -1,0 +1,76 @@
+import { wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
+import { formatTanggal } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { countSeptets, SMS_SEPTETS, toGsm7 } from '../sms/gsm7.ts'
+import type { OwnCase } from './own-case.ts'
+import { sayPaymentStatus } from './payment-part.tsx'
+import { type Summary, summarise } from './summary.ts'
+import { sayNext } from './summary-section.tsx'
+import { formatRupiah, sayOwed, sayShortProgram, sayStop } from './summary-words.ts'
+
+/**
+ * The reply to STATUS with the first screen of "Bantuan saya": all of it on WhatsApp, and by SMS what fits into one.
+ * `status` is the reply about the ticket's own case. A protected person gets that alone, because messages stay on a telephone.
+ */
+export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWhatsapp = false): string {
+  if (!own?.saya || own.saya.isProtected || own.outside) return status
+  const summary = summarise(own.saya, own)
+  const { next } = summary
+  const isAboutCase = next.about === 'appeal' || (next.about === 'case' && next.isHere)
+  const flags = listFlags(bahasa, summary)
+  const facts = listFacts(bahasa, summary)
+  if (isWhatsapp) {
+    const ahead = summary.gets === null && next.about === 'nothing' ? [] : [sayNext(bahasa, summary)]
+    return [status, ...flags.map(([whole]) => whole), ...facts, ...ahead].join('\n')
+  }
+  // the way to answer or to appeal must not give way to anything
+  const isEssential =
+    (isAboutCase && (next.about === 'appeal' || next.party === 'anda')) || own.related !== null
+  const name = own.audience.shows.includes('notes') ? `${wordsOfStatus(bahasa, own).nama}.` : ''
+  const owed = 'party' in next && !(isAboutCase && isEssential) ? [sayOwed(bahasa, next)] : []
+  const rest = [...flags, ...[...facts.slice(0, 1), ...owed, ...facts.slice(1)].map((one) => [one])]
+  const whole = [status, ...rest.map(([first]) => first)].join(' ')
+  return fits(whole) ? toGsm7(whole) : pack(isEssential ? status : name, rest)
+}
+
+/** Each flag with its reason, and without. */
+function listFlags(bahasa: Bahasa, { held, stops }: Summary): string[][] {
+  const { berhenti, sms } = wordsIn(bahasa).saya
+  const named = (program: string) => ({ program: sayShortProgram(bahasa, program) })
+  return [
+    ...held.map((one) => [
+      `${named(one.program).program}: ${sayPaymentStatus(bahasa, one)}`,
+      fill(sms.tanda, named(one.program)),
+    ]),
+    ...stops.map((one) => {
+      const { kata, quoted } = sayStop(bahasa, one)
+      const stopped = fill(berhenti, named(one.program))
+      return [`${stopped} ${quoted ?? kata}`, stopped]
+    }),
+  ]
+}
+
+function listFacts(bahasa: Bahasa, { gets, paid }: Summary): string[] {
+  const { sms } = wordsIn(bahasa).saya
+  if (gets === null) return []
+  const program = gets.map((one) => sayShortProgram(bahasa, one.program.program)).join(', ')
+  const facts = [gets.length > 0 ? fill(sms.dapat, { program }) : sms.belumAda]
+  if (paid === null) return facts
+  if (paid === 'unknown') return [...facts, sms.tanpaKabar]
+  const what = [sayShortProgram(bahasa, paid.program), paid.jumlah === null ? '' : formatRupiah(paid.jumlah)]
+  return [
+    ...facts,
+    fill(sms.terakhir, { apa: what.join(' ').trim(), tanggal: formatTanggal(bahasa, paid.tanggal) }),
+  ]
+}
+
+/** Adds the longest wording of each part that still fits. */
+function pack(first: string, parts: readonly (readonly string[])[]): string {
+  let text = first
+  for (const wordings of parts) text = wordings.map((one) => `${text} ${one}`.trim()).find(fits) ?? text
+  return toGsm7(text)
+}
+
+function fits(text: string): boolean {
+  return (countSeptets(toGsm7(text)) ?? Infinity) <= SMS_SEPTETS
+}

@@ -1,0 +1,165 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Audience } from '../../../core/perkara/audience.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { readSteps } from '../../../core/perkara/read-steps.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { splitPrograms } from '../../../intake/usulan/family-program.ts'
+import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
+import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
+import { type Aid, type FamilyAid, findAid } from '../../../benefits/penetapan/find-aid.ts'
+import { DTKS } from '../../../benefits/penetapan/rule.ts'
+import { findContested, findLastDay, isRefused } from '../../../oversight/keberatan/contest-aid.ts'
+import type { Holder } from './holder.ts'
+import type { AidPart, MyAid, Stop } from './own-case.ts'
+import { readTurns } from './read-turns.ts'
+import { listOwnCases, readTie, type Tie, withTie } from './tie.ts'
+
+interface Read {
+  saya: MyAid | null
+  bantuan: AidPart | null
+  /** The programmes that the newest month did not give them, and that they can still contest. */
+  contestable: readonly string[]
+}
+
+/** "Bantuan saya": what a ticket that is tied to a person opens besides its own case. */
+export async function readMyAid(
+  act: Act,
+  perkara: PerkaraRow,
+  holder: Holder,
+  { shows }: Audience,
+): Promise<Read> {
+  const tie = await readTie(act, perkara, holder)
+  if (!tie) return { saya: null, bantuan: null, contestable: [] }
+  return withTie(act, tie, async () => {
+    const { reach, person, household } = tie
+    // who proposed a member reads what came of it
+    const mayReadPersonal = reach === 'person' || shows.includes('aid')
+    const found = await findAid(act, person)
+    const aid = found && { ...found, list: found.list.filter((one) => mayReadPersonal || isHouseholds(one)) }
+    const own = mayReadPersonal ? person.records : []
+    const ids = [household.keluarga_id, ...own, ...(aid?.list.flatMap(({ whose }) => whose) ?? [])]
+    const said = await findPayments(act, { ids, kode_kabkota: person.kode_kabkota })
+    const bantuan = aid && (await completeAid(act, tie, aid, said))
+    const saya = {
+      reach,
+      isProtected: person.isSealed || perkara.jalur === 'khusus',
+      today: dateOf(act.now),
+      payments: bantuan
+        ? said.filter((one) => bantuan.list.some(({ payments }) => payments.includes(one)))
+        : said,
+      stops: await findStops(act, tie, holder, bantuan),
+      turns: await readTurns(act, tie, holder),
+    }
+    const roots = listOwnCases(tie, holder).map(({ akar_id }) => akar_id)
+    const mayContest = bantuan !== null && shows.includes('contestAid')
+    const contestable = mayContest ? await findContestable(act, roots, person.kode_kabkota, bantuan) : []
+    return { saya, bantuan, contestable }
+  })
+}
+
+/** Another programme for one adult may tell of their health or disability. */
+function isHouseholds({ program }: Aid): boolean {
+  return program.unit !== 'individu' || program.file.bentuk === 'iuran'
+}
+
+async function completeAid(act: Act, tie: Tie, aid: FamilyAid, said: readonly Payment[]): Promise<AidPart> {
+  const { records, kode_kabkota } = tie.person
+  const proposed = await findProposed(act, tie)
+  const list = aid.list.map((one) => {
+    const whose = [...records, ...one.whose]
+    const name = one.program.program
+    const isOwn = ({ program, individu_id, keluarga_id }: Payment) =>
+      program === name && whose.includes(individu_id ?? keluarga_id ?? '')
+    const asked = proposed.filter(
+      ({ program, individu_id }) =>
+        isNamed(program, name) &&
+        (!one.program.isPersonal || whose.includes(individu_id)),
+    )
+    const isUnlisted = UNLISTED.includes(one.alasan) && proposed.some(({ isOpen }) => isOpen)
+    return {
+      ...one,
+      payments: said.filter(isOwn),
+      isAsked: asked.length > 0,
+      isProposed: !one.isReceiving && (isUnlisted || asked.some(({ isOpen }) => isOpen)),
+    }
+  })
+  const days: string[] = []
+  for (const waktu of new Set(aid.list.flatMap(({ decided }) => decided?.waktu.getTime() ?? [])))
+    days.push(await findLastDay(act, kode_kabkota, new Date(waktu)))
+  const today = dateOf(act.now)
+  return { ...aid, list, contestUntil: days.toSorted().find((day) => day >= today) ?? today }
+}
+
+function isNamed(asked: string | null, program: string): boolean {
+  const { family, own } = splitPrograms(asked)
+  return [...family, ...own].some((one) => one.toUpperCase() === program)
+}
+
+/** Reasons that any proposal answers. */
+const UNLISTED: readonly string[] = ['program.belum_terdaftar', 'program.belum_diusulkan']
+
+interface Proposed {
+  program: string | null
+  individu_id: string
+  isOpen: boolean
+}
+
+async function findProposed({ tx }: Act, { cases, person }: Tie): Promise<Proposed[]> {
+  const { rows } = await sql<Proposed>`
+    select u.program, p.individu_id, p.tenggat is not null as "isOpen"
+    from usulan u join perkara p on p.perkara_id = u.perkara_id and p.kode_kabkota = u.kode_kabkota
+    where u.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[])
+      and u.kode_kabkota = ${person.kode_kabkota}`.execute(tx)
+  return rows
+}
+
+/** Statuses of a review in which the aid has ended, and has not come back. */
+const STOPPED: readonly string[] = ['dikecualikan', 'dihentikan', 'dicatat_berhenti', 'menunggu_daftar']
+/** Reasons of a programme that say no more than that it was stopped. */
+const ENDED: readonly string[] = ['kementerian.dihentikan']
+
+/** Why aid has stopped. The reason of a review is its person's alone; the others read that it has stopped. */
+async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null): Promise<Stop[]> {
+  const { kode_kabkota, terdaftar_sejak } = tie.person
+  const missing = (aid?.list ?? []).filter(({ isReceiving }) => !isReceiving)
+  const programs = [
+    ...missing.map(({ program }) => program.program),
+    ...(terdaftar_sejak === null ? [DTKS] : []),
+  ]
+  const ended = listOwnCases(tie, holder).filter(
+    ({ jenis, status }) => jenis === kelayakan.jenis && STOPPED.includes(status),
+  )
+  const stops = new Map<string, Stop>()
+  for (const one of ended) {
+    const program = (await kelayakan.details(act, [one.perkara_id])).get(one.perkara_id)?.program ?? ''
+    if (stops.has(program) || !programs.includes(program)) continue
+    const steps = await readSteps(act, kelayakan, { ...one, kode_kabkota })
+    const step = steps.findLast(({ alasan, ke }) => alasan !== null && STOPPED.includes(ke))
+    if (step?.alasan)
+      stops.set(program, { program, alasan: step.alasan, words: step.kata, waktu: step.waktu })
+  }
+  for (const { program, alasan } of missing)
+    if (ENDED.includes(alasan) && !stops.has(program.program))
+      stops.set(program.program, { program: program.program, alasan, words: null, waktu: null })
+  return [...stops.values()]
+}
+
+async function findContestable(
+  act: Act,
+  akarIds: readonly string[],
+  kode_kabkota: string,
+  aid: AidPart,
+): Promise<string[]> {
+  const refused = aid.list.flatMap((one) => (isRefused(one) && one.decided) || [])
+  if (refused.length === 0) return []
+  const before = await findContested(act, akarIds)
+  const open: string[] = []
+  for (const { program, periode, waktu } of refused)
+    if (
+      !before.has(`${program} ${periode}`) &&
+      dateOf(act.now) <= (await findLastDay(act, kode_kabkota, waktu))
+    )
+      open.push(program)
+  return open
+}

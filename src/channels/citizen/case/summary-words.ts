@@ -1,0 +1,48 @@
+import { findAlasan } from '../../../benefits/program/alasan.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
+import { pageOf } from '../../../core/perkara/citizen-texts.ts'
+import type { Due } from '../../../core/perkara/read-due.ts'
+import { formatAngka, formatTanggalOf } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, textOf, wordsIn } from '../../../platform/lib/words/words.ts'
+import type { Party, ShownAid, Stop, Turn } from './own-case.ts'
+import { sayAlasan } from './reason-words.ts'
+import { isCash } from './summary.ts'
+
+/** A programme's everyday name. */
+export function sayShortProgram(bahasa: Bahasa, program: string): string {
+  const names: Readonly<Record<string, string>> = wordsIn(bahasa).saya.nama
+  return names[program] ?? sayProgram(bahasa, program)
+}
+
+export function formatRupiah(jumlah: number): string {
+  return `Rp${formatAngka('id', jumlah)}`
+}
+
+/** `Rp200.000 per bulan`. Null for what is not money, and for a family that keeps its place but counts for nothing now. */
+export function sayAmount(bahasa: Bahasa, { program, jumlah }: ShownAid): string | null {
+  if (!jumlah || !isCash(program.program)) return null
+  const per = program.komponen.length > 0 ? 'tahun' : (program.file.jumlah?.per ?? 'tahun')
+  return fill(wordsIn(bahasa).kasus.bantuan.per[per], { jumlah: formatRupiah(jumlah) })
+}
+
+/** The reason of a stop; the ministry's own words follow where the reason only announces them. */
+export function sayStop(
+  bahasa: Bahasa,
+  { alasan, words, program }: Stop,
+): { kata: string; quoted: string | null } {
+  const { kata } = sayAlasan(bahasa, findAlasan(alasan, program))
+  return { kata, quoted: alasan === 'kementerian.beralasan' ? words : null }
+}
+
+export function sayTitle(bahasa: Bahasa, { jenis, isOwn }: Turn): string {
+  return isOwn ? textOf(bahasa, pageOf(jenis).title) : wordsIn(bahasa).saya.usulanKeluarga
+}
+
+/** Who owes the next step, and by when. A day that nobody has promised is said to be unknown. */
+export function sayOwed(bahasa: Bahasa, { party, due, isLate }: Due & { party: Party }): string {
+  const { giliran, pihak } = wordsIn(bahasa).saya
+  const siapa = pihak[party]
+  if (due) return fill(giliran.sampai, { siapa, tanggal: formatTanggalOf(bahasa, due) })
+  if (party === 'anda') return fill(giliran.anda, { siapa })
+  return fill(isLate ? giliran.terlambat : giliran.tanpaTanggal, { siapa })
+}

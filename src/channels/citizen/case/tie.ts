@@ -1,0 +1,134 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { readAllCases, withSettings } from '../../../platform/db/citus.ts'
+import { audienceOf } from '../../../core/perkara/audience.ts'
+import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
+import { isQuietSql } from '../../../core/perkara/quiet.ts'
+import { findRecordBulk, type Person } from '../../../records/individu/open-person.ts'
+import { findHousehold, type Household } from '../../../benefits/program/household.ts'
+import type { Holder } from './holder.ts'
+import { isAskerKnown } from './own-surat.ts'
+
+/** Whom the holder of a ticket is known to be, and so which cases besides its own count for their page. */
+export interface Tie {
+  /** `household`: any member of the family may hold the ticket, so it opens no adult's own matters. */
+  reach: 'person' | 'household'
+  person: Person
+  household: Household
+  /** The ticket's own cases, and the household's that are not protected. */
+  cases: readonly TiedCase[]
+}
+
+export type TiedCase = Pick<
+  PerkaraRow,
+  'perkara_id' | 'akar_id' | 'jenis' | 'status' | 'individu_id' | 'tenggat'
+>
+
+/** A proposal in one of these statuses was checked, also if an earlier version kept no step of that. */
+const CHECKED = /^(disahkan|dikirim|padan|qa|lolos|ditetapkan|tidak_ditetapkan)/
+
+/** Null for a ticket that shows its own case alone: anybody can type somebody else's name or NIK into a form. */
+export async function readTie(act: Act, perkara: PerkaraRow, holder: Holder): Promise<Tie | null> {
+  if (perkara.individu_id === null || !(await isTied(act, perkara, holder))) return null
+  const [person] = await findRecordBulk(act, [perkara.individu_id])
+  if (!person || isGone(person, perkara, holder)) return null
+  const reach = holder.pengusul === 'keluarga' || holder.sebagai === 'pendamping' ? 'household' : 'person'
+  const household = await findHousehold(act, person)
+  return { reach, person, household, cases: await findCases(act, holder, { reach, person, household }) }
+}
+
+async function isTied(act: Act, perkara: PerkaraRow, holder: Holder): Promise<boolean> {
+  const { shows, isPerson } = audienceOf(perkara.jenis, holder)
+  if (shows.includes('pastAid') || (shows.includes('aid') && CHECKED.test(perkara.status))) return true
+  return (await isAskerKnown(act, perkara, holder)) || (isPerson && (await hasOrigin(act, holder)))
+}
+
+/** The ticket was made with a tied one, whose PIN is still the same. */
+async function hasOrigin({ tx }: Act, { tiket, kode_kabkota }: Holder): Promise<boolean> {
+  const { rows } = await sql<{ asal_id: string; asal_pin_bi: Buffer }>`
+    select asal_id, asal_pin_bi from tiket
+    where tiket = ${tiket} and kode_kabkota = ${kode_kabkota} and asal_id is not null`.execute(tx)
+  const [origin] = rows
+  if (!origin) return false
+  const found = await readAllCases(
+    tx,
+    sql`select 1 from tiket
+      where perkara_id = ${origin.asal_id} and kode_kabkota = ${kode_kabkota} and pin_bi = ${origin.asal_pin_bi}`,
+  )
+  return found.length > 0
+}
+
+/** The record of who has moved away belongs to another office. To her family, a sealed person has moved away too. */
+export function isGone(
+  { status_hidup, isSealed }: Person,
+  { jalur }: Pick<PerkaraRow, 'jalur'>,
+  { pengusul }: Pick<Holder, 'pengusul'>,
+): boolean {
+  return status_hidup === 'pindah' || (isSealed && pengusul === 'keluarga' && jalur !== 'khusus')
+}
+
+/**
+ * The village hands out tickets, so a case that is hidden from it is told only by its own. A report also stands on the page
+ * that it was sent from, if nobody else was shown that PIN. All cases of a sealed person are protected.
+ */
+function findCases(
+  { tx }: Act,
+  { akar_id, tiket, kode_kabkota }: Holder,
+  { reach, person, household }: Omit<Tie, 'cases'>,
+): Promise<TiedCase[]> {
+  const isSentFromHere = sql`exists (select from tiket t
+    join tiket o on o.pin_bi = t.asal_pin_bi and o.kode_kabkota = t.kode_kabkota
+    where t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and o.tiket = ${tiket} and o.pin_sendiri)`
+  const isOrdinary = sql`'khusus' not in (right(p.jalur, 6), right(r.jalur, 6)) and p.segel = 0`
+  return readAllCases(
+    tx,
+    sql<TiedCase>`
+      select p.perkara_id, p.akar_id, p.jenis, p.status, p.individu_id, p.tenggat
+      from perkara p join perkara r on r.perkara_id = p.akar_id and r.kode_kabkota = p.kode_kabkota
+      where p.individu_id = any (${household.individuIds}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
+        and not ${isQuietSql('p')}
+        and (p.akar_id = ${akar_id} or ${person.isSealed ? sql`false` : isOrdinary}
+          or ${reach === 'person' ? isSentFromHere : sql`false`})
+      order by p.created_at desc, p.perkara_id`,
+  )
+}
+
+/** Runs `fn` with the cases of the tie visible, so that every ticket of a family reads the same. */
+export function withTie<T>({ tx, actor }: Act, { cases }: Tie, fn: () => Promise<T>): Promise<T> {
+  const { perkara: own = [] } = actor
+  const wide = new Set([...own, ...cases.map(({ akar_id }) => akar_id)])
+  return withSettings(tx, { 'app.perkara': [[...wide].join(), own.join()] }, fn)
+}
+
+/** The cases that are about the holder themselves, or belong to their ticket. */
+export function listOwnCases(
+  { reach, person, cases }: Tie,
+  { akar_id }: Pick<Holder, 'akar_id'>,
+): TiedCase[] {
+  return cases.filter(
+    (one) =>
+      one.akar_id === akar_id || (reach === 'person' && person.records.includes(one.individu_id ?? '')),
+  )
+}
+
+/** What a new ticket keeps of the tied one that it was made with. */
+export interface Origin {
+  asal_id: string
+  asal_pin_bi: Buffer
+}
+
+export async function readOrigin({ tx }: Act, { tiket, kode_kabkota }: Holder): Promise<Origin | undefined> {
+  const { rows } = await sql<Origin>`
+    select coalesce(asal_id, perkara_id) as asal_id, coalesce(asal_pin_bi, pin_bi) as asal_pin_bi from tiket
+    where tiket = ${tiket} and kode_kabkota = ${kode_kabkota}`.execute(tx)
+  return rows[0]
+}
+
+export async function recordOrigin(
+  { tx }: Act,
+  { tiket, kode_kabkota }: Pick<Holder, 'tiket' | 'kode_kabkota'>,
+  { asal_id, asal_pin_bi }: Origin,
+): Promise<void> {
+  await sql`update tiket set asal_id = ${asal_id}, asal_pin_bi = ${asal_pin_bi}
+    where tiket = ${tiket} and kode_kabkota = ${kode_kabkota} and asal_id is null`.execute(tx)
+}
