@@ -94,10 +94,10 @@ async function openCase(page: Page): Promise<boolean> {
 /** The demo has no open appeal, so the holder of the ticket contests a programme that gave them nothing. */
 async function sendKeberatan(from: Browser): Promise<void> {
   const page = await from.newPage()
-  const form = 'form:has([value=contestAid])'
-  if ((await openCase(page)) && (await page.locator(form).count()) > 0) {
-    await page.click(`details:has([value=contestAid]) > summary`)
-    await page.locator(`${form} [type=radio]`).first().check()
+  const form = 'details[open] > form:has([value=contestAid])'
+  const fold = page.locator('#bantuan > .kartu details:has([value=contestAid]) > summary')
+  if ((await openCase(page)) && (await fold.count()) > 0) {
+    await fold.first().click()
     await page.fill(`${form} textarea`, 'Saya buruh harian, dan dua anak saya masih sekolah.')
     await follow(page, [`${form} button`])
   }

@@ -173,6 +173,7 @@ export const PAGE_STATES: Readonly<Record<string, Visit>> = {
   'surat-palsu': at('/surat?isi=x&tanda=x'),
   'kasus-surat': async (page, guide) => {
     await PAGE_STATES['kasus-sasaran']?.(page, guide)
+    await page.click('details:has(form[action$="/kasus/surat"]) > summary')
     await submit(page, 'form[action$="/kasus/surat"]')
   },
   bulan: at('/bulan/2026-11'),

@@ -132,6 +132,7 @@ const said = (keadaan: Payment['keadaan'], tanggal: string, jumlah: number | nul
   ...{ program: 'PKH', periode: '2026-10', keadaan, tanggal, jumlah, lewat: jumlah === null ? null : 'bank' },
   ...{ individu_id: null, keluarga_id: '' },
   kata_pengirim: null,
+  jatuh_tempo: null,
 })
 const aidOf = (kode: string, jumlah: number | null, alasan: string, payments: readonly Payment[] = []) => ({
   ...{
@@ -143,6 +144,8 @@ const aidOf = (kode: string, jumlah: number | null, alasan: string, payments: re
     decided: { program: kode, periode: '2026-11', waktu: at(20) },
     whose: [],
     payments,
+    isAsked: false,
+    isProposed: false,
   },
 })
 const AID: AidPart = {
@@ -158,7 +161,6 @@ const AID: AidPart = {
     aidOf('PIP', null, 'program.menunggu_sekolah'),
     aidOf('BLT_DESA', 0, 'program.masuk_kuota'),
   ],
-  desil: { desil_sampai: null, desil: 2, sumber: 'dtsen', tanggal: '2026-10-01' },
 }
 
 function programOf(kode: string): Program {
@@ -192,6 +194,19 @@ const CASES: ReadonlyMap<string, OwnCase> = new Map<string, OwnCase>([
       ],
       usulan: USULAN,
       bantuan: AID,
+      saya: {
+        reach: 'person',
+        isProtected: false,
+        today: '2026-11-21',
+        payments: AID.list.flatMap(({ payments }) => payments),
+        stops: [],
+        turns: [],
+      },
+      mayReport: true,
+      peringkat: {
+        rank: { desil_sampai: null, desil: 2, sumber: 'dtsen', versi: '1', tanggal: '2026-10-01' },
+        hunian: null,
+      },
     },
   ],
   [

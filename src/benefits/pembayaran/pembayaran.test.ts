@@ -145,7 +145,7 @@ test('the person reads how much, when, through whom, and what to do; the registe
   )
   assert.match(
     (await openCase(app, kasusOf(pakMade))).body,
-    /Tidak setuju\? Beri tahu kami\. Gratis\. <a class="govuk-link" href="#lapor-kolom">/,
+    /name="kolom" value="ditandai"\/><input type="hidden" name="program" value="BPNT"/,
     'the list gave the place, so there is no appeal against it',
   )
   const { rows } = await testDb.owner.query(
@@ -176,7 +176,7 @@ test('a status that we don’t know is kept in the sender’s words, ends no aid
   for (const path of ['/kasus', '/en/kasus', '/jv/kasus', '/su/kasus'])
     assert.match(
       (await openCase(app, kasusOf('Pak Made'), path)).body,
-      /“EXCLUDE JUDOL &lt;b>\{kata\}”.{0,400}href="#lapor-kolom"/s,
+      /“EXCLUDE JUDOL &lt;b>\{kata\}”.{0,400}href="#bantuan-BPNT"/s,
     )
   const page = await ask('budi', 'GET', `/petugas/keluarga/${individu_id}?keperluan=diperiksa`)
   assert.match(page.body, /EXCLUDE JUDOL/)
@@ -348,13 +348,13 @@ test('“why not me”: contested from the case page until a day that it names; 
   assert.match(plain(body), /Ajukan keberatan sampai 6 Januari 2027/)
   assert.match(
     plain((await press('contestAid', { program: 'BPNT' })).body),
-    /Pilih bantuannya, lalu tulis alasannya/,
+    /Tulis dulu alasannya/,
   )
   const sent = await press('contestAid', { program: 'BPNT', isi: 'Rumah itu milik kakak saya.' })
   assert.match(plain(sent.body), /Keberatan Anda sudah kami terima/)
   assert.doesNotMatch(
     (await openCase(app, yohana)).body,
-    /value="BPNT"/,
+    /name="isi.program" value="BPNT"/,
     'one appeal for each month and programme',
   )
   const { rows } = await testDb.owner.query<{ perkara_id: string }>(

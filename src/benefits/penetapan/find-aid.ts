@@ -6,7 +6,7 @@ import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import { findAdvice } from '../program/advice.ts'
 import { answerOf, payOf } from '../program/answer.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
-import { findHousehold } from '../program/household.ts'
+import { findOwnFamily } from '../program/own-family.ts'
 import type { Known, Row } from '../program/judge.ts'
 import { findKnown, type KnownFamily } from '../program/known.ts'
 import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
@@ -59,7 +59,7 @@ interface Line {
 }
 
 /**
- * Every programme for this person and their household (`findHousehold`): by the lines of its newest list, by the ministry's recorded
+ * Every programme for this person and their household (`findOwnFamily`): by the lines of its newest list, by the ministry's recorded
  * word, and where there is neither by the same rules. Null when nobody of the household is alive here.
  */
 export async function findAid(
@@ -72,7 +72,7 @@ export async function findAid(
     select program, periode, waktu from (${listsSql({ kode_kabkota })}) l`.execute(act.tx)
   const newest = isRecorded ? undefined : await findNewest(act, kode_kabkota, lists)
   const periode = newest ?? periodeOf(act.now)
-  const family = await findHousehold(act, person)
+  const family = await findOwnFamily(act, person)
   const known = await findKnown(act, family, periode, family.individuIds)
   if (!known) return null
   const people = [...known.people.keys()]

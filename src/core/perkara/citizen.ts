@@ -23,7 +23,7 @@ export interface CitizenPage<D = unknown> {
    */
   audiences: { readonly [H in 'pembuat' | 'lain' | 'subjek']?: Audience }
   /** Who reads of an open case on the page of another ticket ("Bantuan saya"). Without it, nobody. */
-  toldTo?: 'household' | 'person'
+  toldTo?: 'family' | 'person'
   /** An officer at the counter may give a new PIN. False where the office must not be able to open the case. */
   hasCounterPin: boolean
   /** By final status: the acts that begin a new case under the same ticket, with their fields. */

@@ -42,6 +42,6 @@ export const citizen: CitizenPage = {
   historyTexts: 'bulan.langkahKata',
   smsTexts: 'sms.status',
   audiences: { pembuat: PROPOSER, lain: NEIGHBOUR },
-  toldTo: 'household',
+  toldTo: 'family',
   hasCounterPin: true,
 }

@@ -21,6 +21,8 @@ export interface SuratDeps {
 export function wordsOfSurat(surat: Surat) {
   const { isi, nama_lengkap, tanggal_lahir, presisi_tanggal, terdaftar_sejak, kantor, nama_kabkota } = surat
   const born = presisi_tanggal === 'hari' && tanggal_lahir ? formatTanggal(tanggal_lahir) : isi.tahun_lahir
+  const since: [string, string][] =
+    terdaftar_sejak === null ? [] : [['Terdaftar sejak', formatPeriode(monthOf(terdaftar_sejak))]]
   return {
     judul: 'Surat Keterangan Terdaftar',
     kantor: kantor?.nama ?? `Dinas Sosial ${nama_kabkota}`,
@@ -31,7 +33,7 @@ export function wordsOfSurat(surat: Surat) {
     fakta: [
       ['Nama', nama_lengkap],
       ['Lahir', born || 'belum diketahui'],
-      ['Terdaftar sejak', formatPeriode(monthOf(terdaftar_sejak))],
+      ...since,
       ['Diterbitkan', formatTanggal(isi.terbit)],
       ['Berlaku sampai', formatTanggal(isi.sampai)],
     ] satisfies [string, string][],

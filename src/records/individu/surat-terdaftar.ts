@@ -26,8 +26,8 @@ export interface Surat {
   /** YYYY-MM-DD; null: unknown. `presisi_tanggal` says how much of it is known. */
   tanggal_lahir: string | null
   presisi_tanggal: string
-  /** Has been in the register since this month, YYYY-MM. */
-  terdaftar_sejak: string
+  /** The month whose decision listed them, YYYY-MM. Null when a file or a record only said that they were listed by then. */
+  terdaftar_sejak: string | null
   kantor: Kantor | null
   nama_kabkota: string
   /** The hours in which somebody checked it, the newest first. */
@@ -100,7 +100,8 @@ async function createSurat(act: Act, person: Listed, perkara_id: string | null):
 }
 
 async function readSurat(act: Act, person: Listed, { surat_id, terbit, sampai }: Row): Promise<Surat> {
-  const { individu_id, kode_kabkota, terdaftar_sejak } = person
+  const { individu_id, kode_kabkota } = person
+  const terdaftar_sejak = (await wasListedHere(act, person)) ? person.terdaftar_sejak : null
   const { nama_lengkap, tanggal_lahir, presisi_tanggal } = await findFakta(act, individu_id)
   const place = await sql<{ nama: string }>`select nama from wilayah where kode = ${kode_kabkota}`.execute(
     act.tx,
@@ -118,6 +119,18 @@ async function readSurat(act: Act, person: Listed, { surat_id, terbit, sampai }:
     nama_kabkota: place.rows[0]?.nama ?? '',
     diperiksa: checks.rows.map(({ pukul }) => pukul),
   }
+}
+
+async function wasListedHere({ tx }: Act, { records, kode_kabkota, terdaftar_sejak }: Listed): Promise<boolean> {
+  const { rows: families } = await sql<{ keluarga_id: string }>`
+    select keluarga_id from anggota_keluarga
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx)
+  const { rows } = await sql`
+    select from penetapan_butir
+    where periode = ${terdaftar_sejak} and kode_kabkota = ${kode_kabkota} and program = 'DTKS' and baru
+      and keluarga_id = any (${[...records, ...families.map(({ keluarga_id }) => keluarga_id)]}::uuid[])
+      and individu_id = any (${records}::uuid[]) limit 1`.execute(tx)
+  return rows.length > 0
 }
 
 /** A new letter for somebody at the counter; an earlier one is no longer valid. The person's page has it as PDF. */

@@ -52,10 +52,9 @@ test('a person in the register sees that, which aid the family gets, how much, a
   assert.match(body, /Keluarga Anda masuk daftar penerima bulan ini\./)
   assert.match(body, /<strong>Rp5\.400\.000 per tahun\.<\/strong>/)
   assert.doesNotMatch(body, /Rp0/)
-  assert.match(body, /Minta diperbaiki kapan saja\. <a [^>]*href="\/usul\?untuk=diri&amp;minta=perubahan"/)
+  assert.match(body, /href="\/usul\?untuk=diri&amp;minta=perubahan"/)
   assert.match(body, /2 dari 10, menurut DTSEN,/)
   assert.match(body, /Belum tercatat siapa yang masih sekolah, dan di kelas berapa\. Ini bukan penolakan/)
-  assert.match(body, /30 hari kerja untuk mengajukan keberatan/)
   assert.match(body, /Ajukan keberatan sampai 1 Januari 2027/)
 })
 

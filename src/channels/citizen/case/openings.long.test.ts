@@ -113,7 +113,7 @@ test('somebody who has never asked for anything gets a ticket of their own, and 
   await ask('budi', 'GET', `/petugas/individu/${individu_id}?keperluan=dilayani`)
   const ticket = { tiket: first?.hasil?.tiket ?? '', pin: first?.hasil?.pin ?? '' }
   const { body } = await openCase(app, ticket)
-  assert.match(body, /Data Anda di daftar[\s\S]*Pemeriksa di Dinas Sosial/)
+  assert.match(body, /Bantuan saya[\s\S]*Pemeriksa di Dinas Sosial/)
   assert.match(
     body,
     /Nama lengkap[\s\S]*Bu Ningsih[\s\S]*17 Agustus 1961[\s\S]*Pondok Rajeg[\s\S]*data yang keliru/,

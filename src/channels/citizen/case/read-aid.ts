@@ -5,6 +5,7 @@ import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../../core/perkara/read-steps.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { splitPrograms } from '../../../intake/usulan/family-program.ts'
+import { readKelayakan } from '../../../benefits/kelayakan/details.ts'
 import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
 import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { type Aid, type FamilyAid, findAid } from '../../../benefits/penetapan/find-aid.ts'
@@ -32,13 +33,13 @@ export async function readMyAid(
   const tie = await readTie(act, perkara, holder)
   if (!tie) return { saya: null, bantuan: null, contestable: [] }
   return withTie(act, tie, async () => {
-    const { reach, person, household } = tie
+    const { reach, person, family } = tie
     // who proposed a member reads what came of it
     const mayReadPersonal = reach === 'person' || shows.includes('aid')
     const found = await findAid(act, person)
-    const aid = found && { ...found, list: found.list.filter((one) => mayReadPersonal || isHouseholds(one)) }
+    const aid = found && { ...found, list: found.list.filter((one) => mayReadPersonal || isOfFamily(one)) }
     const own = mayReadPersonal ? person.records : []
-    const ids = [household.keluarga_id, ...own, ...(aid?.list.flatMap(({ whose }) => whose) ?? [])]
+    const ids = [family.keluarga_id, ...own, ...(aid?.list.flatMap(({ whose }) => whose) ?? [])]
     const said = await findPayments(act, { ids, kode_kabkota: person.kode_kabkota })
     const bantuan = aid && (await completeAid(act, tie, aid, said))
     const saya = {
@@ -59,7 +60,7 @@ export async function readMyAid(
 }
 
 /** Another programme for one adult may tell of their health or disability. */
-function isHouseholds({ program }: Aid): boolean {
+function isOfFamily({ program }: Aid): boolean {
   return program.unit !== 'individu' || program.file.bentuk === 'iuran'
 }
 
@@ -127,13 +128,12 @@ async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null
     ...missing.map(({ program }) => program.program),
     ...(terdaftar_sejak === null ? [DTKS] : []),
   ]
-  const ended = listOwnCases(tie, holder).filter(
-    ({ jenis, status }) => jenis === kelayakan.jenis && STOPPED.includes(status),
-  )
+  const ended = listOwnCases(tie, holder).filter(({ status }) => STOPPED.includes(status))
+  const reviews = await readKelayakan(act, ended.map(({ perkara_id }) => perkara_id))
   const stops = new Map<string, Stop>()
   for (const one of ended) {
-    const program = (await kelayakan.details(act, [one.perkara_id])).get(one.perkara_id)?.program ?? ''
-    if (stops.has(program) || !programs.includes(program)) continue
+    const program = reviews.get(one.perkara_id)?.program
+    if (program === undefined || stops.has(program) || !programs.includes(program)) continue
     const steps = await readSteps(act, kelayakan, { ...one, kode_kabkota })
     const step = steps.findLast(({ alasan, ke }) => alasan !== null && STOPPED.includes(ke))
     if (step?.alasan)

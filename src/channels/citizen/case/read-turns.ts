@@ -18,7 +18,7 @@ export async function readTurns(act: Act, tie: Tie, holder: Holder): Promise<Tur
   const own = listOwnCases(tie, holder)
   const isTold = (one: TiedCase) => {
     const toldTo = findKind(one.jenis)?.citizen?.toldTo
-    return one.tenggat !== null && (toldTo === 'household' || (toldTo === 'person' && own.includes(one)))
+    return one.tenggat !== null && (toldTo === 'family' || (toldTo === 'person' && own.includes(one)))
   }
   const here = own.filter(({ akar_id }) => akar_id === holder.akar_id)
   const told = [...new Set([...here, ...own, ...tie.cases])].filter(isTold)

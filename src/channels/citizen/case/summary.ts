@@ -35,12 +35,13 @@ export function summarise(saya: MyAid, own: Pick<OwnCase, 'bantuan' | 'forms' | 
     (one) => isCash(one.program) && gets?.some(({ program }) => program.program === one.program),
   )
   const cases = turns.map((turn): Next & Turn => ({ about: 'case', ...turn }))
-  const mayAppeal = own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
+  const mayContest = own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
+  const mayContestAid = own.forms.some(({ tindakan }) => tindakan === 'contestAid')
   // what the reader must do comes first; a request of theirs may be the answer to a held payment
   const next = [
     ...cases.filter(({ party }) => party === 'anda'),
     ...cases.filter(({ isHere }) => isHere),
-    ...(mayAppeal && own.contestUntil ? [{ about: 'appeal', until: own.contestUntil } as const] : []),
+    ...(mayContest && own.contestUntil ? [{ about: 'appeal', until: own.contestUntil } as const] : []),
     ...cases.filter(({ isOwn }) => isOwn),
     ...held.map((one) => awaitPayment(one, 'anda', saya.today)),
     ...cases,
@@ -48,6 +49,9 @@ export function summarise(saya: MyAid, own: Pick<OwnCase, 'bantuan' | 'forms' | 
       const party = KEADAAN[one.keadaan].next
       return party === 'program' || party === 'bank' ? [awaitPayment(one, party, saya.today)] : []
     }),
+    ...(mayContestAid && own.bantuan && !gets?.length
+      ? [{ about: 'appeal', until: own.bantuan.contestUntil } as const]
+      : []),
   ]
   return {
     gets,

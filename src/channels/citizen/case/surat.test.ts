@@ -53,7 +53,7 @@ test('who is in the register gets a letter; who scans it reads only that it is v
   const page = await press(kasus, 'lihat')
   assert.match(
     textOf(page.body),
-    /Siti Sariyem Lahir 17 Agustus 1961 Terdaftar sejak September 2026 Diterbitkan 10 November 2026 Berlaku sampai 7 Februari 2027/,
+    /Siti Sariyem Lahir 17 Agustus 1961 Diterbitkan 10 November 2026 Berlaku sampai 7 Februari 2027/,
   )
   assert.match(textOf(page.body), /Belum ada yang memeriksa/)
   assert.match(page.body, /<\/section><div class="tak-cetak">/, 'printed, it is the letter alone')

@@ -5,17 +5,17 @@ import { audienceOf } from '../../../core/perkara/audience.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { isQuietSql } from '../../../core/perkara/quiet.ts'
 import { findRecordBulk, type Person } from '../../../records/individu/open-person.ts'
-import { findHousehold, type Household } from '../../../benefits/program/household.ts'
+import { findOwnFamily, type OwnFamily } from '../../../benefits/program/own-family.ts'
 import type { Holder } from './holder.ts'
 import { isAskerKnown } from './own-surat.ts'
 
 /** Whom the holder of a ticket is known to be, and so which cases besides its own count for their page. */
 export interface Tie {
-  /** `household`: any member of the family may hold the ticket, so it opens no adult's own matters. */
-  reach: 'person' | 'household'
+  /** `family`: any member of the family may hold the ticket, so it opens no adult's own matters. */
+  reach: 'person' | 'family'
   person: Person
-  household: Household
-  /** The ticket's own cases, and the household's that are not protected. */
+  family: OwnFamily
+  /** The ticket's own cases, and the family's that are not protected. */
   cases: readonly TiedCase[]
 }
 
@@ -32,9 +32,9 @@ export async function readTie(act: Act, perkara: PerkaraRow, holder: Holder): Pr
   if (perkara.individu_id === null || !(await isTied(act, perkara, holder))) return null
   const [person] = await findRecordBulk(act, [perkara.individu_id])
   if (!person || isGone(person, perkara, holder)) return null
-  const reach = holder.pengusul === 'keluarga' || holder.sebagai === 'pendamping' ? 'household' : 'person'
-  const household = await findHousehold(act, person)
-  return { reach, person, household, cases: await findCases(act, holder, { reach, person, household }) }
+  const reach = holder.pengusul === 'keluarga' || holder.sebagai === 'pendamping' ? 'family' : 'person'
+  const family = await findOwnFamily(act, person)
+  return { reach, person, family, cases: await findCases(act, holder, { reach, person, family }) }
 }
 
 async function isTied(act: Act, perkara: PerkaraRow, holder: Holder): Promise<boolean> {
@@ -74,7 +74,7 @@ export function isGone(
 function findCases(
   { tx }: Act,
   { akar_id, tiket, kode_kabkota }: Holder,
-  { reach, person, household }: Omit<Tie, 'cases'>,
+  { reach, person, family }: Omit<Tie, 'cases'>,
 ): Promise<TiedCase[]> {
   const isSentFromHere = sql`exists (select from tiket t
     join tiket o on o.pin_bi = t.asal_pin_bi and o.kode_kabkota = t.kode_kabkota
@@ -85,7 +85,7 @@ function findCases(
     sql<TiedCase>`
       select p.perkara_id, p.akar_id, p.jenis, p.status, p.individu_id, p.tenggat
       from perkara p join perkara r on r.perkara_id = p.akar_id and r.kode_kabkota = p.kode_kabkota
-      where p.individu_id = any (${household.individuIds}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
+      where p.individu_id = any (${family.individuIds}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
         and not ${isQuietSql('p')}
         and (p.akar_id = ${akar_id} or ${person.isSealed ? sql`false` : isOrdinary}
           or ${reach === 'person' ? isSentFromHere : sql`false`})

@@ -33,7 +33,7 @@ export async function readPelayananPart(
   own: Pick<OwnCase, 'audience' | 'mayReport' | 'saya' | 'notes' | 'forms'>,
 ): Promise<Partial<OwnCase>> {
   if (!own.audience.shows.includes('referral'))
-    return own.mayReport && own.saya?.reach !== 'household'
+    return own.mayReport && own.saya?.reach !== 'family'
       ? { pelayanan: await readOfPerson(act, perkara) }
       : {}
   return {

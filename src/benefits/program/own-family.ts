@@ -6,16 +6,16 @@ import { findFamily } from './known.ts'
 import type { Family } from './members.ts'
 
 /** A family as one of its members may know it. */
-export interface Household extends Family {
+export interface OwnFamily extends Family {
   /** The reader's own records, and those of the members. */
   individuIds: readonly string[]
 }
 
 /** To the others, a sealed member has moved away. Her own household is she and her sealed children. */
-export async function findHousehold(
+export async function findOwnFamily(
   act: Act,
   person: { individu_id: string; records: readonly string[]; kode_kabkota: string },
-): Promise<Household> {
+): Promise<OwnFamily> {
   const { records, kode_kabkota } = person
   const family = await findFamily(act, person)
   const { rows: members } = await sql<{ individu_id: string }>`

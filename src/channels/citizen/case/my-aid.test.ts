@@ -1,0 +1,223 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { openCase, receiptOf } from '../../../../test/support/browser.ts'
+import { caseWeb } from '../../../../test/support/case-web.ts'
+import { createCase } from '../../../../test/support/cases.ts'
+import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
+import { createRecipient, examine, giveAid, individuOf, propose } from '../../../../test/support/kelayakan.ts'
+import { playMonth } from '../../../../test/support/ministry.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { act, createCitizen, createRegency, runWithout } from '../../../../test/support/regency.ts'
+import { mainOf, textOf } from '../../../../test/support/visitor.ts'
+import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { openAkses } from '../../../records/individu/akses.ts'
+import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { countSeptets, SMS_SEPTETS } from '../sms/gsm7.ts'
+import { sayStatus } from '../sms/sms.ts'
+import { sayAid } from './aid-sms.ts'
+import { openTicket } from './holder.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const { owner } = testDb
+const cases = caseWeb(regency.setara)
+const app = createSampleApp({ cases })
+const ask = createOfficeClient(regency)
+after(async () => {
+  await app.close()
+  await testDb.close()
+})
+
+interface Ticket {
+  tiket: string
+  pin: string
+}
+
+/** The village's operator knows this person, and hands them a ticket. */
+async function ticketOf(nama: string): Promise<Ticket> {
+  const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id: individuOf(nama) }
+  const [made] = await act(regency, 'budi', (a) =>
+    openAkses.take(a, [{ ...ids, ke: 'diserahkan', dikenal: 'KTP-nya dilihat.' }]),
+  )
+  return { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
+}
+
+const plain = (html: string) => textOf(html, ' ').replaceAll(/\s+/g, ' ').trim()
+const summaryOf = (body: string) => plain(/<section id="saya".*?<\/section>/s.exec(body)?.[0] ?? '')
+const summary = async (ticket: Ticket) => summaryOf((await openCase(app, ticket)).body)
+const cardOf = (body: string, program: string) =>
+  body.split(`id="bantuan-${program}"`)[1]?.split('</details>')[0] ?? assert.fail(program)
+
+async function text({ tiket, pin }: Ticket, isWhatsapp = false): Promise<string> {
+  const own = await cases.desk.read((await openTicket(regency.setara, tiket, pin)) ?? assert.fail())
+  const reply = sayAid('id', own, sayStatus('id', own), isWhatsapp)
+  assert.ok(isWhatsapp || (countSeptets(reply) ?? Infinity) <= SMS_SEPTETS, reply)
+  return reply
+}
+
+async function join(nama: string, head: string, tanggal_lahir: string): Promise<void> {
+  const { individu_id } = await createCitizen(regency, nama)
+  await owner.query('update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = null where individu_id = $2', [
+    uuidFrom('keluarga', head),
+    individu_id,
+  ])
+  await change(nama, { tanggal_lahir })
+}
+
+function change(nama: string, fakta: { nik: string } | { tanggal_lahir: string }) {
+  const said = { individu_id: individuOf(nama), fakta, sumber: 'dukcapil', tanggal_sumber: '2026-11-01' }
+  return act(regency, 'sistem', (a) => changeIndividu(a, said))
+}
+
+function insure(nama: string) {
+  const fact = { program: 'PBI', status: 'ikut', sumber: 'siks', tanggal_sumber: '2026-10-01' } as const
+  const whose = { individu_id: individuOf(nama), keluarga_id: null, kode_kabkota: '3201' }
+  return storeEarlier(regency, [{ ...fact, ...whose, kepesertaan_id: uuidFrom('PBI', nama) }])
+}
+
+const NIK = '3201015708610001'
+async function report(row: string): Promise<void> {
+  const table = `nik;program;periode;keadaan;tanggal;jumlah;lewat\n${NIK};${row}`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran }
+  assert.equal((await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)).statusCode, 200)
+}
+
+// Bu Sariyem came with an imported list, and has never proposed
+await createRecipient(regency, 'Bu Sariyem')
+await change('Bu Sariyem', { nik: NIK })
+await insure('Bu Sariyem')
+const sariyem = await ticketOf('Bu Sariyem')
+
+test('before any month is decided here, a recipient reads her aid, and that no payment is known', async () => {
+  const { body } = await openCase(app, sariyem)
+  assert.match(body, /<h1[^>]*>Bantuan saya</)
+  assert.match(summaryOf(body), /Sembako Rp200\.000 per bulan/)
+  assert.match(summaryOf(body), /Pembayaran terakhir: Belum kami ketahui\..*Tanggalnya belum kami ketahui/)
+  assert.ok(body.indexOf('Program lain') < body.indexOf('id="bantuan-PIP"'), 'school money is folded')
+  assert.ok(body.indexOf('Program lain') > body.indexOf('id="bantuan-PBI"'))
+  assert.match(await text(sariyem), /Sembako.*Belum ada kabar pembayaran/)
+})
+
+test('a premium has no amount, and nobody is asked whether it arrived', async () => {
+  await report('PBI;2026-10;dibayar;2026-10-05;42000;')
+  const { body } = await openCase(app, sariyem)
+  assert.match(plain(cardOf(body, 'PBI')), /Menerima Negara membayar iurannya.*sudah disalurkan/)
+  assert.doesNotMatch(plain(cardOf(body, 'PBI')), /Rp|sampai|Uangnya/)
+  assert.match(summaryOf(body), /Pembayaran terakhir: Belum kami ketahui/)
+})
+
+test('a payment from before her ticket, and the flag that came after it, stand on the first screen and in the SMS', async () => {
+  await report('BPNT;2026-07;dibayar;2026-07-21;600000;pos')
+  assert.match(await text(sariyem), /Dibayar: Sembako Rp600\.000, 21 Juli 2026\./)
+  await report('BPNT;2026-10;EXCLUDE PEKERJAAN;2026-10-20;;')
+  assert.match(
+    await summary(sariyem),
+    /^Sembako: Tidak dibayar: tercatat ada ASN.*Ini keliru.*Rp600\.000 untuk Juli 2026, lewat kantor pos.*Giliran Anda/,
+  )
+  assert.match(await text(sariyem), /Sembako: Tidak dibayar: tercatat ada ASN/)
+  assert.match(await text(sariyem, true), /ada ASN.*Rp600\.000.*Minta data pekerjaan diperbaiki/s)
+})
+
+test('"this is wrong" reaches the Dinas Sosial unseen by the village; its ticket opens the same page while her PIN stays', async () => {
+  const ticket = await ticketOf('Bu Sariyem')
+  const { body, reader, press } = await openCase(app, ticket)
+  const hidden = cardOf(body, 'PBI').matchAll(/type="hidden" name="([^"]+)" value="([^"]*)"/g)
+  const form = Object.fromEntries([...hidden].map(([, name = '', value = '']) => [name, value]))
+  const empty = await reader.post('/kasus/lapor', { ...form, isi: ' ' })
+  assert.equal(empty.statusCode, 422)
+  assert.match(empty.body, /href="#keliru-PBI".*id="keliru-PBI"/s)
+  assert.equal((await reader.post('/kasus/lapor', { ...form, program: 'XYZ', isi: 'Apa.' })).statusCode, 409)
+  const made = receiptOf((await reader.post('/kasus/lapor', { ...form, isi: 'Ditolak di puskesmas.' })).body)
+  assert.deepEqual((await owner.query("select jalur from perkara where jenis = 'perubahan'")).rows, [
+    { jalur: 'laporan_khusus' },
+  ])
+  assert.match(await summary(made), /Rp600\.000.*Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026/)
+  assert.doesNotMatch(await summary(ticket), /Perbaikan data/, 'the officer who handed it over knows this PIN')
+  await press('changePin', { pin: '820461' })
+  assert.equal(await summary(made), '')
+})
+
+test('a report stands on the page that it was sent from when the PIN is her own', async () => {
+  const ticket = { ...(await ticketOf('Bu Sariyem')) }
+  await (await openCase(app, ticket)).press('changePin', { pin: '730158' })
+  const { reader, sesi } = await openCase(app, { ...ticket, pin: '730158' })
+  const sent = await reader.post('/kasus/lapor', { sesi, id: randomUUID(), kolom: 'ditandai', isi: 'Bukan ASN.' })
+  assert.match(summaryOf(sent.body), /Perbaikan data – Sudah sampai di petugas\. Giliran Dinas Sosial/)
+  assert.doesNotMatch(await summary(sariyem), /Perbaikan data/)
+})
+
+test('a ticket that nobody has tied to the person shows its own case alone, and contests no aid', async () => {
+  const kasus = await createCase(regency, 'Pak Ujang', 'diajukan', 'langsung')
+  await giveAid(regency, 'Pak Ujang', 'PKH')
+  const { body, reader, sesi } = await openCase(app, kasus)
+  assert.doesNotMatch(mainOf(body), /id="saya"|PKH/)
+  const probe = { sesi, id: randomUUID(), perkara_id: kasus.perkara_id, tindakan: 'contestAid', ke: '' }
+  const sent = await reader.post('/kasus/tindakan', { ...probe, 'isi.program': 'BPNT', 'isi.isi': 'Coba saja.' })
+  assert.equal(sent.statusCode, 409)
+  assert.match(
+    await summary(await ticketOf('Pak Ujang')),
+    /PKH.*Usulan Anda – Sudah sampai di petugas\. Giliran Dinas Sosial, paling lambat/,
+  )
+})
+
+test('her review stands on her other tickets, and on no other adult’s', async () => {
+  await createRecipient(regency, 'Bu Painem')
+  await join('Pak Painem', 'Bu Painem', '1958-01-01')
+  await propose(regency, await examine(regency, 'Bu Painem'))
+  assert.match(await summary(await ticketOf('Bu Painem')), /Menunggu jawaban Anda\. Giliran Anda/)
+  const { body } = await openCase(app, await ticketOf('Pak Painem'))
+  assert.match(summaryOf(body), /Sembako/)
+  assert.doesNotMatch(body, /berlanjut|Menunggu jawaban/)
+})
+
+test('her husband reads the page of a family that she has left; she reads her own household, and no aid by SMS', async () => {
+  for (const head of ['Pak Dedi', 'Pak Karto']) {
+    await createRecipient(regency, head)
+    await insure(head)
+  }
+  await createCase(regency, 'Bu Dedi', 'diajukan', 'langsung')
+  await owner.query('update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = null where individu_id = $2', [
+    uuidFrom('keluarga', 'Pak Dedi'),
+    individuOf('Bu Dedi'),
+  ])
+  await join('Ani', 'Pak Dedi', '2016-03-01')
+  await insure('Ani')
+  const dedi = await ticketOf('Pak Dedi')
+  assert.match(await summary(dedi), /2 dari 3 orang.*Usulan di keluarga Anda/)
+  const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Dedi'), diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  const aidOf = async (ticket: Ticket) =>
+    plain(mainOf((await openCase(app, ticket)).body).split('Ada yang keliru')[0] ?? '')
+  assert.equal(await aidOf(dedi), await aidOf(await ticketOf('Pak Karto')))
+  const hers = await ticketOf('Bu Dedi')
+  assert.match(await summary(hers), /1 dari 2 orang/)
+  assert.doesNotMatch(await text(hers), /Sembako/)
+})
+
+test('a decided proposal and a ticket from the counter read the same; only a month that listed her is her "since"', async () => {
+  const kasus = await createCase(regency, 'Bu Halimah', 'lolos')
+  await owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+    [kasus.warga.keluarga_id],
+  )
+  await change('Bu Halimah', { nik: '3201015708610002' })
+  await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 9 })
+  assert.match(await summary(kasus), /PKH Rp2\.400\.000 per tahun/)
+  assert.equal(await summary(await ticketOf('Bu Halimah')), await summary(kasus))
+  const letterOf = async (ticket: Ticket) => {
+    const { reader, sesi } = await openCase(app, ticket)
+    return plain(mainOf((await reader.post('/kasus/surat', { sesi, cara: 'lihat' })).body))
+  }
+  assert.match(await letterOf(kasus), /Terdaftar sejak November 2026/)
+  assert.match(await letterOf(sariyem), /Lahir 17 Agustus 1961 Diterbitkan/)
+})
+
+test('a regency on its own tells the same of a recorded recipient', async () => {
+  await runWithout(regency)
+  assert.match(await summary(sariyem), /ada ASN.*Jaminan kesehatan.*Rp600\.000 untuk Juli 2026/)
+})
