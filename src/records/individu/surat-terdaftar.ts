@@ -121,7 +121,10 @@ async function readSurat(act: Act, person: Listed, { surat_id, terbit, sampai }:
   }
 }
 
-async function wasListedHere({ tx }: Act, { records, kode_kabkota, terdaftar_sejak }: Listed): Promise<boolean> {
+async function wasListedHere(
+  { tx }: Act,
+  { records, kode_kabkota, terdaftar_sejak }: Listed,
+): Promise<boolean> {
   const { rows: families } = await sql<{ keluarga_id: string }>`
     select keluarga_id from anggota_keluarga
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx)

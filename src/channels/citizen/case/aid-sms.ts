@@ -16,7 +16,8 @@ export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWh
   if (!own?.saya || own.saya.isProtected || own.outside) return status
   const summary = summarise(own.saya, own)
   const { next } = summary
-  const isAboutCase = (next.about === 'appeal' && own.contestUntil !== null) || (next.about === 'case' && next.isHere)
+  const isAboutCase =
+    (next.about === 'appeal' && own.contestUntil !== null) || (next.about === 'case' && next.isHere)
   const flags = listFlags(bahasa, summary)
   const facts = listFacts(bahasa, summary)
   if (isWhatsapp) {

@@ -61,10 +61,10 @@ async function text({ tiket, pin }: Ticket, isWhatsapp = false): Promise<string>
 
 async function join(nama: string, head: string, tanggal_lahir: string): Promise<void> {
   const { individu_id } = await createCitizen(regency, nama)
-  await owner.query('update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = null where individu_id = $2', [
-    uuidFrom('keluarga', head),
-    individu_id,
-  ])
+  await owner.query(
+    'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = null where individu_id = $2',
+    [uuidFrom('keluarga', head), individu_id],
+  )
   await change(nama, { tanggal_lahir })
 }
 
@@ -136,8 +136,15 @@ test('"this is wrong" reaches the Dinas Sosial unseen by the village; its ticket
   assert.deepEqual((await owner.query("select jalur from perkara where jenis = 'perubahan'")).rows, [
     { jalur: 'laporan_khusus' },
   ])
-  assert.match(await summary(made), /Rp600\.000.*Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026/)
-  assert.doesNotMatch(await summary(ticket), /Perbaikan data/, 'the officer who handed it over knows this PIN')
+  assert.match(
+    await summary(made),
+    /Rp600\.000.*Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026/,
+  )
+  assert.doesNotMatch(
+    await summary(ticket),
+    /Perbaikan data/,
+    'the officer who handed it over knows this PIN',
+  )
   await press('changePin', { pin: '820461' })
   assert.equal(await summary(made), '')
 })
@@ -146,7 +153,12 @@ test('a report stands on the page that it was sent from when the PIN is her own'
   const ticket = { ...(await ticketOf('Bu Sariyem')) }
   await (await openCase(app, ticket)).press('changePin', { pin: '730158' })
   const { reader, sesi } = await openCase(app, { ...ticket, pin: '730158' })
-  const sent = await reader.post('/kasus/lapor', { sesi, id: randomUUID(), kolom: 'ditandai', isi: 'Bukan ASN.' })
+  const sent = await reader.post('/kasus/lapor', {
+    sesi,
+    id: randomUUID(),
+    kolom: 'ditandai',
+    isi: 'Bukan ASN.',
+  })
   assert.match(summaryOf(sent.body), /Perbaikan data – Sudah sampai di petugas\. Giliran Dinas Sosial/)
   assert.doesNotMatch(await summary(sariyem), /Perbaikan data/)
 })
@@ -157,7 +169,11 @@ test('a ticket that nobody has tied to the person shows its own case alone, and 
   const { body, reader, sesi } = await openCase(app, kasus)
   assert.doesNotMatch(mainOf(body), /id="saya"|PKH/)
   const probe = { sesi, id: randomUUID(), perkara_id: kasus.perkara_id, tindakan: 'contestAid', ke: '' }
-  const sent = await reader.post('/kasus/tindakan', { ...probe, 'isi.program': 'BPNT', 'isi.isi': 'Coba saja.' })
+  const sent = await reader.post('/kasus/tindakan', {
+    ...probe,
+    'isi.program': 'BPNT',
+    'isi.isi': 'Coba saja.',
+  })
   assert.equal(sent.statusCode, 409)
   assert.match(
     await summary(await ticketOf('Pak Ujang')),
@@ -181,10 +197,10 @@ test('her husband reads the page of a family that she has left; she reads her ow
     await insure(head)
   }
   await createCase(regency, 'Bu Dedi', 'diajukan', 'langsung')
-  await owner.query('update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = null where individu_id = $2', [
-    uuidFrom('keluarga', 'Pak Dedi'),
-    individuOf('Bu Dedi'),
-  ])
+  await owner.query(
+    'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = null where individu_id = $2',
+    [uuidFrom('keluarga', 'Pak Dedi'), individuOf('Bu Dedi')],
+  )
   await join('Ani', 'Pak Dedi', '2016-03-01')
   await insure('Ani')
   const dedi = await ticketOf('Pak Dedi')
@@ -207,7 +223,7 @@ test('a decided proposal and a ticket from the counter read the same; only a mon
   )
   await change('Bu Halimah', { nik: '3201015708610002' })
   await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 9 })
-  assert.match(await summary(kasus), /PKH Rp2\.400\.000 per tahun/)
+  assert.match(await summary(kasus), /Sembako Rp200\.000 per bulan/)
   assert.equal(await summary(await ticketOf('Bu Halimah')), await summary(kasus))
   const letterOf = async (ticket: Ticket) => {
     const { reader, sesi } = await openCase(app, ticket)

@@ -74,8 +74,7 @@ async function completeAid(act: Act, tie: Tie, aid: FamilyAid, said: readonly Pa
       program === name && whose.includes(individu_id ?? keluarga_id ?? '')
     const asked = proposed.filter(
       ({ program, individu_id }) =>
-        isNamed(program, name) &&
-        (!one.program.isPersonal || whose.includes(individu_id)),
+        isNamed(program, name) && (!one.program.isPersonal || whose.includes(individu_id)),
     )
     const isUnlisted = UNLISTED.includes(one.alasan) && proposed.some(({ isOpen }) => isOpen)
     return {
@@ -129,7 +128,10 @@ async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null
     ...(terdaftar_sejak === null ? [DTKS] : []),
   ]
   const ended = listOwnCases(tie, holder).filter(({ status }) => STOPPED.includes(status))
-  const reviews = await readKelayakan(act, ended.map(({ perkara_id }) => perkara_id))
+  const reviews = await readKelayakan(
+    act,
+    ended.map(({ perkara_id }) => perkara_id),
+  )
   const stops = new Map<string, Stop>()
   for (const one of ended) {
     const program = reviews.get(one.perkara_id)?.program
