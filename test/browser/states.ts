@@ -137,6 +137,10 @@ export const PAGE_STATES: Readonly<Record<string, Visit>> = {
     await at(CHECK_OF_VILLAGE)(page, guide)
     await submit(page)
   },
+  'cek-petugas-galat': async (page, guide) => {
+    await at('/cek/petugas?sebab=tanpa_tanggal&wilayah=3201011003')(page, guide)
+    await submit(page)
+  },
   jawaban: async (page, guide) => {
     await at(CHECK_OF_VILLAGE)(page, guide)
     await page.fill('#nama_lengkap', 'Sariyem')

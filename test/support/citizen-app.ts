@@ -14,6 +14,7 @@ import type { BulanSummary } from '../../src/channels/open/bulan/bulan.ts'
 import { addBulanRoutes, type BulanDeps } from '../../src/channels/open/bulan/bulan-routes.tsx'
 import { addDaftarRoutes, type DaftarDeps } from '../../src/channels/open/daftar/daftar-routes.tsx'
 import { calendarOf } from '../../src/core/periode/calendar.ts'
+import { addCallBackRoutes } from '../../src/channels/citizen/call-back/call-back-routes.tsx'
 import { addCaseRoutes, type CaseDeps } from '../../src/channels/citizen/case/case-routes.tsx'
 import { CheckLimits, type CheckLimitOptions } from '../../src/channels/citizen/check/check-limits.ts'
 import { StatusCheck } from '../../src/channels/citizen/check/check-store.ts'
@@ -88,11 +89,7 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
       signInRoutes({ db, keystore, asal, sharedCounts }),
       addOfflineRoutes,
       addExitRoutes,
-      (app) =>
-        addHelpRoutes(app, {
-          ...{ now, wilayah, listKantor: async () => [KANTOR], findLogo: async () => null },
-          findKantorDesa: async (kode_desa) => (kode_desa === KANTOR_DESA.kode_desa ? KANTOR_DESA : null),
-        }),
+      (app) => addHelpRoutes(app, { now, wilayah, ...OFFICES }),
       (app) => addAngkaRoutes(app, { publik, wilayah }),
       (app) => addSuratRoutes(app, { publik, keystore, now }),
       (app) =>
@@ -110,6 +107,7 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
         if (!setara) return
         const deps = { setara, wilayah, now, sharedCounts, ...(batas && { batas }) }
         addRancanganRoutes(app, { setara, publik, sharedCounts })
+        addCallBackRoutes(app, { ...deps, ...OFFICES })
         addUsulRoutes(app, deps)
         addSanggahanRoutes(app, deps)
         addPengaduanRoutes(app, deps)
@@ -122,6 +120,12 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
       ...(options.deps?.routes ?? []),
     ],
   })
+}
+
+const OFFICES = {
+  listKantor: async () => [KANTOR],
+  findKantorDesa: async (kode_desa: string) => (kode_desa === KANTOR_DESA.kode_desa ? KANTOR_DESA : null),
+  findLogo: async () => null,
 }
 
 /** For pages that only show a form: their database does not answer. */

@@ -3,6 +3,7 @@ import type { CariDesa } from '../../core/wilayah/village-search.ts'
 import { kantorFrom } from '../../core/petugas/kantor-store.ts'
 import type { RouteDeps, Routes } from '../../core/perkara/declare-feature.ts'
 import type { OpenModel } from '../../records/linkage/score-online.ts'
+import { addCallBackRoutes } from './call-back/call-back-routes.tsx'
 import type { CaseDesk } from './case/case-desk.ts'
 import { addCaseRoutes } from './case/case-routes.tsx'
 import type { TicketLock } from './case/ticket-lock.ts'
@@ -44,6 +45,7 @@ export function citizenRoutes(deps: RouteDeps & CitizenDeps): Routes[] {
     addExitRoutes,
     (app) => addHelpRoutes(app, { now, wilayah, ...kantorFrom(db.publik) }),
     (app) => addCheckRoutes(app, { wilayah, now, status, batas, keystore, sharedCounts }),
+    (app) => addCallBackRoutes(app, { setara, wilayah, sharedCounts, ...kantorFrom(db.publik) }),
     (app) => addDesaRoutes(app, desa),
     (app) => addUsulRoutes(app, { setara, wilayah, now, sharedCounts }),
     (app) => addSanggahanRoutes(app, { setara, wilayah, now, sharedCounts }),

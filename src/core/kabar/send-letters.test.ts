@@ -129,5 +129,5 @@ test('the form promises news by telephone only where an operator is configured',
   assert.match(await readQuestion(OPERATOR), /Nomor HP untuk kabar/)
   const without = await readQuestion({ SETARA_SMPP_NOMOR: '1500' })
   assert.match(without, /Kabar datang lewat surat, bukan SMS/)
-  assert.doesNotMatch(without, /mengirim kabar|sms:1500/)
+  assert.doesNotMatch(without, /untuk kabar|sms:1500/)
 })

@@ -2,8 +2,10 @@ import {
   BannerHeading,
   NotificationBanner,
 } from '../../../platform/web/components/notification-banner/notification-banner.tsx'
-import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
+import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
+import { EVERYWHERE } from '../place/place-pages.tsx'
 import type { CheckAnswer } from './check.ts'
 
 /** Stands in the page where the question is repeated. */
@@ -13,7 +15,6 @@ export const ASKED = '\u{e000}'
 export function renderAnswer(context: PageContext, jawaban: CheckAnswer): string {
   const { cek, umum } = wordsIn(context.bahasa)
   const kata = cek.jawaban[jawaban]
-  const to = (path: string) => addressOf(context.bahasa, path)
   return renderPage(
     <Page context={{ ...context, path: '/cek' }} judul={kata.judul}>
       <NotificationBanner title={umum.hasil} titleLevel={2} isSuccess={jawaban === 'terdaftar'} role="alert">
@@ -27,15 +28,18 @@ export function renderAnswer(context: PageContext, jawaban: CheckAnswer): string
           <li>{langkah}</li>
         ))}
       </ol>
-      <p class="govuk-body">
-        <a class="govuk-link tautan-besar" href={to('/usul')}>
-          {cek.usulkan}
-        </a>
-        <br />
-        <a class="govuk-link tautan-besar" href={to('/kasus')}>
-          {cek.sudahUsul}
-        </a>
-      </p>
+      <LinkList context={context} links={linksOf(context, jawaban)} />
     </Page>,
   )
+}
+
+/** Who is listed needs no proposal, and who was not found may be listed where their KTP was made. */
+function linksOf({ bahasa }: PageContext, jawaban: CheckAnswer): (readonly [string, string])[] {
+  const { cek, umum } = wordsIn(bahasa)
+  if (jawaban === 'terdaftar') return [['/kasus', umum.kasus]]
+  const own = [
+    ['/usul', cek.usulkan],
+    ['/kasus', cek.sudahUsul],
+  ] as const
+  return jawaban === 'tidak_ditemukan' ? [[`/cek?wilayah=${EVERYWHERE}`, cek.desaKtp], ...own] : [...own]
 }

@@ -6,7 +6,7 @@ import { Input } from '../../../platform/web/components/input/input.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { KANTOR_DESA } from '../help/kantor-pages.tsx'
+import { CallBackLink } from '../call-back/call-back-link.tsx'
 import { Voice } from '../help/voice.tsx'
 import type { CheckFaults, TypedCheck } from './check.ts'
 import { readOutCheck } from './read-out-check.ts'
@@ -49,36 +49,11 @@ export function CheckPage(props: CheckProps) {
         <input type="hidden" name="kode_desa" value={desa.kode} />
         <NamaInput {...props} />
         <LahirInput {...props} />
+        {/* an age is too easy for a stranger to guess */}
+        <CallBackLink context={context} sebab="tanpa_tanggal" kode={desa.kode} />
         <Button>{cek.tombol}</Button>
       </form>
-      <AgeWays {...props} />
     </Page>
-  )
-}
-
-/** An age is too easy to guess for a stranger, so these ways lead to somebody who knows the person. They are the same for everybody. */
-function AgeWays({ context, desa, galat }: CheckProps) {
-  const { cek, bantuan, kunjungi, depan } = wordsIn(context.bahasa)
-  const ways = [
-    [cek.umur.desa, `${KANTOR_DESA}?wilayah=${desa.kode}`, bantuan.kantorDesa.judul],
-    [cek.umur.kunjungi, '/kunjungi', kunjungi.judul],
-    [cek.umur.tiket, '/kasus', depan.kasus.judul],
-  ] as const
-  return (
-    <details class="tindakan" open={galat?.tanggal_lahir !== undefined}>
-      <summary>{cek.umur.judul}</summary>
-      <div class="tindakan__isi">
-        <p class="govuk-body">{cek.umur.kata}</p>
-        {ways.map(([text, path, link]) => (
-          <p class="govuk-body">
-            {text}{' '}
-            <a class="govuk-link" href={addressOf(context.bahasa, path)}>
-              {link}
-            </a>
-          </p>
-        ))}
-      </div>
-    </details>
   )
 }
 

@@ -17,6 +17,7 @@ import {
 } from '../../../../test/support/check-people.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { CHECK_LIMITS } from './check-limits.ts'
+import { mainOf } from '../../../../test/support/visitor.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 
 let testDb: TestDatabase
@@ -119,7 +120,10 @@ test('an answer repeats the question, is never cached, and leads to the form wit
     assert.equal(answer.headers['cache-control'], 'no-store')
     assert.ok(answer.body.includes(orang.nama.replace('<', '&lt;').replaceAll('"', '&quot;')))
     assert.match(answer.body, /Harapanjaya, Cibinong/)
-    for (const href of ['/usul', '/kasus']) assert.ok(answer.body.includes(`href="${href}">`), href)
+    const main = mainOf(answer.body)
+    assert.match(main, /href="\/kasus">/)
+    if (main.includes('>Terdaftar</h1>')) assert.doesNotMatch(main, /href="\/usul/)
+    else assert.match(main, /Cek di desa sesuai KTP.*href="\/usul">/s)
     const again = await post('/cek', form(orang, { ulang: 'ya' }))
     assert.match(again.body, /<h1[^>]*>Nama siapa yang ingin dicek/)
     assert.match(again.body, new RegExp(`name="tahun"[^>]*value="${orang.lahir.slice(0, 4)}"`))

@@ -164,7 +164,7 @@ class Cek {
 
 function placeAskerOf(bahasa: Bahasa): PlaceAsker {
   const { judul, pembuka, tinggalSekarang: petunjuk } = wordsIn(bahasa).cek
-  return { path: '/cek', judul, pembuka, petunjuk, kembali: '/', mulai: '/cek' }
+  return { path: '/cek', judul, pembuka, petunjuk, kembali: '/', mulai: '/cek', hasCallBack: true }
 }
 
 function sendHtml(reply: FastifyReply, status: number, page: Parameters<typeof renderPage>[0]): FastifyReply {

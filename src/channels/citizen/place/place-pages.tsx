@@ -11,6 +11,7 @@ import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Words, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { OFFLINE } from '../../../platform/web/client/offline.ts'
+import { CallBackLink } from '../call-back/call-back-link.tsx'
 import { type ReadOut, Voice } from '../help/voice.tsx'
 import { PLACE_QUESTIONS, readOutPlace } from './read-out-place.ts'
 import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
@@ -29,6 +30,8 @@ export interface PlaceAsker {
   mulai: string
   /** The form ends in a case, so the place needs officers. */
   opensCase?: boolean
+  /** Who has no village is led to an officer. */
+  hasCallBack?: boolean
   /** Encrypts the code of a region for an address. With it, choices are posted and come back as `?pilih=`. */
   hide?: ((kode: string) => string) | undefined
 }
@@ -76,6 +79,7 @@ export function PlacePage(props: PlaceProps) {
       <Chosen {...props} />
       <ChooseForm {...props} />
       <CariForm {...props} di={induk?.kode} />
+      {asal.hasCallBack && <CallBackLink context={context} sebab="tanpa_desa" kode={induk?.kode} />}
     </Page>
   )
 }
@@ -226,6 +230,7 @@ export function VillagesPage(props: CariProps & { hasil: VillageSearch }) {
           {cek.cariDaftar}
         </a>
       </p>
+      {asal.hasCallBack && <CallBackLink context={context} sebab="tanpa_desa" kode={props.di} />}
     </Page>
   )
 }

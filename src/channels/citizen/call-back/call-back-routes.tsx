@@ -1,0 +1,94 @@
+import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { type Static, Type } from 'typebox'
+import { canCallBack, openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
+import type { ActDeps } from '../../../platform/audit/act.ts'
+import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { pageContext } from '../../../platform/http/page-context.ts'
+import { type RateLimit, takeOrRefuse } from '../../../platform/http/rate-limit.ts'
+import type { SharedCounts } from '../../../platform/http/shared-count.ts'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
+import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
+import { renderPage } from '../../../platform/web/page.tsx'
+import type { KantorDeps } from '../help/kantor-routes.tsx'
+import { CALL_BACK, LACKS } from './call-back-link.tsx'
+import { CallBackPage, CallBackSentPage, type Situation } from './call-back-pages.tsx'
+import { readCallBack, type TypedCallBack } from './read-call-back.ts'
+
+export interface CallBackDeps extends Omit<KantorDeps, 'findLogo'> {
+  setara: ActDeps
+  sharedCounts: SharedCounts
+}
+
+const Short = Type.Optional(Type.String({ maxLength: 20 }))
+const Line = Type.Optional(Type.String({ maxLength: 200 }))
+const EMPTY: TypedCallBack = { nama: '', telepon: '', kata: '' }
+const Query = Type.Object({ sebab: Short, wilayah: Short })
+const Body = Type.Object({
+  ...Query.properties,
+  nama: Line,
+  telepon: Line,
+  kata: Type.Optional(Type.String({ maxLength: 4_000 })),
+})
+/** Requests from one network. Each costs an officer a call. */
+const AN_HOUR = 20
+const KABKOTA_DIGITS = 4
+
+/** GET and POST /cek/petugas in each language. They never read the register, so they answer everybody alike. */
+export function addCallBackRoutes(app: FastifyInstance, deps: CallBackDeps): void {
+  const limit = deps.sharedCounts.createLimit('cek.petugas', { most: AN_HOUR, window_ms: HOUR_MS })
+  for (const bahasa of BAHASA) {
+    const routes = app.withTypeProvider<TypeBoxTypeProvider>()
+    const path = addressOf(bahasa, CALL_BACK)
+    routes.get(path, { schema: { querystring: Query } }, async (request, reply) => {
+      const situation = await readSituation(deps, request, request.query)
+      const canCall = await canCallBack(deps.setara, situation.wilayah || undefined)
+      const page = <CallBackPage {...situation} typed={EMPTY} galat={{}} canCall={canCall} />
+      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+    })
+    routes.post(path, { schema: { body: Body } }, (request, reply) =>
+      askForCall({ ...deps, limit }, request, reply, request.body),
+    )
+  }
+}
+
+async function askForCall(
+  deps: CallBackDeps & { limit: RateLimit },
+  request: FastifyRequest,
+  reply: FastifyReply,
+  sent: Static<typeof Body>,
+): Promise<FastifyReply> {
+  const typed = { ...EMPTY, ...sent }
+  const situation = await readSituation(deps, request, sent)
+  const read = readCallBack(typed)
+  if ('galat' in read) {
+    const page = <CallBackPage {...situation} typed={typed} galat={read.galat} canCall />
+    return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
+  }
+  takeOrRefuse(deps.limit, request.ip)
+  const { isPromised } = await openPertolongan(deps.setara, {
+    ...read.asked,
+    kanal: 'web',
+    sebab: situation.sebab,
+    bahasa: situation.context.bahasa,
+    kode_wilayah: situation.wilayah || undefined,
+  })
+  const page = <CallBackSentPage {...situation} telepon={isPromised ? read.asked.telepon : null} />
+  return sendAnswer(reply, htmlAnswer(renderPage(page)))
+}
+
+/** Without a chosen regency, the reader is taken to be in the one whose installation this is. */
+async function readSituation(
+  deps: CallBackDeps,
+  request: FastifyRequest,
+  query: Static<typeof Query>,
+): Promise<Situation> {
+  const context = pageContext(request)
+  const place = deps.wilayah.find(query.wilayah ?? '')
+  const home = place === null ? context.service?.home?.kode_kabkota : undefined
+  const wilayah = place && place.kode.length >= KABKOTA_DIGITS ? place.kode : (home ?? '')
+  const desa = place?.tingkat === 4 ? await deps.findKantorDesa(place.kode) : null
+  const dinas = (await deps.listKantor()).filter(({ kode_kabkota }) => wilayah.startsWith(kode_kabkota))
+  const sebab = LACKS.find((one) => one === query.sebab) ?? 'tanpa_desa'
+  return { context, sebab, wilayah, offices: desa ? [desa, ...dinas] : dinas }
+}
