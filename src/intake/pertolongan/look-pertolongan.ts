@@ -111,6 +111,9 @@ function describeRequest(
       kata,
     ]),
     ...dangers.map((danger) => [say('pertolongan.saran'), say(`pertolongan.saran.${danger}`)]),
+    ...(content.pesan.some(({ sebab }) => sebab === 'tanpa_tanggal' || sebab === 'tanpa_desa')
+      ? [[say('pertolongan.saran'), say('pertolongan.saran.cek')]]
+      : []),
     ...content.notes.map(({ hasil, waktu, catatan }) => [
       `${say(`hasil_pertolongan.${hasil}`)}, ${when(waktu)}`,
       catatan,

@@ -49,10 +49,10 @@ export function CheckPage(props: CheckProps) {
         <input type="hidden" name="kode_desa" value={desa.kode} />
         <NamaInput {...props} />
         <LahirInput {...props} />
-        {/* an age is too easy for a stranger to guess */}
-        <CallBackLink context={context} sebab="tanpa_tanggal" kode={desa.kode} />
         <Button>{cek.tombol}</Button>
       </form>
+      {/* an age is too easy for a stranger to guess */}
+      <CallBackLink context={context} sebab="tanpa_tanggal" kode={desa.kode} />
     </Page>
   )
 }
