@@ -5928,6 +5928,51 @@ create policy baca on senyap for select using true;
 create policy ubah on senyap using (peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'pusdatin']));
 grant delete, insert, select, update (boleh_balas) on senyap to setara_nasional, setara_pekerja, setara_petugas;
 
+create table tindak_lanjut (
+  tindak_lanjut_id uuid not null,
+  induk_id uuid not null,
+  terima_id uuid not null,
+  jenis text not null,
+  individu_id uuid not null,
+  keluarga_id uuid,
+  petugas_id uuid not null,
+  isi_enc bytea,
+  status text default 'menunggu' not null,
+  kata_enc bytea,
+  waktu timestamptz not null,
+  tenggat timestamptz,
+  penyelesai_id uuid,
+  selesai_pada timestamptz,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (tindak_lanjut_id, kode_kabkota),
+  constraint tindak_lanjut_beralasan check (((status <> 'ditolak') or ((kata_enc is not null)
+      and (penyelesai_id is not null)))),
+  check ((kode_kabkota = left(kode_desa, 4))),
+  check ((jenis = any (array['baru', 'meninggal', 'pergi']))),
+  constraint tindak_lanjut_menunggu check ((((status = 'menunggu') = (tenggat is not null))
+      and ((tenggat is null) = (isi_enc is null)) and ((tenggat is null) = (selesai_pada is not null)))),
+  constraint tindak_lanjut_orang_lain check (penyelesai_id <> petugas_id),
+  check ((status = any (array['menunggu', 'dilaksanakan', 'tercatat', 'ditolak']))),
+  foreign key (penyelesai_id) references petugas(petugas_id),
+  foreign key (petugas_id) references petugas(petugas_id),
+  foreign key (terima_id, kode_kabkota) references kiriman(terima_id, kode_kabkota)
+);
+create index tindak_lanjut_antrean on tindak_lanjut (kode_kabkota, tenggat) where (tenggat is not null);
+create index tindak_lanjut_individu on tindak_lanjut (individu_id);
+create index tindak_lanjut_keluarga on tindak_lanjut (keluarga_id);
+create index tindak_lanjut_terima on tindak_lanjut (terima_id);
+create policy baca on tindak_lanjut for select using (dalam_lingkup(kode_kabkota, kode_desa)
+    and (peran_sesi() = any (array['petugas_lapangan', 'verifikator', 'kepala_opd', 'pusdatin', 'sistem'])));
+create policy buat on tindak_lanjut for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
+    and (status = 'menunggu') and (peran_sesi() = any (array['petugas_lapangan', 'verifikator', 'kepala_opd', 'sistem'])));
+create policy ubah on tindak_lanjut for update using (dalam_lingkup(kode_kabkota, kode_desa) and (tenggat is not null)
+    and (peran_sesi() = any (array['verifikator', 'sistem']))) with check ((penyelesai_id = petugas_sesi())
+      or ((peran_sesi() = 'sistem') and (status = 'tercatat')));
+grant select on tindak_lanjut to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (individu_id, isi_enc, status, kata_enc, tenggat, penyelesai_id,
+    selesai_pada) on tindak_lanjut to setara_pekerja, setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

@@ -199,6 +199,7 @@ const CHANGEABLE = [
   'update telaah', // a text about somebody who is erased, by setara_pekerja
   'update temuan_bukaan', // closed, once
   'update tiket', // another PIN; when it was opened
+  'update tindak_lanjut', // how a finding ended, once
   'update tugas_lintas', // the judgement of a pair across two regencies
   'update usul_daerah', // its preview, counted again
   'update usul_tindakan', // that the second officer completed it

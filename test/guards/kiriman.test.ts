@@ -5,6 +5,7 @@ import { storeKiriman } from '../../src/channels/lapangan/kiriman-store.ts'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, actor, createRegency } from '../support/regency.ts'
+import { LAPANGAN_INPUTS } from '../support/lapangan.ts'
 import { assertGuard, constraint, DENIED, direct, unfit } from './guard.ts'
 
 const testDb = await createTestDatabase()
@@ -46,4 +47,26 @@ test('office and researchers never read each other’s inbox, and the village of
   assert.deepEqual(await seen(actor('budi')), [1, 0])
   assert.deepEqual(await seen(actor('ayu')), [0, 1])
   assert.deepEqual(await seen(actor('rina')), [0, 0])
+})
+
+test('a finding is ended by another verifikator, refused only with a reason, and never read by the village', async () => {
+  const occasion = { regency, periode: '2026-11', hari: '2026-11-10', isStandIn: false }
+  const { tindak_lanjut_id } = Object(await LAPANGAN_INPUTS['settleTindakLanjut']?.(occasion))
+  const end = (who: Actor, status: string) => () =>
+    direct(testDb, who, [
+      [
+        `update tindak_lanjut set status = $2, isi_enc = null, tenggat = null, selesai_pada = jam(), penyelesai_id = $3
+         where tindak_lanjut_id = $1`,
+        tindak_lanjut_id,
+        status,
+        who.petugas_id,
+      ],
+    ])
+  assert.deepEqual(await direct(testDb, actor('rina'), [['select from tindak_lanjut']]), [0])
+  assert.deepEqual(await end(actor('dewi'), 'tercatat')(), [0])
+  for (const [who, status, name] of [
+    [actor('budi'), 'ditolak', 'tindak_lanjut_beralasan'],
+    [{ ...actor('budi'), petugas_id: regency.petugas.asep }, 'tercatat', 'tindak_lanjut_orang_lain'],
+  ] as const)
+    await assertGuard(testDb, end(who, status), unfit(name), await constraint(testDb, 'tindak_lanjut', name))
 })

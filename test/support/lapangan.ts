@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
-import { hash, randomUUID } from 'node:crypto'
+import { createCipheriv, hash, randomBytes, randomUUID } from 'node:crypto'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
 import { HUBUNGAN } from '../../src/core/penduduk/keluarga.ts'
 import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga-store.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { submitUsulan } from '../../src/intake/usulan/submit-usulan.ts'
+import { insertTindakLanjut } from '../../src/benefits/verifikasi/tindak-lanjut-store.ts'
 import { apiRoutes } from '../../src/channels/lapangan/api-routes.ts'
 import type { Jawaban } from '../../src/channels/lapangan/instrumen.ts'
 import { storeKiriman } from '../../src/channels/lapangan/kiriman-store.ts'
@@ -23,7 +24,7 @@ import { actOn } from './cases.ts'
 import type { Prepare } from './occasion.ts'
 import { clientOf, createOfficeApp, tokenOf } from './office-client.ts'
 import { orang } from './people.ts'
-import { act, DESA, type OfficerName, type Regency } from './regency.ts'
+import { act, createCitizen, DESA, type OfficerName, type Regency } from './regency.ts'
 
 /** A family whose members each have a proposal that waits for a visit. The first is its head. Use each name once. */
 export async function createWaitingFamily(
@@ -141,7 +142,48 @@ export function createFieldClient({ setara }: Regency) {
   return { app, ask, upload, openPhone }
 }
 
+/** A rescue file as an upload. A text stands as a line of its own. */
+export function rescueOf(
+  ponsel: Ponsel,
+  lines: readonly (readonly [jenis: string, kiriman_id: string, bytes: Buffer] | string)[],
+): FormData {
+  const sealed = lines.map((line) => {
+    if (typeof line === 'string') return line
+    const [jenis, kiriman_id, bytes] = line
+    const iv = randomBytes(12)
+    const cipher = createCipheriv('aes-256-gcm', Buffer.from(ponsel.kunci, 'base64'), iv)
+    const isi = Buffer.concat([iv, cipher.update(bytes), cipher.final(), cipher.getAuthTag()]).toString(
+      'base64',
+    )
+    return JSON.stringify({ jenis, kiriman_id, isi })
+  })
+  const form = new FormData()
+  const head = JSON.stringify({ jenis: 'setara-lapangan', ponsel_id: ponsel.ponsel_id })
+  form.set('berkas', new Blob([[head, ...sealed].join('\n')]), 'penyelamat.jsonl')
+  return form
+}
+
 export const LAPANGAN_INPUTS: Readonly<Record<string, Prepare>> = {
+  async settleTindakLanjut({ regency, periode, hari }) {
+    const { individu_id, keluarga_id } = await createCitizen(regency, `Ditemukan ${periode}`)
+    const arrival = { kiriman_id: randomUUID(), bytes: Buffer.from('{'), ponsel: null, dari_berkas: false }
+    const tindak_lanjut_id = randomUUID()
+    await act(regency, 'asep', async (own) => {
+      await insertTindakLanjut(own, {
+        tindak_lanjut_id,
+        induk_id: tindak_lanjut_id,
+        terima_id: (await storeKiriman(own, arrival)).terima_id,
+        jenis: 'meninggal',
+        individu_id,
+        keluarga_id,
+        petugas_id: regency.petugas.asep,
+        isi: { tanggal: hari, versi: 1, orang: { keberadaan: 'meninggal' }, keluarga: {} },
+        waktu: own.now,
+        kode_desa: DESA,
+      })
+    })
+    return { tindak_lanjut_id }
+  },
   async settleKiriman({ regency }) {
     const arrival = {
       kiriman_id: randomUUID(),

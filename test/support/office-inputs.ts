@@ -101,6 +101,11 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     const { individu_id } = await createCitizen(regency, `Istri ${periode}`)
     return { individu_id, nomor_anggota: nomorSementara(other.individu_id), mulai: hari }
   },
+  addAnggota: async ({ regency, periode }) => ({
+    individu_id: (await createCitizen(regency, `Menampung ${periode}`)).individu_id,
+    nama_lengkap: `Nenek Baru ${periode}`,
+    orang_lain: true,
+  }),
   async shareHunian({ regency, periode }) {
     const other = await createCitizen(regency, `Serumah ${periode}`)
     const { individu_id } = await createCitizen(regency, `Serumah juga ${periode}`)

@@ -10,11 +10,14 @@ import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { splitPrograms } from '../../intake/usulan/family-program.ts'
 import { findFamilyRefusals } from './family-refusals.ts'
 import { readLines } from './line-orang.ts'
+import { formatFinding } from './look-tindak-lanjut.ts'
+import { findAbsent } from './tindak-lanjut-store.ts'
 import { findAdvice } from './temuan-store.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 
 interface Row {
   perkara_id: string
+  individu_id: string | null
   kode_desa: string
   program: string | null
   anggota: number
@@ -39,12 +42,17 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
     act,
     rows.filter(({ hasil }) => hasil !== null),
   )
+  const absent = await findAbsent(
+    act,
+    rows.flatMap(({ individu_id }) => individu_id ?? []),
+  )
   const lines = rows.flatMap((row): [string, Line][] => {
     const line = people.lines.get(row.perkara_id)
     if (!line) return []
     // the column of the criteria says it already
     const marks = line.cells.flat().filter((cell) => typeof cell === 'string' || cell.tag !== homeless)
-    const advised = advice.get(row.perkara_id)
+    const finding = absent.get(row.individu_id ?? '')
+    const advised = finding ? undefined : advice.get(row.perkara_id)
     const visit = [
       ...tellVisit(row),
       ...(advised?.rekomendasi === 'layak' ? [tagOf(say('lihat_verifikasi.saran_layak'), 'good')] : []),
@@ -52,6 +60,7 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
     const programs = Object.values(splitPrograms(row.program)).flat()
     const cells = [programs.length > 0 ? programs : ['DTKS'], visit, [tellCriteria(row)], marks]
     const doubts = [...(line.doubts ?? []), ...listDoubts(row, advised)]
+    if (finding) doubts.push(tagOf(formatFinding(finding), 'bad'))
     return [[row.perkara_id, { ...line, family: tellFamily(row), cells, doubts }]]
   })
   const columns = [
@@ -93,7 +102,7 @@ function tagOf(tag: string, tone: Tone, text = ''): Cell {
 
 async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
   const { rows } = await sql<Row>`${PLAN_ONCE}
-    select p.perkara_id, p.kode_desa, u.program,
+    select p.perkara_id, p.individu_id, p.kode_desa, u.program,
       (select count(*) filter (where (select m.protection_level = 'biasa' from individu m
           where m.individu_id = a.individu_id and m.kode_kabkota = a.kode_kabkota and ${inRegency(act.tx, 'm')}))::int
         from anggota_keluarga a

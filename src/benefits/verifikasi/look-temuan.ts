@@ -7,7 +7,8 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Section, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { createPositionCell } from './position-cell.ts'
-import { findTemuan, type Temuan, type TitikRumah } from './temuan-store.ts'
+import { findAbsent } from './tindak-lanjut-store.ts'
+import { findTemuan, findWhereabouts, type Temuan, type TitikRumah } from './temuan-store.ts'
 
 const TONES: Readonly<Record<string, Tone>> = { layak: 'good', tidak_layak: 'bad', ragu: 'warn' }
 
@@ -18,10 +19,14 @@ export async function lookTemuan(
 ): Promise<Section[]> {
   if (!DECIDERS.includes(act.actor.peran)) return []
   const sections: Section[] = []
-  for (const temuan of await findTemuan(act, about)) {
+  const all = await findTemuan(act, about)
+  const isAbsent = all.length > 0 && (await findAbsent(act, [about.individu_id ?? []].flat())).size > 0
+  for (const temuan of all) {
     const { terima_id, tanggal, kode_desa, isi } = temuan
+    // the advice is about who lives there
+    const isAdvised = !isAbsent && findWhereabouts(isi, about.individu_id) === undefined
     const rows = [
-      ...tellTemuan(temuan),
+      ...tellTemuan(isAdvised ? temuan : { ...temuan, isi: { ...isi, rekomendasi: null } }),
       ...(await lookFotoKiriman(act, { terima_id, kode_kabkota: kode_desa.slice(0, 4) }, isi.foto)),
       ...(isi.anggota[about.individu_id ?? ''] ?? []),
       ...isi.rincian,

@@ -65,21 +65,33 @@ export function findTemuan(
 /** The question under which findings hold the reason for the visitor's recommendation. */
 const WHY_ADVISED = 'Alasan rekomendasi'
 
+/** What a visit said about somebody who does not live with the family; undefined for who does. */
+export function findWhereabouts({ anggota }: TemuanContent, individu_id: string | null): string | undefined {
+  const [, answer] = anggota[individu_id ?? '']?.find(([question]) => question === 'Keberadaan') ?? []
+  return answer === 'Tinggal bersama' ? undefined : answer
+}
+
 /** The visitor's newest recommendation for each of these cases, with its reason. Writes no audit entry. */
 export async function findAdvice(
   act: Act,
-  cases: readonly { perkara_id: string; kode_desa: string }[],
+  cases: readonly { perkara_id: string; individu_id: string | null; kode_desa: string }[],
 ): Promise<ReadonlyMap<string, { rekomendasi: string; alasan: string }>> {
   if (cases.length === 0) return new Map()
   const where = sql`t.kode_desa = any (${[...new Set(cases.map((one) => one.kode_desa))]}::text[])
     and t.perkara && ${cases.map((one) => one.perkara_id)}::uuid[] and ${inRegency(act.tx, 't')}`
   return new Map(
-    (await readTemuan(act, where, null))
-      .toReversed()
-      .flatMap(({ perkara, isi: { rekomendasi, rincian } }) => {
-        const [, alasan = ''] = rincian.find(([question]) => question === WHY_ADVISED) ?? []
-        return rekomendasi === null ? [] : perkara.map((id) => [id, { rekomendasi, alasan }] as const)
-      }),
+    (await readTemuan(act, where, null)).toReversed().flatMap(({ perkara, isi }) => {
+      const { rekomendasi, rincian } = isi
+      const [, alasan = ''] = rincian.find(([question]) => question === WHY_ADVISED) ?? []
+      if (rekomendasi === null) return []
+      return cases
+        .filter(({ perkara_id }) => perkara.includes(perkara_id))
+        .map(({ perkara_id, individu_id }) => {
+          // the advice is about who lives there
+          const away = findWhereabouts(isi, individu_id)
+          return [perkara_id, away ? { rekomendasi: 'ragu', alasan: away } : { rekomendasi, alasan }] as const
+        })
+    }),
   )
 }
 
@@ -120,7 +132,11 @@ export function findPlaced(act: Act, kode_desa: string, most: number): Promise<T
 }
 
 /** By the day of the visit, newest first. Findings about an erased person are left out. */
-async function readTemuan(act: Act, where: ReturnType<typeof sql>, most: number | null): Promise<Temuan[]> {
+export async function readTemuan(
+  act: Act,
+  where: ReturnType<typeof sql>,
+  most: number | null,
+): Promise<Temuan[]> {
   const { rows } = await sql<Omit<Temuan, 'isi'> & { isi_enc: Buffer }>`
     select t.terima_id, t.keluarga_id, t.perkara::text[], t.petugas_id, t.tanggal, t.kode_desa, t.isi_enc, g.nama as oleh
     from temuan t join petugas g on g.petugas_id = t.petugas_id

@@ -11,6 +11,7 @@ import { usulan } from '../../intake/usulan/steps.ts'
 import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
 import { findFamilyRefusals, wasHeld } from './family-refusals.ts'
 import { isSearchedEnough, Refusal } from './verifikasi.ts'
+import { findAbsent } from './tindak-lanjut-store.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 
@@ -30,6 +31,7 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
   bulk: ['layak'],
   async check(act, one) {
     await requireGrounds(act, one)
+    if (one.input.ke === 'layak') await requireLiving(act, one)
     if (one.input.ke === 'layak' && !one.input.bukti?.trim()) await requireUnheld(act, one)
   },
   async write(act, cases) {
@@ -56,6 +58,12 @@ export const confirmTidakLayak = defineAct(usulan, 'confirmTidakLayak', {
     await enqueueHolds(act, cases)
   },
 })
+
+/** Problem usulan.ditemukan_meninggal, until the finding is confirmed or refused. */
+async function requireLiving(act: Act, { perkara: { individu_id } }: Pick<Case, 'perkara'>): Promise<void> {
+  const [found] = (await findAbsent(act, [individu_id ?? []].flat())).values()
+  if (found?.jenis === 'meninggal') throw new Problem('usulan.ditemukan_meninggal')
+}
 
 async function requireUnheld(act: Act, { perkara: { perkara_id } }: Pick<Case, 'perkara'>): Promise<void> {
   if ((await wasHeld(act, perkara_id)) && (await findFamilyRefusals(act, [perkara_id])).size > 0)

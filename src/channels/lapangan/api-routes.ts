@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto'
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { runAct } from '../../platform/audit/act.ts'
 import { jsonAnswer, sendAnswer } from '../../platform/http/answer.ts'
@@ -12,7 +13,8 @@ import { Jumlah, Uuid } from '../../core/perkara/fields.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
 import { downloadDaftar } from './find-tugas.ts'
 import { receiveFoto } from './kiriman-foto.ts'
-import { getKiriman } from './kiriman-store.ts'
+import { reopenKiriman } from './reopen-kiriman.ts'
+import { getKiriman, listKiriman } from './kiriman-store.ts'
 import { getOwnPonsel, openPonsel } from './ponsel-store.ts'
 import { API } from './protocol.ts'
 import { Sidik } from './read-kiriman.ts'
@@ -86,6 +88,16 @@ function addKirimanRoutes(scope: FastifyInstance, deps: OfficeDeps): void {
       readReceipts(act, [await getKiriman(act, terima_id)]),
     )
     return sendAnswer(reply, jsonAnswer(receipt))
+  })
+  typed.post(`${PONSEL}/kiriman/:kiriman_id/buka`, { schema: { params } }, async (request, reply) => {
+    const { ponsel_id, kiriman_id } = request.params
+    const reopened = await runAct(deps, requireActor(request), async (act) => {
+      const where = sql`k.kiriman_id = ${kiriman_id} and k.ponsel_id = ${ponsel_id} and k.tujuan is not null`
+      const [row] = await listKiriman(act, where)
+      if (!row) throw new Problem('kiriman.tidak_ada')
+      return reopenKiriman(act, deps.wilayah, row)
+    })
+    return sendAnswer(reply, jsonAnswer(reopened))
   })
   const foto = {
     schema: { params: Type.Object({ ...params.properties, sidik: Sidik }) },

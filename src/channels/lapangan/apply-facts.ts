@@ -9,19 +9,19 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { correctIndividu } from '../../records/individu/correct-individu.ts'
 import { recordSekolah } from '../../records/individu/life-events.ts'
 import { findPeristiwa } from '../../records/individu/peristiwa-penting.ts'
-import { tellKematian } from '../../records/padan/settle-kematian.ts'
 import { applyHealth, type Seen } from './apply-health.ts'
-import { attempt, attemptBagian, type Bagian } from './bagian.ts'
+import { attemptBagian, type Bagian } from './bagian.ts'
 import type { About } from './find-about.ts'
 import { answersOf, findHomes, findMembers } from './find-known.ts'
 import type { Jawaban } from './instrumen.ts'
 import type { KirimanRow } from './kiriman-store.ts'
+import { isFinding } from './open-findings.ts'
 import type { Kiriman } from './protocol.ts'
 import { pickAnswers, textOf } from './read-kiriman.ts'
 
 /**
- * Writes the dwelling, and the jobs and classes that differ from the register's. Field officers don't change who
- * belongs to a family, so such a difference is held.
+ * Writes the dwelling, and the jobs and classes that differ from the register's. A member whom the family
+ * no longer has is held.
  */
 export async function applyFacts(
   act: Act,
@@ -35,33 +35,14 @@ export async function applyFacts(
     act,
     [...family, ...about.cases].flatMap(({ individu_id }) => individu_id ?? []),
   )
-  for (const [n, answers] of kiriman.anggota.entries()) {
+  for (const answers of kiriman.anggota.filter((one) => !isFinding(one))) {
     const individu_id = textOf(answers, 'individu_id')
     const fakta = facts.get(individu_id ?? '')
-    if (fakta && answers['keberadaan'] === 'meninggal')
-      await reportDeath(act, row, kiriman.tanggal, fakta.individu_id)
     if (fakta && answers['keberadaan'] === 'tinggal')
       bagian.push(...(await applyMember(act, { ...kiriman, terima_id: row.terima_id }, fakta, answers)))
-    else bagian.push({ kunci: `anggota/${individu_id ?? n}`, sebab: 'anggota' })
+    else bagian.push({ kunci: `anggota/${individu_id}`, sebab: 'anggota' })
   }
   return bagian
-}
-
-/** The household answers the questions, so this is its word. If the report is refused, the member is still held for the verifikator. */
-async function reportDeath(
-  act: Act,
-  { terima_id }: KirimanRow,
-  hari: string,
-  individu_id: string,
-): Promise<void> {
-  const input = {
-    peristiwa_id: uuidFrom(terima_id, `kematian/${individu_id}`),
-    individu_id,
-    arah: 'meninggal',
-    sumber: 'keluarga',
-    bukti: `Kunjungan ${formatTanggal(hari)}`,
-  }
-  await attempt(act, () => tellKematian.call(act, input))
 }
 
 /** What was not asked keeps its value. An older observation stays in the findings, and does not become current. */

@@ -9,13 +9,15 @@ import { recordQa } from '../../benefits/penetapan/draw-sample.ts'
 import { missVisit } from '../../benefits/verifikasi/miss-visit.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { applyFacts } from './apply-facts.ts'
-import { attempt, attemptBagian, type Bagian, holdAll } from './bagian.ts'
+import { attempt, attemptBagian, type Bagian, FINDINGS, holdAll } from './bagian.ts'
 import { isTitik } from './check-answers.ts'
 import { findAbout, type About, type VisitedCase } from './find-about.ts'
 import type { Applied } from './judge-kiriman.ts'
 import { copyFoto } from './kiriman-foto.ts'
 import type { KirimanRow } from './kiriman-store.ts'
 import { markVisit } from './mark-visit.ts'
+import { findResting, reportDeaths } from './absent-members.ts'
+import { isFinding } from './open-findings.ts'
 import type { Kiriman } from './protocol.ts'
 import { pickAnswers, type Read, textOf } from './read-kiriman.ts'
 import { recordTemuan } from './record-temuan.ts'
@@ -23,8 +25,18 @@ import { passWish } from '../../core/perkara/pass-wish.ts'
 import { findMembers } from './find-known.ts'
 import { isSecret } from '../../platform/lib/form/protection-question.ts'
 
-/** A visit or an attempt: a step on each member's case, the family's own visit, then the facts that were seen. */
-export async function applyVisit(act: Act, row: KirimanRow, read: Read): Promise<Applied> {
+const AWAY = 'Keluarganya ditemui. Ia sendiri tidak tinggal di sana.'
+
+/**
+ * A visit or an attempt: a step on each member's case, the family's own visit, then the facts that were seen. Its
+ * findings are open already. `isCorrection`: a verifikator has let it correct a visit that the register has taken.
+ */
+export async function applyVisit(
+  act: Act,
+  row: KirimanRow,
+  read: Read,
+  { isCorrection = false } = {},
+): Promise<Applied> {
   const { kiriman } = read
   // an attempt and its visit that arrive at once must each see the other's step, or one would be held
   await sql`select pg_advisory_xact_lock(hashtext(${`kunjungan ${row.petugas_id}`}))`.execute(act.tx)
@@ -33,22 +45,50 @@ export async function applyVisit(act: Act, row: KirimanRow, read: Read): Promise
   await passWishes(act, row, kiriman, about)
   const before = row.bagian.filter(({ sebab }) => sebab === null)
   const isOpen = (kunci: string) => !before.some((one) => one.kunci === kunci)
-  const cases = about.cases.filter(({ perkara_id }) => isOpen(`perkara/${perkara_id}`))
-  const bagian = [...before, ...about.unknown, ...(await visitCases(act, row, kiriman, cases))]
-  if (about.kunjungan && isOpen('kunjungan')) bagian.push(await visitFamily(act, row, kiriman, about))
-  // work that nothing has taken changes no fact either
-  if (bagian.every(({ sebab }) => sebab !== null)) return { bagian }
-  await copyFoto(act, { ...row, bagian })
-  if (before.length > 0) {
-    const facts = row.bagian.filter(({ kunci }) => !bagian.some((one) => one.kunci === kunci))
-    return { bagian: [...bagian, ...facts] }
+  const resting = await findResting(act, kiriman)
+  const cases = about.cases.filter(
+    ({ perkara_id, individu_id }) => isOpen(`perkara/${perkara_id}`) && !resting.has(individu_id ?? ''),
+  )
+  const isAgain = isCorrection && kiriman.jawaban['hasil'] === 'ditemui'
+  const visited = isAgain ? cases.filter(({ isVisitedSince }) => isVisitedSince) : []
+  const bagian = [
+    ...before,
+    ...about.unknown,
+    ...visited.map(({ perkara_id }): Bagian => ({ kunci: `perkara/${perkara_id}`, sebab: null })),
+    ...(await visitCases(
+      act,
+      row,
+      kiriman,
+      cases.filter((one) => !visited.includes(one)),
+    )),
+  ]
+  if (about.kunjungan && isOpen('kunjungan')) {
+    const { kunci, sebab } = await visitFamily(act, row, kiriman, about)
+    bagian.push({ kunci, sebab: isAgain && sebab === 'sudah_dicatat' ? null : sebab })
   }
+  // work that nothing has taken changes no fact either
+  if (bagian.length > 0 && bagian.every(({ sebab }) => sebab !== null)) return { bagian }
+  await copyFoto(act, { ...row, bagian })
+  if (isOpen(FINDINGS) && kiriman.anggota.some(isFinding)) bagian.push({ kunci: FINDINGS, sebab: null })
+  if (before.length > 0) return { bagian: [...bagian, ...listOthers(row, kiriman, bagian)] }
   const tanda = await markVisit(act, kiriman, about)
   await recordTemuan(act, row, read, { about, lampiran: null })
+  await reportDeaths(act, row, kiriman)
   return { bagian: [...bagian, ...(await applyFacts(act, row, kiriman, about))], tanda }
 }
 
-/** A wish for secrecy waits for nothing else of the visit. Somebody whom the register does not know is held for a verifier. */
+/** The parts that are not run again. Earlier releases held a part for each member who is now a finding. */
+function listOthers(row: KirimanRow, { anggota }: Kiriman, done: readonly Bagian[]): Bagian[] {
+  const found = anggota.flatMap((one, n) =>
+    isFinding(one) ? `anggota/${textOf(one, 'individu_id') ?? n}` : [],
+  )
+  return row.bagian.filter(
+    ({ kunci }) =>
+      !kunci.startsWith('perkara/') && !found.includes(kunci) && !done.some((one) => one.kunci === kunci),
+  )
+}
+
+/** A wish for secrecy waits for nothing else of the visit. That of somebody new goes with their finding. */
 async function passWishes(act: Act, row: KirimanRow, { anggota }: Kiriman, about: About): Promise<void> {
   const asking = anggota.filter(isSecret)
   if (asking.length === 0) return
@@ -101,8 +141,7 @@ async function visitCases(
     ]
   }
   const isThere = ({ individu_id }: VisitedCase) =>
-    hasil !== 'ditemui' ||
-    anggota.some((one) => one['individu_id'] === individu_id && one['keberadaan'] === 'tinggal')
+    hasil !== 'ditemui' || anggota.some((one) => one['individu_id'] === individu_id)
   const input = {
     ...said,
     ke: 'terverifikasi_lapangan',
@@ -111,9 +150,13 @@ async function visitCases(
     ...(isTitik(titik) && { titik: `${titik.lintang.toFixed(3)}, ${titik.bujur.toFixed(3)}` }),
     ...(isTitik(titik) && titik.akurasi_m !== undefined && { akurasi_m: Math.round(titik.akurasi_m) }),
   }
+  const inputOf = ({ individu_id }: VisitedCase) => {
+    const isAway = anggota.some((one) => one['individu_id'] === individu_id && isFinding(one))
+    return isAway ? { ...input, bukti: `${AWAY} ${textOf(jawaban, 'catatan') ?? ''}`.trim() } : input
+  }
   const met = { declared: recordVerifikasiLapangan, cases: cases.filter(isThere) }
   return [
-    ...(await stepCases(act, row, met, () => input)),
+    ...(await stepCases(act, row, met, inputOf)),
     ...cases.filter((one) => !isThere(one)).map(partOf('anggota')),
   ]
 }

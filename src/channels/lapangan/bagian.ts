@@ -34,6 +34,9 @@ export interface Bagian {
   sebab: Sebab | null
 }
 
+/** The part that says that new, dead or departed members went to the verifikator. */
+export const FINDINGS = 'temuan'
+
 export function holdAll(sebab: Sebab): Bagian[] {
   return [{ kunci: 'semua', sebab }]
 }

@@ -72,7 +72,9 @@ async function readKnown(act: Act, families: readonly Family[]) {
 function describeFamily(family: Family, known: Known, wilayah: string): NewTugas | null {
   const { tugas_id, keluarga_id, kunjungan_id, kode_desa, cases } = family
   const { isVisit, facts, hari } = known
-  const members = known.members.get(tugas_id) ?? []
+  const members = (known.members.get(tugas_id) ?? []).filter(
+    (one) => !family.absent?.includes(one.individu_id),
+  )
   const people = [...new Set([...members, ...cases].map((one) => one.individu_id))].flatMap(
     (id) => facts.get(id) ?? [],
   )

@@ -3,8 +3,9 @@ import type { Act } from '../../platform/audit/act.ts'
 import { KEPT_DAYS } from './receive-kiriman.ts'
 
 /**
- * Job: erases tickets and a verifikator's words after a month, with the photos of work that was not taken; other photos
- * after two years, when the family is due again. Nothing that still waits is touched.
+ * Job: erases tickets, a verifikator's words and the answers for a correction after a month, with the photos of work
+ * that was not taken; other photos after two years, when the family is due again.
+ * Nothing that still waits is touched.
  */
 export async function eraseOldKiriman({ tx }: Act): Promise<void> {
   const isOld = sql`k.selesai_pada < jam() - ${KEPT_DAYS} * interval '1 day'`

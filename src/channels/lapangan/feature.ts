@@ -1,13 +1,15 @@
 import { runAct } from '../../platform/audit/act.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
+import { catchUpFindings } from './catch-up-findings.ts'
+import { settleTindakLanjut } from './settle-finding.ts'
 import { eraseOldKiriman } from './erase-old.ts'
 import { countKiriman, INBOX, lookKiriman } from './look-kiriman.ts'
 import { SENDERS, SUPERVISORS } from './roles.ts'
 import { settleKiriman } from './settle-kiriman.ts'
 
 export const feature: Feature<unknown, { office: OfficeDeps }> = {
-  acts: [settleKiriman],
+  acts: [settleTindakLanjut, settleKiriman],
   nouns: { kiriman: lookKiriman },
   menu: [
     {
@@ -21,6 +23,13 @@ export const feature: Feature<unknown, { office: OfficeDeps }> = {
     },
   ],
   jobs: (deps, sistem) => ({
+    'kiriman.temuan': {
+      about:
+        'Opens the findings of visits that an earlier version held or attached, and ends those that are recorded.',
+      cron: '45 17 * * *',
+      atStart: true,
+      run: () => catchUpFindings(deps, sistem),
+    },
     'kiriman.hapus': {
       about: 'Erases old tickets, remarks and photos of the field app’s uploads.',
       cron: '50 17 * * *',

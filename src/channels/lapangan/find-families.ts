@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { recordQa } from '../../benefits/penetapan/draw-sample.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
+import { findAbsent, listWaiting } from '../../benefits/verifikasi/tindak-lanjut-store.ts'
 import { findTurns, findWaitingAmong, readQueue } from '../office/frame/queue-store.ts'
 import { findHandedOver } from './find-handed-over.ts'
 import { hasTujuan } from './roles.ts'
@@ -24,6 +25,8 @@ export interface Family {
   kode_desa: string
   cases: readonly WaitingCase[]
   kunjungan_id?: string
+  /** Members who were found dead or gone, while that finding waits. */
+  absent?: readonly string[]
 }
 
 /** `sealed`: the cases of protected people, who are on no list. */
@@ -68,6 +71,7 @@ export async function findFamilies(act: Act, villages: readonly string[], most: 
 /** The families with these ids that wait for this officer, each with all its waiting cases. */
 export async function readFamilies(act: Act, ids: readonly string[]): Promise<Family[]> {
   const named = sql`(p.perkara_id = any (${ids}::uuid[]) or p.keluarga_id = any (${ids}::uuid[]))`
+  const absent = await findAbsentIn(act, ids)
   const cases = (await readCases(act, named)).filter(({ isSealed }) => !isSealed)
   const casesOf = Map.groupBy(cases, tugasIdOf)
   const given = new Map(
@@ -80,7 +84,8 @@ export async function readFamilies(act: Act, ids: readonly string[]): Promise<Fa
     if (!first) return []
     const keluarga_id = first.keluarga_id === tugas_id ? tugas_id : null
     const family = { tugas_id, keluarga_id, kode_desa: first.kode_desa, cases: own }
-    return [visit ? { ...family, kunjungan_id: visit.kunjungan_id } : family]
+    // a visit that was given out asks about everybody, and may be the second source of a death
+    return [visit ? { ...family, kunjungan_id: visit.kunjungan_id } : { ...family, absent }]
   })
 }
 
@@ -91,12 +96,24 @@ export async function readSealed(act: Act, perkara_id: string): Promise<Family |
   return own && { tugas_id: perkara_id, keluarga_id: null, kode_desa: own.kode_desa, cases: [own] }
 }
 
+async function findAbsentIn(act: Act, keluargaIds: readonly string[]): Promise<string[]> {
+  if (!hasTujuan(act, 'kunjungan')) return []
+  const found = await listWaiting(
+    act,
+    sql`t.jenis <> 'baru' and t.keluarga_id = any (${keluargaIds}::uuid[])`,
+  )
+  return found.map(({ individu_id }) => individu_id)
+}
+
 function actOf(act: Act) {
   if (hasTujuan(act, 'kunjungan')) return recordVerifikasiLapangan
   return hasTujuan(act, 'wawancara') ? recordQa : null
 }
 
-/** Cases whose next step is this officer's visit or interview. Nobody visits a case twice, or one that they proposed. */
+/**
+ * Cases whose next step is this officer's visit or interview. Nobody visits a case twice, one that they proposed, or
+ * one whose person was found dead or gone while that finding waits.
+ */
 async function readCases(act: Act, where: ReturnType<typeof sql>): Promise<WaitingCase[]> {
   const steps = usulan.steps.filter(({ tindakan }) => tindakan === actOf(act)?.tindakan)
   const { rows } = await sql<WaitingCase>`
@@ -112,7 +129,8 @@ async function readCases(act: Act, where: ReturnType<typeof sql>): Promise<Waiti
       and not exists (select a.kelas from pelaku a where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
         and a.petugas_id = ${act.actor.petugas_id} and a.kelas = 'pengisi')
     order by p.tenggat, p.perkara_id`.execute(act.tx)
-  return rows
+  const absent = await findAbsent(act, hasTujuan(act, 'kunjungan') ? rows.map((row) => row.individu_id) : [])
+  return rows.filter(({ individu_id }) => !absent.has(individu_id))
 }
 
 async function readGiven(act: Act, where: ReturnType<typeof sql>) {

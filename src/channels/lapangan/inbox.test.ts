@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { createCipheriv, hash, randomBytes, randomUUID } from 'node:crypto'
+import { hash, randomUUID } from 'node:crypto'
 import { after, afterEach, test } from 'node:test'
 import sharp from 'sharp'
 import { readCase, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createFieldClient, createWaitingFamily, MET } from '../../../test/support/lapangan.ts'
+import { createFieldClient, createWaitingFamily, MET, rescueOf } from '../../../test/support/lapangan.ts'
 import {
   act,
   createRegency,
@@ -289,28 +289,6 @@ test('a second officer’s visit is held, and when it is returned the phone lear
   assert.deepEqual([status, pesan], ['dikembalikan', ['Sudah dibaca.']])
 })
 
-test('a member who died and one who is new wait for the verifikator; the others go on', async () => {
-  const { make, members } = await begin('Bu Duka', 'Pak Duka')
-  const [alive, dead] = members.map(({ individu_id }) => individu_id)
-  const anggota = [
-    { individu_id: alive ?? '', keberadaan: 'tinggal' },
-    { individu_id: dead ?? '', keberadaan: 'meninggal' },
-    { nama_lengkap: 'Bayi Duka', keberadaan: 'tinggal' },
-  ]
-  const sent = make({ anggota })
-  assert.deepEqual((await phone.send(sent)).pesan, ['Anggota keluarga berbeda dengan register.'])
-  assert.deepEqual(await Promise.all(members.map((one) => statusOf(one.perkara_id))), [
-    'terverifikasi_lapangan',
-    'diajukan',
-  ])
-  assert.equal((await phone.send(sent)).status, 'ditahan')
-  assert.match(await read('budi', (await heldOf(sent)).url), /Pak Duka[^]*Meninggal[^]*Bayi Duka/)
-  assert.match(
-    await read('budi', '/petugas/kematian'),
-    /Pak Duka[^]*keluarganya[^]*Catat kata pemerintah desa/,
-  )
-})
-
 test('damaged work, an unknown version and wrong answers are stored and held, and block nothing', async () => {
   const { make, perkara_id } = await begin('Bu Rusak')
   const sound = make()
@@ -342,31 +320,12 @@ test('a day outside download to arrival is held, and its correction replaces it'
   assert.match((await phone.send(make({ mengganti: mended.kiriman_id }))).pesan.join(), /koreksi/)
 })
 
-function rescueOf(
-  lines: readonly (readonly [jenis: string, kiriman_id: string, bytes: Buffer] | string)[],
-): FormData {
-  const sealed = lines.map((line) => {
-    if (typeof line === 'string') return line
-    const [jenis, kiriman_id, bytes] = line
-    const iv = randomBytes(12)
-    const cipher = createCipheriv('aes-256-gcm', Buffer.from(phone.ponsel.kunci, 'base64'), iv)
-    const isi = Buffer.concat([iv, cipher.update(bytes), cipher.final(), cipher.getAuthTag()]).toString(
-      'base64',
-    )
-    return JSON.stringify({ jenis, kiriman_id, isi })
-  })
-  const form = new FormData()
-  const head = JSON.stringify({ jenis: 'setara-lapangan', ponsel_id: phone.ponsel.ponsel_id })
-  form.set('berkas', new Blob([[head, ...sealed].join('\n')]), 'penyelamat.jsonl')
-  return form
-}
-
 test('a colleague uploads a rescue file: its work is held, a damaged line is named, and the officer’s own send counts', async () => {
   const { make, perkara_id } = await begin('Bu Selamat')
   const picture = await pictureOf('white')
   const sent = make({ foto: [{ label: 'foto_depan', sidik: hash('sha256', picture) }] })
   const file = () =>
-    rescueOf([
+    rescueOf(phone.ponsel, [
       ['foto', sent.kiriman_id, picture],
       '{"jenis":"kir',
       ['kiriman', sent.kiriman_id, Buffer.from(JSON.stringify(sent))],

@@ -14,6 +14,8 @@ import {
   openBytes,
   recordOutcome,
 } from './kiriman-store.ts'
+import { inheritFoto } from './kiriman-foto.ts'
+import { openFindings } from './open-findings.ts'
 import type { Kiriman } from './protocol.ts'
 import { type Read, readEnvelope, readKiriman } from './read-kiriman.ts'
 import { hasTujuan } from './roles.ts'
@@ -29,10 +31,13 @@ export async function judgeKiriman(act: Act, terima_id: string): Promise<void> {
   const row = await lockKiriman(act, terima_id)
   const bytes = await openBytes(act, row)
   if (bytes === null) return
+  // the phone sends a correction first, and makes it from these answers
   if (!isApplied(row) && (await isReplaced(act, row))) return recordOutcome(act, row, { status: 'diganti' })
   const sent = readEnvelope(bytes, row.kiriman_id)
   const read = sent && readKiriman(sent)
   if (!read) return recordOutcome(act, row, { status: 'ditahan', bagian: holdAll(sent ? 'versi' : 'rusak') })
+  await openFindings(act, row, read.kiriman)
+  await inheritFoto(act, row)
   const doubt = isApplied(row) ? null : await findDoubt(act, row, read)
   const applied = doubt ? { bagian: holdAll(doubt) } : await applyKiriman(act, row, read)
   const isHeld = applied.bagian.some(({ sebab }) => sebab !== null)
@@ -86,15 +91,23 @@ function isPlausibleDay(
   { waktu, ponsel_id }: KirimanRow,
   { tanggal, daftar_id }: Kiriman,
 ): boolean {
-  const downloaded_ms = Number.parseInt(daftar_id.replace('-', '').slice(0, 12), 16)
+  const downloaded_ms = readDownloaded(daftar_id)
   if (tanggal > todayOf({ now: waktu, actor })) return false
   return (
     ponsel_id === null || (downloaded_ms <= waktu.getTime() && tanggal >= dateOf(new Date(downloaded_ms)))
   )
 }
 
+/** The id of a list holds the time of its download, in milliseconds. */
+export function readDownloaded(daftar_id: string): number {
+  return Number.parseInt(daftar_id.replace('-', '').slice(0, 12), 16)
+}
+
 /** Ends the submission that this one corrects. False when the register has taken that one already. */
-async function replaceEarlier(act: Act, { mengganti, kiriman_id, petugas_id }: KirimanRow): Promise<boolean> {
+export async function replaceEarlier(
+  act: Act,
+  { mengganti, kiriman_id, petugas_id }: KirimanRow,
+): Promise<boolean> {
   if (mengganti === null || mengganti === kiriman_id) return true
   const earlier: KirimanRow[] = []
   const where = sql`k.kiriman_id = ${mengganti} and k.petugas_id = ${petugas_id}`

@@ -79,6 +79,25 @@ export async function storeFoto(
   await copyFoto(act, row, foto_id)
 }
 
+/** A correction gets the photos of what it replaces: those that it names, or from the plain page all. */
+export async function inheritFoto(act: Act, row: KirimanRow): Promise<void> {
+  const { mengganti, petugas_id, terima_id } = row
+  if (mengganti === null) return
+  const where = sql`k.kiriman_id = ${mengganti} and k.petugas_id = ${petugas_id} and k.terima_id <> ${terima_id}`
+  for (const earlier of await listKiriman(act, where)) {
+    if (!(await openSubjectKeys(act, [earlier.terima_id])).has(earlier.terima_id)) continue
+    for (const { foto_id, sidik, keterangan, isi_enc, kecil_enc } of await listFoto(act, earlier)) {
+      if (isi_enc === null || (row.ponsel_id !== null && !row.foto.some((one) => one.sidik === sidik)))
+        continue
+      const place = placeOf(earlier.terima_id, foto_id)
+      const jpeg = await unsealFoto(act, place, isi_enc, 'besar')
+      const kecil = kecil_enc && (await unsealFoto(act, place, kecil_enc, 'kecil'))
+      const label = FOTO_SOAL.find(({ teks }) => teks === keterangan)?.nama ?? ''
+      await attempt(act, () => storeFoto(act, terima_id, { label, sidik, picture: { jpeg, kecil } }))
+    }
+  }
+}
+
 /**
  * Gives a visit's photos to the cases that took it, from where they go to the ministry. A case that has ended or has
  * enough does without: who decides sees them all in the findings.
@@ -145,9 +164,11 @@ interface StoredFoto {
   kecil_enc: Buffer | null
 }
 
-async function listFoto({ tx }: Act, { terima_id, kode_kabkota }: KirimanRow): Promise<StoredFoto[]> {
-  const { rows } = await sql<StoredFoto>`
-    select foto_id, isi_enc, kecil_enc from kiriman_foto
+type ListedFoto = StoredFoto & { sidik: string; keterangan: string }
+
+export async function listFoto({ tx }: Act, { terima_id, kode_kabkota }: KirimanRow): Promise<ListedFoto[]> {
+  const { rows } = await sql<ListedFoto>`
+    select foto_id, sidik, keterangan, isi_enc, kecil_enc from kiriman_foto
     where terima_id = ${terima_id} and kode_kabkota = ${kode_kabkota} order by waktu, keterangan`.execute(tx)
   return rows
 }

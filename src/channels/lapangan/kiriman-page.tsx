@@ -4,6 +4,9 @@ import { textOf } from '../../platform/lib/words/words.ts'
 import type { Shown } from '../office/frame/add-page.tsx'
 import type { Frame } from '../office/frame/frame.tsx'
 import { Sections } from '../office/frame/sections.tsx'
+import type { Correctable } from './correct-held.ts'
+import type { Pilihan } from './instrumen.ts'
+import { YES_NO } from './sheet.tsx'
 import { FOTO_SOAL } from './kiriman-foto.ts'
 import { INBOX } from './look-kiriman.ts'
 import { WALKERS } from './roles.ts'
@@ -34,6 +37,13 @@ export function showKiriman({ frame, view, foto, peristiwa_id }: KirimanPageProp
           <Sections sections={sections} />
         </div>
         <div>
+          {view.mayCorrect && (
+            <p>
+              <a class="button" href={`/petugas/rute/${row.terima_id}?koreksi=ya`}>
+                Betulkan dan kirim lagi
+              </a>
+            </p>
+          )}
           {mayAddFoto && <FotoForm terima_id={row.terima_id} result={foto} />}
           {putusan.length > 0 && <SettleForm view={view} peristiwa_id={peristiwa_id} />}
         </div>
@@ -76,6 +86,7 @@ function FotoForm({ terima_id, result }: { terima_id: string; result: string | u
 
 /** It is sent to the act's own page, which shows it again when something is wrong. */
 function SettleForm({ view, peristiwa_id }: Pick<KirimanPageProps, 'view' | 'peristiwa_id'>) {
+  const whose = view.row.tujuan === 'kunjungan' ? ' atas nama petugasnya' : ' atas nama saya'
   return (
     <form method="post" action={`${INBOX}/settleKiriman`} class="card">
       <input type="hidden" name="peristiwa_id" value={peristiwa_id} />
@@ -84,10 +95,12 @@ function SettleForm({ view, peristiwa_id }: Pick<KirimanPageProps, 'view' | 'per
         <legend>{say('putusan_kiriman')}</legend>
         {view.putusan.map((one) => (
           <label class="pilih">
-            <input type="radio" name="putusan_kiriman" value={one} required /> {say(`putusan_kiriman.${one}`)}
+            <input type="radio" name="putusan_kiriman" value={one} required />{' '}
+            {say(`putusan_kiriman.${one}`) + (one === 'diterapkan' ? whose : '')}
           </label>
         ))}
       </fieldset>
+      {view.putusan.includes('diterapkan') && <Corrections {...view.correctable} />}
       <div class="field">
         <label for="kata">{say('settleKiriman.kata')}</label>
         <span class="hint">{say('settleKiriman.kata.petunjuk')}</span>
@@ -96,4 +109,62 @@ function SettleForm({ view, peristiwa_id }: Pick<KirimanPageProps, 'view' | 'per
       <button class="send">{say('settleKiriman')}</button>
     </form>
   )
+}
+
+function Corrections({ tanggal, answers }: KirimanView['correctable']) {
+  if (tanggal === null && answers.length === 0) return null
+  return (
+    <fieldset>
+      <legend>Bila diterapkan: betulkan dahulu</legend>
+      {tanggal !== null && (
+        <div class="field">
+          <label for="tanggal">Tanggal yang benar</label>
+          <input id="tanggal" name="tanggal" type="date" value={tanggal} />
+        </div>
+      )}
+      {answers.length > 0 && (
+        <p class="hint">Tanyakan kepada petugasnya. Jawaban yang dikosongkan dibuang.</p>
+      )}
+      {answers.map((one, n) => (
+        <Correction one={one} at={`betulan.${n}.`} />
+      ))}
+    </fieldset>
+  )
+}
+
+function Correction({ one, at }: { one: Correctable; at: string }) {
+  const { tempat, soal, member, nilai } = one
+  const name = `${at}jawaban_benar`
+  const typed = typeof nilai === 'object' ? '' : String(nilai ?? '')
+  const options = optionsOf(one)
+  return (
+    <div class="field">
+      <input type="hidden" name={`${at}tempat_jawaban`} value={tempat} />
+      <label for={name}>{member === undefined ? soal.teks : `Orang ke-${member + 1}: ${soal.teks}`}</label>
+      {options ? (
+        <select id={name} name={name}>
+          <option value="">—</option>
+          {options.map(([value, teks]) => (
+            <option value={value} selected={soal.jenis === 'banyak' || String(value) === typed}>
+              {teks}
+            </option>
+          ))}
+        </select>
+      ) : soal.jenis === 'tanggal' ? (
+        <input id={name} name={name} type="date" value={typed} />
+      ) : (
+        <input id={name} name={name} type="text" value={typed} />
+      )}
+    </div>
+  )
+}
+
+/** Of a list, the items that are options can be kept. */
+function optionsOf({ soal: { jenis, pilihan = [] }, nilai }: Correctable): readonly Pilihan[] | undefined {
+  if (jenis === 'ya_tidak') return YES_NO
+  if (jenis !== 'banyak') return jenis === 'pilihan' ? pilihan : undefined
+  const kept = pilihan.filter(([value]) => [nilai].flat().includes(value))
+  return kept.length === 0
+    ? []
+    : [[kept.map(([value]) => value).join(), kept.map(([, teks]) => teks).join(', ')]]
 }

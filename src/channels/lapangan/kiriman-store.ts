@@ -12,7 +12,7 @@ import type { Tujuan } from './instrumen.ts'
 import type { Tanda } from './mark-visit.ts'
 import type { PonselRow } from './ponsel-store.ts'
 import type { Kiriman, StatusKiriman, TandaTerima } from './protocol.ts'
-import { readEnvelope } from './read-kiriman.ts'
+import { hideExact, readEnvelope } from './read-kiriman.ts'
 import { isResearcher } from './roles.ts'
 
 export interface KirimanRow {
@@ -47,6 +47,10 @@ export interface Balasan {
   /** What the officer should know of a proposal. */
   pesan?: readonly string[]
   tiket?: TandaTerima['tiket']
+  /** The questions whose answers were corrected by who applied it. */
+  dibetulkan?: readonly string[]
+  /** The answers, for a correction to begin from. */
+  isian?: Kiriman
 }
 
 export interface Arrival {
@@ -157,6 +161,8 @@ export interface Outcome {
   /** People whom it brought into the register. */
   tentang?: readonly string[]
   penyelesai_id?: string | null
+  /** The answers as who settles it has corrected them. */
+  corrected?: Kiriman
 }
 
 /** Writes what came of a submission. Unless it is held, the inbox's copy is erased. */
@@ -166,21 +172,45 @@ export async function recordOutcome(act: Act, row: KirimanRow, outcome: Outcome)
     status,
     bagian = row.bagian,
     tanda = row.tanda,
-    balasan,
     tentang = [],
     penyelesai_id = null,
+    corrected,
   } = outcome
   const hasKey = (await openSubjectKeys(act, [terima_id])).has(terima_id)
+  const isian = await keepAnswers(act, row, outcome)
+  const balasan = { ...(await openBalasan(act, row)), ...outcome.balasan, ...(isian && { isian }) }
   const balasan_enc =
-    balasan && hasKey
+    Object.keys(balasan).length > 0 && hasKey
       ? await sealCell(act, terima_id, 'balasan_enc', JSON.stringify(balasan))
       : row.balasan_enc
-  const ended = sql`, isi_enc = null, tenggat = null, selesai_pada = ${act.now}, penyelesai_id = ${penyelesai_id}`
+  const held = corrected ? await sealCell(act, terima_id, 'isi_enc', JSON.stringify(corrected)) : row.isi_enc
+  const ended = sql`isi_enc = null, tenggat = null, selesai_pada = ${act.now}, penyelesai_id = ${penyelesai_id}`
   await sql`
     update kiriman set status = ${status}, bagian = ${JSON.stringify(bagian)}::jsonb,
-      tanda = ${JSON.stringify(tanda)}::jsonb, balasan_enc = ${balasan_enc}, tentang = tentang || ${tentang}::uuid[]
-      ${status === 'ditahan' ? sql`` : ended}
+      tanda = ${JSON.stringify(tanda)}::jsonb, balasan_enc = ${balasan_enc}, tentang = tentang || ${tentang}::uuid[],
+      ${status === 'ditahan' ? sql`isi_enc = ${held}` : ended}
     where terima_id = ${terima_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+}
+
+/**
+ * Returned work keeps its answers as long as the reply is kept, and so does work that can be corrected. A list that the
+ * register has taken does not: the village office sends some, and its people may be protected later.
+ */
+async function keepAnswers(
+  act: Act,
+  row: KirimanRow,
+  { status, corrected }: Outcome,
+): Promise<Kiriman | null> {
+  const isUsed = status === 'diterapkan' || status === 'dilampirkan'
+  const isKept =
+    status === 'dikembalikan' || (isUsed && (row.tujuan === 'kunjungan' || row.tujuan === 'wawancara'))
+  const bytes = isKept ? await openBytes(act, row) : null
+  const sent = bytes && (corrected ?? readEnvelope(bytes, row.kiriman_id))
+  if (!sent) return null
+  const { titik: _place, ...placeless } = sent.jawaban
+  // a visit without a family may be on the special path, where no place is kept
+  const isAlone = sent.sasaran.perkara !== undefined && sent.sasaran.keluarga_id === undefined
+  return { ...sent, jawaban: isAlone ? placeless : hideExact(sent.jawaban) }
 }
 
 async function sealCell(act: Act, id: string, column: string, text: Buffer | string): Promise<Buffer> {

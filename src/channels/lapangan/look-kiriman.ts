@@ -6,6 +6,7 @@ import { textOf } from '../../platform/lib/words/words.ts'
 import { dateOf, lastOf } from '../../core/periode/wib.ts'
 import type { Cell, Look, Section, Tone } from '../../core/perkara/look.ts'
 import { type KirimanRow, listKiriman } from './kiriman-store.ts'
+import { findWaitingFindings, lookWaitingFindings } from './look-findings.ts'
 import { tellTanda } from './mark-visit.ts'
 import type { StatusKiriman } from './protocol.ts'
 import { KEPT_DAYS, statusOf, tellHeld } from './receive-kiriman.ts'
@@ -39,7 +40,9 @@ export async function lookKiriman(act: Act, find: string): Promise<Look> {
     const found = await listKiriman(act, sql`${code} and ${isSupervisor ? supervisedSql(act) : own}`, newest)
     return { sections: [listSection('Kiriman dengan kode ini', found)], hasMore: true }
   }
-  const sections = isSupervisor ? [await lookHeld(act), await lookPonsel(act), await lookOdd(act)] : []
+  const sections = isSupervisor
+    ? [...(await lookWaitingFindings(act)), await lookHeld(act), await lookPonsel(act), await lookOdd(act)]
+    : []
   const sent = await listKiriman(
     act,
     sql`${own} and (k.tenggat is not null or k.selesai_pada > ${RECENT})`,
@@ -52,7 +55,7 @@ export async function lookKiriman(act: Act, find: string): Promise<Look> {
   return { sections, hasMore: true }
 }
 
-/** What needs this officer: held work and silent phones, or their own work that was returned this week. */
+/** What needs this officer: findings, held work and silent phones, or their own work that was returned this week. */
 export async function countKiriman(act: Act): Promise<number> {
   const isSupervisor = SUPERVISORS.includes(act.actor.peran)
   const where = isSupervisor
@@ -62,7 +65,7 @@ export async function countKiriman(act: Act): Promise<number> {
     jumlah: number
   }>`select count(*)::int as jumlah from kiriman k where ${where}`.execute(act.tx)
   const silent = isSupervisor ? (await findPhones(act)).filter(({ isSilent }) => isSilent) : []
-  return (rows[0]?.jumlah ?? 0) + silent.length
+  return (rows[0]?.jumlah ?? 0) + silent.length + (await findWaitingFindings(act)).length
 }
 
 export function tellStatus(row: KirimanRow): Cell {

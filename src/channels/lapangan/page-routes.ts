@@ -2,6 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import { acceptForms } from '../../platform/http/upload.ts'
 import { addGate } from '../office/forms/expired.tsx'
 import type { OfficeDeps } from '../office/frame/office.ts'
+import { addFindingPage } from './finding-page.tsx'
 import { addKirimanPage } from './kiriman-routes.tsx'
 import { addRescuePage } from './rescue-routes.tsx'
 import { addRoutePage } from './route-routes.tsx'
@@ -18,6 +19,7 @@ export function pageRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addPetaPage(scope, deps)
       addVisitPage(scope, deps)
       addKirimanPage(scope, deps)
+      addFindingPage(scope, deps)
       addRescuePage(scope, deps)
     })
   }

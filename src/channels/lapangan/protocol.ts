@@ -122,6 +122,15 @@ export interface TandaTerima {
   tiket: readonly { nama_lengkap: string; tiket: string; pin: string | null }[]
 }
 
+/** An officer's own submission with its task, for a correction to begin from. */
+export interface Reopened {
+  tugas: Tugas
+  /** Its photos are those that have arrived. */
+  kiriman: Kiriman
+  /** The day on which its list was taken. */
+  since?: string
+}
+
 export interface TandaTerimaFoto {
   kiriman_id: string
   sidik: string

@@ -1,4 +1,4 @@
-import type { Isian } from './check-answers.ts'
+import { type Isian, isTitik } from './check-answers.ts'
 import type { Blok, Jawaban, Nilai, Soal } from './instrumen.ts'
 
 export type Typed = Readonly<Record<string, unknown>>
@@ -27,6 +27,23 @@ export function readForm(blocks: readonly Blok[], typed: Typed): Isian & { rows:
   }
 }
 
+/** Answers as the plain page has them typed: the reverse of `readForm`. */
+export function typeAnswers({ jawaban, anggota }: Isian): Typed {
+  const typeAll = (answers: Jawaban, at: string) =>
+    Object.entries(answers).map(([nama, nilai]) => [at + nama, typeAnswer(nilai)] as const)
+  return Object.fromEntries([
+    ...typeAll(jawaban, ''),
+    ...anggota.flatMap((one, n) => typeAll(one, `anggota.${n}.`)),
+  ])
+}
+
+function typeAnswer(nilai: Nilai): string | readonly string[] {
+  if (Array.isArray(nilai)) return nilai.length === 0 ? NONE : nilai.map(String)
+  if (!isTitik(nilai)) return typeof nilai === 'object' ? '' : String(nilai)
+  const accuracy = nilai.akurasi_m === undefined ? '' : ` ±${Math.round(nilai.akurasi_m)} m`
+  return `${nilai.lintang}, ${nilai.bujur}${accuracy}`
+}
+
 /** The numbers of the members' rows that a form has. */
 export function rowsOf(typed: Typed): number[] {
   const numbers = Object.keys(typed).flatMap((name) => /^anggota\.(\d{1,2})\./.exec(name)?.[1] ?? [])
@@ -48,7 +65,7 @@ function readAnswers(questions: readonly Soal[], typed: Typed, at: string): Jawa
   )
 }
 
-function readAnswer({ jenis, pilihan = [] }: Soal, texts: readonly string[]): Nilai {
+export function readAnswer({ jenis, pilihan = [] }: Soal, texts: readonly string[]): Nilai {
   const [text = ''] = texts
   if (jenis === 'banyak') return texts.filter((one) => one !== NONE)
   if (jenis === 'ya_tidak' && ['true', 'false'].includes(text)) return text === 'true'

@@ -1,12 +1,14 @@
 import { createDecipheriv } from 'node:crypto'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
-import { type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { receiveFoto } from './kiriman-foto.ts'
-import { storeKiriman } from './kiriman-store.ts'
+import { lockKiriman, storeKiriman } from './kiriman-store.ts'
+import { openFindings } from './open-findings.ts'
+import { readHeld } from './read-held.ts'
 import { findPonsel, readPonselKey } from './ponsel-store.ts'
 import type { RescueHead, RescueLine } from './protocol.ts'
 import { readJson } from './read-kiriman.ts'
@@ -62,8 +64,9 @@ export async function receiveRescue(deps: ActDeps, actor: Actor, file: Buffer): 
         rescued.foto += 1
       } else {
         const arrival = { kiriman_id, bytes, ponsel, dari_berkas: true }
-        const { isNew } = await runAct(deps, actor, (act) => storeKiriman(act, arrival))
+        const { isNew, terima_id } = await runAct(deps, actor, (act) => storeKiriman(act, arrival))
         rescued[isNew ? 'baru' : 'sudah_ada'] += 1
+        await runAct(deps, actor, (act) => openRescued(act, terima_id))
       }
     } catch (error) {
       if (!(error instanceof Problem)) throw error
@@ -71,6 +74,13 @@ export async function receiveRescue(deps: ActDeps, actor: Actor, file: Buffer): 
     }
   }
   return rescued
+}
+
+/** The work is held, but its findings wait for nothing. */
+async function openRescued(act: Act, terima_id: string): Promise<void> {
+  const row = await lockKiriman(act, terima_id)
+  const read = await readHeld(act, row)
+  if (read) await openFindings(act, row, read.kiriman)
 }
 
 /** Null when the line is damaged, or sealed with another key. */

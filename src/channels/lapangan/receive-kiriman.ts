@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { type Bagian, holdAll, type Sebab, tellSebab } from './bagian.ts'
+import { type Bagian, FINDINGS, holdAll, type Sebab, tellSebab } from './bagian.ts'
 import { judgeKiriman } from './judge-kiriman.ts'
 import { type Arrival, type KirimanRow, listKiriman, openBalasan, storeKiriman } from './kiriman-store.ts'
 import { getOwnPonsel, notePonsel } from './ponsel-store.ts'
@@ -35,7 +35,7 @@ export async function receiveKiriman(
 
 /** Reasons that can go away without anybody looking at the submission. */
 const PASSING: readonly (Sebab | null)[] = ['kejadian.tutup', 'usulan.kunjungan_kurang', 'peran']
-/** Tickets and the words of a verifikator are kept this long. */
+/** Tickets, the words of a verifikator and the answers for a correction are kept this long. */
 export const KEPT_DAYS = 30
 
 /** Resumes a phone's work that can go on now, and tells what came of all its recent work. */
@@ -55,6 +55,9 @@ export async function reportPonsel(sender: Sender, ponsel_id: string, belum_terk
   })
 }
 
+/** The same whatever the register knows of these members. */
+export const PASSED_ON = 'Perubahan anggota keluarga diteruskan kepada verifikator.'
+
 export async function readReceipts(act: Act, list: readonly KirimanRow[]): Promise<TandaTerima[]> {
   const { rows } = await sql<{ terima_id: string; sidik: string }>`
     select terima_id, sidik from kiriman_foto
@@ -62,13 +65,17 @@ export async function readReceipts(act: Act, list: readonly KirimanRow[]): Promi
   const arrived = Map.groupBy(rows, (row) => row.terima_id)
   const receipts: TandaTerima[] = []
   for (const row of list) {
-    const { kata, pesan = [], tiket = [] } = await openBalasan(act, row)
+    const { kata, dibetulkan, pesan = [], tiket = [] } = await openBalasan(act, row)
     const diterima = (arrived.get(row.terima_id) ?? []).map(({ sidik }) => sidik)
     receipts.push({
       kiriman_id: row.kiriman_id,
       sidik: row.sidik,
       status: statusOf(row),
-      pesan: row.tenggat === null ? [kata ?? [], pesan].flat() : tellHeld(row),
+      pesan: [
+        ...(row.tenggat === null ? [kata ?? [], pesan].flat() : tellHeld(row)),
+        ...(dibetulkan ? [`Dibetulkan pemeriksa: ${dibetulkan.join(', ')}.`] : []),
+        ...(row.bagian.some(({ kunci }) => kunci === FINDINGS) ? [PASSED_ON] : []),
+      ],
       foto: { jumlah: row.foto.length, diterima },
       tiket,
     })

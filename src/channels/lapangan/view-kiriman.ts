@@ -7,20 +7,28 @@ import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { lookFotoKiriman } from '../../benefits/verifikasi/look-temuan.ts'
 import { lookDoubtful } from './apply-usulan.ts'
-import { type Bagian, tellSebab } from './bagian.ts'
+import { type Bagian, FINDINGS, tellSebab } from './bagian.ts'
 import { compareKiriman } from './compare-kiriman.ts'
 import { getKiriman, type KirimanRow, listKiriman, openBalasan, openBytes } from './kiriman-store.ts'
 import { linkTo, tellStatus } from './look-kiriman.ts'
 import { tellTanda } from './mark-visit.ts'
-import { partsOf } from './receive-kiriman.ts'
+import { PASSED_ON, partsOf } from './receive-kiriman.ts'
 import { hasTujuan } from './roles.ts'
-import { findPutusan, isSupervised, maySettle, readHeld } from './settle-kiriman.ts'
+import { type Correctable, findCorrectable } from './correct-held.ts'
+import { isApplied } from './judge-kiriman.ts'
+import { lookOwnFindings } from './look-findings.ts'
+import { readHeld } from './read-held.ts'
+import { findPutusan, isSupervised, maySettle } from './settle-kiriman.ts'
 
 export interface KirimanView {
   row: KirimanRow
   sections: readonly Section[]
   /** The ways in which this officer may settle it. */
   putusan: readonly string[]
+  /** What may be put right before it is applied. */
+  correctable: { tanggal: string | null; answers: readonly Correctable[] }
+  /** It is this officer's own, and its answers can begin a correction. */
+  mayCorrect: boolean
   mayAddFoto: boolean
 }
 
@@ -41,10 +49,11 @@ export async function viewKiriman(act: Act, wilayah: WilayahList, terima_id: str
   const row = await getKiriman(act, terima_id)
   const isSupervisor = isSupervised(act, row)
   if (!isSupervisor && row.petugas_id !== act.actor.petugas_id) throw new Problem('kiriman.tidak_ada')
-  const { kata, pesan = [], tiket = [] } = await openBalasan(act, row)
+  const { kata, dibetulkan, isian, pesan = [], tiket = [] } = await openBalasan(act, row)
   const summary = [
     ['Keadaan', tellStatus(row)],
     ...(kata === undefined ? [] : [['Kata pemeriksa', kata]]),
+    ...(dibetulkan ? [['Dibetulkan pemeriksa', dibetulkan.join(', ')]] : []),
     ...pesan.map((one) => ['Catatan', one]),
     ['Oleh', row.oleh],
     ['Wilayah', wilayah.nama(row.kode_wilayah)],
@@ -58,6 +67,7 @@ export async function viewKiriman(act: Act, wilayah: WilayahList, terima_id: str
   const sections: Section[] = [
     { title: 'Kiriman', rows: summary },
     { title: 'Bagian', rows: partsOf(row).map(tellBagian) },
+    ...(isSupervisor ? await lookOwnFindings(act, terima_id) : []),
     {
       title: 'Tiket untuk diserahkan',
       columns: ['Nama', 'Tiket', 'PIN'],
@@ -69,7 +79,12 @@ export async function viewKiriman(act: Act, wilayah: WilayahList, terima_id: str
   return {
     row,
     sections: sections.filter(({ rows }) => rows.length > 0),
-    putusan: row.tenggat && isSupervisor && maySettle(act, row) ? findPutusan(act, read) : [],
+    putusan: row.tenggat && isSupervisor && maySettle(act, row) ? findPutusan(act, row, read) : [],
+    correctable: {
+      tanggal: read && !isApplied(row) ? read.kiriman.tanggal : null,
+      answers: (read && findCorrectable(read)) ?? [],
+    },
+    mayCorrect: row.petugas_id === act.actor.petugas_id && (read !== null || isian !== undefined),
     mayAddFoto: mayAddFoto(act, row),
   }
 }
@@ -90,6 +105,7 @@ function findRelated(act: Act, { terima_id, kiriman_id, mengganti }: KirimanRow)
 }
 
 function tellBagian({ kunci, sebab }: Bagian): Cell[] {
+  if (kunci === FINDINGS) return ['Anggota keluarga', PASSED_ON]
   const [jenis = '', id = ''] = kunci.split('/')
   const name = PARTS[jenis] ?? jenis
   const what = jenis === 'perkara' ? { text: `${name} ${kodeOf(id)}`, href: `/petugas/kasus/${id}` } : name

@@ -39,7 +39,7 @@ export function showVisit({ blocks, previous, names, ...form }: VisitPageProps):
         {tugas && <Whereabouts tugas={tugas} />}
         {faults.length > 0 && <Faults blocks={blocks} faults={faults} />}
         <form method="post" class="card">
-          {['kiriman_id', 'versi', 'sasaran'].map((name) => (
+          {['kiriman_id', 'versi', 'sasaran', ...('mengganti' in typed ? ['mengganti'] : [])].map((name) => (
             <input type="hidden" name={name} value={typedTexts(typed, name)[0]} />
           ))}
           <div class="field">

@@ -23,8 +23,9 @@ import { findInstrumen, INSTRUMEN, type Jawaban } from './instrumen.ts'
 import { getKiriman } from './kiriman-store.ts'
 import { INBOX } from './look-kiriman.ts'
 import { findNextVisit } from './next-visit.ts'
-import type { Kiriman } from './protocol.ts'
-import { readForm, type Typed, typedTexts } from './read-form.ts'
+import { reopenKiriman } from './reopen-kiriman.ts'
+import type { Kiriman, Reopened } from './protocol.ts'
+import { readForm, typeAnswers, type Typed, typedTexts } from './read-form.ts'
 import { hideExact, readJson, SasaranSchema } from './read-kiriman.ts'
 import { receiveKiriman } from './receive-kiriman.ts'
 import { SENDERS } from './roles.ts'
@@ -32,7 +33,8 @@ import { type VisitPageProps, showVisit } from './visit-page.tsx'
 
 const PATH = '/petugas/rute/:tugas_id'
 const schema = { params: Type.Object({ tugas_id: Uuid }) }
-const After = Type.Object({ sesudah: Type.Optional(Uuid) })
+/** With `koreksi` the address names a submission, whose answers the form begins with. */
+const After = Type.Object({ sesudah: Type.Optional(Uuid), koreksi: Type.Optional(Type.Literal('ya')) })
 
 /** One form for a whole family, without a script. It goes through the inbox, as a phone's work does. */
 export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -43,10 +45,11 @@ export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
     query: After,
     isIndonesian: true,
     async show(act, { params, query }) {
-      const tugas = await openTugas(act, deps.wilayah, params.tugas_id)
+      const earlier = query.koreksi && (await reopen(act, deps, params.tugas_id))
+      const tugas = earlier?.tugas ?? (await openTugas(act, deps.wilayah, params.tugas_id))
       if (!tugas) throw new Problem('kunjungan.tidak_ada')
       const blocks = blocksFor(INSTRUMEN, tugas.sasaran.tujuan)
-      const typed = startForm(act, tugas)
+      const typed = earlier ? startCorrection(act, earlier) : startForm(act, tugas)
       return showWithNames(act, { tugas, blocks, typed, faults: [], previous: query.sesudah })
     },
   })
@@ -63,7 +66,10 @@ export function addVisitPage(scope: FastifyInstance, deps: OfficeDeps): void {
       return sendPage(reply, deps, {
         isIndonesian: true,
         async show(act) {
-          const tugas = await openTugas(act, deps.wilayah, request.params.tugas_id)
+          const { tugas_id } = request.params
+          const tugas = kiriman.mengganti
+            ? (await reopen(act, deps, tugas_id)).tugas
+            : await openTugas(act, deps.wilayah, tugas_id)
           return { ...(await showWithNames(act, { tugas, blocks, typed: body, faults: all })), status: 422 }
         },
       })
@@ -114,6 +120,17 @@ function startForm(act: Act, { sasaran, anggota }: NewTugas): Typed {
   return { ...Object.fromEntries(rows.flat()), ...start, tanggal: todayOf(act) }
 }
 
+async function reopen(act: Act, { wilayah }: OfficeDeps, terima_id: string): Promise<Reopened> {
+  return reopenKiriman(act, wilayah, await getKiriman(act, terima_id))
+}
+
+function startCorrection(act: Act, { tugas, kiriman }: Reopened): Typed {
+  const { kiriman_id: mengganti, tanggal, anggota } = kiriman
+  // one more row than it had, for somebody who was forgotten
+  const spare = anggota.length > 0 && { [`anggota.${anggota.length}.nama_lengkap`]: '' }
+  return { ...startForm(act, tugas), ...spare, ...typeAnswers(kiriman), tanggal, mengganti }
+}
+
 /** The form carries its target and its version, so it can be sent after either has changed. */
 function readVisit(body: Typed) {
   const [kiriman_id = '', versi, target = '', tanggal = ''] = [
@@ -122,6 +139,7 @@ function readVisit(body: Typed) {
     'sasaran',
     'tanggal',
   ].map((name) => typedTexts(body, name)[0])
+  const [mengganti] = typedTexts(body, 'mengganti')
   const sasaran = readJson(target)
   const instrumen = findInstrumen(Number(versi))
   if (!instrumen || !Value.Check(Uuid, kiriman_id) || !Value.Check(SasaranSchema, sasaran))
@@ -143,6 +161,7 @@ function readVisit(body: Typed) {
     jawaban: hideExact(jawaban),
     anggota,
     foto: [],
+    ...(Value.Check(Uuid, mengganti) && { mengganti }),
   }
   return { kiriman, blocks, faults }
 }

@@ -9,6 +9,7 @@ import { lookUsulan } from '../../intake/usulan/look-usulan.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { lookVerifikasi } from '../../benefits/verifikasi/look-verifikasi.ts'
 import { lookFamilyRefusal } from '../../benefits/verifikasi/look-family-refusal.ts'
+import { lookAbsence } from '../../benefits/verifikasi/look-tindak-lanjut.ts'
 import { lookTemuan } from '../../benefits/verifikasi/look-temuan.ts'
 import { visitToday } from '../../benefits/verifikasi/verifikasi.ts'
 import { lookTugas } from '../../channels/lapangan/look-tugas.ts'
@@ -25,6 +26,7 @@ export const lookUsulanPage: LookCase = async (act, perkara, wilayah) => {
   })
   const [person, ...said] = look.sections
   const found = [
+    ...(await lookAbsence(act, perkara.individu_id)),
     ...(await lookFamilyRefusal(act, perkara)),
     ...(await lookVerifikasi(act, usulan, perkara)),
     ...(await lookTemuan(act, perkara.jalur === 'khusus' ? { ...perkara, keluarga_id: null } : perkara)),

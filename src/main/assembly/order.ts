@@ -29,7 +29,7 @@ export const MENU_ORDER: readonly string[] = [
 export const ACT_ORDER: readonly string[] = [
   'startKeluarga', 'proposeKeluarga', 'proposePerson', 'startPerubahan',
   'correctIndividu', 'recordKepesertaan', 'joinKeluarga', 'leaveKeluarga', 'moveIndividu', 'shareHunian',
-    'mendIndividu',
+    'mendIndividu', 'addAnggota',
   'reportKelahiran', 'recordPerkawinan', 'recordPerceraian', 'recordKepergian', 'recordKepulangan',
     'recordSekolah', 'recordKehamilan', 'recordDisabilitas', 'undoPeristiwa', 'createSuratTerdaftar',
   'sendPindah', 'askPindah', 'answerPindah', 'withdrawPindah', 'recordPindahKeluar', 'recordPindahMasuk',
@@ -40,7 +40,7 @@ export const ACT_ORDER: readonly string[] = [
   'judgePasangan', 'unmergeIndividu', 'tellLintas',
   'extendWindow', 'recordWindowDecree',
   'recordMusyawarah', 'allowMusyawarah', 'recordIzinMusyawarah', 'assignVisits', 'recordBeritaAcara',
-    'settleKiriman',
+    'settleKiriman', 'settleTindakLanjut',
   'freezeBatch', 'dissolveBatch', 'printSurat', 'recordPengesahan', 'recordPenandatangan', 'endPenandatangan',
   'recordIzin', 'preparePenyerahan', 'recordPenyerahan', 'assignPenyerahan', 'uploadTemplat', 'mapTemplat',
   'recordPerawatan', 'recordBerkasBpjs', 'deliverBerkasBpjs', 'recordDaftarBpjs', 'recordSuratBpjs',

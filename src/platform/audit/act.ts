@@ -87,7 +87,7 @@ async function runRetried<T>(
       tries -= 1
       if (tries === 0) throw error
       if (error instanceof NotOnDuty) {
-        if (!(await noteDuty(db, actor, error))) throw new Problem('sesi.peran_salah')
+        if (!(await noteDuty(db, error.actor, error))) throw new Problem('sesi.peran_salah')
       } else if (!isCollision(error)) throw error
     }
 }
@@ -104,9 +104,12 @@ function isCollision(error: unknown): boolean {
 class NotOnDuty extends Error {
   readonly kode_kabkota: string
   readonly now: Date
+  /** Not always who began the transaction: held field work runs in its sender's name. */
+  readonly actor: Actor
 
-  constructor(kode_kabkota: string, now: Date) {
+  constructor(actor: Actor, kode_kabkota: string, now: Date) {
     super('duty is not noted yet')
+    this.actor = actor
     this.kode_kabkota = kode_kabkota
     this.now = now
   }
@@ -118,7 +121,7 @@ class NotOnDuty extends Error {
  */
 export function requireDuty({ actor, now, duty }: Pick<Act, 'actor' | 'now' | 'duty'>, kode_kabkota: string) {
   if (actor.petugas_id !== null && !duty.has(dutyKey(actor, kode_kabkota, now)))
-    throw new NotOnDuty(kode_kabkota, now)
+    throw new NotOnDuty(actor, kode_kabkota, now)
 }
 
 /**

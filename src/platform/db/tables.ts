@@ -2809,6 +2809,25 @@ export interface TiketGagal {
   terakhir: Date
 }
 
+export interface TindakLanjut {
+  tindak_lanjut_id: string
+  induk_id: string
+  terima_id: string
+  jenis: string
+  individu_id: string
+  keluarga_id: string | null
+  petugas_id: string
+  isi_enc: Buffer | null
+  status: Generated<string>
+  kata_enc: Buffer | null
+  waktu: Date
+  tenggat: Date | null
+  penyelesai_id: string | null
+  selesai_pada: Date | null
+  kode_desa: string
+  kode_kabkota: string
+}
+
 export interface TugasLintas {
   pasangan_id: string
   individu_id: string
@@ -3154,6 +3173,7 @@ export interface DB {
   temuan_bukaan: TemuanBukaan
   tiket: Tiket
   tiket_gagal: TiketGagal
+  tindak_lanjut: TindakLanjut
   tugas_lintas: TugasLintas
   unduhan: Unduhan
   usul_daerah: UsulDaerah

@@ -3,6 +3,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { UNRANKED_JOB } from '../../core/penduduk/unranked.ts'
 import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
 import { deleteOldFoto, FOTO_JOB } from '../../intake/usulan/foto-jobs.ts'
+import { addAnggota } from './add-anggota.ts'
 import { akses, lookAkses, openAkses } from './akses.ts'
 import { assignFamilies } from './assign-families.ts'
 import { joinKeluarga, leaveKeluarga, moveIndividu } from './change-keluarga.ts'
@@ -56,6 +57,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     proposePerson,
     correctIndividu,
     recordKepesertaan,
+    addAnggota,
     joinKeluarga,
     leaveKeluarga,
     moveIndividu,

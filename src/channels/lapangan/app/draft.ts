@@ -22,6 +22,8 @@ export interface Draft extends Isian {
   /** Hashes by label. */
   foto: Readonly<Record<string, string>>
   mengganti?: string
+  /** For a correction from an earlier list, the day on which that was taken. */
+  since?: string
 }
 
 export function createDraft(tugas: Tugas, list: { daftar_id: string; days: ListDays }, now: Date): Draft {

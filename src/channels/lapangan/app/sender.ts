@@ -1,4 +1,4 @@
-import type { Daftar, Ponsel, TandaTerima, TandaTerimaFoto } from '../protocol.ts'
+import type { Daftar, Ponsel, Reopened, TandaTerima, TandaTerimaFoto } from '../protocol.ts'
 import type { Note, Store, Unsent } from './store.ts'
 import { type Bytes, hashOf } from './vault.ts'
 
@@ -122,7 +122,38 @@ async function askFates(store: Store, post: Post): Promise<Trouble | null> {
   const told = new Set([...answer.kiriman, ...unsent].map(({ kiriman_id }) => kiriman_id))
   for (const id of await store.noteIds())
     if (!told.has(id)) await store.changeNote(id, (note) => (note?.receipt ? null : note))
+  for (const { kiriman_id, status } of answer.kiriman)
+    if (status === 'dikembalikan') await keepReturned(store, post, kiriman_id)
   return null
+}
+
+/** Fetches the answers of returned work once for each list, and drops them when it is corrected. */
+async function keepReturned(store: Store, post: Post, kiriman_id: string): Promise<void> {
+  const notes = await Promise.all((await store.noteIds()).map((id) => store.readNote(id)))
+  const daftar_id = (await store.readList())?.daftar_id ?? ''
+  const isCorrected = notes.some((one) => one?.mengganti === kiriman_id)
+  if (!isCorrected && (await store.readNote(kiriman_id))?.returned?.for === daftar_id) return
+  const reopened = isCorrected ? null : await askReopened(store, post, kiriman_id)
+  if (typeof reopened === 'string') return
+  const returned = reopened ? { ...reopened, for: daftar_id } : undefined
+  await store.changeNote(kiriman_id, (note) => note && { ...note, returned })
+}
+
+/** A submission's answers from the office; null when it keeps them no longer. */
+export async function askReopened(
+  { ponsel_id }: Store,
+  post: Post,
+  kiriman_id: string,
+): Promise<Reopened | Trouble | null> {
+  let isGone = false
+  const noting: Post = async (path, body) => {
+    const answer = await post(path, body)
+    isGone = answer.status === 410
+    return answer
+  }
+  const path = `/ponsel/${ponsel_id}/kiriman/${kiriman_id}/buka`
+  const reopened = await ask<Reopened>(noting, path, {}, (one) => one.kiriman?.kiriman_id === kiriman_id)
+  return isGone ? null : reopened
 }
 
 /** Work that comes back is shown even when its note went with an expired list. */

@@ -1,4 +1,4 @@
-import type { Daftar, Kiriman, Slip, TandaTerima, Tugas } from '../protocol.ts'
+import type { Daftar, Kiriman, Reopened, Slip, TandaTerima, Tugas } from '../protocol.ts'
 import { dayOf, guessToday, type ListDays } from './days.ts'
 import { type Draft, isUsulan, titleOf, toKiriman } from './draft.ts'
 import { type Bytes, decode, encode, hashOf, type Key, seal, unseal } from './vault.ts'
@@ -22,7 +22,7 @@ export interface WorkList {
   judged: readonly string[]
 }
 
-/** What stays on the phone about a finished form. It has none of the answers. */
+/** What stays on the phone about a finished form. It has answers only while it is returned. */
 export interface Note {
   kiriman_id: string
   nomor: number
@@ -39,6 +39,8 @@ export interface Note {
   slip?: Slip | null
   isSent?: boolean
   receipt?: TandaTerima
+  /** Returned work, so that it opens without a signal; `for`: the list under which it was fetched. */
+  returned?: (Reopened & { for: string }) | undefined
   /** Photos that arrived whole and that the server could not read. */
   rusak?: number
 }

@@ -33,13 +33,15 @@ export interface ActFormProps {
   form: FormState
   /** A new id for each form, so that a form sent twice is one act. */
   peristiwa_id: string
+  /** What the page needs back besides the act's fields. */
+  hidden?: Readonly<Record<string, string>>
 }
 
 /** The id of the form, for fields that stand outside it. */
 export const ACT_FORM = 'formulir-langkah'
 
 /** One form for all possible steps. It is multipart, because any act may need a file. */
-export function ActForm({ cases, once, isProposed = false, form, peristiwa_id }: ActFormProps) {
+export function ActForm({ cases, once, isProposed = false, form, peristiwa_id, hidden = {} }: ActFormProps) {
   const isPossible = cases.length === 0 || cases.some(({ options }) => options.some(isOpen))
   const isMany = once !== undefined
   const hint = once && findWords(`${once.tindakan}.petunjuk`)
@@ -59,6 +61,9 @@ export function ActForm({ cases, once, isProposed = false, form, peristiwa_id }:
       {once && <NothingChosen id="langkah" fault={form.errors['langkah']} />}
       <input type="hidden" name="peristiwa_id" value={String(form.body['peristiwa_id'] ?? peristiwa_id)} />
       {once && <input type="hidden" name="tindakan" value={once.tindakan} />}
+      {Object.entries(hidden).map(([name, value]) => (
+        <input type="hidden" name={name} value={value} />
+      ))}
       {once && <Fields properties={once.fields} at="" form={form} />}
       {cases.map((one) => (
         <CaseSteps {...one} isMany={isMany} form={form} />

@@ -18,13 +18,15 @@ interface FamilyProps {
   personActs: readonly Startable[]
   /** Who and where, and the aid: they stand side by side. */
   answers: readonly Section[]
+  /** What visits found about who belongs to it. */
+  findings: readonly Section[]
   open: Section
   details: readonly Section[]
 }
 
 /** The answers for the counter come first, then the acts, then members, house and history. */
 export function FamilyPage(props: FamilyProps) {
-  const { title, person, keperluan, familyActs, personActs, answers, open, details } = props
+  const { title, person, keperluan, familyActs, personActs, answers, findings, open, details } = props
   const { individu_id, status_hidup, isSealed, fakta } = person
   return (
     <div class="family">
@@ -45,7 +47,7 @@ export function FamilyPage(props: FamilyProps) {
       <div class="answers">
         <Sections sections={answers} />
       </div>
-      <Sections sections={[open]} />
+      <Sections sections={[...findings, open]} />
       <Changes acts={personActs} individu_id={individu_id}>
         <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: shownName(fakta) })}</a>
       </Changes>

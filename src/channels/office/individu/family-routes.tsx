@@ -19,6 +19,7 @@ import { askPurpose, offerEmergency } from './person-page.tsx'
 import { isSealedFrom } from './person-routes.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
+import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -67,6 +68,7 @@ async function showFamily(
         lookAid(family, aid),
         ...(await lookCatatanBantuan(act, person, aid.withheld)),
       ]}
+      findings={await lookFamilyFindings(act, family)}
       open={bundles.open}
       details={[
         lookMembers(act, family, keperluan),

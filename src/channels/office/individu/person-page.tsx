@@ -53,6 +53,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'recordDisabilitas',
   ],
   'orang.pindah_rumah': [
+    'addAnggota',
     'joinKeluarga',
     'leaveKeluarga',
     'shareHunian',

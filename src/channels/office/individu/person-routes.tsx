@@ -20,6 +20,7 @@ import { dateOf, endOfDate } from '../../../core/periode/wib.ts'
 import { lookOwnServices } from '../../../benefits/pelayanan/look-welfare.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
+import { lookAbsence } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
 import { lookTemuan } from '../../../benefits/verifikasi/look-temuan.ts'
 import { findKeluarga } from '../../../records/individu/enter-keluarga.ts'
 import { lookAnswers } from '../../../benefits/program/look-answers.ts'
@@ -85,6 +86,7 @@ async function showPerson(
   const look = await lookPerson(act, person, hari, deps.wilayah)
   const hasLetter = isToday && hasPart(createSuratTerdaftar, act.actor.peran)
   const sections = [
+    ...(isToday ? await lookAbsence(act, person.individu_id) : []),
     ...(isToday ? await lookCatatanBantuan(act, person) : []),
     ...(await lookLembar(act, person)),
     ...(hasLetter ? await lookSurat(act, person) : []),

@@ -125,5 +125,6 @@ export const PEOPLE: Declarations = {
   tawaran: { keyed: { surveyed: 'isi_enc' } },
   kiriman: { keyed: { fieldWork: 'isi_enc balasan_enc' }, stays: 'sidik foto bagian tanda' },
   kiriman_foto: { keyed: { fieldWork: 'isi_enc kecil_enc' }, stays: 'keterangan sidik' },
+  tindak_lanjut: { keyed: { fieldWork: 'isi_enc kata_enc' } },
   temuan: { keyed: { fieldWork: 'isi_enc' } },
 }

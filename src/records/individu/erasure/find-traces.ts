@@ -30,7 +30,7 @@ export interface Traces {
   ownMoves: readonly string[]
   /** Families of surveys that were linked to them. */
   surveyed: readonly string[]
-  /** Uploads of the field app that name them. */
+  /** Uploads of the field app that name them, and the findings about them. */
   fieldWork: readonly string[]
   /** Acts of two officers about them (`usul_tindakan`), and the records that these became. */
   proposals: readonly string[]
@@ -58,10 +58,7 @@ export async function findTraces(act: Act, people: readonly Person[]): Promise<T
     sql`select cacah_id as id from survei_jawaban where tautan && ${records}::uuid[]
       union select cacah_id from survei_telaah where ${isAmong('individu_id', records)}`,
   )
-  const fieldWork = await findIds(
-    act,
-    sql`select terima_id as id from kiriman where tentang && ${named}::uuid[]`,
-  )
+  const fieldWork = await findFieldWork(act, named, { records, emptied })
   const proposals = await findIds(
     act,
     sql`select usul_id as id from usul_tindakan
@@ -89,6 +86,21 @@ export async function findTraces(act: Act, people: readonly Person[]): Promise<T
 async function findIds({ tx }: Act, query: RawBuilder<unknown>): Promise<string[]> {
   const { rows } = await sql<{ id: string }>`${query}`.execute(tx)
   return rows.map((row) => row.id)
+}
+
+/** A new member who still waits has only borrowed a relative's id, and is not erased with that relative. */
+function findFieldWork(
+  act: Act,
+  named: readonly string[],
+  { records, emptied }: Pick<Traces, 'records' | 'emptied'>,
+): Promise<string[]> {
+  return findIds(
+    act,
+    sql`select terima_id as id from kiriman where tentang && ${named}::uuid[]
+      union select unnest(array[tindak_lanjut_id, terima_id]) from tindak_lanjut
+      where individu_id = any (${records}::uuid[]) and (jenis <> 'baru' or tenggat is null or keluarga_id is null)
+        or keluarga_id = any (${emptied}::uuid[])`,
+  )
 }
 
 /** Those of these rows that are about somebody else, who is not erased. */

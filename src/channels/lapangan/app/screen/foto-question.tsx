@@ -66,7 +66,7 @@ export function FotoQuestion({ soal: { nama, teks }, editor, onBusy }: FotoProps
   )
 }
 
-/** Drawn from the store, so it shows only what is saved. */
+/** Drawn from the store, so it shows only what is saved. The office has the photos that a correction only names. */
 function Preview({
   editor: { store, draft, state },
   sidik,
@@ -77,10 +77,17 @@ function Preview({
   teks: string
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
+  const [isSent, setSent] = useState(false)
   useEffect(() => {
-    void store
-      .readPart(draft.kiriman_id, sidik)
-      .then((bytes) => bytes && canvas.current && drawPreview(canvas.current, bytes))
+    void store.readPart(draft.kiriman_id, sidik).then((bytes) => {
+      setSent(bytes === null && draft.mengganti !== undefined && state === 'saved')
+      return bytes && canvas.current && drawPreview(canvas.current, bytes)
+    })
   }, [sidik, state === 'saved'])
-  return <canvas ref={canvas} role="img" aria-label={teks} />
+  return (
+    <>
+      {isSent && <p class="dim">Foto ini sudah ada di kantor, dan tetap dipakai.</p>}
+      <canvas ref={canvas} role="img" aria-label={teks} hidden={isSent} />
+    </>
+  )
 }

@@ -24,7 +24,8 @@ export function LastScreen({ editor: { draft, store, change }, onFault, onFinish
   }
   const today = guessToday(days, new Date())
   const latest = isWithin(days, today) ? today : days.berlaku_sampai
-  const isOdd = isDay(tanggal) && (tanggal < days.hari || tanggal > latest)
+  const isEarly = tanggal < (draft.since ?? days.hari)
+  const isOdd = isDay(tanggal) && (isEarly || tanggal > latest)
   return (
     <>
       <Summary draft={draft} />
@@ -39,7 +40,7 @@ export function LastScreen({ editor: { draft, store, change }, onFault, onFinish
         {!isDay(tanggal) && <p class="note warn">Pilih tanggalnya sendiri; jam telepon mungkin keliru.</p>}
         {isOdd && (
           <p class="note warn">
-            {`Daftar ini diambil ${tellDay(days.hari)}. Tanggal sebelum itu, atau yang belum tiba, diperiksa kantor dahulu.`}
+            {`Daftar ini diambil ${tellDay(draft.since ?? days.hari)}. Tanggal sebelum itu, atau yang belum tiba, diperiksa kantor dahulu.`}
           </p>
         )}
         <input

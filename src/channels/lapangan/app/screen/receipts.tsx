@@ -1,6 +1,9 @@
+import { useState } from 'preact/hooks'
 import type { Slip, StatusKiriman } from '../../protocol.ts'
 import { isDay, tellDay } from '../days.ts'
+import type { Trouble } from '../sender.ts'
 import type { Note, Overview } from '../store.ts'
+import { MishapNote } from './frame.tsx'
 
 type Told = readonly [text: string, tone: 'good' | 'warn' | 'bad' | 'info']
 
@@ -33,18 +36,36 @@ export function Counts({ overview: { notes, unsent } }: { overview: Overview }) 
   )
 }
 
-export function Receipts({ overview, onCorrect }: { overview: Overview; onCorrect: (note: Note) => void }) {
+type Unopened = Trouble | 'gone' | null
+
+interface ReceiptsProps {
+  overview: Overview
+  /** Resolves to why the form did not open. */
+  onCorrect: (note: Note) => Promise<Unopened>
+}
+
+export function Receipts({ overview, onCorrect }: ReceiptsProps) {
   const { notes, list } = overview
+  const [[failed, why], setFailed] = useState<[string, Unopened]>(['', null])
   if (notes.length === 0) return <p>Belum ada formulir yang selesai.</p>
-  const mayCorrect = ({ kiriman_id, tugas_id }: Note) =>
-    list?.tugas.some((one) => one.tugas_id === tugas_id) && !notes.some((one) => one.mengganti === kiriman_id)
+  const mayCorrect = ({ kiriman_id, tugas_id, receipt }: Note) =>
+    list !== null &&
+    (receipt !== undefined || list.tugas.some((one) => one.tugas_id === tugas_id)) &&
+    !notes.some((one) => one.mengganti === kiriman_id)
+  const correct = (note: Note) => void onCorrect(note).then((found) => setFailed([note.kiriman_id, found]))
   return (
     <ul>
       {notes.map((note) => (
         <li class="card" key={note.kiriman_id}>
           <Receipt note={note} overview={overview} />
+          {failed === note.kiriman_id && why === 'gone' && (
+            <p class="note warn" role="alert">
+              Kantor tidak lagi menyimpan jawabannya. Sampaikan pembetulannya kepada verifikator.
+            </p>
+          )}
+          {failed === note.kiriman_id && why && why !== 'gone' && <MishapNote mishap={why} />}
           {mayCorrect(note) && (
-            <button type="button" onClick={() => onCorrect(note)}>
+            <button type="button" onClick={() => correct(note)}>
               Betulkan
             </button>
           )}

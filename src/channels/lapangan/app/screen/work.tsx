@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Kiriman, Tugas } from '../../protocol.ts'
+import type { Tugas } from '../../protocol.ts'
+import { beginCorrection } from '../correction.ts'
 import { createDraft, type Draft } from '../draft.ts'
 import type { Line } from '../sender.ts'
-import type { Note, Overview, Store } from '../store.ts'
-import { decode } from '../vault.ts'
+import type { Note } from '../store.ts'
 import { Form } from './form.tsx'
 import { Frame } from './frame.tsx'
 import { Home } from './home.tsx'
@@ -48,7 +48,12 @@ export function Work({ store, nama, line, onLock }: Opened & { line: Line; onLoc
       </button>
     </>
   )
-  const onCorrect = (note: Note) => void beginCorrection(store, overview, note).then(open)
+  const onCorrect = (note: Note) =>
+    beginCorrection(store, line.post, overview, note).then((begun) => {
+      if (typeof begun === 'string') return begun
+      open(begun)
+      return null
+    })
   const onTask = (tugas: Tugas) => open(overview.list && createDraft(tugas, overview.list, new Date()))
   return (
     <Frame title={isHome ? 'Daftar kerja' : 'Kiriman'} bar={bar} counts={counts}>
@@ -77,35 +82,4 @@ function useBackButton(goHome: () => void): () => void {
   return () => {
     if (history.state === null) history.pushState('inside', '')
   }
-}
-
-/** A new form that names the old one. It starts with the old answers and photos while the phone still has them. */
-async function beginCorrection(store: Store, { list, drafts }: Overview, note: Note): Promise<Draft | null> {
-  const begun = drafts.find(({ mengganti }) => mengganti === note.kiriman_id)
-  const tugas = list?.tugas.find(({ tugas_id }) => tugas_id === note.tugas_id)
-  if (begun || !list || !tugas) return begun ?? null
-  const draft = { ...createDraft(tugas, list, new Date()), mengganti: note.kiriman_id }
-  const bytes = await store.readPart(note.kiriman_id)
-  if (bytes === null) return draft
-  const { jawaban, anggota, tanggal, daftar_id, foto, lama_detik = 0 }: Kiriman = JSON.parse(decode(bytes))
-  const pictures = await Promise.all(foto.map(({ sidik }) => store.readPart(note.kiriman_id, sidik)))
-  const copy = {
-    ...draft,
-    jawaban,
-    anggota: anggota.length > 0 ? anggota : draft.anggota,
-    tanggal,
-    daftar_id,
-    open_ms: lama_detik * 1000,
-    foto: Object.fromEntries(foto.filter((_, n) => pictures[n]).map(({ label, sidik }) => [label, sidik])),
-  }
-  return store
-    .saveDraft(
-      copy,
-      pictures.filter((one) => one !== null),
-    )
-    .then(
-      () => copy,
-      // a full phone has no room for the photos twice
-      () => ({ ...copy, foto: {} }),
-    )
 }

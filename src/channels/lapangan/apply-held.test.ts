@@ -1,0 +1,168 @@
+import assert from 'node:assert/strict'
+import { hash } from 'node:crypto'
+import { after, test } from 'node:test'
+import sharp from 'sharp'
+import { readCase } from '../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { createFindingsDesk } from '../../../test/support/findings.ts'
+import { MET, rescueOf } from '../../../test/support/lapangan.ts'
+import { createRegency } from '../../../test/support/regency.ts'
+import { beginCorrection } from './app/correction.ts'
+import { type Post, sendAll, takeList } from './app/sender.ts'
+import { type Shelf, Store } from './app/store.ts'
+import { createDraft } from './app/draft.ts'
+import type { Bytes } from './app/vault.ts'
+import { API } from './protocol.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const { ask, upload, phone, openPhone, query, read, openForm, begin, heldOf } =
+  await createFindingsDesk(regency)
+const statusOf = async (one?: { perkara_id: string }) =>
+  (await readCase(regency, one?.perkara_id ?? '')).status
+const homeOf = async (keluarga_id: string) =>
+  (
+    await query(
+      'select luas_lantai, tanggal_sumber::text from hunian where keluarga_id = $1 order by versi desc',
+      keluarga_id,
+    )
+  )[0]
+
+test('a visit with a wrong day and a wrong answer is applied as corrected, in the visitor’s name', async () => {
+  const { keluarga_id, members, make } = await begin('Bu Salah Jam')
+  const sent = make({ tanggal: '2027-11-10', jawaban: { ...MET, luas_lantai: 24_000, warna_pagar: 'biru' } })
+  await phone.send(sent)
+  const { settle, post } = await heldOf(sent)
+  assert.match((await settle('diterapkan')).body, /sesudah kirimannya tiba/)
+  assert.match(
+    (await settle('diterapkan', { tanggal: '2026-11-10' })).body,
+    /Luas lantai \(m²\): Isi bilangan/,
+  )
+  const other = {
+    putusan_kiriman: 'diterapkan',
+    tanggal: '2026-11-10',
+    betulan: [{ tempat_jawaban: 'rekomendasi' }],
+  }
+  assert.equal((await post(other)).statusCode, 422, 'only what the check has refused')
+  const right = { tanggal: '2026-11-10', 'betulan.0.jawaban_benar': '24' }
+  assert.equal((await settle('diterapkan', right)).statusCode, 303)
+  assert.deepEqual(await homeOf(keluarga_id), { luas_lantai: 24, tanggal_sumber: '2026-11-10' })
+  const steps = 'select petugas_id from peristiwa where perkara_id = $1 and ke = $2'
+  assert.deepEqual(await query(steps, members[0]?.perkara_id, 'terverifikasi_lapangan'), [
+    { petugas_id: regency.petugas.asep },
+  ])
+  assert.match((await phone.send(sent)).pesan.join(), /Dibetulkan pemeriksa: Tanggal, Luas lantai/)
+})
+
+test('work from a rescue file is applied, and its findings wait from the upload on; consent is not the verifikator’s to give', async () => {
+  const { keluarga_id, members, home, links } = await begin('Bu Tertolong')
+  const lost = await openPhone('dewi')
+  const make = await lost.begin(keluarga_id)
+  const sent = make({ anggota: [...home, { nama_lengkap: 'Dedek', umur: 0, keberadaan: 'tinggal' }] })
+  const draft = make({ jawaban: { hasil: 'ditemui' } })
+  const lines = [sent, draft].map(
+    (one) => ['kiriman', one.kiriman_id, Buffer.from(JSON.stringify(one))] as const,
+  )
+  await upload('asep', '/petugas/kiriman/berkas', rescueOf(lost.ponsel, lines))
+  assert.equal((await links()).length, 1)
+  assert.equal((await (await heldOf(draft)).post({ putusan_kiriman: 'diterapkan' })).statusCode, 409)
+  const term = `update penugasan set sampai = $2 where petugas_id = $1`
+  await query(term, regency.petugas.dewi, '2026-11-01')
+  assert.match((await (await heldOf(sent)).settle('diterapkan')).body, /tidak lagi petugas lapangan/)
+  await query(term, regency.petugas.dewi, null)
+  await testDb.setJam('2026-11-11T09:00:00+07:00')
+  assert.equal((await (await heldOf(sent)).settle('diterapkan')).statusCode, 303)
+  assert.deepEqual([await statusOf(members[0]), (await links()).length], ['terverifikasi_lapangan', 1])
+})
+
+test('on the plain page a correction opens with its answers, and a verifikator applies it', async () => {
+  const { keluarga_id, make } = await begin('Bu Ralat')
+  const sent = make({
+    versi: 3,
+    jawaban: { ...MET, kesehatan: [], luas_lantai: 30, aset: ['sepeda', 'perahu'] },
+  })
+  await phone.send(sent)
+  const [, href = ''] = /href="([^"]+koreksi=ya)"/.exec(await read((await heldOf(sent)).url, 'asep')) ?? []
+  assert.equal((await ask('dewi', 'GET', href)).statusCode, 404)
+  const { filled, send } = await openForm(href, 'asep')
+  assert.deepEqual([filled['luas_lantai'], filled['aset']], ['30', ['sepeda', 'perahu']])
+  assert.equal((await send({ luas_lantai: '13' })).statusCode, 303)
+  assert.equal((await homeOf(keluarga_id)).luas_lantai, 30)
+  assert.equal(
+    (await (await heldOf({ kiriman_id: String(filled['kiriman_id']) })).settle('diterapkan')).statusCode,
+    303,
+  )
+  assert.equal((await homeOf(keluarga_id)).luas_lantai, 13)
+})
+
+/** The app's store and sender, on a shelf in memory. */
+async function openApp() {
+  const perangkat_id = crypto.randomUUID()
+  const { ponsel } = await openPhone('asep', perangkat_id)
+  const kept = new Map<string, Bytes>()
+  const shelf: Shelf = {
+    read: async (name) => kept.get(name),
+    names: async (prefix) => [...kept.keys()].filter((name) => name.startsWith(prefix)),
+    async write(changes) {
+      for (const [name, bytes] of changes)
+        if (bytes) kept.set(name, bytes)
+        else kept.delete(name)
+    },
+  }
+  const raw = Buffer.from(ponsel.kunci, 'base64')
+  const key = await crypto.subtle.importKey('raw', raw, 'AES-GCM', false, ['encrypt', 'decrypt'])
+  const post: Post = async (path, body) => {
+    const sending =
+      body instanceof Uint8Array
+        ? upload('asep', API + path, Buffer.from(body))
+        : ask('asep', 'POST', API + path, body)
+    const { statusCode, body: text } = await sending
+    return { status: statusCode, text }
+  }
+  return { store: new Store(shelf, ponsel.ponsel_id, key), line: { post, perangkat_id } }
+}
+
+test('on the phone returned work opens without a signal, with its answers, and its photo stays', async () => {
+  const { keluarga_id, members, home } = await begin('Bu Kembali')
+  const { store, line } = await openApp()
+  const now = new Date()
+  await takeList(store, line, now)
+  const list = (await store.readList()) ?? assert.fail()
+  const tugas = list.tugas.find(({ tugas_id }) => tugas_id === keluarga_id) ?? assert.fail()
+  const picture = new Uint8Array(
+    await sharp({ create: { width: 64, height: 48, channels: 3, background: 'red' } })
+      .jpeg()
+      .toBuffer(),
+  )
+  const answers = {
+    jawaban: { ...MET, kesehatan: [], luas_lantai: 18 },
+    anggota: home,
+    foto: { foto_depan: hash('sha256', picture) },
+  }
+  const first = { ...createDraft(tugas, list, now), ...answers, tanggal: '2026-01-01' }
+  await store.saveDraft(first, [picture])
+  await store.finish(first)
+  await sendAll(store, line)
+  const correct = async (post: Post) => {
+    const overview = await store.overview(now)
+    return beginCorrection(store, post, overview, overview.notes[0] ?? assert.fail())
+  }
+  const offline: Post = () => Promise.reject(new Error('no signal'))
+  assert.equal(await correct(offline), 'offline', 'never an empty form')
+  await (await heldOf(first)).settle('dikembalikan')
+  await sendAll(store, line)
+  const again = await correct(offline)
+  assert.ok(typeof again === 'object')
+  assert.deepEqual([again.jawaban, again.anggota, again.foto], [answers.jawaban, home, answers.foto])
+  await store.finish({ ...again, tanggal: list.days.hari })
+  assert.equal(await sendAll(store, line), null)
+  assert.equal(await statusOf(members[0]), 'terverifikasi_lapangan')
+  assert.equal((await query('select from foto where perkara_id = $1', members[0]?.perkara_id)).length, 1)
+  assert.ok((await store.overview(now)).notes.every(({ returned }) => returned === undefined))
+  assert.deepEqual(
+    Object(await correct(line.post)).jawaban,
+    answers.jawaban,
+    'also what the register has taken',
+  )
+})

@@ -1,0 +1,88 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { withSettings } from '../../platform/db/citus.ts'
+import { type Actor, sessionSettings } from '../../platform/db/transaction.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import {
+  IS_KUNCI_UNCONFIRMED,
+  IS_PENGAKUAN_REQUIRED,
+  IS_TOKEN_UNCONFIRMED,
+} from '../../core/petugas/pengakuan-store.ts'
+import { actorOf, type Tugas } from '../../core/petugas/petugas.ts'
+import { inForce, REGENCIES } from '../../core/petugas/petugas-store.ts'
+import { applyHealth } from './apply-health.ts'
+import { applyVisit } from './apply-visit.ts'
+import { type Bagian, tellSebab } from './bagian.ts'
+import { findAbout } from './find-about.ts'
+import { findMembers } from './find-known.ts'
+import { type Applied, applyKiriman, replaceEarlier } from './judge-kiriman.ts'
+import { inheritFoto } from './kiriman-foto.ts'
+import type { KirimanRow } from './kiriman-store.ts'
+import type { Read } from './read-kiriman.ts'
+
+/**
+ * Runs held work for who settles it. A visit runs in the name of its field officer, with all guards of that officer's
+ * steps, so that the verifikator may still judge the cases. Problems: kiriman.putusan_salah when nothing more of it
+ * can be applied, kiriman.petugas_berhenti, petugas.belum_diakui.
+ */
+export async function applyHeld(act: Act, row: KirimanRow, read: Read): Promise<Applied> {
+  const isVisit = read.kiriman.sasaran.tujuan === 'kunjungan'
+  const applied = isVisit ? await releaseVisit(act, row, read) : await applyKiriman(act, row, read)
+  const sebab = applied.bagian.find((one) => one.sebab !== null)?.sebab
+  const countTaken = (parts: readonly Bagian[]): number => parts.filter((one) => one.sebab === null).length
+  if (!sebab || countTaken(applied.bagian) > countTaken(row.bagian)) return applied
+  const refusal = new Problem('kiriman.putusan_salah')
+  refusal.message = `${refusal.pesan} ${tellSebab(sebab)}`
+  throw refusal
+}
+
+async function releaseVisit(act: Act, row: KirimanRow, read: Read): Promise<Applied> {
+  if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
+  const actor = await getVisitor(act, row)
+  const [theirs, own] = [actor, act.actor].map((one) => new Map(Object.entries(sessionSettings(one))))
+  const names = new Set([...(theirs?.keys() ?? []), ...(own?.keys() ?? [])])
+  const settings = Object.fromEntries(
+    [...names].map((name) => [name, [theirs?.get(name) ?? '', own?.get(name) ?? ''] as const]),
+  )
+  const applied = await withSettings(act.tx, settings, async () => {
+    await inheritFoto({ ...act, actor }, row)
+    const isTaken = !(await replaceEarlier({ ...act, actor }, row))
+    return applyVisit({ ...act, actor }, row, read, { isCorrection: isTaken || row.kembar })
+  })
+  // only what the verifikator has seen held is theirs to grant
+  if (!row.bagian.some(({ sebab }) => sebab === 'kesehatan')) return applied
+  const sebab = (await grantHealth(act, row, read)) ? null : ('kesehatan' as const)
+  return {
+    ...applied,
+    bagian: applied.bagian.map((one) => (one.kunci === 'kesehatan' ? { ...one, sebab } : one)),
+  }
+}
+
+/** The sender as a field officer today. A key of theirs that nobody has confirmed may be the verifikator's own. */
+async function getVisitor({ tx }: Act, { petugas_id, waktu }: KirimanRow): Promise<Actor> {
+  const { rows } = await sql<Tugas & { isUnconfirmed: boolean }>`
+    select g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota, ${IS_PENGAKUAN_REQUIRED} and (
+      exists (select from petugas_token t where t.petugas_id = g.petugas_id and t.kedaluwarsa > ${waktu}
+        and (t.dicabut is null or t.dicabut >= ${waktu}) and ${IS_TOKEN_UNCONFIRMED})
+      or exists (select from petugas_kunci k where k.petugas_id = g.petugas_id
+        and (k.dicabut is null or k.dicabut >= ${waktu}) and ${IS_KUNCI_UNCONFIRMED})) as "isUnconfirmed"
+    from penugasan g where g.petugas_id = ${petugas_id} and g.peran = 'petugas_lapangan' and ${inForce('g')}`.execute(
+    tx,
+  )
+  const actor = actorOf(petugas_id, 'petugas_lapangan', rows)
+  if (!actor || rows.some(({ isUnconfirmed }) => isUnconfirmed)) throw new Problem('kiriman.petugas_berhenti')
+  return actor
+}
+
+/** A visit that ends a recorded disability or illness takes effect with the verifikator's word. */
+async function grantHealth(act: Act, { terima_id }: KirimanRow, { kiriman }: Read): Promise<boolean> {
+  const about = await findAbout(act, kiriman.sasaran)
+  const known = [...(await findMembers(act, [about?.keluarga_id ?? []].flat())), ...(about?.cases ?? [])]
+  let isWhole = true
+  for (const answers of kiriman.anggota) {
+    const individu_id = known.find((one) => one.individu_id === answers['individu_id'])?.individu_id
+    if (individu_id && answers['keberadaan'] === 'tinggal')
+      isWhole = (await applyHealth(act, { ...kiriman, terima_id }, individu_id, answers)) && isWhole
+  }
+  return isWhole
+}

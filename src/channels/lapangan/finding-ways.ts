@@ -1,0 +1,206 @@
+// The acts that a finding can mean, each with the fields that the visit has answered.
+import type { Act } from '../../platform/audit/act.ts'
+import { addDays, isDate } from '../../platform/lib/date.ts'
+import { isSecret } from '../../platform/lib/form/protection-question.ts'
+import { say } from '../../platform/lib/language.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { nomorSementara, shownName } from '../../core/penduduk/individu.ts'
+import { mayBeMother } from '../../core/penduduk/kehamilan.ts'
+import { findDeathState } from '../../core/penduduk/kematian.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { findKematian } from '../../core/penduduk/record-kematian.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { OfficeAct } from '../../core/perkara/act.ts'
+import type { Choice } from '../../core/perkara/look.ts'
+import { addAnggota, addedBy } from '../../records/individu/add-anggota.ts'
+import { joinKeluarga, leaveKeluarga, moveIndividu } from '../../records/individu/change-keluarga.ts'
+import { reportKelahiran } from '../../records/individu/family-events.ts'
+import { birthOf, findLikely, type Likely } from '../../records/individu/find-likely.ts'
+import { recordKepergian } from '../../records/individu/life-events.ts'
+import { askPindah, findAnswering, sendPindah } from '../../records/individu/move-regency.ts'
+import { ageOn } from '../../records/individu/read-members.ts'
+import { recordPindahKeluar } from '../../records/individu/record-pindah.ts'
+import { tellKematian } from '../../records/padan/settle-kematian.ts'
+import { isOffered } from '../office/frame/office.ts'
+import type { Jawaban } from './instrumen.ts'
+import { numberOf, textOf } from './read-kiriman.ts'
+import { type Finding, settleTindakLanjut } from './settle-finding.ts'
+
+const OLDEST_YEARS = 110
+/** The answers about somebody new that are fields of the act that enters them. */
+export const IDENTITY: readonly string[] = [
+  'nama_lengkap',
+  'jenis_kelamin',
+  'tanggal_lahir',
+  'umur',
+  'nik',
+  'hubungan_keluarga',
+  'tersegel',
+  'nama_pilihan',
+]
+
+export interface Way {
+  /** In the page's address. */
+  cara: string
+  declared: OfficeAct
+  /** Its link, if that is not the name of the act. */
+  text?: string
+  values: Readonly<Record<string, string>>
+  /** Whom the act may be about: one, or a choice. */
+  people: readonly Choice[]
+  /** The record of somebody new, by the id of the act. */
+  findRecord?: (peristiwa_id: string) => string
+  /** The act alone may not finish it. Then it ends when the register says so, or by another way. */
+  isFirstStep?: true
+}
+
+/** The most likely way first. The last one ends the finding without an act. */
+export async function findWays(act: Act, finding: Finding): Promise<{ ways: Way[]; likely: Likely }> {
+  const likely = finding.jenis === 'baru' ? await findNewcomer(act, finding) : { owner: null, people: [] }
+  const isHere = likely.people.some((one) => isMember(finding, one.individu_id))
+  const settle: Way = {
+    cara: settleTindakLanjut.tindakan,
+    declared: settleTindakLanjut,
+    values: { tindak_lanjut_id: finding.tindak_lanjut_id },
+    people: [],
+  }
+  const own =
+    finding.jenis === 'baru' ? await findWaysIn(act, finding, likely) : await findWaysOut(act, finding)
+  const offered = own.filter(({ declared }) => isOffered(declared, act))
+  return { ways: isHere ? [settle, ...offered] : [...offered, settle], likely }
+}
+
+export function isMember({ family }: Finding, individu_id: string): boolean {
+  return family.members.some(({ records }) => records.includes(individu_id))
+}
+
+function findNewcomer(act: Act, { family, said: { orang } }: Finding): Promise<Likely> {
+  const sex = orang['jenis_kelamin']
+  const years = numberOf(orang, 'umur') ?? -1
+  const umur = Number.isInteger(years) && years >= 0 && years <= OLDEST_YEARS ? years : undefined
+  const born = { tanggal_lahir: dayOf(orang, 'tanggal_lahir'), umur }
+  return findLikely(act, family, {
+    ...birthOf(born, todayOf(act)),
+    nama_lengkap: textOf(orang, 'nama_lengkap') ?? '',
+    nik: textOf(orang, 'nik') ?? null,
+    jenis_kelamin: sex === 'L' || sex === 'P' ? sex : null,
+  })
+}
+
+async function findWaysOut(act: Act, finding: Finding): Promise<Way[]> {
+  const { family, said } = finding
+  const { individu_id, fakta } = family.person
+  const people = [{ value: individu_id, text: shownName(fakta) }]
+  const sejak = dayOf(said.orang, 'sejak')
+  const known = { ...evidenceOf(finding), ...textsOf(said.orang, ['tersegel']) }
+  const wayOf = (declared: OfficeAct, values: Way['values'] = {}): Way => ({
+    cara: declared.tindakan,
+    declared,
+    people,
+    values: { ...known, ...(sejak && { mulai: sejak }), ...values },
+  })
+  if (finding.jenis === 'meninggal') {
+    // the visit gave the household's word, so the verifikator must name another source
+    const isReported = findDeathState(await findKematian(act, individu_id)) !== null
+    const values = isReported ? { sumber: '', bukti: '' } : { sumber: 'keluarga' }
+    const way = wayOf(tellKematian, { ...values, arah: 'meninggal', tanggal_meninggal: sejak ?? '' })
+    return [{ ...way, isFirstStep: true }]
+  }
+  if (said.orang['keberadaan'] === 'luar_negeri') return [wayOf(recordKepergian)]
+  const alone = { sekeluarga: String(family.members.length === 1) }
+  const within = [...(family.members.length > 1 ? [wayOf(leaveKeluarga)] : []), wayOf(joinKeluarga)]
+  const isAnswered = (await findAnswering(act)).some((kode) => kode !== finding.kode_kabkota)
+  const away = [
+    wayOf(moveIndividu, { ...alone, alamat: textOf(said.orang, 'pindah_ke') ?? '' }),
+    ...(isAnswered || !act.luar.includes('kementerian') ? [wayOf(sendPindah, alone)] : []),
+    { ...wayOf(recordPindahKeluar, alone), isFirstStep: true as const },
+  ]
+  return said.orang['keberadaan'] === 'pindah' ? [...away, ...within] : [...within, ...away]
+}
+
+async function findWaysIn(act: Act, finding: Finding, { owner, people }: Likely): Promise<Way[]> {
+  const { family, said, kode_desa, kode_kabkota } = finding
+  const host = family.members[0] ?? family.person
+  const values = { ...evidenceOf(finding), ...textsOf(said.orang, IDENTITY) }
+  const ways: Way[] = []
+  for (const { individu_id } of people.filter((one) => !isMember(finding, one.individu_id))) {
+    const nama = shownName(await findFakta(act, individu_id))
+    ways.push({
+      cara: individu_id,
+      declared: joinKeluarga,
+      text: say('tindak_lanjut.gabung', { nama }),
+      people: [{ value: individu_id, text: nama }],
+      values: { ...values, nomor_anggota: host.fakta.nik ?? nomorSementara(host.individu_id) },
+      findRecord: () => individu_id,
+    })
+  }
+  if (owner && owner.kode_kabkota !== kode_kabkota) {
+    const asked = { ...values, kode_desa, sekeluarga: 'false' }
+    ways.push({ cara: askPindah.tindakan, declared: askPindah, people: [], values: asked, isFirstStep: true })
+  }
+  const added: Way = {
+    cara: addAnggota.tindakan,
+    declared: addAnggota,
+    people: [{ value: host.individu_id, text: shownName(host.fakta) }],
+    // who asked for the special path must not be given away by a relative's proposal
+    values: { ...(finding.keluarga_id === null && { tersegel: 'ya' }), ...values },
+    findRecord: addedBy,
+  }
+  return [...ways, ...findBirth(act, finding, values), added]
+}
+
+const YEAR_DAYS = 365
+const MOTHER_YEARS = { from: 15, until: 55 }
+
+/** A birth is recorded on the mother, whom the visit does not name. It can't keep a child alone secret. */
+function findBirth(act: Act, { family, said }: Finding, values: Way['values']): Way[] {
+  const today = todayOf(act)
+  const born = dayOf(said.orang, 'tanggal_lahir')
+  const isInfant = born === undefined ? said.orang['umur'] === 0 : born > addDays(today, -YEAR_DAYS)
+  const mothers = family.members.filter((one) => {
+    const age = one.tanggal_lahir === null ? MOTHER_YEARS.from : ageOn(today, one.tanggal_lahir)
+    return mayBeMother(one, today) && age >= MOTHER_YEARS.from && age <= MOTHER_YEARS.until
+  })
+  if (!isInfant || mothers.length === 0 || isSecret(said.orang)) return []
+  return [
+    {
+      cara: reportKelahiran.tindakan,
+      declared: reportKelahiran,
+      people: mothers.map(({ individu_id, fakta }) => ({ value: individu_id, text: shownName(fakta) })),
+      values: { ...values, mulai: born ?? '' },
+      findRecord: (peristiwa_id) => uuidFrom('kelahiran', peristiwa_id),
+    },
+  ]
+}
+
+/** The day of the visit, unless the phone's clock has put it after the arrival or more than a year before. */
+export function visitDayOf({ said, waktu }: Finding): string {
+  const arrived = dateOf(waktu)
+  return said.tanggal <= addDays(arrived, 1) && said.tanggal > addDays(arrived, -YEAR_DAYS)
+    ? said.tanggal
+    : arrived
+}
+
+function evidenceOf(finding: Finding): Way['values'] {
+  const mulai = visitDayOf(finding)
+  const where = textOf(finding.said.orang, 'pindah_ke')
+  const bukti = `Kunjungan ${formatTanggal(mulai)} oleh ${finding.oleh}.${where ? ` Pindah ke: ${where}` : ''}`
+  return { mulai, bukti }
+}
+
+function textsOf(jawaban: Jawaban, names: readonly string[]): Way['values'] {
+  return Object.fromEntries(
+    names.flatMap((nama) => {
+      const nilai = jawaban[nama]
+      return typeof nilai === 'string' || typeof nilai === 'number' ? [[nama, String(nilai)]] : []
+    }),
+  )
+}
+
+/** Held work may have anything in the place of a date. */
+function dayOf(jawaban: Jawaban, nama: string): string | undefined {
+  const text = textOf(jawaban, nama)
+  return text !== undefined && isDate(text) ? text : undefined
+}
