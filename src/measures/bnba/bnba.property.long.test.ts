@@ -26,6 +26,7 @@ const TYPED: Partial<Record<ConditionKey, string[]>> = {
   rt: ['1', '02', 'tidak_diketahui'],
   desil: ['1', '2', '4', '1-2', '6-10', '3-6', 'tidak_diketahui'],
   pekerjaan: ['1', '5', '9', 'tidak_diketahui'],
+  aset: ['mobil', 'kuda'],
   umur_dari: ['0', '6', '19', '60'],
   umur_sampai: ['0', '12', '18', '59'],
   belum_dikunjungi_sejak: ['2024-06-01', '2025-08-01', '2026-06-02'],

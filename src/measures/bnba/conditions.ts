@@ -3,10 +3,11 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { isDate } from '../../platform/lib/date.ts'
 import { CODE_WORDS } from '../../core/penduduk/code-tables.ts'
 import { foldHamlet } from '../../core/penduduk/read-place.ts'
+import { ASSETS, DWELLING_CODES } from '../../core/penduduk/rumah.ts'
 import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import type { Program } from '../../benefits/program/program.ts'
 import type { Tree } from '../../benefits/program/tree.ts'
-import { HOUSE_FACTS, type HouseFact, recordedName } from './house.ts'
+import { HOUSE_ANSWERS, HOUSE_FACTS, type HouseFact, recordedName } from './house.ts'
 import { allOf, anyOf, type Clause, compare, type FactName, has, holds, type Test } from './list-facts.ts'
 import { readNumber } from './place.ts'
 import { asksHealth, INSURANCE, listReceivable, listRuled, overlookedBy } from './programs.ts'
@@ -186,6 +187,23 @@ const HOUSE = Object.fromEntries(
   ]),
 ) as Record<HouseFact, Condition>
 
+const ANSWERS = Object.fromEntries(
+  HOUSE_ANSWERS.map((name) => [
+    name,
+    choice('keluarga', [...Object.keys(DWELLING_CODES[name]), UNKNOWN], (value) =>
+      equals(`hunian.${name}`, value),
+    ),
+  ]),
+) as Record<(typeof HOUSE_ANSWERS)[number], Condition>
+
+const aset: Condition = {
+  kind: 'each',
+  about: 'keluarga',
+  roles: READERS,
+  choices: () => Object.keys(ASSETS),
+  clauses: (goods) => goods.map((one) => [isTrue(has('hunian.aset', one))]),
+}
+
 /** Every condition, by its key in the address, in the order in which it is said. */
 export const CONDITIONS = {
   dusun: partOfAddress('dusun'),
@@ -209,6 +227,7 @@ export const CONDITIONS = {
   disabilitas: health(YES_NO_UNKNOWN, holds('individu.disabilitas')),
   disabilitas_berat: health(YES_NO_UNKNOWN, holds('individu.disabilitas_berat')),
   hamil: health(YES_NO, holds('individu.hamil')),
+  sakit_menahun: health(YES_NO, holds('individu.sakit_menahun')),
   rentan: health(
     YES_NO_UNKNOWN,
     anyOf(holds('individu.disabilitas'), allOf(compare('individu.umur', '>=', OLD), ALONE)),
@@ -228,6 +247,8 @@ export const CONDITIONS = {
     read: (text) => (isDate(text) && text >= '1900' ? text : null),
   },
   ...HOUSE,
+  ...ANSWERS,
+  aset,
 } satisfies Record<string, Condition>
 
 export type ConditionKey = keyof typeof CONDITIONS

@@ -82,6 +82,7 @@ test('a village asks about listing, decile and aid in its own place, and nothing
     'hamil=ya',
     'disabilitas=tidak',
     'rentan=ya',
+    'sakit_menahun=ya',
     'layak=PKH',
     'mungkin_layak=PKH',
     'dilindungi=ya',
@@ -90,7 +91,7 @@ test('a village asks about listing, decile and aid in its own place, and nothing
   assert.equal(refusalOf(`wilayah=${DESA_LAIN}`, 'rina'), 'sesi.di_luar_wilayah wilayah')
   assert.equal(refusalOf('', 'gita'), 'sesi.peran_salah')
   const offered = [...listColumns(actor('rina')), ...listDimensions(actor('rina'), 'individu')]
-  assert.doesNotMatch(offered.join(), /hamil|disabilitas|rentan/)
+  assert.doesNotMatch(offered.join(), /hamil|disabilitas|rentan|sakit/)
 })
 
 test('a programme can read none of the facts that only a list may ask', () => {

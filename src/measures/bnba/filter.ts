@@ -118,7 +118,7 @@ const BY_NUMBER = new Intl.Collator('id', { numeric: true })
 function readValues(key: ConditionKey, texts: readonly string[], reader: Reader): string[] {
   const { kind, choices, read } = conditionOf(key)
   // a programme that is closed to the role is understood, and refused as closed
-  const known = [...choices(reader), ...(kind === 'each' ? listRuled(reader) : [])]
+  const known = [...choices(reader), ...(kind === 'each' && key !== 'aset' ? listRuled(reader) : [])]
   const values = texts.map((text) => {
     const value = known.includes(text) ? text : read?.(text)
     if (!value) throw unreadable(key)

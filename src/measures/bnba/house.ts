@@ -2,6 +2,8 @@ import { type RawBuilder, sql } from 'kysely'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 
 export const HOUSE_FACTS = KRITERIA_262
+/** Answers about the house that no criterion sums up. A list asks them as a programme's rule does. */
+export const HOUSE_ANSWERS = ['kepemilikan', 'air', 'bahan_bakar', 'pembuangan'] as const
 export type HouseFact = (typeof HOUSE_FACTS)[number]
 
 /** A register's file describes the house by the codes of the Regsosek form. "Other" says nothing. */

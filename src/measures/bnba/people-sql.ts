@@ -127,6 +127,7 @@ function ownColumns(circle: Circle): Record<string, Sql> {
     ...Object.fromEntries(SEALED_FACTS.map((name) => [name, sql.ref(`r.${name}`)])),
     ...Object.fromEntries(ADDRESS_PARTS.map((name) => [name, sql.ref(`t.${name}`)])),
     hamil: sql`coalesce(r.hamil, false)`,
+    sakit_menahun: sql`coalesce(r.sakit_menahun, false)`,
     hidup: sql`true`,
     nama: sql`${NAME} collate "C"`,
     jenis_kelamin: sql`i.jenis_kelamin`,

@@ -18,6 +18,7 @@ export function sayCondition(key: ConditionKey): string {
 export function sayValue(key: ConditionKey, value: string): string {
   if (value === UNKNOWN) return say([`bnba.nilai.${key}.${UNKNOWN}`, `bnba.nilai.${UNKNOWN}`])
   const { kind } = conditionOf(key)
+  if (key === 'aset') return say(`bnba.nilai.aset.${value}`)
   if (kind === 'each') return sayProgram(value)
   if (kind === 'date') return formatTanggal(bahasaShown(), value)
   if (key === 'dusun') return sayHamlet(value)

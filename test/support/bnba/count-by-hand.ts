@@ -3,7 +3,7 @@ import type { Known, Row } from '../../../src/benefits/program/judge.ts'
 import { programsOf } from '../../../src/benefits/program/load-programs.ts'
 import { isEdgeClass, levelOn } from '../../../src/benefits/program/school.ts'
 import type { Filter } from '../../../src/measures/bnba/filter.ts'
-import type { Person } from './population.ts'
+import { goodsOf, isIll, type Person } from './population.ts'
 import { CASE_VISIT } from './store.ts'
 
 // What a filter means, written without SQL and without the declaration of conditions.
@@ -56,6 +56,7 @@ function meets(seen: Seen, { unit }: Filter, key: string, values: readonly strin
   if (key === 'umur_sampai') return age !== null && age <= Number(first)
   if (key === 'menerima') return values.every((kode) => aidOf(seen, unit).includes(kode))
   if (key === 'tidak_menerima') return !values.some((kode) => aidOf(seen, unit).includes(kode))
+  if (key === 'aset') return values.every((each) => goodsOf(one.family).aset.includes(each))
   if (key === 'layak') return values.every((kode) => answerTo(seen, kode) === 'ya')
   if (key === 'mungkin_layak') return values.every((kode) => answerTo(seen, kode) === 'belum')
   if (key === 'belum_dikunjungi_sejak') {
@@ -86,6 +87,7 @@ export function valueOf(seen: Seen, unit: Filter['unit'], key: string): string {
   const all: Row = {
     ...own,
     ...one.family.house,
+    ...goodsOf(one.family).words,
     dusun: resident.dusun?.toLowerCase().replace('ii', '2') ?? null,
     rt: resident.rt && Number(resident.rt),
     rw: resident.rt && 5,
@@ -146,6 +148,7 @@ function personOf(one: Person): Row {
     hamil: one.hamil_sampai !== null && one.hamil_sampai >= TODAY,
     disabilitas: disability === '?' ? null : disability !== 'tidak',
     disabilitas_berat: ['?', 'ada'].includes(disability) ? null : disability === 'berat',
+    sakit_menahun: isIll(one),
     pekerjaan,
     jenjang_sekolah: levelOn(TODAY, { umur, mulai_sekolah, pekerjaan, pendidikan: null }),
     kelas_ujung: isEdgeClass(TODAY, one),

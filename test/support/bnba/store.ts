@@ -5,7 +5,7 @@ import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts
 import { orang } from '../people.ts'
 import { act, type Regency } from '../regency.ts'
 import { storeUnguarded } from '../store-population.ts'
-import type { Family, Person } from './population.ts'
+import { goodsOf, isIll, type Family, type Person } from './population.ts'
 
 type Rows = Readonly<Record<string, unknown>>[]
 
@@ -56,6 +56,7 @@ function recordsOf(one: Person): NewIndividu[] {
     pekerjaan: one.pekerjaan,
     mulai_sekolah: one.mulai_sekolah,
     hamil_sampai: one.hamil_sampai,
+    sakit_menahun: isIll(one),
     disabilitas: disability === '?' ? null : disability === 'tidak' ? [] : ['melihat'],
     disabilitas_berat: { berat: true, ringan: false }[disability] ?? null,
     terdaftar_sejak: one.listed,
@@ -112,12 +113,12 @@ function homesOf(people: readonly Person[], firsts: readonly Person[]): Record<s
       { ...member(holderOf(one), oldFamilyOf(one), 4), dari: '2020-01-01', sampai: '2026-10-25' },
     ]),
     desil: families.flatMap(ranksOf),
-    hunian: families.flatMap(({ id, house }) =>
+    hunian: families.flatMap(({ id, house, ...family }) =>
       house === null
         ? []
         : [
             { keluarga_id: id, versi: 1, lantai_tanah: !house.lantai_tanah, tanpa_tempat_tinggal: true },
-            { keluarga_id: id, versi: 2, ...house },
+            { keluarga_id: id, versi: 2, ...house, ...goodsOf({ ...family, id, house }).codes },
           ],
     ),
     kunjungan_keluarga: families.flatMap(({ id, desa, visited }) => {

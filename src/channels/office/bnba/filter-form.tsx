@@ -8,7 +8,7 @@ import {
   type Reader,
   UNKNOWN,
 } from '../../../measures/bnba/conditions.ts'
-import { HOUSE_FACTS } from '../../../measures/bnba/house.ts'
+import { HOUSE_ANSWERS, HOUSE_FACTS } from '../../../measures/bnba/house.ts'
 import { type Filter, filterQuery, type Query, UNITS, VILLAGE_DIGITS } from '../../../measures/bnba/filter.ts'
 import { sayCondition, sayUnit, sayValue } from '../../../measures/bnba/words.ts'
 import { BNBA } from './address.ts'
@@ -70,8 +70,9 @@ export function FilterForm(props: FormProps) {
 function groupOf(key: ConditionKey): (typeof GROUPS)[number] | undefined {
   const { kind, about } = conditionOf(key)
   if (FIRST.includes(key)) return undefined
+  if ([...HOUSE_FACTS, ...HOUSE_ANSWERS, 'aset'].includes(key)) return 'rumah'
   if (kind === 'each' || key === 'jaminan' || key === 'gagal_bayar') return 'bantuan'
-  return HOUSE_FACTS.some((one) => one === key) ? 'rumah' : about
+  return about
 }
 
 /** The chosen place, or all of the officer's own. */
