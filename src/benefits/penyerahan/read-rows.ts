@@ -129,7 +129,7 @@ export async function readRows(
 }
 
 /** Work, school and health on a day. What is not known stays empty. */
-function tellLife(fakta: IndividuFakta, hari: string): LeavingRow['cells'] {
+export function tellLife(fakta: IndividuFakta, hari: string): LeavingRow['cells'] {
   const { disabilitas, disabilitas_berat = null, mulai_sekolah } = fakta
   const kelas = mulai_sekolah ? schoolYear(hari) - mulai_sekolah + 1 : 0
   return {

@@ -104,12 +104,12 @@ export function makePopulation(families: number, seed: number): Person[] {
 export const isIll = ({ nama }: Person): boolean => nama === 'Euis'
 
 /** What a visit heard about a house besides the criteria: as it is stored, and in a filter's words. */
-export function goodsOf({ house, blt, visited }: Family): {
+export function goodsOf({ house, blt, hasHead }: Family): {
   codes: object
   words: Record<string, string>
   aset: string[]
 } {
-  if (house === null || visited === null) return { codes: {}, words: {}, aset: [] }
+  if (house === null || !hasHead) return { codes: {}, words: {}, aset: [] }
   const aset = blt ? [] : ['mobil', 'sapi']
   return {
     codes: { kepemilikan: blt ? 2 : 1, air: 10, bahan_bakar: 10, pembuangan: 4, aset },

@@ -13,6 +13,8 @@ const REGENCIES = ['3201', '3202']
 /** The day of the visit for a proposal. */
 export const CASE_VISIT = '2025-08-01'
 
+const NO_GOODS = { kepemilikan: null, air: null, bahan_bakar: null, pembuangan: null, aset: null }
+
 export const secondId = ({ id }: Person): string => uuidFrom('second', id)
 /** The record that has their aid and their cases. */
 const holderOf = (one: Person): string => (one.second ? secondId(one) : one.id)
@@ -117,7 +119,13 @@ function homesOf(people: readonly Person[], firsts: readonly Person[]): Record<s
       house === null
         ? []
         : [
-            { keluarga_id: id, versi: 1, lantai_tanah: !house.lantai_tanah, tanpa_tempat_tinggal: true },
+            {
+              keluarga_id: id,
+              versi: 1,
+              lantai_tanah: !house.lantai_tanah,
+              tanpa_tempat_tinggal: true,
+              ...NO_GOODS,
+            },
             { keluarga_id: id, versi: 2, ...house, ...goodsOf({ ...family, id, house }).codes },
           ],
     ),
