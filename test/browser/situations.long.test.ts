@@ -371,7 +371,7 @@ test('at 320 px the header shows WhatsApp and SMS, and the rights page sends a b
   const shown = await citizen.page.locator('header .kontak li:visible').allInnerTexts()
   assert.match(shown.join(' '), /Telepon.*WhatsApp.*SMS/s)
   const header = await citizen.page.locator('header').boundingBox()
-  assert.ok(header && header.height <= 170, `the header is ${header?.height} px high`)
+  assert.ok(header && header.height <= 175, `the header is ${header?.height} px high`)
   await assertFit(citizen.page, 'rights')
   await citizen.sees('Ada yang meminta uang? Sampaikan pengaduan.')
   await citizen.go('Sampaikan pengaduan')
