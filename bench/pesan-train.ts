@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
+import { CULTURES } from '../src/demo/simulasi/name-cultures.ts'
 import { Random } from '../src/demo/simulasi/random.ts'
+import { splitWords, wordSet } from '../src/platform/lib/text/everyday.ts'
 import { readFeatures, ROWS } from '../src/platform/lib/text/topic/features.ts'
 import {
   MODEL_FILE,
@@ -12,6 +14,7 @@ import {
   WEIGHT_SCALE,
   weighFeatures,
 } from '../src/platform/lib/text/topic/topic.ts'
+import { VOCABULARY_FILE } from '../src/platform/lib/text/topic/vocabulary.ts'
 
 /** A labelled message; any of its topics is right. */
 export interface Example {
@@ -26,6 +29,11 @@ const FIRST_RATE = 3
 /** The share of features that each step leaves out, so that no single word decides. */
 const DROPOUT = 0.5
 const RARITY_SCALE = 10
+/** A name counts as an everyday word only when so many messages use it as one. */
+const OFTEN = 15
+const ALSO_NAMES = wordSet(
+  'abdi dana untung bagus rejeki rezeki aman sabar tenang legi pon wage kliwon senin jumat',
+)
 
 /** The messages of every file `penulis-*.tsv`. */
 export function readExamples(): Example[] {
@@ -97,9 +105,29 @@ function descend(
       weights[cell] = (weights[cell] ?? 0) - value * (errors[at] ?? 0)
 }
 
+/** The words that at least two messages have in small letters, without most names. */
+export function listEveryday(examples: readonly Example[]): string[] {
+  const names = new Set(
+    splitWords(
+      JSON.stringify(CULTURES)
+        .match(/\p{Lu}\p{Ll}+/gu)
+        ?.join(' ') ?? '',
+    ),
+  )
+  const used = examples.flatMap(({ text }) => [
+    ...new Set(splitWords(text.replace(/\p{Lu}\p{L}*|\d/gu, ' '))),
+  ])
+  return [...Map.groupBy(used, (word) => word)]
+    .flatMap(([word, uses]) =>
+      uses.length >= (names.has(word) ? OFTEN : 2) && word.length > 1 && !ALSO_NAMES.has(word) ? [word] : [],
+    )
+    .toSorted()
+}
+
 if (import.meta.main) {
   const examples = readExamples()
   const packed = gzipSync(trainModel(examples), { level: 9 })
   writeFileSync(MODEL_FILE, packed)
+  writeFileSync(VOCABULARY_FILE, `${listEveryday(examples).join('\n')}\n`)
   console.log(`Trained on ${examples.length} messages; the model has ${packed.length} bytes.`)
 }

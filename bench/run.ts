@@ -28,6 +28,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   cari: () => import('./cari.ts'),
   pemadanan: () => import('./pemadanan.ts'),
   ganda: () => import('./ganda.ts'),
+  pesan: () => import('./pesan.ts'),
   // `kacau` runs all of these
   'kacau-mesin': async () => ({ bench: (await import('./kacau.ts')).breakOneMachine }),
   'kacau-jaringan': async () => ({ bench: (await import('./kacau.ts')).breakSeveralMachines }),

@@ -306,7 +306,7 @@ for (const [mode, luar, n] of [
     assert.match(await say('maksudnya?'), /desanya dulu/)
     await say(DESA)
     assert.match(await say(named('Pak Kaya')), /4 punya harta/)
-    assert.match(await say('punya 2 mobil dan sawah'), /Balas 1 angka/)
+    assert.match(await say('pokoknya keliru datanya'), /Balas 1 angka/)
     await say('4')
     await say(seen.cerita)
     assert.match(await say('123456'), /belum bisa dipakai/)
@@ -369,7 +369,8 @@ for (const [mode, luar, n] of [
       assert.match(await say('keberatan'), /Kirim tiket dan PIN/)
       assert.match(await say(`${kasus.tiket} 908172`), /tidak cocok/)
       assert.match(await say(own), /Mengapa Anda tidak setuju/)
-      assert.match(await say(`Alasan saya: ${WHY}`), /Keberatan Anda sudah kami terima/)
+      assert.match(await say(`Alasan saya: ${WHY}`), /^Keberatan: Alasan saya.*Belum terkirim/)
+      assert.match(await say('ya'), /Keberatan Anda sudah kami terima/)
       assert.match(await say(`KEBERATAN ${own} sekali lagi`), /sudah tercatat sebelumnya/)
       assert.match(await say(`STATUS ${own}`), /Keberatan.*Sudah sampai di petugas/)
       await grant(kasus, 'sms')
@@ -483,7 +484,8 @@ test('a month that gives no aid names the criterion of the programme, and the ap
   const own = `${ticket.tiket} ${ticket.pin}`
   assert.match(await say(`REASON ${own} sembako`), /^BPNT: The criterion that is not met: .* is 1 to 4\.$/)
   await say(`APPEAL ${own} sembako`)
-  assert.match(await say(WHY), /^We have your/)
+  assert.match(await say(WHY), /Not sent yet/)
+  assert.match(await say('YES'), /^We have your/)
   assert.deepEqual(
     (await findKeberatan(ticket)).map(({ program }) => program),
     ['BPNT'],

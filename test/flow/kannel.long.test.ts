@@ -41,11 +41,9 @@ test('Kannel, set up as the manual says, carries dialogues, notices and reports'
   })
   await t.test('accents go both ways, and UCS-2 and a national number are read', async () => {
     const { sms } = wordsIn('jv')
-    assert.equal(await write('08150000002', 'ngusulaké', { data_coding: 0 }), sms.tanyaDesa)
-    assert.equal(
-      await write('08150000002', 'Désa “Pondok Rajeg”, Cibinong', { data_coding: 8 }),
-      sms.tanyaNama,
-    )
+    assert.equal(await write('08150000002', 'ngusulaké', { data_coding: 0 }), sms.mulaiUsul)
+    const asked = await write('08150000002', 'Désa “Pondok Rajeg”, Cibinong', { data_coding: 8 })
+    assert.ok(asked.endsWith(sms.tanyaNama), asked)
   })
   const results = [
     ['Pak Made', '628150000003', 'DELIVRD', 'sms terkirim sampai'],

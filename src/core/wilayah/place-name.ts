@@ -24,6 +24,7 @@ const SHORT: ReadonlyMap<string, string> = new Map([
   ['gn', 'gunung'],
   ['gunong', 'gunung'],
   ['pd', 'padang'],
+  ['pdk', 'pondok'],
   ['sp', 'simpang'],
   ['pulo', 'pulau'],
 ])

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
+import { sql } from 'kysely'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { caseWeb } from '../../../../test/support/case-web.ts'
 import { createCase, sendOffice } from '../../../../test/support/cases.ts'
 import { act, actor, createRegency, type Regency } from '../../../../test/support/regency.ts'
 import { correctIndividu } from '../../../records/individu/correct-individu.ts'
+import { listPertolongan } from '../../../intake/pertolongan/pertolongan-store.ts'
 import { followPhone } from '../../../core/kabar/follow-phone.ts'
 import { senderIndex } from '../../../core/kabar/sms-target.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -66,10 +68,10 @@ async function countUsulan(): Promise<number> {
 
 test('Bu Sariyem is proposed by SMS and follows her case with ticket and PIN: the same statuses as on the web page', async () => {
   const meja = createDesk()
-  assert.equal(await send(meja, BU_SARIYEM, 'usul'), sms.tanyaDesa)
-  assert.equal(await send(meja, BU_SARIYEM, DESA), sms.tanyaNama)
-  assert.equal(await send(meja, BU_SARIYEM, 'Sariyem'), sms.tanyaLahir)
-  assert.equal(await send(meja, BU_SARIYEM, '7-3-1961'), sms.tanyaPin)
+  assert.equal(await send(meja, BU_SARIYEM, 'usul'), sms.mulaiUsul)
+  assert.match((await send(meja, BU_SARIYEM, DESA)) ?? '', /Siapa nama/)
+  assert.match((await send(meja, BU_SARIYEM, 'Sariyem')) ?? '', /Kapan tanggal lahir.*Punya NIK/)
+  assert.match((await send(meja, BU_SARIYEM, '7-3-1961')) ?? '', /Sariyem, 7 Maret 1961, .*Punya NIK.*PIN/)
   const before = await countUsulan()
   const done = (await send(meja, BU_SARIYEM, '602914', 'pin')) ?? ''
   const tiket = /Tiket: ([0-9A-Z]{12})\./.exec(done)?.[1] ?? ''
@@ -118,9 +120,9 @@ test('without message ids, the same text within ten minutes is the same message;
   await send(meja, nomor, 'usul', null)
   const desa = 'Pondok Rajeg Cibinong'
   await send(meja, nomor, desa, null)
-  assert.equal(await send(meja, nomor, desa, null), sms.tanyaNama, 'not taken for the name')
+  assert.match((await send(meja, nomor, desa, null)) ?? '', /Siapa nama/, 'not taken for the name')
   await testDb.setJam('2026-11-10T09:10:30+07:00')
-  assert.equal(await send(meja, nomor, desa, null), sms.tanyaLahir, 'ten minutes later it is')
+  assert.match((await send(meja, nomor, desa, null)) ?? '', /Kapan tanggal/, 'ten minutes later it is')
   await testDb.setJam('2026-11-10T09:00:00+07:00')
 })
 
@@ -158,7 +160,7 @@ test('three proposals a day from one number; a number that sends too many messag
   }
   for (const nama of ['Satu', 'Dua', 'Tiga']) assert.match((await propose(nama)) ?? '', /Tiket/)
   assert.equal(await propose('Empat'), sms.usulBatas)
-  for (let i = 0; i < 52; i++) await send(meja, nomor, 'x')
+  for (let i = 0; i < 52; i++) await send(meja, nomor, 'info')
   assert.equal(await send(meja, nomor, 'bantuan'), null)
 })
 
@@ -206,7 +208,7 @@ test('LUPA: who lost the ticket chooses a new PIN from the telephone of the prop
   const nomor = '62800000080'
   await send(meja, nomor, `usul ${DESA}#Bu Wartini#1-2-1960`)
   const [, tiket = ''] = /Tiket: (\w+)/.exec((await send(meja, nomor, '602914')) ?? '') ?? []
-  assert.equal(await send(meja, nomor, 'lupa'), sms.tanyaPin)
+  assert.equal(await send(meja, nomor, 'lupa'), sms.mulaiLupa)
   assert.equal(await send(meja, nomor, '123456'), sms.pinGalat)
   assert.match((await send(meja, nomor, '730518')) ?? '', new RegExp(`Tiket Anda: ${tiket}`))
   assert.equal(await send(meja, nomor, `status ${tiket} 602914`), sms.tidakCocok, 'the old PIN')
@@ -300,4 +302,63 @@ test('a proposal that began as a sentence is stored with an age, or without a bi
     { umur: 65, presisi_tanggal: 'perkiraan' },
     { umur: null, presisi_tanggal: 'perkiraan' },
   ])
+})
+
+test('a proposal with a NIK opens no referral, and one without does', async () => {
+  const meja = createDesk()
+  const propose = async (nomor: string, ...texts: string[]) => {
+    let said: string | null = null
+    for (const text of [...texts, '602914']) said = await send(meja, nomor, text)
+    const { rows } = await testDb.owner.query(
+      `select i.nik_bi is not null as has_nik, (select count(*)::int from rujukan r where r.akar_id = p.perkara_id) as referrals
+       from tiket join perkara p using (perkara_id) join individu i using (individu_id) where tiket = $1`,
+      [/Tiket: (\w+)/.exec(said ?? '')?.[1]],
+    )
+    return rows
+  }
+  const asked = `usul ${DESA}#Karsiti#7-3-1961`
+  const withNik = [{ has_nik: true, referrals: 0 }]
+  assert.deepEqual(await propose('62800000090', asked, '3201014703610007'), withNik)
+  assert.deepEqual(
+    await propose('62800000091', `${asked}#3201014703610007`),
+    withNik,
+    'a NIK that is taken tells nothing',
+  )
+  assert.deepEqual(await propose('62800000092', asked, 'ga punya'), [{ has_nik: false, referrals: 1 }])
+})
+
+test('two misses, or asking for a person, put the words in an officer’s queue; a call is promised only then', async () => {
+  const meja = createDesk()
+  const wordsOf = (nomor: string) =>
+    act(regency, 'budi', async (one) =>
+      (await listPertolongan(one, sql`selesai is null`))
+        .flatMap(({ content }) => content.pesan)
+        .filter(({ telepon }) => telepon === nomor)
+        .map(({ sebab, kata }) => `${sebab}: ${kata}`),
+    )
+  const promise = fill(sms.petugas.janji, { hari: 2 })
+  assert.match((await send(meja, '62800000093', 'qwrt zxcv')) ?? '', /ketik .*PETUGAS/)
+  assert.deepEqual(await wordsOf('62800000093'), [])
+  assert.equal(await send(meja, '62800000093', 'plkj mnbv'), promise)
+  assert.deepEqual(await wordsOf('62800000093'), ['tidak_dipahami: qwrt zxcv\nplkj mnbv'])
+  await send(meja, '62800000094', 'pkh blm cair')
+  assert.equal(await send(meja, '62800000094', 'PETUGAS'), promise)
+  assert.deepEqual(await wordsOf('62800000094'), ['minta_petugas: pkh blm cair\nPETUGAS'])
+  await send(meja, '62800000095', 'cek 9171011001')
+  assert.equal(await send(meja, '62800000095', 'PETUGAS'), sms.petugas.kosong, 'a regency without officers')
+  assert.deepEqual(await wordsOf('62800000095'), [])
+})
+
+test('an objection is read back with its reason in words, and can be begun again', async () => {
+  const meja = createDesk()
+  const say = async (text: string) => (await send(meja, '62800000096', text)) ?? ''
+  for (const text of ['SANGGAH', DESA, 'Juragan Oding']) await say(text)
+  assert.equal(await say('2 mobil'), sms.sanggah.alasan)
+  assert.equal(await say('orangnya udh meninggal'), sms.sanggah.cerita)
+  assert.match(
+    await say('Bulan Mei'),
+    /^Sanggahan: Juragan Oding, Pondok Rajeg Cibinong, meninggal, Bulan Mei\./,
+  )
+  assert.equal(await say('UBAH'), sms.sanggah.desa)
+  assert.match(await say('bukan'), /Balas angka/)
 })

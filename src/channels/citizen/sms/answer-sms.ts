@@ -25,6 +25,7 @@ import { readStatement } from '../propose/read-statement.ts'
 import { sayAid } from '../case/aid-sms.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { TicketLock } from '../case/ticket-lock.ts'
+import { countMisses, openCallBack } from './call-back-sms.ts'
 import { converseContest } from './contest-sms.ts'
 import { converseRating } from './penilaian-sms.ts'
 import { namesBahasa } from './read-sms.ts'
@@ -144,7 +145,7 @@ export class SmsDesk {
     const dialog = catatan?.dialog ?? SMS_START
     const wish = masuk.isWhatsapp ? readWish(masuk.text) : null
     const langkah: SmsStep = wish ? { dialog, jawab: '' } : await this.#converse(dialog, masuk, asal, tahu)
-    const ready = await this.#prepare(langkah, asal, now, masuk.isWhatsapp)
+    const ready = await this.#prepare(langkah, masuk, asal, now)
     return runAct(this.#deps, senderOf(ready.usul), async (act) => {
       const { bahasa } = langkah.dialog
       let jawab = ready.usul ? await this.#propose(act, ready.usul, masuk, bahasa) : ready.jawab
@@ -178,11 +179,11 @@ export class SmsDesk {
     tahu: SmsContext,
   ): Promise<SmsStep> {
     const { penilaian: _rating, contest: _contest, ...others } = dialog
-    return (
+    const step =
       (await converseRating(this.#deps, dialog, text, asal)) ??
       (await converseContest(this.#deps, dialog, text.slice(0, MOST_CHARACTERS), { ...tahu, nomor, asal })) ??
       converse(others, text, tahu)
-    )
+    return countMisses(dialog, step)
   }
 
   #nameOf({ nomor, text, pesan_id }: IncomingSms): string {
@@ -190,13 +191,18 @@ export class SmsDesk {
   }
 
   /** Does the lookups that are needed before anything is written. */
-  async #prepare(langkah: SmsStep, asal: string, now: Date, isWhatsapp?: true): Promise<Ready> {
+  async #prepare(langkah: SmsStep, masuk: IncomingSms, asal: string, now: Date): Promise<Ready> {
+    const { isWhatsapp } = masuk
     const { bahasa } = langkah.dialog
     if ('jawab' in langkah) return { jawab: langkah.jawab, usul: null, isStop: false }
     const { tugas } = langkah
     switch (tugas.tugas) {
       case 'stop':
         return { jawab: wordsIn(bahasa).sms.selesai, usul: null, isStop: true }
+      case 'petugas': {
+        const jawab = await openCallBack(this.#deps, masuk, langkah.dialog, tugas)
+        return { jawab, usul: null, isStop: false }
+      }
       case 'cek': {
         const jawab = sayAnswer(bahasa, await this.#cek(asal, tugas.tanya), langkah.lahir)
         return { jawab, usul: null, isStop: false }
@@ -257,12 +263,16 @@ export class SmsDesk {
   }
 
   /** Creates the case in the same transaction that records this message as answered. */
-  async #propose(
-    act: Act,
-    { perkara_id, kode_desa, nama_lengkap, tanggal_lahir, presisi_tanggal = 'hari', pin, tersegel }: Usul,
-    { nomor }: IncomingSms,
-    bahasa: Bahasa,
-  ): Promise<string> {
+  async #propose(act: Act, usul: Usul, { nomor }: IncomingSms, bahasa: Bahasa): Promise<string> {
+    const {
+      perkara_id,
+      kode_desa,
+      nama_lengkap,
+      tanggal_lahir,
+      presisi_tanggal = 'hari',
+      pin,
+      tersegel,
+    } = usul
     const receipt = await declareUsulan(act, {
       ...{ perkara_id, kode_desa, nama_lengkap, tanggal_lahir, pin, telepon: nomor },
       kanal: 'sms',
@@ -270,7 +280,7 @@ export class SmsDesk {
       jalur: 'langsung',
       ...(tersegel && { tersegel }),
       presisi_tanggal,
-      ...{ alamat: null, nik: null, nama_ibu_kandung: null, kriteria: null },
+      ...{ alamat: null, nik: usul.nik ?? null, nama_ibu_kandung: null, kriteria: null },
     })
     return fill(wordsIn(bahasa).sms[tersegel ? 'rahasiaJadi' : 'usulJadi'], { tiket: receipt.tiket })
   }

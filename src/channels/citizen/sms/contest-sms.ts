@@ -14,6 +14,7 @@ import {
 } from './sanggahan-sms.ts'
 import { readIntent } from './read-intent.ts'
 import { readCommand } from './read-sms.ts'
+import { readAside } from './read-talk.ts'
 import type { SmsContext, SmsDialog, SmsStep } from './sms.ts'
 
 /** An objection or an appeal under way. */
@@ -23,6 +24,8 @@ export type ContestDraft = SanggahanDraft | KeberatanDraft
 export interface Reply {
   jawab: string
   draft: ContestDraft | null
+  /** The message was not understood. */
+  isMiss?: boolean
 }
 
 /** Who writes, and in which language they are answered. */
@@ -33,6 +36,8 @@ export interface Talk extends SmsContext {
   /** The keyed hash of the number. */
   asal: string
 }
+
+const ASIDE_WORDS = 3
 
 // biome-ignore format: one wish, one line
 const KEYWORDS: readonly (readonly [ContestDraft['untuk'], Bahasa | null, string])[] = [
@@ -61,7 +66,8 @@ export async function converseContest(
     reply = untuk === 'sanggahan' ? startSanggahan(talk) : await startKeberatan(deps, talk, untuk, rest)
   else if (draft) reply = await goOn(deps, talk, draft, text)
   if (!reply) return null
-  return { dialog: { bahasa, isian: null, ...(reply.draft && { contest: reply.draft }) }, jawab: reply.jawab }
+  const next = { bahasa, isian: null, ...(reply.draft && { contest: reply.draft }) }
+  return { dialog: next, jawab: reply.jawab, ...(reply.isMiss && { missed: [text] }) }
 }
 
 async function goOn(
@@ -72,15 +78,26 @@ async function goOn(
 ): Promise<Reply | null> {
   const { sms } = wordsIn(talk.bahasa)
   const command = readCommand(text, true)?.command
-  if (command === 'stop') return { jawab: sms.batal, draft: null }
+  // a story may say "batal" or "nanti" and mean no such thing
+  const aside = isTelling(draft) && text.trim().split(/\s+/).length > ASIDE_WORDS ? null : readAside(text)
+  if (command === 'stop' || aside === 'cancel') return { jawab: sms.batal, draft: null }
   if (command === 'bantuan') return { jawab: sms.bantuan, draft }
   if (command === 'rahasia' && draft.untuk === 'keberatan')
     return { jawab: sms.rahasiaLanjut, draft: { ...draft, tersegel: 'ya' } }
   if (command !== undefined && command !== 'lupa') return null
+  if (aside === 'wait') return { jawab: sms.tunggu, draft }
+  const isFresh = draft.untuk === 'sanggahan' ? draft.kode_desa === undefined : draft.opened === undefined
+  if (aside === 'wrong' && isFresh) return null
   const reply =
     draft.untuk === 'sanggahan'
       ? await converseSanggahan(deps, talk, draft, text)
       : await converseKeberatan(deps, talk, draft, text)
-  const isUnread = reply.draft === draft
-  return isUnread && readIntent(text) === 'keDarurat' ? { jawab: sms.keDarurat, draft } : reply
+  const { intent, isClear } = readIntent(text)
+  return reply.isMiss && isClear && intent === 'petugas' ? null : reply
+}
+
+/** Was the last question one for free text? */
+function isTelling(draft: ContestDraft): boolean {
+  if (draft.untuk !== 'sanggahan') return draft.opened !== undefined
+  return draft.alasan !== undefined && draft.cerita === undefined
 }

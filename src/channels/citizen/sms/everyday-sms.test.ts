@@ -2,34 +2,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import type { PDU } from 'smpp'
-import { BAHASA, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { CariDesa } from '../../../core/wilayah/village-search.ts'
-import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { withCheck } from '../../../platform/lib/crockford.ts'
+import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { CHECK_ANSWERS } from '../check/check.ts'
 import { countSeptets, SMS_SEPTETS } from './gsm7.ts'
-import { converse, sayAnswer, SMS_START, type SmsStep } from './sms.ts'
+import { sayAnswer } from './sms.ts'
 import { SmsParts } from './sms-parts.ts'
+import { answerTo, talk } from './talk-for-test.ts'
 
-const desa = new CariDesa(loadWilayah())
-const tahu = { findDesa: (typed: string) => desa.find(typed), today: '2026-11-21' }
 const { sms } = wordsIn('id')
 const DESA = '3201011003'
-
-function talk(...texts: string[]): SmsStep {
-  return texts.reduce<SmsStep>(({ dialog }, text) => converse(dialog, text, tahu), {
-    dialog: SMS_START,
-    jawab: '',
-  })
-}
-
-/** The name of the answer's text in any language, or of the task. */
-function answerTo(...texts: string[]): string {
-  const step = talk(...texts)
-  if ('tugas' in step) return step.tugas.tugas
-  const [name = step.jawab] =
-    Object.entries(wordsIn(step.dialog.bahasa).sms).find(([, text]) => text === step.jawab) ?? []
-  return name === 'tanyaDesa' || name === 'tanyaPin' ? `${name} ${step.dialog.isian?.untuk}` : name
-}
 
 /** Each answer, with its messages separated by `|`. */
 function assertAnswers(before: string[], expected: Readonly<Record<string, string>>): void {
@@ -45,7 +27,7 @@ function assertAnswers(before: string[], expected: Readonly<Record<string, strin
 test('STOP ends the news only when it stands alone', () => {
   assertAnswers([], {
     stop: 'stop | STOP. | setop | berhenti | Eureun!',
-    keTerhenti: `stop bantuan sy knp pak | berhenti pkh saya kenapa | keluar kapan bansosnya | keluar? |
+    keTerhenti: `stop bantuan sy knp pak | berhenti pkh saya kenapa | keluar kapan bansosnya |
       metu kapan duite pkh | bantuan saya distop | pkh blm cair | kok sy ga dpt lagi | bpnt can kaluar wae |
       sy dicoret katanya judol`,
     stopCara: 'jangan kirim sms lagi | stop sms | stop pak | tolong stop sms nya',
@@ -55,12 +37,12 @@ test('STOP ends the news only when it stands alone', () => {
 
 test('an everyday sentence starts the fitting dialogue', () => {
   assertAnswers([], {
-    'tanyaDesa usul': `pak sy mau daftar pkh gmn caranya | daftar bansos | usul pkh dong | sy blm pernah dpt bantuan |
+    mulaiUsul: `pak sy mau daftar pkh gmn caranya | daftar bansos | usul pkh dong | sy blm pernah dpt bantuan |
       kulo badhe ndaftar pkh | abdi hoyong daptar bansos kumaha carana | mohon bantuan sembako pak | mau dftr bpjs gratis |
       tolong daftarkan ibu saya | saya orang tidak mampu | bantuan untuk janda miskin ada? | gmn cara dapat blt`,
-    'tanyaDesa cek': `cek bansos | cek pkh sy | CEK BANTUAN | sy dpt bansos ga ya | apakah nama saya terdaftar | cek bpjs |
+    mulaiCek: `cek bansos | cek pkh sy | CEK BANTUAN | sy dpt bansos ga ya | apakah nama saya terdaftar |
       tlg cek nama sy | cek nik 3201010101010001 | aku entuk bantuan ora | cek desil | mau cek bansos | cek penerima blt`,
-    'tanyaPin lupa': 'lupa | lupa pin | pin sy ilang pak | tiketnya hilang gmn',
+    mulaiLupa: 'lupa | lupa pin | pin sy ilang pak | tiketnya hilang gmn',
     statusCara: 'usulan sy sampai mana | status usulan saya gmn | cek status usulan',
     bantuan: 'maksudnya gmn? | assalamualaikum | halo min | info bansos | ini nomor apa',
     terimaKasih: 'makasih pak | hatur nuhun',
@@ -71,62 +53,80 @@ test('an everyday sentence starts the fitting dialogue', () => {
 test('what SMS cannot do is answered with where to go', () => {
   assertAnswers([], {
     keJaminan:
-      'bpjs sy mati tlg | tolong kis anak sy tdk aktif | bpjsku ra iso dinggo | bpjs abdi teu aktip | cek bpjs sy kok nonaktif',
+      'cek bpjs | bpjs sy mati tlg | tolong kis anak sy tdk aktif | bpjsku ra iso dinggo | bpjs abdi teu aktip | cek bpjs sy kok nonaktif',
     keAduan: `lapor pak bantuan dipotong | ada pungli di desa | kartu kks dipegang ketua kelompok | lapor |
       bantuan sy disunat rt | duite dijaluki pak dukuh | mau ngadu | diminta 20rb sm pendamping |
       uang pkh sy kurang 100rb | pak rt pilih kasih | beras cuma dikasih 5kg harusnya 10`,
     keSanggah:
-      'sanggah | usul sanggah | tetangga sy kaya kok dpt pkh | lapor org mampu dapat bansos | dia tdk layak terima blt',
+      'usul sanggah | tetangga sy kaya kok dpt pkh | lapor org mampu dapat bansos | dia tdk layak terima blt',
     keKeberatan: 'usulan sy ditolak knp | saya keberatan',
     keKartu: 'kartu kks sy hilang | lupa pin atm | hilang kartu pkh | kartu sy keblokir',
     keData: 'nama sy salah | lapor suami meninggal | sy pindah alamat',
-    keMundur: 'sy mau mundur dari pkh | ingin berhenti terima bansos',
-    keDarurat: 'tolong darurat ibu sy di igd | ibu sy sakit keras ga ada biaya',
+    keMundur: 'sy mau mundur dari pkh | ingin berhenti terima bansos | keluar?',
   })
 })
 
-test('a question is help, never a name or a village, and the answers so far are kept', () => {
-  assertAnswers(['usul', DESA], {
-    jelasNama: `maksudnya gmn? | maksudnya gmn | nama siapa | nama saya atau suami | piye carane | kumaha | ok | ya pak |
-      gak tau | lupa | 17-8-1960 | sebentar pak | mksudnya | apa | sy mau daftar pkh | saha | assalamualaikum | nama lengkap |
-      udh | ulang | terus | wkwk | Alm Karta`,
+test('every first reply names what was understood and how to change it, in one SMS of each language', () => {
+  const sentences =
+    `mau daftar pkh | apa sy terdaftar | lupa pin | usulan sy sampai mana | pkh blm cair | bpjs sy mati |
+    bantuan dipotong rt | tetangga kaya kok dpt pkh | usulan sy ditolak | nama sy salah | kartu kks hilang |
+    mau mundur dari pkh | jangan kirim sms lagi | USUL | CEK | STATUS`.split(/\s*\|\s*/)
+  for (const language of ['INDONESIA', 'ENGLISH', 'JAWA', 'SUNDA']) {
+    const replies = sentences.map((text) => {
+      const step = talk(language, text)
+      const jawab = 'jawab' in step ? step.jawab : assert.fail(text)
+      const { bukanItu, laluJawab } = wordsIn(step.dialog.bahasa).sms
+      assert.ok(jawab.includes(bukanItu), jawab)
+      for (const said of [jawab, jawab.replace(bukanItu, laluJawab)])
+        assert.ok((countSeptets(said) ?? Infinity) <= SMS_SEPTETS, said)
+      const denied = talk(language, text, bukanItu.replace(/.* /, ''))
+      assert.match('jawab' in denied ? denied.jawab : '', /: 1 .+, 2 .+, 3 /, text)
+      assert.equal(denied.dialog.isian, null)
+      return jawab
+    })
+    assert.equal(new Set(replies).size, sentences.length - 3, 'only the keywords repeat a reply')
+  }
+})
+
+test('a denied reading offers others by number, and the number is followed', () => {
+  const step = talk('USUL', 'bukan itu')
+  assert.match('jawab' in step ? step.jawab : '', /1 cek terdaftar, 2 bantuan belum cair, 3 kabar usulan/)
+  assertAnswers(['USUL', 'bukan itu'], {
+    mulaiCek: '1 | no 1 | 1 pak',
+    keTerhenti: '2',
+    statusCara: '3.',
     keJaminan: 'bpjs sy mati',
   })
-  assertAnswers(['usul'], {
-    jelasDesa: 'maksudnya gmn? | desa apa | gak tau',
-    tanyaNama: 'sy tinggal di sukamaju jonggol pak',
-  })
-  assertAnswers(['usul', DESA, 'Sariyem'], {
-    jelasLahir: 'maksudnya gmn? | lahir siapa',
-    lahirGalat: '65 | 17-8 | 31-2-1961',
-  })
-  assertAnswers(['usul', DESA, 'Sariyem', '7-3-1961'], {
-    jelasPin: 'pin apa? | lupa',
-    pinGalat: '1975 | 123456',
-  })
-  assert.equal(answerTo('usul', DESA, 'maksudnya gmn?', 'Sariyem'), 'tanyaLahir')
+  assert.equal(answerTo('2'), 'belumPaham', 'nothing was offered')
 })
 
-test('a name is taken without the words around it, also one that is an everyday word', () => {
-  const same = [
-    'Abdi Negara',
-    'Mau Bere',
-    'Cek Mat',
-    'Bu Sariyem',
-    'Dana',
-    'Sy. Aminah',
-    'Siti Dewi Oleh',
-    'I Putu Dana Kaya',
-    'Agus Salim Kasar',
-  ]
-  for (const [typed = '', nama = typed] of [
-    ...same.map((one) => [one]),
-    ['nama saya Siti Aminah pak', 'Siti Aminah'],
-    ['nami abdi Euis', 'Euis'],
-    ['a.n. Karta', 'Karta'],
-    ['NAMA: Apa Lupa', 'Apa Lupa'],
-  ])
-    assert.equal(talk('usul', DESA, typed).dialog.isian?.nama_lengkap, nama, typed)
+test('the second miss in a row is a call-back with both messages and no PIN; an understood message starts the count anew', () => {
+  const calls = [
+    [['qwrt zxcv', 'plkj 602914'], 'qwrt zxcv\nplkj ******'],
+    [['pkh blm cair', 'BUKAN', 'bukan juga'], 'pkh blm cair\nbukan juga'],
+    [['pkh blm cair', 'BUKAN', 'kartu kks hilang', 'salah'], 'pkh blm cair\nkartu kks hilang'],
+    [['usul', DESA, 'buat tetangga', 'orang tua'], 'buat tetangga\norang tua'],
+  ] as const
+  for (const [texts, kata] of calls) {
+    const step = talk(...texts)
+    assert.partialDeepStrictEqual(step, { tugas: { tugas: 'petugas', sebab: 'tidak_dipahami', kata } })
+  }
+  assert.equal(answerTo('qwrt zxcv', 'usul', 'Zzzzzzz'), 'desaKosong')
+  assert.equal(
+    answerTo('usul', DESA, 'buat tetangga', 'orang tua', 'Sariyem'),
+    'tanyaLahirNik',
+    'the form goes on',
+  )
+  assert.equal(answerTo('rahasia', 'Zzzzzzz', 'Qqqqqqq'), 'desaKosong', 'who hides is not called unasked')
+})
+
+test('a ticket with its PIN inside a sentence is a status, and an English sentence is answered in English', () => {
+  assert.equal(
+    answerTo(`bantuan saya cair belum? tiket ${withCheck('32017K2M9QA')} pin nya 602914`),
+    'status',
+  )
+  assert.equal(talk('am I listed?').dialog.bahasa, 'en')
+  assert.equal(answerTo('am I listed?'), 'mulaiCek')
 })
 
 test('a proposal goes on with a year, an age or no birthday, and shows what was read', () => {
@@ -148,8 +148,7 @@ test('a proposal goes on with a year, an age or no birthday, and shows what was 
     ].map((text) => [text, null, null, 'perkiraan'] as const),
   ] as const) {
     const step = talk(...asked, typed)
-    const answer = shown === null ? sms.tanyaPinTanpaLahir : fill(sms.tanyaPinLahir, { lahir: shown })
-    assert.equal('jawab' in step && step.jawab, answer, typed)
+    assert.ok('jawab' in step && step.jawab.includes(`Sariyem, ${shown ?? sms.tanpaLahir}, `), typed)
     const done = talk(...asked, typed, '602914')
     const usul = 'tugas' in done && done.tugas.tugas === 'usul' ? done.tugas : assert.fail(typed)
     assert.deepEqual([usul.tanggal_lahir, usul.presisi_tanggal], [tanggal_lahir, presisi_tanggal], typed)
@@ -162,8 +161,7 @@ test('the check needs the whole date, and shows one that it completed', () => {
   const step = talk('cek', DESA, 'Sariyem', '7-3-61')
   assert.equal('lahir' in step && step.lahir, '1961-03-07')
   for (const bahasa of BAHASA) {
-    const longest = fill(wordsIn(bahasa).sms.tanyaPinLahir, { lahir: 'kinten-kinten 100 minggu' })
-    for (const text of [longest, ...CHECK_ANSWERS.map((one) => sayAnswer(bahasa, one, '1961-12-17'))])
+    for (const text of CHECK_ANSWERS.map((one) => sayAnswer(bahasa, one, '1961-12-17')))
       assert.ok((countSeptets(text) ?? Infinity) <= SMS_SEPTETS, text)
   }
 })

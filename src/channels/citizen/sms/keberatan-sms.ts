@@ -15,6 +15,8 @@ import { countSeptets, SMS_SEPTETS, toGsm7 } from './gsm7.ts'
 import { readProgram } from './read-penilaian.ts'
 import { readStatus } from './read-sms.ts'
 import { sayUnopened } from './say-unopened.ts'
+import { isDenial, readAside } from './read-talk.ts'
+import { readBack } from './say-sms.ts'
 
 export interface KeberatanDeps {
   lock: TicketLock
@@ -28,22 +30,26 @@ export interface KeberatanDraft {
   opened?: { holder: Holder; id: string }
   /** The programmes to choose from; one, once it is chosen; none, for the decision of the case. */
   programs?: readonly string[]
+  /** Why, as it was read back. */
+  isi?: string
   tersegel?: 'ya'
 }
 
 /** A ticket and a PIN may take this many words. */
 const TICKET_WORDS = 8
+/** The most characters that an appeal takes. */
+const MOST_REASON = 8_000
 
-export function startKeberatan(
+export async function startKeberatan(
   deps: KeberatanDeps,
   talk: Talk,
   untuk: KeberatanDraft['untuk'],
   rest: string,
 ): Promise<Reply> {
-  return converseKeberatan(deps, talk, { untuk }, rest)
+  return { ...(await converseKeberatan(deps, talk, { untuk }, rest)), isMiss: false }
 }
 
-/** Ticket and PIN, perhaps the programme, and why. What follows the PIN in its message is taken as the next answer. */
+/** Ticket and PIN, perhaps the programme, and why, which is read back. What follows the PIN in its message is taken as the next answer. */
 export async function converseKeberatan(
   deps: KeberatanDeps,
   talk: Talk,
@@ -57,15 +63,33 @@ export async function converseKeberatan(
     const program = chooseProgram(text, programs)
     return program
       ? { jawab: kata.isi, draft: { ...draft, programs: [program] } }
-      : { jawab: kata.program, draft }
+      : { jawab: kata.program, draft, isMiss: text.trim() !== '' }
   }
+  const { isi, ...unsaid } = draft
+  const aside = readAside(text)
+  if (isi !== undefined && aside === 'yes') return send(deps, talk, { ...draft, opened, isi })
+  if (aside === 'wrong' || isDenial(text)) return { jawab: kata.isi, draft: unsaid }
   // one word, or the ticket again, is no reason
-  if (!/\p{L}\S*\s+\S*\p{L}/u.test(text) || readStatus(text)) return { jawab: kata.isi, draft }
-  const { holder, id } = opened
-  const [program] = programs
+  const isReason = /\p{L}\S*\s+\S*\p{L}/u.test(text) && !readStatus(text) && aside !== 'yes'
+  const longer = `${isi ?? ''} ${text.trim()}`.trim()
+  const said = isReason && longer.length <= MOST_REASON ? longer : isi
+  const isMiss = said === isi && text.trim() !== ''
+  if (said === undefined) return { jawab: kata.isi, draft, isMiss }
+  const { dibaca } = wordsIn(talk.bahasa).sms
+  return { jawab: readBack(dibaca.keberatan, [said], kata.kirim), draft: { ...draft, isi: said }, isMiss }
+}
+
+async function send(
+  deps: KeberatanDeps,
+  talk: Talk,
+  draft: KeberatanDraft & Required<Pick<KeberatanDraft, 'opened' | 'isi'>>,
+): Promise<Reply> {
+  const { keberatan: kata } = wordsIn(talk.bahasa).sms
+  const { holder, id } = draft.opened
+  const [program] = draft.programs ?? []
   const tindakan = program ? 'contestAid' : 'submitKeberatan'
   const body = {
-    'isi.isi': text.trim(),
+    'isi.isi': draft.isi,
     'isi.tersegel': draft.tersegel,
     ...(program && { 'isi.program': program }),
   }
@@ -93,7 +117,7 @@ export async function converseKeberatan(
 async function open(deps: KeberatanDeps, talk: Talk, draft: KeberatanDraft, text: string): Promise<Reply> {
   const { sms } = wordsIn(talk.bahasa)
   const typed = splitTicket(text)
-  if (!typed) return { jawab: sms.keberatan.tiket, draft }
+  if (!typed) return { jawab: sms.keberatan.tiket, draft, isMiss: true }
   let holder: Holder | null
   try {
     holder = await deps.lock.open(talk.asal, typed.tiket, typed.pin)

@@ -1,10 +1,19 @@
 import { readTiket } from '../../../platform/lib/crockford.ts'
-import { fold } from '../../../platform/lib/text/everyday.ts'
+import { fold, splitWords, wordSet } from '../../../platform/lib/text/everyday.ts'
 import { isPin } from '../../../core/perkara/tiket.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 
 /** What a sender can ask for with a keyword. */
-export type SmsCommand = 'bantuan' | 'status' | 'cek' | 'usul' | 'rahasia' | 'lupa' | 'stop' | 'bahasa'
+export type SmsCommand =
+  | 'bantuan'
+  | 'status'
+  | 'cek'
+  | 'usul'
+  | 'rahasia'
+  | 'lupa'
+  | 'stop'
+  | 'bahasa'
+  | 'petugas'
 
 /** A recognised keyword: its command, its language (null: any), and the text after it. */
 export interface ReadCommand {
@@ -22,6 +31,7 @@ const KEYWORDS: readonly (readonly [SmsCommand, Bahasa | null, string])[] = [
   ['rahasia', null, 'rahasia rahasiakan dirahasiakan'], ['rahasia', 'en', 'secret'], ['rahasia', 'jv', 'wados'], ['rahasia', 'su', 'rusiah'],
   ['lupa', 'id', 'lupa hilang'], ['lupa', 'en', 'lost forgot'], ['lupa', 'jv', 'supe kesupen lali'], ['lupa', 'su', 'hilap poho'],
   ['stop', null, 'stop setop stopp sotp stpo unreg'], ['stop', 'id', 'keluar batal berhenti selesai'], ['stop', 'en', 'quit cancel'], ['stop', 'jv', 'mandeg metu'], ['stop', 'su', 'eureun kaluar'],
+  ['petugas', null, 'petugas patugas'], ['petugas', 'en', 'officer'],
   ['bahasa', 'id', 'indonesia'], ['bahasa', 'en', 'english inggris'], ['bahasa', 'jv', 'jawa'], ['bahasa', 'su', 'sunda'],
 ]
 const LIST = KEYWORDS.flatMap(([command, bahasa, words]) =>
@@ -98,15 +108,36 @@ export function readStatus(text: string): { tiket: string; pin: string } | null 
   return tiket !== null && pin.length === PIN_DIGITS && /^\d+$/.test(pin) ? { tiket, pin } : null
 }
 
-/** The fields of `desa#nama#17-8-1975`. Only fields at the end may be left out. */
-export function readIsian(sisa: string): string[] {
-  return sisa.trim() === '' ? [] : sisa.split(/[#*|]/).map((part) => part.trim())
+/** Ticket and PIN, also with a sentence around them. */
+export function findStatus(text: string): { tiket: string; pin: string } | null {
+  const words = text.split(/[^\p{L}\p{N}-]+/u)
+  const pins = words.filter((word) => /^\d{6}$/.test(word))
+  const tiket = words.map((word) => (/^\d{4}/.test(word) ? readTiket(word) : null)).find(Boolean)
+  const [pin] = pins
+  return readStatus(text) ?? (tiket && pin && pins.length === 1 ? { tiket, pin } : null)
 }
+
+/** Village, name and birth with commas or on lines. */
+const LISTED = /^([^#*|]+)[,\n]([^#*|,\n\d]+)[,\n]\s*(\d[^#*|,\n]{3,})$/
+
+/** The fields of `desa#nama#17-8-1975#NIK`. Only fields at the end may be left out. */
+export function readIsian(sisa: string): string[] {
+  if (sisa.trim() === '') return []
+  const [, ...listed] = LISTED.exec(sisa.trim()) ?? []
+  return (listed.length > 0 ? listed : sisa.split(/[#*|]/)).map((part) => part.trim())
+}
+
+/** What may stand around a PIN. Any other word may deny it, or call it a date. */
+const AROUND_PIN =
+  wordSet(`pin pinnya pinny pine pinna pinku nya ny e na saya sy aku kulo kula abdi ku my is ini itu ya
+  iya ok oke baik nggih muhun sudah sdh udah benar bener betul leres pak bu min kak mas mbak aja saja wae mawon deh pakai
+  pake pilih baru kode nomor nomer no angka angkanya adalah makasih terima kasih`)
 
 /** Six digits that are not easy to guess, and not the birth date; otherwise null. */
 export function readPin(text: string, tanggal_lahir: string): string | null {
-  const pin = text.replace(/^\s*pin\b/i, '').replace(/[\s.-]/g, '')
-  if (!isPin(pin)) return null
+  const words = splitWords(text.replace(/\d+/g, ' '))
+  const pin = text.replace(/\D/g, '')
+  if (/[?/]/.test(text) || !words.every((word) => AROUND_PIN.has(word)) || !isPin(pin)) return null
   const [tahun = '', bulan = '', hari = ''] = tanggal_lahir.split('-')
   const dates = [
     hari + bulan + tahun.slice(2),

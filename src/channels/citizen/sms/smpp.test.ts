@@ -77,7 +77,8 @@ test('the non-ASCII letters of the SMS alphabet work in both directions; a messa
   assert.deepEqual(texts(), [wordsIn('jv').sms.bantuan])
   await smsc.deliver('62800000002', 'ngusulaké', { data_coding: 8 })
   await smsc.deliver('62800000002', 'Désa “Pondok Rajeg”, Cibinong ✓', { data_coding: 8 })
-  assert.deepEqual(texts().slice(1), [wordsIn('jv').sms.tanyaDesa, wordsIn('jv').sms.tanyaNama])
+  assert.equal(texts()[1], wordsIn('jv').sms.mulaiUsul)
+  assert.match(texts()[2] ?? '', /Pondok Rajeg.*Sinten asma/)
 })
 
 test('the parts of a long message may come in any order, with UDH headers or SMPP fields, and are joined', async () => {

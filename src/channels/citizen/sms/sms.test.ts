@@ -5,35 +5,12 @@ import { withCheck } from '../../../platform/lib/crockford.ts'
 import { countSeptets, SMS_SEPTETS } from './gsm7.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
-import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { CHECK_ANSWERS } from '../check/check.ts'
 import { readCommand, readPin, readStatus } from './read-sms.ts'
-import {
-  converse,
-  sayAnswer,
-  sayStatus,
-  SMS_START,
-  type SmsDialog,
-  type SmsStep,
-  type SmsContext,
-} from './sms.ts'
+import { sayAnswer, sayStatus } from './sms.ts'
+import { answerTo, talk } from './talk-for-test.ts'
 
-const desa = new CariDesa(loadWilayah())
-const tahu: SmsContext = { findDesa: (typed) => desa.find(typed), today: '2026-11-21' }
 const TIKET = withCheck('32017K2M9QA')
-
-/** Sends messages one after the other and returns the last step. */
-function talk(...texts: string[]): SmsStep {
-  let dialog: SmsDialog = SMS_START
-  let langkah: SmsStep | undefined
-  for (const text of texts) {
-    langkah = converse(dialog, text, tahu)
-    dialog = langkah.dialog
-  }
-  if (!langkah) throw new Error('nothing was sent')
-  return langkah
-}
 
 const jawab = (...texts: string[]) => {
   const langkah = talk(...texts)
@@ -42,7 +19,8 @@ const jawab = (...texts: string[]) => {
 const { sms } = wordsIn('id')
 
 function everyText(value: unknown): string[] {
-  if (typeof value === 'string') return [value.replace('{tiket}', TIKET)]
+  if (typeof value === 'string')
+    return [value.replace('{tiket}', TIKET).replace(/\{(satu|dua|tiga)\}/g, 'x'.repeat(19))]
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(everyText) : []
 }
 
@@ -114,7 +92,7 @@ test('the check in one message, or step by step: the same question', () => {
 })
 
 test('missing or invalid parts are asked for again, and earlier answers are kept', () => {
-  assert.equal(jawab('cek'), sms.tanyaDesa)
+  assert.equal(jawab('cek'), sms.mulaiCek)
   assert.equal(jawab('cek', 'Sukamaju'), sms.desaBanyak)
   assert.equal(jawab('cek', 'Zzzzzzz'), sms.desaKosong)
   assert.equal(jawab('cek', 'a'), sms.desaKosong)
@@ -123,17 +101,18 @@ test('missing or invalid parts are asked for again, and earlier answers are kept
     tugas: 'cek',
     tanya: { kode_desa: '3201062001', nama_norm: 'sariyem', tanggal_lahir: '1961-03-07' },
   })
-  assert.equal(jawab('cek', '3201011003'), sms.tanyaNama)
-  assert.equal(jawab('cek', '3201011003', '...'), sms.tanyaNama)
-  assert.equal(jawab('cek', '3201011003', 'Sariyem'), sms.tanyaLahir)
+  assert.equal(answerTo('cek', '3201011003'), 'tanyaNama')
+  assert.equal(jawab('cek', '3201011003', '...'), sms.jelasNama)
+  assert.equal(jawab('cek', '3201011003', 'Sariyem'), `Cek: Sariyem. Keliru? Ketik UBAH. ${sms.tanyaLahir}`)
   for (const lahir of ['kemarin', '31-2-1961', '22-11-2026', ''])
     assert.equal(jawab('cek', '3201011003', 'Sariyem', lahir), sms.lahirGalat, lahir)
 })
 
 test('a proposal: village, name, birth date, then a PIN that its maker chooses', () => {
   const steps = ['usul', '3201011003', 'Sariyem', '7-3-1961'] as const
-  assert.equal(jawab(...steps), sms.tanyaPin)
-  assert.equal(jawab('usul 3201011003#Sariyem#7-3-1961'), sms.tanyaPin)
+  const read = `Usulan: Sariyem, 7 Maret 1961, Harapanjaya Cibinong. Keliru? Ketik UBAH. ${sms.tanyaNikPin}`
+  assert.equal(jawab(...steps), read)
+  assert.equal(jawab('usul 3201011003#Sariyem#7-3-1961'), read)
   assert.deepEqual(jawab(...steps, 'PIN 602 914'), {
     tugas: 'usul',
     kode_desa: '3201011003',
@@ -184,7 +163,7 @@ test('ticket and PIN in any grouping; when one is missing, the answer explains t
     `${TIKET.slice(0, -1)}0 602914`,
   ])
     assert.equal(readStatus(text), null, text)
-  assert.equal(jawab('status'), sms.statusCara)
+  assert.equal(answerTo('status'), 'statusCara')
   assert.deepEqual(jawab('cek', `STATUS ${TIKET} 602914`), { tugas: 'status', ...expected })
 })
 
@@ -203,13 +182,13 @@ test('STOP ends any conversation; the chosen language stays', () => {
   assert.deepEqual(jawab('usul', '3201011003', 'STOP', 'STOP'), { tugas: 'stop' })
   assert.equal(talk('usul', 'keluar').dialog.isian, null)
   assert.equal(jawab('sunda'), wordsIn('su').sms.bantuan)
-  assert.equal(jawab('sunda', 'cek'), wordsIn('su').sms.tanyaDesa)
-  assert.equal(jawab('priksa'), wordsIn('jv').sms.tanyaDesa)
+  assert.equal(jawab('sunda', 'cek'), wordsIn('su').sms.mulaiCek)
+  assert.equal(jawab('priksa'), wordsIn('jv').sms.mulaiCek)
   assert.equal(jawab('help'), wordsIn('en').sms.bantuan)
-  assert.equal(jawab('help', 'indonesia', 'cek'), sms.tanyaDesa)
+  assert.equal(jawab('help', 'indonesia', 'cek'), sms.mulaiCek)
 })
 
-test('any messages in any order: the answer fits, or there is a task; names and PINs are never repeated', () => {
+test('any messages in any order: the answer fits, or there is a task; PINs and NIKs are never repeated', () => {
   const word = fc.constantFrom(
     'cek',
     'usul',
@@ -220,7 +199,9 @@ test('any messages in any order: the answer fits, or there is a task; names and 
     '3201011003',
     'Sariyem',
     '7-3-1961',
-    '602914',
+    '482913',
+    '3201064703610002',
+    'Raden Ajeng Kartini Kusumawardhani Sosrodiningrat Djojoadhiningrat',
     'xyz',
   )
   const message = fc.oneof(
@@ -234,7 +215,7 @@ test('any messages in any order: the answer fits, or there is a task; names and 
       if (!('jawab' in langkah)) return
       const septets = countSeptets(langkah.jawab)
       assert.ok(septets !== null && septets <= SMS_SEPTETS)
-      assert.doesNotMatch(langkah.jawab, /Sariyem|1961|\b3201011003\b|7-3/)
+      assert.doesNotMatch(langkah.jawab, /482913|320106470361/)
     }),
     { numRuns: 400, seed: 34 },
   )

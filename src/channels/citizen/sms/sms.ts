@@ -1,18 +1,20 @@
 import { takesCases } from '../../../platform/db/layanan.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from './gsm7.ts'
 import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
-import { normalizeNama } from '../../../platform/lib/text/name.ts'
-import { sayBirth } from '../../../platform/lib/words/say-birth.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { VillageSearch } from '../../../core/wilayah/village-search.ts'
 import type { CheckQuestion, CheckAnswer } from '../check/check.ts'
 import type { OwnCase } from '../case/own-case.ts'
+import { askForPerson, type CallBack, hidePin } from './call-back-sms.ts'
 import type { ContestDraft } from './contest-sms.ts'
+import { answerIsian, beginIsian, hasAnswers, type SmsDraft } from './isian-sms.ts'
 import type { PenilaianDraft } from './penilaian-sms.ts'
-import { type Intent, isAboutAid, isErrand, isTalk, readIntent } from './read-intent.ts'
-import { readBirthReply, readNameReply, readPlaceReply } from './read-replies.ts'
-import { type ReadCommand, readIsian, readCommand, readPin, readStatus } from './read-sms.ts'
+import { type Choice, type Intent, isEnglish, type Reading, readIntent } from './read-intent.ts'
+import { findStatus, type ReadCommand, readIsian, readCommand, readStatus } from './read-sms.ts'
+import { isDenial, readAside } from './read-talk.ts'
+import { readVillageReply } from './read-village.ts'
+import { say } from './say-sms.ts'
 import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 
 /**
@@ -27,18 +29,20 @@ export interface SmsDialog {
   penilaian?: PenilaianDraft
   /** An objection or an appeal under way (contest-sms.ts). */
   contest?: ContestDraft
+  /** How the last message was read, until the next one confirms or denies it. */
+  heard?: Heard
+  /** The last messages in a row that were not understood (call-back-sms.ts). */
+  misses?: readonly string[]
 }
 
-export interface SmsDraft {
-  untuk: 'cek' | 'usul' | 'lupa'
-  kode_desa: string | null
-  nama_lengkap: string | null
-  /** YYYY-MM-DD. */
-  tanggal_lahir: string | null
-  /** Set unless a whole date was typed in plain numbers. Then the next answer shows what was read. */
-  lahir?: Birth | 'unknown' | undefined
-  /** The proposal takes the special path. */
-  tersegel?: 'ya'
+interface Heard {
+  text: string
+  /** What else it may mean, likeliest first. */
+  others: readonly Choice[]
+  /** The first of them were offered by number. */
+  isOffered?: true
+  /** The misses before it, which count again if it is denied. */
+  earlier?: readonly string[]
 }
 
 export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
@@ -54,15 +58,24 @@ export type SmsTask =
       tanggal_lahir: string | null
       /** Without it, the day is known. */
       presisi_tanggal?: Birth['presisi_tanggal']
+      nik?: string
       pin: string
       tersegel?: 'ya'
     }
   /** The ticket or PIN is lost: this becomes the PIN of the latest proposal whose news goes to the sender. */
   | { tugas: 'lupa'; pin: string }
   | { tugas: 'stop' }
+  | CallBack
 
 /** An answer, or a task to do first; and the next state of the conversation. `lahir` is a date to show back. */
-export type SmsStep = { dialog: SmsDialog } & ({ jawab: string } | { tugas: SmsTask; lahir?: string })
+export type SmsStep = SmsAnswer | { dialog: SmsDialog; tugas: SmsTask; lahir?: string }
+
+export interface SmsAnswer {
+  dialog: SmsDialog
+  jawab: string
+  /** The messages that this answer shows not to have been understood. */
+  missed?: readonly string[]
+}
 
 export interface SmsContext {
   findDesa(typed: string): VillageSearch
@@ -74,7 +87,9 @@ export interface SmsContext {
   unstaffed?: readonly string[]
 }
 
-const MIN_VILLAGE_LETTERS = 3
+const OFFERED = 3
+/** What is offered after a keyword is denied. */
+const USUAL: readonly Choice[] = ['usul', 'cek', 'keTerhenti', 'statusCara']
 /** Eight joined messages. An operator may hand over much more, which no person has typed. */
 export const MOST_CHARACTERS = 1_280
 
@@ -93,63 +108,112 @@ function villageOf(task: SmsTask): string | null {
 }
 
 function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
+  const { heard, ...rest } = dialog
   const { isian } = dialog
+  const isFresh = isian === null || (!hasAnswers(isian) && !isian.tersegel)
+  const isDenied = readAside(text) === 'wrong' || (heard !== undefined && isian === null && isDenial(text))
+  if (isFresh && isDenied) return deny(dialog, text)
+  const number = Number(/^\W*(?:no|nomor|nomer)?\W*([123])(?:\W+\p{L}+){0,2}\W*$/iu.exec(text)?.[1])
+  const chosen = heard?.isOffered ? heard.others[number - 1] : undefined
+  if (heard && chosen) return follow(rest, heard.text, { intent: chosen, others: heard.others }, tahu)
   const read = readCommand(text, isian !== null)
   // in a form, "lupa" answers the question
   const isReply = isian !== null && isian.untuk !== 'lupa' && read?.command === 'lupa'
-  if (isian && (!read || isReply)) return answerIsian(dialog, isian, text, tahu)
-  if (!read) return follow(dialog, text, readIntent(text), tahu)
-  const now: SmsDialog = { bahasa: read.bahasa ?? dialog.bahasa, isian: null }
-  // Indonesian keywords work in every language, so they don't change a language that the sender chose.
-  if (read.bahasa === 'id' && read.command !== 'bahasa') now.bahasa = dialog.bahasa
-  const intent = isSentence(read) ? readIntent(text) : null
-  const isOwn = intent === null || intent === 'bantuan' || intent === read.command
-  return isOwn ? obey(now, dialog, read, tahu) : follow(now, text, intent, tahu)
+  if (isian && (!read || isReply)) return answerIsian(rest, isian, text, tahu)
+  const ticket = findStatus(text)
+  if (read && !isSentence(read, tahu)) return obey(dialog, read, text, tahu)
+  const bahasa = isEnglish(text) ? 'en' : bahasaAfter(dialog, read)
+  if (ticket) return { dialog: { bahasa, isian: null }, tugas: { tugas: 'status', ...ticket } }
+  const reading = readIntent(text)
+  const isVague = reading.intent === null || reading.intent === 'bantuan'
+  const intent = (isVague && read && STARTED_BY[read.command]) || reading.intent
+  return follow({ ...dialog, bahasa, isian: null }, text, { ...reading, intent }, tahu)
+}
+
+/** What a sentence asks for when only its first word is understood. */
+const STARTED_BY: Partial<Record<ReadCommand['command'], Intent>> = {
+  cek: 'cek',
+  usul: 'usul',
+  status: 'statusCara',
+  bahasa: 'bantuan',
+}
+
+/** Indonesian keywords work in every language, so they don't change a language that the sender chose. */
+function bahasaAfter({ bahasa }: SmsDialog, read: ReadCommand | null): Bahasa {
+  return read?.bahasa === 'id' && read.command !== 'bahasa' ? bahasa : (read?.bahasa ?? bahasa)
 }
 
 /** A keyword is often only the first word of a sentence: "tolong bpjs sy mati". Fields and villages are no sentence. */
-function isSentence({ command, sisa }: ReadCommand): boolean {
-  if (command === 'rahasia') return false
-  if (command === 'cek' || command === 'usul')
-    return readIsian(sisa).length === 1 && (isTalk(sisa) || isAboutAid(sisa))
-  return sisa.trim() !== '' && readStatus(sisa) === null
+function isSentence({ command, sisa }: ReadCommand, tahu: SmsContext): boolean {
+  if (command === 'rahasia' || sisa.trim() === '') return false
+  if (command !== 'cek' && command !== 'usul') return readStatus(sisa) === null
+  const place = /[#*|]/.test(sisa) ? '' : readVillageReply(readIsian(sisa)[0] ?? '', tahu)
+  return typeof place !== 'string' && place.galat === 'jelasDesa'
 }
 
-/** Starts the dialogue that a sentence asks for, or says where to go. */
-function follow(dialog: SmsDialog, text: string, intent: Intent | null, tahu: SmsContext): SmsStep {
-  const ticket = readStatus(text)
-  if (ticket) return { dialog, tugas: { tugas: 'status', ...ticket } }
-  if (intent === 'cek' || intent === 'usul' || intent === 'lupa' || intent === 'status')
-    return obey(dialog, dialog, { command: intent, sisa: '' }, tahu)
-  return say(dialog, intent ?? 'belumPaham')
+/** The sender says that the last message was read wrongly. */
+function deny({ bahasa, isian, heard }: SmsDialog, text: string): SmsStep {
+  const usual = USUAL.filter((choice) => choice !== isian?.untuk)
+  const others = heard?.others.slice(heard.isOffered ? OFFERED : 0) ?? usual
+  const said = heard?.text ?? text
+  return {
+    ...offer(bahasa, said, others),
+    missed: [...(heard?.earlier ?? []), heard?.isOffered ? text : said],
+  }
 }
 
-function obey(
-  now: SmsDialog,
-  before: SmsDialog,
-  { command, sisa }: Pick<ReadCommand, 'command' | 'sisa'>,
+/** Asks which of the likeliest readings was meant. */
+function offer(bahasa: Bahasa, text: string, others: readonly Choice[]): SmsAnswer {
+  const { pilih, pilihan } = wordsIn(bahasa).sms
+  const [satu, dua, tiga] = others.map((choice) => pilihan[choice])
+  if (!satu || !dua || !tiga) return say({ bahasa, isian: null }, 'belumPaham')
+  const heard = { text: hidePin(text), others, isOffered: true } as const
+  return { dialog: { bahasa, isian: null, heard }, jawab: fill(pilih, { satu, dua, tiga }) }
+}
+
+/** Starts the dialogue that a sentence asks for, or says where to go; each with what was understood. */
+function follow(
+  dialog: SmsDialog,
+  text: string,
+  { intent, others }: Pick<Reading, 'intent'> & Pick<Heard, 'others'>,
   tahu: SmsContext,
 ): SmsStep {
+  const { bahasa, misses: earlier = [] } = dialog
+  if (intent === null) return { ...offer(bahasa, text, others), missed: [text] }
+  if (intent === 'petugas') return askForPerson(dialog, text)
+  const heard = { text: hidePin(text), others: others.filter((other) => other !== intent), earlier }
+  const now: SmsDialog = { bahasa, isian: null, heard }
+  if (intent === 'cek' || intent === 'usul' || intent === 'lupa')
+    return beginIsian(now, { untuk: intent }, [], tahu)
+  return intent === 'bantuan' || intent === 'terimaKasih' ? say(now, intent) : say(now, intent, 'bukanItu')
+}
+
+function obey(before: SmsDialog, read: ReadCommand, text: string, tahu: SmsContext): SmsStep {
+  const { command, sisa } = read
+  const now: SmsDialog = { bahasa: bahasaAfter(before, read), isian: null }
   switch (command) {
     case 'bahasa':
       return say(now, 'bantuan')
     case 'bantuan':
       // asking for help does not delete the answers so far
       return say({ ...now, isian: before.isian }, 'bantuan')
+    case 'petugas':
+      return askForPerson({ ...before, bahasa: now.bahasa }, text)
     case 'stop':
       // in the middle of a form it cancels only the form, as each question says
       return before.isian ? say(now, 'batal') : { dialog: now, tugas: { tugas: 'stop' } }
     case 'status': {
-      const read = readStatus(sisa)
-      return read ? { dialog: now, tugas: { tugas: 'status', ...read } } : say(now, 'statusCara')
+      const ticket = readStatus(sisa)
+      return ticket
+        ? { dialog: now, tugas: { tugas: 'status', ...ticket } }
+        : say(now, 'statusCara', 'bukanItu')
     }
-    case 'lupa':
-      return say({ ...now, isian: { untuk: 'lupa', ...EMPTY } }, 'tanyaPin')
     case 'rahasia':
       return askSecrecy(now, before, readIsian(sisa), tahu)
+    case 'lupa':
     case 'cek':
     case 'usul':
-      return fillAll(now, { untuk: command, ...EMPTY }, readIsian(sisa), tahu)
+      return beginIsian(now, { untuk: command }, readIsian(sisa), tahu)
   }
 }
 
@@ -161,142 +225,7 @@ function askSecrecy(
   tahu: SmsContext,
 ): SmsStep {
   if (isian?.untuk === 'usul') return say({ ...now, isian: { ...isian, tersegel: 'ya' } }, 'rahasiaLanjut')
-  const begun: SmsDraft = { untuk: 'usul', ...EMPTY, tersegel: 'ya' }
-  return parts.length > 1 ? fillAll(now, begun, parts, tahu) : say({ ...now, isian: begun }, 'rahasia')
-}
-
-const EMPTY = { kode_desa: null, nama_lengkap: null, tanggal_lahir: null }
-
-/** Reads all fields of one message, and asks for the first one that is missing or invalid. */
-function fillAll(dialog: SmsDialog, isian: SmsDraft, parts: readonly string[], tahu: SmsContext): SmsStep {
-  const [desa = '', nama = '', lahir = ''] = parts
-  const named = { ...isian, nama_lengkap: readNameReply(nama) }
-  const born = withBirth(named, lahir, tahu)
-  const kept = typeof born === 'string' ? named : born
-  // "cek bansos" names no village
-  const isPlace = desa !== '' && (parts.length > 1 || !(isTalk(desa) || isAboutAid(desa)))
-  const found = isPlace ? readDesa(desa, tahu) : null
-  if (typeof found !== 'string') return next(dialog, kept, found?.galat, found?.desa)
-  const isWrong = lahir !== '' && typeof born === 'string' && kept.nama_lengkap !== null
-  return next(dialog, { ...kept, kode_desa: found }, isWrong ? born : undefined)
-}
-
-/** Reads the answer to the last question. */
-function answerIsian(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: SmsContext): SmsStep {
-  if (isian.untuk === 'lupa') {
-    const pin = readPin(text, '')
-    if (pin === null) return askAgain(dialog, text, 'jelasPin', 'pinGalat')
-    return { dialog: { ...dialog, isian: null }, tugas: { tugas: 'lupa', pin } }
-  }
-  if (isian.kode_desa === null) {
-    const place = readPlaceReply(text)
-    const found = readDesa(place, tahu)
-    // a word of talk may be part of a village's name, but alone it is talk
-    const isNamed = !isTalk(place) || (/\S\s+\S/.test(place) && !place.includes('?'))
-    if (typeof found === 'string' && isNamed) return next(dialog, { ...isian, kode_desa: found })
-    if (typeof found === 'string' || isTalk(place)) return askAgain(dialog, text, 'jelasDesa', 'jelasDesa')
-    return next(dialog, isian, found.galat, found.desa)
-  }
-  if (isian.nama_lengkap === null) {
-    const nama_lengkap = readNameReply(text)
-    if (nama_lengkap !== null) return next(dialog, { ...isian, nama_lengkap })
-    return askAgain(dialog, text, 'jelasNama', /[\p{L}\d]/u.test(text) ? 'jelasNama' : 'tanyaNama')
-  }
-  if (hasBirth(isian)) return answerPin(dialog, isian, text, tahu)
-  const born = withBirth(isian, text, tahu)
-  if (typeof born !== 'string') return next(dialog, born)
-  return born === 'lahirGalat' ? askAgain(dialog, text, 'jelasLahir', born) : say(dialog, born)
-}
-
-/** The last answer of a proposal. A date in its place corrects the one that was shown back. */
-function answerPin(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: SmsContext): SmsStep {
-  const { kode_desa, nama_lengkap, tanggal_lahir, lahir, tersegel } = isian
-  const isDate = /\d/.test(text) && !/^[\d\s]*$|pin/i.test(text)
-  const born = isDate ? withBirth(isian, text, tahu) : 'lahirGalat'
-  if (typeof born !== 'string')
-    return next(dialog, { ...born, lahir: readBirthReply(text, tahu.today) ?? undefined })
-  const pin = readPin(text, tanggal_lahir ?? '')
-  if (pin === null || kode_desa === null || nama_lengkap === null)
-    return askAgain(dialog, text, 'jelasPin', 'pinGalat')
-  const presisi_tanggal = lahir === 'unknown' ? 'perkiraan' : (lahir?.presisi_tanggal ?? 'hari')
-  const usul = {
-    tugas: 'usul',
-    kode_desa,
-    nama_lengkap,
-    tanggal_lahir,
-    pin,
-    ...(tersegel && { tersegel }),
-  } as const
-  return {
-    dialog: { ...dialog, isian: null },
-    tugas: presisi_tanggal === 'hari' ? usul : { ...usul, presisi_tanggal },
-  }
-}
-
-/** The reply was no answer. It may be about something else, or a question; the answers so far are kept. */
-function askAgain(dialog: SmsDialog, text: string, help: Saying, fault: Saying): SmsStep {
-  const intent = readIntent(text)
-  if (isErrand(intent) && intent !== 'keData') return say(dialog, intent)
-  return say(dialog, isTalk(text) ? help : fault)
-}
-
-function hasBirth({ tanggal_lahir, lahir }: SmsDraft): boolean {
-  return tanggal_lahir !== null || lahir === 'unknown'
-}
-
-/** The form with this birth date, or what to answer. A proposal goes on without the day; the check can't. */
-function withBirth(isian: SmsDraft, text: string, { today }: SmsContext): SmsDraft | Saying {
-  const birth = readBirthReply(text, today)
-  if (birth === null) return 'lahirGalat'
-  const isWhole = birth !== 'unknown' && birth.presisi_tanggal === 'hari'
-  if (isian.untuk === 'cek' && !isWhole) return 'lahirLengkap'
-  if (birth === 'unknown') return { ...isian, tanggal_lahir: null, lahir: birth }
-  const isPlain = isWhole && !birth.isRewritten
-  return { ...isian, tanggal_lahir: birth.tanggal_lahir, lahir: isPlain ? undefined : birth }
-}
-
-/** Asks for what is missing. When the form is complete, returns its task; a proposal also needs a PIN first. */
-function next({ bahasa }: SmsDialog, isian: SmsDraft, galat?: Saying, desa = ''): SmsStep {
-  const dialog = { bahasa, isian }
-  const { kode_desa, nama_lengkap, tanggal_lahir, lahir } = isian
-  if (kode_desa === null) return say(dialog, galat ?? 'tanyaDesa', desa)
-  if (nama_lengkap === null) return say(dialog, galat ?? 'tanyaNama')
-  if (lahir === 'unknown') return say(dialog, 'tanyaPinTanpaLahir')
-  if (tanggal_lahir === null) return say(dialog, galat ?? 'tanyaLahir')
-  if (isian.untuk === 'usul') {
-    if (!lahir) return say(dialog, 'tanyaPin')
-    return {
-      dialog,
-      jawab: fill(wordsIn(bahasa).sms.tanyaPinLahir, { lahir: toGsm7(sayBirth(bahasa, lahir)) }),
-    }
-  }
-  const tanya = { kode_desa, nama_norm: normalizeNama(nama_lengkap).norm, tanggal_lahir }
-  return {
-    dialog: { bahasa, isian: null },
-    tugas: { tugas: 'cek', tanya },
-    ...(lahir && { lahir: tanggal_lahir }),
-  }
-}
-
-/** The code of the village; or what to answer, with the name of a village that is spelled alike. */
-export function readDesa(text: string, tahu: SmsContext): string | { galat: Saying; desa?: string } {
-  if (text.replace(/[^\p{L}\p{N}]/gu, '').length < MIN_VILLAGE_LETTERS) return { galat: 'desaKosong' }
-  const { hasil, desa } = tahu.findDesa(text)
-  const [first] = desa
-  if (!first) return { galat: 'desaKosong' }
-  if (hasil === 'mirip')
-    return { galat: 'desaMirip', desa: toGsm7(`${first.nama} ${first.tempat.split(', ')[0]}`) }
-  return desa.length === 1 ? first.kode : { galat: 'desaBanyak' }
-}
-
-type Saying = {
-  [K in keyof ReturnType<typeof wordsIn>['sms']]: ReturnType<typeof wordsIn>['sms'][K] extends string
-    ? K
-    : never
-}[keyof ReturnType<typeof wordsIn>['sms']]
-
-function say(dialog: SmsDialog, ucapan: Saying, desa = ''): SmsStep {
-  return { dialog, jawab: fill(wordsIn(dialog.bahasa).sms[ucapan], { desa }) }
+  return beginIsian(now, { untuk: 'usul', tersegel: 'ya' }, parts.length > 1 ? parts : [], tahu)
 }
 
 /** One of the four answers of the public check; there are no others. `lahir` (YYYY-MM-DD) is shown before it. */

@@ -1,0 +1,75 @@
+import type { ActDeps } from '../../../platform/audit/act.ts'
+import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
+import { CALL_BACK_WORKING_DAYS } from '../../../intake/pertolongan/pertolongan.ts'
+import type { IncomingSms } from './answer-sms.ts'
+import type { SmsDialog, SmsStep } from './sms.ts'
+
+/** The task of handing a sender's words to an officer. */
+export interface CallBack {
+  tugas: 'petugas'
+  sebab: 'minta_petugas' | 'tidak_dipahami'
+  kata: string
+  kode_wilayah?: string
+  /** In a dialogue, the answer for when no call can be promised. */
+  hint?: string
+}
+
+const MOST_MISSES = 2
+
+/** Counts the messages in a row that were not understood. The second becomes a call-back. */
+export function countMisses(before: SmsDialog, step: SmsStep): SmsStep {
+  const { misses: _counted, ...dialog } = step.dialog
+  if (!('jawab' in step) || !step.missed) return { ...step, dialog }
+  const misses = [...(before.misses ?? []), ...step.missed.map(hidePin)]
+  // a call that she did not ask for could give her away
+  if (isSecret(dialog)) return { ...step, dialog }
+  if (misses.length < MOST_MISSES) return { ...step, dialog: { ...dialog, misses } }
+  const isAsking = dialog.isian !== null || dialog.contest !== undefined
+  // an objector's words would tell who objects, and to whom
+  const kata = dialog.contest ? '...' : misses.join('\n')
+  const tugas = { ...createCallBack(dialog, 'tidak_dipahami', kata), ...(isAsking && { hint: step.jawab }) }
+  return { dialog, tugas }
+}
+
+/** The sender asks for a person, who gets what was said before. */
+export function askForPerson(dialog: SmsDialog, text: string): SmsStep {
+  const { heard, misses = [], ...kept } = dialog
+  const said = new Set([heard?.text ?? '', ...misses, hidePin(text)].filter(Boolean))
+  return { dialog: kept, tugas: createCallBack(dialog, 'minta_petugas', [...said].join('\n')) }
+}
+
+function createCallBack({ isian }: SmsDialog, sebab: CallBack['sebab'], kata: string): CallBack {
+  const kode_wilayah = isian?.tersegel ? isian.kode_desa?.slice(0, 4) : isian?.kode_desa
+  return { tugas: 'petugas', sebab, kata, ...(kode_wilayah && { kode_wilayah }) }
+}
+
+function isSecret({ isian, contest }: SmsDialog): boolean {
+  return isian?.tersegel !== undefined || (contest !== undefined && 'tersegel' in contest)
+}
+
+/** No officer may read a PIN, and none is stored with the conversation. */
+export function hidePin(text: string): string {
+  return text.replace(/(?<!\d)(?:\d{3}[ .-]?\d{3}|\d\d[ .]\d\d[ .]\d\d)(?!\d)/g, '******')
+}
+
+/** Opens the call-back. The answer promises a call only where an officer can make it. */
+export async function openCallBack(
+  deps: ActDeps,
+  { nomor, isWhatsapp }: IncomingSms,
+  { bahasa }: SmsDialog,
+  { sebab, kata, kode_wilayah, hint }: CallBack,
+): Promise<string> {
+  const kanal = isWhatsapp ? 'whatsapp' : 'sms'
+  const { isPromised } = await openPertolongan(deps, {
+    kanal,
+    telepon: nomor,
+    kata,
+    sebab,
+    bahasa,
+    kode_wilayah,
+  })
+  const { petugas } = wordsIn(bahasa).sms
+  if (!isPromised) return hint ?? petugas.kosong
+  return fill(hint === undefined ? petugas.janji : petugas.lanjut, { hari: CALL_BACK_WORKING_DAYS })
+}
