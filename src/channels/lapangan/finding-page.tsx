@@ -3,7 +3,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { uuid7 } from '../../platform/lib/uuid.ts'
+import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { takersOf } from '../../core/perkara/act.ts'
@@ -11,6 +11,7 @@ import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { Verdict } from '../../core/perkara/take.ts'
 import type { Likely } from '../../records/individu/find-likely.ts'
 import { peopleOf, recordOpened } from '../../records/individu/open-family.ts'
+import { findUnlisted, proposePerson } from '../../records/individu/propose-person.ts'
 import { recordPindahKeluar } from '../../records/individu/record-pindah.ts'
 import { tellKematian } from '../../records/padan/settle-kematian.ts'
 import { FINDING_PAGE, formatFinding, formatState } from '../../benefits/verifikasi/look-tindak-lanjut.ts'
@@ -69,7 +70,16 @@ async function carryOut(act: Act, finding: Finding, body: FormBody): Promise<Ver
   const individu_id = way.findRecord?.(idOf(body))
   const kata = individu_id === undefined ? undefined : await applyAnswers(act, finding, individu_id)
   await endTindakLanjut(act, finding.same, { status: 'dilaksanakan', individu_id, kata })
-  return verdicts
+  return individu_id === undefined
+    ? verdicts
+    : [...verdicts, ...(await propose(act, individu_id, idOf(body)))]
+}
+
+/** A newcomer who is neither listed nor proposed would be in the family, and in no list. */
+async function propose(act: Act, individu_id: string, source: string): Promise<Verdict[]> {
+  if ((await findUnlisted(act, [individu_id])).length === 0) return []
+  const input = { peristiwa_id: uuidFrom(source, 'usulan'), individu_id }
+  return proposePerson.call(act, input)
 }
 
 /** Gives a newcomer's record her job, schooling and health. What it did not take comes back in words, to be kept. */

@@ -54,7 +54,7 @@ test('a baby and a grandmother reach the register from the family’s page, with
     String(b.filled['cara']).localeCompare(String(a.filled['cara'])),
   )
   assert.deepEqual([birth?.filled['cara'], birth?.filled['mulai']], ['reportKelahiran', '2026-10-20'])
-  assert.equal((await birth?.send())?.statusCode, 303)
+  assert.match((await birth?.send())?.body ?? '', /PIN/, 'she is proposed too')
   assert.match((await added?.send())?.body ?? '', /PIN/)
   assert.equal((await added?.send())?.statusCode, 409)
   assert.deepEqual(await namesIn(keluarga_id), ['Aisyah', 'Bu Lahir', 'Mbah Karti'])
@@ -121,6 +121,17 @@ test('who is found dead is not advised as eligible, leaves the list, and dies on
   )
 })
 
+test('a case that was visited earlier is not found eligible while its person is said to be dead', async () => {
+  const { members, ids, make } = await begin('Pak Sudah Dikunjungi')
+  const perkara_id = members[0]?.perkara_id ?? ''
+  await phone.send(make())
+  await phone.send(make({ anggota: [{ individu_id: ids[0] ?? '', keberadaan: 'meninggal' }] }))
+  const verified = { peristiwa_id: randomUUID(), ke: 'layak' }
+  const answer = await ask('budi', 'POST', `/api/v1/perkara/${perkara_id}/verifyUsulan`, verified)
+  assert.equal(answer.json().code, 'usulan.ditemukan_meninggal')
+  assert.doesNotMatch(await read(`/petugas/kasus/${perkara_id}`), /tag good">layak/)
+})
+
 test('somebody who lived alone and is said to be alive after all returns to the list', async () => {
   const { keluarga_id, ids, make } = await begin('Pak Sebatang')
   await phone.send(make({ anggota: [{ individu_id: ids[0] ?? '', keberadaan: 'meninggal' }] }))
@@ -175,7 +186,7 @@ test('the same baby from two phones is one finding; under another name it is a c
   await colleague.send(
     other({ versi: 2, anggota: [...home, { nama_lengkap: 'Bayi', umur: 0, keberadaan: 'tinggal' }] }),
   )
-  assert.equal((await (await openForm(one)).send()).statusCode, 303)
+  assert.equal((await (await openForm(one)).send()).statusCode, 200)
   const [second = '', ...none] = await links()
   const choice = await openForm(second)
   assert.match(choice.page, /Mungkin orang yang sama[^]*laila[^]*Keluarga ini/i)
@@ -213,7 +224,7 @@ test('a member of another family is moved in; about a protected one the field he
   }
   const [known, hidden] = found
   assert.deepEqual(receipts[0], receipts[1])
-  assert.equal((await known?.form.send())?.statusCode, 303)
+  assert.equal((await known?.form.send())?.statusCode, 200)
   assert.deepEqual(await namesIn(known?.keluarga_id ?? ''), ['Bu Menampung A', 'Mbah Dikenal'])
   assert.doesNotMatch(hidden?.form.page ?? '', /Sembunyi|dilindungi/i)
   assert.equal((await hidden?.form.send({ orang_lain: 'true' }))?.statusCode, 409)

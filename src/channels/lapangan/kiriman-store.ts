@@ -4,6 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { createSubjectKeys, getSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
+import { isSecret } from '../../platform/lib/form/protection-question.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
@@ -193,8 +194,8 @@ export async function recordOutcome(act: Act, row: KirimanRow, outcome: Outcome)
 }
 
 /**
- * Returned work keeps its answers as long as the reply is kept, and so does work that can be corrected. A list that the
- * register has taken does not: the village office sends some, and its people may be protected later.
+ * Returned work keeps its answers as long as the reply is kept, and so does work that was used. Not a survey's listing,
+ * which no erasure would find, nor a list that has entered somebody who hides.
  */
 async function keepAnswers(
   act: Act,
@@ -202,11 +203,11 @@ async function keepAnswers(
   { status, corrected }: Outcome,
 ): Promise<Kiriman | null> {
   const isUsed = status === 'diterapkan' || status === 'dilampirkan'
-  const isKept =
-    status === 'dikembalikan' || (isUsed && (row.tujuan === 'kunjungan' || row.tujuan === 'wawancara'))
-  const bytes = isKept ? await openBytes(act, row) : null
+  const bytes = isUsed || status === 'dikembalikan' ? await openBytes(act, row) : null
   const sent = bytes && (corrected ?? readEnvelope(bytes, row.kiriman_id))
   if (!sent) return null
+  const isHidden = row.tujuan !== 'kunjungan' && [sent.jawaban, ...sent.anggota].some(isSecret)
+  if (isUsed && (row.tujuan === 'cacah' || isHidden)) return null
   const { titik: _place, ...placeless } = sent.jawaban
   // a visit without a family may be on the special path, where no place is kept
   const isAlone = sent.sasaran.perkara !== undefined && sent.sasaran.keluarga_id === undefined

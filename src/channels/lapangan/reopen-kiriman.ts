@@ -6,7 +6,7 @@ import { findRecordBulk } from '../../records/individu/open-person.ts'
 import { describeFamilies, type NewTugas } from './describe-families.ts'
 import { findAbout, type VisitedCase } from './find-about.ts'
 import { type Family, readFamilies, readSealed, type WaitingCase } from './find-families.ts'
-import { auditTugas, findLists } from './find-tugas.ts'
+import { auditTugas, findLists, findOffers, listProposing, openTugas } from './find-tugas.ts'
 import { isApplied, readDownloaded } from './judge-kiriman.ts'
 import { listFoto } from './kiriman-foto.ts'
 import { type KirimanRow, openBalasan } from './kiriman-store.ts'
@@ -50,15 +50,17 @@ async function findTugas(
   if (sasaran.tujuan !== 'kunjungan' && sasaran.tujuan !== 'wawancara') {
     const isSame = (one: Kiriman['sasaran']): boolean =>
       Object.entries(one).every(([name, value]) => Reflect.get(sasaran, name) === value)
-    return (await findLists(act, wilayah)).find((one) => isSame(one.sasaran))
+    const offers = sasaran.tujuan === 'tawaran' ? await findOffers(act, wilayah, [sasaran.kode_wilayah]) : []
+    const lists = [...offers, ...listProposing(act, wilayah), ...(await findLists(act, wilayah))]
+    return lists.find((one) => isSame(one.sasaran))
   }
   const about = await findAbout(act, sasaran)
   if (about === null) return undefined
   const keluarga_id = sasaran.keluarga_id === undefined || about.isSpecial ? null : about.keluarga_id
   const tugas_id = keluarga_id ?? about.cases[0]?.perkara_id ?? about.keluarga_id ?? ''
-  const [listed] = await readFamilies(act, [tugas_id])
-  // a protected person is on no phone
-  const waiting = listed ?? (row.ponsel_id === null ? await readSealed(act, tugas_id) : undefined)
+  const [waiting] = await readFamilies(act, [tugas_id])
+  // a protected person is on no phone, and her plain form names nobody
+  if (row.ponsel_id === null && (await readSealed(act, tugas_id))) return openTugas(act, wilayah, tugas_id)
   const cases = await keepUnprotected(act, about.cases)
   const family: Family = waiting ?? { tugas_id, keluarga_id, kode_desa: about.kode_desa, cases }
   const [tugas] = await describeFamilies(act, wilayah, [{ ...family, absent: [] }])
