@@ -120,6 +120,8 @@ const CORRECTIONS = FIELD_WORDS.map(([field, words]) => {
 export function readCorrection(text: string): { field: Field; value: string } | null {
   for (const [field, pattern] of CORRECTIONS) {
     const value = pattern.exec(text.trim())?.[1]
+    // without a number, Age is the first word of a name
+    if (value && (field === 'lahir' || field === 'nik') && !/\d/.test(value)) continue
     if (value !== undefined) return { field, value: AS_IT_IS.test(text.trim()) ? text : value }
   }
   return null

@@ -80,7 +80,8 @@ test('a name is taken without the words around it', () => {
   const names = `Abdi Negara | Mau Bere | Cek Mat | Bu Sariyem | Dana | Sy. Aminah | Siti Dewi Oleh | I Putu Dana Kaya |
     Agus Salim Kasar | Anak Agung Rai | Slamet | Untung | sri rejeki | TUKIYEM | asep saepudin | M. Nur | Hj. Rohmah |
     nur cahaya | bagus setiawan | Ma'ruf | Ujang bin Oding | Desak Made | Lasiyem | ade | tri | ani | iis | eko | Nikmah |
-    Umar | Usman | yanti | budi santoso | dewi sartika | mak ijah | wa ode sitti | Yohanes Nahak | Tan Mei Ling`
+    Umar | Usman | yanti | budi santoso | dewi sartika | mak ijah | wa ode sitti | Yohanes Nahak | Tan Mei Ling |
+    Age Prasetyo`
   assertRead(
     (text) => draftAt(AT_NAME, text)?.nama_lengkap,
     Object.fromEntries(names.split(/\s*\|\s*/).map((nama) => [nama, nama])),
