@@ -257,6 +257,7 @@ for (const [mode, luar, n] of [
     await act(regency, 'sistem', (a) => recordHunian262(a, [{ ...seen, ...source }]))
     await rank(warga, 7, '2026-07-01')
     await openOwnData(warga)
+    await citizen.unfold('Data dan peringkat')
     await citizen.sees('7 dari 10', 'Tercatat tidak Lantai rumah dari tanah', 'Lantai: Keramik')
     await citizen.unfold('Desil tidak sesuai')
     await assertFit(citizen.page, 'own data')
