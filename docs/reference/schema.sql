@@ -5928,6 +5928,39 @@ create policy baca on senyap for select using true;
 create policy ubah on senyap using (peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'pusdatin']));
 grant delete, insert, select, update (boleh_balas) on senyap to setara_nasional, setara_pekerja, setara_petugas;
 
+create table kartu_akses (
+  perkara_id uuid not null,
+  keluarga_id uuid not null,
+  anggota uuid[] not null,
+  diganti_pada timestamptz,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (perkara_id, kode_kabkota),
+  constraint kartu_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
+);
+create unique index kartu_satu on kartu_akses (keluarga_id, kode_kabkota) where (diganti_pada is null);
+create policy baca on kartu_akses for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
+create policy buat on kartu_akses for insert with check dalam_lingkup(kode_kabkota, null);
+create policy ganti on kartu_akses for update using (dalam_lingkup(kode_kabkota, null) and (diganti_pada is null))
+    with check (diganti_pada is not null);
+grant select on kartu_akses to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (diganti_pada) on kartu_akses to setara_petugas;
+
+create table kode_masuk (
+  kode_masuk_id uuid not null,
+  salah smallint default 0 not null,
+  individu_id uuid,
+  pengirim_bi bytea,
+  created_at timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (kode_masuk_id, kode_kabkota),
+  constraint kode_masuk_salah check (((salah >= 0) and (salah <= 5)))
+);
+create index kode_masuk_orang on kode_masuk (individu_id) where (individu_id is not null);
+create index kode_masuk_telepon on kode_masuk (pengirim_bi) where (pengirim_bi is not null);
+create policy lingkup on kode_masuk using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));
+grant delete, insert, select, update (salah, individu_id, pengirim_bi) on kode_masuk to setara_pekerja;
+
 create table tindak_lanjut (
   tindak_lanjut_id uuid not null,
   induk_id uuid not null,
@@ -6157,6 +6190,8 @@ create or replace function buka_tiket(kode text, pin bytea, out perkara_id uuid,
 #variable_conflict use_column
 declare
   t public.tiket;
+  p public.perkara;
+  k public.kartu_akses;
 begin
   perform pg_advisory_xact_lock(5374, hashtext(kode));
   if exists (select from public.tiket_gagal g
@@ -6177,9 +6212,31 @@ begin
     return;
   end if;
   delete from public.tiket_gagal g where g.tiket = kode;
+  select * into p from public.perkara x where x.perkara_id = t.perkara_id and x.kode_kabkota = t.kode_kabkota;
+
+  if p.jenis = 'akses' and p.jalur in ('kartu', 'telepon') and not exists (select from public.individu i
+      where i.individu_id = p.individu_id and i.kode_kabkota = t.kode_kabkota
+        and i.status_hidup = 'hidup' and i.protection_level = 'biasa') then
+    return;
+  end if;
+  if p.jenis = 'akses' and p.jalur = 'telepon' and t.created_at < public.jam() - interval '1 day' then return; end if;
+  if p.jenis = 'akses' and p.jalur = 'kartu' then
+    select * into k from public.kartu_akses x
+    where x.perkara_id = t.perkara_id and x.kode_kabkota = t.kode_kabkota and x.diganti_pada is null;
+    if k.perkara_id is null then return; end if;
+    -- who has died has taken no copy along
+    if cardinality(k.anggota) > (select count(*) from public.individu i
+        left join public.anggota_keluarga a
+          on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+        where i.individu_id = any (k.anggota) and i.kode_kabkota = t.kode_kabkota and i.kode_desa = p.kode_desa
+          and i.protection_level = 'biasa' and (i.status_hidup = 'meninggal' or i.status_hidup = 'hidup'
+            and i.digabung_ke is null and coalesce(a.keluarga_id, i.individu_id) = k.keluarga_id)) then
+      return;
+    end if;
+  end if;
+
   select p.perkara_id, p.akar_id, p.jenis, t.sebagai, t.pengusul, p.kode_kabkota
-  into perkara_id, akar_id, jenis, sebagai, pengusul, kode_kabkota
-  from public.perkara p where p.perkara_id = t.perkara_id and p.kode_kabkota = t.kode_kabkota;
+  into perkara_id, akar_id, jenis, sebagai, pengusul, kode_kabkota;
 end $$;
 -- may call it: setara_publik
 

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { startDemo } from '../../src/main/demo/demo.ts'
-import type { TourStep } from '../../src/main/demo/tour.ts'
+import { type Demo, startDemo } from '../../src/main/demo/demo.ts'
+import { skipTo } from '../../src/main/demo/demo-clock.ts'
+import { createSetaraApp } from '../../src/main/server/public-app.ts'
+import type { TourStep } from '../../src/platform/web/tour-bar.tsx'
 import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
@@ -16,76 +18,101 @@ const TODAY = '2026-12-09'
 const PLAN = { kode_kabkota: '3201', periode: '2026-10', today: TODAY, keluarga: 500, seed: 7 }
 
 const testDb = await createTestDatabase()
-const { app, whole } = createWholeApp(await createRegency(testDb), 'contoh')
+const { app: unused, whole } = createWholeApp(await createRegency(testDb), 'contoh')
+const app = createSetaraApp(whole, undefined, {
+  day: () => null,
+  tryOuts: () => [],
+  helpers: () => ({
+    ...demo.helpers,
+    passMonth: (perkara_id) =>
+      demo.helpers.passMonth(perkara_id).catch((error: unknown) => {
+        broken.push(error)
+        throw error
+      }),
+  }),
+})
+const broken: unknown[] = []
 const address = await app.listen({ host: '127.0.0.1', port: 0 })
-const demo = await startDemo(whole, address, PLAN, () => {})
-try {
-  await demo.played
-} finally {
-  await demo.stop()
-}
-await testDb.setJam(`${TODAY}T09:00:00+07:00`)
+const demo: Demo = await startDemo(whole, address, PLAN, () => {})
 const browser = await openChromium()
 after(async () => {
+  await demo.stop()
   await browser.close()
-  await app.close()
+  await Promise.all([app.close(), unused.close()])
   await testDb.close()
 })
+await demo.played
+await skipTo(whole, `${TODAY} 09:00`)
 
+/** One after the other, and each lets a month pass. The first visitor leaves the visit to the demo's officers, the second the verification. */
 const WALKS = [
-  {
-    bahasa: 'id',
-    nama: 'Sariyem Tur',
-    hour: '10',
-    eligible: /Layak|memenuhi syarat/i,
-    invented: /Angka sebelum Oktober 2026 hanya rekaan/,
-  },
   {
     bahasa: 'en',
     nama: 'Mary Newcomer',
-    hour: '11',
+    periode: '2027-01',
     eligible: /eligible|meet/i,
     invented: /figures before October 2026 are invented/,
+    paid: /^My aid[^]*Rp200[.,]000 for January 2027/,
+  },
+  {
+    bahasa: 'id',
+    nama: 'Sariyem Tur',
+    periode: '2027-02',
+    eligible: null,
+    invented: /Angka sebelum Oktober 2026 hanya rekaan/,
+    paid: /^Bantuan saya[^]*Rp200\.000 untuk Februari 2027/,
   },
 ] as const
 
-for (const { bahasa, nama, hour, eligible, invented } of WALKS)
-  test(`in ${bahasa}: each step of the tour opens its page as the right person, and the first three take one's own proposal along`, async () => {
-    await testDb.setJam(`${TODAY}T${hour}:00:00+07:00`)
+for (const { bahasa, nama, periode, eligible, invented, paid } of WALKS)
+  test(`in ${bahasa}: the Next button leads from one's own proposal to its payment, each step as the right person`, async () => {
     const page = await (await browser.newContext({ viewport: { width: 1366, height: 768 } })).newPage()
     await page.goto(address + (bahasa === 'en' ? '/en' : '/'))
-    await assertFit(page, 'the demo’s front page')
-
-    await takeStep(page, bahasa, 'usul')
+    await click(page, `header a:text-is("${textOf(bahasa, 'umum.percontohanTur')}")`)
+    await assertFit(page, 'the demo’s page')
+    await click(page, `a:has-text("${textOf(bahasa, 'contoh.depan.mulai')}")`)
     const ticket = await propose(page, nama)
 
-    await takeStep(page, bahasa, 'kunjungan', 'Dedi Kurniawan')
+    await goOn(page, bahasa, 'kunjungan', 'Dedi Kurniawan')
     assert.equal(await page.locator('main h1').innerText(), nama)
-    await click(page, 'main a.button[href^="/petugas/rute/"]')
-    const met = { hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', rekomendasi: 'layak' }
-    for (const [name, value] of Object.entries(met)) await page.selectOption(`[name="${name}"]`, value)
-    await click(page, 'main form button.plain:not([type])')
+    if (bahasa === 'id') {
+      await click(page, 'main a.button[href^="/petugas/rute/"]')
+      const met = { hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', rekomendasi: 'layak' }
+      for (const [name, value] of Object.entries(met)) await page.selectOption(`[name="${name}"]`, value)
+      await click(page, 'main form button.plain:not([type])')
+    }
 
-    await takeStep(page, bahasa, 'verifikasi', 'Yusuf Hidayat')
+    await goOn(page, bahasa, 'verifikasi', 'Yusuf Hidayat')
     assert.equal(await page.locator('main h1').innerText(), nama)
-    await decide(page, 'verifyUsulan.layak')
-    await page.goto(`${address}${bahasa === 'en' ? '/en' : ''}/kasus`)
-    for (const [name, value] of Object.entries(ticket)) await page.fill(`[name="${name}"]`, value)
+    if (eligible) {
+      await decide(page, 'verifyUsulan.layak')
+      await page.goto(`${address}/en/kasus`)
+      for (const [name, value] of Object.entries(ticket)) await page.fill(`[name="${name}"]`, value)
+      await click(page, 'main form button')
+      assert.match(await read(page), eligible)
+    }
+
+    await goOn(page, bahasa, 'bulan')
+    await assertFit(page, 'the page of the month')
     await click(page, 'main form button')
-    assert.match(await page.locator('main .govuk-tag').first().innerText(), eligible)
+    await page.locator('main form button').waitFor({ timeout: 0 })
+    assert.deepEqual(broken, [])
 
-    await takeStep(page, bahasa, 'surat', 'Asep Suherman')
-    assert.match(await read(page), /460\/usulan\/Dinsos\/2026-11[^]*Rahmat Hidayat/)
+    await goOn(page, bahasa, 'surat', 'Asep Suherman')
+    assert.match(await read(page), new RegExp(`460/usulan/Dinsos/${periode}[^]*Rahmat Hidayat`))
 
-    await takeStep(page, bahasa, 'penetapan', 'Menteri Sosial (contoh)')
-    assert.match(
-      await read(page),
-      /Keputusan Menteri \(contoh\) 2026-11[^]*Keputusan Menteri \(contoh\) 2026-10/,
-    )
+    await goOn(page, bahasa, 'penetapan', 'Menteri Sosial (contoh)')
+    assert.match(await read(page), new RegExp(`\\(contoh\\) ${periode}[^]*2026-12[^]*2026-11[^]*2026-10`))
 
-    await takeStep(page, bahasa, 'angka')
+    await goOn(page, bahasa, 'angka')
     assert.match(await read(page), /November 2026[^]*5T/)
     assert.match(await read(page), invented)
+
+    await goOn(page, bahasa, 'bantuan')
+    await click(page, 'main form button')
+    assert.match(await read(page), paid)
+    await click(page, `#tur-langkah a:text-is("${textOf(bahasa, 'contoh.depan.selesai')}")`)
+    assert.equal(await page.locator('#tur-langkah').count(), 0)
     await page.context().close()
   })
 
@@ -95,13 +122,16 @@ async function click(page: Page, selector: string): Promise<void> {
   await Promise.all([page.waitForEvent('domcontentloaded'), page.locator(selector).first().click()])
 }
 
-/** Goes back to the tour by the link at the top of the page, and follows a step. */
-async function takeStep(page: Page, bahasa: OfficeBahasa, step: TourStep, officer = ''): Promise<void> {
-  await page.getByRole('link', { name: textOf(bahasa, 'contoh.depan.tur'), exact: true }).click()
-  await page.locator('#tur').waitFor()
-  await click(page, `a:text-is("${textOf(bahasa, `contoh.tur.${step}.judul`)}")`)
+/** Presses Next. In English, no heading, label or button of the page that opens may be Indonesian. */
+async function goOn(page: Page, bahasa: OfficeBahasa, step: TourStep, officer = ''): Promise<void> {
+  await click(page, `#tur-langkah a:text-is("${textOf(bahasa, 'contoh.depan.lanjut')}")`)
+  const bar = await page.locator('#tur-langkah').innerText()
+  assert.ok(bar.includes(textOf(bahasa, `contoh.tur.${step}.judul`)), `${step}: ${bar}`)
   assert.equal(await page.locator('html').getAttribute('lang'), bahasa, step)
   assert.ok((await page.locator('header').first().textContent())?.includes(officer), `${step}: as ${officer}`)
+  if (bahasa === 'id' || officer === '') return
+  const foreign = page.locator('main :is(section, div, h2, thead th, label, legend, button):lang(id)')
+  assert.deepEqual(await foreign.allTextContents(), [], step)
 }
 
 /** Answers only what the form insists on, as the tour advises: an invented name, Pondok Rajeg, no NIK. */

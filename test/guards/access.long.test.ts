@@ -212,6 +212,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /api/v1/bnba': { open: SEARCHERS },
   'GET /api/v1/bnba/nama': { open: [] },
   'GET /petugas/desa': { open: ['operator_desa'], plain: ['operator_desa'] },
+  'GET /petugas/kartu': { open: ['operator_desa', 'verifikator'] },
+  'POST /petugas/kartu/kartu.pdf': { open: ALL },
   'GET /petugas/kabar/surat.pdf': {
     open: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'],
   },

@@ -83,6 +83,7 @@ const CHANGEABLE = [
   'delete fakta_pecah',
   'delete fakta_program',
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
+  'delete kode_masuk', // when no limit counts it any more, by setara_pekerja
   'delete menunggu_desil', // a person who has a decile now or is no longer listed, by setara_pekerja
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
   'delete paraf', // one's own initials that no step has used; the audit trail keeps them
@@ -121,6 +122,7 @@ const CHANGEABLE = [
   'update jawaban_butir', // who closed its task, once
   'update jawaban_kementerian', // its stage and cursor; the records that carry it out and take it back
   'update kabar', // sent, printed, delivered
+  'update kartu_akses', // replaced, once
   'update keberatan', // withdrawn
   'update kejadian', // prolonged by a decree; open or closed
   'update kelayakan', // whose wish it is; why the person leaves; that the case has ended
@@ -131,6 +133,7 @@ const CHANGEABLE = [
   'update kemajuan', // counted again every few minutes
   'update kiriman', // what came of it; its copy, erased when nothing waits
   'update kiriman_foto', // erased, by setara_pekerja
+  'update kode_masuk', // to whom it went; the wrong codes
   'update kunjungan_keluarga', // its result, once
   'update lembaga', // its last day
   'update log_baris', // the block that holds it, once

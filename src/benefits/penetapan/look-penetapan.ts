@@ -1,5 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { bahasaShown, noteEnglish, say } from '../../platform/lib/language.ts'
+import { findText } from '../../platform/lib/words/words.ts'
 import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
@@ -8,7 +10,7 @@ import { findAlasan } from '../program/alasan.ts'
 import { BY_DECREE, nameOfProgram, SERVED } from '../program/load-programs.ts'
 import { isOpen } from '../../core/periode/periode.ts'
 import { dateOf, isCorrection, periodeOf } from '../../core/periode/wib.ts'
-import { lookPratinjau } from './look-pratinjau.ts'
+import { formatProgram, lookPratinjau } from './look-pratinjau.ts'
 import { findOpenLists } from './penetapan-store.ts'
 import { lookRepeated } from './repeat-list.ts'
 
@@ -35,14 +37,25 @@ export async function lookPenetapan(act: Act): Promise<Look> {
       ...(await lookNeeded(act)),
       ...(await lookPratinjau(act)),
       {
-        title: 'Bulan yang sudah ditetapkan',
-        columns: ['Bulan', 'Keputusan', 'Daftar kabupaten dan kota', 'Baris', 'Hitung ulang'],
+        title: say('tetapan.sudah'),
+        columns: [
+          say('tetapan.bulan'),
+          say('tetapan.keputusan'),
+          say('tetapan.daftar_kabkota'),
+          say('tetapan.baris'),
+          say('tetapan.ulang'),
+        ],
         rows: months.map(({ periode, dasar, kabkota }) => {
           const { jumlah = 0, baris = 0 } = written.find((row) => row.periode === periode) ?? {}
           return [
-            ...[formatPeriode(periode), dasar, progress(jumlah, kabkota.length), formatAngka('id', baris)],
+            ...[
+              formatPeriode(periode),
+              dasar,
+              progress(jumlah, kabkota.length),
+              formatAngka(bahasaShown(), baris),
+            ],
             // the form itself offers only the months around today
-            { text: 'Hitung ulang', href: `/petugas/penetapan/repeatList?periode=${periode}` },
+            { text: say('tetapan.ulang'), href: `/petugas/penetapan/repeatList?periode=${periode}` },
           ]
         }),
       },
@@ -53,8 +66,8 @@ export async function lookPenetapan(act: Act): Promise<Look> {
         ? []
         : [
             {
-              title: 'Masih ditulis',
-              columns: ['Bulan', 'Kabupaten atau kota'],
+              title: say('tetapan.masih'),
+              columns: [say('tetapan.bulan'), say('tetapan.kabkota')],
               rows: waiting.map(({ periode, kode }) => [formatPeriode(periode), namaOf.get(kode) ?? kode]),
             },
           ]),
@@ -83,12 +96,19 @@ async function lookCorrections({ tx }: Act): Promise<Section[]> {
   if (rows.length === 0) return []
   return [
     {
-      title: 'Perbaikan',
-      columns: ['Daftar', 'Kabupaten atau kota', 'Apa yang keliru', 'Keputusan', 'Mengganti', 'Hitung ulang'],
+      title: say('tetapan.perbaikan'),
+      columns: [
+        say('tetapan.daftar'),
+        say('tetapan.kabkota'),
+        say('tetapan.keliru'),
+        say('tetapan.keputusan'),
+        say('tetapan.mengganti'),
+        say('tetapan.ulang'),
+      ],
       rows: rows.map(({ periode, kode, nama, sebab, dasar, lama, baru }) => [
         ...[formatPeriode(periode), nama, sebab, dasar, lama ?? ''],
         baru === null
-          ? { text: '', tag: 'sedang ditulis', tone: 'info' }
+          ? { text: '', tag: say('tetapan.ditulis'), tone: 'info' }
           : { text: baru, href: `/petugas/penetapan/repeatList?periode=${periode}&kode_kabkota=${kode}` },
       ]),
     },
@@ -103,14 +123,21 @@ async function lookCauses({ tx }: Act, periode = ''): Promise<Section[]> {
   if (rows.length === 0) return []
   return [
     {
-      title: `Yang berubah di ${formatPeriode(periode)}, dan sebabnya`,
-      columns: ['Program', 'Sebab, seperti dibaca orangnya', 'Berapa'],
+      title: say('tetapan.berubah', { bulan: formatPeriode(periode) }),
+      columns: [say('tetapan.program'), say('tetapan.sebab'), say('tetapan.berapa')],
       rows: rows.map(({ program, alasan, jumlah }) => [
-        ...[nameOfProgram(program), findAlasan(alasan, program).kata],
-        jumlah < SMALLEST ? 'ditutup' : formatAngka('id', jumlah),
+        formatProgram(program),
+        formatReason(alasan, program),
+        jumlah < SMALLEST ? say('tetapan.ditutup') : formatAngka(bahasaShown(), jumlah),
       ]),
     },
   ]
+}
+
+function formatReason(alasan: string, program: string): string {
+  const { kode, kata } = findAlasan(alasan, program)
+  const english = bahasaShown() === 'en' && findText('en', `alasan.${kode}.kata`)
+  return english ? noteEnglish(english) : kata
 }
 
 /** 1 when this month's letters are in, and nobody has proposed its decision yet. */
@@ -137,23 +164,25 @@ async function lookNeeded({ tx, now, actor }: Act): Promise<Section[]> {
   )
   const [seed] = seeds
   const needed = [
-    ...(quotas.length > 0 ? [] : [['Kuota', 'Catat kuota', '/petugas/kuota/recordKuota']]),
-    ...(seed ? [] : [['Benih undian', 'Janjikan benih', '/petugas/benih/promiseBenih']]),
-    ...(seed?.isOpen ? [] : [['Benih undian', 'Buka benih', '/petugas/benih/openBenih']]),
+    ...(quotas.length > 0
+      ? []
+      : [[say('tetapan.kuota'), say('tetapan.catat_kuota'), '/petugas/kuota/recordKuota']]),
+    ...(seed ? [] : [[say('tetapan.benih'), say('tetapan.janjikan'), '/petugas/benih/promiseBenih']]),
+    ...(seed?.isOpen ? [] : [[say('tetapan.benih'), say('tetapan.buka'), '/petugas/benih/openBenih']]),
   ]
   if (decided.length > 0 || needed.length === 0) return []
   const rows = needed.map(([what = '', text = '', href = '']): Cell[] => [
     what,
     actor.peran === 'pusdatin' ? { text, href } : `${text}: Pusdatin`,
   ])
-  return [{ title: `Yang masih kurang untuk menetapkan ${formatPeriode(periode)}`, rows }]
+  return [{ title: say('tetapan.kurang', { bulan: formatPeriode(periode) }), rows }]
 }
 
 function progress(written: number, waiting: number): Cell {
-  const text = `${written} dari ${written + waiting}`
+  const text = say('tetapan.dari', { jumlah: written, semua: written + waiting })
   return waiting === 0
-    ? { text, tag: 'selesai', tone: 'good' }
-    : { text, tag: 'sedang ditulis', tone: 'info' }
+    ? { text, tag: say('tetapan.selesai'), tone: 'good' }
+    : { text, tag: say('tetapan.ditulis'), tone: 'info' }
 }
 
 /** The newest quotas first. */

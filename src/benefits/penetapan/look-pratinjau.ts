@@ -1,5 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { bahasaShown, noteEnglish, say } from '../../platform/lib/language.ts'
+import { findText } from '../../platform/lib/words/words.ts'
 import { zoneOfReader } from '../../platform/lib/local-time.ts'
 import { hideSmall, SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
 import { sum, sumBy } from '../../platform/lib/sum.ts'
@@ -53,18 +55,17 @@ export async function lookPratinjau(act: Act): Promise<Section[]> {
   const counted = new Set(rows.map((row) => row.program))
   const programs = [...new Set(PROGRAMS.map(({ program }) => program))]
     .filter((program) => counted.has(program))
-    .map((program) => ({ program, nama: nameOfProgram(program) }))
+    .map((program) => ({ program, nama: formatProgram(program) }))
   const { timeZone, label } = zoneOfReader()
-  const minute = formatMoment('id', awal, { timeZone, dateStyle: 'long', timeStyle: 'short' })
-  const when = `dihitung ${minute} ${label}, ${kabkota} kabupaten dan kota`
+  const minute = formatMoment(bahasaShown(), awal, { timeZone, dateStyle: 'long', timeStyle: 'short' })
   const all = programs.map(({ program, nama }) => [
     nama,
     ...keysOf(CHANGES).map((change) => tell(sumWhere(rows, { program, perubahan: change }))),
   ])
   return [
     {
-      title: `Bila ${formatPeriode(periode)} ditetapkan sekarang (${when})`,
-      columns: ['Program', ...Object.values(CHANGES)],
+      title: say('tetapan.bila', { bulan: formatPeriode(periode), kapan: `${minute} ${label}`, kabkota }),
+      columns: [say('tetapan.program'), ...keysOf(CHANGES).map(sayKey)],
       rows: all,
     },
     lookGroups(programs, rows),
@@ -79,11 +80,12 @@ const MOVES = ['masuk', 'keluar'] as const
 
 function lookGroups(programs: Programs, rows: readonly Row[]): Section {
   return {
-    title: 'Kelompok rentan yang masuk dan keluar',
-    columns: ['Program', '', ...Object.values(GROUPS)],
+    title: say('tetapan.rentan'),
+    columns: [say('tetapan.program'), '', ...keysOf(GROUPS).map(sayKey)],
     rows: programs.flatMap(({ program, nama }) =>
       MOVES.map((perubahan) => [
-        ...[nama, perubahan],
+        nama,
+        sayKey(perubahan),
         ...keysOf(GROUPS).map((group) => tell(sumWhere(rows, { program, perubahan }, group))),
       ]),
     ),
@@ -112,10 +114,10 @@ async function lookRegions({ tx }: Act, programs: Programs, rows: readonly Row[]
       return list.map((count, n) => tell(count, hidden[n]))
     })
     return {
-      title: `${nama}, menurut wilayah (angka 1 sampai 9 ditutup)`,
-      columns: ['Wilayah', ...MOVES],
+      title: say('tetapan.menurut_wilayah', { nama }),
+      columns: [say('tetapan.wilayah'), ...MOVES.map(sayKey)],
       rows: [...codes, ''].map((kode, n) => [
-        kode === '' ? 'Semua' : (names.find((row) => row.kode === kode)?.nama ?? kode),
+        kode === '' ? say('tetapan.semua') : (names.find((row) => row.kode === kode)?.nama ?? kode),
         ...columns.map((column) => column[n] ?? ''),
       ]),
     }
@@ -133,10 +135,10 @@ async function lookVillages({ tx }: Act, periode: string): Promise<Section> {
     group by p.kode_desa, w.nama, k.nama, p.program
     order by sum(p.jumlah) desc, p.kode_desa, p.program limit ${MOST}`.execute(tx)
   return {
-    title: 'Desa yang paling berubah',
-    columns: ['Desa', 'Program', ...MOVES],
+    title: say('tetapan.desa_berubah'),
+    columns: [say('tetapan.desa'), say('tetapan.program'), ...MOVES.map(sayKey)],
     rows: rows.map((row) => [
-      ...[row.nama, nameOfProgram(row.program)],
+      ...[row.nama, formatProgram(row.program)],
       ...MOVES.map((move) => tell(row[move])),
     ]),
   }
@@ -156,7 +158,17 @@ function sumWhere(
 }
 
 function tell(count: number, isHidden = count > 0 && count < SMALLEST): string {
-  return isHidden ? 'ditutup' : formatAngka('id', count)
+  return isHidden ? say('tetapan.ditutup') : formatAngka(bahasaShown(), count)
+}
+
+function sayKey(key: Change | Group): string {
+  return say(`tetapan.${key}`)
+}
+
+/** A local programme has only its own name. */
+export function formatProgram(program: string): string {
+  const english = bahasaShown() === 'en' && findText('en', `program.${program}`)
+  return english ? noteEnglish(english) : nameOfProgram(program)
 }
 
 function keysOf<K extends string>(record: Readonly<Record<K, unknown>>): K[] {

@@ -6,6 +6,7 @@ import { setLocal } from '../../platform/db/citus.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -88,13 +89,17 @@ export async function lookRepeated({ tx }: Act): Promise<Section[]> {
   if (rows.length === 0) return []
   return [
     {
-      title: 'Daftar yang dihitung ulang',
-      columns: ['Bulan', 'Kabupaten atau kota', 'Dihitung ulang', 'Hasil'],
+      title: say('tetapan.diulang'),
+      columns: [say('tetapan.bulan'), say('tetapan.kabkota'), say('tetapan.dihitung'), say('tetapan.hasil')],
       rows: rows.map(({ periode, nama, waktu, sama }) => [
         ...[formatPeriode(periode), nama, dateOf(waktu)],
         sama === null
-          ? { text: 'Datanya disimpan versi program yang lain. Ulangi dengan versi itu.', tone: 'warn' }
-          : { text: '', tag: sama ? 'sama persis' : 'berbeda', tone: sama ? 'good' : 'bad' },
+          ? { text: say('tetapan.versi_lain'), tone: 'warn' }
+          : {
+              text: '',
+              tag: sama ? say('tetapan.sama') : say('tetapan.berbeda'),
+              tone: sama ? 'good' : 'bad',
+            },
       ]),
     },
   ]

@@ -20,6 +20,7 @@ import { addPelayananRoutes } from './pelayanan/pelayanan-routes.tsx'
 import { addDesaRoutes } from './place/village-routes.ts'
 import { addUsulRoutes } from './propose/propose-routes.ts'
 import { addExitRoutes } from './form/exit-routes.ts'
+import { addWayInRoutes } from './way-in/way-in-routes.tsx'
 
 export interface CitizenDeps {
   desa: CariDesa
@@ -53,6 +54,7 @@ export function citizenRoutes(deps: RouteDeps & CitizenDeps): Routes[] {
     (app) => addLeaveRoutes(app, { setara, wilayah, now, sharedCounts }),
     (app) => addPelayananRoutes(app, { setara, wilayah, lock, desk, now, sharedCounts }),
     (app) => addCaseRoutes(app, { lock, desk, keystore, alamat, now }),
+    (app) => addWayInRoutes(app, { setara, lock, desk, keystore, alamat, now, sharedCounts }),
     (app) => addFormulirRoutes(app, desa, sharedCounts),
   ]
 }

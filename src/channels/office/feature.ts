@@ -20,6 +20,7 @@ import { closeTemuanBukaan, recordTemuanBukaan } from './bukaan/temuan-acts.ts'
 import { BULAN_SECTION } from './bulan/bulan.ts'
 import { handCetakan, handKabar } from './kabar/hand-kabar.ts'
 import { chooseCetakan, chooseDelivered, chooseKabar, chooseUndelivered } from './kabar/look-kabar.ts'
+import { KARTU_PAGE, KARTU_ROLES } from './kartu/kartu-address.ts'
 import { countSurat } from './kabar/surat.ts'
 import { undoHandKabar } from './kabar/undo-delivery.ts'
 import { chooseFamilyPrograms } from './individu/family-programs.ts'
@@ -165,6 +166,14 @@ export const feature: Feature<unknown, OfficeDoors> = {
       keterangan: 'menu.kabar.petunjuk',
       peran: handKabar.oleh,
       count: countSurat,
+    },
+    {
+      path: KARTU_PAGE,
+      isRare: true,
+      nama: 'menu.kartu',
+      keterangan: 'menu.kartu.petunjuk',
+      peran: KARTU_ROLES,
+      count: null,
     },
     TEMUAN_SECTION,
     {

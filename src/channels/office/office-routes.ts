@@ -15,6 +15,7 @@ import { addExportPages } from './lists/export-routes.tsx'
 import { addGate } from './forms/expired.tsx'
 import { addDesaPages } from './desa/desa-routes.tsx'
 import { addKabarPages } from './kabar/kabar-routes.tsx'
+import { addKartuPages } from './kartu/kartu-routes.tsx'
 import { addFamilyPage } from './individu/family-routes.tsx'
 import { addPersonPage } from './individu/person-routes.tsx'
 import { addGuidePages } from './panduan/guide-routes.tsx'
@@ -68,6 +69,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addDesaPages(scope, deps)
       addBnbaPage(scope, deps)
       addKabarPages(scope, deps)
+      addKartuPages(scope, deps)
       addFamilyPage(scope, deps)
       addPersonPage(scope, deps)
       addOpenersPage(scope, deps)

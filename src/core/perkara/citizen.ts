@@ -51,6 +51,8 @@ export interface OwnPart {
   keepsReason?: boolean
   /** While the case waits, the page lists what an erasure takes away. */
   isErasure?: boolean
+  /** The ticket ends after a day, so a PIN of one's own would open nothing later. */
+  isForADay?: boolean
 }
 
 export interface OwnRow {

@@ -58,7 +58,7 @@ export interface DukcapilServer {
  * clients of the real service know: NIK and NO_KK as JSON numbers, three date formats, remarks in RESPON. POST /cocok
  * {"content":[{NIK, NAMA_LGKP, ...}]} answers which of the fields agree, without data (dukcapil-compare.ts). POST
  * /dukcapil/get_json/AGENCY/METHOD does both for one person, as the real service is called (dukcapil-flat.ts). PUT
- * /kendali makes it slow, wrong or down; GET /kendali returns how often it was called since then.
+ * /kendali makes it slow, wrong or down; GET /kendali returns how often it was called since then. PUT /penduduk adds a person.
  */
 export async function startDukcapil(file: string, port: number): Promise<DukcapilServer> {
   const people = await readPeople(file)
@@ -102,7 +102,7 @@ interface State {
 }
 
 async function serve(
-  people: ReadonlyMap<string, DukcapilRow[]>,
+  people: Map<string, DukcapilRow[]>,
   state: State,
   limit: () => boolean,
   request: IncomingMessage,
@@ -114,6 +114,11 @@ async function serve(
   const body: unknown = JSON.parse((await text(request)) || '{}')
   if (request.method === 'PUT' && request.url === '/kendali' && Value.Check(Control, body)) {
     Object.assign(state, { lambat_ms: 0, tunda_s: 1, kuota: CALLS_A_DAY, calls: 0, ...body })
+    return send(response, 204, '')
+  }
+  if (request.method === 'PUT' && request.url === '/penduduk' && Value.Check(OnePerson, body)) {
+    const nik = body['NIK'] ?? ''
+    people.set(nik, people.get(nik) ?? [body])
     return send(response, 204, '')
   }
   state.calls += 1

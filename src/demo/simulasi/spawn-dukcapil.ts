@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import { TYPESCRIPT_FLAGS } from '../../platform/lib/package-install.ts'
+import type { DukcapilRow } from './dukcapil-compare.ts'
 import type { ModeDukcapil } from './dukcapil-server.ts'
 
 export interface DukcapilProcess {
@@ -15,6 +16,8 @@ export interface DukcapilProcess {
     tunda_s?: number
     kuota?: number
   }): Promise<void>
+  /** Adds a person, until the registry stops. A NIK that it knows stays as it is. */
+  enrol(baris: DukcapilRow): Promise<void>
   /** Number of calls since `setControl`. */
   countCalls(): Promise<number>
   stop(): Promise<void>
@@ -43,6 +46,10 @@ export async function spawnDukcapil(file: string): Promise<DukcapilProcess> {
     stop,
     setControl: async (kendali) => {
       const response = await fetch(new URL('/kendali', url), { method: 'PUT', body: JSON.stringify(kendali) })
+      if (!response.ok) throw new Error(`the double refused: ${response.status}`)
+    },
+    enrol: async (baris) => {
+      const response = await fetch(new URL('/penduduk', url), { method: 'PUT', body: JSON.stringify(baris) })
       if (!response.ok) throw new Error(`the double refused: ${response.status}`)
     },
     countCalls: async () => {

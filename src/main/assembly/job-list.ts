@@ -14,6 +14,8 @@ import { GROWTH_STEP } from '../../oversight/log/sequence.ts'
 import { KABAR_SMS, sendKabar } from '../../channels/citizen/sms/send-sms.ts'
 import { deleteOldDialogs, SMS_CLEAN } from '../../channels/citizen/sms/sms-store.ts'
 import { createPadanDeps, validityOf } from '../adapters/padan-deps.ts'
+import { CODE_CLEAN_JOB, CODE_JOB } from '../../channels/citizen/way-in/code.ts'
+import { deleteOldCodes, sendCode } from '../../channels/citizen/way-in/send-code.ts'
 import { hasSms } from '../settings/carriers.ts'
 import { keyDir, planCadangan } from '../settings/config.ts'
 import { FEATURES } from './features.ts'
@@ -50,6 +52,7 @@ export function createJobs(
     createSmsJobs(setara, sistem),
     ...FEATURES.map((feature) => feature.jobs?.(deps, sistem) ?? {}),
     createSurelJobs(setara, sistem),
+    createCodeJobs(setara, sistem),
   ])
 }
 
@@ -107,6 +110,24 @@ function createPadanJobs(
     [PEMADANAN_PUTARAN]: {
       about: 'With the civil registry’s web service: matches registered people whose check is due.',
       ...(deps ? { cron: '0 18 * * *', run: (isi) => runRounds(deps, sistem, isi) } : rest),
+    },
+  }
+}
+
+function createCodeJobs(
+  setara: Pick<Setara, 'db' | 'keystore' | 'config'>,
+  sistem: Actor,
+): Readonly<Record<string, Job>> {
+  const open = createSendDeps(setara)?.open.sms
+  return {
+    [CODE_JOB]: {
+      about: 'With an SMS carrier: sends a code for Bantuan saya to the telephone on record.',
+      run: async (isi) => open && sendCode(setara, open, isi),
+    },
+    [CODE_CLEAN_JOB]: {
+      about: 'Deletes old requests for such a code.',
+      cron: '35 17 * * *',
+      run: () => runAct(setara, sistem, deleteOldCodes),
     },
   }
 }

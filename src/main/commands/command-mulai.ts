@@ -32,13 +32,14 @@ async function serve(setara: Setara): Promise<void> {
   let day: string | null = null
   let isOver = false
   let played: DemoNotes | null = null
-  let registry: Demo['registry'] = null
+  let started: Demo | null = null
   const app = createSetaraApp(setara, publik, {
     day: () => day,
     isPlaying: () => !isOver,
     tryOuts: () => played?.tryOuts ?? [],
     stories: () => played?.stories ?? {},
-    registry: () => registry,
+    registry: () => started?.registry ?? null,
+    helpers: () => started?.helpers,
   })
   const address = await listen(setara, app)
   tellReady(config, 'terminal.mulai.berjalan', { address })
@@ -49,7 +50,7 @@ async function serve(setara: Setara): Promise<void> {
     console.log(`  ${hari}  ${formatText(config.bahasa, nama)}`)
     day = hari
   })
-  registry = demo.registry
+  started = demo
   void tellEnd(setara, address, demo).then((found) => {
     isOver = true
     day = null

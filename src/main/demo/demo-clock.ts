@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
 import { DAY_MS } from '../../platform/lib/duration.ts'
@@ -52,6 +53,29 @@ export async function openDemoClock(setara: Setara): Promise<Clock & { stop(): P
       await owner.end()
     },
   }
+}
+
+/** Sets the clock forward for good, without the jobs of the days in between. From there it runs on. */
+export async function skipTo({ urls }: Pick<Setara, 'urls'>, at: string): Promise<void> {
+  await withClient(urls.setara_migrasi, async (owner) => {
+    await emptyQueue(owner)
+    const { rows } = await owner.query<{ detik: number }>(
+      `select extract(epoch from ${jakarta(at)} - now())::float8 as detik`,
+    )
+    await moveClock(owner, `now() + interval '${rows[0]?.detik ?? 0} seconds'`)
+  })
+}
+
+/** Waits for the worker, then runs these jobs now instead of at their time, each with what follows from it. */
+export async function runJobs(setara: Setara, names: readonly string[]): Promise<void> {
+  const jobs = createJobs(setara)
+  await withClient(setara.urls.setara_migrasi, async (owner) => {
+    await emptyQueue(owner)
+    for (const name of names) {
+      await jobs[name]?.run({}, randomUUID())
+      await emptyQueue(owner)
+    }
+  })
 }
 
 const jakarta = (at: string) => `${pg.escapeLiteral(at)}::timestamp at time zone 'Asia/Jakarta'`

@@ -1,13 +1,17 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
 import { Reader } from '../../../test/support/browser.ts'
+import { createCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createRegency } from '../../../test/support/regency.ts'
+import { mainOf } from '../../../test/support/visitor.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import { scenesUntil } from '../../demo/simulasi/month/last-months.ts'
 import { scenesOfMonth } from '../../demo/simulasi/month/month.ts'
+import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import { createSetaraApp } from '../server/public-app.ts'
 import { addPetugas } from '../../core/petugas/petugas-command.ts'
 import ID from '../../platform/lib/words/id.json' with { type: 'json' }
@@ -16,7 +20,8 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { demoDoorRoutes, doorOf } from './demo-door.ts'
 import type { DemoNotes } from './demo-notes.ts'
 import { formatTryOuts } from './format-try-outs.ts'
-import { TOUR_STEPS } from './tour.ts'
+import { TOUR_STEPS } from '../../platform/web/tour-bar.tsx'
+import { tourRoutes } from './tour-routes.tsx'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -34,7 +39,7 @@ for (const purpose of ['nyata', 'latihan'] as const)
       routes.filter((route) => / (\/en)?\/coba/.test(route)),
       [],
     )
-    for (const one of [...PERAN_PETUGAS, 'pendamping', 'tur/kunjungan'])
+    for (const one of [...PERAN_PETUGAS, 'pendamping', 'tur/kunjungan', 'bulan'])
       for (const method of ['GET', 'POST'] as const) {
         const answer = await app.inject({
           method,
@@ -43,7 +48,8 @@ for (const purpose of ['nyata', 'latihan'] as const)
         })
         assert.deepEqual([answer.statusCode, answer.cookies], [404, []], `${method} ${one}`)
       }
-    assert.throws(() => demoDoorRoutes(whole, {}))
+    assert.throws(() => demoDoorRoutes(whole))
+    assert.throws(() => tourRoutes(whole, { day: () => null, tryOuts: () => [] }))
     await app.close()
   })
 
@@ -74,14 +80,15 @@ test('by SMS, without an operator: the page answers like the real number, and th
   await app.close()
 })
 
-test('the demo’s front page lists the people to try; before the officers exist it asks the reader to wait', async () => {
+test('the demo’s own page lists the people to try, and the front page only links to it; before the officers exist it asks the reader to wait', async () => {
   const { app } = createWholeApp(regency, 'contoh')
-  const front = await app.inject('/')
+  assert.deepEqual((await app.inject('/')).body.match(/href="\/coba[^"]*/g), ['href="/coba'])
+  const front = await app.inject('/coba')
   for (const peran of PERAN_PETUGAS) assert.ok(front.body.includes(`href="${doorOf(peran)}"`), peran)
   const tokens = Object.fromEntries(Object.keys(OFFICERS).map((name) => [name, ''])) as DemoNotes['tokens']
   const notes = { tokens, stories: {}, done: 0, fates: [], receipts: [] }
   const printed = formatTryOuts('http://contoh.test', notes, loadWilayah(), 'contoh')
-  const addresses = [...printed.matchAll(/http:\/\/contoh\.test(\/coba\S+)/g)].map(([, path = '']) => path)
+  const addresses = [...printed.matchAll(/http:\/\/contoh\.test(\/coba\/\S+)/g)].map(([, path = '']) => path)
   assert.deepEqual(
     addresses,
     [...PERAN_PETUGAS, 'pendamping'].map((peran) => doorOf(peran)),
@@ -99,13 +106,13 @@ test('the demo’s front page lists the people to try; before the officers exist
 test('who reads English finds the doors described in English, and comes through them to English pages', async () => {
   const { app } = createWholeApp(regency, 'contoh')
   const reader = new Reader(app)
-  const front = (await reader.get('/en')).body
+  const front = (await reader.get('/en/coba')).body
   const signs = Object.keys(ID).filter((key) => /^contoh\.(pintu|tur)\./.test(key))
   for (const key of signs) {
     assert.ok(hasText('en', key) && front.includes(textOf('en', key)), key)
     if (key.endsWith('.kata')) assert.ok(!front.includes(textOf('id', key)), key)
   }
-  assert.doesNotMatch(front, /(href|action)="\/(coba|usul|kasus)/)
+  assert.doesNotMatch(mainOf(front), /(href|action)="\/(coba|usul|kasus)/)
   for (const door of ['verifikator', 'pendamping', 'sms', 'tur/usul', 'tur/verifikasi'])
     for (const [start, bahasa] of [
       ['/en', 'en'],
@@ -139,10 +146,38 @@ test('while the months are played the tour asks to wait, and so does a step whos
     tryOuts: () => [],
     isPlaying: () => true,
   })
-  assert.match((await playing.inject('/')).body, /Tur dibuka sesudah tiga bulan contoh/)
+  assert.match((await playing.inject('/coba')).body, /Tur dibuka sesudah tiga bulan contoh/)
   for (const step of TOUR_STEPS)
     assert.equal((await playing.inject(doorOf(`tur/${step}`))).statusCode, 503, step)
   await Promise.all([app.close(), playing.close()])
+})
+
+test('the tour says that a family was paid only when its month has passed, and a broken month can be tried again', async () => {
+  const { app: unused, whole } = createWholeApp(regency, 'contoh')
+  const months: PromiseWithResolvers<Receipt | null>[] = []
+  const passMonth = () => {
+    const month = Promise.withResolvers<Receipt | null>()
+    months.push(month)
+    return month.promise
+  }
+  const helpers = () => ({ passMonth, visit: async () => {} })
+  const app = createSetaraApp(whole, undefined, { day: () => null, tryOuts: () => [], helpers })
+  const reader = new Reader(app)
+  assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Tidak ada usulan untuk diteruskan/)
+  await createCase(regency, 'Bu Sariyem', 'layak', 'langsung')
+  await reader.get(doorOf('tur/bulan'))
+  assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Langkah 4 dari 8.*menunggu bulan berikutnya/s)
+  for (const _ of ['pressed', 'again'])
+    assert.match((await reader.post(doorOf('bulan'))).body, /sedang berjalan/)
+  assert.equal(months.length, 1)
+  months[0]?.reject(new Error('no answer'))
+  await setImmediate()
+  assert.match((await reader.get(doorOf('bulan'))).body, /Bulannya tidak selesai/)
+  await reader.post(doorOf('bulan'))
+  months[1]?.resolve({ tiket: '3201ABCDEFGH', pin: '482913' })
+  await setImmediate()
+  assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Langkah 8 dari 8.*sudah dibayar.*482913/s)
+  await Promise.all([app.close(), unused.close()])
 })
 
 test('every scene that the terminal names has its text, and no other scene has one', () => {

@@ -16,7 +16,7 @@ import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import type { Saga, TryOut } from '../../demo/simulasi/month/stage.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { openPendamping } from './demo-pendamping.ts'
-import { findStop, TOUR_STEPS } from './tour.ts'
+import type { TourHelpers } from './pass-month.ts'
 
 /** The demo's own words are in the two languages of the workbench. */
 export const DEMO_BAHASA: readonly OfficeBahasa[] = ['id', 'en']
@@ -35,6 +35,7 @@ export interface DemoState {
   stories?(): Saga['stories']
   /** The fake civil registry, once it runs. */
   registry?(): PadanDeps | null
+  helpers?(): TourHelpers | undefined
 }
 
 /** The path that signs in as the demo's officer with this role, and opens a page of the officers (`ke`). */
@@ -45,48 +46,38 @@ const schema = {
   params: Type.Object({ peran: Type.Enum([...PERAN_PETUGAS]) }),
   querystring: Type.Object({ ke: Type.Optional(Type.String({ pattern: '^/petugas/[a-z0-9/?=-]+$' })) }),
 }
-const tourSchema = { params: Type.Object({ langkah: Type.Enum(TOUR_STEPS) }) }
 /** Long, because the demo clock jumps by weeks. */
 const TOKEN_DAYS = 366
 
+/** The doors would let everybody into a real register. */
+export function refuseReal({ purpose }: Setara): void {
+  if (purpose !== 'contoh') throw new Error('only a demo lets people in without a token')
+}
+
 /**
- * GET /coba/:peran signs in as the demo's officer with this role, without a token; /coba/pendamping as its companion;
- * /coba/tur/:langkah as whom a step of the tour needs. Below /en they lead to English pages. Throws unless the register
- * was created as `contoh`, because these routes would let everybody into a real one. Problem contoh.disiapkan: the demo
- * has not come so far.
+ * GET /coba/:peran signs in as the demo's officer with this role, without a token; /coba/pendamping as its companion.
+ * Below /en they lead to English pages. Throws unless the register was created as `contoh`. Problem contoh.disiapkan:
+ * the demo has not come so far.
  */
-export function demoDoorRoutes(
-  setara: Setara,
-  demo: Pick<DemoState, 'isPlaying'>,
-): (app: FastifyInstance) => void {
-  if (setara.purpose !== 'contoh') throw new Error('only a demo lets people in without a token')
+export function demoDoorRoutes(setara: Setara): (app: FastifyInstance) => void {
+  refuseReal(setara)
   const startPendampingSession = openPendamping(setara)
   return (app) => {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     for (const bahasa of DEMO_BAHASA) {
       routes.get(addressOf(bahasa, doorOf(':peran')), { schema }, async (request, reply) => {
-        await signIn(setara, request, reply, { peran: request.params.peran, bahasa })
+        await signInAs(setara, request, reply, { peran: request.params.peran, bahasa })
         return sendAnswer(reply, redirectAnswer(request.query.ke ?? '/petugas'))
       })
       routes.get(addressOf(bahasa, doorOf('pendamping')), async (request, reply) => {
         setSession(request, reply, await startPendampingSession())
         return sendAnswer(reply, redirectAnswer(addressOf(bahasa, '/pendamping')))
       })
-      routes.get(
-        addressOf(bahasa, tourDoorOf(':langkah')),
-        { schema: tourSchema },
-        async (request, reply) => {
-          if (demo.isPlaying?.()) throw new Problem('contoh.disiapkan')
-          const { peran, path } = await findStop(setara, request.params.langkah)
-          if (peran) await signIn(setara, request, reply, { peran, bahasa })
-          return sendAnswer(reply, redirectAnswer(peran ? path : addressOf(bahasa, path)))
-        },
-      )
     }
   }
 }
 
-async function signIn(
+export async function signInAs(
   setara: Setara,
   request: FastifyRequest,
   reply: FastifyReply,

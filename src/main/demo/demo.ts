@@ -31,6 +31,7 @@ import type { Config } from '../settings/config.ts'
 import { writeOldAngka } from './demo-angka.ts'
 import { openDemoClock, startClock } from './demo-clock.ts'
 import { type DemoNotes, findFirstMonth, readNotes, writeNotes } from './demo-notes.ts'
+import { createTourHelpers, type TourHelpers } from './pass-month.ts'
 import { startDemoWitness } from './demo-witness.ts'
 import { createPadanDeps } from '../adapters/padan-deps.ts'
 import type { Setara } from '../assembly/setara.ts'
@@ -67,6 +68,8 @@ export interface Demo {
   played: Promise<DemoNotes>
   /** The fake civil registry. */
   registry: PadanDeps | null
+  /** For the tour, once everything is played. */
+  helpers: TourHelpers
   stop(): Promise<void>
 }
 
@@ -104,6 +107,7 @@ export async function startDemo(
   return {
     played: play(),
     registry: createPadanDeps(withRegistry),
+    helpers: createTourHelpers({ setara: withRegistry, address, dukcapil }),
     async stop() {
       await worker?.stop()
       witness.stop()

@@ -1,5 +1,6 @@
 import { addressOf, formatText, textOf } from '../../platform/lib/words/words.ts'
 import type { OfficeBahasa } from '../../platform/lib/language.ts'
+import { DEMO_PAGE } from '../../platform/web/tour-bar.tsx'
 import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import { OFFICERS, type OfficerName } from '../../demo/simulasi/month/officers.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
@@ -50,7 +51,7 @@ export function formatTryOuts(
           textOf(bahasa, 'contoh.terminal.petugas'),
           ...doors,
           '',
-          `${textOf(bahasa, 'contoh.depan.tur')}: ${at('/')}#tur`,
+          `${textOf(bahasa, 'contoh.depan.tur')}: ${at(DEMO_PAGE)}`,
         ]
       : [
           formatText(bahasa, 'contoh.terminal.token', { alamat: at('/petugas/masuk/token') }),

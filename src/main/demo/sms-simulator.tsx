@@ -9,6 +9,7 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { Input } from '../../platform/web/components/input/input.tsx'
 import { Page, type PageContext, renderPage } from '../../platform/web/page.tsx'
+import { DEMO_PAGE } from '../../platform/web/tour-bar.tsx'
 import { addressOf, formatText, textOf } from '../../platform/lib/words/words.ts'
 import { DEMO_BAHASA, demoBahasaOf } from './demo-door.ts'
 
@@ -92,7 +93,7 @@ function SmsPage({
     <Page
       context={{ ...context, path: '/' }}
       judul={textOf(bahasa, 'contoh.sms.judul')}
-      kembali={addressOf(bahasa, '/')}
+      kembali={addressOf(bahasa, DEMO_PAGE)}
     >
       <h1 class="govuk-heading-l">{textOf(bahasa, 'contoh.sms.judul')}</h1>
       <p class="govuk-body">{textOf(bahasa, 'contoh.sms.kata')}</p>

@@ -1,50 +1,69 @@
 import { sql } from 'kysely'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { DEMO_PAGE, type TourStep } from '../../platform/web/tour-bar.tsx'
+import { addPeriode } from '../../core/periode/wib.ts'
 import type { PeranPetugas } from '../../core/petugas/petugas.ts'
 import { DEMO_REGISTER } from '../../demo/simulasi/contoh.ts'
 import type { Setara } from '../assembly/setara.ts'
+import { findFirstMonth } from './demo-notes.ts'
 
-/** The steps of the tour, in their order. */
-export const TOUR_STEPS = ['usul', 'kunjungan', 'verifikasi', 'surat', 'penetapan', 'angka'] as const
-export type TourStep = (typeof TOUR_STEPS)[number]
+/** The page on which the visitor lets a month pass, and then gets the family's card. */
+export const MONTH_PAGE = `${DEMO_PAGE}/bulan`
 
 /** Where a step leads. Without a role it is a public page. */
 interface Stop {
   peran?: PeranPetugas
   path: string
+  /** The proposal that the tour follows from here on, or ''. */
+  perkara_id: string
 }
 
 const { kode_kabkota } = DEMO_REGISTER
 const SISTEM = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: kode_kabkota, desa: '' }
 
-/** Looks at the register as it is now, so that the tour finds the proposal that the visitor has just sent. */
-export async function findStop(setara: Setara, step: TourStep): Promise<Stop> {
-  const look = (find: (act: Act) => Promise<string>) => runAct(setara, SISTEM, find)
+/**
+ * `own`: the proposal that the tour has followed so far. Without one it takes the newest that fits the step, which is the
+ * one that the visitor has just sent.
+ */
+export async function findStop(setara: Setara, step: TourStep, own: string): Promise<Stop> {
+  const follow = async (status: string): Promise<string> =>
+    own || runAct(setara, SISTEM, (act) => findNewest(act, status))
+  const openCase = (peran: PeranPetugas, perkara_id: string): Stop => ({
+    peran,
+    perkara_id,
+    path: perkara_id ? `/petugas/kasus/${perkara_id}` : '/petugas',
+  })
   switch (step) {
     case 'usul':
-      return { path: '/usul?untuk=diri&minta=masuk_dtks' }
+      return { path: '/usul?untuk=diri&minta=masuk_dtks', perkara_id: '' }
     case 'kunjungan':
-      return { peran: 'petugas_lapangan', path: await look((act) => findNewest(act, 'diajukan')) }
+      return openCase('petugas_lapangan', await follow('diajukan'))
     case 'verifikasi':
-      return { peran: 'verifikator', path: await look((act) => findNewest(act, 'terverifikasi_lapangan')) }
+      return openCase('verifikator', await follow('terverifikasi_lapangan'))
+    case 'bulan':
+    case 'bantuan':
+      return { path: MONTH_PAGE, perkara_id: await follow('layak') }
     case 'surat':
-      return { peran: 'kepala_opd', path: await look(findLetter) }
+      return { peran: 'kepala_opd', path: await runAct(setara, SISTEM, findLetter), perkara_id: own }
     case 'penetapan':
-      return { peran: 'menteri', path: '/petugas/penetapan' }
-    case 'angka':
-      return { path: '/angka' }
+      return { peran: 'menteri', path: '/petugas/penetapan', perkara_id: own }
+    case 'angka': {
+      // the last month that was played in full: in a month that a visitor let pass, one family was paid
+      const first = findFirstMonth(setara.config)
+      return { path: first ? `/angka/${addPeriode(first, 1)}` : '/angka', perkara_id: own }
+    }
   }
 }
 
-/** The page of the newest direct proposal with this status; the officer's home page when there is none. */
+/** The newest direct proposal with this status, or ''. */
 async function findNewest({ tx }: Act, status: string): Promise<string> {
   const { rows } = await sql<{ perkara_id: string }>`
     select perkara_id from perkara
     where kode_kabkota = ${kode_kabkota} and jenis = 'usulan' and status = ${status}
       and jalur in ('langsung', 'khusus')
     order by created_at desc, perkara_id desc limit 1`.execute(tx)
-  return rows[0] ? `/petugas/kasus/${rows[0].perkara_id}` : '/petugas'
+  return rows[0]?.perkara_id ?? ''
 }
 
 async function findLetter({ tx }: Act): Promise<string> {

@@ -32,7 +32,8 @@ import { readRoots } from '../assembly/read-roots.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { createSmsDesk } from '../assembly/sms.ts'
 import { demoDoorRoutes, type DemoState } from '../demo/demo-door.ts'
-import { DemoFront } from '../demo/demo-front.tsx'
+import { demoPageRoutes } from '../demo/demo-page.tsx'
+import { tourRoutes } from '../demo/tour-routes.tsx'
 import { findFirstMonth } from '../demo/demo-notes.ts'
 import { DEMO_SMS, smsSimulatorRoutes } from '../demo/sms-simulator.tsx'
 import { findSmsNumber, hasSms } from '../settings/carriers.ts'
@@ -114,7 +115,7 @@ async function findActor({ db, keystore }: Setara, text: string, peran?: string)
   return { ...found, samaran: keystore.petugasPseudonym(found.petugas_id, new Date().getUTCFullYear()) }
 }
 
-/** The front page; in a demo and in a practice register people get in from there. */
+/** The front page, and how people get into a demo or a practice register. */
 function frontRoutes(
   setara: Setara,
   publik: PublicParts,
@@ -124,8 +125,10 @@ function frontRoutes(
   if (practice) return [(app) => addFrontRoutes(app, PracticeDoor)]
   if (setara.purpose !== 'contoh') return [(app) => addFrontRoutes(app)]
   return [
-    (app) => addFrontRoutes(app, (bahasa) => DemoFront(demo, bahasa)),
-    demoDoorRoutes(setara, demo),
+    (app) => addFrontRoutes(app),
+    demoPageRoutes(demo),
+    demoDoorRoutes(setara),
+    tourRoutes(setara, demo),
     smsSimulatorRoutes(createSmsDesk(setara, publik)),
   ]
 }

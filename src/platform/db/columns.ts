@@ -758,6 +758,14 @@ export const COLUMNS = {
     hari: 'date',
     kode_kabkota: 'text',
   },
+  kartu_akses: {
+    perkara_id: 'uuid',
+    keluarga_id: 'uuid',
+    anggota: 'uuid[]',
+    diganti_pada: 'timestamp with time zone',
+    kode_kabkota: 'text',
+    segel: 'smallint',
+  },
   keberatan: {
     perkara_id: 'uuid',
     akar_id: 'uuid',
@@ -989,6 +997,14 @@ export const COLUMNS = {
     kecil_enc: 'bytea',
     penelitian: 'boolean',
     waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
+  kode_masuk: {
+    kode_masuk_id: 'uuid',
+    salah: 'smallint',
+    individu_id: 'uuid',
+    pengirim_bi: 'bytea',
+    created_at: 'timestamp with time zone',
     kode_kabkota: 'text',
   },
   kunjungan_keluarga: {

@@ -819,6 +819,15 @@ export interface Kantor {
   kode_kabkota: string
 }
 
+export interface KartuAkses {
+  perkara_id: string
+  keluarga_id: string
+  anggota: string[]
+  diganti_pada: Date | null
+  kode_kabkota: string
+  segel: Generated<number>
+}
+
 export interface Keberatan {
   perkara_id: string
   akar_id: string
@@ -1067,6 +1076,15 @@ export interface KirimanFoto {
   kecil_enc: Buffer | null
   penelitian: boolean
   waktu: Generated<Date>
+  kode_kabkota: string
+}
+
+export interface KodeMasuk {
+  kode_masuk_id: string
+  salah: Generated<number>
+  individu_id: string | null
+  pengirim_bi: Buffer | null
+  created_at: Generated<Date>
   kode_kabkota: string
 }
 
@@ -3012,6 +3030,7 @@ export interface DB {
   jumlah_penduduk: JumlahPenduduk
   kabar: Kabar
   kantor: Kantor
+  kartu_akses: KartuAkses
   keberatan: Keberatan
   kebijakan: Kebijakan
   kejadian: Kejadian
@@ -3030,6 +3049,7 @@ export interface DB {
   kepesertaan: Kepesertaan
   kiriman: Kiriman
   kiriman_foto: KirimanFoto
+  kode_masuk: KodeMasuk
   kunjungan_keluarga: KunjunganKeluarga
   kuota: Kuota
   laporan: Laporan

@@ -1,6 +1,8 @@
 import type { FastifyRequest } from 'fastify'
 import { bahasaOf } from '../lib/words/words.ts'
 import type { PageContext, Service } from '../web/page.tsx'
+import { TOUR_COOKIE, TOUR_STEPS } from '../web/tour-bar.tsx'
+import { readCookie } from './cookie.ts'
 import { hasStyle } from './headers.ts'
 import { chosenBahasa } from './office-language.ts'
 import { readRound } from './round.ts'
@@ -32,7 +34,7 @@ export function pageContext(request: FastifyRequest): PageContext {
   const whole = request.url.split('?')[0] ?? '/'
   const bahasa = bahasaOf(whole)
   const path = bahasa === 'id' ? whole : whole.slice(bahasa.length + 1) || '/'
-  const { isDemo, isPractice, demoDay, service } = request.server
+  const { isDemo, isPractice, demoDay } = request.server
   return {
     bahasa,
     path,
@@ -40,11 +42,20 @@ export function pageContext(request: FastifyRequest): PageContext {
     isDemo,
     isPractice,
     demoDay: demoDay(),
-    service: service(),
+    service: serviceOf(request),
     bench: request.bench,
     hasExit: WITH_EXIT.test(path),
     round: readRound(request),
   }
+}
+
+/** Who runs the service; in the demo also at which step of the tour this browser is. */
+export function serviceOf(request: FastifyRequest): Service {
+  const service = request.server.service()
+  if (!service.demo) return service
+  const cookie = readCookie(request, TOUR_COOKIE)
+  const step = TOUR_STEPS.find((one) => cookie.startsWith(`${one}.`))
+  return step ? { ...service, demo: { ...service.demo, step } } : service
 }
 
 /** For an officer's page that has English: in the language that was chosen for the workbench. */

@@ -11,6 +11,7 @@ import { OFFLINE } from './client/offline.ts'
 import { formatTanggal } from '../lib/words/format.ts'
 import { addressOf, type Bahasa, BAHASA, choiceAddress, fill, wordsIn } from '../lib/words/words.ts'
 import { ExitThisPage, SafetyNote } from './exit-this-page.tsx'
+import { DEMO_PAGE, TourBar, type TourStep } from './tour-bar.tsx'
 
 /** Who runs the service, and how people reach them. */
 export interface Service {
@@ -28,8 +29,8 @@ export interface Service {
   hasSms?: boolean
   /** The WhatsApp number that the program answers; '' without one. */
   nomorWhatsapp?: string
-  /** Only in the demo, whose front page has a tour. Its figures before `firstMonth` are invented; null: there are none yet. */
-  demo?: { firstMonth: string | null }
+  /** Only in the demo, with the `step` of its tour. Its figures before `firstMonth` are invented; null: there are none yet. */
+  demo?: { firstMonth: string | null; step?: TourStep }
 }
 
 export interface ServiceOffice {
@@ -81,11 +82,14 @@ export interface PageProps {
 const ICON =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 8 8'%3E%3Cpath fill='%23b3141b' d='M0 0h8v4H0z'/%3E%3Cpath fill='%23fff' d='M0 4h8v4H0z'/%3E%3C/svg%3E"
 
+const TOUR_CLASSES = { bar: 'govuk-inset-text', button: 'govuk-button', link: 'govuk-link tautan-besar' }
+
 /** The frame of every page: header, languages, content, footer. */
 export function Page(props: PageProps): VNode {
   const { context } = props
   if (context.bench) return context.bench(props)
   const kata = wordsIn(context.bahasa)
+  const step = context.service?.demo?.step
   const title = `${props.hasError ? `${kata.umum.galat}: ` : ''}${context.tab ?? props.judul} - ${kata.umum.layanan}`
   return (
     <html
@@ -116,6 +120,9 @@ export function Page(props: PageProps): VNode {
       <body class="govuk-template__body">
         <Header context={context} />
         <div class="govuk-width-container">
+          {step && (
+            <TourBar step={step} bahasa={context.bahasa === 'en' ? 'en' : 'id'} classes={TOUR_CLASSES} />
+          )}
           {context.hasExit && <ExitThisPage context={context} />}
           {props.kembali && (
             <nav aria-label={kata.umum.kembali}>
@@ -172,7 +179,7 @@ function Header({ context }: { context: PageContext }) {
           {context.service?.demo && (
             <>
               {' '}
-              <a class="govuk-link" href={`${addressOf(context.bahasa, '/')}#tur`}>
+              <a class="govuk-link" href={addressOf(context.bahasa, DEMO_PAGE)}>
                 {umum.percontohanTur}
               </a>
             </>

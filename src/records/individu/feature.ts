@@ -4,7 +4,8 @@ import { UNRANKED_JOB } from '../../core/penduduk/unranked.ts'
 import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
 import { deleteOldFoto, FOTO_JOB } from '../../intake/usulan/foto-jobs.ts'
 import { addAnggota } from './add-anggota.ts'
-import { akses, lookAkses, openAkses } from './akses.ts'
+import { akses, lookAkses, openAkses, openByCode } from './akses.ts'
+import { issueKartu } from './kartu.ts'
 import { assignFamilies } from './assign-families.ts'
 import { joinKeluarga, leaveKeluarga, moveIndividu } from './change-keluarga.ts'
 import { chooseCode, chooseHubungan } from './choose-codes.ts'
@@ -52,7 +53,7 @@ async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
 }
 
 export const feature: Feature<unknown, { alamat: string }> = {
-  kinds: [withActs(akses, { openAkses }, lookAkses)],
+  kinds: [withActs(akses, { openAkses, issueKartu, openByCode }, lookAkses)],
   acts: [
     proposePerson,
     correctIndividu,

@@ -94,7 +94,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     forms: [
       ...formsOf(holder, audience, perkara, options, contestUntil !== null && !isPastContest),
       ...contestForm(perkara.perkara_id, contestable),
-    ],
+    ].filter(({ tindakan }) => !part.isForADay || tindakan !== 'changePin'),
     contestUntil,
     isPastContest,
     isMinistrys: (await findRemedy(act, perkara))?.peran === 'luar',

@@ -43,7 +43,7 @@ async function isTied(act: Act, perkara: PerkaraRow, holder: Holder): Promise<bo
   return (await isAskerKnown(act, perkara, holder)) || (isPerson && (await hasOrigin(act, holder)))
 }
 
-/** The ticket was made with a tied one, whose PIN is still the same. */
+/** The ticket was made with a tied one, whose PIN is still the same. A card and a code end by themselves, so they pass nothing on. */
 async function hasOrigin({ tx }: Act, { tiket, kode_kabkota }: Holder): Promise<boolean> {
   const { rows } = await sql<{ asal_id: string; asal_pin_bi: Buffer }>`
     select asal_id, asal_pin_bi from tiket
@@ -52,8 +52,9 @@ async function hasOrigin({ tx }: Act, { tiket, kode_kabkota }: Holder): Promise<
   if (!origin) return false
   const found = await readAllCases(
     tx,
-    sql`select 1 from tiket
-      where perkara_id = ${origin.asal_id} and kode_kabkota = ${kode_kabkota} and pin_bi = ${origin.asal_pin_bi}`,
+    sql`select 1 from tiket t join perkara p on p.perkara_id = t.perkara_id and p.kode_kabkota = t.kode_kabkota
+      where t.perkara_id = ${origin.asal_id} and t.kode_kabkota = ${kode_kabkota} and t.pin_bi = ${origin.asal_pin_bi}
+        and p.jalur not in ('kartu', 'telepon')`,
   )
   return found.length > 0
 }

@@ -23,6 +23,7 @@ import { bitsOf, ProofOfWork } from './proof-of-work.ts'
 import { WorkPage } from './proof-of-work-pages.tsx'
 import { PlaceChooser, SearchBody, type TypedSearch } from '../place/choose-place.tsx'
 import type { PlaceAsker } from '../place/place-pages.tsx'
+import { renderOffer } from '../way-in/offer.tsx'
 
 export interface CheckDeps {
   wilayah: WilayahList
@@ -130,7 +131,8 @@ class Cek {
     const found = weighed === 'boleh' ? await this.#ask(request, read.tanya) : 'coba_lagi'
     const tempat = wilayah.path(desa.kode).toReversed().join(', ')
     const asked = renderAsked(context.bahasa, isian, tempat, read.tanya.tanggal_lahir)
-    return sendAnswer(reply, ANSWERS.get(context, found, acceptsGzip(request), asked))
+    const offer = renderOffer(context, isian, found === 'terdaftar')
+    return sendAnswer(reply, ANSWERS.get(context, found, acceptsGzip(request), offer + asked))
   }
 
   /** Returns whether the question is allowed now, or the proof-of-work page. */

@@ -4,6 +4,7 @@ import { DIAL } from '../../../platform/web/dial.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { Sentence } from '../../../platform/web/sentence.tsx'
+import { WAY_IN } from '../../../records/individu/akses.ts'
 
 /** What people do here, with the drawing beside it: lines on a field of 40 by 40. */
 const CHOICES = [
@@ -38,6 +39,11 @@ export function FrontPage({ context, more }: { context: PageContext; more: VNode
               {depan[pilihan].judul}
             </a>
             <p class="govuk-body">{depan[pilihan].kata}</p>
+            {pilihan === 'kasus' && (
+              <a class="govuk-link tautan-besar" href={to(WAY_IN)}>
+                {wordsIn(context.bahasa).jalan.judul}
+              </a>
+            )}
             {pilihan === 'usul' && (
               <a class="govuk-link tautan-besar" href={to('/pelayanan')}>
                 {wordsIn(context.bahasa).pelayanan.tautan}

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
 import { showIn, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import { serviceOf } from '../../../platform/http/page-context.ts'
 import { chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
@@ -48,7 +49,7 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
     menu,
     path: request.url.split('?')[0] ?? '/petugas',
     isDemo: request.server.isDemo,
-    demo: request.server.service().demo,
+    demo: serviceOf(request).demo,
     language: { bahasa: chosenBahasa(request), switchHref: switchAddress(request) },
     coach,
     waiting,

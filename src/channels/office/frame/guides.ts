@@ -20,6 +20,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   formulir: 'sms-dan-kertas',
   individu: 'orang',
   kabar: 'desa',
+  kartu: 'kartu',
   keluarga: 'orang',
   izin: 'penyerahan',
   kuota: 'penetapan',

@@ -10,7 +10,7 @@ import type { MenuEntry, MenuLink } from './frame.tsx'
 const TASKS = {
   tugas: ['tugas'],
   usulan: ['desa', 'musyawarah', 'formulir'],
-  warga: ['individu', 'cari', 'kabar', 'rute', 'giliran', 'pendataan', 'panggilan'],
+  warga: ['individu', 'cari', 'kabar', 'kartu', 'rute', 'giliran', 'pendataan', 'panggilan'],
   data: ['perbaiki', 'telaah', 'lintas', 'pemadanan', 'impor', 'impor/register', 'desil'],
   bantuan: ['program', 'daerah', 'peserta', 'penerima', 'catatan_bantuan'],
   bnba: ['bnba'],

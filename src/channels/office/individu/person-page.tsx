@@ -65,7 +65,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'recordKepulangan',
   ],
   'orang.bantuan': ['recordPerawatan', 'recordKepesertaan', 'typeJawaban'],
-  'orang.ubah': ['openAkses'],
+  'orang.ubah': ['openAkses', 'issueKartu'],
 }
 
 /** A few buttons, and below them the rarer acts, folded by subject. `children` say whom they are about. */

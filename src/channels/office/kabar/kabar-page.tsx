@@ -5,6 +5,7 @@ import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { daysUntil, formatDay, formatMinute } from '../frame/clock.ts'
 import { CellText, Sections } from '../frame/sections.tsx'
+import { KARTU_PAGE } from '../kartu/kartu-address.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Cetakan } from './cetakan-store.ts'
 import { type Delivery, formatAddressee, formatCetakan, formatSubjects } from './look-kabar.ts'
@@ -23,6 +24,8 @@ interface Props {
   hasUnprinted: boolean
   deliveries: readonly Delivery[]
   hasVillages: boolean
+  /** This officer also prints the households' cards. */
+  hasKartu: boolean
   peristiwa_id: string
   now: Date
 }
@@ -39,6 +42,7 @@ export function KabarPage(props: Props): VNode {
     <>
       <div class="row">
         <h1>{say('noun.kabar')}</h1>
+        {props.hasKartu && <a href={KARTU_PAGE}>{say('menu.kartu')}</a>}
       </div>
       {prints.length > 0 && <Prints {...props} />}
       {letters.length === 0 ? <p>{say('surat_habis')}</p> : <PrintForm {...props} />}

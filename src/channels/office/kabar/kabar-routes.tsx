@@ -6,6 +6,7 @@ import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { type OfficeDeps, rolesOf } from '../frame/office.ts'
+import { KARTU_ROLES } from '../kartu/kartu-address.ts'
 import { arrangeLetters } from './arrange-letters.ts'
 import { listCetakan } from './cetakan-store.ts'
 import { CARRIERS, handKabar } from './hand-kabar.ts'
@@ -39,6 +40,7 @@ export function addKabarPages(scope: FastifyInstance, deps: OfficeDeps): void {
           hasUnprinted={asked !== undefined || unprinted.length > 0}
           deliveries={await listDeliveries(act)}
           hasVillages={!isVillage(act) || new Set(notices.map((one) => one.kode_desa)).size > 1}
+          hasKartu={KARTU_ROLES.some((peran) => peran === act.actor.peran)}
           peristiwa_id={uuid7(act.now)}
           now={act.now}
         />

@@ -1,6 +1,5 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { nameOfKegiatan } from '../../../benefits/pengesahan/pengesahan.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { lookFrozen } from '../../../benefits/kelayakan/look-leaving.ts'
@@ -49,7 +48,6 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
     peran: LETTER_READERS,
     params: Type.Object({ pengesahan_id: Uuid }),
     query: Type.Object({ wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{6}|[0-9]{10})?$' })) }),
-    isIndonesian: true,
     async show(act, { params, query: { wilayah: place = '' } }) {
       const batch = await getPengesahan(act, params.pengesahan_id)
       const { status, kegiatan, kode_kabkota } = batch
@@ -59,7 +57,7 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
       const isOffice = !isSignatory(act)
       const warnings = kegiatan === 'pbi' && isOffice ? await warnKuota(act, kode_kabkota) : []
       const title = say('batch', {
-        kegiatan: nameOfKegiatan(kegiatan),
+        kegiatan: say(`nama_kegiatan.${kegiatan}`),
         bulan: formatPeriode(batch.periode),
       })
       const body = (

@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findWords, say, showIn } from '../../../platform/lib/language.ts'
+import { bahasaShown, findWords, say, showIn } from '../../../platform/lib/language.ts'
 import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { readChoices } from '../forms/choices.ts'
@@ -29,13 +29,16 @@ export function nounPart(deps: OfficeDeps, noun: string): Part {
   }
 }
 
+/** The tables of other nouns have no English. */
+const TRANSLATED: readonly string[] = ['penetapan']
+
 async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string): Promise<PartView> {
   const offered = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
   const acts = offered.filter((one) => one.noun === noun)
   const standIns = offered.filter((one) => isStandIn(one, act.luar))
   const usulList = await readUsul(act, deps, noun === WAITING_NOUN ? standIns : acts)
-  // the tables of a noun have no English
-  const look = (await showIn('id', () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
+  const bahasa = TRANSLATED.includes(noun) ? bahasaShown() : 'id'
+  const look = (await showIn(bahasa, () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
   // the second of two officers confirms what the first one sent, and starts nothing
   const begun = acts.filter((one) => [undefined, act.actor.peran].includes(takersOf(one, act.luar).kedua))
   const typable = begun.filter((one) => !one.isFromRow && isTypable(one, deps))

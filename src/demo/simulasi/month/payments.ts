@@ -124,7 +124,10 @@ async function handTicket(team: Stage['team'], perkara_id: string, individu_id: 
   }
 }
 
-async function sendPayments({ team, kode_kabkota, hari }: Stage, rows: readonly string[][]): Promise<void> {
+export async function sendPayments(
+  { team, kode_kabkota, hari }: Stage,
+  rows: readonly string[][],
+): Promise<void> {
   if (rows.length === 0) return
   const berkas_pembayaran = await team.kepala.upload(Buffer.from([COLUMNS, ...rows].map(csvLine).join('')))
   const name = `${kode_kabkota} ${hari}`

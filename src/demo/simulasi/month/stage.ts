@@ -95,7 +95,7 @@ export interface Saga extends Stage {
   readLetter(perkara_id: string): Promise<Receipt>
 }
 
-export function fateOf({ fates }: Stage, perkara_id: string): Fate {
+export function fateOf({ fates }: Pick<Stage, 'fates'>, perkara_id: string): Fate {
   return fates.get(perkara_id) ?? 'plain'
 }
 

@@ -39,7 +39,7 @@ export async function visitWithFoto(stage: Stage, officer: Officer, one: Waiting
 }
 
 export async function visit(
-  stage: Stage,
+  stage: Pick<Stage, 'hari' | 'fates'>,
   officer: Officer,
   { perkara_id, kode_desa }: WaitingCase,
 ): Promise<void> {

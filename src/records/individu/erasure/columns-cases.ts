@@ -87,6 +87,9 @@ export const CASES: Declarations = {
   jawaban_luar: underSubject('kata_enc'),
   tiket: { stays: 'tiket pin_bi asal_pin_bi' },
   tiket_gagal: { stays: 'tiket' },
+  kode_masuk: {
+    expires: { columns: 'pengirim_bi', job: 'masuk.hapus', days: 31, what: 'permintaan kode SMS' },
+  },
   anomali: { stays: 'kode kolom sumber' },
   usulan: { keyed: { records: 'pesan_enc' }, mentions: ofRelatives('pesan_enc', 'perkara_id') },
   keberatan: { keyed: { records: 'isi_enc' }, mentions: ofRelatives('isi_enc', 'perkara_id') },

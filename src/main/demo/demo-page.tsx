@@ -1,12 +1,17 @@
+import type { FastifyInstance } from 'fastify'
 import type { ComponentChildren, VNode } from 'preact'
-import { addressOf, type Bahasa, formatText, textOf } from '../../platform/lib/words/words.ts'
+import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
+import { pageContext } from '../../platform/http/page-context.ts'
+import { Button } from '../../platform/web/components/button/button.tsx'
+import { Page, type PageContext, renderPage } from '../../platform/web/page.tsx'
+import { DEMO_PAGE, TOUR_STEPS, type TourStep } from '../../platform/web/tour-bar.tsx'
+import { addressOf, BAHASA, formatText, textOf } from '../../platform/lib/words/words.ts'
 import type { OfficeBahasa } from '../../platform/lib/language.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import { demoBahasaOf, type DemoState, doorOf, tourDoorOf } from './demo-door.ts'
 import { SMS_PATH } from './sms-simulator.tsx'
 import { tellStories } from './stories.ts'
-import { TOUR_STEPS, type TourStep } from './tour.ts'
 
 /** The officers of a proposal's way. The others are folded away. */
 const MAIN: readonly PeranPetugas[] = [
@@ -25,16 +30,30 @@ interface Props {
   to(path: string): string
 }
 
-/** On the demo's front page: the tour, links to try the program as anybody, and what has happened to some people. */
-export function DemoFront(demo: DemoState, read: Bahasa): VNode {
-  const props = { demo, bahasa: demoBahasaOf(read), to: (path: string) => addressOf(read, path) }
+/** GET /coba in each language: the tour, links to try the program as anybody, and what has happened to some people. */
+export function demoPageRoutes(demo: DemoState): (app: FastifyInstance) => void {
+  return (app) => {
+    for (const bahasa of BAHASA)
+      app.get(addressOf(bahasa, DEMO_PAGE), async (request, reply) =>
+        sendAnswer(reply, htmlAnswer(renderPage(<DemoPage demo={demo} context={pageContext(request)} />))),
+      )
+  }
+}
+
+function DemoPage({ demo, context }: { demo: DemoState; context: PageContext }): VNode {
+  const bahasa = demoBahasaOf(context.bahasa)
+  const props = { demo, bahasa, to: (path: string) => addressOf(context.bahasa, path) }
+  const judul = textOf(bahasa, 'contoh.depan.judul')
   return (
-    <section lang={props.bahasa}>
-      <Tour {...props} />
-      <Doors {...props} />
-      <Stories {...props} />
-      <TryOuts {...props} />
-    </section>
+    <Page context={context} judul={judul} kembali={props.to('/')}>
+      <div lang={bahasa}>
+        <h1 class="govuk-heading-l">{judul}</h1>
+        <Tour {...props} />
+        <Doors {...props} />
+        <Stories {...props} />
+        <TryOuts {...props} />
+      </div>
+    </Page>
   )
 }
 
@@ -47,6 +66,7 @@ function Tour({ demo, bahasa }: Props) {
       <p class="govuk-body">
         {textOf(bahasa, demo.isPlaying?.() ? 'contoh.depan.tunggu' : 'contoh.depan.turKata')}
       </p>
+      <Button href={addressOf(bahasa, tourDoorOf('usul'))}>{textOf(bahasa, 'contoh.depan.mulai')}</Button>
       <ol class="govuk-list govuk-list--number">
         {TOUR_STEPS.map((step) => (
           <Sign name={`tur.${step}`} bahasa={bahasa} href={addressOf(bahasa, tourDoorOf(step))} />
@@ -140,7 +160,7 @@ function TryOuts({ demo, bahasa, to }: Props) {
 }
 
 /** Opens a case as the person who has its ticket. */
-function CaseForm(props: Receipt & { action: string; kata: string; children?: ComponentChildren }) {
+export function CaseForm(props: Receipt & { action: string; kata: string; children?: ComponentChildren }) {
   return (
     <form method="post" action={props.action}>
       <input type="hidden" name="tiket" value={props.tiket} />
