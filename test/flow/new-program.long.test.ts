@@ -81,7 +81,7 @@ test('a new local programme is one file: it is in the preview, the decision, the
   const winner = Object.keys(lines).find((nama) => lines[nama] === 'program.masuk_kuota') ?? ''
   assert.match(
     pages[winner] ?? '',
-    /Beras untuk lansia Receiving Rp150\.000 a month\. Paid each month through the village office\./,
+    /Beras untuk lansia Receiving This aid is not money\. It is worth Rp150\.000 a month\. It comes through the village office\./,
   )
   assert.match(
     pages['Bu Lastri'] ?? '',

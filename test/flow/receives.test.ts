@@ -6,6 +6,7 @@ import { findSurat } from '../../src/channels/office/kabar/surat.ts'
 import { countAngka } from '../../src/channels/open/angka/angka-store.ts'
 import { listRecipients } from '../../src/channels/open/daftar/daftar-store.ts'
 import { handTiket } from '../../src/core/perkara/tiket.ts'
+import { openAkses } from '../../src/records/individu/akses.ts'
 import { actsOn, openCase, Reader } from '../support/browser.ts'
 import { createCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
@@ -119,7 +120,7 @@ async function takeBack(jawaban_id: string): Promise<void> {
 /** The case of somebody's stop, with the ticket and the PIN of its letter. */
 async function stopOf(nama: string) {
   const [row] = await query<{ perkara_id: string; kiriman_id: string }>(
-    'select perkara_id, kiriman_id from tiket join perkara using (perkara_id) where individu_id = $1',
+    'select perkara_id, kiriman_id from tiket join perkara using (perkara_id) where individu_id = $1 order by jenis desc',
     (await personOf(nama)).individu_id,
   )
   assert.ok(row, `${nama} has no case`)
@@ -188,6 +189,11 @@ test('after a later file with TIDAK she has a letter and a case with the ministr
   const page = await readCase('Sariyem')
   assert.match(page, /Dihentikan Kementerian Sosial.*memberi alasan ini: Graduasi &lt;b(&gt;|>)alamiah/)
   assert.match(page, /Belum menerima Kementerian Sosial menghentikan bantuan ini/)
+  const counter = { perkara_id: uuidFrom('akses'), peristiwa_id: uuidFrom('beri'), dikenal: 'Warga desa ini.' }
+  const { individu_id } = await personOf('Sariyem')
+  const [handed] = await act(regency, 'rina', (a) => openAkses.take(a, [{ ...counter, individu_id, ke: 'diserahkan' }]))
+  const { body } = await openCase(app, { tiket: handed?.hasil?.tiket ?? '', pin: handed?.hasil?.pin ?? '' })
+  assert.match(plain(body), /Bantuan saya PKH berhenti\..{0,60}Graduasi/, 'her other ticket opens with the flag')
   assert.match(page, /Dinas Sosial memeriksa, lalu meneruskannya\. Kementerian Sosial yang memutuskan/)
   assert.match(page, /Menyiapkan daftar penerima bantuan/, 'she reads that a list with her in it was taken')
   await assertReceiving(without('Sariyem'), 'Sariyem')

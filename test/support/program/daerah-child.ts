@@ -231,7 +231,7 @@ test('the recorded decree gives the list: within the quota, without who has PKH,
   )
   assert.equal(receiving.length, 3)
   assert.match(await read(sariyem), /Disetujui bupati atau wali kota.*460\/77\/2026/)
-  assert.match(await read(sariyem), /Beras untuk lansia Menerima Rp150\.000/)
+  assert.match(await read(sariyem), /Beras untuk lansia Menerima .{0,40}Nilainya Rp150\.000/)
   assert.match(
     await read(lastri),
     /Tidak masuk daftar program daerah.*Beras ini untuk keluarga dengan lansia\./,
@@ -309,7 +309,7 @@ test('a correction answers a refusal again, and takes no place away', async () =
   const { program } = await act(regency, 'sistem', (a) => countAngka(a, '2026-11', '3201'))
   assert.equal(program.find(({ hal }) => hal === 'menunggu.BERAS')?.jumlah, 2, 'Lastri and Mbah Kaya')
   assert.match(await read(lastri), /Menunggu tempat di daftar/)
-  assert.match(await read(sariyem), /Menerima Rp200\.000/)
+  assert.match(await read(sariyem), /Menerima .{0,40}Nilainya Rp200\.000/)
 })
 
 test('who found no place appeals to the regency, not to the ministry', async () => {

@@ -85,21 +85,24 @@ function AidCard(props: Props & { one: ShownAid }) {
   )
 }
 
-/** How much, how often, and through whom. What is not money has no amount: nobody should wait for it. */
+/** How much, how often, and through whom. Nobody should wait for the money of a premium or of goods. */
 function Worth({ bahasa, aid }: { bahasa: Bahasa; aid: ShownAid }) {
   const { kasus, saya } = wordsIn(bahasa)
   const { bantuan: kata } = kasus
   const { bentuk, penyaluran } = aid.program.file
-  if (!isCash(aid.program.program))
-    return <p class="govuk-body">{bentuk === 'iuran' ? saya.bentuk.iuran : saya.bentuk.lain}</p>
+  if (bentuk === 'iuran') return <p class="govuk-body">{saya.bentuk.iuran}</p>
   const amount = sayAmount(bahasa, aid)
+  const lewat = penyaluran?.lewat.map((way) => kata.lewat[way]).join(` ${kata.atau} `) ?? ''
+  if (!isCash(aid.program.program))
+    return (
+      <p class="govuk-body">
+        {saya.bentuk.lain} {amount && fill(saya.bentuk.nilai, { jumlah: amount })}{' '}
+        {penyaluran && fill(saya.bentuk.lewat, { lewat })}
+      </p>
+    )
   return (
     <p class="govuk-body">
-      {amount && <strong>{amount}.</strong>}{' '}
-      {penyaluran &&
-        fill(kata.bayar[penyaluran.irama], {
-          lewat: penyaluran.lewat.map((way) => kata.lewat[way]).join(` ${kata.atau} `),
-        })}
+      {amount && <strong>{amount}.</strong>} {penyaluran && fill(kata.bayar[penyaluran.irama], { lewat })}
     </p>
   )
 }

@@ -8,10 +8,11 @@ import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
 import { createRecipient, examine, giveAid, individuOf, propose } from '../../../../test/support/kelayakan.ts'
-import { playMonth } from '../../../../test/support/ministry.ts'
+import { playMonth, send } from '../../../../test/support/ministry.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createCitizen, createRegency, runWithout } from '../../../../test/support/regency.ts'
 import { mainOf, textOf } from '../../../../test/support/visitor.ts'
+import { recordKuota } from '../../../benefits/penetapan/record-kuota.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { openAkses } from '../../../records/individu/akses.ts'
@@ -150,7 +151,7 @@ test('"this is wrong" reaches the Dinas Sosial unseen by the village; its ticket
 })
 
 test('a report stands on the page that it was sent from when the PIN is her own', async () => {
-  const ticket = { ...(await ticketOf('Bu Sariyem')) }
+  const ticket = await ticketOf('Bu Sariyem')
   await (await openCase(app, ticket)).press('changePin', { pin: '730158' })
   const { reader, sesi } = await openCase(app, { ...ticket, pin: '730158' })
   const sent = await reader.post('/kasus/lapor', {
@@ -222,8 +223,10 @@ test('a decided proposal and a ticket from the counter read the same; only a mon
     [kasus.warga.keluarga_id],
   )
   await change('Bu Halimah', { nik: '3201015708610002' })
+  const pkh = { program: 'PKH', kode_kabkota: '3201', periode: '2026-11', jumlah: 9, dasar: 'SK 9/2026' }
+  await send(regency, 'ratna', recordKuota, pkh)
   await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 9 })
-  assert.match(await summary(kasus), /Sembako Rp200\.000 per bulan/)
+  assert.match(await summary(kasus), /PKH Rp2\.400\.000 per tahun/)
   assert.equal(await summary(await ticketOf('Bu Halimah')), await summary(kasus))
   const letterOf = async (ticket: Ticket) => {
     const { reader, sesi } = await openCase(app, ticket)
@@ -231,6 +234,15 @@ test('a decided proposal and a ticket from the counter read the same; only a mon
   }
   assert.match(await letterOf(kasus), /Terdaftar sejak November 2026/)
   assert.match(await letterOf(sariyem), /Lahir 17 Agustus 1961 Diterbitkan/)
+})
+
+test('an amount that only a sealed member explains is not told to those who stay', async () => {
+  await join('Mas Halim', 'Bu Halimah', '1990-01-01')
+  const halim = await ticketOf('Mas Halim')
+  assert.match(await summary(halim), /PKH Rp2\.400\.000/)
+  const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah'), diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  assert.match(await summary(halim), /PKH[;.]/)
 })
 
 test('a regency on its own tells the same of a recorded recipient', async () => {

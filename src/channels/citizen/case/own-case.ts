@@ -143,7 +143,8 @@ export interface MyAid {
 /** Why a programme's aid has stopped. */
 export interface Stop {
   program: string
-  alasan: string
+  /** Null where the reason is another adult's. */
+  alasan: string | null
   words: string | null
   waktu: Date | null
 }

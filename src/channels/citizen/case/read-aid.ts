@@ -127,19 +127,19 @@ async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null
     ...missing.map(({ program }) => program.program),
     ...(terdaftar_sejak === null ? [DTKS] : []),
   ]
-  const ended = listOwnCases(tie, holder).filter(({ status }) => STOPPED.includes(status))
-  const reviews = await readKelayakan(
-    act,
-    ended.map(({ perkara_id }) => perkara_id),
-  )
+  const own = listOwnCases(tie, holder)
+  const ended = [...new Set([...own, ...tie.cases])].filter(({ status }) => STOPPED.includes(status))
+  const reviews = await readKelayakan(act, ended.map(({ perkara_id }) => perkara_id))
   const stops = new Map<string, Stop>()
   for (const one of ended) {
     const program = reviews.get(one.perkara_id)?.program
     if (program === undefined || stops.has(program) || !programs.includes(program)) continue
-    const steps = await readSteps(act, kelayakan, { ...one, kode_kabkota })
-    const step = steps.findLast(({ alasan, ke }) => alasan !== null && STOPPED.includes(ke))
-    if (step?.alasan)
-      stops.set(program, { program, alasan: step.alasan, words: step.kata, waktu: step.waktu })
+    if (own.includes(one)) {
+      const steps = await readSteps(act, kelayakan, { ...one, kode_kabkota })
+      const step = steps.findLast(({ alasan, ke }) => alasan !== null && STOPPED.includes(ke))
+      stops.set(program, { program, alasan: step?.alasan ?? null, words: step?.kata ?? null, waktu: step?.waktu ?? null })
+    } else if (missing.some((each) => each.program.program === program && !each.program.isPersonal))
+      stops.set(program, { program, alasan: null, words: null, waktu: null })
   }
   for (const { program, alasan } of missing)
     if (ENDED.includes(alasan) && !stops.has(program.program))

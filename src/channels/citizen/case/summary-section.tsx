@@ -5,7 +5,7 @@ import { anchorOfAid } from './aid-section.tsx'
 import type { MyAid, OwnCase, ShownAid, Stop } from './own-case.ts'
 import { sayPayment, sayPaymentStatus } from './payment-part.tsx'
 import { REPORT } from './report-section.tsx'
-import { type Summary, summarise } from './summary.ts'
+import { isCash, type Summary, summarise } from './summary.ts'
 import { sayAmount, sayOwed, sayShortProgram, sayStop, sayTitle } from './summary-words.ts'
 
 interface Props {
@@ -64,7 +64,7 @@ function sayGets(bahasa: Bahasa, aid: ShownAid): string {
   const program = sayShortProgram(bahasa, aid.program.program)
   if (aid.insured && aid.insured.dari > 1)
     return fill(wordsIn(bahasa).saya.dijamin, { program, ...aid.insured })
-  return [program, sayAmount(bahasa, aid)].filter(Boolean).join(' ')
+  return [program, isCash(aid.program.program) && sayAmount(bahasa, aid)].filter(Boolean).join(' ')
 }
 
 function StopReason({ bahasa, stop }: { bahasa: Bahasa; stop: Stop }) {

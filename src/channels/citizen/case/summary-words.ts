@@ -6,7 +6,6 @@ import { formatAngka, formatTanggalOf } from '../../../platform/lib/words/format
 import { type Bahasa, fill, textOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Party, ShownAid, Stop, Turn } from './own-case.ts'
 import { sayAlasan } from './reason-words.ts'
-import { isCash } from './summary.ts'
 
 /** A programme's everyday name. */
 export function sayShortProgram(bahasa: Bahasa, program: string): string {
@@ -18,9 +17,9 @@ export function formatRupiah(jumlah: number): string {
   return `Rp${formatAngka('id', jumlah)}`
 }
 
-/** `Rp200.000 per bulan`. Null for what is not money, and for a family that keeps its place but counts for nothing now. */
+/** `Rp200.000 per bulan`. Null for a family that keeps its place but counts for nothing now. */
 export function sayAmount(bahasa: Bahasa, { program, jumlah }: ShownAid): string | null {
-  if (!jumlah || !isCash(program.program)) return null
+  if (!jumlah) return null
   const per = program.komponen.length > 0 ? 'tahun' : (program.file.jumlah?.per ?? 'tahun')
   return fill(wordsIn(bahasa).kasus.bantuan.per[per], { jumlah: formatRupiah(jumlah) })
 }
@@ -30,6 +29,7 @@ export function sayStop(
   bahasa: Bahasa,
   { alasan, words, program }: Stop,
 ): { kata: string; quoted: string | null } {
+  if (alasan === null) return { kata: wordsIn(bahasa).saya.berhentiKata, quoted: null }
   const { kata } = sayAlasan(bahasa, findAlasan(alasan, program))
   return { kata, quoted: alasan === 'kementerian.beralasan' ? words : null }
 }
