@@ -223,6 +223,7 @@ test('a decided proposal and a ticket from the counter read the same; only a mon
     [kasus.warga.keluarga_id],
   )
   await change('Bu Halimah', { nik: '3201015708610002' })
+  await change('Bu Halimah', { tanggal_lahir: '1950-08-17' })
   const pkh = { program: 'PKH', kode_kabkota: '3201', periode: '2026-11', jumlah: 9, dasar: 'SK 9/2026' }
   await send(regency, 'ratna', recordKuota, pkh)
   await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 9 })
