@@ -119,8 +119,7 @@ export async function reads(
   await warga.page.goto('/kasus')
   await warga.enter({ tiket, pin })
   await warga.press(warga.page.locator('main form button').first())
-  const folds = warga.page.locator('main details:not([open]):has(section, .kartu) > summary')
-  while ((await folds.count()) > 0) await folds.first().click()
+  await warga.unfoldParts()
   await warga.sees(...sentences)
   return warga
 }

@@ -92,6 +92,7 @@ async function fits(name: string, who = citizen): Promise<void> {
 async function openOwn({ tiket, pin }: Ticket): Promise<void> {
   await citizen.page.goto(`${home}/kasus`)
   await answer({ tiket, pin })
+  await citizen.unfoldParts()
 }
 
 async function sitAs(who: Signed, path: string): Promise<void> {
@@ -439,7 +440,7 @@ for (const [mode, luar, n] of [
         /(3201[ -]?\w{4}[ -]?\w{4}).*?(\d{3} ?\d{3})/.exec(text) ?? assert.fail(text)
       await openOwn({ tiket, pin })
       await citizen.sees('Status sekarang Terdaftar di DTKS')
-      assert.equal(await sms(`628111000030${n}`, `STATUS ${tiket} ${pin}`), 'Terdaftar di DTKS.')
+      assert.match(await sms(`628111000030${n}`, `STATUS ${tiket} ${pin}`), /^Terdaftar di DTKS\. .*[Bb]antuan/)
     },
   )
 

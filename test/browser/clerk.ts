@@ -74,6 +74,12 @@ export class Clerk {
     await this.page.locator('main summary', { hasText: words }).first().click()
   }
 
+  /** Opens the folded parts of "Bantuan saya". Its forms stay folded. */
+  async unfoldParts(): Promise<void> {
+    const folds = this.page.locator('main details:not([open]):has(> div > :is(section, .kartu, dl)) > summary')
+    while ((await folds.count()) > 0) await folds.first().click()
+  }
+
   async attach(field: string, name: string, content: string | Buffer): Promise<void> {
     const file = { name, mimeType: '', buffer: Buffer.from(content) }
     await this.page.locator(`main [name="${field}"]`).first().setInputFiles(file)

@@ -99,6 +99,7 @@ async function finish(): Promise<Ticket> {
 async function openOwn({ tiket, pin }: Ticket): Promise<void> {
   await citizen.page.goto(`${home}/kasus`)
   await answer({ tiket, pin })
+  await citizen.unfoldParts()
 }
 
 /** The ticket for one's own data, as the counter hands it out. */

@@ -271,7 +271,7 @@ function askedOf(program: Program, known: KnownFamily, people: readonly Row[]): 
 function worthOf(act: Pick<Act, 'keystore'>, program: Program, places: readonly Line[], { known }: Asked) {
   if (program.komponen.length === 0) return program.file.jumlah?.nilai ?? null
   const sum = sumBy(places, ({ nilai_enc, ...place }) => (nilai_enc ? openAmount(act, place, nilai_enc) : 0))
-  return program.isPersonal || sum <= (payOf(program, known)?.sampai ?? 0) ? sum : null
+  return program.isPersonal || sum <= (payOf(program, known)?.dari ?? 0) ? sum : null
 }
 
 function gets(row: Row, { program }: Program): boolean {

@@ -174,8 +174,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       <h1 class="govuk-heading-l">{saya ? words.judul : title}</h1>
       {!report?.receipt && <AliveSection {...forms} />}
       {saya && <SummarySection bahasa={bahasa} own={own} saya={saya} />}
-      {saya && hasCase && <h2 class="govuk-heading-m">{title}</h2>}
-      {hasCase && <State context={context} own={own} />}
+      {hasCase && <OwnState context={context} own={own} title={title} />}
       <ReasonSection context={context} own={own} />
       {own.part.isErasure && isWaiting(own) && <ErasureFacts context={context} />}
       {own.related && <RelatedSection context={context} related={own.related} />}
@@ -243,6 +242,21 @@ function Rest({ context, own, session, newId, outcome, alamat }: Required<CasePr
         )}
       </Fold>
     </>
+  )
+}
+
+/** On "Bantuan saya" the case has a heading of its own. A proposal that was granted has said all in its status. */
+function OwnState({ context, own, title }: Pick<CaseProps, 'context' | 'own'> & { title: string }) {
+  const state = <State context={context} own={own} />
+  if (!own.saya) return state
+  const isGranted = own.usulan !== null && own.status.startsWith('ditetapkan')
+  return (
+    <Fold title={`${title}: ${wordsOfStatus(context.bahasa, own).nama}`} isFolded={isGranted}>
+      <section>
+        <h2 class="govuk-heading-m">{title}</h2>
+        {state}
+      </section>
+    </Fold>
   )
 }
 

@@ -91,7 +91,7 @@ test('a reason is in the language of the page; only the name of the law and the 
     for (const part of words) assert.ok(body.includes(part), part)
     assert.doesNotMatch(body, /Menurut pemeriksaan/)
     assert.deepEqual(
-      body.match(/lang="id">[^<]*/g)?.filter((text) => !/Bahasa Indonesia/.test(text)),
+      body.match(/lang="id">[^<]+/g)?.filter((text) => !/Bahasa Indonesia/.test(text)),
       [
         ' Dinas Sosial Kabupaten Bogor', // at the top of each page
         'UU 13/2011 Pasal 8; Kepmensos 262/HUK/2022',
