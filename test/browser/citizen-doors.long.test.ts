@@ -440,7 +440,10 @@ for (const [mode, luar, n] of [
         /(3201[ -]?\w{4}[ -]?\w{4}).*?(\d{3} ?\d{3})/.exec(text) ?? assert.fail(text)
       await openOwn({ tiket, pin })
       await citizen.sees('Status sekarang Terdaftar di DTKS')
-      assert.match(await sms(`628111000030${n}`, `STATUS ${tiket} ${pin}`), /^Terdaftar di DTKS\. .*[Bb]antuan/)
+      assert.match(
+        await sms(`628111000030${n}`, `STATUS ${tiket} ${pin}`),
+        /^Terdaftar di DTKS\. .*[Bb]antuan/,
+      )
     },
   )
 

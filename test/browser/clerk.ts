@@ -76,7 +76,9 @@ export class Clerk {
 
   /** Opens the folded parts of "Bantuan saya". Its forms stay folded. */
   async unfoldParts(): Promise<void> {
-    const folds = this.page.locator('main details:not([open]):has(> div > :is(section, .kartu, dl)) > summary')
+    const folds = this.page.locator(
+      'main details:not([open]):has(> div > :is(section, .kartu, dl)) > summary',
+    )
     while ((await folds.count()) > 0) await folds.first().click()
   }
 

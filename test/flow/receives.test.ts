@@ -189,11 +189,21 @@ test('after a later file with TIDAK she has a letter and a case with the ministr
   const page = await readCase('Sariyem')
   assert.match(page, /Dihentikan Kementerian Sosial.*memberi alasan ini: Graduasi &lt;b(&gt;|>)alamiah/)
   assert.match(page, /Belum menerima Kementerian Sosial menghentikan bantuan ini/)
-  const counter = { perkara_id: uuidFrom('akses'), peristiwa_id: uuidFrom('beri'), dikenal: 'Warga desa ini.' }
+  const counter = {
+    perkara_id: uuidFrom('akses'),
+    peristiwa_id: uuidFrom('beri'),
+    dikenal: 'Warga desa ini.',
+  }
   const { individu_id } = await personOf('Sariyem')
-  const [handed] = await act(regency, 'rina', (a) => openAkses.take(a, [{ ...counter, individu_id, ke: 'diserahkan' }]))
+  const [handed] = await act(regency, 'rina', (a) =>
+    openAkses.take(a, [{ ...counter, individu_id, ke: 'diserahkan' }]),
+  )
   const { body } = await openCase(app, { tiket: handed?.hasil?.tiket ?? '', pin: handed?.hasil?.pin ?? '' })
-  assert.match(plain(body), /Bantuan saya PKH berhenti\..{0,60}Graduasi/, 'her other ticket opens with the flag')
+  assert.match(
+    plain(body),
+    /Bantuan saya PKH berhenti\..{0,60}Graduasi/,
+    'her other ticket opens with the flag',
+  )
   assert.match(page, /Dinas Sosial memeriksa, lalu meneruskannya\. Kementerian Sosial yang memutuskan/)
   assert.match(page, /Menyiapkan daftar penerima bantuan/, 'she reads that a list with her in it was taken')
   await assertReceiving(without('Sariyem'), 'Sariyem')

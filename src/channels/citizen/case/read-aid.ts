@@ -129,7 +129,10 @@ async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null
   ]
   const own = listOwnCases(tie, holder)
   const ended = [...new Set([...own, ...tie.cases])].filter(({ status }) => STOPPED.includes(status))
-  const reviews = await readKelayakan(act, ended.map(({ perkara_id }) => perkara_id))
+  const reviews = await readKelayakan(
+    act,
+    ended.map(({ perkara_id }) => perkara_id),
+  )
   const stops = new Map<string, Stop>()
   for (const one of ended) {
     const program = reviews.get(one.perkara_id)?.program
@@ -137,7 +140,12 @@ async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null
     if (own.includes(one)) {
       const steps = await readSteps(act, kelayakan, { ...one, kode_kabkota })
       const step = steps.findLast(({ alasan, ke }) => alasan !== null && STOPPED.includes(ke))
-      stops.set(program, { program, alasan: step?.alasan ?? null, words: step?.kata ?? null, waktu: step?.waktu ?? null })
+      stops.set(program, {
+        program,
+        alasan: step?.alasan ?? null,
+        words: step?.kata ?? null,
+        waktu: step?.waktu ?? null,
+      })
     } else if (missing.some((each) => each.program.program === program && !each.program.isPersonal))
       stops.set(program, { program, alasan: null, words: null, waktu: null })
   }
