@@ -108,7 +108,8 @@ async function askOwner(
   { testDb: { owner } }: Loaded,
   { rows, and }: NonNullable<Question['plain']>,
 ): Promise<number> {
-  await owner.query(`set work_mem = '64MB'`)
+  // at a million people the planner expects few families, and would compare each with every line
+  await owner.query(`set work_mem = '64MB'; set enable_nestloop = off`)
   const counted = await owner.query<{ n: number }>(
     `select left(i.kode_desa, 6), ${and}, count(*)::int as n ${rows} group by 1, 2`,
   )
