@@ -14,11 +14,13 @@ export interface RunPlan {
 
 /** These take minutes each. They start first, so that the lanes end at about the same time. */
 export const LONGEST: readonly string[] = [
+  'test/guards/twin.long.test.ts',
   'test/browser/alone-month.long.test.ts',
   'test/browser/month.long.test.ts',
   'test/flow/month.long.test.ts',
   'test/browser/tour.long.test.ts',
   'test/guards/access.long.test.ts',
+  'test/guards/twin-moved.long.test.ts',
   'test/upgrade.long.test.ts',
   'test/install.long.test.ts',
   'test/browser/alone.long.test.ts',
