@@ -21,7 +21,8 @@ const FAMILIES = `from (
     from anggota_keluarga a join individu i using (individu_id, kode_kabkota)
     where a.sampai is null and ${LIVING}
     order by a.keluarga_id, a.hubungan_keluarga, i.tanggal_lahir) i
-  left join (select distinct on (keluarga_id) keluarga_id, desil from desil order by keluarga_id, tanggal desc) d using (keluarga_id)`
+  left join (select distinct on (keluarga_id) keluarga_id, desil from desil order by keluarga_id, tanggal desc, versi desc) d
+    using (keluarga_id)`
 
 const lines = (program = 'program'): string => `select from penetapan_butir b
   where b.periode = '${PERIODE}' and b.program = ${program} and b.nomor is not null and b.keluarga_id = i.keluarga_id`
