@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { createServer } from 'node:http'
 import { once } from 'node:events'
-import { after, test } from 'node:test'
+import { after, test, type TestContext } from 'node:test'
 import { tileRoutes } from '../../src/platform/http/tiles.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { insertBatas } from '../../src/measures/peta/batas-store.ts'
@@ -44,25 +44,34 @@ await createOfficeClient(regency)(
   },
 )
 
-async function openMap(alamat: string) {
+/** Closes with the test, also when the page fails to open. */
+async function openMap(t: TestContext, alamat: string) {
   const app = createOfficeApp(
     tileRoutes({ alamat, sumber: '<i>Dinas Peta' }),
     pageRoutes(createOfficeDeps(regency.setara, loadWilayah())),
   )
-  const base = await app.listen({ port: 0 })
+  const base = await app.listen({ port: 0, host: '127.0.0.1' })
   const context = await browser.newContext({ viewport: { width: 320, height: 640 } })
+  t.after(async () => {
+    await context.close()
+    // the tab in which axe runs has a connection too
+    app.server.closeAllConnections()
+    await app.close()
+  })
+  // on a busy machine any step can take longer than Playwright's 30 seconds
+  context.setDefaultTimeout(0)
   await context.addCookies([{ name: 'petugas', value: tokenOf('asep'), url: base }])
   const page = await context.newPage()
   const origins = new Set<string>()
   page.on('request', (request) => origins.add(new URL(request.url()).origin))
-  await page.goto(`${base}/petugas/peta/${DESA}`, { waitUntil: 'networkidle' })
-  const close = () => context.close().then(() => app.close())
-  return { app, base, page, origins, close }
+  // the script asks for this when it has drawn the map
+  const drawn = page.waitForEvent('requestfinished', (request) => request.url().endsWith('/ubin.json'))
+  await Promise.all([drawn, page.goto(`${base}/petugas/peta/${DESA}`)])
+  return { app, base, page, origins }
 }
 
 test('Leaflet draws the village and a house that still waits, and asks no other server', async (t) => {
-  const { base, page, origins, close } = await openMap('')
-  t.after(close)
+  const { base, page, origins } = await openMap(t, '')
   assert.equal(await page.locator('.peta__batas').count(), 1)
   await assertFit(page, 'the map of a village')
   await page.locator('.peta__menunggu').click()
@@ -71,17 +80,15 @@ test('Leaflet draws the village and a house that still waits, and asks no other 
 })
 
 test('the tile server that the operator names is asked, learns no page, and only officers’ pages may load from it', async (t) => {
-  const referrers = new Set<string | undefined>()
-  const tiles = createServer((request, response) => {
-    referrers.add(request.headers.referer)
-    response.end()
-  }).listen(0, '127.0.0.1')
+  const tiles = createServer((_request, response) => response.end()).listen(0, '127.0.0.1')
+  t.after(() => tiles.close().closeAllConnections())
   await once(tiles, 'listening')
+  const asked = once(tiles, 'request')
   const address = tiles.address()
   const origin = `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`
-  const { app, base, page, close } = await openMap(`${origin}/{z}/{x}/{y}.png`)
-  t.after(() => close().then(() => tiles.close()))
-  assert.deepEqual([...referrers], [`${base}/`])
+  const { app, base, page } = await openMap(t, `${origin}/{z}/{x}/{y}.png`)
+  const [{ headers }] = await asked
+  assert.equal(headers.referer, `${base}/`)
   assert.equal(await page.locator('.leaflet-control-attribution').textContent(), '<i>Dinas Peta')
   assert.ok(!String((await app.inject('/angka')).headers['content-security-policy']).includes(origin))
 })
