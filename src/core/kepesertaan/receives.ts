@@ -125,8 +125,13 @@ function nationalSql(asked: Asked, month: string | undefined): RawBuilder<unknow
 function factsSql(asked: Asked): RawBuilder<unknown> {
   const { individuIds = [], keluargaIds = [] } = asked
   const whose = sql`and (b.individu_id = any (${individuIds}::uuid[]) or b.keluarga_id = any (${keluargaIds}::uuid[]))`
+  const counted = countedSql(
+    assumedSql(asked),
+    asked.before,
+    within({ kode_kabkota: asked.kode_kabkota }, 'p'),
+  )
   return sql`
-    select b.*, b.pencatatan_id is not null or b.sumber = 'bpjs' as tegas from ${countedSql(assumedSql(asked), asked.before)} b
+    select b.*, b.pencatatan_id is not null or b.sumber = 'bpjs' as tegas from ${counted} b
     where ${within(asked, 'b')} and b.program <> 'DTKS' ${isAboutSome(asked) ? whose : sql``}
       ${trueThen(asked, 'b.tanggal_sumber')} ${knownThen(asked, 'b.created_at')}
       and not exists (select from pencatatan_batal x

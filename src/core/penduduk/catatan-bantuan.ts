@@ -87,17 +87,19 @@ export async function noteTindakan(
 /**
  * The rows of `kepesertaan` that count: those that the database ties to two humans, and those from before it did. Every reader of aid
  * goes through it. `assumed`: a condition on the row `f`, for notes that count as if they were confirmed. `before`: as at that instant.
+ * `region`: a condition on the confirmation `p`, without which Citus runs no statement on a single shard.
  */
 export function countedSql(
   assumed: RawBuilder<unknown> = sql`false`,
   before?: Date | null,
+  region: RawBuilder<unknown> = sql`true`,
 ): RawBuilder<unknown> {
   // `exists` is hashed or looked up; under the row policies a join is planned as a loop over all confirmations for each fact
   return sql`(
     select f.* from kepesertaan f
     where f.warisan or f.pencatatan_id is not null or f.pindah_id is not null or f.dasar_id is not null or ${assumed}
       or exists (select p.catatan_id from catatan_putusan p
-        where p.catatan_id = f.catatan_id and p.kode_kabkota = f.kode_kabkota and p.diterima
+        where p.catatan_id = f.catatan_id and p.kode_kabkota = f.kode_kabkota and p.diterima and ${region}
           ${before ? sql`and p.waktu < ${before}::timestamptz` : sql``}))`
 }
 
