@@ -1,3 +1,5 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FastifyInstance } from 'fastify'
 import { addPetugas, confirmAccount, tokenPetugas } from '../src/core/petugas/petugas-command.ts'
@@ -17,7 +19,7 @@ import { runJobs } from '../src/main/demo/demo-clock.ts'
 import { taskListOf } from '../src/main/worker/worker.ts'
 import { openKeystore } from '../src/platform/keys/keys.ts'
 import { settle } from '../test/support/count-work.ts'
-import type { TestDatabase } from '../test/support/database.ts'
+import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
 import { startQueue } from '../test/support/queue.ts'
 import { writeRegister } from '../test/support/register-file.ts'
 import { createWholeApp } from '../test/support/whole-app.ts'
@@ -44,6 +46,17 @@ const KUOTA = { BPNT: 0.25, PKH: 0.2 }
 export function openSite(testDb: TestDatabase, dir: string): Site {
   const setara = { db: testDb.db, keystore: openKeystore(join(dir, 'kunci')) }
   return { testDb, dir, ...createWholeApp({ testDb, setara }, 'contoh') }
+}
+
+/** An empty register in a database and a folder of its own. */
+export async function createSite(): Promise<Site> {
+  return openSite(await createTestDatabase(), await mkdtemp(join(tmpdir(), 'setara-bench-')))
+}
+
+export async function closeSite({ app, testDb, dir }: Site): Promise<void> {
+  await app.close()
+  await testDb.close()
+  await rm(dir, { recursive: true })
 }
 
 export function listScheduledJobs({ whole }: Site): string[] {

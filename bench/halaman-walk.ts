@@ -8,23 +8,37 @@ import { crawl, shapeOf, type Visit } from '../test/support/crawl.ts'
 import { placeOfRole } from '../test/support/menu.ts'
 import { listScheduledJobs, type Site } from './halaman-register.ts'
 
-/** The least of the repetitions: what else the machine does only adds. */
 export interface Cost {
   ms: number
   buffers: number
+}
+
+/** A page or a job on one register. */
+export interface Probe {
   /** Of the answer; 0 for a job. */
   bytes: number
+  /** The least so far: what else the machine does only adds. */
+  least: Cost
+  repeat(): Promise<void>
 }
+
+export interface Pair {
+  key: string
+  small: Probe
+  large: Probe
+}
+
+export const MOST_RATIO = 2
 
 export const VISITORS = ['publik', ...PERAN_PETUGAS] as const
 export type Visitor = (typeof VISITORS)[number]
 
 const PUBLIC = /^\/(?!petugas|coba)/
-/** The filters of a list combine without end, and have a bench of their own. */
-const OFFICE = /^\/(?!petugas\/bnba.*&)(petugas|impor)\b/
+/** A list's filters combine without end, and an import's files hold all of its rows. Both have benches of their own. */
+const OFFICE = /^\/(?!petugas\/bnba.*\?|.*\/hasil\.(csv|xlsx))(petugas|impor)\b/
 
 /** Opens every route without parameters and every kind of link on them. Keys are `visitor shape-of-address`. */
-export async function walkPages(site: Site, visitor: Visitor, times: number): Promise<Map<string, Cost>> {
+export async function walkPages(site: Site, visitor: Visitor): Promise<Map<string, Probe>> {
   const isPublic = visitor === 'publik'
   const count = await openBufferCounter(site.testDb.owner)
   const cookies: Record<string, string> = {}
@@ -36,49 +50,68 @@ export async function walkPages(site: Site, visitor: Visitor, times: number): Pr
     cookies['petugas'] = await signIn(site, visitor)
     starts.unshift(...(await listRecords(site)))
   })
-  const costs = new Map<string, Cost>()
+  const probes = new Map<string, Probe>()
   const watch = async (open: () => Promise<Visit>): Promise<Visit> => {
-    const [visit, cost] = await measure(count, times, open, ({ statusCode }) => statusCode === 200)
+    const [visit, probe] = await startProbe(count, open, ({ statusCode }) => statusCode === 200)
     const key = `${visitor} ${shapeOf(visit.url)}`
     if (visit.statusCode >= 500) throw new Error(`${key}: ${visit.statusCode}`)
-    if (visit.statusCode === 200) costs.set(key, { ...cost, bytes: visit.body.length })
+    if (visit.statusCode === 200) probes.set(key, { ...probe, bytes: visit.body.length })
     return { ...visit, body: '' }
   }
   await crawl(site.app, starts, { cookies, watch, within: isPublic ? PUBLIC : OFFICE })
-  return costs
+  return probes
 }
 
-/** Runs each scheduled job again, when it has nothing to do. Keys are `job name`. */
-export async function walkJobs(site: Site): Promise<Map<string, Cost>> {
+/** Runs each scheduled job again, when nothing is new, with the jobs that it starts. Keys are `job name`. */
+export async function walkJobs(site: Site): Promise<Map<string, Probe>> {
   const jobs = createJobs(site.whole)
   const count = await openBufferCounter(site.testDb.owner)
-  const costs = new Map<string, Cost>()
-  for (const name of listScheduledJobs(site)) {
-    const [, cost] = await measure(count, 2, async () => jobs[name]?.run({}, randomUUID()))
-    costs.set(`job ${name}`, cost)
+  const run = async (name: string, isi: unknown): Promise<void> => {
+    await jobs[name]?.run(isi, randomUUID())
+    const { rows } = await site.testDb.owner.query<{ identifier: string; payload: unknown }>(
+      `delete from graphile_worker._private_jobs j using graphile_worker._private_tasks t
+       where t.id = j.task_id returning identifier, payload`,
+    )
+    for (const { identifier, payload } of rows) await run(identifier, payload)
   }
-  return costs
+  const probes = new Map<string, Probe>()
+  for (const name of listScheduledJobs(site)) {
+    const [, probe] = await startProbe(count, () => run(name, {}))
+    probes.set(`job ${name}`, probe)
+  }
+  return probes
 }
 
-/** Returns the first result, and the least cost of those that count. */
-async function measure<T>(
+/** What both registers have. The large one goes first, so that cold code does not flatter it. */
+export async function walkBoth(small: Site, large: Site, who: Visitor | 'job'): Promise<Pair[]> {
+  const walk = (site: Site) => (who === 'job' ? walkJobs(site) : walkPages(site, who))
+  const [ofLarge, ofSmall] = [await walk(large), await walk(small)]
+  return [...ofLarge].flatMap(([key, probe]) => {
+    const other = ofSmall.get(key)
+    return other ? { key, small: other, large: probe } : []
+  })
+}
+
+/** Returns the first result too. A repetition that does not count, such as a refusal, is left out. */
+async function startProbe<T>(
   count: (run: () => Promise<unknown>) => Promise<number>,
-  times: number,
   run: () => Promise<T>,
   counts: (result: T) => boolean = () => true,
-): Promise<[T, Cost]> {
-  let ms = 0
-  let result!: T
-  const buffers = await count(async () => {
-    const began = performance.now()
-    result = await run()
-    ms = performance.now() - began
-  })
-  const cost = { ms, buffers, bytes: 0 }
-  if (times === 1 || !counts(result)) return [result, cost]
-  const [again, other] = await measure(count, times - 1, run, counts)
-  if (!counts(again)) return [result, cost]
-  return [result, { ms: Math.min(ms, other.ms), buffers: Math.min(buffers, other.buffers), bytes: 0 }]
+): Promise<[T, Probe]> {
+  const least = { ms: Infinity, buffers: Infinity }
+  const measure = async (): Promise<T> => {
+    let ms = 0
+    let result!: T
+    const buffers = await count(async () => {
+      const began = performance.now()
+      result = await run()
+      ms = performance.now() - began
+    })
+    if (counts(result))
+      Object.assign(least, { ms: Math.min(least.ms, ms), buffers: Math.min(least.buffers, buffers) })
+    return result
+  }
+  return [await measure(), { bytes: 0, least, repeat: async () => void (await measure()) }]
 }
 
 /** A new officer, whose hourly budget of opened records is unspent. */

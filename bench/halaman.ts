@@ -1,73 +1,85 @@
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { createTestDatabase } from '../test/support/database.ts'
-import { fillSite, openSite } from './halaman-register.ts'
-import { type Cost, VISITORS, walkJobs, walkPages } from './halaman-walk.ts'
+import { closeSite, createSite, fillSite, type Site } from './halaman-register.ts'
+import { type Cost, MOST_RATIO, type Pair, VISITORS, walkBoth } from './halaman-walk.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const SMALL = 10_000
-const REPETITIONS = 3
-const MOST_RATIO = 2
-
-type Costs = ReadonlyMap<string, Cost>
-
-interface Walked {
-  pages: Costs
-  jobs: Costs
-  people: number
-  bytes: number
-}
+const LEAST_RUNS = 2
+const MOST_RUNS = 5
+/** Beyond this time a miss is no accident. */
+const PATIENCE_MS = 5_000
 
 /** Walks every kind of page as every role, and runs every scheduled job, on a small register and a large one. */
 export async function bench(people = 1_000_000): Promise<BenchRow[]> {
-  const small = await walkRegister(Math.min(SMALL, people / 10))
-  const large = await walkRegister(people)
-  const size = `${printCount(people)} people`
-  const perPerson = (large.bytes - small.bytes) / (large.people - small.people)
+  const [small, large] = [await createSite(), await createSite()]
+  try {
+    await fillSite(small, Math.min(SMALL, people / 10))
+    await fillSite(large, people)
+    return await compareSites(small, large, `${printCount(people)} people`)
+  } finally {
+    await closeSite(small)
+    await closeSite(large)
+  }
+}
+
+export async function compareSites(small: Site, large: Site, size: string): Promise<BenchRow[]> {
+  const [few, many] = [await readSize(small), await readSize(large)]
+  const perPerson = (many.bytes - few.bytes) / (many.people - few.people)
+  // before the pages, whose audit entries would give jobs something to do
+  const jobs = await repeatInTurns(await walkBoth(small, large, 'job'), 'buffers')
+  const pages: Pair[] = []
+  for (const visitor of VISITORS)
+    pages.push(...(await repeatInTurns(await walkBoth(small, large, visitor), 'ms')))
+  const times = pages.map((pair) => pair.large.least.ms).toSorted((a, b) => a - b)
+  const at = (share: number): string => `${printCount(times[Math.ceil(share * times.length) - 1] ?? 0)} ms`
+  const slow = `${times.filter((ms) => ms > 1_000).length} of ${printCount(times.length)} over a second`
   return [
-    compare(`Every page with an answer of fixed size, ${size}`, 'ms', small.pages, large.pages),
-    compare(`Every idle job, ${size}`, 'buffers', small.jobs, large.jobs),
+    { nama: `Every page, ${size}`, hasil: `${slow}; p50 ${at(0.5)}, p99 ${at(0.99)}, slowest ${at(1)}` },
+    compare(`Every page with an answer of fixed size, ${size}`, 'ms', pages.filter(hasFixedSize)),
+    compare(`Every job when nothing is new, ${size}`, 'buffers', jobs),
     { nama: `Disk after a month, ${size}`, hasil: `${(perPerson / 1_000).toFixed(1)} kB a person` },
   ]
 }
 
-async function walkRegister(people: number): Promise<Walked> {
-  const site = openSite(await createTestDatabase(), await mkdtemp(join(tmpdir(), 'setara-bench-')))
-  try {
-    await fillSite(site, people)
-    const { rows } = await site.testDb.owner.query<{ people: string; bytes: string }>(
-      'select count(*) as people, pg_database_size(current_database()) as bytes from individu',
-    )
-    // before the pages, whose audit entries would give jobs something to do
-    const jobs = await walkJobs(site)
-    const pages: [string, Cost][] = []
-    for (const visitor of VISITORS) pages.push(...(await walkPages(site, visitor, REPETITIONS)))
-    return { jobs, pages: new Map(pages), people: Number(rows[0]?.people), bytes: Number(rows[0]?.bytes) }
-  } finally {
-    await site.app.close()
-    await site.testDb.close()
-    await rm(site.dir, { recursive: true })
-  }
+async function readSize({ testDb }: Site): Promise<{ people: number; bytes: number }> {
+  const { rows } = await testDb.owner.query<{ people: string; bytes: string }>(
+    'select count(*) as people, pg_database_size(current_database()) as bytes from individu',
+  )
+  return { people: Number(rows[0]?.people), bytes: Number(rows[0]?.bytes) }
 }
 
-/** Prints each one that misses the target. An answer that has more than doubled has no fixed size. */
-function compare(nama: string, unit: 'ms' | 'buffers', small: Costs, large: Costs): BenchRow {
-  const pairs = [...large]
-    .flatMap(([key, after]) => {
-      const before = small.get(key)
-      if (!before || after.bytes > MOST_RATIO * before.bytes) return []
-      return { key, before: before[unit], after: after[unit], ratio: after[unit] / Math.max(1, before[unit]) }
-    })
-    .toSorted((a, b) => b.ratio - a.ratio)
-  const missed = pairs.filter(({ ratio }) => ratio > MOST_RATIO)
-  for (const { key, before, after } of missed)
-    console.log(`${key}: ${printCount(before)} → ${printCount(after)} ${unit}`)
+/** Prints each one that misses the target. */
+async function repeatInTurns(pairs: readonly Pair[], unit: keyof Cost): Promise<readonly Pair[]> {
+  for (const pair of pairs) {
+    const { key, small, large } = pair
+    for (let runs = 1; runs < MOST_RUNS && runs * large.least.ms < PATIENCE_MS; runs += 1) {
+      if (runs >= LEAST_RUNS && ratioOf(pair, unit) <= MOST_RATIO) break
+      await small.repeat()
+      await large.repeat()
+    }
+    if (ratioOf(pair, unit) <= MOST_RATIO) continue
+    const costs = `${printCount(small.least[unit])} → ${printCount(large.least[unit])} ${unit}`
+    console.log(`${key}: ${costs}${hasFixedSize(pair) ? '' : ' (its answer has grown)'}`)
+  }
+  return pairs
+}
+
+function hasFixedSize({ small, large }: Pair): boolean {
+  return large.bytes <= MOST_RATIO * small.bytes
+}
+
+function ratioOf({ small, large }: Pair, unit: keyof Cost): number {
+  return large.least[unit] / Math.max(1, small.least[unit])
+}
+
+function compare(nama: string, unit: keyof Cost, pairs: readonly Pair[]): BenchRow {
+  const ratios = pairs.map((pair) => ratioOf(pair, unit)).toSorted((a, b) => b - a)
+  const missed = ratios.filter((ratio) => ratio > MOST_RATIO).length
+  const median = ratios[Math.floor(ratios.length / 2)]?.toFixed(2)
   return {
     nama,
-    hasil: `${missed.length} of ${printCount(pairs.length)} take more than twice the ${unit}`,
+    hasil: `${missed} of ${printCount(pairs.length)} take more than twice the ${unit}; median ratio ${median}`,
     lantai: 'the small register; the ratio is the worst',
-    ratio: pairs[0]?.ratio ?? Number.NaN,
-    allowance: printTarget(`≤ ${MOST_RATIO}`, pairs.length > 0 && missed.length === 0),
+    ratio: ratios[0] ?? Number.NaN,
+    allowance: printTarget(`≤ ${MOST_RATIO}`, pairs.length > 0 && missed === 0),
   }
 }
