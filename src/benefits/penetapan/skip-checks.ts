@@ -6,12 +6,15 @@ import { findCasesToMatch } from '../../records/padan/pemadanan-store.ts'
 import { referWithoutNik } from '../../records/padan/refer-without-nik.ts'
 import { findPopulatedKabkota } from '../../records/padan/round-store.ts'
 import { defineAct } from '../../core/perkara/act.ts'
+import { dateOf } from '../../core/periode/wib.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { keepSeeds, openDraw } from './draw-sample.ts'
 
 export const UNMATCHED_JOB = 'pemadanan.teruskan'
 
 const CASES_AT_ONCE = 500
+/** A step carries the time at which its transaction began, and shows only when that ends. */
+const OVERLAP_MS = 60 * 60_000
 const FIRST = '00000000-0000-0000-0000-000000000000'
 
 /** No web service can be asked, so the proposal goes on unmatched. Its person stays `belum_dicek`. */
@@ -25,23 +28,36 @@ export const skipSample = defineAct(usulan, 'skipSample', { ke: { lolos: {} } })
 /**
  * Job pemadanan.teruskan, only without the registry's web service: refers people without a NIK, and brings sent proposals
  * before the minister. Without the ministry they stay sent, because its answer is recorded from there.
+ * `lastRuns` is the worker's memory, by regency: after a day's first run, only people with new steps are looked at.
  */
-export async function runUnmatched(setara: ActDeps, sistem: Actor, per10000?: number): Promise<void> {
-  const { regencies, luar } = await runAct(setara, sistem, async (act) => {
-    return { regencies: await findPopulatedKabkota(act), luar: act.luar }
+export async function runUnmatched(
+  setara: ActDeps,
+  sistem: Actor,
+  per10000?: number,
+  lastRuns = new Map<string, Date>(),
+): Promise<void> {
+  const { regencies, luar, now } = await runAct(setara, sistem, async (act) => {
+    return { regencies: await findPopulatedKabkota(act), luar: act.luar, now: act.now }
   })
   // a register that names no absent party may be a regency's, whose sent cases never left it
   const isPassing = luar.length > 0 && !luar.includes('kementerian')
   if (isPassing) await runAct(setara, sistem, keepSeeds)
   for (const kode_kabkota of regencies) {
     const own = { ...sistem, kabkota: kode_kabkota }
-    while ((await runAct(setara, own, (act) => referWithoutNik(act, kode_kabkota))) > 0);
+    const since = findSince(lastRuns.get(kode_kabkota), now)
+    while ((await runAct(setara, own, (act) => referWithoutNik(act, kode_kabkota, since))) > 0);
+    lastRuns.set(kode_kabkota, now)
     let after: string | null = isPassing ? FIRST : null
     while (after !== null) {
       const from: Place = { kode_kabkota, after }
       after = await runAct(setara, own, (act) => passUnmatched(act, from, per10000))
     }
   }
+}
+
+function findSince(last: Date | undefined, now: Date): Date | null {
+  if (!last || last > now || dateOf(last) !== dateOf(now)) return null
+  return new Date(last.getTime() - OVERLAP_MS)
 }
 
 interface Place {

@@ -98,6 +98,7 @@ function createPadanJobs(
 ): Readonly<Record<string, Job>> {
   const { config } = setara
   const deps = createPadanDeps(setara)
+  const lastRuns = new Map<string, Date>()
   const rest = { run: async () => {} }
   return {
     [FILE_JOB]: {
@@ -108,7 +109,10 @@ function createPadanJobs(
       about: 'Without the civil registry’s web service: advances sent proposals unmatched.',
       ...(deps
         ? rest
-        : { cron: '*/10 * * * *', run: () => runUnmatched(setara, sistem, config.sampel_per_10000) }),
+        : {
+            cron: '*/10 * * * *',
+            run: () => runUnmatched(setara, sistem, config.sampel_per_10000, lastRuns),
+          }),
     },
     [MATCH_JOB]: {
       about: 'With the civil registry’s web service: matches the people of sent cases.',

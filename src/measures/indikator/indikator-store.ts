@@ -7,6 +7,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Key } from './indikator.ts'
 import type { Stored } from './publish.ts'
 import { isTriwulan } from './triwulan.ts'
+import { periodeOf, startOfDate } from '../../core/periode/wib.ts'
 
 /** Figures of more than one regency belong to none. */
 const ABOVE = '0000'
@@ -87,9 +88,13 @@ export async function findCounted({ tx }: Act): Promise<Map<string, Date>> {
 
 /** The first month of the published figures: that of the first officer, since that of the first person would tell of them. */
 export async function findFirstMonth({ tx }: Act): Promise<string | null> {
+  const officers = await sql<{ first: Date | null }>`select min(created_at) as first from petugas`.execute(tx)
+  const first = officers.rows[0]?.first ?? null
   const { rows } = await sql<{ periode: string | null }>`
-    select to_char(least((select min(created_at) from petugas), (select min(created_at) from individu))
-      at time zone 'Asia/Jakarta', 'YYYY-MM') as periode`.execute(tx)
+    select to_char(least(${first}::timestamptz, min(created_at)) at time zone 'Asia/Jakarta', 'YYYY-MM') as periode
+    from individu where ${first ? sql`created_at < ${startOfDate(`${periodeOf(first)}-01`)}` : sql`true`}`.execute(
+    tx,
+  )
   return rows[0]?.periode ?? null
 }
 

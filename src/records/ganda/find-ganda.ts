@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Database } from '../../platform/db/pool.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { type Act, runAct } from '../../platform/audit/act.ts'
@@ -96,10 +96,13 @@ type Part = { jenis: 'tahun'; tahun: number } | { jenis: 'desa'; kode_desa: stri
 
 /** The parts that contain new facts. */
 async function findParts(act: Act, { kode_kabkota, sejak }: Cari): Promise<Part[]> {
-  const { rows } = await sql<{ tahun: number | null; kode_desa: string }>`
+  const partsOf = (where: RawBuilder<unknown>) => sql`
     select distinct date_part('year', tanggal_lahir)::int as tahun, kode_desa from individu i
-    where kode_kabkota = ${kode_kabkota} and nama_norm is not null and digabung_ke is null
-      and ${isNew(sejak)}`.execute(act.tx)
+    where kode_kabkota = ${kode_kabkota} and nama_norm is not null and digabung_ke is null and ${where}`
+  // apart, because an `or` would read everybody
+  const conditions = sejak ? [sql`i.created_at >= ${sejak}`, isChanged(sejak)] : [sql`true`]
+  const { rows } = await sql<{ tahun: number | null; kode_desa: string }>`
+    ${sql.join(conditions.map(partsOf), sql` union all `)}`.execute(act.tx)
   const years = new Set(rows.flatMap(({ tahun }) => (tahun === null ? [] : [tahun])))
   const villages = new Set(rows.map(({ kode_desa }) => kode_desa))
   return [
@@ -112,8 +115,12 @@ type Cari = { kode_kabkota: string; sejak: Date | null }
 
 /** SQL condition: the person has new facts since then. */
 function isNew(sejak: Date | null) {
-  return sql`(${sejak}::timestamptz is null or i.created_at >= ${sejak} or exists (select from individu_versi v
-    where v.individu_id = i.individu_id and v.kode_kabkota = i.kode_kabkota and v.created_at >= ${sejak}))`
+  return sql`(${sejak}::timestamptz is null or i.created_at >= ${sejak} or ${isChanged(sejak)})`
+}
+
+function isChanged(sejak: Date | null): RawBuilder<unknown> {
+  return sql`exists (select from individu_versi v
+    where v.individu_id = i.individu_id and v.kode_kabkota = i.kode_kabkota and v.created_at >= ${sejak})`
 }
 
 async function listCandidates(

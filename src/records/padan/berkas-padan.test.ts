@@ -258,6 +258,29 @@ test('without a NIK the referral opens before any decision; with the ministry a 
   assert.equal(await stateOf(late), 'menunggu_nik belum_dicek')
 })
 
+test('a later run of the day refers whoever was proposed since, and the next day looks at everybody', async () => {
+  await runWithout(regency, [])
+  const run = async (at: string) => {
+    await testDb.setJam(at)
+    await jobs['pemadanan.teruskan']?.run({}, at)
+  }
+  const isReferred = async ({ perkara_id }: { perkara_id: string }) =>
+    (await testDb.owner.query(`select from perkara where jenis = 'rujukan' and akar_id = $1`, [perkara_id]))
+      .rowCount === 1
+  const { rows } = await testDb.owner.query('select jam() as now')
+  await run('2026-11-10T10:00:00+07:00')
+  // its transaction began before that run
+  await testDb.setJam('2026-11-10T09:55:00+07:00')
+  const slow = await createCase(regency, 'Bu Lambat')
+  await testDb.setJam('2026-11-10T07:00:00+07:00')
+  const missed = await createCase(regency, 'Pak Terlewat')
+  await run('2026-11-10T15:00:00+07:00')
+  assert.deepEqual([await isReferred(slow), await isReferred(missed)], [true, false])
+  await run('2026-11-11T00:00:00+07:00')
+  assert.ok(await isReferred(missed))
+  await testDb.setJam(rows[0].now.toISOString())
+})
+
 test('a reported death waits in the queue of other officers until a second source confirms or denies it', async () => {
   await runWithout(regency)
   const tell = (who: OfficerName, individu_id: string, arah: string, sumber: string) =>

@@ -8,6 +8,8 @@ import { inMonth, type Month, planForMany, STANDS, within } from '../../../measu
 import { recordsSql } from '../../../measures/indikator/rows/people-rows.ts'
 import { placesSql } from '../../../measures/indikator/rows/place-rows.ts'
 import { ALASAN, type Angka, type Figures, type MonthCounts, type Penduduk } from './angka.ts'
+import { findFirstMonth } from '../../../measures/indikator/indikator-store.ts'
+import { startOfDate } from '../../../core/periode/wib.ts'
 
 /** A month of one regency. */
 export async function countAngka(act: Act, periode: string, kode_kabkota: string): Promise<MonthCounts> {
@@ -150,13 +152,16 @@ export async function insertAngka({ tx }: Act, periode: string, rows: readonly A
   )
 }
 
-/** The first month with a proposal, a record or a decided list, YYYY-MM, or null: a register that was imported may have no proposals. */
-export async function findFirstPeriode({ tx }: Act): Promise<string | null> {
+/** The first month with an officer, a person, a proposal, a record or a decided list, YYYY-MM, or null: a register that was imported may have no proposals. */
+export async function findFirstPeriode(act: Act): Promise<string | null> {
+  const first = await findFirstMonth(act)
+  const isEarlier = first ? sql`created_at < ${startOfDate(`${first}-01`)}` : sql`true`
   const { rows } = await sql<{ periode: string | null }>`
-    select least(
-      (select to_char(min(created_at) at time zone 'Asia/Jakarta', 'YYYY-MM') from perkara where jenis = 'usulan'),
+    select least(${first}::text,
+      (select to_char(min(created_at) at time zone 'Asia/Jakarta', 'YYYY-MM') from perkara
+        where jenis = 'usulan' and ${isEarlier}),
       (select to_char(min(hari), 'YYYY-MM') from pencatatan), (select min(bulan) from penetapan)) as periode`.execute(
-    tx,
+    act.tx,
   )
   return rows[0]?.periode ?? null
 }
