@@ -1,5 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
 import type { PasanganRow } from './pasangan-store.ts'
 
 export const FILTERS = ['terbuka', 'kedua', 'ragu', 'contoh', 'pindah', 'beda', 'digabung'] as const
@@ -29,12 +31,28 @@ export async function listPasangan(
   const jumlah = { terbuka: 0, kedua: 0, ragu: 0, contoh: 0, pindah: 0, beda: 0, digabung: 0 }
   for (const row of counted.rows) jumlah[row.saringan] = row.jumlah
   // highest score first; pairs with the same score in whole bits are sorted by waiting time
-  const { rows } = await sql<BarisPasangan>`
-    ${pairs(act)} select pasangan_id, asal, bobot, status, created_at, desa from daftar
-    where saringan = ${saringan}
+  const { rows } = await sql<Omit<BarisPasangan, 'desa'> & { people: string[] }>`
+    ${pairs(act)} select pasangan_id, asal, bobot, status, created_at, array[individu_id, individu_id_lain] as people
+    from daftar where saringan = ${saringan}
     order by floor(bobot) desc, created_at, pasangan_id
     limit ${PER_PAGE} offset ${(halaman - 1) * PER_PAGE}`.execute(act.tx)
-  return { jumlah, baris: rows }
+  const villageOf = await findVillages(
+    act,
+    rows.flatMap(({ people }) => people),
+  )
+  const baris = rows.map(({ people, ...row }) => ({
+    ...row,
+    desa: people.flatMap((id) => villageOf.get(id) ?? []),
+  }))
+  return { jumlah, baris }
+}
+
+async function findVillages({ tx }: Act, ids: readonly string[]): Promise<Map<string, string>> {
+  const { rows } = await sql<{ individu_id: string; kode_desa: string }>`
+    select individu_id, kode_desa from individu where individu_id = any (${ids}::uuid[]) and ${inRegency(tx)}`.execute(
+    tx,
+  )
+  return new Map(rows.map(({ individu_id, kode_desa }) => [individu_id, kode_desa]))
 }
 
 /** How many pairs wait for this officer's judgement. */
@@ -46,23 +64,36 @@ export async function countPasangan(act: Act): Promise<number> {
   return rows[0]?.n ?? 0
 }
 
-/** `materialized`, because the two records of a pair may be on different machines of a Citus cluster. */
+/**
+ * `materialized`, because the two records of a pair may be on different machines of a Citus cluster. The records are read
+ * only for the few pairs that they may take off the list.
+ */
 function pairs(act: Act) {
+  const gone = sql`(select individu_id, kode_kabkota from individu
+    where (digabung_ke is not null or batal_id is not null) and ${inRegency(act.tx)})`
+  const seesAll = act.actor.desa === '' && seesProtected(act.actor)
   return sql`
     with p as materialized (
-      select p.*, t.putusan, t.petugas_id from pasangan p
-      left join telaah t on t.pasangan_id = p.pasangan_id and t.urutan = p.urutan and t.kode_kabkota = p.kode_kabkota),
-    orang as materialized (
-      select individu_id, kode_desa, nik_bi, digabung_ke, protection_level from individu
-      where individu_id in (select individu_id from p union all select individu_id_lain from p) and batal_id is null),
-    daftar as (
-      select p.pasangan_id, p.asal, p.bobot, p.status, p.created_at, array[a.kode_desa, b.kode_desa] as desa,
+      select p.pasangan_id, p.individu_id, p.individu_id_lain, p.lintas, p.asal, p.bobot, p.status, p.created_at,
         case when p.status = 'sama' then case when p.lintas then 'pindah' else 'digabung' end
           when p.status in ('beda', 'ragu') then p.status
-          when p.putusan = 'sama' and p.petugas_id <> ${act.actor.petugas_id} then 'kedua'
-          when p.benih is not null then 'contoh' else 'terbuka' end as saringan
-      from p join orang a on a.individu_id = p.individu_id join orang b on b.individu_id = p.individu_id_lain
-      where case when p.lintas then a.protection_level = 'biasa' and b.protection_level = 'biasa'
+          when t.putusan = 'sama' and t.petugas_id <> ${act.actor.petugas_id} then 'kedua'
+          when p.benih is not null then 'contoh' else 'terbuka' end as saringan,
+        ${seesAll ? sql`p.lintas or coalesce(a.individu_id, b.individu_id) is not null` : sql`true`} as in_doubt
+      from pasangan p
+      left join telaah t on t.pasangan_id = p.pasangan_id and t.urutan = p.urutan and t.kode_kabkota = p.kode_kabkota
+      left join ${gone} a on a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota
+      left join ${gone} b on b.individu_id = p.individu_id_lain and b.kode_kabkota = p.kode_kabkota
+      where ${inRegency(act.tx, 'p')}),
+    orang as materialized (
+      select individu_id, nik_bi, digabung_ke, protection_level from individu
+      where individu_id in (select individu_id from p where in_doubt union all select individu_id_lain from p where in_doubt)
+        and batal_id is null),
+    daftar as (
+      select * from p where not in_doubt
+      union all
+      select p.* from p join orang a on a.individu_id = p.individu_id join orang b on b.individu_id = p.individu_id_lain
+      where p.in_doubt and case when p.lintas then a.protection_level = 'biasa' and b.protection_level = 'biasa'
           and a.digabung_ke is null and b.digabung_ke is null
           -- the NIK that two people shared was corrected in one regency: nothing is left to judge
           and (p.asal <> 'nik' or a.nik_bi = b.nik_bi or p.status <> 'terbuka')

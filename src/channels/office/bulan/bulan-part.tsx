@@ -7,7 +7,7 @@ import type { Part } from '../parts/part.ts'
 import { tellAidSteps } from './aid-steps.ts'
 import { BULAN_SECTION, type MonthStep } from './bulan.ts'
 import { MonthSteps } from './bulan-page.tsx'
-import { countTaken, readMonth } from './bulan-store.ts'
+import { readMonth } from './bulan-store.ts'
 import { tellCaseSteps } from './case-steps.ts'
 import { tellLetterSteps } from './letter-steps.ts'
 import { tellMinistrySteps } from './ministry-steps.ts'
@@ -31,8 +31,7 @@ export function bulanPart({ wilayah }: OfficeDeps): Part {
 }
 
 async function tellSteps(act: Act, kode_kabkota: string): Promise<MonthStep[]> {
-  const month = await readMonth(act, kode_kabkota)
-  const taken = await countTaken(act, month)
+  const { month, taken } = await readMonth(act, kode_kabkota)
   return [
     ...tellCaseSteps(month, taken),
     ...(await tellLetterSteps(act, month)),

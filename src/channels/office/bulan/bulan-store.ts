@@ -15,15 +15,54 @@ export function personSql(tx: Act['tx']): RawBuilder<People[number]> {
   return sql`json_build_object('family', ${familyOfCaseSql(tx)}, 'individu_id', coalesce(p.individu_id, p.perkara_id))`
 }
 
-/** This month in a regency, with its open cases of all months. */
-export async function readMonth(act: Act, kode_kabkota: string): Promise<Month> {
-  const { tx, now } = act
-  const { rows: open } = await sql<OpenCases>`
-    select jenis, jalur, status, periode, ${isAnswering(now)} as "isAnswering", count(*)::int as jumlah,
-      coalesce(json_agg(${personSql(tx)}) filter (where ${IS_LISTED}), '[]') as people, min(tenggat) as tenggat
-    from perkara p where kode_kabkota = ${kode_kabkota} and tenggat is not null and not ${isDeclined(act)}
-    group by 1, 2, 3, 4, 5`.execute(tx)
-  return { kode_kabkota, periode: periodeOf(now), open }
+/** A step on a case that ended longer ago is not this month's work. */
+const MONTHS_BACK = 6
+
+interface Alike extends Omit<OpenCases, 'people'> {
+  isOpen: boolean
+  /** Taken since the month began. */
+  acts: readonly string[]
+  /** Each as its family's id and its own, which is read several times faster than JSON. */
+  people: string | null
+}
+
+/** This month in a regency, with its open cases of all months, and on whose cases each act was taken since it began. */
+export async function readMonth(act: Act, kode_kabkota: string): Promise<{ month: Month; taken: Taken }> {
+  const periode = periodeOf(act.now)
+  const groups = (await readAlike(act, kode_kabkota, periode)).map((row) => ({
+    ...row,
+    people: (row.people?.split(',') ?? []).map(readPerson),
+  }))
+  const taken = new Map<string, People>()
+  for (const { jenis, acts, people } of groups)
+    for (const key of acts.map((tindakan) => `${jenis} ${tindakan}`))
+      taken.set(key, people.concat(taken.get(key) ?? []))
+  return { month: { kode_kabkota, periode, open: groups.filter(({ isOpen }) => isOpen) }, taken }
+}
+
+function readPerson(text: string): People[number] {
+  const [family = '', individu_id = ''] = text.split(' ')
+  return { family, individu_id }
+}
+
+/** One pass over the cases. The family is that of `familyOfCaseSql`, found without reading the person's own row. */
+async function readAlike(act: Act, kode_kabkota: string, periode: string): Promise<Alike[]> {
+  const family = sql`coalesce((select a.keluarga_id from anggota_keluarga a
+    where a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+      and a.segel < 2 and p.jalur not like '%khusus'), p.perkara_id)`
+  const { rows } = await sql<Alike>`
+    select p.jenis, p.jalur, p.status, p.periode, ${isAnswering(act.now)} as "isAnswering",
+      p.tenggat is not null and not ${isDeclined(act)} as "isOpen", coalesce(t.acts, '{}') as acts,
+      count(*)::int as jumlah, min(p.tenggat) as tenggat,
+      string_agg(${family}::text || ' ' || coalesce(p.individu_id, p.perkara_id)::text, ',') filter (where ${IS_LISTED}) as people
+    from perkara p
+    left join (select e.perkara_id, e.kode_kabkota, array_agg(distinct e.tindakan) as acts from peristiwa e
+      where e.kode_kabkota = ${kode_kabkota} and e.waktu >= ${startOfDate(`${periode}-01`)} and ${standsSql()}
+      group by 1, 2) t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
+    where p.kode_kabkota = ${kode_kabkota} and ${isWithin([kode_kabkota])}
+      and (p.tenggat is not null or t.acts is not null and p.periode >= ${addPeriode(periode, -MONTHS_BACK)})
+    group by 1, 2, 3, 4, 5, 6, 7`.execute(act.tx)
+  return rows
 }
 
 /** Of `perkara p`. Who leaves by their own wish has nothing to answer. */
@@ -38,23 +77,4 @@ function isAnswering(now: Date) {
             where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
               and e.tindakan in ('assessKelayakan', 'proposePenghapusan') and ${standsSql()}))
     else false end`
-}
-
-/** Steps have no index by time, so they are found by their cases: open ones, and those of the last months. */
-const MONTHS_BACK = 6
-
-/** On whose cases each act was taken since the month began, by `<kind> <act>`. */
-export async function countTaken({ tx }: Act, { kode_kabkota, periode }: Month): Promise<Taken> {
-  const { rows } = await sql<{ jenis: string; acts: string[]; person: People[number] }>`
-    select p.jenis, p.acts, ${personSql(tx)} as person from (
-    select p.perkara_id, p.kode_kabkota, p.jenis, p.jalur, p.individu_id, array_agg(distinct e.tindakan) as acts from perkara p
-    join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-    where p.kode_kabkota = ${kode_kabkota} and ${isWithin([kode_kabkota])} and ${IS_LISTED}
-      and (p.tenggat is not null or p.periode >= ${addPeriode(periode, -MONTHS_BACK)}) and e.waktu >= ${startOfDate(`${periode}-01`)}
-      and ${standsSql()}
-    group by 1, 2, 3, 4, 5) p`.execute(tx)
-  const steps = rows.flatMap(({ jenis, acts, person }) =>
-    acts.map((tindakan) => ({ ...person, key: `${jenis} ${tindakan}` })),
-  )
-  return Map.groupBy(steps, ({ key }) => key)
 }

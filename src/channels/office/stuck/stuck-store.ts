@@ -3,7 +3,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { isOn, type Step } from '../../../core/perkara/steps.ts'
-import { isPeranPetugas } from '../../../core/petugas/petugas.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
 import { type Appointed, findAwaited, findMissing, type Standing } from './find-missing.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
@@ -31,7 +30,7 @@ export async function findStuck(act: Act, acts: readonly CaseAct[]): Promise<Stu
   )
   for (const kode_kabkota of act.actor.kabkota.split(',')) {
     const officers = await findAppointed(act, kode_kabkota)
-    const cases = await readAlike(act, kode_kabkota, sql`p.tenggat is not null`, all)
+    const cases = await readAlike(act, kode_kabkota, sql`p.tenggat is not null`, { steps: all, officers })
     for (const same of Map.groupBy(cases, (one) => `${one.jenis} ${one.jalur} ${one.status}`).values()) {
       const [first] = same
       const steps = first ? findAwaited(byKind.get(first.jenis) ?? [], act.luar, first) : []
@@ -51,7 +50,7 @@ export async function hasTaker(
   steps: readonly Step[],
 ): Promise<boolean> {
   const officers = await findAppointed(act, kode_kabkota)
-  const cases = await readAlike(act, kode_kabkota, sql`p.perkara_id = ${perkara_id}`, steps)
+  const cases = await readAlike(act, kode_kabkota, sql`p.perkara_id = ${perkara_id}`, { steps, officers })
   return cases.every((one) => findMissing(steps, one, officers).length === 0)
 }
 
@@ -72,31 +71,57 @@ async function readAlike(
   { tx }: Act,
   kode_kabkota: string,
   where: RawBuilder<unknown>,
-  steps: readonly Step[],
+  { steps, officers }: { steps: readonly Step[]; officers: readonly Appointed[] },
 ): Promise<Alike[]> {
   const isAt = (own: readonly Step[]) =>
     sql`p.jenis || ' ' || p.status = any (${[...new Set(own.map(({ jenis, dari }) => `${jenis} ${dari}`))]}::text[])`
-  const hasClasses = isAt(
-    steps.filter(({ peran, peran_kedua }) => isPeranPetugas(peran) || peran_kedua !== ''),
-  )
   const hasSekali = isAt(steps.filter(({ syarat }) => syarat === 'sekali'))
+  const cases = sql`p.kode_kabkota = ${kode_kabkota} and ${where}`
   const { rows } = await sql<Alike>`
     select jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, count(*)::int as jumlah,
       min(tenggat) as tenggat, (array_agg(perkara_id order by tenggat, perkara_id))[1] as perkara_id
     from (
       select p.perkara_id, p.jenis, p.jalur, p.status, p.kode_desa, p.kode_kabkota, p.tenggat,
         case when p.jenis = 'keberatan' then p.perkara_id end as sendiri,
-        case when ${hasClasses} then (select coalesce(jsonb_object_agg(a.petugas_id, a.kelas), '{}') from pelaku a
-          where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota) else '{}' end as pelaku,
+        coalesce(a.pelaku, '{}') as pelaku, coalesce(e.sekali, '[]') as sekali,
         case when p.paraf_urutan = p.urutan then (
           select coalesce(jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id)), '[]')
           from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota)
-          else '[]' end as paraf,
-        case when ${hasSekali} then (
-          select coalesce(jsonb_agg(jsonb_build_object('tindakan', e.tindakan, 'petugas_id', e.petugas_id)), '[]')
-          from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-            and e.syarat in ('sekali', 'ulang') and ${standsSql()}) else '[]' end as sekali
-      from perkara p where p.kode_kabkota = ${kode_kabkota} and ${where}) c
+          else '[]' end as paraf
+      from perkara p
+      left join (select p.perkara_id, p.kode_kabkota, jsonb_object_agg(a.petugas_id, a.kelas) as pelaku from perkara p
+        join pelaku a on a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
+        where ${cases} and ${isBarredSql(steps, officers)}
+        group by 1, 2) a on a.perkara_id = p.perkara_id and a.kode_kabkota = p.kode_kabkota
+      left join (select p.perkara_id, p.kode_kabkota,
+          jsonb_agg(jsonb_build_object('tindakan', e.tindakan, 'petugas_id', e.petugas_id) order by e.urutan) as sekali
+        from perkara p join peristiwa e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+        where ${cases} and ${hasSekali} and e.syarat in ('sekali', 'ulang') and ${standsSql()}
+        group by 1, 2) e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+      where ${cases}) c
     group by jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, sendiri`.execute(tx)
   return rows
+}
+
+/** The class `a` may bar its officer from a step that their role has in the status of case `p`. */
+function isBarredSql(steps: readonly Step[], officers: readonly Appointed[]): RawBuilder<unknown> {
+  const parts = steps.flatMap(({ jenis, dari, peran, kelas, peran_kedua, kelas_kedua }) => [
+    { at: `${jenis} ${dari}`, peran, kelas },
+    { at: `${jenis} ${dari}`, peran: peran_kedua, kelas: kelas_kedua },
+  ])
+  const barred = [...Map.groupBy(officers, ({ peran }) => peran)].flatMap(([peran, holders]) =>
+    [
+      ...Map.groupBy(
+        parts.filter((one) => one.peran === peran),
+        ({ kelas }) => kelas,
+      ),
+    ].map(
+      ([
+        kelas,
+        own,
+      ]) => sql`a.kelas <> ${kelas} and a.petugas_id = any (${holders.map((one) => one.petugas_id)}::uuid[])
+        and p.jenis || ' ' || p.status = any (${[...new Set(own.map(({ at }) => at))]}::text[])`,
+    ),
+  )
+  return sql`(${sql.join([sql`false`, ...barred], sql` or `)})`
 }
