@@ -677,12 +677,17 @@ create table individu (
   constraint individu_pindah foreign key (pindah_id, dipindah, kode_kabkota)
       references pindah(pindah_id, setuju, kode_kabkota)
 ) with (fillfactor=75);
+create index individu_baru on individu using brin (created_at) with (autosummarize='on');
+create index individu_batal on individu (kode_kabkota) where (batal_id is not null);
+create index individu_belum_dihapus on individu (kode_kabkota) where ((nama_norm is null) and (tanggal_lahir is null)
+    and (dihapus_pada is null));
 create index individu_cek on individu (kode_desa, nama_norm collate "C", tanggal_lahir);
 create index individu_digabung_ke on individu (digabung_ke) where (digabung_ke is not null);
 create index individu_kunci_cari on individu using gin (kunci_cari) with (fastupdate='on');
 create index individu_lahir_nama on individu (lahir_nama_bi) where (lahir_nama_bi is not null);
 create index individu_nik on individu (nik_bi) where (nik_bi is not null);
 create index individu_nomor_sementara on individu (nomor_sementara) where (nomor_sementara is not null);
+create index individu_pindah on individu (kode_kabkota) where (pindah_id is not null);
 create index individu_tanpa_nik on individu (kode_kabkota, kode_desa) where ((nomor_sementara is not null)
     and (nik_bi is null));
 create index individu_tersegel on individu (kode_kabkota) where (protection_level = 'tersegel');
@@ -783,6 +788,7 @@ create table anggota_keluarga (
 create index anggota_keluarga_kabkota on anggota_keluarga
     using brin (kode_kabkota) with (pages_per_range='32', autosummarize='on');
 create unique index anggota_keluarga_satu on anggota_keluarga (individu_id, kode_kabkota) where (sampai is null);
+create index anggota_keluarga_segel on anggota_keluarga (kode_kabkota) where (segel > 0);
 create index anggota_keluarga_semua on anggota_keluarga (keluarga_id);
 create policy lingkup on anggota_keluarga using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 grant insert, select, update (keluarga_id, hubungan_keluarga, sampai) on anggota_keluarga to setara_nasional,
@@ -1004,6 +1010,7 @@ create index perkara_paraf on perkara (jenis, status, tenggat) where ((paraf_uru
     and (tenggat is not null));
 create index perkara_provinsi on perkara (kode_provinsi, jenis, status, tenggat, perkara_id)
     where (tenggat is not null);
+create index perkara_segel on perkara (kode_kabkota) where (segel > 0);
 create policy baca on perkara for select using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
     and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur) and segel_tampak(segel));
 create policy buat on perkara for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
@@ -1162,6 +1169,7 @@ create table peristiwa (
 create index peristiwa_baru on peristiwa using brin (waktu) with (autosummarize='on');
 create unique index peristiwa_sekali on peristiwa (perkara_id, petugas_id, tindakan, kode_kabkota)
     where (syarat = 'sekali');
+create index peristiwa_syarat on peristiwa (kode_kabkota) where (syarat = any (array['sekali', 'ulang']));
 create policy baca on peristiwa for select using (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
     and perkara_tampak(akar_id) and jenis_tampak(jenis, jalur) and segel_tampak(segel));
 create policy buat on peristiwa for insert with check (dalam_lingkup(kode_kabkota, desa_tampak(jenis, kode_desa))
@@ -6119,6 +6127,24 @@ create table nomor_penguji (
   primary key (pengirim_bi)
 );
 grant insert, select on nomor_penguji to setara_pekerja;
+
+create table jumlah_keluarga (
+  kode_desa text not null,
+  segel smallint not null,
+  keluarga integer not null,
+  terdaftar integer not null,
+  dihitung timestamptz not null,
+  kode_kabkota text not null,
+  primary key (kode_desa, segel, kode_kabkota),
+  check (kode_desa ~ '^[0-9]{10}$'),
+  check ((segel = any (array[0, 2])))
+);
+create index jumlah_keluarga_kabkota on jumlah_keluarga (kode_kabkota);
+create policy lingkup on jumlah_keluarga using (dalam_lingkup(kode_kabkota, kode_desa) and segel_tampak(segel)
+    and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'admin_kabkota', 'verifikator', 'petugas_lapangan',
+      'operator_desa']))));
+grant select on jumlah_keluarga to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on jumlah_keluarga to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -5,7 +5,7 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 /** Job: finds who is listed without a decile (src/records/individu/unranked-store.ts). */
 export const UNRANKED_JOB = 'keluarga.menunggu_desil'
 
-/** Call this in an act that lists people. */
+/** Call this in an act that imports or lists people, or takes that back. */
 export function enqueueUnranked({ tx }: Pick<Act, 'tx'>, kode_kabkota: string): Promise<void> {
   return enqueue(tx, { nama: UNRANKED_JOB, isi: { kode_kabkota }, key: kode_kabkota })
 }

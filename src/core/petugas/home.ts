@@ -2,6 +2,12 @@ import type { Act } from '../../platform/audit/act.ts'
 import type { Pihak } from '../../platform/db/pihak.ts'
 import type { OfficeKey } from '../../platform/lib/language.ts'
 
+/**
+ * Counting stops here and shows "more than", because counting all cases takes time and nobody can work on four hundred
+ * in a day.
+ */
+export const MOST_COUNTED = 400
+
 /** A kind of work for officers, with the page where it is done. */
 export interface OfficeSection {
   path: string
@@ -10,7 +16,7 @@ export interface OfficeSection {
   keterangan: OfficeKey
   /** The roles that may open the page. */
   peran: readonly string[]
-  /** Counts the items that wait for this officer, within the officer's scope; null for work that is not counted. */
+  /** Counts the items that wait for this officer, within the officer's scope, at least up to MOST_COUNTED; null for work that is not counted. */
   count: ((act: Act) => Promise<number>) | null
   due?: (act: Act) => Promise<FirstDue | null>
   /** The page itself is derived from the acts of its noun. */

@@ -12,6 +12,8 @@ export interface RegisterCounts {
   medan: readonly { medan: Medan | null; keluarga: number; desa: number }[]
   /** What such a village is taken for. */
   usual: Medan
+  /** When the families were counted, unless just now. */
+  dihitung?: string
   /** Cases of the last twelve months. */
   usulan: number
   sanggahan: number
@@ -115,7 +117,7 @@ function findInputs(counts: RegisterCounts, { isEarlier }: Saved, registered: nu
     keluarga_rencana: {
       value: registered,
       origin: 'register',
-      note: 'Dengan anggota yang hidup dan terdaftar',
+      note: `Dengan anggota yang hidup dan terdaftar${counts.dihitung ? `, dihitung ${counts.dihitung}` : ''}`,
     },
     hari_pelatihan: {
       value: 0,

@@ -3,7 +3,9 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { withoutProtected } from '../../platform/db/protection.ts'
 import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
+import { formatPukul } from '../../platform/lib/words/format.ts'
 import { dateOf } from '../../core/periode/wib.ts'
+import { readListedCounts } from '../../records/individu/family-counts.ts'
 import { listMedan, usualMedan } from '../../records/individu/medan.ts'
 import { type Basis, findBasis, type RegisterCounts, type Saved } from './basis.ts'
 import { type RencanaInput, VERSI } from './inputs.ts'
@@ -55,31 +57,25 @@ async function planWith(act: Act, kode_kabkota: string, counts: RegisterCounts):
 }
 
 async function countRegister(act: Act, kode_kabkota: string, withSpecial: boolean): Promise<RegisterCounts> {
+  const { byVillage, dihitung } = await readListedCounts(act, kode_kabkota)
   return {
-    medan: await countByMedan(act, kode_kabkota),
+    medan: await countByMedan(act, kode_kabkota, byVillage),
+    ...(dihitung && { dihitung: formatPukul('id', dihitung, kode_kabkota) }),
     usual: usualMedan(kode_kabkota),
     ...(await countCases(act, kode_kabkota, withSpecial)),
   }
 }
 
-async function countByMedan({ tx }: Act, kode_kabkota: string): Promise<RegisterCounts['medan']> {
+async function countByMedan(
+  { tx }: Act,
+  kode_kabkota: string,
+  familiesOf: ReadonlyMap<string, number>,
+): Promise<RegisterCounts['medan']> {
   const villages = await sql<{ kode: string }>`
     select d.kode from wilayah k join wilayah d on d.kode_induk = k.kode where k.kode_induk = ${kode_kabkota}`.execute(
     tx,
   )
   const recorded = await listMedan({ tx }, kode_kabkota)
-  const families = await sql<{ kode_desa: string; jumlah: number }>`
-    select kode_desa, count(*)::int as jumlah from (
-      select min(i.kode_desa) as kode_desa from individu i
-      left join anggota_keluarga a
-        on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
-      where i.kode_kabkota = ${kode_kabkota}
-        and i.kode_desa between ${`${kode_kabkota}000000`} and ${`${kode_kabkota}999999`}
-        and i.terdaftar_sejak is not null and i.status_hidup = 'hidup' and i.digabung_ke is null
-      -- somebody without a family needs a visit too
-      group by coalesce(a.keluarga_id, i.individu_id)) f
-    group by kode_desa`.execute(tx)
-  const familiesOf = new Map(families.rows.map((row) => [row.kode_desa, row.jumlah]))
   const all = new Set([...villages.rows.map(({ kode }) => kode), ...familiesOf.keys()])
   return [...Map.groupBy(all, (kode) => recorded.get(kode)?.medan ?? null)].map(([medan, list]) => ({
     medan,

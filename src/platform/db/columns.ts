@@ -743,6 +743,14 @@ export const COLUMNS = {
     dari: 'date',
     sampai: 'date',
   },
+  jumlah_keluarga: {
+    kode_desa: 'text',
+    segel: 'smallint',
+    keluarga: 'integer',
+    terdaftar: 'integer',
+    dihitung: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
   jumlah_penduduk: {
     peristiwa_id: 'uuid',
     kode_wilayah: 'text',

@@ -804,6 +804,15 @@ export interface JendelaHari {
   sampai: string | null
 }
 
+export interface JumlahKeluarga {
+  kode_desa: string
+  segel: number
+  keluarga: number
+  terdaftar: number
+  dihitung: Date
+  kode_kabkota: string
+}
+
 export interface JumlahPenduduk {
   peristiwa_id: string
   kode_wilayah: string
@@ -3092,6 +3101,7 @@ export interface DB {
   jawaban_kementerian: JawabanKementerian
   jawaban_luar: JawabanLuar
   jendela_hari: JendelaHari
+  jumlah_keluarga: JumlahKeluarga
   jumlah_penduduk: JumlahPenduduk
   kabar: Kabar
   kantor: Kantor

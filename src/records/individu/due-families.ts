@@ -22,19 +22,6 @@ export interface DueFamily extends FamilyState {
   isAssigned: boolean
 }
 
-/** How many families each village of these regencies has; a village without any is left out. */
-export async function countFamilies(
-  { tx }: Pick<Act, 'tx'>,
-  kabkotaList: readonly string[],
-): Promise<ReadonlyMap<string, number>> {
-  const { rows } = await sql<{ kode_desa: string; jumlah: number }>`
-    select kode_desa, count(*)::int as jumlah from keluarga k
-    where kode_kabkota = any (${kabkotaList}::text[]) and exists (select from anggota_keluarga a
-      where a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null)
-    group by kode_desa`.execute(tx)
-  return new Map(rows.map((row) => [row.kode_desa, row.jumlah]))
-}
-
 /**
  * Every family of a village, with what a visit could change. A check is real when a human visited, verified, recorded an event or
  * corrected something; a machine's touch is none. Protected people are on no list: their case team visits them.

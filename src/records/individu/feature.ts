@@ -135,7 +135,8 @@ export const feature: Feature<unknown, { alamat: string }> = {
     },
     // also started by each act that lists people
     [UNRANKED_JOB]: {
-      about: 'Finds the families that are listed without a decile.',
+      about:
+        'Finds the families that are listed without a decile, and counts those of a large regency by village.',
       cron: '50 17 * * *',
       atStart: true,
       run: (isi) => runUnranked(deps, sistem, isi),

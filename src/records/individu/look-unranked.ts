@@ -6,14 +6,14 @@ import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
-import type { OfficeSection } from '../../core/petugas/home.ts'
+import { MOST_COUNTED, type OfficeSection } from '../../core/petugas/home.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { countUnranked, findFirstRankDue, findUnranked } from './unranked-store.ts'
 
 const WORK = {
   path: '/petugas/desil#halaman',
   nama: 'menu.desil',
-  count: countUnranked,
+  count: (act: Act) => countUnranked(act, MOST_COUNTED),
   due: findFirstRankDue,
 } as const
 
@@ -62,7 +62,7 @@ export async function lookListedUnranked(act: Act): Promise<Section[]> {
     const desa = loadWilayah().nama(fakta.kode_desa)
     return [[fakta.nama_lengkap, due, next, fakta.nik ?? none, cards.get(individu_id) ?? none, desa]]
   })
-  const jumlah = await countUnranked(act)
+  const jumlah = await countUnranked(act, null)
   const title = say('lihat_individu.tanpa_desil', { jumlah })
   const columns = [
     say('label.nama'),

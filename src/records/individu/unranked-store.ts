@@ -8,6 +8,7 @@ import { enqueueUnranked, RANK_DUE } from '../../core/penduduk/unranked.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { FirstDue } from '../../core/petugas/home.ts'
 import { caresFor } from './case-team.ts'
+import { storeFamilyCounts } from './family-counts.ts'
 import type { Person } from './open-person.ts'
 
 /** A listed family without a decile, or a listed person without a family. */
@@ -21,11 +22,12 @@ export interface Unranked {
 
 const Regency = Type.Object({ kode_kabkota: Type.String({ pattern: '^(?!0000)' }) })
 
-/** Job keluarga.menunggu_desil: writes a regency's rows of `menunggu_desil` again; without a regency, starts a job for each. */
+/** Job keluarga.menunggu_desil: writes a regency's rows of `menunggu_desil` and its counts of families again; without a regency, starts a job for each. */
 export async function runUnranked(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(Regency, isi)) return runAct(deps, sistem, spread)
   const { kode_kabkota } = isi
-  await runAct(deps, { ...sistem, kabkota: kode_kabkota }, async ({ tx }) => {
+  await runAct(deps, { ...sistem, kabkota: kode_kabkota }, async (act) => {
+    const { tx } = act
     const { rows } = await sql<Unranked>`
       select coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_kabkota, min(${RANK_DUE}) as tenggat,
         (array_agg(i.individu_id order by i.protection_level <> 'biasa', a.hubungan_keluarga, i.individu_id))[1] as individu_id
@@ -39,6 +41,7 @@ export async function runUnranked(deps: ActDeps, sistem: Actor, isi: unknown): P
       group by 1, 2`.execute(tx)
     await sql`delete from menunggu_desil where kode_kabkota = ${kode_kabkota}`.execute(tx)
     await insertRows(tx, 'menunggu_desil', rows)
+    await storeFamilyCounts(act, kode_kabkota)
   })
 }
 
@@ -70,10 +73,13 @@ export async function findUnranked(act: Act, most: number): Promise<Unranked[]> 
   return rows
 }
 
-export async function countUnranked(act: Act): Promise<number> {
-  const { rows } = await sql<{
-    jumlah: number
-  }>`select count(*)::int as jumlah from ${waitingSql(act)}`.execute(act.tx)
+/** `most` null: all. */
+export async function countUnranked(act: Act, most: number | null): Promise<number> {
+  const { rows } = await sql<{ jumlah: number }>`
+    select count(*)::int as jumlah
+    from (select m.keluarga_id from ${waitingSql(act)} ${most === null ? sql`` : sql`limit ${most}`}) w`.execute(
+    act.tx,
+  )
   return rows[0]?.jumlah ?? 0
 }
 

@@ -9,7 +9,7 @@ import { textOf } from '../../../platform/lib/words/words.ts'
 import { DemoBar } from './demo-bar.tsx'
 import { findGuide } from './guides.ts'
 import { contentIn, Marked } from './in-language.tsx'
-import { MOST_COUNTED } from './queue-store.ts'
+import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 
 export interface MenuLink {
   href: string

@@ -7,14 +7,10 @@ import { bundleOfCaseSql, formatFamilies } from '../../../core/perkara/bundle.ts
 import { hasWaitingSql } from '../../../core/perkara/prepared-store.ts'
 import { type Kind, type Step, stepsOn } from '../../../core/perkara/steps.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
+import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 
 /** Rows per page. */
 export const PAGE = 25
-/**
- * Counting stops here and shows "more than", because counting all cases takes time and nobody can work on four hundred
- * in a day.
- */
-export const MOST_COUNTED = 400
 
 /**
  * A case in a queue. It has no branch, because a list must not reveal how people are checked. What an officer may know

@@ -1,10 +1,10 @@
 import { Type } from 'typebox'
-import type { Act } from '../../../platform/audit/act.ts'
+import { formatPukul } from '../../../platform/lib/words/format.ts'
 import { assignFamilies } from '../../../records/individu/assign-families.ts'
-import { countFamilies } from '../../../records/individu/due-families.ts'
+import { type FamilyCounts, readFamilyCounts } from '../../../records/individu/family-counts.ts'
 import { lookDue, lookOwnVisits } from '../../../records/individu/look-due.ts'
 import { recordKunjungan } from '../../../benefits/kelayakan/record-kunjungan.ts'
-import { langOf, say, showIn } from '../../../platform/lib/language.ts'
+import { bahasaShown, langOf, say, showIn } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { KodeDesa } from '../../../core/perkara/fields.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
@@ -25,7 +25,14 @@ export function duePart(deps: OfficeDeps): Part {
       const { kode_desa: all = [] } = await readChoices(act, deps, [{ kode_desa: KodeDesa }])
       if (asked !== undefined && !all.some(({ value }) => value === asked))
         throw new Problem('sesi.di_luar_wilayah')
-      const villages = all.length > 1 ? await findLargest(act, all) : all
+      const counts =
+        all.length > 1
+          ? await readFamilyCounts(
+              act,
+              all.map(({ value }) => value),
+            )
+          : null
+      const villages = counts ? orderBySize(all, counts) : all
       const kode_desa = asked ?? villages[0]?.value
       const assign = {
         href: `/petugas/kunjungan/assignFamilies?kode_desa=${kode_desa}`,
@@ -35,7 +42,9 @@ export function duePart(deps: OfficeDeps): Part {
         title: say('giliran'),
         hint: say('giliran.petunjuk'),
         acts: mayAssign && kode_desa !== undefined ? [assign] : [],
-        body: villages.length > 1 && <VillageChoice villages={villages} kode_desa={kode_desa} />,
+        body: villages.length > 1 && (
+          <VillageChoice villages={villages} kode_desa={kode_desa} dihitung={counts?.dihitung ?? null} />
+        ),
         sections: await showIn('id', async () => [
           ...(isVisitor ? await lookOwnVisits(act) : []),
           ...(kode_desa === undefined ? [] : await lookDue(act, kode_desa)),
@@ -46,9 +55,8 @@ export function duePart(deps: OfficeDeps): Part {
 }
 
 /** The villages that have families in the register, the largest first: on a new register most have none yet. */
-async function findLargest(act: Act, villages: readonly Choice[]): Promise<Choice[]> {
-  const counts = await countFamilies(act, act.actor.kabkota.split(','))
-  const sizeOf = ({ value }: Choice) => counts.get(value) ?? 0
+function orderBySize(villages: readonly Choice[], { byVillage }: FamilyCounts): Choice[] {
+  const sizeOf = ({ value }: Choice) => byVillage.get(value) ?? 0
   return villages
     .filter((one) => sizeOf(one) > 0)
     .toSorted((a, b) => sizeOf(b) - sizeOf(a))
@@ -58,9 +66,11 @@ async function findLargest(act: Act, villages: readonly Choice[]): Promise<Choic
 function VillageChoice({
   villages,
   kode_desa,
+  dihitung,
 }: {
   villages: readonly Choice[]
   kode_desa: string | undefined
+  dihitung: Date | null
 }) {
   return (
     <form class="row">
@@ -75,6 +85,11 @@ function VillageChoice({
         </select>
       </div>
       <button class="send">{say('tampilkan')}</button>
+      {dihitung && (
+        <span class="dim">
+          {say('giliran.dihitung', { pukul: formatPukul(bahasaShown(), dihitung, kode_desa) })}
+        </span>
+      )}
     </form>
   )
 }

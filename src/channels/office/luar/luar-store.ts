@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { setLocal } from '../../../platform/db/citus.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
-import { MOST_COUNTED } from '../frame/queue-store.ts'
+import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 
 /** An open case of a region that is not served, or has no officers. */
 export interface OutsideCase

@@ -14,6 +14,7 @@ import {
   type RepairRow,
 } from './board-store.ts'
 import { UnreferredVillages } from './unreferred-desa.tsx'
+import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 
 export const BOARD = '/petugas/perbaiki'
 
@@ -35,7 +36,9 @@ interface BoardPageProps {
 export function BoardPage(props: BoardPageProps) {
   const { query, counts, rows, unreferred, isDone, villageOf } = props
   const [first] = rows.filter(({ nama_lengkap }) => nama_lengkap !== null)
-  const sum = (name: 'jumlah' | 'terlambat') => sumBy(counts, (one) => one[name])
+  const kinds = [...Map.groupBy(counts, ({ macam }) => macam).values()]
+  const isCut = kinds.some((own) => sumBy(own, ({ jumlah }) => jumlah) >= MOST_COUNTED)
+  const sum = (name: 'jumlah' | 'terlambat') => `${sumBy(counts, (one) => one[name])}${isCut ? '+' : ''}`
   return (
     <>
       <div class="row">

@@ -6,7 +6,7 @@ import { CATALOGUE } from '../../../intake/impor/check/catalogue.ts'
 import { recheckPeople } from '../../../intake/impor/check/recheck-people.ts'
 import type { Kode } from '../../../intake/impor/read/codes.ts'
 import { countUnreferred } from '../../../records/padan/refer-desa.ts'
-import { MOST_COUNTED } from '../frame/queue-store.ts'
+import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 import type { StatusPadan } from '../../../records/padan/pemadanan.ts'
 
 /** Repairs per page. */

@@ -22,13 +22,12 @@ const JobInput = Type.Object({ impor_id: Type.String(), kode_kabkota: Type.Strin
 
 /** Where the ministry is on the installation, it says itself who is on its list. */
 export async function enqueueRecipients(act: Act, impor_id: string, kode_kabkota: string): Promise<void> {
-  if (!act.luar.includes('kementerian')) return
+  if (!act.luar.includes('kementerian')) return enqueueUnranked(act, kode_kabkota)
   await enqueue(act.tx, {
     nama: RECIPIENTS_JOB,
     isi: { impor_id, kode_kabkota },
     key: `${impor_id} ${kode_kabkota}`,
   })
-  await enqueueUnranked(act, kode_kabkota)
 }
 
 /**
@@ -57,6 +56,7 @@ export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown)
       recordAudit(act, { jenis: 'impor.list_recipients', kode_kabkota, subject_id: null, isi: counted }),
     )
   }
+  await runAct(deps, sistem, (act) => enqueueUnranked(act, kode_kabkota))
 }
 
 /** The file's own people need no note: they leave with it. */

@@ -22,6 +22,7 @@ import { findKept, type Kept } from './find-kept.ts'
 import { findIds, findReach, findRegencies, type Reach, sharesLabel, uuids } from './find-reach.ts'
 import { findChanged, restoreFacts, restoreVoided } from './restore-people.ts'
 import { findTarik, isRunning, listTarik } from './tarik-store.ts'
+import { enqueueUnranked } from '../../../core/penduduk/unranked.ts'
 
 export const TAKE_BACK_JOB = 'impor.tarik'
 
@@ -72,6 +73,7 @@ async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promis
     await run((act) => restoreFacts(act, impor, changed.slice(at, at + PEOPLE_AT_ONCE)))
   const unlisted = reach.listed.difference(kept.ids)
   while (await run((act) => closeOpened(act, reach, unlisted)));
+  await run((act) => enqueueUnranked(act, kode_kabkota))
 }
 
 /**
