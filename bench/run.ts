@@ -25,6 +25,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   'cek-waktu': () => import('./cek-waktu.ts'),
   kantor: () => import('./kantor.ts'),
   halaman: () => import('./halaman.ts'),
+  keluarga: () => import('./keluarga.ts'),
   klaster: () => import('./klaster.ts'),
   cari: () => import('./cari.ts'),
   pemadanan: () => import('./pemadanan.ts'),
@@ -39,7 +40,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
 }
 
 /** These measure the other commit themselves, so it need not have them. */
-const SELF_COMPARING = new Set(['memori'])
+const SELF_COMPARING = new Set(['keluarga', 'memori'])
 
 export const BENCH_NAMES = Object.keys(BENCHES)
 
