@@ -53,7 +53,8 @@ async function measure(servers: readonly Server[], people: number, commit = ''):
 /** Each server's median, in milliseconds. */
 async function timeInTurns(servers: readonly Server[], addresses: readonly Address[]): Promise<number[]> {
   const runs: { server: Server; address: Address; times: number[] }[] = []
-  for (const server of servers) runs.push({ server, address: await findAddress(server, addresses), times: [] })
+  for (const server of servers)
+    runs.push({ server, address: await findAddress(server, addresses), times: [] })
   for (let round = 0; round < WARM_UP + ROUNDS; round += 1)
     for (const { server, address, times } of runs) {
       const start = performance.now()

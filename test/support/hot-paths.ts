@@ -28,6 +28,7 @@ export interface HotPaths {
   propose: () => Promise<void>
   /** A verifikator's first page of proposals. */
   openQueue: () => Promise<void>
+  openFamily: () => Promise<void>
   /** A verifikator finds a proposal eligible. */
   decide: () => Promise<void>
   /** A file of so many new people, from its upload to its last row. */
@@ -63,6 +64,10 @@ export async function createHotPaths(
     },
     async openQueue() {
       assert.match((await ask('budi', 'GET', '/petugas/tugas?jenis=usulan')).body, /Warga antre/)
+    },
+    async openFamily() {
+      const path = `/petugas/keluarga/${uuidFrom('keluarga antre', '0')}?keperluan=dilayani`
+      assert.match((await ask('budi', 'GET', path)).body, /Warga antre 0/)
     },
     async decide() {
       const id = String(cases.pop())

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
-import { familyCasesSql } from '../../core/perkara/bundle.ts'
+import { familiesSql, familyCasesSql } from '../../core/perkara/bundle.ts'
 import { ALASAN_TIDAK_LAYAK, isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
@@ -61,11 +61,10 @@ async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map
   const { tx, actor } = act
   const statuses = [...DECIDERS, 'sistem'].includes(actor.peran) ? REFUSED : ['tidak_disepakati']
   // Few families have a refusal, and finding them is cheap. The whole statement takes long to plan.
-  const { rows: near } = await sql<{ perkara_id: string }>`${PLAN_ONCE}
-    select distinct p.perkara_id from ${familyCasesSql(tx, where)}
-    where s.jenis = 'usulan' and s.status = any (${statuses}::text[]) and s.perkara_id <> p.perkara_id`.execute(
-    tx,
-  )
+  const { rows: refused } = await sql<{ perkara_id: string; asked: string[] }>`${PLAN_ONCE}
+    select s.perkara_id, f.asked from ${familiesSql(tx, where)}
+    where s.jenis = 'usulan' and s.status = any (${statuses}::text[])`.execute(tx)
+  const near = refused.flatMap(({ perkara_id, asked }) => asked.filter((id) => id !== perkara_id))
   if (near.length === 0) return new Map()
   const stepOf = (acts: readonly string[]) => sql`(select l.alasan, l.waktu from peristiwa l
     where l.perkara_id = s.perkara_id and l.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'l')}
@@ -73,7 +72,7 @@ async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map
   // `e` is the step that refused `s`. `f` is the one that proposed it: a mere confirmation holds nobody a second time.
   const { rows } = await sql<FamilyRefusal & { affected: string }>`
     select p.perkara_id as affected, s.perkara_id, s.status, e.alasan
-    from ${familyCasesSql(tx, sql`p.perkara_id = any (${near.map(({ perkara_id }) => perkara_id)}::uuid[])`)},
+    from ${familyCasesSql(tx, sql`p.perkara_id = any (${near}::uuid[])`)},
     lateral ${stepOf(['decideMusyawarah', 'verifyUsulan', 'confirmTidakLayak'])} e,
     lateral ${stepOf(['decideMusyawarah', 'verifyUsulan'])} f
     where p.jenis = 'usulan'

@@ -100,16 +100,23 @@ function tagOf(tag: string, tone: Tone, text = ''): Cell {
   return { text, tag, tone }
 }
 
+type Visit = Pick<Row, 'hasil' | 'tanggal' | 'oleh'>
+type Stored = Omit<Row, keyof Visit | 'anggota'> & {
+  keluarga_id: string | null
+  kode_kabkota: string
+  visit: Visit | null
+}
+const NO_VISIT: Visit = { hasil: null, tanggal: null, oleh: null }
+
 async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
-  const { rows } = await sql<Row>`${PLAN_ONCE}
-    select p.perkara_id, p.individu_id, p.kode_desa, u.program,
-      (select count(*) filter (where (select m.protection_level = 'biasa' from individu m
-          where m.individu_id = a.individu_id and m.kode_kabkota = a.kode_kabkota and ${inRegency(act.tx, 'm')}))::int
-        from anggota_keluarga a
-        where a.keluarga_id = p.keluarga_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
-          and ${inRegency(act.tx, 'a')}) as anggota,
+  const { rows } = await sql<Stored>`${PLAN_ONCE}
+    select p.perkara_id, p.individu_id, p.keluarga_id, p.kode_kabkota, p.kode_desa, u.program,
       h.kriteria_262 as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
-      v.hasil, v.kunjungan -> -1 ->> 'tanggal' as tanggal, g.nama as oleh,
+      (select (array_agg(json_build_object('hasil', v.hasil, 'tanggal', v.kunjungan -> -1 ->> 'tanggal', 'oleh', g.nama)
+          order by v.waktu desc))[1]
+        from verifikasi v left join petugas g on g.petugas_id = v.petugas_id
+        where v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and v.jenis = 'lapangan'
+          and ${verifikasiStandsSql('v', act.tx)} and ${inRegency(act.tx, 'v')}) as visit,
       exists (select from pasangan t where p.individu_id in (t.individu_id, t.individu_id_lain)
         and t.kode_kabkota = p.kode_kabkota and t.status in ('terbuka', 'ragu') and ${inRegency(act.tx, 't')}
         and not exists (select from individu x where x.individu_id in (t.individu_id, t.individu_id_lain)
@@ -126,15 +133,23 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
       and ${inRegency(act.tx, 'h')}
       and h.versi = (select max(n.versi) from hunian n
         where n.keluarga_id = p.keluarga_id and n.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'n')})
-    left join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota and v.jenis = 'lapangan'
-      and ${inRegency(act.tx, 'v')}
-      and v.waktu = (select max(n.waktu) from verifikasi n
-        where n.perkara_id = p.perkara_id and n.kode_kabkota = p.kode_kabkota and n.jenis = 'lapangan'
-          and ${verifikasiStandsSql('n', act.tx)}
-          and ${inRegency(act.tx, 'n')})
-    left join petugas g on g.petugas_id = v.petugas_id
     where p.perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx, 'p')}`.execute(act.tx)
-  return rows
+  const sizes = await countMembers(act, [...new Set(rows.flatMap((row) => row.keluarga_id ?? []))])
+  return rows.map((row) =>
+    Object.assign(row, row.visit ?? NO_VISIT, {
+      anggota: sizes.get(`${row.keluarga_id} ${row.kode_kabkota}`) ?? 0,
+    }),
+  )
+}
+
+/** Without the protected ones, by family and regency. */
+async function countMembers({ tx }: Act, keluargaIds: readonly string[]): Promise<Map<string, number>> {
+  const { rows } = await sql<{ keluarga_id: string; kode_kabkota: string; jumlah: number }>`${PLAN_ONCE}
+    select a.keluarga_id, a.kode_kabkota, count(*)::int as jumlah from anggota_keluarga a
+    join individu m on m.individu_id = a.individu_id and m.kode_kabkota = a.kode_kabkota and m.protection_level = 'biasa'
+    where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.sampai is null and ${inRegency(tx, 'a')}
+    group by a.keluarga_id, a.kode_kabkota`.execute(tx)
+  return new Map(rows.map((row) => [`${row.keluarga_id} ${row.kode_kabkota}`, row.jumlah]))
 }
 
 function tellFamily({ anggota }: Row): string {

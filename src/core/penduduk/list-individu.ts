@@ -5,6 +5,7 @@ import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import type { IndividuVersi } from './individu.ts'
+import { WIB_MS } from '../../platform/lib/duration.ts'
 
 const LISTED = 'individu.find_listed'
 const DAY = "date_trunc('day', jam() at time zone 'Asia/Jakarta') at time zone 'Asia/Jakarta'"
@@ -24,12 +25,14 @@ export async function findListed(
   keperluan: Keperluan,
 ): Promise<ReadonlyMap<string, Listed>> {
   const ids = people.map((one) => one.individu_id)
+  // the month selects one partition of the audit log
+  const periode = new Date(act.now.getTime() + WIB_MS).toISOString().slice(0, 7)
   const { rows } = await sql<
     Listed & { individu_id: string; kode_kabkota: string; is_known: boolean }
   >`${PLAN_ONCE}
     select i.individu_id, i.kode_kabkota, i.nama_lengkap, i.jenis_kelamin, i.tanggal_lahir, i.status_hidup,
       exists (select from audit a where a.subject_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
-        and ${inRegency(act.tx, 'a')}
+        and a.periode = ${periode} and ${inRegency(act.tx, 'a')}
         and a.petugas_id = ${act.actor.petugas_id} and a.jenis = ${sql.lit(LISTED)} and a.waktu >= ${sql.raw(DAY)}) as is_known
     from individu i
     where i.individu_id = any (${ids}::uuid[]) and i.protection_level = 'biasa' and ${inRegency(act.tx, 'i')}`.execute(

@@ -6,6 +6,7 @@ import { say } from '../../platform/lib/language.ts'
 import type { Perkara, PerkaraRow } from './perkara-store.ts'
 import { TAKE_BACK } from './standing.ts'
 import type { Kind } from './steps.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
 
 // A bundle is the cases of one kind and one family that stand at the same step. It is derived, never stored.
 
@@ -41,25 +42,26 @@ export async function findBundles(
 ): Promise<Map<string, Member[]>> {
   if (!kind.family || perkara_ids.length === 0) return new Map()
   const branches = sql.join(kind.family.jalur.map((jalur) => sql.lit(jalur)))
-  const { rows } = await sql<
-    Member & { asked: string; own: string; status: string; jalur: string }
-  >`${PLAN_ONCE}
-    select p.perkara_id as asked, p.jalur as own, p.status, s.perkara_id, s.urutan, s.jalur
-    from ${familyCasesSql(act.tx, sql`p.perkara_id = any (${perkara_ids}::uuid[])`)},
+  const { rows } = await sql<Member & { place: string; status: string; jalur: string }>`${PLAN_ONCE}
+    select f.keluarga_id || s.kode_desa || s.jenis as place, s.status, s.perkara_id, s.urutan, s.jalur
+    from ${familiesSql(act.tx, sql`p.perkara_id = any (${perkara_ids}::uuid[])`)},
     lateral (select tanggal_lahir from individu i
-      where i.individu_id = s.individu_id and i.kode_kabkota = p.kode_kabkota and i.protection_level = 'biasa'
+      where i.individu_id = s.individu_id and i.kode_kabkota = f.kode_kabkota and i.protection_level = 'biasa'
         and ${inRegency(act.tx, 'i')} ${fence(act.tx)}) i
-    where s.jenis = p.jenis and s.status = p.status and s.kode_desa = p.kode_desa and s.jalur in (${branches})
+    where s.status = any (f.statuses) and s.jalur in (${branches})
     order by a.hubungan_keluarga, i.tanggal_lahir, s.individu_id, s.created_at, s.perkara_id`.execute(act.tx)
-  const same = rows.filter(
-    ({ status, own, jalur }) => stepOf(kind, status, own) === stepOf(kind, status, jalur),
+  const groups = Map.groupBy(
+    rows,
+    ({ place, status, jalur }) => `${place} ${status} ${stepOf(kind, status, jalur)}`,
   )
-  return new Map(
-    [...Map.groupBy(same, (row) => row.asked)]
-      // a sealed person's case is not among those of the family, and learns of none
-      .filter(([asked, members]) => members.length > 1 && members.some((one) => one.perkara_id === asked))
-      .map(([asked, members]) => [asked, members.map(({ perkara_id, urutan }) => ({ perkara_id, urutan }))]),
-  )
+  const asked = new Set(perkara_ids.map((id) => id.toLowerCase()))
+  const bundles = new Map<string, Member[]>()
+  for (const group of [...groups.values()].filter(({ length }) => length > 1)) {
+    const members = group.map(({ perkara_id, urutan }) => ({ perkara_id, urutan }))
+    // a sealed person's case is not among those of the family, and learns of none
+    for (const { perkara_id } of members) if (asked.has(perkara_id)) bundles.set(perkara_id, members)
+  }
+  return bundles
 }
 
 /**
@@ -67,26 +69,49 @@ export async function findBundles(
  * member, its own too. It does not leave out who is sealed.
  */
 export function familyCasesSql(tx: Act['tx'], where: RawBuilder<unknown>): RawBuilder<unknown> {
+  return sql`${ownFamilySql(tx, where)}, ${memberCasesSql(tx, 'own')}`
+}
+
+/** The same with each family `f` once, in place of its cases `p`. Their ids and statuses are `f.asked` and `f.statuses`. */
+export function familiesSql(tx: Act['tx'], where: RawBuilder<unknown>): RawBuilder<unknown> {
+  return sql`(select own.keluarga_id, p.kode_kabkota, array_agg(p.perkara_id) as asked, array_agg(p.status) as statuses
+      from ${ownFamilySql(tx, where)} group by own.keluarga_id, p.kode_kabkota) f,
+    ${memberCasesSql(tx, 'f')}`
+}
+
+function ownFamilySql(tx: Act['tx'], where: RawBuilder<unknown>): RawBuilder<unknown> {
   return sql`(select * from perkara p where ${where} and ${inRegency(tx, 'p')} ${fence(tx)}) p,
     lateral (select keluarga_id from anggota_keluarga own
       where own.individu_id = p.individu_id and own.kode_kabkota = p.kode_kabkota and own.sampai is null
-        and ${inRegency(tx, 'own')} ${fence(tx)}) own,
-    lateral (select individu_id, hubungan_keluarga from anggota_keluarga a
-      where a.keluarga_id = own.keluarga_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
+        and ${inRegency(tx, 'own')} ${fence(tx)}) own`
+}
+
+function memberCasesSql(tx: Act['tx'], family: 'own' | 'f'): RawBuilder<unknown> {
+  const kode_kabkota = sql.raw(family === 'f' ? 'f.kode_kabkota' : 'p.kode_kabkota')
+  return sql`lateral (select individu_id, hubungan_keluarga from anggota_keluarga a
+      where a.keluarga_id = ${sql.raw(family)}.keluarga_id and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
         and ${inRegency(tx, 'a')} ${fence(tx)}) a,
     lateral (select * from perkara s
-      where s.individu_id = a.individu_id and s.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 's')} ${fence(tx)}) s`
+      where s.individu_id = a.individu_id and s.kode_kabkota = ${kode_kabkota} and ${inRegency(tx, 's')} ${fence(tx)}) s`
 }
 
 /** A value that is equal for the cases of one bundle, for counting those of one status. `p` is a row of `perkara`. */
-export function bundleOfCaseSql(tx: Act['tx'], kind: Kind, status: string): RawBuilder<unknown> {
+export function bundleOfCaseSql(act: Act, kind: Kind, status: string): RawBuilder<unknown> {
   const alone = sql`p.perkara_id::text`
   if (!kind.family) return alone
   const steps = kind.family.jalur.map(
     (jalur) => sql`when ${sql.lit(jalur)} then ${sql.lit(stepOf(kind, status, jalur))}`,
   )
   return sql`coalesce(case p.jalur ${sql.join(steps, sql` `)} end || p.kode_desa
-    || ${familyOfCaseSql(tx)}::text, ${alone})`
+    || ${countedFamilySql(act)}::text, ${alone})`
+}
+
+/** `familyOfCaseSql`. A session that sees everybody of its regions reads the seal from the membership, and looks up no person. */
+function countedFamilySql({ tx, actor }: Act): RawBuilder<string> {
+  if (actor.desa !== '' || !seesProtected(actor)) return familyOfCaseSql(tx)
+  return sql`coalesce((select ba.keluarga_id from anggota_keluarga ba
+    where ba.individu_id = p.individu_id and ba.kode_kabkota = p.kode_kabkota and ba.sampai is null
+      and ba.segel < 2 and p.jalur not like '%khusus' and ${inRegency(tx, 'ba')}), p.perkara_id)`
 }
 
 /** Whether the page of this case takes the act on the whole family. A take-back does where the step that it undoes does. */

@@ -62,7 +62,7 @@ const TOUCH_MS = 60_000
 
 async function findBySession(db: Database, session: string): Promise<SignedIn | null> {
   const sesi_hash = hashToken(session)
-  const { rows } = await sql<SessionRow>`
+  const { rows } = await sql<SessionRow>`${PLAN_ONCE}
     select s.token_hash, s.kunci_id, s.peran, s.created_at, s.dipakai_pada, jam() as now,
       d.dikenali is not null and exists (select from petugas_perangkat b
         where b.petugas_id = s.petugas_id and b.dikenali is null) as "hasNewDevice"

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import pg from 'pg'
+import { KEEP_PLANS, PLAN_ALL_ONCE } from './plan-once.ts'
 import type { Tx } from './transaction.ts'
 
 let citus: boolean | undefined
@@ -50,6 +51,16 @@ type Settings = Readonly<Record<string, string>>
  */
 export async function setLocal(tx: Tx, settings: Settings): Promise<void> {
   await sendSettings(tx, settings, null)
+}
+
+/**
+ * Plans each further statement of this transaction once per connection, without knowing its parameters. Only where all
+ * of them find their rows by keys. Citus can't keep such plans, so there it does nothing.
+ */
+export async function keepPlans(tx: Tx): Promise<void> {
+  if (await isCitus(tx)) return
+  const set = Object.entries(KEEP_PLANS).map(([name, value]) => sql`set_config(${name}, ${value}, true)`)
+  await sql`${sql.raw(PLAN_ALL_ONCE)} select ${sql.join(set)}`.execute(tx)
 }
 
 /** Runs `fn` with the first value of each setting, and then sets the second. */

@@ -4,6 +4,7 @@ import { sql } from 'kysely'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import { PLAN_ONCE } from './plan-once.ts'
 import { type Actor, runTx, type Tx } from './transaction.ts'
+import { isKnownCitus, keepPlans } from './citus.ts'
 
 const CITIZEN: Actor = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' }
 
@@ -46,11 +47,25 @@ test('an officer’s statement that is marked for it is planned once per connect
     })
 })
 
+test('a transaction that keeps all its plans leaves the next one of its connection as it was', async () => {
+  const officer = { ...CITIZEN, peran: 'verifikator' }
+  await runTx(testDb.db, officer, async (tx) => {
+    await keepPlans(tx)
+    await sql`select ${1}::int * 5 as lima`.execute(tx)
+    assert.equal(await kept(tx, '::int * 5 as lima'), isKnownCitus() ? 0 : 1)
+  })
+  await runTx(testDb.db, officer, async (tx) => {
+    const { rows } = await sql`select current_setting(${'plan_cache_mode'}) as mode`.execute(tx)
+    assert.deepEqual(rows, [{ mode: 'auto' }])
+    assert.equal(await kept(tx, ' as mode'), 0)
+  })
+})
+
 test('generated statement texts do not fill the memory', async () => {
   await runTx(testDb.db, CITIZEN, async (tx) => {
     for (let at = 0; at < 450; at += 1) await sql.raw(`select ${at} as urutan`).execute(tx)
     assert.equal(await kept(tx, ' as urutan'), 0, 'without parameters there is nothing to plan again')
-    for (let at = 0; at < 450; at += 1) await sql`select ${at}::int as ${sql.ref(`k${at}`)}`.execute(tx)
-    assert.ok((await kept(tx, '::int as "k')) <= 400)
+    for (let at = 0; at < 850; at += 1) await sql`select ${at}::int as ${sql.ref(`k${at}`)}`.execute(tx)
+    assert.ok((await kept(tx, '::int as "k')) <= 800)
   })
 })

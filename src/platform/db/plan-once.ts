@@ -13,11 +13,13 @@ import { copyOut, isCopy } from './copy-out.ts'
  * More than the number of fixed statement texts in the program. Texts beyond this limit are generated ones and get no
  * name.
  */
-const MOST = 400
+const MOST = 800
 
 /** An officer's statement that begins with this is planned once per connection too, where `isMarked` is given. */
 export const PLAN_ONCE = sql.raw('/* plan once */')
 export const isMarked = (text: string) => text.startsWith('/* plan once */')
+/** The same for all statements after this one, until the connection goes back to its pool. */
+export const PLAN_ALL_ONCE = '/* plan all once */'
 
 /**
  * Settings for a transaction whose statements all find their rows by keys. PostgreSQL would go on planning those that
@@ -38,7 +40,6 @@ export const KEEP_PLANS = {
 export function planOnce(pool: pg.Pool, isFixed = (_text: string) => true): PostgresPool {
   const names = new Map<string, string>()
   const nameOf = (text: string) => {
-    if (!isFixed(text)) return undefined
     const known = names.get(text)
     if (known !== undefined || names.size >= MOST) return known
     const name = createHash('sha256').update(text).digest('hex').slice(0, 32)
@@ -47,7 +48,13 @@ export function planOnce(pool: pg.Pool, isFixed = (_text: string) => true): Post
   }
   return {
     options: pool.options,
-    connect: async () => nameStatements(await pool.connect(), nameOf),
+    async connect() {
+      let isAllFixed = false
+      return nameStatements(await pool.connect(), (text) => {
+        isAllFixed ||= text.startsWith(PLAN_ALL_ONCE)
+        return isAllFixed || isFixed(text) ? nameOf(text) : undefined
+      })
+    },
     end: () => pool.end(),
   }
 }

@@ -50,6 +50,15 @@ const TEMPORARY = `set temp_buffers = '64MB'`
 
 const DATE = 1082
 const DATE_ARRAY = 1182
+const TIMESTAMPTZ = 1184
+
+const USUAL_TIME = /^2\d{3}-\d\d-\d\d [\d:.]+\+00$/
+const parseAnyTime: (text: string) => unknown = pg.types.getTypeParser(TIMESTAMPTZ)
+
+/** A queue has thousands of times, and V8 reads the usual ones quicker than pg does. */
+function parseTime(text: string): unknown {
+  return USUAL_TIME.test(text) ? new Date(text) : parseAnyTime(text)
+}
 
 // A date has no time zone: pg would turn it into midnight on this machine. int8 and numeric stay text, which is pg's
 // default.
@@ -57,6 +66,7 @@ const types = {
   getTypeParser(oid: number, format?: 'text' | 'binary') {
     if (oid === DATE) return (text: string) => text
     if (oid === DATE_ARRAY) return (text: string) => text.slice(1, -1).split(',').filter(Boolean)
+    if (oid === TIMESTAMPTZ) return parseTime
     return pg.types.getTypeParser(oid, format)
   },
 }

@@ -42,7 +42,7 @@ export function say<K extends string>(keys: Checked<K> | readonly string[], valu
 
 /** The same, or undefined when no key has a text. */
 export function findWords(keys: string | readonly string[], values?: Values): string | undefined {
-  const names = [keys].flat().map((one) => `kantor.${one}`)
+  const names = (typeof keys === 'string' ? [keys] : keys).map((one) => `kantor.${one}`)
   const key = names.find((one) => hasText('id', one))
   return key && sayText(key, values)
 }

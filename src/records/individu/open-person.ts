@@ -6,6 +6,7 @@ import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { caresFor, NEIGHBOURS } from './case-team.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 
 /** A person of the register, under the record that all others of the same person point to. */
 export interface Person {
@@ -52,12 +53,31 @@ export async function findRecord(act: Act, individu_id: string): Promise<Person>
 
 /** The same for several records, each person once. People outside the region are left out. */
 export async function findRecordBulk(act: Act, individuIds: readonly string[]): Promise<Person[]> {
-  const people = [...(await findSeorangBulk(act, individuIds)).values()]
-  const { rows } = await sql<Person>`
+  const found = await readRecords(act, individuIds)
+  // few people have several records
+  const hasMerged = found.some(({ isMerged }) => isMerged)
+  const people = hasMerged ? [...(await findSeorangBulk(act, individuIds)).values()] : []
+  const rows = hasMerged ? await readRecords(act, people.flat()) : found
+  return rows.flatMap(({ isMerged, ...row }) =>
+    isMerged
+      ? []
+      : { ...row, records: people.find((one) => one.includes(row.individu_id)) ?? [row.individu_id] },
+  )
+}
+
+type RecordRow = Omit<Person, 'records'> & { isMerged: boolean }
+
+/** These records, and those that were merged into them. */
+async function readRecords({ tx }: Act, ids: readonly string[]): Promise<RecordRow[]> {
+  const { rows } = await sql<RecordRow>`
     select individu_id, kode_desa, kode_kabkota, nomor_sementara, status_hidup, jenis_kelamin, tanggal_lahir, terdaftar_sejak,
-      protection_level = 'tersegel' as "isSealed", nik_bi is not null as "hasNik", created_at
-    from individu where individu_id = any (${people.flat()}::uuid[]) and digabung_ke is null`.execute(act.tx)
-  return rows.map((row) => ({ ...row, records: people.find((one) => one.includes(row.individu_id)) ?? [] }))
+      protection_level = 'tersegel' as "isSealed", nik_bi is not null as "hasNik", created_at,
+      digabung_ke is not null as "isMerged"
+    from individu
+    where (individu_id = any (${ids}::uuid[]) or digabung_ke = any (${ids}::uuid[])) and ${inRegency(tx)}`.execute(
+    tx,
+  )
+  return rows
 }
 
 /** Opens a person's page: an entry that the person can read says who did, and why. Problem individu.tidak_ada. */

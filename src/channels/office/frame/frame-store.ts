@@ -30,11 +30,7 @@ export function readFrame(act: Act, deps: OfficeDeps, request: FastifyRequest): 
 
 async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
   const { kabkota } = act.actor
-  const kinds = kindsOf(deps.acts)
-  const turns = findTurns(
-    act,
-    kinds.flatMap(({ acts }) => acts),
-  )
+  const turns = kindsOf(deps.acts).flatMap(({ acts }) => findTurns(act, acts))
   const waiting = await countWaiting(act, turns)
   const tempat = await findPlace(act.tx, /^\d{4}$/.test(kabkota) ? kabkota : null)
   const usulLinks = findUsulLinks(act, deps, await findWaitingUsul(act, followsMinistry(act, deps)))

@@ -29,7 +29,9 @@ export interface Joined extends Pick<MenuLink, 'href' | 'text'> {
 
 /** The joined page that shows this address to a role with these pages, if there is one. */
 export function findJoined(href: string, pages: readonly Pick<MenuLink, 'href'>[]): Joined | undefined {
+  const asked = href.slice(hrefOfPart('').length)
   for (const [name, all] of Object.entries(JOINED)) {
+    if (!all.includes(asked)) continue
     const parts = all.filter((part) => pages.some((page) => page.href === hrefOfPart(part)))
     const [first = ''] = parts
     if (parts.length > 1 && parts.some((part) => hrefOfPart(part) === href))

@@ -20,6 +20,7 @@ import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Coach } from './frame.tsx'
 import { MOVED } from './moved.ts'
 import type { Operation } from '../api/operations.ts'
+import { createMemo } from '../../../platform/lib/memoize.ts'
 
 /** Everything that the officers' pages and API are derived from, put together by src/main. */
 export interface OfficeDeps extends ActDeps {
@@ -59,10 +60,14 @@ export interface KindOfCase {
   acts: readonly CaseAct[]
 }
 
+const knownKinds = createMemo<readonly KindOfCase[]>()
+
 /** Kinds of case in the order of the acts. Acts that only the system takes are left out, because they have no page. */
-export function kindsOf(acts: readonly AnyAct[]): KindOfCase[] {
-  const own = acts.filter((act) => isCaseAct(act)).filter(isHuman)
-  return [...Map.groupBy(own, ({ kind }) => kind)].map(([kind, list]) => ({ kind, acts: list }))
+export function kindsOf(acts: readonly AnyAct[]): readonly KindOfCase[] {
+  return knownKinds(acts, '', () => {
+    const own = acts.filter((act) => isCaseAct(act)).filter(isHuman)
+    return [...Map.groupBy(own, ({ kind }) => kind)].map(([kind, list]) => ({ kind, acts: list }))
+  })
 }
 
 export function officeActsOf(acts: readonly AnyAct[]): OfficeAct[] {
@@ -91,8 +96,14 @@ function isOutside(peran: string, luar: Act['luar']): boolean {
   return luar.some((pihak) => pihak === PIHAK_OF[peran])
 }
 
+const knownRoles = createMemo<readonly string[]>()
+
 /** The roles that take part in an act: without these parties, or on any installation. */
-export function rolesOf(act: AnyAct, luar?: Act['luar']): string[] {
+export function rolesOf(act: AnyAct, luar?: Act['luar']): readonly string[] {
+  return knownRoles(act, luar?.join() ?? 'any', () => listRoles(act, luar))
+}
+
+function listRoles(act: AnyAct, luar?: Act['luar']): string[] {
   if (isOfficeAct(act)) {
     if (luar && findAbsence(act, luar)) return []
     const takers = luar ? [takersOf(act, luar)] : [act, act.instead ?? act]

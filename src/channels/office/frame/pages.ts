@@ -13,6 +13,7 @@ import {
   sectionsOf,
 } from './office.ts'
 import { findTurns } from './queue-store.ts'
+import { createMemo } from '../../../platform/lib/memoize.ts'
 
 /** The pages that an officer's role works on, each once. It asks no database. */
 export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
@@ -36,10 +37,14 @@ export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
   return pages.filter(({ href }, n) => pages.findIndex((page) => page.href === href) === n)
 }
 
+const knownNouns = createMemo<readonly string[]>()
+
 /** Nouns that no section names, and that have something to show: existing data, or a form to start. */
-export function listNouns(act: Act, deps: OfficeDeps): string[] {
-  const shown = officeActsOf(deps.acts)
-    .filter((one) => isOffered(one, act) && isDerived(one.noun, deps) && !hasOwnPage(one.noun, deps))
-    .filter((one) => one.noun in deps.nouns || isTypable(one, deps))
-  return [...new Set(shown.map(({ noun }) => noun))]
+export function listNouns(act: Act, deps: OfficeDeps): readonly string[] {
+  return knownNouns(deps, `${act.actor.peran} ${act.luar.join()}`, () => {
+    const shown = officeActsOf(deps.acts)
+      .filter((one) => isOffered(one, act) && isDerived(one.noun, deps) && !hasOwnPage(one.noun, deps))
+      .filter((one) => one.noun in deps.nouns || isTypable(one, deps))
+    return [...new Set(shown.map(({ noun }) => noun))]
+  })
 }

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { fence, findOnlyRegency, inRegency } from '../../../platform/db/citus.ts'
+import { fence, inRegency, isKnownCitus } from '../../../platform/db/citus.ts'
 import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { bundleOfCaseSql, formatFamilies } from '../../../core/perkara/bundle.ts'
@@ -8,6 +8,7 @@ import { hasWaitingSql } from '../../../core/perkara/prepared-store.ts'
 import { type Kind, type Step, stepsOn } from '../../../core/perkara/steps.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
 import { MOST_COUNTED } from '../../../core/petugas/home.ts'
+import { createMemo } from '../../../platform/lib/memoize.ts'
 
 /** Rows per page. */
 export const PAGE = 25
@@ -57,11 +58,18 @@ export interface Turn {
   acts?: readonly CaseAct[]
 }
 
+const knownTurns = createMemo<readonly Turn[]>()
+
 /**
  * Statuses in which cases wait for the officer's role, in the order of the step tables. An act that is `aside` puts a case only into
  * the queue of the second officer, after somebody has given their initials.
  */
-export function findTurns(act: Pick<Act, 'actor' | 'luar'>, acts: readonly CaseAct[]): Turn[] {
+export function findTurns(act: Pick<Act, 'actor' | 'luar'>, acts: readonly CaseAct[]): readonly Turn[] {
+  const { peran, ditelaah } = act.actor
+  return knownTurns(acts, `${peran} ${Boolean(ditelaah)} ${act.luar.join()}`, () => listTurns(act, acts))
+}
+
+function listTurns(act: Pick<Act, 'actor' | 'luar'>, acts: readonly CaseAct[]): Turn[] {
   const { peran } = act.actor
   return [...Map.groupBy(acts, ({ kind }) => kind)].flatMap(([kind, own]) => {
     const asideOf = new Map(
@@ -107,7 +115,11 @@ export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Wait
         count(distinct w.bundle)::int as jumlah, ${people}::int as orang, count(*) = ${sql.lit(MOST_COUNTED)} as "isMore"
       from (${cases}) w`
   })
-  const { rows } = await sql<Waiting>`${planFor(act)}${sql.join(counts, sql` union all `)}`.execute(act.tx)
+  // one statement for each set of open statuses would be too many plans to keep
+  const isApart = !isKnownCitus() && findOwnRegency(act) !== null
+  const rows: Waiting[] = []
+  for (const count of isApart ? counts : [sql.join(counts, sql` union all `)])
+    rows.push(...(await sql<Waiting>`${planFor(act)}${count}`.execute(act.tx)).rows)
   return rows.filter(({ jumlah }) => jumlah > 0)
 }
 
@@ -115,23 +127,29 @@ export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Wait
  * What is counted of each case `p` of a turn: its row of the queue, and its person. A cluster can look up the family only
  * here, beside the table.
  */
-function counted({ tx }: Act, { kind, status }: Turn): RawBuilder<unknown> {
-  return sql`${bundleOfCaseSql(tx, kind, status)} collate "C" as bundle,
+function counted(act: Act, { kind, status }: Turn): RawBuilder<unknown> {
+  return sql`${bundleOfCaseSql(act, kind, status)} collate "C" as bundle,
     coalesce(p.individu_id, p.perkara_id) as person from perkara p`
 }
 
 /**
- * On Citus a regency's statement is planned twice at each run, which costs more than counting. So the statuses without
- * any open case are left out first. Not for a village: it could read the whole regency to find no case of its own.
+ * Preparing to count a status costs more than finding it empty. So the statuses without any open case are left out
+ * first. Not for a village: it could read the whole regency to find no case of its own.
  */
-async function withOpenCases({ tx, actor }: Act, turns: readonly Turn[]): Promise<readonly Turn[]> {
-  if (turns.length === 0 || findOnlyRegency(tx) === null || actor.desa !== '') return turns
-  const { rows } = await sql<{ n: number }>`
+async function withOpenCases(act: Act, turns: readonly Turn[]): Promise<readonly Turn[]> {
+  const kode_kabkota = findOwnRegency(act)
+  if (turns.length === 0 || kode_kabkota === null) return turns
+  const { rows } = await sql<{ n: number }>`${isKnownCitus() ? sql`` : PLAN_ONCE}
     select t.n::int from unnest(${turns.map(({ kind }) => kind.jenis)}::text[], ${turns.map(({ status }) => status)}::text[])
       with ordinality as t (jenis, status, n),
-    lateral (select p.tenggat from perkara p where ${inRegency(tx, 'p')} and p.jenis = t.jenis and p.status = t.status
-      and p.tenggat is not null order by p.tenggat limit 1) q`.execute(tx)
+    lateral (select p.tenggat from perkara p where p.kode_kabkota = ${kode_kabkota} and p.jenis = t.jenis and p.status = t.status
+      and p.tenggat is not null order by p.tenggat limit 1) q`.execute(act.tx)
   return turns.filter((_, at) => rows.some(({ n }) => n === at + 1))
+}
+
+/** The regency of an officer who works in all of it, and in no other. */
+export function findOwnRegency({ actor }: Act): string | null {
+  return actor.desa === '' && !actor.ditelaah && /^\d{4}$/.test(actor.kabkota) ? actor.kabkota : null
 }
 
 /** The case with the earliest due date in each status, the most urgent first. */

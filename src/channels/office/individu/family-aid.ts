@@ -49,9 +49,11 @@ async function findPlainRecipients(
   all: readonly Receives[],
   kode_kabkota: string,
 ): Promise<string[]> {
+  const ids = all.flatMap(({ penerima_id }) => penerima_id ?? [])
+  if (ids.length === 0) return []
   const { rows } = await sql<{ individu_id: string }>`
     select individu_id from individu
-    where individu_id = any (${all.flatMap(({ penerima_id }) => penerima_id ?? [])}::uuid[])
+    where individu_id = any (${ids}::uuid[])
       and kode_kabkota = ${kode_kabkota} and protection_level = 'biasa'`.execute(act.tx)
   return rows.map(({ individu_id }) => individu_id)
 }

@@ -21,6 +21,7 @@ import { isSealedFrom } from './person-routes.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
+import { keepPlans } from '../../../platform/db/citus.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -34,8 +35,9 @@ export function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
     query: Type.Object({ keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])) }),
     async show(act, { params, query: { keperluan } }) {
       const id = params.keluarga_id
-      const isPerson = (await findRecordBulk(act, [id])).length > 0
-      if (isPerson && (await isSealedFrom(act, id))) return offerEmergency(id)
+      await keepPlans(act.tx)
+      const [asked] = await findRecordBulk(act, [id])
+      if (asked?.isSealed && (await isSealedFrom(act, id))) return offerEmergency(id)
       const family = await getFamily(act, id)
       return keperluan ? showFamily(act, deps, family, keperluan) : askPurpose()
     },

@@ -14,6 +14,7 @@ import { findAnswering } from '../../../records/individu/move-regency.ts'
 import type { Person } from '../../../records/individu/open-person.ts'
 import { findUnlisted } from '../../../records/individu/propose-person.ts'
 import { isOffered, kindsOf, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import type { Member } from '../../../records/individu/open-family.ts'
 
 /** An act that begins at a person, by its address. */
 export interface Startable {
@@ -22,10 +23,15 @@ export interface Startable {
 }
 
 /** The acts that this officer can start, and that can apply to this person today. */
-export async function findPersonActs(act: Act, deps: OfficeDeps, person: Person): Promise<Startable[]> {
+export async function findPersonActs(
+  act: Act,
+  deps: OfficeDeps,
+  person: Person | Member,
+): Promise<Startable[]> {
   const idle = [...(await findIdleActs(act, person)), ...(await findIdleEvents(act, person))]
+  const today = dateOf(act.now)
   return [...officeActsOf(deps.acts), ...kindsOf(deps.acts).flatMap(({ acts }) => acts)]
-    .filter((one) => isOffered(one, act) && mayChange(one, person, dateOf(act.now)))
+    .filter((one) => isOffered(one, act) && mayChange(one, person, today))
     .filter(({ tindakan }) => !idle.includes(tindakan))
     .map(({ noun, tindakan, ...one }) => ({ tindakan, noun: 'kind' in one ? one.kind.jenis : noun }))
 }
@@ -63,11 +69,11 @@ const MOTHER_UNTIL = 60
 const AT_SCHOOL = { from: 4, until: 25 }
 
 /** Events that can't happen to somebody of this age, or in this family. What is unknown rules out nothing. */
-async function findIdleEvents(act: Act, person: Person): Promise<string[]> {
+async function findIdleEvents(act: Act, person: Person | Member): Promise<string[]> {
   const { individu_id, kode_kabkota, tanggal_lahir } = person
   const age =
     tanggal_lahir === null ? null : Number(dateOf(act.now).slice(0, 4)) - Number(tanggal_lahir.slice(0, 4))
-  const { status_kawin } = await findFakta(act, individu_id)
+  const { status_kawin } = 'fakta' in person ? person.fakta : await findFakta(act, individu_id)
   const { rows: members } = await sql`
     select from anggota_keluarga where keluarga_id = ${(await findKeluarga(act, person)) ?? individu_id}
       and kode_kabkota = ${kode_kabkota} and sampai is null limit 2`.execute(act.tx)

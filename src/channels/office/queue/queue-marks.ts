@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { findMarks, MARKS, type Mark } from '../../../benefits/verifikasi/marks.ts'
+import { findQueueMarks, MARKS, type Mark } from '../../../benefits/verifikasi/marks.ts'
 import { PAGE, type QueuePlace, type QueueRow, readQueue, type Turn } from '../frame/queue-store.ts'
 
 /**
@@ -24,7 +24,7 @@ export interface MarkedCases {
 export async function readMarked(act: Act, turns: readonly Turn[], place: QueuePlace): Promise<MarkedCases> {
   const read = await readQueue(act, turns, place, READ)
   const ids = read.map(({ perkara_id }) => perkara_id)
-  return { read, marks: await findMarks(act, ids) }
+  return { read, marks: await findQueueMarks(act, ids) }
 }
 
 /** The first of these cases whose people have this mark; without a mark, the first of all. */

@@ -20,11 +20,12 @@ import {
   type OfficeDeps,
   sectionsOf,
 } from '../frame/office.ts'
-import { findTurns } from '../frame/queue-store.ts'
+import { findOwnRegency, findTurns } from '../frame/queue-store.ts'
 import { readBundleLines } from './bundle-lines.ts'
 import { findPage, QUEUE_QUERY, type QueueQuery } from './find-cases.ts'
 import { hrefOf, INBOX } from './queue-address.ts'
 import { linkOfAct, QueuePage } from './queue-page.tsx'
+import { keepPlans } from '../../../platform/db/citus.ts'
 
 /** /petugas/tugas: the waiting cases of every kind, one row a family. /petugas/{kind} redirects to its filter. */
 export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -71,6 +72,8 @@ async function showInbox(
   const jenis = asked.jenis ?? (own.length === 1 ? own[0]?.kind.jenis : undefined)
   const kinds = jenis === undefined ? own : offered.filter(({ kind }) => kind.jenis === jenis)
   if (jenis !== undefined && kinds.length === 0) throw new Problem('sesi.peran_salah')
+  // which index finds a part of a regency depends on that part
+  if (findOwnRegency(act) !== null && !query.wilayah && !query.urut) await keepPlans(act.tx)
   const page = await findPage(act, kinds, query, frame.waiting)
   const acts = kinds.flatMap((of) => of.acts).filter((one) => isOffered(one, act))
   const bulk = acts.flatMap((declared) => {
