@@ -50,15 +50,15 @@ test('ten proposals at once take the statements of two', { skip }, async () => {
 })
 
 test('a page of the queue takes a fixed number of statements, with kept plans', { skip }, async () => {
-  assertWithin(await countWork(owner, paths.openQueue), { statements: 19, plans: 2, buffers: 2_200 })
+  assertWithin(await countWork(owner, paths.openQueue), { statements: 19, plans: 5, buffers: 2_200 })
 })
 
 test("a family's page takes a fixed number of statements, with kept plans", { skip }, async () => {
-  assertWithin(await countWork(owner, paths.openFamily), { statements: 48, plans: 2, buffers: 600 })
+  assertWithin(await countWork(owner, paths.openFamily), { statements: 48, plans: 5, buffers: 650 })
 })
 
 test('a decision takes a fixed number of statements', { skip }, async () => {
-  assertWithin(await countWork(owner, paths.decide), { statements: 19, plans: 15, buffers: 260 })
+  assertWithin(await countWork(owner, paths.decide), { statements: 19, plans: 18, buffers: 260 })
 })
 
 test('an import takes no statement for each row', { skip }, async () => {

@@ -61,7 +61,9 @@ export async function pickBundles(
   const shown = new Map<Bundle, QueueRow>()
   for (const [at, row] of rows.entries()) {
     if (!known.has(row.perkara_id)) {
-      const wanted = Math.max(most + 1, at)
+      // the families so far tell how many cases the rest of the page will take
+      const expected = Math.ceil(((most - shown.size) * at) / Math.max(shown.size, 1))
+      const wanted = most + 1 + expected
       const next = rows.slice(at).filter(({ perkara_id }) => !known.has(perkara_id))
       for (const bundle of await groupRows(act, turns, next.slice(0, wanted), rows))
         for (const { perkara_id } of bundle.members) known.set(perkara_id, bundle)
