@@ -151,7 +151,8 @@ export async function storeFiles(
     const petugas_id = await addPetugas({ db: testDb.db, keystore }, { nama: path, ...tugas })
     const child = spawn(
       process.execPath,
-      [join(import.meta.dirname, 'impor-child.ts'), dir, path, petugas_id, urls],
+      // the young generation that bin/setara.mjs gives a real import
+      ['--max-semi-space-size=32', join(import.meta.dirname, 'impor-child.ts'), dir, path, petugas_id, urls],
       {
         stdio: ['pipe', 'pipe', 'inherit'],
       },
