@@ -17,6 +17,7 @@ import { orang } from '../../../test/support/people.ts'
 import { act, createRegency, DESA, type OfficerName, type Regency } from '../../../test/support/regency.ts'
 import { createPasangan, judge, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
 import type { Putusan } from './telaah.ts'
+import { findRecord } from '../individu/open-person.ts'
 
 let testDb: TestDatabase
 let regency: Regency
@@ -204,6 +205,10 @@ test('a merge can be undone only after the later merges that depend on it', asyn
   const later = await createPasangan(regency, tujuan, c.individu_id)
   await merge(later)
   assert.deepEqual([await pointerOf(lebur), await pointerOf(tujuan)], [tujuan, c.individu_id])
+  for (const id of [lebur, tujuan, c.individu_id]) {
+    const { individu_id, records } = await act(regency, 'budi', (budi) => findRecord(budi, id))
+    assert.deepEqual([individu_id, records], [c.individu_id, [c.individu_id, tujuan, lebur]])
+  }
   const circle = await createPasangan(regency, lebur, c.individu_id)
   await judgeAs('budi', circle, 'sama')
   await assert.rejects(judgeAs('sri', circle, 'sama'), { code: 'penggabungan.lain_dulu' })
