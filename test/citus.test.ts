@@ -16,8 +16,23 @@ const program = listFiles()
   .filter((path) => /^src\/.*(?<!\.test)\.tsx?$/.test(path))
   .map(readSource)
 
+/** On the coordinator and known to Citus, so they may point to a table that each machine has. */
+const OF_SIGN_IN = [
+  'pendamping_kunci',
+  'pendamping_sesi',
+  'petugas_kunci',
+  'petugas_perangkat',
+  'petugas_sesi',
+  'petugas_token',
+  'petugas_undangan',
+  'tanda_kunci',
+  'tantangan',
+]
+const OF_LOG = ['log_checkpoint', 'log_keadaan', 'log_leaf', 'log_selisih', 'log_sequencer', 'log_tile']
+
 /** Kept on the coordinator alone, each for a reason. */
 const LOCAL: Readonly<Record<string, string>> = {
+  ...Object.fromEntries([...OF_SIGN_IN, ...OF_LOG].map((name) => [name, 'written while a worker is down'])),
   cadangan: 'backups of the whole database, recorded where they are made',
   gangguan: 'about the installation, and needed while a worker is down',
   installation: 'asked when the program starts',
@@ -86,6 +101,7 @@ test('a foreign key points to a row on the same machine: of the same region, or 
   const broken = keys.filter(({ jenis, tabel, menuju, kolom }) => {
     if (jenis !== 'f') return false
     const [from, to] = [spread.get(tabel), spread.get(menuju)]
+    if (OF_SIGN_IN.includes(tabel) && to === null) return false
     if (from === undefined || to === undefined) return from !== to
     return to !== null && !(from === to && kolom.includes(to))
   })

@@ -22,6 +22,9 @@ import { openSetara, type Setara } from '../src/main/assembly/setara.ts'
 import { createSetaraApp } from '../src/main/server/public-app.ts'
 import { readConfig } from '../src/main/settings/config.ts'
 import { startWorker } from '../src/main/worker/worker.ts'
+import { createOpener } from '../src/oversight/log/receipt.ts'
+import { findProof } from '../src/oversight/log/receipt-store.ts'
+import { compareRegister } from '../src/oversight/log/compare-register.ts'
 import { openCase } from './support/browser.ts'
 import { CITUS_BIN, CitusNode } from './support/citus-nodes.ts'
 import { remove, root } from './support/cluster.ts'
@@ -36,6 +39,7 @@ import {
   type Visit,
 } from './support/crowd.ts'
 import { freshHome } from './support/launch.ts'
+import { type Office, openOffice, walkOffice } from './support/outage-office.ts'
 
 // The drill of docs/operasi/klaster.md, on server processes of this machine. Each test goes on where the last one ended.
 
@@ -84,7 +88,7 @@ test(
 )
 test('a third worker is added and takes regencies over, while everybody is served', { skip }, grow)
 test(
-  'with a worker killed, other regencies check and propose, its own are told, and no ticket is lost',
+  'with a worker killed, other regencies and the public log work on, its own are told, and no ticket is lost',
   { skip },
   loseWorker,
 )
@@ -138,6 +142,9 @@ async function loseWorker(t: TestContext): Promise<void> {
   const isAway = ({ kode_desa }: { kode_desa: string }) => away.includes(kode_desa.slice(0, 4))
   const listed = served.filter(({ nik }) => nik !== null).slice(0, REGENCIES.length)
   await ask(coordinator, `update individu set terdaftar_sejak = '2026-11'`)
+  const near = listed.find((one) => !isAway(one))
+  assert.ok(site && near)
+  const office = await openOffice(site.setara, site.app, near.kode_desa.slice(0, 4))
   const visits = await underLoad(async (crowd) => {
     await untilCommitting(victim)
     victim.kill()
@@ -154,6 +161,9 @@ async function loseWorker(t: TestContext): Promise<void> {
   assert.ok(refused.length >= away.length)
   for (const { body } of refused)
     assert.match(body, /kabupaten atau kota ini sedang terganggu[^]*tetap tersimpan/)
+  await workOn(office, near.kode_desa.slice(0, 4))
+  for (const one of listed) assert.equal((await openCase(getApp(), one)).statusCode, isAway(one) ? 503 : 200)
+  await untilProven(served.filter((one) => !isAway(one)))
   await victim.start()
   await until(async () => (await ask(victim, 'select gid from pg_prepared_xacts')).length === 0)
   await until(async () => /^setara_cluster_workers_down 0$/m.test((await getApp().inject('/metrics')).body))
@@ -164,6 +174,43 @@ async function loseWorker(t: TestContext): Promise<void> {
   }
   t.diagnostic(`${served.length} tickets so far`)
   assert.deepEqual(await findLost(coordinator, served), [])
+  await untilProven(served)
+  await compareRegister(site.setara)
+  assert.deepEqual(await ask(coordinator, 'select hal from log_selisih'), [])
+}
+
+/** Pages about rows of any regency, and published figures. */
+const NEED_ALL = /^\/petugas\/(lintas|luar|papan|indikator)\b/
+
+/** Officers sign in and work while a worker is down. A protected person fares as any other: a failure would tell of her. */
+async function workOn(office: Office, kode_kabkota: string): Promise<void> {
+  for (const wish of [{}, { cara: { cara: [], cerita: '', tersegel: 'ya' } }]) {
+    const warga = createWarga(getApp(), kode_kabkota)
+    const [one] = servedOf([{ warga, body: (await propose(warga, wish)).body }])
+    assert.ok(one)
+    const [ticket] = await ask<{ perkara_id: string }>(
+      coordinator,
+      `select perkara_id from tiket where tiket = '${one.tiket}' and kode_kabkota = '${kode_kabkota}'`,
+    )
+    assert.equal(await office.visit(ticket?.perkara_id ?? ''), 200)
+    assert.equal((await openCase(getApp(), one)).statusCode, 200)
+  }
+  for (const officer of await office.signIn()) {
+    const pages = [...(await walkOffice(officer))]
+    assert.ok(pages.filter(([, status]) => status === 200).length > 10)
+    assert.deepEqual(
+      pages.filter(([kind, status]) => status >= 500 && !NEED_ALL.test(kind)),
+      [],
+    )
+  }
+}
+
+/** Returns when the public log has these people's tickets. */
+async function untilProven(people: readonly Served[]): Promise<void> {
+  assert.ok(site)
+  const deps = site.setara
+  const open = createOpener(deps.keystore)
+  for (const { tiket } of people) await until(async () => (await findProof(deps, open(tiket))) !== null)
 }
 
 /** What else can be seen and done while a worker is down. */

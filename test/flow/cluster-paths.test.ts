@@ -1,15 +1,50 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import pg from 'pg'
 import { KABKOTA, writeOrang } from '../../bench/orang-massal.ts'
 import { StatusCheck } from '../../src/channels/citizen/check/check-store.ts'
+import { openCase } from '../support/browser.ts'
+import { createCase } from '../support/cases.ts'
 import { countTrips } from '../support/count-work.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createHotPaths } from '../support/hot-paths.ts'
 import { createKeystoreForTest } from '../support/keystore.ts'
+import { openOffice } from '../support/outage-office.ts'
+import { openPublicLog } from '../support/public-log.ts'
 import { createRegency, DESA } from '../support/regency.ts'
+import { readSpread, readStatements } from '../support/schema.ts'
+import { createWholeApp } from '../support/whole-app.ts'
 
 const NODES = (process.env['SETARA_CITUS_URL'] ?? '').split(/\s+/).filter(Boolean)
 const skip = NODES.length > 1 ? false : 'needs a Citus cluster with workers: SETARA_CITUS_URL'
+
+test('sign-in, an act, a case page and the public log write no table that needs every worker', async (t) => {
+  const testDb = await createTestDatabase()
+  const regency = await createRegency(testDb)
+  const { app } = createWholeApp(regency)
+  const log = await openPublicLog(regency)
+  t.after(async () => {
+    await Promise.all([app.close(), log.close()])
+    await testDb.close()
+  })
+  const office = await openOffice(regency.setara, app, '3201')
+  const kasus = await createCase(regency, 'Bu Sariyem', 'diajukan', 'langsung')
+  const { mock } = t.mock.method(pg.Client.prototype, 'query')
+  await office.signIn()
+  assert.equal(await office.visit(kasus.perkara_id), 200)
+  assert.equal((await openCase(app, kasus)).statusCode, 200)
+  await log.sequence()
+  const sent = mock.calls.map(({ arguments: [query] }) => Object(query).text ?? query).join('\n')
+  const written = [...sent.matchAll(/\b(?:insert into|update|delete from) "?(\w+)/g)].map(
+    ([, table = '']) => table,
+  )
+  for (const table of ['petugas_sesi', 'peristiwa', 'log_tile']) assert.ok(written.includes(table), table)
+  const spread = readSpread(readStatements())
+  assert.deepEqual(
+    written.filter((table) => spread.has(table) && spread.get(table) !== 'kode_kabkota'),
+    [],
+  )
+})
 
 test("a regency's work stays on one worker", { skip }, async (t) => {
   const testDb = await createTestDatabase()

@@ -123,7 +123,8 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
 }
 
 const OFFICES = {
-  listKantor: async () => [KANTOR],
+  listKantor: async (wilayah = KANTOR.kode_kabkota) =>
+    wilayah.startsWith(KANTOR.kode_kabkota) ? [KANTOR] : [],
   findKantorDesa: async (kode_desa: string) => (kode_desa === KANTOR_DESA.kode_desa ? KANTOR_DESA : null),
   findLogo: async () => null,
 }

@@ -103,7 +103,7 @@ export async function countTrips(run: () => Promise<unknown>): Promise<Trips> {
     told.add(client.on('notice', hear))
     send(TELL)
   })
-  for (const client of told) await client.off('notice', hear).query(QUIET)
+  for (const client of told) await tellOpen([client.off('notice', hear)], QUIET)
   // The names of one commit differ in the number of the connection, which is their last part.
   const prepared = said.flatMap((text) => /^issuing PREPARE TRANSACTION '(.+)_\d+'/.exec(text)?.[1] ?? [])
   return {

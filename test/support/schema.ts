@@ -33,6 +33,9 @@ export function readSpread(statements: readonly Statement[]): ReadonlyMap<string
   for (let at = 0; at < calls.length; at += 3) found.set(calls[at + 1] ?? '', calls[at + 2] ?? null)
   for (const { text } of statements)
     for (const [, table = ''] of text.matchAll(/undistribute_table\('(\w+)'\)/g)) found.delete(table)
+  for (const { text } of statements.filter((one) => one.text.includes('undistribute_table(')))
+    for (const table of /moved text\[\] := array\[(.*?)\]/.exec(text)?.[1]?.match(/\w+/g) ?? [])
+      found.delete(table)
   return found
 }
 

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../platform/audit/act.ts'
+import { inReach } from '../../platform/db/outage.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
@@ -24,7 +25,9 @@ const COLUMNS = sql`usul_id, noun, tindakan, isi, petugas_id, peran, tugas, hari
 /** What the first officer sent for an act that needs two officers, or null. */
 export async function findUsul(act: Act, usul_id: string): Promise<Usul | null> {
   const { rows } = await sql<Usul>`
-    select ${COLUMNS} from usul_tindakan where usul_id::text = ${usul_id}`.execute(act.tx)
+    select ${COLUMNS} from usul_tindakan where usul_id::text = ${usul_id} and ${inReach(act.tx)}`.execute(
+    act.tx,
+  )
   return rows[0] ?? null
 }
 
@@ -70,9 +73,8 @@ export async function findRefusedUsul(act: Act): Promise<Usul[]> {
   const { rows } = await sql<Usul>`
     select ${COLUMNS} from usul_tindakan
     where petugas_id = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
-      and diambil_pada > jam() - interval '14 days' order by diambil_pada desc, usul_id limit 20`.execute(
-    act.tx,
-  )
+      and diambil_pada > jam() - interval '14 days' and ${inReach(act.tx)}
+    order by diambil_pada desc, usul_id limit 20`.execute(act.tx)
   return rows
 }
 
@@ -83,7 +85,7 @@ export async function findRefusedUsul(act: Act): Promise<Usul[]> {
 export async function findWaitingUsul(act: Act, needsNation = true): Promise<Usul[]> {
   const { rows } = await sql<Usul>`
     select ${COLUMNS} from usul_tindakan
-    where diambil_pada is null and perkara_id is null and ${needsNation ? sql`true` : inRegency(act.tx)}
+    where diambil_pada is null and perkara_id is null and ${needsNation ? inReach(act.tx) : inRegency(act.tx)}
     order by waktu desc, usul_id desc limit 100`.execute(act.tx)
   return rows.toReversed()
 }

@@ -17,11 +17,12 @@ export interface Kantor {
 const COLUMNS = `kode_kabkota, nama, alamat_kantor, jam_buka, nomor_telepon, whatsapp, sms,
   case when logo is not null then kantor_id end as logo_id`
 
-/** The current contact data of all social offices that have some, for everybody. */
-export async function listKantor(publik: Pick<pg.Pool, 'query'>): Promise<Kantor[]> {
+/** The current contact data of all social offices that have some, for everybody; with `wilayah`, only of that place's regency. */
+export async function listKantor(publik: Pick<pg.Pool, 'query'>, wilayah?: string): Promise<Kantor[]> {
   const { rows } = await publik.query<Kantor>(
     `select distinct on (kode_kabkota) ${COLUMNS} from kantor where kode_desa is null
-     order by kode_kabkota, waktu desc, kantor_id desc`,
+     ${wilayah === undefined ? '' : 'and kode_kabkota = $1'} order by kode_kabkota, waktu desc, kantor_id desc`,
+    wilayah === undefined ? [] : [wilayah.slice(0, 4)],
   )
   return rows
 }
@@ -60,7 +61,7 @@ async function findLogo(publik: Pick<pg.Pool, 'query'>, logo_id: string): Promis
 export function kantorFrom(publik: Pick<pg.Pool, 'query'>) {
   return {
     findLogo: (logo_id: string) => findLogo(publik, logo_id),
-    listKantor: () => listKantor(publik),
+    listKantor: (wilayah?: string) => listKantor(publik, wilayah),
     findKantorDesa: (kode_desa: string) => findKantorDesa(publik, kode_desa),
   }
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { senderIndex } from '../../core/kabar/sms-target.ts'
+import { inReach } from '../../platform/db/outage.ts'
 import { isSilenced } from '../../core/kabar/silence.ts'
 import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
@@ -99,7 +100,7 @@ function sourceOf(
 async function findOnRecord(act: Act, { kanal, telepon }: Asked): Promise<string | undefined> {
   if (kanal === 'web' || telepon === null) return undefined
   const { rows } = await sql<{ kode_kabkota: string }>`
-    select kode_kabkota from sms_tujuan where pengirim_bi = ${senderIndex(act.keystore, telepon)}
+    select kode_kabkota from sms_tujuan where pengirim_bi = ${senderIndex(act.keystore, telepon)} and ${inReach(act.tx)}
     order by created_at desc limit 1`.execute(act.tx)
   return rows[0]?.kode_kabkota
 }

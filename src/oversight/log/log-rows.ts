@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto'
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inReach } from '../../platform/db/outage.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import {
   createSign,
@@ -128,9 +129,8 @@ export async function logSigned(
   const sign = createSign(act.keystore)
   const { rows } = await sql<LedgerEntry & { tabel: string; tanda: string }>`
     select tabel, kode_kabkota, baris_id, sidik, tanda from log_baris
-    where blok is null and tabel = any (${[...SIGNED, REMOVED]}::text[]) order by 1, 2, 3 limit ${PAGE}`.execute(
-    act.tx,
-  )
+    where blok is null and tabel = any (${[...SIGNED, REMOVED]}::text[]) and ${inReach(act.tx)}
+    order by 1, 2, 3 limit ${PAGE}`.execute(act.tx)
   const signed = rows.filter((row) => row.tanda === signEntry(sign, row.tabel, row))
   const leaves: Buffer[] = []
   for (const [tabel, own] of Map.groupBy(signed, (row) => row.tabel))

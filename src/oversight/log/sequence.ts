@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { HOUR_MS } from '../../platform/lib/duration.ts'
+import { hasOutage, inReach } from '../../platform/db/outage.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -76,7 +77,9 @@ function createInTurn(deps: ActDeps, sistem: Actor, settings: LogSettings): InTu
 /** Adds changed programme files and the next published table. False when there was nothing. */
 async function addPublished(act: Act, { db }: ActDeps): Promise<boolean> {
   const state = await lockSequencer(act)
-  const entries = await dropKnown(act, [...ruleLeaves(), ...(await findTableLeaves(act, db.publik))])
+  // A table is logged whole, so it waits for every worker.
+  const tables = hasOutage(act.tx) ? [] : await findTableLeaves(act, db.publik)
+  const entries = await dropKnown(act, [...ruleLeaves(), ...tables])
   if (!state || entries.length === 0) return false
   await append(act, state, entries)
   return true
@@ -108,7 +111,10 @@ async function sequenceNext(act: Act, settings: LogSettings, withGaps: boolean):
     ...(await findTicketLeaves(act, rows)),
   ])
   if (entries.length > 0) await append(act, state, blur(entries, settings.step))
-  const open = findGaps(asked, rows).filter(([, , since]) => since > now - GAP_MS)
+  const open = findGaps(asked, rows)
+    // A missing entry may lie on the worker that is down, however long that lasts.
+    .map(([from, to, since]): Gap => [from, to, hasOutage(act.tx) ? now : since])
+    .filter(([, , since]) => since > now - GAP_MS)
   const celah = joinGaps([...(withGaps ? [] : state.celah), ...open])
   await saveSequencer(act, { ...state, kursor, celah })
   await saveLedgerState(act, { ...ledger, kursor })
@@ -121,7 +127,9 @@ async function findTicketLeaves({ tx, keystore }: Act, entries: readonly Logged[
   const cases = [...new Set(entries.flatMap(({ perkara_id }) => perkara_id ?? []))]
   if (cases.length === 0) return []
   const { rows } = await sql<{ tiket: string }>`
-    select tiket from tiket where perkara_id = any (${cases}::uuid[]) and sebagai = 'pembuat'`.execute(tx)
+    select tiket from tiket where perkara_id = any (${cases}::uuid[]) and sebagai = 'pembuat' and ${inReach(tx)}`.execute(
+    tx,
+  )
   const open = createOpener(keystore)
   return rows.map(({ tiket }) => leafOfTicket(open(tiket)))
 }
@@ -140,7 +148,7 @@ async function readEntries({ tx }: Act, ranges: readonly Gap[]): Promise<(Logged
   const within = ranges.map(([from, to]) => sql`a.n between ${from} and ${to}`)
   const { rows } = await sql<Logged & { n: number }>`
     select a.n::float8 as n, audit_id, jenis, komitmen, isi, perkara_id, waktu, kode_kabkota from audit a
-    where ${sql.join(within, sql` or `)} order by a.n`.execute(tx)
+    where (${sql.join(within, sql` or `)}) and ${inReach(tx)} order by a.n`.execute(tx)
   return rows
 }
 

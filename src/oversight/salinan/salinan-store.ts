@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { RULES, type Which } from '../../benefits/penetapan/saved-facts.ts'
 
@@ -35,7 +36,9 @@ export function keyOf({ kode_kabkota, periode, program }: ListName): string {
 /** The lists of the officer's regencies, newest first. */
 export async function listComputed({ tx }: Act): Promise<Computed[]> {
   const { rows: kept } = await sql<{ key: string }>`
-    select kode_kabkota || ' ' || periode as key from penetapan_fakta where urutan = 0`.execute(tx)
+    select kode_kabkota || ' ' || periode as key from penetapan_fakta where urutan = 0 and ${inRegency(tx)}`.execute(
+    tx,
+  )
   const keys = new Set(kept.map(({ key }) => key))
   const { rows } = await sql<Omit<Computed, 'isKept'>>`
     select d.kode_kabkota, d.periode, d.program, w.nama, encode(d.akar, 'hex') as akar, d.manifes

@@ -1,6 +1,7 @@
 import type { X509Certificate } from 'node:crypto'
 import type { IsolationLevel } from 'kysely'
 import { enqueue, type NewJob } from '../db/enqueue.ts'
+import { outageOf } from '../db/outage.ts'
 import type { Pihak } from '../db/pihak.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx, type Tx } from '../db/transaction.ts'
@@ -82,7 +83,9 @@ async function runRetried<T>(
       isolation,
     )
   let tries = MOST_TRIES
-  for (;;)
+  const outage = outageOf(db.publik)
+  for (;;) {
+    const { down } = outage
     try {
       return await once()
     } catch (error) {
@@ -90,8 +93,13 @@ async function runRetried<T>(
       if (tries === 0) throw error
       if (error instanceof NotOnDuty) {
         if (!(await noteDuty(db, error.actor, error))) throw new Problem('sesi.peran_salah')
-      } else if (!isCollision(error)) throw error
+      } else if (!isCollision(error)) {
+        // Once a lost worker is known, the act may do without it.
+        const isNewlyLost = (await outage.explains(error)) && outage.down > down
+        if (!isNewlyLost || outage.isAway(actor.kabkota)) throw error
+      }
     }
+  }
 }
 
 const MOST_TRIES = 4

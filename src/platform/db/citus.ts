@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import pg from 'pg'
 import { KEEP_PLANS, PLAN_ALL_ONCE } from './plan-once.ts'
 import type { Tx } from './transaction.ts'
+import { markRegency } from './route-statements.ts'
 
 let citus: boolean | undefined
 
@@ -26,8 +27,8 @@ export function findOnlyRegency(tx: Tx): string | null {
 }
 
 /**
- * A condition that says what the policy `dalam_lingkup` holds anyway, when the session is of one regency. Citus reads
- * no policy, so without it a statement asks each worker, and fails when any is down. `alias`: of a table with that policy.
+ * On Citus, in a session of one regency: the condition that a row is of that regency, so that no other worker is asked.
+ * `nameRegency` adds it by itself for the tables in `REGIONAL`.
  */
 export function inRegency(tx: Tx, alias?: string): RawBuilder<unknown> {
   const kode = findOnlyRegency(tx)
@@ -97,9 +98,9 @@ async function sendSettings<R>(tx: Tx, settings: Settings, also: RawBuilder<unkn
     return (await sql<R>`select ${sql.join([...set, also ?? sql`true`])}`.execute(tx)).rows
   }
   const then = also ? sql`; select ${also}` : sql``
-  const { rows } = await sql<R>`do ${sql.lit(blockOf(list))}${then}`.execute(tx)
   if (settings['app.kabkota'] !== undefined) scopes.set(tx, settings['app.kabkota'])
-  return rows
+  const mark = sql.raw(markRegency(findOnlyRegency(tx)))
+  return (await sql<R>`${mark} do ${sql.lit(blockOf(list))}${then}`.execute(tx)).rows
 }
 
 /** In a block, because for each `set` of a plain list Citus would send the workers the whole list. */

@@ -92,10 +92,11 @@ export function problemOfDatabase(error: unknown): Problem | null {
 
 /**
  * Adds the name of the violated constraint to an error. Citus gives the name only in the message, followed by a shard
- * number.
+ * number. For a table on the coordinator the field is set, with that number too.
  */
 export function nameConstraint(error: unknown): unknown {
-  if (error instanceof pg.DatabaseError && error.code?.startsWith('23'))
-    error.constraint ??= /constraint "(\w+?)(?:_\d{6,})?"/.exec(error.message)?.[1]
+  if (!(error instanceof pg.DatabaseError && error.code?.startsWith('23'))) return error
+  const name = error.constraint ?? /constraint "(\w+)"/.exec(error.message)?.[1]
+  error.constraint = name?.replace(/_\d{6,}$/, '')
   return error
 }

@@ -1,11 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { type RawBuilder, sql, type Transaction } from 'kysely'
 import pg from 'pg'
 import { isKnownCitus } from './citus.ts'
 import { findRegenciesOn, tryWorkers } from './cluster-state.ts'
+import type { DB } from './tables.ts'
 
 const AGAIN_MS = 1_000
-/** Each code that a regency can have. */
-const CODES = Array.from({ length: 9_000 }, (_, n) => String(1_000 + n))
+/** Each code that a regency can have, and the nation's. */
+const CODES = ['0000', ...Array.from({ length: 9_000 }, (_, n) => String(1_000 + n))]
+const IN_USE = `select kode from wilayah where tingkat = 2 union select '0000'`
 /** What Citus says when it has lost a worker: of a connection, a shutdown or time limit, or a commit. */
 const LOST = /^(08|57|XX000)/
 
@@ -17,6 +20,9 @@ const LOST = /^(08|57|XX000)/
 export class Outage {
   /** How many workers did not answer at the last look. */
   down = 0
+  /** The regencies on the other workers; null while all answer. */
+  reachable: readonly string[] | null = null
+  #inUse: readonly string[] | undefined
   readonly #coordinator: pg.Pool
   #away: ReadonlySet<string> = new Set()
   #looking: Promise<void> | null = null
@@ -53,7 +59,13 @@ export class Outage {
     const down = (await tryWorkers(this.#coordinator).catch(() => [])).filter(({ isUp }) => !isUp)
     const held = down.map((node) => findRegenciesOn(this.#coordinator, node, CODES).catch(() => []))
     this.#away = new Set((await Promise.all(held)).flat())
+    this.reachable = this.#away.size > 0 ? await this.#findReachable().catch(() => null) : null
     this.down = down.length
+  }
+
+  async #findReachable(): Promise<string[]> {
+    this.#inUse ??= (await this.#coordinator.query<{ kode: string }>(IN_USE)).rows.map(({ kode }) => kode)
+    return this.#inUse.filter((kode) => !this.#away.has(kode))
   }
 
   async #lookLater(): Promise<void> {
@@ -72,4 +84,25 @@ export function outageOf(publik: pg.Pool): Outage {
   const outage = known.get(publik) ?? new Outage(publik)
   known.set(publik, outage)
   return outage
+}
+
+const reaches = new WeakMap<Transaction<DB>, readonly string[]>()
+
+/** A transaction keeps to what was reachable at its beginning, also when the worker returns meanwhile. */
+export function noteReach(tx: Transaction<DB>, { reachable }: Outage): void {
+  if (reachable) reaches.set(tx, reachable)
+}
+
+/** Whether a worker was known to be down when this transaction began. */
+export function hasOutage(tx: Transaction<DB>): boolean {
+  return reaches.has(tx)
+}
+
+/**
+ * A condition that leaves out the rows of a worker that is down, for a query across regencies that can do without
+ * them. Never for a guard or a total: those must fail.
+ */
+export function inReach(tx: Transaction<DB>, column = 'kode_kabkota'): RawBuilder<unknown> {
+  const reachable = reaches.get(tx)
+  return reachable ? sql`${sql.ref(column)} = any (${reachable}::text[])` : sql`true`
 }

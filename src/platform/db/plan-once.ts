@@ -8,6 +8,7 @@ import {
 } from 'kysely'
 import type pg from 'pg'
 import { copyOut, isCopy } from './copy-out.ts'
+import { createRouter } from './route-statements.ts'
 
 /**
  * More than the number of fixed statement texts in the program. Texts beyond this limit are generated ones and get no
@@ -63,10 +64,12 @@ function nameStatements(
   client: pg.PoolClient,
   nameOf: (text: string) => string | undefined,
 ): PostgresPoolClient {
+  const route = createRouter()
   function query<R>(text: string, values: readonly unknown[]): Promise<PostgresQueryResult<R>>
   function query<R>(cursor: PostgresCursor<R>): PostgresCursor<R>
-  function query(text: unknown, values: readonly unknown[] = []): unknown {
-    if (typeof text !== 'string') throw new TypeError('rows of these acts are few: no cursor')
+  function query(written: unknown, given: readonly unknown[] = []): unknown {
+    if (typeof written !== 'string') throw new TypeError('rows of these acts are few: no cursor')
+    const [text, values] = route(written, given)
     if (isCopy(text)) return copyOut(client, text)
     // A text without parameters may hold several statements, of which the last one answers.
     if (values.length === 0) return client.query(text).then((answers) => [answers].flat().at(-1))

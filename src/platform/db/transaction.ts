@@ -1,5 +1,7 @@
 import { type IsolationLevel, type RawBuilder, sql, type Transaction } from 'kysely'
 import { setLocalAndRead } from './citus.ts'
+import { Problem } from '../lib/problem.ts'
+import { noteReach, outageOf } from './outage.ts'
 import { inSpan } from '../lib/span.ts'
 import { nameConstraint } from './constraint.ts'
 import type { Pihak } from './pihak.ts'
@@ -70,12 +72,16 @@ export async function runTx<T>(
   ) => Promise<T>,
   isolation: IsolationLevel = 'read committed',
 ): Promise<T> {
+  const outage = outageOf(db.publik)
+  // At once, so that these officers don't hold the connections that other regencies need.
+  if (actor.petugas_id !== null && outage.isAway(actor.kabkota)) throw new Problem('gangguan')
   try {
     return await inSpan(`transaksi ${actor.peran}`, () =>
       (actor.isWaiting ? db.petugas : poolOf(db, actor.peran))
         .transaction()
         .setIsolationLevel(isolation)
         .execute(async (tx) => {
+          noteReach(tx, outage)
           const { now, luar, layanan, unstaffed } = await setLocalAndRead<{
             now: Date
             luar: Pihak[]

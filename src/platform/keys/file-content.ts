@@ -25,7 +25,7 @@ export interface StoredFile {
 }
 
 /** The store belongs to no regency. */
-const NATION = '0000'
+export const NATION = '0000'
 
 const cellOf = (nama: string): Cell => ({ table: 'berkas', column: 'isi', id: nama })
 

@@ -3,7 +3,7 @@ import { sql } from 'kysely'
 import { setLocalAndRead } from '../db/citus.ts'
 import type { Tx } from '../db/transaction.ts'
 import { Problem } from '../lib/problem.ts'
-import { decryptFile, findStoredFile, type StoredFile, writeFileContent } from './file-content.ts'
+import { decryptFile, findStoredFile, NATION, type StoredFile, writeFileContent } from './file-content.ts'
 import type { Keystore } from './keys.ts'
 import type { KeyAct } from './keys-store.ts'
 import { type FileDb, measurePieces } from './piece-store.ts'
@@ -78,7 +78,7 @@ export function isErasedFile(error: unknown): boolean {
   return error instanceof Problem && ['berkas.dimusnahkan', 'berkas.ditahan'].includes(error.code)
 }
 
-const SYSTEM = { 'app.peran': 'sistem', 'app.kabkota': '*' }
+const SYSTEM = { 'app.peran': 'sistem', 'app.kabkota': NATION }
 
 async function asSystem<T>({ pekerja }: FileDb, fn: (tx: Tx) => Promise<T>): Promise<T> {
   if (pekerja.isTransaction) return fn(pekerja as Tx)

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
+import { hasOutage } from '../../platform/db/outage.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -55,6 +56,8 @@ export async function listTugasLintas(
 
 /** How many tasks wait for this officer's answer. */
 export async function countTugasLintas(act: Act): Promise<number> {
+  // Each task needs the other regency's worker too, and the home page must open without it.
+  if (hasOutage(act.tx)) return 0
   const { rows } = await sql<{ n: number }>`
     select count(*)::int as n from tugas_lintas_wilayah() where menunggu`.execute(act.tx)
   return rows[0]?.n ?? 0

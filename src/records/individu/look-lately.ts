@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { familyHref } from '../../core/penduduk/family-href.ts'
@@ -48,7 +49,7 @@ export async function lookIndividu(act: Act): Promise<Look> {
 async function findOpened({ tx, actor }: Act): Promise<Seen[]> {
   const { rows: hours } = await sql<{ orang: string[] }>`
     select orang from bukaan where petugas_id = ${actor.petugas_id} and peran = ${actor.peran}
-      and pukul > jam() - interval '1 day'`.execute(tx)
+      and pukul > jam() - interval '1 day' and ${inRegency(tx)}`.execute(tx)
   const ids = [...new Set(hours.flatMap(({ orang }) => orang))]
   const { rows } = await sql<Seen>`
     select subject_id as individu_id, max(waktu) as waktu, null as perkara_id from audit

@@ -6,7 +6,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import {
   answerPindah,
-  findOpenPindah,
+  findReachablePindah,
   type Pindah,
   type StoredPindah,
   withdrawPindah,
@@ -18,7 +18,9 @@ import {
  */
 export async function lookPindah(act: Act): Promise<Section[]> {
   // a recorded arrival waits for nothing
-  const moves = (await findOpenPindah(act)).filter(([one]) => !(one?.isRecorded && one.sisi === 'tujuan'))
+  const moves = (await findReachablePindah(act)).filter(
+    ([one]) => !(one?.isRecorded && one.sisi === 'tujuan'),
+  )
   if (moves.length === 0) return []
   const { rows } = await sql<{ kode: string; nama: string }>`
     select kode, nama from wilayah
@@ -43,7 +45,7 @@ const ARRIVAL = 'Orangnya sudah datang? Pilih Catat pendatang dari kabupaten lai
 
 /** Moves about which another regency waits for this one's answer. */
 export async function countAsked(act: Act): Promise<number> {
-  const moves = await findOpenPindah(act)
+  const moves = await findReachablePindah(act)
   return moves.filter(([first, second]) => first && !second && isOwn(act, nextOf(first))).length
 }
 

@@ -1,6 +1,7 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
+import { inReach } from '../../platform/db/outage.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
@@ -165,9 +166,20 @@ export async function findPindah({ tx }: Act, pindah_id: string): Promise<Stored
 }
 
 /** Moves that are not finished, oldest first: those that wait for an answer, and those that both regencies agreed on. */
-export async function findOpenPindah({ tx }: Act): Promise<StoredPindah[][]> {
+export function findOpenPindah(act: Act): Promise<StoredPindah[][]> {
+  return findOpenWhere(act, sql`true`)
+}
+
+/** The same for a page: without the moves of which either side lies on a worker that is down. */
+export function findReachablePindah(act: Act): Promise<StoredPindah[][]> {
+  const columns = ['kode_kabkota', 'kode_kabkota_asal', 'kode_kabkota_tujuan']
+  const conditions = columns.map((column) => inReach(act.tx, column))
+  return findOpenWhere(act, sql.join(conditions, sql` and `))
+}
+
+async function findOpenWhere({ tx }: Act, where: RawBuilder<unknown>): Promise<StoredPindah[][]> {
   const { rows } = await sql<StoredPindah>`
-    select ${COLUMNS} from pindah where selesai_pada is null order by waktu, sisi`.execute(tx)
+    select ${COLUMNS} from pindah where selesai_pada is null and ${where} order by waktu, sisi`.execute(tx)
   const moves = [...Map.groupBy(rows, (row) => row.pindah_id).values()]
   return moves.filter((words) => words.every(({ setuju }) => setuju))
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inReach } from '../../platform/db/outage.ts'
 import { hasOutsideReport, type KematianSource } from '../../core/penduduk/kematian.ts'
 import { findKematian } from '../../core/penduduk/record-kematian.ts'
 import type { Cell } from '../../core/perkara/look.ts'
@@ -81,7 +82,7 @@ async function tellMoves({ tx }: Act, { records, kode_kabkota }: Person, before:
       count(*)::int as sides
     from pindah p join wilayah w on w.kode = p.kode_kabkota_tujuan
     where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota_asal = ${kode_kabkota} and p.waktu < ${before}
-      and p.petugas_kedua_id is null
+      and p.petugas_kedua_id is null and ${inReach(tx, 'p.kode_kabkota')} and ${inReach(tx, 'p.kode_kabkota_tujuan')}
     group by p.pindah_id, p.mulai, w.nama order by p.mulai desc`.execute(tx)
   return rows.map(({ mulai, nama, isDone, isRefused, sides }): Cell[] => {
     const what = `Pindah ke ${nama}`

@@ -97,7 +97,7 @@ async function readSituation(
   const home = place === null ? context.service?.home?.kode_kabkota : undefined
   const wilayah = place && place.kode.length >= KABKOTA_DIGITS ? place.kode : (home ?? '')
   const desa = place?.tingkat === 4 ? await deps.findKantorDesa(place.kode) : null
-  const dinas = (await deps.listKantor()).filter(({ kode_kabkota }) => wilayah.startsWith(kode_kabkota))
+  const dinas = wilayah === '' ? [] : await deps.listKantor(wilayah)
   const sebab = LACKS.find((one) => one === query.sebab) ?? 'tanpa_desa'
   return { context, sebab, wilayah, offices: desa ? [desa, ...dinas] : dinas }
 }

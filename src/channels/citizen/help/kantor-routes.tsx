@@ -16,8 +16,8 @@ import { KANTOR_DESA, KantorDesaPage, KantorListPage } from './kantor-pages.tsx'
 
 export interface KantorDeps {
   wilayah: WilayahList
-  /** The contact data of all social offices that have some. */
-  listKantor(): Promise<Kantor[]>
+  /** The contact data of all social offices that have some, or of this place's. */
+  listKantor(wilayah?: string): Promise<Kantor[]>
   findKantorDesa(kode_desa: string): Promise<Kantor | null>
   /** A logo as JPEG. */
   findLogo(logo_id: string): Promise<Buffer | null>
@@ -65,7 +65,7 @@ export function addKantorRoutes(app: FastifyInstance, deps: KantorDeps): void {
       const chosen = tempat.ask(context, asal, request.query)
       if ('page' in chosen) return sendAnswer(reply, htmlAnswer(renderPage(chosen.page), chosen.status))
       const { kode } = chosen
-      const dinas = (await listKantor()).find(({ kode_kabkota }) => kode.startsWith(kode_kabkota))
+      const [dinas] = await listKantor(kode)
       const shown = { context, dinas, tempat: wilayah.path(kode).toReversed().join(', ') }
       const page = <KantorDesaPage {...shown} desa={await findKantorDesa(kode)} />
       return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))

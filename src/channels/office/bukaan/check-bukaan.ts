@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
@@ -21,9 +22,8 @@ export const checkBukaan = defineOfficeAct('bukaan', 'checkBukaan', {
     const { petugas_id } = act.actor
     const { rows } = await sql<{ tentang_id: string; kode_kabkota: string; pukul: Date }>`
       select petugas_id as tentang_id, kode_kabkota, pukul from bukaan
-      where bukaan_id = ${bukaan_id} and penuh_pada is not null and petugas_id <> ${petugas_id}`.execute(
-      act.tx,
-    )
+      where bukaan_id = ${bukaan_id} and penuh_pada is not null and petugas_id <> ${petugas_id}
+        and ${inRegency(act.tx)}`.execute(act.tx)
     const [hour] = rows
     if (!hour) throw new Problem('bukaan.tidak_ada')
     const { tentang_id, kode_kabkota, pukul } = hour

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { WIB_MS } from '../../../platform/lib/duration.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { budgetOf, hourOf, MOST_NAMES } from '../../../platform/audit/opening-budget.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -43,7 +44,7 @@ export async function lookBukaan(act: Act): Promise<Look> {
 async function lookOwn(act: Act): Promise<Section> {
   const { rows } = await sql<{ orang: number; tampil: number; izin: number }>`
     select cardinality(orang) as orang, cardinality(tampil) as tampil, izin from bukaan
-    where bukaan_id = ${hourOf(act).bukaan_id}`.execute(act.tx)
+    where bukaan_id = ${hourOf(act).bukaan_id} and ${inRegency(act.tx)}`.execute(act.tx)
   const { orang = 0, tampil = 0, izin = 0 } = rows[0] ?? {}
   return {
     title: say('bukaan.jam_ini'),
@@ -85,7 +86,7 @@ async function findAlarms(act: Act): Promise<Alarm[]> {
       cardinality(b.tampil) as tampil, gabung(b.orang, b.tampil) as ids
     from bukaan b join petugas p on p.petugas_id = b.petugas_id
     left join bukaan_periksa c on c.bukaan_id = b.bukaan_id and c.kode_kabkota = b.kode_kabkota
-    where b.penuh_pada is not null and b.petugas_id <> ${act.actor.petugas_id}
+    where b.penuh_pada is not null and b.petugas_id <> ${act.actor.petugas_id} and ${inRegency(act.tx, 'b')}
     order by c.hasil is not null, b.pukul desc, b.bukaan_id limit ${NEWEST}`.execute(act.tx)
   // asked apart: on Citus these people may be on another machine than the alarm
   const { rows: people } = await sql<{ individu_id: string; kode_desa: string; hasCase: boolean }>`

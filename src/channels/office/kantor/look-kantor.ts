@@ -39,7 +39,7 @@ interface Counts {
 export async function findTodos(act: Act): Promise<Todo[]> {
   if (act.actor.peran !== 'admin_kabkota') return []
   const kabkota = regencyOf(act)
-  const { rows } = await sql<Counts>`
+  const { rows } = await sql<Omit<Counts, 'signatories' | 'hasKantor'>>`
     with tugas as (
       select distinct petugas_id, peran, sampai from penugasan where left(kode_wilayah, 4) = ${kabkota} and ${inForce()})
     select count(distinct petugas_id) filter (where peran = 'admin_kabkota')::int as admins,
@@ -48,11 +48,16 @@ export async function findTodos(act: Act): Promise<Todo[]> {
         select from petugas_kunci k where k.petugas_id = t.petugas_id and k.dicabut is null) and not exists (
         select from petugas_token o where o.petugas_id = t.petugas_id and o.dicabut is null and o.kedaluwarsa > jam())
       )::int as "lockedOut",
-      count(*) filter (where sampai <= ${addDays(dateOf(act.now), SOON_DAYS)}::date)::int as ending,
-      (select count(*) from penandatangan p where p.kode_kabkota = ${kabkota} and ${inForce('p')})::int as signatories,
-      exists (select from kantor where kode_kabkota = ${kabkota} and kode_desa is null) as "hasKantor"
+      count(*) filter (where sampai <= ${addDays(dateOf(act.now), SOON_DAYS)}::date)::int as ending
     from tugas t`.execute(act.tx)
-  const { admins = 0, lockedOut = 0, ending = 0, signatories = 0, hasKantor = false } = rows[0] ?? {}
+  // apart, because on a cluster the keys lie on the coordinator, and these rows on a worker
+  const office = await sql<Pick<Counts, 'signatories' | 'hasKantor'>>`
+    select (select count(*) from penandatangan p where p.kode_kabkota = ${kabkota} and ${inForce('p')})::int as signatories,
+      exists (select from kantor where kode_kabkota = ${kabkota} and kode_desa is null) as "hasKantor"`.execute(
+    act.tx,
+  )
+  const { admins = 0, lockedOut = 0, ending = 0 } = rows[0] ?? {}
+  const { signatories = 0, hasKantor = false } = office.rows[0] ?? {}
   const failed = await findFailed(act)
   const missing = findLacking(await findAppointed(act, kabkota))
   const unconfirmed = await findUnconfirmedRoles(act)

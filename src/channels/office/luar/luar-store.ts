@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { hasOutage } from '../../../platform/db/outage.ts'
 import { setLocal } from '../../../platform/db/citus.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
@@ -25,6 +26,8 @@ export async function listOutside(act: Act): Promise<OutsideCase[]> {
 }
 
 export async function countOutside(act: Act): Promise<number> {
+  // These cases lie on any worker, and the home page must open without one.
+  if (hasOutage(act.tx)) return 0
   const { rows } = await sql`select from perkara_luar(${MOST_COUNTED}::int)`.execute(act.tx)
   return rows.length
 }

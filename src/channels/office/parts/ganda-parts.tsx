@@ -1,5 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { readPage } from '../../../platform/http/page-number.ts'
+import { textOf } from '../../../platform/lib/words/words.ts'
+import { hasOutage } from '../../../platform/db/outage.ts'
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { listKabkota } from '../../../core/wilayah/scope.ts'
 import { DaftarLintas } from '../../../records/ganda/lintas-pages.tsx'
@@ -62,6 +64,9 @@ export function lintasPart({ wilayah }: OfficeDeps): Part {
     mayOpen: ({ actor }) => PERAN_LINTAS.some((peran) => peran === actor.peran),
     hasOwnRoute: true,
     async show(act, query) {
+      // It needs other regencies' workers, and the parts beside it don't.
+      if (hasOutage(act.tx))
+        return { title: say('menu.lintas'), hint: textOf(bahasaShown(), 'masalah.gangguan.pesan') }
       const halaman = readPage(query['halaman'])
       const found = await listTugasLintas(act, halaman)
       const namaWilayah = (kode: string): string => wilayah.nama(kode)

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inReach } from '../../../platform/db/outage.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
@@ -99,9 +100,8 @@ async function findUsed(
   if (petugas_ids.length === 0 || (await isRequired(act)) || !(await isReal(act))) return new Map()
   const { rows } = await sql<{ petugas_id: string; hari: string }>`
     select petugas_id, max(hari) as hari from penugasan_hari
-    where petugas_id = any (${petugas_ids}::uuid[]) and peran <> 'operator_desa' group by petugas_id`.execute(
-    act.tx,
-  )
+    where petugas_id = any (${petugas_ids}::uuid[]) and peran <> 'operator_desa' and ${inReach(act.tx)}
+    group by petugas_id`.execute(act.tx)
   return new Map(rows.map(({ petugas_id, hari }) => [petugas_id, hari]))
 }
 

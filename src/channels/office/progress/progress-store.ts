@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { addUp, type Station } from './progress.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
@@ -41,9 +42,8 @@ export async function readProgress(act: Act, asked: string | undefined): Promise
   if (!tugas.some((own) => kode.startsWith(own)) || (isPublicRule && kode.length > 4))
     throw new Problem('sesi.peran_salah')
   const { rows } = await sql<{ dihitung: Date | null }>`
-    select min(dihitung) as dihitung from kemajuan where starts_with(kode_kabkota, ${kode.slice(0, 4)})`.execute(
-    act.tx,
-  )
+    select min(dihitung) as dihitung from kemajuan
+    where starts_with(kode_kabkota, ${kode.slice(0, 4)}) and ${inRegency(act.tx)}`.execute(act.tx)
   const shared = { kode, dihitung: rows[0]?.dihitung ?? null, isPublicRule }
   if (kode.length < 4) {
     const inside = await readRegencies(act, kode)
@@ -76,7 +76,8 @@ async function readRegencies({ tx, actor }: Act, kode: string): Promise<Station[
     select left(k.kode_kabkota, ${kode.length + 2}) as kode, x.jenis, x.status, sum(x.jumlah)::int as jumlah,
       sum(x.terlambat)::int as terlambat, min(x.sejak) as sejak
     from kemajuan k cross join lateral jsonb_to_recordset(k.isi) as x (${STATION}, dilindungi boolean)
-    where starts_with(k.kode_kabkota, ${kode}) and (x.dilindungi is not true or ${seesProtected(actor)})
+    where starts_with(k.kode_kabkota, ${kode}) and ${inRegency(tx, 'k')}
+      and (x.dilindungi is not true or ${seesProtected(actor)})
     group by 1, 2, 3 order by 1, 2, 3`.execute(tx)
   return rows
 }

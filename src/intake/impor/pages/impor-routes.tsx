@@ -35,9 +35,8 @@ import { resultCsv } from '../result.ts'
 import { openResult, requireHandedOver } from '../result-store.ts'
 import { RowPage } from './row-page.tsx'
 import { type ImporInput, mayImport, openKept, refusalOf, startImpor } from '../run-impor.ts'
-import { kabkotaOf } from '../../../core/wilayah/own-office.ts'
 import { listKept } from '../take-back/list-kept.ts'
-import { findTarik, listTarik } from '../take-back/tarik-store.ts'
+import { findTarik, listOwnTarik } from '../take-back/tarik-store.ts'
 import type { TakeBack } from './take-back-section.tsx'
 import { addSusunanPage } from './susunan-routes.tsx'
 import { acceptColumns, describeAsked, findAsked } from '../susunan/answer-program.ts'
@@ -185,7 +184,7 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
         context={context}
         baris={await listImpor(act, LISTED)}
         left={await findLeftImpor(act)}
-        tarikList={await listTarik(act, kabkotaOf(act.actor))}
+        tarikList={await listOwnTarik(act)}
         maySend={mayImport(act.actor)}
         mayRegister={mayImport(act.actor, 'register')}
       />

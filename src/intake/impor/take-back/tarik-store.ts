@@ -1,5 +1,6 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
@@ -22,10 +23,21 @@ export interface Tarik {
 export const WAITS_DAYS = 14
 
 /** The words that count, about the files of this regency and of the ministry; the decisive ones first. */
-export async function listTarik({ tx, now }: Act, kode_kabkota: string): Promise<Tarik[]> {
+export function listTarik(act: Act, kode_kabkota: string): Promise<Tarik[]> {
+  return listWhere(
+    act,
+    kode_kabkota === NASIONAL ? sql`true` : sql`kode_kabkota in (${kode_kabkota}, ${NASIONAL})`,
+  )
+}
+
+/** Those about the files that this session sees. */
+export function listOwnTarik(act: Act): Promise<Tarik[]> {
+  return listWhere(act, inRegency(act.tx))
+}
+
+async function listWhere({ tx, now }: Act, where: RawBuilder<unknown>): Promise<Tarik[]> {
   const oldest = addDays(dateOf(now), -WAITS_DAYS)
-  const { rows } = await sql<Tarik>`select * from impor_tarik
-    where ${kode_kabkota === NASIONAL ? sql`true` : sql`kode_kabkota in (${kode_kabkota}, ${NASIONAL})`}
+  const { rows } = await sql<Tarik>`select * from impor_tarik where ${where}
     order by menentukan desc, waktu desc, tarik_id`.execute(tx)
   return rows.filter(({ menentukan, waktu }) => menentukan || dateOf(waktu) >= oldest)
 }
@@ -46,7 +58,7 @@ export function isRunning({ menentukan, selesai_at }: Tarik): boolean {
 export async function countAwaitedTarik(act: Act): Promise<number> {
   if (!['pusdatin', 'admin_kabkota'].includes(act.actor.peran)) return 0
   const isNation = act.actor.peran === 'pusdatin'
-  const words = await listTarik(act, NASIONAL)
+  const words = await listOwnTarik(act)
   const own = words.filter(({ kode_kabkota }) => isNation || kode_kabkota !== NASIONAL)
   const byFile = Map.groupBy(own, (one) => one.impor_id)
   return [...byFile.values()].filter(
