@@ -12,8 +12,12 @@ export interface Isian {
   nama: string
 }
 
-/** Writes completed forms, each for a different person. */
-export async function writeForms(setara: ActDeps, jumlah: number): Promise<Isian[]> {
+/** Writes completed forms, each for a different person, in these villages in turn. */
+export async function writeForms(
+  setara: ActDeps,
+  jumlah: number,
+  villages: readonly string[] = ['3201011001'],
+): Promise<Isian[]> {
   const made: Isian[] = []
   const queue = Array.from({ length: jumlah }, (_, at) => at).values()
   await Promise.all(
@@ -23,7 +27,7 @@ export async function writeForms(setara: ActDeps, jumlah: number): Promise<Isian
         await runAct(setara, CITIZEN, async (act) => {
           await createDraft(act, 'usul', kode)
           for (const draft of await findDrafts(act, 'usul', [kode])) {
-            await saveAnswers(act, draft, answersOf(at))
+            await saveAnswers(act, draft, answersOf(at, villages[at % villages.length] ?? ''))
             made.push({ kode, perkara_id: draft.id, nama: nameOf(at) })
           }
         })
@@ -44,11 +48,11 @@ function lahirOf(at: number) {
   return { hari, bulan, tahun, umur: '' }
 }
 
-function answersOf(at: number) {
+function answersOf(at: number, kode_desa: string) {
   return {
     untuk: { untuk: 'diri' },
     minta: { minta: 'masuk_dtks' },
-    tempat: { kode_desa: '3201011001', alamat_jenis: 'tetap', alamat: 'RT 01' },
+    tempat: { kode_desa, alamat_jenis: 'tetap', alamat: 'RT 01' },
     nama: { nama_lengkap: nameOf(at) },
     lahir: lahirOf(at),
     kelamin: { kelamin: 'P' },

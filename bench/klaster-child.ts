@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,7 +8,7 @@ import { openKeystore } from '../src/platform/keys/keys.ts'
 import { countTrips, type Trips } from '../test/support/count-work.ts'
 import { createTestDatabase } from '../test/support/database.ts'
 import { createHotPaths, type HotPaths } from '../test/support/hot-paths.ts'
-import { createRegency, DESA } from '../test/support/regency.ts'
+import { appointElsewhere, createRegency, DESA } from '../test/support/regency.ts'
 import { writeUsulanFile } from './berkas-massal.ts'
 import { loadCheck } from './cek.ts'
 import { storeFiles } from './impor.ts'
@@ -18,13 +19,17 @@ import { prepareKirim } from './publik.ts'
 
 export type Path = 'check' | 'usulan' | 'alone' | 'queue' | 'act' | 'import'
 
+/** One round of one path. */
 export interface Measured {
+  path: Path
   /** Per second; of an import, its rows. */
-  rates: Record<Path, number>
-  /** Only of a cluster. */
-  trips: Record<Path, Trips> | null
+  rate: number
 }
 
+/** After each message the process rests until its parent answers. Only a cluster has `trips`. */
+export type Said = Measured | { trips: Record<Path, Trips> | null }
+
+const REGENCIES = 128
 const WARM_UP = 30
 const ASKED = 50
 const ROUNDS = 7
@@ -35,28 +40,45 @@ const dir = mkdtempSync(join(tmpdir(), 'setara-ukur-'))
 const keyDir = join(dir, 'kunci')
 const testDb = await createTestDatabase()
 try {
-  await writeOrang(testDb.owner, Number(process.argv[2]))
+  const villages = await chooseVillages()
+  const regencies = villages.map((kode) => kode.slice(0, 4))
+  await writeOrang(testDb.owner, Number(process.argv[2]), regencies)
+  await report({ trips: null })
   // first, because it asks for any people of the register, and only these have whole names and birth dates
-  const check = (await loadCheck(testDb)).perSecond
+  for (let round = 0; round < ROUNDS; round += 1)
+    await report({ path: 'check', rate: (await loadCheck(testDb)).perSecond })
   const regency = await createRegency(testDb)
   // the keys that the server processes open too
   regency.setara.keystore = openKeystore(keyDir)
-  const paths = await createHotPaths(regency, { forms: WARM_UP + ROUNDS * ASKED + 2, cases: 500 })
+  // a regency without officers takes no proposal
+  for (const kode of regencies) await appointElsewhere(regency, 'Verifikator', kode)
+  const paths = await createHotPaths(regency, { forms: REGENCIES + ROUNDS * ASKED + 2, cases: 500, villages })
   await testDb.owner.query('analyze perkara, usulan, peristiwa, pelaku')
-  const trips = process.env['SETARA_CITUS_URL'] ? await countAll(paths) : null
-  const rates = {
-    check,
-    queue: await repeat(paths.openQueue),
-    act: await repeat(paths.decide),
-    alone: await repeat(paths.propose),
-    usulan: await sendForms(),
-    import: await storeFile(),
-  }
+  await report({ trips: process.env['SETARA_CITUS_URL'] ? await countAll(paths) : null })
+  await repeat('queue', paths.openQueue, WARM_UP)
+  await repeat('act', paths.decide, WARM_UP)
+  await repeat('alone', paths.propose, REGENCIES)
+  await report({ path: 'usulan', rate: await sendForms() })
+  await report({ path: 'import', rate: await storeFile() })
   await paths.close()
-  process.send?.({ rates, trips } satisfies Measured)
 } finally {
   await testDb.close()
   rmSync(dir, { recursive: true })
+}
+
+/** One village of each regency that is filled. */
+async function chooseVillages(): Promise<string[]> {
+  const { rows } = await testDb.owner.query<{ kode: string }>(
+    `select min(kode) as kode from wilayah where tingkat = 4
+     group by left(kode, 4) order by count(*) desc, 1 limit $1`,
+    [REGENCIES],
+  )
+  return rows.map(({ kode }) => kode)
+}
+
+async function report(said: Said): Promise<void> {
+  process.send?.(said)
+  await once(process, 'message')
 }
 
 async function countAll(paths: HotPaths): Promise<Record<Path, Trips>> {
@@ -71,19 +93,14 @@ async function countAll(paths: HotPaths): Promise<Record<Path, Trips>> {
   }
 }
 
-/**
- * One after the other, so that the work of program and database adds up on any number of cores. The middle round
- * counts, because a vacuum or a checkpoint slows a few.
- */
-async function repeat(run: () => Promise<void>): Promise<number> {
-  for (let n = 0; n < WARM_UP; n += 1) await run()
-  const rates: number[] = []
+/** One after the other, so that the work of program and database adds up on any number of cores. */
+async function repeat(path: Path, run: () => Promise<void>, warmUp: number): Promise<void> {
+  for (let n = 0; n < warmUp; n += 1) await run()
   for (let round = 0; round < ROUNDS; round += 1) {
     const began = performance.now()
     for (let n = 0; n < ASKED; n += 1) await run()
-    rates.push((ASKED * 1000) / (performance.now() - began))
+    await report({ path, rate: (ASKED * 1000) / (performance.now() - began) })
   }
-  return rates.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? Number.NaN
 }
 
 async function sendForms(): Promise<number> {

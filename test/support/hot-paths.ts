@@ -38,13 +38,13 @@ export interface HotPaths {
 
 const FORM = { 'content-type': 'application/x-www-form-urlencoded' }
 
-/** `forms` can be proposed, and `cases` decided. */
+/** `forms` can be proposed, in `villages` in turn, and `cases` decided. */
 export async function createHotPaths(
   regency: Regency,
-  size: { forms: number; cases: number },
+  size: { forms: number; cases: number; villages?: readonly string[] },
 ): Promise<HotPaths> {
   const { setara } = regency
-  const forms = await writeForms(setara, size.forms)
+  const forms = await writeForms(setara, size.forms, size.villages)
   const cases = await writeVisited(regency, size.cases)
   const app = createSampleApp({ publik: setara.db.publik, setara })
   const ask = createOfficeClient(regency)

@@ -12,6 +12,9 @@ export interface TestServer {
   close(): Promise<void>
 }
 
+/** Parts of each table on a cluster. Few, because each test file copies them all. */
+export const SHARDS = Number(process.env['SETARA_UJI_SHARDS'] ?? 4)
+
 export async function openServer(): Promise<TestServer> {
   const home = clusterHome()
   const keyDir = join(home, 'kunci')
@@ -43,7 +46,7 @@ export async function createEmpty({ nodes, isCitus }: TestServer, name: string):
   }
   await withClient(within(nodes[0], name), async (admin) => {
     const [own, ...others] = nodes.map((node) => new URL(node))
-    await admin.query(`alter database ${name} set citus.shard_count = 4`)
+    await admin.query(`alter database ${name} set citus.shard_count = ${SHARDS}`)
     await admin.query('select citus_set_coordinator_host($1, $2)', [own?.hostname, own?.port])
     for (const { hostname, port } of others)
       await admin.query('select citus_add_node($1, $2)', [hostname, port])

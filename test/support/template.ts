@@ -5,7 +5,7 @@ import type pg from 'pg'
 import { readMigrations } from '../../src/platform/db/migrate.ts'
 import { prepareDatabase, withClient } from '../../src/platform/db/prepare-database.ts'
 import { root } from './cluster.ts'
-import { createEmpty, dropDatabase, onDatabase, type TestServer, within } from './server.ts'
+import { createEmpty, dropDatabase, onDatabase, SHARDS, type TestServer, within } from './server.ts'
 
 const TEMPLATE_LOCK = 5_374_104
 const migrations = readMigrations(join(root, 'migrations'))
@@ -59,7 +59,7 @@ function isRunning(clone: string): boolean {
 }
 
 function fingerprint(): string {
-  const hash = createHash('sha256')
+  const hash = createHash('sha256').update(String(SHARDS))
   for (const migration of migrations) hash.update(migration.sidik)
   const stepTables = globSync(['src/*/*/steps.ts', 'src/*/*/feature.ts'], { cwd: root }).toSorted()
   for (const file of [
