@@ -279,6 +279,7 @@ test('with more than one print holds, each household is still whole and in one p
       await createFamily(regency, nama, desa, { others: [1, 2, 3, 4].map((n) => `${nama} ${n}`) }),
     )
   await notify(families.flatMap(everybody), 'penetapan.hasil', desa)
+  await testDb.setJam('2026-11-10T09:01:00+07:00')
   await notify(families.flatMap(everybody), 'individu.berubah', desa)
   assert.equal(await count('yanto'), 102)
   const [first, second] = [await print('yanto'), await print('yanto')]
