@@ -29,10 +29,21 @@ const OF_SIGN_IN = [
   'tantangan',
 ]
 const OF_LOG = ['log_checkpoint', 'log_keadaan', 'log_leaf', 'log_selisih', 'log_sequencer', 'log_tile']
+const OF_ALL = [
+  'angka',
+  'angka_berjalan',
+  'berkas',
+  'berkas_aturan',
+  'corong_berjalan',
+  'indikator',
+  'indikator_batas',
+  'tanggapan',
+]
 
 /** Kept on the coordinator alone, each for a reason. */
 const LOCAL: Readonly<Record<string, string>> = {
   ...Object.fromEntries([...OF_SIGN_IN, ...OF_LOG].map((name) => [name, 'written while a worker is down'])),
+  ...Object.fromEntries(OF_ALL.map((name) => [name, 'each regency would need each worker'])),
   cadangan: 'backups of the whole database, recorded where they are made',
   gangguan: 'about the installation, and needed while a worker is down',
   installation: 'asked when the program starts',
@@ -101,7 +112,7 @@ test('a foreign key points to a row on the same machine: of the same region, or 
   const broken = keys.filter(({ jenis, tabel, menuju, kolom }) => {
     if (jenis !== 'f') return false
     const [from, to] = [spread.get(tabel), spread.get(menuju)]
-    if (OF_SIGN_IN.includes(tabel) && to === null) return false
+    if ([...OF_SIGN_IN, ...OF_ALL].includes(tabel) && to === null) return false
     if (from === undefined || to === undefined) return from !== to
     return to !== null && !(from === to && kolom.includes(to))
   })

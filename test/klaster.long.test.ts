@@ -39,6 +39,8 @@ import {
   type Visit,
 } from './support/crowd.ts'
 import { freshHome } from './support/launch.ts'
+import { leaveSms, runSweeps } from './support/outage-jobs.ts'
+import { createSmsc, type Smsc } from './support/smsc.ts'
 import { type Office, openOffice, walkOffice } from './support/outage-office.ts'
 
 // The drill of docs/operasi/klaster.md, on server processes of this machine. Each test goes on where the last one ended.
@@ -48,6 +50,9 @@ const skip =
   'SETARA_CITUS_BIN does not name a folder with the programs of a PostgreSQL that has Citus'
 const REGENCIES = '1101 1275 1671 3171 3201 3204 3374 3578 5171 6471 7371 9171'.split(' ')
 const TELEPHONES = 3
+/** It gets notices from two regencies, and says STOP while one of them is away. */
+const STOPPING = '62800000001'
+const LISTENING = '62800000002'
 const paper = createRecoveryKey()
 const nodes: CitusNode[] = []
 const homes: string[] = []
@@ -68,16 +73,19 @@ interface Site {
 let coordinator: CitusNode
 let victim: CitusNode
 let place: Place
+let smsc: Smsc | undefined
 let site: Site | undefined
 let backup: { files: string[]; before: Served[]; letter: string; origin: string }
 
 before(async () => {
   if (skip) return
+  smsc = await createSmsc()
   coordinator = await createNode()
   place = createPlace(coordinator.url)
 })
 after(async () => {
   await site?.close()
+  await smsc?.close()
   for (const node of nodes) await node.remove()
   for (const home of homes) await remove(home)
 })
@@ -145,6 +153,8 @@ async function loseWorker(t: TestContext): Promise<void> {
   const near = listed.find((one) => !isAway(one))
   assert.ok(site && near)
   const office = await openOffice(site.setara, site.app, near.kode_desa.slice(0, 4))
+  await leaveSms(site.setara, away[0] ?? '', STOPPING)
+  await until(async () => countSms(STOPPING) === 1)
   const visits = await underLoad(async (crowd) => {
     await untilCommitting(victim)
     victim.kill()
@@ -161,7 +171,8 @@ async function loseWorker(t: TestContext): Promise<void> {
   assert.ok(refused.length >= away.length)
   for (const { body } of refused)
     assert.match(body, /kabupaten atau kota ini sedang terganggu[^]*tetap tersimpan/)
-  await workOn(office, near.kode_desa.slice(0, 4))
+  await t.test('officers work on', () => workOn(office, near.kode_desa.slice(0, 4)))
+  await t.test('notices, jobs and files go on', () => workBehind(near.kode_desa.slice(0, 4)))
   for (const one of listed) assert.equal((await openCase(getApp(), one)).statusCode, isAway(one) ? 503 : 200)
   await untilProven(served.filter((one) => !isAway(one)))
   await victim.start()
@@ -175,12 +186,17 @@ async function loseWorker(t: TestContext): Promise<void> {
   t.diagnostic(`${served.length} tickets so far`)
   assert.deepEqual(await findLost(coordinator, served), [])
   await untilProven(served)
+  await until(
+    async () =>
+      (await ask(coordinator, 'select from graphile_worker._private_jobs where attempts > 0')).length === 0,
+  )
+  assert.equal((await ask(coordinator, 'select berhenti from sms_tujuan where isfinite(berhenti)')).length, 2)
   await compareRegister(site.setara)
   assert.deepEqual(await ask(coordinator, 'select hal from log_selisih'), [])
 }
 
-/** Pages about rows of any regency, and published figures. */
-const NEED_ALL = /^\/petugas\/(lintas|luar|papan|indikator)\b/
+/** Pages about rows of any regency. */
+const NEED_ALL = /^\/petugas\/(lintas|luar)\b/
 
 /** Officers sign in and work while a worker is down. A protected person fares as any other: a failure would tell of her. */
 async function workOn(office: Office, kode_kabkota: string): Promise<void> {
@@ -195,14 +211,33 @@ async function workOn(office: Office, kode_kabkota: string): Promise<void> {
     assert.equal(await office.visit(ticket?.perkara_id ?? ''), 200)
     assert.equal((await openCase(getApp(), one)).statusCode, 200)
   }
+  const failed: [string, number][] = []
   for (const officer of await office.signIn()) {
     const pages = [...(await walkOffice(officer))]
     assert.ok(pages.filter(([, status]) => status === 200).length > 10)
-    assert.deepEqual(
-      pages.filter(([kind, status]) => status >= 500 && !NEED_ALL.test(kind)),
-      [],
-    )
+    failed.push(...pages.filter(([kind, status]) => status >= 500 && !NEED_ALL.test(kind)))
   }
+  assert.deepEqual(failed, [])
+}
+
+/** Notices, scheduled jobs, stored files and the public log, while a worker is down. */
+async function workBehind(kode_kabkota: string): Promise<void> {
+  assert.ok(site)
+  const opened = site.setara
+  await createPublicParts(opened).smsDesk.answer({ nomor: STOPPING, text: 'STOP', pesan_id: null })
+  for (const nomor of [STOPPING, LISTENING]) await leaveSms(opened, kode_kabkota, nomor)
+  assert.deepEqual(await runSweeps(opened), [])
+  await until(async () => countSms(LISTENING) === 1)
+  assert.equal(countSms(STOPPING), 1)
+  const files = openFileStore(opened.db, opened.keystore).within(kode_kabkota)
+  for (const text of REGENCIES)
+    assert.equal((await files.get(await files.put(Buffer.from(text), 'nobody')))?.toString(), text)
+  for (const path of ['/log', '/log/checkpoint', '/angka', '/bantuan/kantor'])
+    assert.ok((await getApp().inject(path)).statusCode < 400, path)
+}
+
+function countSms(to: string): number {
+  return smsc?.terkirim.filter(({ nomor }) => nomor === to).length ?? 0
 }
 
 /** Returns when the public log has these people's tickets. */
@@ -369,7 +404,9 @@ async function succeed(...command: Parameters<typeof setara>): Promise<string> {
 
 /** The site with its background work. */
 async function openSite(where: Place): Promise<Site> {
-  const opened = await openSetara(readConfig({ ...where, SETARA_LOG: 'silent' }))
+  assert.ok(smsc)
+  const sms = { SETARA_SMPP_ALAMAT: smsc.options.alamat, SETARA_SMPP_SANDI: smsc.options.sandi }
+  const opened = await openSetara(readConfig({ ...where, ...sms, SETARA_LOG: 'silent' }))
   const app = createSetaraApp(opened)
   const worker = await startWorker(opened)
   const close = async () => {

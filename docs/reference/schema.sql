@@ -6523,7 +6523,8 @@ create or replace function penduduk_bulan(bulan text, wilayah text, digits integ
 begin
   return query
     select distinct on (p.kode_wilayah) p.kode_wilayah, p.jumlah, p.tahun, p.sumber from public.jumlah_penduduk p
-    where starts_with(p.kode_wilayah, wilayah) and length(p.kode_wilayah) <= digits
+    where (length(wilayah) < 4 or p.kode_kabkota = left(wilayah, 4))
+      and starts_with(p.kode_wilayah, wilayah) and length(p.kode_wilayah) <= digits
       and p.tahun <= left(bulan, 4)::integer
     order by p.kode_wilayah, p.tahun desc, p.waktu desc;
 end $$;
@@ -6866,12 +6867,14 @@ create or replace function angka_penjangkauan(wilayah text, dari date, sampai da
 begin
   return query
     select j.cara, j.untuk, count(*)::integer from public.penjangkauan j
-    where starts_with(j.kode_kabkota, wilayah) and j.tanggal >= dari and j.tanggal < sampai
+    where (length(wilayah) < 4 or j.kode_kabkota = left(wilayah, 4))
+      and starts_with(j.kode_kabkota, wilayah) and j.tanggal >= dari and j.tanggal < sampai
     group by 1, 2 order by 1, 2;
   return query
     select 'pendataan'::text, k.jenis_kejadian, count(*)::integer from public.kejadian k
     join public.perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
-    where starts_with(k.kode_kabkota, wilayah)
+    where (length(wilayah) < 4 or k.kode_kabkota = left(wilayah, 4))
+      and starts_with(k.kode_kabkota, wilayah)
       and p.created_at >= dari::timestamp at time zone 'Asia/Jakarta'
       and p.created_at < sampai::timestamp at time zone 'Asia/Jakarta'
     group by 2 order by 2;
@@ -7284,7 +7287,8 @@ create or replace function kebutuhan_umum(wilayah text)
 begin
   return query
     select k.kode_kabkota, 'kebutuhan'::text, k.isi, null::timestamptz from public.kebutuhan k
-    where starts_with(k.kode_kabkota, wilayah) and k.isi is not null;
+    where (length(wilayah) < 4 or k.kode_kabkota = left(wilayah, 4))
+      and starts_with(k.kode_kabkota, wilayah) and k.isi is not null;
   return query
     select l.kode_kabkota, l.hal, case l.hal
       when 'berkas' then l.isi -> 'kebutuhan'
@@ -7301,7 +7305,8 @@ begin
       select distinct on (a.kode_kabkota, a.hal, a.kunci) a.kode_kabkota, a.hal, a.isi, a.per,
         coalesce((a.isi ->> 'lapangan_ada')::integer, 0) + coalesce((a.isi ->> 'operator_ada')::integer, 0)
           + coalesce((a.isi ->> 'penyelia_ada')::integer, 0) as tim
-      from public.laporan a where starts_with(a.kode_kabkota, wilayah) and a.hal in ('berkas', 'hambatan', 'sarana')
+      from public.laporan a where (length(wilayah) < 4 or a.kode_kabkota = left(wilayah, 4))
+        and starts_with(a.kode_kabkota, wilayah) and a.hal in ('berkas', 'hambatan', 'sarana')
       order by a.kode_kabkota, a.hal, a.kunci, a.per desc, a.n desc) l;
 end $$;
 -- may call it: setara_publik

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
+import { hasOutage } from '../../platform/db/outage.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { defineAct } from '../../core/perkara/act.ts'
@@ -70,6 +71,8 @@ export async function openDraw(act: Act, per10000?: number): Promise<(perkara_id
 
 /** Commits the seeds of this month and the next, and publishes those of finished months. */
 export async function keepSeeds(act: Act): Promise<void> {
+  // Each machine has a copy of the seeds. They are promised a month ahead, so this can wait.
+  if (hasOutage(act.tx)) return
   const periode = periodeOf(act.now)
   for (const month of [periode, nextPeriode(periode)]) await promiseSeed(act, seedOf(act, month))
   const { rows } = await sql<{ periode: string }>`

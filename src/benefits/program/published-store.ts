@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { isInReach } from '../../platform/db/outage.ts'
 import { isCorrection, monthOf } from '../../core/periode/wib.ts'
 import { kabkotaOf } from './daerah.ts'
 import { listContinued, programsOf, SERVED } from './load-programs.ts'
@@ -24,7 +25,7 @@ type InForce = Pick<Published, 'program' | 'nama' | 'nilai' | 'mulai'>
 /** The programmes of a month, with every number that was published for it. */
 export async function readPrograms(act: Pick<Act, 'tx'>, periode: string): Promise<Program[]> {
   const numbers = await readUntil(act, periode, sql`'infinity'`)
-  return programsOf(periode).map((one) => applyPublished(one, numbers))
+  return keepReadable(act, programsOf(periode)).map((one) => applyPublished(one, numbers))
 }
 
 /**
@@ -38,7 +39,7 @@ export async function readDecided(
   const decided = sql`(select waktu from penetapan
     where periode = ${periode} and kode_wilayah = ${isCorrection(periode) ? kode_kabkota : ''})`
   const numbers = await readUntil(act, monthOf(periode), sql`coalesce(${decided}, 'infinity')`, periode)
-  const programs = programsOf(monthOf(periode))
+  const programs = keepReadable(act, programsOf(monthOf(periode)))
   const manifes = programs.some(({ file }) => file.lanjutan)
     ? await findManifes(act, periode, kode_kabkota)
     : ''
@@ -59,9 +60,21 @@ async function findManifes({ tx }: Pick<Act, 'tx'>, periode: string, kode_kabkot
 }
 
 const OWNED = SERVED.filter((one) => kabkotaOf(one) !== null)
-/** Row `a` of angka_daerah is about a programme of the regency that published it. */
-const OF_ITS_REGENCY = sql`a.kode_kabkota = any (${OWNED.map((one) => kabkotaOf(one))}::text[])
-  and a.kode_kabkota || a.program = any (${OWNED.map((one) => `${kabkotaOf(one)}${one.program}`)}::text[])`
+
+/** Adds the rows `a` of angka_daerah that `select` finds about these programmes, each from the regency that owns it. */
+function unionOwned(owned: readonly Program[], select: RawBuilder<unknown>): RawBuilder<unknown> {
+  if (owned.length === 0) return sql``
+  return sql`union all ${select} and a.kode_kabkota = any (${owned.map((one) => kabkotaOf(one))}::text[])
+    and a.kode_kabkota || a.program = any (${owned.map((one) => `${kabkotaOf(one)}${one.program}`)}::text[])`
+}
+
+/** Without the own programmes of regencies whose worker is down: their numbers can't be read. */
+export function keepReadable({ tx }: Pick<Act, 'tx'>, programs: readonly Program[]): Program[] {
+  return programs.filter((one) => {
+    const owner = kabkotaOf(one)
+    return owner === null || isInReach(tx, owner)
+  })
+}
 
 /** `list`: a regent who has decided this list knew the numbers of that moment. */
 async function readUntil(
@@ -70,13 +83,13 @@ async function readUntil(
   until: RawBuilder<unknown>,
   list = '',
 ): Promise<InForce[]> {
+  const own = sql`select a.program, a.nama, a.nilai, a.mulai, a.waktu from angka_daerah a
+    left join penetapan_daerah t on t.program = a.program and t.periode = ${list} and t.kode_kabkota = a.kode_kabkota
+    where a.waktu <= coalesce(t.waktu, ${until}::timestamptz)`
   const { rows } = await sql<InForce>`
     select distinct on (program, nama) program, nama, nilai, mulai from (
       select program, nama, nilai, mulai, waktu from program_nilai where waktu <= ${until}
-      union all
-      select a.program, a.nama, a.nilai, a.mulai, a.waktu from angka_daerah a
-      left join penetapan_daerah t on t.program = a.program and t.periode = ${list} and t.kode_kabkota = a.kode_kabkota
-      where ${OF_ITS_REGENCY} and a.waktu <= coalesce(t.waktu, ${until}::timestamptz)) n
+      ${unionOwned(keepReadable({ tx }, OWNED), own)}) n
     where mulai <= ${`${periode}-01`}::date
     order by program, nama, mulai desc, waktu desc`.execute(tx)
   return rows
@@ -93,10 +106,12 @@ function applyPublished(one: Program, numbers: readonly InForce[]): Program {
 
 /** Everything that was published about a programme, newest first. */
 export async function findPublished(act: Pick<Act, 'tx'>, program: string): Promise<Published[]> {
+  const owned = OWNED.filter((one) => one.program === program)
+  const own = sql`select program, nama, nilai, mulai, dasar, false, waktu from angka_daerah a where a.program = ${program}`
   const { rows } = await sql<Published>`
     select program, nama, nilai, mulai, dasar, "isRepair" from (
       select program, nama, nilai, mulai, dasar, perbaikan is not null as "isRepair", waktu from program_nilai
-      union all select program, nama, nilai, mulai, dasar, false, waktu from angka_daerah a where ${OF_ITS_REGENCY}) n
+      ${unionOwned(owned, own)}) n
     where program = ${program} order by mulai desc, waktu desc, nama`.execute(act.tx)
   return rows
 }

@@ -41,7 +41,6 @@ export async function lookTanggapan(act: Act, program: string): Promise<Section[
     select rancangan_id, angka_baru, sampai from rancangan where program = ${program} order by waktu desc limit 5`.execute(
     act.tx,
   )
-  if (rows.length === 0) return []
   const { rows: written } = await sql<{
     tanggapan_id: string
     rancangan_id: string

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
+import { inReach } from '../../platform/db/outage.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { type ActDeps, type Act, runAct } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -36,6 +37,6 @@ function drawOf(act: Act, kode_kabkota: string, back: number): Draw {
 
 async function findRegencies(act: Act): Promise<string[]> {
   const { rows } = await sql<{ kode_kabkota: string }>`
-    select distinct kode_kabkota from lembaga order by kode_kabkota`.execute(act.tx)
+    select distinct kode_kabkota from lembaga where ${inReach(act.tx)} order by kode_kabkota`.execute(act.tx)
   return rows.map((row) => row.kode_kabkota)
 }

@@ -193,7 +193,7 @@ async function sealPersetujuan(
     ...{ ...rest, perkara_id, individu_id, kode_kabkota, kode_desa: klien.kode_desa },
     pendamping_id: pendamping.pendamping_id,
     saksi_enc: hasWitnesses ? act.keystore.encryptField(key, cell, JSON.stringify(saksi)) : null,
-    bukti_sidik: file && (await keepBukti(berkas, key, perkara_id, file)),
+    bukti_sidik: file && (await keepBukti(berkas.within(act.actor.kabkota), key, perkara_id, file)),
     telepon_bi: hashOf(act, 'telepon', klien.telepon?.replace(/\D/g, '').replace(/^62/, '0')),
     alamat_bi: hashOf(act, 'alamat', plainAddress(klien)),
     bukti_bi: file && hashOf(act, 'berkas', sha256(file)),

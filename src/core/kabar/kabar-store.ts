@@ -83,12 +83,20 @@ function chooseKanal(
 /** Of these people, those with a case on the special path get all their waiting letters from their case team. */
 export async function hideFromVillage(act: Act, people: readonly string[]): Promise<void> {
   if (people.length === 0) return
-  const only = findOnlyRegency(act.tx)
-  const call =
-    only === null
-      ? sql`select kabar_ke_tim(${people}::uuid[])`
-      : sql`select kabar_ke_tim_di(${only}, ${people}::uuid[])`
-  await runUnscoped(act.tx, call)
+  const regencies = await findAskedRegencies(act, people)
+  if (!regencies) return runUnscoped(act.tx, sql`select kabar_ke_tim(${people}::uuid[])`)
+  for (const kode of regencies)
+    await runUnscoped(act.tx, sql`select kabar_ke_tim_di(${kode}, ${people}::uuid[])`)
+}
+
+/** On Citus: where these people are, if not every worker is to be asked. */
+async function findAskedRegencies({ tx, actor }: Act, people: readonly string[]): Promise<string[] | null> {
+  const only = findOnlyRegency(tx)
+  if (only !== null) return [only]
+  if (!actor.reach) return null
+  const { rows } = await sql<{ kode_kabkota: string }>`
+    select distinct kode_kabkota from individu where individu_id = any (${people}::uuid[])`.execute(tx)
+  return rows.map(({ kode_kabkota }) => kode_kabkota)
 }
 
 /**

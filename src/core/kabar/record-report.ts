@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inReach, requireAllWorkers } from '../../platform/db/outage.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { NEWS, SMS_ONLY } from './kabar-rules.ts'
 import { senderIndex } from './sms-target.ts'
@@ -29,6 +30,7 @@ interface CarrierId {
 export async function recordReport(act: Act, report: Report): Promise<boolean> {
   const kabar = 'kabar' in report ? report.kabar : await findAwaited(act, report)
   if (kabar) await recordOutcome(act, kabar.kode_kabkota, [kabar.kabar_id], report.hasil)
+  else requireAllWorkers(act.tx)
   return kabar !== undefined
 }
 
@@ -39,6 +41,7 @@ async function findAwaited(act: Act, { ids, numbers }: CarrierId): Promise<Kabar
     from sms_kirim k join kabar p on p.kabar_id = k.kabar_id and p.kode_kabkota = k.kode_kabkota
     join sms_tujuan t on t.individu_id = p.individu_id and t.kode_kabkota = p.kode_kabkota
     where k.lewat is not null and k.hasil is null and lower(ltrim(k.pesan_id, '0')) = any (${plain}::text[])
+      and ${inReach(act.tx, 'k.kode_kabkota')} and ${inReach(act.tx, 'p.kode_kabkota')} and ${inReach(act.tx, 't.kode_kabkota')}
     order by k.waktu desc`.execute(act.tx)
   // without the number, another spelling may be the id of somebody else's message
   if (numbers.length === 0) return rows.find(({ id }) => id === plain[0])

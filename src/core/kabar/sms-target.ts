@@ -1,6 +1,10 @@
 import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
-import { inRegency } from '../../platform/db/citus.ts'
+import { enqueue, isEnqueued } from '../../platform/db/enqueue.ts'
+import { hasOutage } from '../../platform/db/outage.ts'
+import { inRegency, isKnownCitus } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
@@ -77,10 +81,31 @@ export async function stopOtherTarget(act: Act, individu_id: string, nomor: stri
       and ${inRegency(act.tx)}`.execute(act.tx)
 }
 
+export const STOP_JOB = 'kabar.berhenti'
+
 /** Stops all notices to this number. */
 export async function stopTarget(act: Act, pengirim_bi: Buffer): Promise<void> {
+  const key = pengirim_bi.toString('hex')
+  // The number may be known on any worker.
+  if (hasOutage(act.tx)) return enqueue(act.tx, { nama: STOP_JOB, isi: { pengirim_bi: key }, key })
   await chooseWhatsapp(act, pengirim_bi, false)
   await sql`select berhenti_sms(${pengirim_bi})`.execute(act.tx)
+}
+
+/** Whether this number has said STOP during an outage, and that is not stored yet. */
+export async function isStopWaiting({ tx, keystore }: Act, nomor: string): Promise<boolean> {
+  return (
+    isKnownCitus() && isEnqueued(tx, { nama: STOP_JOB, key: senderIndex(keystore, nomor).toString('hex') })
+  )
+}
+
+const Stop = Type.Object({ pengirim_bi: Type.String() })
+
+/** Job kabar.berhenti. */
+export async function finishStop({ tx, now }: Act, isi: unknown): Promise<void> {
+  const pengirim_bi = Buffer.from(Value.Parse(Stop, isi).pengirim_bi, 'hex')
+  await sql`update sms_tujuan set berhenti = ${now}, whatsapp_bi = null
+    where pengirim_bi = ${pengirim_bi} and (berhenti is null or berhenti = ${NEVER_ASKED})`.execute(tx)
 }
 
 /** Sets the language of the people whose notices go to this number. */

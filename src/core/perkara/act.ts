@@ -1,6 +1,8 @@
 import type { RawBuilder } from 'kysely'
 import { type Static, type TObject, type TProperties, type TSchema, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
+import { NASIONAL } from '../../platform/audit/entry.ts'
+import { isInReach, WorkerDown } from '../../platform/db/outage.ts'
 import type { Pihak } from '../../platform/db/pihak.ts'
 import type { KodeKabar } from '../kabar/kabar.ts'
 import { Problem, type ProblemCode } from '../../platform/lib/problem.ts'
@@ -303,6 +305,8 @@ async function callOffice<F extends TProperties, R extends TSchema>(
     throw new Problem('perkara.tanpa_paraf', { peran: kedua })
   if (proposed) requireAsProposed(withoutPinned(sent, proposed.isi), proposed.isi)
   if (kedua && !proposed) {
+    // what the ministry has proposed may lie on a worker that is down
+    if (kedua !== peran && !isInReach(act.tx, NASIONAL)) throw new WorkerDown()
     if (kedua !== peran) throw new Problem('perkara.tanpa_paraf', { peran: kedua })
     const input = readSent(spec, sent)
     await spec.check?.(act, input)

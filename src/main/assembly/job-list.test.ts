@@ -5,6 +5,9 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createCase, type TestCase, readCase, sendOffice } from '../../../test/support/cases.ts'
+import { COORDINATOR_JOBS, REGIONAL_JOBS } from './regional-jobs.ts'
+import { surviveOutage } from '../worker/survive-outage.ts'
+import { outageOf, WorkerDown } from '../../platform/db/outage.ts'
 import { orang } from '../../../test/support/people.ts'
 import { drainQueue } from '../../../test/support/queue.ts'
 import { appointElsewhere, act, actor, WINDOW_OPEN, WINDOW_CLOSED } from '../../../test/support/regency.ts'
@@ -200,3 +203,39 @@ test('120 runs that were missed without a worker are replaced by one or two jobs
 function countDone(lines: readonly string[], nama: string): number {
   return lines.filter((line) => line.includes('tugas.selesai') && line.includes(`"${nama}"`)).length
 }
+
+test('while a worker is down, only the jobs that may need it wait, and they keep their attempts', async (t) => {
+  const setara = { ...regency.setara, config }
+  const outage = outageOf(setara.db.publik)
+  outage.reachable = ['3201']
+  t.after(() => (outage.reachable = null))
+  const { rows } = await testDb.owner.query<{ id: string }>(`select id from graphile_worker.add_job('uji')`)
+  const nomor = rows[0]?.id ?? ''
+  await testDb.owner.query('update graphile_worker._private_jobs set attempts = max_attempts where id = $1', [
+    nomor,
+  ])
+  const guarded = surviveOutage(setara, jobs)
+  const run = async (nama: string, isi: object): Promise<void> => guarded[nama]?.run(isi, nomor)
+  const individu_id = crypto.randomUUID()
+  await run('pbi.tempat', { kode_kabkota: '3201' })
+  await run('kabar.telepon', { individu_id, kabkota_sesi: '3201' })
+  await run('kabar.surat', {})
+  for (const [nama, isi] of [
+    ['pbi.tempat', { kode_kabkota: '3204', kabkota_sesi: '3201' }],
+    ['kabar.telepon', { individu_id }],
+    ['kabar.surat', { _cron: {} }],
+    ['impor.lanjut', {}],
+    ['berkas.hapus', {}],
+  ] as const)
+    await assert.rejects(run(nama, isi), WorkerDown, nama)
+  const kept = await testDb.owner.query(
+    'delete from graphile_worker._private_jobs where id = $1 and attempts < max_attempts',
+    [nomor],
+  )
+  assert.equal(kept.rowCount, 1)
+  // that one exists only with a carrier
+  assert.deepEqual(
+    [...REGIONAL_JOBS, ...COORDINATOR_JOBS].filter((nama) => !jobs[nama]),
+    ['kabar.sms'],
+  )
+})

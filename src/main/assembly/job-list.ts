@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
 import { runAct } from '../../platform/audit/act.ts'
+import { finishStop, STOP_JOB } from '../../core/kabar/sms-target.ts'
 import { hasRecipient, runCadangan } from '../../platform/cadangan/run-cadangan.ts'
 import { isTrialDue, tryCadangan } from '../../platform/cadangan/try-cadangan.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
@@ -44,8 +45,8 @@ export function sistemOf({ dasar }: Pick<Setara['config'], 'dasar'>): Actor {
 /** All kinds of job, by their name in the queue: those of the features, and those that depend on a configured service. */
 export function createJobs(
   setara: Pick<Setara, 'db' | 'keystore' | 'config'> & WithPurpose,
+  sistem: Actor = sistemOf(setara.config),
 ): Readonly<Record<string, Job>> {
-  const sistem = sistemOf(setara.config)
   const deps = {
     ...setara,
     impor: createImporDeps(setara),
@@ -170,7 +171,13 @@ function createSmsJobs(
         hasWhatsapp: setara.config.whatsapp !== '',
       }),
   }
-  if (!deps) return { [SMS_CLEAN]: bersih, [LETTER_JOB]: surat }
+  const berhenti: Job = {
+    about:
+      'On a cluster: stores a STOP that came while a worker was down. Until then the number gets nothing.',
+    run: (isi) => runAct(setara, sistem, (act) => finishStop(act, isi)),
+  }
+  const always = { [SMS_CLEAN]: bersih, [LETTER_JOB]: surat, [STOP_JOB]: berhenti }
+  if (!deps) return always
   const kirim: Job = {
     about: 'With an SMS or WhatsApp carrier: sends waiting notices.',
     cron: '* * * * *',
@@ -178,5 +185,5 @@ function createSmsJobs(
       await sendKabar(deps, sistem)
     },
   }
-  return { [SMS_CLEAN]: bersih, [KABAR_SMS]: kirim, [LETTER_JOB]: surat }
+  return { [KABAR_SMS]: kirim, ...always }
 }

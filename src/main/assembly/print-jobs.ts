@@ -1,15 +1,16 @@
 import { pino } from 'pino'
 import { CADANGAN_JOB } from '../../platform/cadangan/run-cadangan.ts'
+import { COORDINATOR_JOBS, REGIONAL_JOBS } from './regional-jobs.ts'
 import { readConfig } from '../settings/config.ts'
 import { createBackupJob, createJobs } from './job-list.ts'
 import type { Setara } from './setara.ts'
 
 const HEAD = `# Jobs
 
-Generated from the declared jobs by \`npm run setara -- tabel\`: do not edit. Times are in WIB (UTC+7). Acts and other jobs also enqueue jobs; those *on demand* have no schedule. A job marked *at start* also runs whenever a worker starts.
+Generated from the declared jobs by \`npm run setara -- tabel\`: do not edit. Times are in WIB (UTC+7). Acts and other jobs also enqueue jobs; those *on demand* have no schedule. A job marked *at start* also runs whenever a worker starts. While a machine of a [cluster](../manual/database.md#one-regency-one-worker) is down, a job marked *all regions* waits for it; the others go on for the remaining regencies.
 
-| Job | When | At start | What it does |
-|---|---|---|---|`
+| Job | When | At start | All regions | What it does |
+|---|---|---|---|---|`
 
 /** Some jobs exist, or have a schedule, only with an outside service. No job is run, so nothing is called. */
 const WITH_SERVICES = { SETARA_DUKCAPIL_URL: 'http://127.0.0.1', SETARA_SMPP_ALAMAT: 'smpp://127.0.0.1:2775' }
@@ -29,7 +30,12 @@ export function printJobs(setara: Pick<Setara, 'db' | 'keystore' | 'urls'>): str
   const rows = [...new Map([...Object.entries(jobs), ...scheduled])]
     .map(([nama, job]) => ({ ...job, nama, when: formatCron(job.cron) }))
     .toSorted((a, b) => `${a.when} ${a.nama}`.localeCompare(`${b.when} ${b.nama}`, 'en'))
-    .map(({ nama, when, atStart, about }) => `| \`${nama}\` | ${when} | ${atStart ? 'yes' : ''} | ${about} |`)
+    .map(({ nama, when, atStart, about }) => {
+      const marks = [atStart, !REGIONAL_JOBS.has(nama) && !COORDINATOR_JOBS.has(nama)].map((is) =>
+        is ? 'yes' : '',
+      )
+      return `| \`${nama}\` | ${when} | ${marks.join(' | ')} | ${about} |`
+    })
   return `${[HEAD, ...rows].join('\n')}\n`
 }
 

@@ -13,6 +13,8 @@ const LIMITS: Readonly<Record<string, string>> = {
     'Daftar dan perubahan PBI yang ditulis versi lama harus diterima dua petugas sesudah diperbarui lagi.',
   '0188-nama-register.sql':
     'Versi lama menghitung lansia PKH mulai umur 70, dan tidak mengenali surat terdaftar yang memuat desil.',
+  '0195-simpul-mati.sql':
+    'Hanya di klaster Citus: versi lama tidak bisa membuka beranda admin dan halaman Kantor.',
 }
 
 /** What the operator must know before leaving the version in this folder; '' when going back to it costs nothing. */

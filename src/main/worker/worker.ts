@@ -12,6 +12,7 @@ import { createBackupJob, createJobs } from '../assembly/job-list.ts'
 import type { Log } from '../adapters/log.ts'
 import { openModelIndividu } from '../assembly/model-individu.ts'
 import type { Setara } from '../assembly/setara.ts'
+import { surviveOutage } from './survive-outage.ts'
 import { Presence } from './worker-presence.ts'
 
 export interface Worker {
@@ -50,7 +51,7 @@ export async function startWorker(
   const { log } = setara
   openModelIndividu()
   const connectionString = setara.urls.setara_pekerja
-  const jobs = { ...createJobs(setara), [CADANGAN_JOB]: createBackupJob(setara) }
+  const jobs = surviveOutage(setara, { ...createJobs(setara), [CADANGAN_JOB]: createBackupJob(setara) })
   const events: WorkerEvents = new EventEmitter()
   events.on('job:error', ({ job, error }) =>
     log.error({ tugas: job.task_identifier, percobaan: job.attempts, err: error }, 'tugas.gagal'),

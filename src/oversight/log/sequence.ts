@@ -77,9 +77,7 @@ function createInTurn(deps: ActDeps, sistem: Actor, settings: LogSettings): InTu
 /** Adds changed programme files and the next published table. False when there was nothing. */
 async function addPublished(act: Act, { db }: ActDeps): Promise<boolean> {
   const state = await lockSequencer(act)
-  // A table is logged whole, so it waits for every worker.
-  const tables = hasOutage(act.tx) ? [] : await findTableLeaves(act, db.publik)
-  const entries = await dropKnown(act, [...ruleLeaves(), ...tables])
+  const entries = await dropKnown(act, [...ruleLeaves(), ...(await findTableLeaves(act, db.publik))])
   if (!state || entries.length === 0) return false
   await append(act, state, entries)
   return true

@@ -148,7 +148,7 @@ export function requireTugas(act: Pick<Act, 'actor' | 'now' | 'duty'>, kode_wila
 }
 
 /** The file store, for acts that read uploaded files (`FileField`) or store what they print. */
-export function getFileStore({ berkas }: Pick<Act, 'berkas'>): FileStore {
+export function getFileStore({ berkas, actor }: Pick<Act, 'berkas'> & { actor?: Actor }): FileStore {
   if (!berkas) throw new Error('this act was run without a file store')
-  return berkas
+  return actor ? berkas.within(actor.kabkota) : berkas
 }

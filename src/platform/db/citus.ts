@@ -20,6 +20,13 @@ export function isKnownCitus(): boolean {
 /** On Citus: the value of `app.kabkota` in each transaction. */
 const scopes = new WeakMap<Tx, string>()
 
+const narrowed = new WeakMap<Tx, readonly string[]>()
+
+/** On Citus: while this transaction's scope is the nation, it sees regional tables only in these regencies. */
+export function narrowNation(tx: Tx, regencies: readonly string[]): void {
+  narrowed.set(tx, regencies)
+}
+
 /** On Citus: the regency of a session that sees only one. Otherwise null. */
 export function findOnlyRegency(tx: Tx): string | null {
   const kode = scopes.get(tx) ?? ''
@@ -99,7 +106,8 @@ async function sendSettings<R>(tx: Tx, settings: Settings, also: RawBuilder<unkn
   }
   const then = also ? sql`; select ${also}` : sql``
   if (settings['app.kabkota'] !== undefined) scopes.set(tx, settings['app.kabkota'])
-  const mark = sql.raw(markRegency(findOnlyRegency(tx)))
+  const routed = scopes.get(tx) === '*' ? narrowed.get(tx) : findOnlyRegency(tx)
+  const mark = sql.raw(markRegency(routed ?? null))
   return (await sql<R>`${mark} do ${sql.lit(blockOf(list))}${then}`.execute(tx)).rows
 }
 

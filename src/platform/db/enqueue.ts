@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Tx } from './transaction.ts'
+import { findOnlyRegency } from './citus.ts'
 
 /** Work that setara_pekerja does later. `isi` contains ids of rows, never personal data. */
 export interface NewJob {
@@ -12,7 +13,12 @@ export interface NewJob {
 
 /** Adds a job to the queue in the caller's transaction: if it rolls back, there is no job. */
 export async function enqueue(tx: Tx, { nama, isi, key }: NewJob): Promise<void> {
-  await sql`select enqueue_job(${nama}, ${JSON.stringify(isi)}::jsonb, ${keyOf({ nama, key })})`.execute(tx)
+  // On Citus a job about certain rows says where they lie, so that it need not wait for another regency's worker.
+  const kabkota_sesi = Object.keys(isi).length > 0 ? findOnlyRegency(tx) : null
+  const payload = kabkota_sesi === null ? isi : { ...isi, kabkota_sesi }
+  await sql`select enqueue_job(${nama}, ${JSON.stringify(payload)}::jsonb, ${keyOf({ nama, key })})`.execute(
+    tx,
+  )
 }
 
 /** True while such a job is waiting or running. Only setara_pekerja can see the queue. */

@@ -34,6 +34,9 @@ test('a statement that names the regency gives the owner exactly what the polici
       sql.raw(text).execute(tx),
     )
     assert.deepEqual((await testDb.owner.query(nameRegency(text, '$1'), ['3201'])).rows, seen.rows, text)
+    const route = createRouter()
+    route(markRegency(['1101', '3201']), [])
+    assert.deepEqual((await testDb.owner.query(route(text, [])[0])).rows, seen.rows, text)
     assert.notDeepEqual((await testDb.owner.query(text)).rows, seen.rows, text)
   }
 })

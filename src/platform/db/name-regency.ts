@@ -53,8 +53,8 @@ interface Rewrite {
 
 /**
  * Adds `kode_kabkota = value` for each regional table that a statement reads, updates or deletes from. The policies say
- * the same, but Citus reads none: it would ask each worker, and fail when any is down. `value` is a parameter or a
- * literal. A query of an unusual form, such as a full join, stays as it is.
+ * the same, but Citus reads none: it would ask each worker, and fail when any is down. `value` is a parameter, a
+ * literal or `any (…)`. A query of an unusual form, such as a full join, stays as it is.
  */
 export function nameRegency(text: string, value: string): string {
   const tokens = readTokens(text)

@@ -12,6 +12,19 @@ const IN_USE = `select kode from wilayah where tingkat = 2 union select '0000'`
 /** What Citus says when it has lost a worker: of a connection, a shutdown or time limit, or a commit. */
 const LOST = /^(08|57|XX000)/
 
+/** Whether this error may come from a worker that is down. */
+export function isLostWorker(error: unknown): boolean {
+  return isKnownCitus() && error instanceof pg.DatabaseError && LOST.test(error.code ?? '')
+}
+
+/** The failure that asking the worker would bring. It is no Problem, which callers take for a final refusal. */
+export class WorkerDown extends pg.DatabaseError {
+  constructor() {
+    super('a worker of the cluster is down', 0, 'error')
+    this.code = '08006'
+  }
+}
+
 /**
  * The regencies whose worker of a Citus cluster does not answer. Their requests are refused at once, so that they
  * neither spoil a batch nor hold the connections that other regencies need. It asks only after a failure, and then
@@ -39,7 +52,8 @@ export class Outage {
 
   /** Whether a worker that is down explains this error. `isAway` then knows its regencies. */
   async explains(error: unknown): Promise<boolean> {
-    if (!(error instanceof pg.DatabaseError && LOST.test(error.code ?? ''))) return false
+    if (error instanceof WorkerDown) return true
+    if (!isLostWorker(error)) return false
     await this.look()
     return this.down > 0
   }
@@ -89,7 +103,7 @@ export function outageOf(publik: pg.Pool): Outage {
 const reaches = new WeakMap<Transaction<DB>, readonly string[]>()
 
 /** A transaction keeps to what was reachable at its beginning, also when the worker returns meanwhile. */
-export function noteReach(tx: Transaction<DB>, { reachable }: Outage): void {
+export function noteReach(tx: Transaction<DB>, reachable: readonly string[] | null): void {
   if (reachable) reaches.set(tx, reachable)
 }
 
@@ -105,4 +119,19 @@ export function hasOutage(tx: Transaction<DB>): boolean {
 export function inReach(tx: Transaction<DB>, column = 'kode_kabkota'): RawBuilder<unknown> {
   const reachable = reaches.get(tx)
   return reachable ? sql`${sql.ref(column)} = any (${reachable}::text[])` : sql`true`
+}
+
+/** Whether this transaction can read the rows of a regency, or of a place in one. */
+export function isInReach(tx: Transaction<DB>, kode_wilayah: string): boolean {
+  return reaches.get(tx)?.includes(kode_wilayah.slice(0, 4)) ?? true
+}
+
+/** Fails during an outage. Call it where a search by `inReach` found nothing, and before work that must reach everywhere. */
+export function requireAllWorkers(tx: Transaction<DB>): void {
+  if (hasOutage(tx)) throw new WorkerDown()
+}
+
+/** Whether a job can act as this officer. During an outage: only as one of a single regency within its reach. */
+export function canActAs({ reach }: { reach?: readonly string[] }, officer: { kabkota: string }): boolean {
+  return reach?.includes(officer.kabkota) ?? true
 }

@@ -1,7 +1,6 @@
 import { type IsolationLevel, type RawBuilder, sql, type Transaction } from 'kysely'
-import { setLocalAndRead } from './citus.ts'
-import { Problem } from '../lib/problem.ts'
-import { noteReach, outageOf } from './outage.ts'
+import { narrowNation, setLocalAndRead } from './citus.ts'
+import { noteReach, outageOf, WorkerDown } from './outage.ts'
 import { inSpan } from '../lib/span.ts'
 import { nameConstraint } from './constraint.ts'
 import type { Pihak } from './pihak.ts'
@@ -22,6 +21,8 @@ export interface Actor {
   tugas: readonly string[]
   /** Regencies in scope: `*` for all, or comma-separated 4-digit codes. */
   kabkota: string
+  /** For a job while a Citus worker is down: `*` means only these regencies. */
+  reach?: readonly string[]
   /** '' or a multirange of village codes, for officers who see only a part of a regency. */
   desa: string
   /** The programmes that a pemilik_program answers for, or that another system may know of. */
@@ -74,14 +75,15 @@ export async function runTx<T>(
 ): Promise<T> {
   const outage = outageOf(db.publik)
   // At once, so that these officers don't hold the connections that other regencies need.
-  if (actor.petugas_id !== null && outage.isAway(actor.kabkota)) throw new Problem('gangguan')
+  if (actor.petugas_id !== null && outage.isAway(actor.kabkota)) throw new WorkerDown()
   try {
     return await inSpan(`transaksi ${actor.peran}`, () =>
       (actor.isWaiting ? db.petugas : poolOf(db, actor.peran))
         .transaction()
         .setIsolationLevel(isolation)
         .execute(async (tx) => {
-          noteReach(tx, outage)
+          noteReach(tx, actor.reach ?? outage.reachable)
+          if (actor.reach) narrowNation(tx, actor.reach)
           const { now, luar, layanan, unstaffed } = await setLocalAndRead<{
             now: Date
             luar: Pihak[]

@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { sql } from 'kysely'
+import pg from 'pg'
 import type { Tx } from '../db/transaction.ts'
+import { findOnlyRegency } from '../db/citus.ts'
 import type { Cell, SubjectKey } from './keys.ts'
 import {
   createSubjectKeys,
@@ -61,6 +63,7 @@ export async function decryptFile(act: KeyAct, { nama, isi, kunci_id }: StoredFi
       kunci_id === null ? act.keystore.sharedKey('isi berkas', nama) : await findFileKey(act, kunci_id)
     return key ? act.keystore.decryptBytes(key, cellOf(nama), isi) : null
   } catch (cause) {
+    if (cause instanceof pg.DatabaseError) throw cause
     throw new Error('a stored file is damaged: restore it', { cause })
   }
 }
@@ -122,7 +125,7 @@ export async function deleteFileContent(
 }
 
 async function encryptFile(act: KeyAct, nama: string, kunci_id: string, bytes: Uint8Array): Promise<void> {
-  const key = await createFileKey(act, kunci_id, NATION)
+  const key = await createFileKey(act, kunci_id, findOnlyRegency(act.tx) ?? NATION)
   await writePiece(
     { pekerja: act.tx },
     nama,

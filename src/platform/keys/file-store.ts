@@ -1,9 +1,16 @@
 import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
-import { setLocalAndRead } from '../db/citus.ts'
+import { isKnownCitus, setLocal, setLocalAndRead } from '../db/citus.ts'
 import type { Tx } from '../db/transaction.ts'
 import { Problem } from '../lib/problem.ts'
-import { decryptFile, findStoredFile, NATION, type StoredFile, writeFileContent } from './file-content.ts'
+import {
+  decryptFile,
+  findFileKey,
+  findStoredFile,
+  NATION,
+  type StoredFile,
+  writeFileContent,
+} from './file-content.ts'
 import type { Keystore } from './keys.ts'
 import type { KeyAct } from './keys-store.ts'
 import { type FileDb, measurePieces } from './piece-store.ts'
@@ -40,6 +47,8 @@ export interface FileStore {
   get(nama: string): Promise<Buffer | null>
   /** How many bytes it takes, a few more than the file has, without reading it; 0 for an unknown name. */
   measure(nama: string): Promise<number>
+  /** The same store for a session with this scope. On a cluster, a regency keeps its files' keys on its own worker. */
+  within(kabkota: string): FileStore
 }
 
 /** Throws a Problem for a file that must not be taken. */
@@ -48,24 +57,32 @@ export type Scan = (bytes: Uint8Array) => Promise<void>
 const NAMA = /^[0-9a-f]{64}$/
 
 /** `db.pekerja` may be a transaction of the system, with the nation as its scope. */
-export function openFileStore(db: FileDb, keystore: Keystore, scan?: Scan): FileStore {
+export function openFileStore(db: FileDb, keystore: Keystore, scan?: Scan, scope = '*'): FileStore {
   const get = async (nama: string) => {
     if (!NAMA.test(nama)) throw new RangeError('a file is named by 64 hex digits')
-    return asSystem(db, async (tx) => {
+    return asSystem(db, scope, async (tx) => {
       const file = await findStoredFile(tx, nama)
+      if (file?.kunci_id && scope !== '*') await widenToKey({ tx, keystore }, file.kunci_id)
       return file && readOffered({ tx, keystore }, file)
     })
   }
   const put = async (bytes: Uint8Array, erasure: Erasure) => {
     const nama = keystore.sharedKey('nama berkas', sidikOf(bytes)).export().toString('hex')
-    await asSystem(db, (tx) => storeOnce({ tx, keystore }, nama, bytes, erasure))
+    await asSystem(db, scope, (tx) => storeOnce({ tx, keystore }, nama, bytes, erasure))
     return nama
   }
   const receive = async (bytes: Uint8Array, erasure: Erasure) => {
     await scan?.(bytes)
     return put(bytes, erasure)
   }
-  return { put, receive, get, measure: (nama) => measurePieces(db, nama) }
+  const within = (kabkota: string): FileStore =>
+    openFileStore(
+      db,
+      keystore,
+      scan,
+      isKnownCitus() && !db.pekerja.isTransaction && /^\d{4}$/.test(kabkota) ? kabkota : '*',
+    )
+  return { put, receive, get, within, measure: (nama) => measurePieces(db, nama) }
 }
 
 /** The SHA-256 of a file, which anybody who has the file can compare. */
@@ -78,14 +95,20 @@ export function isErasedFile(error: unknown): boolean {
   return error instanceof Problem && ['berkas.dimusnahkan', 'berkas.ditahan'].includes(error.code)
 }
 
-const SYSTEM = { 'app.peran': 'sistem', 'app.kabkota': NATION }
-
-async function asSystem<T>({ pekerja }: FileDb, fn: (tx: Tx) => Promise<T>): Promise<T> {
+async function asSystem<T>({ pekerja }: FileDb, scope: string, fn: (tx: Tx) => Promise<T>): Promise<T> {
   if (pekerja.isTransaction) return fn(pekerja as Tx)
   return pekerja.transaction().execute(async (tx) => {
-    await setLocalAndRead(tx, SYSTEM, sql`true`)
+    await setLocalAndRead(tx, { 'app.peran': 'sistem', 'app.kabkota': scope }, sql`true`)
     return fn(tx)
   })
+}
+
+/** Widens the session until it sees the key: that of an older file, or of another sender's, lies elsewhere. */
+async function widenToKey(act: KeyAct, kunci_id: string): Promise<void> {
+  for (const wider of [NATION, '*']) {
+    if (await findFileKey(act, kunci_id)) return
+    await setLocal(act.tx, { 'app.kabkota': wider })
+  }
 }
 
 async function readOffered(act: KeyAct, file: StoredFile): Promise<Buffer> {

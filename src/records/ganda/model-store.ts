@@ -12,6 +12,8 @@ export async function findDipakaiSejak(act: Act, nama_model: string): Promise<Da
 
 /** Records the first use of a model. Call it before the model scores anything. */
 export async function recordModel(act: Act, { nama, sidik, model }: OpenModel): Promise<void> {
+  // On a cluster even an insert that does nothing needs every worker.
+  if (await findDipakaiSejak(act, nama)) return
   const row = {
     ...{ model: nama, nama: model.nama, ambang: model.ambang, dipakai_sejak: act.now },
     ...{ sidik_model: Buffer.from(sidik, 'hex'), sidik_data: Buffer.from(model.sidik_data, 'hex') },

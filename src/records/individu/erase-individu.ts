@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { requireAllWorkers } from '../../platform/db/outage.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { setLocal } from '../../platform/db/citus.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
@@ -71,6 +72,7 @@ async function eraseRecords(
   person: Person,
   others: readonly Person[],
 ): Promise<Omit<Erased, 'elsewhere'>> {
+  requireAllWorkers(asked.tx)
   const people = [person, ...others]
   await setLocal(asked.tx, { 'app.menghapus': 'ya' })
   for (const one of people) await passMoves(asked, one)

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { outageOf } from '../../platform/db/outage.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -50,6 +51,8 @@ export async function followWaiting(deps: ActDeps, sistem: Actor): Promise<void>
         if (ke) await follow(act, one, ke)
       })
     } catch (error) {
+      // a move or an erasure waits for a worker that is down
+      if (await outageOf(deps.db.publik).explains(error)) continue
       // an officer was faster, or the person was erased: the other cases must go on
       if (!(error instanceof Problem)) throw error
     }

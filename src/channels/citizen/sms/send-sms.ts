@@ -9,7 +9,7 @@ import { TO_PHONE_ON_RECORD } from '../../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../../core/kabar/overtaken.ts'
 import { SMS_TRIES } from '../../../core/kabar/send-letters.ts'
 import { findSilenced } from '../../../core/kabar/silence.ts'
-import { CHOSE_WHATSAPP, NEVER_ASKED, targetCell } from '../../../core/kabar/sms-target.ts'
+import { CHOSE_WHATSAPP, isStopWaiting, NEVER_ASKED, targetCell } from '../../../core/kabar/sms-target.ts'
 import { isReachableSql, type WithPurpose } from '../../../core/kabar/testers.ts'
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
 import { type Carrier, Refused } from './carrier.ts'
@@ -166,6 +166,7 @@ async function dropSilenced(act: Act, claimed: readonly Claimed[]): Promise<Clai
     act,
     claimed.map(({ nomor }) => nomor),
   )
+  for (const { nomor } of claimed) if (await isStopWaiting(act, nomor)) silent.add(nomor)
   for (const { message } of claimed.filter(({ nomor }) => silent.has(nomor)))
     await sql`update sms_tujuan set berhenti = ${act.now}
       where individu_id = ${message.individu_id} and kode_kabkota = ${message.kode_kabkota}`.execute(act.tx)

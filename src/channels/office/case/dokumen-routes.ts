@@ -79,7 +79,7 @@ async function openOfAct(act: Act, { pencatatan_id }: Asked['Params']): Promise<
 }
 
 async function sendDokumen(reply: FastifyReply, deps: OfficeDeps, nama: string): Promise<FastifyReply> {
-  const bytes = await getFileStore(deps).get(nama)
+  const bytes = await getFileStore({ ...deps, actor: requireActor(reply.request) }).get(nama)
   if (!bytes) throw new Problem('perkara.tidak_ada')
   const type = scanType(bytes)
   const name = `dokumen.${type?.split('/')[1] ?? 'bin'}`

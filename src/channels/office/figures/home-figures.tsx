@@ -1,5 +1,4 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { hasOutage } from '../../../platform/db/outage.ts'
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
@@ -22,9 +21,9 @@ export interface OwnFigures {
   nameOf: (kode: string) => string
 }
 
-/** Null for a role that has no figures on its home page, and while a worker is down: published figures need all. */
+/** Null for a role that has no figures on its home page. */
 export async function findOwnFigures(act: Act, wilayah: WilayahList): Promise<OwnFigures | null> {
-  if (!CASE_READERS.includes(act.actor.peran) || hasOutage(act.tx)) return null
+  if (!CASE_READERS.includes(act.actor.peran)) return null
   const kode = (act.actor.tugas[0] ?? '').slice(0, 4)
   const all = await findNilai(act, kode)
   const periode = [...(await findCounted(act)).keys()].toSorted().at(-1) ?? null

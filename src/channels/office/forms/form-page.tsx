@@ -88,7 +88,7 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
   scope.post(page.path, { bodyLimit }, async (request: FormRequest, reply) => {
     const actor = requireActor(request)
     const { foto, texts, isFotoOnly } = await takeFoto(page, request)
-    const { tanda, isi_tanda, dilihat, ...sent } = await keepFiles(deps, page.acts, texts)
+    const { tanda, isi_tanda, dilihat, ...sent } = await keepFiles({ ...deps, actor }, page.acts, texts)
     if (isFotoOnly) return show(request, reply, { body: sent, verdicts: [], foto })
     const table = findTable(request, page, sent)
     const body = table?.body ?? sent

@@ -90,7 +90,7 @@ export function idOf(body: FormBody): string {
  * back with errors.
  */
 export async function keepFiles(
-  deps: Pick<Act, 'berkas'>,
+  deps: Pick<Act, 'berkas' | 'actor'>,
   acts: readonly AnyAct[],
   body: SentBody,
 ): Promise<FormBody> {

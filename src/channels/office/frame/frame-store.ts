@@ -1,5 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import type { Act } from '../../../platform/audit/act.ts'
+import { hasOutage } from '../../../platform/db/outage.ts'
 import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
 import { showIn, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
@@ -45,6 +46,7 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
     menu,
     path: request.url.split('?')[0] ?? '/petugas',
     isDemo: request.server.isDemo,
+    hasOutage: hasOutage(act.tx),
     demo: serviceOf(request).demo,
     language: { bahasa: chosenBahasa(request), switchHref: switchAddress(request) },
     coach,

@@ -48,6 +48,8 @@ export interface Frame {
   path: string
   isDemo: boolean
   demo?: Service['demo']
+  /** A worker of the cluster is down, so what concerns other regions may be missing. */
+  hasOutage?: boolean
   /** The language that the officer chose, and the address of this page in the other one. */
   language: { bahasa: OfficeBahasa; switchHref: string }
   /** Only in a practice register; null before the first exercise. */
@@ -111,6 +113,11 @@ function Workbench(props: PageProps) {
           <section class="demo" aria-label={say('pengakuan.belum')}>
             {say('pengakuan.akun_anda')}
           </section>
+        )}
+        {frame.hasOutage && (
+          <p class="demo" role="status">
+            {say('simpul_mati')}
+          </p>
         )}
         {frame.officer.hasNewDevice && (
           <p class="demo" role="alert">

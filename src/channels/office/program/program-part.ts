@@ -3,7 +3,7 @@ import { periodeOf } from '../../../core/periode/wib.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { lookPrograms } from '../../../benefits/program/look-program.ts'
 import { publishProgram } from '../../../benefits/program/publish-program.ts'
-import { readPrograms } from '../../../benefits/program/published-store.ts'
+import { keepReadable, readPrograms } from '../../../benefits/program/published-store.ts'
 import { readUsul } from '../forms/read-usul.ts'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
 import type { Part } from '../parts/part.ts'
@@ -17,7 +17,9 @@ export function programPart(deps: OfficeDeps): Part {
     async show(act) {
       const periode = periodeOf(act.now)
       const inForce = await readPrograms(act, periode)
-      const ended = PROGRAMS.filter((one) => !inForce.some(({ program }) => program === one.program))
+      const ended = keepReadable(act, PROGRAMS).filter(
+        (one) => !inForce.some(({ program }) => program === one.program),
+      )
       const mayPropose = hasPart(publishProgram, act.actor.peran)
       return {
         title: say('program.judul'),

@@ -1,10 +1,11 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
+import { requireAllWorkers } from '../../../platform/db/outage.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { nextPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import { isOwnProgram } from '../../../benefits/program/daerah.ts'
-import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
+import { PROGRAMS, programsOf } from '../../../benefits/program/load-programs.ts'
 import { lookProgram, lookPublished, PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
 import { lookSimulation } from '../../../benefits/program/look-simulation.ts'
 import { numbersOf, readNumbers, withNumbers, writeNumbers } from '../../../benefits/program/numbers.ts'
@@ -79,7 +80,9 @@ export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void 
 /** The version that is in force, with its published numbers; of a programme that has ended, the last one. */
 async function findProgram(act: Act, kode: string): Promise<Program> {
   const isOwn = ({ program }: { program: string }) => program === kode
-  const found = (await readPrograms(act, periodeOf(act.now))).find(isOwn) ?? PROGRAMS.findLast(isOwn)
+  const inForce = (await readPrograms(act, periodeOf(act.now))).find(isOwn)
+  if (!inForce && programsOf(periodeOf(act.now)).some(isOwn)) requireAllWorkers(act.tx)
+  const found = inForce ?? PROGRAMS.findLast(isOwn)
   if (!found) throw new Problem('halaman.tidak_ada')
   return found
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { inReach } from '../../../platform/db/outage.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { isDeclined } from '../../../benefits/pengesahan/hand-over-state.ts'
@@ -31,7 +32,9 @@ async function findNextRegency({ tx }: Act, after: string): Promise<string | nul
   const { rows } = await sql<{ kode: string | null }>`
     select least(
       (select min(kode_kabkota) from perkara where kode_kabkota > ${after} and tenggat is not null),
-      (select min(kode_kabkota) from kemajuan where kode_kabkota > ${after})) as kode`.execute(tx)
+      (select min(kode_kabkota) from kemajuan where kode_kabkota > ${after} and ${inReach(tx)})) as kode`.execute(
+    tx,
+  )
   return rows[0]?.kode ?? null
 }
 

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { canActAs } from '../../../platform/db/outage.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -34,6 +35,7 @@ interface Reminded {
 export async function remindOfficers(deps: ActDeps, sistem: Actor, acts: readonly CaseAct[]): Promise<void> {
   for (const one of await runAct(deps, sistem, listReminded)) {
     const actor = await findActor(deps.db, one.petugas_id, one.peran)
+    if (!canActAs(sistem, actor)) continue
     await runAct(deps, actor, async (act) => {
       const place = await findPlace(act.tx, actor.tugas[0]?.slice(0, 4) || null)
       const soon = DAYS_BEFORE.map((days) => addDays(dateOf(act.now), days))

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { canActAs } from '../../../platform/db/outage.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -33,6 +34,7 @@ export async function tellUrgent(
   const own = acts.filter(({ kind }) => kind.jenis === urgent.jenis)
   for (const { petugas_id, peran, surel } of await runAct(deps, sistem, (act) => listNear(act, urgent))) {
     const actor = await findActor(deps.db, petugas_id, peran)
+    if (!canActAs(sistem, actor)) continue
     await runAct(deps, actor, async (act) => {
       const turns = findTurns(act, own).filter(({ status }) => status === urgent.status)
       const waiting = await readQueue(act, turns, { wilayah: urgent.kode_desa })
