@@ -66,6 +66,8 @@ export async function onDatabase({ nodes }: TestServer, name: string, statement:
 }
 
 export async function dropDatabase({ nodes }: TestServer, name: string): Promise<void> {
+  const drop = `drop database if exists ${name} with (force)`
+  // Citus's own process may connect again just then.
   for (const node of nodes)
-    await withClient(node, (admin) => admin.query(`drop database if exists ${name} with (force)`))
+    await withClient(node, (admin) => admin.query(drop).catch(() => admin.query(drop)))
 }
