@@ -6,8 +6,9 @@ import { previousPeriode } from '../../core/periode/wib.ts'
 import { findCounted } from './indikator-store.ts'
 import { findIndikator, KELOMPOK, type Key } from './indikator.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
-import { type Month, planForMany } from './rows/month.ts'
+import { type Month, planForMany, within } from './rows/month.ts'
 import { isTriwulan, lastMonthIn } from './triwulan.ts'
+import { peopleRows } from './rows/people-rows.ts'
 
 /** One of the things that a figure counts. Whom it is about is null where it is about nobody, as a meeting is. */
 export interface Behind {
@@ -39,14 +40,22 @@ export async function findCases(
   key: Key,
   { side, page }: { side: Side; page: number },
 ): Promise<{ rows: Behind[]; hasMore: boolean } | null> {
-  const { dari = 'true', bagian = 'true' } = findIndikator(key.kode)?.query ?? {}
-  await planForMany(act)
+  const { dari = 'true', bagian = 'true', rows: rowsKind } = findIndikator(key.kode)?.query ?? {}
+  const isOfPeople = rowsKind === peopleRows && key.kelompok === '' && !isTriwulan(key.periode)
+  if (!isOfPeople) await planForMany(act)
   const source = await rowsOf(act, key)
   if (source === null) return null
-  const { rows } = await sql<Row>`
-    select distinct kode_desa, program, individu_id, keluarga_id, perkara_id from (${source}) r
-    where (${sql.raw(dari)}) and (${sql.raw(bagian)}) = ${side === 'bagian'} and ${key.program} in ('', program)
-    order by 1, 2, 3, 4, 5 offset ${(page - 1) * PAGE_ROWS} limit ${PAGE_ROWS + 1}`.execute(act.tx)
+  let rows: Row[] = []
+  // the list goes by village, and where it holds many people the first villages fill a page
+  for (const last of [...(isOfPeople ? await findEarlyVillages(act, key, page) : []), null]) {
+    const found = await sql<Row>`
+      select distinct kode_desa, program, individu_id, keluarga_id, perkara_id from (${source}) r
+      where (${sql.raw(dari)}) and (${sql.raw(bagian)}) = ${side === 'bagian'} and ${key.program} in ('', program)
+        and ${last === null ? sql`true` : sql`kode_desa <= ${last}`}
+      order by 1, 2, 3, 4, 5 offset ${(page - 1) * PAGE_ROWS} limit ${PAGE_ROWS + 1}`.execute(act.tx)
+    rows = found.rows
+    if (rows.length > PAGE_ROWS) break
+  }
   // the page's few people are found by their keys
   await setLocal(act.tx, { enable_nestloop: 'on' })
   const named = await namePeople(act, key.kode_wilayah, rows.slice(0, PAGE_ROWS))
@@ -64,6 +73,18 @@ export async function findCases(
 }
 
 type Row = Omit<Behind, 'nama_lengkap'> & { keluarga_id: string | null }
+
+/** The villages up to which there live 2 and 40 times as many people as these pages hold. */
+async function findEarlyVillages({ tx }: Act, { kode_wilayah }: Key, pages: number): Promise<Set<string>> {
+  const villages = new Set<string>()
+  for (const times of [2, 40]) {
+    const { rows } = await sql<{ kode_desa: string }>`
+      select i.kode_desa from individu i where ${within({ kode_kabkota: kode_wilayah }, 'i')}
+      order by 1 offset ${times * pages * PAGE_ROWS} limit 1`.execute(tx)
+    if (rows[0]) villages.add(rows[0].kode_desa)
+  }
+  return villages
+}
 
 async function rowsOf(
   act: Act,

@@ -59,7 +59,7 @@ export function countsIn(
 }
 
 /** Also filters on kode_desa: the indexes that find a regency's people and cases start with the village. */
-export function within({ kode_kabkota }: Month, table: string): RawBuilder<unknown> {
+export function within({ kode_kabkota }: Pick<Month, 'kode_kabkota'>, table: string): RawBuilder<unknown> {
   return sql`${sql.ref(`${table}.kode_kabkota`)} = ${kode_kabkota}
     and ${sql.ref(`${table}.kode_desa`)} between ${`${kode_kabkota}000000`} and ${`${kode_kabkota}999999`}`
 }

@@ -27,7 +27,7 @@ export function recordsSql(month: Month, months: number): RawBuilder<unknown> {
       left join lebur l on l.individu_id = s.individu_id group by 1)
     select i.kode_desa, i.individu_id, i.status_padan, i.status_hidup, i.terdaftar_sejak,
       least(i.created_at, t.created_at) < ${startOf(month)} as is_tercatat,
-      coalesce(d.waktu >= ${startOf(month)}, false) as is_diperbarui, d.waktu is not null as is_mutakhir
+      d.waktu is not null and d.waktu >= ${startOf(month)} as is_diperbarui, d.waktu is not null as is_mutakhir
     from individu i
     left join (select akar, min(created_at) as created_at from lebur group by akar) t on t.akar = i.individu_id
     left join dicek d on d.individu_id = i.individu_id
