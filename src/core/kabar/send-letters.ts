@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { dateOf } from '../periode/wib.ts'
 import { NEWS, SMS_ONLY } from './kabar-rules.ts'
 import { isOvertakenSql } from './overtaken.ts'
 import { FALLBACK, type KabarKey, recordOutcome } from './record-report.ts'
@@ -37,11 +38,16 @@ export async function sendLetters(
   setara: ActDeps & WithPurpose,
   sistem: Actor,
   carriers: Carriers,
+  memory = { retiredOn: '' },
 ): Promise<void> {
   for (let turned = AT_ONCE; turned === AT_ONCE; )
     turned = await runAct(setara, sistem, (act) => turnSome(act, setara, carriers))
   for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, turnUnreported)
+  // it reads all waiting letters, and the lists of letters leave these out anyway, so once a day is enough
+  const today = await runAct(setara, sistem, async ({ now }) => dateOf(now))
+  if (memory.retiredOn === today) return
   for (let turned = AT_ONCE; turned === AT_ONCE; ) turned = await runAct(setara, sistem, retireLetters)
+  memory.retiredOn = today
 }
 
 /** Letters that nobody will print leave the indexes of waiting letters: news of earlier versions, and old overtaken ones. */

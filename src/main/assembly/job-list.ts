@@ -161,15 +161,21 @@ function createSmsJobs(
     },
   }
   const deps = createSendDeps(setara)
+  const memory = { retiredOn: '' }
   const surat: Job = {
     about: 'Turns notices that can’t go by SMS into letters.',
     cron: '* * * * *',
     atStart: true,
     run: () =>
-      sendLetters(setara, sistem, {
-        hasSms: hasSms(setara.config),
-        hasWhatsapp: setara.config.whatsapp !== '',
-      }),
+      sendLetters(
+        setara,
+        sistem,
+        {
+          hasSms: hasSms(setara.config),
+          hasWhatsapp: setara.config.whatsapp !== '',
+        },
+        memory,
+      ),
   }
   const berhenti: Job = {
     about:

@@ -5,6 +5,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { runAct } from '../../platform/audit/act.ts'
 import type { GandaDeps } from './find-ganda.ts'
 import { findKlaim, findLintas } from './find-across-regencies.ts'
+import { findPopulatedKabkota } from '../padan/round-store.ts'
 
 export const PEMADANAN_LINTAS = 'pemadanan.lintas'
 
@@ -21,6 +22,7 @@ export async function cariLintas(deps: GandaDeps, sistem: Actor, isi: unknown): 
     return
   }
   await runAct(deps, sistem, async (act) => {
+    if ((await findPopulatedKabkota(act)).length < 2) return
     for (let part = 0; part < 256; part += 1) {
       const slicePart = part.toString(16).padStart(2, '0')
       await enqueue(act.tx, { nama: PEMADANAN_LINTAS, isi: { slicePart }, key: slicePart })
