@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { familyOfCaseSql } from '../../core/perkara/bundle.ts'
+import { countedFamilySql } from '../../core/perkara/bundle.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { isAbsentSql } from './tindak-lanjut-store.ts'
 
@@ -28,11 +28,12 @@ export const WAITING = [
 const STATUSES = [...new Set(WAITING.map((one) => one.split(' ')[0]))]
 
 /** The villages in the officer's regencies, those with the most visits first. */
-export async function findVisitVillages({ tx, actor }: Act): Promise<VisitVillage[]> {
+export async function findVisitVillages(act: Act): Promise<VisitVillage[]> {
+  const { tx, actor } = act
   const { rows } = await sql<VisitVillage>`
     with menunggu as (
       select kode_desa, count(distinct family)::int as keluarga, count(distinct individu_id)::int as orang from (
-      select kode_desa, individu_id, ${familyOfCaseSql(tx)} as family from perkara p
+      select kode_desa, individu_id, ${countedFamilySql(act)} as family from perkara p
       where kode_kabkota = any (${actor.kabkota.split(',')}::text[]) and jenis = 'usulan' and tenggat is not null
         and status = any (${STATUSES}::text[]) and status || ' ' || jalur = any (${WAITING}::text[])
         and not ${isAbsentSql(tx)}) w

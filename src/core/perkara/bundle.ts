@@ -107,7 +107,7 @@ export function bundleOfCaseSql(act: Act, kind: Kind, status: string): RawBuilde
 }
 
 /** `familyOfCaseSql`. A session that sees everybody of its regions reads the seal from the membership, and looks up no person. */
-function countedFamilySql({ tx, actor }: Act): RawBuilder<string> {
+export function countedFamilySql({ tx, actor }: Act): RawBuilder<string> {
   if (actor.desa !== '' || !seesProtected(actor)) return familyOfCaseSql(tx)
   return sql`coalesce((select ba.keluarga_id from anggota_keluarga ba
     where ba.individu_id = p.individu_id and ba.kode_kabkota = p.kode_kabkota and ba.sampai is null

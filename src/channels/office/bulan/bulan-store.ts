@@ -5,14 +5,15 @@ import { isDeclined } from '../../../benefits/pengesahan/hand-over-state.ts'
 import { addPeriode, dateOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { isWithin } from '../frame/queue-store.ts'
 import type { Month, OpenCases, People, Taken } from './bulan.ts'
-import { familyOfCaseSql } from '../../../core/perkara/bundle.ts'
+import { countedFamilySql } from '../../../core/perkara/bundle.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
+import { setLocal } from '../../../platform/db/citus.ts'
 
 const IS_LISTED = sql`p.jenis in ('usulan', 'pbi', 'kelayakan')`
 
 /** The person of case `p` as one of `People`. */
-export function personSql(tx: Act['tx']): RawBuilder<People[number]> {
-  return sql`json_build_object('family', ${familyOfCaseSql(tx)}, 'individu_id', coalesce(p.individu_id, p.perkara_id))`
+export function personSql(act: Act): RawBuilder<People[number]> {
+  return sql`json_build_object('family', ${countedFamilySql(act)}, 'individu_id', coalesce(p.individu_id, p.perkara_id))`
 }
 
 /** A step on a case that ended longer ago is not this month's work. */
@@ -20,9 +21,9 @@ const MONTHS_BACK = 6
 
 interface Alike extends Omit<OpenCases, 'people'> {
   isOpen: boolean
-  /** Taken since the month began. */
-  acts: readonly string[]
-  /** Each as its family's id and its own, which is read several times faster than JSON. */
+  /** Taken since the month began, with spaces between them. */
+  acts: string | null
+  /** Each as its family's id and its own, with commas between people. */
   people: string | null
 }
 
@@ -35,7 +36,7 @@ export async function readMonth(act: Act, kode_kabkota: string): Promise<{ month
   }))
   const taken = new Map<string, People>()
   for (const { jenis, acts, people } of groups)
-    for (const key of acts.map((tindakan) => `${jenis} ${tindakan}`))
+    for (const key of new Set(acts?.split(' ').map((tindakan) => `${jenis} ${tindakan}`)))
       taken.set(key, people.concat(taken.get(key) ?? []))
   return { month: { kode_kabkota, periode, open: groups.filter(({ isOpen }) => isOpen) }, taken }
 }
@@ -45,18 +46,16 @@ function readPerson(text: string): People[number] {
   return { family, individu_id }
 }
 
-/** One pass over the cases. The family is that of `familyOfCaseSql`, found without reading the person's own row. */
+/** One pass over the cases. */
 async function readAlike(act: Act, kode_kabkota: string, periode: string): Promise<Alike[]> {
-  const family = sql`coalesce((select a.keluarga_id from anggota_keluarga a
-    where a.individu_id = p.individu_id and a.kode_kabkota = p.kode_kabkota and a.sampai is null
-      and a.segel < 2 and p.jalur not like '%khusus'), p.perkara_id)`
+  await setLocal(act.tx, { jit: 'off', work_mem: '48MB' })
   const { rows } = await sql<Alike>`
     select p.jenis, p.jalur, p.status, p.periode, ${isAnswering(act.now)} as "isAnswering",
-      p.tenggat is not null and not ${isDeclined(act)} as "isOpen", coalesce(t.acts, '{}') as acts,
+      p.tenggat is not null and not ${isDeclined(act)} as "isOpen", t.acts,
       count(*)::int as jumlah, min(p.tenggat) as tenggat,
-      string_agg(${family}::text || ' ' || coalesce(p.individu_id, p.perkara_id)::text, ',') filter (where ${IS_LISTED}) as people
+      string_agg(${countedFamilySql(act)}::text || ' ' || coalesce(p.individu_id, p.perkara_id)::text, ',') filter (where ${IS_LISTED}) as people
     from perkara p
-    left join (select e.perkara_id, e.kode_kabkota, array_agg(distinct e.tindakan) as acts from peristiwa e
+    left join (select e.perkara_id, e.kode_kabkota, string_agg(e.tindakan, ' ') as acts from peristiwa e
       where e.kode_kabkota = ${kode_kabkota} and e.waktu >= ${startOfDate(`${periode}-01`)} and ${standsSql()}
       group by 1, 2) t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and ${isWithin([kode_kabkota])}

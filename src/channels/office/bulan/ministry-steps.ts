@@ -36,7 +36,7 @@ export async function tellMinistrySteps(act: Act, month: Month, taken: Taken): P
   // a protected person who has not agreed waits neither for the hand-over nor for an answer
   const { rows } = await sql<{ undelivered: People | null; delivered: People | null }>`
     select json_agg(person) filter (where waits and may) as undelivered, json_agg(person) filter (where not waits) as delivered
-    from (select ${isUndelivered} as waits, ${mayLeave} as may, ${personSql(act.tx)} as person from perkara p
+    from (select ${isUndelivered} as waits, ${mayLeave} as may, ${personSql(act)} as person from perkara p
       where p.kode_kabkota = ${month.kode_kabkota} and p.tenggat is not null and ${isForMinistry}
         and (p.status = 'disahkan' or p.jenis = 'usulan' and p.status = any (${AT_MINISTRY}::text[]))) c`.execute(
     act.tx,

@@ -69,11 +69,14 @@ export interface RepairCount {
   terlambat: number
 }
 
-/**
- * Findings are read status by status, because only then the index gives the most urgent cases first; the other kinds
- * have few cases.
- */
+const WITHOUT_NIK = { dibuka: 'rujukan', diproses: 'rujukan', menunggu_nik: 'usulan' }
+
+/** A kind is read status by status, because only then the index gives the most urgent cases first. */
 function statusesOf(kind: RepairKind): RawBuilder<unknown>[] {
+  if (kind === 'tanpa_nik')
+    return Object.entries(WITHOUT_NIK).map(
+      ([status, jenis]) => sql`p.jenis = ${jenis} and p.status = ${status}`,
+    )
   return kind === 'anomali' ? RUNNING.map((status) => sql`p.status = ${status}`) : [sql`true`]
 }
 
@@ -127,7 +130,7 @@ export async function listRepairs(act: Act, query: BoardQuery, limit = PAGE): Pr
   const { macam, pemilik, umur, sesudah } = query
   const where = [
     scopeOf(act),
-    ...(pemilik ? [sql`${ownerOf(act)} = ${pemilik}`] : []),
+    ...(pemilik ? [sql`likely(${ownerOf(act)} = ${pemilik})`] : []),
     ...(umur ? [sql`p.tenggat <= ${act.now}`] : []),
     ...(sesudah ? [sql`(p.tenggat, p.perkara_id) > (${sesudah.tenggat}, ${sesudah.perkara_id}::uuid)`] : []),
   ]

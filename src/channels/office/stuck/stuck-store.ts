@@ -78,16 +78,17 @@ async function readAlike(
   const hasSekali = isAt(steps.filter(({ syarat }) => syarat === 'sekali'))
   const cases = sql`p.kode_kabkota = ${kode_kabkota} and ${where}`
   const { rows } = await sql<Alike>`
-    select jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, count(*)::int as jumlah,
+    select jenis, jalur, status, kode_desa, kode_kabkota, count(*)::int as jumlah,
+      coalesce(pelaku, '{}') as pelaku, coalesce(paraf, '[]') as paraf, coalesce(sekali, '[]') as sekali,
       min(tenggat) as tenggat, (array_agg(perkara_id order by tenggat, perkara_id))[1] as perkara_id
     from (
       select p.perkara_id, p.jenis, p.jalur, p.status, p.kode_desa, p.kode_kabkota, p.tenggat,
         case when p.jenis = 'keberatan' then p.perkara_id end as sendiri,
-        coalesce(a.pelaku, '{}') as pelaku, coalesce(e.sekali, '[]') as sekali,
+        a.pelaku, e.sekali,
         case when p.paraf_urutan = p.urutan then (
-          select coalesce(jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id)), '[]')
+          select jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id))
           from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota)
-          else '[]' end as paraf
+        end as paraf
       from perkara p
       left join (select p.perkara_id, p.kode_kabkota, jsonb_object_agg(a.petugas_id, a.kelas) as pelaku from perkara p
         join pelaku a on a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
@@ -99,7 +100,7 @@ async function readAlike(
         where ${cases} and ${hasSekali} and e.syarat in ('sekali', 'ulang') and ${standsSql()}
         group by 1, 2) e on e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
       where ${cases}) c
-    group by jenis, jalur, status, kode_desa, kode_kabkota, pelaku, paraf, sekali, sendiri`.execute(tx)
+    group by kode_desa, jenis, jalur, status, kode_kabkota, c.pelaku, c.paraf, c.sekali, sendiri`.execute(tx)
   return rows
 }
 
