@@ -34,8 +34,8 @@ export interface Site {
   whole: Setara
 }
 
-const REGENCY = '3201'
-const PERIODE = '2026-12'
+export const REGENCY = '3201'
+export const PERIODE = '2026-12'
 const PEOPLE_PER_FAMILY = 3.2
 /** These go through the whole month. A visit is one request, so their number does not grow with the register. */
 const DECIDED_FAMILIES = 25
@@ -63,8 +63,12 @@ export function listScheduledJobs({ whole }: Site): string[] {
   return Object.entries(createJobs(whole)).flatMap(([name, { cron }]) => (cron === undefined ? [] : name))
 }
 
-/** Imports a regency's people, decides and pays a month, and leaves the next month's proposals open. */
-export async function fillSite(site: Site, people: number): Promise<void> {
+/** Imports a regency's people, decides and pays a month, and leaves the next month's proposals open: those of `proposed` families. */
+export async function fillSite(
+  site: Site,
+  people: number,
+  proposed = Math.round((people / PEOPLE_PER_FAMILY) * OPEN_PROPOSALS),
+): Promise<void> {
   const { testDb, dir, whole } = site
   const families = Math.round(people / PEOPLE_PER_FAMILY)
   await testDb.setJam(`${PERIODE}-01T08:00:00+07:00`)
@@ -73,7 +77,7 @@ export async function fillSite(site: Site, people: number): Promise<void> {
   await importRegister(testDb, dir, join(dir, 'register.csv'), true)
   const queue = await startQueue(testDb, taskListOf(createJobs(whole)))
   try {
-    for (const [hari, play] of listDays(site, families)) {
+    for (const [hari, play] of listDays(site, families, proposed)) {
       await runJobs(whole, [])
       await testDb.setJam(`${hari}T09:00:00+07:00`)
       await play({ ...stage, hari })
@@ -87,7 +91,7 @@ export async function fillSite(site: Site, people: number): Promise<void> {
 
 type Day = readonly [hari: string, play: (stage: Stage) => Promise<unknown>]
 
-function listDays(site: Site, families: number): Day[] {
+function listDays(site: Site, families: number, proposed: number): Day[] {
   const on = (day: string): string => `${PERIODE}-${day}`
   const analyze = (): Promise<unknown> => site.testDb.owner.query('analyze')
   return [
@@ -109,7 +113,7 @@ function listDays(site: Site, families: number): Day[] {
     [on('28'), analyze],
     [on('28'), () => runJobs(site.whole, ['log.susun'])],
     [on('28'), payInTime],
-    ['2027-01-04', (stage) => propose(stage, Math.round(families * OPEN_PROPOSALS), 3)],
+    ['2027-01-04', (stage) => propose(stage, proposed, 3)],
     ['2027-01-04', listHalf],
     ['2027-01-08', analyze],
     ['2027-01-08', () => runJobs(site.whole, listScheduledJobs(site))],

@@ -3,10 +3,11 @@ import { addPetugas, tokenPetugas } from '../src/core/petugas/petugas-command.ts
 import { PERAN_PETUGAS } from '../src/core/petugas/petugas.ts'
 import { startSession } from '../src/core/petugas/session-store.ts'
 import { createJobs } from '../src/main/assembly/job-list.ts'
+import { FIGURES } from '../src/measures/indikator/indikator.ts'
 import { openBufferCounter } from '../test/support/count-work.ts'
 import { crawl, shapeOf, type Visit } from '../test/support/crawl.ts'
 import { placeOfRole } from '../test/support/menu.ts'
-import { listScheduledJobs, type Site } from './halaman-register.ts'
+import { listScheduledJobs, PERIODE, REGENCY, type Site } from './halaman-register.ts'
 
 export interface Cost {
   ms: number
@@ -37,6 +38,11 @@ const PUBLIC = /^\/(?!petugas|coba)/
 /** A list's filters combine without end, and an import's files hold all of its rows. Both have benches of their own. */
 const OFFICE = /^\/(?!petugas\/bnba.*\?|.*\/hasil\.(csv|xlsx))(petugas|impor)\b/
 
+/** A figure links to its list only when it is published, which few are after one month. */
+const INDICATOR_LISTS = FIGURES.filter(({ query }) => query?.listed).map(
+  ({ kode }) => `/petugas/indikator/${kode}?periode=${PERIODE}&wilayah=${REGENCY}`,
+)
+
 /** Opens every route without parameters and every kind of link on them. Keys are `visitor shape-of-address`. */
 export async function walkPages(site: Site, visitor: Visitor): Promise<Map<string, Probe>> {
   const isPublic = visitor === 'publik'
@@ -48,7 +54,7 @@ export async function walkPages(site: Site, visitor: Visitor): Promise<Map<strin
   await count(async () => {
     if (isPublic) return
     cookies['petugas'] = await signIn(site, visitor)
-    starts.unshift(...(await listRecords(site)))
+    starts.unshift(...(await listRecords(site)), ...INDICATOR_LISTS)
   })
   const probes = new Map<string, Probe>()
   const watch = async (open: () => Promise<Visit>): Promise<Visit> => {

@@ -1,0 +1,69 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { sistemOf } from '../src/main/assembly/job-list.ts'
+import { findCases } from '../src/measures/indikator/find-cases.ts'
+import { runAct } from '../src/platform/audit/act.ts'
+import { closeSite, createSite, fillSite, PERIODE, REGENCY } from './halaman-register.ts'
+import { MOST_RATIO, type Pair, VISITORS, walkBoth } from './halaman-walk.ts'
+
+/** As many on both: at this size no count of cases has reached its limit, so each would grow. */
+const PROPOSED = 40
+/** The planner rightly reads a table of a few hundred pages whole. The added people fill 2,000. */
+const SMALL_TABLES = 1_500
+/** These count letters, findings and reviews up to a limit, which the small register does not reach. */
+const BOUNDED = / \/petugas(\/(tugas|perbaiki|bulan|desil|kabar)\b|$)/
+const UP_TO_LIMITS = 9_000
+const REPETITIONS = 3
+
+/** What grows with the register, and why. */
+const GROWING: Readonly<Record<string, RegExp>> = {
+  'jobs that check or count everything again':
+    /^job (log\.bandingkan|keluarga\.menunggu_desil|impor\.anomali)$/,
+  'totals of everybody': / \/petugas\/bnba$/,
+  'searches among all recipients':
+    /\/indikator\/(di_luar_kuota|ditinjau|dilaporkan|dikeluarkan|dibayar_\w+)\?/,
+}
+
+const [small, large] = [await createSite(), await createSite()]
+after(async () => {
+  await closeSite(small)
+  await closeSite(large)
+})
+await fillSite(small, 4_000, PROPOSED)
+await fillSite(large, 20_000, PROPOSED)
+
+function grows(pair: Pair): boolean {
+  const [before, now] = [pair.small.least.buffers, pair.large.least.buffers]
+  return now > MOST_RATIO * before && now - before > (BOUNDED.test(pair.key) ? UP_TO_LIMITS : SMALL_TABLES)
+}
+
+for (const who of ['job', ...VISITORS] as const)
+  test(`${who}: nothing reads more than twice the buffers among five times the people`, async () => {
+    const pairs = await walkBoth(small, large, who)
+    assert.ok(pairs.length > 5)
+    const held = pairs.filter(({ key }) => !Object.values(GROWING).some((shape) => shape.test(key)))
+    // a connection may report earlier reads late
+    for (const pair of held) for (let n = 0; n < REPETITIONS && grows(pair); n += 1) await pair.large.repeat()
+    assert.deepEqual(
+      held
+        .filter(grows)
+        .map((pair) => `${pair.key}: ${pair.small.least.buffers} → ${pair.large.least.buffers}`),
+      [],
+    )
+  })
+
+test('a page of an indicator’s people that the first villages fill is that page of the whole list', async () => {
+  const sistem = { ...sistemOf(large.whole.config), kabkota: REGENCY }
+  const key = { kode: 'padan', periode: PERIODE, kode_wilayah: REGENCY, program: '', kelompok: '' }
+  const page = await runAct(large.whole, sistem, (act) => findCases(act, key, { side: 'sisa', page: 3 }))
+  const { rows } = await large.testDb.owner.query(
+    `select individu_id from individu where terdaftar_sejak <= $1 and status_hidup = 'hidup' and status_padan <> 'padan'
+     order by kode_desa, individu_id offset 100 limit 50`,
+    [PERIODE],
+  )
+  assert.equal(page?.hasMore, true)
+  assert.deepEqual(
+    page.rows.map(({ individu_id }) => ({ individu_id })),
+    rows,
+  )
+})
