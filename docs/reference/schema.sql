@@ -6130,19 +6130,18 @@ grant insert, select on nomor_penguji to setara_pekerja;
 
 create table jumlah_keluarga (
   kode_desa text not null,
-  segel smallint not null,
+  dilindungi boolean not null,
   keluarga integer not null,
   terdaftar integer not null,
   dihitung timestamptz not null,
   kode_kabkota text not null,
-  primary key (kode_desa, segel, kode_kabkota),
-  check (kode_desa ~ '^[0-9]{10}$'),
-  check ((segel = any (array[0, 2])))
+  primary key (kode_desa, dilindungi, kode_kabkota),
+  check (kode_desa ~ '^[0-9]{10}$')
 );
 create index jumlah_keluarga_kabkota on jumlah_keluarga (kode_kabkota);
-create policy lingkup on jumlah_keluarga using (dalam_lingkup(kode_kabkota, kode_desa) and segel_tampak(segel)
-    and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'admin_kabkota', 'verifikator', 'petugas_lapangan',
-      'operator_desa']))));
+create policy lingkup on jumlah_keluarga using (dalam_lingkup(kode_kabkota, kode_desa) and ((not dilindungi)
+    or segel_tampak((2)::smallint)) and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'admin_kabkota',
+      'verifikator', 'petugas_lapangan', 'operator_desa']))));
 grant select on jumlah_keluarga to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on jumlah_keluarga to setara_pekerja;
 

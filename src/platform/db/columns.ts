@@ -745,7 +745,7 @@ export const COLUMNS = {
   },
   jumlah_keluarga: {
     kode_desa: 'text',
-    segel: 'smallint',
+    dilindungi: 'boolean',
     keluarga: 'integer',
     terdaftar: 'integer',
     dihitung: 'timestamp with time zone',

@@ -806,7 +806,7 @@ export interface JendelaHari {
 
 export interface JumlahKeluarga {
   kode_desa: string
-  segel: number
+  dilindungi: boolean
   keluarga: number
   terdaftar: number
   dihitung: Date

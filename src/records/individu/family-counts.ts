@@ -38,34 +38,34 @@ export async function readListedCounts(act: Act, kode_kabkota: string): Promise<
 
 /** Counts a large regency for the rest of the day, once with protected people and once without. */
 export async function storeFamilyCounts(act: Act, kode_kabkota: string): Promise<void> {
-  const count = async (segel: number): Promise<StoredRow[]> => {
+  const count = async (dilindungi: boolean): Promise<StoredRow[]> => {
     const families = await countFamilies(act, [kode_kabkota], null)
     const listed = await countListed(act, kode_kabkota)
     return [...new Set([...families.keys(), ...listed.keys()])].toSorted().map((kode_desa) => ({
       kode_desa,
-      segel,
+      dilindungi,
       keluarga: families.get(kode_desa) ?? 0,
       terdaftar: listed.get(kode_desa) ?? 0,
       dihitung: act.now,
       kode_kabkota,
     }))
   }
-  const open = await withoutProtected(act, () => count(0))
-  const rows = sumBy(open, ({ keluarga }) => keluarga) < STORED_FROM ? [] : [...open, ...(await count(2))]
+  const open = await withoutProtected(act, () => count(false))
+  const rows = sumBy(open, ({ keluarga }) => keluarga) < STORED_FROM ? [] : [...open, ...(await count(true))]
   await sql`delete from jumlah_keluarga where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await insertRows(act.tx, 'jumlah_keluarga', rows)
 }
 
 interface StoredRow {
   kode_desa: string
-  segel: number
+  dilindungi: boolean
   keluarga: number
   terdaftar: number
   dihitung: Date
   kode_kabkota: string
 }
 
-/** The policy hides the counts with protected people from outside roles. */
+/** Today's counts: with protected people for a session that sees them, else without. */
 async function findStored(
   { tx, now }: Act,
   regencies: readonly string[],
@@ -74,7 +74,7 @@ async function findStored(
   const { rows } = await sql<Count & { dihitung: Date }>`
     select kode_desa, ${sql.ref(column)} as jumlah, dihitung from jumlah_keluarga
     where kode_kabkota = any (${regencies}::text[]) and dihitung >= ${startOfDate(dateOf(now))}
-      and segel = case when current_setting('app.segel', true) in ('0', '1') then 0 else 2 end
+      and dilindungi = segel_tampak(2::smallint)
     order by dihitung`.execute(tx)
   return {
     byVillage: byVillageOf(rows.filter(({ jumlah }) => jumlah > 0)),
