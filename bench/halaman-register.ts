@@ -85,6 +85,8 @@ export async function fillSite(
   } finally {
     await queue.stop()
   }
+  // nothing has happened for hours, so jobs find nothing new
+  await testDb.setJam('2027-01-08T12:00:00+07:00')
   await settle(testDb.owner)
   await testDb.owner.query('vacuum')
 }

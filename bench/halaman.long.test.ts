@@ -54,7 +54,7 @@ for (const who of ['job', ...VISITORS] as const)
 
 test('a page of an indicator’s people that the first villages fill is that page of the whole list', async () => {
   const sistem = { ...sistemOf(large.whole.config), kabkota: REGENCY }
-  const key = { kode: 'padan', periode: PERIODE, kode_wilayah: REGENCY, program: '', kelompok: '' }
+  const key = { kode: 'padan', periode: PERIODE, kode_wilayah: REGENCY, program: '', kelompok: '' } as const
   const page = await runAct(large.whole, sistem, (act) => findCases(act, key, { side: 'sisa', page: 3 }))
   const { rows } = await large.testDb.owner.query(
     `select individu_id from individu where terdaftar_sejak <= $1 and status_hidup = 'hidup' and status_padan <> 'padan'
