@@ -2,7 +2,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
-import { findPublished } from '../../../measures/indikator/indikator-store.ts'
+import { findFirstMonth, findPublished } from '../../../measures/indikator/indikator-store.ts'
 import { type MonthCounts, publishAngka } from './angka.ts'
 import { countAngka, findPeriodeAngka, findFirstPeriode, insertAngka } from './angka-store.ts'
 
@@ -14,7 +14,7 @@ export const ANGKA_JOB = 'angka.hitung'
  */
 export async function runAngka(setara: ActDeps, sistem: Actor): Promise<void> {
   const { awal, ada, kini } = await runAct(setara, sistem, async (act) => ({
-    awal: await findFirstPeriode(act),
+    awal: await findFirstPeriode(act, await findFirstMonth(act)),
     ada: await findPeriodeAngka(act),
     kini: periodeOf(act.now),
   }))

@@ -8,7 +8,6 @@ import { inMonth, type Month, planForMany, STANDS, within } from '../../../measu
 import { recordsSql } from '../../../measures/indikator/rows/people-rows.ts'
 import { placesSql } from '../../../measures/indikator/rows/place-rows.ts'
 import { ALASAN, type Angka, type Figures, type MonthCounts, type Penduduk } from './angka.ts'
-import { findFirstMonth } from '../../../measures/indikator/indikator-store.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
 
 /** A month of one regency. */
@@ -152,9 +151,11 @@ export async function insertAngka({ tx }: Act, periode: string, rows: readonly A
   )
 }
 
-/** The first month with an officer, a person, a proposal, a record or a decided list, YYYY-MM, or null: a register that was imported may have no proposals. */
-export async function findFirstPeriode(act: Act): Promise<string | null> {
-  const first = await findFirstMonth(act)
+/**
+ * The first month with a proposal, a record or a decided list, YYYY-MM, or null: a register that was imported may have no proposals.
+ * With `first`: that month, unless one of these is earlier.
+ */
+export async function findFirstPeriode(act: Act, first: string | null = null): Promise<string | null> {
   const isEarlier = first ? sql`created_at < ${startOfDate(`${first}-01`)}` : sql`true`
   const { rows } = await sql<{ periode: string | null }>`
     select least(${first}::text,
