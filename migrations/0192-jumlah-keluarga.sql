@@ -13,7 +13,7 @@ select sebar('jumlah_keluarga', 'kode_kabkota');
 create index jumlah_keluarga_kabkota on jumlah_keluarga (kode_kabkota);
 alter table jumlah_keluarga enable row level security;
 create policy lingkup on jumlah_keluarga using (
-  dalam_lingkup(kode_kabkota, kode_desa) and (not dilindungi or segel_tampak(2::smallint))
+  dalam_lingkup(kode_kabkota, kode_desa) and likely(not dilindungi or segel_tampak(2::smallint))
   and likely(peran_sesi() in ('sistem', 'kepala_opd', 'admin_kabkota', 'verifikator', 'petugas_lapangan', 'operator_desa')));
 grant select on jumlah_keluarga to setara_petugas, setara_nasional;
 grant select, insert, delete on jumlah_keluarga to setara_pekerja;

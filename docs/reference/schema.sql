@@ -6139,8 +6139,8 @@ create table jumlah_keluarga (
   check (kode_desa ~ '^[0-9]{10}$')
 );
 create index jumlah_keluarga_kabkota on jumlah_keluarga (kode_kabkota);
-create policy lingkup on jumlah_keluarga using (dalam_lingkup(kode_kabkota, kode_desa) and ((not dilindungi)
-    or segel_tampak((2)::smallint)) and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'admin_kabkota',
+create policy lingkup on jumlah_keluarga using (dalam_lingkup(kode_kabkota, kode_desa) and likely(((not dilindungi)
+    or segel_tampak((2)::smallint))) and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'admin_kabkota',
       'verifikator', 'petugas_lapangan', 'operator_desa']))));
 grant select on jumlah_keluarga to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on jumlah_keluarga to setara_pekerja;
