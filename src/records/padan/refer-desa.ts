@@ -8,7 +8,6 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { KodeDesa } from '../../core/perkara/fields.ts'
 import { openRujukan } from '../../intake/rujukan/open-rujukan.ts'
 import { IS_UNPROTECTED } from './daftar-padan.ts'
-import { withSettings } from '../../platform/db/citus.ts'
 
 /**
  * A person `i` without a NIK whom nobody helps yet. A proposal opens its own referral, and whoever has declined one is not
@@ -76,12 +75,11 @@ export interface UnreferredDesa {
 
 /** The officer's villages that wait for `referDesa`, those with the most listed people first. */
 export async function listUnreferred(act: Act): Promise<UnreferredDesa[]> {
-  const query = sql<UnreferredDesa>`
+  const { rows } = await sql<UnreferredDesa>`
     select i.kode_desa, count(*)::int as jumlah, count(i.terdaftar_sejak)::int as terdaftar from individu i
-    where ${inReach(act)} and ${IS_UNREFERRED} group by i.kode_desa order by 3 desc, 2 desc, 1`
-  // the planner expects few of a regency to lack a NIK, and would look up the cases of each
-  const loops = act.actor.desa === '' ? 'off' : 'on'
-  const { rows } = await withSettings(act.tx, { enable_nestloop: [loops, 'on'] }, () => query.execute(act.tx))
+    where ${inReach(act)} and ${IS_UNREFERRED} group by i.kode_desa order by 3 desc, 2 desc, 1`.execute(
+    act.tx,
+  )
   return rows
 }
 
