@@ -19,6 +19,8 @@ const REPETITIONS = 3
 const GROWING: Readonly<Record<string, RegExp>> = {
   'jobs that check or count everything again':
     /^job (log\.bandingkan|keluarga\.menunggu_desil|impor\.anomali)$/,
+  'lists of people that are nearly empty, so no village fills their page':
+    /\/indikator\/(padan|mutakhir|diperbarui)\?.*sisi/,
   'totals of everybody': / \/petugas\/bnba$/,
   'searches among all recipients':
     /\/indikator\/(di_luar_kuota|ditinjau|dilaporkan|dikeluarkan|dibayar_\w+)\?/,

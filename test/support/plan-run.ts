@@ -22,6 +22,7 @@ export const LONGEST: readonly string[] = [
   'test/guards/access.long.test.ts',
   'test/guards/twin-moved.long.test.ts',
   'test/upgrade.long.test.ts',
+  'bench/halaman.long.test.ts',
   'test/install.long.test.ts',
   'test/browser/alone.long.test.ts',
   'test/launcher.long.test.ts',
