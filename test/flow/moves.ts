@@ -121,6 +121,7 @@ export const FILES: FileStore = {
     return name
   },
   receive: (bytes) => FILES.put(bytes, 'nobody'),
+  within: () => FILES,
   get: async (name) => kept.get(name) ?? null,
   measure: async (name) => kept.get(name)?.length ?? 0,
 }

@@ -84,8 +84,8 @@ const CHANGEABLE = [
   'delete fakta_program',
   'delete gangguan', // a fault of the machine is over
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
-  'delete kode_masuk', // when no limit counts it any more, by setara_pekerja
   'delete jumlah_keluarga', // counted again, by setara_pekerja
+  'delete kode_masuk', // when no limit counts it any more, by setara_pekerja
   'delete menunggu_desil', // a person who has a decile now or is no longer listed, by setara_pekerja
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
   'delete paraf', // one's own initials that no step has used; the audit trail keeps them
