@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { sql } from 'kysely'
 import { sistemOf } from '../src/main/assembly/job-list.ts'
 import { findCases } from '../src/measures/indikator/find-cases.ts'
-import { runAct } from '../src/platform/audit/act.ts'
+import { findCounted } from '../src/measures/indikator/indikator-store.ts'
+import { findIndikator } from '../src/measures/indikator/indikator.ts'
+import { planForMany } from '../src/measures/indikator/rows/month.ts'
+import { type Act, runAct } from '../src/platform/audit/act.ts'
 import { closeSite, createSite, fillSite, PERIODE, REGENCY } from './halaman-register.ts'
 import { MOST_RATIO, type Pair, VISITORS, walkBoth } from './halaman-walk.ts'
 
@@ -68,4 +72,56 @@ test('a page of an indicator’s people that the first villages fill is that pag
     page.rows.map(({ individu_id }) => ({ individu_id })),
     rows,
   )
+})
+
+/** The start of a list, from the rows that its figure counts. */
+async function readWholeList(act: Act, kode: string, isPart: boolean) {
+  const query = findIndikator(kode)?.query
+  const dihitung = (await findCounted(act)).get(PERIODE)
+  assert.ok(query && dihitung)
+  await planForMany(act)
+  const source = await query.rows(act, {
+    kode_kabkota: REGENCY,
+    periode: PERIODE,
+    dihitung,
+    dihitung_lalu: null,
+  })
+  const { rows } = await sql<{ kode_desa: string; program: string; individu_id: string | null }>`
+    select distinct kode_desa, program, individu_id, keluarga_id from (${source}) r
+    where (${sql.raw(query.dari ?? 'true')}) and (${sql.raw(query.bagian)}) = ${isPart}
+    order by 1, 2, 3, 4 limit 50`.execute(act.tx)
+  return rows
+}
+
+test('so is a page of places or payments, also after a listed family has moved to the last village', async () => {
+  const moved = await large.testDb.owner.query(
+    `with line as (select * from penetapan_butir where program = 'BPNT' and nomor is not null order by kode_desa limit 1)
+     update keluarga set kode_desa = (select max(kode_desa) from keluarga) where keluarga_id = (select keluarga_id from line)`,
+  )
+  assert.equal(moved.rowCount, 1)
+  const sistem = { ...sistemOf(large.whole.config), kabkota: REGENCY }
+  const kinds = [
+    'di_luar_kuota',
+    'ditinjau',
+    'dilaporkan',
+    'dikeluarkan',
+    'dibayar_penuh',
+    'dibayar_tepat',
+  ] as const
+  for (const kode of kinds) {
+    const key = { kode, periode: PERIODE, kode_wilayah: REGENCY, program: '', kelompok: '' } as const
+    let listed = 0
+    for (const side of ['bagian', 'sisa'] as const) {
+      const whole = await runAct(large.whole, sistem, (act) => readWholeList(act, kode, side === 'bagian'))
+      const page = await runAct(large.whole, sistem, (act) => findCases(act, key, { side, page: 1 }))
+      // the page names a family by its head
+      assert.deepEqual(
+        page?.rows.map((row, n) => [row.kode_desa, row.program, whole[n]?.individu_id && row.individu_id]),
+        whole.map((row) => [row.kode_desa, row.program, row.individu_id]),
+        `${kode} ${side}`,
+      )
+      listed += whole.length
+    }
+    assert.ok(listed >= 50, kode)
+  }
 })

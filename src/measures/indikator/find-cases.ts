@@ -4,11 +4,12 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { setLocal } from '../../platform/db/citus.ts'
 import { previousPeriode } from '../../core/periode/wib.ts'
 import { findCounted } from './indikator-store.ts'
-import { findIndikator, KELOMPOK, type Key } from './indikator.ts'
+import { findIndikator, KELOMPOK, type Key, type Query } from './indikator.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
-import { type Month, planForMany, within } from './rows/month.ts'
+import { type Month, planForMany } from './rows/month.ts'
 import { isTriwulan, lastMonthIn } from './triwulan.ts'
 import { peopleRows } from './rows/people-rows.ts'
+import { EVERYBODY, widenScope } from './list-scope.ts'
 
 /** One of the things that a figure counts. Whom it is about is null where it is about nobody, as a meeting is. */
 export interface Behind {
@@ -40,14 +41,16 @@ export async function findCases(
   key: Key,
   { side, page }: { side: Side; page: number },
 ): Promise<{ rows: Behind[]; hasMore: boolean } | null> {
-  const { dari = 'true', bagian = 'true', rows: rowsKind } = findIndikator(key.kode)?.query ?? {}
-  const isOfPeople = rowsKind === peopleRows && key.kelompok === '' && !isTriwulan(key.periode)
-  if (!isOfPeople) await planForMany(act)
-  const source = await rowsOf(act, key)
-  if (source === null) return null
+  const query = findIndikator(key.kode)?.query
+  const month = await findMonth(act, key)
+  if (!query || !month) return null
+  const { dari = 'true', bagian } = query
+  const isPlain = key.kelompok === '' && !isTriwulan(key.periode)
+  if (!isPlain || query.rows !== peopleRows) await planForMany(act)
+  const wanted = { query, isListed: side === query.listed, rows: page * PAGE_ROWS }
   let rows: Row[] = []
-  // the list goes by village, and where it holds many people the first villages fill a page
-  for (const last of [...(isOfPeople ? await findEarlyVillages(act, key, page) : []), null]) {
+  for await (const { last, ...narrowed } of isPlain ? widenScope(act, month, wanted) : [EVERYBODY]) {
+    const source = await rowsOf(act, key, query, { ...month, ...narrowed })
     const found = await sql<Row>`
       select distinct kode_desa, program, individu_id, keluarga_id, perkara_id from (${source}) r
       where (${sql.raw(dari)}) and (${sql.raw(bagian)}) = ${side === 'bagian'} and ${key.program} in ('', program)
@@ -74,29 +77,22 @@ export async function findCases(
 
 type Row = Omit<Behind, 'nama_lengkap'> & { keluarga_id: string | null }
 
-/** The villages up to which there live 2 and 40 times as many people as these pages hold. */
-async function findEarlyVillages({ tx }: Act, { kode_wilayah }: Key, pages: number): Promise<Set<string>> {
-  const villages = new Set<string>()
-  for (const times of [2, 40]) {
-    const { rows } = await sql<{ kode_desa: string }>`
-      select i.kode_desa from individu i where ${within({ kode_kabkota: kode_wilayah }, 'i')}
-      order by 1 offset ${times * pages * PAGE_ROWS} limit 1`.execute(tx)
-    if (rows[0]) villages.add(rows[0].kode_desa)
-  }
-  return villages
+async function findMonth(act: Act, { periode, kode_wilayah }: Key): Promise<Month | null> {
+  const counted = await findCounted(act)
+  const last = lastMonthIn(periode)
+  const dihitung = counted.get(last)
+  if (!dihitung) return null
+  const dihitung_lalu = counted.get(previousPeriode(last)) ?? null
+  return { kode_kabkota: kode_wilayah, periode: last, dihitung, dihitung_lalu }
 }
 
 async function rowsOf(
   act: Act,
-  { kode, periode, kode_wilayah, kelompok }: Key,
-): Promise<RawBuilder<unknown> | null> {
-  const counted = await findCounted(act)
-  const last = lastMonthIn(periode)
-  const dihitung = counted.get(last)
-  const { query, kala } = findIndikator(kode) ?? {}
-  if (!dihitung || !query) return null
-  const dihitung_lalu = counted.get(previousPeriode(last)) ?? null
-  const month: Month = { kode_kabkota: kode_wilayah, periode: last, dihitung, dihitung_lalu }
+  { kode, periode, kelompok }: Key,
+  query: Query,
+  month: Month,
+): Promise<RawBuilder<unknown>> {
+  const kala = findIndikator(kode)?.kala
   const rows = await (kala === 'bulan' && isTriwulan(periode) ? quarterRemovalRows : query.rows)(act, month)
   if (kelompok === '') return rows
   const group = KELOMPOK.find((one) => one === kelompok)

@@ -4,7 +4,7 @@ import { listsSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { openAmounts, type Valued } from '../../../benefits/penetapan/amounts.ts'
 import { readDecided } from '../../../benefits/program/published-store.ts'
-import { countsIn, type Month, type Rows, within } from './month.ts'
+import { countsIn, holdersSql, type Month, ofHolders, type Rows, within } from './month.ts'
 import { MONTHS_IN } from './place-rows.ts'
 
 /** News about aid for a month that is longer ago is not counted. */
@@ -31,12 +31,13 @@ export const paymentRows: Rows = async (act, month) => {
       case when ${isDue} then coalesce(b.tanggal <= b.jatuh_tempo, false) end as is_tepat,
       case when ${isPaid} then b.jumlah >= coalesce(own.setahun, flat.setahun) * b.jumlah_bulan / ${MONTHS_IN.tahun} end as is_penuh
     from (${paymentsSql(month)}) b
-    left join keluarga k on k.keluarga_id = b.keluarga_id and k.kode_kabkota = b.kode_kabkota and ${within(month, 'k')}
+    left join ${holdersSql(month, 'keluarga')} k
+      on k.keluarga_id = b.keluarga_id and k.kode_kabkota = b.kode_kabkota and ${within(month, 'k')}
     left join ${known(worth.filter(({ pemilik_id }) => pemilik_id !== null))} own (program, periode, pemilik_id, setahun)
       on own.program = b.program and own.periode = b.periode and own.pemilik_id = coalesce(b.individu_id, b.keluarga_id)
     left join ${known(worth.filter(({ pemilik_id }) => pemilik_id === null))} flat (program, periode, pemilik_id, setahun)
       on flat.program = b.program and flat.periode = b.periode
-    where (${isDue}) or (${isPaid})`
+    where ((${isDue}) or (${isPaid})) and ${ofHolders(month, 'b')}`
 }
 
 /**
@@ -70,10 +71,9 @@ interface Worth {
 async function findWorth(act: Act, month: Month): Promise<Worth[]> {
   const { kode_kabkota } = month
   const { rows } = await sql<{ program: string; periode: string }>`
-    select distinct program, periode from pembayaran
-    where kode_kabkota = ${kode_kabkota} and keadaan = 'dibayar' and ${countsIn(month, sql`tanggal`, sql`waktu`)}`.execute(
-    act.tx,
-  )
+    select distinct program, periode from pembayaran b
+    where kode_kabkota = ${kode_kabkota} and keadaan = 'dibayar' and ${ofHolders(month, 'b')}
+      and ${countsIn(month, sql`tanggal`, sql`waktu`)}`.execute(act.tx)
   const found: Worth[][] = []
   for (const { program, periode } of rows) {
     const lists = await sql<{ periode: string }>`${listsSql({ kode_kabkota, program, periode })}`.execute(
@@ -86,7 +86,7 @@ async function findWorth(act: Act, month: Month): Promise<Worth[]> {
     })
     const { file, komponen = [] } = programs.find((one) => one.program === program) ?? {}
     if (komponen.length > 0) {
-      const own = list === undefined ? [] : await findSealed(act, { program, periode: list, kode_kabkota })
+      const own = list === undefined ? [] : await findSealed(act, month, { program, periode: list })
       found.push(own.map((one) => ({ program, periode, ...one })))
     } else if (file?.jumlah) {
       const setahun = (file.jumlah.nilai * MONTHS_IN.tahun) / MONTHS_IN[file.jumlah.per]
@@ -98,11 +98,13 @@ async function findWorth(act: Act, month: Month): Promise<Worth[]> {
 
 async function findSealed(
   act: Act,
-  { program, periode, kode_kabkota }: { program: string; periode: string; kode_kabkota: string },
+  month: Month,
+  { program, periode }: { program: string; periode: string },
 ): Promise<Pick<Worth, 'pemilik_id' | 'setahun'>[]> {
   const { rows } = await sql<Valued & { nilai_enc: Buffer }>`
-    select program, periode, keluarga_id, individu_id, nilai_enc from penetapan_nilai
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}`.execute(act.tx)
+    select program, periode, keluarga_id, individu_id, nilai_enc from penetapan_nilai n
+    where kode_kabkota = ${month.kode_kabkota} and program = ${program} and periode = ${periode}
+      and ${ofHolders(month, 'n')}`.execute(act.tx)
   const amounts = openAmounts(act, rows)
   // a payment names the person or the family; a family with several places is paid their sum
   const sums = new Map<string, number>()

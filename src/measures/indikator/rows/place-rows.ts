@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { inForceSql, listsSql, receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode, previousPeriode } from '../../../core/periode/wib.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
-import { endOf, lastDayOf, type Month, type Rows } from './month.ts'
+import { endOf, holdersSql, lastDayOf, type Month, ofHolders, type Rows } from './month.ts'
 
 export const MONTHS_IN = { bulan: 1, triwulan: 3, tahun: 12 } as const
 
@@ -41,43 +41,52 @@ export const removalRows: Rows = (act, month) => {
     from (${placesSql(act, { ...month, periode: previousPeriode(periode) })}) r
     left join (
       select distinct n.program, coalesce(n.individu_id, n.keluarga_id) as pemilik_id
-      from (${receivesSql({ kode_kabkota, hari: lastDayOf(periode) })}) n where n.status = 'ikut') k
+      from (${receivesSql({ kode_kabkota, periode, hari: lastDayOf(periode) })}) n
+      where n.status = 'ikut' and ${ofHolders(month, 'n')}) k
       on k.pemilik_id = r.pemilik_id and k.program = r.program`
 }
 
 /** The month's decision. For health insurance, and where the ministry decides elsewhere: what held on the month's last day. */
-export function placesSql({ luar }: Act, { kode_kabkota, periode }: Month): RawBuilder<unknown> {
-  const places = receivesSql({ kode_kabkota, hari: lastDayOf(periode) })
+export function placesSql({ luar }: Act, month: Month): RawBuilder<unknown> {
+  const { kode_kabkota, periode } = month
+  const asked = { kode_kabkota, periode, hari: lastDayOf(periode) }
+  const places = receivesSql(asked)
+  const receives = sql`r.status = 'ikut' and ${ofHolders(month, 'r')}`
+  // naming the programmes spares sorting the insured twice
+  const listed = sql`array(select program from (${listsSql(asked)}) l where starts_with(periode, ${periode}))`
   const whose = sql`r.program, coalesce(r.individu_id, r.keluarga_id) as pemilik_id, r.individu_id, r.keluarga_id, r.penerima_id`
   if (!luar.includes('kementerian'))
     return sql`
-      select ${whose}, r.kode_desa from (${places}) r where r.status = 'ikut' and starts_with(r.periode, ${periode})
+      select ${whose}, r.kode_desa from (${places}) r
+      where ${receives} and starts_with(r.periode, ${periode}) and r.program = any (${listed})
       union all
-      select ${whose}, i.kode_desa from (${receivesSql({ kode_kabkota, hari: lastDayOf(periode), program: INSURANCE })}) r
-      join (select * from individu where kode_kabkota = ${kode_kabkota}) i
+      select ${whose}, i.kode_desa from (${receivesSql({ ...asked, program: INSURANCE })}) r
+      join ${holdersSql(month, 'individu')} i
         on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota
-      where r.status = 'ikut' and r.periode is null and i.status_hidup = 'hidup'`
+      where ${receives} and r.periode is null and i.status_hidup = 'hidup'`
   return sql`
     select ${whose}, coalesce(r.kode_desa, k.kode_desa, i.kode_desa) as kode_desa from (${places}) r
-    left join (select * from keluarga where kode_kabkota = ${kode_kabkota}) k
+    left join ${holdersSql(month, 'keluarga')} k
       on k.keluarga_id = r.keluarga_id and k.kode_kabkota = r.kode_kabkota and r.kode_desa is null
-    left join (select * from individu where kode_kabkota = ${kode_kabkota}) i
+    left join ${holdersSql(month, 'individu')} i
       on i.individu_id = r.individu_id and i.kode_kabkota = r.kode_kabkota and r.kode_desa is null
-    where r.status = 'ikut' and (i.individu_id is null or i.status_hidup = 'hidup')`
+    where ${receives} and (i.individu_id is null or i.status_hidup = 'hidup')`
 }
 
 /** A review of a person is one of their family's place too. One of their place in the register is one of every programme. */
-function reviewsSql(month: Month) {
+export function reviewsSql(month: Month): RawBuilder<unknown> {
   return sql`
-    select distinct k.program, unnest(array[k.individu_id, a.keluarga_id]) as pemilik_id from kelayakan k
+    select distinct k.program, unnest(k.individu_id || array(select a.keluarga_id from anggota_keluarga a
+      where a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null)) as pemilik_id
+    from kelayakan k
     join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     join peristiwa e on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
-    left join anggota_keluarga a on a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
     where k.kode_kabkota = ${month.kode_kabkota} and p.created_at < ${endOf(month)} and (k.terbuka or e.waktu >= ${endOf(month)})`
 }
 
 /** News that does not name its months is about as many as the programme pays at once. */
-function newsSql({ kode_kabkota, periode, dihitung }: Month) {
+function newsSql(month: Month) {
+  const { kode_kabkota, periode, dihitung } = month
   const usual = SERVED.map(
     ({ program, file }) =>
       sql`when b.program = ${program} then ${MONTHS_IN[file.penyaluran?.irama ?? 'bulan']}::int`,
@@ -86,5 +95,6 @@ function newsSql({ kode_kabkota, periode, dihitung }: Month) {
   return sql`
     select distinct b.program, coalesce(b.individu_id, b.keluarga_id) as pemilik_id from pembayaran b
     where b.kode_kabkota = ${kode_kabkota} and b.periode = any (${months}::text[]) and b.waktu <= ${dihitung}
+      and ${ofHolders(month, 'b')}
       and array_position(${months}::text[], b.periode) <= coalesce(b.jumlah_bulan, case ${sql.join(usual, sql` `)} else 1 end)`
 }
