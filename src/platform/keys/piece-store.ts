@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Database } from '../db/pool.ts'
 
-/** Pieces read at once. */
+/** Pieces read at once. Few at first, because many readers want only the start of a file. */
+const AT_FIRST = 2
 const AT_ONCE = 16
 
 /**
@@ -19,12 +20,14 @@ export async function writePiece(db: FileDb, nama: string, urutan: number, isi: 
 
 /** The pieces in their order; none for an unknown name. */
 export async function* readPieces(db: FileDb, nama: string): AsyncGenerator<Buffer, void> {
-  for (let from = 0; ; from += AT_ONCE) {
+  for (let from = 0; ; ) {
+    const count = Math.min(AT_FIRST + from, AT_ONCE)
     const { rows } = await sql<{ isi: Buffer }>`
-      select isi from berkas where nama = ${nama} and urutan >= ${from} and urutan < ${from + AT_ONCE}
+      select isi from berkas where nama = ${nama} and urutan >= ${from} and urutan < ${from + count}
       order by urutan`.execute(db.pekerja)
     for (const { isi } of rows) yield isi
-    if (rows.length < AT_ONCE) return
+    if (rows.length < count) return
+    from += count
   }
 }
 

@@ -1,4 +1,4 @@
-import { isUtf8 } from 'node:buffer'
+import { isAscii, isUtf8 } from 'node:buffer'
 import { createReadStream } from 'node:fs'
 import { checkLimit, LIMITS, LimitProblem } from '../limits.ts'
 import { CsvFault, CsvSplitter } from './csv-splitter.ts'
@@ -28,6 +28,9 @@ export interface FileRecord {
 export type FileSource = string | (() => AsyncIterable<Buffer>)
 
 export type TextEncoding = 'utf-8' | 'windows-1252' | 'utf-16le' | 'utf-16be'
+
+/** An encoding, or how to detect it once a byte is not ASCII. Detecting reads the whole file, and a page needs only its start. */
+type LazyEncoding = TextEncoding | (() => Promise<TextEncoding>)
 
 const CHUNK_BYTES = 256 * 1024
 const DELIMITERS = [',', ';', '\t', '|'] as const
@@ -70,7 +73,7 @@ export async function detectEncoding(source: FileSource): Promise<TextEncoding> 
  */
 export async function* readCsv(
   source: FileSource,
-  encoding: TextEncoding,
+  encoding: LazyEncoding,
   countKnown: (cells: readonly string[]) => number,
 ): AsyncGenerator<FileRecord[]> {
   let splitter: CsvSplitter | undefined
@@ -141,16 +144,26 @@ function usualWidth(records: readonly string[][]): number {
 }
 
 /** The text of a file in pieces, without the byte order mark. */
-export async function* readText(source: FileSource, encoding: TextEncoding): AsyncGenerator<string> {
-  const decoder = encoding === 'windows-1252' ? undefined : new TextDecoder(encoding)
+export async function* readText(source: FileSource, encoding: LazyEncoding): AsyncGenerator<string> {
+  let detect = typeof encoding === 'string' ? null : encoding
+  let decoder = decoderOf(typeof encoding === 'string' ? encoding : 'utf-8')
   let isFirst = true
   for await (const chunk of readChunks(source)) {
     const bytes = isFirst && hasUtf8Mark(chunk) ? chunk.subarray(3) : chunk
     isFirst = false
+    if (detect && !isAscii(bytes)) {
+      const detected = await detect()
+      if (detected !== 'utf-8') decoder = decoderOf(detected)
+      detect = null
+    }
     yield decoder ? decoder.decode(bytes, { stream: true }) : decodeWindows1252(bytes)
   }
   const last = decoder?.decode() ?? ''
   if (last !== '') yield last
+}
+
+function decoderOf(encoding: TextEncoding): InstanceType<typeof TextDecoder> | undefined {
+  return encoding === 'windows-1252' ? undefined : new TextDecoder(encoding)
 }
 
 function hasUtf8Mark(bytes: Buffer): boolean {

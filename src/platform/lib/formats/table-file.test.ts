@@ -145,3 +145,27 @@ test('a cell and a row are read up to their limits, and refused with their place
   )
   assert.match((await refusalOf(`a\n${columns(513)}\n`))?.pesan ?? '', /512 kolom di baris 2/)
 })
+
+const PLAIN_ROWS = 'Enok Sumiati,Sukamaju\n'.repeat(40_000)
+
+test('the first rows of a CSV are given without reading its end', async () => {
+  const source = async function* () {
+    yield Buffer.from(`\ufeff${PLAIN_ROWS}`)
+    assert.fail('it was read on')
+  }
+  const { sheets } = await openTableFile(source, () => 0)
+  const first = await sheets[0]?.read().next()
+  assert.deepEqual(first?.value[0], { baris: 1, cells: ['Enok Sumiati', 'Sukamaju'] })
+})
+
+test('the whole file decides its encoding, however late its first accent comes', async () => {
+  const namesIn = async (text: string, encoding: BufferEncoding) => {
+    const { sheets } = await read(Buffer.from(text, encoding))
+    return [...new Set(sheets[0]?.records.map(({ cells }) => cells[0]))]
+  }
+  const late = `${PLAIN_ROWS}Déwi,Sukamaju\n`
+  assert.deepEqual(await namesIn(late, 'utf8'), ['Enok Sumiati', 'Déwi'])
+  assert.deepEqual(await namesIn(late, 'latin1'), ['Enok Sumiati', 'Déwi'])
+  assert.deepEqual(await namesIn(`\ufeff${late}`, 'utf16le'), ['Enok Sumiati', 'Déwi'])
+  assert.deepEqual(await namesIn(`Ã©,x\n${late}`, 'latin1'), ['Ã©', 'Enok Sumiati', 'Déwi'])
+})

@@ -1,5 +1,12 @@
 import { checkLimit } from '../limits.ts'
-import { detectEncoding, type FileSource, readChunks, readCsv, readText } from './csv-file.ts'
+import {
+  detectEncoding,
+  type FileSource,
+  readChunks,
+  readCsv,
+  readText,
+  type TextEncoding,
+} from './csv-file.ts'
 import { openRowsFile, ROWS_START } from './rows-file.ts'
 import { FormatFault } from './table-fault.ts'
 import type { TableSheet } from './table-sheet.ts'
@@ -52,7 +59,8 @@ export async function openTableFile(
   if (start.startsWith(COMPOUND)) return openOldExcel(source)
   const other = OTHER_FORMATS.find(([pattern]) => pattern.test(start))
   if (other) throw new FormatFault('bukan_tabel', other[1])
-  const encoding = await detectEncoding(source)
+  let detected: Promise<TextEncoding> | undefined
+  const encoding = (): Promise<TextEncoding> => (detected ??= detectEncoding(source))
   // without a byte order mark, and without the zeros of UTF-16
   const text = start.replace(/^(\xef\xbb\xbf|\xff\xfe|\xfe\xff)|\0/g, '')
   if (/^\s*<[!?a-z]/i.test(text)) {
