@@ -300,6 +300,8 @@ function Said({
 /** What happens with a file that is not stored whole. A script shows by itself how far that is. */
 function Running({ impor, isLeft }: { impor: Impor; isLeft: boolean }) {
   const { impor_id, kursor, jumlah, tahap } = impor
+  // the cursor is a row's number, so it also counts titles, heads and blank rows
+  const done = Math.min(jumlah, Math.max(0, kursor - (impor.susunan?.baris_judul ?? 1)))
   if (isLeft)
     return (
       <p class="govuk-body">
@@ -323,8 +325,8 @@ function Running({ impor, isLeft }: { impor: Impor; isLeft: boolean }) {
       {tahap === 'diperiksa' && jumlah > 0 && `${formatAngka('id', jumlah)} baris sudah dibaca. `}
       {tahap === 'disimpan' && (
         <>
-          <progress value={kursor} max={jumlah} aria-label="Kemajuan" />{' '}
-          {`${formatAngka('id', kursor)} dari ${formatAngka('id', jumlah)} baris. `}
+          <progress value={done} max={jumlah} aria-label="Kemajuan" />{' '}
+          {`${formatAngka('id', done)} dari ${formatAngka('id', jumlah)} baris. `}
         </>
       )}
       {tahap === 'diperiksa'
