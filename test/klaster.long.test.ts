@@ -170,7 +170,10 @@ async function loseWorker(t: TestContext): Promise<void> {
   assert.deepEqual(troubleOf(visits.filter(({ warga }) => !isAway(warga))), [])
   assert.ok(refused.length >= away.length)
   for (const { body } of refused)
-    assert.match(body, /kabupaten atau kota ini sedang terganggu[^]*tetap tersimpan/)
+    assert.match(
+      body,
+      /kabupaten atau kota ini sedang terganggu[^]*tetap tersimpan[^]*action="\/usul\/kirim"/,
+    )
   await t.test('officers work on', () => workOn(office, near.kode_desa.slice(0, 4)))
   await t.test('notices, jobs and files go on', () => workBehind(near.kode_desa.slice(0, 4)))
   for (const one of listed) assert.equal((await openCase(getApp(), one)).statusCode, isAway(one) ? 503 : 200)
@@ -212,12 +215,18 @@ async function workOn(office: Office, kode_kabkota: string): Promise<void> {
     assert.equal((await openCase(getApp(), one)).statusCode, 200)
   }
   const failed: [string, number][] = []
-  for (const officer of await office.signIn()) {
+  const officers = await office.signIn()
+  for (const officer of officers) {
     const pages = [...(await walkOffice(officer))]
     assert.ok(pages.filter(([, status]) => status === 200).length > 10)
     failed.push(...pages.filter(([kind, status]) => status >= 500 && !NEED_ALL.test(kind)))
   }
   assert.deepEqual(failed, [])
+  // no role can end now, but the operator can lock an officer out
+  await succeed(place, ['petugas', 'undang', `Jaga operator_desa ${kode_kabkota}`])
+  assert.equal((await officers[0]?.get('/petugas/akun'))?.statusCode, 401)
+  await succeed(place, ['petugas', 'token', `Jaga petugas_lapangan ${kode_kabkota}`, '--cabut'])
+  assert.equal(await office.visit(crypto.randomUUID()), 401)
 }
 
 /** Notices, scheduled jobs, stored files and the public log, while a worker is down. */
@@ -280,6 +289,7 @@ async function lookAround(away: readonly string[], far: readonly Served[], near:
   const { code, said } = await setara(place, ['klaster', 'keadaan'])
   assert.equal(code, 1)
   for (const kode of REGENCIES) assert.equal(said.includes(`terganggu: ${kode} `), away.includes(kode))
+  assert.match((await setara(place, ['status'])).said, /1 dari 3 simpul tidak menjawab/)
   assert.match(await succeed(place, ['migrasi']), /siap/, 'the program starts')
   assert.match((await setara(place, ['cadangkan'])).said, new RegExp(`${victim.name} .*tidak bisa dihubungi`))
 }

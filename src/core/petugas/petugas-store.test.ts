@@ -10,6 +10,7 @@ import { revokeTokens, addPetugas, tokenPetugas } from './petugas-command.ts'
 import { createPenugasan, endPenugasan, findActor, findPetugas } from './petugas-store.ts'
 import { endSession, findSignedIn, startSession, switchRole } from './session-store.ts'
 import { createToken } from './token-store.ts'
+import { outageOf } from '../../platform/db/outage.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -242,4 +243,23 @@ test('an officer can neither appoint others nor create tokens, through the progr
   } finally {
     await client.end()
   }
+})
+
+test('without the nation’s worker no role ends, but tokens are revoked and logged in the officer’s regency', async (t) => {
+  const petugas_id = await addPetugas(setara, { nama: 'Oman', peran: 'verifikator', wilayah: '3204', ...sk })
+  const token = await tokenPetugas(setara, 'Oman', 30)
+  const { rows } = await testDb.owner.query('select penugasan_id from penugasan where petugas_id = $1', [
+    petugas_id,
+  ])
+  const outage = outageOf(testDb.db.publik)
+  outage.reachable = ['3201', '3204']
+  t.after(() => (outage.reachable = null))
+  await assert.rejects(
+    runAct(setara, sistem, (act) => endPenugasan(act, rows[0].penugasan_id, '2026-11-10')),
+    { code: 'petugas.belum_diakhiri' },
+  )
+  assert.equal(await revokeTokens(setara, 'Oman'), 1)
+  assert.equal(await findSignedIn(testDb.db, token), null)
+  const logged = await testDb.owner.query('select jenis, kode_kabkota from audit order by n desc limit 1')
+  assert.deepEqual(logged.rows, [{ jenis: 'petugas.revoke', kode_kabkota: '3204' }])
 })

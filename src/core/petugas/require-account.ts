@@ -23,3 +23,12 @@ export async function requireOwnAccount(
   if (!(current.length > 0 ? current : rows).some(({ isHere }) => isHere))
     throw new Problem('petugas.wilayah_lain')
 }
+
+/** Says why the database would refuse a regency's administrator to revoke this officer's keys. Problem petugas.kunci_pihak_lain. */
+export async function requireOwnKeys({ tx, actor }: Act, petugas_id: string): Promise<void> {
+  if (actor.peran !== 'admin_kabkota') return
+  const { rows } = await sql`
+    select from petugas_kunci where petugas_id = ${petugas_id} and dicabut is null
+      and kode_wilayah <> all (${actor.kabkota.split(',')}::text[])`.execute(tx)
+  if (rows.length > 0) throw new Problem('petugas.kunci_pihak_lain')
+}

@@ -72,7 +72,7 @@ async function readWork(
     // A silent worker takes longer than Prometheus waits. The next reading knows of it.
     await Promise.race([outage.look(), sleep(LIMIT_MS / 4, null, { ref: false })])
     return {
-      records: await readRecords(setara.db.pools.pekerja),
+      records: await readRecords(setara.db.pools.pekerja, { triesNodes: false }),
       windows: outage.down > 0 ? [] : await readWindows(setara),
     }
   } catch (err) {

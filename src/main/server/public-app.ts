@@ -44,6 +44,7 @@ import { messageRoutes } from './message-routes.ts'
 import { metricsRoute } from './metrics.ts'
 import { type KnownOffices, ServiceWatch } from './service-watch.ts'
 import { tileRoutes } from '../../platform/http/tiles.ts'
+import { nullIfWorkerLost } from '../../platform/db/outage.ts'
 
 const PROXIES = { tidak: 0, ya: 1, dua: 2 } as const
 
@@ -100,8 +101,8 @@ export function createSetaraApp(
 
 /** Those with contact data, and whose installation this is: the only one of them, or the one that was named when it was set up. */
 async function findOffices(publik: pg.Pool, wilayah: WilayahList): Promise<KnownOffices> {
-  const list = await listKantor(publik)
-  const kode_kabkota = list[0]?.kode_kabkota ?? (await findHome(publik))
+  const list = await listKantor(publik).catch(nullIfWorkerLost)
+  const kode_kabkota = list?.[0]?.kode_kabkota ?? (await findHome(publik))
   const served = await listLayanan(publik)
   const name = (kode: string) => ({ kode_kabkota: kode, nama: wilayah.nama(kode) })
   const layanan = served.includes(WHOLE_NATION) ? undefined : served.map(name)

@@ -6,7 +6,8 @@ const KEEP_MS = 10_000
 
 /** The offices with contact data, and the regency whose installation this is. */
 export interface KnownOffices {
-  list: readonly Kantor[]
+  /** Null while a worker of the cluster is down. */
+  list: readonly Kantor[] | null
   home: Service['home']
   layanan?: Service['layanan']
   unstaffed?: Service['unstaffed']
@@ -46,11 +47,11 @@ export class ServiceWatch {
     this.#read_at = performance.now()
     try {
       const { list, home, layanan, unstaffed, gaps = [] } = await this.#find()
-      const [only = null] = list
-      const isOne = list.length < 2
+      const isOne = (list?.length ?? 0) < 2
+      const owner = list ? { kantor: list[0] ?? null, home } : this.#known
       this.#known = {
-        kantor: isOne ? only : null,
-        home: isOne ? home : null,
+        kantor: isOne ? owner.kantor : null,
+        home: isOne ? owner.home : null,
         nomorSms: this.#nomorSms,
         ...(layanan && { layanan }),
         ...(unstaffed && { unstaffed }),

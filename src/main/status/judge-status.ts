@@ -32,6 +32,7 @@ export function judgeStatus(
   ]
   return [
     check('database', ['good', say('mesin.basis_data.menjawab')]),
+    ...(records.nodes.length > 0 ? [check('cluster', judgeNodes(records))] : []),
     check('worker', judgeWorker(records.queue)),
     check('jobs', judgeJobs(records.queue)),
     ...(purpose === 'nyata' ? backups : []),
@@ -41,6 +42,12 @@ export function judgeStatus(
       ({ isUnused }) => purpose === 'nyata' || !isUnused,
     ),
   ]
+}
+
+function judgeNodes({ nodes }: Records): Finding {
+  const mati = nodes.filter(({ isUp }) => !isUp).length
+  if (mati === 0) return ['good', say('mesin.klaster.menjawab')]
+  return ['bad', say('mesin.klaster.mati', { mati, jumlah: nodes.length })]
 }
 
 /** One finding for each disk. A backup's folder that can't be read belongs to the backup's check. */

@@ -1,5 +1,7 @@
 import type pg from 'pg'
 import { WORK_LOCK } from '../worker/worker-presence.ts'
+import { type NodeState, tryWorkers } from '../../platform/db/cluster-state.ts'
+import { hasCitus } from '../../platform/db/cluster-nodes.ts'
 
 const TODAY = `(jam() at time zone 'Asia/Jakarta')::date`
 const ADDRESS = /[\w.+-]+@[\w-]+(?:\.[\w-]+)+/g
@@ -16,6 +18,8 @@ export interface Records {
   services: Service[]
   /** Who gets the e-mail when a check turns bad. */
   recipients: string[]
+  /** The workers of a Citus cluster. */
+  nodes: NodeState[]
 }
 
 export interface Queue {
@@ -48,8 +52,8 @@ export interface Service {
   gagal_sejak: Date
 }
 
-/** Reads as setara_pekerja, and writes nothing. */
-export async function readRecords(pekerja: Reader): Promise<Records> {
+/** Reads as setara_pekerja, and writes nothing. `triesNodes` takes seconds while a Citus worker is silent. */
+export async function readRecords(pekerja: Reader, { triesNodes = true } = {}): Promise<Records> {
   const { now, ...queue } = await readQueue(pekerja)
   // a backup from a clock that was ahead would hide that backups have stopped
   const outcomes = await pekerja.query<Outcome>(
@@ -71,6 +75,7 @@ export async function readRecords(pekerja: Reader): Promise<Records> {
     outcomes: outcomes.rows,
     services: services.rows,
     recipients: await listRecipients(pekerja),
+    nodes: triesNodes && (await hasCitus(pekerja)) ? await tryWorkers(pekerja) : [],
   }
 }
 

@@ -6,7 +6,7 @@ export interface Node {
   port: number
 }
 
-export type Asked = pg.Pool | pg.Client
+export type Asked = Pick<pg.ClientBase, 'query'>
 
 /** Whether this database has Citus. */
 export async function hasCitus(client: Asked): Promise<boolean> {

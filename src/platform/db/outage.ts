@@ -13,8 +13,14 @@ const IN_USE = `select kode from wilayah where tingkat = 2 union select '0000'`
 const LOST = /^(08|57|XX000)/
 
 /** Whether this error may come from a worker that is down. */
-export function isLostWorker(error: unknown): boolean {
+function isLostWorker(error: unknown): boolean {
   return isKnownCitus() && error instanceof pg.DatabaseError && LOST.test(error.code ?? '')
+}
+
+/** For the `catch` of a query whose caller can do without it. */
+export function nullIfWorkerLost(error: unknown): null {
+  if (isLostWorker(error)) return null
+  throw error
 }
 
 /** The failure that asking the worker would bring. It is no Problem, which callers take for a final refusal. */

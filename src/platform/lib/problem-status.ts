@@ -51,6 +51,8 @@ export const STATUS = {
   'petugas.tanpa_program': 422,
   'petugas.peran_tidak_ada': 422,
   'petugas.undangan_salah': 404,
+  'petugas.belum_diakhiri': 503,
+  'petugas.kunci_pihak_lain': 403,
   'petugas.sudah_berkunci': 409,
   'petugas.undang_admin': 403,
   'petugas.kunci_salah': 401,

@@ -47,6 +47,7 @@ import { ReceiptPage } from './receipt-pages.tsx'
 import { openChoice, type PlaceQuery, sealChoice } from './place-choice.ts'
 import { type DraftWatch, showMark } from '../danger/watch-draft.ts'
 import { isSecretForm } from './secret-form.ts'
+import { wantsHtml } from '../../../platform/http/problem-page.tsx'
 
 /** The draft keeps here the village's name that was typed on the start page. It is no question, so it is never sent. */
 const TYPED_VILLAGE = 'desa_dicari'
@@ -232,7 +233,7 @@ export class FormPages {
     return this.#go(request, reply, `/${berikut?.nama ?? 'periksa'}`)
   }
 
-  async showCheck(request: FastifyRequest, reply: FastifyReply) {
+  async showCheck(request: FastifyRequest, reply: FastifyReply, unsent?: Problem) {
     const draft = await this.#find(request)
     if (!draft) return this.#lost(request, reply)
     if (draft.receipt) return this.#go(request, reply, '/tanda-terima')
@@ -254,7 +255,7 @@ export class FormPages {
       }),
     }))
     const secrecy = jalan.find(({ kendali }) => kendali.some(({ isian }) => isian === 'tersegel'))?.nama
-    return sendPage(reply, 200, <ReviewPage {...context} rows={rows} secrecy={secrecy} />)
+    return sendPage(reply, unsent?.status ?? 200, <ReviewPage {...context} {...{ rows, secrecy, unsent }} />)
   }
 
   /** `turnAway` may answer for a form that stayed unsent. */
@@ -265,7 +266,12 @@ export class FormPages {
   ) {
     const kode = readFormCookie(request, this.#deps.form.spec.kind)
     if (kode === null) return this.#lost(request, reply)
-    const receipt = await this.#deps.form.send(kode, pageContext(request).bahasa)
+    const receipt = await this.#deps.form.send(kode, pageContext(request).bahasa).catch((error: unknown) => {
+      if (error instanceof Problem && error.code === 'isian.terganggu' && wantsHtml(request)) return error
+      throw error
+    })
+    // her answers again, with the button to send them and the way to keep them for later
+    if (receipt instanceof Problem) return this.showCheck(request, reply, receipt)
     if (!receipt) await turnAway()
     return reply.sent ? reply : this.#go(request, reply, receipt ? '/tanda-terima' : '/periksa')
   }

@@ -15,6 +15,8 @@ import type { GivenAnswer, Question } from '../../../platform/lib/form/journey.t
 import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 import { SECRET_MINUTES } from './secret-form.ts'
 import { WarningText } from '../../../platform/web/components/warning-text/warning-text.tsx'
+import { sayProblem } from '../../../platform/http/problem-words.ts'
+import type { Problem } from '../../../platform/lib/problem.ts'
 
 /** What each page of a form knows: its texts, and its base URL. */
 export interface FormContext {
@@ -209,12 +211,15 @@ interface ReviewProps extends FormContext {
   rows: readonly { nama: string; value: string; isProtection: boolean }[]
   /** The question that asks about secrecy, if the form has one. */
   secrecy: string | undefined
+  /** Why sending has just failed. */
+  unsent: Problem | undefined
 }
 
 /** All answers, each with a link to change it, before the form is sent. */
 export function ReviewPage(props: ReviewProps) {
   const { context, kata, dasar, rows } = props
   const { usul, umum, lindung } = wordsIn(context.bahasa)
+  const unsent = props.unsent && sayProblem(context.bahasa, props.unsent)
   const last = rows.at(-1)?.nama ?? ''
   const labelOf = (nama: string, isProtection: boolean) =>
     isProtection ? lindung.singkat : wordsOfQuestion(kata, nama).singkat
@@ -222,9 +227,11 @@ export function ReviewPage(props: ReviewProps) {
     <Page
       context={{ ...context, path: `${dasar}/periksa` }}
       judul={usul.periksaJudul}
+      hasError={unsent !== undefined}
       kembali={addressOf(context.bahasa, `${dasar}/${last}`)}
     >
       <h1 class="govuk-heading-l">{usul.periksaJudul}</h1>
+      {unsent && <WarningText prefix={umum.penting}>{`${unsent.pesan} ${unsent.langkah}`}</WarningText>}
       <SummaryList
         rows={rows
           .filter(({ value }) => value !== '')

@@ -2,7 +2,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { YEAR_S } from '../../../platform/lib/duration.ts'
-import { isLostWorker } from '../../../platform/db/outage.ts'
+import { nullIfWorkerLost } from '../../../platform/db/outage.ts'
 import { htmlAnswer, imageAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -53,10 +53,7 @@ export function addKantorRoutes(app: FastifyInstance, deps: KantorDeps): void {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     const query = { schema: { querystring: Type.Object({ wilayah: Short, di: Short }) } }
     routes.get(addressOf(bahasa, '/bantuan/kantor'), query, async (request, reply) => {
-      const list = await listKantor().catch((error: unknown) => {
-        if (isLostWorker(error)) return null
-        throw error
-      })
+      const list = await listKantor().catch(nullIfWorkerLost)
       // The list needs each worker of a cluster. A village's page needs one, and names the social office too.
       if (!list) return sendAnswer(reply, redirectAnswer(addressOf(bahasa, KANTOR_DESA)))
       const chosen = list.find(({ kode_kabkota }) => kode_kabkota === request.query.wilayah)

@@ -34,7 +34,9 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
   const turns = kindsOf(deps.acts).flatMap(({ acts }) => findTurns(act, acts))
   const waiting = await countWaiting(act, turns)
   const tempat = await findPlace(act.tx, /^\d{4}$/.test(kabkota) ? kabkota : null)
-  const usulLinks = findUsulLinks(act, deps, await findWaitingUsul(act, followsMinistry(act, deps)))
+  // an account that waits has no region, so on Citus every worker would be asked
+  const proposed = act.actor.isWaiting ? [] : await findWaitingUsul(act, followsMinistry(act, deps))
+  const usulLinks = findUsulLinks(act, deps, proposed)
   const counts = [...waiting.map(({ jumlah, isMore }) => ({ href: INBOX, jumlah, isMore })), ...usulLinks]
   const menu = arrangeMenu(joinPages(listPages(act, deps).map((page) => withCount(page, counts))))
   const place = placeOf(act.actor.tugas, deps)

@@ -10,7 +10,7 @@ import { Dasar, Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { createPenugasan, createPetugas, endPenugasan as end } from '../../../core/petugas/petugas-store.ts'
 import { revokeKunciAll } from '../../../core/petugas/kunci-store.ts'
-import { requireOwnAccount } from '../../../core/petugas/require-account.ts'
+import { requireOwnAccount, requireOwnKeys } from '../../../core/petugas/require-account.ts'
 import { createToken as create, revokeToken as revoke } from '../../../core/petugas/token-store.ts'
 import { sendSurel, SurelField } from '../../../core/petugas/surel.ts'
 import { inviteOfficer, UNDANGAN_HARI, undanganPath } from '../../../core/petugas/undangan-store.ts'
@@ -93,6 +93,7 @@ export const recoverPetugas = defineOfficeAct('petugas', 'recoverPetugas', {
   async run(act, { peristiwa_id: undangan_id, petugas_id }, first) {
     const saksi_petugas_id = first?.petugas_id ?? ''
     const kode = await inviteOfficer(act, { petugas_id, undangan_id, saksi_petugas_id })
+    await requireOwnKeys(act, petugas_id)
     await revokeKunciAll(act, petugas_id, hashKode(kode))
     return { undangan: await handLink(act, kode) }
   },

@@ -6,7 +6,12 @@ import { createTestDatabase, type TestDatabase } from '../../../../test/support/
 import { act, createRegency, type OfficerName, type Regency } from '../../../../test/support/regency.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { codeAt } from '../../../platform/lib/totp.ts'
-import { confirmAccount } from '../../../core/petugas/petugas-command.ts'
+import {
+  addPetugas,
+  confirmAccount,
+  invitePetugas,
+  tokenPetugas,
+} from '../../../core/petugas/petugas-command.ts'
 import { startSession } from '../../../core/petugas/session-store.ts'
 import { createToken } from '../../../core/petugas/token-store.ts'
 
@@ -191,6 +196,27 @@ test('one administrator alone can’t get into the account of somebody who has a
   await setPassword(fitri, link, 'fitri')
   await ratna.post('/petugas/petugas/recoverPetugas', { peristiwa_id: id })
   assert.equal((await fitri.get('/petugas/akun')).statusCode, 200, 'sent twice, it locks nobody out')
+})
+
+test('administrators are told that a key from the operator’s invitation is not theirs to revoke', async () => {
+  const agus = await openAs('agus')
+  await invite(agus, 'Oman')
+  const oman = new Reader(app)
+  await setPassword(oman, await invitePetugas(regency.setara, 'Oman'), 'oman')
+  const { rows } = await testDb.owner.query(`select petugas_id from petugas where nama = 'Oman'`)
+  const peristiwa_id = idOf()
+  await addPetugas(regency.setara, {
+    nama: 'Lilis',
+    peran: 'admin_kabkota',
+    wilayah: '3201',
+    dasar: 'SK 3/2026',
+  })
+  const begun = await startSession(testDb.db, await tokenPetugas(regency.setara, 'Lilis', 1))
+  const lilis = new Reader(app).setCookie('petugas', begun?.session ?? '')
+  await lilis.post('/petugas/petugas/recoverPetugas', { peristiwa_id, ...rows[0] })
+  const { body } = await agus.post('/petugas/petugas/recoverPetugas', { peristiwa_id })
+  assert.match(body, /setara petugas undang\. Kunci lamanya masih berlaku/)
+  assert.equal((await oman.get('/petugas/akun')).statusCode, 200)
 })
 
 test('a token that an administrator created for a new officer ends when the officer sets a key', async () => {
