@@ -169,13 +169,16 @@ function listPayments({ rows, periode, keystore }: Month): Thing[] {
   )
   return [...payments].flatMap(([key, news]): Thing[] => {
     const { program = '', jatuh_tempo = null } = news[0] ?? {}
-    const paid = news.find(({ keadaan }) => keadaan === 'dibayar')
+    // a family can be paid more than once for a month, and the amounts add up
+    const instalments = news.filter(({ keadaan }) => keadaan === 'dibayar')
+    const [paid] = instalments.toSorted((a, b) => a.tanggal.localeCompare(b.tanggal))
+    const total = instalments.reduce((sum, { jumlah }) => sum + (jumlah ?? 0), 0)
     const due = program === 'BPNT' ? BPNT_A_MONTH : Math.floor((worth.get(key) ?? Infinity) / 12)
     const isPunctual = paid !== undefined && paid.tanggal <= (jatuh_tempo ?? '')
     return [
       ...(jatuh_tempo?.startsWith(periode) ? [{ kode: 'dibayar_tepat', program, isPart: isPunctual }] : []),
       ...(paid?.tanggal.startsWith(periode)
-        ? [{ kode: 'dibayar_penuh', program, isPart: (paid.jumlah ?? 0) >= due }]
+        ? [{ kode: 'dibayar_penuh', program, isPart: total >= due }]
         : []),
     ]
   })
