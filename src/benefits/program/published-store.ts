@@ -61,11 +61,21 @@ async function findManifes({ tx }: Pick<Act, 'tx'>, periode: string, kode_kabkot
 
 const OWNED = SERVED.filter((one) => kabkotaOf(one) !== null)
 
-/** Adds the rows `a` of angka_daerah that `select` finds about these programmes, each from the regency that owns it. */
-function unionOwned(owned: readonly Program[], select: RawBuilder<unknown>): RawBuilder<unknown> {
-  if (owned.length === 0) return sql``
-  return sql`union all ${select} and a.kode_kabkota = any (${owned.map((one) => kabkotaOf(one))}::text[])
+/**
+ * Newest first: the rows of `national`, and the rows `a` of angka_daerah that `own` finds about the `owned` programmes, each from
+ * the regency that owns it. Two statements, because Citus needs every worker for their union.
+ */
+async function readNumbers<R extends InForce>(
+  { tx }: Pick<Act, 'tx'>,
+  owned: readonly Program[],
+  { national, own }: Record<'national' | 'own', RawBuilder<unknown>>,
+): Promise<R[]> {
+  const regional = sql`${own} and a.kode_kabkota = any (${owned.map((one) => kabkotaOf(one))}::text[])
     and a.kode_kabkota || a.program = any (${owned.map((one) => `${kabkotaOf(one)}${one.program}`)}::text[])`
+  const found: (R & { waktu: Date })[] = []
+  for (const query of owned.length > 0 ? [national, regional] : [national])
+    found.push(...(await sql<R & { waktu: Date }>`${query} order by waktu desc, nama`.execute(tx)).rows)
+  return found.toSorted((a, b) => b.mulai.localeCompare(a.mulai) || b.waktu.getTime() - a.waktu.getTime())
 }
 
 /** Without the own programmes of regencies whose worker is down: their numbers can't be read. */
@@ -83,16 +93,15 @@ async function readUntil(
   until: RawBuilder<unknown>,
   list = '',
 ): Promise<InForce[]> {
-  const own = sql`select a.program, a.nama, a.nilai, a.mulai, a.waktu from angka_daerah a
-    left join penetapan_daerah t on t.program = a.program and t.periode = ${list} and t.kode_kabkota = a.kode_kabkota
-    where a.waktu <= coalesce(t.waktu, ${until}::timestamptz)`
-  const { rows } = await sql<InForce>`
-    select distinct on (program, nama) program, nama, nilai, mulai from (
-      select program, nama, nilai, mulai, waktu from program_nilai where waktu <= ${until}
-      ${unionOwned(keepReadable({ tx }, OWNED), own)}) n
-    where mulai <= ${`${periode}-01`}::date
-    order by program, nama, mulai desc, waktu desc`.execute(tx)
-  return rows
+  const isBegun = sql`mulai <= ${`${periode}-01`}::date`
+  const rows = await readNumbers({ tx }, keepReadable({ tx }, OWNED), {
+    national: sql`select program, nama, nilai, mulai, waktu from program_nilai where waktu <= ${until} and ${isBegun}`,
+    own: sql`select a.program, a.nama, a.nilai, a.mulai, a.waktu from angka_daerah a
+      left join penetapan_daerah t on t.program = a.program and t.periode = ${list} and t.kode_kabkota = a.kode_kabkota
+      where a.waktu <= coalesce(t.waktu, ${until}::timestamptz) and a.${isBegun}`,
+  })
+  const byName = Map.groupBy(rows, ({ program, nama }) => `${program} ${nama}`)
+  return [...byName.values()].flatMap((own) => own.slice(0, 1))
 }
 
 function applyPublished(one: Program, numbers: readonly InForce[]): Program {
@@ -105,13 +114,12 @@ function applyPublished(one: Program, numbers: readonly InForce[]): Program {
 }
 
 /** Everything that was published about a programme, newest first. */
-export async function findPublished(act: Pick<Act, 'tx'>, program: string): Promise<Published[]> {
+export function findPublished(act: Pick<Act, 'tx'>, program: string): Promise<Published[]> {
   const owned = OWNED.filter((one) => one.program === program)
-  const own = sql`select program, nama, nilai, mulai, dasar, false, waktu from angka_daerah a where a.program = ${program}`
-  const { rows } = await sql<Published>`
-    select program, nama, nilai, mulai, dasar, "isRepair" from (
-      select program, nama, nilai, mulai, dasar, perbaikan is not null as "isRepair", waktu from program_nilai
-      ${unionOwned(owned, own)}) n
-    where program = ${program} order by mulai desc, waktu desc, nama`.execute(act.tx)
-  return rows
+  return readNumbers(act, owned, {
+    national: sql`select program, nama, nilai, mulai, dasar, perbaikan is not null as "isRepair", waktu
+      from program_nilai where program = ${program}`,
+    own: sql`select program, nama, nilai, mulai, dasar, false as "isRepair", waktu
+      from angka_daerah a where a.program = ${program}`,
+  })
 }
