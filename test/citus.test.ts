@@ -18,6 +18,8 @@ const program = listFiles()
 
 /** On the coordinator and known to Citus, so they may point to a table that each machine has. */
 const OF_SIGN_IN = [
+  'mitra_kunci',
+  'pendamping_daftar',
   'pendamping_kunci',
   'pendamping_sesi',
   'petugas_kunci',

@@ -25,7 +25,7 @@ import { startWorker } from '../src/main/worker/worker.ts'
 import { createOpener } from '../src/oversight/log/receipt.ts'
 import { findProof } from '../src/oversight/log/receipt-store.ts'
 import { compareRegister } from '../src/oversight/log/compare-register.ts'
-import { openCase } from './support/browser.ts'
+import { openCase, type Reader } from './support/browser.ts'
 import { CITUS_BIN, CitusNode } from './support/citus-nodes.ts'
 import { remove, root } from './support/cluster.ts'
 import {
@@ -42,6 +42,7 @@ import { freshHome } from './support/launch.ts'
 import { leaveSms, runSweeps } from './support/outage-jobs.ts'
 import { createSmsc, type Smsc } from './support/smsc.ts'
 import { type Office, openOffice, walkOffice } from './support/outage-office.ts'
+import { admitCompanion, admitPartner } from './support/outage-access.ts'
 
 // The drill of docs/operasi/klaster.md, on server processes of this machine. Each test goes on where the last one ended.
 
@@ -100,6 +101,7 @@ test(
   { skip },
   loseWorker,
 )
+test('a regency’s pages open whichever other worker is down', { skip }, loseEach)
 test('a backup is made while people propose, and the nightly one is restored as a trial', { skip }, backUp)
 test('it is restored to empty machines, whole, and whoever was erased since stays erased', { skip }, restore)
 
@@ -153,6 +155,10 @@ async function loseWorker(t: TestContext): Promise<void> {
   const near = listed.find((one) => !isAway(one))
   assert.ok(site && near)
   const office = await openOffice(site.setara, site.app, near.kode_desa.slice(0, 4))
+  const outsiders = [
+    await admitPartner(site, coordinator.url, near.kode_desa.slice(0, 4)),
+    await admitCompanion(site.setara, near.kode_desa.slice(0, 6)),
+  ]
   await leaveSms(site.setara, away[0] ?? '', STOPPING)
   await until(async () => countSms(STOPPING) === 1)
   const visits = await underLoad(async (crowd) => {
@@ -175,12 +181,11 @@ async function loseWorker(t: TestContext): Promise<void> {
       /kabupaten atau kota ini sedang terganggu[^]*tetap tersimpan[^]*action="\/usul\/kirim"/,
     )
   await t.test('officers work on', () => workOn(office, near.kode_desa.slice(0, 4)))
+  await t.test('a partner and a companion can be locked out', () => lockOut(outsiders))
   await t.test('notices, jobs and files go on', () => workBehind(near.kode_desa.slice(0, 4)))
   for (const one of listed) assert.equal((await openCase(getApp(), one)).statusCode, isAway(one) ? 503 : 200)
   await untilProven(served.filter((one) => !isAway(one)))
-  await victim.start()
-  await until(async () => (await ask(victim, 'select gid from pg_prepared_xacts')).length === 0)
-  await until(async () => /^setara_cluster_workers_down 0$/m.test((await getApp().inject('/metrics')).body))
+  await revive(victim)
   for (const { warga } of refused) {
     const again = servedOf([{ warga, body: (await warga.reader.post('/usul/kirim')).body }])
     assert.equal(again.length, 1, 'the answers were kept')
@@ -201,6 +206,42 @@ async function loseWorker(t: TestContext): Promise<void> {
 /** Pages about rows of any regency. */
 const NEED_ALL = /^\/petugas\/(lintas|luar)\b/
 
+async function assertPagesOpen(officers: readonly Reader[]): Promise<void> {
+  const failed: [string, number][] = []
+  for (const officer of officers) {
+    const pages = [...(await walkOffice(officer))]
+    assert.ok(pages.filter(([, status]) => status === 200).length > 10)
+    failed.push(...pages.filter(([kind, status]) => status >= 500 && !NEED_ALL.test(kind)))
+  }
+  assert.deepEqual(failed, [])
+}
+
+/** 3201 owns a programme, whose numbers every regency reads. Its worker is down once, and up once. */
+async function loseEach(): Promise<void> {
+  assert.ok(site)
+  const workers = await Array.fromAsync(nodes.slice(1), async (node) => ({
+    node,
+    held: await regenciesOn(node),
+  }))
+  const staffed = await ask(coordinator, `select kode_wilayah from penugasan where peran = 'kepala_opd'`)
+  const kode = workers
+    .flatMap(({ held }) => (held.includes('3201') ? [] : held))
+    .find((one) => staffed.every((row) => row['kode_wilayah'] !== one))
+  assert.ok(kode)
+  const officers = await (await openOffice(site.setara, site.app, kode)).signIn()
+  for (const { node } of workers.filter(({ held }) => !held.includes(kode))) {
+    node.kill()
+    await assertPagesOpen(officers)
+    await revive(node)
+  }
+}
+
+async function revive(node: CitusNode): Promise<void> {
+  await node.start()
+  await until(async () => (await ask(node, 'select gid from pg_prepared_xacts')).length === 0)
+  await until(async () => /^setara_cluster_workers_down 0$/m.test((await getApp().inject('/metrics')).body))
+}
+
 /** Officers sign in and work while a worker is down. A protected person fares as any other: a failure would tell of her. */
 async function workOn(office: Office, kode_kabkota: string): Promise<void> {
   for (const wish of [{}, { cara: { cara: [], cerita: '', tersegel: 'ya' } }]) {
@@ -214,19 +255,23 @@ async function workOn(office: Office, kode_kabkota: string): Promise<void> {
     assert.equal(await office.visit(ticket?.perkara_id ?? ''), 200)
     assert.equal((await openCase(getApp(), one)).statusCode, 200)
   }
-  const failed: [string, number][] = []
   const officers = await office.signIn()
-  for (const officer of officers) {
-    const pages = [...(await walkOffice(officer))]
-    assert.ok(pages.filter(([, status]) => status === 200).length > 10)
-    failed.push(...pages.filter(([kind, status]) => status >= 500 && !NEED_ALL.test(kind)))
-  }
-  assert.deepEqual(failed, [])
+  await assertPagesOpen(officers)
   // no role can end now, but the operator can lock an officer out
   await succeed(place, ['petugas', 'undang', `Jaga operator_desa ${kode_kabkota}`])
   assert.equal((await officers[0]?.get('/petugas/akun'))?.statusCode, 401)
   await succeed(place, ['petugas', 'token', `Jaga petugas_lapangan ${kode_kabkota}`, '--cabut'])
   assert.equal(await office.visit(crypto.randomUUID()), 401)
+}
+
+async function lockOut(probes: readonly (() => Promise<boolean>)[]): Promise<void> {
+  const haveAccess = () => Promise.all(probes.map((probe) => probe()))
+  assert.match((await setara(place, ['pendamping', 'tangguhkan', 'Maya'])).said, /belum diakhiri/)
+  assert.deepEqual(await haveAccess(), [true, true])
+  assert.match(await succeed(place, ['mitra', 'cabut', 'bank-jaga', '--dasar', 'Surat 5/2026']), /1 kunci/)
+  const known = ['Maya', '--lembaga', 'Rumah Jaga', '--kode-etik', '2026-01-05']
+  await succeed(place, ['pendamping', 'tambah', ...known, '--ganti'])
+  assert.deepEqual(await haveAccess(), [false, false])
 }
 
 /** Notices, scheduled jobs, stored files and the public log, while a worker is down. */

@@ -34,13 +34,11 @@ export function openMitraDoor({ db, limit }: { db: Database; limit: RequestLimit
 
 async function findByKunci(db: Database, kunci: string): Promise<Permitted | undefined> {
   const { rows } = await sql<Permitted>`
-    ${PERMITTED} join mitra_kunci k on k.mitra_id = m.mitra_id
-    where k.kunci_hash = ${hashToken(kunci)} and (k.kedaluwarsa is null or k.kedaluwarsa > jam())
-    order by i.waktu desc limit 1`.execute(db.pekerja)
+    ${PERMITTED} where k.kunci_hash = ${hashToken(kunci)} order by i.waktu desc limit 1`.execute(db.pekerja)
   return rows[0]
 }
 
-/** A partner by its id, for work that goes on after its request. Null when its permission has ended. */
+/** A partner by its id, for work that goes on after its request. Null when its permission or its last key has ended. */
 export async function findMitra(db: Database, mitra_id: string): Promise<Mitra | null> {
   const { rows } = await sql<Permitted>`
     ${PERMITTED} where m.mitra_id = ${mitra_id} order by i.waktu desc limit 1`.execute(db.pekerja)
@@ -56,4 +54,5 @@ const PERMITTED = sql`
     i.kunci_publik, i.alamat_balik,
     array(select w.kode from wilayah w where w.kode_induk = any (i.wilayah) and w.tingkat = 2 order by w.kode) as kabkota,
     i.sampai > (jam() at time zone 'Asia/Jakarta')::date and (m.dihentikan is null or m.dihentikan < i.waktu) as berlaku
-  from mitra m join mitra_izin i on i.mitra_id = m.mitra_id`
+  from mitra m join mitra_izin i on i.mitra_id = m.mitra_id
+  join mitra_kunci k on k.mitra_id = m.mitra_id and (k.kedaluwarsa is null or k.kedaluwarsa > jam())`

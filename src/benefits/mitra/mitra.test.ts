@@ -30,6 +30,9 @@ import { postAnswer } from './dci/post-answer.ts'
 import { lookMitra } from './look-mitra.ts'
 import { recordMitra, renewKunciMitra, stopMitra } from './record-mitra.ts'
 import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
+import { outageOf } from '../../platform/db/outage.ts'
+import { findMitra } from './find-mitra.ts'
+import { revokeMitraKeys } from './revoke-keys.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -199,6 +202,32 @@ test('two officers let a partner in; the second gets its key, and one of them ca
   await send(regency, 'ratna', recordMitra, again)
   const [back] = await send(regency, 'joko', recordMitra, again)
   assert.deepEqual([await see(third), await see(keyIn(back))], [WRONG, '200 Dinas Lain'])
+})
+
+test('while a worker is down no partner is called stopped, but the operator ends its keys and its messages', async (t) => {
+  const key = await createMitra(regency, { kode_mitra: 'bank-bocor' })
+  const see = async (as: string) =>
+    (await app.inject({ url: '/mitra/izin', headers: { authorization: `Bearer ${as}` } })).statusCode
+  const revoke = (kode: string) => act(regency, 'sistem', (a) => revokeMitraKeys(a, kode))
+  const [{ mitra_id }] = (await testDb.owner.query(`select mitra_id from mitra where kode = 'bank-bocor'`))
+    .rows
+  const outage = outageOf(testDb.db.publik)
+  t.after(() => (outage.reachable = null))
+  outage.reachable = ['0000', '3201']
+  await assert.rejects(send(regency, 'ratna', stopMitra, { mitra_id, sebab_henti: 'Bocor.' }), {
+    code: 'akses.belum_diakhiri',
+  })
+  outage.reachable = ['1101', '3201']
+  await assert.rejects(revoke('bank'), /Tidak ada mitra/)
+  assert.equal(await see(key), 200)
+  assert.deepEqual([await revoke('bank-bocor'), await revoke('bank-bocor')], [1, 0])
+  assert.deepEqual([await see(key), await findMitra(testDb.db, mitra_id)], [401, null])
+  const logged = await testDb.owner.query(`select kode_kabkota from audit where jenis = 'mitra.revoke'`)
+  assert.deepEqual(logged.rows, [{ kode_kabkota: '3201' }])
+  outage.reachable = null
+  await send(regency, 'joko', renewKunciMitra, { mitra_id, kunci_lama: 'seminggu' })
+  const [renewed] = await send(regency, 'ratna', renewKunciMitra, { mitra_id, kunci_lama: 'seminggu' })
+  assert.deepEqual([await see(key), await see(keyIn(renewed))], [401, 200])
 })
 
 test('a changed permission starts from the old one, also for a village whose name others have', async () => {

@@ -14,6 +14,7 @@ import { absentOf, daerahOf, findDeciders } from '../../core/petugas/regency-sig
 import { derivedToken, hashToken } from '../../core/petugas/token.ts'
 import { CARA_TANDA } from './mitra.ts'
 import { type IzinInput, readIzin } from './read-izin.ts'
+import { requireAllCopies } from '../../platform/db/outage.ts'
 
 /** Officers sign what opens the register to others; the signature covers the form. */
 const TANDA = () => ({})
@@ -119,6 +120,7 @@ export const stopMitra = defineOfficeAct('mitra', 'stopMitra', {
   instead: { tanpa: 'kementerian', oleh: ['kepala_opd'] },
   fields: { mitra_id: Uuid, sebab_henti: Type.String({ minLength: 3, maxLength: 500, pattern: '\\S' }) },
   async run(act, { mitra_id, sebab_henti }) {
+    requireAllCopies(act.tx)
     const { numAffectedRows } =
       await sql`update mitra set dihentikan = ${act.now}, pihak_luar = ${absentOf(act)}
       where mitra_id = ${mitra_id}`.execute(act.tx)

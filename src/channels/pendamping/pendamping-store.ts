@@ -2,11 +2,12 @@ import { sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { NASIONAL } from '../../platform/audit/entry.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { hashKode, newKode } from '../../platform/keys/one-time-code.ts'
 import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
+import { nationOr } from '../../platform/audit/nation-or.ts'
+import { requireAllCopies } from '../../platform/db/outage.ts'
 
 export interface NewLembaga {
   nama: string
@@ -70,6 +71,7 @@ export async function createKode(act: Act, input: { pendamping_id: string; hari:
  * work.
  */
 export async function suspendPendamping(act: Act, pendamping_id: string, kembali = false): Promise<void> {
+  if (!kembali) requireAllCopies(act.tx)
   await sql`update pendamping set ditangguhkan = ${kembali ? null : act.now} where pendamping_id = ${pendamping_id}`.execute(
     act.tx,
   )
@@ -97,6 +99,7 @@ export async function endLembaga(
   act: Act,
   { lembaga_id, kode_kabkota, sampai }: { lembaga_id: string; kode_kabkota: string; sampai: string },
 ): Promise<void> {
+  requireAllCopies(act.tx)
   await sql`update lembaga set sampai = ${sampai}::date where lembaga_id = ${lembaga_id}`.execute(act.tx)
   const isi = { lembaga_id, sampai }
   await recordAudit(act, { jenis: 'lembaga.end', kode_kabkota, subject_id: null, isi })
@@ -104,7 +107,9 @@ export async function endLembaga(
 
 async function recordPendamping(act: Act, jenis: string, pendamping_id: string, isi: JsonObject) {
   const tentang = act.keystore.petugasPseudonym(pendamping_id, act.now.getUTCFullYear())
-  await recordAudit(act, { jenis, kode_kabkota: NASIONAL, subject_id: null, isi: { ...isi, tentang } })
+  const places = sql`select kode_kabkota from pendamping where pendamping_id = ${pendamping_id}`
+  const kode_kabkota = await nationOr(act, places)
+  await recordAudit(act, { jenis, kode_kabkota, subject_id: null, isi: { ...isi, tentang } })
 }
 
 /** Organisations with this name or id. */

@@ -256,7 +256,7 @@ test('without the nation’s worker no role ends, but tokens are revoked and log
   t.after(() => (outage.reachable = null))
   await assert.rejects(
     runAct(setara, sistem, (act) => endPenugasan(act, rows[0].penugasan_id, '2026-11-10')),
-    { code: 'petugas.belum_diakhiri' },
+    { code: 'akses.belum_diakhiri' },
   )
   assert.equal(await revokeTokens(setara, 'Oman'), 1)
   assert.equal(await findSignedIn(testDb.db, token), null)

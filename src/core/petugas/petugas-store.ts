@@ -9,7 +9,8 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { actorOf, BY_MINISTRY, isPeranPetugas, listAbsentRoles, type Tugas } from './petugas.ts'
-import { hasOutage, isInReach } from '../../platform/db/outage.ts'
+import { requireAllCopies } from '../../platform/db/outage.ts'
+import { nationOr } from '../../platform/audit/nation-or.ts'
 
 export interface NewPenugasan {
   penugasan_id?: string
@@ -98,11 +99,10 @@ export async function getPenugasan(act: Act, kode_wilayah: string) {
 
 /**
  * Ends an appointment; `sampai` is the first day without it. An appointment that ends earlier is not changed. Problem
- * petugas.penugasan_tidak_ada when there is none that this officer may end; petugas.belum_diakhiri while a Citus worker is down.
+ * petugas.penugasan_tidak_ada when there is none that this officer may end; akses.belum_diakhiri while a Citus worker is down.
  */
 export async function endPenugasan(act: Act, penugasan_id: string, sampai: string): Promise<void> {
-  // Citus changes the copies on all workers or none, and nobody may believe that this officer is locked out
-  if (hasOutage(act.tx)) throw new Problem('petugas.belum_diakhiri')
+  requireAllCopies(act.tx)
   const { rows } = await sql<{ petugas_id: string; peran: string }>`
     update penugasan set sampai = greatest(mulai, ${sampai}::date)
     where penugasan_id = ${penugasan_id} and (sampai is null or sampai > ${sampai}::date)
@@ -131,19 +131,9 @@ export async function recordPetugas(
 ): Promise<void> {
   const tentang = act.keystore.petugasPseudonym(petugas_id, act.now.getUTCFullYear())
   const { kabkota } = act.actor
-  const kode_kabkota =
-    kabkota === '*' ? await findLogRegion(act, petugas_id) : (kabkota.split(',')[0] ?? NASIONAL)
+  const places = sql`select kode_wilayah from penugasan where petugas_id = ${petugas_id}`
+  const kode_kabkota = kabkota === '*' ? await nationOr(act, places) : (kabkota.split(',')[0] ?? NASIONAL)
   await recordAudit(act, { jenis, kode_kabkota, subject_id: null, isi: { ...isi, tentang } })
-}
-
-/** The nation; while its Citus worker is down, the officer's own regency, so that their keys can still be revoked. */
-async function findLogRegion({ tx }: Act, petugas_id: string): Promise<string> {
-  if (isInReach(tx, NASIONAL)) return NASIONAL
-  const { rows } = await sql<{ kode: string }>`
-    select left(kode_wilayah, 4) as kode from penugasan where petugas_id = ${petugas_id} order by mulai desc`.execute(
-    tx,
-  )
-  return rows.find(({ kode }) => isInReach(tx, kode))?.kode ?? NASIONAL
 }
 
 /** Finds officers by this name or id. */

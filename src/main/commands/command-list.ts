@@ -206,6 +206,12 @@ export const COMMANDS: readonly Command[] = [
     load: () => import('./command-pendamping-tangguhkan.ts'),
   },
   {
+    nama: 'mitra cabut',
+    argumen: ['KODE'],
+    opsi: { dasar: { nilai: 'SURAT', wajib: true } },
+    load: () => import('./command-mitra-cabut.ts'),
+  },
+  {
     nama: 'daftar',
     opsi: {
       kabkota: { nilai: 'KODE', wajib: true },

@@ -4,6 +4,7 @@ import pg from 'pg'
 import { isKnownCitus } from './citus.ts'
 import { findRegenciesOn, tryWorkers } from './cluster-state.ts'
 import type { DB } from './tables.ts'
+import { Problem } from '../lib/problem.ts'
 
 const AGAIN_MS = 1_000
 /** Each code that a regency can have, and the nation's. */
@@ -135,6 +136,14 @@ export function isInReach(tx: Transaction<DB>, kode_wilayah: string): boolean {
 /** Fails during an outage. Call it where a search by `inReach` found nothing, and before work that must reach everywhere. */
 export function requireAllWorkers(tx: Transaction<DB>): void {
   if (hasOutage(tx)) throw new WorkerDown()
+}
+
+/**
+ * Call it before ending a right that stands in a reference table. Citus changes the copies on all workers or none, and
+ * nobody may believe that the holder is locked out. Problem akses.belum_diakhiri.
+ */
+export function requireAllCopies(tx: Transaction<DB>): void {
+  if (hasOutage(tx)) throw new Problem('akses.belum_diakhiri')
 }
 
 /** Whether a job can act as this officer. During an outage: only as one of a single regency within its reach. */

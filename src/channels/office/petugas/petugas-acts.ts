@@ -11,7 +11,7 @@ import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { createPenugasan, createPetugas, endPenugasan as end } from '../../../core/petugas/petugas-store.ts'
 import { revokeKunciAll } from '../../../core/petugas/kunci-store.ts'
 import { requireOwnAccount, requireOwnKeys } from '../../../core/petugas/require-account.ts'
-import { createToken as create, revokeToken as revoke } from '../../../core/petugas/token-store.ts'
+import { createToken as create, hasToken, revokeToken as revoke } from '../../../core/petugas/token-store.ts'
 import { sendSurel, SurelField } from '../../../core/petugas/surel.ts'
 import { inviteOfficer, UNDANGAN_HARI, undanganPath } from '../../../core/petugas/undangan-store.ts'
 
@@ -194,6 +194,7 @@ export const revokeToken = defineOfficeAct('petugas', 'revokeToken', {
   oleh: ADMIN,
   fields: { petugas_id: Uuid },
   async run(act, { petugas_id }) {
-    await revoke(act, petugas_id)
+    const revoked = await revoke(act, petugas_id)
+    if (revoked === 0 && (await hasToken(act, petugas_id))) throw new Problem('petugas.token_pihak_lain')
   },
 })

@@ -219,6 +219,21 @@ test('administrators are told that a key from the operator’s invitation is not
   assert.equal((await oman.get('/petugas/akun')).statusCode, 200)
 })
 
+test('an administrator who can’t revoke the operator’s token is told that it still works', async () => {
+  const agus = await openAs('agus')
+  const petugas_id = await addPetugas(regency.setara, {
+    nama: 'Tatang',
+    peran: 'verifikator',
+    wilayah: '3201',
+    dasar: 'SK 4/2026',
+  })
+  const revoke = () => agus.post('/petugas/petugas/revokeToken', { peristiwa_id: idOf(), petugas_id })
+  assert.equal((await revoke()).statusCode, 200)
+  const token = await tokenPetugas(regency.setara, 'Tatang', 1)
+  assert.match((await revoke()).body, /Token petugas ini masih berlaku/)
+  assert.ok(await startSession(testDb.db, token))
+})
+
 test('a token that an administrator created for a new officer ends when the officer sets a key', async () => {
   const agus = await openAs('agus')
   const path = await invite(agus, 'Joko')
