@@ -37,18 +37,21 @@ export function whoseOf(
   return one.individu_id === null ? null : { individu_id: one.individu_id, keluarga_id: null }
 }
 
-/** People by NIK, and people or families by their reference in one of our lists. */
+/** Everybody with a NIK, its owner first; and the person or family of a reference in one of our lists. */
 export async function findRecipients(
   act: Act,
   named: readonly string[],
   mitra_id: string | null,
-): Promise<ReadonlyMap<string, Recipient>> {
+): Promise<ReadonlyMap<string, readonly Recipient[]>> {
   const owners = await findByNikBulk(
     act,
     named.filter((one) => !isAcuan(one)),
   )
+  const records = await findRecordsByNik(act, [...owners.keys()])
   const idsOf = new Map<string, readonly string[]>([
-    ...[...owners].map(([nik, { individu_id }]) => [nik, [individu_id]] as const),
+    ...[...owners].map(
+      ([nik, { individu_id }]) => [nik, [...new Set([individu_id, ...(records.get(nik) ?? [])])]] as const,
+    ),
     ...[...(await readAcuan(act, named.filter(isAcuan), mitra_id))].map(
       ([acuan, ids]) => [acuan, [ids.individu_id, ids.keluarga_id]] as const,
     ),
@@ -66,10 +69,29 @@ export async function findRecipients(
     from keluarga where keluarga_id = any (${ids}::uuid[])`.execute(act.tx)
   const known = new Map(rows.map(({ id, ...row }) => [id, row]))
   return new Map(
-    [...idsOf].flatMap(([name, own]) => {
-      const one = own.map((id) => known.get(id)).find((row) => row !== undefined)
-      return one ? [[name, one] as const] : []
+    [...idsOf].map(([name, own]) => {
+      const found = own.flatMap((id) => known.get(id) ?? [])
+      if (isAcuan(name)) return [name, found.slice(0, 1)]
+      // an owner outside the session's region may be the one who was paid
+      return [name, known.has(own[0] ?? '') ? found : []]
     }),
+  )
+}
+
+/** The ids of the unprotected records that have each NIK, claimed or not. */
+async function findRecordsByNik(
+  { tx, keystore }: Act,
+  nikList: readonly string[],
+): Promise<Map<string, string[]>> {
+  const hashes = nikList.map((nik) => [nik, keystore.blindIndexes('nik', nik)] as const)
+  const { rows } = await sql<{ hash: string; ids: string[] }>`
+    select encode(nik_bi, 'hex') as hash, array_agg(individu_id::text) as ids from individu
+    where nik_bi = any (${hashes.flatMap(([, own]) => own)}::bytea[]) and digabung_ke is null
+      and protection_level = 'biasa'
+    group by nik_bi`.execute(tx)
+  const idsOf = new Map(rows.map(({ hash, ids }) => [hash, ids]))
+  return new Map(
+    hashes.map(([nik, own]) => [nik, own.flatMap((one) => idsOf.get(one.toString('hex')) ?? [])]),
   )
 }
 

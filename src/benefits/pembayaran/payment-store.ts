@@ -17,6 +17,7 @@ import { KEADAAN } from './keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
 import { noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
+import { choosePayees } from './choose-payee.ts'
 
 /** What a programme said about somebody's aid. */
 export interface Payment extends Omit<PaymentRow, 'baris' | 'lembar' | 'nik' | 'jumlah_bulan'> {
@@ -43,15 +44,16 @@ export async function recordPayments(
   { berkas_id, personal, mitra_id }: Source,
 ): Promise<{ dicatat: number; unknown: PaymentRow[] }> {
   const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
+  const recipientOf = await choosePayees(act, rows, recipients)
   const named = rows.map((row) => {
-    const one = recipients.get(row.nik)
+    const one = recipientOf(row)
     return { row, one, whose: whoseOf(one, row, personal) }
   })
   const isServed = await findServed(act, named)
   const about = named.map((one) => (isServed(one) ? one : { row: one.row, one: undefined, whose: null }))
   const isTold = (one?: Recipient) => one?.isSealed === false || act.actor.peran === 'kepala_opd'
   const unknown = about.filter(({ one, whose }) => !whose || !isTold(one)).map(({ row }) => row)
-  const shared = await findShared(act, [...recipients.values()])
+  const shared = await findShared(act, [...recipients.values()].flat())
   const families = about.flatMap(({ whose }) => whose?.keluarga_id ?? [])
   const payeeOf = await findHiddenPayees(act, families)
   const stored = about.flatMap(

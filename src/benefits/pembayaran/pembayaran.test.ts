@@ -487,3 +487,39 @@ test('officers of the nation map a column too, and their office keeps it', async
       assert.equal(statusCode, 200, body)
     }
 })
+
+test('news under a NIK that two records have is about the one with the place, and about nobody if both have one', async (t) => {
+  const share = (nama: string, owner: string) =>
+    testDb.owner.query('update individu set nik_bi = $2 where individu_id = $1', [
+      uuidFrom('individu', nama),
+      regency.setara.keystore.blindIndex('nik', nikOf(owner)),
+    ])
+  await share('Pak Karto', 'Mama Yohana')
+  await share('Pak Dedi', 'Bu Yati')
+  const news = (jumlah: number, program = 'BPNT') =>
+    [
+      HEAD,
+      ...['Mama Yohana', 'Bu Yati'].map(
+        (nama) => `${nikOf(nama)};${program};2026-11;dibayar;2026-11-18;${jumlah};pos`,
+      ),
+    ].join('\n')
+  const { body } = await upload(news(123_001))
+  assert.deepEqual(body.hasil, { pembayaran_dicatat: 1, sudah_tercatat: 0, tanpa_orang: '3' })
+  await upload(news(123_002), 'ratna')
+  const bank = createMitraApp(regency)
+  t.after(() => bank.close())
+  const authorization = `Bearer ${await createMitra(regency, { kode_mitra: 'bank-kedua' })}`
+  const headers = { authorization, 'content-type': 'text/csv' }
+  const sent = await bank.inject({
+    method: 'POST',
+    url: '/mitra/pembayaran',
+    headers,
+    payload: news(123_003),
+  })
+  assert.deepEqual(sent.json(), { dicatat: 1, sudah_tercatat: 0, tanpa_orang: [3] })
+  const { rows } = await testDb.owner.query(
+    'select keluarga_id, count(*)::int from pembayaran where jumlah between 123001 and 123003 group by 1',
+  )
+  assert.deepEqual(rows, [{ keluarga_id: uuidFrom('keluarga', 'Pak Karto'), count: 3 }])
+  assert.equal((await upload(news(123_004, 'PKH'), 'galih')).statusCode, 200)
+})
