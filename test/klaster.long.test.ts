@@ -42,7 +42,7 @@ import { freshHome } from './support/launch.ts'
 import { leaveSms, runSweeps } from './support/outage-jobs.ts'
 import { createSmsc, type Smsc } from './support/smsc.ts'
 import { type Office, openOffice, walkOffice } from './support/outage-office.ts'
-import { admitCompanion, admitPartner } from './support/outage-access.ts'
+import { admitPendamping, admitMitra } from './support/outage-access.ts'
 
 // The drill of docs/operasi/klaster.md, on server processes of this machine. Each test goes on where the last one ended.
 
@@ -156,8 +156,8 @@ async function loseWorker(t: TestContext): Promise<void> {
   assert.ok(site && near)
   const office = await openOffice(site.setara, site.app, near.kode_desa.slice(0, 4))
   const outsiders = [
-    await admitPartner(site, coordinator.url, near.kode_desa.slice(0, 4)),
-    await admitCompanion(site.setara, near.kode_desa.slice(0, 6)),
+    await admitMitra(site, coordinator.url, near.kode_desa.slice(0, 4)),
+    await admitPendamping(site.setara, near.kode_desa.slice(0, 6)),
   ]
   await leaveSms(site.setara, away[0] ?? '', STOPPING)
   await until(async () => countSms(STOPPING) === 1)

@@ -18,7 +18,7 @@ const KEY = 'kunci-bank-untuk-latihan'
 const DECIDERS = 'penugasan_id, petugas_id, tugas, penugasan_kedua_id, petugas_kedua_id, tugas_kedua'
 
 /** The partner `bank-jaga`, written as the tables' owner. Returns a probe of whether its key works. */
-export async function admitPartner(
+export async function admitMitra(
   { setara, app }: { setara: ActDeps; app: FastifyInstance },
   url: string,
   wilayah: string,
@@ -48,7 +48,7 @@ export async function admitPartner(
 }
 
 /** The companion Maya of Rumah Jaga. Returns a probe of whether her passkey or her session works. */
-export async function admitCompanion(setara: ActDeps, kecamatan: string): Promise<() => Promise<boolean>> {
+export async function admitPendamping(setara: ActDeps, kecamatan: string): Promise<() => Promise<boolean>> {
   const lembaga = await addLembaga(setara, { nama: 'Rumah Jaga', dasar: 'SK 4/2026', kecamatan: [kecamatan] })
   const { kode } = await addPendamping(setara, { nama: 'Maya', lembaga, tanggal_kode_etik: '2026-01-05' })
   const [kredensial, kode_hash] = [Buffer.from('maya'), hashKode(kode)]

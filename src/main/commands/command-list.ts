@@ -208,7 +208,7 @@ export const COMMANDS: readonly Command[] = [
   {
     nama: 'mitra cabut',
     argumen: ['KODE'],
-    opsi: { dasar: { nilai: 'SURAT', wajib: true } },
+    opsi: { dasar: { nilai: 'SK', wajib: true } },
     load: () => import('./command-mitra-cabut.ts'),
   },
   {
