@@ -90,9 +90,10 @@ export async function logPage(
   where: RawBuilder<unknown>,
   from: string,
 ): Promise<{ leaves: Buffer[]; next: string | null }> {
+  // `is true` prevents an anti-join: while the statistics know no rows of a regency, that would compare each row with each
   const { rows } = await sql<LedgerEntry>`
     select ${idSql(tabel)} as baris_id, ${sidikSql(tabel)} as sidik, t.kode_kabkota from ${sql.table(tabel)} t
-    where ${where} and ${idSql(tabel)} >= ${from} and ${isUnlistedSql(tabel)}
+    where ${where} and ${idSql(tabel)} >= ${from} and (${isUnlistedSql(tabel)}) is true
     order by 1 limit ${PAGE}`.execute(act.tx)
   const sign = createSign(act.keystore)
   const isSigned = SIGNED.some((name) => name === tabel)
