@@ -4133,8 +4133,11 @@ create policy baca on mitra_kunci for select using ((current_user <> 'setara_pet
 create policy buat on mitra_kunci for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(created_at) and ((current_user = 'setara_nasional') or ((peran = 'kepala_opd')
       and (pihak_luar = 'kementerian'))));
+create policy cabut on mitra_kunci for update using ((current_user = 'setara_pekerja') and ((kedaluwarsa is null)
+    or (kedaluwarsa > jam()))) with check ((current_user = 'setara_pekerja') and (kedaluwarsa <= jam()));
 grant select on mitra_kunci to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (kedaluwarsa, pihak_luar) on mitra_kunci to setara_nasional, setara_petugas;
+grant update (kedaluwarsa) on mitra_kunci to setara_pekerja;
 
 create table mitra_pesan (
   mitra_id uuid not null,
