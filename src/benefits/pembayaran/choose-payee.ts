@@ -6,9 +6,9 @@ import type { PaymentRow } from './read-payments.ts'
 type Holders = ReadonlyMap<string, readonly Recipient[]>
 
 /**
- * Whom a row is about. Until officers have settled it, several records can have one NIK, and a list gives it for
- * whichever has the place. The row is then about that one, and about nobody if two have a place alike. With a protected
- * holder, or without any place, it is about the NIK's owner, who stands first.
+ * Picks the record that each payment row is about. Several records can share a NIK until officers resolve it: the one
+ * that receives the programme is picked, and none if two do. If none receives it, or the NIK's owner is protected, the
+ * owner is picked, who is first in `holders`.
  */
 export async function choosePayees(
   act: Act,

@@ -37,7 +37,7 @@ export function whoseOf(
   return one.individu_id === null ? null : { individu_id: one.individu_id, keluarga_id: null }
 }
 
-/** Everybody with a NIK, its owner first; and the person or family of a reference in one of our lists. */
+/** For each NIK, the records that have it, its owner first. For each reference from our lists, its person or family. */
 export async function findRecipients(
   act: Act,
   named: readonly string[],

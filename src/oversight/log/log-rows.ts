@@ -90,7 +90,7 @@ export async function logPage(
   where: RawBuilder<unknown>,
   from: string,
 ): Promise<{ leaves: Buffer[]; next: string | null }> {
-  // `is true` prevents an anti-join: while the statistics know no rows of a regency, that would compare each row with each
+  // `is true` prevents an anti-join, which stale statistics turn into a quadratic nested loop
   const { rows } = await sql<LedgerEntry>`
     select ${idSql(tabel)} as baris_id, ${sidikSql(tabel)} as sidik, t.kode_kabkota from ${sql.table(tabel)} t
     where ${where} and ${idSql(tabel)} >= ${from} and (${isUnlistedSql(tabel)}) is true
