@@ -1,54 +1,79 @@
 import { findReceives, type Receives } from '../../core/kepesertaan/receives.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { seesProtected, withProtected } from '../../platform/db/protection.ts'
 import { familyOn, type Recipient } from './find-recipients.ts'
 import type { PaymentRow } from './read-payments.ts'
 
 type Holders = ReadonlyMap<string, readonly Recipient[]>
 
+export interface Payee {
+  /** Whose news the row is. */
+  meant: Recipient | undefined
+  /** Whose it would be if no protected record had the NIK. An outside sender's answer depends only on this. */
+  apparent: Recipient | undefined
+}
+
 /**
  * Picks the record that each payment row is about. Several records can share a NIK until officers resolve it: the one
- * that receives the programme is picked, and none if two do. If none receives it, or the NIK's owner is protected, the
- * owner is picked, who is first in `holders`.
+ * that receives the programme is picked, and none if two do. If none receives it, the first of `holders` is picked.
  */
 export async function choosePayees(
   act: Act,
   rows: readonly PaymentRow[],
   holders: Holders,
-): Promise<(row: PaymentRow) => Recipient | undefined> {
-  const isShared = ({ nik }: PaymentRow): boolean => {
-    const all = holders.get(nik) ?? []
-    return all.length > 1 && all.every(({ isSealed }) => !isSealed)
+): Promise<(row: PaymentRow) => Payee> {
+  const places = await findPlaces(act, rows, holders)
+  return (row) => {
+    const all = holders.get(row.nik) ?? []
+    const own = (all.length > 1 && places.get(row.periode)) || []
+    const open = all.filter(({ isSealed }) => !isSealed)
+    const apparent = pick(open, findPlaced(open, row, own))
+    const placed = findPlaced(all, row, own)
+    const isHidden = open.length === 0 || (placed.length > 0 && placed.every(({ isSealed }) => isSealed))
+    // no outside sender's list names a protected person, so its row is hers only when nobody else can be meant
+    return { meant: isHidden || seesProtected(act.actor) ? pick(all, placed) : apparent, apparent }
   }
+}
+
+/** By month, what the records that share a NIK receive. */
+async function findPlaces(
+  act: Act,
+  rows: readonly PaymentRow[],
+  holders: Holders,
+): Promise<Map<string, Receives[]>> {
+  const shared = rows.filter(({ nik }) => (holders.get(nik) ?? []).length > 1)
   const places = new Map<string, Receives[]>()
-  for (const [periode, own] of Map.groupBy(rows.filter(isShared), (row) => row.periode)) {
+  for (const [periode, own] of Map.groupBy(shared, (row) => row.periode)) {
     const people = own.flatMap(({ nik }) => holders.get(nik) ?? [])
-    const found = await findReceives(act, {
+    const asked = {
       periode,
       kode_kabkota: [...new Set(people.map((one) => one.kode_kabkota))],
       individuIds: people.flatMap((one) => one.individu_id ?? []),
       keluargaIds: people.flatMap(({ families }) => families.map((one) => one.keluarga_id)),
-    })
-    places.set(periode, found)
+    }
+    places.set(periode, await withProtected(act, () => findReceives(act, asked)))
   }
-  return (row) => {
-    const all = holders.get(row.nik) ?? []
-    return isShared(row) ? chooseAmong(all, row, places.get(row.periode) ?? []) : all[0]
-  }
+  return places
 }
 
-function chooseAmong(
-  all: readonly Recipient[],
+/** The records that a place names, or else one for each family that has a place. */
+function findPlaced(
+  records: readonly Recipient[],
   { program, tanggal }: PaymentRow,
   places: readonly Receives[],
-): Recipient | undefined {
+): Recipient[] {
   const own = places.filter((one) => one.program === program && one.status === 'ikut')
-  const named = all.filter((one) =>
+  const named = records.filter((one) =>
     own.some((place) => (place.penerima_id ?? place.individu_id) === one.individu_id),
   )
-  if (named.length > 0) return named.length === 1 ? named[0] : undefined
-  const members = all.filter((one) =>
+  if (named.length > 0) return named
+  const members = records.filter((one) =>
     own.some(({ keluarga_id }) => keluarga_id !== null && keluarga_id === familyOn(one, tanggal)),
   )
-  const families = new Set(members.map((one) => familyOn(one, tanggal)))
-  return families.size > 1 ? undefined : (members[0] ?? all[0])
+  const families = Map.groupBy(members, (one) => familyOn(one, tanggal))
+  return [...families.values()].flatMap(([first]) => first ?? [])
+}
+
+function pick(records: readonly Recipient[], placed: readonly Recipient[]): Recipient | undefined {
+  return placed.length > 1 ? undefined : (placed[0] ?? records[0])
 }

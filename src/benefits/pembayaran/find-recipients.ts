@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { readAllCases } from '../../platform/db/citus.ts'
 import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { isAcuan, readAcuan } from './receivers.ts'
@@ -37,7 +38,15 @@ export function whoseOf(
   return one.individu_id === null ? null : { individu_id: one.individu_id, keluarga_id: null }
 }
 
-/** For each NIK, the records that have it, its owner first. For each reference from our lists, its person or family. */
+/** A `Recipient` from the row `i` of `individu`. */
+const PERSON = sql`i.individu_id, i.kode_kabkota, i.protection_level = 'tersegel' as "isSealed",
+  coalesce((select json_agg(json_build_object('keluarga_id', a.keluarga_id, 'dari', a.dari, 'sampai', a.sampai) order by a.dari desc)
+    from anggota_keluarga a where a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota), '[]') as families`
+
+/**
+ * For each NIK, the records that have it: first its owner as the session sees it, then all others, also protected ones.
+ * For each reference from our lists, its person or family.
+ */
 export async function findRecipients(
   act: Act,
   named: readonly string[],
@@ -47,21 +56,16 @@ export async function findRecipients(
     act,
     named.filter((one) => !isAcuan(one)),
   )
-  const records = await findRecordsByNik(act, [...owners.keys()])
+  const others = await findOtherHolders(act, owners)
   const idsOf = new Map<string, readonly string[]>([
-    ...[...owners].map(
-      ([nik, { individu_id }]) => [nik, [...new Set([individu_id, ...(records.get(nik) ?? [])])]] as const,
-    ),
+    ...[...owners].map(([nik, { individu_id }]) => [nik, [individu_id]] as const),
     ...[...(await readAcuan(act, named.filter(isAcuan), mitra_id))].map(
       ([acuan, ids]) => [acuan, [ids.individu_id, ids.keluarga_id]] as const,
     ),
   ])
   const ids = [...idsOf.values()].flat()
   const { rows } = await sql<Recipient & { id: string }>`
-    select i.individu_id as id, i.individu_id, i.kode_kabkota, i.protection_level = 'tersegel' as "isSealed",
-      coalesce((select json_agg(json_build_object('keluarga_id', a.keluarga_id, 'dari', a.dari, 'sampai', a.sampai) order by a.dari desc)
-        from anggota_keluarga a where a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota), '[]') as families
-    from individu i where i.individu_id = any (${ids}::uuid[])
+    select i.individu_id as id, ${PERSON} from individu i where i.individu_id = any (${ids}::uuid[])
     ${mitra_id === null ? sql`` : sql`union all ${sealedMembers(ids)}`}
     union all
     select keluarga_id, null, kode_kabkota, false,
@@ -70,29 +74,33 @@ export async function findRecipients(
   const known = new Map(rows.map(({ id, ...row }) => [id, row]))
   return new Map(
     [...idsOf].map(([name, own]) => {
-      const found = own.flatMap((id) => known.get(id) ?? [])
-      if (isAcuan(name)) return [name, found.slice(0, 1)]
+      const [first] = own.flatMap((id) => known.get(id) ?? [])
       // an owner outside the session's region may be the one who was paid
-      return [name, known.has(own[0] ?? '') ? found : []]
+      return [name, first ? [first, ...(others.get(name) ?? [])] : []]
     }),
   )
 }
 
-/** The ids of the unprotected records that have each NIK, claimed or not. */
-async function findRecordsByNik(
+/** By NIK, the records that have it besides its owner, oldest first. */
+async function findOtherHolders(
   { tx, keystore }: Act,
-  nikList: readonly string[],
-): Promise<Map<string, string[]>> {
-  const hashes = nikList.map((nik) => [nik, keystore.blindIndexes('nik', nik)] as const)
-  const { rows } = await sql<{ hash: string; ids: string[] }>`
-    select encode(nik_bi, 'hex') as hash, array_agg(individu_id::text) as ids from individu
-    where nik_bi = any (${hashes.flatMap(([, own]) => own)}::bytea[]) and digabung_ke is null
-      and protection_level = 'biasa'
-    group by nik_bi`.execute(tx)
-  const idsOf = new Map(rows.map(({ hash, ids }) => [hash, ids]))
-  return new Map(
-    hashes.map(([nik, own]) => [nik, own.flatMap((one) => idsOf.get(one.toString('hex')) ?? [])]),
+  owners: ReadonlyMap<string, { individu_id: string }>,
+): Promise<Map<string, Recipient[]>> {
+  if (owners.size === 0) return new Map()
+  const hashes = [...owners.keys()].flatMap((nik) =>
+    keystore.blindIndexes('nik', nik).map((hash) => ({ hash, nik })),
   )
+  const ownerIds = [...owners.values()].map(({ individu_id }) => individu_id)
+  const rows = await readAllCases(
+    tx,
+    sql<Recipient & { hash: string }>`
+      select encode(i.nik_bi, 'hex') as hash, ${PERSON} from individu i
+      where i.nik_bi = any (${hashes.map(({ hash }) => hash)}::bytea[]) and i.digabung_ke is null
+        and i.individu_id <> all (${ownerIds}::uuid[])
+      order by i.created_at, i.individu_id`,
+  )
+  const nikOf = new Map(hashes.map(({ hash, nik }) => [hash.toString('hex'), nik]))
+  return Map.groupBy(rows, ({ hash }) => nikOf.get(hash) ?? '')
 }
 
 /** A partner's session never reads a sealed person's own row, but what it reports about her is stored (storeAlsoProtected). */

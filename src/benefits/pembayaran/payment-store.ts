@@ -43,30 +43,26 @@ export async function recordPayments(
   rows: readonly PaymentRow[],
   { berkas_id, personal, mitra_id }: Source,
 ): Promise<{ dicatat: number; unknown: PaymentRow[] }> {
-  const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
-  const recipientOf = await choosePayees(act, rows, recipients)
-  const named = rows.map((row) => {
-    const one = recipientOf(row)
-    return { row, one, whose: whoseOf(one, row, personal) }
-  })
-  const isServed = await findServed(act, named)
-  const about = named.map((one) => (isServed(one) ? one : { row: one.row, one: undefined, whose: null }))
-  const isTold = (one?: Recipient) => one?.isSealed === false || act.actor.peran === 'kepala_opd'
-  const unknown = about.filter(({ one, whose }) => !whose || !isTold(one)).map(({ row }) => row)
-  const shared = await findShared(act, [...recipients.values()].flat())
+  const about = await attribute(act, rows, personal, mitra_id)
+  const unknown = about.filter(({ isTold }) => !isTold).map(({ row }) => row)
+  const shared = await findShared(
+    act,
+    about.flatMap(({ one }) => one ?? []),
+  )
   const families = about.flatMap(({ whose }) => whose?.keluarga_id ?? [])
   const payeeOf = await findHiddenPayees(act, families)
-  const stored = about.flatMap(
-    ({ row: { nik: _nik, baris: _baris, lembar: _lembar, ...said }, one, whose: meant }) => {
-      if (!one || !meant) return []
-      // on the page of the family that she has left behind, news under her NIK would tell of her
-      const isApart = one.isSealed && shared.has(meant.keluarga_id ?? '')
-      const whose = isApart ? { individu_id: one.individu_id, keluarga_id: null } : meant
-      const pembayaran_id = idOf(whose.individu_id ?? whose.keluarga_id, said)
-      const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
-      return [{ row, one, isApart, payee: payeeOf(row), keluarga_id: familyOn(one, said.tanggal) }]
-    },
-  )
+  const stored = about.flatMap(({ row: sent, one, whose: meant, apparent, isTold }) => {
+    if (!one || !meant) return []
+    const { nik: _nik, baris: _baris, lembar: _lembar, ...said } = sent
+    // on the page of the family that she has left behind, news under her NIK would tell of her
+    const isApart = one.isSealed && shared.has(meant.keluarga_id ?? '')
+    const whose = isApart ? { individu_id: one.individu_id, keluarga_id: null } : meant
+    // the id that the row would have without her, so that the sender's counts tell nothing
+    const { individu_id, keluarga_id } = apparent ?? whose
+    const pembayaran_id = idOf(individu_id ?? keluarga_id, said)
+    const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
+    return [{ row, one, isApart, isTold, payee: payeeOf(row), keluarga_id: familyOn(one, said.tanggal) }]
+  })
   // others first: whether a member of the family is protected changes no count
   const found = stored.toSorted((a, b) => Number(a.one.isSealed) - Number(b.one.isSealed))
   const written = await insertReturning<{ pembayaran_id: string }>(
@@ -96,7 +92,43 @@ export async function recordPayments(
     pemilik_id: row.individu_id ?? row.keluarga_id ?? '',
   }))
   await withProtected(act, () => tellPayments(act, news))
-  return { dicatat: fresh.filter(({ one }) => isTold(one)).length, unknown }
+  return { dicatat: fresh.filter(({ isTold }) => isTold).length, unknown }
+}
+
+interface Attributed {
+  row: PaymentRow
+  /** Undefined: the row is not stored. */
+  one: Recipient | undefined
+  whose: Whose | null
+  /** Whose aid it would be if no protected record had the NIK. */
+  apparent: Whose | null
+  /** The sender learns that the row is about somebody known. */
+  isTold: boolean
+}
+
+async function attribute(
+  act: Act,
+  rows: readonly PaymentRow[],
+  personal: Source['personal'],
+  mitra_id: Source['mitra_id'],
+): Promise<Attributed[]> {
+  const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
+  const payeeOf = await choosePayees(act, rows, recipients)
+  const named = rows.map((row) => {
+    const name = (one: Recipient | undefined) => ({ row, one, whose: whoseOf(one, row, personal) })
+    const { meant, apparent } = payeeOf(row)
+    return { meant: name(meant), apparent: name(apparent) }
+  })
+  const isServed = await findServed(
+    act,
+    named.flatMap(({ meant, apparent }) => [meant, apparent]),
+  )
+  return named.map(({ meant, apparent }) => {
+    const isKnown = apparent.whose !== null && isServed(apparent)
+    if (!meant.whose || !(isKnown || isServed(meant)))
+      return { row: meant.row, one: undefined, whose: null, apparent: null, isTold: false }
+    return { ...meant, apparent: apparent.whose, isTold: isKnown || act.actor.peran === 'kepala_opd' }
+  })
 }
 
 /** The same news about the same person or family has the same id. */

@@ -1,0 +1,148 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { playMonth } from '../../../test/support/ministry.ts'
+import { createMitra, createMitraApp } from '../../../test/support/mitra.ts'
+import { createOfficeClient } from '../../../test/support/office-client.ts'
+import { act, createCitizen, createRegency, listCitizen } from '../../../test/support/regency.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { sealIndividu } from '../../records/individu/seal-individu.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const bank = createMitraApp(regency)
+after(async () => {
+  await bank.close()
+  await testDb.close()
+})
+
+// Two records with one NIK, which the first has claimed. A name says whether its record is sealed and has a place.
+const PAIRS = {
+  hiddenOwner: ['Ani Sealed Placed', 'Ani'],
+  hiddenSecond: ['Bela', 'Bela Sealed Placed'],
+  openSecond: ['Cici Sealed', 'Cici Placed'],
+  openOwner: ['Dian Placed', 'Dian Sealed'],
+  both: ['Euis Sealed Placed', 'Euis Placed'],
+  neither: ['Fitri Sealed', 'Fitri'],
+  bothHidden: ['Gita Sealed', 'Gita Sealed Placed'],
+} as const
+type Pair = keyof typeof PAIRS
+const NAMES: string[] = [...Object.values(PAIRS).flat(), 'Hana']
+const nikOf = (nama: string) => `320101570861${String(NAMES.indexOf(nama) + 1).padStart(4, '0')}`
+
+for (const nama of NAMES) {
+  const { individu_id, keluarga_id } = await createCitizen(regency, nama)
+  await listCitizen(regency, individu_id, '2026-10')
+  const change = { individu_id, fakta: { nik: nikOf(nama) }, tanggal_sumber: '2026-11-01' }
+  await act(regency, 'sistem', (a) => changeIndividu(a, { ...change, sumber: 'dukcapil' }))
+  await testDb.owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)
+     values ($1, 'DTSEN', '1', '2026-10-01', $2, '3201')`,
+    [keluarga_id, nama.includes('Placed') ? 1 : 7],
+  )
+}
+await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 13 })
+for (const nama of NAMES.filter((one) => one.includes('Sealed'))) {
+  const sealing = { peristiwa_id: randomUUID(), individu_id: uuidFrom('individu', nama) }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, { ...sealing, diminta_oleh: 'diri' }))
+}
+for (const [owner, second] of Object.values(PAIRS))
+  await testDb.owner.query('update individu set nik_bi = $2 where individu_id = $1', [
+    uuidFrom('individu', second),
+    regency.setara.keystore.blindIndex('nik', nikOf(owner)),
+  ])
+const authorization = `Bearer ${await createMitra(regency)}`
+
+type Sender = 'agus' | 'hendra' | 'ratna' | 'bank'
+let lastAmount = 100_000
+
+/** Reports one payment under each NIK. Returns the counts of new, known and unknown rows, and who got the news. */
+async function report(sender: Sender, nikList: string[], jumlah = (lastAmount += 1)) {
+  const rows = nikList.map((nik) => `${nik};BPNT;2026-11;dibayar;2026-11-18;${jumlah}`)
+  const [fresh, known] = await send(
+    sender,
+    ['nik;program;periode;keadaan;tanggal;jumlah', ...rows].join('\n'),
+  )
+  const stored = await testDb.owner.query(
+    'select coalesce(individu_id, keluarga_id) as id, segel from pembayaran where jumlah = $1',
+    [jumlah],
+  )
+  const got = stored.rows.map(({ id, segel }) => {
+    const nama = NAMES.find((one) => [uuidFrom('individu', one), uuidFrom('keluarga', one)].includes(id))
+    assert.equal(segel === 2, nama?.includes('Sealed'), `${nama}: the news has its owner's protection`)
+    return nama
+  })
+  return { counts: [fresh, known, rows.length - fresh - known], got }
+}
+
+async function send(sender: Sender, table: string) {
+  if (sender === 'bank') {
+    const headers = { authorization, 'content-type': 'text/csv' }
+    const answer = await bank.inject({ method: 'POST', url: '/mitra/pembayaran', headers, payload: table })
+    assert.equal(answer.statusCode, 200, answer.body)
+    return [answer.json().dicatat, answer.json().sudah_tercatat]
+  }
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran }
+  const answer = await ask(sender, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
+  assert.equal(answer.statusCode, 200, answer.body)
+  return [answer.json().hasil.pembayaran_dicatat, answer.json().hasil.sudah_tercatat]
+}
+
+const about = (sender: Sender, pair: Pair, jumlah?: number) => report(sender, [nikOf(PAIRS[pair][0])], jumlah)
+const NEW = [1, 0, 0]
+const KNOWN = [0, 1, 0]
+const UNKNOWN = [0, 0, 1]
+
+test('news under a shared NIK goes to the one record with the place, sealed or not, whoever sends it', async () => {
+  for (const sender of ['agus', 'hendra', 'ratna', 'bank'] as const)
+    for (const pair of ['hiddenOwner', 'hiddenSecond', 'openSecond', 'openOwner', 'bothHidden'] as const) {
+      const placed = PAIRS[pair].filter((nama) => nama.includes('Placed'))
+      assert.deepEqual((await about(sender, pair)).got, placed, `${sender}, ${pair}`)
+    }
+})
+
+test('an outside sender gets the answer of a register without the sealed record, also the second time', async () => {
+  for (const pair of Object.keys(PAIRS) as Pair[]) {
+    const open = PAIRS[pair].find((nama) => !nama.includes('Sealed'))
+    for (const sender of ['agus', 'bank'] as const) {
+      const isKnown = sender === 'bank' ? open?.includes('Placed') : open !== undefined
+      const first = await about(sender, pair)
+      const second = await about(sender, pair, lastAmount)
+      assert.deepEqual([first.counts, second.counts], isKnown ? [NEW, KNOWN] : [UNKNOWN, UNKNOWN], pair)
+      assert.deepEqual(second.got, first.got, 'nothing is stored twice')
+    }
+  }
+})
+
+test('where both have a place, an outside sender means the open record, and the head is asked', async () => {
+  assert.deepEqual(await about('bank', 'both'), { counts: NEW, got: ['Euis Placed'] })
+  assert.deepEqual(await about('agus', 'both'), { counts: NEW, got: ['Euis Placed'] })
+  assert.deepEqual(await about('hendra', 'both'), { counts: UNKNOWN, got: [] })
+})
+
+test('where neither has a place, the news is stored once, for the owner whom the sender sees', async () => {
+  assert.deepEqual(await about('agus', 'neither'), { counts: NEW, got: ['Fitri'] })
+  assert.deepEqual(await about('hendra', 'neither'), { counts: NEW, got: ['Fitri Sealed'] })
+})
+
+test('the head and the administrator who send the same news store it once', async () => {
+  assert.deepEqual(await about('hendra', 'hiddenOwner'), { counts: NEW, got: ['Ani Sealed Placed'] })
+  assert.deepEqual(await about('agus', 'hiddenOwner', lastAmount), {
+    counts: KNOWN,
+    got: ['Ani Sealed Placed'],
+  })
+})
+
+test('a row under another member of the open family does not reveal the sealed record', async () => {
+  await testDb.owner.query(
+    `update anggota_keluarga set keluarga_id = $2, hubungan_keluarga = (select max(hubungan_keluarga) from anggota_keluarga)
+     where individu_id = $1`,
+    [uuidFrom('individu', 'Hana'), uuidFrom('keluarga', 'Ani')],
+  )
+  const { counts } = await report('agus', [nikOf('Ani Sealed Placed'), nikOf('Hana')])
+  assert.deepEqual(counts, [1, 1, 0])
+})
