@@ -187,14 +187,17 @@ export const createToken = defineOfficeAct('petugas', 'createToken', {
   },
 })
 
-/** Revokes all tokens of an officer, and ends the sessions that were opened with them. */
+/** Revokes an officer's tokens and ends their sessions. `token_lain`: one that another party made still works. */
 export const revokeToken = defineOfficeAct('petugas', 'revokeToken', {
   isFromRow: true,
   correction: { by: 'createToken' },
   oleh: ADMIN,
   fields: { petugas_id: Uuid },
+  hands: Type.Object({ token_lain: Type.Optional(Type.Enum(['berlaku'])) }),
   async run(act, { petugas_id }) {
     const revoked = await revoke(act, petugas_id)
-    if (revoked === 0 && (await hasToken(act, petugas_id))) throw new Problem('petugas.token_pihak_lain')
+    if (!(await hasToken(act, petugas_id))) return {}
+    if (revoked === 0) throw new Problem('petugas.token_pihak_lain')
+    return { token_lain: 'berlaku' as const }
   },
 })

@@ -228,9 +228,16 @@ test('an administrator who can’t revoke the operator’s token is told that it
     dasar: 'SK 4/2026',
   })
   const revoke = () => agus.post('/petugas/petugas/revokeToken', { peristiwa_id: idOf(), petugas_id })
-  assert.equal((await revoke()).statusCode, 200)
+  const create = () =>
+    agus.post('/petugas/petugas/createToken', { peristiwa_id: idOf(), petugas_id, hari: '1' })
+  await create()
+  const whole = await revoke()
+  assert.ok(whole.statusCode < 400)
+  assert.doesNotMatch(whole.body, /masih berlaku/i)
   const token = await tokenPetugas(regency.setara, 'Tatang', 1)
   assert.match((await revoke()).body, /Token petugas ini masih berlaku/)
+  await create()
+  assert.match((await revoke()).body, /Token dari pihak lain.*Masih berlaku/s)
   assert.ok(await startSession(testDb.db, token))
 })
 
