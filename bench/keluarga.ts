@@ -1,4 +1,4 @@
-import assert from 'node:assert/strict'
+import { LaunchProblem } from '../src/platform/db/launch-problem.ts'
 import { root } from '../test/support/cluster.ts'
 import { withCommit } from './beside.ts'
 import type { Prepared } from './keluarga-child.ts'
@@ -58,7 +58,12 @@ async function timeInTurns(servers: readonly Server[], addresses: readonly Addre
   for (let round = 0; round < WARM_UP + ROUNDS; round += 1)
     for (const { server, address, times } of runs) {
       const start = performance.now()
-      assert.equal(await open(server, address, round), 200)
+      const status = await open(server, address, round)
+      if (status !== 200)
+        throw new LaunchProblem(
+          `${server.address}${address('ID')} menjawab ${status} pada putaran ${round}.`,
+          'Ulangi ukuran ini.',
+        )
       if (round >= WARM_UP) times.push(performance.now() - start)
     }
   return runs.map(({ times }) => times.toSorted((a, b) => a - b)[ROUNDS / 2] ?? 0)
@@ -73,7 +78,9 @@ async function findAddress(server: Server, addresses: readonly Address[]): Promi
 async function open(server: Server, address: Address, round: number): Promise<number> {
   const { session, people } = server.prepared
   const url = server.address + address(people[round % people.length] ?? '')
-  const headers = { cookie: `petugas=${session}`, accept: 'text/html' }
+  // one address may ask only 600 times a minute
+  const from = `198.18.${round % 250}.1`
+  const headers = { cookie: `petugas=${session}`, accept: 'text/html', 'x-forwarded-for': from }
   const answer = await fetch(url, { headers, redirect: 'manual' })
   await answer.arrayBuffer()
   return answer.status
