@@ -87,6 +87,19 @@ export function refusesSql(asked: Asked): RawBuilder<unknown> {
     where status = 'menolak'`
 }
 
+/**
+ * Facts after the day `since` that end aid. Rows of `kepesertaan`. In a programme that never had an own list (`everListedSql`),
+ * nothing else turns a recipient of that day into none.
+ */
+export function endingsSql(asked: Asked, since: string): RawBuilder<unknown> {
+  return sql`select * from (${factsSql(asked)}) b where status <> 'ikut' and tanggal_sumber > ${since}::date`
+}
+
+/** An array of the programmes that have an own list, or had one. */
+export function everListedSql(asked: Asked): RawBuilder<unknown> {
+  return sql`array(select program from (${newestSql(asked)}) l)`
+}
+
 /** The own list that is in force for each programme: `program`, `periode`, when it was decided (`waktu`, `hari`), `kode_kabkota`. */
 export function listsSql(asked: Asked): RawBuilder<unknown> {
   const today = sql`to_char(jam() at time zone 'Asia/Jakarta', 'YYYY-MM')`

@@ -47,7 +47,7 @@ export async function findCases(
   const { dari = 'true', bagian } = query
   const isPlain = key.kelompok === '' && !isTriwulan(key.periode)
   if (!isPlain || query.rows !== peopleRows) await planForMany(act)
-  const wanted = { query, isListed: side === query.listed, rows: page * PAGE_ROWS }
+  const wanted = { query, isPart: side === 'bagian', rows: page * PAGE_ROWS }
   let rows: Row[] = []
   for await (const { last, ...narrowed } of isPlain ? widenScope(act, month, wanted) : [EVERYBODY]) {
     const source = await rowsOf(act, key, query, { ...month, ...narrowed })

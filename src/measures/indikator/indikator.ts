@@ -1,4 +1,3 @@
-import type { RawBuilder } from 'kysely'
 import type { Ukuran } from '../survei/published-store.ts'
 import {
   deductionRows,
@@ -11,10 +10,10 @@ import {
   usulanRows,
 } from './rows/case-rows.ts'
 import { corongRows } from './rows/corong-rows.ts'
-import type { Month, Rows } from './rows/month.ts'
+import type { Rows } from './rows/month.ts'
 import { paymentRows } from './rows/payment-rows.ts'
 import { peopleRows } from './rows/people-rows.ts'
-import { kuotaRows, placeRows, removalRows, reviewsSql } from './rows/place-rows.ts'
+import { kuotaRows, placeRows, removalRows } from './rows/place-rows.ts'
 
 export { KELOMPOK } from './rows/kelompok-rows.ts'
 export { monthsOf, triwulanOf } from './triwulan.ts'
@@ -37,8 +36,6 @@ export interface Query {
   isCurrent?: true
   /** The rows that an officer wants to see first: those that went wrong, unless they are secret. */
   listed: 'bagian' | 'sisa' | null
-  /** A quick query for the people and families, `pemilik_id`, among whom all of those rows are. */
-  candidates?: (month: Month) => RawBuilder<unknown>
 }
 
 /** One figure. Its name, meaning and method stand in the words files under its `kode`. */
@@ -98,7 +95,7 @@ const DECLARED = [
   { ...BY_PROGRAM, nomor: 4, kode: 'di_luar_kuota', bidang: 'sasaran', baik: 'rendah', aturan: 'terpisah',
     query: { rows: kuotaRows, bagian: 'is_menunggu', listed: 'bagian' } },
   { ...BY_PROGRAM, nomor: 5, kode: 'ditinjau', bidang: 'sasaran', baik: null,
-    query: { rows: placeRows, bagian: 'is_ditinjau', listed: 'bagian', candidates: reviewsSql } },
+    query: { rows: placeRows, bagian: 'is_ditinjau', listed: 'bagian' } },
   { ...BY_PROGRAM, nomor: 6, kode: 'dilaporkan', bidang: 'jumlah', baik: 'tinggi',
     query: { rows: placeRows, dari: 'is_disalurkan', bagian: 'is_dilaporkan', listed: 'sisa' } },
   { ...BY_PROGRAM, ...EXACTLY, nomor: 7, kode: 'dibayar_penuh', bidang: 'jumlah', baik: 'tinggi',

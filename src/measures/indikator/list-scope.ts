@@ -1,10 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Query } from './indikator.ts'
-import { type Month, type Rows, within } from './rows/month.ts'
+import { type Candidates, type Month, type Rows, within } from './rows/month.ts'
 import { paymentRows } from './rows/payment-rows.ts'
 import { peopleRows } from './rows/people-rows.ts'
-import { kuotaRows, placeRows, removalRows } from './rows/place-rows.ts'
+import { kuotaRows, placeRows, removalCandidates, removalRows, reviewCandidates } from './rows/place-rows.ts'
 
 /** Where a list is searched: up to the village `last`, or in all. Its `holders` include everybody who is listed there. */
 interface Scope extends Pick<Month, 'holders'> {
@@ -13,8 +13,8 @@ interface Scope extends Pick<Month, 'holders'> {
 
 interface Wanted {
   query: Query
-  /** It is the side that `query.listed` names. */
-  isListed: boolean
+  /** The list is of those for whom `query.bagian` holds. */
+  isPart: boolean
   /** So many from the start of the list. */
   rows: number
 }
@@ -24,48 +24,53 @@ export const EVERYBODY: Scope = { last: null }
 /** Their village is derived last, so a condition on it alone would spare nothing. */
 const BY_HOLDER: readonly Rows[] = [placeRows, removalRows, paymentRows]
 const BY_VILLAGE: readonly Rows[] = [peopleRows, kuotaRows]
-/** People searched for each wanted row, in the first tries. Lists of places are sparser, and dearer to read whole. */
+/** A number: the first villages, with so many people for each wanted row. */
+type Try = number | Candidates
+/** Lists of places are sparser than those of people, and dearer to read whole. */
 const TRIES = { byVillage: [2, 40], byHolder: [4, 40, 200] }
+/** For the lists of those who meet a `bagian`. Reviews are found at once; removals cost more than the first villages. */
+const SPARSE_TRIES: Readonly<Record<string, readonly Try[]>> = {
+  is_ditinjau: [reviewCandidates, ...TRIES.byHolder],
+  is_keluar: [4, 40, removalCandidates, 200],
+}
 /** More ids than this take longer to send and plan than they spare. */
 const MOST_HOLDERS = 20_000
 
 /** Ever wider scopes; the last one holds the whole list. Lists go by village, so the first villages often fill a page. */
-export async function* widenScope(
-  act: Act,
-  month: Month,
-  { query, isListed, rows }: Wanted,
-): AsyncGenerator<Scope> {
-  const candidates = isListed && query.candidates && (await findHolders(act, query.candidates(month)))
-  if (candidates) {
-    yield { last: null, holders: candidates }
-    return
-  }
-  if (BY_VILLAGE.includes(query.rows))
-    for await (const last of findEarlyVillages(act, month, rows, TRIES.byVillage)) yield { last }
-  if (BY_HOLDER.includes(query.rows))
-    for await (const last of findEarlyVillages(act, month, rows, TRIES.byHolder)) {
-      const holders = await findHolders(act, holdersUpToSql(month, last))
-      if (!holders) break
-      yield { last, holders }
+export async function* widenScope(act: Act, month: Month, wanted: Wanted): AsyncGenerator<Scope> {
+  let tried: string | undefined
+  for (const next of listTries(wanted)) {
+    if (typeof next !== 'number') {
+      const holders = await findHolders(act, next(act, month))
+      if (!holders) continue
+      yield { last: null, holders }
+      return
     }
+    const last = await findVillage(act, month, next * wanted.rows)
+    if (last === undefined || last === tried) continue
+    tried = last
+    if (BY_VILLAGE.includes(wanted.query.rows)) yield { last }
+    else {
+      const holders = await findHolders(act, holdersUpToSql(month, last))
+      if (holders) yield { last, holders }
+    }
+  }
   yield EVERYBODY
 }
 
-async function* findEarlyVillages(
-  { tx }: Act,
-  month: Month,
-  wanted: number,
-  tries: readonly number[],
-): AsyncGenerator<string> {
-  let last = ''
-  for (const times of tries) {
-    const { rows } = await sql<{ kode_desa: string }>`
-      select i.kode_desa from individu i where ${within(month, 'i')}
-      order by 1 offset ${times * wanted} limit 1`.execute(tx)
-    if (!rows[0]) return
-    if (rows[0].kode_desa !== last) yield rows[0].kode_desa
-    last = rows[0].kode_desa
-  }
+function listTries({ query, isPart }: Wanted): readonly Try[] {
+  if (BY_VILLAGE.includes(query.rows)) return TRIES.byVillage
+  if (!BY_HOLDER.includes(query.rows)) return []
+  return (isPart && SPARSE_TRIES[query.bagian]) || TRIES.byHolder
+}
+
+/** The village of the first person who is left when so many are skipped. */
+async function findVillage({ tx }: Act, month: Month, skipped: number): Promise<string | undefined> {
+  const { rows } = await sql<{ kode_desa: string }>`
+    select i.kode_desa from individu i where ${within(month, 'i')} order by 1 offset ${skipped} limit 1`.execute(
+    tx,
+  )
+  return rows[0]?.kode_desa
 }
 
 /** Who lives in these villages, or was listed there before moving. */

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { sql } from 'kysely'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import {
   addDays,
@@ -17,6 +18,7 @@ import { findNilai, pickNilai } from './find-indikator.ts'
 import { FIGURES } from './indikator.ts'
 import { runIndikator } from './indikator-jobs.ts'
 import type { Split } from './publish.ts'
+import { removalCandidates } from './rows/place-rows.ts'
 
 // December 2026 and its quarter are counted twice: by the program from the tables, and here from the population's plain facts.
 const known = createPopulation(900)
@@ -241,6 +243,15 @@ for (const isRecorded of [false, true]) {
       tally(keysOf(await act(regency, 'sistem', (a) => countRemoval(a, month)))),
       tally(listRemovals()),
     )
+  })
+
+  test(`${way}: the candidates for the list of removals are just the families that lost a place`, async () => {
+    const { rows } = await act(regency, 'hendra', (a) =>
+      sql<{ pemilik_id: string }>`${removalCandidates(a, month)}`.execute(a.tx),
+    )
+    const lost = places.filter((one) => holds(one, 11) && !holds(one, 12)).map(({ head }) => head.keluarga)
+    assert.ok(lost.length >= 10)
+    assert.deepEqual(new Set(rows.map(({ pemilik_id }) => pemilik_id)), new Set(lost))
   })
 
   test(`${way}: the running cohorts equal an independent count up to the month's end`, async () => {

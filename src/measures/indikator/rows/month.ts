@@ -21,6 +21,9 @@ export interface Month {
  */
 export type Rows = (act: Act, month: Month) => RawBuilder<unknown> | Promise<RawBuilder<unknown>>
 
+/** People and families, as `pemilik_id`, among whom all of a list's rows are. It is cheaper than the rows themselves. */
+export type Candidates = (act: Act, month: Month) => RawBuilder<unknown>
+
 /** Call it before reading rows. The planner expects few to pass their computed conditions, and would join them one by one. */
 export async function planForMany({ tx }: Act): Promise<void> {
   await setLocal(tx, {

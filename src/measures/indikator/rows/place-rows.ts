@@ -1,9 +1,15 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { inForceSql, listsSql, receivesSql } from '../../../core/kepesertaan/receives.ts'
+import {
+  endingsSql,
+  everListedSql,
+  inForceSql,
+  listsSql,
+  receivesSql,
+} from '../../../core/kepesertaan/receives.ts'
 import { addPeriode, previousPeriode } from '../../../core/periode/wib.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
-import { endOf, holdersSql, lastDayOf, type Month, ofHolders, type Rows } from './month.ts'
+import { type Candidates, endOf, holdersSql, lastDayOf, type Month, ofHolders, type Rows } from './month.ts'
 
 export const MONTHS_IN = { bulan: 1, triwulan: 3, tahun: 12 } as const
 
@@ -46,6 +52,22 @@ export const removalRows: Rows = (act, month) => {
       on k.pemilik_id = r.pemilik_id and k.program = r.program`
 }
 
+/** Includes everybody for whom `is_keluar` holds. Most places are in health insurance, and it reads only their endings. */
+export const removalCandidates: Candidates = ({ luar }, { kode_kabkota, periode }) => {
+  const askedOf = (month: string) => ({ kode_kabkota, periode: month, hari: lastDayOf(month) })
+  const [before, now] = [askedOf(previousPeriode(periode)), askedOf(periode)]
+  const listed = (asked: typeof now) => sql`
+    select program, coalesce(individu_id, keluarga_id) as pemilik_id from (${receivesSql(asked)}) r
+    where status = 'ikut' and program = any (${everListedSql(now)})`
+  const isPlace = luar.includes('kementerian')
+    ? sql`true`
+    : sql`(periode is not null or program = ${INSURANCE})`
+  return sql`
+    select pemilik_id from (${listed(before)} and ${isPlace} except ${listed(now)}) g
+    union all
+    select coalesce(individu_id, keluarga_id) from (${endingsSql(now, before.hari)}) e`
+}
+
 /** The month's decision. For health insurance, and where the ministry decides elsewhere: what held on the month's last day. */
 export function placesSql({ luar }: Act, month: Month): RawBuilder<unknown> {
   const { kode_kabkota, periode } = month
@@ -73,8 +95,10 @@ export function placesSql({ luar }: Act, month: Month): RawBuilder<unknown> {
     where ${receives} and (i.individu_id is null or i.status_hidup = 'hidup')`
 }
 
+export const reviewCandidates: Candidates = (_act, month) => reviewsSql(month)
+
 /** A review of a person is one of their family's place too. One of their place in the register is one of every programme. */
-export function reviewsSql(month: Month): RawBuilder<unknown> {
+function reviewsSql(month: Month): RawBuilder<unknown> {
   return sql`
     select distinct k.program, unnest(k.individu_id || array(select a.keluarga_id from anggota_keluarga a
       where a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null)) as pemilik_id
