@@ -78,7 +78,7 @@ export const PUTUSAN_WORDS: Readonly<Record<Putusan, { text: string; hint: strin
 
 export const ORIGIN_WORDS: Readonly<Record<PasanganRow['asal'], string>> = {
   ganda: 'Tampak tercatat dua kali',
-  nik: 'Satu NIK di dua kabupaten atau kota',
+  nik: 'Satu NIK pada dua catatan',
 }
 
 /** What a person can bring, or an officer can ask, when a field is missing or gives no evidence. */

@@ -69,10 +69,11 @@ export function lookAid(family: Family, { receives, payments }: Aid): Section {
     const state: Cell = isPending
       ? { text: '', tag: say('sebutan.sedang_didaftarkan'), tone: 'info' }
       : { text: '', tag: say(`keadaan_bantuan.${first.status}`), tone: AID_TONES[first.status] }
+    // news of a family's aid that came under a sealed member's NIK is stored as hers
     const own = payments.filter(
       ({ program, individu_id }) =>
         program === first.program &&
-        (individu_id === null || group.some((one) => holderOf(one) === individu_id)),
+        (individu_id === null || group.some((one) => [null, individu_id].includes(holderOf(one)))),
     )
     return [[formatProgram(first.program), formatHolders(family, group), state, formatLastPayment(own)]]
   })
