@@ -20,11 +20,13 @@ interface SentFile {
 export async function lookPembayaran(act: Act): Promise<Look> {
   const { rows } = await sql<SentFile>`
     select waktu, jumlah, dicatat, tanpa_orang from (
-      select distinct on (nama_berkas) * from pembayaran_berkas order by nama_berkas, waktu desc) f
+      select distinct on (nama_berkas) waktu, jumlah, tanpa_orang,
+        (sum(dicatat) over (partition by nama_berkas))::int as dicatat
+      from pembayaran_berkas order by nama_berkas, waktu desc) f
     order by waktu desc limit ${MOST}`.execute(act.tx)
   const files: Section = {
     title: rows.length > 0 ? 'Berkas yang sudah dibaca' : 'Belum ada berkas',
-    columns: ['Tanggal', 'Baris', 'Baru dicatat', 'Orangnya belum dikenal'],
+    columns: ['Tanggal', 'Baris', 'Dicatat dari berkas ini', 'Orangnya belum dikenal'],
     rows: rows.map(({ waktu, jumlah, dicatat, tanpa_orang }): Cell[] => [
       dateOf(waktu),
       ...[jumlah, dicatat].map((count) => formatAngka('id', count)),

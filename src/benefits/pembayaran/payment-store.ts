@@ -79,11 +79,10 @@ export async function recordPayments(
   )
   const isNew = new Set(written.map(({ pembayaran_id }) => pembayaran_id))
   const fresh = found.filter(({ row }) => isNew.delete(row.pembayaran_id))
-  await noteServed(
-    act,
-    berkas_id,
-    found.filter(({ isApart }) => !isApart).map(({ row }) => row),
-  )
+  const rowsOf = (isSealed: boolean): Found[] =>
+    found.filter(({ one, isApart }) => !isApart && one.isSealed === isSealed).map(({ row }) => row)
+  await noteServed(act, berkas_id, rowsOf(false))
+  await withProtected(act, () => noteServed(act, berkas_id, rowsOf(true)))
   const news = fresh.map(({ row, one, payee, keluarga_id }) => ({
     ...row,
     keluarga_id,

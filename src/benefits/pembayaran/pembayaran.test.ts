@@ -127,7 +127,7 @@ test('every status of SIKS-NG is stored and has its own words; the same file, as
   const second = await upload(await buffer(again))
   assert.deepEqual(second.body.hasil, { pembayaran_dicatat: 0, sudah_tercatat: 18, tanpa_orang: '20, 21' })
   assert.equal(await countRows(), 19)
-  assert.match(plain((await ask('agus', 'GET', '/petugas/pembayaran')).body), /20 0 baris 20, 21/)
+  assert.match(plain((await ask('agus', 'GET', '/petugas/pembayaran')).body), /20 18 baris 20, 21/)
   assert.equal((await ask('budi', 'GET', '/petugas/pembayaran')).statusCode, 403)
 })
 

@@ -93,6 +93,11 @@ async function send(sender: Sender, table: string) {
 }
 
 const about = (sender: Sender, pair: Pair, jumlah?: number) => report(sender, [nikOf(PAIRS[pair][0])], jumlah)
+const join = (nama: string, head: string) =>
+  testDb.owner.query(
+    'update anggota_keluarga set keluarga_id = $2, hubungan_keluarga = 4 where individu_id = $1',
+    [uuidFrom('individu', nama), uuidFrom('keluarga', head)],
+  )
 const NEW = [1, 0, 0]
 const KNOWN = [0, 1, 0]
 const UNKNOWN = [0, 0, 1]
@@ -137,12 +142,33 @@ test('the head and the administrator who send the same news store it once', asyn
   })
 })
 
+test('news that a sealed record receives what it is known to receive makes no note', async () => {
+  const countNotes = async () =>
+    (await testDb.owner.query(`select from kepesertaan where segel = 2 and sumber = 'program'`)).rowCount
+  await about('agus', 'hiddenOwner')
+  const before = await countNotes()
+  await about('agus', 'hiddenOwner')
+  assert.equal(await countNotes(), before)
+})
+
+test('a sealed member’s page gives the last payment of her family’s aid that came under her NIK', async () => {
+  await join('Cici Sealed', 'Dian Placed')
+  await testDb.owner.query('update individu set nik_bi = null where individu_id = $1', [
+    uuidFrom('individu', 'Cici Placed'),
+  ])
+  const table = `nik;program;periode;keadaan;tanggal;jumlah\n${nikOf('Cici Sealed')};BPNT;2026-11;dibayar;2026-11-19;5000`
+  await send('hendra', table)
+  const readLast = async (nama: string) => {
+    const path = `/petugas/keluarga/${uuidFrom('individu', nama)}?keperluan=dilayani`
+    const { body } = await ask('budi', 'GET', path)
+    return /"Terakhir dibayar">(\d+ \w+)/.exec(body)?.[1]
+  }
+  assert.equal(await readLast('Cici Sealed'), '19 November')
+  assert.equal(await readLast('Dian Placed'), '18 November')
+})
+
 test('a row under another member of the open family does not reveal the sealed record', async () => {
-  await testDb.owner.query(
-    `update anggota_keluarga set keluarga_id = $2, hubungan_keluarga = (select max(hubungan_keluarga) from anggota_keluarga)
-     where individu_id = $1`,
-    [uuidFrom('individu', 'Hana'), uuidFrom('keluarga', 'Ani')],
-  )
+  await join('Hana', 'Ani')
   const { counts } = await report('agus', [nikOf('Ani Sealed Placed'), nikOf('Hana')])
   assert.deepEqual(counts, [1, 1, 0])
 })
