@@ -101,7 +101,7 @@ export const reviewCandidates: Candidates = (_act, month) => reviewsSql(month)
 function reviewsSql(month: Month): RawBuilder<unknown> {
   return sql`
     select distinct k.program, unnest(k.individu_id || array(select a.keluarga_id from anggota_keluarga a
-      where a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null)) as pemilik_id
+      where a.individu_id = k.individu_id and a.kode_kabkota = ${month.kode_kabkota} and a.sampai is null)) as pemilik_id
     from kelayakan k
     join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     join peristiwa e on e.perkara_id = p.perkara_id and e.urutan = p.urutan and e.kode_kabkota = p.kode_kabkota
