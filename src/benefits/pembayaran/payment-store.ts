@@ -10,6 +10,7 @@ import {
   findServed,
   findShared,
   type Recipient,
+  type Whose,
   whoseOf,
 } from './find-recipients.ts'
 import { findHiddenPayees } from './find-hidden-payees.ts'

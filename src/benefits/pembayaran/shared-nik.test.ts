@@ -46,8 +46,12 @@ for (const nama of NAMES) {
 }
 await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 13 })
 for (const nama of NAMES.filter((one) => one.includes('Sealed'))) {
-  const sealing = { peristiwa_id: randomUUID(), individu_id: uuidFrom('individu', nama) }
-  await act(regency, 'budi', (a) => sealIndividu.call(a, { ...sealing, diminta_oleh: 'diri' }))
+  const sealing = {
+    peristiwa_id: randomUUID(),
+    individu_id: uuidFrom('individu', nama),
+    diminta_oleh: 'diri',
+  }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
 }
 for (const [owner, second] of Object.values(PAIRS))
   await testDb.owner.query('update individu set nik_bi = $2 where individu_id = $1', [
