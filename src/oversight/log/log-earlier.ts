@@ -21,7 +21,7 @@ export async function logEarlier(tahap: LedgerState['tahap'], inTurn: InTurn): P
     const place: { from: string | null } = { from: FIRST_ID }
     while (place.from !== null)
       await inTurn(async (act, state) => {
-        const { leaves, next } = await logPage(act, state, tabel, sql`true`, place.from ?? FIRST_ID)
+        const { leaves, next } = await logPage(act, state, tabel, place.from ?? FIRST_ID)
         place.from = next
         return leaves
       })

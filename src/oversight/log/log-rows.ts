@@ -53,22 +53,21 @@ export async function logHistory(
   entries: readonly Logged[],
 ): Promise<Buffer[]> {
   const leaves: Buffer[] = []
-  const logAll = async (tabel: Guarded, where: RawBuilder<unknown>) => {
-    for (let from: string | null = FIRST_ID; from !== null; ) {
-      const page = await logPage(act, state, tabel, where, from)
-      leaves.push(...page.leaves)
-      from = page.next
-    }
-  }
   for (const [kode_kabkota, own] of Map.groupBy(entries, (entry) => entry.kode_kabkota)) {
-    const here = sql`t.kode_kabkota = ${kode_kabkota}`
-    await logAll('audit', sql`${here} and t.audit_id = any (${own.map((one) => one.audit_id)}::uuid[])`)
+    const logAll = async (tabel: Guarded, where: RawBuilder<unknown>): Promise<void> => {
+      for (let from: string | null = FIRST_ID; from !== null; ) {
+        const page = await logPage(act, state, tabel, from, { kode_kabkota, where })
+        leaves.push(...page.leaves)
+        from = page.next
+      }
+    }
+    await logAll('audit', sql`t.audit_id = any (${own.map((one) => one.audit_id)}::uuid[])`)
     const cases = [...new Set(own.flatMap(({ perkara_id }) => perkara_id ?? []))]
     if (cases.length > 0)
-      await logAll('peristiwa', sql`${here} and t.perkara_id = any (${cases}::uuid[]) and ${nearSql(own)}`)
+      await logAll('peristiwa', sql`t.perkara_id = any (${cases}::uuid[]) and ${nearSql(own)}`)
     const batches = own.filter(({ jenis }) => jenis === 'perkara.seal_steps')
     for (const [tindakan, same] of Map.groupBy(batches, actOf))
-      await logAll('peristiwa', sql`${here} and t.tindakan = ${tindakan} and ${nearSql(same)}`)
+      await logAll('peristiwa', sql`t.tindakan = ${tindakan} and ${nearSql(same)}`)
   }
   return leaves
 }
@@ -87,13 +86,14 @@ export async function logPage(
   act: Act,
   state: LedgerState,
   tabel: Guarded,
-  where: RawBuilder<unknown>,
   from: string,
+  only?: { kode_kabkota: string; where: RawBuilder<unknown> },
 ): Promise<{ leaves: Buffer[]; next: string | null }> {
+  const where = only ? sql`t.kode_kabkota = ${only.kode_kabkota} and ${only.where}` : sql`true`
   // `is true` prevents an anti-join, which stale statistics turn into a quadratic nested loop
   const { rows } = await sql<LedgerEntry>`
     select ${idSql(tabel)} as baris_id, ${sidikSql(tabel)} as sidik, t.kode_kabkota from ${sql.table(tabel)} t
-    where ${where} and ${idSql(tabel)} >= ${from} and (${isUnlistedSql(tabel)}) is true
+    where ${where} and ${idSql(tabel)} >= ${from} and (${isUnlistedSql(tabel, only?.kode_kabkota)}) is true
     order by 1 limit ${PAGE}`.execute(act.tx)
   const sign = createSign(act.keystore)
   const isSigned = SIGNED.some((name) => name === tabel)
@@ -116,10 +116,10 @@ export async function logPage(
   return { leaves, next: rows.length < PAGE ? null : (rows.at(-1)?.baris_id ?? null) }
 }
 
-/** The row `t` has no fingerprint. */
-export function isUnlistedSql(tabel: Guarded): RawBuilder<unknown> {
+/** The row `t` has no fingerprint. Where it is no join, Citus asks every worker unless the row's regency is given. */
+export function isUnlistedSql(tabel: Guarded, kode_kabkota?: string): RawBuilder<unknown> {
   return sql`not exists (select from log_baris l
-    where l.baris_id = ${idSql(tabel)} and l.tabel = ${tabel} and l.kode_kabkota = t.kode_kabkota)`
+    where l.baris_id = ${idSql(tabel)} and l.tabel = ${tabel} and l.kode_kabkota = ${kode_kabkota ?? sql`t.kode_kabkota`})`
 }
 
 /** Puts rows that their writer has signed into blocks. `hasMore`: there may be others. A forged one stays, for the comparison to find. */
