@@ -392,7 +392,7 @@ test('settings of a transaction go through setLocal(): set_config() stays on the
 })
 
 test('sets are not compared by `intersect` or `except`', () => {
-  const found = program.filter(({ text }) => /`[^`]*\b(intersect|except)\s+(all )?select\b/.test(text))
+  const found = program.filter(({ text }) => /`[^`]*\b(intersect|except)\s+(all )?(select\b|\$\{)/.test(text))
   assertNone(
     found.map(({ path }) => path),
     'ask with `= any` or `not exists`',

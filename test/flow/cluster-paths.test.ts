@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { sql } from 'kysely'
 import pg from 'pg'
 import { KABKOTA, writeOrang } from '../../bench/orang-massal.ts'
 import { StatusCheck } from '../../src/channels/citizen/check/check-store.ts'
+import { FIGURES } from '../../src/measures/indikator/indikator.ts'
+import { removalCandidates, reviewCandidates } from '../../src/measures/indikator/rows/place-rows.ts'
 import { openCase } from '../support/browser.ts'
 import { createCase } from '../support/cases.ts'
 import { countTrips } from '../support/count-work.ts'
@@ -11,7 +14,7 @@ import { createHotPaths } from '../support/hot-paths.ts'
 import { createKeystoreForTest } from '../support/keystore.ts'
 import { openOffice } from '../support/outage-office.ts'
 import { openPublicLog } from '../support/public-log.ts'
-import { createRegency, DESA } from '../support/regency.ts'
+import { act, createRegency, DESA } from '../support/regency.ts'
 import { readSpread, readStatements } from '../support/schema.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 
@@ -66,6 +69,20 @@ test("a regency's work stays on one worker", { skip }, async (t) => {
   }
   const everywhere = await countTrips(() => testDb.owner.query('select count(*) from perkara'))
   assert.equal(everywhere.multiShard, 1, 'a statement for all workers is counted')
+})
+
+test("the nation's job reads each regency's indicators on one worker", { skip }, async (t) => {
+  const testDb = await createTestDatabase()
+  t.after(() => testDb.close())
+  const regency = await createRegency(testDb)
+  const month = { kode_kabkota: '3201', periode: '2026-10', dihitung: new Date(), dihitung_lalu: null }
+  const sources = new Set(FIGURES.flatMap(({ query }) => query?.rows ?? []))
+  const spread: string[] = []
+  for (const rows of [...sources, removalCandidates, reviewCandidates]) {
+    const read = () => act(regency, 'sistem', async (a) => sql`${await rows(a, month)}`.execute(a.tx))
+    if ((await countTrips(read)).multiShard > 0) spread.push(rows.name)
+  }
+  assert.deepEqual(spread, [])
 })
 
 /** Unlisted and sealed people, longer names, and chains of merged records among them. */

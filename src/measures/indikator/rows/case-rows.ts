@@ -21,8 +21,8 @@ export const rujukanRows: Rows = (_act, month) => reachingSql(month, 'rujukan', 
 
 function reachingSql(month: Month, jenis: string, ends: readonly string[]) {
   return sql`
-    select ${CASE}, exists (select from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
-      and e.ke = any (${ends}::text[]) and e.waktu <= ${DAY_60} and ${STANDS}) as is_selesai
+    select ${CASE}, exists (select from peristiwa e where e.perkara_id = p.perkara_id
+      and e.kode_kabkota = ${month.kode_kabkota} and e.ke = any (${ends}::text[]) and e.waktu <= ${DAY_60} and ${STANDS}) as is_selesai
     from perkara p where ${within(month, 'p')} and p.jenis = ${jenis} and ${inMonth(month, DAY_60)}`
 }
 

@@ -63,7 +63,8 @@ export const removalCandidates: Candidates = ({ luar }, { kode_kabkota, periode 
     ? sql`true`
     : sql`(periode is not null or program = ${INSURANCE})`
   return sql`
-    select pemilik_id from (${listed(before)} and ${isPlace} except ${listed(now)}) g
+    select pemilik_id from (${listed(before)} and ${isPlace}) g
+    where not exists (select n.program from (${listed(now)}) n where n.program = g.program and n.pemilik_id = g.pemilik_id)
     union all
     select coalesce(individu_id, keluarga_id) from (${endingsSql(now, before.hari)}) e`
 }
