@@ -5,8 +5,8 @@ import { sistemOf } from '../src/main/assembly/job-list.ts'
 import { findCases } from '../src/measures/indikator/find-cases.ts'
 import { findCounted } from '../src/measures/indikator/indikator-store.ts'
 import { findIndikator } from '../src/measures/indikator/indikator.ts'
-import { planForMany } from '../src/measures/indikator/rows/month.ts'
 import { type Act, runAct } from '../src/platform/audit/act.ts'
+import { withPlan } from '../src/platform/db/plans.ts'
 import { closeSite, createSite, fillSite, PERIODE, REGENCY } from './halaman-register.ts'
 import { MOST_RATIO, type Pair, VISITORS, walkBoth } from './halaman-walk.ts'
 
@@ -79,7 +79,6 @@ async function readWholeList(act: Act, kode: string, isPart: boolean) {
   const query = findIndikator(kode)?.query
   const dihitung = (await findCounted(act)).get(PERIODE)
   assert.ok(query && dihitung)
-  await planForMany(act)
   const source = await query.rows(act, {
     kode_kabkota: REGENCY,
     periode: PERIODE,
@@ -112,7 +111,9 @@ test('so is a page of places or payments, also after a listed family has moved t
     const key = { kode, periode: PERIODE, kode_wilayah: REGENCY, program: '', kelompok: '' } as const
     let listed = 0
     for (const side of ['bagian', 'sisa'] as const) {
-      const whole = await runAct(large.whole, sistem, (act) => readWholeList(act, kode, side === 'bagian'))
+      const whole = await runAct(large.whole, sistem, (act) =>
+        withPlan(act, 'figures', () => readWholeList(act, kode, side === 'bagian')),
+      )
       const page = await runAct(large.whole, sistem, (act) => findCases(act, key, { side, page: 1 }))
       // the page names a family by its head
       assert.deepEqual(

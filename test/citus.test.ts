@@ -381,13 +381,16 @@ test('a write does not compute with time zones or the clock in `do update` or `r
   )
 })
 
-test('settings of a transaction go through setLocal(): set_config() stays on the coordinator', () => {
-  const found = program.filter(
-    ({ path, text }) => path !== 'src/platform/db/citus.ts' && text.includes('set_config('),
+test('only platform/db sets session values: set_config() stays on the coordinator', () => {
+  const sets = /set_config\(|'app\.\w+':|\benable_\w+:|\/db\/session\.ts'(?<!\{ withSavepoint \}.*)/
+  const found = program.filter(({ path, text }) =>
+    path.startsWith('src/platform/db/')
+      ? !/\/(session|pool)\.ts$/.test(path) && text.includes('set_config(')
+      : sets.test(text),
   )
   assertNone(
     found.map(({ path }) => path),
-    'src/platform/db/citus.ts',
+    'use withScope() or withPlan()',
   )
 })
 

@@ -4,8 +4,8 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, requireTugas, runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
-import { withProtected } from '../../platform/db/protection.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { type Case, defineAct, defineOfficeAct } from '../../core/perkara/act.ts'
@@ -97,7 +97,9 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
     const { bytes, isAsItStands, answer, waiting } = await readSent(act, input)
     const { rows, wrong, account } = answer
     const awaited = rows.filter(({ perkara_id }) => waiting.has(perkara_id))
-    const notes = await withProtected(act, () => findContrary(act, { berkas_id, kode_kabkota }, awaited))
+    const notes = await withScope(act, SCOPE.protected, () =>
+      findContrary(act, { berkas_id, kode_kabkota }, awaited),
+    )
     const hasil = {
       jawaban_dicatat: waiting.size - notes.length,
       ...(notes.length > 0 && { jawaban_menunggu: notes.length }),
@@ -110,7 +112,7 @@ export const recordBerkasBpjs = defineOfficeAct('peserta', 'recordBerkasBpjs', {
     const isi =
       isAsItStands && account.format === 'csv' && isUtf8(bytes) ? bytes.toString() : writeBpjsAnswer(rows)
     if (!(await insertBpjsFile(act, { ...file, isi }, bytes))) return hasil
-    await withProtected(act, () => insertCatatanBantuan(act, notes))
+    await withScope(act, SCOPE.protected, () => insertCatatanBantuan(act, notes))
     await enqueue(act.tx, { nama: ANSWER_JOB, isi: { berkas_id, kode_kabkota }, key: berkas_id })
     return hasil
   },
@@ -135,7 +137,9 @@ async function openSent(act: Act, sent: SentAnswer) {
 async function readSent(act: Act, sent: SentAnswer) {
   const { bytes, reading } = await openSent(act, sent)
   // BPJS's answer has the protected among the others: refusing their rows would single them out
-  const read = await withProtected(act, () => readKnownAnswers(act, sent.kode_kabkota, reading, ANSWER_FIELD))
+  const read = await withScope(act, SCOPE.protected, () =>
+    readKnownAnswers(act, sent.kode_kabkota, reading, ANSWER_FIELD),
+  )
   return { ...read, bytes, isAsItStands: sent.bacaan === undefined && reading.layout === null }
 }
 

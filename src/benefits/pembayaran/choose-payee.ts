@@ -1,6 +1,7 @@
 import { findReceives, type Receives } from '../../core/kepesertaan/receives.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { seesProtected, withProtected } from '../../platform/db/protection.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { familyOn, type Recipient } from './find-recipients.ts'
 import type { PaymentRow } from './read-payments.ts'
 
@@ -51,7 +52,7 @@ async function findPlaces(
       individuIds: people.flatMap((one) => one.individu_id ?? []),
       keluargaIds: people.flatMap(({ families }) => families.map((one) => one.keluarga_id)),
     }
-    places.set(periode, await withProtected(act, () => findReceives(act, asked)))
+    places.set(periode, await withScope(act, SCOPE.protected, () => findReceives(act, asked)))
   }
   return places
 }

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { withProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 
 /** A family's aid in a month. */
@@ -24,7 +24,7 @@ export function findHiddenPayees(
   act: Act,
   keluargaIds: readonly string[],
 ): Promise<(paid: Paid) => HiddenPayee | undefined> {
-  return withProtected(act, async () => {
+  return withScope(act, SCOPE.protected, async () => {
     const { rows: sealed } = await sql<HiddenPayee & { keluarga_id: string; kode_kabkota: string }>`
       select a.keluarga_id, a.individu_id, a.kode_kabkota, k.segel < 2 as "isShared" from anggota_keluarga a
       join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota

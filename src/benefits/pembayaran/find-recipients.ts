@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { readAllCases } from '../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { isAcuan, readAcuan } from './receivers.ts'
@@ -91,13 +91,12 @@ async function findOtherHolders(
     keystore.blindIndexes('nik', nik).map((hash) => ({ hash, nik })),
   )
   const ownerIds = [...owners.values()].map(({ individu_id }) => individu_id)
-  const rows = await readAllCases(
-    tx,
+  const { rows } = await withScope({ tx }, SCOPE.allCases, () =>
     sql<Recipient & { hash: string }>`
       select encode(i.nik_bi, 'hex') as hash, ${PERSON} from individu i
       where i.nik_bi = any (${hashes.map(({ hash }) => hash)}::bytea[]) and i.digabung_ke is null
         and i.individu_id <> all (${ownerIds}::uuid[])
-      order by i.created_at, i.individu_id`,
+      order by i.created_at, i.individu_id`.execute(tx),
   )
   const nikOf = new Map(hashes.map(({ hash, nik }) => [hash.toString('hex'), nik]))
   return Map.groupBy(rows, ({ hash }) => nikOf.get(hash) ?? '')

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertReturning } from '../../platform/db/insert-rows.ts'
-import { withProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findKepesertaan, type NewKepesertaan } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import {
@@ -83,7 +83,7 @@ export async function recordPayments(
   const rowsOf = (isSealed: boolean): Found[] =>
     found.filter(({ one, isApart }) => !isApart && one.isSealed === isSealed).map(({ row }) => row)
   await noteServed(act, berkas_id, rowsOf(false))
-  await withProtected(act, () => noteServed(act, berkas_id, rowsOf(true)))
+  await withScope(act, SCOPE.protected, () => noteServed(act, berkas_id, rowsOf(true)))
   const news = fresh.map(({ row, one, payee, keluarga_id }) => ({
     ...row,
     keluarga_id,
@@ -91,7 +91,7 @@ export async function recordPayments(
     isSealed: one.isSealed || payee !== undefined,
     pemilik_id: row.individu_id ?? row.keluarga_id ?? '',
   }))
-  await withProtected(act, () => tellPayments(act, news))
+  await withScope(act, SCOPE.protected, () => tellPayments(act, news))
   return { dicatat: fresh.filter(({ isTold }) => isTold).length, unknown }
 }
 

@@ -5,7 +5,7 @@ import { createCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
 import { act, createRegency, createCitizen } from '../../../test/support/regency.ts'
-import { setLocal } from '../../platform/db/citus.ts'
+import { enterValues } from '../../platform/db/session.ts'
 import { readFacts } from './facts.ts'
 import { insertDtks } from './lines.ts'
 import { findRules } from './programs.ts'
@@ -21,7 +21,7 @@ async function determine(): Promise<string[]> {
   let lines: { individu_id: string; alasan: string }[] = []
   const undo = new Error('undo')
   const run = act(regency, 'lestari', async (a) => {
-    await setLocal(a.tx, { 'app.tetap': SCOPE.kode_kabkota })
+    await enterValues(a.tx, { 'app.tetap': SCOPE.kode_kabkota })
     await readFacts(a, SCOPE, await findRules(a, SCOPE))
     await insertDtks(a, SCOPE)
     lines = (await sql<(typeof lines)[0]>`select individu_id, alasan from penetapan_butir`.execute(a.tx)).rows

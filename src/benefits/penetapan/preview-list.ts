@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { setLocal } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { addPeriode, monthOf } from '../../core/periode/periode.ts'
 import type { Counts } from './daerah-store.ts'
 import { findLeaving } from './determine-kelayakan.ts'
@@ -10,7 +10,7 @@ import { type Scope, within } from './scope.ts'
 import { insertDtks, insertProgram } from './lines.ts'
 import { DTKS } from './rule.ts'
 import { findRules, ofList } from './programs.ts'
-import { findPrevious, MANY } from './write-list.ts'
+import { findPrevious } from './write-list.ts'
 
 /**
  * Counts the effect of a month's decision in a regency, with the same SQL that writes its list. Nothing is decided:
@@ -26,19 +26,20 @@ export async function previewList(act: Act, periode: string, kode_kabkota: strin
   const scope = { kode_kabkota, periode, benih: rows[0]?.benih ?? '', lalu, keluar }
   const rules = await findRules(act, scope)
   const { programs } = rules
-  await setLocal(act.tx, MANY)
-  await readFacts(act, scope, rules)
-  await replaceTable(act, 'fakta_butir')
-  await insertDtks(act, scope, 'fakta_butir')
-  for (const [n, program] of programs.entries())
-    await insertProgram(act, scope, program, { into: 'fakta_butir', decided: programs.slice(0, n) })
-  await sql`delete from pratinjau where periode = ${periode} and kode_kabkota = ${kode_kabkota}`.execute(
-    act.tx,
-  )
-  // Read first, then written: Citus does not insert from a query into a table with row-level security.
-  await insertRows(act.tx, 'pratinjau', await countChanges(act, scope))
-  await sql`delete from fakta_butir where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
-  await clearFacts(act, scope)
+  await withPlan(act, 'decision', async () => {
+    await readFacts(act, scope, rules)
+    await replaceTable(act, 'fakta_butir')
+    await insertDtks(act, scope, 'fakta_butir')
+    for (const [n, program] of programs.entries())
+      await insertProgram(act, scope, program, { into: 'fakta_butir', decided: programs.slice(0, n) })
+    await sql`delete from pratinjau where periode = ${periode} and kode_kabkota = ${kode_kabkota}`.execute(
+      act.tx,
+    )
+    // Read first, then written: Citus does not insert from a query into a table with row-level security.
+    await insertRows(act.tx, 'pratinjau', await countChanges(act, scope))
+    await sql`delete from fakta_butir where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    await clearFacts(act, scope)
+  })
 }
 
 /** One kind of change in one village. */

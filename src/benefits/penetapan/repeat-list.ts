@@ -2,10 +2,10 @@ import { sql } from 'kysely'
 import { Value } from 'typebox/value'
 import { Type } from 'typebox'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
-import { setLocal } from '../../platform/db/citus.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
@@ -18,7 +18,6 @@ import { clearFacts, replaceTable } from './facts.ts'
 import { insertDtks, insertProgram } from './lines.ts'
 import { codesOf } from './programs.ts'
 import { type Loaded, loadFacts, nameOfList, type Which as List } from './saved-facts.ts'
-import { MANY } from './write-list.ts'
 
 export const REPEAT_JOB = 'penetapan.ulang'
 
@@ -53,9 +52,10 @@ export async function runRepeat(setara: ActDeps, sistem: Actor, isi: unknown): P
 }
 
 async function repeat(act: Act, where: List): Promise<void> {
-  await setLocal(act.tx, MANY)
-  const loaded = await loadFacts(act, where)
-  const akar = loaded && (await computeRoot(act, loaded))
+  const akar = await withPlan(act, 'decision', async () => {
+    const loaded = await loadFacts(act, where)
+    return loaded && computeRoot(act, loaded)
+  })
   await insertRows(act.tx, 'penetapan_ulang', [
     { kode_kabkota: where.kode_kabkota, periode: nameOfList(where), akar, waktu: act.now },
   ])

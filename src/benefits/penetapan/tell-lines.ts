@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { setLocal } from '../../platform/db/citus.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { insertKabar, type NewKabar } from '../../core/kabar/kabar-store.ts'
 import type { Scope } from './scope.ts'
 import { codesOf, type Listed } from './programs.ts'
@@ -24,10 +24,9 @@ export async function tellLines(
   const first = programs.filter(({ isFirst }) => isFirst).map(({ rule }) => rule.program)
   const personal = programs.filter(({ rule }) => rule.isPersonal).map(({ rule }) => rule.program)
   const isFirst = sql`b.program = any (${sql.lit(`{${first.join()}}`)}::text[])`
-  // the lines are new and have no statistics: a nested loop would read all facts for each of them
-  await setLocal(act.tx, { enable_nestloop: 'off' })
   // Uses a cursor, because it can be most of a regency.
-  await sql`
+  await withPlan(act, 'decisionNotices', () =>
+    sql`
     declare kabar_baru no scroll cursor for
     select distinct on (b.individu_id) b.individu_id, ${TOLD} as alasan, b.periode, b.kode_desa, b.kode_kabkota,
       case when exists (select from perkara p where p.individu_id = b.individu_id and p.kode_kabkota = b.kode_kabkota
@@ -43,8 +42,8 @@ export async function tellLines(
       and case when b.program = ${sql.lit(DTKS)} then true
         when b.nomor is null then not ${isFirst} and coalesce(f.has_case, false)
         else not (${isFirst} and coalesce(f.is_held, false)) end
-    order by b.individu_id, b.program = ${sql.lit(DTKS)}`.execute(act.tx)
-  await setLocal(act.tx, { enable_nestloop: 'on' })
+    order by b.individu_id, b.program = ${sql.lit(DTKS)}`.execute(act.tx),
+  )
   let count = 0
   for (;;) {
     const { rows } = await sql<Omit<NewKabar, 'kode'>>`

@@ -1,9 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { setLocal } from '../../platform/db/citus.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { enterScope, SCOPE } from '../../platform/db/scopes.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { canonicalJson } from '../../platform/lib/jcs.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { monthOf } from '../../core/periode/wib.ts'
@@ -24,7 +25,6 @@ import { RULES, saveFacts } from './saved-facts.ts'
 import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
 import { lockRegency } from '../../core/kepesertaan/lock-lists.ts'
-import { FEW, MANY } from './write-list.ts'
 import { hashOf } from '../program/program-hash.ts'
 
 /** A list that the regent has decided. */
@@ -39,13 +39,15 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
   const { penetapan_id, program, periode, kode_kabkota } = list
   if (!(await lockRegency(act, kode_kabkota)) || (await findDaerah(act, list.usul_daerah_id))?.akar) return
   const { scope, rules, own, leaving } = await readMonth(act, list, list.benih)
-  await setLocal(act.tx, { 'app.daerah': `${kode_kabkota} ${periode} ${program}` })
-  const fakta = await saveFacts(act, scope, rules)
-  const before = { into: 'penetapan_butir', decided: [] } as const
-  await insertProgram(act, scope, own, before)
-  await insertAmounts(act, scope, own, before)
-  await insertCounts(act.tx, scope, [own])
-  const { akar, manifes } = await nameList(act, scope, own, fakta)
+  await enterScope(act, SCOPE.regionalList(kode_kabkota, periode, program))
+  const { akar, manifes } = await withPlan(act, 'decision', async () => {
+    const fakta = await saveFacts(act, scope, rules)
+    const before = { into: 'penetapan_butir', decided: [] } as const
+    await insertProgram(act, scope, own, before)
+    await insertAmounts(act, scope, own, before)
+    await insertCounts(act.tx, scope, [own])
+    return nameList(act, scope, own, fakta)
+  })
   const sampai = lastMonthOf(program, periode)
   const row = {
     program,
@@ -58,19 +60,20 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
     kode_kabkota,
   }
   await insertRows(act.tx, 'daftar_daerah', [row])
-  await setLocal(act.tx, FEW)
-  await signList(act, { kode_kabkota, periode, program, akar: akar.toString('hex'), manifes })
-  const usulan = await determineUsulanDaerah(act, scope, own, penetapan_id)
-  await determineKelayakanDaerah(act, leaving, penetapan_id)
-  const told = new Set([...usulan, ...leaving].map(({ individu_id }) => individu_id))
-  const kabar = await tellLines(act, scope, [own], told)
-  await settleRestored(act, scope)
-  const review = { kode_kabkota, periode, daerah: program }
-  await enqueue(act.tx, { nama: REVIEW_JOB, isi: review, key: penetapan_id })
-  await clearFacts(act, scope)
-  const counts = { kabar, keluar: leaving.length, usulan: usulan.length }
-  const isi = { ...counts, akar: akar.toString('hex'), manifes, penetapan_id, periode, program }
-  await recordAudit(act, { jenis: 'daerah.write_list', kode_kabkota, subject_id: null, isi })
+  await withPlan(act, 'decisionCases', async () => {
+    await signList(act, { kode_kabkota, periode, program, akar: akar.toString('hex'), manifes })
+    const usulan = await determineUsulanDaerah(act, scope, own, penetapan_id)
+    await determineKelayakanDaerah(act, leaving, penetapan_id)
+    const told = new Set([...usulan, ...leaving].map(({ individu_id }) => individu_id))
+    const kabar = await tellLines(act, scope, [own], told)
+    await settleRestored(act, scope)
+    const review = { kode_kabkota, periode, daerah: program }
+    await enqueue(act.tx, { nama: REVIEW_JOB, isi: review, key: penetapan_id })
+    await clearFacts(act, scope)
+    const counts = { kabar, keluar: leaving.length, usulan: usulan.length }
+    const isi = { ...counts, akar: akar.toString('hex'), manifes, penetapan_id, periode, program }
+    await recordAudit(act, { jenis: 'daerah.write_list', kode_kabkota, subject_id: null, isi })
+  })
 }
 
 /**
@@ -79,16 +82,18 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
  */
 export async function countDaerah(act: Act, list: Daerah): Promise<void> {
   const { scope, own } = await readMonth(act, list, seedOf(act, list))
-  await replaceTable(act, 'fakta_butir')
-  await insertProgram(act, scope, own, { into: 'fakta_butir', decided: [] })
-  const byChange = Map.groupBy(await countChanges(act, scope), (row) => row.perubahan)
-  const perubahan = Object.fromEntries([...byChange].map(([name, villages]) => [name, sumOf(villages)]))
-  const calon = await findReceiving(act, scope, own)
-  await sql`delete from fakta_butir where kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
-  await clearFacts(act, scope)
-  await sql`update usul_daerah set pratinjau = ${JSON.stringify({ waktu: act.now, perubahan })}::jsonb,
+  await withPlan(act, 'decision', async () => {
+    await replaceTable(act, 'fakta_butir')
+    await insertProgram(act, scope, own, { into: 'fakta_butir', decided: [] })
+    const byChange = Map.groupBy(await countChanges(act, scope), (row) => row.perubahan)
+    const perubahan = Object.fromEntries([...byChange].map(([name, villages]) => [name, sumOf(villages)]))
+    const calon = await findReceiving(act, scope, own)
+    await sql`delete from fakta_butir where kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
+    await clearFacts(act, scope)
+    await sql`update usul_daerah set pratinjau = ${JSON.stringify({ waktu: act.now, perubahan })}::jsonb,
       calon = ${calon}::uuid[]
     where usul_daerah_id = ${list.usul_daerah_id} and kode_kabkota = ${list.kode_kabkota}`.execute(act.tx)
+  })
 }
 
 /** The people of the lines that have a place. Not who asked for it on the special path. */
@@ -133,8 +138,7 @@ async function readMonth(act: Act, list: Daerah, benih: string): Promise<Month> 
   const rules = await findRules(act, scope)
   const [own] = rules.programs
   if (!own) throw new Error(`the file of ${daerah} is missing, or names no places`)
-  await setLocal(act.tx, MANY)
-  await readFacts(act, scope, rules)
+  await withPlan(act, 'decision', () => readFacts(act, scope, rules))
   return { scope, rules, own, leaving }
 }
 

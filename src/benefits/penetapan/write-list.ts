@@ -1,9 +1,10 @@
 import { sql } from 'kysely'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { setLocal } from '../../platform/db/citus.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { enterScope, SCOPE } from '../../platform/db/scopes.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { lockRegency } from '../../core/kepesertaan/lock-lists.ts'
 import { isCorrection } from '../../core/periode/periode.ts'
 import { ALIVE_JOB } from '../../core/penduduk/record-kematian.ts'
@@ -16,7 +17,7 @@ import { insertAmounts } from './amounts.ts'
 import { clearFacts, readFacts } from './facts.ts'
 import { type Scope, within } from './scope.ts'
 import { insertDtks, insertProgram } from './lines.ts'
-import { findRules } from './programs.ts'
+import { findRules, type MonthRules } from './programs.ts'
 import { DTKS } from './rule.ts'
 import { REVIEW_JOB } from './refer-reviewed.ts'
 import { saveFacts } from './saved-facts.ts'
@@ -37,7 +38,11 @@ export interface Penetapan {
  * process is writing it. A correction is written like a new month that goes on from the list that it replaces: so nobody loses a
  * place, and only who has another line is told.
  */
-export async function writeList(act: Act, penetapan: Penetapan, kode_kabkota: string): Promise<boolean> {
+export function writeList(act: Act, penetapan: Penetapan, kode_kabkota: string): Promise<boolean> {
+  return withPlan(act, 'decisionCases', () => writeRegency(act, penetapan, kode_kabkota))
+}
+
+async function writeRegency(act: Act, penetapan: Penetapan, kode_kabkota: string): Promise<boolean> {
   const { penetapan_id, periode, benih } = penetapan
   const tugas = requireTugas(act, kode_kabkota)
   if (!(await takeTurn(act, kode_kabkota, periode))) return false
@@ -47,22 +52,11 @@ export async function writeList(act: Act, penetapan: Penetapan, kode_kabkota: st
   const keluar = leaving.map(({ perkara_id }) => perkara_id)
   const scope = { kode_kabkota, periode, benih, lalu, keluar }
   const rules = await findRules(act, scope)
-  await setLocal(act.tx, MANY)
-  await readFacts(act, scope, rules)
-  await setLocal(act.tx, { 'app.tetap': kode_kabkota })
-  const fakta = await saveFacts(act, scope, rules)
-  await insertDtks(act, scope)
-  for (const [n, program] of rules.programs.entries()) {
-    const before = { into: 'penetapan_butir', decided: rules.programs.slice(0, n) } as const
-    await insertProgram(act, scope, program, before)
-    await insertAmounts(act, scope, program, before)
-  }
-  const { akar, jumlah, manifes } = await closeList(act, scope, rules, fakta)
+  const { akar, jumlah, manifes } = await withPlan(act, 'decision', () => writeLines(act, scope, rules))
   const { petugas_id } = act.actor
   const row = { periode, penetapan_id, akar, jumlah, manifes, ...previous, petugas_id, tugas, kode_kabkota }
   await insertRows(act.tx, 'penetapan_kabkota', [row])
-  await setRegistered(act, scope)
-  await setLocal(act.tx, FEW)
+  await withPlan(act, 'decision', () => setRegistered(act, scope))
   await signList(act, { kode_kabkota, periode, program: '', akar: akar.toString('hex'), manifes })
   const usulan = await determineUsulan(act, scope, penetapan_id)
   // by a correction nobody leaves before the next month, neither a programme (findLeaving) nor the insurance
@@ -93,6 +87,19 @@ export async function writeList(act: Act, penetapan: Penetapan, kode_kabkota: st
   }
   await recordAudit(act, { jenis: 'penetapan.write_list', kode_kabkota, subject_id: null, isi })
   return true
+}
+
+async function writeLines(act: Act, scope: Scope, rules: MonthRules): ReturnType<typeof closeList> {
+  await readFacts(act, scope, rules)
+  await enterScope(act, SCOPE.monthlyList(scope.kode_kabkota))
+  const fakta = await saveFacts(act, scope, rules)
+  await insertDtks(act, scope)
+  for (const [n, program] of rules.programs.entries()) {
+    const before = { into: 'penetapan_butir', decided: rules.programs.slice(0, n) } as const
+    await insertProgram(act, scope, program, before)
+    await insertAmounts(act, scope, program, before)
+  }
+  return closeList(act, scope, rules, fakta)
 }
 
 async function takeTurn(act: Act, kode_kabkota: string, periode: string): Promise<boolean> {
@@ -136,27 +143,4 @@ async function setRegistered({ tx }: Act, scope: Scope): Promise<void> {
       and i.individu_id = o.individu_id and i.kode_kabkota = b.kode_kabkota and ${within(scope, 'i')}`.execute(
     tx,
   )
-}
-
-/**
- * Settings for statements over a whole regency. The rows were written a moment ago and have no statistics, so the
- * planner would expect few rows and use slow nested loops. The larger work_mem keeps sorts in memory, and temp_buffers the facts: a
- * quarter of the time was copying them from files and back. With dearer index entries it does not read the key of the whole nation to
- * find the people of one regency, whom their villages give already. Other regencies use the other processors.
- */
-export const MANY = {
-  ...{
-    work_mem: '48MB',
-    temp_buffers: '128MB',
-    jit: 'off',
-    timezone: 'UTC',
-    default_statistics_target: '10',
-  },
-  ...{ cpu_index_tuple_cost: '0.2', max_parallel_workers_per_gather: '0' },
-  ...{ enable_nestloop: 'off', enable_mergejoin: 'off', enable_indexscan: 'off' },
-}
-/** Settings for statements on a few rows by key, where the planner's own choice is good. */
-export const FEW = {
-  ...{ enable_nestloop: 'on', enable_mergejoin: 'on', enable_indexscan: 'on' },
-  cpu_index_tuple_cost: '0.005',
 }

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { setLocal } from '../../platform/db/citus.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { type AnswerRow, answersSql, priceAnswers } from './answers-sql.ts'
 import { factsSql } from './facts-sql.ts'
 import { findMembers, type Family } from './members.ts'
@@ -45,10 +45,9 @@ export async function simulate(
 ): Promise<Simulation> {
   const { families, weight } = await drawFamilies(act)
   const members = await findMembers(act, families, `${periode}-01`)
-  // nobody has counted the rows of these relations, and nested loops over thousands of them would take minutes
-  await setLocal(act.tx, { enable_nestloop: 'off', jit: 'off', work_mem: '48MB' })
   const isPersonal = sql.lit(before.isPersonal)
-  const { rows } = await sql<Row>`
+  const { rows } = await withPlan(act, 'hashJoins', () =>
+    sql<Row>`
     with ${factsSql(members, periode)},
       lama as materialized (${answersSql(before)}), baru as materialized (${answersSql(after)}),
       ciri as (
@@ -58,7 +57,8 @@ export async function simulate(
         from orang where hidup group by 1, 2)
     select k.kode_kabkota, k.disabilitas, k.lansia, k.anak, k.hamil, l.jawaban as lama, b.jawaban as baru,
       l.tanda as lama_tanda, b.tanda as baru_tanda
-    from lama l join baru b on b.id = l.id join ciri k on k.id = l.id`.execute(act.tx)
+    from lama l join baru b on b.id = l.id join ciri k on k.id = l.id`.execute(act.tx),
+  )
   const [lama, baru] = [
     priceAnswers(
       before,

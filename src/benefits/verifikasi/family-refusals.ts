@@ -1,7 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { familiesSql, familyCasesSql } from '../../core/perkara/bundle.ts'
 import { ALASAN_TIDAK_LAYAK, isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
@@ -61,7 +60,7 @@ async function selectRefusals(act: Act, where: RawBuilder<unknown>): Promise<Map
   const { tx, actor } = act
   const statuses = [...DECIDERS, 'sistem'].includes(actor.peran) ? REFUSED : ['tidak_disepakati']
   // Few families have a refusal, and finding them is cheap. The whole statement takes long to plan.
-  const { rows: refused } = await sql<{ perkara_id: string; asked: string[] }>`${PLAN_ONCE}
+  const { rows: refused } = await sql<{ perkara_id: string; asked: string[] }>`
     select s.perkara_id, f.asked from ${familiesSql(tx, where)}
     where s.jenis = 'usulan' and s.status = any (${statuses}::text[])`.execute(tx)
   const near = refused.flatMap(({ perkara_id, asked }) => asked.filter((id) => id !== perkara_id))

@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { fromIso, yearsBetween } from '../../platform/lib/date.ts'
 import { say, sayCode } from '../../platform/lib/language.ts'
@@ -74,7 +73,7 @@ function formatGone(status_hidup: string): Cell[] {
 }
 
 async function findPeople({ tx }: Act, perkara_ids: readonly string[]) {
-  const { rows } = await sql<{ perkara_id: string; individu_id: string }>`${PLAN_ONCE}
+  const { rows } = await sql<{ perkara_id: string; individu_id: string }>`
     select perkara_id, individu_id from perkara
     where perkara_id = any (${perkara_ids}::uuid[]) and individu_id is not null and ${inRegency(tx)}`.execute(
     tx,

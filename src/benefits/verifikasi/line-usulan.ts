@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import { noteEnglish, say } from '../../platform/lib/language.ts'
 import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
@@ -109,7 +108,7 @@ type Stored = Omit<Row, keyof Visit | 'anggota'> & {
 const NO_VISIT: Visit = { hasil: null, tanggal: null, oleh: null }
 
 async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
-  const { rows } = await sql<Stored>`${PLAN_ONCE}
+  const { rows } = await sql<Stored>`
     select p.perkara_id, p.individu_id, p.keluarga_id, p.kode_kabkota, p.kode_desa, u.program,
       h.kriteria_262 as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
       (select (array_agg(json_build_object('hasil', v.hasil, 'tanggal', v.kunjungan -> -1 ->> 'tanggal', 'oleh', g.nama)
@@ -144,7 +143,7 @@ async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]
 
 /** Without the protected ones, by family and regency. */
 async function countMembers({ tx }: Act, keluargaIds: readonly string[]): Promise<Map<string, number>> {
-  const { rows } = await sql<{ keluarga_id: string; kode_kabkota: string; jumlah: number }>`${PLAN_ONCE}
+  const { rows } = await sql<{ keluarga_id: string; kode_kabkota: string; jumlah: number }>`
     select a.keluarga_id, a.kode_kabkota, count(*)::int as jumlah from anggota_keluarga a
     join individu m on m.individu_id = a.individu_id and m.kode_kabkota = a.kode_kabkota and m.protection_level = 'biasa'
     where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.sampai is null and ${inRegency(tx, 'a')}

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { withSettings } from '../../platform/db/citus.ts'
 import { type Actor, sessionSettings } from '../../platform/db/transaction.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import {
   IS_KUNCI_UNCONFIRMED,
@@ -56,12 +56,8 @@ async function releaseOther(act: Act, row: KirimanRow, read: Read): Promise<Appl
 /** Runs `fn` as the sender's work, or without one as the verifikator's own. */
 function runFor<T>(act: Act, sender: Actor | null, fn: (own: Act) => Promise<T>): Promise<T> {
   if (sender === null) return fn(act)
-  const [theirs, own] = [sender, act.actor].map((one) => new Map(Object.entries(sessionSettings(one))))
-  const names = new Set([...(theirs?.keys() ?? []), ...(own?.keys() ?? [])])
-  const settings = Object.fromEntries(
-    [...names].map((name) => [name, [theirs?.get(name) ?? '', own?.get(name) ?? ''] as const]),
-  )
-  return withSettings(act.tx, settings, () => fn({ ...act, actor: sender, applier: act.actor }))
+  const scope = SCOPE.sender(sessionSettings(sender), sessionSettings(act.actor))
+  return withScope(act, scope, () => fn({ ...act, actor: sender, applier: act.actor }))
 }
 
 async function releaseVisit(

@@ -1,6 +1,6 @@
-import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { nameConstraint, problemOfDatabase } from '../../platform/db/constraint.ts'
+import { withSavepoint } from '../../platform/db/session.ts'
 import { Problem, type ProblemCode, PROBLEMS } from '../../platform/lib/problem.ts'
 
 /** Why the inbox itself holds work. All other reasons are the refusals of acts. */
@@ -55,16 +55,12 @@ export function appliedCases(bagian: readonly Bagian[]): string[] {
 
 /** Runs acts. When one refuses, their writes are undone, the transaction goes on, and the Problem is returned. */
 export async function attempt<T>({ tx }: Act, run: () => Promise<T>): Promise<T | Problem> {
-  await sql`savepoint bagian`.execute(tx)
   try {
-    const result = await run()
-    await sql`release savepoint bagian`.execute(tx)
-    return result
+    return await withSavepoint(tx, run)
   } catch (error) {
     const problem = error instanceof Problem ? error : problemOfDatabase(nameConstraint(error))
     // a failure of the server says nothing about the work, which is judged again
     if (problem === null || problem.status >= 500) throw error
-    await sql`rollback to savepoint bagian`.execute(tx)
     return problem
   }
 }

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { asPublicForm } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { HUBUNGAN, tickedKriteria } from '../../core/penduduk/keluarga.ts'
 import { pairWithHidden } from '../../core/penduduk/second-holder.ts'
@@ -63,7 +63,9 @@ export async function proposeFamily(act: Act, terima_id: string, kiriman: Kirima
   const slip = readSlip(act, kiriman, family.kode_desa)
   const list = fresh.map((one) => ({ ...describe(one, members, kiriman), ...(one === holder && slip) }))
   const receipts =
-    list.length > 0 ? await asPublicForm(act.tx, () => proposeIndividu(act, list, submitLapangan)) : []
+    list.length > 0
+      ? await withScope(act, SCOPE.publicForm, () => proposeIndividu(act, list, submitLapangan))
+      : []
   await pairHidden(act, fresh)
   const handed = new Map(fresh.map((one) => [one, receipts.find((own) => own.perkara_id === one.perkara_id)]))
   if (holder && isOpen(holder)) handed.set(holder, await addTiket(act, holder, slip))

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { enterScope, SCOPE } from '../../platform/db/scopes.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
@@ -11,7 +12,7 @@ import { submitSanggahan } from '../../oversight/sanggahan/submit-sanggahan.ts'
 import type { ToldSanggahan } from '../../oversight/sanggahan/typed-sanggahan.ts'
 import { getClientCase } from './client-store.ts'
 import type { Pendamping } from './pendamping.ts'
-import { notePendampingDay, setPendamping, takeCorrectionPlace } from './persetujuan-store.ts'
+import { notePendampingDay, takeCorrectionPlace } from './persetujuan-store.ts'
 import { runPendamping, sessionOf } from './run-pendamping.ts'
 import { caseOf } from './start-case.ts'
 import { readProtection, type TypedProtection } from '../../platform/lib/form/protection-question.ts'
@@ -39,7 +40,7 @@ export async function objectFor(
       { ...told, perkara_id, peristiwa_id, ke: 'diajukan', kanal: 'web' },
     ])
     if (!made?.hasil) throw new Error('an objection without a receipt')
-    await setPendamping(act, pendamping_id)
+    await enterScope(act, SCOPE.companion(pendamping_id))
     await takeCorrectionPlace(act, {
       perkara_id,
       pendamping_id,

@@ -1,4 +1,5 @@
 import { type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { enterScope, SCOPE } from '../../platform/db/scopes.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import type { KolomPerubahan } from '../../records/perubahan/kolom.ts'
@@ -6,7 +7,7 @@ import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
 import type { Receipt } from '../../core/perkara/tiket.ts'
 import { getClientCase } from './client-store.ts'
 import type { Pendamping } from './pendamping.ts'
-import { notePendampingDay, setPendamping, takeCorrectionPlace } from './persetujuan-store.ts'
+import { notePendampingDay, takeCorrectionPlace } from './persetujuan-store.ts'
 import { runPendamping, sessionOf } from './run-pendamping.ts'
 import { caseOf } from './start-case.ts'
 import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
@@ -45,7 +46,7 @@ export async function correctClient(
       { ...wish, perkara_id, kanal: 'web', pengusul: 'diri', fakta, individu_id: fakta.individu_id },
     ])
     if (!receipt) throw new Error('a correction without a receipt')
-    await setPendamping(act, pendamping_id)
+    await enterScope(act, SCOPE.companion(pendamping_id))
     await takeCorrectionPlace(act, { perkara_id, pendamping_id, kode_desa: fakta.kode_desa, kode_kabkota })
     return receipt
   })

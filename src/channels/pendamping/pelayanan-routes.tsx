@@ -7,6 +7,7 @@ import { listOffered } from '../../benefits/pelayanan/penyedia-store.ts'
 import { ASK_FIELDS, type AskFault, readAsk, type TypedAsk } from '../../benefits/pelayanan/read-ask.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import type { ActDeps } from '../../platform/audit/act.ts'
+import { enterScope, SCOPE } from '../../platform/db/scopes.ts'
 import { htmlAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -15,7 +16,7 @@ import { renderPage } from '../../platform/web/page.tsx'
 import { addressOf, type Bahasa, wordsIn } from '../../platform/lib/words/words.ts'
 import { getClientCase } from './client-store.ts'
 import { HandOverPage } from './correct-pages.tsx'
-import { notePendampingDay, setPendamping, takeCorrectionPlace } from './persetujuan-store.ts'
+import { notePendampingDay, takeCorrectionPlace } from './persetujuan-store.ts'
 import { requirePendamping } from './request-session.ts'
 import { runPendamping, sessionOf } from './run-pendamping.ts'
 
@@ -42,7 +43,7 @@ export function addClientPelayanan(app: FastifyInstance, deps: ActDeps, bahasa: 
     await notePendampingDay(deps.db, sessionOf(pendamping), pendamping_id)
     const asked = { ...wish, ...client.who }
     const receipt = await requestPelayanan(deps, request.body.id, asked, async (act, perkara_id) => {
-      await setPendamping(act, pendamping_id)
+      await enterScope(act, SCOPE.companion(pendamping_id))
       await takeCorrectionPlace(act, { perkara_id, pendamping_id, kode_desa: asked.kode_desa, kode_kabkota })
     })
     const { terimaJudul, terimaLangkah } = wordsIn(bahasa).pelayanan

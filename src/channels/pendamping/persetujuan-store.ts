@@ -1,17 +1,11 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { setLocal } from '../../platform/db/citus.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { type Actor, runTx } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { type Channel, MOST_A_DAY, MOST_OPEN, type Pendamping, type NewPersetujuan } from './pendamping.ts'
-
-/** Sets the companion for the rest of the transaction; null makes it the client's own session again. */
-export async function setPendamping({ tx }: Pick<Act, 'tx'>, pendamping_id: string | null): Promise<void> {
-  await setLocal(tx, { 'app.pendamping': pendamping_id ?? '' })
-}
 
 /**
  * Records in its own transaction in which districts the companion may work today; foreign keys of later rows refer to

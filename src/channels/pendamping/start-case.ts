@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { enterScope, SCOPE } from '../../platform/db/scopes.ts'
 import { seal } from '../../platform/keys/cipher.ts'
 import type { FileStore } from '../../platform/keys/file-store.ts'
 import type { SubjectKey } from '../../platform/keys/keys.ts'
@@ -27,7 +28,6 @@ import {
   insertPersetujuan,
   notePendampingDay,
   type PersetujuanTersegel,
-  setPendamping,
 } from './persetujuan-store.ts'
 import { sessionOf } from './run-pendamping.ts'
 import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
@@ -80,13 +80,13 @@ export async function startDampingan(
   await notePendampingDay(setara.db, sessionOf(pendamping), pendamping.pendamping_id)
   return runAct(setara, { ...sessionOf(pendamping), perkara: [perkara_id] }, async (act) => {
     requireFit(act, pendamping, input)
-    await setPendamping(act, pendamping.pendamping_id)
+    await enterScope(act, SCOPE.companion(pendamping.pendamping_id))
     if (await isSent(act, pendamping, input.id)) return null
     const places = await findPlaces(act)
-    await setPendamping(act, null)
+    await enterScope(act, SCOPE.companion(null))
     const receipt = await propose(act, deps, input)
     const persetujuan = await sealPersetujuan(act, deps, input)
-    await setPendamping(act, pendamping.pendamping_id)
+    await enterScope(act, SCOPE.companion(pendamping.pendamping_id))
     await insertPersetujuan(act, { ...persetujuan, ...places })
     await recordMaker(act, pendamping, perkara_id)
     return receipt

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { inRegency, readAllCases } from '../../platform/db/citus.ts'
+import { inRegency } from '../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 
 // "I am alive" is a request to correct a flag (src/records/perubahan). While one that followed a report of the death is open, the
 // death does not take effect, and one that has taken effect ends nothing more.
@@ -22,20 +23,20 @@ export function isDisputedSql(table: string): RawBuilder<unknown> {
 /** The same in any session: the village and the person's other tickets don't see the request. */
 export async function isDisputed({ tx }: Pick<Act, 'tx'>, individu_id: string | null): Promise<boolean> {
   if (individu_id === null) return false
-  const rows = await readAllCases(
-    tx,
-    sql`select q.perkara_id from ${OPEN} and q.individu_id = ${individu_id} and ${inRegency(tx, 'q')} limit 1`,
+  const { rows } = await withScope({ tx }, SCOPE.allCases, () =>
+    sql`select q.perkara_id from ${OPEN} and q.individu_id = ${individu_id} and ${inRegency(tx, 'q')} limit 1`.execute(
+      tx,
+    ),
   )
   return rows.length > 0
 }
 
 /** Everybody in a regency who disputes their death. */
 export async function findDisputed({ tx }: Pick<Act, 'tx'>, kode_kabkota: string): Promise<string[]> {
-  const rows = await readAllCases(
-    tx,
+  const { rows } = await withScope({ tx }, SCOPE.allCases, () =>
     sql<{
       individu_id: string
-    }>`select distinct q.individu_id from ${OPEN} and q.kode_kabkota = ${kode_kabkota}`,
+    }>`select distinct q.individu_id from ${OPEN} and q.kode_kabkota = ${kode_kabkota}`.execute(tx),
   )
   return rows.map(({ individu_id }) => individu_id)
 }

@@ -1,5 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { enterScope, SCOPE } from '../../platform/db/scopes.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
 import { createSubjectKeys, openedSubjectKey } from '../../platform/keys/keys-store.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
@@ -9,7 +11,6 @@ import { hashIbu } from './mother-name.ts'
 import { claimNikBulk } from './nik-store.ts'
 import { sealRentan } from './rentan.ts'
 import { kunciOf } from './search-keys.ts'
-import { showEntered } from '../../platform/db/protection.ts'
 
 /**
  * Stores people with their keys and claims their NIKs; the number of statements does not depend on the number of
@@ -35,10 +36,9 @@ export async function createIndividuBulk(
     created_at: act.now,
   }))
   await insertRows(act.tx, 'individu', sealed)
-  await showEntered(
-    act,
-    rows.flatMap((row) => (row.protection_level === 'tersegel' ? row.individu_id : [])),
-  )
+  // an outside role sees the protected people whom it enters, to store the rest of their form
+  const hidden = rows.flatMap((row) => (row.protection_level === 'tersegel' ? row.individu_id : []))
+  if (!seesProtected(act.actor)) await enterScope(act, SCOPE.alsoPeople(hidden))
   return claimNikBulk(
     act,
     rows.flatMap(({ nik }, n) => {

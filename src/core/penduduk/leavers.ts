@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { NEIGHBOURS, withProtected } from '../../platform/db/protection.ts'
+import { NEIGHBOURS } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { NikClaim } from './nik-store.ts'
 
@@ -29,7 +30,7 @@ export async function withoutLeavers(
     tx,
   )
   const villages = [...actor.tugas, ...own.rows.map(({ kode_desa }) => kode_desa)]
-  const { rows } = await withProtected(act, () =>
+  const { rows } = await withScope(act, SCOPE.protected, () =>
     sql<{ pindah_id: string; individu_id: string }>`select pindah_id, individu_id from individu
       where kode_desa = any (${villages}::text[]) and pindah_id is not null and ${inRegency(tx)}`.execute(tx),
   )

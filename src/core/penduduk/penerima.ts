@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import {
   countedSql,
@@ -9,7 +10,6 @@ import {
   isOneHand,
   noteTindakan,
 } from './catatan-bantuan.ts'
-import { withProtected } from '../../platform/db/protection.ts'
 import { isListableSql } from './awaited.ts'
 
 /** Who is paid for a family. */
@@ -76,10 +76,11 @@ export async function keepPenerima(
 ): Promise<void> {
   if (!act.luar.includes('kementerian') || !isOneHand(act)) return change()
   // who is paid may be somebody whom this officer does not see
-  const families = await withProtected(act, () => findAided(act, whose))
+  const families = await withScope(act, SCOPE.protected, () => findAided(act, whose))
   if (families.length === 0) return change()
-  const findInRegister = () => withProtected(act, () => findFirst(act, families, [], sql`a.ditahan is null`))
-  const paid = await withProtected(act, () => findPenerima(act, families))
+  const findInRegister = () =>
+    withScope(act, SCOPE.protected, () => findFirst(act, families, [], sql`a.ditahan is null`))
+  const paid = await withScope(act, SCOPE.protected, () => findPenerima(act, families))
   const before = await findInRegister()
   await change()
   const after = await findInRegister()
@@ -106,14 +107,16 @@ export async function reviewPenerima(
   seal: () => Promise<void>,
 ): Promise<void> {
   if (!act.luar.includes('kementerian') || !isOneHand(act)) return seal()
-  const families = await withProtected(act, () => findAided(act, { keluargaIds: [], individuIds }))
-  const findPaid = () => withProtected(act, () => findPenerima(act, families))
+  const families = await withScope(act, SCOPE.protected, () =>
+    findAided(act, { keluargaIds: [], individuIds }),
+  )
+  const findPaid = () => withScope(act, SCOPE.protected, () => findPenerima(act, families))
   const before = await findPaid()
   await seal()
   const after = await findPaid()
   for (const { keluarga_id, individu_id, kode_kabkota } of before.values())
     if (after.get(keluarga_id)?.individu_id !== individu_id)
-      await withProtected(act, () => noteTindakan(act, 'segel', { individu_id, kode_kabkota }))
+      await withScope(act, SCOPE.protected, () => noteTindakan(act, 'segel', { individu_id, kode_kabkota }))
 }
 
 /** Those of these families, and of these people's, that have had aid. */

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { withProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { type FamilyMember, SUCCESSION } from './head-keluarga.ts'
 import { HUBUNGAN } from './keluarga.ts'
 import { relationsTo } from './new-head.ts'
@@ -23,7 +23,7 @@ export async function withSuccessors<M extends Shown>(act: Act, members: readonl
   )
   const headless = members.filter(({ keluarga_id }) => keluarga_id !== null && !headed.has(keluarga_id))
   if (headless.length === 0) return [...members]
-  const left = await withProtected(act, () => findLeftBehind(act, headless))
+  const left = await withScope(act, SCOPE.protected, () => findLeftBehind(act, headless))
   const relations = new Map(
     [...Map.groupBy(left, ({ keluarga_id }) => keluarga_id).values()].flatMap((family) =>
       family[0] ? [...relationsTo(family[0], family)] : [],

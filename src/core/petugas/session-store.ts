@@ -1,5 +1,4 @@
 import { sql } from 'kysely'
-import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { findPenelaah } from './penelaah-store.ts'
@@ -62,7 +61,7 @@ const TOUCH_MS = 60_000
 
 async function findBySession(db: Database, session: string): Promise<SignedIn | null> {
   const sesi_hash = hashToken(session)
-  const { rows } = await sql<SessionRow>`${PLAN_ONCE}
+  const { rows } = await sql<SessionRow>`
     select s.token_hash, s.kunci_id, s.peran, s.created_at, s.dipakai_pada, jam() as now,
       d.dikenali is not null and exists (select from petugas_perangkat b
         where b.petugas_id = s.petugas_id and b.dikenali is null) as "hasNewDevice"
@@ -98,9 +97,7 @@ async function findRoles(
   db: Database,
   { token_hash = null, kunci_id = null }: Credential,
 ): Promise<Roles | null> {
-  const { rows } = await sql<
-    Tugas & { petugas_id: string; nama: string; belum: boolean; menunggu: boolean }
-  >`${PLAN_ONCE}
+  const { rows } = await sql<Tugas & { petugas_id: string; nama: string; belum: boolean; menunggu: boolean }>`
     with masuk as (
       select petugas_id, kode_wilayah, peran, ${IS_TOKEN_UNCONFIRMED} as belum, ${IS_TOKEN_WAITING} as menunggu
       from petugas_token t

@@ -1,4 +1,4 @@
-import { runAct } from '../../platform/audit/act.ts'
+import { runAct, runBulkAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { readChunks } from '../../platform/lib/formats/csv-file.ts'
 import { servedScopeOf } from '../../core/wilayah/scope.ts'
@@ -130,7 +130,7 @@ export async function imporUsulan(input: ImporUsulanInput, register: Register): 
 }
 
 function runOf({ deps, actor }: Register): ImporRun {
-  return { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  return { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
 }
 
 /** Takes a file as far as it goes without anybody. `asked`: it waits for answers, before its check or after it. */
@@ -163,7 +163,7 @@ export async function reportAccount(run: ImporRun, impor: Impor): Promise<string
 
 async function registerOf({ deps, actor }: Register): Promise<Partial<CheckInput>> {
   return {
-    stored: storedOf((fn) => runAct(deps, actor, fn), deps.keystore),
+    stored: storedOf((fn) => runBulkAct(deps, actor, fn), deps.keystore),
     isInScope: await runAct(deps, actor, async (act) => servedScopeOf(act)),
     kode_wilayah: wilayahOf(actor),
   }

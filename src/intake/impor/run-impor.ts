@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { type Act, runAct } from '../../platform/audit/act.ts'
+import { type Act, runAct, runBulkAct } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { findFileKey } from '../../platform/keys/file-content.ts'
@@ -90,7 +90,7 @@ export async function runImpor(
   input: ImporInput,
   onProgress?: Progress,
 ): Promise<Impor> {
-  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   const begun = await startImpor(deps, actor, input)
   const settled = await settleSusunan(run, begun, await openKept(run, begun), { said: input.said })
   return resumeImpor(deps, actor, settled, onProgress)
@@ -159,7 +159,7 @@ export async function resumeImpor(
   onProgress?: Progress,
 ): Promise<Impor> {
   const deps = { ...given, keystore: rememberBlindIndex(given.keystore) }
-  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   try {
     return await takeSteps(run, actor, begun, onProgress)
   } catch (error) {

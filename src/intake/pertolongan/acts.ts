@@ -7,8 +7,8 @@ import { Kata, KodeKabkota, Uuid } from '../../core/perkara/fields.ts'
 import { ownKabkota } from '../../core/perkara/usul-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { withSettings } from '../../platform/db/citus.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -64,14 +64,8 @@ export const passPertolongan = defineOfficeAct('pertolongan', 'passPertolongan',
     if (!open) return
     if (!(await listDesks(act, open.pembaca)).includes(tujuan)) throw new Problem('pertolongan.tanpa_petugas')
     const isi_enc = sealNote(act, open, { peristiwa_id, hasil: 'diteruskan', catatan })
-    // an update must leave a row that its session can read
-    const { kabkota } = act.actor
-    const wider = kabkota === '*' ? kabkota : `${kabkota},${tujuan}`
-    await withSettings(
-      act.tx,
-      { 'app.diteruskan': [pertolongan_id, ''], 'app.kabkota': [wider, kabkota] },
-      () =>
-        sql`update pertolongan set kode_wilayah = ${tujuan}, ditebak = false, dikabarkan = 0, isi_enc = ${isi_enc}
+    await withScope(act, SCOPE.forwarding(pertolongan_id, tujuan), () =>
+      sql`update pertolongan set kode_wilayah = ${tujuan}, ditebak = false, dikabarkan = 0, isi_enc = ${isi_enc}
         where pertolongan_id = ${pertolongan_id}`.execute(act.tx),
     )
     await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { setLocal } from '../../platform/db/citus.ts'
-import { withoutProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { type AskedFact, askedIn } from '../../benefits/program/facts-in.ts'
 import { readPrograms } from '../../benefits/program/published-store.ts'
@@ -13,7 +13,6 @@ import { familyJoinsSql, isSummed, listReadBy, membersSql } from './families-sql
 import { askedBy, type Filter } from './filter.ts'
 import type { Clause } from './list-facts.ts'
 import { OF_ONESELF, peopleSql, type Wanted } from './people-sql.ts'
-import { withPlanner } from './planner.ts'
 import { SEALED_FACTS, type Sieve, sieveOf } from './sieve.ts'
 import { inStretch, type Stretch } from './stretches.ts'
 
@@ -94,8 +93,7 @@ export async function withListed<T>(
   { dilindungi }: Pick<Filter, 'dilindungi'>,
   fn: () => Promise<T>,
 ): Promise<T> {
-  await setLocal(act.tx, { jit: 'off', work_mem: '64MB' })
-  return dilindungi ? fn() : withoutProtected(act, fn)
+  return withPlan(act, 'list', () => (dilindungi ? fn() : withScope(act, SCOPE.publicList, fn)))
 }
 
 /**
@@ -131,11 +129,11 @@ export async function ask<R>(
       from ${isPerson ? people : members} ${familyJoinsSql(circle, family, isPerson ? 'o' : 'm', periode)}
       where ${sql.join([sql`true`, ...where], sql` and `)}`)}`
   }
-  const statement = await (circle.ids ? read() : withPlanner(act, 'parallel', read))
+  const statement = await (circle.ids ? read() : withPlan(act, 'listParallel', read))
   const isOneTable =
     family.size === 0 && asked.every(({ name }) => OF_ONESELF.includes(name) && !SEALED_FACTS.includes(name))
-  const kind = circle.ids ? 'hashed' : isOneTable ? 'parallel' : 'whole'
-  return (await withPlanner(act, kind, () => sql<R>`${statement}`.execute(act.tx))).rows
+  const kind = circle.ids ? 'listHashed' : isOneTable ? 'listParallel' : 'listWhole'
+  return (await withPlan(act, kind, () => sql<R>`${statement}`.execute(act.tx))).rows
 }
 
 function wantedOf(question: Question, periode: string, stretch: Stretch | undefined): Wanted {

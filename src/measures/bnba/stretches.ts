@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { type Filter, VILLAGE_DIGITS } from './filter.ts'
-import { withPlanner } from './planner.ts'
 
 /** Neighbouring villages of one regency. Every statement is about one stretch, so Citus sends it to one worker. */
 export interface Stretch {
@@ -73,7 +73,7 @@ async function findVillage(
   const query = sql<{
     kode_desa: string
   }>`select kode_desa from individu i where ${among} order by kode_desa offset ${skipped} limit 1`
-  const { rows } = await withPlanner(act, 'ordered', () => query.execute(act.tx))
+  const { rows } = await withPlan(act, 'listOrdered', () => query.execute(act.tx))
   return rows[0]?.kode_desa
 }
 

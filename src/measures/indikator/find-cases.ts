@@ -1,12 +1,12 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
-import { setLocal } from '../../platform/db/citus.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { previousPeriode } from '../../core/periode/wib.ts'
 import { findCounted } from './indikator-store.ts'
 import { findIndikator, KELOMPOK, type Key, type Query } from './indikator.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
-import { type Month, planForMany } from './rows/month.ts'
+import { type Month } from './rows/month.ts'
 import { isTriwulan, lastMonthIn } from './triwulan.ts'
 import { peopleRows } from './rows/people-rows.ts'
 import { EVERYBODY, widenScope } from './list-scope.ts'
@@ -46,21 +46,21 @@ export async function findCases(
   if (!query || !month) return null
   const { dari = 'true', bagian } = query
   const isPlain = key.kelompok === '' && !isTriwulan(key.periode)
-  if (!isPlain || query.rows !== peopleRows) await planForMany(act)
+  const plan = isPlain && query.rows === peopleRows ? 'bulk' : 'figures'
   const wanted = { query, isPart: side === 'bagian', rows: page * PAGE_ROWS }
   let rows: Row[] = []
-  for await (const { last, ...narrowed } of isPlain ? widenScope(act, month, wanted) : [EVERYBODY]) {
-    const source = await rowsOf(act, key, query, { ...month, ...narrowed })
-    const found = await sql<Row>`
+  await withPlan(act, plan, async () => {
+    for await (const { last, ...narrowed } of isPlain ? widenScope(act, month, wanted) : [EVERYBODY]) {
+      const source = await rowsOf(act, key, query, { ...month, ...narrowed })
+      const found = await sql<Row>`
       select distinct kode_desa, program, individu_id, keluarga_id, perkara_id from (${source}) r
       where (${sql.raw(dari)}) and (${sql.raw(bagian)}) = ${side === 'bagian'} and ${key.program} in ('', program)
         and ${last === null ? sql`true` : sql`kode_desa <= ${last}`}
       order by 1, 2, 3, 4, 5 offset ${(page - 1) * PAGE_ROWS} limit ${PAGE_ROWS + 1}`.execute(act.tx)
-    rows = found.rows
-    if (rows.length > PAGE_ROWS) break
-  }
-  // the page's few people are found by their keys
-  await setLocal(act.tx, { enable_nestloop: 'on' })
+      rows = found.rows
+      if (rows.length > PAGE_ROWS) break
+    }
+  })
   const named = await namePeople(act, key.kode_wilayah, rows.slice(0, PAGE_ROWS))
   const people = new Set(named.flatMap(({ individu_id }) => individu_id ?? []))
   await recordAuditBulk(

@@ -1,5 +1,6 @@
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { nextPeriode, periodeOf, previousPeriode } from '../../core/periode/wib.ts'
 import { publishFinal, runBerjalan } from './berjalan/run-berjalan.ts'
 import { boundPublished } from './bound-published.ts'
@@ -7,7 +8,7 @@ import { countMonth, countRemoval } from './count-indikator.ts'
 import { findStored } from './find-indikator.ts'
 import { findCounted, findFirstMonth, findVillages, insertIndikator } from './indikator-store.ts'
 import { addUp, publishMonth, publishRemoval, type Stored } from './publish.ts'
-import { type Month, planForMany } from './rows/month.ts'
+import { type Month } from './rows/month.ts'
 import { lastMonthIn, monthsOf, triwulanOf } from './triwulan.ts'
 
 /** Regencies that are counted at the same time, as many as the monthly decision writes. */
@@ -57,16 +58,17 @@ async function storeMonth(
 
 async function publishKabkota(act: Act, month: Month, desa: readonly string[]): Promise<Stored[]> {
   const { periode, kode_kabkota: kode_wilayah } = month
-  await planForMany(act)
-  const monthly = publishMonth({ periode, kode_wilayah }, await countMonth(act, month), desa)
-  const quarter = { periode: triwulanOf(periode), kode_wilayah }
-  if (lastMonthIn(quarter.periode) !== periode) return monthly
-  const earlier: Stored[] = []
-  for (const one of monthsOf(quarter.periode).slice(0, 2))
-    earlier.push(...(await findStored(act, one, kode_wilayah, ['dikeluarkan'])))
-  return [
-    ...monthly,
-    ...(await publishFinal(act, month)),
-    ...publishRemoval(quarter, await countRemoval(act, month), [...earlier, ...monthly], desa),
-  ]
+  return withPlan(act, 'figures', async () => {
+    const monthly = publishMonth({ periode, kode_wilayah }, await countMonth(act, month), desa)
+    const quarter = { periode: triwulanOf(periode), kode_wilayah }
+    if (lastMonthIn(quarter.periode) !== periode) return monthly
+    const earlier: Stored[] = []
+    for (const one of monthsOf(quarter.periode).slice(0, 2))
+      earlier.push(...(await findStored(act, one, kode_wilayah, ['dikeluarkan'])))
+    return [
+      ...monthly,
+      ...(await publishFinal(act, month)),
+      ...publishRemoval(quarter, await countRemoval(act, month), [...earlier, ...monthly], desa),
+    ]
+  })
 }

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { sumBy } from '../../platform/lib/sum.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { withoutProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
 import { formatPukul } from '../../platform/lib/words/format.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -33,7 +33,7 @@ export async function getPlanning(act: Act): Promise<Planning> {
  * only counts in tens, without protected people and the special route.
  */
 export async function getSharedPlanning(act: Act, kode_kabkota: string): Promise<Planning> {
-  const counts = await withoutProtected(act, () => countRegister(act, kode_kabkota, false))
+  const counts = await withScope(act, SCOPE.publicList, () => countRegister(act, kode_kabkota, false))
   return planWith(act, kode_kabkota, {
     ...counts,
     medan: counts.medan.map((row) => ({ ...row, keluarga: floorTens(row.keluarga) })),

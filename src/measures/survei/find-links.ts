@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { setLocal } from '../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { isLikeNama } from '../../platform/lib/text/name-similarity.ts'
 import { hashLahirNama } from '../../core/penduduk/birth-name-key.ts'
@@ -9,7 +9,6 @@ import { findNikOwners } from '../../core/penduduk/nik-store.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { kunciOf } from '../../core/penduduk/search-keys.ts'
 import type { Identity } from './survei-store.ts'
-import { withProtected } from '../../platform/db/protection.ts'
 
 /** A record of the register. A sealed one has no name. */
 export interface Person {
@@ -38,7 +37,7 @@ export async function findLinks(
 ): Promise<{ tautan: string[]; wilayah_lain: string[]; tersembunyi: boolean; isContested: boolean }[]> {
   const identities = families.flatMap(({ identity }) => identity ?? [])
   const members = identities.flatMap(({ anggota }) => anggota)
-  const byNik = await withProtected(act, () => findByNik(act, members))
+  const byNik = await withScope(act, SCOPE.protected, () => findByNik(act, members))
   const shownByNik = await findByNik(act, members)
   const cards = await findKeluargaByNoKkBulk(
     act,
@@ -130,22 +129,6 @@ function bestOf(anggota: readonly Member[], near: readonly Person[]): Person[] {
   return best.slice(0, MOST_CANDIDATES).map(({ one }) => one)
 }
 
-/**
- * Reads with these regencies in the session's scope too: a family that receives aid where it lived before is not
- * excluded. What `read` finds there may only go into a count.
- */
-export async function readAcross<T>(
-  act: Act,
-  regencies: readonly string[],
-  read: () => Promise<T>,
-): Promise<T> {
-  const { kabkota } = act.actor
-  await setLocal(act.tx, { 'app.kabkota': [...new Set([...kabkota.split(','), ...regencies])].join() })
-  const result = await read()
-  await setLocal(act.tx, { 'app.kabkota': kabkota })
-  return result
-}
-
 async function findByNik(
   act: Act,
   members: readonly Member[],
@@ -156,7 +139,7 @@ async function findByNik(
   )
   const ids = [...owners.values()].map((one) => one.individu_id)
   const regencies = [...owners.values()].map((one) => one.kode_kabkota)
-  const people = await readAcross(act, regencies, async () => {
+  const people = await withScope(act, SCOPE.alsoRegencies(regencies), async () => {
     const rows = await findPeople(act, sql`i.individu_id = any (${ids}::uuid[])`)
     for (const row of rows) row.nama_lengkap ??= (await findFakta(act, row.individu_id)).nama_lengkap
     return new Map(rows.map((row) => [row.individu_id, row]))

@@ -1,16 +1,15 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { findReceives, receivesSql } from '../../core/kepesertaan/receives.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { nextPeriode } from '../../core/periode/wib.ts'
 import { NOT_ASKED } from './ciri.ts'
-import { readAcross } from './find-links.ts'
 import type { Survei } from './published-store.ts'
 import type { Outcome, Visited } from './results.ts'
 import type { Settled } from './settle-unlinked.ts'
 import { type Drawn, openCiri, type StoredBlok } from './survei-store.ts'
-import { withProtected } from '../../platform/db/protection.ts'
 
 /** `isSealed`: one of its people is protected. */
 export type Compared = Drawn & Outcome & { isSealed: boolean }
@@ -53,8 +52,8 @@ export async function findOutcomes(act: Act, survei: Survei, drawn: readonly Set
     ...new Set([survei.kode_kabkota, ...drawn.flatMap(({ answer }) => answer?.wilayah_lain ?? [])]),
   ]
   // a protected family would otherwise count as excluded, and its address be handed to the office
-  const standings = await withProtected(act, () =>
-    readAcross(act, regencies, () => findStandings(act, survei, regencies, ids)),
+  const standings = await withScope(act, SCOPE.protected, () =>
+    withScope(act, SCOPE.alsoRegencies(regencies), () => findStandings(act, survei, regencies, ids)),
   )
   const answers = await openCiri(act, drawn)
   return drawn.map((family) => {

@@ -5,19 +5,18 @@ import pg from 'pg'
 import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Entry } from '../../platform/cadangan/bundle.ts'
-import { setLocal } from '../../platform/db/citus.ts'
 import { COLUMNS } from '../../platform/db/columns.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
 import type { DB } from '../../platform/db/tables.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { KodeKabkota, PeriodeDaftar } from '../../core/perkara/fields.ts'
 import { isProgramFile } from '../../benefits/program/program-file.ts'
 import { hashOf } from '../../benefits/program/program-hash.ts'
 import { FACT_TABLES } from '../../benefits/penetapan/facts.ts'
 import { computeRoot } from '../../benefits/penetapan/repeat-list.ts'
 import { fillFacts, insertLines, type Loaded, type Saved } from '../../benefits/penetapan/saved-facts.ts'
-import { MANY } from '../../benefits/penetapan/write-list.ts'
 import { whichOf } from './salinan-store.ts'
 import { ABOUT, BEFORE, BEFORE_COLUMNS, FACTS } from './write-salinan.ts'
 
@@ -61,14 +60,13 @@ export async function computeSalinan(adminUrl: string, entries: AsyncGenerator<E
   pool.on('error', () => {}) // the statement that needs the connection fails by itself
   const db = new Kysely<DB>({ dialect: new PostgresDialect({ pool }) })
   try {
-    return await db.transaction().execute((tx) => compute(tx, entries))
+    return await db.transaction().execute((tx) => withPlan({ tx }, 'decision', () => compute(tx, entries)))
   } finally {
     await db.destroy()
   }
 }
 
 async function compute(tx: Tx, entries: AsyncGenerator<Entry>): Promise<Recomputed> {
-  await setLocal(tx, MANY)
   for (const table of [...FACT_TABLES, 'fakta_butir'] as const)
     await createTable(tx, table, Object.keys(COLUMNS[table]))
   await createTable(tx, 'penetapan_butir', BEFORE_COLUMNS)

@@ -5,6 +5,8 @@ import { outageOf } from '../db/outage.ts'
 import type { Pihak } from '../db/pihak.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx, type Tx } from '../db/transaction.ts'
+import { isStalePlan } from '../db/prepared-statements.ts'
+import { withPlan } from '../db/plans.ts'
 import type { FileStore } from '../keys/file-store.ts'
 import type { Keystore } from '../keys/keys.ts'
 import type { PasskeyOrigin } from '../keys/passkey.ts'
@@ -67,6 +69,11 @@ export async function runAct<T>(
   }
 }
 
+/** The same for an officer's act on a file or a whole region, whose statements are planned for their values. */
+export function runBulkAct<T>(deps: ActDeps, actor: Actor, fn: (act: Act) => Promise<T>): Promise<T> {
+  return runAct(deps, actor, (act) => withPlan(act, 'bulk', () => fn(act)))
+}
+
 async function runRetried<T>(
   { db, keystore, ...more }: ActDeps & Pick<Act, 'enqueueAnyway'>,
   actor: Actor,
@@ -93,7 +100,7 @@ async function runRetried<T>(
       if (tries === 0) throw error
       if (error instanceof NotOnDuty) {
         if (!(await noteDuty(db, error.actor, error))) throw new Problem('sesi.peran_salah')
-      } else if (!isCollision(error)) {
+      } else if (!isCollision(error) && !isStalePlan(error)) {
         // Once a lost worker is known, the act may do without it.
         const isNewlyLost = (await outage.explains(error)) && outage.down > down
         if (!isNewlyLost || outage.isAway(actor.kabkota)) throw error

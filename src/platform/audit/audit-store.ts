@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
 import { WIB_MS } from '../lib/duration.ts'
-import { withSettings } from '../db/citus.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import { openedSubjectKey, openSubjectKeys } from '../keys/keys-store.ts'
 import { takeRandom } from '../keys/random.ts'
@@ -10,6 +9,7 @@ import type { Act } from './act.ts'
 import { commit, type AuditEntry, auditPayload, type AuditSource } from './entry.ts'
 import { countOpenings } from './opening-budget.ts'
 import { dasarOf } from '../db/transaction.ts'
+import { SCOPE, withScope } from '../db/scopes.ts'
 
 const SALT_BYTES = 32
 const NO_SALT = Buffer.alloc(0)
@@ -48,12 +48,8 @@ export async function recordAuditBulk(act: Act, entries: readonly AuditEntry[]):
 function recordForApplier({ applier, ...act }: Act, entries: readonly AuditEntry[]): Promise<void> {
   const { petugas_id, peran } = applier ?? act.actor
   const atas_nama = sourceOf(act).petugas
-  const settings = {
-    'app.petugas': [petugas_id ?? '', act.actor.petugas_id ?? ''],
-    'app.peran': [peran, act.actor.peran],
-  } as const
   const own = entries.map((entry) => ({ ...entry, isi: { ...entry.isi, atas_nama } }))
-  return withSettings(act.tx, settings, () =>
+  return withScope(act, SCOPE.applier(petugas_id, peran), () =>
     recordAuditBulk({ ...act, actor: { ...act.actor, petugas_id, peran } }, own),
   )
 }

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
-import { runUnscoped } from './citus.ts'
 import { COLUMNS } from './columns.ts'
 import type { Tx } from './transaction.ts'
+import { runUnscoped } from './scopes.ts'
 
 // A policy reads no other table, so rows carry their person's protection in `segel`. No writer sets it: insertRows()
 // notes whom its rows are about, and before the commit one statement copies the level to the rows of those who are hidden.

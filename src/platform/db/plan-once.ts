@@ -1,80 +1,79 @@
-import { createHash } from 'node:crypto'
 import {
   type PostgresCursor,
   type PostgresPool,
   type PostgresPoolClient,
   type PostgresQueryResult,
+  type RawBuilder,
   sql,
 } from 'kysely'
 import type pg from 'pg'
 import { copyOut, isCopy } from './copy-out.ts'
+import { forgetStatements, isStalePlan, nameStatement } from './prepared-statements.ts'
 import { createRouter } from './route-statements.ts'
 
-/**
- * More than the number of fixed statement texts in the program. Texts beyond this limit are generated ones and get no
- * name.
- */
-const MOST = 800
+/** Which statements a connection prepares. `marked`: those that begin with `PLAN_ONCE`. */
+export type Keeps = 'all' | 'marked' | 'none'
 
-/** An officer's statement that begins with this is planned once per connection too, where `isMarked` is given. */
-export const PLAN_ONCE = sql.raw('/* plan once */')
-export const isMarked = (text: string) => text.startsWith('/* plan once */')
-/** The same for all statements after this one, until the connection goes back to its pool. */
-export const PLAN_ALL_ONCE = '/* plan all once */'
+const ONCE = '/* plan once */'
+/** Begins a statement that finds its rows by keys, so that jobs and imports may keep its plan too. */
+export const PLAN_ONCE = sql.raw(ONCE)
 
-/**
- * Settings for a transaction whose statements all find their rows by keys. PostgreSQL would go on planning those that
- * take an array, because it expects longer arrays than it gets. A plan made while a table is small must not read all
- * of it. Not for Citus, which can keep only some plans.
- */
-export const KEEP_PLANS = {
-  plan_cache_mode: 'force_generic_plan',
-  enable_seqscan: 'off',
-  jit: 'off',
-} as const
+const KEEPS = /^\/\* keeps (all|marked|none)? \*\//
+/** A kept plan expects ten items in an array. More than a page's people make a statement bulk work. */
+const MOST_ITEMS = 200
+
+/** Begins a statement that tells its connection what to prepare from now on. Undefined: what its pool usually does. Alone, it costs no round trip. */
+export function markKeeps(keeps: Keeps | undefined): RawBuilder<unknown> {
+  return sql.raw(`/* keeps ${keeps ?? ''} */`)
+}
 
 /**
- * Wraps a pool so that statements with parameters are named (prepared): PostgreSQL parses each one once per
- * connection, and soon reuses its plan. Use it only for statements that always read few rows, because a plan made for
- * few rows would also be used for many.
+ * Wraps a pool so that statements are named (prepared): PostgreSQL parses each one once per connection. From its sixth
+ * run it also reuses the plan, unless that looks costlier than those made for the values.
  */
-export function planOnce(pool: pg.Pool, isFixed = (_text: string) => true): PostgresPool {
-  const names = new Map<string, string>()
-  const nameOf = (text: string) => {
-    const known = names.get(text)
-    if (known !== undefined || names.size >= MOST) return known
-    const name = createHash('sha256').update(text).digest('hex').slice(0, 32)
-    names.set(text, name)
-    return name
-  }
+export function planOnce(pool: pg.Pool, usual: Keeps): PostgresPool {
   return {
     options: pool.options,
-    async connect() {
-      let isAllFixed = false
-      return nameStatements(await pool.connect(), (text) => {
-        isAllFixed ||= text.startsWith(PLAN_ALL_ONCE)
-        return isAllFixed || isFixed(text) ? nameOf(text) : undefined
-      })
-    },
+    connect: async () => nameStatements(await pool.connect(), usual),
     end: () => pool.end(),
   }
 }
 
-function nameStatements(
-  client: pg.PoolClient,
-  nameOf: (text: string) => string | undefined,
-): PostgresPoolClient {
+function nameStatements(client: pg.PoolClient, usual: Keeps): PostgresPoolClient {
   const route = createRouter()
+  let keeps: string = usual
+  // The buffers of temporary tables are freed only when their connection ends.
+  let hasTemporary = false
   function query<R>(text: string, values: readonly unknown[]): Promise<PostgresQueryResult<R>>
   function query<R>(cursor: PostgresCursor<R>): PostgresCursor<R>
   function query(written: unknown, given: readonly unknown[] = []): unknown {
     if (typeof written !== 'string') throw new TypeError('rows of these acts are few: no cursor')
-    const [text, values] = route(written, given)
+    const mark = KEEPS.exec(written)
+    if (mark) keeps = mark[1] ?? usual
+    const [text, values] = route(written.slice(mark?.[0].length), given)
+    if (text === '') return Promise.resolve({ command: 'SELECT', rowCount: 0, rows: [] })
     if (isCopy(text)) return copyOut(client, text)
+    hasTemporary ||= text.startsWith('create temp ')
     // A text without parameters may hold several statements, of which the last one answers.
-    if (values.length === 0) return client.query(text).then((answers) => [answers].flat().at(-1))
-    const name = nameOf(text)
-    return client.query({ text, values: [...values], ...(name !== undefined && { name }) })
+    if (values.length === 0 && !isOneQuery(text))
+      return client.query(text).then((answers) => [answers].flat().at(-1))
+    const name = mark || isKept(keeps, text, values) ? nameStatement(client, text) : undefined
+    return client.query({ text, values: [...values], ...(name !== undefined && { name }) }).catch(noteStale)
   }
-  return { query, release: (destroy) => client.release(destroy) }
+  return { query, release: (destroy) => client.release(destroy || hasTemporary) }
+}
+
+function isOneQuery(text: string): boolean {
+  return /^\s*(select|with)\b[^;]*$/.test(text)
+}
+
+function isKept(keeps: string, text: string, values: readonly unknown[]): boolean {
+  if (keeps === 'none') return false
+  if (text.startsWith(ONCE)) return true
+  return keeps === 'all' && !values.some((value) => Array.isArray(value) && value.length > MOST_ITEMS)
+}
+
+function noteStale(error: unknown): never {
+  if (isStalePlan(error)) forgetStatements()
+  throw error
 }

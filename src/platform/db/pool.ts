@@ -1,14 +1,14 @@
 import { Socket } from 'node:net'
 import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
-import { isMarked, planOnce } from './plan-once.ts'
+import { planOnce } from './plan-once.ts'
 import type { RoleUrls } from './prepare-database.ts'
 import type { DB } from './tables.ts'
 
 /** Connections for the roles that serve requests. None of these roles owns a table. */
 export interface Database {
   petugas: Kysely<DB>
-  /** Citizens' requests, in the same role: a few fixed statements, each planned once per connection. */
+  /** Citizens' requests, in the same role, so that they never wait behind officers. */
   pembuat: Kysely<DB>
   /** Officers of the ministry. */
   nasional: Kysely<DB>
@@ -30,7 +30,7 @@ const CITIZEN_LIMIT_MS = 15_000
 /** A server that works has cancelled the statement by then. One that has gone silent is given up. */
 const GRACE_MS = 5_000
 const ALIVE_MS = 10_000
-/** Shorter than any silence that ends a socket, or an idle connection would be logged as lost. */
+/** People pause for longer, so a pool keeps some connections with their plans. Those of a burst close after this time. */
 const IDLE_MS = 8_000
 
 /** Few people work at national level. */
@@ -46,7 +46,10 @@ const ONE_PROCESS = 'set max_parallel_workers_per_gather = 0'
  * The monthly decision keeps the facts of a regency in temporary tables, and reads them a dozen times. PostgreSQL takes this memory only
  * where such a table is filled, and the size can't be changed afterwards.
  */
-const TEMPORARY = `set temp_buffers = '64MB'`
+const TEMPORARY = `set temp_buffers = '128MB'`
+
+/** Citus plans a join anew for each run's shards anyway, and can't plan some statements without their values. */
+const CITUS_PLANS = `select set_config('plan_cache_mode', 'force_custom_plan', false) from pg_extension where extname = 'citus'`
 
 const DATE = 1082
 const DATE_ARRAY = 1182
@@ -77,39 +80,54 @@ export function openDatabase(
   sizes: PoolSizes,
   onError: (error: Error) => void = () => {},
 ): Database {
-  const open = (url: string, max: number, statementLimitMs: number, setting = '') => {
+  const open = (
+    url: string,
+    size: { min: number; max: number },
+    statementLimitMs: number,
+    own: string[] = [],
+  ) => {
     // Set after connecting, because PgBouncer refuses them as parameters of a connection.
     const settings = `set statement_timeout = ${statementLimitMs};
-      set idle_in_transaction_session_timeout = ${statementLimitMs}; ${setting}`
+      set idle_in_transaction_session_timeout = ${statementLimitMs}; ${own.join(';')}`
     const pool = new pg.Pool({
       connectionString: url,
       // oxlint-disable-next-line typescript/no-misused-promises -- the pool waits for it, though its type says void
-      onConnect: (client) => client.query(settings),
-      max,
+      onConnect: (client) => {
+        if (client instanceof pg.Client) limitSilence(client, statementLimitMs + GRACE_MS)
+        return client.query(settings)
+      },
+      ...size,
+      allowExitOnIdle: true,
       types,
       application_name: 'setara',
       connectionTimeoutMillis: 10_000,
       idleTimeoutMillis: IDLE_MS,
       keepAlive: true,
       keepAliveInitialDelayMillis: ALIVE_MS,
-      stream: () => openSocket(statementLimitMs + GRACE_MS),
     })
     pool.on('error', onError)
     pool.on('connect', (client) => client.on('error', onError))
+    // a connection that waits in the pool is rightly silent, and TCP keepalive watches it
+    pool.on('acquire', (client) => limitSilence(client, statementLimitMs + GRACE_MS))
+    pool.on('release', (_, client) => limitSilence(client, 0))
     return pool
   }
   const pools = {
-    petugas: open(urls.setara_petugas, sizes.petugas, 5 * 60_000, ONE_PROCESS),
-    nasional: open(urls.setara_nasional, NASIONAL, 30 * 60_000, TEMPORARY),
-    pekerja: open(urls.setara_pekerja, sizes.pekerja, 30 * 60_000, TEMPORARY),
-    publik: open(urls.setara_publik, sizes.publik, 5_000),
+    petugas: open(urls.setara_petugas, { min: 2, max: sizes.petugas }, 5 * 60_000, [
+      ONE_PROCESS,
+      TEMPORARY,
+      CITUS_PLANS,
+    ]),
+    nasional: open(urls.setara_nasional, { min: 1, max: NASIONAL }, 30 * 60_000, [TEMPORARY, CITUS_PLANS]),
+    pekerja: open(urls.setara_pekerja, { min: 1, max: sizes.pekerja }, 30 * 60_000, [TEMPORARY]),
+    publik: open(urls.setara_publik, { min: 1, max: sizes.publik }, 5_000),
   }
-  const citizens = open(urls.setara_petugas, sizes.publik, CITIZEN_LIMIT_MS, ONE_PROCESS)
+  const citizens = open(urls.setara_petugas, { min: 1, max: sizes.publik }, CITIZEN_LIMIT_MS, [ONE_PROCESS])
   return {
-    petugas: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.petugas, isMarked) }) }),
-    pembuat: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(citizens) }) }),
-    nasional: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.nasional, isMarked) }) }),
-    pekerja: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.pekerja, isMarked) }) }),
+    petugas: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.petugas, 'all') }) }),
+    pembuat: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(citizens, 'all') }) }),
+    nasional: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.nasional, 'all') }) }),
+    pekerja: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.pekerja, 'marked') }) }),
     publik: pools.publik,
     pools,
     close: async () => {
@@ -118,8 +136,9 @@ export function openDatabase(
   }
 }
 
-/** Ends when nothing has arrived for so long: a firewall or a dead machine does not say that the other end is gone. */
-function openSocket(silence_ms: number): Socket {
-  const socket = new Socket()
-  return socket.setTimeout(silence_ms, () => socket.destroy())
+/** Ends a connection when nothing has arrived for so long: a firewall or a dead machine does not say that the other end is gone. 0 for never. */
+function limitSilence({ connection: { stream } }: Pick<pg.Client, 'connection'>, silence_ms: number): void {
+  if (!(stream instanceof Socket)) return
+  if (stream.listenerCount('timeout') === 0) stream.on('timeout', () => stream.destroy())
+  stream.setTimeout(silence_ms)
 }

@@ -1,5 +1,5 @@
 import { type IsolationLevel, type RawBuilder, sql, type Transaction } from 'kysely'
-import { narrowNation, setLocalAndRead } from './citus.ts'
+import { narrowNation } from './citus.ts'
 import { noteReach, outageOf, WorkerDown } from './outage.ts'
 import { inSpan } from '../lib/span.ts'
 import { nameConstraint } from './constraint.ts'
@@ -8,6 +8,7 @@ import type { Database } from './pool.ts'
 import type { DB } from './tables.ts'
 import { followProtection } from './follow-protection.ts'
 import { levelOf } from './protection.ts'
+import { beginSession } from './session.ts'
 
 /** Functions that write take this type, so that a connection pool is not accepted. */
 export type Tx = Transaction<DB>
@@ -84,7 +85,7 @@ export async function runTx<T>(
         .execute(async (tx) => {
           noteReach(tx, actor.reach ?? outage.reachable)
           if (actor.reach) narrowNation(tx, actor.reach)
-          const { now, luar, layanan, unstaffed } = await setLocalAndRead<{
+          const { now, luar, layanan, unstaffed } = await beginSession<{
             now: Date
             luar: Pihak[]
             layanan: string[]

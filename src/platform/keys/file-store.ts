@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
-import { isKnownCitus, setLocal, setLocalAndRead } from '../db/citus.ts'
+import { isKnownCitus } from '../db/citus.ts'
 import type { Tx } from '../db/transaction.ts'
+import { enterScope, SCOPE } from '../db/scopes.ts'
 import { Problem } from '../lib/problem.ts'
 import {
   decryptFile,
@@ -98,7 +99,7 @@ export function isErasedFile(error: unknown): boolean {
 async function asSystem<T>({ pekerja }: FileDb, scope: string, fn: (tx: Tx) => Promise<T>): Promise<T> {
   if (pekerja.isTransaction) return fn(pekerja as Tx)
   return pekerja.transaction().execute(async (tx) => {
-    await setLocalAndRead(tx, { 'app.peran': 'sistem', 'app.kabkota': scope }, sql`true`)
+    await enterScope({ tx }, SCOPE.filesOf(scope))
     return fn(tx)
   })
 }
@@ -107,7 +108,7 @@ async function asSystem<T>({ pekerja }: FileDb, scope: string, fn: (tx: Tx) => P
 async function widenToKey(act: KeyAct, kunci_id: string): Promise<void> {
   for (const wider of [NATION, '*']) {
     if (await findFileKey(act, kunci_id)) return
-    await setLocal(act.tx, { 'app.kabkota': wider })
+    await enterScope(act, SCOPE.filesOf(wider))
   }
 }
 

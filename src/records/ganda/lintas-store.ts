@@ -1,8 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { setLocal } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { LARGEST_BLOCK } from './candidates.ts'
 import type { NewPasangan } from './pasangan-store.ts'
@@ -39,18 +39,16 @@ export async function listGugus(
   sekali: number,
 ): Promise<GugusLintas[]> {
   const column = jenis === 'nik' ? sql`nik_bi` : sql`lahir_nama_bi`
-  // force an index scan, so that a few keys cost only a few rows, however large the part is
-  await setLocal(act.tx, {
-    ...{ enable_bitmapscan: 'off', enable_seqscan: 'off', enable_sort: 'off', enable_hashagg: 'off' },
-  })
-  const { rows } = await sql<GugusLintas>`
+  const { rows } = await withPlan(act, 'indexOrder', () =>
+    sql<GugusLintas>`
     select ${column} as key, case when count(*) <= ${LARGEST_BLOCK} then jsonb_agg(jsonb_build_object(
       'individu_id', individu_id, 'kode_kabkota', kode_kabkota, 'nik', encode(nik_bi, 'hex'),
       'ibu', array(select encode(bi, 'hex') from unnest(nama_ibu_kandung_bi) bi)) order by individu_id) end as anggota
     from individu
     where protection_level = 'biasa' and digabung_ke is null and ${within(column, coverage)}
     group by ${column} having min(kode_kabkota) <> max(kode_kabkota)
-    order by ${column} limit ${sekali}`.execute(act.tx)
+    order by ${column} limit ${sekali}`.execute(act.tx),
+  )
   return rows
 }
 

@@ -2,7 +2,6 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { requireAllWorkers } from '../../platform/db/outage.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { setLocal } from '../../platform/db/citus.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { eraseSubject } from '../../platform/keys/keys-store.ts'
@@ -19,6 +18,7 @@ import { eraseFiles } from './files/erase-files.ts'
 import type { ErasedFiles } from './files/erased-files.ts'
 import { findRecord, type Person } from './open-person.ts'
 import { dasarOf } from '../../platform/db/transaction.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 
 /** What an erasure did, and what it could not. */
 export interface Erased {
@@ -74,7 +74,22 @@ async function eraseRecords(
 ): Promise<Omit<Erased, 'elsewhere'>> {
   requireAllWorkers(asked.tx)
   const people = [person, ...others]
-  await setLocal(asked.tx, { 'app.menghapus': 'ya' })
+  const { act, erased } = await withScope(asked, SCOPE.erasure, () => eraseTraces(asked, people))
+  for (const { individu_id, kode_kabkota } of people)
+    await recordAudit(act, {
+      jenis: 'individu.erase',
+      kode_kabkota,
+      subject_id: null,
+      isi: { individu_id, kunci: erased.kunci },
+    })
+  return erased
+}
+
+/** Returns the act too, with a decree that no longer names them. */
+async function eraseTraces(
+  asked: Act,
+  people: readonly Person[],
+): Promise<{ act: Act; erased: Omit<Erased, 'elsewhere'> }> {
   for (const one of people) await passMoves(asked, one)
   const traces = await findTraces(asked, people)
   const { marks, isWaiting } = traces
@@ -90,16 +105,9 @@ async function eraseRecords(
     await sql`update individu set dihapus_pada = ${act.now} where ${ofPerson(traces)} and dihapus_pada is null`.execute(
       act.tx,
     )
-  await setLocal(act.tx, { 'app.menghapus': '' })
-  for (const { individu_id, kode_kabkota } of people)
-    await recordAudit(act, {
-      jenis: 'individu.erase',
-      kode_kabkota,
-      subject_id: null,
-      isi: { individu_id, kunci },
-    })
   const searched = marks.hasNamesake ? 'shared' : 'done'
-  return { kunci, files, isWaiting, nameSearch: marks.names === null ? 'unknown' : searched }
+  const nameSearch = marks.names === null ? 'unknown' : searched
+  return { act, erased: { kunci, files, isWaiting, nameSearch } }
 }
 
 async function rewriteColumns(act: Act, traces: Traces): Promise<void> {

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { withoutProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { dateOf, startOfDate } from '../../core/periode/wib.ts'
 
@@ -50,7 +50,7 @@ export async function storeFamilyCounts(act: Act, kode_kabkota: string): Promise
       kode_kabkota,
     }))
   }
-  const open = await withoutProtected(act, () => count(false))
+  const open = await withScope(act, SCOPE.publicList, () => count(false))
   const rows = sumBy(open, ({ keluarga }) => keluarga) < STORED_FROM ? [] : [...open, ...(await count(true))]
   await sql`delete from jumlah_keluarga where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   await insertRows(act.tx, 'jumlah_keluarga', rows)

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { withProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -47,7 +47,7 @@ async function replaceCards(act: Act, kode_kabkota: string, cases: readonly Perk
   const families = cases.map(familyOf)
   await sql`select pg_advisory_xact_lock(hashtext(${`kartu ${kode_kabkota}`}))`.execute(act.tx)
   // also a card that is hidden with its person: it must not open again if she returns
-  await withProtected(act, () =>
+  await withScope(act, SCOPE.protected, () =>
     sql`update kartu_akses set diganti_pada = ${act.now}
       where keluarga_id = any (${families}::uuid[]) and kode_kabkota = ${kode_kabkota} and diganti_pada is null`.execute(
       act.tx,

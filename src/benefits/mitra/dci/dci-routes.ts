@@ -1,8 +1,8 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { LIMITS } from '../../../platform/lib/limits.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
+import { withTimeout } from '../../../platform/db/plans.ts'
 import { jsonAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { nameSize, toProblem } from '../../../platform/http/error-handler.ts'
 import { FOR_MITRA } from '../../../platform/http/session.ts'
@@ -25,7 +25,7 @@ import { jwksOf } from './sign-message.ts'
 
 const BODY_BYTES = LIMITS.messageBytes
 /** Who waits for an answer does not wait longer; bigger questions are answered later. */
-const PATIENCE = { statement_timeout: '30s' }
+const PATIENCE = '30s'
 
 export interface DciDeps extends ActDeps {
   findMitra: FindMitra
@@ -59,11 +59,12 @@ export function addDciRoutes(app: FastifyInstance, deps: DciDeps): void {
       scope.post(path, options, async (request, reply) => {
         const { mitra, sent } = await read(action, request)
         const named: Found[] = []
-        const answer = await runAct(deps, mitraActor(mitra), async (act) => {
-          await setLocal(act.tx, PATIENCE)
-          const korelasi_id = await takeMessage(act, mitra, sent)
-          return answerMessage(sent, { act, mitra, korelasi_id, memory, named })
-        })
+        const answer = await runAct(deps, mitraActor(mitra), (act) =>
+          withTimeout(act, PATIENCE, async () => {
+            const korelasi_id = await takeMessage(act, mitra, sent)
+            return answerMessage(sent, { act, mitra, korelasi_id, memory, named })
+          }),
+        )
         await requireFound(deps, named)
         return sendAnswer(reply, { ...jsonAnswer(null), body: answer })
       })

@@ -1,8 +1,9 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { FirstDue } from '../../../core/petugas/home.ts'
-import { inRegency, withSettings } from '../../../platform/db/citus.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { ACT_KINDS, actStandsSql } from './act-notes.ts'
 import { addDays } from '../../../platform/lib/date.ts'
@@ -42,9 +43,7 @@ async function findMineSql(act: Act): Promise<RawBuilder<unknown> | null> {
   const undecided = sql<{ catatan_id: string }>`
     select c.catatan_id from catatan_bantuan c
     where ${inRegency(act.tx, 'c')} and ${isMineSql(act)} and ${isUndecidedSql('c')}`
-  const { rows } = await withSettings(act.tx, { enable_nestloop: ['off', 'on'] }, () =>
-    undecided.execute(act.tx),
-  )
+  const { rows } = await withPlan(act, 'hashJoins', () => undecided.execute(act.tx))
   if (rows.length === 0) return null
   return sql`c.catatan_id = any (${rows.map(({ catatan_id }) => catatan_id)}::uuid[]) and ${waitingSql(act)}`
 }

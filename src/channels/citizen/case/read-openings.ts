@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { audienceOf } from '../../../core/perkara/audience.ts'
@@ -71,12 +71,12 @@ async function findHidden({ tx, actor }: Act, cases: readonly string[]): Promise
   const { perkara: own = [] } = actor
   const others = [...new Set(cases)].filter((id) => !own.includes(id))
   if (others.length === 0) return new Set()
-  await setLocal(tx, { 'app.perkara': others.join() })
-  const { rows } = await sql<{ perkara_id: string }>`
+  const { rows } = await withScope({ tx }, SCOPE.onlyCases(others), () =>
+    sql<{ perkara_id: string }>`
     select p.perkara_id from perkara p join perkara r on r.perkara_id = p.akar_id and r.kode_kabkota = p.kode_kabkota
     where p.perkara_id = any (${others}::uuid[]) and 'khusus' not in (right(p.jalur, 6), right(r.jalur, 6))
-      and not ${isQuietSql('p')}`.execute(tx)
-  await setLocal(tx, { 'app.perkara': own.join() })
+      and not ${isQuietSql('p')}`.execute(tx),
+  )
   const open = rows.map(({ perkara_id }) => perkara_id)
   return new Set(others.filter((id) => !open.includes(id)))
 }

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { readAllCases, withSettings } from '../../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { audienceOf } from '../../../core/perkara/audience.ts'
 import { IS_HANDED_OUTSIDE } from '../../../core/perkara/handed-outside.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
@@ -51,11 +51,10 @@ async function hasOrigin({ tx }: Act, { tiket, kode_kabkota }: Holder): Promise<
     where tiket = ${tiket} and kode_kabkota = ${kode_kabkota} and asal_id is not null`.execute(tx)
   const [origin] = rows
   if (!origin) return false
-  const found = await readAllCases(
-    tx,
+  const { rows: found } = await withScope({ tx }, SCOPE.allCases, () =>
     sql`select 1 from tiket t join perkara p on p.perkara_id = t.perkara_id and p.kode_kabkota = t.kode_kabkota
       where t.perkara_id = ${origin.asal_id} and t.kode_kabkota = ${kode_kabkota} and t.pin_bi = ${origin.asal_pin_bi}
-        and p.jalur not in ('kartu', 'telepon') and not ${IS_HANDED_OUTSIDE}`,
+        and p.jalur not in ('kartu', 'telepon') and not ${IS_HANDED_OUTSIDE}`.execute(tx),
   )
   return found.length > 0
 }
@@ -73,7 +72,7 @@ export function isGone(
  * The village hands out tickets, so a case that is hidden from it is told only by its own. A report also stands on the page
  * that it was sent from, if nobody else was shown that PIN. All cases of a sealed person are protected.
  */
-function findCases(
+async function findCases(
   { tx }: Act,
   { akar_id, tiket, kode_kabkota }: Holder,
   { reach, person, family }: Omit<Tie, 'cases'>,
@@ -82,8 +81,7 @@ function findCases(
     join tiket o on o.pin_bi = t.asal_pin_bi and o.kode_kabkota = t.kode_kabkota
     where t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and o.tiket = ${tiket} and o.pin_sendiri)`
   const isOrdinary = sql`'khusus' not in (right(p.jalur, 6), right(r.jalur, 6)) and p.segel = 0`
-  return readAllCases(
-    tx,
+  const { rows } = await withScope({ tx }, SCOPE.allCases, () =>
     sql<TiedCase>`
       select p.perkara_id, p.akar_id, p.jenis, p.status, p.individu_id, p.tenggat
       from perkara p join perkara r on r.perkara_id = p.akar_id and r.kode_kabkota = p.kode_kabkota
@@ -91,15 +89,14 @@ function findCases(
         and not ${isQuietSql('p')}
         and (p.akar_id = ${akar_id} or ${person.isSealed ? sql`false` : isOrdinary}
           or ${reach === 'person' ? isSentFromHere : sql`false`})
-      order by p.created_at desc, p.perkara_id`,
+      order by p.created_at desc, p.perkara_id`.execute(tx),
   )
+  return rows
 }
 
 /** Runs `fn` with the cases of the tie visible, so that every ticket of a family reads the same. */
-export function withTie<T>({ tx, actor }: Act, { cases }: Tie, fn: () => Promise<T>): Promise<T> {
-  const { perkara: own = [] } = actor
-  const wide = new Set([...own, ...cases.map(({ akar_id }) => akar_id)])
-  return withSettings(tx, { 'app.perkara': [[...wide].join(), own.join()] }, fn)
+export function withTie<T>(act: Act, { cases }: Tie, fn: () => Promise<T>): Promise<T> {
+  return withScope(act, SCOPE.alsoCases(cases.map(({ akar_id }) => akar_id)), fn)
 }
 
 /** The cases that are about the holder themselves, or belong to their ticket. */

@@ -1,8 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { isCitus, setLocal } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { KEEP_PLANS } from '../../../platform/db/plan-once.ts'
+import { enterScope, SCOPE } from '../../../platform/db/scopes.ts'
 import type { Keystore, SubjectKey } from '../../../platform/keys/keys.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
@@ -39,7 +38,7 @@ interface Row {
 /** Creates a form with the resume code `code`. Returns false when there is one already. */
 export async function createDraft(act: Act, kind: FormKind, code: string): Promise<boolean> {
   const kode_bi = hashOf(act, code)
-  await enterDrafts(act, [kode_bi])
+  await enterScope(act, SCOPE.drafts([kode_bi]))
   const isian_id = uuid7(act.now)
   const isi_enc = sealJson(act.keystore, keyOf(act, code), isian_id, 'isi_enc', {})
   return (
@@ -50,7 +49,7 @@ export async function createDraft(act: Act, kind: FormKind, code: string): Promi
 /** The forms with these codes, in any order. */
 export async function findDrafts(act: Act, kind: FormKind, codes: readonly string[]): Promise<Draft[]> {
   const hashes = codes.map((code) => hashOf(act, code))
-  await enterDrafts(act, hashes)
+  await enterScope(act, SCOPE.drafts(hashes))
   const codeOf = new Map(hashes.map((hash, at) => [hash.toString('hex'), codes[at] ?? '']))
   const { rows } = await sql<Row>`select isian_id, kode_bi, versi, isi_enc, tanda_terima_enc from isian
     where kode_bi = any(${hashes}::bytea[]) and jenis = ${kind}`.execute(act.tx)
@@ -114,12 +113,6 @@ function keptOf({ answers }: Draft): Answers {
 export async function deleteOldDrafts(act: Act): Promise<number> {
   const { numAffectedRows } = await sql`delete from isian`.execute(act.tx)
   return Number(numAffectedRows ?? 0n)
-}
-
-/** Limits this transaction to the forms with these hashes (row-level security). */
-export async function enterDrafts(act: Act, hashes: readonly Buffer[]): Promise<void> {
-  const scope = hashes.map((hash) => hash.toString('hex')).join()
-  await setLocal(act.tx, { 'app.isian': scope, ...(!(await isCitus(act.tx)) && KEEP_PLANS) })
 }
 
 function hashOf({ keystore }: Act, code: string): Buffer {

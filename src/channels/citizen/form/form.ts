@@ -4,6 +4,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { takesCases } from '../../../platform/db/layanan.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { enterScope, SCOPE } from '../../../platform/db/scopes.ts'
 import { createCode } from '../../../platform/lib/crockford.ts'
 import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { type LogReceipt, promiseTicket } from '../../../oversight/log/receipt-store.ts'
@@ -11,7 +12,6 @@ import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import {
   createDraft,
   type Draft,
-  enterDrafts,
   findDrafts,
   type FormKind,
   saveAnswers,
@@ -174,7 +174,7 @@ export class Form {
     let tries = 0
     return runAct(this.#deps, makerOf(known, villages), async (act) => {
       tries += 1
-      if (tries === 1) await enterDrafts(act, hashes)
+      if (tries === 1) await enterScope(act, SCOPE.drafts(hashes))
       const drafts = tries === 1 ? known : await findDrafts(act, kind, codes)
       const due = drafts.flatMap((draft) => {
         const journey = walkQuestions(questions, draft.answers)

@@ -6,7 +6,7 @@ import { readDue } from '../../../core/perkara/read-due.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../../core/perkara/read-steps.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { findRecord } from '../../../records/individu/open-person.ts'
 import type { OwnCase } from '../case/own-case.ts'
 
@@ -47,23 +47,22 @@ export async function readPelayananPart(
 
 /** Not those of the branch `khusus`: the village office, which they are hidden from, can hand out other tickets of the person. */
 async function readOfPerson(act: Act, { individu_id, kode_kabkota }: PerkaraRow): Promise<OwnReferral[]> {
-  const { tx, actor } = act
+  const { tx } = act
   if (individu_id === null) return []
   const { records } = await findRecord(act, individu_id)
-  await setLocal(tx, { 'app.individu': records.join() })
-  const { rows: found } = await sql<{ perkara_id: string }>`
+  const { rows: found } = await withScope(act, SCOPE.alsoPeople(records), () =>
+    sql<{ perkara_id: string }>`
     select perkara_id from pelayanan
-    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx)
+    where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx),
+  )
   const ids = found.map((row) => row.perkara_id)
-  const { perkara: cases = [], individu: people = [] } = actor
-  await setLocal(tx, { 'app.individu': people.join(), 'app.perkara': [...cases, ...ids].join() })
   if (ids.length === 0) return []
-  const { rows } = await sql<PerkaraRow>`
+  return withScope(act, SCOPE.alsoCases(ids), async () => {
+    const { rows } = await sql<PerkaraRow>`
     select * from perkara where perkara_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and jalur = 'umum'
     order by created_at desc, perkara_id`.execute(tx)
-  const told = await tellReferrals(act, rows)
-  await setLocal(tx, { 'app.perkara': cases.join() })
-  return told
+    return tellReferrals(act, rows)
+  })
 }
 
 async function tellReferrals(act: Act, cases: readonly PerkaraRow[]): Promise<OwnReferral[]> {

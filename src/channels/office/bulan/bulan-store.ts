@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { ANSWER_DAYS } from '../../../benefits/kelayakan/details.ts'
 import { isDeclined } from '../../../benefits/pengesahan/hand-over-state.ts'
 import { addPeriode, dateOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
@@ -7,7 +8,6 @@ import { isWithin } from '../frame/queue-store.ts'
 import type { Month, OpenCases, People, Taken } from './bulan.ts'
 import { countedFamilySql } from '../../../core/perkara/bundle.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
 
 const IS_LISTED = sql`p.jenis in ('usulan', 'pbi', 'kelayakan')`
 
@@ -48,8 +48,8 @@ function readPerson(text: string): People[number] {
 
 /** One pass over the cases. */
 async function readAlike(act: Act, kode_kabkota: string, periode: string): Promise<Alike[]> {
-  await setLocal(act.tx, { jit: 'off', work_mem: '48MB' })
-  const { rows } = await sql<Alike>`
+  const { rows } = await withPlan(act, 'onePass', () =>
+    sql<Alike>`
     select p.jenis, p.jalur, p.status, p.periode, ${isAnswering(act.now)} as "isAnswering",
       p.tenggat is not null and not ${isDeclined(act)} as "isOpen", t.acts,
       count(*)::int as jumlah, min(p.tenggat) as tenggat,
@@ -60,7 +60,8 @@ async function readAlike(act: Act, kode_kabkota: string, periode: string): Promi
       group by 1, 2) t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and ${isWithin([kode_kabkota])}
       and (p.tenggat is not null or t.acts is not null and p.periode >= ${addPeriode(periode, -MONTHS_BACK)})
-    group by 1, 2, 3, 4, 5, 6, 7`.execute(act.tx)
+    group by 1, 2, 3, 4, 5, 6, 7`.execute(act.tx),
+  )
   return rows
 }
 

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { fence, inRegency, isKnownCitus } from '../../../platform/db/citus.ts'
-import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { bundleOfCaseSql, formatFamilies } from '../../../core/perkara/bundle.ts'
 import { hasWaitingSql } from '../../../core/perkara/prepared-store.ts'
@@ -119,7 +119,7 @@ export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Wait
   const isApart = !isKnownCitus() && findOwnRegency(act) !== null
   const rows: Waiting[] = []
   for (const count of isApart ? counts : [sql.join(counts, sql` union all `)])
-    rows.push(...(await sql<Waiting>`${planFor(act)}${count}`.execute(act.tx)).rows)
+    rows.push(...(await readRows(act, sql<Waiting>`${count}`, !hasProvince(act))))
   return rows.filter(({ jumlah }) => jumlah > 0)
 }
 
@@ -139,7 +139,7 @@ function counted(act: Act, { kind, status }: Turn): RawBuilder<unknown> {
 async function withOpenCases(act: Act, turns: readonly Turn[]): Promise<readonly Turn[]> {
   const kode_kabkota = findOwnRegency(act)
   if (turns.length === 0 || kode_kabkota === null) return turns
-  const { rows } = await sql<{ n: number }>`${isKnownCitus() ? sql`` : PLAN_ONCE}
+  const { rows } = await sql<{ n: number }>`
     select t.n::int from unnest(${turns.map(({ kind }) => kind.jenis)}::text[], ${turns.map(({ status }) => status)}::text[])
       with ordinality as t (jenis, status, n),
     lateral (select p.tenggat from perkara p where p.kode_kabkota = ${kode_kabkota} and p.jenis = t.jenis and p.status = t.status
@@ -160,9 +160,9 @@ export async function findFirst(act: Act, turns: readonly Turn[]): Promise<Queue
       (region) => sql`(${selectTurn(act, turn, region)} order by p.tenggat, p.perkara_id limit 1)`,
     ),
   )
-  const { rows } = await sql<QueueRow>`
-    select * from (${sql.join(parts, sql` union all `)}) q order by tenggat, perkara_id`.execute(act.tx)
-  return rows
+  const query = sql<QueueRow>`
+    select * from (${sql.join(parts, sql` union all `)}) q order by tenggat, perkara_id`
+  return readRows(act, query, hasOnlyRegencies(act))
 }
 
 /** A part of a queue: the chosen region, and the last case of the previous page. */
@@ -200,11 +200,10 @@ export async function readQueue(
     }),
   )
   if (parts.length === 0) return []
-  // kept for a regency only: a kept plan reads a province in the wrong order, and all of a regency for a village
-  const isRegency = wilayah === '' && act.actor.tugas.every((kode) => kode.length === 4)
-  const { rows } = await sql<QueueRow>`${isRegency ? PLAN_ONCE : sql``}
+  const query = sql<QueueRow>`
     select * from (${sql.join(parts, sql` union all `)}) q
-    order by tenggat ${way}, perkara_id ${way} limit ${sql.lit(limit)}`.execute(act.tx)
+    order by tenggat ${way}, perkara_id ${way} limit ${sql.lit(limit)}`
+  const rows = await readRows(act, query, wilayah === '' && hasOnlyRegencies(act))
   return before ? rows.toReversed() : rows
 }
 
@@ -219,7 +218,7 @@ export async function findWaitingAmong(
   const named = sql`${LISTED} from (select * from perkara
     where perkara_id = any (${perkara_ids}::uuid[]) and ${inRegency(act.tx)} ${fence(act.tx)}) p`
   const parts = turns.map((turn) => sql`(${selectTurn(act, turn, [], named)})`)
-  return (await sql<QueueRow>`${PLAN_ONCE}${sql.join(parts, sql` union all `)}`.execute(act.tx)).rows
+  return (await sql<QueueRow>`${sql.join(parts, sql` union all `)}`.execute(act.tx)).rows
 }
 
 /** How many rows of the queue are more urgent than this case; null when there are too many to count. */
@@ -231,20 +230,26 @@ export async function countBefore(act: Act, turns: readonly Turn[], one: QueueKe
     ),
   )
   if (counts.length === 0) return 0
-  const { rows } = await sql<{ jumlah: number; kasus: number }>`${planFor(act)}
-    select sum(jumlah)::int as jumlah, sum(kasus)::int as kasus from (${sql.join(counts, sql` union all `)}) q`.execute(
-    act.tx,
-  )
+  const query = sql<{ jumlah: number; kasus: number }>`
+    select sum(jumlah)::int as jumlah, sum(kasus)::int as kasus from (${sql.join(counts, sql` union all `)}) q`
+  const rows = await readRows(act, query, !hasProvince(act))
   const { jumlah = 0, kasus = 0 } = rows[0] ?? {}
   return kasus < MOST_COUNTED ? jumlah : null
 }
 
-/**
- * A plan is kept for regions of a usual size. A province has many times more cases, and a kept plan would look up all of them
- * before it counts the first.
- */
-function planFor({ actor }: Act): RawBuilder<unknown> {
-  return actor.tugas.some((kode) => kode.length === 2) ? sql`` : PLAN_ONCE
+async function readRows<R>(act: Act, query: RawBuilder<R>, keepsPlan: boolean): Promise<R[]> {
+  const read = async (): Promise<R[]> => (await query.execute(act.tx)).rows
+  return keepsPlan ? read() : withPlan(act, 'bulk', read)
+}
+
+/** A province has many times more cases than a regency, and a kept plan would look up all of them before it counts the first. */
+function hasProvince({ actor }: Act): boolean {
+  return actor.tugas.some((kode) => kode.length === 2)
+}
+
+/** To find the most urgent cases, a kept plan reads a province in the wrong order, and all of a regency for a village. */
+function hasOnlyRegencies({ actor }: Act): boolean {
+  return actor.tugas.every((kode) => kode.length === 4)
 }
 
 function isBefore({ tenggat, perkara_id }: QueueKey): RawBuilder<unknown> {

@@ -3,6 +3,7 @@ import { markSilenced } from '../../../core/perkara/mark-silenced.ts'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import { enterPlan } from '../../../platform/db/plans.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
@@ -21,7 +22,6 @@ import { isSealedFrom } from './person-routes.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
-import { keepPlans } from '../../../platform/db/citus.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -35,7 +35,7 @@ export function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
     query: Type.Object({ keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])) }),
     async show(act, { params, query: { keperluan } }) {
       const id = params.keluarga_id
-      await keepPlans(act.tx)
+      await enterPlan(act, 'byKeys')
       const [asked] = await findRecordBulk(act, [id])
       if (asked?.isSealed && (await isSealedFrom(act, id))) return offerEmergency(id)
       const family = await getFamily(act, id)

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { hasOutage } from '../../../platform/db/outage.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { MOST_COUNTED } from '../../../core/petugas/home.ts'
@@ -34,19 +34,11 @@ export async function countOutside(act: Act): Promise<number> {
 
 /** Runs `fn` with the regions of these cases in the session's scope, for their people's keys and audit entries. */
 export async function withRegionsOf<T>(
-  { tx, actor }: Act,
+  act: Act,
   cases: readonly OutsideCase[],
   fn: () => Promise<T>,
 ): Promise<T> {
-  if (actor.kabkota === '*') return fn()
-  const kabkota = [...new Set([actor.kabkota, ...cases.map(({ kode_kabkota }) => kode_kabkota)])].join()
-  await setLocal(tx, { 'app.kabkota': kabkota, 'app.desa': '' })
-  try {
-    return await fn()
-  } finally {
-    // a transaction that has failed takes no more statements, and its own error is the one to tell
-    await setLocal(tx, { 'app.kabkota': actor.kabkota, 'app.desa': actor.desa }).catch(() => {})
-  }
+  return withScope(act, SCOPE.outsideCases(cases.map(({ kode_kabkota }) => kode_kabkota)), fn)
 }
 
 export function answerCell(jawaban_id: string) {

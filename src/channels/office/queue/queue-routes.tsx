@@ -2,6 +2,7 @@ import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { enterPlan } from '../../../platform/db/plans.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -25,7 +26,6 @@ import { readBundleLines } from './bundle-lines.ts'
 import { findPage, QUEUE_QUERY, type QueueQuery } from './find-cases.ts'
 import { hrefOf, INBOX } from './queue-address.ts'
 import { linkOfAct, QueuePage } from './queue-page.tsx'
-import { keepPlans } from '../../../platform/db/citus.ts'
 
 /** /petugas/tugas: the waiting cases of every kind, one row a family. /petugas/{kind} redirects to its filter. */
 export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -73,7 +73,7 @@ async function showInbox(
   const kinds = jenis === undefined ? own : offered.filter(({ kind }) => kind.jenis === jenis)
   if (jenis !== undefined && kinds.length === 0) throw new Problem('sesi.peran_salah')
   // which index finds a part of a regency depends on that part
-  if (findOwnRegency(act) !== null && !query.wilayah && !query.urut) await keepPlans(act.tx)
+  if (findOwnRegency(act) !== null && !query.wilayah && !query.urut) await enterPlan(act, 'byKeys')
   const page = await findPage(act, kinds, query, frame.waiting)
   const acts = kinds.flatMap((of) => of.acts).filter((one) => isOffered(one, act))
   const bulk = acts.flatMap((declared) => {

@@ -2,9 +2,10 @@ import { sql } from 'kysely'
 import type pg from 'pg'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
 import { keberatanRows, USULAN_ENDS, usulanRows } from '../../../measures/indikator/rows/case-rows.ts'
-import { inMonth, type Month, planForMany, STANDS, within } from '../../../measures/indikator/rows/month.ts'
+import { inMonth, type Month, STANDS, within } from '../../../measures/indikator/rows/month.ts'
 import { recordsSql } from '../../../measures/indikator/rows/people-rows.ts'
 import { placesSql } from '../../../measures/indikator/rows/place-rows.ts'
 import { ALASAN, type Angka, type Figures, type MonthCounts, type Penduduk } from './angka.ts'
@@ -17,9 +18,10 @@ export async function countAngka(act: Act, periode: string, kode_kabkota: string
   const refused = (await selectTidak(month).execute(act.tx)).rows
   const menyusul = (await selectMenyusul(month).execute(act.tx)).rows[0]?.jumlah ?? 0
   const desa = await findDesa(act, kode_kabkota)
-  await planForMany(act)
-  const program = (await selectProgram(act, month).execute(act.tx)).rows
-  const counted = await countRows(act, month)
+  const { program, counted } = await withPlan(act, 'figures', async () => ({
+    program: (await selectProgram(act, month).execute(act.tx)).rows,
+    counted: await countRows(act, month),
+  }))
   if (!cases || !counted) throw new Error('counts have a row')
   const { median_hari, ...flow } = cases
   const tidak = Object.fromEntries(refused.map(({ alasan, jumlah }) => [alasan, jumlah]))

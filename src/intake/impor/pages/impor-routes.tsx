@@ -4,7 +4,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { LIMITS } from '../../../platform/lib/limits.ts'
-import { runAct } from '../../../platform/audit/act.ts'
+import { runAct, runBulkAct } from '../../../platform/audit/act.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { acceptFiles, isFileForm, readUpload } from '../../../platform/http/upload.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
@@ -157,7 +157,7 @@ async function take(
 ): Promise<{ run: ImporRun; impor: Impor }> {
   const actor = requireActor(request)
   const nama_berkas = input.nama_berkas.replace(SAFE_NAME, '_').slice(0, 200)
-  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   const started = await startImpor(deps, actor, { ...input, nama_berkas })
   const impor = await settleSusunan(run, started, await openKept(run, started), { said: input.said, canAsk })
   if (impor.tahap !== 'selesai' && impor.tahap !== 'disusun')
@@ -361,7 +361,7 @@ async function openRun(
   impor_id: string,
 ): Promise<{ run: ImporRun; impor: Impor; actor: ReturnType<typeof requireActor> }> {
   const actor = requireActor(request)
-  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   const impor = await run.act((act) => findImpor(act, impor_id))
   if (!impor) throw new Problem('impor.tidak_ada')
   return { run, impor, actor }

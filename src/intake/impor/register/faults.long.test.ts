@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { registerFile } from '../../../../test/support/register-file.ts'
 import { runAct } from '../../../platform/audit/act.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
+import { enterValues } from '../../../platform/db/session.ts'
 import { roleUrls } from '../../../platform/db/prepare-database.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { openKeystore } from '../../../platform/keys/keys.ts'
@@ -206,7 +206,7 @@ test('a batch is stored while a later one, which waits for it, refers to the imp
   await testDb.owner.query('begin; select from impor for key share')
   try {
     const locked = await runAct(deps, agus, async (act) => {
-      await setLocal(act.tx, { lock_timeout: '5s' })
+      await enterValues(act.tx, { lock_timeout: '5s' })
       return lockImpor(act, impor)
     })
     assert.equal(locked.kursor, impor.kursor)

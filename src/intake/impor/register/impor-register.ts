@@ -1,4 +1,4 @@
-import { runAct } from '../../../platform/audit/act.ts'
+import { runAct, runBulkAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { ImporRun } from '../store/impor-run.ts'
@@ -33,7 +33,7 @@ export async function imporRegister(
   input: ImporRegisterInput,
   { deps, actor }: Register,
 ): Promise<ImporUsulanReport> {
-  const run: ImporRun = { ...deps, act: (fn) => runAct(deps, actor, fn) }
+  const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
   const { impor: checked, asked } = await sendFile(input, { deps, actor })
   if (asked) return reportAsked(asked, input)
   const penolakan = refusalOf(checked)

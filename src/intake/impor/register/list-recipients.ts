@@ -6,10 +6,10 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import { enqueueUnranked } from '../../../core/penduduk/unranked.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { getImpor } from '../store/impor-store.ts'
 import { berkasOf, berkasOfFile } from '../store/row-ids.ts'
-import { joinByHash } from './by-hash.ts'
 import { recordJejak } from './jejak-store.ts'
 import { isExcludedSql } from '../../../core/penduduk/awaited.ts'
 
@@ -37,12 +37,13 @@ export async function enqueueRecipients(act: Act, impor_id: string, kode_kabkota
 export async function listRecipients(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(JobInput, isi)) return
   const { impor_id, kode_kabkota } = isi
-  const people = await runAct(deps, sistem, async (act) => {
-    await joinByHash(act)
-    const unlisted = await findUnlisted(act, kode_kabkota)
-    await noteListed(act, isi, unlisted)
-    return unlisted
-  })
+  const people = await runAct(deps, sistem, (act) =>
+    withPlan(act, 'hashJoins', async () => {
+      const unlisted = await findUnlisted(act, kode_kabkota)
+      await noteListed(act, isi, unlisted)
+      return unlisted
+    }),
+  )
   for (let at = 0; at < people.length; at += BATCH) {
     // alone, because a cluster lets no transaction write a region's rows under two roles
     const { rows } = await runAct(deps, sistem, ({ tx }) =>

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
-import { withProtected } from '../../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { NewIndividu } from '../../../core/penduduk/individu.ts'
 import type { NewAnggota, NewKeluarga } from '../../../core/penduduk/keluarga.ts'
 import {
@@ -48,7 +48,7 @@ export async function storeBatch(
   context: BatchContext,
 ): Promise<Stored> {
   // a row that became the case of somebody who is hidden since can't be stored again: its ids are taken
-  const due = await withProtected(act, () => withoutStored(act, list, context))
+  const due = await withScope(act, SCOPE.protected, () => withoutStored(act, list, context))
   if (due.length === 0) return { tersimpan: 0, diperbarui: 0 }
   for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
   const reread = await mendUsulan(act, due, context)

@@ -1,8 +1,8 @@
 import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import { joinByHash } from '../register/by-hash.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { findKept } from './find-kept.ts'
 import { findReach, findRegencies, sharesLabel } from './find-reach.ts'
@@ -20,24 +20,25 @@ export async function previewTakeBack(act: Act, impor: Impor): Promise<Section[]
   const tarik = await findTarik(act, impor)
   if (tarik?.menentukan) throw new Problem('impor.ditarik')
   const isLooked = impor.jumlah <= MOST_PREVIEWED
-  await joinByHash(act)
-  let named: readonly string[] = []
-  let [isShared, isOnly] = [false, true]
-  for (const kode_kabkota of isLooked ? await findRegencies(act, impor) : []) {
-    const reach = await findReach(act, impor, kode_kabkota)
-    named = named.concat((await findKept(act, reach)).named)
-    isShared ||= sharesLabel(reach)
-    isOnly &&= reach.isOnly
-  }
-  const isSecond = tarik !== null && tarik.petugas_id !== act.actor.petugas_id
-  const rows = [
-    ...(impor.tujuan === 'desil' ? desilRows(impor) : registerRows(impor, isOnly)),
-    ...limitRows(impor, isShared),
-    ...(isSecond || !(await needsTwo(act, impor)) ? [] : [SECOND_OFFICER]),
-    AFTERWARDS,
-  ]
-  const kept = impor.tujuan === 'desil' || !isLooked ? [] : [await keptSection(act, named)]
-  return [{ title: 'Yang akan terjadi', rows }, ...kept]
+  return withPlan(act, 'hashJoins', async () => {
+    let named: readonly string[] = []
+    let [isShared, isOnly] = [false, true]
+    for (const kode_kabkota of isLooked ? await findRegencies(act, impor) : []) {
+      const reach = await findReach(act, impor, kode_kabkota)
+      named = named.concat((await findKept(act, reach)).named)
+      isShared ||= sharesLabel(reach)
+      isOnly &&= reach.isOnly
+    }
+    const isSecond = tarik !== null && tarik.petugas_id !== act.actor.petugas_id
+    const rows = [
+      ...(impor.tujuan === 'desil' ? desilRows(impor) : registerRows(impor, isOnly)),
+      ...limitRows(impor, isShared),
+      ...(isSecond || !(await needsTwo(act, impor)) ? [] : [SECOND_OFFICER]),
+      AFTERWARDS,
+    ]
+    const kept = impor.tujuan === 'desil' || !isLooked ? [] : [await keptSection(act, named)]
+    return [{ title: 'Yang akan terjadi', rows }, ...kept]
+  })
 }
 
 const SECOND_OFFICER: Row = [

@@ -9,12 +9,12 @@ import { isCitus } from '../../../platform/db/citus.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { peristiwaCell } from '../../../core/penduduk/void-misread.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { joinByHash } from '../register/by-hash.ts'
 import { recordJejak } from '../register/jejak-store.ts'
 import { findImpor, type Impor, markTakenBack } from '../store/impor-store.ts'
 import { closeOpened } from './close-opened.ts'
@@ -66,7 +66,8 @@ async function enqueueRunning(act: Act): Promise<void> {
 
 async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promise<void> {
   let undone: { reach: Reach; kept: Kept } | null = null
-  while (!undone) undone = await run((act) => removeRows(act, impor, kode_kabkota))
+  while (!undone)
+    undone = await run((act) => withPlan(act, 'hashJoins', () => removeRows(act, impor, kode_kabkota)))
   const { reach, kept } = undone
   const changed = await run((act) => findChanged(act, reach, reach.known.difference(kept.ids)))
   for (let at = 0; at < changed.length; at += PEOPLE_AT_ONCE)
@@ -84,7 +85,6 @@ async function removeRows(act: Act, impor: Impor, kode_kabkota: string) {
   const { impor_id } = impor
   // a list that is written meanwhile would give places to people who are leaving
   await holdLists(act, kode_kabkota)
-  await joinByHash(act)
   const reach = await findReach(act, impor, kode_kabkota)
   // so that no case begins between the look at who stays and the removal
   if (!(await isCitus(act.tx)))

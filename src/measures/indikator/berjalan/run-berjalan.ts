@@ -1,10 +1,11 @@
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { countCorong } from '../count-indikator.ts'
 import { findPublished } from '../indikator-store.ts'
 import { publishCorong, type Stored } from '../publish.ts'
 import { countProposals } from '../rows/corong-rows.ts'
-import { type Month, planForMany } from '../rows/month.ts'
+import { type Month } from '../rows/month.ts'
 import { addTriwulan, cohortOf, finishedTriwulan, triwulanOf } from '../triwulan.ts'
 import { findLastBerjalan, hasBerjalan, insertBerjalan } from './berjalan-store.ts'
 import { countCohorts } from './count-berjalan.ts'
@@ -29,13 +30,14 @@ async function publishKabkota(act: Act, month: Month): Promise<Berjalan[]> {
   const running = [2, 1, 0]
     .map((back) => addTriwulan(triwulanOf(periode), -back))
     .filter((one) => one > finished)
-  await planForMany(act)
-  const rows: Berjalan[] = []
-  for (const [diusulkan_pada, cohort] of await countCohorts(act, month, running)) {
-    const before = await findLastBerjalan(act, kode_wilayah, diusulkan_pada)
-    rows.push(...publishBerjalan({ periode, diusulkan_pada, kode_wilayah }, cohort, before))
-  }
-  return rows
+  return withPlan(act, 'figures', async () => {
+    const rows: Berjalan[] = []
+    for (const [diusulkan_pada, cohort] of await countCohorts(act, month, running)) {
+      const before = await findLastBerjalan(act, kode_wilayah, diusulkan_pada)
+      rows.push(...publishBerjalan({ periode, diusulkan_pada, kode_wilayah }, cohort, before))
+    }
+    return rows
+  })
 }
 
 /** A regency's final funnel, in the month that ends a quarter. It follows from the cohort's last one so far, if there was any. */

@@ -1,6 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
 import { dateOf, lastOf, nextPeriode, startOfDate } from '../../../core/periode/wib.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
 
@@ -23,17 +22,6 @@ export type Rows = (act: Act, month: Month) => RawBuilder<unknown> | Promise<Raw
 
 /** People and families, as `pemilik_id`, among whom all of a list's rows are. It is cheaper than the rows themselves. */
 export type Candidates = (act: Act, month: Month) => RawBuilder<unknown>
-
-/** Call it before reading rows. The planner expects few to pass their computed conditions, and would join them one by one. */
-export async function planForMany({ tx }: Act): Promise<void> {
-  await setLocal(tx, {
-    enable_nestloop: 'off',
-    enable_mergejoin: 'off',
-    jit: 'off',
-    work_mem: '48MB',
-    max_parallel_workers_per_gather: '0',
-  })
-}
 
 export function startOf({ periode }: Pick<Month, 'periode'>): Date {
   return startOfDate(`${periode}-01`)

@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
+import { withTimeout } from '../../../platform/db/plans.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { kunciCari, readWords } from '../../../core/penduduk/search-keys.ts'
 import {
@@ -37,8 +37,11 @@ const PURPOSE: Keperluan = 'formulir'
  * in memory, and only agreement levels are shown. Each person who is shown gets an audit entry that they can read.
  * Sealed people and people outside the session's scope are left out.
  */
-export async function findSimilar(act: Act, padan: OpenModel, fakta: RecordCells): Promise<Similar[]> {
-  await setLocal(act.tx, { statement_timeout: OLDEST })
+export function findSimilar(act: Act, padan: OpenModel, fakta: RecordCells): Promise<Similar[]> {
+  return withTimeout(act, OLDEST, () => searchSimilar(act, padan, fakta))
+}
+
+async function searchSimilar(act: Act, padan: OpenModel, fakta: RecordCells): Promise<Similar[]> {
   const near = rankByName(padan, await findCandidates(act, fakta), fakta).slice(0, OPENED)
   const known = await loadRecords(
     act,

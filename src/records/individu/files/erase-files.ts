@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
-import { setLocal } from '../../../platform/db/citus.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
 import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
@@ -37,17 +37,16 @@ export async function eraseUnrecorded(act: Act, said: Spelling): Promise<ErasedF
 
 async function eraseByMarks(act: Act, sought: Sought, known: readonly Spelling[]): Promise<ErasedFiles> {
   await lockFiles(act)
-  // a file of any regency may name the person
-  await setLocal(act.tx, { 'app.kabkota': '*' })
-  const done: ErasedFiles = { ditulis_ulang: 0, dimusnahkan: 0, ditahan: [], lama: 0, rusak: 0 }
-  const own = { records: sought.records, cases: await findOwnCases(act, sought) }
-  const imports = await listImports(act, own)
-  const marks = await createMarks(act, own, [...known, ...(await readOwnRows(act, imports))])
-  await eraseInImports(act, imports, marks, done)
-  await eraseInBpjs(act, marks, done)
-  await eraseInStore(act, sought, marks, done)
-  await setLocal(act.tx, { 'app.kabkota': act.actor.kabkota })
-  return done
+  return withScope(act, SCOPE.eraseFiles, async () => {
+    const done: ErasedFiles = { ditulis_ulang: 0, dimusnahkan: 0, ditahan: [], lama: 0, rusak: 0 }
+    const own = { records: sought.records, cases: await findOwnCases(act, sought) }
+    const imports = await listImports(act, own)
+    const marks = await createMarks(act, own, [...known, ...(await readOwnRows(act, imports))])
+    await eraseInImports(act, imports, marks, done)
+    await eraseInBpjs(act, marks, done)
+    await eraseInStore(act, sought, marks, done)
+    return done
+  })
 }
 
 /** A case that only hangs on the person's may be somebody else's, and so is a row that names it. */

@@ -1,0 +1,111 @@
+import { type RawBuilder, sql } from 'kysely'
+import { isCitus } from './citus.ts'
+import { settingsOf } from './plans.ts'
+import { enterValues, readSession, type Settings, withLayer } from './session.ts'
+import type { Tx } from './transaction.ts'
+
+/** What row-level security shows a session. A function gets the values that hold when the scope begins. */
+type Scope = Settings | ((held: Settings) => Settings)
+type Ids = readonly string[]
+
+const ALL_CASES = { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '', 'app.segel': '2' }
+
+/** Every way in which a transaction may see other rows than its actor does, each with its reason. */
+export const SCOPE = {
+  /** For what an outside role sends about protected people, and for sums that must hold. Nothing read of them may reach the answer. */
+  protected: { 'app.segel': '2' },
+  /** The rows that a village sees, whatever the role: lists and totals count no protected person. */
+  publicList: { 'app.segel': '0' },
+  /** An officer enters what a stranger has said, and is as blind as a public form (`IS_PUBLIC_FORM`). */
+  publicForm: { 'app.formulir': 'ya' },
+  /** Every case of the session's regions. Only what the session may know of them may reach the answer. */
+  allCases: ALL_CASES,
+  /** Erasure rewrites rows that nothing else may change. */
+  erasure: { 'app.menghapus': 'ya' },
+  /** A file of any regency may name the person who is erased. */
+  eraseFiles: { 'app.kabkota': '*' },
+  /** The file store works as the system, in the regencies where a file's key may lie. */
+  filesOf: (kabkota: string): Scope => ({ 'app.peran': 'sistem', 'app.kabkota': kabkota }),
+  /** A ticket or a companion also sees these cases, by their root ids. */
+  alsoCases:
+    (ids: Ids): Scope =>
+    (held) =>
+      widen(held, 'app.perkara', ids),
+  /** Only these cases, to learn which of them a ticket may be told of. */
+  onlyCases: (ids: Ids): Scope => ({ 'app.perkara': ids.join() }),
+  /** A person's merged records, or protected people whom an outside role is entering. */
+  alsoPeople:
+    (ids: Ids): Scope =>
+    (held) =>
+      widen(held, 'app.individu', ids),
+  /** A family may receive aid where it lived before. What is found there may only go into a count. */
+  alsoRegencies:
+    (codes: Ids): Scope =>
+    (held) =>
+      widen(held, 'app.kabkota', codes),
+  /** The office answers cases from regencies that nobody serves. */
+  outsideCases:
+    (codes: Ids): Scope =>
+    (held) => ({ ...widen(held, 'app.kabkota', codes), 'app.desa': '' }),
+  /** A request for help goes to another regency, and an update must leave a row that its session can read. */
+  forwarding:
+    (pertolongan_id: string, kode_kabkota: string): Scope =>
+    (held) => ({ ...widen(held, 'app.kabkota', [kode_kabkota]), 'app.diteruskan': pertolongan_id }),
+  /** A companion's own rows; null makes it the client's session. */
+  companion: (pendamping_id: string | null): Scope => ({ 'app.pendamping': pendamping_id ?? '' }),
+  /** The forms with these hashes. Their planner profile comes along, which saves each page of a form a round trip. */
+  drafts: (hashes: readonly Buffer[]): Scope => ({
+    'app.isian': hashes.map((hash) => hash.toString('hex')).join(),
+    ...settingsOf('byKeys'),
+  }),
+  /** Allows writing the lines of a regency's monthly list. */
+  monthlyList: (kode_kabkota: string): Scope => ({ 'app.tetap': kode_kabkota }),
+  /** The same for a regional programme. */
+  regionalList: (kode_kabkota: string, periode: string, program: string): Scope => ({
+    'app.daerah': `${kode_kabkota} ${periode} ${program}`,
+  }),
+  /** Held field work runs with its sender's `sessionSettings`, and with none of those of who applies it. */
+  sender: (theirs: Settings, own: Settings): Scope => ({
+    ...Object.fromEntries(Object.keys(own).map((name) => [name, ''])),
+    ...theirs,
+  }),
+  /** The audit entries of held field work are those of who applies it. */
+  applier: (petugas_id: string | null, peran: string): Scope => ({
+    'app.petugas': petugas_id ?? '',
+    'app.peran': peran,
+  }),
+} as const
+
+/** Runs `fn` in a `SCOPE`. Afterwards the session sees what it saw before, also after an error. */
+export function withScope<T>({ tx }: { tx: Tx }, scope: Scope, fn: () => Promise<T>): Promise<T> {
+  return withLayer(tx, { values: valuesOf(tx, scope) }, fn)
+}
+
+/** Enters a `SCOPE` for the rest of the transaction. */
+export function enterScope({ tx }: { tx: Tx }, scope: Scope): Promise<void> {
+  return enterValues(tx, valuesOf(tx, scope))
+}
+
+/**
+ * Calls a function that looks beyond the session and returns nothing. On PostgreSQL it has the owner's rights. On Citus
+ * it has the caller's, so the session sees every region and case for this one statement.
+ */
+export async function runUnscoped(tx: Tx, call: RawBuilder<unknown>): Promise<void> {
+  if (!(await isCitus(tx))) return void (await call.execute(tx))
+  // each regency by its code, because '*' is not for every database role
+  const { rows } = await sql<{ regencies: string }>`
+    select string_agg(w.kode, ',') as regencies from wilayah w
+    where w.kode_induk = any (array(select v.kode from wilayah v where v.kode_induk is null))`.execute(tx)
+  const everything = { ...ALL_CASES, 'app.segel': '3', 'app.kabkota': rows[0]?.regencies ?? '' }
+  await withScope({ tx }, everything, () => call.execute(tx))
+}
+
+function valuesOf(tx: Tx, scope: Scope): Settings {
+  return typeof scope === 'function' ? scope(readSession(tx)) : scope
+}
+
+function widen(held: Settings, name: string, more: Ids): Settings {
+  const own = held[name] ?? ''
+  if (own === '*') return {}
+  return { [name]: [...new Set([...own.split(','), ...more])].filter(Boolean).join() }
+}

@@ -1,0 +1,113 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import fc from 'fast-check'
+import { sql } from 'kysely'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { act, createCitizen, createRegency } from '../../../test/support/regency.ts'
+import type { Act } from '../audit/act.ts'
+import { withPlan, withTimeout } from './plans.ts'
+import { enterScope, SCOPE, withScope } from './scopes.ts'
+import { withSavepoint } from './session.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+await createCitizen(regency, 'Pak Slamet')
+const hidden = await createCitizen(regency, 'Bu Sariyem')
+await testDb.owner.query(
+  `update individu set protection_level = 'tersegel', nama_lengkap = null, nama_norm = null, kunci_cari = null,
+    lahir_nama_bi = null where individu_id = $1`,
+  [hidden.individu_id],
+)
+
+async function countPeople({ tx }: Act) {
+  return (await sql`select individu_id from individu`.execute(tx)).rows.length
+}
+
+const NAMES = [
+  'app.segel',
+  'app.peran',
+  'app.kabkota',
+  'app.desa',
+  'app.individu',
+  'enable_nestloop',
+  'enable_seqscan',
+  'max_parallel_workers_per_gather',
+  'plan_cache_mode',
+  'statement_timeout',
+  'work_mem',
+]
+
+async function readSettings({ tx }: Act) {
+  const columns = NAMES.map((name) => sql`current_setting(${name}) as ${sql.id(name)}`)
+  return (await sql<Record<string, string>>`select ${sql.join(columns)}`.execute(tx)).rows[0] ?? {}
+}
+
+for (const [who, own] of [
+  ['budi', 2],
+  ['agus', 1],
+  ['rina', 1],
+] as const)
+  test(`a public list of ${who} has no protected person after a scope inside it has ended`, () =>
+    act(regency, who, async (a) => {
+      await withScope(a, SCOPE.publicList, async () => {
+        assert.equal(await withScope(a, SCOPE.publicList, () => countPeople(a)), 1)
+        assert.equal(await countPeople(a), 1)
+        assert.equal(await withScope(a, SCOPE.protected, () => countPeople(a)), 2)
+        assert.equal(await countPeople(a), 1)
+      })
+      assert.equal(await countPeople(a), own)
+    }))
+
+const LAYERS: readonly ((a: Act, fn: () => Promise<void>) => Promise<void>)[] = [
+  (a, fn) => withScope(a, SCOPE.protected, fn),
+  (a, fn) => withScope(a, SCOPE.publicList, fn),
+  (a, fn) => withScope(a, SCOPE.allCases, fn),
+  (a, fn) => withScope(a, SCOPE.outsideCases(['3202']), fn),
+  (a, fn) => withScope(a, SCOPE.alsoPeople([hidden.individu_id]), fn),
+  (a, fn) => withPlan(a, 'byKeys', fn),
+  (a, fn) => withPlan(a, 'listParallel', fn),
+  (a, fn) => withPlan(a, 'bulk', fn),
+  (a, fn) => withTimeout(a, '9min', fn),
+]
+
+test('any nesting leaves the values that it found, after a result, a refusal or an error of the database', async () => {
+  const step = fc.tuple(fc.constantFrom(...LAYERS), fc.constantFrom('result', 'refusal', 'database'))
+  const property = fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 5 }), (steps) =>
+    act(regency, 'rina', async function nest(a, depth: number = 0): Promise<void> {
+      const [layer, end] = steps[depth] ?? []
+      if (!layer) return
+      const before = await readSettings(a)
+      const run = () =>
+        layer(a, async () => {
+          await nest(a, depth + 1)
+          if (end === 'refusal') throw new RangeError('refused')
+          if (end === 'database') await sql`select 1 / 0`.execute(a.tx)
+        })
+      if (end === 'result') await run()
+      else if (end === 'refusal') await assert.rejects(run, RangeError)
+      else await assert.rejects(withSavepoint(a.tx, run), { code: '22012' })
+      assert.deepEqual(await readSettings(a), before)
+    }),
+  )
+  await fc.assert(property, { numRuns: 60, seed: 1 })
+})
+
+test('a planner profile has the same settings inside another as alone', () =>
+  act(regency, 'budi', async (a) => {
+    const read = () => withPlan(a, 'hashJoins', () => readSettings(a))
+    const alone = await read()
+    assert.equal(alone['enable_nestloop'], 'off')
+    assert.deepEqual(await withPlan(a, 'byKeys', read), alone)
+    assert.deepEqual(await withPlan(a, 'listParallel', read), alone)
+  }))
+
+test('an entered scope outlasts the call around it, but not a savepoint that is rolled back', () =>
+  act(regency, 'rina', async (a) => {
+    const enter = () => enterScope(a, SCOPE.alsoPeople([hidden.individu_id]))
+    const refused = withSavepoint(a.tx, () => enter().then(() => Promise.reject(new RangeError('refused'))))
+    await assert.rejects(refused, RangeError)
+    assert.equal((await readSettings(a))['app.individu'], '')
+    await withScope(a, SCOPE.protected, enter)
+    assert.equal((await readSettings(a))['app.individu'], hidden.individu_id)
+  }))
