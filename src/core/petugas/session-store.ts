@@ -97,16 +97,18 @@ async function findRoles(
   db: Database,
   { token_hash = null, kunci_id = null }: Credential,
 ): Promise<Roles | null> {
+  // Given null as a parameter, a new plan always looks cheaper than the kept one.
+  const [token, kunci] = [token_hash ?? sql`null`, kunci_id ?? sql`null`]
   const { rows } = await sql<Tugas & { petugas_id: string; nama: string; belum: boolean; menunggu: boolean }>`
     with masuk as (
       select petugas_id, kode_wilayah, peran, ${IS_TOKEN_UNCONFIRMED} as belum, ${IS_TOKEN_WAITING} as menunggu
       from petugas_token t
-      where token_hash = ${token_hash} and dicabut is null and kedaluwarsa > jam()
+      where token_hash = ${token} and dicabut is null and kedaluwarsa > jam()
         and not exists (select from petugas_kunci k
           where k.petugas_id = t.petugas_id and k.urutan = 1 and k.created_at >= t.created_at)
       union all
       select petugas_id, kode_wilayah, null, ${IS_KUNCI_UNCONFIRMED}, ${IS_KUNCI_WAITING} from petugas_kunci k
-      where kunci_id = ${kunci_id} and dicabut is null)
+      where kunci_id = ${kunci} and dicabut is null)
     select p.petugas_id, p.nama, g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota,
       t.belum and ${IS_PENGAKUAN_REQUIRED} as belum, t.menunggu
     from masuk t join petugas p on p.petugas_id = t.petugas_id
@@ -114,7 +116,7 @@ async function findRoles(
       and starts_with(g.kode_wilayah, t.kode_wilayah) and (t.peran is null or g.peran = t.peran)
       and (t.kode_wilayah = '' or g.peran <> all (${BY_MINISTRY}::text[])
         -- an administrator whom a head appointed: by their own key, never by a token that another one made
-        or (g.oleh_peran = 'kepala_opd' and ${kunci_id}::bytea is not null))
+        or (g.oleh_peran = 'kepala_opd' and ${sql.lit(kunci_id !== null)}))
     order by g.peran, g.kode_wilayah`.execute(db.petugas)
   const [first] = rows
   if (!first) return null

@@ -11,14 +11,14 @@ import { copyOut, isCopy } from './copy-out.ts'
 import { forgetStatements, isStalePlan, nameStatement } from './prepared-statements.ts'
 import { createRouter } from './route-statements.ts'
 
-/** Which statements a connection prepares. `marked`: those that begin with `PLAN_ONCE`. */
-export type Keeps = 'all' | 'marked' | 'none'
+/** Which statements a connection prepares. `marked`: those that begin with `PLAN_ONCE`. `small`: also those without a long array. */
+export type Keeps = 'all' | 'small' | 'marked' | 'none'
 
 const ONCE = '/* plan once */'
 /** Begins a statement that finds its rows by keys, so that jobs and imports may keep its plan too. */
 export const PLAN_ONCE = sql.raw(ONCE)
 
-const KEEPS = /^\/\* keeps (all|marked|none)? \*\//
+const KEEPS = /^\/\* keeps (all|small|marked|none)? \*\//
 /** A kept plan expects ten items in an array. More than a page's people make a statement bulk work. */
 const MOST_ITEMS = 200
 
@@ -69,8 +69,8 @@ function isOneQuery(text: string): boolean {
 
 function isKept(keeps: string, text: string, values: readonly unknown[]): boolean {
   if (keeps === 'none') return false
-  if (text.startsWith(ONCE)) return true
-  return keeps === 'all' && !values.some((value) => Array.isArray(value) && value.length > MOST_ITEMS)
+  if (keeps === 'all' || text.startsWith(ONCE)) return true
+  return keeps === 'small' && !values.some((value) => Array.isArray(value) && value.length > MOST_ITEMS)
 }
 
 function noteStale(error: unknown): never {

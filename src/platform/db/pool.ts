@@ -124,9 +124,9 @@ export function openDatabase(
   }
   const citizens = open(urls.setara_petugas, { min: 1, max: sizes.publik }, CITIZEN_LIMIT_MS, [ONE_PROCESS])
   return {
-    petugas: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.petugas, 'all') }) }),
+    petugas: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.petugas, 'small') }) }),
     pembuat: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(citizens, 'all') }) }),
-    nasional: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.nasional, 'all') }) }),
+    nasional: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.nasional, 'small') }) }),
     pekerja: new Kysely<DB>({ dialect: new PostgresDialect({ pool: planOnce(pools.pekerja, 'marked') }) }),
     publik: pools.publik,
     pools,

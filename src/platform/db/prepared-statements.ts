@@ -1,7 +1,7 @@
 import type pg from 'pg'
 
 /** What a connection's prepared statements may take in the server, by `estimateKb`. */
-const BUDGET_KB = 48 * 1024
+const BUDGET_KB = 40 * 1024
 /** A longer text is a generated one, which seldom comes twice. */
 const LONGEST_TEXT = 30_000
 
@@ -47,7 +47,7 @@ export function forgetStatements(): void {
 
 /** A statement's parse tree and plan, with the policies of its tables. Fitted to `pg_backend_memory_contexts`. */
 function estimateKb(text: string): number {
-  return 60 + Math.ceil(text.length / 3)
+  return 60 + Math.ceil(text.length / 9)
 }
 
 function shrink({ connection }: pg.PoolClient, prepared: Prepared, most_kb: number): void {

@@ -101,6 +101,7 @@ function Field(props: FormProps & { name: ConditionKey }) {
 }
 
 function sayValues(key: ConditionKey, joined: string): string {
+  if (!joined.includes(',')) return sayValue(key, joined)
   const type = conditionOf(key).kind === 'each' ? 'conjunction' : 'disjunction'
   return new Intl.ListFormat(bahasaShown(), { type }).format(
     joined.split(',').map((one) => sayValue(key, one)),

@@ -3,6 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import type { TProperties } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { kodeOf, uuid7 } from '../../../platform/lib/uuid.ts'
@@ -52,7 +53,10 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const { perkara_id: id } = request.params
       const part = partOf(request.query)
       const askHref = withQuery(`/petugas/kasus/${id}`, { ...part, dukcapil: 'ya' })
-      const view = await readCase(act, deps, id, { asked, askHref })
+      const { view, family } = await withPlan(act, 'byKeys', async () => {
+        const read = await readCase(act, deps, id, { asked, askHref })
+        return { view: read, family: await readFamily(act, deps, read) }
+      })
       const { perkara, look } = view
       const values = Object.entries(look.values ?? {}).map(([name, value]) => [
         `${perkara.perkara_id}.${name}`,
@@ -65,7 +69,6 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
         choices: { ...(await readChoices(act, deps, fieldsOf(view))), ...look.choices },
       }
       const village = deps.wilayah.path(perkara.kode_desa).slice(-2).toReversed().join(', ')
-      const family = await readFamily(act, deps, view)
       const queue = await findQueue(act, view, { family, frame, part })
       const { baru: saved, foto: result = '' } = request.query
       const mayAdd = PHOTOGRAPHERS.includes(act.actor.peran) && perkara.jenis === 'usulan'

@@ -1,4 +1,4 @@
-import { type RawBuilder, sql } from 'kysely'
+import { CompiledQuery, type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { fence, inRegency, isKnownCitus } from '../../../platform/db/citus.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
@@ -105,6 +105,31 @@ export function openStatuses(kind: Kind): Turn[] {
 export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Waiting[]> {
   const turns = await withOpenCases(act, all)
   if (turns.length === 0) return []
+  // one statement for each set of open statuses would be too many plans to keep
+  const isApart = !isKnownCitus() && findOwnRegency(act) !== null
+  const rows: Waiting[] = []
+  for (const some of isApart ? turns.map((turn) => [turn]) : [turns])
+    rows.push(...(await readRows(act, recallCount(act, some), !hasProvince(act))))
+  return rows.filter(({ jumlah }) => jumlah > 0)
+}
+
+const MOST_RECALLED = 500
+const recalled = new Map<string, { turns: readonly Turn[]; query: CompiledQuery<Waiting> }>()
+
+/** Every page counts, and building the statement takes longer than running it. */
+function recallCount(act: Act, turns: readonly Turn[]): CompiledQuery<Waiting> {
+  const key = JSON.stringify([act.actor, turns.map(({ kind, status }) => [kind.jenis, status])])
+  const known = recalled.get(key)
+  if (known?.turns.every((turn, at) => turn === turns[at])) return known.query
+  const { sql: text, parameters } = countSql(act, turns).compile(act.tx)
+  // without the builder's tree, which is many times larger
+  const query = CompiledQuery.raw(text, [...parameters])
+  if (recalled.size >= MOST_RECALLED) recalled.clear()
+  recalled.set(key, { turns, query })
+  return query
+}
+
+function countSql(act: Act, turns: readonly Turn[]): RawBuilder<Waiting> {
   const counts = turns.map((turn) => {
     const parts = regionsOf(act).map(
       (region) => sql`(${selectTurn(act, turn, region, counted(act, turn))} limit ${sql.lit(MOST_COUNTED)})`,
@@ -115,12 +140,7 @@ export async function countWaiting(act: Act, all: readonly Turn[]): Promise<Wait
         count(distinct w.bundle)::int as jumlah, ${people}::int as orang, count(*) = ${sql.lit(MOST_COUNTED)} as "isMore"
       from (${cases}) w`
   })
-  // one statement for each set of open statuses would be too many plans to keep
-  const isApart = !isKnownCitus() && findOwnRegency(act) !== null
-  const rows: Waiting[] = []
-  for (const count of isApart ? counts : [sql.join(counts, sql` union all `)])
-    rows.push(...(await readRows(act, sql<Waiting>`${count}`, !hasProvince(act))))
-  return rows.filter(({ jumlah }) => jumlah > 0)
+  return sql`${sql.join(counts, sql` union all `)}`
 }
 
 /**
@@ -162,7 +182,7 @@ export async function findFirst(act: Act, turns: readonly Turn[]): Promise<Queue
   )
   const query = sql<QueueRow>`
     select * from (${sql.join(parts, sql` union all `)}) q order by tenggat, perkara_id`
-  return readRows(act, query, hasOnlyRegencies(act))
+  return readRows(act, query.compile(act.tx), hasOnlyRegencies(act))
 }
 
 /** A part of a queue: the chosen region, and the last case of the previous page. */
@@ -203,7 +223,7 @@ export async function readQueue(
   const query = sql<QueueRow>`
     select * from (${sql.join(parts, sql` union all `)}) q
     order by tenggat ${way}, perkara_id ${way} limit ${sql.lit(limit)}`
-  const rows = await readRows(act, query, wilayah === '' && hasOnlyRegencies(act))
+  const rows = await readRows(act, query.compile(act.tx), wilayah === '' && hasOnlyRegencies(act))
   return before ? rows.toReversed() : rows
 }
 
@@ -232,13 +252,13 @@ export async function countBefore(act: Act, turns: readonly Turn[], one: QueueKe
   if (counts.length === 0) return 0
   const query = sql<{ jumlah: number; kasus: number }>`
     select sum(jumlah)::int as jumlah, sum(kasus)::int as kasus from (${sql.join(counts, sql` union all `)}) q`
-  const rows = await readRows(act, query, !hasProvince(act))
+  const rows = await readRows(act, query.compile(act.tx), !hasProvince(act))
   const { jumlah = 0, kasus = 0 } = rows[0] ?? {}
   return kasus < MOST_COUNTED ? jumlah : null
 }
 
-async function readRows<R>(act: Act, query: RawBuilder<R>, keepsPlan: boolean): Promise<R[]> {
-  const read = async (): Promise<R[]> => (await query.execute(act.tx)).rows
+async function readRows<R>(act: Act, query: CompiledQuery<R>, keepsPlan: boolean): Promise<R[]> {
+  const read = async (): Promise<R[]> => (await act.tx.executeQuery(query)).rows
   return keepsPlan ? read() : withPlan(act, 'bulk', read)
 }
 

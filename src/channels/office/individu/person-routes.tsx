@@ -3,6 +3,7 @@ import { markSilenced } from '../../../core/perkara/mark-silenced.ts'
 import { type Static, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
+import { enterPlan } from '../../../platform/db/plans.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { lookLembar } from '../../../records/individu/lembar-pindah.ts'
@@ -52,6 +53,7 @@ export function addPersonPage(scope: FastifyInstance, deps: OfficeDeps): void {
     query: Query,
     isIndonesian: true,
     async show(act, { params: { individu_id }, query }) {
+      await enterPlan(act, 'byKeys')
       if (await isSealedFrom(act, individu_id)) return offerEmergency(individu_id)
       const { keperluan } = query
       if (keperluan) return showPerson(act, deps, individu_id, { ...query, keperluan })
