@@ -136,11 +136,15 @@ async function signIn({ whole }: Site, peran: Exclude<Visitor, 'publik'>): Promi
   return begun.session
 }
 
-/** The same decided case on each register, and its person: no queue leads to them. */
+/** The same sent case on each register, and its person: no queue leads to them. */
 async function listRecords({ testDb }: Site): Promise<string[]> {
   const { rows } = await testDb.owner.query<{ perkara_id: string; individu_id: string }>(
     `select perkara_id, individu_id from perkara join individu using (individu_id, kode_kabkota)
-     where jenis = 'usulan' and status = 'ditetapkan' order by nama_lengkap, tanggal_lahir limit 1`,
+     where jenis = 'usulan' and status = 'dikirim' order by nama_lengkap, tanggal_lahir limit 1`,
   )
-  return rows.flatMap((row) => [`/petugas/kasus/${row.perkara_id}`, `/petugas/keluarga/${row.individu_id}`])
+  return rows.flatMap((row) => [
+    `/petugas/kasus/${row.perkara_id}`,
+    `/petugas/keluarga/${row.individu_id}?keperluan=dilayani`,
+    `/petugas/individu/${row.individu_id}?keperluan=dilayani`,
+  ])
 }

@@ -1,6 +1,8 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { closeSite, createSite, fillSite, type Site } from './halaman-register.ts'
 import { type Cost, MOST_RATIO, type Pair, VISITORS, walkBoth } from './halaman-walk.ts'
-import { type BenchRow, printCount, printTarget } from './row.ts'
+import { type BenchRow, printCount, printTarget, PAUSE_MS } from './row.ts'
+import { sumBy } from '../src/platform/lib/sum.ts'
 
 const SMALL = 10_000
 const LEAST_RUNS = 2
@@ -32,12 +34,27 @@ export async function compareSites(small: Site, large: Site, size: string): Prom
   const times = pages.map((pair) => pair.large.least.ms).toSorted((a, b) => a - b)
   const at = (share: number): string => `${printCount(times[Math.ceil(share * times.length) - 1] ?? 0)} ms`
   const slow = `${times.filter((ms) => ms > 1_000).length} of ${printCount(times.length)} over a second`
+  const sizes = compare(`Every page with an answer of fixed size, ${size}`, 'ms', pages.filter(hasFixedSize))
   return [
     { nama: `Every page, ${size}`, hasil: `${slow}; p50 ${at(0.5)}, p99 ${at(0.99)}, slowest ${at(1)}` },
-    compare(`Every page with an answer of fixed size, ${size}`, 'ms', pages.filter(hasFixedSize)),
+    sizes,
+    { nama: `Every role's home page after a pause, ${size}`, hasil: await timeAfterPause(pages) },
     compare(`Every job when nothing is new, ${size}`, 'buffers', jobs),
     { nama: `Disk after a month, ${size}`, hasil: `${(perPerson / 1_000).toFixed(1)} kB a person` },
   ]
+}
+
+/** Last, because it replaces these pages' times. */
+async function timeAfterPause(pages: readonly Pair[]): Promise<string> {
+  const homes = pages.filter(({ key }) => key.endsWith(' /petugas')).map(({ large }) => large)
+  const formatMean = (): string => `${printCount(sumBy(homes, ({ least }) => least.ms) / homes.length)} ms`
+  const busy = formatMean()
+  for (const home of homes) {
+    home.least.ms = Infinity
+    await sleep(PAUSE_MS)
+    await home.repeat()
+  }
+  return `mean ${formatMean()}; ${busy} without`
 }
 
 async function readSize({ testDb }: Site): Promise<{ people: number; bytes: number }> {

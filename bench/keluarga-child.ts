@@ -16,10 +16,11 @@ import { type Act, runAct } from '../src/platform/audit/act.ts'
 import { uuidFrom } from '../src/platform/lib/uuid.ts'
 import { withClient } from '../src/platform/db/prepare-database.ts'
 
-/** A verifier's session, and a member of each of some families. */
+/** A verifier's and a head's session, a member of each of some families, and some waiting cases. */
 export interface Prepared {
-  session: string
+  sessions: { verifier: string; head: string }
   people: string[]
+  cases: string[]
 }
 
 interface Member {
@@ -43,6 +44,7 @@ try {
   const clerk = await findActor(setara.db, await appoint('loket', 'verifikator'))
   const visitor = await findActor(setara.db, await appoint('lapangan', 'petugas_lapangan'))
   const verifier = await appoint('verifikator', 'verifikator')
+  const head = await appoint('kepala', 'kepala_opd')
   const families = await runAct(setara, clerk, listFamilies)
   for (const members of families.filter(isWaiting)) {
     await runAct(setara, clerk, (act) => propose(act, members))
@@ -50,16 +52,22 @@ try {
   }
   // autovacuum would do this at a time of its own
   await withClient(setara.urls.setara_migrasi, (owner) => owner.query('vacuum analyze'))
-  const begun = await startSession(setara.db, await tokenPetugas(setara, verifier, 1))
-  if (!begun) throw new Error('the verifier could not sign in')
+  const sessions = { verifier: await signIn(verifier), head: await signIn(head) }
   const people = families.flatMap(([first]) => first?.individu_id ?? [])
-  writeFileSync(preparedFile, JSON.stringify({ session: begun.session, people } satisfies Prepared))
+  const cases = people.filter(isWaiting).map((id) => uuidFrom(id, 'usulan'))
+  writeFileSync(preparedFile, JSON.stringify({ sessions, people, cases } satisfies Prepared))
 } finally {
   await setara.close()
 }
 
 function appoint(nama: string, peran: string): Promise<string> {
   return addPetugas(setara, { nama, peran, wilayah: REGENCY, dasar: 'SK 1' })
+}
+
+async function signIn(petugas_id: string): Promise<string> {
+  const begun = await startSession(setara.db, await tokenPetugas(setara, petugas_id, 1))
+  if (!begun) throw new Error('an officer could not sign in')
+  return begun.session
 }
 
 /** Ordered by what the file says, so that both commits take the same families. */

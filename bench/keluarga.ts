@@ -1,28 +1,47 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { LaunchProblem } from '../src/platform/db/launch-problem.ts'
+import { sumBy } from '../src/platform/lib/sum.ts'
 import { root } from '../test/support/cluster.ts'
 import { withCommit } from './beside.ts'
 import type { Prepared } from './keluarga-child.ts'
 import { type RealServer, withRealServer } from './real-server.ts'
-import { type BenchRow, printCount, printTarget } from './row.ts'
+import { type BenchRow, printCount, printTarget, PAUSE_MS } from './row.ts'
 
 type Server = RealServer<Prepared>
-type Address = (individu_id: string) => string
 
-const PEOPLE = 10_000
-const TARGET = 0.5
-const WARM_UP = 100
-const ROUNDS = 200
-
-/** Each page's address today, and then in commits that did not have that one. */
-const PAGES: Readonly<Record<string, readonly Address[]>> = {
-  'Opening a family': [
-    (id) => `/petugas/keluarga/${id}?keperluan=dilayani`,
-    (id) => `/petugas/individu/${id}?keperluan=dilayani`,
-  ],
-  "The verifier's queue": [() => '/petugas/tugas?jenis=usulan', () => '/petugas/usulan'],
+interface Page {
+  name: string
+  who: keyof Prepared['sessions']
+  /** Today's, and then those of commits that did not have that one. */
+  addresses: readonly string[]
 }
 
-/** How long a verifier waits for a family and for the queue. A `commit` serves at the same time, and is asked in turns. */
+const PEOPLE = 10_000
+/** After a pause, beside a commit that kept no connection. */
+const TARGET = 0.35
+const WARM_UP = 10
+const BUSY_ROUNDS = 41
+const PAUSED_ROUNDS = 5
+
+const PERSON = '/petugas/individu/:person?keperluan=dilayani'
+const PAGES: readonly Page[] = [
+  { name: "The verifier's home", who: 'verifier', addresses: ['/petugas'] },
+  {
+    name: "The verifier's queue",
+    who: 'verifier',
+    addresses: ['/petugas/tugas?jenis=usulan', '/petugas/usulan'],
+  },
+  {
+    name: 'Opening a family',
+    who: 'verifier',
+    addresses: ['/petugas/keluarga/:person?keperluan=dilayani', PERSON],
+  },
+  { name: 'Opening a person', who: 'verifier', addresses: [PERSON] },
+  { name: 'Opening a case', who: 'verifier', addresses: ['/petugas/kasus/:case'] },
+  { name: "The head's home", who: 'head', addresses: ['/petugas'] },
+]
+
+/** How long officers wait for their commonest pages. A `commit` serves at the same time, and is asked in turns. */
 export function bench(people = PEOPLE, _sets?: string, commit?: string | null): Promise<BenchRow[]> {
   const serve = (cwd: string, work: (server: Server) => Promise<BenchRow[]>): Promise<BenchRow[]> =>
     withRealServer({ cwd, child: 'keluarga-child.ts', people }, work)
@@ -35,53 +54,59 @@ export function bench(people = PEOPLE, _sets?: string, commit?: string | null): 
 
 async function measure(servers: readonly Server[], people: number, commit = ''): Promise<BenchRow[]> {
   const rows: BenchRow[] = []
-  for (const [name, addresses] of Object.entries(PAGES)) {
-    const [ours = 0, theirs] = await timeInTurns(servers, addresses)
+  for (const page of PAGES) await timeInTurns(servers, page, WARM_UP, 0)
+  for (const page of PAGES) {
+    const paused = await timeInTurns(servers, page, PAUSED_ROUNDS, PAUSE_MS)
+    const busy = await timeInTurns(servers, page, BUSY_ROUNDS, 0)
+    const format = (at: number): string =>
+      `${paused[at]?.toFixed(0)} ms after a pause, ${busy[at]?.toFixed(0)} without`
+    const [ours = 0, theirs] = paused
     rows.push({
-      nama: `${name}, ${printCount(people)} people`,
-      hasil: `${ours.toFixed(1)} ms`,
-      ...(theirs !== undefined && {
-        lantai: `${commit}: ${theirs.toFixed(1)} ms`,
-        ratio: ours / theirs,
-        allowance: printTarget(`ratio ≤ ${TARGET}`, ours / theirs <= TARGET),
-      }),
+      nama: `${page.name}, ${printCount(people)} people`,
+      hasil: format(0),
+      ...(theirs !== undefined && { lantai: `${commit}: ${format(1)}`, ratio: ours / theirs }),
     })
   }
-  return rows
+  if (commit === '') return rows
+  const ratio = sumBy(rows, (row) => row.ratio ?? 0) / rows.length
+  const allowance = printTarget(`ratio ≤ ${TARGET}`, ratio <= TARGET)
+  const nama = `Those six after a pause, ${printCount(people)} people`
+  return [...rows, { nama, hasil: 'the mean of their ratios', lantai: commit, ratio, allowance }]
 }
 
 /** Each server's median, in milliseconds. */
-async function timeInTurns(servers: readonly Server[], addresses: readonly Address[]): Promise<number[]> {
-  const runs: { server: Server; address: Address; times: number[] }[] = []
-  for (const server of servers)
-    runs.push({ server, address: await findAddress(server, addresses), times: [] })
-  for (let round = 0; round < WARM_UP + ROUNDS; round += 1)
-    for (const { server, address, times } of runs) {
-      const start = performance.now()
-      const status = await open(server, address, round)
-      if (status !== 200)
-        throw new LaunchProblem(
-          `${server.address}${address('ID')} menjawab ${status} pada putaran ${round}.`,
-          'Ulangi ukuran ini.',
-        )
-      if (round >= WARM_UP) times.push(performance.now() - start)
-    }
-  return runs.map(({ times }) => times.toSorted((a, b) => a - b)[ROUNDS / 2] ?? 0)
+async function timeInTurns(
+  servers: readonly Server[],
+  page: Page,
+  rounds: number,
+  pause_ms: number,
+): Promise<number[]> {
+  const runs = servers.map((server) => ({ server, times: new Array<number>() }))
+  for (let round = 0; round < rounds; round += 1) {
+    await sleep(pause_ms)
+    for (const { server, times } of runs) times.push(await timePage(server, page, round))
+  }
+  return runs.map(({ times }) => times.toSorted((a, b) => a - b)[Math.floor(rounds / 2)] ?? 0)
 }
 
-async function findAddress(server: Server, addresses: readonly Address[]): Promise<Address> {
-  for (const address of addresses) if ((await open(server, address, 0)) === 200) return address
-  throw new Error(`${server.address} opens none of the page's addresses`)
-}
-
-/** Reads the whole page, and returns its status. */
-async function open(server: Server, address: Address, round: number): Promise<number> {
-  const { session, people } = server.prepared
-  const url = server.address + address(people[round % people.length] ?? '')
+/** Reads the whole page, at the first of its addresses that this server has. */
+async function timePage(server: Server, { who, addresses }: Page, round: number): Promise<number> {
+  const { sessions, people, cases } = server.prepared
+  const pick = (ids: readonly string[]): string => ids[round % ids.length] ?? ''
   // one address may ask only 600 times a minute
   const from = `198.18.${round % 250}.1`
-  const headers = { cookie: `petugas=${session}`, accept: 'text/html', 'x-forwarded-for': from }
-  const answer = await fetch(url, { headers, redirect: 'manual' })
-  await answer.arrayBuffer()
-  return answer.status
+  const headers = { cookie: `petugas=${sessions[who]}`, accept: 'text/html', 'x-forwarded-for': from }
+  const statuses: number[] = []
+  for (const address of addresses) {
+    const url = server.address + address.replace(':person', pick(people)).replace(':case', pick(cases))
+    const start = performance.now()
+    const answer = await fetch(url, { headers, redirect: 'manual' })
+    await answer.arrayBuffer()
+    if (answer.status === 200) return performance.now() - start
+    statuses.push(answer.status)
+  }
+  throw new LaunchProblem(
+    `${server.address}${addresses[0]} menjawab ${statuses.join(', ')} pada putaran ${round}.`,
+    'Ulangi ukuran ini.',
+  )
 }

@@ -17,3 +17,6 @@ export function printCount(value: number): string {
 export function printTarget(target: string, isMet: boolean): string {
   return `${target}: ${isMet ? 'met' : 'not met'}`
 }
+
+/** A person reads a page before asking for the next. */
+export const PAUSE_MS = 10_000
