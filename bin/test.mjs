@@ -1,5 +1,5 @@
 // @ts-check
-// `npm test`: types, lint, format, unused code, migrations, then the quick tests. It needs no preparation. With `--long`
+// `npm test`: types, lint, format, unused code, migrations, and the quick tests. It needs no preparation. With `--long`
 // it runs only the long tests, and with files only those (docs/manual/testing.md).
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -18,16 +18,23 @@ const checks = {
   squawk: [script('squawk-cli', 'squawk'), '--config', '.squawk.toml', ...migrations],
 }
 
+/** @type {string[]} */
 const failed = []
-// all at once, because some of them use only one processor
-await Promise.all(
-  (chosen.length > 0 ? [] : Object.entries(checks)).map(async ([name, args]) => {
-    const start = Date.now()
-    const code = await run(node, args)
-    console.log(`${code === 0 ? '✔' : '✖'} ${name} (${((Date.now() - start) / 1000).toFixed(1)} s)`)
-    if (code !== 0) failed.push(name)
-  }),
-)
+
+/**
+ * @param {string} name
+ * @param {string[]} args
+ */
+async function check(name, args) {
+  const start = Date.now()
+  const code = await run(node, args)
+  console.log(`${code === 0 ? '✔' : '✖'} ${name} (${((Date.now() - start) / 1000).toFixed(1)} s)`)
+  if (code !== 0) failed.push(name)
+}
+
+// all at once, because some checks and the start of the tests use only one processor
+const checking = (chosen.length > 0 ? [] : Object.entries(checks)).map(([name, args]) => check(name, args))
 if ((await run(node, [join('test', 'support', 'run-tests.ts'), ...chosen])) !== 0) failed.push('node --test')
+await Promise.all(checking)
 if (failed.length > 0) console.error(`\nGagal: ${failed.join(', ')}`)
 process.exitCode = failed.length > 0 ? 1 : 0

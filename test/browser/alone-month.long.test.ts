@@ -153,10 +153,13 @@ test('Budi visits every family once, and advises against one', async (t) => {
   await budi.sees(formatSize(families))
   await stage(t, 'visits', async () => {
     await budi.go('Kunjungi keluarga', 'Catat hasil')
-    for (const _ of families) {
+    for (const n of families.keys()) {
       const isRich = (await budi.page.innerText('h1')) === RICH
       const advice = isRich ? { rekomendasi: 'tidak_layak', alasan: TRUCK } : { rekomendasi: 'layak' }
-      await budi.send({ hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', ...advice })
+      const answers = { hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', ...advice }
+      // the answers are no counted steps, and the same form need not be filled field by field a hundred times
+      await (isRich || n < 3 ? budi.enter(answers) : budi.chooseAtOnce(answers))
+      await budi.send()
     }
   })
   await budi.sees('Kunjungan tadi tersimpan', 'Tidak ada yang menunggu di sini.')

@@ -52,6 +52,20 @@ export class Clerk {
     }
   }
 
+  /** The same for lists and boxes, in one call to the browser. */
+  async chooseAtOnce(fields: Readonly<Record<string, string>>): Promise<void> {
+    await this.page.evaluate((entries) => {
+      for (const [name, value] of entries) {
+        const named = `main :is([name="${name}"], [name$=".${name}"]):is(select, [value="${value}"])`
+        const field = [...document.querySelectorAll<HTMLElement>(named)].find((one) => one.checkVisibility())
+        if (!field) throw new Error(`no field ${name}`)
+        if (field instanceof HTMLSelectElement) field.value = value
+        else field.click()
+        field.dispatchEvent(new Event('change', { bubbles: true }))
+      }
+    }, Object.entries(fields))
+  }
+
   /** Fills a form and sends it with its main button. It must be accepted. */
   async send(fields: Readonly<Record<string, string>> = {}): Promise<void> {
     await this.enter(fields)

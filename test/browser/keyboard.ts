@@ -48,8 +48,11 @@ export class Typist {
     await this.reach(field)
     const kind = await field.evaluate((one) => one.getAttribute('type') ?? one.tagName)
     if (kind === 'date') return this.#typeDate(field, text)
-    if (kind !== 'SELECT') await this.page.keyboard.press('Control+A')
-    await this.page.keyboard.type(text)
+    if (kind === 'SELECT') return this.page.keyboard.type(text)
+    await this.page.keyboard.press('Control+A')
+    // each key costs a frame, so only the last one is pressed
+    await this.page.keyboard.insertText(text.slice(0, -1))
+    await this.page.keyboard.type(text.slice(-1))
   }
 
   /** `2026-11-05`: month or day first, depending on the browser. */

@@ -16,10 +16,12 @@ import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { findHtmlFaults } from '../support/html.ts'
 import { createRegency } from '../support/regency.ts'
 import { PAGE_STATES, SENT_PAGE_STATES, preparePages, submit, useCookies } from './states.ts'
+import { listPairwise } from '../support/pairwise.ts'
 
 const SMALL = { width: 320, height: 640 }
 /** A window of 1280 px with text at 200%. */
 const ENLARGED = { width: 640, height: 450 }
+const NAMES = [...Object.keys(PAGE_STATES), ...Object.keys(SENT_PAGE_STATES)]
 const CHECK_OF_VILLAGE = '/cek?wilayah=3201011003'
 
 let testDb: TestDatabase
@@ -98,20 +100,15 @@ test('each page in each language: valid HTML; axe finds nothing, A to AAA; sizes
     assert.ok((await overflowPx(page)) <= 0, `${name} scrolls sideways with enlarged text`)
     await page.setViewportSize(SMALL)
     if (name === 'petugas') return // officers' pages keep their language in a cookie
-    for (const bahasa of BAHASA.filter((one) => one !== 'id')) {
+    const others = BAHASA.filter((one) => one !== 'id')
+    for (const [bahasa, size] of listPairwise(NAMES.indexOf(name), others, [SMALL, ENLARGED])) {
       const html = await askIn(bahasa, page, answer)
       assert.match(html, new RegExp(`<html lang="${bahasa}"`))
       assert.deepEqual(findHtmlFaults(html), [], `${bahasa} ${name}`)
-      await assertTranslationFits(page, html, `${bahasa} ${name}`)
+      // the frame is the same on all pages of a language, and sizes in all languages
+      await assertHtmlFits(page, html, `${bahasa} ${name}`, name === 'depan' ? 'html' : 'main', size)
     }
   }))
-
-/** The frame is the same on all pages of a language, and sizes in all languages. */
-async function assertTranslationFits(page: Page, html: string, name: string): Promise<void> {
-  const desk = await assertHtmlFits(page, html, name, name.endsWith(' depan') ? 'html' : 'main')
-  await desk.setViewportSize(ENLARGED)
-  assert.ok((await overflowPx(desk)) <= 0, `${name} scrolls sideways with enlarged text`)
-}
 
 /** Every control is at least 40 px high, every text at least 16 px. */
 async function assertSizes(page: Page, name: string): Promise<void> {
@@ -131,8 +128,7 @@ test('the accessibility statement lists the pages and rules that these tests che
   const kept: Accessibility = JSON.parse(
     readFileSync(join(root, 'src', 'channels', 'citizen', 'help', 'accessibility.json'), 'utf8'),
   )
-  const halaman = [...Object.keys(PAGE_STATES), ...Object.keys(SENT_PAGE_STATES)]
-  const found = { tanggal: kept.tanggal, axe: AXE.versi, halaman, aturan: AXE.aturan, temuan: 0 }
+  const found = { tanggal: kept.tanggal, axe: AXE.versi, halaman: NAMES, aturan: AXE.aturan, temuan: 0 }
   assert.deepEqual(
     kept,
     found,

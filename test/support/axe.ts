@@ -48,7 +48,7 @@ const desks = new WeakMap<Browser, Page>()
  * Puts the HTML of a page into another tab of the same browser, where axe stays loaded from page to page: loading it, and its first
  * run, took half of the time of these tests.
  */
-async function putOnDesk(page: Page, html: string): Promise<Page> {
+async function putOnDesk(page: Page, html: string, size = page.viewportSize()): Promise<Page> {
   const browser = page.context().browser()
   assert.ok(browser)
   const before = desks.get(browser)
@@ -60,7 +60,6 @@ async function putOnDesk(page: Page, html: string): Promise<Page> {
     await desk.goto(`${origin}/axe`)
     await desk.evaluate(`${SOURCE};0`)
   }
-  const size = page.viewportSize()
   if (size && desk.viewportSize()?.width !== size.width) await desk.setViewportSize(size)
   // the scripts have done their work already
   await desk.setContent(html.replaceAll(/<script\b[\s\S]*?<\/script>/g, ''))
@@ -100,8 +99,9 @@ export async function assertHtmlFits(
   html: string,
   name: string,
   within: 'html' | 'main',
+  size = page.viewportSize(),
 ): Promise<Page> {
-  const desk = await putOnDesk(page, html)
+  const desk = await putOnDesk(page, html, size)
   if (within === 'html' || !known.has(structureOf(html).main))
     await assertNoViolations(desk, html, name, within)
   await desk.evaluate('document.querySelectorAll("details").forEach((one) => { one.open = true })')

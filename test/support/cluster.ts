@@ -13,13 +13,12 @@ process.env['SETARA_BAHASA'] = 'id'
 
 const PREFIX = 'uji-'
 const state = join(root, '.setara')
-let finish = async () => {}
 
 /**
- * Hook of node:test (`--test-global-setup`): starts one temporary cluster for the whole run. Test files find it
+ * Starts one temporary cluster for the whole run, and returns what removes it. Test files find it
  * through SETARA_UJI and SETARA_UJI_URL. A file that runs alone starts or joins the cluster in .setara/uji.
  */
-export async function globalSetup(): Promise<void> {
+export async function startCluster(): Promise<() => Promise<void>> {
   mkdirSync(state, { recursive: true })
   for (const name of readdirSync(state)) {
     if (name.startsWith(PREFIX) && !isRunning(Number(name.slice(PREFIX.length))))
@@ -31,14 +30,10 @@ export async function globalSetup(): Promise<void> {
   process.env['SETARA_DATA'] = home
   const cluster = await startEmbedded({ home, durable: false })
   process.env['SETARA_UJI_URL'] = cluster.adminUrl
-  finish = async () => {
+  return async () => {
     await cluster.close()
     await remove(home)
   }
-}
-
-export async function globalTeardown(): Promise<void> {
-  await finish()
 }
 
 export function clusterHome(): string {

@@ -1,11 +1,12 @@
 import pg from 'pg'
-import { setClock } from '../../src/platform/db/clock.ts'
 import { type Database, openDatabase } from '../../src/platform/db/pool.ts'
 import { prepareDatabase, roleUrl, roleUrls } from '../../src/platform/db/prepare-database.ts'
 import { type Role, readRolePasswords } from '../../src/platform/db/roles.ts'
 import { createEmpty, dropDatabase, onDatabase, openServer, type TestServer, within } from './server.ts'
 import { ensureTemplate } from './template.ts'
 import type { Migration } from '../../src/platform/db/migrate.ts'
+import { createClock } from './clock.ts'
+import { isLane } from './lane.ts'
 
 export interface TestDatabase {
   db: Database
@@ -76,9 +77,5 @@ async function connect(server: TestServer, name: string): Promise<TestDatabase> 
     await dropDatabase(server, name)
     await server.close()
   }
-  return { db, owner, url, setJam: (iso) => setJam(owner, iso), close }
-}
-
-async function setJam(owner: pg.Client, iso: string | null): Promise<void> {
-  await setClock(owner, iso === null ? 'now()' : `timestamptz ${pg.escapeLiteral(iso)}`)
+  return { db, owner, url, setJam: createClock(owner, isLane() && !server.isCitus), close }
 }

@@ -7,6 +7,7 @@ import { root } from './cluster.ts'
 import { findChromium, type Machine } from './find-chromium.ts'
 import { isLong, LONGEST, needsBrowser, planRun } from './plan-run.ts'
 import { listFiles } from './source.ts'
+import { listPairwise } from './pairwise.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'setara-mesin-'))
 after(() => rmSync(home, { recursive: true, force: true }))
@@ -34,6 +35,20 @@ test('the two commands together run every test file once, and the longest start 
   assert.deepEqual(long.files.slice(0, LONGEST.length), LONGEST)
   assert.ok(quick.files.some(needsBrowser))
   assert.equal(quick.warning, undefined)
+})
+
+test('the shards of a run have each of its files once', () => {
+  const { machine } = machineWith({ chromium: '' })
+  const shards = [1, 2, 3].flatMap((part) => plan(machine, '--long', `--shard=${part}/3`).files)
+  assert.deepEqual(shards.toSorted(), plan(machine, '--long').files.toSorted())
+  assert.throws(() => plan(machine, '--shard=0/3'), /no shard 0 of 3/)
+})
+
+test('two pages meet every language, every width and every combination of them; with --full each page does', () => {
+  const list = (page: number, isFull: boolean) =>
+    listPairwise(page, ['en', 'jv', 'su'], [320, 640], isFull).join(' ')
+  assert.deepEqual([list(0, false), list(1, false)], ['en,320 jv,640 su,320', 'en,640 jv,320 su,640'])
+  assert.equal(list(0, true), 'en,320 en,640 jv,320 jv,640 su,320 su,640')
 })
 
 test('named files run whether long or not, and a name that matches nothing is an error', () => {

@@ -46,14 +46,17 @@ export function needsBrowser(file: string): boolean {
 
 /** What runs for these arguments: the named files, else the long ones for `--long`, else all the others. */
 export function planRun(args: readonly string[], machine: Machine, say: (line: string) => void): RunPlan {
-  const named = args.filter((arg) => arg !== '--long')
+  const named = args.filter((arg) => !['--long', '--full'].includes(arg) && !SHARD.test(arg))
   const wanted =
     named.length > 0
       ? named.flatMap(findFiles)
       : findFiles('{src,test,bench}/**/*.test.{ts,tsx}').filter(
           (file) => isLong(file) === args.includes('--long'),
         )
-  const files = [...new Set(wanted)].toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
+  const files = takeShard(
+    [...new Set(wanted)].toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)),
+    args,
+  )
   const inBrowser = files.filter(needsBrowser)
   if (inBrowser.length === 0 || provideChromium(machine, say) !== undefined) return { files, fails: false }
   const rule = '!'.repeat(100)
@@ -63,6 +66,16 @@ export function planRun(args: readonly string[], machine: Machine, say: (line: s
     warning: [rule, ...lines, HOW_TO_GET, rule].join('\n'),
     fails: named.length > 0 || ['true', '1'].includes(machine.env['CI'] ?? ''),
   }
+}
+
+const SHARD = /^--shard=(\d+)\/(\d+)$/
+
+/** With `--shard=2/4`: the second of every four files, so that several machines share a run. */
+function takeShard(files: readonly string[], args: readonly string[]): string[] {
+  const [, part = 1, parts = 1] = args.flatMap((arg) => SHARD.exec(arg) ?? []).map(Number)
+  if (part < 1 || part > parts)
+    throw new Error(`There is no shard ${part} of ${parts}. The first is --shard=1/${parts}.`)
+  return files.filter((_, at) => at % parts === part - 1)
 }
 
 function findFiles(pattern: string): string[] {

@@ -1,14 +1,24 @@
 // Runs the test files on their own PostgreSQL. Started by bin/test.mjs, with its arguments.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { run } from '../../bin/setup.mjs'
-import { root } from './cluster.ts'
+import { run } from 'node:test'
+import { passSignals } from '../../bin/setup.mjs'
+import { root, clusterHome, startCluster } from './cluster.ts'
 import { THIS_MACHINE } from './find-chromium.ts'
 import { planRun, type RunPlan } from './plan-run.ts'
+import { Report } from './report-progress.ts'
+
+const NODE_FLAGS = [
+  // collects the short-lived objects of rows and pages less often
+  '--max-semi-space-size=64',
+  // the program and the regions alone fill a small heap, which would be marked again and again
+  '--initial-old-space-size=768',
+  `--import=${import.meta.resolve('../../bin/tsx-hook.mjs')}`,
+]
 
 /**
- * Node starts a process for each file that it is given: one that takes test files as long as there are any. Two for each
+ * A lane is a process that takes test files as long as there are any. Two for each
  * processor, because they often wait for the database or for programs that they have started.
  */
 async function runLanes(files: readonly string[]): Promise<boolean> {
@@ -16,27 +26,31 @@ async function runLanes(files: readonly string[]): Promise<boolean> {
 const { runLane } = await import('${import.meta.resolve('./lane.ts')}')
 await runLane(${JSON.stringify(files)})
 `
-  mkdirSync(join(root, '.setara'), { recursive: true })
-  const folder = mkdtempSync(join(root, '.setara', 'jalur-'))
-  const length = Math.min(files.length, availableParallelism() * 2)
-  const lanes = Array.from({ length }, (_, at) => join(folder, `${at + 1}.mjs`))
-  for (const lane of lanes) writeFileSync(lane, text)
-  const code: unknown = await run(process.execPath, [
-    // collects the short-lived objects of rows and pages less often
-    '--max-semi-space-size=64',
-    `--import=${import.meta.resolve('../../bin/tsx-hook.mjs')}`,
-    '--test',
-    `--test-concurrency=${lanes.length}`,
-    '--test-global-setup=test/support/cluster.ts',
-    ...lanes,
-  ])
-  rmSync(folder, { recursive: true, force: true })
-  return code === 0
+  const stop = await startCluster()
+  const stopping = new AbortController()
+  const undo = passSignals(() => stopping.abort())
+  const report = new Report(files.length, console.log)
+  try {
+    const lane = join(clusterHome(), 'jalur.mjs')
+    writeFileSync(lane, text)
+    const length = Math.min(files.length, availableParallelism() * 2)
+    console.log(`Test files: ${files.length}. Every test and its time will be in .setara/test.log.`)
+    // one run for each lane, because a run reports only its first file as it goes
+    const options = { files: [lane], execArgv: NODE_FLAGS, signal: stopping.signal }
+    await Promise.all(Array.from({ length }, () => report.follow(run(options))))
+  } finally {
+    undo()
+    await stop()
+  }
+  writeFileSync(join(root, '.setara', 'test.log'), `${report.log.join('\n')}\n`)
+  return report.close()
 }
 
 function readPlan(): RunPlan {
   try {
-    return planRun(process.argv.slice(2), THIS_MACHINE, console.log)
+    const args = process.argv.slice(2)
+    if (args.includes('--full')) process.env['SETARA_UJI_PENUH'] = 'ya'
+    return planRun(args, THIS_MACHINE, console.log)
   } catch (error) {
     console.error(error instanceof Error ? error.message : error)
     return process.exit(1)

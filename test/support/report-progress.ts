@@ -1,0 +1,92 @@
+import type { TestEvent } from 'node:test/reporters'
+import { inspect } from 'node:util'
+
+/** Lines of progress in a whole run. */
+const STEPS = 20
+const SLOWEST = 5
+/** Up to so many files, every test is printed. */
+const FEW_FILES = 10
+
+type Result = Extract<TestEvent, { type: 'test:pass' | 'test:fail' }>
+
+/** Prints what the lanes report: progress, each failure as it happens, and at the end the slowest files and the count. */
+export class Report {
+  /** Every test with its time, and what it printed. */
+  readonly log: string[] = []
+  readonly #total: number
+  readonly #print: (line: string) => void
+  readonly #files: { name: string; seconds: number; hasFailed: boolean }[] = []
+  readonly #skips = new Set<string>()
+  readonly #counts = { passed: 0, failed: 0, skipped: 0 }
+  #stderr = ''
+
+  constructor(total: number, print: (line: string) => void) {
+    this.#total = total
+    this.#print = print
+  }
+
+  /** Reads one lane to its end. */
+  async follow(events: AsyncIterable<TestEvent>): Promise<void> {
+    const lines: string[] = []
+    for await (const event of events) {
+      const { type, data } = event
+      if (type === 'test:stderr') this.#stderr += data.message
+      if (
+        type === 'test:stdout' ||
+        type === 'test:stderr' ||
+        (type === 'test:diagnostic' && data.nesting > 0)
+      )
+        lines.push(data.message.trimEnd())
+      if (event.type !== 'test:pass' && event.type !== 'test:fail') continue
+      lines.push(this.#count(event))
+      if (event.data.nesting === 0) this.#endFile(event, lines.splice(0))
+    }
+  }
+
+  /** Prints the summary. True when every file has run and nothing has failed. */
+  close(): boolean {
+    const { passed, failed, skipped } = this.#counts
+    const missing = this.#total - this.#files.length
+    for (const reason of this.#skips) this.#print(`Skipped: ${reason}`)
+    if (this.#total > FEW_FILES) {
+      const slowest = this.#files.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST)
+      this.#print(['Slowest:', ...slowest.map(({ name, seconds }) => `  ${seconds} s  ${name}`)].join('\n'))
+    }
+    if (failed + missing > 0 && this.#stderr) this.#print(this.#stderr.trimEnd())
+    if (missing > 0) this.#print(`${missing} of ${this.#total} files did not run to their end.`)
+    const again = this.#files.filter(({ hasFailed }) => hasFailed).map(({ name }) => name)
+    if (again.length > 0) this.#print(`Run again: npm test -- ${again.join(' ')}`)
+    this.#print(`${passed} passed, ${failed} failed, ${skipped} skipped`)
+    return failed + missing === 0
+  }
+
+  /** Returns the result's line of the log. */
+  #count({ type, data }: Result): string {
+    const { name, nesting, skip, details } = data
+    const mark = type === 'test:fail' ? '✖' : skip ? '-' : '✔'
+    const line = `${'  '.repeat(nesting)}${mark} ${name} (${(details.duration_ms / 1000).toFixed(1)} s)`
+    if (type === 'test:fail') {
+      const { error } = data.details
+      const reason: unknown = error.cause ?? error
+      if (Reflect.get(error, 'failureType') === 'subtestsFailed') return line
+      this.#counts.failed += 1
+      this.#print(`${line}\n${inspect(reason).replaceAll(/^/gm, '      ')}`)
+    } else if (skip) {
+      this.#counts.skipped += 1
+      this.#skips.add(skip === true ? name : skip)
+    } else if (nesting > 0) this.#counts.passed += 1
+    return line
+  }
+
+  #endFile({ type, data: { name, details } }: Result, lines: readonly string[]): void {
+    // a lane reports itself when it found no file, or has crashed
+    if (!name.includes('.test.')) return
+    const hasFailed = type === 'test:fail'
+    const done = this.#files.push({ name, seconds: Math.round(details.duration_ms / 1000), hasFailed })
+    this.log.push(...lines)
+    if (this.#total <= FEW_FILES) return this.#print(lines.join('\n'))
+    if (hasFailed) this.#print(`✖ ${name}`)
+    if (done % Math.ceil(this.#total / STEPS) === 0 || done === this.#total)
+      this.#print(`${done} of ${this.#total} files, ${Math.round(process.uptime())} s`)
+  }
+}
