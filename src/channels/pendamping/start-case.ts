@@ -80,13 +80,13 @@ export async function startDampingan(
   await notePendampingDay(setara.db, sessionOf(pendamping), pendamping.pendamping_id)
   return runAct(setara, { ...sessionOf(pendamping), perkara: [perkara_id] }, async (act) => {
     requireFit(act, pendamping, input)
-    await enterScope(act, SCOPE.companion(pendamping.pendamping_id))
+    await enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
     if (await isSent(act, pendamping, input.id)) return null
     const places = await findPlaces(act)
-    await enterScope(act, SCOPE.companion(null))
+    await enterScope(act, SCOPE.pendamping(null))
     const receipt = await propose(act, deps, input)
     const persetujuan = await sealPersetujuan(act, deps, input)
-    await enterScope(act, SCOPE.companion(pendamping.pendamping_id))
+    await enterScope(act, SCOPE.pendamping(pendamping.pendamping_id))
     await insertPersetujuan(act, { ...persetujuan, ...places })
     await recordMaker(act, pendamping, perkara_id)
     return receipt

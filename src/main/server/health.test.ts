@@ -57,11 +57,16 @@ test('health says when the database can no longer write', async () => {
   assert.deepEqual(health, { ...WELL, ruang: false })
 })
 
-test('every pool closes an idle connection well before its silence counts as a lost one', () => {
-  for (const { options } of Object.values(testDb.db.pools)) {
-    const socket = options.stream?.()
+test('every pool gives up a connection that is silent while it is lent, and none that is idle', async () => {
+  for (const pool of Object.values(testDb.db.pools)) {
+    const client = await pool.connect()
+    const socket = client.connection.stream
     assert.ok(socket instanceof Socket)
-    socket.destroy()
-    assert.ok((options.idleTimeoutMillis ?? Infinity) + 1000 <= (socket.timeout ?? 0))
+    const whileLent = socket.timeout ?? 0
+    client.release()
+    assert.ok(whileLent >= 10_000)
+    assert.equal(socket.timeout, 0)
+    socket.emit('timeout')
+    assert.ok(socket.destroyed)
   }
 })

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { Socket } from 'node:net'
 import { after, test } from 'node:test'
 import { type RawBuilder, sql } from 'kysely'
 import { createTestDatabase } from '../../../test/support/database.ts'
@@ -53,9 +52,10 @@ test('jobs and imports prepare only the statements that are marked for it', asyn
   assert.deepEqual(await runBulkAct(deps, OFFICER, probe), [false, true])
 })
 
-test('a statement with a long array, or of a list, is planned for its values', () =>
+test('a statement with a long array or a range, or of a list, is planned for its values', () =>
   runTx(db, OFFICER, async (tx) => {
     assert.equal(await isPrepared(tx, sql``, 201), false)
+    assert.equal(await isPrepared(tx, sql`with r as (select 2 between ${1} and ${3}) `), false)
     assert.equal(await withPlan({ tx }, 'list', () => isPrepared(tx, PLAN_ONCE)), false)
     assert.equal(await isPrepared(tx, sql``, 200), true)
   }))
@@ -107,11 +107,8 @@ test('after a pause the officers keep two connections, among them the one that t
   const clients = await Promise.all(Array.from({ length: 8 }, () => pool.connect()))
   const last = clients.at(-1) ?? assert.fail()
   const { rows } = await last.query('select pg_backend_pid() as pid')
-  const { stream } = last.connection
-  assert.ok(stream instanceof Socket && stream.timeout, 'a lent connection ends when it goes silent')
   for (const client of clients) client.release()
   while (pool.totalCount > 2) await once(pool, 'remove')
-  assert.equal(stream.timeout, 0)
   assert.equal(pool.totalCount, 2)
   assert.equal(await readPid(), rows[0].pid)
 })

@@ -11,16 +11,19 @@ import { copyOut, isCopy } from './copy-out.ts'
 import { forgetStatements, isStalePlan, nameStatement } from './prepared-statements.ts'
 import { createRouter } from './route-statements.ts'
 
-/** Which statements a connection prepares. `marked`: those that begin with `PLAN_ONCE`. `small`: also those without a long array. */
+/** Which statements a connection prepares. `marked`: those that begin with `PLAN_ONCE`. `small`: also those without a long array or a range. */
 export type Keeps = 'all' | 'small' | 'marked' | 'none'
 
 const ONCE = '/* plan once */'
-/** Begins a statement that finds its rows by keys, so that jobs and imports may keep its plan too. */
+/** Begins a statement that always reads few rows, so that its plan is kept in jobs and imports too, and with any values. */
 export const PLAN_ONCE = sql.raw(ONCE)
 
 const KEEPS = /^\/\* keeps (all|small|marked|none)? \*\//
 /** A kept plan expects ten items in an array. More than a page's people make a statement bulk work. */
 const MOST_ITEMS = 200
+const MOST_PACKED = 8_000
+/** A kept plan expects one row in 200 within a range, which may be a village or a whole regency. */
+const RANGE = / between \$\d/
 
 /** Begins a statement that tells its connection what to prepare from now on. Undefined: what its pool usually does. Alone, it costs no round trip. */
 export function markKeeps(keeps: Keeps | undefined): RawBuilder<unknown> {
@@ -70,7 +73,13 @@ function isOneQuery(text: string): boolean {
 function isKept(keeps: string, text: string, values: readonly unknown[]): boolean {
   if (keeps === 'none') return false
   if (keeps === 'all' || text.startsWith(ONCE)) return true
-  return keeps === 'small' && !values.some((value) => Array.isArray(value) && value.length > MOST_ITEMS)
+  return keeps === 'small' && !RANGE.test(text) && !values.some(isMany)
+}
+
+function isMany(value: unknown): boolean {
+  if (Array.isArray(value)) return value.length > MOST_ITEMS
+  // bulk writers pack an array into a text or bytes
+  return (typeof value === 'string' || Buffer.isBuffer(value)) && value.length > MOST_PACKED
 }
 
 function noteStale(error: unknown): never {

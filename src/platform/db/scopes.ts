@@ -52,7 +52,7 @@ export const SCOPE = {
     (pertolongan_id: string, kode_kabkota: string): Scope =>
     (held) => ({ ...widen(held, 'app.kabkota', [kode_kabkota]), 'app.diteruskan': pertolongan_id }),
   /** A companion's own rows; null makes it the client's session. */
-  companion: (pendamping_id: string | null): Scope => ({ 'app.pendamping': pendamping_id ?? '' }),
+  pendamping: (pendamping_id: string | null): Scope => ({ 'app.pendamping': pendamping_id ?? '' }),
   /** The forms with these hashes. Their planner profile comes along, which saves each page of a form a round trip. */
   drafts: (hashes: readonly Buffer[]): Scope => ({
     'app.isian': hashes.map((hash) => hash.toString('hex')).join(),

@@ -2,6 +2,7 @@ import { CompiledQuery, type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { fence, inRegency, isKnownCitus } from '../../../platform/db/citus.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
+import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { bundleOfCaseSql, formatFamilies } from '../../../core/perkara/bundle.ts'
 import { hasWaitingSql } from '../../../core/perkara/prepared-store.ts'
@@ -140,7 +141,8 @@ function countSql(act: Act, turns: readonly Turn[]): RawBuilder<Waiting> {
         count(distinct w.bundle)::int as jumlah, ${people}::int as orang, count(*) = ${sql.lit(MOST_COUNTED)} as "isMore"
       from (${cases}) w`
   })
-  return sql`${sql.join(counts, sql` union all `)}`
+  // a district is a range of villages, but always a small one
+  return sql`${act.actor.desa === '' ? sql`` : PLAN_ONCE}${sql.join(counts, sql` union all `)}`
 }
 
 /**

@@ -140,10 +140,9 @@ test('a name that the register can’t hold refuses the file in --uji as in stor
       assert.equal(kode_keluar, 2)
       assert.match(text, /melewati batas[^\n]*baris 2/)
     }
-  const letters = (length: number) =>
-    fc.sample(fc.stringMatching(/^[a-zé一-龥]$/u), { seed: 1, numRuns: length }).join('')
+  const letters = fc.sample(fc.stringMatching(/^[a-zé一-龥]$/u), { seed: 1, numRuns: 32_000 }).join('')
   const long = Object.fromEntries(
-    COLUMNS.map((kolom) => [kolom, letters(kolom === 'nama_lengkap' ? 500 : 32_000)]),
+    COLUMNS.map((kolom) => [kolom, kolom === 'nama_lengkap' ? letters.slice(0, 500) : letters]),
   )
   const { text } = await command(csvOf(tableOf([{ ...long, kode_desa: CILEUNYI_WETAN }])))
   assert.match(text, /1 usulan disimpan/)
