@@ -73,10 +73,6 @@ const DIFFERENCES: readonly Difference[] = [
   },
 ]
 
-/** Which of a demo's proposals reach the civil registry depends on their random ids, and so do these facts. */
-const BY_CHANCE =
-  /^list: verifikator GET \/api\/v1\/usulan -> perkara\[\]\.(?!status="terverifikasi)|^setara pemadanan laporan .* -> # (padan_sebagian|tidak_padan) /
-
 /** The losses that nothing declares, and the reasons of declarations that match none. */
 export function compareDeclared(
   { name }: Release,
@@ -84,7 +80,7 @@ export function compareDeclared(
 ): { undeclared: string[]; outdated: string[] } {
   const own = DIFFERENCES.filter(({ releases }) => releases.test(name))
   return {
-    undeclared: losses.filter((line) => !BY_CHANCE.test(line) && !own.some(({ loss }) => loss.test(line))),
+    undeclared: losses.filter((line) => !own.some(({ loss }) => loss.test(line))),
     outdated: own.filter(({ loss }) => !losses.some((line) => loss.test(line))).map(({ reason }) => reason),
   }
 }

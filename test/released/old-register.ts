@@ -5,27 +5,24 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { root } from '../support/cluster.ts'
-import { type Release, unpackVersion } from '../support/release.ts'
+import type { Release } from '../support/release.ts'
 
 export const QUIET = { SETARA_PORT: '0', SETARA_LOG: 'silent', DATABASE_URL: '' }
 
 /** A register that a release's own code has filled. */
 export interface OldRegister {
-  /** Of that code. */
-  folder: string
   env: { SETARA_DATA: string; DATABASE_URL: string }
   tokens: Readonly<Record<string, string>>
   /** What the demo printed; for format 1, the JSON of fill-format1.mjs. */
   screen: string
 }
 
-/** Unpacks a release into `folder`, and lets it play a month. */
+/** Lets the release that is unpacked in `folder` play a month. */
 export async function fillRegister(
-  { commit, format }: Release,
+  { format }: Release,
   folder: string,
   env: OldRegister['env'],
 ): Promise<OldRegister> {
-  unpackVersion(commit, folder)
   const keluarga = format === 1 ? '100' : '40'
   const played = await finish(
     folder,
@@ -36,10 +33,10 @@ export async function fillRegister(
     const script = join(root, 'test', 'support', 'fill-format1.mjs')
     const printed = await finish(folder, ['--import', './bin/tsx-hook.mjs', script], env)
     const screen = printed.slice(printed.indexOf('{"tokens"'))
-    return { folder, env, screen, tokens: JSON.parse(screen).tokens }
+    return { env, screen, tokens: JSON.parse(screen).tokens }
   }
   const notes = readFileSync(join(env.SETARA_DATA, 'contoh', '3201-2026-11', 'bulan.json'), 'utf8')
-  return { folder, env, screen: played, tokens: JSON.parse(notes).tokens }
+  return { env, screen: played, tokens: JSON.parse(notes).tokens }
 }
 
 async function finish(...args: Parameters<typeof start>): Promise<string> {

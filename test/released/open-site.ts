@@ -4,10 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
 import { createJobs } from '../../src/main/assembly/job-list.ts'
 import type { Setara } from '../../src/main/assembly/setara.ts'
-import { createSetaraApp } from '../../src/main/server/public-app.ts'
+import type { createSetaraApp } from '../../src/main/server/public-app.ts'
 import { runCommandIn } from '../support/command.ts'
 import { type OldRegister, start } from './old-register.ts'
 import { FIRST_DAY, lookUp, type Site, turnTo } from './site.ts'
+
+export type App = ReturnType<typeof createSetaraApp>
 
 const DUE_JOBS = `select j.id, t.identifier as name, j.payload from graphile_worker._private_jobs j
   join graphile_worker._private_tasks t on t.id = j.task_id
@@ -16,9 +18,10 @@ const DUE_JOBS = `select j.id, t.identifier as name, j.payload from graphile_wor
 /** Version 0.1.0 ran an import in its server, without a job. */
 const UNDER_WAY = `select 1 from (${DUE_JOBS}) j union all select 1 from impor where tahap in ('diperiksa', 'disimpan')`
 
-/** Serves a register with the code of its own release while `use` runs. Its worker starts with the first `settle`. */
+/** Serves a register with its release's code in `folder` while `use` runs. Its worker starts with the first `settle`. */
 export async function withReleasedSite<T>(
-  { folder, env, tokens }: OldRegister,
+  folder: string,
+  { env, tokens }: OldRegister,
   use: (site: Site) => Promise<T>,
 ): Promise<T> {
   const script = join(import.meta.dirname, 'release-child.ts')
@@ -43,7 +46,6 @@ export async function withReleasedSite<T>(
         while (child.connected && (await lookUp(site, UNDER_WAY)).length > 0) await sleep(200)
       },
     }
-    await turnTo(site, FIRST_DAY)
     return await use(site)
   } finally {
     await owner.end()
@@ -52,14 +54,14 @@ export async function withReleasedSite<T>(
   }
 }
 
-/** Serves an upgraded register while `use` runs. No worker runs, so that no job depends on the real time of day. */
+/** Serves an upgraded register with `app`, which the caller closes. No worker runs, so that no job depends on the real time of day. */
 export async function withTodaysSite(
   setara: Setara,
+  app: App,
   tokens: OldRegister['tokens'],
   use: (site: Site) => Promise<void>,
 ): Promise<void> {
   const { data: home, database_url } = setara.config
-  const app = createSetaraApp(setara)
   const jobs = createJobs(setara)
   const owner = new pg.Client(setara.urls.setara_migrasi)
   await owner.connect()
@@ -83,7 +85,6 @@ export async function withTodaysSite(
     await turnTo(site, FIRST_DAY, '11:00')
     await use(site)
   } finally {
-    await app.close()
     await owner.end()
   }
 }

@@ -108,9 +108,13 @@ export async function lookUp({ owner }: Site, text: string, ...values: unknown[]
   return rows.map(([value]) => value)
 }
 
-/** Sets the register's clock to an hour in Jakarta. It runs on from there, so that acts keep their order. */
 export async function turnTo(site: Site, hari: string, hour = '09:00'): Promise<void> {
   site.hari = hari
+  await setTime(site.owner, hari, hour)
+}
+
+/** Sets the register's clock to an hour in Jakarta. It runs on from there, so that acts keep their order. */
+export async function setTime(owner: pg.Client, hari: string, hour: string): Promise<void> {
   const ahead_ms = Date.parse(`${hari}T${hour}+07:00`) - Date.now()
-  await setClock(site.owner, `now() + interval '${Math.round(ahead_ms / 1000)} seconds'`)
+  await setClock(owner, `now() + interval '${Math.round(ahead_ms / 1000)} seconds'`)
 }

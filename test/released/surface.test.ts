@@ -1,15 +1,10 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { test } from 'node:test'
 import { FORMER_FIELDS, WITHOUT_ID } from '../../src/channels/released/former-fields.ts'
 import { root } from '../support/cluster.ts'
+import { RELEASES } from '../support/release.ts'
 import { nameOf, readSurface } from './read-surface.ts'
 import { readSnapshot } from './snapshot.ts'
-
-const RELEASES = [
-  ...readFileSync(join(root, 'deploy/releases.txt'), 'utf8').matchAll(/^(\w{40}) \d+ (\S+)/gm),
-].map(([, commit = '', name]) => ({ commit, name }))
 
 /** Page numbers of the officers' queues. A queue goes on after a case now, so such an address opens its first page. */
 const PAGE_NUMBER = /^takes GET \/petugas\/(usulan|sanggahan|sanggahan\/keberatan)\thalaman$/

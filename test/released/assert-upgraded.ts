@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict'
+import type { TestContext } from 'node:test'
+import { findFaktaBulk } from '../../src/core/penduduk/open-individu.ts'
+import type { Setara } from '../../src/main/assembly/setara.ts'
+import { runAct } from '../../src/platform/audit/act.ts'
+import { type AuditRow, openAudit } from '../../src/platform/audit/audit-store.ts'
+import { commit } from '../../src/platform/audit/entry.ts'
+import { withClient } from '../../src/platform/db/prepare-database.ts'
+import { compareDeclared } from './differences.ts'
+import { findOpenCases, finishCases, formatCoverage } from './finish-cases.ts'
+import { type App, withTodaysSite } from './open-site.ts'
+import { findLosses, readRecording } from './recording.ts'
+import { runClient } from './run-client.ts'
+import type { Site } from './site.ts'
+import { openCase } from '../support/browser.ts'
+import type { Release } from '../support/release.ts'
+
+export const select = <R extends object>({ urls }: Pick<Setara, 'urls'>, query: string) =>
+  withClient(urls.setara_migrasi, async (owner) => (await owner.query<R>(query)).rows)
+
+const SISTEM = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '', dasar: 'uji' }
+
+/** Everybody's facts can be read, and every audit entry is what it was committed to. */
+export async function assertReadable(setara: Setara): Promise<void> {
+  const people = await select<{ individu_id: string }>(setara, 'select individu_id from individu')
+  const entries = await select<AuditRow>(setara, 'select * from audit')
+  assert.ok(people.length > 30 && entries.length > 30)
+  await runAct(setara, SISTEM, async (act) => {
+    const ids = people.map(({ individu_id }) => individu_id)
+    assert.equal((await findFaktaBulk(act, ids)).size, people.length)
+    for (const entry of entries) {
+      const opened = await openAudit(act, entry)
+      assert.ok(opened && commit(opened.salt, opened.payload).equals(entry.komitmen), entry.jenis)
+    }
+  })
+}
+
+export async function assertOpens(app: App, { tiket, pin }: { tiket: string; pin: string }): Promise<string> {
+  const { statusCode, body } = await openCase(app, { tiket, pin })
+  assert.equal(statusCode, 200, tiket)
+  assert.match(body, /name="sesi"/)
+  assert.doesNotMatch(body, /undefined|Kegiatan lain/)
+  return body
+}
+
+/** The release's client gets the answers that it got then, and every case that the release left open ends. */
+export function assertPromises(
+  t: TestContext,
+  release: Release,
+  setara: Setara,
+  app: App,
+  tokens: Site['tokens'],
+): Promise<void> {
+  return withTodaysSite(setara, app, tokens, async (site) => {
+    const cases = await findOpenCases(site)
+    t.diagnostic(formatCoverage(cases))
+    await t.test('its client is answered as it was, but for the declared differences', async () => {
+      const losses = findLosses(readRecording(release.commit), await runClient(site, release))
+      assert.deepEqual(compareDeclared(release, losses), { undeclared: [], outdated: [] })
+    })
+    await t.test('its open cases end', async () => {
+      assert.ok(cases.length > 20)
+      // a converted register is a real one, where the month's letters and decision need passkeys
+      await site.owner.query(`update installation set jenis = 'latihan'`)
+      assert.deepEqual(await finishCases(site, setara, cases), [])
+    })
+  })
+}
