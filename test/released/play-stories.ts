@@ -8,7 +8,7 @@ import { takeMove } from './take-move.ts'
 /** The people before this one are the client's. */
 const FIRST_LEFT = 40
 /** To save time these only open each case: the next release has nearly the same step tables. */
-const SUPERSEDED = /^(6b7b3b06|6e643c7c)/
+const SUPERSEDED = /^(6b7b3b06|6e643c7c|8eae470d)/
 
 /** With a release's code: leaves a case of each story open at each of its statuses, and a letter unsigned. */
 export async function leaveCasesOpen(site: Site, commit: string): Promise<void> {
@@ -42,6 +42,6 @@ export async function playStories(site: Site, commit: string): Promise<void> {
 }
 
 function listStories(commit: string): Story[] {
-  const surface = readSnapshot(commit)
-  return STORIES.filter(({ needs }) => !needs || surface.includes(`route POST /api/v1/perkara/:/${needs}`))
+  const acts = readSnapshot(commit).filter((line) => line.startsWith('route POST /api/v1/'))
+  return STORIES.filter(({ needs }) => !needs || acts.some((line) => line.endsWith(`/${needs}`)))
 }

@@ -131,6 +131,18 @@ export const STORIES: readonly Story[] = [
     needs: 'askPelayanan',
   },
   { name: 'kejadian', open: declareDisaster, moves: ['pusdatin closePendataan'] },
+  {
+    name: 'sanggahan diskriminatif',
+    open: object('aset'),
+    moves: ['verifikator dismissSanggahan'],
+    needs: 'dismissSanggahan',
+  },
+  {
+    name: 'keberatan catatan',
+    open: contestStop,
+    moves: ['verifikator_lain reviewKeberatan'],
+    needs: 'confirmCatatan',
+  },
 ]
 
 async function begin(
@@ -211,6 +223,27 @@ async function contest(...[site, label, person]: Parameters<Open>): Promise<stri
     akar_id,
     kanal: 'loket',
     isi: 'Motor itu milik majikan.',
+  })
+}
+
+/** A confirmed note that takes a family off a list opens a case, from which it can appeal. */
+async function contestStop(...[site, label, { individu_id }]: Parameters<Open>): Promise<string> {
+  const family = 'select keluarga_id from anggota_keluarga where individu_id = $1'
+  const catatan_dipilih = await lookUp(site, family, individu_id)
+  for (const [status_kepesertaan, mulai] of Object.entries({ ikut: '2026-12-01', berhenti: site.hari })) {
+    // a note changes no list that the ministry decides here
+    const note = { individu_id, program_bantuan: 'BST', status_kepesertaan, mulai, bukti }
+    await callAct(site, `${label} ${status_kepesertaan}`, 'verifikator', 'individu/recordKepesertaan', note)
+    await callAct(site, `${label} ${status_kepesertaan}`, 'kepala', 'catatan_bantuan/confirmCatatan', {
+      catatan_dipilih,
+    })
+  }
+  const stop = `select perkara_id from perkara where individu_id = $1 and status = 'dicatat_berhenti'`
+  const [akar_id] = await lookUp(site, stop, individu_id)
+  return begin(site, label, 'operator', 'submitKeberatan', {
+    akar_id,
+    kanal: 'loket',
+    isi: 'Kami masih memerlukan bantuan itu.',
   })
 }
 
