@@ -4,10 +4,12 @@ import pg from 'pg'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { setClock } from '../../platform/db/clock.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
+import { forEachCase } from '../../demo/simulasi/month/client.ts'
 import type { Clock } from '../../demo/simulasi/month/month.ts'
 import type { Job } from '../../core/perkara/declare-feature.ts'
 import { createJobs } from '../assembly/job-list.ts'
 import type { Setara } from '../assembly/setara.ts'
+import type { TourGuests } from './tour-guests.ts'
 
 /**
  * The day in Jakarta begins at 17:00 UTC. This matches the cron lines of jobs at the start of a day; the next one
@@ -15,7 +17,20 @@ import type { Setara } from '../assembly/setara.ts'
  */
 const AT_DAYBREAK = /^\d+ 17 /
 const ALL_DAY = /^[\d*/]+ \* /
-const POLL_MS = 100
+const POLL_MS = 25
+
+/**
+ * These jobs move no case: they count again what they counted before, or delete what is old. They run at the end of
+ * each month and after the last scene, instead of hundreds of times.
+ */
+const HOUSEKEEPING =
+  /\.(hapus|foto_hapus|buang|bersih)$|^(kemajuan|bulan|rencana)\.hitung$|^keluarga\.menunggu_desil$|^perlindungan\.ikuti$/
+
+export interface DemoClock extends Clock {
+  keepHouse(): Promise<void>
+  /** Returns to the real time. */
+  stop(): Promise<void>
+}
 
 /** Sets the clock before anything has happened. */
 export async function startClock({ urls }: Pick<Setara, 'urls'>, at: string): Promise<void> {
@@ -24,32 +39,39 @@ export async function startClock({ urls }: Pick<Setara, 'urls'>, at: string): Pr
 
 /**
  * The clock of a register for a demo or for practice. Changing the time also runs the jobs that would have run in
- * between. `stop` returns to the real time.
+ * between.
  */
-export async function openDemoClock(setara: Setara): Promise<Clock & { stop(): Promise<void> }> {
+export async function openDemoClock(setara: Setara, guests: TourGuests): Promise<DemoClock> {
   const owner = new pg.Client({ connectionString: setara.urls.setara_migrasi })
   owner.on('error', () => {})
   await owner.connect()
-  const jobs = Object.values(createJobs(setara))
-  const set = (at: string) => moveClock(owner, jakarta(at))
+  const { chores = [], steps = [] } = Object.groupBy(Object.entries(createJobs(setara)), ([nama]) =>
+    HOUSEKEEPING.test(nama) ? 'chores' : 'steps',
+  )
+  const set = (expression: string): Promise<void> => guests.moveClock(() => moveClock(owner, expression))
+  const keepHouse = async (): Promise<void> => {
+    for (const when of [AT_DAYBREAK, ALL_DAY]) await runAll(owner, chores, when)
+  }
   let today = ''
   return {
+    keepHouse,
     async turnTo(at) {
       await emptyQueue(owner)
       const day = at.slice(0, 10)
       for (const next of daysBetween(today, day)) {
-        await set(`${next} 00:06`)
-        await runAll(jobs, AT_DAYBREAK)
-        await emptyQueue(owner)
+        if (next.endsWith('-01')) await keepHouse()
+        await set(jakarta(`${next} 00:06`))
+        await runAll(owner, steps, AT_DAYBREAK)
       }
       today = day
-      await set(at)
-      // twice, because the first run may create work for other jobs
-      for (const _ of [1, 2]) await runAll(jobs, ALL_DAY)
-      await emptyQueue(owner)
+      await set(jakarta(at))
+      const before = await countSteps(owner)
+      await runAll(owner, steps, ALL_DAY)
+      // a case that has moved may be work for another job
+      if ((await countSteps(owner)) !== before) await runAll(owner, steps, ALL_DAY)
     },
     async stop() {
-      await moveClock(owner, 'now()')
+      await set('now()')
       await owner.end()
     },
   }
@@ -92,9 +114,22 @@ async function moveClock(owner: pg.Client, expression: string): Promise<void> {
   await setClock(owner, expression)
 }
 
-async function runAll(jobs: readonly Job[], when: RegExp): Promise<void> {
-  const due = jobs.filter(({ cron }) => cron !== undefined && when.test(cron))
-  for (const [n, job] of due.entries()) await job.run({}, String(n))
+async function runAll(owner: pg.Client, jobs: readonly [string, Job][], when: RegExp): Promise<void> {
+  const due = jobs.filter(([, { cron }]) => cron !== undefined && when.test(cron))
+  const runs = due.map(
+    ([, job], n) =>
+      () =>
+        job.run({}, String(n)),
+  )
+  // The worker also starts the day's jobs together, and the night's one after the other.
+  if (when === ALL_DAY) await forEachCase(runs, (run) => run())
+  else for (const run of runs) await run()
+  await emptyQueue(owner)
+}
+
+async function countSteps(owner: pg.Client): Promise<number | undefined> {
+  const { rows } = await owner.query<{ jumlah: number }>('select count(*)::int as jumlah from peristiwa')
+  return rows[0]?.jumlah
 }
 
 /** The days after `from` up to and including `to`; none when `from` is empty, before the first day of the demo. */

@@ -28,7 +28,10 @@ import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import { createOtherRegencies, HOME_HABITS, type OtherRegency } from '../../demo/simulasi/other-regencies.ts'
 import { spawnDukcapil } from '../../demo/simulasi/spawn-dukcapil.ts'
 import type { Config } from '../settings/config.ts'
-import { openDemoClock, startClock } from './demo-clock.ts'
+import { type Backstage, forEachCase } from '../../demo/simulasi/month/client.ts'
+import { openBackstage } from './backstage.ts'
+import { TourGuests } from './tour-guests.ts'
+import { openDemoClock, runJobs, startClock } from './demo-clock.ts'
 import { type DemoNotes, findFirstMonth, readNotes, writeNotes } from './demo-notes.ts'
 import { createTourHelpers, type TourHelpers } from './pass-month.ts'
 import { startDemoWitness } from './demo-witness.ts'
@@ -69,14 +72,16 @@ export interface Demo {
   played: Promise<DemoNotes>
   /** The fake civil registry. */
   registry: PadanDeps | null
-  /** For the tour, once everything is played. */
+  /** For the tour. A month can pass once everything is played. */
   helpers: TourHelpers
+  guests: TourGuests
   stop(): Promise<void>
 }
 
 /**
  * Fills a demo register with the people of a generated regency, and plays its months through the site at `address`:
- * officers sign in and use the API, and citizens fill in the public forms. After a stop it continues where it was.
+ * officers sign in and use the API, or work backstage on many cases at once, and citizens fill in the public forms.
+ * After a stop it continues where it was.
  */
 export async function startDemo(
   setara: Setara,
@@ -105,10 +110,14 @@ export async function startDemo(
     worker = await startWorker(withRegistry)
   }
   const started = start()
+  const guests = new TourGuests()
   return {
+    guests,
     started,
     played: started.then(() =>
-      notes?.tryOuts ? notes : playOn(withRegistry, { address, plan, contoh, others, dir, notes, onDay }),
+      notes?.tryOuts
+        ? notes
+        : playOn(withRegistry, { address, plan, contoh, others, dir, notes, onDay, guests }),
     ),
     registry: createPadanDeps(withRegistry),
     helpers: createTourHelpers({ setara: withRegistry, address, dukcapil }),
@@ -137,22 +146,25 @@ interface Scene {
   others: readonly OtherRegency[]
   dir: string
   notes: DemoNotes | null
+  guests: TourGuests
   onDay(day: Day): void | Promise<void>
 }
 
 async function playOn(
   setara: Setara,
-  { address, plan, contoh, others, dir, onDay, ...begun }: Scene,
+  { address, plan, contoh, others, dir, onDay, guests, ...begun }: Scene,
 ): Promise<DemoNotes> {
   const { kode_kabkota, periode, files = contoh.fileList } = plan
-  const clock = await openDemoClock(setara)
+  const clock = await openDemoClock(setara, guests)
+  const backstage = openBackstage(setara, (perkara_id) => guests.proposals.has(perkara_id))
   try {
     const notes = begun.notes ?? (await beginNotes(setara, clock, address, plan))
     const stage: Stage = {
-      ...{ address, kode_kabkota, periode, hari: '', files, team: signIn(address, notes.tokens) },
+      ...{ address, kode_kabkota, periode, hari: '', files, team: signIn(address, notes.tokens, backstage) },
       ...{ residents: contoh.warga, truth: contoh.kebenaran },
       ...{ fates: new Map(notes.fates), receipts: notes.receipts },
       habits: HOME_HABITS,
+      waitForJobs: () => runJobs(setara, []),
       families: contoh.terdaftar,
     }
     if (!begun.notes) await drawRegions(setara, [kode_kabkota, ...others.map((one) => one.kode_kabkota)])
@@ -170,11 +182,12 @@ async function playOn(
         kemudian,
         readLetter,
         rate: rateIn(setara),
-        others: stagesOf(stage, others, notes.others),
+        others: stagesOf(stage, others, notes.others, backstage),
       }
       await playScenes(saga, scenesUntil(notes.today), clock, progress)
-      await findTwice(setara, { kode_kabkota, malam: `${notes.today.slice(0, 7)}-01` })
     }
+    await clock.keepHouse()
+    if (notes.today) await findTwice(setara, { kode_kabkota, malam: `${notes.today.slice(0, 7)}-01` })
     const played = { ...notes, tryOuts: await pickTryOuts(stage) }
     await writeNotes(dir, played)
     return played
@@ -197,7 +210,7 @@ async function joinOthers(
   home: DemoNotes['tokens'],
 ): Promise<NonNullable<DemoNotes['others']>> {
   const teams: Record<string, DemoNotes['tokens']> = {}
-  for (const { kode_kabkota, terdaftar } of others) {
+  await forEachCase(others, async ({ kode_kabkota, terdaftar }) => {
     await loadPopulation(setara, { ...SISTEM, kabkota: kode_kabkota }, terdaftar)
     const nama = nameIn(kode_kabkota, 'admin')
     const { peran } = OFFICERS.admin
@@ -212,7 +225,7 @@ async function joinOthers(
       jumlah_penduduk: terdaftar.length * FAMILY_SIZE,
       sumber_penduduk: 'perkiraan untuk contoh ini',
     })
-  }
+  })
   return teams
 }
 
@@ -220,11 +233,12 @@ function stagesOf(
   home: Stage,
   others: readonly OtherRegency[],
   teams: NonNullable<DemoNotes['others']>,
+  backstage: Backstage,
 ): Stage[] {
   return others.flatMap(({ kode_kabkota, habits, files, kebenaran: truth, terdaftar: families }) => {
     const tokens = teams[kode_kabkota]
     if (!tokens) return []
-    const team = signIn(home.address, tokens)
+    const team = signIn(home.address, tokens, backstage)
     return [{ ...home, kode_kabkota, team, habits, files, truth, families, residents: [], receipts: [] }]
   })
 }
@@ -236,11 +250,20 @@ async function findTwice(setara: Setara, isi: { kode_kabkota: string; malam: str
   )
 }
 
-/** Stores an answer as the case page does, in the session of the ticket: hundreds of whole pages would take a minute. */
+/** Each policy reads all tickets of a session, so a session has few. */
+const RATINGS_AT_ONCE = 15
+
+/** Stores answers as the case page does, in a session of their tickets: hundreds of whole pages would take a minute. */
 function rateIn(setara: Setara): Saga['rate'] {
-  return ({ perkara_id, kode_kabkota: kabkota }, said) => {
-    const holder = { petugas_id: null, peran: 'subjek', tugas: [], kabkota, desa: '', perkara: [perkara_id] }
-    return runAct(setara, holder, async (act) => recordPenilaian(act, await getRow(act, perkara_id), said))
+  return async (kabkota, ratings) => {
+    for (let at = 0; at < ratings.length; at += RATINGS_AT_ONCE) {
+      const some = ratings.slice(at, at + RATINGS_AT_ONCE)
+      const perkara = some.map(({ perkara_id }) => perkara_id)
+      const holders = { petugas_id: null, peran: 'subjek', tugas: [], kabkota, desa: '', perkara }
+      await runAct(setara, holders, async (act) => {
+        for (const said of some) await recordPenilaian(act, await getRow(act, said.perkara_id), said)
+      })
+    }
   }
 }
 

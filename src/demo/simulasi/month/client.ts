@@ -24,12 +24,31 @@ export class MonthBroken extends LaunchProblem {
   }
 }
 
-/** An officer at work: everything goes through the program's API, with the officer's token (docs: /api). */
+/** What an officer says about one case. */
+export type Said = { perkara_id: string } & Readonly<Record<string, unknown>>
+
+/** What officers can do in the server's own process, where a request for each case would take minutes. */
+export interface Backstage {
+  /** Takes an act on many cases in one transaction, with the checks that each would get through the API. */
+  take(
+    token: string,
+    tindakan: string,
+    list: readonly Said[],
+  ): Promise<{ perkara_id: string; masalah?: { code: string } }[]>
+  /** Records that the officer has opened these people. */
+  open(token: string, individuIds: readonly string[]): Promise<void>
+  /** The case belongs to a visitor on the tour, so the officers leave it alone. */
+  isReserved(perkara_id: string): boolean
+}
+
+/** An officer at work, with the officer's token. Without `backstage` everything goes through the API (docs: /api). */
 export class Officer {
   readonly #address: string
   readonly #token: string
+  readonly #backstage: Backstage | undefined
 
-  constructor(address: string, token: string) {
+  constructor(address: string, token: string, backstage?: Backstage) {
+    this.#backstage = backstage
     this.#address = address
     this.#token = token
   }
@@ -45,7 +64,7 @@ export class Officer {
       found.push(...page.perkara)
       after = page.sesudah
     }
-    return found
+    return found.filter(({ perkara_id }) => !this.#backstage?.isReserved(perkara_id))
   }
 
   /** One case, as its page shows it. */
@@ -55,8 +74,35 @@ export class Officer {
 
   /** Performs an act on one case. Idempotent. */
   take<R = unknown>(perkara_id: string, tindakan: string, input: object = {}): Promise<Verdict<R>> {
-    const peristiwa_id = uuidFrom('month', perkara_id, tindakan, JSON.stringify(input))
+    const peristiwa_id = idOfStep(perkara_id, tindakan, input)
     return this.#json(`/api/v1/perkara/${perkara_id}/${tindakan}`, { peristiwa_id, ...input })
+  }
+
+  /**
+   * Performs an act on many cases, each with its own answers. Idempotent. A refusal stops the demo, except backstage
+   * one with the code `excused`: those cases are returned.
+   */
+  async takeEach(tindakan: string, list: readonly Said[], excused?: string): Promise<string[]> {
+    if (!this.#backstage || list.length === 0) {
+      await forEachCase(list, ({ perkara_id, ...input }) => this.take(perkara_id, tindakan, input))
+      return []
+    }
+    const steps = list.map(({ perkara_id, ...input }) => ({
+      perkara_id,
+      peristiwa_id: idOfStep(perkara_id, tindakan, input),
+      ...input,
+    }))
+    const verdicts = await this.#backstage.take(this.#token, tindakan, steps)
+    return verdicts.flatMap(({ perkara_id, masalah }) => {
+      if (masalah && masalah.code !== excused) throw new MonthBroken(`${tindakan}: ${masalah.code}`)
+      return masalah ? [perkara_id] : []
+    })
+  }
+
+  /** Opens many people without their pages. Only backstage. */
+  async openAll(individuIds: readonly string[]): Promise<void> {
+    if (!this.#backstage) throw new Error('this officer has only the API')
+    await this.#backstage.open(this.#token, individuIds)
   }
 
   /** Performs an act on many cases. The first refusal stops the demo, because there is no human to handle it. */
@@ -156,6 +202,10 @@ export class Officer {
   }
 }
 
+function idOfStep(perkara_id: string, tindakan: string, input: object): string {
+  return uuidFrom('month', perkara_id, tindakan, JSON.stringify(input))
+}
+
 function typeOf(body: object | undefined): string {
   if (body instanceof URLSearchParams) return 'application/x-www-form-urlencoded'
   return Buffer.isBuffer(body) ? 'application/octet-stream' : 'application/json'
@@ -168,7 +218,7 @@ function writeBody(body: object): string | Uint8Array<ArrayBuffer> {
 
 /** The maximum number of cases in one API call. */
 const AT_ONCE = 500
-const POLL_MS = 200
+const POLL_MS = 100
 
 /** Maximum number of parallel requests. The first failure stops all. */
 const SIDE_BY_SIDE = 4

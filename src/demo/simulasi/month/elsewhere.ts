@@ -6,22 +6,19 @@ import { type Scene, scenesAfterLetter } from './month.ts'
 import { payInTime, payLate, rateAid } from './payments.ts'
 import { isAmong, type Saga, type Stage } from './stage.ts'
 import { holdMeetings, sendFiles } from './village.ts'
-import { releaseHeld, verify, visit, visitAgain } from './visits.ts'
+import { releaseHeld, verify, visitAgain, visitEach } from './visits.ts'
 
 type Play = (stage: Stage) => Promise<void>
 
-/** Plays a scene in each of the other regencies. */
+/** Plays a scene in each of the other regencies, side by side. */
 export function elsewhere(play: Play): (saga: Saga) => Promise<void> {
-  return async ({ others, hari, periode }) => {
-    for (const stage of others) await play({ ...stage, hari, periode })
-  }
+  return ({ others, hari, periode }) => forEachCase(others, (stage) => play({ ...stage, hari, periode }))
 }
 
 /** Plays a scene in the demo's own regency and in the others. */
 export function everywhere(play: Play): (saga: Saga) => Promise<void> {
   return async (saga) => {
-    await play(saga)
-    await elsewhere(play)(saga)
+    await Promise.all([play(saga), elsewhere(play)(saga)])
   }
 }
 
@@ -77,7 +74,7 @@ async function visitByHabit(stage: Stage): Promise<void> {
   const visited = listed.filter(({ perkara_id }) => !isAmong(habits.unvisited, 'unvisited', perkara_id))
   for (const { perkara_id } of visited)
     if (isAmong(habits.refused, 'refused', perkara_id)) fates.set(perkara_id, { refused: 'mampu' })
-  await forEachCase(visited, (one) => visit(stage, team.lapangan, one))
+  await visitEach(stage, team.lapangan, visited)
 }
 
 /** The villages hand over the letters that have waited longest, as many as they manage. */

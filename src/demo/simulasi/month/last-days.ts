@@ -3,14 +3,14 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { periodeTujuan } from '../../../core/periode/periode.ts'
 import type { Known } from '../cast.ts'
 import { objectAndComplain, usulanOf } from './citizens.ts'
-import { forEachCase, type WaitingCase } from './client.ts'
+import type { WaitingCase } from './client.ts'
 import { personPage, tellOffice } from './family.ts'
 import { endorse, printLetter } from './letter.ts'
 import { neighbourOf } from './officers.ts'
 import type { Saga } from './stage.ts'
 import { askMore, holdMeetings, sendFiles } from './village.ts'
 import { Visitor } from './visitor.ts'
-import { proposeRefusal, visitWithFoto } from './visits.ts'
+import { addFotos, proposeRefusal, visitEach } from './visits.ts'
 
 // The last days before today leave work of a normal day for every role, most of it in time.
 
@@ -71,8 +71,10 @@ export async function verifySome(saga: Saga): Promise<void> {
   await verifikator_lain.takeAll('usulan', 'verifyUsulan', others)
 }
 
-const visitAll = (saga: Saga, cases: readonly WaitingCase[]) =>
-  forEachCase(cases, (one) => visitWithFoto(saga, saga.team.lapangan, one))
+async function visitAll(saga: Saga, cases: readonly WaitingCase[]): Promise<void> {
+  await addFotos(saga.team.lapangan, cases)
+  await visitEach(saga, saga.team.lapangan, cases)
+}
 
 function leaveSome<T>(list: readonly T[], most: number): readonly T[] {
   return list.slice(0, -Math.min(most, Math.ceil(list.length / 3)))
@@ -123,5 +125,8 @@ async function proposeElsewhere({ address, kode_kabkota }: Saga, who: Known): Pr
 
 /** A field officer looks up more people in an hour than the work explains: the data protection officer examines it. */
 export async function lookUpMany({ team, cast }: Saga): Promise<void> {
-  await forEachCase(cast.lookedUp, (individu_id) => team.lapangan_lain.download(personPage(individu_id)))
+  await team.lapangan_lain.openAll(cast.lookedUp.slice(0, -1))
+  // the page that raises the alarm
+  for (const individu_id of cast.lookedUp.slice(-1))
+    await team.lapangan_lain.download(personPage(individu_id))
 }

@@ -1,6 +1,6 @@
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { nextPeriode } from '../../../core/periode/periode.ts'
-import { forEachCase, type WaitingCase } from './client.ts'
+import { forEachCase, type Said, type WaitingCase } from './client.ts'
 import { isAmong, type Stage } from './stage.ts'
 import { dwellingIn } from './visits.ts'
 
@@ -28,21 +28,30 @@ const KUOTA = { BPNT: 320, PKH: 160, PIP: 120 }
  * The last `left` of each kind are left for the visitors of the demo, who are the second officer.
  */
 export async function repair(stage: Stage, left: number): Promise<void> {
-  const { operator, verifikator, pusdatin, kepala } = stage.team
-  for (const { perkara_id } of await operator.list('usulan', 'perlu_perbaikan')) {
+  const { operator } = stage.team
+  const repairs: Said[] = []
+  await forEachCase(await operator.list('usulan', 'perlu_perbaikan'), async ({ perkara_id }) => {
     const papers = stage.truth.get(await readNik(stage, perkara_id)) ?? {}
     const known = Object.entries(papers).filter(([, value]) => value)
-    if (known.length > 0) await operator.take(perkara_id, 'repairUsulan', Object.fromEntries(known))
-  }
-  const differing = await verifikator.list('usulan', 'perlu_perbaikan')
-  for (const { perkara_id } of differing) await verifikator.take(perkara_id, 'acceptMatch')
-  for (const { perkara_id } of differing.slice(0, differing.length - left))
-    await pusdatin.take(perkara_id, 'acceptMatch')
+    if (known.length > 0) repairs.push({ perkara_id, ...Object.fromEntries(known) })
+  })
+  await operator.takeEach('repairUsulan', repairs)
+  // the civil registry is asked again about them
+  await stage.waitForJobs?.()
+  await acceptDifferences(stage, left)
+}
+
+async function acceptDifferences({ team }: Stage, left: number): Promise<void> {
+  const { verifikator, pusdatin, kepala } = team
+  const list = async (status: string, input: object = {}): Promise<Said[]> =>
+    (await verifikator.list('usulan', status)).map(({ perkara_id }) => ({ perkara_id, ...input }))
+  const differing = await list('perlu_perbaikan')
+  await verifikator.takeEach('acceptMatch', differing)
+  await pusdatin.takeEach('acceptMatch', differing.slice(0, differing.length - left))
   const proof = { tingkat_bukti: 'L1', bukti: 'Surat keterangan ketua RT dan dua saksi tetangga.' }
-  const withoutNik = await verifikator.list('usulan', 'menunggu_nik')
-  for (const { perkara_id } of withoutNik) await verifikator.take(perkara_id, 'acceptWithoutNik', proof)
-  for (const { perkara_id } of withoutNik.slice(0, withoutNik.length - left))
-    await kepala.take(perkara_id, 'acceptWithoutNik', proof)
+  const withoutNik = await list('menunggu_nik', proof)
+  await verifikator.takeEach('acceptWithoutNik', withoutNik)
+  await kepala.takeEach('acceptWithoutNik', withoutNik.slice(0, withoutNik.length - left))
 }
 
 /** The NIK from the page of the case. */
@@ -57,13 +66,13 @@ async function readNik({ team }: Stage, perkara_id: string): Promise<string> {
  */
 export async function interviewSample({ team, habits }: Stage, left: number): Promise<void> {
   const cases = await team.university.list('usulan', 'qa')
-  await forEachCase([...cases.slice(0, cases.length - left).entries()], ([at, { perkara_id, kode_desa }]) =>
-    team.university.take(perkara_id, 'recordQa', {
-      ke: at === 0 ? 'perlu_verifikasi_ulang' : 'lolos',
-      bukti: 'Wawancara ulang oleh mahasiswa.',
-      kriteria: answerAgain({ perkara_id, kode_desa }, habits.agrees),
-    }),
-  )
+  const interviews = cases.slice(0, cases.length - left).map(({ perkara_id, kode_desa }, at) => ({
+    perkara_id,
+    ke: at === 0 ? 'perlu_verifikasi_ulang' : 'lolos',
+    bukti: 'Wawancara ulang oleh mahasiswa.',
+    kriteria: answerAgain({ perkara_id, kode_desa }, habits.agrees),
+  }))
+  await team.university.takeEach('recordQa', interviews)
 }
 
 /** What the officer noted at the visit, but for some answers. */

@@ -19,6 +19,9 @@ export interface Clock {
 export interface Day {
   hari: string
   nama: SceneName
+  /** Its scene's place among those that have a name, from 1, and how many those are. */
+  nomor: number
+  jumlah: number
 }
 
 type SceneName = Extract<TextKey, `adegan.${string}`>
@@ -103,7 +106,7 @@ export interface Progress {
   onDone(done: number): Promise<void>
 }
 
-/** Plays scenes in their order, using only the program's public pages and API. */
+/** Plays scenes in their order. */
 export async function playScenes<S extends Stage>(
   stage: S,
   scenes: readonly Scene<S>[],
@@ -111,9 +114,10 @@ export async function playScenes<S extends Stage>(
   progress: Progress,
 ): Promise<void> {
   let now = ''
+  const named = scenes.flatMap(([, , nama], at) => (nama === '' ? [] : [at]))
   for (const [at, [hari, hour, nama, play]] of scenes.entries()) {
     if (at < progress.done) continue
-    if (nama !== '') await progress.onDay({ hari, nama })
+    if (nama !== '') await progress.onDay({ hari, nama, nomor: named.indexOf(at) + 1, jumlah: named.length })
     if (now !== `${hari} ${hour}`) await clock.turnTo(`${hari} ${hour}`)
     now = `${hari} ${hour}`
     await play({ ...stage, hari, periode: hari.slice(0, 7) })

@@ -1,5 +1,5 @@
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { Officer } from './client.ts'
+import { type Backstage, Officer } from './client.ts'
 
 /** The officers who play the month. They are not real. Each one is a separate person, because some acts need two. */
 export const OFFICERS = {
@@ -57,8 +57,12 @@ export function neighbourOf(kode_kabkota: string): { kode: string; kode_desa: st
 }
 
 /** API clients for all officers, each with the officer's own token. */
-export function signIn(address: string, tokens: Readonly<Record<OfficerName, string>>): Team {
-  const at = (name: OfficerName) => new Officer(address, tokens[name])
+export function signIn(
+  address: string,
+  tokens: Readonly<Record<OfficerName, string>>,
+  backstage?: Backstage,
+): Team {
+  const at = (name: OfficerName) => new Officer(address, tokens[name], backstage)
   return Object.fromEntries(Object.keys(OFFICERS).map((name) => [name, at(name as OfficerName)])) as Record<
     OfficerName,
     Officer

@@ -1,8 +1,8 @@
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
-import { forEachCase, idOfAct, MonthBroken } from './client.ts'
-import { isAmong, type Saga, type Stage } from './stage.ts'
+import { idOfAct } from './client.ts'
+import { isAmong, type Rating, type Saga, type Stage } from './stage.ts'
 
 const PROGRAMS = ['BPNT', 'PKH', 'PIP']
 const MONTHS_IN: Readonly<Record<string, number>> = { bulan: 1, triwulan: 3, tahun: 12 }
@@ -101,27 +101,25 @@ export async function rateAid(stage: Stage, rate: Saga['rate'], periode: string)
   const people = new Map(families.flatMap(({ anggota }) => anggota.map((one) => [one.nik, one] as const)))
   const isPast = periode < stage.periode
   const due = (await listDue(stage, periode)).filter(({ program }) => program !== 'PIP')
-  await forEachCase(due.slice(0, ANSWERING), async ({ nik, program, isFull, isInTime }) => {
+  const holders = new Map<string, string>()
+  const ratings: Rating[] = []
+  for (const { nik, program, isFull, isInTime } of due.slice(0, ANSWERING)) {
     const { individu_id, keluarga_id = null } = people.get(nik) ?? {}
-    if (individu_id === undefined) return
+    if (individu_id === undefined) continue
     const perkara_id = uuidFrom('month', 'kartu', individu_id)
-    if (!(await handTicket(team, perkara_id, individu_id))) return
+    holders.set(perkara_id, individu_id)
     const berguna = isAmong(habits.usable, `usable ${stage.periode}`, nik)
     const answers = { sampai: isPast || isInTime, utuh: isFull, tepat_waktu: isInTime, berguna }
-    await rate({ perkara_id, kode_kabkota }, { program, keluarga_id, answers, kanal: 'web' })
-  })
-}
-
-/** False for a recipient who has left the regency since: the village no longer finds them. */
-async function handTicket(team: Stage['team'], perkara_id: string, individu_id: string): Promise<boolean> {
-  const dikenal = 'KTP-nya dilihat di kantor desa.'
-  try {
-    await team.operator.take(perkara_id, 'openAkses', { individu_id, dikenal })
-    return true
-  } catch (error) {
-    if (error instanceof MonthBroken && error.message.includes('individu.tidak_ada')) return false
-    throw error
+    ratings.push({ perkara_id, program, keluarga_id, answers, kanal: 'web' })
   }
+  const dikenal = 'KTP-nya dilihat di kantor desa.'
+  const tickets = [...holders].map(([perkara_id, individu_id]) => ({ perkara_id, individu_id, dikenal }))
+  // the village no longer finds a recipient who has left the regency since
+  const gone = await team.operator.takeEach('openAkses', tickets, 'individu.tidak_ada')
+  await rate(
+    kode_kabkota,
+    ratings.filter(({ perkara_id }) => !gone.includes(perkara_id)),
+  )
 }
 
 export async function sendPayments(

@@ -68,10 +68,14 @@ export interface Stage {
   fates: Map<string, Fate>
   /** People who proposed themselves, with their tickets. */
   receipts: [Resident, Receipt][]
+  /** Resolves when the worker has done what the acts so far have left to it. */
+  waitForJobs?(): Promise<void>
 }
 
 /** What a recipient says about their aid. */
-interface Rating {
+export interface Rating {
+  /** The case of their ticket. */
+  perkara_id: string
   program: string
   keluarga_id: string | null
   answers: Readonly<Record<'sampai' | 'utuh' | 'tepat_waktu' | 'berguna', boolean>>
@@ -89,8 +93,8 @@ export interface Saga extends Stage {
   kemudian: Example['kemudian']
   /** What has happened to whom. */
   stories: Partial<Record<StoryName, Story>>
-  /** A recipient answers the scorecard on the page of their ticket's case. */
-  rate: (kasus: { perkara_id: string; kode_kabkota: string }, said: Rating) => Promise<void>
+  /** Recipients answer the scorecard. */
+  rate: (kode_kabkota: string, ratings: readonly Rating[]) => Promise<void>
   /** Somebody opens the letter about their case at home: it has the ticket and the first PIN. */
   readLetter(perkara_id: string): Promise<Receipt>
 }

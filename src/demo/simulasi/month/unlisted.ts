@@ -6,7 +6,7 @@ import { personPage, tellOffice } from './family.ts'
 import { endorse, printLetter } from './letter.ts'
 import type { Saga } from './stage.ts'
 import { type Receipt, Visitor } from './visitor.ts'
-import { visitWithFoto } from './visits.ts'
+import { addFotos, visit } from './visits.ts'
 
 const KEJADIAN = uuidFrom('month', 'kejadian')
 const IN_A_TENT = [
@@ -33,7 +33,8 @@ export async function listByEvent(saga: Saga): Promise<void> {
   stories.kejadian = { nama: IN_A_TENT[0]?.nama_lengkap ?? '', halaman, ...receipt }
   const cases = await Promise.all(tiket.map((one) => findCase(team.verifikator, one)))
   for (const perkara_id of cases) {
-    await visitWithFoto(saga, team.lapangan, { perkara_id, kode_desa })
+    await addFotos(team.lapangan, [{ perkara_id, kode_desa }])
+    await visit(saga, team.lapangan, { perkara_id, kode_desa })
     await team.verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
   }
   await printLetter(saga, 'usulan_kemensos')

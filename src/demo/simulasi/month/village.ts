@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
-import { forEachCase, type Officer, type WaitingCase } from './client.ts'
+import { forEachCase, type Officer, type Said } from './client.ts'
 import { spreadFates } from './fate.ts'
 import { fateOf, type Stage } from './stage.ts'
 
@@ -48,7 +48,21 @@ export async function completeAll({ team: { operator } }: Stage): Promise<void> 
 export async function holdMeetings(stage: Stage, without = 0): Promise<void> {
   const cases = await stage.team.operator.list('usulan', 'daftar_awal')
   const byVillage = [...Map.groupBy(cases, ({ kode_desa }) => kode_desa)].slice(without)
-  await forEachCase([...byVillage.entries()], ([at, [kode_desa, own]]) => meet(stage, kode_desa, own, at + 1))
+  const decisions: Said[] = []
+  await forEachCase([...byVillage.entries()], async ([at, [kode_desa, own]]) => {
+    const musyawarah_id = await meet(stage, kode_desa, at + 1)
+    for (const { perkara_id } of own) {
+      const result = fateOf(stage, perkara_id) === 'not_agreed' ? NOT_AGREED : { ke: 'daftar_akhir' }
+      decisions.push({ perkara_id, musyawarah_id, ...result })
+    }
+  })
+  await stage.team.operator.takeEach('decideMusyawarah', decisions)
+}
+
+const NOT_AGREED = {
+  ke: 'tidak_disepakati',
+  alasan: 'mampu',
+  kata: 'Musyawarah menilai keluarga ini punya penghasilan tetap. Anda boleh mengajukan keberatan.',
 }
 
 /** A meeting that waits for the camat, left for the visitors of the demo. */
@@ -57,7 +71,8 @@ export async function meetWithoutQuorum(stage: Stage): Promise<void> {
   if (kode_desa) await recordMeeting(stage, kode_desa, 100, false)
 }
 
-async function meet(stage: Stage, kode_desa: string, cases: readonly WaitingCase[], number: number) {
+/** Returns the id of the meeting. */
+async function meet(stage: Stage, kode_desa: string, number: number): Promise<string> {
   const { team } = stage
   // one meeting in ten has no quorum: its list continues only with the permission of the camat, who gives a reason
   const isFull = number % 10 !== 0
@@ -66,14 +81,7 @@ async function meet(stage: Stage, kode_desa: string, cases: readonly WaitingCase
     const keterangan = 'Jalan desa terputus banjir; musyawarah susulan diadakan bulan depan.'
     await team.camat.act('musyawarah', 'allowMusyawarah', musyawarah_id, { musyawarah_id, keterangan })
   }
-  const refused = cases.filter(({ perkara_id }) => fateOf(stage, perkara_id) === 'not_agreed')
-  const agreed = cases.filter((one) => !refused.includes(one))
-  await team.operator.takeAll('usulan', 'decideMusyawarah', agreed, { musyawarah_id })
-  const kata = 'Musyawarah menilai keluarga ini punya penghasilan tetap. Anda boleh mengajukan keberatan.'
-  for (const { perkara_id } of refused)
-    await team.operator.take(perkara_id, 'decideMusyawarah', {
-      ...{ musyawarah_id, ke: 'tidak_disepakati', alasan: 'mampu', kata },
-    })
+  return musyawarah_id
 }
 
 function recordMeeting({ team, hari: tanggal }: Stage, kode_desa: string, number: number, isFull: boolean) {

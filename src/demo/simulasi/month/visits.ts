@@ -1,7 +1,7 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { ALASAN_TIDAK_LAYAK, type AlasanTidakLayak } from '../../../intake/usulan/alasan.ts'
-import { forEachCase, type Officer, type WaitingCase } from './client.ts'
+import { forEachCase, type Officer, type Said, type WaitingCase } from './client.ts'
 import type { Fate } from './fate.ts'
 import { fateOf, isAmong, type Stage } from './stage.ts'
 import { drawFoto } from '../draw-foto.ts'
@@ -15,7 +15,11 @@ export async function visitPeople(stage: Stage): Promise<void> {
     stage.fates.set(perkara_id, DIRECT[at] ?? 'plain')
   const cases = [...direct, ...(await lapangan.list('usulan', 'daftar_akhir'))]
   const inTime = cases.filter(({ perkara_id }) => fateOf(stage, perkara_id) !== 'late')
-  await forEachCase(inTime, (one) => (direct.includes(one) ? visitWithFoto : visit)(stage, lapangan, one))
+  await addFotos(
+    lapangan,
+    inTime.filter((one) => direct.includes(one)),
+  )
+  await visitEach(stage, lapangan, inTime)
 }
 
 /** Fates of the last people who proposed themselves, so that their tickets show different results. */
@@ -28,21 +32,33 @@ export async function visitLate(stage: Stage): Promise<void> {
     ...(await lapangan.list('usulan', 'daftar_akhir')),
     ...(await lapangan.list('usulan', 'diajukan')),
   ]
-  await forEachCase(cases, (one) => visit(stage, lapangan, one))
+  await visitEach(stage, lapangan, cases)
   await verify(stage)
 }
 
 /** For the cases that a visitor of the demo opens. A picture for each of the past months' visits would slow its start. */
-export async function visitWithFoto(stage: Stage, officer: Officer, one: WaitingCase): Promise<void> {
-  await officer.addFoto(one.perkara_id, await drawFoto(one.perkara_id))
-  await visit(stage, officer, one)
+export function addFotos(officer: Officer, cases: readonly WaitingCase[]): Promise<void> {
+  return forEachCase(cases, async ({ perkara_id }) => officer.addFoto(perkara_id, await drawFoto(perkara_id)))
 }
 
-export async function visit(
-  stage: Pick<Stage, 'hari' | 'fates'>,
+type VisitDay = Pick<Stage, 'hari' | 'fates'>
+
+export async function visit(stage: VisitDay, officer: Officer, one: WaitingCase): Promise<void> {
+  await visitEach(stage, officer, [one])
+}
+
+export async function visitEach(
+  stage: VisitDay,
   officer: Officer,
-  { perkara_id, kode_desa }: WaitingCase,
+  cases: readonly WaitingCase[],
 ): Promise<void> {
+  await officer.takeEach(
+    'recordVerifikasiLapangan',
+    cases.map((one) => describeVisit(stage, one)),
+  )
+}
+
+function describeVisit(stage: VisitDay, { perkara_id, kode_desa }: WaitingCase): Said {
   const fate = fateOf(stage, perkara_id)
   const tanggal = stage.hari
   const once = { tanggal, cara: 'kunjungan' }
@@ -60,7 +76,7 @@ export async function visit(
         titik: generateTitik(kode_desa, perkara_id),
         akurasi_m: isAmong(5, 'akurasi', perkara_id) ? 900 : 12,
       }
-  await officer.take(perkara_id, 'recordVerifikasiLapangan', found)
+  return { perkara_id, ...found }
 }
 
 /** By village, so that the members of a family, and whoever interviews them again, find the same dwelling. */
@@ -89,15 +105,17 @@ export async function verify(stage: Stage): Promise<void> {
   const isFit = ({ perkara_id }: { perkara_id: string }) =>
     typeof fateOf(stage, perkara_id) !== 'object' && fateOf(stage, perkara_id) !== 'visited_again'
   await verifikator.takeAll('usulan', 'verifyUsulan', cases.filter(isFit))
+  const refused: Refused[] = []
   for (const { perkara_id, kode_desa } of cases.filter((one) => !isFit(one))) {
     const fate = fateOf(stage, perkara_id)
-    if (typeof fate === 'object') await refuse(stage, perkara_id, fate.refused)
+    if (typeof fate === 'object') refused.push({ perkara_id, alasan: fate.refused })
     else {
       await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'perlu_verifikasi_ulang' })
       await visit(stage, lapangan_lain, { perkara_id, kode_desa })
       await verifikator.take(perkara_id, 'verifyUsulan', { ke: 'layak' })
     }
   }
+  await refuse(stage, refused)
 }
 
 /** Another officer visits whom the university has found in doubt. */
@@ -112,16 +130,25 @@ export async function visitAgain(stage: Stage): Promise<void> {
 /** The relatives of refused people have come back for another look, and are released. */
 export async function releaseHeld({ hari, team: { verifikator } }: Stage): Promise<void> {
   const bukti = 'Tinggal dan makan terpisah dari anggota keluarga yang ditolak.'
-  for (const { perkara_id } of await verifikator.list('usulan', 'terverifikasi_lapangan')) {
+  const held = await verifikator.list('usulan', 'terverifikasi_lapangan')
+  const releases = held.map(({ perkara_id }) => {
     const peristiwa_id = uuidFrom('releaseHeld', perkara_id, hari)
-    await verifikator.take(perkara_id, 'verifyUsulan', { peristiwa_id, ke: 'layak', bukti })
-  }
+    return { perkara_id, peristiwa_id, ke: 'layak', bukti }
+  })
+  await verifikator.takeEach('verifyUsulan', releases)
 }
 
-async function refuse(stage: Stage, perkara_id: string, alasan: AlasanTidakLayak): Promise<void> {
-  if (alasan === 'meninggal') await reportDeath(stage, perkara_id)
-  const refusal = await proposeRefusal(stage, stage.team.verifikator, perkara_id, alasan)
-  await stage.team.kepala.take(perkara_id, 'confirmTidakLayak', { ke: 'tidak_layak', ...refusal })
+interface Refused {
+  perkara_id: string
+  alasan: AlasanTidakLayak
+}
+
+async function refuse(stage: Stage, cases: readonly Refused[]): Promise<void> {
+  for (const { perkara_id, alasan } of cases) if (alasan === 'meninggal') await reportDeath(stage, perkara_id)
+  const say = (ke: string): Said[] =>
+    cases.map(({ perkara_id, alasan }) => ({ perkara_id, ke, ...describeRefusal(stage, alasan) }))
+  await stage.team.verifikator.takeEach('verifyUsulan', say('usul_tidak_layak'))
+  await stage.team.kepala.takeEach('confirmTidakLayak', say('tidak_layak'))
 }
 
 /** Nobody is refused as dead without a source from outside the household. The case's page links to its person. */
@@ -134,13 +161,18 @@ async function reportDeath({ team }: Stage, perkara_id: string): Promise<void> {
 
 /** A refusal waits until a second officer has confirmed it. */
 export async function proposeRefusal(
-  { hari }: Stage,
+  stage: Stage,
   officer: Officer,
   perkara_id: string,
   alasan: AlasanTidakLayak,
-): Promise<object> {
+): Promise<void> {
+  await officer.take(perkara_id, 'verifyUsulan', {
+    ke: 'usul_tidak_layak',
+    ...describeRefusal(stage, alasan),
+  })
+}
+
+function describeRefusal({ hari }: Stage, alasan: AlasanTidakLayak): object {
   const { bukti, kata } = ALASAN_TIDAK_LAYAK[alasan]
-  const refusal = { alasan, bukti, kata: `${kata} Diperiksa dua petugas pada ${hari}.` }
-  await officer.take(perkara_id, 'verifyUsulan', { ke: 'usul_tidak_layak', ...refusal })
-  return refusal
+  return { alasan, bukti, kata: `${kata} Diperiksa dua petugas pada ${hari}.` }
 }
