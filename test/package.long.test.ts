@@ -99,10 +99,11 @@ test('its help names the command as it is typed there', async () => {
 })
 
 test('from a read-only folder the demo starts, and Ctrl+C during its months leaves no server and no error', async () => {
-  const demo = start(['setara', 'mulai'], { detached: true })
+  const demo = start(['setara', 'mulai'], { detached: true, env: { ...ENV, SETARA_LOG: undefined } })
   const address = await demo.until(/http:\/\/127\.0\.0\.1:\d+/)
   assert.match(await (await fetch(`${address}/cek`)).text(), /<form/)
   await demo.until(/(^ {2}\d{4}-\d\d-\d\d .*\n){3}/m)
+  assert.match(demo.screen(), /Tur sudah dibuka: http\S+\/coba\n[^]* \(3\/\d+\)\n/)
   assert.ok(existsSync(join(data, 'pg', 'data', 'postmaster.pid')))
   // A terminal signals the whole process group.
   process.kill(-Number(demo.child.pid), 'SIGINT')

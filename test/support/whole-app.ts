@@ -7,6 +7,7 @@ import { pino } from 'pino'
 import type { ActDeps } from '../../src/platform/audit/act.ts'
 import { readConfig } from '../../src/main/settings/config.ts'
 import { createSetaraApp } from '../../src/main/server/public-app.ts'
+import type { DemoState } from '../../src/main/demo/demo-door.ts'
 import { ROLES } from '../../src/platform/db/roles.ts'
 import type { Setara } from '../../src/main/assembly/setara.ts'
 import type { TestDatabase } from './database.ts'
@@ -16,6 +17,7 @@ export function createWholeApp(
   { testDb, setara }: { testDb: TestDatabase; setara: ActDeps },
   purpose: Setara['purpose'] = 'nyata',
   settings: Readonly<Record<string, string>> = {},
+  demo?: DemoState,
 ) {
   const data = mkdtempSync(join(tmpdir(), 'setara-uji-'))
   process.on('exit', () => rmSync(data, { recursive: true, force: true }))
@@ -41,7 +43,7 @@ export function createWholeApp(
     purpose,
     close: async () => {},
   }
-  const app = createSetaraApp(whole)
+  const app = createSetaraApp(whole, undefined, demo)
   unsubscribe('fastify.initialization', listen)
   return { app, routes: routes as readonly string[], whole }
 }

@@ -9,17 +9,21 @@ import { explain } from '../adapters/explain.ts'
 import { isStopping } from '../adapters/until-stopped.ts'
 import type { CommandInput } from './command.ts'
 import { type Demo, planLastMonths, requireDemo, startDemo } from '../demo/demo.ts'
-import type { DemoNotes } from '../demo/demo-notes.ts'
+import { type DemoNotes, findFirstMonth } from '../demo/demo-notes.ts'
 import { formatTryOuts } from '../demo/format-try-outs.ts'
 import { createSetaraApp } from '../server/public-app.ts'
 import { exitOnFailure, listen, serveUntilStopped } from '../server/server.ts'
 import { openSetara, type Setara } from '../assembly/setara.ts'
 import { startSms } from '../assembly/sms.ts'
+import { readSettings } from '../settings/settings-file.ts'
+import type { Day } from '../../demo/simulasi/month/month.ts'
 import { tellReady } from './start-messages.ts'
 
 /** `npm start`: opens the site first, and creates the people and plays the months of the demo regency in the background. */
 export async function run({ config }: CommandInput): Promise<void> {
-  const setara = await openSetara(config, 'contoh')
+  // In a pipe the log shares the output, where a line for each request would bury the address.
+  const isQuiet = !process.stdout.isTTY && !readSettings(process.env)['SETARA_LOG']?.trim()
+  const setara = await openSetara(isQuiet ? { ...config, log: 'warn' } : config, 'contoh')
   try {
     requireDemo(setara)
     await serve(setara)
@@ -31,28 +35,38 @@ export async function run({ config }: CommandInput): Promise<void> {
 async function serve(setara: Setara): Promise<void> {
   const { config } = setara
   const publik = createPublicParts(setara)
-  let day: string | null = null
+  let day: Day | null = null
+  const end = Promise.withResolvers<void>()
   let isOver = false
   let played: DemoNotes | null = null
   let started: Demo | null = null
   const app = createSetaraApp(setara, publik, {
     day: () => day,
     isPlaying: () => !isOver,
+    ended: end.promise,
+    guests: () => started?.guests,
     tryOuts: () => played?.tryOuts ?? [],
     stories: () => played?.stories ?? {},
     registry: () => started?.registry ?? null,
     helpers: () => started?.helpers,
+  })
+  // A playing officer's connection that is busy at Ctrl+C would stay open after its answer, and hold up the stop.
+  app.addHook('onResponse', async () => {
+    if (isStopping()) setImmediate(() => app.server.closeIdleConnections())
   })
   const address = await listen(setara, app)
   await exitOnFailure(setara, async () => {
     const sms = startSms(setara, publik)
     tellReady(config, 'terminal.mulai.berjalan', { address })
     const plan = planLastMonths(config, dateOf(new Date()))
-    const demo = await startDemo(setara, address, plan, ({ hari, nama }) => {
-      if (day === null)
+    if (findFirstMonth(config) === null) console.log(formatText(config.bahasa, 'terminal.mulai.siapkan'))
+    const demo = await startDemo(setara, address, plan, (next) => {
+      if (day === null) {
+        tellReady(config, 'terminal.mulai.tur', { address })
         console.log(formatText(config.bahasa, 'terminal.mulai.bulan', { periode: plan.periode }))
-      console.log(`  ${hari}  ${formatText(config.bahasa, nama)}`)
-      day = hari
+      }
+      console.log(`  ${next.hari}  ${formatText(config.bahasa, next.nama)} (${next.nomor}/${next.jumlah})`)
+      day = next
     })
     started = demo
     const stopped = serveUntilStopped(setara, app, demo, sms)
@@ -62,6 +76,7 @@ async function serve(setara: Setara): Promise<void> {
       isOver = true
       day = null
       played = found
+      end.resolve()
     })
     await stopped
   })

@@ -138,7 +138,7 @@ test('visitors come in as one companion, also at once and after a restart, and m
   assert.equal((await testDb.owner.query('select from pendamping')).rowCount, 1)
 })
 
-test('while the months are played the tour asks to wait, and so does a step whose letter does not exist', async () => {
+test('until the first scene the tour asks to wait, and so does a step whose letter does not exist', async () => {
   const { app, whole } = createWholeApp(regency, 'contoh')
   assert.equal((await app.inject(doorOf('tur/surat'))).statusCode, 503)
   const playing = createSetaraApp(whole, undefined, {
@@ -146,7 +146,7 @@ test('while the months are played the tour asks to wait, and so does a step whos
     tryOuts: () => [],
     isPlaying: () => true,
   })
-  assert.match((await playing.inject('/coba')).body, /Tur dibuka sesudah tiga bulan contoh/)
+  assert.match((await playing.inject('/coba')).body, /Tur dibuka sesudah warga dan petugas contoh/)
   for (const step of TOUR_STEPS)
     assert.equal((await playing.inject(doorOf(`tur/${step}`))).statusCode, 503, step)
   await Promise.all([app.close(), playing.close()])
@@ -178,6 +178,40 @@ test('the tour says that a family was paid only when its month has passed, and a
   await setImmediate()
   assert.match((await reader.get(doorOf('tur/bantuan'))).body, /Langkah 8 dari 8.*sudah dibayar.*482913/s)
   await Promise.all([app.close(), unused.close()])
+})
+
+test('while the months are played, the tour says how far they are, and keeps a visitor away from their cases', async () => {
+  const { app } = createWholeApp(
+    regency,
+    'contoh',
+    {},
+    {
+      day: () => ({ hari: '2026-10-12', nama: 'adegan.verifikasi', nomor: 18, jumlah: 78 }),
+      isPlaying: () => true,
+      tryOuts: () => [],
+    },
+  )
+  const reader = new Reader(app)
+  assert.match((await reader.get('/coba')).body, /adegan 18 dari 78.*<progress[^>]* value="17" max="78"/s)
+  assert.match((await reader.get(doorOf('tur/usul'))).body, /Langkah 1 dari 8/)
+  await createCase(regency, 'Pak Karto', 'diajukan', 'langsung')
+  for (const step of TOUR_STEPS.slice(1))
+    assert.match((await reader.get(doorOf(`tur/${step}`))).body, /Tidak ada usulan untuk diteruskan/, step)
+  const { rows } = await testDb.owner.query<{ id: string }>('select perkara_id as id from perkara')
+  const petugas = (await app.inject(doorOf('verifikator'))).cookies[0]?.value ?? ''
+  const isRefused = async (tur: string): Promise<boolean> => {
+    const { body } = await app.inject({
+      method: 'POST',
+      url: `/petugas/kasus/${rows[0]?.id}`,
+      cookies: { petugas, tur },
+      headers: { 'sec-fetch-site': 'same-origin', accept: 'text/html' },
+    })
+    return body.includes('masih memainkan bulannya')
+  }
+  assert.equal(await isRefused(`verifikasi.${rows[1]?.id}`), true)
+  assert.equal(await isRefused(`verifikasi.${rows[0]?.id}`), false, 'their own proposal')
+  assert.equal(await isRefused(''), false, 'not on the tour')
+  await app.close()
 })
 
 test('every scene that the terminal names has its text, and no other scene has one', () => {

@@ -16,6 +16,8 @@ import { OFFICERS } from '../../demo/simulasi/month/officers.ts'
 import type { Saga, TryOut } from '../../demo/simulasi/month/stage.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { openPendamping } from './demo-pendamping.ts'
+import type { Day } from '../../demo/simulasi/month/month.ts'
+import type { TourGuests } from './tour-guests.ts'
 import type { TourHelpers } from './pass-month.ts'
 
 /** The demo's own words are in the two languages of the workbench. */
@@ -25,10 +27,13 @@ export const demoBahasaOf = (bahasa: Bahasa): OfficeBahasa => (bahasa === 'en' ?
 
 /** The progress of the demo. */
 export interface DemoState {
-  /** The day that is being played; null before and after. */
-  day(): string | null
-  /** The months are not finished: a visitor's case would be taken by the officers who play them. */
+  /** The day that is being played; null before and after. The tour opens with the first. */
+  day(): Day | null
+  /** The months are not finished. */
   isPlaying?(): boolean
+  /** Resolves when they are, or have broken off. */
+  ended?: Promise<unknown>
+  guests?(): TourGuests | undefined
   /** Citizens with a case, with their tickets; empty until the month is finished. */
   tryOuts(): readonly TryOut[]
   /** What has happened to some people; empty until the months are finished. */
@@ -36,6 +41,11 @@ export interface DemoState {
   /** The fake civil registry, once it runs. */
   registry?(): PadanDeps | null
   helpers?(): TourHelpers | undefined
+}
+
+/** The people and the officers are still being made, so the tour is not open. */
+export function isPreparing(demo: DemoState): boolean {
+  return demo.isPlaying?.() === true && demo.day() === null
 }
 
 /** The path that signs in as the demo's officer with this role, and opens a page of the officers (`ke`). */

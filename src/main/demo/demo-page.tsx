@@ -8,8 +8,9 @@ import { DEMO_PAGE, TOUR_STEPS, type TourStep } from '../../platform/web/tour-ba
 import { addressOf, BAHASA, formatText, textOf } from '../../platform/lib/words/words.ts'
 import type { OfficeBahasa } from '../../platform/lib/language.ts'
 import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
+import type { Day } from '../../demo/simulasi/month/month.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
-import { demoBahasaOf, type DemoState, doorOf, tourDoorOf } from './demo-door.ts'
+import { demoBahasaOf, type DemoState, doorOf, isPreparing, tourDoorOf } from './demo-door.ts'
 import { SMS_PATH } from './sms-simulator.tsx'
 import { tellStories } from './stories.ts'
 
@@ -58,14 +59,16 @@ function DemoPage({ demo, context }: { demo: DemoState; context: PageContext }):
 }
 
 function Tour({ demo, bahasa }: Props) {
+  const day = demo.day()
   return (
     <>
       <h2 class="govuk-heading-m" id="tur">
         {textOf(bahasa, 'contoh.depan.tur')}
       </h2>
       <p class="govuk-body">
-        {textOf(bahasa, demo.isPlaying?.() ? 'contoh.depan.tunggu' : 'contoh.depan.turKata')}
+        {textOf(bahasa, isPreparing(demo) ? 'contoh.depan.tunggu' : 'contoh.depan.turKata')}
       </p>
+      {day && <PlayProgress day={day} bahasa={bahasa} />}
       <Button href={addressOf(bahasa, tourDoorOf('usul'))}>{textOf(bahasa, 'contoh.depan.mulai')}</Button>
       <ol class="govuk-list govuk-list--number">
         {TOUR_STEPS.map((step) => (
@@ -73,6 +76,18 @@ function Tour({ demo, bahasa }: Props) {
         ))}
       </ol>
     </>
+  )
+}
+
+/** How far the example months are. */
+export function PlayProgress({ day, bahasa }: { day: Day; bahasa: OfficeBahasa }): VNode {
+  const { nomor, jumlah } = day
+  return (
+    <p class="govuk-body">
+      <label for="adegan">{formatText(bahasa, 'contoh.depan.kemajuan', { nomor, jumlah })}</label>
+      <br />
+      <progress id="adegan" value={nomor - 1} max={jumlah} />
+    </p>
   )
 }
 

@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
 import { Type } from 'typebox'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
-import { readCookie, setCookie } from '../../platform/http/cookie.ts'
+import { setCookie } from '../../platform/http/cookie.ts'
 import { pageContext } from '../../platform/http/page-context.ts'
 import type { OfficeBahasa } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -11,11 +11,13 @@ import { addressOf, formatText, textOf } from '../../platform/lib/words/words.ts
 import { Button } from '../../platform/web/components/button/button.tsx'
 import { Page, type PageContext, renderPage } from '../../platform/web/page.tsx'
 import { DEMO_PAGE, TOUR_COOKIE, TOUR_STEPS, type TourStep } from '../../platform/web/tour-bar.tsx'
+import type { Day } from '../../demo/simulasi/month/month.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import type { Setara } from '../assembly/setara.ts'
-import { DEMO_BAHASA, type DemoState, refuseReal, signInAs, tourDoorOf } from './demo-door.ts'
-import { CaseForm } from './demo-page.tsx'
-import { findStop, MONTH_PAGE } from './tour.ts'
+import { DEMO_BAHASA, type DemoState, isPreparing, refuseReal, signInAs, tourDoorOf } from './demo-door.ts'
+import { CaseForm, PlayProgress } from './demo-page.tsx'
+import { addTourHooks, keepStep, readOwn } from './tour-hooks.ts'
+import { findOwn, findStop, MONTH_PAGE } from './tour.ts'
 
 /** What has come of a visitor's month. With a ticket, it has passed. */
 type Month = 'belum' | 'berjalan' | 'berakhir' | 'terputus' | Receipt
@@ -33,6 +35,7 @@ export function tourRoutes(setara: Setara, demo: DemoState): (app: FastifyInstan
   refuseReal(setara)
   const tour = new Tour(setara, demo)
   return (app) => {
+    addTourHooks(app, setara, demo)
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     for (const bahasa of DEMO_BAHASA) {
       routes.get(addressOf(bahasa, tourDoorOf(':langkah')), { schema }, (request, reply) =>
@@ -42,7 +45,9 @@ export function tourRoutes(setara: Setara, demo: DemoState): (app: FastifyInstan
       routes.get(path, async (request, reply) => {
         const month = tour.findMonth(readOwn(request))
         if (month === 'berjalan') reply.header('refresh', RELOAD_S)
-        const page = <MonthPage context={pageContext(request)} bahasa={bahasa} month={month} />
+        const page = (
+          <MonthPage context={pageContext(request)} bahasa={bahasa} month={month} day={demo.day()} />
+        )
         return sendAnswer(reply, htmlAnswer(renderPage(page)))
       })
       routes.post(path, async (request, reply) => {
@@ -53,22 +58,18 @@ export function tourRoutes(setara: Setara, demo: DemoState): (app: FastifyInstan
   }
 }
 
-/** The proposal that this browser's tour follows, or ''. */
-function readOwn(request: FastifyRequest): string {
-  return /\.([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})$/.exec(readCookie(request, TOUR_COOKIE))?.[1] ?? ''
-}
-
 class Tour {
   readonly #setara: Setara
   readonly #demo: DemoState
   /** By proposal. */
   readonly #months = new Map<string, Month>()
-  /** The demo has one clock, so one month passes after the other. */
-  #turn: Promise<unknown> = Promise.resolve()
+  /** The demo has one clock, so one month passes after the other, and all after those that are played. */
+  #turn: Promise<unknown>
 
   constructor(setara: Setara, demo: DemoState) {
     this.#setara = setara
     this.#demo = demo
+    this.#turn = demo.ended ?? Promise.resolve()
   }
 
   async goTo(
@@ -81,14 +82,19 @@ class Tour {
       setCookie(request, reply, [TOUR_COOKIE, ''], { site: 'Lax' })
       return sendAnswer(reply, redirectAnswer(addressOf(bahasa, DEMO_PAGE)))
     }
-    if (this.#demo.isPlaying?.()) throw new Problem('contoh.disiapkan')
-    const own = readOwn(request)
+    if (isPreparing(this.#demo)) throw new Problem('contoh.disiapkan')
+    const own = (await findOwn(this.#setara, readOwn(request)))?.perkara_id ?? ''
+    if (this.#demo.isPlaying?.() && asked !== 'usul' && (own === '' || asked === 'angka')) {
+      // The newest proposal belongs to the play, and its figures are not counted yet.
+      keepStep(request, reply, own === '' ? 'usul' : 'bulan', own)
+      return sendAnswer(reply, redirectAnswer(addressOf(bahasa, MONTH_PAGE)))
+    }
     const month = this.findMonth(own)
     const step = AFTER_MONTH.includes(asked) && (month === 'belum' || month === 'berjalan') ? 'bulan' : asked
     if (step === 'verifikasi' && own !== '') await this.#demo.helpers?.()?.visit(own)
     const { peran, path, perkara_id } = await findStop(this.#setara, step, own)
     if (peran) await signInAs(this.#setara, request, reply, { peran, bahasa })
-    setCookie(request, reply, [TOUR_COOKIE, `${step}.${perkara_id}`], { site: 'Lax' })
+    keepStep(request, reply, step, perkara_id)
     return sendAnswer(reply, redirectAnswer(peran ? path : addressOf(bahasa, path)))
   }
 
@@ -98,7 +104,7 @@ class Tour {
 
   startMonth(perkara_id: string): void {
     const helpers = this.#demo.helpers?.()
-    if (!helpers || this.#demo.isPlaying?.()) throw new Problem('contoh.disiapkan')
+    if (!helpers || isPreparing(this.#demo)) throw new Problem('contoh.disiapkan')
     const month = this.findMonth(perkara_id)
     if (month !== 'belum' && month !== 'terputus') return
     this.#months.set(perkara_id, 'berjalan')
@@ -112,15 +118,22 @@ class Tour {
   }
 }
 
-function MonthPage(props: { context: PageContext; bahasa: OfficeBahasa; month: Month }): VNode {
-  const { context, bahasa, month } = props
-  const state = typeof month === 'string' ? month : 'lewat'
+function MonthPage(props: {
+  context: PageContext
+  bahasa: OfficeBahasa
+  month: Month
+  day: Day | null
+}): VNode {
+  const { context, bahasa, month, day } = props
+  const reached = typeof month === 'string' ? month : 'lewat'
+  const state = day && reached === 'berjalan' ? 'antre' : reached
   const judul = textOf(bahasa, `contoh.lewat.${state}.judul`)
   const to = (path: string): string => addressOf(bahasa, path)
   return (
     <Page context={{ ...context, isOnce: true }} judul={judul}>
       <h1 class="govuk-heading-l">{judul}</h1>
       <p class="govuk-body">{textOf(bahasa, `contoh.lewat.${state}.kata`)}</p>
+      {day && <PlayProgress day={day} bahasa={bahasa} />}
       {(month === 'belum' || month === 'terputus') && (
         <form method="post" action={to(MONTH_PAGE)}>
           <Button>{textOf(bahasa, 'contoh.tur.bulan.judul')}</Button>

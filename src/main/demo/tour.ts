@@ -23,8 +23,7 @@ const { kode_kabkota } = DEMO_REGISTER
 const SISTEM = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: kode_kabkota, desa: '' }
 
 /**
- * `own`: the proposal that the tour has followed so far. Without one it takes the newest that fits the step, which is the
- * one that the visitor has just sent.
+ * `own`: the proposal that the tour has followed so far. Without one it takes the newest that fits the step.
  */
 export async function findStop(setara: Setara, step: TourStep, own: string): Promise<Stop> {
   const follow = async (status: string): Promise<string> =>
@@ -45,7 +44,11 @@ export async function findStop(setara: Setara, step: TourStep, own: string): Pro
     case 'bantuan':
       return { path: MONTH_PAGE, perkara_id: await follow('layak') }
     case 'surat':
-      return { peran: 'kepala_opd', path: await runAct(setara, SISTEM, findLetter), perkara_id: own }
+      return {
+        peran: 'kepala_opd',
+        path: await runAct(setara, SISTEM, (act) => findLetter(act, own)),
+        perkara_id: own,
+      }
     case 'penetapan':
       return { peran: 'menteri', path: '/petugas/penetapan', perkara_id: own }
     case 'angka': {
@@ -54,6 +57,22 @@ export async function findStop(setara: Setara, step: TourStep, own: string): Pro
       return { path: first ? `/angka/${addPeriode(first, 1)}` : '/angka', perkara_id: own }
     }
   }
+}
+
+interface Own {
+  perkara_id: string
+  keluarga_id: string | null
+}
+
+/** Nothing for a form that did not become a proposal in the tour's regency. */
+export async function findOwn(setara: Setara, perkara_id: string): Promise<Own | undefined> {
+  if (perkara_id === '') return undefined
+  const { rows } = await runAct(setara, SISTEM, ({ tx }) =>
+    sql<Own>`
+      select perkara_id, keluarga_id from perkara
+      where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota} and jenis = 'usulan'`.execute(tx),
+  )
+  return rows[0]
 }
 
 /** The newest direct proposal with this status, or ''. */
@@ -66,11 +85,14 @@ async function findNewest({ tx }: Act, status: string): Promise<string> {
   return rows[0]?.perkara_id ?? ''
 }
 
-async function findLetter({ tx }: Act): Promise<string> {
+/** The letter that covers this proposal, or else the last one. */
+async function findLetter({ tx }: Act, own: string): Promise<string> {
   const { rows } = await sql<{ pengesahan_id: string }>`
     select pengesahan_id from pengesahan
     where kode_kabkota = ${kode_kabkota} and kegiatan = 'usulan' and status in ('disahkan', 'dikirim')
-    order by periode desc limit 1`.execute(tx)
+    order by pengesahan_id in (
+      select pengesahan_id from pengesahan_butir where kode_kabkota = ${kode_kabkota} and perkara_id::text = ${own}
+    ) desc, periode desc limit 1`.execute(tx)
   if (!rows[0]) throw new Problem('contoh.disiapkan')
   return `/petugas/pengesahan/${rows[0].pengesahan_id}`
 }

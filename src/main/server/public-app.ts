@@ -80,7 +80,7 @@ export function createSetaraApp(
     checkHealth: createHealthCheck(setara),
     isDemo: setara.purpose !== 'nyata',
     isPractice: practice !== null,
-    demoDay: demo.day,
+    demoDay: () => demo.day()?.hari ?? null,
     service: () => ({ ...service.now(), ...carriers, ...(setara.purpose === 'contoh' && { demo: {} }) }),
     // in a demo all requests come from this machine, so the rate limit must be high
     ...(setara.purpose !== 'nyata' && { perMinute: 1e6 }),

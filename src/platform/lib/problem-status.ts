@@ -16,6 +16,7 @@ export const STATUS = {
   'berkas.ditahan': 410,
   'sesi.tidak_ada': 401,
   'latihan.disiapkan': 503,
+  'contoh.dimainkan': 409,
   'contoh.disiapkan': 503,
   'sesi.peran_salah': 403,
   'sesi.di_luar_wilayah': 403,
