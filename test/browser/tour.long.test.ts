@@ -1,27 +1,64 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
-import type { Page } from 'playwright-core'
+import { randomUUID } from 'node:crypto'
+import { after, before, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { FastifyInstance } from 'fastify'
+import { type DemoState, doorOf } from '../../src/main/demo/demo-door.ts'
+import { previousPeriode } from '../../src/core/periode/wib.ts'
+import { PERAN_PETUGAS } from '../../src/core/petugas/petugas.ts'
 import { type Demo, startDemo } from '../../src/main/demo/demo.ts'
-import { skipTo } from '../../src/main/demo/demo-clock.ts'
-import { createSetaraApp } from '../../src/main/server/public-app.ts'
-import type { TourStep } from '../../src/platform/web/tour-bar.tsx'
-import { assertFit } from '../support/axe.ts'
-import { openChromium } from '../support/chromium.ts'
-import { createTestDatabase } from '../support/database.ts'
+import type { DemoNotes } from '../../src/main/demo/demo-notes.ts'
+import { STORIES } from '../../src/main/demo/stories.ts'
+import type { StoryName } from '../../src/demo/simulasi/month/stage.ts'
+import { ALASAN_TIDAK_LAYAK } from '../../src/intake/usulan/alasan.ts'
+import { API, type Daftar, type Ponsel } from '../../src/channels/lapangan/protocol.ts'
+import { crawl } from '../support/crawl.ts'
+import { createTestDatabase, type TestDatabase } from '../support/database.ts'
+import { compareMonth } from '../support/recount/compare.ts'
+import { copyRows, type Rows } from '../support/recount/rows.ts'
 import { createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
-import type { OfficeBahasa } from '../../src/platform/lib/language.ts'
+import { assertSentence, type Played } from '../flow/stories.ts'
 import { textOf } from '../../src/platform/lib/words/words.ts'
+import { assertMatchesLog } from '../support/public-log.ts'
+import type { Page } from 'playwright-core'
+import type { Day } from '../../src/demo/simulasi/month/month.ts'
+import { skipTo } from '../../src/main/demo/demo-clock.ts'
+import type { Setara } from '../../src/main/assembly/setara.ts'
+import { type Walk, walkTour } from './walk-tour.ts'
+import { openChromium } from '../support/chromium.ts'
 
-// A newcomer walks the tour of the demo that `npm start` plays, with fewer families, by links and buttons alone.
-const TODAY = '2026-12-09'
-const PLAN = { kode_kabkota: '3201', periode: '2026-10', today: TODAY, keluarga: 500, seed: 7 }
+// The three months that `npm start` plays, with fewer families. They are played once, also for the tour's tests at the end.
+const FIRST = '2026-10'
+const SECOND = '2026-11'
+const TODAY = '2026-12-23'
+const PLAN = { kode_kabkota: '3201', periode: FIRST, today: TODAY, keluarga: 500, seed: 7 }
 
-const testDb = await createTestDatabase()
-const { app: unused, whole } = createWholeApp(await createRegency(testDb), 'contoh')
-const app = createSetaraApp(whole, undefined, {
-  day: () => null,
+/** This visitor begins the tour while the months are played: a step before each of these scenes. */
+const GUEST_SCENES: Day['nama'][] = ['adegan.usulSendiri', 'adegan.keDukcapil', 'adegan.dibekukan']
+const GUEST: Walk = {
+  bahasa: 'id',
+  nama: 'Tumini Awal',
+  periode: '2027-01',
+  signed: FIRST,
+  eligible: /layak|memenuhi/i,
+  paid: /^Bantuan saya[^]*Rp200\.000 untuk Januari 2027/,
+}
+
+const browser = await openChromium()
+/** A visitor's month changes the register, so it waits for the tests of the played months. */
+const examined = Promise.withResolvers<void>()
+const broken: unknown[] = []
+let guest: AsyncGenerator<Page, void>
+let guestSaw = ''
+let day: Day | null = null
+let demo: Demo
+const state: DemoState = {
+  day: () => day,
+  isPlaying: () => day !== null,
+  ended: examined.promise,
   tryOuts: () => [],
+  guests: () => demo.guests,
   helpers: () => ({
     ...demo.helpers,
     passMonth: (perkara_id) =>
@@ -30,140 +67,355 @@ const app = createSetaraApp(whole, undefined, {
         throw error
       }),
   }),
+}
+
+let whole: Setara
+let address = ''
+let testDb: TestDatabase
+let played: DemoNotes
+let early = ''
+let app: FastifyInstance
+let routes: readonly string[] = []
+let register: Played
+/** The register's rows as each month ended. */
+const ended = new Map<string, Map<string, Rows>>()
+let end = async () => {}
+before(async () => {
+  testDb = await createTestDatabase()
+  const made = createWholeApp(await createRegency(testDb), 'contoh', {}, state)
+  ;({ app, routes, whole } = made)
+  register = { app, setara: made.whole, owner: testDb.owner }
+  address = await app.listen({ host: '127.0.0.1', port: 0 })
+  guest = walkTour(browser, address, GUEST)
+  demo = await startDemo(whole, address, PLAN, async (next) => {
+    day = next
+    if (next.hari.startsWith(FIRST) && GUEST_SCENES.includes(next.nama)) {
+      const page = (await guest.next()).value
+      guestSaw = (await page?.locator('main').innerText()) ?? ''
+    }
+    const periode = previousPeriode(next.hari.slice(0, 7))
+    if (periode >= FIRST && !ended.has(periode)) ended.set(periode, await copyRows(testDb.owner))
+  })
+  early = await enterEarly()
+  end = async () => {
+    await demo.stop()
+    await browser.close()
+    await app.close()
+    await testDb.close()
+  }
+  played = await demo.played
+  day = null
+  await testDb.setJam(`${TODAY}T09:00:00+07:00`)
 })
-const broken: unknown[] = []
-const address = await app.listen({ host: '127.0.0.1', port: 0 })
-const demo: Demo = await startDemo(whole, address, PLAN, () => {})
-const browser = await openChromium()
-after(async () => {
-  await demo.stop()
-  await browser.close()
-  await Promise.all([app.close(), unused.close()])
-  await testDb.close()
+after(() => end())
+
+async function names(query: string): Promise<Set<string>> {
+  const { rows } = await testDb.owner.query<{ nama: string }>(query)
+  return new Set(rows.map(({ nama }) => nama))
+}
+
+async function assertNobody(query: string, values: readonly unknown[] = []): Promise<void> {
+  const { rows } = await testDb.owner.query(query, [...values])
+  assert.deepEqual(rows, [])
+}
+
+/** Signs in as soon as the demo's officers exist, months before its last day. */
+async function enterEarly(): Promise<string> {
+  for (;;) {
+    const [cookie] = (await app.inject(doorOf('petugas_lapangan'))).cookies
+    if (cookie) return cookie.value
+    await sleep(50)
+  }
+}
+
+/** A page of the demo's officer with this role. */
+async function open(peran: string, page = ''): Promise<{ statusCode: number; body: string }> {
+  const door = await app.inject(doorOf(peran, page))
+  const url = String(door.headers.location)
+  return app.inject({ url, cookies: { petugas: door.cookies[0]?.value ?? '' } })
+}
+
+test('the first month shows every final status of a proposal, and none of its cases is left unfinished', async () => {
+  const found = await names(
+    `select distinct status as nama from perkara
+    where jenis = 'usulan' and kode_kabkota = '3201' and created_at < '${SECOND}-01'`,
+  )
+  for (const status of ['ditetapkan', 'tidak_layak', 'tidak_disepakati', 'ditarik'])
+    assert.ok(found.has(status), status)
+  for (const status of [
+    'diajukan',
+    'daftar_awal',
+    'daftar_akhir',
+    'terverifikasi_lapangan',
+    'disahkan',
+    'dikirim',
+  ])
+    assert.ok(!found.has(status), `somebody is left at ${status}`)
 })
-await demo.played
-await skipTo(whole, `${TODAY} 09:00`)
+
+test('each reason for a refusal occurs, and a second officer confirmed each refusal', async () => {
+  const found = await names(
+    `select distinct alasan as nama from peristiwa where tindakan = 'confirmTidakLayak'`,
+  )
+  assert.deepEqual([...found].sort(), Object.keys(ALASAN_TIDAK_LAYAK).sort())
+})
+
+test('every proposed and listed person has a line in the decision', async () => {
+  await assertNobody(`
+    select perkara_id from perkara p where p.status = 'ditetapkan' and not exists (
+      select from penetapan_butir b
+      where b.individu_id = p.individu_id and b.kode_kabkota = p.kode_kabkota and b.program = 'DTKS')`)
+})
+
+test('each story has come to its end', async () => {
+  const { rows } = await testDb.owner.query<{ stand: string }>(`
+    select concat_ws(' ', jenis, jalur, status) as stand from perkara where jenis <> 'usulan' and created_at < '2026-12-01'`)
+  const found = new Set(rows.map(({ stand }) => stand))
+  for (const stand of [
+    ...[
+      'perubahan langsung diubah',
+      'perubahan desa diubah',
+      'kelayakan lain layak',
+      'kelayakan lain dikecualikan',
+    ],
+    ...[
+      'pbi hapus nonaktif',
+      'pbi tambah aktif',
+      'pbi darurat aktif',
+      'kejadian umum berlaku',
+      'rujukan umum selesai',
+    ],
+  ])
+    assert.ok(found.has(stand), `${stand}, of ${[...found].sort().join(', ')}`)
+  assert.deepEqual(
+    await names(`select sumber_pbi as nama from pbi where sumber_pbi = 'bayi'`),
+    new Set(['bayi']),
+  )
+  const moved = await names(`select distinct kode_kabkota as nama from individu where status_hidup = 'hidup'`)
+  assert.ok(moved.has('3202'))
+})
+
+test("the history adds up: each month's register has grown by those who were approved, as far as rounding tells", async () => {
+  const { rows } = await testDb.owner.query<{ lebih: number | null }>(`
+    with a as materialized (select * from angka where length(kode_wilayah) = 4)
+    select t.jumlah - lag(t.jumlah) over (partition by t.kode_wilayah order by t.periode) - coalesce(d.jumlah, 0) as lebih
+    from a t left join a d on (d.periode, d.kode_wilayah, d.hal) = (t.periode, t.kode_wilayah, 'ditetapkan')
+    where t.hal = 'terdaftar'`)
+  const gaps = rows.flatMap(({ lebih }) => lebih ?? [])
+  assert.equal(gaps.length, 4)
+  assert.ok(
+    gaps.every((one) => Math.abs(one) <= 20),
+    gaps.join(),
+  )
+})
+
+test('four regencies differ; payments, re-interviews, answers, outreach and a survey give figures', async () => {
+  const counted = await names(
+    `select kode as nama from indikator where periode = '${SECOND}' and kode_wilayah = ''`,
+  )
+  for (const kode of ['dibayar_penuh', 'dibayar_tepat', 'wawancara_sama', 'berguna', 'diberitahu'])
+    assert.ok(counted.has(kode), kode)
+  const punctual = await names(`select (100 * bagian / dari)::text as nama from indikator
+    where periode = '${SECOND}' and kode = 'dibayar_tepat' and program = '' and length(kode_wilayah) = 4`)
+  assert.equal(punctual.size, 4)
+  assert.equal((await names('select kode_kabkota as nama from penjangkauan')).size, 4)
+  assert.deepEqual(await names('select kode_wilayah as nama from survei_terbitan'), new Set(['3201']))
+  const { body } = await app.inject(`/angka/${SECOND}`)
+  assert.match(body, /Indonesia: 4 dari 514[^]*Sementara, belum selesai[^]*triwulan 4 tahun 2026/)
+})
+
+test('the front page names these people; an officer and they themselves can open what it links to', async () => {
+  for (const story of Object.keys(STORIES) as (keyof typeof STORIES)[]) {
+    const { nama = '', halaman = '', tiket = '', pin = '' } = played.stories[story] ?? {}
+    const page = await open('verifikator', halaman)
+    assert.equal(page.statusCode, 200, story)
+    assert.ok(page.body.includes(nama), `${story}: ${nama}`)
+    const own = await app.inject({
+      ...{ method: 'POST', url: '/kasus', payload: new URLSearchParams({ tiket, pin }).toString() },
+      headers: { 'content-type': 'application/x-www-form-urlencoded', origin: 'http://localhost:80' },
+    })
+    assert.ok(own.statusCode < 400 && !own.body.includes('govuk-error-summary'), `${story}: ticket`)
+  }
+})
+
+for (const name of Object.keys(STORIES) as StoryName[])
+  for (const key of STORIES[name])
+    test(`the story ${name} is true: ${textOf('en', key)}`, () =>
+      assertSentence(register, [name, played.stories[name]], key))
+
+test('only the months that were played have figures', async () => {
+  assert.deepEqual(await names('select periode as nama from angka'), new Set([FIRST, SECOND]))
+  assert.deepEqual(await names('select periode as nama from indikator'), new Set([FIRST, SECOND]))
+})
+
+test('an independent count of the rows gives every published figure, within the rule', async () => {
+  const read = async <T>(url: string) => (await app.inject(url)).json<T>()
+  const shared = { last: await copyRows(testDb.owner), keystore: register.setara.keystore, read }
+  assert.deepEqual([...ended.keys()], [FIRST, SECOND])
+  for (const [periode, regencies] of ended) {
+    const { wrong, compared } = await compareMonth({ ...shared, periode, regencies })
+    assert.deepEqual(wrong, [], periode)
+    for (const kode of ['terdaftar', 'masuk', 'dibayar_tepat', 'mutakhir', 'corong_berjalan'])
+      assert.ok(compared.has(kode), kode)
+  }
+})
+
+test('nobody is in two families or two regencies on one day', async () => {
+  await assertNobody(`
+    select a.individu_id from anggota_keluarga a join anggota_keluarga b on b.individu_id = a.individu_id
+      and b.kode_kabkota = a.kode_kabkota and b.keluarga_id <> a.keluarga_id
+      and daterange(a.dari, a.sampai) && daterange(b.dari, b.sampai)`)
+  // somebody who proposes elsewhere with the same NIK is a question to both regencies, and listed in one
+  await assertNobody(`
+    select nik_bi from individu where nik_bi is not null and terdaftar_sejak is not null and status_hidup = 'hidup'
+    group by nik_bi having count(distinct kode_kabkota) > 1`)
+  await assertNobody(`
+    select i.individu_id from individu i
+    join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
+    where i.status_hidup <> 'hidup'`)
+})
+
+test('who left the register or a programme had a notice, 14 days, a second officer and a letter; or died or moved', async () => {
+  const left = `
+    select b.individu_id from penetapan_butir b
+    left join penetapan_butir n on n.periode = $2 and n.program = b.program and n.kode_kabkota = b.kode_kabkota
+      and (n.individu_id = b.individu_id or n.program <> 'DTKS' and n.keluarga_id = b.keluarga_id)
+      and (n.nomor is not null or n.alasan = 'dtks.ditetapkan')
+    join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota
+    where b.periode = $1 and (b.nomor is not null or b.alasan = 'dtks.ditetapkan') and n.periode is null
+      and i.status_hidup = 'hidup' and i.digabung_ke is null`
+  const { rows } = await testDb.owner.query(left, [FIRST, SECOND])
+  assert.ok(rows.length > 0, 'somebody left')
+  const same = (table: string) => `${table}.kode_kabkota = k.kode_kabkota`
+  await assertNobody(
+    `${left} and not exists (
+      select from kelayakan k
+      join kelayakan_setuju s on s.perkara_id = k.perkara_id and s.hari > s.hari_tahu + 14 and ${same('s')}
+      join peristiwa p on p.perkara_id = k.perkara_id and p.urutan = s.usul_urutan and ${same('p')}
+      join peristiwa c on c.perkara_id = k.perkara_id and c.urutan = s.urutan and c.petugas_id <> p.petugas_id and ${same('c')}
+      join pengesahan_butir t on t.perkara_id = k.perkara_id and ${same('t')}
+      join pengesahan l on l.pengesahan_id = t.pengesahan_id and l.status = 'disahkan' and ${same('l')}
+      where k.individu_id = b.individu_id and k.kode_kabkota = b.kode_kabkota)`,
+    [FIRST, SECOND],
+  )
+})
+
+test('the ledger of health insurance adds up: no place twice, none above the decree', async () => {
+  const { rows: decree } = await testDb.owner.query<{ jumlah: number }>(
+    `select jumlah from kuota where program = 'PBI'`,
+  )
+  const { rows: places } = await testDb.owner.query<{ nomor: number | null; individu_id: string | null }>(
+    'select nomor, individu_id from pbi_tempat',
+  )
+  const taken = places.flatMap(({ individu_id }) => individu_id ?? [])
+  assert.equal(places.filter(({ nomor }) => nomor !== null).length, decree[0]?.jumlah)
+  assert.equal(new Set(taken).size, taken.length)
+  await assertNobody(`
+    select p.perkara_id from perkara p join pbi d on d.perkara_id = p.perkara_id and d.kode_kabkota = p.kode_kabkota
+    left join pbi_tempat t on t.individu_id = p.individu_id and t.kode_kabkota = p.kode_kabkota
+    where p.status = 'aktif' and d.perubahan <> 'hapus' and t.tempat_id is null`)
+})
+
+test('who came in while the months were played is still signed in', async () => {
+  assert.equal((await app.inject({ url: '/petugas', cookies: { petugas: early } })).statusCode, 200)
+})
+
+test('who enters the demo as an officer finds something that waits for them', async () => {
+  const idle: string[] = []
+  for (const peran of PERAN_PETUGAS) {
+    const home = await open(peran)
+    assert.equal(home.statusCode, 200, peran)
+    if (!/<td><a href="\/petugas|<span class="tag warn">/.test(home.body)) idle.push(peran)
+  }
+  assert.deepEqual(idle, [])
+})
+
+test('the field officer has a day waiting in the app, which their home page links to', async () => {
+  assert.match((await open('petugas_lapangan')).body, /href="\/petugas\/lapangan\/"/)
+  const door = await app.inject(doorOf('petugas_lapangan'))
+  const session = {
+    cookies: { petugas: door.cookies[0]?.value ?? '' },
+    headers: { 'sec-fetch-site': 'same-origin' },
+  }
+  const post = (path: string, payload: object) =>
+    app.inject({ ...session, method: 'POST', url: API + path, payload })
+  const { ponsel_id } = (await post('/ponsel', { perangkat_id: randomUUID() })).json<Ponsel>()
+  const { tugas } = (await post(`/ponsel/${ponsel_id}/daftar`, {})).json<Daftar>()
+  const visits = tugas.filter(({ sasaran }) => sasaran.tujuan === 'kunjungan')
+  assert.ok(visits.length >= 6, `${visits.length} families`)
+  assert.ok(visits.some(({ anggota }) => anggota.length > 1))
+})
+
+test('a verifikator finds a normal day: many cases, most of them new and in time', async () => {
+  const { rows } = await testDb.owner.query<{ jumlah: number; terlambat: number }>(`
+    select count(*)::int as jumlah, count(*) filter (where tenggat < jam())::int as terlambat from perkara
+    where (jenis, status) in (('usulan', 'terverifikasi_lapangan'), ('perubahan', 'diajukan'), ('kelayakan', 'diperiksa'),
+      ('pbi', 'reaktivasi_diusulkan'), ('pbi', 'calon'))`)
+  const { jumlah = 0, terlambat = 0 } = rows[0] ?? {}
+  assert.ok(jumlah >= 12 && terlambat * 4 <= jumlah, `${terlambat} of ${jumlah} are late`)
+})
+
+// With a register behind them the pages' statements really run, which is what a cluster may refuse.
+for (const peran of ['publik', ...PERAN_PETUGAS])
+  test(`${peran}: no page fails, nor any that it links to`, async () => {
+    const isPublic = peran === 'publik'
+    const pages = routes.flatMap((route) => /^GET (?!\/(?:en|jv|su)\b)([^:*]+)$/.exec(route)?.[1] ?? [])
+    const own = pages.filter((path) => /^\/(petugas|api\/v1)\b/.test(path) !== isPublic)
+    const { rows: cases } = await testDb.owner.query<{ id: string }>(
+      // a verifikator may open every case
+      `select min(perkara_id::text) as id from perkara where kode_kabkota = '3201'
+       group by jenis ${peran === 'verifikator' ? ', status' : ''}`,
+    )
+    const [cookie] = isPublic ? [] : (await app.inject(doorOf(peran))).cookies
+    const visits = cookie
+      ? await crawl(app, [...own, ...cases.map(({ id }) => `/petugas/kasus/${id}`)], {
+          cookies: { petugas: cookie.value },
+          within: /^\/petugas\b/,
+        })
+      : await crawl(app, own, { cookies: {}, within: /^\/(?!petugas|coba)/ })
+    assert.ok(
+      visits.some(({ url, statusCode }) => url === (isPublic ? '/' : '/petugas') && statusCode === 200),
+    )
+    const failed = visits.flatMap(({ url, statusCode }) => (statusCode >= 500 ? url : []))
+    assert.deepEqual(failed, [])
+  })
+
+test('after three months of lawful acts the register matches the log', () =>
+  assertMatchesLog(register.setara))
+
+test('one officer has opened so many people that it raised an alarm', async () => {
+  const { rows } = await testDb.owner.query(
+    'select peran, cardinality(orang) as orang from bukaan where penuh_pada is not null',
+  )
+  assert.deepEqual(rows, [{ peran: 'petugas_lapangan', orang: 500 }])
+})
+
+test('who began the tour while the months were played saw how far they were, and is paid after them', async () => {
+  await skipTo(whole, `${TODAY} 09:00`)
+  examined.resolve()
+  for await (const _ of guest) assert.deepEqual(broken, [])
+  assert.match(guestSaw, /Bulan Anda menyusul bulan contoh[^]*adegan \d+ dari \d+/)
+})
 
 /** One after the other, and each lets a month pass. The first visitor leaves the visit to the demo's officers, the second the verification. */
-const WALKS = [
+const WALKS: readonly Walk[] = [
   {
     bahasa: 'en',
     nama: 'Mary Newcomer',
-    periode: '2027-01',
+    periode: '2027-02',
     eligible: /eligible|meet/i,
-    paid: /^My aid[^]*Rp200[.,]000 for January 2027/,
+    paid: /^My aid[^]*Rp200[.,]000 for February 2027/,
   },
   {
     bahasa: 'id',
     nama: 'Sariyem Tur',
-    periode: '2027-02',
+    periode: '2027-03',
     eligible: null,
-    paid: /^Bantuan saya[^]*Rp200\.000 untuk Februari 2027/,
+    paid: /^Bantuan saya[^]*Rp200\.000 untuk Maret 2027/,
   },
-] as const
+]
 
-for (const { bahasa, nama, periode, eligible, paid } of WALKS)
-  test(`in ${bahasa}: the Next button leads from one's own proposal to its payment, each step as the right person`, async () => {
-    const page = await (await browser.newContext({ viewport: { width: 1366, height: 768 } })).newPage()
-    await page.goto(address + (bahasa === 'en' ? '/en' : '/'))
-    await click(page, `header a:text-is("${textOf(bahasa, 'umum.percontohanTur')}")`)
-    await assertFit(page, 'the demo’s page')
-    await click(page, `a:has-text("${textOf(bahasa, 'contoh.depan.mulai')}")`)
-    const ticket = await propose(page, nama)
-
-    await goOn(page, bahasa, 'kunjungan', 'Dedi Kurniawan')
-    assert.equal(await page.locator('main h1').innerText(), nama)
-    if (bahasa === 'id') {
-      await click(page, 'main a.button[href^="/petugas/rute/"]')
-      const met = { hasil: 'ditemui', setuju: 'true', tanpa_tempat_tinggal: 'false', rekomendasi: 'layak' }
-      for (const [name, value] of Object.entries(met)) await page.selectOption(`[name="${name}"]`, value)
-      await click(page, 'main form button.plain:not([type])')
-    }
-
-    await goOn(page, bahasa, 'verifikasi', 'Yusuf Hidayat')
-    assert.equal(await page.locator('main h1').innerText(), nama)
-    if (eligible) {
-      await decide(page, 'verifyUsulan.layak')
-      await page.goto(`${address}/en/kasus`)
-      for (const [name, value] of Object.entries(ticket)) await page.fill(`[name="${name}"]`, value)
-      await click(page, 'main form button')
-      assert.match(await read(page), eligible)
-    }
-
-    await goOn(page, bahasa, 'bulan')
-    await assertFit(page, 'the page of the month')
-    await click(page, 'main form button')
-    await page.locator('main form button').waitFor({ timeout: 0 })
-    assert.deepEqual(broken, [])
-
-    await goOn(page, bahasa, 'surat', 'Asep Suherman')
-    assert.match(await read(page), new RegExp(`460/usulan/Dinsos/${periode}[^]*Rahmat Hidayat`))
-
-    await goOn(page, bahasa, 'penetapan', 'Menteri Sosial (contoh)')
-    assert.match(await read(page), new RegExp(`\\(contoh\\) ${periode}[^]*2026-12[^]*2026-11[^]*2026-10`))
-
-    await goOn(page, bahasa, 'angka')
-    assert.match(await read(page), /November 2026[^]*5T/)
-
-    await goOn(page, bahasa, 'bantuan')
-    await click(page, 'main form button')
-    assert.match(await read(page), paid)
-    await click(page, `#tur-langkah a:text-is("${textOf(bahasa, 'contoh.depan.selesai')}")`)
-    assert.equal(await page.locator('#tur-langkah').count(), 0)
-    await page.context().close()
+for (const walk of WALKS)
+  test(`in ${walk.bahasa}: the Next button leads from one's own proposal to its payment, each step as the right person`, async () => {
+    for await (const _ of walkTour(browser, address, walk)) assert.deepEqual(broken, [])
   })
-
-const read = (page: Page) => page.locator('main').innerText()
-
-async function click(page: Page, selector: string): Promise<void> {
-  await Promise.all([page.waitForEvent('domcontentloaded'), page.locator(selector).first().click()])
-}
-
-/** Presses Next. In English, no heading, label or button of the page that opens may be Indonesian. */
-async function goOn(page: Page, bahasa: OfficeBahasa, step: TourStep, officer = ''): Promise<void> {
-  await click(page, `#tur-langkah a:text-is("${textOf(bahasa, 'contoh.depan.lanjut')}")`)
-  const bar = await page.locator('#tur-langkah').innerText()
-  assert.ok(bar.includes(textOf(bahasa, `contoh.tur.${step}.judul`)), `${step}: ${bar}`)
-  assert.equal(await page.locator('html').getAttribute('lang'), bahasa, step)
-  assert.ok((await page.locator('header').first().textContent())?.includes(officer), `${step}: as ${officer}`)
-  if (bahasa === 'id' || officer === '') return
-  const foreign = page.locator('main :is(section, div, h2, thead th, label, legend, button):lang(id)')
-  assert.deepEqual(await foreign.allTextContents(), [], step)
-}
-
-/** Answers only what the form insists on, as the tour advises: an invented name, Pondok Rajeg, no NIK. */
-async function propose(page: Page, nama_lengkap: string): Promise<{ tiket: string; pin: string }> {
-  const answers = {
-    cari: 'Pondok Rajeg',
-    alamat_jenis: 'tetap',
-    alamat: 'RT 02 RW 05',
-    nama_lengkap,
-    umur: '70',
-    kelamin: 'P',
-    punya_nik: 'belum',
-    keadaan: 'lantai_tanah',
-  }
-  for (let pages = 0; !page.url().endsWith('/periksa'); pages++) {
-    assert.ok(pages < 30, await read(page))
-    for (const [name, value] of Object.entries(answers)) {
-      const choice = page.locator(`main :is([type=radio], [type=checkbox])[name="${name}"][value="${value}"]`)
-      const field = page.locator(`main [name="${name}"]:visible`)
-      if ((await choice.count()) > 0) await choice.check()
-      else if ((await field.count()) > 0) await field.fill(value)
-    }
-    const village = page.locator('main [type=radio][name="wilayah"]')
-    if ((await village.count()) > 0) await village.first().check()
-    const isSearch = (await village.count()) === 0 && (await page.locator('main [name="cari"]').count()) > 0
-    await click(page, isSearch ? 'form:has([name="cari"]) button' : 'main form button')
-  }
-  await click(page, 'form[action$="/usul/kirim"] button')
-  const [tiket = '', pin = ''] = await page.locator('strong.kode').allInnerTexts()
-  return { tiket, pin }
-}
-
-/** Chooses a step on the page of a case, and sends it. */
-async function decide(page: Page, step: string): Promise<void> {
-  await page.locator(`main [name$="langkah"][value^="${step}"]`).first().check()
-  await click(page, 'main form:has([name$="langkah"]) button.send')
-  assert.equal(await page.locator('main .problem:visible').count(), 0, await read(page))
-}
