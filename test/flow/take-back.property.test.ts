@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import fc from 'fast-check'
 import { officeActsOf } from '../../src/channels/office/frame/office.ts'
 import { findFakta } from '../../src/core/penduduk/open-individu.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
@@ -12,10 +11,9 @@ import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/office-inputs.ts'
 import { createPengesahanTest, dissolve, freeze } from '../support/pengesahan.ts'
 import { act } from '../support/regency.ts'
-import { assertRestores, CIRCUMSTANCES, UNDOABLE } from '../support/take-back.ts'
 import { playerOf } from '../support/walk.ts'
 
-// A seeded sample of the steps; take-back.property.long.test.ts takes them all.
+// Acts that are corrected by another act. take-back.property.long.test.ts takes back the steps of cases.
 const { regency } = await createPengesahanTest()
 const app = createOfficeApp(doorsOf(regency))
 const ask = clientOf(app)
@@ -82,12 +80,3 @@ for (const [n, { tindakan, fields, correction }] of officeActsOf(ACTS).entries()
       await takeOffice(correction.by, { individu_id, ...undo })
       assert.deepEqual(compareFacts(before, await read()), [])
     })
-
-test('taking back a step restores every fact that it changed, and the step can be taken again', async () => {
-  let trials = 0
-  const property = fc.asyncProperty(fc.constantFrom(...UNDOABLE), CIRCUMSTANCES, async (undoable, drawn) => {
-    trials += 1
-    await assertRestores(regency, app, { ...undoable, ...drawn, nama: `Warga ${trials}` })
-  })
-  await fc.assert(property, { seed: 81, numRuns: 12, endOnFailure: true })
-})

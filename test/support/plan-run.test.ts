@@ -37,6 +37,16 @@ test('the two commands together run every test file once, and the longest start 
   assert.equal(quick.warning, undefined)
 })
 
+test('every feature has a quick test in its folder', () => {
+  const { files } = plan(machineWith({ chromium: '' }).machine)
+  const features = listFiles().flatMap((path) => /^(src\/.+\/)feature\.ts$/.exec(path)?.[1] ?? [])
+  assert.ok(features.length > 20)
+  assert.deepEqual(
+    features.filter((folder) => !files.some((file) => file.startsWith(folder))),
+    [],
+  )
+})
+
 test('the shards of a run have each of its files once', () => {
   const { machine } = machineWith({ chromium: '' })
   const shards = [1, 2, 3].flatMap((part) => plan(machine, '--long', `--shard=${part}/3`).files)

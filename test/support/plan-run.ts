@@ -17,7 +17,6 @@ export const LONGEST: readonly string[] = [
   'test/guards/twin.long.test.ts',
   'test/browser/alone-month.long.test.ts',
   'test/browser/month.long.test.ts',
-  'test/flow/month.long.test.ts',
   'test/browser/tour.long.test.ts',
   'test/guards/access.long.test.ts',
   'test/guards/twin-moved.long.test.ts',
