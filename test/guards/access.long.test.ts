@@ -110,7 +110,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas': { open: ALL },
   'GET /petugas/kasus/:perkara_id': { open: SEARCHERS, plain: SEARCHERS, sealed: WORKERS },
   'POST /petugas/kasus/:perkara_id': {
-    // Kemendagri is told that there is no such case (papan.test.ts)
+    // Kemendagri is told that there is no such case (papan.long.test.ts)
     open: [...SEARCHERS, 'kemendagri', 'perguruan_tinggi', 'dukcapil', 'petugas_faskes'],
     plain: SEARCHERS,
   },
@@ -210,7 +210,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/lapangan/api/ponsel/:ponsel_id/keadaan': { open: SENDERS },
   'POST /petugas/lapangan/api/ponsel/:ponsel_id/kiriman/:kiriman_id': { open: SENDERS },
   'POST /petugas/lapangan/api/ponsel/:ponsel_id/kiriman/:kiriman_id/foto/:sidik': { open: SENDERS },
-  // the last two are led to the rounded figures; names need a purpose (bnba.test.ts)
+  // the last two are led to the rounded figures; names need a purpose (bnba.long.test.ts)
   'GET /petugas/bnba': { open: [...SEARCHERS, 'provinsi', 'kemendagri'] },
   'GET /api/v1/bnba': { open: SEARCHERS },
   'GET /api/v1/bnba/nama': { open: [] },

@@ -21,8 +21,8 @@ const OFFICERS = PERAN_PETUGAS.filter((peran) => !INSIDE.includes(peran))
 
 /**
  * Where she may count. Three more exceptions are not asked for:
- * - Published figures count her, rounded down to tens (floor-tree.test.ts). This register is too small to reach ten.
- * - BPJS's answer has her row among the others, and an administrator's upload takes it like theirs (twin.test.ts).
+ * - Published figures count her, rounded down to tens (floor-tree.long.test.ts). This register is too small to reach ten.
+ * - BPJS's answer has her row among the others, and an administrator's upload takes it like theirs (twin-sent.long.test.ts).
  * - An auditor's copy has her facts under a random id and without a mark, or the list could not be computed again.
  */
 twins.excepted = [

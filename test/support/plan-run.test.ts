@@ -111,5 +111,5 @@ test('without Chromium the other tests run, and each file that does not is named
 test('a missing Chromium fails the run in CI, and when a browser test was asked for by name', () => {
   assert.equal(plan(machineWith({}, { CI: 'true' }).machine).fails, true)
   assert.equal(plan(machineWith({}, { CI: 'false' }).machine).fails, false)
-  assert.equal(plan(machineWith({}).machine, 'test/browser/pbi.test.ts').fails, true)
+  assert.equal(plan(machineWith({}).machine, 'test/browser/pbi.long.test.ts').fails, true)
 })

@@ -116,7 +116,7 @@ test('after a pause the officers keep two connections, among them the one that t
 test('a kept connection that the server has ended is replaced', async () => {
   const pid = await readPid()
   const lost = once(db.pools.petugas, 'error')
-  await sql`select pg_terminate_backend(${pid})`.execute(db.pembuat)
+  await sql`select pg_terminate_backend(${pid}::int)`.execute(db.pembuat)
   await lost
   assert.notEqual(await readPid(), pid)
 })

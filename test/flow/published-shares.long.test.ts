@@ -33,7 +33,7 @@ import {
   quarters,
 } from '../support/generated-months.ts'
 
-// Every declared figure, with all its totals, is near the truth and hides counts of 1 to 9. published-tables.test.ts adds the overlaps
+// Every declared figure, with all its totals, is near the truth and hides counts of 1 to 9. published-tables.long.test.ts adds the overlaps
 // between figures that count the same people.
 
 const LAST = MONTHS[2]
@@ -325,7 +325,7 @@ test('every other figure is published the same if none of its parts and rests li
   )
 })
 
-/** The same wholes, with a part that is the published one, or all. The wholes by village are floor-tree.test.ts's matter. */
+/** The same wholes, with a part that is the published one, or all. The wholes by village are floor-tree.long.test.ts's matter. */
 function withoutSmall(villages: readonly Counted[], shown: Stored | undefined): readonly Counted[] {
   const aturan = MONTHLY.find(({ kode }) => kode === shown?.kode)?.aturan
   if (!shown || aturan === 'terpisah') return villages
