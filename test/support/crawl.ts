@@ -1,4 +1,6 @@
 import type { FastifyInstance } from 'fastify'
+import { isLane } from './lane.ts'
+import { IS_FULL } from './pairwise.ts'
 
 interface Visitor {
   cookies: Readonly<Record<string, string>>
@@ -27,19 +29,29 @@ export async function crawl(
 ): Promise<Visit[]> {
   const { watch = (open) => open() } = visitor
   const waiting = [...starts]
-  const shapes = new Set(starts.map(shapeOf))
+  const shapes = new Set(starts.flatMap(traitsOf))
   const visits: Visit[] = []
   while (waiting.length > 0) {
     const urls = waiting.splice(0, visitor.watch ? 1 : AT_ONCE)
     const next = await Promise.all(urls.map((url) => watch(() => visit(app, url, visitor))))
     visits.push(...next)
     for (const link of next.flatMap(({ links }) => links)) {
-      if (!visitor.within.test(link) || ASIDE.test(link) || shapes.has(shapeOf(link))) continue
-      shapes.add(shapeOf(link))
+      if (!visitor.within.test(link) || ASIDE.test(link)) continue
+      const traits = traitsOf(link)
+      if (traits.every((trait) => shapes.has(trait))) continue
+      for (const trait of traits) shapes.add(trait)
       waiting.push(link)
     }
   }
   return visits
+}
+
+/** What makes a link worth following. Filters combine without end, so a test takes each alone and with each other one. */
+function traitsOf(url: string): string[] {
+  const shape = shapeOf(url)
+  const [path, ...filters] = shape.split(/[?&]/)
+  if (IS_FULL || !isLane() || filters.length < 2) return [shape]
+  return filters.sort().flatMap((one, at) => filters.slice(at + 1).map((other) => `${path}?${one}&${other}`))
 }
 
 let asked = 0
