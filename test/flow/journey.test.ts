@@ -36,17 +36,17 @@ const ANSWERS = {
 
 let receipt = { tiket: '', pin: '' }
 const readOwnPage = async () => wordsOf(await openCase(app, receipt))
-const readProposal = async () =>
+const readUsulan = async () =>
   (await testDb.owner.query(`select perkara_id, status from perkara where jenis = 'usulan'`)).rows[0]
 
 test('she proposes herself without an account, and her ticket opens the case', async () => {
   receipt = receiptOf((await fillQuestions(new Reader(app), '/usul', ANSWERS)).body)
   assert.match(await readOwnPage(), /Sudah sampai di petugas/)
-  assert.equal((await readProposal()).status, 'diajukan')
+  assert.equal((await readUsulan()).status, 'diajukan')
 })
 
 test('she is visited and verified, the regent signs, and two officers record the hand-over', async () => {
-  await advanceCase(regency, (await readProposal()).perkara_id, 'layak', 'langsung')
+  await advanceCase(regency, (await readUsulan()).perkara_id, 'layak', 'langsung')
   await endorse('usulan')
   const penyerahan_id = randomUUID()
   await hendra.send(`${HAND_OVER}/preparePenyerahan`, {
@@ -60,7 +60,7 @@ test('she is visited and verified, the regent signs, and two officers record the
 
 test('the ministry’s answer gives her Sembako', async () => {
   await desk.apply(`NIK\n${NIK}\n`, '3201', { program_jawaban: 'BPNT', tanggal_jawaban: '2026-11-10' })
-  assert.equal((await readProposal()).status, 'ditetapkan')
+  assert.equal((await readUsulan()).status, 'ditetapkan')
   assert.match(await readOwnPage(), /Sembako/)
 })
 

@@ -58,7 +58,11 @@ export async function upgradeRegister(
   const tickets = [...old.screen.matchAll(/tiket (\w+) +PIN (\d+)/g)]
   assert.ok(tickets.length > 0, old.screen)
   for (const [, tiket = '', pin = ''] of tickets) await assertOpens(app, { tiket, pin })
-  await assertPromises(t, release, setara, app, old.tokens).finally(() => app.close())
+  try {
+    await assertPromises(t, release, setara, app, old.tokens)
+  } finally {
+    await app.close()
+  }
 }
 
 /** Reads pages of a running release until `work` is done. */

@@ -53,10 +53,8 @@ export function addCasePage(scope: FastifyInstance, deps: OfficeDeps): void {
       const { perkara_id: id } = request.params
       const part = partOf(request.query)
       const askHref = withQuery(`/petugas/kasus/${id}`, { ...part, dukcapil: 'ya' })
-      const { view, family } = await withPlan(act, 'byKeys', async () => {
-        const read = await readCase(act, deps, id, { asked, askHref })
-        return { view: read, family: await readFamily(act, deps, read) }
-      })
+      const view = await withPlan(act, 'byKeys', () => readCase(act, deps, id, { asked, askHref }))
+      const family = await withPlan(act, 'byKeys', () => readFamily(act, deps, view))
       const { perkara, look } = view
       const values = Object.entries(look.values ?? {}).map(([name, value]) => [
         `${perkara.perkara_id}.${name}`,
