@@ -41,7 +41,14 @@ export function gatewayOf(config: Config): GatewayOptions | null {
       'SMS lewat satu jalan saja. Kosongkan salah satunya.',
     )
   if (!KEY.test(kunci)) throw wrong('SETARA_GERBANG_KUNCI', 'paling sedikit 20 huruf dan angka acak')
-  return { alamat, kunci, pengirim: senderOf(config), situs: config.alamat, tunggu_ms: config.smpp_ms }
+  return {
+    alamat,
+    kunci,
+    nomor: config.smpp_nomor,
+    pengirim: senderOf(config),
+    situs: config.alamat,
+    tunggu_ms: config.smpp_ms,
+  }
 }
 
 export function whatsappOf(config: Config): WhatsappOptions | null {

@@ -19,6 +19,8 @@ export interface Message {
   kabar?: KabarKey
   /** It may replace an earlier try that still waits for the telephone. */
   isReplacing?: boolean
+  /** It answers a message that is this old. */
+  answers_ms?: number
 }
 
 /** The carrier said no. `code` is its own reason, such as `smpp.88` or `whatsapp.131026`. */

@@ -4,6 +4,7 @@ import type { Report } from '../../../core/kabar/record-report.ts'
 import type { IncomingSms } from './answer-sms.ts'
 import { isSecret, readKabarName, readPassword } from './carrier.ts'
 import { type GatewayOptions, REPORT_PATH, REPORTS, signKabar } from './gateway.ts'
+import { toGsm7 } from './gsm7.ts'
 import { readAddress } from './smpp-address.ts'
 
 export interface GatewayDeps {
@@ -36,7 +37,7 @@ export function gatewayRoutes(options: GatewayOptions, deps: GatewayDeps) {
         if (nomor === null || kode === CODING.binary) return say(reply, 200, '')
         const text = new TextDecoder(kode === CODING.ucs2 ? 'utf-16be' : 'utf-8').decode(request.body)
         const pesan_id = typeof id === 'string' && id !== '' ? id : null
-        return say(reply, 200, (await deps.answer({ nomor, text, pesan_id })) ?? '')
+        return say(reply, 200, toGsm7((await deps.answer({ nomor, text, pesan_id })) ?? ''))
       })
       own.get<Call>(REPORT_PATH, FOR_MITRA, async ({ query }, reply) => {
         const { kabar: name, tanda, status } = query

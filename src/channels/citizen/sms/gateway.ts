@@ -11,6 +11,8 @@ export interface GatewayOptions {
   kunci: string
   /** The number or name that notices come from; '' leaves it to the gateway. */
   pengirim: string
+  /** The number that answers come from, so that people can reply. */
+  nomor?: string
   /** Our own address, as the gateway reaches it. */
   situs: string
   tunggu_ms: number
@@ -31,9 +33,10 @@ export async function checkGateway(options: GatewayOptions): Promise<void> {
   if (status !== 400) throw new Refused(`gerbang.${status}`)
 }
 
-async function send(options: GatewayOptions, { nomor, text, kabar }: Message): Promise<string> {
+async function send(options: GatewayOptions, { nomor, text, kabar, answers_ms }: Message): Promise<string> {
   const fields: Record<string, string> = { to: `+${nomor}`, text: toGsm7(text), charset: 'UTF-8' }
-  if (options.pengirim !== '') fields['from'] = options.pengirim
+  const from = (answers_ms !== undefined && options.nomor) || options.pengirim
+  if (from !== '') fields['from'] = from
   if (kabar) {
     const name = nameKabar(kabar)
     const path = `${REPORT_PATH}?kabar=${name}&tanda=${signKabar(options, name)}&status=%d`

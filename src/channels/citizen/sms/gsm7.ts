@@ -41,3 +41,22 @@ function withoutAccent(letter: string): string {
   const plain = letter.normalize('NFKD').replace(/[\u0300-\u036f]/g, '')
   return countSeptets(plain) === null ? '?' : plain
 }
+
+/** A part of a longer message gives seven septets to the header that joins it to the others (3GPP TS 23.040). */
+const PART_SEPTETS = 153
+
+/** A text in the SMS alphabet, as one message or as the parts of a concatenated one. */
+export function splitSms(text: string): string[] {
+  const plain = toGsm7(text)
+  if ((countSeptets(plain) ?? 0) <= SMS_SEPTETS) return [plain]
+  const parts: string[] = []
+  let part = ''
+  for (const character of plain) {
+    if ((countSeptets(part + character) ?? 0) > PART_SEPTETS) {
+      parts.push(part)
+      part = ''
+    }
+    part += character
+  }
+  return [...parts, part]
+}

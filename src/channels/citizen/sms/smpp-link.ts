@@ -1,7 +1,8 @@
+import { crc32 } from 'node:zlib'
 import smpp, { type PDU, type Session } from 'smpp'
 import { uuidBytes } from '../../../platform/lib/uuid.ts'
 import { type Carrier, type Message, Refused } from './carrier.ts'
-import { toGsm7 } from './gsm7.ts'
+import { splitSms } from './gsm7.ts'
 import { destinationOf, type NumberForm, sourceOf } from './smpp-address.ts'
 
 /** How to connect to the operator. */
@@ -41,6 +42,9 @@ export class SmppRefused extends Refused {
 /** ESME_RINVDSTADR, ESME_RINVDSTTON and ESME_RINVDSTNPI: the operator can't write to this address. */
 const NO_RECIPIENT = new Set([0x0b, 0x50, 0x51])
 const OK = 0
+const HAS_HEADER = 0x40
+/** The header's length, the element for concatenation, and its length (3GPP TS 23.040, 9.2.3.24.1). */
+const CONCATENATION = [5, 0, 3]
 /** ESME_RX_T_APPN: temporary error, deliver it again. */
 export const LATER = 0x64
 /** A receipt when the message has arrived or has failed for good. */
@@ -95,8 +99,8 @@ export class SmppLink implements Carrier {
     const { deliver } = on
     for (const command of ['deliver_sm', 'data_sm'])
       session.on(command, (pdu) => (deliver ? deliver(pdu, link) : link.acknowledge(pdu, LATER)))
-    await link.#connected(options.alamat.startsWith('ssmpp:') ? 'secureConnect' : 'connect')
     try {
+      await link.#connected(options.alamat.startsWith('ssmpp:') ? 'secureConnect' : 'connect')
       await link.#ask(`bind_${jenis}`, {
         system_id: options.user,
         password: options.sandi,
@@ -114,26 +118,41 @@ export class SmppLink implements Carrier {
     return this.#isOpen
   }
 
-  send({ nomor, text, kabar, isReplacing }: Message): Promise<string> {
+  send({ nomor, text, kabar, isReplacing, answers_ms }: Message): Promise<string> {
+    if (answers_ms !== undefined) return this.submit(nomor, text)
     const notice = kabar && {
       registered_delivery: FINAL_RECEIPT,
       user_message_reference: referenceOf(kabar.kabar_id),
       replace_if_present_flag: isReplacing ? 1 : 0,
     }
-    return this.submit(nomor, toGsm7(text), { ...sourceOf(this.#options.pengirim), ...notice })
+    return this.submit(nomor, text, { ...sourceOf(this.#options.pengirim), ...notice })
   }
 
-  /** Sends one message in the SMS alphabet, at most at the agreed rate. Resolves to the operator's id for it. */
+  /** Sends a text of any length, at most at the agreed rate. Resolves to the operator's id for its last part. */
   async submit(nomor: string, text: string, fields: Readonly<Record<string, unknown>> = {}): Promise<string> {
-    await this.#turn()
-    const answer = await this.#ask('submit_sm', {
-      ...sourceOf(this.#options.nomor || this.#options.pengirim),
-      ...destinationOf(nomor, this.#options.tujuan),
-      data_coding: 0,
-      short_message: text,
-      ...fields,
-    })
-    return answer.message_id ?? ''
+    const parts = splitSms(text)
+    // the same for each try, so that a telephone joins the parts of several tries
+    const reference = crc32(text) % 256
+    let pesan_id = ''
+    for (const [at, message] of parts.entries()) {
+      const udh = Buffer.of(...CONCATENATION, reference, parts.length, at + 1)
+      await this.#turn()
+      const answer = await this.#ask('submit_sm', {
+        ...sourceOf(this.#options.nomor || this.#options.pengirim),
+        ...destinationOf(nomor, this.#options.tujuan),
+        data_coding: 0,
+        short_message: message,
+        ...fields,
+        // a part must not replace the one before it
+        ...(parts.length > 1 && {
+          esm_class: HAS_HEADER,
+          short_message: { udh, message },
+          replace_if_present_flag: 0,
+        }),
+      })
+      pesan_id = answer.message_id ?? ''
+    }
+    return pesan_id
   }
 
   /** Tells the operator that a message was accepted (0), or that it should be delivered again later. */
@@ -168,7 +187,7 @@ export class SmppLink implements Carrier {
     return answer
   }
 
-  /** Runs an operation with a timeout; it is rejected when the connection breaks. */
+  /** Runs an operation with a timeout, which does not end the session: the keep-alive decides that. */
   #within<T = void>(
     start: (resolve: (value: T) => void, reject: (error: Error) => void) => void,
   ): Promise<T> {
@@ -182,10 +201,7 @@ export class SmppLink implements Carrier {
         end()
         reject(error)
       }
-      const timer = setTimeout(() => {
-        fail(new SmppBroken())
-        this.#session.destroy()
-      }, this.#options.tunggu_ms)
+      const timer = setTimeout(() => fail(new SmppBroken()), this.#options.tunggu_ms)
       this.#waiting.add(fail)
       start((value) => {
         end()

@@ -127,7 +127,7 @@ class Transceiver implements SmsDoor {
       link.acknowledge(pdu)
     } catch (error) {
       this.#deps.onEvent('sms.putus', error)
-      if (error instanceof SmppRefused && !error.isPermanent) this.#deps.onOutcome?.(error)
+      this.#deps.onOutcome?.(error)
       if (isRefusedForGood(error)) link.acknowledge(pdu)
       else link.acknowledge(pdu, LATER)
     }

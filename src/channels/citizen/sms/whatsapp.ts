@@ -1,5 +1,6 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
+import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import { type Carrier, callCarrier, type Message, nameKabar, Refused } from './carrier.ts'
 import { isUserId } from './sender.ts'
 
@@ -25,6 +26,9 @@ export const SHORTEST_SECRET = 20
 /** The office has this template approved, in Indonesian, with one variable: the notice. */
 const TEMPLATE = { name: 'setara_kabar', language: { code: 'id' } } as const
 
+/** An hour less than allowed: the message may have reached us late. */
+const FREE_TEXT_MS = 23 * HOUR_MS
+
 const Taken = Type.Object({ messages: Type.Array(Type.Object({ id: Type.String() }), { minItems: 1 }) })
 const Failed = Type.Object({ error: Type.Object({ code: Type.Integer() }) })
 
@@ -41,15 +45,19 @@ const INCOMPLETE = ['whatsapp.100', 'whatsapp.131008', 'whatsapp.131009']
 
 /**
  * Free text is allowed only for 24 hours after the person's last message. A template is allowed at any time, so each
- * notice is one, and nothing is kept about when somebody wrote.
+ * notice is one, as is a later answer.
  */
 export function openWhatsapp(options: WhatsappOptions): Carrier {
-  const send = ({ nomor, text, kabar }: Message) =>
-    post(options, nomor, {
+  const send = async ({ nomor, text, kabar, answers_ms = Infinity }: Message): Promise<string> => {
+    if (answers_ms < FREE_TEXT_MS) return replyWhatsapp(options, nomor, text).then(() => '')
+    // a template's variable may hold no line break
+    const parameters = [{ type: 'text', text: text.replaceAll(/\s+/g, ' ') }]
+    return post(options, nomor, {
       type: 'template',
-      template: { ...TEMPLATE, components: [{ type: 'body', parameters: [{ type: 'text', text }] }] },
+      template: { ...TEMPLATE, components: [{ type: 'body', parameters }] },
       biz_opaque_callback_data: kabar && nameKabar(kabar),
     })
+  }
   return { send, close: async () => {} }
 }
 
