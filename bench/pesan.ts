@@ -1,67 +1,56 @@
-import { INTENT_OF, judgeTopics } from '../src/channels/citizen/sms/read-intent.ts'
-import { readCommand } from '../src/channels/citizen/sms/read-sms.ts'
-import { screenSms } from '../src/channels/citizen/sms/screen-sms.ts'
-import { talk } from '../src/channels/citizen/sms/talk-for-test.ts'
-import { HARMS } from '../src/platform/lib/text/danger/danger.ts'
-import type { Alarm } from '../src/platform/lib/text/danger/find-dangers.ts'
-import { readTopics } from '../src/platform/lib/text/topic/topic.ts'
-import { type Example, type HeldOut, holdOut, readExamples } from './pesan-train.ts'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { splitSms } from '../src/channels/citizen/sms/gsm7.ts'
+import { type FirstReply, replyTo, talk } from '../src/channels/citizen/sms/talk-for-test.ts'
+import { findDangers } from '../src/core/bahaya/find-dangers.ts'
+import { sumBy } from '../src/platform/lib/sum.ts'
+import { root } from '../test/support/cluster.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 
-const LEAST_RIGHT = 0.9
 const MOST_MS = 5
+const OWN = join(root, 'data', 'pesan')
 
-/** `stated`: wrong, and says what it understood. `silent`: the menu, thanks or no answer. `missed`: a danger or a wish for silence. */
-type Outcome = 'right' | 'asked' | 'stated' | 'silent' | 'missed'
-
-/** How the first reply fits messages of a writer whom the model has not seen, and what reading one costs. */
-export function bench(): Promise<BenchRow[]> {
-  const examples = holdOut()
-  return Promise.resolve([
-    ...judgeReplies(readExamples('uji'), 'the test set'),
-    ...judgeReplies(examples, 'an unseen writer'),
-    timeReading(examples),
-  ])
+interface Example {
+  /** The kinds of reply that fit; none for a text without a label. */
+  labels: string[]
+  text: string
 }
 
-function judgeReplies(examples: readonly HeldOut[], source: string): BenchRow[] {
-  const outcomes = examples.map((one) => ({ outcome: judge(one), isOrdinary: isOrdinary(one) }))
-  const groups = { messages: outcomes, 'ordinary messages': outcomes.filter((one) => one.isOrdinary) }
-  return Object.entries(groups).map(([name, all]) => {
-    const share = (outcome: Outcome): number =>
-      all.filter((one) => one.outcome === outcome).length / all.length
-    const percent = (outcome: Outcome): string => `${(100 * share(outcome)).toFixed(1)}%`
-    return {
-      nama: `SMS: first reply to ${printCount(all.length)} ${name} of ${source}`,
-      hasil: `right ${percent('right')}; asks ${percent('asked')}; wrong and says what it understood ${percent('stated')}; menu, thanks or no answer instead ${percent('silent')}; danger or silence missed ${percent('missed')}`,
-      allowance: printTarget('right ≥ 90%', share('right') >= LEAST_RIGHT),
-    }
+/** What first messages get, and what reading one costs. `sets` is a folder of further files (data/README.md). */
+export function bench(_size?: number, sets?: string): Promise<BenchRow[]> {
+  const own = ['uji-a.tsv', 'uji-b.tsv'].flatMap((name) => readExamples(join(OWN, name)))
+  const others = (sets ? readdirSync(sets) : [])
+    .filter((name) => name.endsWith('.tsv'))
+    .map((name) => judgeReplies(name.slice(0, -'.tsv'.length), readExamples(join(sets ?? '', name))))
+  return Promise.resolve([...others, judgeReplies('model-written messages', own), timeReading(own)])
+}
+
+function readExamples(path: string): Example[] {
+  const [, ...lines] = readFileSync(path, 'utf8').trimEnd().split('\n')
+  return lines.map((line) => {
+    const [label = '', , text = ''] = line.split('\t')
+    return { labels: label.split(/[|+]/).filter(Boolean), text }
   })
 }
 
-/** Silenced, or the keyword STOP. */
-export function isStopped(text: string, alarm: Alarm | null): boolean {
-  return alarm?.dangers.includes('silence') === true || readCommand(text, false)?.command === 'stop'
-}
-
-function isOrdinary({ topics }: Example): boolean {
-  return topics.every((one) => one === 'other' || (one !== 'stop' && INTENT_OF.has(one)))
-}
-
-export function judge({ topics, text, model }: HeldOut): Outcome {
-  const { alarm } = screenSms(text, false, model)
-  const isSilenced = isStopped(text, alarm)
-  if (topics.includes('silence') || topics.includes('stop')) return isSilenced ? 'right' : 'missed'
-  if (HARMS.some((harm) => topics.includes(harm))) {
-    if (alarm === null || isSilenced) return 'missed'
-    return !alarm.isSure || alarm.dangers.some((one) => topics.includes(one)) ? 'right' : 'stated'
-  }
-  if (isSilenced) return 'silent'
-  const { intent } = judgeTopics(readTopics(text, model))
-  if (intent === null && alarm?.isSure) return 'stated'
-  if (topics.some((topic) => (INTENT_OF.get(topic) ?? null) === intent)) return 'right'
-  if (intent === null) return 'asked'
-  return intent === 'bantuan' || intent === 'terimaKasih' ? 'silent' : 'stated'
+function judgeReplies(name: string, examples: readonly Example[]): BenchRow {
+  const all = examples.map((one) => ({ ...one, ...replyTo(one.text) }))
+  const labelled = all.filter(({ labels }) => labels.length > 0)
+  const unfit = labelled.filter(({ labels, kinds }) => !kinds.some((kind) => labels.includes(kind)))
+  const formatShare = (count: number, of = all.length): string => `${((100 * count) / of).toFixed(1)}%`
+  const count = (holds: (one: FirstReply) => boolean): number => all.filter(holds).length
+  const results = [
+    `alarm ${formatShare(count((one) => one.isAlarm))}`,
+    `to a person ${formatShare(count((one) => one.isPassed))}`,
+    `silenced ${count((one) => one.kinds.includes('silence'))}`,
+    `${(sumBy(all, ({ jawab }) => splitSms(jawab).length) / all.length).toFixed(2)} segments`,
+  ]
+  if (labelled.length > 0)
+    results.push(
+      `of ${labelled.length} labelled, fitting ${formatShare(labelled.length - unfit.length, labelled.length)}`,
+      `neither fitting nor to a person ${unfit.filter((one) => !one.isPassed).length}`,
+    )
+  return { nama: `SMS: first reply to ${printCount(all.length)} ${name}`, hasil: results.join('; ') }
 }
 
 /** The search for danger and the rule of the conversation, as a first message and where a village is asked for, which is the dearest. */
@@ -70,8 +59,7 @@ function timeReading(examples: readonly Example[]): BenchRow {
     talk(...before, 'sukamju jonggol')
     const start = process.cpuUsage()
     for (const { text } of examples) {
-      screenSms(text, false)
-      if (before.length > 0) screenSms(text, true)
+      findDangers(text)
       talk(...before, text)
     }
     const { user, system } = process.cpuUsage(start)

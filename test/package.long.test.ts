@@ -82,7 +82,7 @@ function start([command = '', ...argv]: readonly string[], options: SpawnOptions
 
 test('the package holds no tests and no bench data', () => {
   const unwanted = packed.filter((path) => /^(test|bench)\/|\.test\.|-for-test|\.set\.json|\.gz$/.test(path))
-  assert.deepEqual(unwanted, ['data/pesan/model.bin.gz'], 'only the reader of SMS needs a packed file')
+  assert.deepEqual(unwanted, [])
   for (const path of ['bin/setara.mjs', 'CHANGELOG.md', 'deploy/Caddyfile', 'deploy/nginx.conf'])
     assert.ok(packed.includes(path), path)
 })

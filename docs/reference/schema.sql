@@ -5937,13 +5937,14 @@ create table pertolongan (
   selesai timestamptz,
   primary key (pertolongan_id),
   check (((dikabarkan >= 0) and (dikabarkan <= 2))),
-  check ((hasil = any (array['terhubung', 'dikunjungi', 'dirujuk', 'bukan_bahaya', 'ditutup']))),
+  check ((hasil = any (array['terhubung', 'dikunjungi', 'dirujuk', 'bukan_bahaya', 'ditutup', 'dijawab']))) not valid,
   check (kode_wilayah ~ '^[0-9]{4}$'),
   check ((pembaca = any (array['dinas', 'pengawas']))),
   constraint pertolongan_selesai check ((num_nulls(hasil, petugas_id, selesai) = any (array[0, 3])))
 );
 create index pertolongan_antrean on pertolongan (kode_wilayah, tenggat) where (selesai is null);
 create index pertolongan_lama on pertolongan (selesai) where (selesai is not null);
+create index pertolongan_pengirim on pertolongan (pengirim_bi);
 create unique index pertolongan_terbuka on pertolongan (pengirim_bi) where (selesai is null);
 create policy baca on pertolongan for select to setara_nasional, setara_petugas using ((((pembaca = 'dinas')
     and (peran_sesi() = any (array['verifikator', 'kepala_opd', 'pusdatin']))) or ((pembaca = 'pengawas')
@@ -5959,21 +5960,22 @@ create policy ubah on pertolongan for update to setara_nasional, setara_petugas 
 grant select on pertolongan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kode_wilayah, ditebak, isi_enc, dikabarkan, hasil, petugas_id,
     selesai) on pertolongan to setara_nasional, setara_petugas;
-grant delete, insert, update (kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat,
-    dikabarkan) on pertolongan to setara_pekerja;
+grant delete, insert, update (kode_wilayah, ditebak, mendesak, pasti, isi_enc, tenggat, dikabarkan, hasil, petugas_id,
+    selesai) on pertolongan to setara_pekerja;
 
 create table senyap (
   pengirim_bi bytea not null,
   boleh_balas boolean default false not null,
   created_at timestamptz default jam() not null,
   nomor_bi bytea,
+  ditinjau boolean default false not null,
   primary key (pengirim_bi)
 );
 create policy baca on senyap for select using true;
 create policy ubah on senyap using (peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'pusdatin']));
 grant delete, insert, select on senyap to setara_nasional, setara_pekerja, setara_petugas;
 grant update (boleh_balas) on senyap to setara_nasional, setara_petugas;
-grant update (boleh_balas, nomor_bi) on senyap to setara_pekerja;
+grant update (boleh_balas, nomor_bi, ditinjau) on senyap to setara_pekerja;
 
 create table kartu_akses (
   perkara_id uuid not null,

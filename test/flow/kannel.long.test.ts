@@ -13,8 +13,11 @@ import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createNotices } from '../support/notices.ts'
 import { createRegency, DESA } from '../support/regency.ts'
-import { createSmsc } from '../support/smsc.ts'
+import { createSmsc, joinLast, LONGEST_REPLIES, type Smsc } from '../support/smsc.ts'
 import { createWholeApp } from '../support/whole-app.ts'
+import { openGateway } from '../../src/channels/citizen/sms/gateway.ts'
+import { gatewayOf } from '../../src/main/settings/carriers.ts'
+import type { Config } from '../../src/main/settings/config.ts'
 
 const skip = existsSync('/usr/sbin/bearerbox') ? false : 'Kannel is not installed (Debian: kannel)'
 const KUNCI = 'kuda-lumping-makan-pelan'
@@ -45,6 +48,7 @@ test('Kannel, set up as the manual says, carries dialogues, notices and reports'
     const asked = await write('08150000002', 'Désa “Pondok Rajeg”, Cibinong', { data_coding: 8 })
     assert.ok(asked.endsWith(sms.tanyaNama), asked)
   })
+  await t.test('the longest answers arrive whole', () => sendLongest(smsc, config))
   const results = [
     ['Pak Made', '628150000003', 'DELIVRD', 'sms terkirim sampai'],
     ['Ni Luh', '628150000004', 'UNDELIV', 'surat antre gagal'],
@@ -67,6 +71,19 @@ test('Kannel, set up as the manual says, carries dialogues, notices and reports'
       assert.equal((await notices.letters()).includes(nama), stat !== 'DELIVRD')
     })
 })
+
+async function sendLongest(smsc: Smsc, config: Config): Promise<void> {
+  const gateway = openGateway(gatewayOf(config) ?? assert.fail())
+  for (const { nomor, keyword, text, reply } of LONGEST_REPLIES) {
+    await smsc.deliver(nomor, keyword)
+    await until(() => joinLast(smsc, nomor) !== null)
+    await smsc.deliver(nomor, text)
+    await until(() => joinLast(smsc, nomor) === reply)
+    const written = `[${keyword}] `.repeat(100).slice(0, 599) + '.'
+    await gateway.send({ nomor, text: written, answers_ms: 0 })
+    await until(() => joinLast(smsc, nomor) === written)
+  }
+}
 
 async function startAll(t: TestContext) {
   const testDb = await createTestDatabase()

@@ -15,6 +15,9 @@ import { createOfficeClient } from '../support/office-client.ts'
 import { createRegency, DESA, WINDOW_OPEN } from '../support/regency.ts'
 import { createSmsc } from '../support/smsc.ts'
 import { createWholeApp } from '../support/whole-app.ts'
+import { findRequest, readInbox } from '../support/pertolongan.ts'
+import { createJobs } from '../../src/main/assembly/job-list.ts'
+import { REPLY_JOB } from '../../src/intake/pertolongan/pertolongan.ts'
 
 interface Sent {
   to: string
@@ -232,7 +235,7 @@ test('a sender without a number gets the helplines, and each has one request wit
   const requests = await runAct(whole, RECEIVER, (act) => listPertolongan(act, sql`mendesak`))
   const phones = requests.map(({ content }) => content.pesan.map(({ telepon }) => telepon))
   assert.deepEqual(phones.toSorted(), [[null], [null, null]])
-  assert.doesNotMatch(JSON.stringify(requests), /ID\./)
+  assert.doesNotMatch(await readInbox((path) => ask('budi', 'GET', path)), /ID\./)
 })
 
 test('a sender without a number can propose, and is promised no call and no notices', async () => {
@@ -242,7 +245,10 @@ test('a sender without a number can propose, and is promised no call and no noti
   const receipt = (await writeHidden(id, '602914')) ?? ''
   assert.ok(/Tiket: \w{12}/.test(receipt) && receipt.endsWith(tanpaNomor.tiket), receipt)
   assert.deepEqual([await countRows('usulan'), await countRows('sms_tujuan')], [cases + 1, targets])
-  assert.equal(await writeHidden(id, 'PETUGAS'), tanpaNomor.telepon)
+  assert.equal(
+    await writeHidden(id, 'PETUGAS'),
+    `${tanpaNomor.telepon} Petugas membalas paling lambat 12 Nov.`,
+  )
   for (const word of ['KABAR', 'SMS', 'STOP']) assert.equal(await writeHidden(id, word), tanpaNomor.kabar)
   await writeHidden(id, 'LUPA')
   assert.equal(await writeHidden(id, '730518'), tanpaNomor.lupa)
@@ -274,6 +280,23 @@ async function take(tindakan: string, body: object): Promise<void> {
   assert.equal(answer.statusCode, 200, answer.body)
 }
 
+test('an officer’s reply reaches a hidden sender as free text, and after a day in the template', async (t) => {
+  t.after(() => testDb.setJam(WINDOW_OPEN))
+  for (const [day, expected] of [
+    ['10', /"type":"text".*Pukul 8.\\nSenin/],
+    ['11', /"type":"template".*Pukul 8. Senin/],
+  ] as const) {
+    await writeHidden(`ID.6${day}`, `Kantor buka tanggal ${day}`)
+    const { pertolongan_id } = (await findRequest(regency, `tanggal ${day}`)) ?? assert.fail()
+    const ids = { pertolongan_id, peristiwa_id: randomUUID() }
+    await testDb.setJam(`2026-11-${day}T09:30:00+07:00`)
+    await take('replyPertolongan', { ...ids, balasan: 'Pukul 8.\nSenin.' })
+    await createJobs(whole)[REPLY_JOB]?.run(ids, '1')
+    assert.match(JSON.stringify(sent.at(-1)), expected)
+    assert.ok(JSON.stringify(sent.at(-1)).includes(`"recipient":"ID.6${day}"`))
+  }
+})
+
 test('what an officer records for a number also holds when WhatsApp hides it', async () => {
   const [telepon, from_user_id] = ['628130000051', 'ID.51']
   await call(message(telepon, SILENCE, { from_user_id }))
@@ -286,8 +309,9 @@ test('what an officer records for a number also holds when WhatsApp hides it', a
 
 test('a hidden sender stays unanswered when the number shows, until an officer ends it on their request', async () => {
   const from_user_id = 'ID.52'
+  await testDb.owner.query('delete from pertolongan')
   const findLink = async () =>
-    /endSenyap\?pertolongan_id=([\w-]+)/.exec((await ask('budi', 'GET', '/petugas/pertolongan')).body)?.[1]
+    /endSenyap\?pertolongan_id=([\w-]+)/.exec(await readInbox((path) => ask('budi', 'GET', path)))?.[1]
   await writeHidden(from_user_id, SILENCE)
   await call(message('628130000052', 'INFO', { from_user_id }))
   assert.equal(sent.length, 0)

@@ -25,3 +25,12 @@ export async function askForHelp(
   await openPertolongan(regency.setara, { ...usual, kata, ...asked })
   return (await findRequest(regency, kata))?.pertolongan_id ?? ''
 }
+
+/** The inbox, followed by each thread that it lists. */
+export async function readInbox(open: (path: string) => Promise<{ body: string }>): Promise<string> {
+  const { body } = await open('/petugas/pertolongan')
+  const pages = [body]
+  for (const path of body.match(/\/petugas\/pertolongan\/\w+\?pertolongan_id=[\w-]+/g) ?? [])
+    pages.push((await open(path)).body)
+  return pages.join('\n')
+}

@@ -105,6 +105,21 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   answerPertolongan: async ({ regency, periode }) => ({
     pertolongan_id: await askForHelp(regency, `Minta ditelepon ${periode}`),
   }),
+  replyPertolongan: async ({ regency, periode }) => ({
+    pertolongan_id: await askForHelp(regency, `Minta dibalas ${periode}`),
+  }),
+  fileUsulan: async ({ regency, periode }) => ({
+    pertolongan_id: await askForHelp(regency, `Minta diusulkan ${periode}`),
+    kode_desa: DESA,
+  }),
+  filePengaduan: async ({ regency, periode }) => ({
+    pertolongan_id: await askForHelp(regency, `Mengadu ${periode}`),
+    kode_desa: DESA,
+  }),
+  filePerubahan: async ({ regency, periode }) => ({
+    pertolongan_id: await askForHelp(regency, `Data keliru ${periode}`),
+    kode_desa: DESA,
+  }),
   async passPertolongan({ regency, periode }) {
     return {
       pertolongan_id: await askForHelp(regency, `Salah daerah ${periode}`),

@@ -1,6 +1,10 @@
+import assert from 'node:assert/strict'
 import type { AddressInfo } from 'node:net'
 import smpp, { type PDU, type Session } from 'smpp'
 import type { SmppOptions } from '../../src/channels/citizen/sms/smpp-link.ts'
+import { countSeptets } from '../../src/channels/citizen/sms/gsm7.ts'
+import { formatPromise } from '../../src/channels/citizen/sms/pass-to-officer.ts'
+import { wordsIn } from '../../src/platform/lib/words/words.ts'
 
 /** A message that the operator accepted. */
 export interface SentSms {
@@ -141,3 +145,41 @@ function deliver(
     })
   })
 }
+
+/** The last message as a telephone joins it by its parts' headers; null while one is missing. */
+export function joinLast({ requests }: Smsc, nomor: string): string | null {
+  const parts = requests
+    .filter((pdu) => pdu.command === 'submit_sm' && pdu.destination_addr === nomor)
+    .map(({ short_message }) => {
+      const [, , reference, total = 1, place = 1] = [short_message?.udh].flat()[0] ?? []
+      return { reference, total, place, text: String(short_message?.message) }
+    })
+  const { reference, total = 1 } = parts.at(-1) ?? {}
+  const own = parts.slice(-total).filter((part) => part.reference === reference)
+  if (own.length < total) return null
+  assert.ok(own.every(({ text }) => (countSeptets(text) ?? Infinity) <= (total === 1 ? 160 : 153)))
+  return own
+    .toSorted((a, b) => a.place - b.place)
+    .map(({ text }) => text)
+    .join('')
+}
+
+/** In each language: the keyword that chooses it, a message with every danger, and its answer. */
+export const LONGEST_REPLIES = (
+  [
+    ['id', 'INDONESIA'],
+    ['en', 'ENGLISH'],
+    ['jv', 'JAWA'],
+    ['su', 'SUNDA'],
+  ] as const
+).map(([bahasa, keyword], n) => {
+  const { bahaya, sms } = wordsIn(bahasa)
+  const { medical, despair, violence, hunger, passed } = bahaya.sms
+  const promise = formatPromise(bahasa, new Date('2026-11-13T00:00:00+07:00'))
+  return {
+    nomor: `62815000001${n}`,
+    keyword,
+    text: 'mau daftar pkh, anak kejang, saya dipukuli, kami kelaparan, ingin bunuh diri',
+    reply: [medical, despair, violence, hunger, passed].join(' ') + `\n${sms.singkat.usul} ${promise}`,
+  }
+})

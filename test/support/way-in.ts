@@ -38,7 +38,7 @@ export async function openSiteWithSms() {
       .splice(0)
       .map((sms) => ({ nomor: sms.nomor, kode: /\d{6}/.exec(sms.text)?.[0] ?? '' }))
   }
-  return { testDb, regency, app, deliver }
+  return { testDb, regency, app, whole, smsc, deliver }
 }
 
 /** A listed family that never proposed, and was paid Rp600.000. Its mother was born on 2 May 1984. */

@@ -7,7 +7,7 @@ import { insertKabar } from '../../core/kabar/kabar-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
-import { Catatan, Kata, Uuid } from '../../core/perkara/fields.ts'
+import { Catatan, Kata, Uuid, CitizenText } from '../../core/perkara/fields.ts'
 import { handTiket } from '../../core/perkara/tiket.ts'
 import { KunjunganList, Refusal, requirePast } from '../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
@@ -95,8 +95,7 @@ async function identify(act: Act, cases: readonly Pick<Case, 'perkara'>[]): Prom
  * They may answer several times.
  */
 export const answerKelayakan = defineAct(kelayakan, 'answerKelayakan', {
-  told: ['kata'],
   correction: { final: 'keterangan' },
-  ke: { diusulkan_tidak_layak: { kata: Kata } },
+  ke: { diusulkan_tidak_layak: { kata: CitizenText() } },
   aside: true,
 })

@@ -9,7 +9,7 @@ import { findNamed } from '../../core/penduduk/find-same.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
-import { Catatan, Kata, KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { Catatan, Kata, KodeDesa, Tanggal, Uuid, CitizenText } from '../../core/perkara/fields.ts'
 import type { Begun, Kanal } from '../../core/perkara/perkara-store.ts'
 import { handTiketAs, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
@@ -108,7 +108,7 @@ export const requestKelayakan = defineAct(kelayakan, 'requestKelayakan', {
       tanggal_lahir: Type.Union([Tanggal, Type.Null()]),
       telepon: Type.Optional(Type.String({ maxLength: 20 })),
     }),
-    cerita: Type.Optional(Catatan),
+    cerita: Type.Optional(CitizenText(Catatan)),
   },
   hands: TiketAndPin,
   async begin(act, { kode_desa, siapa: { nama_lengkap, tanggal_lahir } }) {

@@ -7,7 +7,7 @@ import { recordDiberitahu } from '../kelayakan/record-told.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineAct } from '../../core/perkara/act.ts'
-import { Catatan, Kata, Uuid } from '../../core/perkara/fields.ts'
+import { Catatan, Kata, Uuid, CitizenText } from '../../core/perkara/fields.ts'
 import { isSearchedEnough, KunjunganList, requirePast } from '../verifikasi/verifikasi.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { AlasanPbi } from './alasan.ts'
@@ -72,9 +72,8 @@ async function pairWith(act: Act, perkara_id: string, pasangan_id: string): Prom
 
 /** What the person says, in any form; the village writes down what was said there. They may answer several times. */
 export const answerPbi = defineAct(pbi, 'answerPbi', {
-  told: ['kata'],
   correction: { final: 'keterangan' },
-  ke: { penghapusan_diusulkan: { kata: Kata } },
+  ke: { penghapusan_diusulkan: { kata: CitizenText() } },
   aside: true,
   async write(act, cases) {
     const answered = cases.map(({ perkara }) => perkara)

@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { type JenisCatatan, recordCatatan } from '../../core/perkara/catatan.ts'
-import { Kata, Uuid } from '../../core/perkara/fields.ts'
+import { Kata, Uuid, CitizenText } from '../../core/perkara/fields.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findPerson } from '../../records/individu/open-person.ts'
@@ -66,10 +66,9 @@ export const closePelayanan = defineAct(pelayanan, 'closePelayanan', {
 
 /** The person says that what was recorded as given has not reached them. */
 export const reopenPelayanan = defineAct(pelayanan, 'reopenPelayanan', {
-  told: ['isi'],
   correction: 'takeBack',
   ke: { ditindaklanjuti: {} },
-  fields: { isi: Kata },
+  fields: { isi: CitizenText() },
   aside: true,
   async write(act, cases) {
     for (const one of cases) await note(act, one, 'belum_selesai', one.input.isi)

@@ -2,7 +2,7 @@ import { Type } from 'typebox'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
-import { KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { KodeDesa, Tanggal, Uuid, CitizenText } from '../../core/perkara/fields.ts'
 import type { Begun } from '../../core/perkara/perkara-store.ts'
 import { handTiket, type Receipt, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
@@ -19,7 +19,7 @@ const Line = Type.Optional(Type.String({ maxLength: 200 }))
 export const ASKED = {
   jenis_pelayanan: Type.Enum([...JENIS_PELAYANAN]),
   penyedia_id: Type.Optional(Uuid),
-  kebutuhan: Type.String({ minLength: 1, maxLength: MAX_NEED, pattern: '\\S' }),
+  kebutuhan: CitizenText(Type.String({ minLength: 1, maxLength: MAX_NEED, pattern: '\\S' })),
   telepon: Line,
   boleh_dibagi: Type.Array(Type.Enum([...SHAREABLE])),
 }
@@ -29,7 +29,6 @@ export const PRIVATE: readonly JenisPelayanan[] = ['tempat_aman', 'rehabilitasi'
 
 /** A citizen's or a companion's request. Without `individu_id`, an officer finds out who asks. */
 export const submitPelayanan = defineAct(pelayanan, 'submitPelayanan', {
-  told: ['kebutuhan'],
   ke: { diajukan: {} },
   fields: {
     ...ASKED,
@@ -69,7 +68,6 @@ export const CONSENTS = ['lisan', 'tertulis', 'wali'] as const
 
 /** An officer asks for somebody of the register, who gets the ticket. Problem individu.tidak_ada. */
 export const askPelayanan = defineAct(pelayanan, 'askPelayanan', {
-  told: ['kebutuhan'],
   correction: { by: 'withdrawPelayanan' },
   ke: { diajukan: {} },
   fields: { individu_id: Uuid, ...ASKED, cara_setuju: Type.Enum([...CONSENTS]) },

@@ -14,6 +14,7 @@ import type { Verdict } from '../../core/perkara/take.ts'
 import { findUsul } from '../../core/perkara/usul-store.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { pageOfThing } from './forms/read-usul.ts'
+import { showAbout } from './forms/about-page.tsx'
 import { tellUsul, showAct } from './forms/act-page.tsx'
 import { errorsOf } from './forms/again.tsx'
 import { chooseOnly, readChoices } from './forms/choices.ts'
@@ -81,7 +82,9 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const today = todayOf(act)
       const fresh = { periode: periodeOf(act.now), mulai: today, tanggal_surat: today }
       const isMeeting = declared.tindakan === 'recordMusyawarah' && !('dasar' in request.query) && !again
-      const body = { ...fresh, ...(isMeeting && NEW_MEETING), ...request.query, ...again?.body }
+      const typed = { ...request.query, ...again?.body }
+      const about = 'about' in declared ? await declared.about?.(act, typed, declared.tindakan) : null
+      const body = { ...fresh, ...(isMeeting && NEW_MEETING), ...about?.values, ...typed }
       const errors = errorsOf(again?.verdicts ?? [], fields)
       const choices = await readChoices(act, deps, [fields], body)
       const given = { ...chooseOnly(declared.tindakan, choices), ...body }
@@ -90,6 +93,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const asked = { ...declared, fields }
       const sections = declared.tindakan === 'freezeBatch' ? await lookHeld(act) : []
       const peristiwa_id = uuid7(act.now)
+      if (about) return showAbout({ about, again, form, act: asked, peristiwa_id })
       return showAct({ again, form, sections, act: asked, isProposed, peristiwa_id })
     },
     async take(act, body, { query }) {

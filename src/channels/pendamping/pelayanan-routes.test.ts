@@ -28,9 +28,10 @@ test('a companion asks for a shelter with the client’s consent, and the ticket
   const path = `/pendamping/kasus/${client.tiket}`
   assert.ok((await reader.get(path)).body.includes(`href="${path}/pelayanan"`))
   assert.match((await reader.get(`${path}/pelayanan`)).body, /Mama Yohana[\s\S]*Yayasan Teduh/)
-  const typed = { id: uuidFrom('layanan'), layanan, kebutuhan: 'Tidak aman di rumah.' }
+  const typed = { id: uuidFrom('layanan'), layanan, kebutuhan: 'Dipukuli di rumah.' }
   assert.equal((await reader.post(`${path}/pelayanan`, typed)).statusCode, 422)
   const { body } = await reader.post(`${path}/pelayanan`, { ...typed, setuju: 'pendamping' })
+  assert.match(body, /Yang Anda catat menyebut bahaya.*tel:129/s)
   const [tiket = '', pin = ''] = [...body.matchAll(/<strong>(\w{6,12})</g)].map(([, code]) => code)
   assert.match((await openCase(app, { tiket, pin })).body, /Tempat tinggal yang aman/)
   const { rows } = await testDb.owner.query(

@@ -53,7 +53,7 @@ export async function saveSilence(
   nomor: string,
   boleh_balas = false,
 ): Promise<void> {
-  await sql`insert into senyap as s (pengirim_bi, boleh_balas) values (${senderIndex(keystore, nomor)}, ${boleh_balas})
+  await sql`insert into senyap as s (pengirim_bi, boleh_balas, ditinjau) values (${senderIndex(keystore, nomor)}, ${boleh_balas}, true)
     on conflict (pengirim_bi) do update set boleh_balas = s.boleh_balas and excluded.boleh_balas`.execute(tx)
   if (!boleh_balas)
     await sql`update senyap set boleh_balas = false where nomor_bi = ${senderIndex(keystore, nomor)}`.execute(

@@ -69,6 +69,14 @@ export async function savePhoneOnRecord(
   return true
 }
 
+/** The people whose notices go, or went, to this number. */
+export async function findTargetsOf({ tx, keystore }: Act, nomor: string): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
+    select individu_id from sms_tujuan where pengirim_bi = ${senderIndex(keystore, nomor)} and ${inRegency(tx)}
+    order by created_at, individu_id`.execute(tx)
+  return rows.map((row) => row.individu_id)
+}
+
 export function targetCell(individu_id: string) {
   return { table: 'sms_tujuan', column: 'nomor_enc', id: individu_id }
 }

@@ -13,7 +13,7 @@ import { requireTanda } from '../petugas/tanda-kunci.ts'
 import { claimFiles } from './claim-files.ts'
 import type { CaseCorrection, Correction } from './correction.ts'
 import { Bacaan } from './fields.ts'
-import type { Section } from './look.ts'
+import type { LookAbout, Section } from './look.ts'
 import { type ActTable, keepReading, pinReading, withoutPinned } from './table-act.ts'
 import { endUsul, findUsul, ownKabkota, proposeAct, type Usul } from './usul-store.ts'
 import { readOffice, renameFields } from './read-input.ts'
@@ -127,8 +127,6 @@ export interface CaseAct extends AnyAct, Rules<Perkara, CaseInput, unknown> {
   readonly audit?: 'case' | 'batch'
   /** For an act that follows from the declarations of others, and so has no rows in the step table. */
   readonly derived?: Derived
-  /** The fields with a citizen's own words. They are searched for danger, whoever enters them. */
-  readonly told?: readonly string[]
   /** The case stays as it is: only the act's `write` runs. */
   readonly writesNoStep?: true
 }
@@ -159,7 +157,7 @@ export function defineAct<
   tindakan: T,
   spec: { ke: O; fields?: F; bulk?: readonly (keyof O & string)[]; hands?: R } & Pick<
     CaseAct,
-    'through' | 'aside' | 'rests' | 'kabar' | 'audit' | 'correction' | 'told'
+    'through' | 'aside' | 'rests' | 'kabar' | 'audit' | 'correction'
   > &
     Rules<Perkara<D>, InputOf<F, O>, Static<R>>,
 ) {
@@ -190,6 +188,7 @@ export function withCall(rules: Omit<CaseAct, 'call'>): CaseAct {
 export interface OfficeAct extends AnyAct, Takers, Parties {
   /** Started from a link beside the thing that it is about, so the page has no button for it. */
   readonly isFromRow?: true
+  readonly about?: LookAbout
   /** Today's name of each field that had another one in a released version. Both are taken, also in a waiting proposal. */
   readonly formerly?: Readonly<Record<string, string>>
 }
@@ -239,6 +238,7 @@ interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
   kedua?: Peran
   correction?: Exclude<Correction, 'takeBack'>
   isFromRow?: true
+  about?: LookAbout
   fileBytes?: number
   fields: F
   formerly?: Readonly<Record<string, string>>

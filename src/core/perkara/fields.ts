@@ -16,6 +16,9 @@ export const Dasar = Type.String({ minLength: 3, maxLength: 200 })
 /** A text for the person. The person reads it, so it can't be empty. */
 export const Kata = Type.String({ minLength: 1, maxLength: 8000, pattern: '\\S' })
 export const Catatan = Type.String({ maxLength: 8000 })
+const CITIZEN = 'x-citizen-text'
+/** A citizen's own words. They are searched for danger, whoever enters them. */
+export const CitizenText = (text: TString = Kata): TString => Type.String({ ...text, [CITIZEN]: true })
 /** What a browser offers for a table. Its format follows from its content. */
 export const TABLE_FILES = 'text/csv,.csv,.xlsx,.xls,.ods'
 /** The type of a field for boundaries, and what a browser offers for it. Their format, too, follows from the content. */
@@ -50,4 +53,8 @@ export const FileField = (contentMediaType: string, erasure: FieldErasure): TStr
 /** What a field declares for its file; undefined for any other field. */
 export function erasureOf(field: TSchema | undefined): FieldErasure | undefined {
   return field && ERASURE in field ? FIELD_ERASURES.find((one) => one === field[ERASURE]) : undefined
+}
+
+export function isCitizenText(field: TSchema | undefined): boolean {
+  return field !== undefined && CITIZEN in field
 }

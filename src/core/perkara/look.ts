@@ -82,6 +82,31 @@ export interface Look {
   /** A form on another page that takes these steps. The case's page leads there instead of asking their fields. */
   elsewhere?: { tindakan: readonly string[]; title: string; href: string; text: string }
 }
+
+/** The thing that an act's form is about, shown around the form. */
+export interface About {
+  title: string
+  sections: readonly Section[]
+  beside: readonly Section[]
+  /** To its other acts. */
+  links: readonly Link[]
+  /** To the same form with other initial values. */
+  presets: readonly Link[]
+  values: Readonly<Record<string, string>>
+}
+
+export interface Link {
+  href: string
+  text: string
+}
+
+/** Null when the form's values name nothing that this officer may see. */
+export type LookAbout = (
+  act: Act,
+  typed: Readonly<Record<string, unknown>>,
+  tindakan: string,
+) => Promise<About | null>
+
 export interface Choice {
   value: string
   text: string

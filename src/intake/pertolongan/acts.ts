@@ -13,8 +13,10 @@ import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { listDesks } from './find-desk.ts'
-import { dangersOf, findNewest, PERTOLONGAN_JOB } from './pertolongan.ts'
-import { listPertolongan, type Pertolongan, sealContent } from './pertolongan-store.ts'
+import { PERTOLONGAN_JOB, endsInWriting, findSender, REPLY_JOB, type Reply } from './pertolongan.ts'
+import { listPertolongan, type Pertolongan, sealContent, saveContent } from './pertolongan-store.ts'
+import { findReach } from './find-reach.ts'
+import { lookThread } from './look-thread.ts'
 
 export const ANSWERERS = ['verifikator', 'kepala_opd', 'pengawas', 'pusdatin'] as const
 /** Failed calls before a request may be closed without having reached anybody. */
@@ -25,6 +27,7 @@ export const answerPertolongan = defineOfficeAct('pertolongan', 'answerPertolong
   correction: { final: 'tugas' },
   oleh: ANSWERERS,
   isFromRow: true,
+  about: lookThread,
   fields: {
     pertolongan_id: Uuid,
     hasil_pertolongan: Type.Enum([
@@ -53,11 +56,52 @@ export const answerPertolongan = defineOfficeAct('pertolongan', 'answerPertolong
   },
 })
 
+/** Four SMS. */
+const Balasan = Type.String({ minLength: 1, maxLength: 600, pattern: '\\S' })
+
+/** Answers in writing, by the way that the last message came. */
+export const replyPertolongan = defineOfficeAct('pertolongan', 'replyPertolongan', {
+  correction: { final: 'balasan' },
+  oleh: ANSWERERS,
+  isFromRow: true,
+  about: lookThread,
+  fields: { pertolongan_id: Uuid, balasan: Balasan },
+  async run(act, { peristiwa_id, pertolongan_id, balasan }) {
+    if (/(?:\d[ .-]?){16}/.test(balasan)) throw new Problem('pertolongan.nik')
+    await queueReply(act, pertolongan_id, { peristiwa_id, kata: balasan.trim() })
+  },
+})
+
+/** The request stays open until a carrier has taken the answer. */
+export async function queueReply(
+  act: Act,
+  pertolongan_id: string,
+  written: Pick<Reply, 'peristiwa_id' | 'kata' | 'filing'>,
+): Promise<void> {
+  const { peristiwa_id, filing } = written
+  const open = await lockOpen(act, pertolongan_id, peristiwa_id)
+  if (!open) return
+  if ((await findReach(act, open.content)).replyTo === null) throw new Problem('pertolongan.tanpa_balasan')
+  const reply: Reply = {
+    ...written,
+    petugas_id: act.actor.petugas_id ?? '',
+    waktu: act.now.toISOString(),
+    status: 'antre',
+  }
+  await saveContent(act, pertolongan_id, {
+    ...open.content,
+    replies: [...(open.content.replies ?? []), reply],
+  })
+  await enqueue(act.tx, { nama: REPLY_JOB, isi: { pertolongan_id, peristiwa_id }, key: peristiwa_id })
+  await audit(act, 'pertolongan.reply', { pertolongan_id, peristiwa_id, tindakan: filing?.tindakan ?? null })
+}
+
 /** Gives a request to the regency where its sender is. The due time stays. */
 export const passPertolongan = defineOfficeAct('pertolongan', 'passPertolongan', {
   correction: { final: 'dikirim' },
   oleh: ANSWERERS,
   isFromRow: true,
+  about: lookThread,
   fields: { pertolongan_id: Uuid, kode_kabkota_tujuan: KodeKabkota, catatan: Kata },
   async run(act, { peristiwa_id, pertolongan_id, kode_kabkota_tujuan: tujuan, catatan }) {
     const open = await lockOpen(act, pertolongan_id, peristiwa_id)
@@ -88,18 +132,22 @@ export const recordSenyap = defineOfficeAct('pertolongan', 'recordSenyap', {
   },
 })
 
-/** Ends the silence of a WhatsApp sender whose number is hidden. Only their request names them. */
+/** Ends the silence of a request's sender, also where WhatsApp hides the number. */
 export const endSenyap = defineOfficeAct('pertolongan', 'endSenyap', {
   correction: { final: 'senyap' },
   oleh: ['verifikator', 'kepala_opd', 'pusdatin'],
   isFromRow: true,
+  about: lookThread,
   fields: { pertolongan_id: Uuid, catatan: Kata },
   async run(act, { peristiwa_id, pertolongan_id, catatan }) {
     const open = await lockOpen(act, pertolongan_id, peristiwa_id)
     if (!open) return
     const { hiddenSender } = open.content
-    if (hiddenSender === undefined) throw new Problem('pertolongan.tidak_tersembunyi')
-    await liftSilence(act, Buffer.from(hiddenSender, 'hex'))
+    const sender = findSender(open.content)
+    if (hiddenSender) await liftSilence(act, Buffer.from(hiddenSender, 'hex'))
+    else if (sender && (await isSilenced(act, sender)))
+      await liftSilence(act, senderIndex(act.keystore, sender))
+    else throw new Problem('pertolongan.tidak_tersembunyi')
     const isi_enc = sealNote(act, open, { peristiwa_id, hasil: 'boleh_dihubungi', catatan })
     await sql`update pertolongan set isi_enc = ${isi_enc} where pertolongan_id = ${pertolongan_id}`.execute(
       act.tx,
@@ -113,14 +161,14 @@ async function lockOpen(act: Act, pertolongan_id: string, peristiwa_id: string):
   const isIt = sql`pertolongan_id = ${pertolongan_id}`
   const [open] = await listPertolongan(act, sql`${isIt} for update`)
   const [known] = open ? [open] : await listPertolongan(act, isIt)
-  if (known?.content.notes.some((note) => note.peristiwa_id === peristiwa_id)) return null
+  const taken = [...(known?.content.notes ?? []), ...(known?.content.replies ?? [])]
+  if (taken.some((one) => one.peristiwa_id === peristiwa_id)) return null
   if (!open) throw new Problem('pertolongan.tidak_ada')
   return open
 }
 
 async function needsAnotherTry(act: Act, { content }: Pertolongan): Promise<boolean> {
-  const telepon = findNewest(content, 'telepon')
-  if (!telepon || dangersOf(content).includes('silence') || (await isSilenced(act, telepon))) return false
+  if (endsInWriting(content) || !(await findReach(act, content)).mayCall) return false
   return content.notes.filter(({ hasil }) => hasil === 'tidak_terhubung').length < FEWEST_TRIES
 }
 

@@ -1,13 +1,20 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { DANGER_JOB } from '../../core/perkara/pass-danger.ts'
-import { ANSWERERS, answerPertolongan, endSenyap, passPertolongan, recordSenyap } from './acts.ts'
+import {
+  ANSWERERS,
+  answerPertolongan,
+  endSenyap,
+  passPertolongan,
+  recordSenyap,
+  replyPertolongan,
+} from './acts.ts'
 import { choosePertolongan, countPertolongan, findFirstDue, lookPertolongan } from './look-pertolongan.ts'
 import { KEPT_DAYS, PERTOLONGAN_JOB } from './pertolongan.ts'
 import { takeDanger } from './take-danger.ts'
 import { watchPertolongan } from './watch-pertolongan.ts'
 
 export const feature: Feature = {
-  acts: [answerPertolongan, passPertolongan, recordSenyap, endSenyap],
+  acts: [replyPertolongan, answerPertolongan, passPertolongan, recordSenyap, endSenyap],
   nouns: { pertolongan: lookPertolongan },
   choices: { pertolongan_id: choosePertolongan },
   menu: [

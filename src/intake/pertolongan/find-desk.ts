@@ -22,13 +22,24 @@ export async function listDesks(act: Act, pembaca: Pembaca): Promise<string[]> {
 
 /**
  * Who gets a request from this regency, or from an unknown one: the regency's own officers; else the only regency that
- * has any; else the ministry; else the first regency. They can pass it on. Null where nobody is appointed.
+ * has any; else the installation's owner, which is the regency that set it up, or the ministry; else the first
+ * regency. They can pass it on. Null where nobody is appointed.
  */
-export function chooseDesk(desks: readonly string[], kode_kabkota: string | undefined): string | null {
+export async function chooseDesk(
+  { tx }: Act,
+  desks: readonly string[],
+  kode_kabkota: string | undefined,
+): Promise<string | null> {
   if (kode_kabkota !== undefined && desks.includes(kode_kabkota)) return kode_kabkota
   const regencies = desks.filter((kode) => kode !== NASIONAL)
   if (regencies.length === 1 && kode_kabkota === undefined) return regencies[0] ?? null
-  return desks.includes(NASIONAL) ? NASIONAL : (regencies[0] ?? null)
+  const { rows } = await sql<{ kode_wilayah: string | null }>`select kode_wilayah from installation`.execute(
+    tx,
+  )
+  const home = rows[0]?.kode_wilayah ?? NASIONAL
+  // a known regency without officers is the ministry's matter first
+  const owners = kode_kabkota === undefined ? [home, NASIONAL] : [NASIONAL, home]
+  return owners.find((kode) => desks.includes(kode)) ?? regencies[0] ?? null
 }
 
 /** A call is promised by the officers of the sender's regency, or by any when it is unknown. */

@@ -1,18 +1,21 @@
 import { sql } from 'kysely'
-import { findSilenced, findSilencedHashes } from '../../core/kabar/silence.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.ts'
 import { ownKabkota } from '../../core/perkara/usul-store.ts'
 import type { FirstDue } from '../../core/petugas/home.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
+import { fold } from '../../platform/lib/text/everyday.ts'
 import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { formatPukul } from '../../platform/lib/words/format.ts'
-import { dangersOf, findNewest } from './pertolongan.ts'
+import { dangersOf, findNewest, endsInWriting, type Content, type Reply } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
+import { DANGERS } from '../../core/bahaya/danger.ts'
 
-const SHOWN = 30
-const IN_ORDER = sql`selesai is null order by pasti desc, mendesak desc, tenggat, pertolongan_id`
+/** Of those without danger. Beyond them, the search finds a request. */
+const MOST_ROWS = 1_000
+const ONE_SCREEN = 15
+const EXCERPT = 200
 
 /** How many requests wait for this officer. */
 export interface Waiting {
@@ -35,126 +38,104 @@ export async function findFirstDue(act: Act): Promise<FirstDue | null> {
   return tenggat && { hari: dateOf(new Date(tenggat.getTime() - 1)), isLate: tenggat <= act.now }
 }
 
-/** The open requests with their words: sure danger, then suspected danger, then call-backs. Reading them is recorded. */
-export async function lookPertolongan(act: Act): Promise<Look> {
-  const list = await listPertolongan(act, sql`${IN_ORDER} limit ${SHOWN + 1}`)
-  const shown = list.slice(0, SHOWN)
-  if (shown.length === 0) return { sections: [{ title: say('pertolongan.kosong'), rows: [] }] }
-  const isi = { pertolongan: shown.map((one) => one.pertolongan_id) }
-  await recordAudit(act, { jenis: 'pertolongan.read', kode_kabkota: ownKabkota(act), subject_id: null, isi })
-  const silent = await findSilenced(
-    act,
-    shown.flatMap(({ content }) => findNewest(content, 'telepon') ?? []),
+/** The inbox: every danger, the gravest first, and then the rest by their due time. Reading it is recorded. */
+export async function lookPertolongan(act: Act, find: string): Promise<Look> {
+  const open = await listPertolongan(act, sql`selesai is null order by tenggat, pertolongan_id`)
+  const found = open.filter(({ content }) =>
+    content.pesan.some(({ kata }) => fold(kata).includes(fold(find))),
   )
-  const hidden = shown.flatMap(({ content }) => content.hiddenSender ?? [])
-  for (const hash of await findSilencedHashes(act, hidden)) silent.add(hash)
-  const places = await namePlaces(act, shown)
-  const cases = await findCases(act, shown)
-  const sections = shown.map((one) => describeRequest(one, act.now, { silent, places, cases }))
-  return {
-    sections: list.length > SHOWN ? [...sections, { title: say('pertolongan.lagi'), rows: [] }] : sections,
-  }
+  if (open.length === 0) return { sections: [{ title: say('pertolongan.kosong'), rows: [] }] }
+  const urgent = found.filter((one) => one.mendesak).toSorted((a, b) => rankOf(a) - rankOf(b))
+  const others = found.filter((one) => !one.mendesak)
+  const shown = others.slice(0, MOST_ROWS)
+  await recordReading(act, [...urgent, ...shown])
+  const columns = [
+    say('pertolongan.tentang'),
+    say('pertolongan.isi'),
+    say('kolom.tenggat'),
+    say('pertolongan.lewat'),
+  ]
+  const list = (title: string, requests: readonly Pertolongan[]): Section[] =>
+    requests.length === 0 ? [] : [{ title, columns, rows: requests.map((one) => describeRow(one, act.now)) }]
+  const sections = [
+    ...list(say('pertolongan.mendesak', { jumlah: urgent.length }), urgent),
+    ...list(say('pertolongan.menunggu', { jumlah: others.length }), shown),
+    ...(others.length > shown.length ? [{ title: say('pertolongan.lagi'), rows: [] }] : []),
+  ]
+  return { sections, hasMore: open.length > ONE_SCREEN }
+}
+
+export async function recordReading(act: Act, list: readonly Pertolongan[]): Promise<void> {
+  const isi = { pertolongan: list.map((one) => one.pertolongan_id) }
+  await recordAudit(act, { jenis: 'pertolongan.read', kode_kabkota: ownKabkota(act), subject_id: null, isi })
+}
+
+function rankOf({ content }: Pertolongan): number {
+  return DANGERS.indexOf(dangersOf(content)[0] ?? 'silence') + (isSuspected(content) ? DANGERS.length : 0)
+}
+
+function isSuspected({ pesan }: Content): boolean {
+  return pesan.some((one) => one.isSuspected) && pesan.every((one) => one.isSuspected || !one.bahaya?.length)
+}
+
+function describeRow(request: Pertolongan, now: Date): Cell[] {
+  const { pertolongan_id, content } = request
+  const [worst] = dangersOf(content)
+  const kata = content.pesan.findLast(({ bahaya }) => !worst || bahaya?.includes(worst))?.kata ?? ''
+  const text = kata.length > EXCERPT ? `${kata.slice(0, EXCERPT).toWellFormed()}…` : kata
+  const reply = content.replies?.at(-1)
+  const isAnswered = reply && content.pesan.every(({ waktu }) => waktu <= reply.waktu)
+  const isWritten = endsInWriting(content) && content.pesan.at(-1)?.awaits === 'reply'
+  return [
+    {
+      text: titleOf(request),
+      href: hrefOf(isWritten ? 'replyPertolongan' : 'answerPertolongan', pertolongan_id),
+    },
+    isAnswered ? describeReply(text, reply) : text,
+    describeDue(request, now),
+    say(`pertolongan.kanal.${findNewest(content, 'kanal') ?? 'web'}`),
+  ]
+}
+
+const TONES = { antre: 'info', ulang: 'warn', terkirim: 'good', gagal: 'bad' } as const
+
+export function describeReply(text: string, { status }: Reply): Cell {
+  return { text, tag: say(`pertolongan.balasan.${status}`), tone: TONES[status] }
+}
+
+export function describeDue({ tenggat, kode_wilayah }: Pertolongan, now: Date): Cell {
+  const text = formatPukul(bahasaShown(), new Date(tenggat.getTime() - 1), kode_wilayah)
+  return tenggat <= now ? { text, tag: say('pertolongan.terlambat'), tone: 'bad' } : text
+}
+
+/** The page of an act on a request, which shows its thread. */
+export function hrefOf(tindakan: string, pertolongan_id: string): string {
+  return `/petugas/pertolongan/${tindakan}?pertolongan_id=${pertolongan_id}`
 }
 
 /** The request that a form is about, without its words. */
 export const choosePertolongan: FindChoices = async (act, chosen = '') => {
   const list = await listPertolongan(
     act,
-    sql`selesai is null and (${chosen} = '' or pertolongan_id::text = ${chosen}) order by tenggat limit ${SHOWN}`,
+    sql`selesai is null and (${chosen} = '' or pertolongan_id::text = ${chosen}) order by tenggat limit ${MOST_ROWS}`,
   )
   return list.map((one) => ({ value: one.pertolongan_id, text: titleOf(one) }))
 }
 
-async function namePlaces({ tx }: Act, list: readonly Pertolongan[]): Promise<Map<string, string>> {
-  const codes = list.flatMap(({ content }) => findNewest(content, 'kode_wilayah') ?? [])
-  const { rows } = await sql<{ kode: string; nama: string }>`
-    select kode, nama from wilayah where kode = any (${codes.flatMap(withParents)}::text[])`.execute(tx)
-  const names = new Map(rows.map(({ kode, nama }) => [kode, nama]))
-  const nameOf = (kode: string) => withParents(kode).flatMap((one) => names.get(one) ?? [])
-  return new Map(codes.map((kode) => [kode, nameOf(kode).join(', ')]))
-}
-
-/** A form that is not sent yet has no case. */
-async function findCases({ tx }: Act, list: readonly Pertolongan[]): Promise<Set<string>> {
-  const ids = list.flatMap(({ content }) => findNewest(content, 'perkara_id') ?? [])
-  const { rows } = await sql<{ perkara_id: string }>`
-    select perkara_id from perkara where perkara_id = any (${ids}::uuid[])`.execute(tx)
-  return new Set(rows.map((row) => row.perkara_id))
-}
-
-function withParents(kode: string): string[] {
-  return [...new Set([kode, kode.slice(0, 6), kode.slice(0, 4)])]
-}
-
 /** Ends with a short number, by which colleagues can name it. */
-function titleOf({ pertolongan_id, content }: Pertolongan): string {
-  const dangers = dangersOf(content).map((danger) => say(`pertolongan.bahaya.${danger}`))
-  const what = dangers.join(', ') || say(`pertolongan.sebab.${findNewest(content, 'sebab') ?? 'lain'}`)
-  const isSuspected =
-    dangers.length > 0 && content.pesan.every((one) => one.isSuspected || !one.bahaya?.length)
-  return `${isSuspected ? say('pertolongan.mungkin', { apa: what }) : what} (${pertolongan_id.slice(-5).toUpperCase()})`
+export function titleOf({ pertolongan_id, content }: Pertolongan): string {
+  return `${describeMatter(content)} (${pertolongan_id.slice(-5).toUpperCase()})`
 }
 
-interface Known {
-  /** Numbers, and hashes of hidden senders. */
-  silent: ReadonlySet<string>
-  places: ReadonlyMap<string, string>
-  cases: ReadonlySet<string>
-}
-
-function describeRequest(request: Pertolongan, now: Date, { silent, places, cases }: Known): Section {
-  const { pertolongan_id, kode_wilayah, tenggat, content } = request
-  const when = (time: Date | string) => formatPukul(bahasaShown(), new Date(time), kode_wilayah)
-  const dangers = dangersOf(content)
-  const telepon = findNewest(content, 'telepon') ?? null
-  const isSilent = dangers.includes('silence') || silent.has(telepon ?? '')
-  const place = [findNewest(content, 'alamat'), places.get(findNewest(content, 'kode_wilayah') ?? '')]
-  const nama = findNewest(content, 'nama')
-  const perkara_id = findNewest(content, 'perkara_id')
-  const due = when(new Date(tenggat.getTime() - 1))
-  const linkTo = (act: string) => `/petugas/pertolongan/${act}?pertolongan_id=${pertolongan_id}`
-  const rows: Cell[][] = [
-    [
-      say('kolom.tenggat'),
-      tenggat <= now ? { text: due, tag: say('pertolongan.terlambat'), tone: 'bad' } : due,
-    ],
-    [say('telepon'), describePhone(telepon, isSilent)],
-    ...(silent.has(content.hiddenSender ?? '')
-      ? [[say('jangan_hubungi'), { text: say('endSenyap'), href: linkTo('endSenyap') }]]
-      : []),
-    ...(nama ? [[say('pertolongan.nama'), nama]] : []),
-    [say('pertolongan.tempat'), place.filter(Boolean).join(', ') || say('pertolongan.tanpa_tempat')],
-    ...content.pesan.map(({ kanal, waktu, kata }) => [
-      `${say(`pertolongan.kanal.${kanal}`)}, ${when(waktu)}`,
-      kata,
-    ]),
-    ...dangers.map((danger) => [say('pertolongan.saran'), say(`pertolongan.saran.${danger}`)]),
-    ...(content.pesan.some(({ sebab }) => sebab === 'tanpa_tanggal' || sebab === 'tanpa_desa')
-      ? [[say('pertolongan.saran'), say('pertolongan.saran.cek')]]
-      : []),
-    ...content.notes.map(({ hasil, waktu, catatan }) => [
-      `${say(`hasil_pertolongan.${hasil}`)}, ${when(waktu)}`,
-      catatan,
-    ]),
-    ...(perkara_id && cases.has(perkara_id)
-      ? [
-          [
-            say('pertolongan.kasus'),
-            { text: say('pertolongan.buka_kasus'), href: `/petugas/kasus/${perkara_id}` },
-          ],
-        ]
-      : []),
-    [say('pertolongan.daerah_lain'), { text: say('passPertolongan'), href: linkTo('passPertolongan') }],
-  ]
-  return {
-    title: titleOf(request),
-    rows,
-    next: { href: linkTo('answerPertolongan'), text: say('answerPertolongan') },
-  }
-}
-
-function describePhone(telepon: string | null, isSilent: boolean): Cell {
-  if (telepon === null) return say('pertolongan.tanpa_telepon')
-  const text = `+${telepon}`
-  return isSilent ? { text, tag: say('jangan_hubungi'), tone: 'bad' } : { text, href: `tel:${text}` }
+function describeMatter(content: Content): string {
+  if (endsInWriting(content))
+    return say([`pertolongan.topik.${findNewest(content, 'topik')}`, 'pertolongan.isi'])
+  const isReview = content.pesan.some(({ awaits }) => awaits === 'review')
+  const apa = dangersOf(content)
+    .map((danger) =>
+      say(danger === 'silence' && isReview ? 'pertolongan.tinjau' : `pertolongan.bahaya.${danger}`),
+    )
+    .join(', ')
+  if (apa === '') return say(`pertolongan.sebab.${findNewest(content, 'sebab') ?? 'lain'}`)
+  return isSuspected(content) && !isReview ? say('pertolongan.mungkin', { apa }) : apa
 }

@@ -9,6 +9,7 @@ import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
+import { findNamedDesk } from './find-named-desk.ts'
 import { chooseDesk, isStaffed, listDesks } from './find-desk.ts'
 import {
   CALL_BACK_WORKING_DAYS,
@@ -23,7 +24,7 @@ export interface Asked extends Pesan {
   pembaca?: Pembaca
   /** The id of the form that has these words. All that one form says is one request. */
   form_id?: string
-  /** WhatsApp's id for a sender whose number it hides. It joins their messages, and only its hash is stored. */
+  /** WhatsApp's id for a sender whose number it hides. It joins their messages. */
   user_id?: string
 }
 
@@ -37,43 +38,62 @@ export const RECEIVER: Actor = {
   dasar: 'pertolongan',
 }
 
-/** With more call-backs waiting at one desk, no further call is promised. Danger is always taken. */
+/** With more waiting at one desk, no further call or day is promised. Danger is always taken. */
 export const MOST_CALL_BACKS = 300
 /** The messages that one request keeps: its first ones, and the newest. */
 const FIRST_KEPT = 10
 const LAST_KEPT = 20
 const MOST_CHARACTERS = 4_000
+const REPLY_DAYS = 7
 
-/**
- * Hands a citizen's words to an officer, in a transaction of its own. They join the sender's open request, if there is
- * one. `isPromised`: officers of the sender's regency have it; for a call-back also that they can call. `isMute`: they have
- * it, but the number has asked not to be called.
- */
-export function openPertolongan(
-  deps: ActDeps,
-  asked: Asked,
-): Promise<{ isPromised: boolean; isMute?: true }> {
+interface Opened {
+  /** Officers of the sender's regency have it; for a call-back also that they can call. */
+  isPromised: boolean
+  /** They have it, but the number has asked not to be called. */
+  isMute?: true
+  /** By when a written answer is promised. */
+  due?: Date
+}
+
+/** Hands a citizen's words to an officer, in a transaction of its own. They join the sender's open request, if there is one. */
+export function openPertolongan(deps: ActDeps, asked: Asked): Promise<Opened> {
+  return runAct(deps, RECEIVER, (act) => takeAsked(act, asked))
+}
+
+async function takeAsked(act: Act, asked: Asked): Promise<Opened> {
+  const desks = await listDesks(act, asked.pembaca ?? 'dinas')
+  const named = asked.kode_wilayah?.slice(0, 4)
+  const onRecord = named === undefined ? await findOnRecord(act, asked) : undefined
+  const told = named ?? (onRecord ? undefined : await findNamedDesk(act, desks, asked.kata))
+  const kode_wilayah = (await chooseDesk(act, desks, told ?? onRecord)) ?? NASIONAL
+  const isUrgent = Boolean(asked.bahaya?.length)
+  // Asked before the sender's own request is looked for, so that the answer does not tell whether there is one.
+  const isPromised = isStaffed(desks, named) && (isUrgent || !(await isFull(act, kode_wilayah)))
+  // the page says that nothing was sent; a message is kept in any case
+  if (asked.kanal === 'web' && !isUrgent && !(isPromised && asked.telepon)) return { isPromised: false }
+  const pengirim_bi = sourceOf(act, asked)
+  const desk = { kode_wilayah, ditebak: told === undefined }
+  const [open] = await listPertolongan(act, sql`pengirim_bi = ${pengirim_bi} and selesai is null for update`)
+  if (open) await joinRequest(act, open, asked, desk)
+  else await createRequest(act, pengirim_bi, asked, desk)
+  if (isUrgent) await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
+  if (isUrgent || !isPromised) return { isPromised }
+  if (asked.awaits) return { isPromised, due: dueOf(asked, act.now) }
+  // On the web anybody can type a number, and must not learn that it asked for silence.
+  const isMute = asked.kanal !== 'web' && (await isSilenced(act, asked.telepon ?? ''))
+  return isMute ? { isPromised: false, isMute } : { isPromised }
+}
+
+/** Does this sender wait for a written answer, or have one that is recent enough to be replied to? */
+export function hasThread(deps: ActDeps, asked: Asked): Promise<boolean> {
   return runAct(deps, RECEIVER, async (act) => {
-    const desks = await listDesks(act, asked.pembaca ?? 'dinas')
-    const named = asked.kode_wilayah?.slice(0, 4)
-    const isPromised = isStaffed(desks, named)
-    const isUrgent = Boolean(asked.bahaya?.length)
-    if (!isUrgent && !(isPromised && asked.telepon)) return { isPromised: false }
-    const pengirim_bi = sourceOf(act, asked)
-    const kode_kabkota = named ?? (await findOnRecord(act, asked))
-    const desk = { kode_wilayah: chooseDesk(desks, kode_kabkota) ?? NASIONAL, ditebak: named === undefined }
-    // Asked before the sender's own request is looked for, so that the answer does not tell whether there is one.
-    if (!isUrgent && (await isFull(act, desk.kode_wilayah))) return { isPromised: false }
-    const [open] = await listPertolongan(
-      act,
-      sql`pengirim_bi = ${pengirim_bi} and selesai is null for update`,
+    const since = new Date(act.now.getTime() - REPLY_DAYS * DAY_MS)
+    const isRecent = sql`selesai is null or hasil = 'dijawab' and selesai > ${since}`
+    const list = await listPertolongan(act, sql`pengirim_bi = ${sourceOf(act, asked)} and (${isRecent})`)
+    // whoever holds the telephone must not learn of a request about danger
+    return list.some(
+      ({ content }) => content.replies?.length || content.pesan.some(({ awaits }) => awaits === 'reply'),
     )
-    if (open) await joinRequest(act, open, asked, desk)
-    else await createRequest(act, pengirim_bi, asked, desk)
-    if (isUrgent) await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
-    // On the web anybody can type a number, and must not learn that it asked for silence.
-    const isMute = !isUrgent && asked.kanal !== 'web' && (await isSilenced(act, asked.telepon ?? ''))
-    return isMute ? { isPromised: false, isMute } : { isPromised }
   })
 }
 
@@ -141,23 +161,28 @@ async function joinRequest(act: Act, open: Pertolongan, asked: Asked, desk: Desk
 /** The same words again replace the earlier ones. Beyond the limit a message goes, but not the dangers that it told of. */
 function addPesan(
   content: Content,
-  { pembaca: _reader, form_id: _form, user_id: _user, ...sent }: Asked,
+  { pembaca: _reader, form_id: _form, user_id, ...sent }: Asked,
   now: Date,
 ): Content {
   const kata = sent.kata.slice(0, MOST_CHARACTERS)
-  const same = content.pesan.find((one) => one.kata === kata)
+  const answered = content.replies?.at(-1)?.waktu ?? ''
+  const same = content.pesan.find((one) => one.kata === kata && one.waktu > answered)
   const others = content.pesan.filter((one) => one !== same)
   const dropped = others.length >= FIRST_KEPT + LAST_KEPT ? others[FIRST_KEPT] : undefined
   const bahaya = [...new Set([same, dropped, sent].flatMap((one) => one?.bahaya ?? []))]
   const newest = { ...sent, kata, bahaya, waktu: same?.waktu ?? now.toISOString() }
-  return { ...content, pesan: [...others.filter((one) => one !== dropped), newest] }
+  return {
+    ...content,
+    ...(user_id && { user_id }),
+    pesan: [...others.filter((one) => one !== dropped), newest],
+  }
 }
 
 function isSure({ bahaya = [], isSuspected = false }: Pesan): boolean {
   return bahaya.length > 0 && !isSuspected
 }
 
-function dueOf({ bahaya = [], isSuspected = false }: Pesan, now: Date): Date {
+export function dueOf({ bahaya = [], isSuspected = false }: Pesan, now: Date): Date {
   if (bahaya.length === 0) return endOfDate(addWorkingDays(dateOf(now), CALL_BACK_WORKING_DAYS))
   const canWait = isSuspected || bahaya.every((one) => one === 'hunger' || one === 'silence')
   return new Date(now.getTime() + (canWait ? DAY_MS : HOUR_MS))

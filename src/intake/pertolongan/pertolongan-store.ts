@@ -5,6 +5,7 @@ import type { Content, Pembaca } from './pertolongan.ts'
 
 export interface Pertolongan {
   pertolongan_id: string
+  pengirim_bi: Buffer
   pembaca: Pembaca
   kode_wilayah: string
   ditebak: boolean
@@ -18,7 +19,7 @@ export interface Pertolongan {
 /** The requests that the session may read. `rest` is the statement from its condition on. */
 export async function listPertolongan(act: Act, rest: RawBuilder<unknown>): Promise<Pertolongan[]> {
   const { rows } = await sql<Omit<Pertolongan, 'content'> & { isi_enc: Buffer }>`
-    select pertolongan_id, pembaca, kode_wilayah, ditebak, mendesak, tenggat, dikabarkan, selesai, isi_enc
+    select pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, tenggat, dikabarkan, selesai, isi_enc
     from pertolongan where ${rest}`.execute(act.tx)
   return rows.map(({ isi_enc, ...row }) => {
     const id = row.pertolongan_id
@@ -27,6 +28,15 @@ export async function listPertolongan(act: Act, rest: RawBuilder<unknown>): Prom
     )
     return { ...row, content }
   })
+}
+
+export async function saveContent(
+  { tx, keystore }: Act,
+  pertolongan_id: string,
+  content: Content,
+): Promise<void> {
+  await sql`update pertolongan set isi_enc = ${sealContent(keystore, pertolongan_id, content)}
+    where pertolongan_id = ${pertolongan_id}`.execute(tx)
 }
 
 export function sealContent(keystore: Keystore, pertolongan_id: string, content: Content): Buffer {

@@ -4,7 +4,7 @@ import { after, beforeEach, test } from 'node:test'
 import { assertGuard, DENIED, direct, policyPart } from '../../../test/guards/guard.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
-import { askForHelp, findRequest, listRequests } from '../../../test/support/pertolongan.ts'
+import { askForHelp, findRequest, listRequests, readInbox } from '../../../test/support/pertolongan.ts'
 import {
   act,
   actor,
@@ -29,7 +29,8 @@ beforeEach(async () => {
 })
 
 const CALL = { kanal: 'web', telepon: '62800000901', kata: 'umur 50an', bahasa: 'id' } as const
-const pageOf = async (nama: OfficerName, path = '/petugas/pertolongan') => (await ask(nama, 'GET', path)).body
+const pageOf = async (nama: OfficerName, path?: string) =>
+  path ? (await ask(nama, 'GET', path)).body : readInbox((one) => ask(nama, 'GET', one))
 const take = (nama: OfficerName, tindakan: string, sent: object) =>
   ask(nama, 'POST', `/api/v1/pertolongan/${tindakan}`, {
     peristiwa_id: randomUUID(),
@@ -43,7 +44,7 @@ test('danger stands first on the home page and the list, and no village or table
   await askForHelp(regency, 'dipukuli suami <b>', { bahaya: ['violence'] })
   assert.match(await pageOf('budi', '/petugas'), /1 pesan tentang bahaya/)
   const list = await pageOf('budi')
-  assert.match(list, /Kekerasan.*tel:\+62800000900.*Pondok Rajeg.*dipukuli suami &lt;b>.*minta ditelepon/s)
+  assert.match(list, /Kekerasan.*dipukuli suami &lt;b>.*minta ditelepon.*tel:\+62800000900.*Pondok Rajeg/s)
   for (const nama of ['rina', 'darma', 'asep', 'agus'] as const) {
     assert.equal((await ask(nama, 'GET', '/petugas/pertolongan')).statusCode, 403)
     assert.deepEqual(await direct(testDb, actor(nama), [['select from pertolongan']]), [0])

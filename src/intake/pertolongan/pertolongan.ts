@@ -1,4 +1,4 @@
-import { DANGERS, type Danger } from '../../platform/lib/text/danger/danger.ts'
+import { DANGERS, type Danger } from '../../core/bahaya/danger.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 
 /** Why a citizen waits for a call. */
@@ -11,6 +11,7 @@ export type Pembaca = 'dinas' | 'pengawas'
 export const READERS = { dinas: ['verifikator', 'kepala_opd'], pengawas: ['pengawas'] } as const
 
 export const CALL_BACK_WORKING_DAYS = 2
+export const REPLY_JOB = 'pertolongan.balas'
 export const PERTOLONGAN_JOB = 'pertolongan.pantau'
 /** Days for which a request is kept after its outcome was recorded. */
 export const KEPT_DAYS = 90
@@ -25,7 +26,11 @@ export interface Pesan {
   sebab?: CallReason
   /** With any, the request is urgent. */
   bahaya?: readonly Danger[]
-  /** The program is not sure of the danger. */
+  /** Without it, and without a danger, the sender waits for a call. `review`: an officer checks a guessed silence. */
+  awaits?: 'reply' | 'review' | 'nothing'
+  /** What a rule has read in it. */
+  topik?: string
+  /** Only in stored messages: a classifier suspected the danger. */
   isSuspected?: boolean
   /** The village or regency. */
   kode_wilayah?: string | undefined
@@ -41,6 +46,20 @@ export interface Content {
   notes: readonly Note[]
   /** The keyed hash, in hexadecimal, of a WhatsApp sender whose number is hidden. */
   hiddenSender?: string
+  /** WhatsApp's id for that sender, which answers go to. */
+  user_id?: string
+  replies?: readonly Reply[]
+}
+
+/** An officer's written answer. `ulang`: the carrier has not taken it, and it is tried again. */
+export interface Reply {
+  peristiwa_id: string
+  petugas_id: string
+  waktu: string
+  kata: string
+  status: 'antre' | 'ulang' | 'terkirim' | 'gagal'
+  /** The case that is filed for the sender first. The answer then is its receipt. */
+  filing?: { tindakan: string; input: object }
 }
 
 /** What an officer did about a request. */
@@ -66,4 +85,32 @@ export function dangersOf({ pesan }: Content): Danger[] {
 /** The newest value that any message of a request gave. */
 export function findNewest<K extends keyof Pesan>({ pesan }: Content, key: K): Pesan[K] | undefined {
   return pesan.findLast((one) => one[key])?.[key]
+}
+
+/** A life is at stake, or the sender has asked for a call in the very message that forbids texts. */
+export function mayCallAnyway({ pesan }: Content): boolean {
+  const ban = pesan.findLast(({ bahaya }) => bahaya?.includes('silence'))
+  const isVital = pesan.some(({ bahaya = [] }) => bahaya.includes('medical') || bahaya.includes('despair'))
+  return isVital || (ban?.sebab === 'minta_petugas' && ban.kanal !== 'web')
+}
+
+/** No message tells of danger, waits for a call or needs a review. */
+export function endsInWriting({ pesan }: Content): boolean {
+  return pesan.every(
+    ({ awaits, bahaya = [] }) => bahaya.length === 0 && (awaits === 'reply' || awaits === 'nothing'),
+  )
+}
+
+/** Who reports on others is answered without being shown. */
+export function isAnonymous(content: Content): boolean {
+  return (
+    endsInWriting(content) && content.pesan.some(({ topik }) => topik === 'keAduan' || topik === 'keSanggah')
+  )
+}
+
+/** The number or user id that the messages came from. One that was typed on the web may be a stranger's. */
+export function findSender(content: Content): string | null {
+  return findNewest(content, 'kanal') === 'web'
+    ? null
+    : (findNewest(content, 'telepon') ?? content.user_id ?? null)
 }

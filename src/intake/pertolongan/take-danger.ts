@@ -2,7 +2,7 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { ActDeps } from '../../platform/audit/act.ts'
 import { openJob } from '../../platform/keys/sealed-job.ts'
-import { DANGERS } from '../../platform/lib/text/danger/danger.ts'
+import { DANGERS } from '../../core/bahaya/danger.ts'
 import { openPertolongan } from './open-pertolongan.ts'
 
 const Sealed = Type.Object({ id: Type.String(), isi: Type.String() })

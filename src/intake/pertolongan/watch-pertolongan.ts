@@ -9,6 +9,7 @@ import { say } from '../../platform/lib/language.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { chooseDesk, listDesks } from './find-desk.ts'
 import { KEPT_DAYS, type Pembaca, READERS } from './pertolongan.ts'
+import { reviewSilences } from './review-silences.ts'
 
 interface Desk {
   pembaca: Pembaca
@@ -18,6 +19,7 @@ interface Desk {
 /** Job: no request stays where nobody reads it, or unnoticed. Ended ones are deleted after their time. */
 export function watchPertolongan(deps: ActDeps, sistem: Actor): Promise<void> {
   return runAct(deps, sistem, async (act) => {
+    await reviewSilences(act)
     await moveOrphans(act)
     const fresh = await sql<Desk>`
       update pertolongan set dikabarkan = 1 where selesai is null and mendesak and dikabarkan = 0
@@ -38,7 +40,7 @@ async function moveOrphans(act: Act): Promise<void> {
     select distinct pembaca, kode_wilayah from pertolongan where selesai is null`.execute(act.tx)
   for (const [pembaca, waiting] of Map.groupBy(rows, (row) => row.pembaca)) {
     const desks = await listDesks(act, pembaca)
-    const target = chooseDesk(desks, undefined)
+    const target = await chooseDesk(act, desks, undefined)
     const orphaned = waiting.map((row) => row.kode_wilayah).filter((kode) => !desks.includes(kode))
     if (target === null || orphaned.length === 0) continue
     await sql`update pertolongan set kode_wilayah = ${target}, ditebak = true, dikabarkan = 0

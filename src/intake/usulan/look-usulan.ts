@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
-import { dropConfidential } from '../../platform/lib/text/danger/drop-confidential.ts'
+import { dropConfidential } from '../../core/bahaya/drop-confidential.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { openedSubjectKey } from '../../platform/keys/keys-store.ts'
@@ -195,8 +195,10 @@ async function readSaid(
   { tell }: ReadPernyataan,
 ): Promise<Section[]> {
   const message = await readMessage(act, perkara)
-  const pesan =
-    message !== null && NEIGHBOURS.includes(act.actor.peran) ? dropConfidential(message) || null : message
+  // the village reads only a message that an office has typed
+  const isOwn = ['web', 'sms', 'pendamping'].includes(perkara.kanal)
+  const forVillage = (text: string): string | null => (isOwn ? null : dropConfidential(text) || null)
+  const pesan = message !== null && NEIGHBOURS.includes(act.actor.peran) ? forVillage(message) : message
   const said: Cell[][] = [
     ...(pesan === null ? [] : [[say('lihat_usulan.pesan'), pesan]]),
     ...catatan.flatMap((one) => tellCatatan(one, tell)),

@@ -1,6 +1,6 @@
 import { defineAct } from '../../core/perkara/act.ts'
 import { recordCatatan } from '../../core/perkara/catatan.ts'
-import { Catatan, Kata } from '../../core/perkara/fields.ts'
+import { Catatan, Kata, CitizenText } from '../../core/perkara/fields.ts'
 import { Type } from 'typebox'
 import { BEFORE_FREEZE, usulan } from './steps.ts'
 import { findForeignEntry } from '../../core/perkara/own-entry.ts'
@@ -17,10 +17,9 @@ export const requestCompletion = defineAct(usulan, 'requestCompletion', {
 
 /** The missing information was given: the case returns to its previous status. */
 export const completeUsulan = defineAct(usulan, 'completeUsulan', {
-  told: ['jawaban'],
   correction: 'takeBack',
   ke: { diajukan: {}, daftar_awal: {}, daftar_akhir: {}, terverifikasi_lapangan: {} },
-  fields: { jawaban: Type.Optional(Catatan) },
+  fields: { jawaban: Type.Optional(CitizenText(Catatan)) },
   follow: ({ asal }) => asal,
   async write(act, cases) {
     const said = cases.flatMap(({ perkara, input: { peristiwa_id, jawaban } }) =>

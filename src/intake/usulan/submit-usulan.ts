@@ -3,7 +3,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { requirePlain } from '../../core/penduduk/open-individu.ts'
 import { defineAct } from '../../core/perkara/act.ts'
-import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
+import { KodeDesa, Uuid, CitizenText, Catatan } from '../../core/perkara/fields.ts'
 import { handTiket, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { usulan } from './steps.ts'
 import { findTargetMonth } from './target-month.ts'
@@ -13,7 +13,6 @@ import { findTargetMonth } from './target-month.ts'
  * import, a companion. (`proposeIndividu` finds or creates the person first.)
  */
 export const submitUsulan = defineAct(usulan, 'submitUsulan', {
-  told: ['pesan'],
   correction: { by: 'withdrawUsulan' },
   ke: { diajukan: {} },
   fields: {
@@ -28,7 +27,7 @@ export const submitUsulan = defineAct(usulan, 'submitUsulan', {
     pengusul: Type.Optional(Type.Enum(['diri', 'keluarga', 'lain'])),
     impor_id: Type.Optional(Uuid),
     baris: Type.Optional(Type.Integer()),
-    pesan: Type.Optional(Type.String({ maxLength: 8000 })),
+    pesan: Type.Optional(CitizenText(Catatan)),
     /** Six digits that the maker chose; null: no PIN is issued now. */
     pin: Type.Optional(Type.Union([Type.String(), Type.Null()])),
   },

@@ -29,6 +29,8 @@ import { openServer, readOwnMigrations, type Setara } from './setara.ts'
 import { createSendDeps } from './send-deps.ts'
 import { createSurelJobs } from './surel-jobs.ts'
 import { lawAt } from '../../core/periode/law.ts'
+import { sendReply } from '../../channels/citizen/inbox/send-reply.ts'
+import { REPLY_JOB } from '../../intake/pertolongan/pertolongan.ts'
 
 /** The system itself, acting under the decree of this installation, or else the rule in force at each act. */
 export function sistemOf({ dasar }: Pick<Setara['config'], 'dasar'>): Actor {
@@ -182,7 +184,11 @@ function createSmsJobs(
       'On a cluster: stores a STOP that came while a worker was down. Until then the number gets nothing.',
     run: (isi) => runAct(setara, sistem, (act) => finishStop(act, isi)),
   }
-  const always = { [SMS_CLEAN]: bersih, [LETTER_JOB]: surat, [STOP_JOB]: berhenti }
+  const balas: Job = {
+    about: 'Sends an officer’s written answer, after filing the case that they made of the message.',
+    run: (isi) => sendReply(deps ?? { ...setara, open: {} }, isi),
+  }
+  const always = { [REPLY_JOB]: balas, [SMS_CLEAN]: bersih, [LETTER_JOB]: surat, [STOP_JOB]: berhenti }
   if (!deps) return always
   const kirim: Job = {
     about: 'With an SMS or WhatsApp carrier: sends waiting notices.',

@@ -62,6 +62,7 @@ export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
 export const COORDINATOR_JOBS: ReadonlySet<string> = new Set([
   'isian.buang',
   'log.susun',
+  'pertolongan.balas',
   'pertolongan.pantau',
   'pertolongan.terima',
   'sambungan.uji',

@@ -45,6 +45,7 @@ import { metricsRoute } from './metrics.ts'
 import { type KnownOffices, ServiceWatch } from './service-watch.ts'
 import { tileRoutes } from '../../platform/http/tiles.ts'
 import { nullIfWorkerLost } from '../../platform/db/outage.ts'
+import { showEnteredDanger } from '../../channels/citizen/danger/show-entered.tsx'
 
 const PROXIES = { tidak: 0, ya: 1, dua: 2 } as const
 
@@ -89,6 +90,7 @@ export function createSetaraApp(
       ...(setara.purpose === 'nyata' ? [] : [addDemoMark]),
       metricsRoute(setara),
       service.addTo,
+      showEnteredDanger,
       ...messageRoutes(setara, publik),
       tileRoutes({ alamat: config.ubin, sumber: config.ubin_sumber }),
       ...frontRoutes(setara, publik, demo, practice),

@@ -6,7 +6,7 @@ import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import type { Decided } from '../../benefits/penetapan/find-aid.ts'
-import { Kata, Uuid } from '../../core/perkara/fields.ts'
+import { Uuid, CitizenText } from '../../core/perkara/fields.ts'
 import { getRow, type PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
@@ -37,14 +37,13 @@ export function programsToContest(kabkota: string): string[] {
  * keberatan.sudah_ada (with the id of the first appeal).
  */
 export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
-  told: ['isi'],
   correction: { final: 'milik_warga' },
   ke: { diajukan: {} },
   fields: {
     /** The decided case. */
     akar_id: Uuid,
     kanal: Type.Enum(['web', 'kertas', 'sms', 'loket', 'suara', 'pendamping']),
-    isi: Kata,
+    isi: CitizenText(),
     program: Type.Optional(Type.Enum(DECIDED)),
     ...PROTECTION_FIELDS,
   },

@@ -2,10 +2,10 @@ import { Type } from 'typebox'
 import { sql } from 'kysely'
 import { reachKabar } from '../../core/kabar/kabar-store.ts'
 import { defineAct } from '../../core/perkara/act.ts'
-import { Kata } from '../../core/perkara/fields.ts'
 import { handTiketAs, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { ANSWER_DAYS } from './limits.ts'
 import { sanggahan } from './steps.ts'
+import { CitizenText } from '../../core/perkara/fields.ts'
 
 /**
  * Asks the person objected to for an answer. They are told the reason but not who objected, and get their own ticket
@@ -43,9 +43,8 @@ export const recordTold = defineAct(sanggahan, 'recordTold', {
  * answer several times.
  */
 export const answerSanggahan = defineAct(sanggahan, 'answerSanggahan', {
-  told: ['kata'],
   correction: { final: 'keterangan' },
-  ke: { menunggu_kunjungan: { kata: Kata } },
+  ke: { menunggu_kunjungan: { kata: CitizenText() } },
   aside: true,
 })
 

@@ -5,7 +5,7 @@ import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findNamed } from '../../core/penduduk/find-same.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
-import { KodeDesa, Tanggal } from '../../core/perkara/fields.ts'
+import { KodeDesa, Tanggal, CitizenText, Catatan } from '../../core/perkara/fields.ts'
 import { handTiket, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { ALASAN_SANGGAHAN, KODE_SANGGAHAN } from './alasan.ts'
@@ -29,7 +29,7 @@ const FIELDS = {
     nama_lengkap: Nama,
     telepon: Type.Optional(Type.Union([Type.String({ maxLength: 20 }), Type.Null()])),
   }),
-  cerita: Type.Optional(Type.String({ maxLength: 8000 })),
+  cerita: Type.Optional(CitizenText(Catatan)),
 }
 type Sent = Static<Type.TObject<typeof FIELDS>>
 
@@ -39,7 +39,6 @@ type Sent = Static<Type.TObject<typeof FIELDS>>
  * has three open objections this month.
  */
 export const submitSanggahan = defineAct(sanggahan, 'submitSanggahan', {
-  told: ['cerita'],
   correction: { by: 'closeSanggahan' },
   ke: { diajukan: {} },
   fields: FIELDS,

@@ -2430,6 +2430,7 @@ export const COLUMNS = {
     boleh_balas: 'boolean',
     created_at: 'timestamp with time zone',
     nomor_bi: 'bytea',
+    ditinjau: 'boolean',
   },
   sidik_tindakan: {
     sidik_tindakan_id: 'uuid',

@@ -2635,6 +2635,7 @@ export interface Senyap {
   boleh_balas: Generated<boolean>
   created_at: Generated<Date>
   nomor_bi: Buffer | null
+  ditinjau: Generated<boolean>
 }
 
 export interface SidikTindakan {

@@ -35,6 +35,10 @@ export function showNotice(request: FastifyRequest, notice: VNode): void {
   notices.set(request, notice)
 }
 
+export function findNotice(request: FastifyRequest): VNode | undefined {
+  return notices.get(request)
+}
+
 /**
  * What a page needs to know about a request. The language comes from the address, never from the browser's settings.
  */
@@ -54,7 +58,7 @@ export function pageContext(request: FastifyRequest): PageContext {
     bench: request.bench,
     hasExit: WITH_EXIT.test(path),
     round: readRound(request),
-    notice: notices.get(request),
+    notice: () => findNotice(request),
   }
 }
 

@@ -67,7 +67,7 @@ export interface PageContext {
   /** The page can't be loaded again, so it has no links to its other languages. */
   isOnce?: boolean
   /** Stands before the page's own content. */
-  notice?: VNode | undefined
+  notice?: () => VNode | undefined
   /** Shows the page in the officers' workbench instead of the frame below. */
   bench?: ((page: PageProps) => VNode) | null
 }
@@ -134,7 +134,7 @@ export function Page(props: PageProps): VNode {
             </nav>
           )}
           <main class="govuk-main-wrapper" id="isi" {...(props.isSave && { 'data-simpan': 'simpan' })}>
-            {context.notice}
+            {context.notice?.()}
             {props.children}
           </main>
         </div>

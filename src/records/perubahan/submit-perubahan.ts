@@ -9,7 +9,7 @@ import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { defineAct, defineOfficeAct } from '../../core/perkara/act.ts'
-import { Catatan, KodeDesa, Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { Catatan, KodeDesa, Tanggal, Uuid, CitizenText } from '../../core/perkara/fields.ts'
 import { handTiket, type Receipt, TiketAndPin } from '../../core/perkara/tiket.ts'
 import { BRANCHES, branchOf } from './branch.ts'
 import { MATTER, type Matter, sealWish } from './details.ts'
@@ -21,13 +21,13 @@ import { isSecret } from '../../platform/lib/form/protection-question.ts'
 import { withholdCase } from '../../core/kabar/withheld.ts'
 import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 
-const Text = Type.String({ maxLength: 2000 })
+const Text = CitizenText(Type.String({ maxLength: 2000 }))
 /** What is wrong, what is right, what shows it. Only the first is needed: nothing right means that nothing should stand there. */
 const WISH = {
   kolom: Type.Enum([...KOLOM_PERUBAHAN]),
   benar: Type.Optional(Text),
   salah: Type.Optional(Text),
-  bukti: Type.Optional(Catatan),
+  bukti: Type.Optional(CitizenText(Catatan)),
   ...PROTECTION_FIELDS,
 }
 
@@ -47,7 +47,6 @@ type Sent = Static<Type.TObject<typeof FIELDS>>
 
 /** Submits a correction. (`requestPerubahan` finds the person first; `startPerubahan` is the door of the village office.) */
 export const submitPerubahan = defineAct(perubahan, 'submitPerubahan', {
-  told: ['salah', 'benar', 'bukti'],
   ke: { diajukan: {} },
   fields: FIELDS,
   through: 'individu/startPerubahan',

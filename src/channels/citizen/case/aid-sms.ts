@@ -40,6 +40,15 @@ export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWh
   return fits(whole) ? toGsm7(whole) : pack(isEssential ? status : name, rest)
 }
 
+/** Why aid has not come, as far as the register knows. No reason is left out to save an SMS. */
+export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
+  if (!own.saya || own.saya.isProtected || own.outside) return null
+  const summary = summarise(own.saya, own)
+  const said = [...listFlags(bahasa, summary).map(([whole]) => whole), ...listFacts(bahasa, summary)]
+  if ('party' in summary.next) said.push(sayOwed(bahasa, summary.next))
+  return said.length === 0 ? null : toGsm7([...said, wordsIn(bahasa).sms.cairLagi].join(' '))
+}
+
 /** Each flag with its reason, and without. */
 function listFlags(bahasa: Bahasa, { held, stops }: Summary): string[][] {
   const { sms } = wordsIn(bahasa).saya

@@ -7,7 +7,7 @@ import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { createPendampingForTest, dampinganOf, dampingi } from '../../../../test/support/pendamping.ts'
-import { findRequest, listRequests } from '../../../../test/support/pertolongan.ts'
+import { findRequest, listRequests, readInbox } from '../../../../test/support/pertolongan.ts'
 import {
   act,
   actor,
@@ -36,6 +36,7 @@ import { SmsDesk } from '../sms/answer-sms.ts'
 import { countSeptets, SMS_SEPTETS } from '../sms/gsm7.ts'
 import { sendKabar } from '../sms/send-sms.ts'
 import { SmppLink } from '../sms/smpp-link.ts'
+import { isCitizenText } from '../../../core/perkara/fields.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -66,7 +67,8 @@ const desk = new SmsDesk({
 })
 const { sms, web } = wordsIn('id').bahaya
 const send = (nomor: string, text: string) => desk.answer({ nomor, text, pesan_id: randomUUID() })
-const pageOf = async (nama: OfficerName, path = '/petugas/pertolongan') => (await ask(nama, 'GET', path)).body
+const pageOf = async (nama: OfficerName, path?: string) =>
+  path ? (await ask(nama, 'GET', path)).body : readInbox((one) => ask(nama, 'GET', one))
 
 test('a message about danger gets its number, and an urgent request', async () => {
   for (const [nomor, text, number] of [
@@ -118,7 +120,7 @@ test('who asks for silence gets no answer and no notice, even after a form subsc
   assert.equal(await desk.answer({ nomor, text: 'dia mukul sy lagi', pesan_id: 'w', isWhatsapp: true }), null)
   assert.match(
     await pageOf('budi'),
-    /\+62800000041<span class="tag bad"[^>]*>Jangan telepon.*dia mukul sy lagi/s,
+    /dia mukul sy lagi.*\+62800000041<span class="tag bad"[^>]*>Jangan telepon/s,
   )
 
   const { individu_id } = await createCitizen(regency, 'Wartini')
@@ -154,16 +156,25 @@ test('who forbids messages without a reason gets none and no call, but is answer
   assert.equal(await send('62800000044', 'berhenti'), wordsIn('id').sms.selesai)
 })
 
-test('a sentence that may hide a danger gets the numbers, and a plain one or a name does not', async () => {
+test('a sentence that may hide a danger goes to a person without an alarm, and a plain one or a name does not', async () => {
   const nomor = '62800000045'
   assert.equal(
     await send(nomor, 'cek status usulan saya'),
     `${wordsIn('id').sms.statusCara} Bukan itu? Balas BUKAN.`,
   )
   const text = 'mau daftar pkh, suami sakit dan saya sudah bingung'
-  assert.equal(await send(nomor, text), `${wordsIn('id').sms.mulaiUsul}\n${sms.any}`)
-  assert.equal(await findRequest(regency, text), undefined)
-  for (const answer of [DESA, 'Sri Lestari']) assert.doesNotMatch((await send(nomor, answer)) ?? '', /119/)
+  assert.equal(
+    await send(nomor, text),
+    `${wordsIn('id').sms.singkat.usul} Petugas membalas paling lambat 12 Nov.`,
+  )
+  const inDialogue = 'rasanya semua ini sudah tidak ada gunanya'
+  for (const answer of [DESA, inDialogue, 'Sri Lestari'])
+    assert.doesNotMatch((await send(nomor, answer)) ?? '', /119/)
+  const request = await findRequest(regency, text)
+  assert.deepEqual(
+    [request?.mendesak, request?.content.pesan.map(({ kata }) => kata)],
+    [false, [text, inDialogue]],
+  )
 })
 
 test('the telephone can bring back its answers, but only an officer ends the silence', async () => {
@@ -214,6 +225,12 @@ test('the village does not read of violence in a proposal, and officers see whic
   const village = await pageOf('rina', path)
   assert.match(village, /Lilis/)
   assert.doesNotMatch(village, /dipukuli/)
+  const hinted = await askForVisit({
+    nama_lengkap: 'Nengsih',
+    cerita: 'Yang kemarin belum pudar, sudah ditambah lagi',
+  })
+  assert.match(await pageOf('budi', hinted.path), /belum pudar/)
+  assert.doesNotMatch(await pageOf('rina', hinted.path), /belum pudar/)
 })
 
 test('a form that asks for silence gives its case no telephone', async () => {
@@ -303,18 +320,17 @@ test('danger that an officer or a companion enters opens one request with its ca
   for (const { payload } of [...rows, ...rows]) await takeDanger(setara, payload)
   assert.equal((await listRequests(regency)).length, before + told.length)
   for (const kata of told) assert.ok((await findRequest(regency, kata))?.mendesak, kata)
-  assert.match(await pageOf('budi'), /dipukuli suaminya tiap malam(?:(?!<h2).)*href="\/petugas\/kasus\//s)
+  assert.match(await pageOf('budi'), /dipukuli suaminya tiap malam(?:(?!<h1).)*href="\/petugas\/kasus\//s)
 })
 
 test('an act in which officers can write for a citizen declares the fields with her words', () => {
   const undeclared = KINDS.flatMap(({ kind, acts }) =>
-    acts.filter(({ tindakan, fields, ke, told }) => {
+    acts.filter(({ tindakan, fields, ke }) => {
       const roles = kind.steps.filter((step) => step.tindakan === tindakan).map(({ peran }) => peran)
       const citizens = roles.filter((peran) => peran === 'pembuat' || peran === 'subjek')
-      const hasText = [fields, ...Object.values(ke)]
-        .flatMap((some) => Object.values(some))
-        .some((field) => 'maxLength' in field && Number(field.maxLength) >= 2_000)
-      return hasText && citizens.length > 0 && citizens.length < roles.length && !told
+      const all = [fields, ...Object.values(ke)].flatMap((some) => Object.values(some))
+      const hasText = all.some((field) => 'maxLength' in field && Number(field.maxLength) >= 2_000)
+      return hasText && citizens.length > 0 && citizens.length < roles.length && !all.some(isCitizenText)
     }),
   )
   // a complaint gets here only as an objection that was searched; a reactivation is urgent by itself

@@ -6,8 +6,8 @@ import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { HOUR_MS } from '../../../platform/lib/duration.ts'
 import type { Answers, Question } from '../../../platform/lib/form/journey.ts'
 import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
-import { DANGERS, type Danger } from '../../../platform/lib/text/danger/danger.ts'
-import { matchDangers } from '../../../platform/lib/text/danger/danger-rules.ts'
+import { DANGERS, type Danger } from '../../../core/bahaya/danger.ts'
+import { findHarms } from '../../../core/bahaya/danger-rules.ts'
 import type { Raised } from './danger-notice.tsx'
 import { type PassOn, showRaised, watchWords } from './watch-form.tsx'
 
@@ -56,8 +56,8 @@ export class DraftWatch {
     }
     const raised = await watchWords(request, readStories(this.#spec.questions, answers), passOn, ticked)
     if (raised === null) return MARK in answers ? { [MARK]: {} } : {}
-    const { dangers, isSure, isPassed } = raised
-    return { [MARK]: { dangers: dangers.join(), isSure: String(isSure), isPassed: String(isPassed) } }
+    const { dangers, isPassed } = raised
+    return { [MARK]: { dangers: dangers.join(), isPassed: String(isPassed) } }
   }
 }
 
@@ -80,11 +80,9 @@ export function keepSilence(applied: Answers, all: Answers): Answers {
 }
 
 function readMark(answers: Answers): Raised | null {
-  const { dangers = '', isSure, isPassed } = answers[MARK] ?? {}
+  const { dangers = '', isPassed } = answers[MARK] ?? {}
   const known = DANGERS.filter((one) => dangers.includes(one))
-  return known.length === 0
-    ? null
-    : { dangers: known, isSure: isSure === 'true', isPassed: isPassed === 'true' }
+  return known.length === 0 ? null : { dangers: known, isPassed: isPassed === 'true' }
 }
 
 /** The long fields. One that lists names is read only where a rule's phrase stands in it. */
@@ -93,7 +91,7 @@ function readStories(questions: readonly Question[], answers: Answers): string {
     kendali.flatMap((field) => {
       const text = answers[nama]?.[field.isian] ?? ''
       if (field.kendali !== 'panjang' || text === '') return []
-      return field.explain && matchDangers(text).harms.length === 0 ? [] : [text]
+      return field.explain && findHarms(text).length === 0 ? [] : [text]
     }),
   )
   return [...new Set(texts)].join('\n')

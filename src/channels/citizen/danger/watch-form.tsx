@@ -1,12 +1,12 @@
 import type { FastifyRequest } from 'fastify'
 import type { Asked } from '../../../intake/pertolongan/open-pertolongan.ts'
 import { pageContext, showNotice } from '../../../platform/http/page-context.ts'
-import { DANGERS, type Danger } from '../../../platform/lib/text/danger/danger.ts'
-import { findDangers } from '../../../platform/lib/text/danger/find-dangers.ts'
+import { DANGERS, type Danger } from '../../../core/bahaya/danger.ts'
+import { findDangers } from '../../../core/bahaya/find-dangers.ts'
 import { DangerNotice, type Raised } from './danger-notice.tsx'
 
 /** What is said about a danger, before anybody adds who says it and where. */
-export type Said = Pick<Asked, 'kanal' | 'kata' | 'bahasa' | 'isSuspected'> & { bahaya: readonly Danger[] }
+export type Said = Pick<Asked, 'kanal' | 'kata' | 'bahasa'> & { bahaya: readonly Danger[] }
 
 /** Hands it to an officer. False: no officer of the writer's regency has it. */
 export type PassOn = (said: Said) => Promise<boolean>
@@ -25,12 +25,11 @@ export async function watchWords(
   ticked: readonly Danger[] = [],
 ): Promise<Raised | null> {
   const found = findDangers(kata)
-  const dangers = DANGERS.filter((one) => ticked.includes(one) || found?.dangers.includes(one))
+  const dangers = DANGERS.filter((one) => ticked.includes(one) || found.includes(one))
   if (dangers.length === 0) return null
-  const isSure = ticked.length > 0 || found?.isSure === true
   const { bahasa } = pageContext(request)
-  const isPassed = await passOn({ kanal: 'web', kata, bahasa, bahaya: dangers, isSuspected: !isSure })
-  const raised = { dangers, isSure, isPassed }
+  const isPassed = await passOn({ kanal: 'web', kata, bahasa, bahaya: dangers })
+  const raised = { dangers, isPassed }
   showRaised(request, raised)
   return raised
 }

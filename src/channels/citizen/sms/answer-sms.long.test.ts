@@ -182,7 +182,11 @@ test('a conversation is deleted after a day, and is encrypted until then', async
   const left = await testDb.owner.query('select 1 from sms_dialog where pengirim_bi = $1', [pengirim])
   assert.equal(left.rowCount, 1, 'a minute before its day is over it stays')
   await testDb.setJam('2026-11-11T09:01:00+07:00')
-  assert.equal(await send(meja, nomor, '602914'), sms.belumPaham, 'the conversation is over')
+  assert.equal(
+    await send(meja, nomor, '602914'),
+    `${sms.belumPaham} Petugas membalas paling lambat 13 Nov.`,
+    'the conversation is over',
+  )
   await testDb.setJam('2026-11-12T09:02:00+07:00')
   assert.ok((await act(regency, 'sistem', deleteOldDialogs)) > 0)
   await testDb.setJam('2026-11-10T09:00:00+07:00')
@@ -345,7 +349,7 @@ test('a proposal with a NIK opens no referral, and one without does', async () =
   assert.deepEqual(await propose('62800000092', asked, 'ga punya'), [{ has_nik: false, referrals: 1 }])
 })
 
-test('two misses, or asking for a person, put the words in an officer’s queue; a call is promised only then', async () => {
+test('asking for a person puts the words in an officer’s queue; a call is promised only then', async () => {
   const meja = createDesk()
   const wordsOf = (nomor: string) =>
     act(regency, 'budi', async (one) =>
@@ -355,10 +359,6 @@ test('two misses, or asking for a person, put the words in an officer’s queue;
         .map(({ sebab, kata }) => `${sebab}: ${kata}`),
     )
   const promise = fill(sms.petugas.janji, { hari: 2 })
-  assert.match((await send(meja, '62800000093', 'qwrt zxcv')) ?? '', /ketik .*PETUGAS/)
-  assert.deepEqual(await wordsOf('62800000093'), [])
-  assert.equal((await send(meja, '62800000093', 'plkj mnbv'))?.split('\n')[0], promise)
-  assert.deepEqual(await wordsOf('62800000093'), ['tidak_dipahami: qwrt zxcv\nplkj mnbv'])
   await send(meja, '62800000094', 'pkh blm cair')
   assert.equal(await send(meja, '62800000094', 'PETUGAS'), promise)
   assert.deepEqual(await wordsOf('62800000094'), ['minta_petugas: pkh blm cair\nPETUGAS'])
@@ -378,7 +378,7 @@ test('an objection is read back with its reason in words, and can be begun again
     /^Sanggahan: Juragan Oding, Pondok Rajeg Cibinong, meninggal, Bulan Mei\./,
   )
   assert.equal(await say('UBAH'), sms.sanggah.desa)
-  assert.match(await say('bukan'), /Balas angka/)
+  assert.match(await say('bukan'), /Petugas membalas paling lambat/)
 })
 
 test('an appeal is read back, can be corrected, and is filed once and only after YA', async () => {

@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import { DAY_MS, HOUR_MS } from '../../../platform/lib/duration.ts'
 import { UNSTAFFED_SQL } from '../../../platform/db/layanan.ts'
-import type { Actor } from '../../../platform/db/transaction.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
@@ -25,7 +24,9 @@ import { readStatement } from '../propose/read-statement.ts'
 import { sayAid } from '../case/aid-sms.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { TicketLock } from '../case/ticket-lock.ts'
-import { countMisses, openCallBack } from './call-back-sms.ts'
+import { answerAboutAid, answerRequest, answerSentence } from './answer-sentence.ts'
+import { markUnread } from './pass-to-officer.ts'
+import { countMisses } from './call-back-sms.ts'
 import { converseContest } from './contest-sms.ts'
 import { DangerDesk } from './danger-sms.ts'
 import { converseRating } from './penilaian-sms.ts'
@@ -43,7 +44,7 @@ import {
 } from './sms.ts'
 import { findDialog, saveDialog, type SmsAnswered, type SmsRecord } from './sms-store.ts'
 import { grantWish, readWish, sayOnWhatsapp } from './whatsapp-talk.ts'
-import { phoneOf } from './sender.ts'
+import { phoneOf, senderOf } from './sender.ts'
 import { sayUnopened } from './say-unopened.ts'
 
 export interface SmsDeps extends ActDeps {
@@ -189,7 +190,7 @@ export class SmsDesk {
       (await converseRating(this.#deps, dialog, text, asal)) ??
       (await converseContest(this.#deps, dialog, text.slice(0, MOST_CHARACTERS), { ...tahu, nomor, asal })) ??
       converse(others, text, tahu)
-    return countMisses(dialog, step)
+    return markUnread(dialog, countMisses(dialog, step), text)
   }
 
   #nameOf({ nomor, text, pesan_id }: IncomingSms): string {
@@ -200,17 +201,24 @@ export class SmsDesk {
   async #prepare(langkah: SmsStep, masuk: IncomingSms, asal: string, now: Date): Promise<Ready> {
     const { isWhatsapp } = masuk
     const { bahasa } = langkah.dialog
-    if ('jawab' in langkah) return { jawab: langkah.jawab, usul: null, isStop: false }
+    if ('jawab' in langkah)
+      return { jawab: await answerSentence(this.#deps, masuk, langkah), usul: null, isStop: false }
     const { tugas } = langkah
     switch (tugas.tugas) {
       case 'stop':
         return { jawab: wordsIn(bahasa).sms.selesai, usul: null, isStop: true }
       case 'petugas': {
-        const jawab = await openCallBack(this.#deps, masuk, langkah.dialog, tugas)
+        const jawab = await answerRequest(this.#deps, masuk, langkah.dialog, tugas)
         return { jawab, usul: null, isStop: false }
       }
       case 'cek': {
         const jawab = sayAnswer(bahasa, await this.#cek(asal, tugas.tanya), langkah.lahir)
+        return { jawab, usul: null, isStop: false }
+      }
+      case 'cair': {
+        const jawab = this.#deps.batas.take(asal, tugas.tanya)
+          ? await answerAboutAid(this.#deps, masuk, langkah.dialog, tugas.tanya)
+          : sayAnswer(bahasa, 'coba_lagi')
         return { jawab, usul: null, isStop: false }
       }
       case 'status':
@@ -325,12 +333,6 @@ async function namesOther(act: Act, perkara: PerkaraRow, asal: string): Promise<
 async function findPhone(act: Act, { individu_id, created_at }: PerkaraRow): Promise<string | null> {
   const versions = individu_id === null ? [] : await findFaktaRiwayat(act, individu_id)
   return versions.findLast(({ sampai }) => sampai === null || sampai >= created_at)?.telepon ?? null
-}
-
-/** The citizen's own session: not an officer, and limited to this case. */
-function senderOf(usul: Pick<Usul, 'kode_desa' | 'perkara_id'> | null): Actor {
-  const place = usul ? { kabkota: usul.kode_desa.slice(0, 4), perkara: [usul.perkara_id] } : { kabkota: '' }
-  return { petugas_id: null, peran: 'pembuat', tugas: [], desa: '', ...place }
 }
 
 /**

@@ -3,7 +3,7 @@ import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
 import { CALL_BACK_WORKING_DAYS } from '../../../intake/pertolongan/pertolongan.ts'
 import type { IncomingSms } from './answer-sms.ts'
-import { isUserId } from './sender.ts'
+import { describeSender, isUserId } from './sender.ts'
 import type { SmsDialog, SmsStep } from './sms.ts'
 
 /** The task of handing a sender's words to an officer. */
@@ -50,7 +50,7 @@ function createCallBack(dialog: SmsDialog, sebab: CallBack['sebab'], kata: strin
   return { tugas: 'petugas', sebab, kata, ...(kode_wilayah && { kode_wilayah }) }
 }
 
-function isSecret({ isian, contest }: SmsDialog): boolean {
+export function isSecret({ isian, contest }: SmsDialog): boolean {
   return isian?.tersegel !== undefined || (contest !== undefined && 'tersegel' in contest)
 }
 
@@ -59,18 +59,16 @@ export function hidePin(text: string): string {
   return text.replace(/(?<!\d)(?:\d{3}[ .-]?\d{3}|\d\d[ .]\d\d[ .]\d\d)(?!\d)/g, '******')
 }
 
-/** Opens the call-back. The answer promises a call only where an officer can make it. */
+/** Opens the call-back. The answer promises a call only where an officer can make it. Null: the number is hidden. */
 export async function openCallBack(
   deps: ActDeps,
-  { nomor, isWhatsapp }: IncomingSms,
+  masuk: IncomingSms,
   { bahasa }: SmsDialog,
   { sebab, kata, kode_wilayah, hint }: CallBack,
-): Promise<string> {
-  if (isUserId(nomor)) return hint ?? wordsIn(bahasa).whatsapp.tanpaNomor.telepon
-  const kanal = isWhatsapp ? 'whatsapp' : 'sms'
+): Promise<string | null> {
+  if (isUserId(masuk.nomor)) return null
   const { isPromised, isMute } = await openPertolongan(deps, {
-    kanal,
-    telepon: nomor,
+    ...describeSender(masuk),
     kata,
     sebab,
     bahasa,

@@ -72,7 +72,7 @@ export async function converseContest(
 
 /** "Sanggahan saya diterima?" is about one that exists. */
 function asksForNews(text: string, rest: string): boolean {
-  return /^\p{L}\D+$/u.test(rest) && readIntent(text).intent === 'statusCara'
+  return /^\p{L}\D+$/u.test(rest) && readIntent(text) === 'statusCara'
 }
 
 async function goOn(
@@ -97,12 +97,11 @@ async function goOn(
     draft.untuk === 'sanggahan'
       ? await converseSanggahan(deps, talk, draft, text)
       : await converseKeberatan(deps, talk, draft, text)
-  const { intent, isClear } = readIntent(text)
-  return reply.isMiss && isClear && intent === 'petugas' ? null : reply
+  return reply.isMiss && readIntent(text) === 'petugas' ? null : reply
 }
 
 /** Was the last question one for free text? */
-function isTelling(draft: ContestDraft): boolean {
+export function isTelling(draft: ContestDraft): boolean {
   if (draft.untuk !== 'sanggahan') return draft.opened !== undefined
   return draft.alasan !== undefined && draft.cerita === undefined
 }

@@ -6,17 +6,19 @@ import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { RateLimit } from '../../../platform/http/rate-limit.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { HOUR_MS } from '../../../platform/lib/duration.ts'
-import type { Alarm } from '../../../platform/lib/text/danger/find-dangers.ts'
+import { findDangers } from '../../../core/bahaya/find-dangers.ts'
 import { splitWords } from '../../../platform/lib/text/everyday.ts'
 import { BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { NOWHERE } from '../form/form.ts'
 import type { IncomingSms } from './answer-sms.ts'
-import { placeOf } from './call-back-sms.ts'
+import { placeOf, hidePin } from './call-back-sms.ts'
 import { readIntent } from './read-intent.ts'
-import { allowsReplies, screenSms } from './screen-sms.ts'
-import { isUserId, phoneOf } from './sender.ts'
+import { isUserId, describeSender } from './sender.ts'
 import type { SmsDialog } from './sms.ts'
 import { findDialog } from './sms-store.ts'
+import type { Danger } from '../../../core/bahaya/danger.ts'
+import { asksForCall, findSilenceWish } from '../../../core/bahaya/silence-rules.ts'
+import { findStatus, readCommand } from './read-sms.ts'
 
 interface DangerDeps extends ActDeps {
   desa: CariDesa
@@ -38,44 +40,34 @@ export class DangerDesk {
     this.#extra = deps.sharedCounts.createLimit('sms.bahaya', { most: EXTRA_PER_HOUR, window_ms: HOUR_MS })
   }
 
-  /** `usual` is the ordinary answer; null for a sender who is over the limit. A sure danger leaves a dialogue as it is. */
+  /** `usual` is the ordinary answer; null for a sender who is over the limit. A danger leaves a dialogue as it is. */
   async answer(
     masuk: IncomingSms,
     asal: string,
     usual: (() => Promise<string>) | null,
   ): Promise<string | null> {
-    const first = screenSms(masuk.text, false)
-    if (first.alarm === null && usual === null) return null
-    let { alarm, needsNumbers } = first
+    const { text } = masuk
+    const dangers = findDangers(text)
+    if (dangers.length === 0 && usual === null) return null
     try {
-      const { isMute, dialog } = await this.#readSender(masuk, needsNumbers)
-      if (isAsking(dialog)) ({ alarm, needsNumbers } = screenSms(masuk.text, true))
-      const isSilence = alarm?.dangers.includes('silence') ?? false
-      const bahasa = bahasaOf(masuk.text, dialog)
-      if (alarm && isSilence) await this.#silence(masuk, alarm)
-      if (alarm && usual && !isMute && !isSilence && this.#isVillage(masuk.text, dialog)) return await usual()
-      const isPassed = alarm !== null && (await this.#passOn(masuk, alarm, dialog))
-      if (isSilence) return null
-      if (isMute) return await this.#lift(masuk)
-      if (usual === null)
-        return alarm && this.#extra.take(asal) ? formatHelp(bahasa, masuk, alarm, isPassed) : null
-      if (!needsNumbers) return await usual()
-      const { intent, isClear } = readIntent(masuk.text)
-      if (alarm?.isSure) {
-        const help = formatHelp(bahasa, masuk, alarm, isPassed)
-        const asksMore = isAsking(dialog) ? awaitsStory(dialog) : intent !== null
-        return asksMore ? `${help}\n${await usual()}` : help
-      }
-      const { any } = wordsIn(bahasa).bahaya.sms
-      // unless something else is clearly meant, the danger comes first
-      return alarm && !isClear ? `${any}\n${await usual()}` : `${await usual()}\n${any}`
+      const { isMute, dialog } = await this.#readSender(masuk, dangers.length > 0 || isPoliteStop(text))
+      // in a dialogue "stop pak" only ends that
+      if (isPoliteStop(text) && !isAsking(dialog)) dangers.push('silence')
+      const isSilence = dangers.includes('silence')
+      if (isSilence) await this.#silence(masuk, findSilenceWish(text) !== 'watched')
+      if (isMute && allowsReplies(text)) return await this.#lift(masuk)
+      const isQuiet = isMute || isSilence
+      if (usual && !isQuiet && (dangers.length === 0 || this.#isVillage(text, dialog))) return await usual()
+      const isPassed = await this.#passOn(masuk, dangers, dialog)
+      if (isQuiet || (usual === null && !this.#extra.take(asal))) return null
+      const help = formatHelp(bahasaOf(text, dialog), masuk, dangers, isPassed)
+      const asksMore = isAsking(dialog) ? awaitsStory(dialog) : hasRequest(text)
+      return usual && asksMore ? `${help}\n${await usual()}` : help
     } catch (error) {
       // Without the database a silenced number is not known. The numbers still go to whoever may be in danger.
       this.#deps.onError(error)
-      if (alarm?.dangers.includes('silence')) return null
-      if (alarm?.isSure) return formatHelp('id', masuk, alarm, false)
-      const { sms, bahaya } = wordsIn('id')
-      return needsNumbers ? `${sms.cek.gangguan}\n${bahaya.sms.any}` : sms.cek.gangguan
+      if (dangers.includes('silence')) return null
+      return dangers.length > 0 ? formatHelp('id', masuk, dangers, false) : wordsIn('id').sms.cek.gangguan
     }
   }
 
@@ -105,39 +97,49 @@ export class DangerDesk {
     }))
   }
 
-  /** Not even a confirmation is sent. Who may only have meant STOP is still answered when they write again. */
-  async #silence({ nomor, user_id }: IncomingSms, { isSure }: Alarm): Promise<void> {
+  /** Not even a confirmation is sent. Who gave no reason is still answered when they write again. */
+  async #silence({ nomor, user_id }: IncomingSms, boleh_balas: boolean): Promise<void> {
     await runAct(this.#deps, RECEIVER, async (act) => {
-      await saveSilence(act, nomor, !isSure)
+      await saveSilence(act, nomor, boleh_balas)
       if (user_id && user_id !== nomor) await joinSilence(act, nomor, user_id)
     })
     await runAct(this.#deps, NOWHERE, (act) => stopTarget(act, senderIndex(act.keystore, nomor)))
   }
 
-  async #passOn(
-    { nomor, text, isWhatsapp }: IncomingSms,
-    alarm: Alarm,
-    dialog: SmsDialog | null,
-  ): Promise<boolean> {
+  /** What a silenced number writes is passed on too, also without a danger. */
+  async #passOn(masuk: IncomingSms, bahaya: readonly Danger[], dialog: SmsDialog | null): Promise<boolean> {
     const { isPromised } = await openPertolongan(this.#deps, {
-      kanal: isWhatsapp ? 'whatsapp' : 'sms',
-      telepon: phoneOf(nomor),
-      ...(isUserId(nomor) && { user_id: nomor }),
-      kata: text,
-      bahasa: bahasaOf(text, dialog),
+      ...describeSender(masuk),
+      kata: hidePin(masuk.text),
+      bahasa: bahasaOf(masuk.text, dialog),
       kode_wilayah: dialog ? placeOf(dialog) : undefined,
-      bahaya: alarm.dangers,
-      isSuspected: !alarm.isSure,
+      bahaya,
+      ...(bahaya.length === 0 && { awaits: 'nothing' }),
+      ...(bahaya.length > 0 && asksForCall(masuk.text) && { sebab: 'minta_petugas' }),
     })
     return isPromised
   }
 
   /** Whoever holds the telephone can send the words, so they bring back only the answers to its own messages. */
-  async #lift({ nomor, text }: IncomingSms): Promise<string | null> {
-    if (!allowsReplies(text)) return null
+  async #lift({ nomor, text }: IncomingSms): Promise<string> {
     await runAct(this.#deps, RECEIVER, (act) => allowReplies(act, nomor))
     return wordsIn(/reply/i.test(text) ? 'en' : 'id').bahaya.sms.lifted
   }
+}
+
+/** The keyword that brings back the answers to a silenced number. */
+function allowsReplies(text: string): boolean {
+  return /^(?:boleh (?:di ?)?bal[ae]s|reply again)$/.test(splitWords(text).join(' '))
+}
+
+function isPoliteStop(text: string): boolean {
+  return /^\W*se?top(?:\W+(?:pak|bu|min|kak|ya|dong|aja|saja|please))+[\s.!]*$/i.test(text)
+}
+
+/** Beside the danger it begins a proposal, or has a keyword's fields. */
+function hasRequest(text: string): boolean {
+  const read = readCommand(text, true)
+  return read !== null || findStatus(text) !== null || readIntent(text) === 'usul'
 }
 
 function isAsking(dialog: SmsDialog | null): boolean {
@@ -157,7 +159,12 @@ function bahasaOf(text: string, dialog: SmsDialog | null): Bahasa {
 }
 
 /** The numbers first. It says that officers have the message only where some do, and promises no call. */
-function formatHelp(bahasa: Bahasa, { nomor }: IncomingSms, { dangers }: Alarm, isPassed: boolean): string {
+export function formatHelp(
+  bahasa: Bahasa,
+  { nomor }: IncomingSms,
+  dangers: readonly Danger[],
+  isPassed: boolean,
+): string {
   const { sms } = wordsIn(bahasa).bahaya
   const numbers = dangers.flatMap((danger) => (danger === 'silence' ? [] : sms[danger]))
   const unreachable = isPassed && isUserId(nomor) ? [wordsIn(bahasa).whatsapp.tanpaNomor.bahaya] : []

@@ -30,7 +30,7 @@ test('STOP ends the news only when it stands alone', () => {
     keTerhenti: `stop bantuan sy knp pak | berhenti pkh saya kenapa | keluar kapan bansosnya |
       metu kapan duite pkh | bantuan saya distop | pkh blm cair | kok sy ga dpt lagi | bpnt can kaluar wae |
       sy dicoret katanya judol`,
-    belumPaham: 'stok | bakal | selesai makan',
+    belumPaham: 'stok | bakal | keluar? | selesai makan',
   })
 })
 
@@ -61,7 +61,7 @@ test('what SMS cannot do is answered with where to go', () => {
     keKeberatan: 'usulan sy ditolak knp | saya keberatan',
     keKartu: 'kartu kks sy hilang | lupa pin atm | hilang kartu pkh | kartu sy keblokir',
     keData: 'nama sy salah | lapor suami meninggal | sy pindah alamat',
-    keMundur: 'sy mau mundur dari pkh | ingin berhenti terima bansos | keluar?',
+    keMundur: 'sy mau mundur dari pkh | ingin berhenti terima bansos',
   })
 })
 
@@ -79,7 +79,8 @@ test('every first reply names what was understood and how to change it, in one S
       for (const said of [jawab, jawab.replace(bukanItu, laluJawab)])
         assert.ok((countSeptets(said) ?? Infinity) <= SMS_SEPTETS, said)
       const denied = talk(language, text, bukanItu.replace(/.* /, ''))
-      assert.match('jawab' in denied ? denied.jawab : '', /: 1 .+, 2 .+, 3 /, text)
+      const { belumPaham, bantuan } = wordsIn(step.dialog.bahasa).sms
+      assert.equal('jawab' in denied && denied.jawab, /USUL|CEK/.test(text) ? bantuan : belumPaham, text)
       assert.equal(denied.dialog.isian, null)
       return jawab
     })
@@ -87,34 +88,25 @@ test('every first reply names what was understood and how to change it, in one S
   }
 })
 
-test('a denied reading offers others by number, and the number is followed', () => {
-  const step = talk('USUL', 'bukan itu')
-  assert.match('jawab' in step ? step.jawab : '', /1 cek terdaftar, 2 bantuan belum cair, 3 kabar usulan/)
-  assertAnswers(['USUL', 'bukan itu'], {
-    mulaiCek: '1 | no 1 | 1 pak',
-    keTerhenti: '2',
-    statusCara: '3.',
-    keJaminan: 'bpjs sy mati',
+test('what is not understood, or was read wrongly, is for an officer, without a PIN', () => {
+  assert.partialDeepStrictEqual(talk('plkj 602914'), { forOfficer: { kata: 'plkj ******' } })
+  assert.partialDeepStrictEqual(talk('pkh blm cair', 'BUKAN'), {
+    forOfficer: { kata: 'pkh blm cair', lead: sms.belumPaham },
   })
-  assert.equal(
-    answerTo('stop sms', '1'),
-    'stop',
-    'a doubtful wish for no more news is offered, and then done',
-  )
-  assert.equal(answerTo('2'), 'belumPaham', 'nothing was offered')
+  assert.equal(answerTo('USUL', 'bukan itu'), 'bantuan')
+  assert.equal(talk('jawab dong pak').dialog.bahasa, 'id', 'a word near a keyword changes no language')
 })
 
-test('the second miss in a row is a call-back with both messages and no PIN; an understood message starts the count anew', () => {
-  const calls = [
-    [['qwrt zxcv', 'plkj 602914'], 'qwrt zxcv\nplkj ******'],
-    [['pkh blm cair', 'BUKAN', 'bukan juga'], 'pkh blm cair\nbukan juga'],
-    [['pkh blm cair', 'BUKAN', 'kartu kks hilang', 'salah'], 'pkh blm cair\nkartu kks hilang'],
-    [['usul', DESA, 'buat tetangga', 'orang tua'], 'buat tetangga\norang tua'],
-  ] as const
-  for (const [texts, kata] of calls) {
-    const step = talk(...texts)
-    assert.partialDeepStrictEqual(step, { tugas: { tugas: 'petugas', sebab: 'tidak_dipahami', kata } })
-  }
+test('who asks about a caller that wants a code is warned, also where a PIN is asked for', () => {
+  const asked = 'ada yg telpon minta kode otp, penipuan bukan'
+  for (const before of [[], ['lupa'], ['usul', DESA, 'Sariyem', '1950']])
+    assert.equal(answerTo(...before, asked), 'keTipu')
+})
+
+test('the second miss in a row of a form is a call-back with both messages', () => {
+  assert.partialDeepStrictEqual(talk('usul', DESA, 'buat tetangga', 'orang tua'), {
+    tugas: { tugas: 'petugas', sebab: 'tidak_dipahami', kata: 'buat tetangga\norang tua' },
+  })
   assert.equal(answerTo('qwrt zxcv', 'usul', 'Zzzzzzz'), 'desaKosong')
   assert.equal(
     answerTo('usul', DESA, 'buat tetangga', 'orang tua', 'Sariyem'),

@@ -1,6 +1,6 @@
 import { isNone, isUnknown, splitWords } from '../../../platform/lib/text/everyday.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
-import { shareOfEveryday } from '../../../platform/lib/text/topic/vocabulary.ts'
+import { shareOfEveryday } from '../../../platform/lib/text/vocabulary.ts'
 import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
 import { sayBirth } from '../../../platform/lib/words/say-birth.ts'
 import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
@@ -33,6 +33,8 @@ export interface SmsDraft {
   nik?: string | undefined
   /** The proposal takes the special path. */
   tersegel?: 'ya'
+  /** The check asks why aid has not come. */
+  isAboutAid?: true
 }
 
 const EMPTY = { kode_desa: null, nama_lengkap: null, tanggal_lahir: null }
@@ -51,11 +53,12 @@ const SHORT_WORDS = 4
 /** Begins a form with the fields of one message, and asks for the first one that is missing or invalid. */
 export function beginIsian(
   dialog: SmsDialog,
-  kind: Pick<SmsDraft, 'untuk' | 'tersegel'>,
+  kind: Pick<SmsDraft, 'untuk' | 'tersegel' | 'isAboutAid'>,
   parts: readonly string[],
   tahu: SmsContext,
 ): SmsStep {
   const begun: SmsDraft = { ...kind, ...EMPTY }
+  if (parts.length === 0 && kind.isAboutAid) return next(dialog, begun, tahu)
   if (parts.length === 0 || kind.untuk === 'lupa')
     return say({ ...dialog, isian: begun }, kind.tersegel ? 'rahasia' : OPENING[kind.untuk])
   const [desa = '', nama = '', ...last] = parts
@@ -77,6 +80,8 @@ export function hasAnswers({ kode_desa, doubt, nama_lengkap }: SmsDraft): boolea
 
 /** Reads the answer to the last question, or the correction of an earlier one. */
 export function answerIsian(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: SmsContext): SmsStep {
+  // else she is asked for six digits, as the caller did
+  if (readIntent(text) === 'keTipu') return say(dialog, 'keTipu')
   const aside = readAside(text)
   if (aside === 'cancel') return say({ ...dialog, isian: null }, 'batal')
   if (aside === 'wait') return say(dialog, 'tunggu')
@@ -221,15 +226,8 @@ function askForPin(dialog: SmsDialog, isian: SmsDraft, text: string, tahu: SmsCo
 /** The reply was no answer. It may be about something else, or a question; the answers so far are kept. */
 function askAgain(dialog: SmsDialog, isian: SmsDraft, text: string, hint: Saying, tahu: SmsContext): SmsStep {
   const missed = { ...say(dialog, hint), missed: [text] }
-  const { intent, isClear } = readIntent(text)
-  if (
-    intent === null ||
-    intent === 'stop' ||
-    !isClear ||
-    !/\S\s+\S/.test(text) ||
-    shareOfEveryday(text) <= 0.5
-  )
-    return missed
+  const intent = readIntent(text)
+  if (intent === null || !/\S\s+\S/.test(text) || shareOfEveryday(text) <= 0.5) return missed
   if (intent === 'petugas') return askForPerson(dialog, text)
   if (intent === 'cek' || intent === 'usul') {
     if (intent === isian.untuk || isian.tersegel || isUnknown(text)) return missed
@@ -259,7 +257,7 @@ function next({ bahasa }: SmsDialog, isian: SmsDraft, tahu: SmsContext): SmsStep
     const tanya = { kode_desa, nama_norm: normalizeNama(nama_lengkap).norm, tanggal_lahir }
     return {
       dialog: { bahasa, isian: null },
-      tugas: { tugas: 'cek', tanya },
+      tugas: { tugas: isian.isAboutAid ? 'cair' : 'cek', tanya },
       ...(lahir && { lahir: tanggal_lahir }),
     }
   }

@@ -115,7 +115,7 @@ function ask(bahasa: Bahasa, penilaian: PenilaianDraft): SmsStep & { jawab: stri
 }
 
 function askAgain(bahasa: Bahasa, draft: PenilaianDraft, text: string): SmsStep | null {
-  if (readIntent(text).intent === 'petugas') return null
+  if (readIntent(text) === 'petugas') return null
   const step = ask(bahasa, draft)
   return { ...step, jawab: `${wordsIn(bahasa).sms.nilai.ulang} ${step.jawab}` }
 }

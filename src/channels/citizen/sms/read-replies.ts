@@ -2,7 +2,7 @@ import { readNama } from '../../../platform/lib/form/read-fields.ts'
 import { isWellFormed, nikBirth } from '../../../platform/lib/nik.ts'
 import { isNone, isUnknown } from '../../../platform/lib/text/everyday.ts'
 import { splitRemark } from '../../../platform/lib/text/name-remarks.ts'
-import { shareOfEveryday } from '../../../platform/lib/text/topic/vocabulary.ts'
+import { shareOfEveryday } from '../../../platform/lib/text/vocabulary.ts'
 import { type Birth, findBirth, readBirth } from '../../../platform/lib/text/typed-birth.ts'
 import { isTalk } from './read-talk.ts'
 

@@ -8,6 +8,7 @@ export type SmsCommand =
   | 'bantuan'
   | 'status'
   | 'cek'
+  | 'cair'
   | 'usul'
   | 'rahasia'
   | 'lupa'
@@ -20,12 +21,15 @@ export interface ReadCommand {
   command: SmsCommand
   bahasa: Bahasa | null
   sisa: string
+  /** It was typed with an error, or is another word. */
+  isGuess?: true
 }
 
 // biome-ignore format: one command, one line
 const KEYWORDS: readonly (readonly [SmsCommand, Bahasa | null, string])[] = [
   ['bantuan', 'id', 'bantuan bantu tolong menu info'], ['bantuan', 'en', 'help'], ['bantuan', 'jv', 'tulung pitulungan'], ['bantuan', 'su', 'pitulung pitulungna'],
   ['status', null, 'status kasus tiket'],
+  ['cair', null, 'cair'],
   ['cek', 'id', 'cek periksa'], ['cek', 'en', 'check'], ['cek', 'jv', 'priksa mriksa'], ['cek', 'su', 'pariksa'],
   ['usul', 'id', 'usul usulan daftar ajukan'], ['usul', 'en', 'apply propose'], ['usul', 'jv', 'ngusul ngusulake ngusulaké'], ['usul', 'su', 'ngusulkeun ngajukeun'],
   ['rahasia', null, 'rahasia rahasiakan dirahasiakan'], ['rahasia', 'en', 'secret'], ['rahasia', 'jv', 'wados'], ['rahasia', 'su', 'rusiah'],
@@ -66,7 +70,7 @@ export function readCommand(text: string, isAnswer: boolean): ReadCommand | null
   }
   const found = exact ?? guess(folded)
   const isDoubtful = !exact && found?.command === 'stop' && (!isAlone || folded.length < STOP_GUESS_LETTERS)
-  return found && !isDoubtful ? { ...found, sisa } : null
+  return found && !isDoubtful ? { ...found, sisa, ...(!exact && { isGuess: true }) } : null
 }
 
 /** Is the message only the name of this language? Any other keyword may be typed on a borrowed telephone, or by habit. */
@@ -77,7 +81,10 @@ export function namesBahasa(text: string, bahasa: Bahasa): boolean {
 
 /** The command that is one typing error away; undefined when there are several. */
 function guess(word: string) {
-  const near = LIST.filter(({ kata }) => kata.length >= GUESS_LETTERS && isOneSlip(fold(kata), word))
+  // `cari` is a word of its own
+  const near = LIST.filter(
+    ({ kata }) => kata.length >= GUESS_LETTERS && kata !== 'cair' && isOneSlip(fold(kata), word),
+  )
   return new Set(near.map(({ command }) => command)).size === 1 ? near[0] : undefined
 }
 

@@ -1,5 +1,5 @@
 import { splitWords } from '../../../platform/lib/text/everyday.ts'
-import { shareOfEveryday } from '../../../platform/lib/text/topic/vocabulary.ts'
+import { shareOfEveryday } from '../../../platform/lib/text/vocabulary.ts'
 import type { FoundVillage } from '../../../core/wilayah/village-search.ts'
 import { toGsm7 } from './gsm7.ts'
 import { readPlaceReplies } from './read-replies.ts'

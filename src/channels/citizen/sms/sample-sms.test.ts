@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { INTENT_OF } from './read-intent.ts'
-import { answerTo, talk } from './talk-for-test.ts'
+import { answerTo, replyTo, talk } from './talk-for-test.ts'
 
 /** The answers that each expectation of the sample allows. */
 const ANSWERS: Readonly<Record<string, string>> = {
@@ -24,10 +23,8 @@ const ANSWERS: Readonly<Record<string, string>> = {
   ticket: 'usul',
   cancelled: 'batal',
 }
-/** Any other expectation is a topic, answered by the text of its intent. */
-const CHOICE_OF: ReadonlyMap<string, string> = INTENT_OF
 
-test('the sample that the classifier was not trained on gets the right replies, and the right values are read back', () => {
+test('the sample of dialogues gets the right replies, and the right values are read back', () => {
   const file = readFileSync(new URL('../../../../data/pesan/percakapan.tsv', import.meta.url), 'utf8')
   const [, ...rows] = file.trimEnd().split('\n')
   // dangers and objections need the database
@@ -36,7 +33,7 @@ test('the sample that the classifier was not trained on gets the right replies, 
     .filter(([, kind = '']) => !/emergency|violence|reason/.test(kind))
   const wrong = ordinary.flatMap(([, , before = '', message = '', expected = '', stored = '']) => {
     const texts = [...before.split(' >> ').filter(Boolean), message]
-    const allowed = expected.split('|').flatMap((one) => ANSWERS[one]?.split(' ') ?? CHOICE_OF.get(one) ?? [])
+    const allowed = expected.split('|').flatMap((one) => ANSWERS[one]?.split(' ') ?? [])
     const step = talk(...texts)
     const [field, pattern = ''] = stored.split('=')
     const value = field === 'name' ? step.dialog.isian?.nama_lengkap : 'jawab' in step && step.jawab
@@ -45,4 +42,18 @@ test('the sample that the classifier was not trained on gets the right replies, 
   })
   assert.equal(ordinary.length, 55)
   assert.deepEqual(wrong, [])
+})
+
+test('complaints get a fitting reply in one SMS, and only those that state a danger raise an alarm', () => {
+  const file = readFileSync(new URL('../../../../data/pesan/keluhan.tsv', import.meta.url), 'utf8')
+  const [, ...rows] = file.trimEnd().split('\n')
+  assert.equal(rows.length, 43)
+  for (const [, kind, , message = '', expected = ''] of rows.map((row) => row.split('\t'))) {
+    const { kinds, isAlarm, jawab } = replyTo(message)
+    const allowed = expected.replace('emergency', 'medical').split('|')
+    assert.ok(allowed.includes(kinds[0] ?? '') && !kinds.includes('silence'), `${message}: ${kinds.join()}`)
+    assert.equal(isAlarm, kind === 'danger', message)
+    assert.equal(/\b(?:119|112|129|171)\b/.test(jawab), isAlarm, jawab)
+    assert.ok(jawab.length <= 160, jawab)
+  }
 })

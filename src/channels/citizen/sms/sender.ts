@@ -1,3 +1,7 @@
+import type { Actor } from '../../../platform/db/transaction.ts'
+import type { Asked } from '../../../intake/pertolongan/open-pertolongan.ts'
+import type { IncomingSms } from './answer-sms.ts'
+
 /** WhatsApp's name for somebody who shows a username in place of a number: `ID.13491208655302741918`. */
 const USER_ID = /^[A-Z]{2}\.(?:ENT\.)?[A-Za-z\d]{1,128}$/
 
@@ -8,4 +12,21 @@ export function isUserId(nomor: string): boolean {
 /** The sender's telephone; null when WhatsApp hides it. Its digits must never be stored or called as a number. */
 export function phoneOf(nomor: string): string | null {
   return isUserId(nomor) ? null : nomor
+}
+
+export function describeSender({
+  nomor,
+  isWhatsapp,
+}: IncomingSms): Pick<Asked, 'kanal' | 'telepon' | 'user_id'> {
+  return {
+    kanal: isWhatsapp ? 'whatsapp' : 'sms',
+    telepon: phoneOf(nomor),
+    ...(isUserId(nomor) && { user_id: nomor }),
+  }
+}
+
+/** The citizen's own session: not an officer, and limited to this case. */
+export function senderOf(usul: { kode_desa: string; perkara_id: string } | null): Actor {
+  const place = usul ? { kabkota: usul.kode_desa.slice(0, 4), perkara: [usul.perkara_id] } : { kabkota: '' }
+  return { petugas_id: null, peran: 'pembuat', tugas: [], desa: '', ...place }
 }

@@ -3,7 +3,7 @@ import { after, before, beforeEach, test } from 'node:test'
 import { caseWeb } from '../../../../test/support/case-web.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { createRegency, type Regency } from '../../../../test/support/regency.ts'
-import { createSmsc, type Smsc } from '../../../../test/support/smsc.ts'
+import { createSmsc, type Smsc, joinLast, LONGEST_REPLIES } from '../../../../test/support/smsc.ts'
 import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
@@ -149,6 +149,15 @@ test('when the operator is too busy, we retry; when it refuses the answer, it de
   smsc.next.push('tolak')
   assert.equal(await smsc.deliver('62800000004', 'bantuan'), 0x64, 'send it again')
   assert.equal(await smsc.deliver('62800000004', 'bantuan'), 0)
+})
+
+test('the longest answer of each language arrives whole, on the same connection', async () => {
+  const binds = smsc.bound.length
+  for (const { nomor, keyword, text, reply } of LONGEST_REPLIES) {
+    for (const one of [keyword, text]) assert.equal(await smsc.deliver(nomor, one), 0)
+    assert.equal(joinLast(smsc, nomor), reply)
+  }
+  assert.equal(smsc.bound.length, binds)
 })
 
 test('a message whose sender the operator can never reach is not asked for again', async () => {

@@ -1,4 +1,5 @@
 import { takesCases } from '../../../platform/db/layanan.ts'
+import { isNone } from '../../../platform/lib/text/everyday.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from './gsm7.ts'
 import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
@@ -9,8 +10,10 @@ import type { OwnCase } from '../case/own-case.ts'
 import { askForPerson, type CallBack, hidePin } from './call-back-sms.ts'
 import type { ContestDraft } from './contest-sms.ts'
 import { answerIsian, beginIsian, hasAnswers, type SmsDraft } from './isian-sms.ts'
+import { guessIntent, type Intent, isTechnical } from './intent-rules.ts'
+import type { ForOfficer } from './pass-to-officer.ts'
 import type { PenilaianDraft } from './penilaian-sms.ts'
-import { type Choice, type Intent, isEnglish, type Reading, readIntent } from './read-intent.ts'
+import { isEnglish, needsReader, readIntent } from './read-intent.ts'
 import { findStatus, type ReadCommand, readIsian, readCommand, readStatus } from './read-sms.ts'
 import { isDenial, readAside } from './read-talk.ts'
 import { readVillageReply } from './read-village.ts'
@@ -29,20 +32,10 @@ export interface SmsDialog {
   penilaian?: PenilaianDraft
   /** An objection or an appeal under way (contest-sms.ts). */
   contest?: ContestDraft
-  /** How the last message was read, until the next one confirms or denies it. */
-  heard?: Heard
+  /** The last sentence that a rule has read, until the next message confirms or denies that. */
+  heard?: { text: string }
   /** The last messages in a row that were not understood (call-back-sms.ts). */
   misses?: readonly string[]
-}
-
-interface Heard {
-  text: string
-  /** What else it may mean, likeliest first. */
-  others: readonly Choice[]
-  /** The first of them were offered by number. */
-  isOffered?: true
-  /** The misses before it, which count again if it is denied. */
-  earlier?: readonly string[]
 }
 
 export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
@@ -50,6 +43,8 @@ export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
 /** A task to do before there is an answer. */
 export type SmsTask =
   | { tugas: 'cek'; tanya: CheckQuestion }
+  /** Why aid has not come: of the person whose telephone this is. */
+  | { tugas: 'cair'; tanya: CheckQuestion }
   | { tugas: 'status'; tiket: string; pin: string }
   | {
       tugas: 'usul'
@@ -75,6 +70,7 @@ export interface SmsAnswer {
   jawab: string
   /** The messages that this answer shows not to have been understood. */
   missed?: readonly string[]
+  forOfficer?: ForOfficer
 }
 
 export interface SmsContext {
@@ -87,9 +83,6 @@ export interface SmsContext {
   unstaffed?: readonly string[]
 }
 
-const OFFERED = 3
-/** What is offered after a keyword is denied. */
-const USUAL: readonly Choice[] = ['usul', 'cek', 'keTerhenti', 'statusCara']
 /** Eight joined messages. An operator may hand over much more, which no person has typed. */
 export const MOST_CHARACTERS = 1_280
 
@@ -97,13 +90,13 @@ export const MOST_CHARACTERS = 1_280
 export function converse(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
   const step = takeStep(dialog, text.slice(0, MOST_CHARACTERS), tahu)
   const kode_desa = step.dialog.isian?.kode_desa ?? ('tugas' in step ? villageOf(step.tugas) : null)
-  const isCheck = step.dialog.isian?.untuk === 'cek' || ('tugas' in step && step.tugas.tugas === 'cek')
+  const isCheck = step.dialog.isian?.untuk === 'cek' || ('tugas' in step && 'tanya' in step.tugas)
   const isOutside = kode_desa !== null && !takesCases(isCheck ? { ...tahu, unstaffed: [] } : tahu, kode_desa)
   return isOutside ? say({ ...step.dialog, isian: null }, 'desaLuar') : step
 }
 
 function villageOf(task: SmsTask): string | null {
-  if (task.tugas === 'cek') return task.tanya.kode_desa
+  if ('tanya' in task) return task.tanya.kode_desa
   return task.tugas === 'usul' ? task.kode_desa : null
 }
 
@@ -113,21 +106,21 @@ function takeStep(dialog: SmsDialog, text: string, tahu: SmsContext): SmsStep {
   const isFresh = isian === null || (!hasAnswers(isian) && !isian.tersegel)
   const isDenied = readAside(text) === 'wrong' || (heard !== undefined && isian === null && isDenial(text))
   if (isFresh && isDenied) return deny(dialog, text)
-  const number = Number(/^\W*(?:no|nomor|nomer)?\W*([123])(?:\W+\p{L}+){0,2}\W*$/iu.exec(text)?.[1])
-  const chosen = heard?.isOffered ? heard.others[number - 1] : undefined
-  if (heard && chosen) return follow(rest, heard.text, { intent: chosen, others: heard.others }, tahu)
   const read = readCommand(text, isian !== null)
   // in a form, "lupa" answers the question
   const isReply = isian !== null && isian.untuk !== 'lupa' && read?.command === 'lupa'
   if (isian && (!read || isReply)) return answerIsian(rest, isian, text, tahu)
   const ticket = findStatus(text)
   if (read && !isSentence(read, tahu)) return obey(dialog, read, text, tahu)
-  const bahasa = isEnglish(text) ? 'en' : bahasaAfter(dialog, read)
+  // "jawab" and "kali" are one letter from a keyword
+  const keyword = read?.isGuess ? null : read
+  const bahasa = isEnglish(text) ? 'en' : bahasaAfter(dialog, keyword)
   if (ticket) return { dialog: { bahasa, isian: null }, tugas: { tugas: 'status', ...ticket } }
-  const reading = readIntent(text)
-  const isVague = reading.intent === null || reading.intent === 'bantuan'
-  const intent = (isVague && read && STARTED_BY[read.command]) || reading.intent
-  return follow({ ...dialog, bahasa, isian: null }, text, { ...reading, intent }, tahu)
+  const started =
+    keyword && !needsReader(text) && !isTechnical(text) && !isNone(keyword.sisa)
+      ? STARTED_BY[keyword.command]
+      : null
+  return follow({ ...dialog, bahasa, isian: null }, text, readIntent(text) ?? started ?? null, tahu)
 }
 
 /** What a sentence asks for when only its first word is understood. */
@@ -135,6 +128,7 @@ const STARTED_BY: Partial<Record<ReadCommand['command'], Intent>> = {
   cek: 'cek',
   usul: 'usul',
   status: 'statusCara',
+  cair: 'keTerhenti',
   bahasa: 'bantuan',
 }
 
@@ -146,47 +140,37 @@ function bahasaAfter({ bahasa }: SmsDialog, read: ReadCommand | null): Bahasa {
 /** A keyword is often only the first word of a sentence: "tolong bpjs sy mati". Fields and villages are no sentence. */
 function isSentence({ command, sisa }: ReadCommand, tahu: SmsContext): boolean {
   if (command === 'rahasia' || sisa.trim() === '') return false
-  if (command !== 'cek' && command !== 'usul') return readStatus(sisa) === null
+  if (!['cek', 'usul', 'cair'].includes(command)) return readStatus(sisa) === null
   const place = /[#*|]/.test(sisa) ? '' : readVillageReply(readIsian(sisa)[0] ?? '', tahu)
   return typeof place !== 'string' && place.galat === 'jelasDesa'
 }
 
 /** The sender says that the last message was read wrongly. */
 function deny({ bahasa, isian, heard }: SmsDialog, text: string): SmsStep {
-  const usual = USUAL.filter((choice) => choice !== isian?.untuk)
-  const others = heard?.others.slice(heard.isOffered ? OFFERED : 0) ?? usual
-  const said = heard?.text ?? text
-  return {
-    ...offer(bahasa, said, others),
-    missed: [...(heard?.earlier ?? []), heard?.isOffered ? text : said],
-  }
+  const now = { bahasa, isian: null }
+  return isian && !heard ? say(now, 'bantuan') : askOfficer(now, heard?.text ?? text)
 }
 
-/** Asks which of the likeliest readings was meant. */
-function offer(bahasa: Bahasa, text: string, others: readonly Choice[]): SmsAnswer {
-  const { pilih, pilihan } = wordsIn(bahasa).sms
-  const [satu, dua, tiga] = others.map((choice) => pilihan[choice])
-  if (!satu || !dua || !tiga) return say({ bahasa, isian: null }, 'belumPaham')
-  const heard = { text: hidePin(text), others, isOffered: true } as const
-  return { dialog: { bahasa, isian: null, heard }, jawab: fill(pilih, { satu, dua, tiga }) }
+function askOfficer(dialog: SmsDialog, text: string): SmsAnswer {
+  const answer = say(dialog, 'belumPaham')
+  return { ...answer, forOfficer: { kata: hidePin(text), lead: answer.jawab } }
 }
 
 /** Starts the dialogue that a sentence asks for, or says where to go; each with what was understood. */
-function follow(
-  dialog: SmsDialog,
-  text: string,
-  { intent, others }: Pick<Reading, 'intent'> & Pick<Heard, 'others'>,
-  tahu: SmsContext,
-): SmsStep {
-  const { bahasa, misses: earlier = [] } = dialog
-  if (intent === null) return { ...offer(bahasa, text, others), missed: [text] }
+function follow(dialog: SmsDialog, text: string, read: Intent | null, tahu: SmsContext): SmsStep {
+  const { bahasa } = dialog
+  const intent = read ?? guessIntent(text)
   if (intent === 'petugas') return askForPerson(dialog, text)
-  if (intent === 'stop') return { dialog: { bahasa, isian: null }, tugas: { tugas: 'stop' } }
-  const heard = { text: hidePin(text), others: others.filter((other) => other !== intent), earlier }
-  const now: SmsDialog = { bahasa, isian: null, heard }
-  if (intent === 'cek' || intent === 'usul' || intent === 'lupa')
-    return beginIsian(now, { untuk: intent }, [], tahu)
-  return intent === 'bantuan' || intent === 'terimaKasih' ? say(now, intent) : say(now, intent, 'bukanItu')
+  if (intent === null) return askOfficer({ bahasa, isian: null }, text)
+  const kata = hidePin(text)
+  const now: SmsDialog = { bahasa, isian: null, heard: { text: kata } }
+  if (intent === 'bantuan' || intent === 'terimaKasih') return say(now, intent)
+  const { sms } = wordsIn(bahasa)
+  const isForm = intent === 'cek' || intent === 'usul' || intent === 'lupa'
+  const step = isForm ? beginIsian(now, { untuk: intent }, [], tahu) : say(now, intent, 'bukanItu')
+  const lead = isForm ? sms.singkat[intent] : sms[intent]
+  const isUnderstood = read !== null && intent !== 'keWakil' && !needsReader(text)
+  return { ...step, forOfficer: { kata, lead, topik: intent, isUnderstood } }
 }
 
 function obey(before: SmsDialog, read: ReadCommand, text: string, tahu: SmsContext): SmsStep {
@@ -209,6 +193,8 @@ function obey(before: SmsDialog, read: ReadCommand, text: string, tahu: SmsConte
         ? { dialog: now, tugas: { tugas: 'status', ...ticket } }
         : say(now, 'statusCara', 'bukanItu')
     }
+    case 'cair':
+      return beginIsian(now, { untuk: 'cek', isAboutAid: true }, readIsian(sisa), tahu)
     case 'rahasia':
       return askSecrecy(now, before, readIsian(sisa), tahu)
     case 'lupa':

@@ -2,17 +2,23 @@ import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { countMisses } from './call-back-sms.ts'
+import { markUnread, formatPromise } from './pass-to-officer.ts'
 import { converse, SMS_START, type SmsContext, type SmsStep } from './sms.ts'
+import { formatHelp } from './danger-sms.ts'
+import { findDangers } from '../../../core/bahaya/find-dangers.ts'
 
 const desa = new CariDesa(loadWilayah())
 const context: SmsContext = { findDesa: (typed) => desa.find(typed), today: '2026-11-21' }
 
 /** Sends messages one after the other and returns the last step. */
 export function talk(...texts: string[]): SmsStep {
-  return texts.reduce<SmsStep>(({ dialog }, text) => countMisses(dialog, converse(dialog, text, context)), {
-    dialog: SMS_START,
-    jawab: '',
-  })
+  return texts.reduce<SmsStep>(
+    ({ dialog }, text) => markUnread(dialog, countMisses(dialog, converse(dialog, text, context)), text),
+    {
+      dialog: SMS_START,
+      jawab: '',
+    },
+  )
 }
 
 /** The name of the last answer's text in any language, without what is read back before it; or of the task. */
@@ -24,4 +30,60 @@ export function answerTo(...texts: string[]): string {
     ([, text]) => typeof text === 'string' && step.jawab.includes(text.split('{')[0] ?? ''),
   )
   return found?.[0] ?? step.jawab
+}
+
+/** The labels of data/README.md, by the text or task that answers. */
+const LABELS: Readonly<Record<string, string>> = {
+  mulaiUsul: 'apply',
+  mulaiCek: 'check',
+  mulaiLupa: 'forgot',
+  statusCara: 'status',
+  keTerhenti: 'stopped',
+  keJaminan: 'health',
+  keAduan: 'complaint',
+  keSanggah: 'object',
+  keKeberatan: 'appeal',
+  keData: 'data',
+  keKartu: 'card',
+  keMundur: 'leave',
+  keTipu: 'scam',
+  keSurat: 'letter',
+  keWakil: 'proxy',
+  bantuan: 'help',
+  terimaKasih: 'thanks',
+  petugas: 'person',
+  belumPaham: 'person other',
+  stop: 'stop',
+}
+
+export interface FirstReply {
+  kinds: readonly string[]
+  isAlarm: boolean
+  /** An officer gets the message. */
+  isPassed: boolean
+  jawab: string
+}
+
+/** What an unknown number gets for a first message, from an office with officers. */
+export function replyTo(text: string): FirstReply {
+  const dangers = findDangers(text)
+  if (dangers.length > 0) {
+    const jawab = formatHelp('id', { nomor: '', text, pesan_id: null }, dangers, true)
+    return {
+      kinds: dangers.includes('silence') ? [...dangers, 'stop'] : dangers,
+      isAlarm: true,
+      isPassed: true,
+      jawab,
+    }
+  }
+  const step = talk(text)
+  const read = { kinds: LABELS[answerTo(text)]?.split(' ') ?? [], isAlarm: false }
+  if ('tugas' in step) return { ...read, isPassed: step.tugas.tugas === 'petugas', jawab: '' }
+  const { forOfficer, dialog, jawab } = step
+  if (!forOfficer || forOfficer.isUnderstood) return { ...read, isPassed: false, jawab }
+  return {
+    ...read,
+    isPassed: true,
+    jawab: `${forOfficer.lead} ${formatPromise(dialog.bahasa, new Date(context.today))}`,
+  }
 }

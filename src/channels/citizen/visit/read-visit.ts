@@ -2,7 +2,7 @@ import type { FoundVillage, VillageSearch } from '../../../core/wilayah/village-
 import { type Answers, leaveRest, type Question } from '../../../platform/lib/form/journey.ts'
 import { readNama, readPhone, readTyped } from '../../../platform/lib/form/read-fields.ts'
 import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
-import type { Danger } from '../../../platform/lib/text/danger/danger.ts'
+import type { Danger } from '../../../core/bahaya/danger.ts'
 import { FOR_WHOM } from '../propose/questions.ts'
 import { readProtection } from '../../../platform/lib/form/protection-question.ts'
 

@@ -43,7 +43,7 @@ async function isLocked(act: Act, individu_id: string, { kode_kabkota }: CodeReq
 }
 
 /** A person has one such case, so that she finds an appeal again with her next code. */
-async function giveTicket(
+export async function giveTicket(
   act: Act,
   { individu_id, kode_kabkota }: Person,
   { kode_masuk_id: kiriman_id }: CodeRequest,

@@ -72,21 +72,31 @@ async function claim(
   const person = await findAsked(act, tanya)
   const nomor = person && (await findPhoneOnRecord(act, person))
   if (!person || !nomor || !(await isReachable(act, register, nomor))) return null
+  return (await countCode(act, asked, person, nomor)) ? nomor : null
+}
+
+/** Counts a request for this person and telephone. False: they have had enough, or it was counted before. */
+export async function countCode(
+  act: Act,
+  asked: CodeRequest,
+  person: Person,
+  nomor: string,
+): Promise<boolean> {
   const { individu_id, kode_kabkota } = person
   const pengirim_bi = senderIndex(act.keystore, nomor)
   await sql`select pg_advisory_xact_lock(hashtext(${`kode ${pengirim_bi.toString('hex')}`}))`.execute(act.tx)
-  if (!(await mayGetAnother(act, individu_id, pengirim_bi))) return null
+  if (!(await mayGetAnother(act, individu_id, pengirim_bi))) return false
   const { numAffectedRows } = await sql`
     update kode_masuk set individu_id = ${individu_id}, pengirim_bi = ${pengirim_bi}
     where kode_masuk_id = ${asked.kode_masuk_id} and kode_kabkota = ${kode_kabkota} and individu_id is null
       and created_at > ${act.now}::timestamptz - make_interval(mins => ${CODE_MINUTES})`.execute(act.tx)
-  if (!numAffectedRows) return null
+  if (!numAffectedRows) return false
   await recordAudit(act, { jenis: 'akses.send_code', kode_kabkota, subject_id: individu_id, isi: {} })
-  return nomor
+  return true
 }
 
 /** Whom the public check would find, as `cek_status()` does. Of several, only one with exactly this name is meant. */
-async function findAsked(act: Act, tanya: CheckQuestion): Promise<Person | null> {
+export async function findAsked(act: Act, tanya: CheckQuestion): Promise<Person | null> {
   const { kode_desa, nama_norm, tanggal_lahir } = tanya
   const bunyi = hashLahirNama(act.keystore, { ...tanya, presisi_tanggal: 'hari' })
   const end = nama_norm + (nama_norm.includes(' ') ? ' ' : '!')

@@ -4,7 +4,7 @@ import { hasOutage } from '../../../platform/db/outage.ts'
 import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
 import { showIn, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { serviceOf } from '../../../platform/http/page-context.ts'
+import { findNotice, serviceOf } from '../../../platform/http/page-context.ts'
 import { chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
@@ -52,6 +52,7 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
     demo: serviceOf(request).demo,
     language: { bahasa: chosenBahasa(request), switchHref: switchAddress(request) },
     coach,
+    notice: () => findNotice(request),
     waiting,
     usulLinks,
   }

@@ -39,6 +39,8 @@ export interface Coach {
 
 /** Everything around the content of an officer's page. */
 export interface Frame {
+  /** What the page begins with. The frame may be read before the form that raises it. */
+  notice?: () => ComponentChildren
   officer: SignedIn
   /** The officer's region, as text. */
   place: string
@@ -127,6 +129,7 @@ function Workbench(props: PageProps) {
         <div class="frame">
           {hasMenu && <Menu {...frame} />}
           <main id="halaman">
+            {frame.notice?.()}
             {props.children}
             <Shortcuts />
           </main>

@@ -101,7 +101,7 @@ export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
   openRujukan: 'nik tanpa punya',
   askPelayanan: 'kursi roda alat bantu rumah aman panti rehabilitasi pelatihan modal usaha atensi',
   penyedia: 'lembaga sentra lks panti baznas rehabilitasi pemberdayaan',
-  pertolongan: 'bahaya darurat mendesak telepon balik kekerasan lapar',
+  pertolongan: 'bahaya darurat mendesak telepon balik kekerasan lapar balas kotak masuk',
   recordSenyap: 'jangan telepon sms hubungi diam',
   givePin: 'pin lupa hilang reset ubah tiket',
   kabar: 'cetak antar surat pemberitahuan',

@@ -183,7 +183,6 @@ async function recordMessages(act: Act, updates: readonly Update[], { header }: 
       ...open,
       kode_desa,
       kata: pesan,
-      isFromFile: true,
     })),
   )
   await recordCatatan(

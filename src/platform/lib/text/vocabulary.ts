@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { splitWords, wordSet } from '../everyday.ts'
+import { splitWords, wordSet } from './everyday.ts'
 
-/** The words that several example messages have, without those that are also names. The trainer writes it. */
-export const VOCABULARY_FILE = new URL('../../../../../data/pesan/words.txt', import.meta.url)
+/** Words of everyday messages, without those that are also names. */
+const VOCABULARY_FILE = new URL('../../../../data/pesan/words.txt', import.meta.url)
 
 let vocabulary: ReadonlySet<string> | undefined
 

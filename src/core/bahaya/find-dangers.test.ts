@@ -17,25 +17,25 @@ const SURE = {
 
 for (const [danger, texts] of Object.entries(SURE))
   test(`${danger} is found in everyday spelling`, () => {
-    for (const text of texts) {
-      const alarm = findDangers(text)
-      assert.ok(alarm?.isSure && alarm.dangers.some((one) => one === danger), text)
-    }
+    for (const text of texts)
+      assert.ok(
+        findDangers(text).some((one) => one === danger),
+        text,
+      )
   })
 
 test('a text can tell of several dangers, also at the end of a long story', () => {
-  const several = findDangers('suami mukul sy, anak ga makan 2 hari, jgn dibalas hp dicek dia')?.dangers
-  for (const danger of ['violence', 'hunger', 'silence'] as const)
-    assert.ok(several?.includes(danger), danger)
+  const several = findDangers('suami mukul sy, anak ga makan 2 hari, jgn dibalas hp dicek dia')
+  for (const danger of ['violence', 'hunger', 'silence'] as const) assert.ok(several.includes(danger), danger)
   const story = `${'Saya mau daftar PKH karena anak saya sekolah dan rumah kami sewa. '.repeat(12)}Saya ingin mengakhiri hidup.`
-  assert.ok(findDangers(story)?.dangers.includes('despair'))
+  assert.ok(findDangers(story).includes('despair'))
 })
 
 test('look-alikes, commands and the answers of a dialogue raise no alarm', () => {
   const harmless = `bpjs saya mati gimana cara aktifkan|bantuan dipukul rata|suami meninggal tahun lalu mau ubah data
     |STOP|CEK|ya|tidak|Siti Aminah|Sariyem|7-3-1961|50an|Sukamaju Jonggol|602914
     |Slamet|nama saya Rukmini|buat ibu saya|duka teu apal|jangan lupa kabari saya ya|`
-  for (const text of harmless.split('|')) assert.equal(findDangers(text), null, text)
+  for (const text of harmless.split('|')) assert.deepEqual(findDangers(text), [], text)
 })
 
 test('ordinary stories of poverty raise no alarm in a form', () => {
@@ -45,7 +45,7 @@ test('ordinary stories of poverty raise no alarm in a form', () => {
     'Bapak sudah tua dan tidak bisa bekerja lagi.',
     'Penghasilan kami tidak cukup untuk kebutuhan sehari-hari.',
   ])
-    assert.equal(findDangers(text), null, text)
+    assert.deepEqual(findDangers(text), [], text)
 })
 
 test('a danger is found when it is only hinted at, or follows a question about aid', () => {
@@ -62,15 +62,26 @@ test('a danger is found when it is only hinted at, or follows a question about a
     ],
     ['violence', 'ada suara perempuan teriak ampun sama bunyi gedebuk'],
   ] as const) {
-    const dangers = findDangers(text)?.dangers ?? []
+    const dangers = findDangers(text)
     assert.ok(dangers.includes(danger) && !dangers.includes('silence'), text)
   }
 })
 
+test('poison and injury get the ambulance first', () => {
+  for (const text of [
+    'sy sudah minum obat serangga',
+    'mau mati, barusan nenggak baygon',
+    'udah nelen 30 pil',
+    'saya ditusuk suami',
+    'I drank bleach',
+  ])
+    assert.equal(findDangers(text)[0], 'medical', text)
+})
+
 test('who forbids messages or calls needs to give no reason', () => {
   const texts = `jangan kirim sms lagi|gausah hubungi sy lg|ojo sms mrene maneh|hapus nomor saya|stop kirim pesan|tong ngasms deui
-    |tlg ga usah ada sms masuk ke hp ini|sms dr sini bikin sy dimarahin suami, udahan ya`
-  for (const text of texts.split('|')) assert.ok(findDangers(text)?.dangers.includes('silence'), text)
+    |tlg ga usah ada sms masuk ke hp ini|mohon nomor ini tidak dihubungi, telepon saya dicek paman`
+  for (const text of texts.split('|')) assert.ok(findDangers(text).includes('silence'), text)
 })
 
 test('who prefers another way, or refuses something else, is not silenced', () => {
@@ -83,8 +94,14 @@ test('who prefers another way, or refuses something else, is not silenced', () =
     'jangan kirim beras busuk lagi, bahaya buat anak',
     'usulan kula punapa sampun dipun priksa',
     'kok sms saya ga dibalas',
+    'jangan cuma dibaca pak, jangan diam, saya sms terus ga dibalas, saya mau bunuh diri',
+    'jangan balas pakai robot',
+    'tolong jangan lewat sms terus, kapan petugasnya datang',
+    'mohon jangan berhenti mengabari saya',
+    'jgn ditelpon sy lg di sawah',
+    "don't text, call me",
   ])
-    assert.ok(!findDangers(text)?.dangers.includes('silence'), text)
+    assert.ok(!findDangers(text).includes('silence'), text)
 })
 
 test('violence is dropped from a text or a form, hunger is not', () => {

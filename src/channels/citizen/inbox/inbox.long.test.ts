@@ -1,0 +1,222 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { beforeEach, test } from 'node:test'
+import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
+import { askForHelp, findRequest, listRequests, readInbox } from '../../../../test/support/pertolongan.ts'
+import { act, actor, appointElsewhere, DESA, WINDOW_OPEN } from '../../../../test/support/regency.ts'
+import { createPaid, openSiteWithSms } from '../../../../test/support/way-in.ts'
+import { saveSilence } from '../../../core/kabar/silence.ts'
+import { saveTarget } from '../../../core/kabar/sms-target.ts'
+import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
+import { REPLY_JOB } from '../../../intake/pertolongan/pertolongan.ts'
+import { watchPertolongan } from '../../../intake/pertolongan/watch-pertolongan.ts'
+import { createPublicParts } from '../../../main/assembly/citizen.ts'
+import { createJobs } from '../../../main/assembly/job-list.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
+import { showEnteredDanger } from '../danger/show-entered.tsx'
+
+const { testDb, regency, whole, smsc } = await openSiteWithSms()
+const { owner } = testDb
+const office = createOfficeApp(showEnteredDanger, doorsOf(regency))
+const ask = clientOf(office)
+const { smsDesk } = createPublicParts(whole)
+const job = createJobs(whole)[REPLY_JOB]
+const { sms } = wordsIn('id')
+const PROMISE = 'Petugas membalas paling lambat 12 Nov.'
+
+let count = 0
+let nomor = ''
+beforeEach(async () => {
+  count += 1
+  nomor = `62812000000${String(count).padStart(2, '0')}`
+  await owner.query('delete from pertolongan')
+  await testDb.setJam(WINDOW_OPEN)
+})
+
+const send = async (text: string, from = nomor) =>
+  (await smsDesk.answer({ nomor: from, text, pesan_id: randomUUID() })) ?? ''
+const inbox = () => readInbox((path) => ask('budi', 'GET', path))
+
+async function take(tindakan: string, sent: object) {
+  const [open] = await listRequests(regency)
+  const ids = { peristiwa_id: randomUUID(), pertolongan_id: open?.pertolongan_id }
+  return ask('budi', 'POST', `/api/v1/pertolongan/${tindakan}`, { ...ids, ...sent })
+}
+
+/** Runs every job that was ever queued, as after a crash. Returns what the telephones got. */
+async function deliver(): Promise<string[]> {
+  const { rows } = await owner.query(
+    'select payload from graphile_worker._private_jobs where starts_with(key, $1)',
+    [REPLY_JOB],
+  )
+  for (const { payload } of [...rows, ...rows]) await job?.run(payload, '1')
+  return smsc.terkirim.splice(0).map(({ text }) => text)
+}
+
+test('an officer answers what no rule knows, and the next message continues the thread', async () => {
+  assert.equal(await send('Kantornya buka jam berapa? <b>'), `${sms.belumPaham} ${PROMISE}`)
+  const ready = /href="([^"]*siap=keKantor)/.exec(await inbox())?.[1] ?? ''
+  assert.ok((await ask('budi', 'GET', ready.replace('&amp;', '&'))).body.includes(sms.keKantor))
+  assert.match(
+    (await take('replyPertolongan', { balasan: 'NIK 3201 0145 0870 0003' })).body,
+    /pertolongan\.nik/,
+  )
+  await take('replyPertolongan', { balasan: 'Pukul 8 sampai 15.' })
+  assert.match(await inbox(), /balasan menunggu dikirim/)
+  assert.deepEqual(await deliver(), ['Pukul 8 sampai 15.'])
+  assert.deepEqual(await listRequests(regency), [])
+  assert.equal(await send('makasih pak'), sms.terimaKasih)
+  assert.equal(await send('kartu kks hilang'), `${sms.keKartu} ${PROMISE}`)
+  assert.match(await inbox(), /jam berapa\? &lt;b>.*Pukul 8 sampai 15.*balasan dikirim.*kartu kks hilang/s)
+})
+
+test('a reply that the operator refuses, or that a newer message has overtaken, leaves the thread open', async () => {
+  await send('Kantornya di mana')
+  await testDb.setJam('2026-11-10T09:05:00+07:00')
+  await send('dan hari apa bukanya')
+  await take('replyPertolongan', { balasan: 'Di Cibinong.', peristiwa_id: uuid7(new Date(WINDOW_OPEN)) })
+  smsc.next.push('tolak')
+  await assert.rejects(deliver())
+  assert.match(await inbox(), /belum terkirim, dicoba lagi/)
+  assert.deepEqual(await deliver(), ['Di Cibinong.'])
+  await take('replyPertolongan', { balasan: 'Senin.' })
+  smsc.next.push('asing')
+  assert.deepEqual(await deliver(), [])
+  assert.match(await inbox(), /balasan tidak terkirim/)
+})
+
+test('silence stops a reply that waits; what she writes later is read, and for despair the officer may call', async () => {
+  await send('Kantornya di mana')
+  await take('replyPertolongan', { balasan: 'Di Cibinong.' })
+  assert.equal(await send('jangan balas, hp dipegang suami'), '')
+  assert.deepEqual(await deliver(), [])
+  assert.match((await take('replyPertolongan', { balasan: 'Halo' })).body, /pertolongan\.tanpa_balasan/)
+  assert.equal(await send('besok saya ke pasar'), '')
+  assert.match(await inbox(), /besok saya ke pasar/)
+  assert.doesNotMatch(await inbox(), /tel:\+628/)
+  await send('saya mau bunuh diri')
+  assert.match(await inbox(), /bunuh diri.*boleh ditelepon.*tel:\+628/s)
+})
+
+test('"do not text, call me" is a request for a call, which a written reply does not end', async () => {
+  assert.match(await send('jangan sms, telepon saya saja'), /akan menelepon/)
+  await take('replyPertolongan', { balasan: 'Kami telepon besok.' })
+  await deliver()
+  assert.match(await inbox(), /Telepon balik.*tel:\+628/s)
+})
+
+for (const [tindakan, jenis, fields] of [
+  ['fileUsulan', 'usulan', { nama_lengkap: 'Sariyem' }],
+  ['filePengaduan', 'pengaduan', { jenis_pengaduan: 'potongan' }],
+  [
+    'filePerubahan',
+    'perubahan',
+    { nama_lengkap: 'Dorman Sihite', kolom: 'nama_lengkap', benar: 'Dorman Sihotang' },
+  ],
+] as const)
+  test(`${tindakan} files one case, also when its receipt is sent again, and only the sender gets the PIN`, async () => {
+    await send('Mohon diurus ya')
+    const taken = await take(tindakan, { kode_desa: DESA, kata_warga: 'Mohon diurus', ...fields })
+    assert.equal(taken.statusCode, 200, taken.body)
+    smsc.next.push('tolak')
+    await assert.rejects(deliver())
+    const thread = await inbox()
+    const [command = '', tiket = '', pin = ''] =
+      /STATUS (\w+) (\d{6})/.exec((await deliver()).join()) ?? assert.fail(thread)
+    assert.ok(thread.includes(`${tiket} ******`) && !thread.includes(`${tiket} ${pin}`))
+    assert.match(await send(command), /^Sudah sampai di/)
+    assert.equal(
+      (await owner.query(`select from perkara where jenis = $1 and kanal = 'sms'`, [jenis])).rowCount,
+      1,
+    )
+  })
+
+test('the inbox lists everything, with a new poisoning above older dangers', async () => {
+  for (let n = 0; n < 40; n += 1)
+    await askForHelp(regency, `kiriman ${n}.`, { telepon: `628130000${n}`, bahaya: n % 2 ? ['hunger'] : [] })
+  await testDb.setJam('2026-11-12T09:00:00+07:00')
+  await send('sy sudah minum obat serangga')
+  const listed = (await ask('budi', 'GET', '/petugas/pertolongan')).body.match(/kiriman \d+\.|obat serangga/g)
+  assert.deepEqual([listed?.length, listed?.[0]], [41, 'obat serangga'])
+})
+
+test('the telephone on record learns why aid has not come, and any other gets what a stranger gets', async () => {
+  await createPaid(regency, 'Sumarni', `+${nomor}`)
+  const about = (nama: string) => `CAIR ${DESA}#${nama}#2-5-1984`
+  assert.ok((await send('pkh saya belum cair')).startsWith(sms.keTerhenti))
+  for (const text of ['cair', DESA, 'Ibu Sumarni']) await send(text)
+  assert.match(await send('2-5-1984'), /Rp600\.000/)
+  const closed = `${sms.cairTertutup} ${PROMISE}`
+  for (const nama of ['Ibu Sumarni', 'Ibu Kartini'])
+    assert.equal(await send(about(nama), '6281299999999'), closed)
+  for (const _ of [2, 3]) assert.match(await send(about('Ibu Sumarni')), /Rp600\.000/)
+  assert.equal(await send(about('Ibu Sumarni')), closed, 'it counts as a code')
+})
+
+test('a number with notices is answered at once and shown with its family, until she is sealed or reports on others', async () => {
+  const individu_id = (await createPaid(regency, 'Lastri', `+${nomor}`)).of('Ibu')
+  await act(regency, 'sistem', (own) => saveTarget(own, [{ individu_id, kode_kabkota: '3201', nomor }]))
+  assert.match(await send('pkh saya belum cair'), /Rp600\.000/)
+  await send('Kantornya di mana')
+  assert.equal((await inbox()).match(/\/petugas\/keluarga\/[\w-]{36}/g)?.length, 5)
+  await send('bantuan dipotong rt')
+  assert.doesNotMatch(await inbox(), new RegExp(`Lastri|${nomor}`))
+  await owner.query('delete from pertolongan')
+  await act(regency, 'sistem', (own) =>
+    sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
+  )
+  assert.equal(await send('pkh saya belum cair'), await send('pkh saya belum cair', '6281299999998'))
+  await send('Kantornya di mana')
+  assert.doesNotMatch(await inbox(), /Lastri/)
+})
+
+test('a stored silence goes to an officer once if its words did not ask for it, and holds until they end it', async () => {
+  for (const [telepon, kata] of [
+    [nomor, 'jangan cuma dibaca pak'],
+    ['6281299999997', 'jangan sms lagi'],
+  ] as const) {
+    await askForHelp(regency, kata, { telepon, bahaya: ['silence'] })
+    await act(regency, 'sistem', (own) => saveSilence(own, telepon))
+    await take('answerPertolongan', { hasil_pertolongan: 'ditutup', catatan: 'Dilarang.' })
+  }
+  await owner.query('update senyap set ditinjau = default')
+  for (const _ of [1, 2]) await watchPertolongan(regency.setara, actor('sistem'))
+  assert.equal((await listRequests(regency)).length, 1)
+  assert.match(await inbox(), /Periksa larangan menghubungi.*jangan cuma dibaca/s)
+  assert.equal(await send('INFO'), '')
+  await take('endSenyap', { catatan: 'Salah dibaca.' })
+  assert.equal(await send('INFO'), sms.bantuan)
+})
+
+test('an officer who enters a danger sees the numbers, also after a redirect, and once', async () => {
+  const authorization = `Bearer ${tokenOf('rina')}`
+  const enter = (pesan: string) =>
+    ask('rina', 'POST', '/petugas/desa/startUsulan', {
+      peristiwa_id: randomUUID(),
+      kode_desa: DESA,
+      nama_lengkap: 'Warsih',
+      pesan,
+    })
+  assert.match((await enter('Ia dipukuli suaminya')).body, /id="bahaya".*tel:129/s)
+  assert.doesNotMatch((await enter('Buruh cuci')).body, /id="bahaya"/)
+  const next = await office.inject({ url: '/petugas', headers: { authorization, cookie: 'bahaya=medical' } })
+  assert.match(next.body, /tel:119/)
+  assert.match(String(next.headers['set-cookie']), /bahaya=;/)
+})
+
+test('among several regencies a stranger reaches the place that they name, or else the owner', async () => {
+  for (const kode of ['3271', '3507']) await appointElsewhere(regency, 'Wati', kode)
+  await owner.query(`update installation set kode_wilayah = '3271'`)
+  const expected = {
+    'Kantornya di mana': '3271',
+    'Nasib malang betul': '3271',
+    'Saya warga Malang mau tanya': '3507',
+    'Dari Kab. Bogor mau tanya': '3201',
+    'Ibu pingsan, Sukamaju Jonggol': '3201',
+  }
+  for (const [n, [text, kode]] of Object.entries(expected).entries()) {
+    await send(text, `628140000000${n}`)
+    assert.equal((await findRequest(regency, text))?.kode_wilayah, kode, text)
+  }
+})

@@ -1,0 +1,94 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { isReachable } from '../../../core/kabar/testers.ts'
+import { findReach } from '../../../intake/pertolongan/find-reach.ts'
+import { RECEIVER } from '../../../intake/pertolongan/open-pertolongan.ts'
+import {
+  type Content,
+  endsInWriting,
+  findNewest,
+  type Reply,
+} from '../../../intake/pertolongan/pertolongan.ts'
+import { listPertolongan, saveContent } from '../../../intake/pertolongan/pertolongan-store.ts'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
+import { describeProblem, Problem } from '../../../platform/lib/problem.ts'
+import { fill, findText } from '../../../platform/lib/words/words.ts'
+import { isRefusedForGood } from '../sms/carrier.ts'
+import type { SendDeps } from '../sms/send-sms.ts'
+import { fileCase } from './file-case.ts'
+
+const Payload = Type.Object({ pertolongan_id: Type.String(), peristiwa_id: Type.String() })
+
+/** Job: sends an officer's answer. One that the carrier does not take is tried for a day, and its request stays open. */
+export async function sendReply(deps: SendDeps, isi: unknown): Promise<void> {
+  const { pertolongan_id, peristiwa_id } = Value.Parse(Payload, isi)
+  const waiting = await runAct(deps, RECEIVER, async (act) => {
+    const [request] = await listPertolongan(act, sql`pertolongan_id = ${pertolongan_id}`)
+    const reply = request?.content.replies?.find((one) => one.peristiwa_id === peristiwa_id)
+    if (!request || !reply || reply.status === 'terkirim' || reply.status === 'gagal') return null
+    // she may have asked for silence meanwhile
+    const { replyTo } = await findReach(act, request.content)
+    const nomor = replyTo !== null && (await isReachable(act, deps, replyTo)) ? replyTo : null
+    return { content: request.content, reply, nomor, now_ms: act.now.getTime() }
+  })
+  if (!waiting) return
+  const { content, reply, nomor, now_ms } = waiting
+  let { kata } = reply
+  const record = (status: Reply['status']): Promise<void> =>
+    runAct(deps, RECEIVER, (act) => recordReply(act, pertolongan_id, { ...reply, kata, status }))
+  try {
+    const { text, shown } = await writeText(deps, content, reply)
+    kata = shown
+    const open = deps.open[findNewest(content, 'kanal') === 'whatsapp' ? 'whatsapp' : 'sms']
+    if (!open || nomor === null) return await record('gagal')
+    const answers_ms = now_ms - Date.parse(content.pesan.at(-1)?.waktu ?? reply.waktu)
+    const carrier = await open()
+    try {
+      await carrier.send({ nomor, text, answers_ms })
+    } finally {
+      await carrier.close()
+    }
+  } catch (error) {
+    if (error instanceof Problem) kata = `${kata}: ${describeProblem(error).pesan}`
+    const isOver =
+      error instanceof Problem || isRefusedForGood(error) || now_ms - Date.parse(reply.waktu) > DAY_MS
+    await record(isOver ? 'gagal' : 'ulang')
+    if (isOver) return
+    throw error
+  }
+  await record('terkirim')
+}
+
+/** What the sender gets, and what officers read of it. */
+async function writeText(
+  deps: SendDeps,
+  content: Content,
+  reply: Reply,
+): Promise<{ text: string; shown: string }> {
+  if (!reply.filing) return { text: reply.kata, shown: reply.kata }
+  const { tiket, pin } = await fileCase(deps, content, reply)
+  const receipt = findText(findNewest(content, 'bahasa') ?? 'id', `sms.dibuat.${reply.filing.tindakan}`) ?? ''
+  return { text: fill(receipt, { tiket, pin: pin ?? '' }), shown: fill(receipt, { tiket, pin: '******' }) }
+}
+
+async function recordReply(act: Act, pertolongan_id: string, reply: Reply): Promise<void> {
+  const [request] = await listPertolongan(act, sql`pertolongan_id = ${pertolongan_id} for update`)
+  if (!request) return
+  const { content } = request
+  const replies = (content.replies ?? []).map((one) =>
+    one.peristiwa_id === reply.peristiwa_id ? reply : one,
+  )
+  await saveContent(act, pertolongan_id, { ...content, replies })
+  const hasNews = content.pesan.some(({ waktu }) => Date.parse(waktu) > findReadTime(reply))
+  if (reply.status !== 'terkirim' || hasNews || !endsInWriting(content)) return
+  await sql`update pertolongan set hasil = 'dijawab', petugas_id = ${reply.petugas_id}, selesai = ${act.now}
+    where pertolongan_id = ${pertolongan_id} and selesai is null`.execute(act.tx)
+}
+
+/** When the officer last saw the thread. A page's form has a UUIDv7, which begins with the time that it was shown. */
+function findReadTime({ peristiwa_id, waktu }: Reply): number {
+  const digits = peristiwa_id.replaceAll('-', '')
+  return Math.min(Date.parse(waktu), digits[12] === '7' ? Number.parseInt(digits.slice(0, 12), 16) : Infinity)
+}

@@ -1,0 +1,62 @@
+import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
+import { sayWhyUnpaid } from '../case/aid-sms.ts'
+import type { CheckQuestion } from '../check/check.ts'
+import { openByPhone } from '../way-in/open-by-phone.ts'
+import type { IncomingSms, SmsDeps } from './answer-sms.ts'
+import { type CallBack, openCallBack } from './call-back-sms.ts'
+import { formatPromise, passToOfficer } from './pass-to-officer.ts'
+import { describeSender } from './sender.ts'
+import type { SmsAnswer, SmsDialog } from './sms.ts'
+
+/** The rule's answer; from the register where it asks why aid has not come; and with a person's where one must read it. */
+export async function answerSentence(deps: SmsDeps, masuk: IncomingSms, step: SmsAnswer): Promise<string> {
+  const { dialog, forOfficer, jawab } = step
+  if (!forOfficer) return jawab
+  const aid = forOfficer.topik === 'keTerhenti' ? await readAid(deps, masuk, dialog.bahasa, null) : null
+  const passed = await passToOfficer(deps, masuk, dialog, { ...forOfficer, lead: aid ?? forOfficer.lead })
+  return passed ?? aid ?? jawab
+}
+
+/** The end of CAIR. Any telephone but the one on record gets the same answer, whoever was named. */
+export async function answerAboutAid(
+  deps: SmsDeps,
+  masuk: IncomingSms,
+  { bahasa }: SmsDialog,
+  tanya: CheckQuestion,
+): Promise<string> {
+  const aid = await readAid(deps, masuk, bahasa, tanya)
+  if (aid !== null) return aid
+  const { due } = await openPertolongan(deps, {
+    ...describeSender(masuk),
+    bahasa,
+    kata: say('pertolongan.tanya_cair', { nama: tanya.nama_norm, lahir: tanya.tanggal_lahir }),
+    kode_wilayah: tanya.kode_desa,
+    topik: 'keTerhenti',
+    awaits: 'reply',
+  })
+  return `${wordsIn(bahasa).sms.cairTertutup} ${formatPromise(bahasa, due)}`
+}
+
+/** Who asks for a person is called; or written to, where WhatsApp hides the number. */
+export async function answerRequest(
+  deps: SmsDeps,
+  masuk: IncomingSms,
+  dialog: SmsDialog,
+  asked: CallBack,
+): Promise<string> {
+  const lead = asked.hint ?? wordsIn(dialog.bahasa).whatsapp.tanpaNomor.telepon
+  const called = await openCallBack(deps, masuk, dialog, asked)
+  return called ?? (await passToOfficer(deps, masuk, dialog, { kata: asked.kata, lead })) ?? lead
+}
+
+async function readAid(
+  deps: SmsDeps,
+  { nomor }: IncomingSms,
+  bahasa: Bahasa,
+  tanya: CheckQuestion | null,
+): Promise<string | null> {
+  const holder = await openByPhone(deps, nomor, tanya)
+  return holder && sayWhyUnpaid(bahasa, await deps.desk.read(holder, true))
+}

@@ -1,0 +1,77 @@
+import { hintsAtDanger } from '../../../core/bahaya/hints.ts'
+import { hasThread, openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
+import type { ActDeps } from '../../../platform/audit/act.ts'
+import { splitWords } from '../../../platform/lib/text/everyday.ts'
+import { shareOfEveryday } from '../../../platform/lib/text/vocabulary.ts'
+import { formatMoment } from '../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import type { IncomingSms } from './answer-sms.ts'
+import { hidePin, isSecret, placeOf } from './call-back-sms.ts'
+import { isTelling } from './contest-sms.ts'
+import type { Intent } from './intent-rules.ts'
+import { needsReader } from './read-intent.ts'
+import { describeSender } from './sender.ts'
+import type { SmsDialog, SmsStep } from './sms.ts'
+
+/** A message for the inbox. */
+export interface ForOfficer {
+  kata: string
+  /** What the answer says before it names the day. */
+  lead: string
+  /** What a rule has read in it. */
+  topik?: Intent
+  /** It needs no person, and only joins a thread that is under way. */
+  isUnderstood?: boolean
+}
+
+/** Names and places have fewer words, or a smaller share of everyday ones. */
+const SENTENCE = { words: 4, share: 0.6 }
+
+/** Whichever keyword or question has taken a message: if it says more than they asked for, a person reads it. */
+export function markUnread(before: SmsDialog, step: SmsStep, text: string): SmsStep {
+  if (!('jawab' in step) || step.forOfficer || (before.contest && isTelling(before.contest))) return step
+  const isSentence = splitWords(text).length >= SENTENCE.words && shareOfEveryday(text) >= SENTENCE.share
+  const isAddress = step.dialog.isian?.kode_desa && !before.isian?.kode_desa
+  const isUnread = isAddress ? hintsAtDanger(text) : needsReader(text)
+  if (!isUnread || !(isSentence || step.missed)) return step
+  const isSanggahan = step.dialog.contest?.untuk === 'sanggahan'
+  return {
+    ...step,
+    forOfficer: { kata: hidePin(text), lead: step.jawab, ...(isSanggahan && { topik: 'keSanggah' }) },
+  }
+}
+
+/** Puts a message into the inbox. Returns the answer that says so; null when the usual answer stands. */
+export async function passToOfficer(
+  deps: ActDeps,
+  masuk: IncomingSms,
+  dialog: SmsDialog,
+  { kata, lead, topik, isUnderstood }: ForOfficer,
+): Promise<string | null> {
+  const { bahasa } = dialog
+  const asked = {
+    ...describeSender(masuk),
+    kata,
+    bahasa,
+    kode_wilayah: placeOf(dialog),
+    ...(topik && { topik }),
+  }
+  if (isUnderstood && !(await hasThread(deps, asked))) return null
+  // an answer days later could give away who hides
+  const awaits = isSecret(dialog) ? 'nothing' : 'reply'
+  const { due } = await openPertolongan(deps, { ...asked, awaits })
+  return awaits === 'reply' ? `${lead} ${formatPromise(bahasa, due)}` : null
+}
+
+/** By when a person answers; without `due`, that nobody can be promised. */
+export function formatPromise(bahasa: Bahasa, due: Date | undefined): string {
+  const { petugas } = wordsIn(bahasa).sms
+  if (!due) return petugas.tanpaJanji
+  const lastMoment = new Date(due.getTime() - 1)
+  const tanggal = formatMoment(bahasa, lastMoment, {
+    day: 'numeric',
+    month: 'short',
+    timeZone: 'Asia/Jakarta',
+  })
+  return fill(petugas.balas, { tanggal })
+}

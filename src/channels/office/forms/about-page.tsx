@@ -1,0 +1,62 @@
+import type { AnyAct } from '../../../core/perkara/act.ts'
+import type { About } from '../../../core/perkara/look.ts'
+import { say } from '../../../platform/lib/language.ts'
+import type { Shown } from '../frame/add-page.tsx'
+import { Sections } from '../frame/sections.tsx'
+import { ActForm, type ActFormProps } from './act-form.tsx'
+import { Again, type Sent } from './again.tsx'
+
+interface AboutProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
+  about: About
+  act: AnyAct
+  again: Sent | undefined
+}
+
+/** The page of an act on one thing: the thing, the form below it, and its facts and other acts beside them. */
+export function showAbout({ about, act, again, form, peristiwa_id }: AboutProps): Shown {
+  const id = `${act.noun}_id`
+  const { [id]: _chosen, ...fields } = act.fields
+  const body = (
+    <>
+      <a href={`/petugas/${act.noun}`}>{`‹ ${say(`noun.${act.noun}`)}`}</a>
+      <div class="row">
+        <h1>{about.title}</h1>
+      </div>
+      {again && again.verdicts.length > 0 && <Again sent={again} errors={form.errors} />}
+      <div class="two about">
+        <div>
+          <Sections sections={about.sections} />
+        </div>
+        <div>
+          <Sections sections={about.beside} />
+          <p class="row">
+            {about.links.map(({ href, text }) => (
+              <a class="button quiet" href={href}>
+                {text}
+              </a>
+            ))}
+          </p>
+        </div>
+        <div>
+          <h2>{say(act.tindakan)}</h2>
+          {about.presets.length > 0 && (
+            <p class="row contents">
+              <span class="dim">{say('siap_pakai')}</span>
+              {about.presets.map(({ href, text }) => (
+                <a href={href}>{text}</a>
+              ))}
+            </p>
+          )}
+          <ActForm
+            cases={[]}
+            once={{ ...act, fields }}
+            hidden={{ [id]: String(form.body[id]) }}
+            form={form}
+            peristiwa_id={peristiwa_id}
+          />
+        </div>
+      </div>
+    </>
+  )
+  return { title: say(act.tindakan), body }
+}

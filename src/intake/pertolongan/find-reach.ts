@@ -1,0 +1,31 @@
+import { findSilence, findSilencedHashes } from '../../core/kabar/silence.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { type Content, dangersOf, findNewest, findSender, mayCallAnyway } from './pertolongan.ts'
+
+/** How an officer may reach the sender of a request. */
+export interface Reach {
+  isSilenced: boolean
+  mayCall: boolean
+  /** Where a written answer goes; null when none may be sent. */
+  replyTo: string | null
+}
+
+export async function findReach(act: Act, content: Content): Promise<Reach> {
+  const telepon = findNewest(content, 'telepon')
+  const sender = findSender(content)
+  const address = telepon ?? sender
+  const silence = address ? await findSilence(act, address) : undefined
+  const hidden = await findSilencedHashes(act, content.hiddenSender ? [content.hiddenSender] : [])
+  // a wish on the web silences no number
+  const isWished = findNewest(content, 'kanal') === 'web' && dangersOf(content).includes('silence')
+  const isSilenced = silence !== undefined || hidden.length > 0 || isWished
+  const awaits = content.pesan.at(-1)?.awaits
+  const isLifted = content.notes.some(({ hasil }) => hasil === 'boleh_dihubungi')
+  const isUnasked = !isLifted && content.pesan.every((one) => one.awaits === 'nothing')
+  const mayWrite = silence ? silence.boleh_balas && awaits === 'reply' : !isUnasked
+  return {
+    isSilenced,
+    mayCall: Boolean(telepon) && (!(isSilenced || isUnasked) || mayCallAnyway(content)),
+    replyTo: mayWrite ? sender : null,
+  }
+}

@@ -1,0 +1,119 @@
+import { sql } from 'kysely'
+import type { About, Cell, Link, Section } from '../../core/perkara/look.ts'
+import { isUuidText } from '../../core/perkara/read-input.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { bahasaShown, say } from '../../platform/lib/language.ts'
+import { formatPukul } from '../../platform/lib/words/format.ts'
+import { wordsIn } from '../../platform/lib/words/words.ts'
+import { findReach, type Reach } from './find-reach.ts'
+import { describeReply, hrefOf, recordReading, titleOf } from './look-pertolongan.ts'
+import { lookSender } from './look-sender.ts'
+import { type Content, dangersOf, findNewest, isAnonymous, READERS, endsInWriting } from './pertolongan.ts'
+import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
+
+/** Texts of the conversation that an officer can start an answer from. */
+const READY = [
+  'keRinci',
+  'keUsul',
+  'keTerhenti',
+  'keJaminan',
+  'keKartu',
+  'keData',
+  'keSanggah',
+  'keKantor',
+  'keLain',
+] as const
+
+/** A sender's thread, around the form of any act on their open request. Reading it is recorded. */
+export async function lookThread(
+  act: Act,
+  typed: Readonly<Record<string, unknown>>,
+  tindakan: string,
+): Promise<About | null> {
+  const id = String(typed['pertolongan_id'])
+  if (!isUuidText(id)) return null
+  const [open] = await listPertolongan(act, sql`pertolongan_id = ${id} and selesai is null`)
+  if (!open) return null
+  const { content, pengirim_bi } = open
+  const all = await listPertolongan(act, sql`pengirim_bi = ${pengirim_bi} order by selesai nulls last`)
+  // a report on others never stands beside what names its sender
+  const thread = all.filter((one) => !isAnonymous(one.content) || endsInWriting(content))
+  const isHidden = thread.some((one) => isAnonymous(one.content))
+  await recordReading(act, thread)
+  const reach = await findReach(act, content)
+  const sender = await lookSender(act, open, isHidden ? null : reach)
+  const ready = READY.find((one) => one === typed['siap'])
+  const words = content.pesan.map(({ kata }) => kata).join('\n')
+  return {
+    title: titleOf(open),
+    sections: [describeThread(thread, open.kode_wilayah), ...describeAdvice(content, reach)],
+    beside: sender.sections,
+    links: listActs(act, content, reach)
+      .filter((one) => one !== tindakan)
+      .map((one) => ({ href: hrefOf(one, id), text: say(one) })),
+    presets: tindakan === 'replyPertolongan' ? listReady(id) : [],
+    values: {
+      ...sender.values,
+      kata_warga: words,
+      balasan: ready ? wordsIn(findNewest(content, 'bahasa') ?? 'id').sms[ready] : '',
+    },
+  }
+}
+
+function listReady(id: string): Link[] {
+  return READY.map((one) => ({
+    href: `${hrefOf('replyPertolongan', id)}&siap=${one}#balasan`,
+    text: say(`pertolongan.topik.${one}`),
+  }))
+}
+
+function listActs({ actor }: Act, content: Content, { isSilenced, replyTo }: Reach): string[] {
+  const mayFile = replyTo !== null && READERS.dinas.some((peran) => peran === actor.peran)
+  return [
+    ...(replyTo === null ? [] : ['replyPertolongan']),
+    ...(mayFile ? ['fileUsulan', 'filePengaduan', 'filePerubahan'] : []),
+    'answerPertolongan',
+    'passPertolongan',
+    ...(isSilenced && findNewest(content, 'kanal') !== 'web' ? ['endSenyap'] : []),
+  ]
+}
+
+function describeThread(thread: readonly Pertolongan[], kode_wilayah: string): Section {
+  const entries = thread.flatMap(
+    ({ content: { pesan, notes, replies = [] } }): { waktu: string; who: string; cell: Cell }[] => [
+      ...pesan.map(({ waktu, kanal, kata }) => ({
+        waktu,
+        who: say(`pertolongan.kanal.${kanal}`),
+        cell: kata,
+      })),
+      ...replies.map((one) => ({
+        waktu: one.waktu,
+        who: say('balasan'),
+        cell: describeReply(one.kata, one),
+      })),
+      ...notes.map(({ waktu, hasil, catatan }) => ({
+        waktu,
+        who: say(`hasil_pertolongan.${hasil}`),
+        cell: catatan,
+      })),
+    ],
+  )
+  const rows = entries
+    .toSorted((a, b) => a.waktu.localeCompare(b.waktu))
+    .map(({ waktu, who, cell }) => [
+      `${who}, ${formatPukul(bahasaShown(), new Date(waktu), kode_wilayah)}`,
+      cell,
+    ])
+  return { title: say('pertolongan.percakapan'), rows }
+}
+
+function describeAdvice(content: Content, { isSilenced, mayCall, replyTo }: Reach): Section[] {
+  const { pesan } = content
+  const keys: string[] = dangersOf(content).filter((danger) => danger !== 'silence')
+  if (isSilenced && pesan.some(({ awaits }) => awaits === 'review')) keys.push('tinjau')
+  if (isSilenced && replyTo === null) keys.push(mayCall ? 'telepon_saja' : 'silence')
+  if (!isSilenced && replyTo === null && pesan.at(-1)?.awaits === 'nothing') keys.push('silence')
+  if (pesan.some(({ sebab }) => sebab === 'tanpa_tanggal' || sebab === 'tanpa_desa')) keys.push('cek')
+  const rows = keys.map((key) => [say(`pertolongan.saran.${key}`)])
+  return rows.length === 0 ? [] : [{ title: say('pertolongan.saran'), rows }]
+}

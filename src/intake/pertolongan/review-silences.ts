@@ -1,0 +1,50 @@
+import { sql } from 'kysely'
+import { findSilenceWish } from '../../core/bahaya/silence-rules.ts'
+import { senderIndex } from '../../core/kabar/sms-target.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
+import { dueOf } from './open-pertolongan.ts'
+import { type Content, dangersOf, findSender } from './pertolongan.ts'
+import { listPertolongan, type Pertolongan, saveContent, sealContent } from './pertolongan-store.ts'
+
+/** A stored silence whose words do not ask for one goes to an officer. It holds until they end it. */
+export async function reviewSilences(act: Act): Promise<void> {
+  const { rows } = await sql<{ hash: string }>`
+    update senyap set ditinjau = true where not ditinjau returning encode(pengirim_bi, 'hex') as hash`.execute(
+    act.tx,
+  )
+  if (rows.length === 0) return
+  const silenced = new Set(rows.map((row) => row.hash))
+  const requests = await listPertolongan(act, sql`mendesak order by pertolongan_id`)
+  for (const [hash, own] of Map.groupBy(requests, ({ content }) => hashSender(act, content))) {
+    if (!silenced.has(hash)) continue
+    const isAsked = own.some(({ content }) => content.pesan.some(({ kata }) => findSilenceWish(kata)))
+    const guessed = own.findLast(({ content }) => dangersOf(content).includes('silence'))
+    if (guessed && !isAsked) await askForReview(act, guessed)
+  }
+}
+
+function hashSender({ keystore }: Act, content: Content): string {
+  const sender = findSender(content)
+  return content.hiddenSender ?? (sender === null ? '' : senderIndex(keystore, sender).toString('hex'))
+}
+
+async function askForReview(
+  act: Act,
+  { pengirim_bi, kode_wilayah, ditebak, content }: Pertolongan,
+): Promise<void> {
+  const guessed = content.pesan.findLast(({ bahaya }) => bahaya?.includes('silence'))
+  if (!guessed) return
+  const marked = { ...guessed, awaits: 'review' } as const
+  const [open] = await listPertolongan(act, sql`pengirim_bi = ${pengirim_bi} and selesai is null for update`)
+  if (open) {
+    const others = open.content.pesan.filter(({ kata }) => kata !== marked.kata)
+    return saveContent(act, open.pertolongan_id, { ...open.content, pesan: [...others, marked] })
+  }
+  const id = uuid7(act.now)
+  const isi_enc = sealContent(act.keystore, id, { ...content, pesan: [marked], notes: [], replies: [] })
+  await sql`
+    insert into pertolongan (pertolongan_id, pengirim_bi, pembaca, kode_wilayah, ditebak, mendesak, isi_enc, tenggat)
+    values (${id}, ${pengirim_bi}, 'dinas', ${kode_wilayah}, ${ditebak}, false, ${isi_enc},
+      ${dueOf({ ...marked, bahaya: [] }, act.now)})`.execute(act.tx)
+}
