@@ -18,10 +18,12 @@ export async function run({ options, arguments: [name] }: CommandInput): Promise
   }
   const jumlah = options['jumlah'] === undefined ? undefined : readNumber(options, 'jumlah', 1, MOST)
   const sets = options['set']
-  if (sets !== undefined && globSync('*.set.json', { cwd: sets }).length === 0) {
+  const ending = name === 'pesan' ? 'tsv' : 'set.json'
+  const guide = name === 'pesan' ? 'data/README.md' : 'docs/reference/linkage-model.md, bagian "Public sets"'
+  if (sets !== undefined && globSync(`*.${ending}`, { cwd: sets }).length === 0) {
     throw new LaunchProblem(
-      `Tidak ada berkas NAMA.set.json di ${sets}.`,
-      'Siapkan foldernya menurut docs/reference/linkage-model.md, bagian "Public sets".',
+      `Tidak ada berkas NAMA.${ending} di ${sets}.`,
+      `Siapkan foldernya menurut ${guide}.`,
     )
   }
   await runBenches(name, jumlah, name === 'negeri' ? options['penduduk'] : sets, options['banding'])
