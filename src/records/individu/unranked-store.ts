@@ -4,6 +4,7 @@ import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { enqueueUnranked, RANK_DUE } from '../../core/penduduk/unranked.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { FirstDue } from '../../core/petugas/home.ts'
@@ -28,7 +29,7 @@ export async function runUnranked(deps: ActDeps, sistem: Actor, isi: unknown): P
   const { kode_kabkota } = isi
   await runAct(deps, { ...sistem, kabkota: kode_kabkota }, async (act) => {
     const { tx } = act
-    const { rows } = await sql<Unranked>`
+    const unranked = sql<Unranked>`
       select coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_kabkota, min(${RANK_DUE}) as tenggat,
         (array_agg(i.individu_id order by i.protection_level <> 'biasa', a.hubungan_keluarga, i.individu_id))[1] as individu_id
       from individu i
@@ -38,7 +39,9 @@ export async function runUnranked(deps: ActDeps, sistem: Actor, isi: unknown): P
         on d.keluarga_id = coalesce(a.keluarga_id, i.individu_id) and d.kode_kabkota = i.kode_kabkota
       where i.kode_kabkota = ${kode_kabkota} and i.terdaftar_sejak is not null and i.status_hidup = 'hidup'
         and i.digabung_ke is null and d.desil is null
-      group by 1, 2`.execute(tx)
+      group by 1, 2`
+    // an import starts this job before its rows have statistics
+    const { rows } = await withPlan(act, 'hashJoins', () => unranked.execute(tx))
     await sql`delete from menunggu_desil where kode_kabkota = ${kode_kabkota}`.execute(tx)
     await insertRows(tx, 'menunggu_desil', rows)
     await storeFamilyCounts(act, kode_kabkota)
