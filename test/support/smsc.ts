@@ -3,7 +3,6 @@ import type { AddressInfo } from 'node:net'
 import smpp, { type PDU, type Session } from 'smpp'
 import type { SmppOptions } from '../../src/channels/citizen/sms/smpp-link.ts'
 import { countSeptets } from '../../src/channels/citizen/sms/gsm7.ts'
-import { formatPromise } from '../../src/channels/citizen/sms/pass-to-officer.ts'
 import { wordsIn } from '../../src/platform/lib/words/words.ts'
 
 /** A message that the operator accepted. */
@@ -175,11 +174,10 @@ export const LONGEST_REPLIES = (
 ).map(([bahasa, keyword], n) => {
   const { bahaya, sms } = wordsIn(bahasa)
   const { medical, despair, violence, hunger, passed } = bahaya.sms
-  const promise = formatPromise(bahasa, new Date('2026-11-13T00:00:00+07:00'))
   return {
     nomor: `62815000001${n}`,
     keyword,
     text: 'mau daftar pkh, anak kejang, saya dipukuli, kami kelaparan, ingin bunuh diri',
-    reply: [medical, despair, violence, hunger, passed].join(' ') + `\n${sms.singkat.usul} ${promise}`,
+    reply: [medical, despair, violence, hunger, passed].join(' ') + `\n${sms.singkat.usul}`,
   }
 })

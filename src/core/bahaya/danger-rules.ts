@@ -10,7 +10,7 @@ const SWALLOW =
 /** Phrases that tell of danger whatever else a text says. What is said in other ways is left to the officer who reads it. */
 const RULES: Readonly<Record<Exclude<Danger, 'silence'>, string>> = {
   medical: `
-    sekarat|kritis|ambulan[sc]?e?|pe[nr]darahan|pingsan|semaput|kapiuhan|klenger|kejang\\w*|kejet|kelojotan|ke?racunan|overdosis
+    sekarat|kritis|ambulan[sc]?e?|pe[nr]darahan|(?<!samp(?:e|ai) mau )pingsan|membiru|semaput|kapiuhan|klenger|kejang\\w*|kejet|kelojotan|ke?racunan|overdosis
     gawat darurat|^darurat|(?:di|d|ke|masuk) (?:igd|ugd|icu)|darurat ~(?:tolong|tlg|sakit|rs)|(?:tolong|tlg|ini|keadaan) darurat|emergency|serangan jantung|sakit keras
     ses[ae]k ~napas|napas ~(?:ses[ae]k|berat|cep[ae]t|pendek|tipis|satu|bunyi|putus)|eungap|engap|megap|menggeh
     (?:tidak|susah|sulit|angel|barely|berhenti|brenti) (?:bisa )?napas
@@ -48,7 +48,7 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence'>, string>> = {
     (?:nabrak\\w*|menabrakkan|bakar|membakar|nyakitin|menyakiti|melukai|lukai|nyilet|menyayat|nyayat) ~(?:diri|tangan\\w*|nadi)|(?:potong|iris|sayat|motong) (?:urat )?nadi
     (?:ngilang|hilang|lenyap|pergi|leungit|pamit) (?:dari|dr|ti|soko) (?:dunia|dunya|ndonya)|dicabut nyawa|selamat tinggal dunia
     pamit ~(?:selamanya|slamanya|salamina|saklawase)|(?:tidur|turu|sare) ~(?:tidak|jangan) ~(?:bangun|tangi|hudang) (?:lagi|lg|meneh|deui)
-    pesan te?rakhir (?:dari |dr )?saya|putus asa|putuih aso|pegat pangharepan|liang lahat|(?:siap|siapkan|siapin) tali
+    pesan te?rakhir (?:dari |dr )?saya|putus asa|putuih aso|pegat pangharepan|liang lahat|(?:siap|siapkan|siapin|pegang|pasang) tali|(?:ngilang|hilang|pergi|tidur) (?:untuk )?selamanya|(?:besok|nanti) saya ~tiada
     (?:loncat|luncat|lompat|terjun|nyebur) (?:ke|ka|dari|dr)|(?:niat|mau|ingin) ~racun|baygon|por?tas
     (?:baik|bahagia|tenang|enak|senang) ~tanpa saya|(?:mending|lebih baik) saya tidak (?:pernah )?(?:ada|lahir)|tinggal nama
     tidak (?:akan )?ada (?:lagi |lg )?(?:di|neng|ing) (?:dunia|dunya|ndonya|alam)|bendera kuning ~saya|(?:cabut|ambil) ~nyawa\\w*
@@ -60,7 +60,7 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence'>, string>> = {
     di? ?(?:cambuk|sabet|bacok|tusuk|tikam|keroyok|tempeleng|tampiling|cabok|tajong|gampar|gepuk|kepruk|jedot|benturi)\\w*
     (?:nampar|menampar|nendang|menendang|nyekek|me?ncekik saya|nyiksa|menyiksa|menghajar|ngehajar|nonjok|gebukin|nggebuki)\\w*
     di? ?(?:perkosa|cabuli|lecehkan|setubuhi|gerayangi|raba|rogahala|gadabah|nodai)\\w*|memperkosa|mencabuli
-    di? ?(?:pasung|rantai|rante|sekap|kurung|kerangkeng|kerem)|pemasungan|kena pasung
+    di? ?(?:pasung|rantai|rante|sekap|kurung|kerangkeng|kerem)|pemasungan|kena pasung|dikunci ~(?:majikan|suami|gudang|kamar|tidak boleh)
     (?:mau|akan|bakal|diancam|ancam|ngancam|ngancem|takut|sieun) ~(?:dibunuh|(?:mem)?bunuh(?! di?ri)|dipateni|dipaehan|dihabisi|dibakar)
     di?hamilin?|(?:nyiram|menyiram|disiram)\\w* (?:air keras|bensin)|ngamuk ~(?:arit|sabit|linggis|palu|kayu)
     (?:bawa|mawa|nggowo|pakai|pake|acung\\w*) (?:golok|parang|pisau|celurit|clurit|bedog|kapak)

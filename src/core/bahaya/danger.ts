@@ -4,3 +4,6 @@ export type Danger = (typeof DANGERS)[number]
 
 /** Those that have a number to call. */
 export const HARMS = DANGERS.filter((danger) => danger !== 'silence')
+
+/** Those for which an officer may call even a silenced number. */
+export const VITAL: readonly Danger[] = ['medical', 'despair']

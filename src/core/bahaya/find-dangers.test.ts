@@ -80,7 +80,8 @@ test('poison and injury get the ambulance first', () => {
 
 test('who forbids messages or calls needs to give no reason', () => {
   const texts = `jangan kirim sms lagi|gausah hubungi sy lg|ojo sms mrene maneh|hapus nomor saya|stop kirim pesan|tong ngasms deui
-    |tlg ga usah ada sms masuk ke hp ini|mohon nomor ini tidak dihubungi, telepon saya dicek paman`
+    |tlg ga usah ada sms masuk ke hp ini|jangan balas suami datang|jangan balas ada suami|kalau bisa jangan sms lagi
+    |mohon nomor ini tidak dihubungi, telepon saya dicek paman`
   for (const text of texts.split('|')) assert.ok(findDangers(text).includes('silence'), text)
 })
 
@@ -96,6 +97,8 @@ test('who prefers another way, or refuses something else, is not silenced', () =
     'kok sms saya ga dibalas',
     'jangan cuma dibaca pak, jangan diam, saya sms terus ga dibalas, saya mau bunuh diri',
     'jangan balas pakai robot',
+    'kalau belum cair tidak usah dibalas',
+    'ada sms minta kode, kata anak saya jangan dibalas. benar?',
     'tolong jangan lewat sms terus, kapan petugasnya datang',
     'mohon jangan berhenti mengabari saya',
     'jgn ditelpon sy lg di sawah',

@@ -37,9 +37,9 @@ const WHOLE_BAN = compilePhrases(`
   (?:hapus|pupus|buang)\\w* (?:nomor|nomer|nmr|tidak) (?:hp )?(?:saya|ini|ieu|iki)(?: (?:${AFTER}))*$`)
 /** Who only can't take a call still waits for an answer. */
 const ONLY_CALLS = compilePhrases(`^(?!.*(?:sms|bal[ae]s|bls|hubungi|pesan|text|chat)).*(?:${CALL})`)
-/** The ban is about aid, or is somebody else's. */
+/** The ban is about aid, has a condition, or is somebody else's. */
 const OTHER_THING = compilePhrases(
-  '(?:bantuan|bansos|beras|sembako)\\w* ~jangan dikirim|(?:bilang|katanya) jangan',
+  '(?:bantuan|bansos|beras|sembako)\\w* ~jangan dikirim|(?:bilang|kata|katanya|(?:kalau|kalo|klo|jika)(?! bi?sa?| boleh)) ~jangan',
 )
 const CLAUSE_END =
   /[,.!;\n]+|\b(?:soalnya|karena|krn|nanti|nnti|ntar|takut|tkt|because|bahaya|rahasia|plis|pls|ada (?:yang|yg)|sampai (?:saya|sy))\b/i
@@ -47,6 +47,7 @@ const IS_WATCHED = compilePhrases(`${WATCHED}
   ${PHONE} ~(?:di?|dipun )(?:pegang|pgg|cepeng|cekel|periksa|pariksa|priksa|cek|sita|rampas|buka|bawa|gowo)
   ${PHONE} ~${HOUSEMATE}|${HOUSEMATE} ~(?:baca|tau|tahu|li[h]?at|marah|ngamuk|deng[ae]r|pegang|pulang|cek|periksa)|(?:dia|eta) ~(?:pulang|balik)
   (?:suka|sok|ikut|sering) (?:baca|maca|ngecek|buka hp)|ini (?:hp|hape) (?!saya)\\w+|(?:hp|hape) (?:pinj[ae]m\\w*|bareng|bersama)|diam 2
+  ada (?:suami|majikan|mertua|dia|orangnya)|${HOUSEMATE} ~(?:dat[ae]ng|di ?sini|di sebelah|di samping|bangun)
   tidak (?:boleh|kenging|oleh) (?:tau|tahu|terang|ngerti)|saya (?:takut|wedi|sieun|ajrih)|(?:he|she) (?:knows|goes|has)|find out|lebih aman|watching|reads my|saya (?:yang|yg) kena|dipun waos|gigireun
   ^(?:jangan (?:di ?)?(?:bal[ae]s|bls)|do tidak reply)$`)
 const NOT_BANNED =

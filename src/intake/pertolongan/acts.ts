@@ -121,6 +121,7 @@ export const passPertolongan = defineOfficeAct('pertolongan', 'passPertolongan',
 export const recordSenyap = defineOfficeAct('pertolongan', 'recordSenyap', {
   correction: 'again',
   oleh: ['verifikator', 'kepala_opd', 'pusdatin'],
+  isFromRow: true,
   fields: { telepon: Type.String({ maxLength: 40 }), senyap: Type.Enum(['mulai', 'akhiri']) },
   async run(act, { telepon, senyap }) {
     const nomor = readPhoneNumber(telepon)

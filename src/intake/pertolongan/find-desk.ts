@@ -3,7 +3,9 @@ import { inForce } from '../../core/petugas/petugas-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { isServed } from '../../platform/db/layanan.ts'
-import { type Pembaca, READERS } from './pertolongan.ts'
+import { inReach } from '../../platform/db/outage.ts'
+import { type Pembaca, READERS, type Pesan } from './pertolongan.ts'
+import { senderIndex } from '../../core/kabar/sms-target.ts'
 
 /** The regencies that have a reader today, and 0000 if the ministry has one. */
 export async function listDesks(act: Act, pembaca: Pembaca): Promise<string[]> {
@@ -26,17 +28,14 @@ export async function listDesks(act: Act, pembaca: Pembaca): Promise<string[]> {
  * regency. They can pass it on. Null where nobody is appointed.
  */
 export async function chooseDesk(
-  { tx }: Act,
+  act: Act,
   desks: readonly string[],
   kode_kabkota: string | undefined,
 ): Promise<string | null> {
   if (kode_kabkota !== undefined && desks.includes(kode_kabkota)) return kode_kabkota
   const regencies = desks.filter((kode) => kode !== NASIONAL)
   if (regencies.length === 1 && kode_kabkota === undefined) return regencies[0] ?? null
-  const { rows } = await sql<{ kode_wilayah: string | null }>`select kode_wilayah from installation`.execute(
-    tx,
-  )
-  const home = rows[0]?.kode_wilayah ?? NASIONAL
+  const home = await findOwner(act)
   // a known regency without officers is the ministry's matter first
   const owners = kode_kabkota === undefined ? [home, NASIONAL] : [NASIONAL, home]
   return owners.find((kode) => desks.includes(kode)) ?? regencies[0] ?? null
@@ -45,4 +44,28 @@ export async function chooseDesk(
 /** A call is promised by the officers of the sender's regency, or by any when it is unknown. */
 export function isStaffed(desks: readonly string[], kode_kabkota: string | undefined): boolean {
   return kode_kabkota === undefined ? desks.length > 0 : desks.includes(kode_kabkota)
+}
+
+/** As on the public pages: the regency that was named at the installation, or the only one with an office's address. */
+async function findOwner({ tx }: Act): Promise<string> {
+  const named = await sql<{ kode: string | null }>`select kode_wilayah as kode from installation`.execute(tx)
+  if (named.rows[0]?.kode) return named.rows[0].kode
+  const { rows } = await sql<{ kode: string }>`
+    select distinct kode_kabkota as kode from kantor where kode_desa is null and ${inReach(tx)} limit 2`.execute(
+    tx,
+  )
+  const [only, other] = rows
+  return only && !other ? only.kode : NASIONAL
+}
+
+/** The regency whose notices or codes go to this telephone. */
+export async function findOnRecord(act: Act, { kanal, telepon }: Pesan): Promise<string | undefined> {
+  if (kanal === 'web' || telepon === null) return undefined
+  for (const table of ['sms_tujuan', 'kode_masuk']) {
+    const { rows } = await sql<{ kode_kabkota: string }>`
+      select kode_kabkota from ${sql.table(table)} where pengirim_bi = ${senderIndex(act.keystore, telepon)} and ${inReach(act.tx)}
+      order by created_at desc limit 1`.execute(act.tx)
+    if (rows[0]) return rows[0].kode_kabkota
+  }
+  return undefined
 }

@@ -11,6 +11,7 @@ import { formatPukul } from '../../platform/lib/words/format.ts'
 import { dangersOf, findNewest, endsInWriting, type Content, type Reply } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
 import { DANGERS } from '../../core/bahaya/danger.ts'
+import { hintsAtSecret } from '../../core/bahaya/hints.ts'
 
 /** Of those without danger. Beyond them, the search finds a request. */
 const MOST_ROWS = 1_000
@@ -38,15 +39,22 @@ export async function findFirstDue(act: Act): Promise<FirstDue | null> {
   return tenggat && { hari: dateOf(new Date(tenggat.getTime() - 1)), isLate: tenggat <= act.now }
 }
 
-/** The inbox: every danger, the gravest first, and then the rest by their due time. Reading it is recorded. */
+/** The inbox: every danger, the gravest first; what hints at one; the rest by due time. Reading it is recorded. */
 export async function lookPertolongan(act: Act, find: string): Promise<Look> {
   const open = await listPertolongan(act, sql`selesai is null order by tenggat, pertolongan_id`)
   const found = open.filter(({ content }) =>
     content.pesan.some(({ kata }) => fold(kata).includes(fold(find))),
   )
-  if (open.length === 0) return { sections: [{ title: say('pertolongan.kosong'), rows: [] }] }
+  const next = { href: '/petugas/pertolongan/recordSenyap', text: say('recordSenyap') }
+  const silences =
+    act.actor.peran === 'pengawas' ? [] : [{ title: say('pertolongan.larangan'), rows: [], next }]
+  if (open.length === 0) return { sections: [{ title: say('pertolongan.kosong'), rows: [] }, ...silences] }
   const urgent = found.filter((one) => one.mendesak).toSorted((a, b) => rankOf(a) - rankOf(b))
-  const others = found.filter((one) => !one.mendesak)
+  const { hinted = [], plain = [] } = Object.groupBy(
+    found.filter((one) => !one.mendesak),
+    (one) => (hasHint(one) ? 'hinted' : 'plain'),
+  )
+  const others = [...hinted, ...plain]
   const shown = others.slice(0, MOST_ROWS)
   await recordReading(act, [...urgent, ...shown])
   const columns = [
@@ -61,6 +69,7 @@ export async function lookPertolongan(act: Act, find: string): Promise<Look> {
     ...list(say('pertolongan.mendesak', { jumlah: urgent.length }), urgent),
     ...list(say('pertolongan.menunggu', { jumlah: others.length }), shown),
     ...(others.length > shown.length ? [{ title: say('pertolongan.lagi'), rows: [] }] : []),
+    ...silences,
   ]
   return { sections, hasMore: open.length > ONE_SCREEN }
 }
@@ -81,20 +90,33 @@ function isSuspected({ pesan }: Content): boolean {
 function describeRow(request: Pertolongan, now: Date): Cell[] {
   const { pertolongan_id, content } = request
   const [worst] = dangersOf(content)
-  const kata = content.pesan.findLast(({ bahaya }) => !worst || bahaya?.includes(worst))?.kata ?? ''
-  const text = kata.length > EXCERPT ? `${kata.slice(0, EXCERPT).toWellFormed()}…` : kata
+  const gravest = content.pesan.findLast(({ bahaya, kata }) =>
+    worst ? bahaya?.includes(worst) : hintsAtSecret(kata),
+  )
+  const text = [...new Set([gravest, content.pesan.at(-1)])]
+    .flatMap((one) => (one ? shorten(one.kata) : []))
+    .join(' / ')
   const reply = content.replies?.at(-1)
   const isAnswered = reply && content.pesan.every(({ waktu }) => waktu <= reply.waktu)
   const isWritten = endsInWriting(content) && content.pesan.at(-1)?.awaits === 'reply'
   return [
     {
       text: titleOf(request),
+      ...(worst && worst !== 'silence' && { tag: say('pertolongan.segera'), tone: 'bad' }),
       href: hrefOf(isWritten ? 'replyPertolongan' : 'answerPertolongan', pertolongan_id),
     },
     isAnswered ? describeReply(text, reply) : text,
     describeDue(request, now),
     say(`pertolongan.kanal.${findNewest(content, 'kanal') ?? 'web'}`),
   ]
+}
+
+function shorten(kata: string): string {
+  return kata.length > EXCERPT ? `${kata.slice(0, EXCERPT).toWellFormed()}…` : kata
+}
+
+function hasHint({ content }: Pertolongan): boolean {
+  return content.pesan.some(({ kata }) => hintsAtSecret(kata))
 }
 
 const TONES = { antre: 'info', ulang: 'warn', terkirim: 'good', gagal: 'bad' } as const

@@ -50,10 +50,12 @@ export async function lookSender(
   }
 }
 
-function describePhone(telepon: string | null | undefined, { isSilenced, mayCall }: Reach): Cell {
+function describePhone(telepon: string | null | undefined, { isSilenced, mayCall, replyTo }: Reach): Cell {
   const text = telepon ? `+${telepon}` : say('pertolongan.tanpa_telepon')
   if (mayCall) return { text, href: `tel:${text}` }
-  return telepon || isSilenced ? { text, tag: say('jangan_hubungi'), tone: 'bad' } : text
+  return telepon || isSilenced
+    ? { text, tag: say(replyTo === null ? 'jangan_hubungi' : 'pertolongan.jangan_telepon'), tone: 'bad' }
+    : text
 }
 
 function describeMember({ individu_id, nama_lengkap: text, hasPhone }: Member): Cell[] {

@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
 import { senderIndex } from '../../core/kabar/sms-target.ts'
-import { inReach } from '../../platform/db/outage.ts'
 import { isSilenced } from '../../core/kabar/silence.ts'
 import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
@@ -10,15 +9,18 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { DAY_MS, HOUR_MS } from '../../platform/lib/duration.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import { findNamedDesk } from './find-named-desk.ts'
-import { chooseDesk, isStaffed, listDesks } from './find-desk.ts'
+import { chooseDesk, isStaffed, listDesks, findOnRecord } from './find-desk.ts'
 import {
   CALL_BACK_WORKING_DAYS,
   type Content,
   type Pembaca,
   PERTOLONGAN_JOB,
   type Pesan,
+  findNewest,
+  isAnonymous,
 } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan, sealContent } from './pertolongan-store.ts'
+import { type Danger, VITAL } from '../../core/bahaya/danger.ts'
 
 export interface Asked extends Pesan {
   pembaca?: Pembaca
@@ -43,7 +45,7 @@ export const MOST_CALL_BACKS = 300
 /** The messages that one request keeps: its first ones, and the newest. */
 const FIRST_KEPT = 10
 const LAST_KEPT = 20
-const MOST_CHARACTERS = 4_000
+const MOST_CHARACTERS = 8_000
 const REPLY_DAYS = 7
 
 interface Opened {
@@ -53,6 +55,8 @@ interface Opened {
   isMute?: true
   /** By when a written answer is promised. */
   due?: Date
+  /** The threats to a life that the sender has told of in the last hour. */
+  vital?: readonly Danger[]
 }
 
 /** Hands a citizen's words to an officer, in a transaction of its own. They join the sender's open request, if there is one. */
@@ -60,11 +64,14 @@ export function openPertolongan(deps: ActDeps, asked: Asked): Promise<Opened> {
   return runAct(deps, RECEIVER, (act) => takeAsked(act, asked))
 }
 
-async function takeAsked(act: Act, asked: Asked): Promise<Opened> {
-  const desks = await listDesks(act, asked.pembaca ?? 'dinas')
-  const named = asked.kode_wilayah?.slice(0, 4)
-  const onRecord = named === undefined ? await findOnRecord(act, asked) : undefined
-  const told = named ?? (onRecord ? undefined : await findNamedDesk(act, desks, asked.kata))
+async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
+  const desks = await listDesks(act, sent.pembaca ?? 'dinas')
+  const named = sent.kode_wilayah?.slice(0, 4)
+  const answered = await findAnswered(act, sent)
+  const asked = answered ? continueThread(answered.content, sent) : sent
+  const known = named ?? answered?.kode_wilayah
+  const onRecord = known === undefined ? await findOnRecord(act, asked) : undefined
+  const told = known ?? (onRecord ? undefined : await findNamedDesk(act, desks, asked.kata))
   const kode_wilayah = (await chooseDesk(act, desks, told ?? onRecord)) ?? NASIONAL
   const isUrgent = Boolean(asked.bahaya?.length)
   // Asked before the sender's own request is looked for, so that the answer does not tell whether there is one.
@@ -77,11 +84,32 @@ async function takeAsked(act: Act, asked: Asked): Promise<Opened> {
   if (open) await joinRequest(act, open, asked, desk)
   else await createRequest(act, pengirim_bi, asked, desk)
   if (isUrgent) await enqueue(act.tx, { nama: PERTOLONGAN_JOB, isi: {}, key: '' })
+  const vital = open && asked.awaits ? findVital(open.content, act.now) : []
+  if (vital.length > 0) return { isPromised: isStaffed(desks, named), vital }
   if (isUrgent || !isPromised) return { isPromised }
   if (asked.awaits) return { isPromised, due: dueOf(asked, act.now) }
   // On the web anybody can type a number, and must not learn that it asked for silence.
   const isMute = asked.kanal !== 'web' && (await isSilenced(act, asked.telepon ?? ''))
   return isMute ? { isPromised: false, isMute } : { isPromised }
+}
+
+/** The sender's last ended request. Its office gets what they write next. */
+async function findAnswered(act: Act, asked: Asked): Promise<Pertolongan | undefined> {
+  if (asked.kanal === 'web') return undefined
+  const isEnded = sql`pengirim_bi = ${sourceOf(act, asked)} and selesai is not null`
+  return (await listPertolongan(act, sql`${isEnded} order by selesai desc limit 1`))[0]
+}
+
+/** The place stays known, and who has reported on others stays unnamed. */
+function continueThread(earlier: Content, asked: Asked): Asked {
+  const kode_wilayah = asked.kode_wilayah ?? findNewest(earlier, 'kode_wilayah')
+  const topik = asked.topik ?? (isAnonymous(earlier) ? findNewest(earlier, 'topik') : undefined)
+  return { ...asked, kode_wilayah, ...(topik && { topik }) }
+}
+
+function findVital({ pesan }: Content, now: Date): Danger[] {
+  const recent = pesan.filter(({ waktu }) => now.getTime() - Date.parse(waktu) < HOUR_MS)
+  return VITAL.filter((danger) => recent.some(({ bahaya }) => bahaya?.includes(danger)))
 }
 
 /** Does this sender wait for a written answer, or have one that is recent enough to be replied to? */
@@ -114,15 +142,6 @@ function sourceOf(
   if (form_id !== undefined) return keystore.blindIndex('telepon', `pertolongan/form/${form_id}`)
   const source = kanal === 'web' ? `web/${kode_wilayah.slice(0, 4)}` : 'sms'
   return keystore.blindIndex('telepon', `pertolongan/${source}/${telepon ?? user_id ?? kata}`)
-}
-
-/** The regency to which notices for this telephone belong. */
-async function findOnRecord(act: Act, { kanal, telepon }: Asked): Promise<string | undefined> {
-  if (kanal === 'web' || telepon === null) return undefined
-  const { rows } = await sql<{ kode_kabkota: string }>`
-    select kode_kabkota from sms_tujuan where pengirim_bi = ${senderIndex(act.keystore, telepon)} and ${inReach(act.tx)}
-    order by created_at desc limit 1`.execute(act.tx)
-  return rows[0]?.kode_kabkota
 }
 
 async function isFull({ tx }: Act, kode_wilayah: string): Promise<boolean> {
@@ -164,7 +183,9 @@ function addPesan(
   { pembaca: _reader, form_id: _form, user_id, ...sent }: Asked,
   now: Date,
 ): Content {
-  const kata = sent.kata.slice(0, MOST_CHARACTERS)
+  const half = MOST_CHARACTERS / 2
+  const kata =
+    sent.kata.length > MOST_CHARACTERS ? `${sent.kata.slice(0, half)} … ${sent.kata.slice(-half)}` : sent.kata
   const answered = content.replies?.at(-1)?.waktu ?? ''
   const same = content.pesan.find((one) => one.kata === kata && one.waktu > answered)
   const others = content.pesan.filter((one) => one !== same)

@@ -1,4 +1,4 @@
-import { DANGERS, type Danger } from '../../core/bahaya/danger.ts'
+import { DANGERS, type Danger, VITAL } from '../../core/bahaya/danger.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 
 /** Why a citizen waits for a call. */
@@ -90,7 +90,7 @@ export function findNewest<K extends keyof Pesan>({ pesan }: Content, key: K): P
 /** A life is at stake, or the sender has asked for a call in the very message that forbids texts. */
 export function mayCallAnyway({ pesan }: Content): boolean {
   const ban = pesan.findLast(({ bahaya }) => bahaya?.includes('silence'))
-  const isVital = pesan.some(({ bahaya = [] }) => bahaya.includes('medical') || bahaya.includes('despair'))
+  const isVital = pesan.some(({ bahaya = [] }) => bahaya.some((one) => VITAL.includes(one)))
   return isVital || (ban?.sebab === 'minta_petugas' && ban.kanal !== 'web')
 }
 

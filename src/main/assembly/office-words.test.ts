@@ -118,8 +118,8 @@ test('a value that is missing all the same prints nothing, and the page does not
   assert.equal(say('pilih').trim(), 'Pilih')
 })
 
-/** These limits don't change which control a field gets. */
-const NARROWING = /^(minLength|maxLength|pattern)$/
+/** These keywords don't change which control a field gets. */
+const NARROWING = /^(minLength|maxLength|pattern|x-citizen-text)$/
 
 test('a field name has the same meaning in all acts of a kind, because their forms share the control', () => {
   for (const { acts } of kinds) {

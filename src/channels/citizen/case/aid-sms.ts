@@ -45,7 +45,10 @@ export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
   if (!own.saya || own.saya.isProtected || own.outside) return null
   const summary = summarise(own.saya, own)
   const said = [...listFlags(bahasa, summary).map(([whole]) => whole), ...listFacts(bahasa, summary)]
-  if ('party' in summary.next) said.push(sayOwed(bahasa, summary.next))
+  const { next, paid, held, stops } = summary
+  const isExplained = held.length + stops.length > 0
+  if ('party' in next) said.push(isExplained ? sayOwed(bahasa, next) : sayNext(bahasa, summary))
+  else if (!isExplained && paid !== null && paid !== 'unknown') said.push(wordsIn(bahasa).sms.cairBerikut)
   return said.length === 0 ? null : toGsm7([...said, wordsIn(bahasa).sms.cairLagi].join(' '))
 }
 

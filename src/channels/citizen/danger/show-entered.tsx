@@ -35,19 +35,22 @@ export function showEnteredDanger(app: FastifyInstance): void {
   })
 }
 
+/** Never printed: the page may be a receipt that goes home to the family. */
 function createNotice(request: FastifyRequest, dangers: readonly Danger[]): VNode {
   const isOffice = isOfficeAddress(request)
   const bahasa = isOffice ? chosenBahasa(request) : pageContext(request).bahasa
   const title = wordsIn(bahasa).bahaya.web.judulPengisi
   const lines = <Helplines bahasa={bahasa} dangers={dangers} />
   return isOffice ? (
-    <div class="card problem" role="alert" id="bahaya">
+    <div class="card problem screen" role="alert" id="bahaya">
       <strong>{title}</strong>
       {lines}
     </div>
   ) : (
-    <NotificationBanner title={title} titleId="bahaya">
-      {lines}
-    </NotificationBanner>
+    <div class="tak-cetak">
+      <NotificationBanner title={title} titleId="bahaya">
+        {lines}
+      </NotificationBanner>
+    </div>
   )
 }

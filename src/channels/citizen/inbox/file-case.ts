@@ -71,7 +71,7 @@ function defineFiling(tindakan: string, fields: TProperties): OfficeAct {
       if (rows.length === 0)
         throw new Problem('masukan.tidak_sah', {}, undefined, { kode_desa: 'galat.pattern' })
       if (tanggal_lahir > todayOf(act))
-        throw new Problem('masukan.tidak_sah', {}, undefined, { tanggal_lahir: 'galat.pattern' })
+        throw new Problem('masukan.tidak_sah', {}, undefined, { tanggal_lahir: 'galat.tanggal_depan' })
       if (tindakan === 'filePengaduan' && !(await hasPengawas(act, kode_desa)))
         throw new Problem('pengaduan.tanpa_pengawas')
       await queueReply(act, pertolongan_id, {

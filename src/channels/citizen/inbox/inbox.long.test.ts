@@ -71,6 +71,26 @@ test('an officer answers what no rule knows, and the next message continues the 
   assert.match(await inbox(), /jam berapa\? &lt;b>.*Pukul 8 sampai 15.*balasan dikirim.*kartu kks hilang/s)
 })
 
+test('in the middle of a form, the answer to an officer reaches them, and the form goes on', async () => {
+  for (const text of ['usul', DESA, 'rasanya semua ini sudah tidak ada gunanya']) await send(text)
+  await take('replyPertolongan', { balasan: 'Ibu baik-baik saja? 🙏' })
+  assert.deepEqual(await deliver(), ['Ibu baik-baik saja?'])
+  assert.equal(await send('tidak'), `${sms.petugas.disela} ${PROMISE}`)
+  assert.ok(await findRequest(regency, 'tidak'))
+  assert.ok((await send('Sariyem')).endsWith(sms.tanyaLahirNik))
+})
+
+test('who has just told of a threat to life is not told to wait, and a long message is kept once, to its end', async () => {
+  const long = `mau daftar pkh. ${'Hidup kami susah. '.repeat(280)}saya mau bunuh diri`
+  assert.doesNotMatch(await send(long), /paling lambat/)
+  assert.deepEqual(
+    (await listRequests(regency))[0]?.content.pesan.map(({ kata }) => kata),
+    [long],
+  )
+  await send('STOP')
+  assert.match(await send('malam ini juga'), /119 ekstensi 8.*jangan menunggu\.$/)
+})
+
 test('a reply that the operator refuses, or that a newer message has overtaken, leaves the thread open', async () => {
   await send('Kantornya di mana')
   await testDb.setJam('2026-11-10T09:05:00+07:00')
@@ -208,6 +228,15 @@ test('an officer who enters a danger sees the numbers, also after a redirect, an
 test('among several regencies a stranger reaches the place that they name, or else the owner', async () => {
   for (const kode of ['3271', '3507']) await appointElsewhere(regency, 'Wati', kode)
   await owner.query(`update installation set kode_wilayah = '3271'`)
+  await send('Di Kab. Bogor bantuan kami selalu dipotong pak RT tiap kali cair')
+  await take('replyPertolongan', { balasan: 'Siapa namanya?' })
+  await deliver()
+  await send('namanya pak Udin')
+  assert.match(
+    await inbox(),
+    /Siapa namanya.*pak Udin.*Tidak ditampilkan/s,
+    'a follow-up stays with its office',
+  )
   const expected = {
     'Kantornya di mana': '3271',
     'Nasib malang betul': '3271',

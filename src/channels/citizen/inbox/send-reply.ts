@@ -18,6 +18,9 @@ import { fill, findText } from '../../../platform/lib/words/words.ts'
 import { isRefusedForGood } from '../sms/carrier.ts'
 import type { SendDeps } from '../sms/send-sms.ts'
 import { fileCase } from './file-case.ts'
+import { interruptDialog } from '../sms/sms-store.ts'
+import { senderOf } from '../sms/sender.ts'
+import { senderIndex } from '../../../core/kabar/sms-target.ts'
 
 const Payload = Type.Object({ pertolongan_id: Type.String(), peristiwa_id: Type.String() })
 
@@ -44,6 +47,7 @@ export async function sendReply(deps: SendDeps, isi: unknown): Promise<void> {
     const open = deps.open[findNewest(content, 'kanal') === 'whatsapp' ? 'whatsapp' : 'sms']
     if (!open || nomor === null) return await record('gagal')
     const answers_ms = now_ms - Date.parse(content.pesan.at(-1)?.waktu ?? reply.waktu)
+    await runAct(deps, senderOf(null), (act) => interruptDialog(act, senderIndex(act.keystore, nomor)))
     const carrier = await open()
     try {
       await carrier.send({ nomor, text, answers_ms })

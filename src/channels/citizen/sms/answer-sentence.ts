@@ -24,19 +24,20 @@ export async function answerAboutAid(
   deps: SmsDeps,
   masuk: IncomingSms,
   { bahasa }: SmsDialog,
-  tanya: CheckQuestion,
+  { tanya, nama }: { tanya: CheckQuestion; nama: string },
 ): Promise<string> {
   const aid = await readAid(deps, masuk, bahasa, tanya)
   if (aid !== null) return aid
-  const { due } = await openPertolongan(deps, {
+  const { due, vital } = await openPertolongan(deps, {
     ...describeSender(masuk),
     bahasa,
-    kata: say('pertolongan.tanya_cair', { nama: tanya.nama_norm, lahir: tanya.tanggal_lahir }),
+    kata: say('pertolongan.tanya_cair', { nama, lahir: tanya.tanggal_lahir }),
     kode_wilayah: tanya.kode_desa,
     topik: 'keTerhenti',
     awaits: 'reply',
   })
-  return `${wordsIn(bahasa).sms.cairTertutup} ${formatPromise(bahasa, due)}`
+  const { cairTertutup } = wordsIn(bahasa).sms
+  return vital ? cairTertutup : `${cairTertutup} ${formatPromise(bahasa, due)}`
 }
 
 /** Who asks for a person is called; or written to, where WhatsApp hides the number. */

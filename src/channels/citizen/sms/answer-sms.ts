@@ -25,7 +25,7 @@ import { sayAid } from '../case/aid-sms.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import type { TicketLock } from '../case/ticket-lock.ts'
 import { answerAboutAid, answerRequest, answerSentence } from './answer-sentence.ts'
-import { markUnread } from './pass-to-officer.ts'
+import { answerOfficer, markUnread } from './pass-to-officer.ts'
 import { countMisses } from './call-back-sms.ts'
 import { converseContest } from './contest-sms.ts'
 import { DangerDesk } from './danger-sms.ts'
@@ -180,11 +180,13 @@ export class SmsDesk {
   }
 
   async #converse(
-    dialog: SmsDialog,
+    { isInterrupted, ...dialog }: SmsDialog,
     { nomor, text }: IncomingSms,
     asal: string,
     tahu: SmsContext,
   ): Promise<SmsStep> {
+    const toOfficer = isInterrupted && answerOfficer(dialog, text)
+    if (toOfficer) return toOfficer
     const { penilaian: _rating, contest: _contest, ...others } = dialog
     const step =
       (await converseRating(this.#deps, dialog, text, asal)) ??
@@ -217,7 +219,7 @@ export class SmsDesk {
       }
       case 'cair': {
         const jawab = this.#deps.batas.take(asal, tugas.tanya)
-          ? await answerAboutAid(this.#deps, masuk, langkah.dialog, tugas.tanya)
+          ? await answerAboutAid(this.#deps, masuk, langkah.dialog, tugas)
           : sayAnswer(bahasa, 'coba_lagi')
         return { jawab, usul: null, isStop: false }
       }

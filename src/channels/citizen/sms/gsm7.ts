@@ -17,6 +17,9 @@ export function countSeptets(text: string): number | null {
   return count
 }
 
+/** As a question mark, one would change what a sentence says. */
+const EMOJI = / ?\p{Emoji_Presentation}/gu
+
 const PLAIN: Readonly<Record<string, string>> = {
   '’': "'",
   '‘': "'",
@@ -32,7 +35,7 @@ const PLAIN: Readonly<Record<string, string>> = {
  * dropped.
  */
 export function toGsm7(text: string): string {
-  return [...text]
+  return [...text.replaceAll(EMOJI, '')]
     .map((letter) => (countSeptets(letter) === null ? (PLAIN[letter] ?? withoutAccent(letter)) : letter))
     .join('')
 }

@@ -33,7 +33,11 @@ const RULES = [
     `(?:minta|meminta|dimintai?|nanya\\w*|tanya|menanyakan|di?suruh|sebut\\w*|dijaluki|menta|ask\\w*|wants?) ~~(?:kode\\w*|otp|pin|code|6 angka|transfer)
     (?:link|tautan) ~${AID}|klik (?:link|tautan)`,
   ),
-  rule('keTipu', '(?:orang|penelepon|someone) ~(?:minta|meminta|asked) ~(?:kode|otp|pin|code)'),
+  rule(
+    'keTipu',
+    `(?:orang|penele?pon|petugas|${OFFICIAL}|someone) ~(?:minta|meminta|asked) ~(?:kode|otp|pin|code)
+    (?:terlanjur|telanjur|sudah|boleh) ~(?:kasih|ngasih|berikan|sebut\\w*) (?:kode|otp|pin)\\w* ke`,
+  ),
   rule(
     'petugas',
     `(?:bicara|berbicara|ngomong|ngobrol|nyarios|matur|sambungkan|disambungkan|speak|talk) ~(?:petugas\\w*|orang\\w*|manusia|admin|cs|person|human|officer|someone)

@@ -257,7 +257,7 @@ function next({ bahasa }: SmsDialog, isian: SmsDraft, tahu: SmsContext): SmsStep
     const tanya = { kode_desa, nama_norm: normalizeNama(nama_lengkap).norm, tanggal_lahir }
     return {
       dialog: { bahasa, isian: null },
-      tugas: { tugas: isian.isAboutAid ? 'cair' : 'cek', tanya },
+      tugas: isian.isAboutAid ? { tugas: 'cair', tanya, nama: nama_lengkap } : { tugas: 'cek', tanya },
       ...(lahir && { lahir: tanggal_lahir }),
     }
   }

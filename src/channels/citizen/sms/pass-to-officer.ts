@@ -11,7 +11,9 @@ import { isTelling } from './contest-sms.ts'
 import type { Intent } from './intent-rules.ts'
 import { needsReader } from './read-intent.ts'
 import { describeSender } from './sender.ts'
-import type { SmsDialog, SmsStep } from './sms.ts'
+import { MOST_CHARACTERS, type SmsDialog, type SmsStep } from './sms.ts'
+import { readCommand, readPin } from './read-sms.ts'
+import { formatHelp } from './danger-sms.ts'
 
 /** A message for the inbox. */
 export interface ForOfficer {
@@ -41,6 +43,13 @@ export function markUnread(before: SmsDialog, step: SmsStep, text: string): SmsS
   }
 }
 
+/** The first message after an officer's is theirs, unless it is a keyword or a PIN. The form waits. */
+export function answerOfficer(dialog: SmsDialog, text: string): SmsStep | null {
+  if (readCommand(text, true) || readPin(text, '')) return null
+  const jawab = wordsIn(dialog.bahasa).sms.petugas.disela
+  return { dialog, jawab, forOfficer: { kata: hidePin(text), lead: jawab } }
+}
+
 /** Puts a message into the inbox. Returns the answer that says so; null when the usual answer stands. */
 export async function passToOfficer(
   deps: ActDeps,
@@ -49,9 +58,11 @@ export async function passToOfficer(
   { kata, lead, topik, isUnderstood }: ForOfficer,
 ): Promise<string | null> {
   const { bahasa } = dialog
+  // the conversation reads only the start of a long message
+  const whole = masuk.text.length > MOST_CHARACTERS ? hidePin(masuk.text) : kata
   const asked = {
     ...describeSender(masuk),
-    kata,
+    kata: whole,
     bahasa,
     kode_wilayah: placeOf(dialog),
     ...(topik && { topik }),
@@ -59,7 +70,10 @@ export async function passToOfficer(
   if (isUnderstood && !(await hasThread(deps, asked))) return null
   // an answer days later could give away who hides
   const awaits = isSecret(dialog) ? 'nothing' : 'reply'
-  const { due } = await openPertolongan(deps, { ...asked, awaits })
+  const { due, vital, isPromised } = await openPertolongan(deps, { ...asked, awaits })
+  // nobody is told to wait while a life is at stake
+  if (vital)
+    return lead === wordsIn(bahasa).sms.belumPaham ? formatHelp(bahasa, masuk, vital, isPromised) : lead
   return awaits === 'reply' ? `${lead} ${formatPromise(bahasa, due)}` : null
 }
 

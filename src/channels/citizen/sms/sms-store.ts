@@ -68,6 +68,16 @@ export async function saveDialog(
   return numAffectedRows === 1n
 }
 
+/** Notes that an officer has written, so that the sender's "no" is not taken for an answer to the program. */
+export async function interruptDialog(act: Act, pengirim_bi: Buffer): Promise<void> {
+  const record = await findDialog(act, pengirim_bi)
+  if (!record) return
+  const { heard: _heard, ...kept } = record.dialog
+  const dialog: SmsDialog =
+    (kept.isian ?? kept.contest ?? kept.penilaian) ? { ...kept, isInterrupted: true } : kept
+  await saveDialog(act, pengirim_bi, { ...record, urutan: record.urutan + 1, dialog })
+}
+
 function cellOf(pengirim_bi: Buffer) {
   return { table: 'sms_dialog', column: 'isi_enc', id: pengirim_bi.toString('hex') }
 }

@@ -34,6 +34,8 @@ export interface SmsDialog {
   contest?: ContestDraft
   /** The last sentence that a rule has read, until the next message confirms or denies that. */
   heard?: { text: string }
+  /** An officer has written in the middle of a form, so the next message answers them. */
+  isInterrupted?: true
   /** The last messages in a row that were not understood (call-back-sms.ts). */
   misses?: readonly string[]
 }
@@ -44,7 +46,7 @@ export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
 export type SmsTask =
   | { tugas: 'cek'; tanya: CheckQuestion }
   /** Why aid has not come: of the person whose telephone this is. */
-  | { tugas: 'cair'; tanya: CheckQuestion }
+  | { tugas: 'cair'; tanya: CheckQuestion; nama: string }
   | { tugas: 'status'; tiket: string; pin: string }
   | {
       tugas: 'usul'
