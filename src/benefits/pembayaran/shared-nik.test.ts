@@ -171,6 +171,34 @@ test('a sealed member’s page gives the last payment of her family’s aid that
   assert.equal(await readLast('Dian Placed'), '18 November')
 })
 
+test('a failed payment under a sealed member’s NIK puts her family on nobody’s list', async () => {
+  const readList = async () => (await ask('budi', 'GET', '/api/v1/bnba?unit=keluarga&gagal_bayar=ya')).json()
+  const fail = (nama: string) =>
+    send(
+      'hendra',
+      `nik;program;periode;keadaan;tanggal;jumlah\n${nikOf(nama)};BPNT;2026-11;gagal_omspan;2026-11-20;5000`,
+    )
+  const before = await readList()
+  await fail('Cici Sealed')
+  assert.deepEqual(await readList(), before)
+  await fail('Dian Placed')
+  assert.notDeepEqual(await readList(), before)
+})
+
+test('a sealed record’s place counts too where it is on no list of ours', async () => {
+  await testDb.owner.query(
+    `insert into kepesertaan (kepesertaan_id, program, status, individu_id, sumber, tanggal_sumber, kode_kabkota, segel, warisan)
+     values (gen_random_uuid(), 'PBI', 'ikut', $1, 'bpjs', '2026-11-20', '3201', 2, true)`,
+    [uuidFrom('individu', 'Fitri Sealed')],
+  )
+  await send(
+    'agus',
+    `nik;program;periode;keadaan;tanggal;jumlah\n${nikOf('Fitri Sealed')};PBI;2026-11;dibayar;2026-11-19;7000`,
+  )
+  const { rows } = await testDb.owner.query('select segel from pembayaran where jumlah = 7000')
+  assert.deepEqual(rows, [{ segel: 2 }])
+})
+
 test('a row under another member of the open family does not reveal the sealed record', async () => {
   await join('Hana', 'Ani')
   const { counts } = await report('agus', [nikOf('Ani Sealed Placed'), nikOf('Hana')])
