@@ -24,6 +24,7 @@ export const LONGEST: readonly string[] = [
   'test/upgrade.long.test.ts',
   'test/upgrade-format1.long.test.ts',
   'bench/halaman.long.test.ts',
+  'test/package.long.test.ts',
   'test/install.long.test.ts',
   'test/browser/alone.long.test.ts',
   'test/launcher.long.test.ts',
