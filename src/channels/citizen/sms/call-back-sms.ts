@@ -54,9 +54,12 @@ export function isSecret({ isian, contest }: SmsDialog): boolean {
   return isian?.tersegel !== undefined || (contest !== undefined && 'tersegel' in contest)
 }
 
-/** No officer may read a PIN, and none is stored with the conversation. */
+/** No officer may read a PIN, and none is stored with the conversation. Round thousands are an amount. */
 export function hidePin(text: string): string {
-  return text.replace(/(?<!\d)(?:\d{3}[ .-]?\d{3}|\d\d[ .]\d\d[ .]\d\d)(?!\d)/g, '******')
+  const hasPin = /\b(?:pin|kode|otp|status)/i.test(text) || !/\p{L}/u.test(text)
+  return text.replace(/(?<!\d)(?:\d{3}[ .-]?\d{3}|\d\d[ .]\d\d[ .]\d\d)(?!\d)/g, (digits) =>
+    digits.endsWith('000') && !hasPin ? digits : '******',
+  )
 }
 
 /** Opens the call-back. The answer promises a call only where an officer can make it. Null: the number is hidden. */

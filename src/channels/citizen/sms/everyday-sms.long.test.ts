@@ -93,6 +93,7 @@ test('what is not understood, or was read wrongly, is for an officer, without a 
   assert.partialDeepStrictEqual(talk('pkh blm cair', 'BUKAN'), {
     forOfficer: { kata: 'pkh blm cair', lead: sms.belumPaham },
   })
+  assert.partialDeepStrictEqual(talk('kok Rp400.000'), { forOfficer: { kata: 'kok Rp400.000' } })
   assert.equal(answerTo('USUL', 'bukan itu'), 'bantuan')
   assert.equal(talk('jawab dong pak').dialog.bahasa, 'id', 'a word near a keyword changes no language')
 })

@@ -114,7 +114,7 @@ const PLAIN_RULES = [
   rule(
     'cek',
     `cek ~(?:${AID}|nama|nik|desil|penerima|dtks|terdaftar)|apakah ~(?:terdaftar|(?<!bi?sa? )(?:masuk|termasuk) (?:penerima|dtks|daftar))
-    (?:terdaftar|dapat ${AID}|daftar ${AID}(?<=(?:aya|ada) .*)) (?:apakah |atau )?tidak(?: (?:${ADDRESS}))*$|desil ~(?:berapa|brp)|apakah saya dapat ${AID}`,
+    (?:terdaftar|dapat ${AID}|(?:aya|ada) ~daftar ${AID}) (?:apakah |atau )?tidak(?: (?:${ADDRESS}))*$|desil ~(?:berapa|brp)|apakah saya dapat ${AID}`,
   ),
   rule(
     'usul',
