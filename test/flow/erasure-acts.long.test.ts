@@ -167,6 +167,8 @@ async function takeOffice(
     (name) => markers.word(`${label} ${name}`),
     (name) => ending === 'unmarked' || NOT_FREE.test(name),
   )
+  // whom a message names by typing is in the register
+  if (noun === 'pertolongan') await createCitizen(regency, String(Reflect.get(sent, 'nama_lengkap')))
   const peristiwa_id = uuidFrom(label)
   const first = kedua ?? (tindakan === 'correctIndividu' ? 'verifikator' : oleh[0])
   await post(playerOf(first), `${noun}/${tindakan}`, { ...sent, peristiwa_id })

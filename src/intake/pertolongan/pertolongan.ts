@@ -59,7 +59,14 @@ export interface Reply {
   kata: string
   status: 'antre' | 'ulang' | 'terkirim' | 'gagal'
   /** The case that is filed for the sender first. The answer then is its receipt. */
-  filing?: { tindakan: string; input: object }
+  filing?: Filing
+}
+
+export interface Filing {
+  tindakan: string
+  perkara_id: string
+  kode_desa: string
+  input: object
 }
 
 /** What an officer did about a request. */

@@ -14,7 +14,7 @@ import {
   dangersOf,
   findNewest,
   READERS,
-  type Reply,
+  type Filing,
 } from '../../../intake/pertolongan/pertolongan.ts'
 import { JENIS_PENGADUAN } from '../../../oversight/pengaduan/details.ts'
 import { hasPengawas } from '../../../oversight/pengaduan/pengawas.ts'
@@ -74,10 +74,12 @@ function defineFiling(tindakan: string, fields: TProperties): OfficeAct {
         throw new Problem('masukan.tidak_sah', {}, undefined, { tanggal_lahir: 'galat.tanggal_depan' })
       if (tindakan === 'filePengaduan' && !(await hasPengawas(act, kode_desa)))
         throw new Problem('pengaduan.tanpa_pengawas')
+      // the officer knows the form's id, and must not be able to send it again as a citizen's
+      const perkara_id = uuidFrom(act.keystore.blindIndex('pin', `berkas/${peristiwa_id}`).toString('hex'))
       await queueReply(act, pertolongan_id, {
         peristiwa_id,
         kata: say(tindakan),
-        filing: { tindakan, input },
+        filing: { tindakan, perkara_id, kode_desa, input },
       })
     },
   })
@@ -86,28 +88,16 @@ function defineFiling(tindakan: string, fields: TProperties): OfficeAct {
 type Ticket = Pick<Receipt, 'tiket' | 'pin'>
 
 /** Files the case of a reply. Done again, it has the same receipt. */
-export async function fileCase(
-  deps: ActDeps,
-  content: Content,
-  { peristiwa_id, filing }: Reply,
-): Promise<Ticket> {
-  const { kode_desa } = Value.Parse(Common, { ...filing?.input })
-  // the officer knows the form's id, and must not be able to send it again as a citizen's
-  const perkara_id = uuidFrom(deps.keystore.blindIndex('pin', `berkas/${peristiwa_id}`).toString('hex'))
-  const place = { perkara_id, kode_desa }
-  const ticket = await runAct(deps, senderOf(place), (act) => submit(act, place, content, filing))
+export async function fileCase(deps: ActDeps, content: Content, filing: Filing): Promise<Ticket> {
+  const ticket = await runAct(deps, senderOf(filing), (act) => submit(act, content, filing))
   if (!ticket) throw new Error('a case without a receipt')
   return ticket
 }
 
-async function submit(
-  act: Act,
-  { perkara_id, kode_desa }: { perkara_id: string; kode_desa: string },
-  content: Content,
-  filing: Reply['filing'],
-): Promise<Ticket | null | undefined> {
+async function submit(act: Act, content: Content, filing: Filing): Promise<Ticket | null | undefined> {
+  const { perkara_id, kode_desa } = filing
   const sent = { perkara_id, kanal: 'sms' } as const
-  if (filing?.tindakan === 'filePengaduan') {
+  if (filing.tindakan === 'filePengaduan') {
     const { jenis_pengaduan, kata_warga: isi } = Value.Parse(Pengaduan, { ...filing.input })
     const peristiwa_id = uuidFrom(perkara_id, 'submitPengaduan')
     const [made] = await submitPengaduan.take(act, [
@@ -120,7 +110,7 @@ async function submit(
     tanggal_lahir = null,
     kata_warga,
     tersegel: cover = 'tidak',
-  } = Value.Parse(Usulan, { ...filing?.input })
+  } = Value.Parse(Usulan, { ...filing.input })
   const isHiding = dangersOf(content).includes('violence') && cover === 'tidak'
   const wish = { ...sent, tersegel: isHiding ? 'ya' : cover } as const
   const person = {
@@ -133,7 +123,7 @@ async function submit(
     nik: null,
     nama_ibu_kandung: null,
   } as const
-  if (filing?.tindakan === 'fileUsulan') {
+  if (filing.tindakan === 'fileUsulan') {
     const bahasa = findNewest(content, 'bahasa') ?? 'id'
     return declareUsulan(act, {
       ...wish,
@@ -144,7 +134,7 @@ async function submit(
       bahasa,
     })
   }
-  const { kolom, benar = '' } = Value.Parse(Perubahan, { ...filing?.input })
+  const { kolom, benar = '' } = Value.Parse(Perubahan, { ...filing.input })
   const fakta = { ...NOT_ASKED, jenis_kelamin: null, ...person }
   // nobody has checked who writes, so the ticket shows no more than a neighbour's
   const [made] = await requestPerubahan(act, [

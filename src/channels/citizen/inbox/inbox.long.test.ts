@@ -3,7 +3,14 @@ import { randomUUID } from 'node:crypto'
 import { beforeEach, test } from 'node:test'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
 import { askForHelp, findRequest, listRequests, readInbox } from '../../../../test/support/pertolongan.ts'
-import { act, actor, appointElsewhere, DESA, WINDOW_OPEN } from '../../../../test/support/regency.ts'
+import {
+  act,
+  actor,
+  appointElsewhere,
+  DESA,
+  WINDOW_OPEN,
+  createCitizen,
+} from '../../../../test/support/regency.ts'
 import { createPaid, openSiteWithSms } from '../../../../test/support/way-in.ts'
 import { saveSilence } from '../../../core/kabar/silence.ts'
 import { saveTarget } from '../../../core/kabar/sms-target.ts'
@@ -15,6 +22,7 @@ import { createJobs } from '../../../main/assembly/job-list.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { showEnteredDanger } from '../danger/show-entered.tsx'
+import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
 
 const { testDb, regency, whole, smsc } = await openSiteWithSms()
 const { owner } = testDb
@@ -151,6 +159,19 @@ for (const [tindakan, jenis, fields] of [
       1,
     )
   })
+
+test('erasure deletes a thread that names the person and her village only in the case that was made of it', async () => {
+  const { individu_id } = await createCitizen(regency, 'Warsinah')
+  await send('Mohon diurus ya')
+  await take('filePerubahan', {
+    kode_desa: DESA,
+    nama_lengkap: 'Warsinah',
+    kolom: 'alamat',
+    kata_warga: 'Pindah RT',
+  })
+  await act(regency, 'sistem', (own) => eraseIndividu(own, individu_id))
+  assert.deepEqual([await listRequests(regency), await deliver()], [[], []])
+})
 
 test('the inbox lists everything, with a new poisoning above older dangers', async () => {
   for (let n = 0; n < 40; n += 1)

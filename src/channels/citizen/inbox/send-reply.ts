@@ -72,7 +72,7 @@ async function writeText(
   reply: Reply,
 ): Promise<{ text: string; shown: string }> {
   if (!reply.filing) return { text: reply.kata, shown: reply.kata }
-  const { tiket, pin } = await fileCase(deps, content, reply)
+  const { tiket, pin } = await fileCase(deps, content, reply.filing)
   const receipt = findText(findNewest(content, 'bahasa') ?? 'id', `sms.dibuat.${reply.filing.tindakan}`) ?? ''
   return { text: fill(receipt, { tiket, pin: pin ?? '' }), shown: fill(receipt, { tiket, pin: '******' }) }
 }
