@@ -64,6 +64,7 @@ export async function passDanger(act: Act, list: readonly Told[]): Promise<void>
       if (!first) continue
       const isi = sealJob(act.keystore, first.perkara_id, {
         dangers,
+        // the previous release's worker requires it
         isSure: true,
         kata,
         kode_desa: first.kode_desa,

@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { dateOf } from '../../core/periode/wib.ts'
+import { dateOf, lastOf } from '../../core/periode/wib.ts'
 import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.ts'
 import { ownKabkota } from '../../core/perkara/usul-store.ts'
 import type { FirstDue } from '../../core/petugas/home.ts'
@@ -126,7 +126,7 @@ export function describeReply(text: string, { status }: Reply): Cell {
 }
 
 export function describeDue({ tenggat, kode_wilayah }: Pertolongan, now: Date): Cell {
-  const text = formatPukul(bahasaShown(), new Date(tenggat.getTime() - 1), kode_wilayah)
+  const text = formatPukul(bahasaShown(), lastOf(tenggat), kode_wilayah)
   return tenggat <= now ? { text, tag: say('pertolongan.terlambat'), tone: 'bad' } : text
 }
 

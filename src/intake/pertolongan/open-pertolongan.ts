@@ -76,7 +76,7 @@ async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   const isUrgent = Boolean(asked.bahaya?.length)
   // Asked before the sender's own request is looked for, so that the answer does not tell whether there is one.
   const isPromised = isStaffed(desks, named) && (isUrgent || !(await isFull(act, kode_wilayah)))
-  // the page says that nothing was sent; a message is kept in any case
+  // a web form is told that it was not sent; an SMS is always stored
   if (asked.kanal === 'web' && !isUrgent && !(isPromised && asked.telepon)) return { isPromised: false }
   const pengirim_bi = sourceOf(act, asked)
   const desk = { kode_wilayah, ditebak: told === undefined }

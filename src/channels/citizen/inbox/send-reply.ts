@@ -12,6 +12,7 @@ import {
 } from '../../../intake/pertolongan/pertolongan.ts'
 import { listPertolongan, saveContent } from '../../../intake/pertolongan/pertolongan-store.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { uuidBytes } from '../../../platform/lib/uuid.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { describeProblem, Problem } from '../../../platform/lib/problem.ts'
 import { fill, findText } from '../../../platform/lib/words/words.ts'
@@ -93,6 +94,6 @@ async function recordReply(act: Act, pertolongan_id: string, reply: Reply): Prom
 
 /** When the officer last saw the thread. A page's form has a UUIDv7, which begins with the time that it was shown. */
 function findReadTime({ peristiwa_id, waktu }: Reply): number {
-  const digits = peristiwa_id.replaceAll('-', '')
-  return Math.min(Date.parse(waktu), digits[12] === '7' ? Number.parseInt(digits.slice(0, 12), 16) : Infinity)
+  const isVersion7 = peristiwa_id[14] === '7'
+  return Math.min(Date.parse(waktu), isVersion7 ? uuidBytes(peristiwa_id).readUIntBE(0, 6) : Infinity)
 }

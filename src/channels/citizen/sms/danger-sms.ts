@@ -14,7 +14,7 @@ import type { IncomingSms } from './answer-sms.ts'
 import { placeOf, hidePin } from './call-back-sms.ts'
 import { readIntent } from './read-intent.ts'
 import { isUserId, describeSender } from './sender.ts'
-import type { SmsDialog } from './sms.ts'
+import { isAsking, type SmsDialog } from './sms.ts'
 import { findDialog } from './sms-store.ts'
 import type { Danger } from '../../../core/bahaya/danger.ts'
 import { asksForCall, findSilenceWish } from '../../../core/bahaya/silence-rules.ts'
@@ -140,10 +140,6 @@ function isPoliteStop(text: string): boolean {
 function hasRequest(text: string): boolean {
   const read = readCommand(text, true)
   return read !== null || findStatus(text) !== null || readIntent(text) === 'usul'
-}
-
-function isAsking(dialog: SmsDialog | null): boolean {
-  return Boolean(dialog?.isian ?? dialog?.contest ?? dialog?.penilaian)
 }
 
 /** The dialogue has asked what happened. The answer belongs to it, whatever it tells of. */

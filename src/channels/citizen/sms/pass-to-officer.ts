@@ -14,6 +14,7 @@ import { describeSender } from './sender.ts'
 import { MOST_CHARACTERS, type SmsDialog, type SmsStep } from './sms.ts'
 import { readCommand, readPin } from './read-sms.ts'
 import { formatHelp } from './danger-sms.ts'
+import { lastOf } from '../../../core/periode/wib.ts'
 
 /** A message for the inbox. */
 export interface ForOfficer {
@@ -29,7 +30,7 @@ export interface ForOfficer {
 /** Names and places have fewer words, or a smaller share of everyday ones. */
 const SENTENCE = { words: 4, share: 0.6 }
 
-/** Whichever keyword or question has taken a message: if it says more than they asked for, a person reads it. */
+/** Sends a message to the inbox too when it says more than its keyword or the form's question covers. */
 export function markUnread(before: SmsDialog, step: SmsStep, text: string): SmsStep {
   if (!('jawab' in step) || step.forOfficer || (before.contest && isTelling(before.contest))) return step
   const isSentence = splitWords(text).length >= SENTENCE.words && shareOfEveryday(text) >= SENTENCE.share
@@ -43,7 +44,7 @@ export function markUnread(before: SmsDialog, step: SmsStep, text: string): SmsS
   }
 }
 
-/** The first message after an officer's is theirs, unless it is a keyword or a PIN. The form waits. */
+/** After an officer's reply, the next message goes to the inbox instead of the open form, unless it is a keyword or a PIN. */
 export function answerOfficer(dialog: SmsDialog, text: string): SmsStep | null {
   if (readCommand(text, true) || readPin(text, '')) return null
   const jawab = wordsIn(dialog.bahasa).sms.petugas.disela
@@ -68,7 +69,7 @@ export async function passToOfficer(
     ...(topik && { topik }),
   }
   if (isUnderstood && !(await hasThread(deps, asked))) return null
-  // an answer days later could give away who hides
+  // an answer days later could expose a sender who asked for secrecy
   const awaits = isSecret(dialog) ? 'nothing' : 'reply'
   const { due, vital, isPromised } = await openPertolongan(deps, { ...asked, awaits })
   // nobody is told to wait while a life is at stake
@@ -81,8 +82,7 @@ export async function passToOfficer(
 export function formatPromise(bahasa: Bahasa, due: Date | undefined): string {
   const { petugas } = wordsIn(bahasa).sms
   if (!due) return petugas.tanpaJanji
-  const lastMoment = new Date(due.getTime() - 1)
-  const tanggal = formatMoment(bahasa, lastMoment, {
+  const tanggal = formatMoment(bahasa, lastOf(due), {
     day: 'numeric',
     month: 'short',
     timeZone: 'Asia/Jakarta',

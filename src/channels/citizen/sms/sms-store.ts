@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { SmsDialog } from './sms.ts'
+import { isAsking, type SmsDialog } from './sms.ts'
 
 /** One sender's conversation as it is stored: its state, and the last messages with their answers. */
 export interface SmsRecord {
@@ -73,8 +73,7 @@ export async function interruptDialog(act: Act, pengirim_bi: Buffer): Promise<vo
   const record = await findDialog(act, pengirim_bi)
   if (!record) return
   const { heard: _heard, ...kept } = record.dialog
-  const dialog: SmsDialog =
-    (kept.isian ?? kept.contest ?? kept.penilaian) ? { ...kept, isInterrupted: true } : kept
+  const dialog: SmsDialog = isAsking(kept) ? { ...kept, isInterrupted: true } : kept
   await saveDialog(act, pengirim_bi, { ...record, urutan: record.urutan + 1, dialog })
 }
 

@@ -42,6 +42,11 @@ export interface SmsDialog {
 
 export const SMS_START: SmsDialog = { bahasa: 'id', isian: null }
 
+/** Does a form wait for the sender's answer? */
+export function isAsking(dialog: SmsDialog | null): boolean {
+  return Boolean(dialog?.isian ?? dialog?.contest ?? dialog?.penilaian)
+}
+
 /** A task to do before there is an answer. */
 export type SmsTask =
   | { tugas: 'cek'; tanya: CheckQuestion }

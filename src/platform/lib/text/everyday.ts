@@ -22,7 +22,7 @@ export function wordSet(list: string): ReadonlySet<string> {
 export const NOT = wordSet(`tidak tdk tida tak tk gak ga gk g gx kaga kagak nggak ngga ngak ngk enggak engga
   ndak nda belum blm blum belom blom lom ora ra rak mboten boten durung drg urung dereng teu te henteu hente
   can acan teuacan no not dont`)
-export const FORGOT = wordSet('lupa lp lpa lali kelalen supe kesupen hilap poho forgot forget forgotten')
+const FORGOT = wordSet('lupa lp lpa lali kelalen supe kesupen hilap poho forgot forget forgotten')
 
 const KNOW = wordSet(`tahu tau tw tao ingat inget ingt paham faham jelas yakin hafal hapal apal ngerti ngertos
   mangertos mengerti weruh ruh eruh reti eling kelingan emut kemutan terang nyaho uninga diketahui pasti
