@@ -11,7 +11,7 @@ import {
   WINDOW_OPEN,
   createCitizen,
 } from '../../../../test/support/regency.ts'
-import { createPaid, openSiteWithSms } from '../../../../test/support/way-in.ts'
+import { createPaid, openSiteWithSms, recordPhone } from '../../../../test/support/way-in.ts'
 import { saveSilence } from '../../../core/kabar/silence.ts'
 import { saveTarget } from '../../../core/kabar/sms-target.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
@@ -210,6 +210,38 @@ test('a number with notices is answered at once and shown with its family, until
   assert.equal(await send('pkh saya belum cair'), await send('pkh saya belum cair', '6281299999998'))
   await send('Kantornya di mana')
   assert.doesNotMatch(await inbox(), /Lastri/)
+})
+
+test('a sealed member is not shown beside her husband’s thread, nor named in his answer, also a month later', async () => {
+  const family = await createPaid(regency, 'Karta')
+  await recordPhone(regency, family.of('Bapak'), `+${nomor}`)
+  await act(regency, 'sistem', async (own) => {
+    await saveTarget(own, [{ individu_id: family.of('Bapak'), kode_kabkota: '3201', nomor }])
+    await sealIndividu(own, {
+      individu_id: family.of('Ibu'),
+      sumber: 'petugas',
+      tanggal_sumber: '2026-11-10',
+    })
+  })
+  for (const month of ['11', '12']) {
+    await testDb.setJam(`2026-${month}-10T09:00:00+07:00`)
+    const answer = await send('pkh saya belum cair')
+    assert.ok(answer.includes(sms.cairLagi) && !answer.includes('Karta'), answer)
+    await send('Kantornya di mana')
+    const shown = (await inbox()).match(/\w+(?= Karta<)/g)
+    assert.deepEqual(shown, ['Bapak', 'Sulung', 'Tengah', 'Bayi'])
+  }
+})
+
+test('a proposal made of a message about violence is secret, though the officer did not ask for that', async () => {
+  await send('saya dipukuli suami')
+  await take('fileUsulan', { kode_desa: DESA, nama_lengkap: 'Suketi', kata_warga: 'Mohon didata' })
+  const { rows } = await owner.query(
+    'select perkara_id, jalur from tiket join perkara using (perkara_id, kode_kabkota) where tiket = $1',
+    [/STATUS (\w+)/.exec((await deliver()).join())?.[1]],
+  )
+  assert.equal(rows[0].jalur, 'khusus')
+  assert.equal((await ask('rina', 'GET', `/petugas/kasus/${rows[0].perkara_id}`)).statusCode, 404)
 })
 
 test('a stored silence goes to an officer once if its words did not ask for it, and holds until they end it', async () => {
