@@ -1,31 +1,23 @@
 import { findDangers } from './find-dangers.ts'
-import { hintsAtSecret } from './hints.ts'
 
 /** Fields of a stored form that hold a name or a place, however they read. */
 const NO_STORY = /^(?:nama|alamat|tempat|kode|anggota)/
-/** Those in which people tell their story. No list of words finds every hint in one. */
-const STORY = /^(?:cerita|kisah)$/
 
 /**
- * A stored text without what tells of, or hints at, violence, despair or a wish for silence, as if it had not been written. In a stored
- * form (JSON) only such answers are emptied; with `isOwn`, which a citizen or a companion sent, every story.
+ * A stored text without what tells of violence, despair or a wish for silence, as if it had not been written. In a stored
+ * form (JSON) only such answers are emptied.
  */
-export function dropConfidential(text: string, isOwn = false): string {
+export function dropConfidential(text: string): string {
   if (!isForm(text)) return isConfidential(text) ? '' : text
   return JSON.stringify(JSON.parse(text), (name, value: unknown) =>
-    typeof value === 'string' &&
-    ((isOwn && STORY.test(name)) || (!NO_STORY.test(name) && isConfidential(value)))
-      ? ''
-      : value,
+    typeof value === 'string' && !NO_STORY.test(name) && isConfidential(value) ? '' : value,
   )
 }
 
 function isConfidential(text: string): boolean {
   // a code of an option is one word
   if (!/\s/.test(text) && !/^kdrt\W*$/i.test(text)) return false
-  return (
-    hintsAtSecret(text) || findDangers(text).some((danger) => danger !== 'medical' && danger !== 'hunger')
-  )
+  return findDangers(text).some((danger) => danger !== 'medical' && danger !== 'hunger')
 }
 
 function isForm(text: string): boolean {

@@ -1,7 +1,7 @@
 import { wordSet } from '../../platform/lib/text/everyday.ts'
 
 /** Words around violence and suicide, in Indonesian, Javanese, Sundanese and English. `_` joins two words. */
-export const SECRET_WORDS = wordSet(`
+export const VIOLENCE_AND_DESPAIR_WORDS = wordSet(`
   bunuh_diri gantung_diri ngendat nggantung akhiri mengakhiri ngakhiri bundir pengen_mati ingin_mati mau_mati
   pengin_mati mending_mati baik_mati mati_aja mati_saja mati_wae hayang_paeh hayang_maot nyusul menyusul putus_asa
   suicide kill_myself nyayat menyayat silet bunuhdiri bunuh_dri gantung ngagantung gantungan kendat nglalu nelasan

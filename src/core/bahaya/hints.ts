@@ -1,15 +1,15 @@
 import { splitWords } from '../../platform/lib/text/everyday.ts'
-import { DISTRESS_WORDS, SECRET_WORDS } from './hint-words.ts'
+import { DISTRESS_WORDS, VIOLENCE_AND_DESPAIR_WORDS } from './hint-words.ts'
 import { hintsAtSilence } from './silence-rules.ts'
 
-// A hint raises no alarm. It only has a person read the text, or keeps it from the village.
+// A hint raises no alarm. It sends the text to the inbox, and may move it up there.
 
-export function hintsAtSecret(text: string): boolean {
-  return hasWord(text, SECRET_WORDS) || hintsAtSilence(text)
+export function hintsAtViolenceOrDespair(text: string): boolean {
+  return hasWord(text, VIOLENCE_AND_DESPAIR_WORDS) || hintsAtSilence(text)
 }
 
 export function hintsAtDanger(text: string): boolean {
-  return hasWord(text, DISTRESS_WORDS) || hintsAtSecret(text)
+  return hasWord(text, DISTRESS_WORDS) || hintsAtViolenceOrDespair(text)
 }
 
 function hasWord(text: string, known: ReadonlySet<string>): boolean {

@@ -89,18 +89,19 @@ export async function findCatatan(
   kind: Pick<Kind, 'subject'>,
   perkara: Pick<PerkaraRow, 'perkara_id' | 'individu_id'>,
 ): Promise<Catatan[]> {
-  const { rows } = await sql<Omit<Catatan, 'isi'> & { isi_enc: Buffer; isOwn: boolean }>`
-    select catatan_id, jenis, waktu, isi_enc, petugas_id is null as "isOwn" from catatan
+  const { rows } = await sql<Omit<Catatan, 'isi'> & { isi_enc: Buffer }>`
+    select catatan_id, jenis, waktu, isi_enc from catatan
     where perkara_id = ${perkara.perkara_id} and jenis not in (${EXCEPTED}, ${PROTECTION}) order by waktu, catatan_id`.execute(
     act.tx,
   )
   if (rows.length === 0) return []
   const key = await getSubjectKey(act, subjectOf(kind, perkara))
-  return rows.flatMap(({ isi_enc, isOwn, ...row }) => {
-    const whole = act.keystore.decryptField(key, catatanCell(row.catatan_id), isi_enc)
-    const isi = NEIGHBOURS.includes(act.actor.peran) ? dropConfidential(whole, isOwn) : whole
-    return isi === '' ? [] : { ...row, isi }
-  })
+  const notes = rows.map(({ isi_enc, ...row }) => ({
+    ...row,
+    isi: act.keystore.decryptField(key, catatanCell(row.catatan_id), isi_enc),
+  }))
+  if (!NEIGHBOURS.includes(act.actor.peran)) return notes
+  return notes.map((note) => ({ ...note, isi: dropConfidential(note.isi) })).filter(({ isi }) => isi !== '')
 }
 
 /** Why these cases were left out of their family's decision at the step where they still stand, by case. */

@@ -11,7 +11,7 @@ import { formatPukul } from '../../platform/lib/words/format.ts'
 import { dangersOf, findNewest, endsInWriting, type Content, type Reply } from './pertolongan.ts'
 import { listPertolongan, type Pertolongan } from './pertolongan-store.ts'
 import { DANGERS } from '../../core/bahaya/danger.ts'
-import { hintsAtSecret } from '../../core/bahaya/hints.ts'
+import { hintsAtViolenceOrDespair } from '../../core/bahaya/hints.ts'
 
 /** Of those without danger. Beyond them, the search finds a request. */
 const MOST_ROWS = 1_000
@@ -91,7 +91,7 @@ function describeRow(request: Pertolongan, now: Date): Cell[] {
   const { pertolongan_id, content } = request
   const [worst] = dangersOf(content)
   const gravest = content.pesan.findLast(({ bahaya, kata }) =>
-    worst ? bahaya?.includes(worst) : hintsAtSecret(kata),
+    worst ? bahaya?.includes(worst) : hintsAtViolenceOrDespair(kata),
   )
   const text = [...new Set([gravest, content.pesan.at(-1)])]
     .flatMap((one) => (one ? shorten(one.kata) : []))
@@ -116,7 +116,7 @@ function shorten(kata: string): string {
 }
 
 function hasHint({ content }: Pertolongan): boolean {
-  return content.pesan.some(({ kata }) => hintsAtSecret(kata))
+  return content.pesan.some(({ kata }) => hintsAtViolenceOrDespair(kata))
 }
 
 const TONES = { antre: 'info', ulang: 'warn', terkirim: 'good', gagal: 'bad' } as const

@@ -195,10 +195,8 @@ async function readSaid(
   { tell }: ReadPernyataan,
 ): Promise<Section[]> {
   const message = await readMessage(act, perkara)
-  // the village reads only a message that an office has typed
-  const isOwn = ['web', 'sms', 'pendamping'].includes(perkara.kanal)
-  const forVillage = (text: string): string | null => (isOwn ? null : dropConfidential(text) || null)
-  const pesan = message !== null && NEIGHBOURS.includes(act.actor.peran) ? forVillage(message) : message
+  const pesan =
+    message !== null && NEIGHBOURS.includes(act.actor.peran) ? dropConfidential(message) || null : message
   const said: Cell[][] = [
     ...(pesan === null ? [] : [[say('lihat_usulan.pesan'), pesan]]),
     ...catatan.flatMap((one) => tellCatatan(one, tell)),
