@@ -23,7 +23,8 @@ const RULES: Readonly<Record<Exclude<Danger, 'silence'>, string>> = {
     kesetrum|tersetrum|kesamber|tersambar|kesiram|tersiram|ketusuk|tertusuk|tertimbun|ketimbun|terjebak|luka bakar
     (?:baru|barusan|habis|abis|korban|tolong|tlg) ~(?:kecelakaan|ketabrak|tertabrak|tabrakan|tenggelam)
     (?:nyeri|sakit) dada|dada\\w* ~(?:nyeri|sakit|ses[ae]k|ditindih)|(?:panas|demam)\\w* (?:tinggi|4[01])
-    (?:${SWALLOW}) ~(?:${POISON})|makan racun|poisoned|overdosed?
+    (?:${SWALLOW}) ~(?:${POISON})|makan racun|makan ~beracun|(?:ke|ter|di)tabrak (?:truk|mobil|motor|kereta|bus)(?! ~(?:lalu|dulu))
+    poisoned|overdosed?
     (?:${SWALLOW}) ~(?:obat|pil|tablet|pills)\\w* ~(?:sebotol|segenggam|sekaligus|banyak|semua\\w*|\\d\\d (?:butir|biji))
     (?:${SWALLOW}) (?:semua|sebotol|segenggam|banyak|\\d\\d|all (?:the|my)) ~(?:obat|pil|tablet|butir|pills)\\w*
     (?:di|ke|ter) ?(?:bacok|tusuk|tikam|tembak)|berdarah|luka (?:parah|berat|dalam)|kepala\\w* ~bocor|patah tulang|stabbed

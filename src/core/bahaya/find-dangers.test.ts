@@ -74,6 +74,8 @@ test('poison and injury get the ambulance first', () => {
     'udah nelen 30 pil',
     'saya ditusuk suami',
     'I drank bleach',
+    'anak makan jamur beracun',
+    'suami ketabrak truk',
   ])
     assert.equal(findDangers(text)[0], 'medical', text)
 })

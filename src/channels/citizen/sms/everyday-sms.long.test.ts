@@ -29,7 +29,7 @@ test('STOP ends the news only when it stands alone', () => {
     stop: 'stop | STOP. | setop | berhenti | Eureun!',
     keTerhenti: `stop bantuan sy knp pak | berhenti pkh saya kenapa | keluar kapan bansosnya |
       metu kapan duite pkh | bantuan saya distop | pkh blm cair | kok sy ga dpt lagi | bpnt can kaluar wae |
-      sy dicoret katanya judol`,
+      sy dicoret katanya judol | bantuan saya mana pak | uang pkh belum ditransfer | yg lain cair saya belum`,
     belumPaham: 'stok | bakal | keluar? | selesai makan',
   })
 })
@@ -58,6 +58,7 @@ test('what SMS cannot do is answered with where to go', () => {
       uang pkh sy kurang 100rb | pak rt pilih kasih | beras cuma dikasih 5kg harusnya 10`,
     keSanggah:
       'usul sanggah | tetangga sy kaya kok dpt pkh | lapor org mampu dapat bansos | dia tdk layak terima blt',
+    keTipu: 'kode 6 angka diminta orang boleh? | apa benar harus transfer dulu biar cair',
     keKeberatan: 'usulan sy ditolak knp | saya keberatan',
     keKartu: 'kartu kks sy hilang | lupa pin atm | hilang kartu pkh | kartu sy keblokir',
     keData: 'nama sy salah | lapor suami meninggal | sy pindah alamat',

@@ -129,6 +129,7 @@ const PLAIN_RULES = [
 
 /** Words that only suggest a matter. Their answer is given, and a person reads the message too. */
 const LOOSE_RULES = [
+  rule('keTipu', '(?:kode|otp|pin) ~diminta|(?:harus|di?suruh) transfer dulu'),
   rule(
     'keMundur',
     AID,
@@ -185,7 +186,10 @@ const LOOSE_RULES = [
     `${HOLDS_CARD}|(?:bulan|tahun) ini|tahap|biasa(?:nya)? dapat|yang berhak`,
     `${AID}|cair`,
   ),
-  rule('keTerhenti', 'tidak cair|cair ~kapan|kapan ~cair'),
+  rule(
+    'keTerhenti',
+    'tidak cair|cair ~kapan|kapan ~cair|cair saya tidak|bansos ~tidak ditransfer|bansos saya mana',
+  ),
   rule(
     'cek',
     '(?:termasuk|masuk|mlebet|lebet|ada di|terdaftar) ~(?:penerima|dtks)|(?:tau|tahu|lihat|liat) desil',
