@@ -4,6 +4,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import type { FileStore } from '../../platform/keys/file-store.ts'
 import type { OfficeSection } from '../petugas/home.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
+import type { Work } from '../work/work.ts'
 import type { ActsOf, AnyAct, CaseAct } from './act.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun } from './look.ts'
 import type { Kind } from './steps.ts'
@@ -26,6 +27,8 @@ export interface Feature<ForJobs = unknown, ForRoutes = unknown> {
   lines?: Readonly<Record<string, LookLines>>
   /** Officers' pages other than those of cases. */
   menu?: readonly OfficeSection[]
+  /** What waits for officers, other than cases. */
+  work?: readonly Work[]
   /** By their name in the queue. `sistem` is the actor of jobs. */
   jobs?: (deps: ActDeps & ForJobs, sistem: Actor) => Readonly<Record<string, Job>>
   routes?: LoadRoutes<RouteDeps & ForRoutes>

@@ -1,0 +1,46 @@
+import type { RawBuilder } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+
+/** One thing that waits for an officer, or several that are alike. */
+export interface WorkItem {
+  /** It is late from this moment on. Null only in work that is `undated`. */
+  due: Date | null
+  /** How many things it stands for, if more than one. */
+  jumlah?: number
+  /** Its own page, if it has one. */
+  href?: string
+  /** The officer whom it was given to, if it waits for one and not for a role. */
+  petugas_id?: string | null
+}
+
+/** A source of waiting work. The list of work, the menu's count and the reminders are derived from it. */
+export interface Work {
+  /** Its title is the text `kantor.tugas.<name>`, which says what to do. */
+  name: string
+  /** The roles that do it. */
+  owners: readonly string[]
+  /** The roles that hear when it is late. */
+  whenLate: readonly string[]
+  /** The page where it is done. */
+  href: string
+  /** Somebody may be in danger, so it stands above all other work. */
+  isUrgent?: true
+  /** Why it has no deadline. */
+  undated?: string
+  /** Only while this party is not on the installation. */
+  tanpa?: Act['luar'][number]
+  /** Only while it is. */
+  dengan?: Act['luar'][number]
+  /**
+   * The open items, read in the officer's session: for an owner those that they may do, for a supervisor all. A query
+   * needs no order and no limit.
+   */
+  waiting(act: Act, reader: Reader): RawBuilder<WorkItem> | Promise<readonly WorkItem[]>
+}
+
+export type Reader = 'owner' | 'supervisor'
+
+/** Declares a source of work, for the `work` of a feature. Each kind of case derives its own. */
+export function defineWork(name: string, work: Omit<Work, 'name'>): Work {
+  return { name, ...work }
+}
