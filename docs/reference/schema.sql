@@ -6150,6 +6150,34 @@ create policy lingkup on jumlah_keluarga using (dalam_lingkup(kode_kabkota, kode
 grant select on jumlah_keluarga to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on jumlah_keluarga to setara_pekerja;
 
+create table cuti (
+  cuti_id uuid not null,
+  petugas_id uuid not null,
+  urutan integer not null,
+  mulai date,
+  sampai date,
+  pengganti_id uuid,
+  penugasan_id uuid not null,
+  peran text not null,
+  kode_wilayah text not null,
+  oleh_petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  primary key (cuti_id),
+  unique (petugas_id, urutan),
+  constraint cuti_hari check ((((mulai is null) = (sampai is null)) and (sampai >= mulai))),
+  constraint cuti_orang_lain check (pengganti_id <> petugas_id),
+  foreign key (oleh_petugas_id) references petugas(petugas_id),
+  foreign key (pengganti_id) references petugas(petugas_id),
+  constraint cuti_penugasan foreign key (penugasan_id, petugas_id, peran, kode_wilayah)
+      references penugasan(penugasan_id, petugas_id, peran, kode_wilayah),
+  foreign key (petugas_id) references petugas(petugas_id)
+);
+create policy baca on cuti for select using true;
+create policy buat on cuti for insert with check (baru_saja(waktu) and (oleh_petugas_id = petugas_sesi())
+    and dalam_lingkup(left(kode_wilayah, 4), null) and ((petugas_id = petugas_sesi())
+      or (peran_sesi() = any (array['kepala_opd', 'admin_kabkota']))));
+grant insert, select on cuti to setara_nasional, setara_pekerja, setara_petugas;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

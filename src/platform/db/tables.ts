@@ -279,6 +279,20 @@ export interface CorongBerjalan {
   kode_kabkota: string
 }
 
+export interface Cuti {
+  cuti_id: string
+  petugas_id: string
+  urutan: number
+  mulai: string | null
+  sampai: string | null
+  pengganti_id: string | null
+  penugasan_id: string
+  peran: string
+  kode_wilayah: string
+  oleh_petugas_id: string
+  waktu: Generated<Date>
+}
+
 export interface DaftarDaerah {
   program: string
   periode: string
@@ -3068,6 +3082,7 @@ export interface DB {
   catatan_bantuan: CatatanBantuan
   catatan_putusan: CatatanPutusan
   corong_berjalan: CorongBerjalan
+  cuti: Cuti
   daftar_daerah: DaftarDaerah
   daftar_kebijakan: DaftarKebijakan
   dampingan_perubahan: DampinganPerubahan
