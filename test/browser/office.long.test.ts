@@ -27,7 +27,6 @@ import { createCase } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { beginCase } from '../support/first-case.ts'
-import { followJoined } from '../support/follow-joined.ts'
 import { findHtmlFaults, structureOf } from '../support/html.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/office-inputs.ts'
@@ -265,9 +264,10 @@ test('they find nothing on the form of any act either', async () => {
   await withPage(PHONE, async (page) => {
     for (const [who, path] of await findForms()) {
       await runWithout(regency, needsAbsent(path) ? PIHAK : [])
-      const { body, statusCode } = await followJoined(path, (url) =>
-        app.inject({ url, headers: { cookie: `petugas=${tokenOf(who)}` } }),
-      )
+      const { body, statusCode } = await app.inject({
+        url: path,
+        headers: { cookie: `petugas=${tokenOf(who)}` },
+      })
       assert.equal(statusCode, 200, `${who} ${path}`)
       assert.deepEqual(findHtmlFaults(body), [], path)
       if (known.size === 0) {

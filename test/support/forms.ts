@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import type { FastifyInstance } from 'fastify'
 import { type TProperties, type TSchema, Type } from 'typebox'
-import { followJoined } from './follow-joined.ts'
 import { tokenOf } from './office-client.ts'
 
 /** Field values that can't be derived from the schema, by field name. */
@@ -42,9 +41,7 @@ export async function fillForm(
   action = url,
 ) {
   const cookie = `petugas=${tokenOf(who)}`
-  const shown = await followJoined(url, (at) =>
-    app.inject({ url: at, headers: { cookie, accept: 'text/html' } }),
-  )
+  const shown = await app.inject({ url, headers: { cookie, accept: 'text/html' } })
   assert.equal(shown.statusCode, 200, url)
   const hidden = shown.body.matchAll(/<input type="hidden" name="([^"]+)" value="([^"]*)"/g)
   const form = new Map(

@@ -7,7 +7,6 @@ import type { NewIndividu } from '../../src/core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
 import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga-store.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
-import { followJoined } from './follow-joined.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from './office-client.ts'
 import { orang } from './people.ts'
 import { act, actor, type Regency } from './regency.ts'
@@ -179,7 +178,7 @@ export function createAnswerDesk(regency: Regency) {
       (await act(regency, 'budi', (a) => getJawaban(a, jawaban_id))).ringkasan?.jumlah,
     async page(url: string, who: 'budi' | 'hendra' = 'budi'): Promise<string> {
       const headers = { cookie: `petugas=${tokenOf(who)}`, accept: 'text/html' }
-      const shown = await followJoined(url, (at) => app.inject({ url: at, headers }))
+      const shown = await app.inject({ url, headers })
       assert.equal(shown.statusCode, 200, url)
       return shown.body
     },

@@ -4,7 +4,6 @@ import { createPenugasan, createPetugas } from '../../src/core/petugas/petugas-s
 import { createToken } from '../../src/core/petugas/token-store.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createTestDatabase } from './database.ts'
-import { followJoined } from './follow-joined.ts'
 import { act, createRegency, DESA, programOf } from './regency.ts'
 import { textOf } from './visitor.ts'
 import { createWholeApp } from './whole-app.ts'
@@ -46,7 +45,7 @@ export async function openEveryRole(settings: Readonly<Record<string, string>> =
   let asked = 0
 
   /** Opens a page, or sends a form. Each request comes from another network, so that no rate limit applies. */
-  function send(peran: PeranPetugas, url: string, payload?: object, cookie = '') {
+  function ask(peran: PeranPetugas, url: string, payload?: object, cookie = '') {
     asked += 1
     return app.inject({
       method: payload ? 'POST' : 'GET',
@@ -56,14 +55,7 @@ export async function openEveryRole(settings: Readonly<Record<string, string>> =
       ...(payload && { payload }),
     })
   }
-
-  /** The same, and a part's address leads on to its joined page. */
-  function ask(peran: PeranPetugas, url: string, payload?: object, cookie = '') {
-    return payload
-      ? send(peran, url, payload, cookie)
-      : followJoined(url, (at) => send(peran, at, undefined, cookie))
-  }
-  return { regency, app, tokens, ask, send }
+  return { regency, app, tokens, ask }
 }
 
 /** The links in a piece of HTML, each without its fragment and its count. */

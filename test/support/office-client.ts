@@ -5,7 +5,6 @@ import { createOfficeDeps } from '../../src/main/assembly/office.ts'
 import { officeRoutes } from '../../src/channels/office/office-routes.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import type { PeranPetugas } from '../../src/core/petugas/petugas.ts'
-import { followJoined } from './follow-joined.ts'
 import { actor, type OfficerName, type Regency } from './regency.ts'
 
 const TOKEN = 'token-petugas-'
@@ -44,7 +43,6 @@ export function tokenOf(nama: Signed): string {
 export function clientOf(app: FastifyInstance) {
   return (nama: Signed, method: 'GET' | 'POST', url: string, payload?: object) => {
     const headers = nama ? { authorization: `Bearer ${tokenOf(nama)}` } : {}
-    if (method === 'GET') return followJoined(url, (at) => app.inject({ url: at, headers }))
     return app.inject({ method, url, headers, ...(payload && { payload }) })
   }
 }

@@ -1,9 +1,11 @@
 import type { FastifyInstance } from 'fastify'
-import { redirectAnswer } from '../../platform/http/answer.ts'
+import { redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { addOfficerRoute } from '../../platform/http/officer-route.ts'
 import { MOVED, pageOfNoun } from './frame/moved.ts'
 import { isOffered, type OfficeDeps, officeActsOf } from './frame/office.ts'
 import { listPages } from './frame/pages.ts'
+import { PLACES } from './frame/menu.ts'
+import { withQuery } from './queue/queue-address.ts'
 
 /** GET /petugas/{noun} for nouns without a page: bookmarks and finished forms go on to where the things are. */
 export function addMovedPages(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -13,4 +15,15 @@ export function addMovedPages(scope: FastifyInstance, deps: OfficeDeps): void {
       peran: (act) => officeActsOf(deps.acts).some((one) => one.noun === noun && isOffered(one, act)),
       answer: async (act) => redirectAnswer(pageOfNoun(noun, listPages(act, deps))),
     })
+}
+
+/** Earlier releases showed several pages at one address, and named one of them in `bagian`. */
+export function addJoinedRedirect(scope: FastifyInstance): void {
+  scope.addHook('onRequest', async ({ method, url }, reply) => {
+    const [path = '', search] = url.split('?')
+    if (method !== 'GET' || !search || !PLACES.has(path)) return
+    const { bagian, ...query } = Object.fromEntries(new URLSearchParams(search))
+    const page = `/petugas/${bagian}`
+    if (PLACES.has(page)) return sendAnswer(reply, redirectAnswer(withQuery(page, query)))
+  })
 }

@@ -25,7 +25,7 @@ import { addDokumenRoutes } from './case/dokumen-routes.ts'
 import { addFotoRoutes } from './case/foto-routes.ts'
 import { addHomePage } from './home/home-routes.tsx'
 import { addPartPages } from './parts/part-routes.tsx'
-import { addMovedPages } from './moved-routes.ts'
+import { addJoinedRedirect, addMovedPages } from './moved-routes.ts'
 import { addLampiranRoutes } from './lists/lampiran-routes.ts'
 import { addPadanPages } from './lists/padan-routes.tsx'
 import { addPenerimaRoutes } from './lists/penerima-routes.ts'
@@ -48,6 +48,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
     app.register(async (scope) => {
       acceptForms(scope)
       addGate(scope)
+      addJoinedRedirect(scope)
       addAccountPage(scope, deps)
       addHomePage(scope, deps)
       addQueuePages(scope, deps)

@@ -10,7 +10,6 @@ import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 import { runCommand } from '../../../test/support/command.ts'
 import { playList } from '../../../test/support/daerah.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { followJoined } from '../../../test/support/follow-joined.ts'
 import { createAnswerDesk, createFamily } from '../../../test/support/jawaban.ts'
 import { playMonth } from '../../../test/support/ministry.ts'
 import { createMitra, createMitraApp, messageOf, searchOf } from '../../../test/support/mitra.ts'
@@ -131,7 +130,7 @@ async function readRows(table: string): Promise<{ table: string; names: string[]
 async function accept(first: OfficerName, second: OfficerName): Promise<void> {
   const [{ selisih_id }] = await query(`select selisih_id from log_selisih where keadaan = 'berbeda'`)
   assert.match(
-    (await followJoined('/petugas/selisih', (at) => ask(first, 'GET', at))).body,
+    (await ask(first, 'GET', '/petugas/selisih')).body,
     new RegExp(`acceptSelisih\\?selisih_id=${selisih_id}`),
   )
   const input = { peristiwa_id: nextId(), selisih_id, dasar: 'Berita acara 3/2026' }

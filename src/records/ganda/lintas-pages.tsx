@@ -36,7 +36,7 @@ export function DaftarLintasPage({ context, ...list }: DaftarProps & { context: 
 }
 
 /** The tasks of the officer's region. The list shows no names, so that it opens nobody's record. */
-export function DaftarLintas(props: DaftarProps) {
+function DaftarLintas(props: DaftarProps) {
   const { jumlah, menunggu, halaman, baris } = props
   return (
     <>

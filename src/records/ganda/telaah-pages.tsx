@@ -42,7 +42,7 @@ export function DaftarPage({ context, ...list }: DaftarProps & { context: PageCo
 }
 
 /** The pairs in the officer's region. The list shows no names, so that it opens nobody's record. */
-export function DaftarPasangan(props: DaftarProps) {
+function DaftarPasangan(props: DaftarProps) {
   const { saringan, halaman, jumlah, baris } = props
   return (
     <>

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sendOffice } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { partOf } from '../../../test/support/follow-joined.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { createCitizen, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
 import { sealIndividu } from '../individu/seal-individu.ts'
@@ -27,9 +26,7 @@ const page = async (nama: OfficerName = 'budi') => {
   const { statusCode, body } = await ask(nama, 'GET', `/petugas/kelompok?cari=${kelompok_id}`)
   return {
     statusCode,
-    body: partOf(body, 'kelompok')
-      .replaceAll(/<[^>]+>/g, ' ')
-      .replaceAll(/\s+/g, ' '),
+    body: body.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' '),
   }
 }
 

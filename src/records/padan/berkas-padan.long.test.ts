@@ -5,7 +5,6 @@ import { after, test } from 'node:test'
 import { createCase, type Jalur, readCase, sendOffice, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { fillForm } from '../../../test/support/forms.ts'
-import { partOf } from '../../../test/support/follow-joined.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../../../test/support/office-client.ts'
 import {
   act,
@@ -94,8 +93,7 @@ function take(who: OfficerName, perkara_id: string, tindakan: string, ke: string
   })
 }
 
-const openDeaths = async (who: Parameters<typeof open>[0]): Promise<string> =>
-  partOf(await open(who, '/petugas/kematian'), 'kematian')
+const openDeaths = async (who: Parameters<typeof open>[0]): Promise<string> => open(who, '/petugas/kematian')
 
 test('the list leaves out protected people, is audited, and opens only for who took it', async () => {
   const plain = await propose('=Bu Sariyem')

@@ -17,7 +17,6 @@ export function bulanPart({ wilayah }: OfficeDeps): Part {
   return {
     name: 'bulan',
     mayOpen: ({ actor }) => BULAN_SECTION.peran.includes(actor.peran),
-    lead: 'overview',
     async show(act) {
       const regencies = []
       for (const kode of act.actor.kabkota.split(','))

@@ -1,6 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { runAct } from '../../../platform/audit/act.ts'
-import { sendAnswer } from '../../../platform/http/answer.ts'
 import { bahasaShown } from '../../../platform/lib/language.ts'
 import type { PageProps } from '../../../platform/web/page.tsx'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
@@ -8,7 +7,7 @@ import { addGate } from './expired.tsx'
 import { OfficePage } from '../frame/frame.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { answerJoined } from '../parts/part-routes.tsx'
+import { addJoinedRedirect } from '../moved-routes.ts'
 
 type Routes = (app: FastifyInstance) => void
 
@@ -20,10 +19,8 @@ export function inBench(deps: OfficeDeps, routes: readonly Routes[]): Routes {
   return (app) => {
     app.register(async (scope) => {
       addGate(scope)
-      scope.addHook('preHandler', async (request, reply) => {
-        const joined = await answerJoined(deps, request)
-        return joined ? sendAnswer(reply, joined) : prepareBench(request, deps)
-      })
+      addJoinedRedirect(scope)
+      scope.addHook('preHandler', (request) => prepareBench(request, deps))
       for (const add of routes) add(scope)
     })
   }

@@ -8,11 +8,8 @@ import { findNotice, serviceOf } from '../../../platform/http/page-context.ts'
 import { chosenBahasa, switchAddress } from '../../../platform/http/office-language.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
-import { findPlace } from '../../../core/periode/periode-store.ts'
 import { INBOX } from '../queue/queue-address.ts'
-import { tellClock } from './clock.ts'
 import type { Frame, MenuLink } from './frame.tsx'
-import { joinPages } from './joined.ts'
 import { arrangeMenu } from './menu.ts'
 import { isOffered, isStandIn, kindsOf, mayTake, type OfficeDeps, officeActsOf } from './office.ts'
 import { listNouns, listPages } from './pages.ts'
@@ -30,21 +27,18 @@ export function readFrame(act: Act, deps: OfficeDeps, request: FastifyRequest): 
 }
 
 async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
-  const { kabkota } = act.actor
   const turns = kindsOf(deps.acts).flatMap(({ acts }) => findTurns(act, acts))
   const waiting = await countWaiting(act, turns)
-  const tempat = await findPlace(act.tx, /^\d{4}$/.test(kabkota) ? kabkota : null)
   // an account that waits has no region, so on Citus every worker would be asked
   const proposed = act.actor.isWaiting ? [] : await findWaitingUsul(act, followsMinistry(act, deps))
   const usulLinks = findUsulLinks(act, deps, proposed)
   const counts = [...waiting.map(({ jumlah, isMore }) => ({ href: INBOX, jumlah, isMore })), ...usulLinks]
-  const menu = arrangeMenu(joinPages(listPages(act, deps).map((page) => withCount(page, counts))))
+  const menu = arrangeMenu(listPages(act, deps).map((page) => withCount(page, counts)))
   const place = placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
   return {
     officer: requireActor(request),
     place,
-    clock: tellClock(act.now, tempat),
     menu,
     path: request.url.split('?')[0] ?? '/petugas',
     isDemo: request.server.isDemo,

@@ -17,11 +17,9 @@ export interface MenuLink {
   jumlah?: number
   /** Counting stopped, so more than `jumlah` wait. */
   isMore?: boolean
-  /** The addresses of the parts that a page joins. */
-  parts?: readonly string[]
 }
 
-/** A task in the menu. It leads to the first of its pages. */
+/** An entry of the menu. It leads to the first of its pages. */
 export interface MenuEntry extends MenuLink {
   pages: readonly MenuLink[]
 }
@@ -44,7 +42,6 @@ export interface Frame {
   officer: SignedIn
   /** The officer's region, as text. */
   place: string
-  clock: { text: string; isSoon: boolean }
   menu: readonly MenuEntry[]
   /** The path of the page, to mark it in the menu. */
   path: string
@@ -81,7 +78,7 @@ function LanguageNote({ isTranslated }: { isTranslated: boolean }) {
   return <p class="hint language-note">{say(isTranslated ? 'bahasa.sebagian' : 'bahasa.hanya')}</p>
 }
 
-/** Who is signed in, how long the month is open, the waiting work, and the page. */
+/** Who is signed in, the waiting work, and the page. */
 function Workbench(props: PageProps) {
   const { frame, title } = props
   const hasMenu = !frame.officer.ditelaah && !frame.officer.isWaiting
@@ -106,7 +103,6 @@ function Workbench(props: PageProps) {
             <a href={`/petugas/panduan/${findGuide(frame.path, frame.officer.peran)}`}>{say('panduan')}</a>
             <OtherLanguage {...frame.language} />
           </div>
-          <span class={`clock ${frame.clock.isSoon ? 'warn' : 'info'}`}>{frame.clock.text}</span>
           <Who {...frame} />
         </header>
         {frame.coach !== undefined && <CoachBar coach={frame.coach} />}
@@ -257,14 +253,14 @@ function Who({ officer: { nama = '', peran, roles = [] }, place }: Frame) {
   )
 }
 
-/** The tasks, and on a page of a task its other pages. */
+/** The entries, and on a page of an entry its other pages. */
 function Menu({ menu, path }: Frame) {
   // a family's page belongs with those of its people
   const page = findPage(menu, path.replace('/petugas/keluarga/', '/petugas/individu/'))
   const task = menu.find(({ href, pages }) => href === path || pages.some((one) => one === page))
   const hasSisters = task !== undefined && task.pages.length > 1 && page?.href === path
   return (
-    <>
+    <div class="side">
       <nav class="menu" aria-label={say('menu')}>
         <Links links={menu} current={task} path={path} />
       </nav>
@@ -273,7 +269,7 @@ function Menu({ menu, path }: Frame) {
           <Links links={task.pages} current={page} path={path} />
         </nav>
       )}
-    </>
+    </div>
   )
 }
 
@@ -281,9 +277,8 @@ function Menu({ menu, path }: Frame) {
 function findPage(menu: readonly MenuEntry[], path: string): MenuLink | undefined {
   return menu
     .flatMap(({ pages }) => pages)
-    .flatMap((page) => (page.parts ?? [page.href]).map((href) => ({ page, href })))
     .filter(({ href }) => `${path}/`.startsWith(`${href}/`))
-    .toSorted((a, b) => b.href.length - a.href.length)[0]?.page
+    .toSorted((a, b) => b.href.length - a.href.length)[0]
 }
 
 function Links(props: { links: readonly MenuLink[]; current: MenuLink | undefined; path: string }) {

@@ -6,7 +6,6 @@ import { agreementPart } from '../lists/agreement-part.ts'
 import { programPart } from '../program/program-part.ts'
 import { kematianPart } from './kematian-part.ts'
 import { nounPart } from './noun-part.ts'
-import { cariPart, lintasPart, telaahPart } from './ganda-parts.tsx'
 import type { Part } from './part.ts'
 
 /** Every part: one for each noun whose page is derived, and those that are written by hand. */
@@ -18,9 +17,6 @@ export function listParts(deps: OfficeDeps): Part[] {
     kantorPart(deps),
     programPart(deps),
     duePart(deps),
-    cariPart(deps),
-    telaahPart(deps),
-    lintasPart(deps),
     kematianPart,
     agreementPart,
   ]

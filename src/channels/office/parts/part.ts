@@ -7,18 +7,11 @@ import type { MenuLink } from '../frame/frame.tsx'
 
 export type PartQuery = Readonly<Record<string, string>>
 
-/** What exists of one subject, and what can be done with it. It is a page by itself, or stands on a joined page. */
+/** A page that shows what exists of one subject, and what can be done with it. */
 export interface Part {
   /** Its address after /petugas/. */
   name: string
   mayOpen(act: Act): boolean
-  /**
-   * It gives a joined page its heading, and has none of its own. `work` stands first; an `overview` stands after the
-   * parts in which something waits.
-   */
-  lead?: 'work' | 'overview'
-  /** A folder that knows nothing of the workbench serves its address, and shows it there when it stands alone. */
-  hasOwnRoute?: true
   /** The parameters of its address that are checked before it is shown. */
   takes?: TProperties
   show(act: Act, query: PartQuery): Promise<PartView>

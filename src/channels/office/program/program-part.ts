@@ -13,7 +13,6 @@ export function programPart(deps: OfficeDeps): Part {
   return {
     name: 'program',
     mayOpen: () => true,
-    lead: 'overview',
     async show(act) {
       const periode = periodeOf(act.now)
       const inForce = await readPrograms(act, periode)

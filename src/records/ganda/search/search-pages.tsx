@@ -81,7 +81,7 @@ function Tasks({ tasks }: { tasks: readonly FoundTask[] }) {
   )
 }
 
-export function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian' | 'kabkota' | 'galat'>) {
+function CariForm({ isian, kabkota, galat = {} }: Pick<CariProps, 'isian' | 'kabkota' | 'galat'>) {
   const errorOf = (name: keyof CariIsian) => {
     const text = galat[name]
     return text === undefined ? undefined : { text: say(text), prefix: say('pencarian.kesalahan') }
