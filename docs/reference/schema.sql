@@ -1292,6 +1292,8 @@ create table usul_tindakan (
   urutan integer,
   isi_enc bytea,
   untuk text generated always as (case when (sebab_penolakan is null) then coalesce((((perkara_id) || '/') || (urutan + 1)), '') else null end) stored,
+  pengusul_id uuid,
+  diusulkan_pada timestamptz,
   primary key (usul_id, kode_kabkota),
   constraint usul_pengusul unique (usul_id, petugas_id, peran, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, berkas, kode_kabkota),
@@ -4674,9 +4676,11 @@ create policy buat on usul_daerah for insert with check (dalam_lingkup(kode_kabk
       and (coalesce(current_setting('app.belum_diakui', true), '') = ''));
 create policy hitung on usul_daerah for update using likely((dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'sistem')));
+create policy tarik on usul_daerah for delete using (dalam_lingkup(kode_kabkota, null)
+    and ((petugas_id = petugas_sesi()) or (peran_sesi() = 'penandatangan')));
 grant select on usul_daerah to setara_nasional, setara_pekerja, setara_petugas;
 grant update (sebab, pratinjau, calon) on usul_daerah to setara_pekerja;
-grant insert on usul_daerah to setara_petugas;
+grant delete, insert on usul_daerah to setara_petugas;
 
 create table penetapan_daerah (
   penetapan_id uuid not null,
@@ -5586,14 +5590,18 @@ create table impor_tarik (
   constraint impor_tarik_diakui check (diakui_sesi()),
   foreign key (impor_id, kode_kabkota) references impor(impor_id, kode_kabkota)
 );
+create policy awasi on impor_tarik for select using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = case kode_kabkota when '0000' then 'menteri' else 'kepala_opd' end));
 create policy baca on impor_tarik for select using likely(((dalam_lingkup(kode_kabkota, null)
     or (kode_kabkota = '0000')) and (peran_sesi() = any (array['admin_kabkota', 'pusdatin', 'sistem']))));
 create policy buat on impor_tarik for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and baru_saja(waktu) and (selesai_at is null)
       and (peran_sesi() = any (array['admin_kabkota', 'pusdatin'])));
 create policy selesai on impor_tarik for update using dalam_lingkup(kode_kabkota, null);
+create policy tarik on impor_tarik for delete using (dalam_lingkup(kode_kabkota, null) and (not menentukan)
+    and (peran_sesi() = any (array['admin_kabkota', 'pusdatin'])));
 grant select on impor_tarik to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on impor_tarik to setara_nasional, setara_petugas;
+grant delete, insert on impor_tarik to setara_nasional, setara_petugas;
 grant update (sebab, selesai_at) on impor_tarik to setara_pekerja;
 
 create table anomali_individu (

@@ -83,6 +83,7 @@ const CHANGEABLE = [
   'delete fakta_pecah',
   'delete fakta_program',
   'delete gangguan', // a fault of the machine is over
+  'delete impor_tarik', // a first officer's word that was withdrawn or refused
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
   'delete jumlah_keluarga', // counted again, by setara_pekerja
   'delete kode_masuk', // when no limit counts it any more, by setara_pekerja
@@ -101,6 +102,7 @@ const CHANGEABLE = [
   'delete susunan', // an office's layout
   'delete tantangan', // used once
   'delete unduhan', // a day after the file was ready, by setara_pekerja
+  'delete usul_daerah', // withdrawn or refused before it was decided
   'update anggota_kelompok', // the day on which a person left; another group on the same day
   'update anggota_keluarga', // the day on which a person left; the relation to the head
   'update anomali', // explained or corrected

@@ -5,11 +5,13 @@ import { lookPenerima, UNTAKEN_SECTION } from './look-penerima.ts'
 import { recordPembayaran } from './record-pembayaran.ts'
 import { takePenerima } from './take-penerima.ts'
 import { traceDaftar } from './trace-daftar.ts'
+import { CATATAN_WORK } from './catatan/catatan-work.ts'
 import { confirmCatatan, refuseCatatan } from './catatan/decide-catatan.ts'
 import { CATATAN_SECTION, chooseCatatan, lookCatatan } from './catatan/look-catatan.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   acts: [recordPembayaran, takePenerima, traceDaftar, confirmCatatan, refuseCatatan],
+  work: CATATAN_WORK,
   nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
   choices: { catatan_dipilih: chooseCatatan },
   menu: [UNTAKEN_SECTION, CATATAN_SECTION],

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import { findWaitingUsul } from '../../core/perkara/usul-store.ts'
-import { findProgramsOf, isOfVillage, lastMonthOf } from '../program/daerah.ts'
+import { findProgramsOf, isOfVillage, lastMonthOf, programsIn } from '../program/daerah.ts'
 import { PROGRAMS, programsOf } from '../program/load-programs.ts'
 
 /** The page of a regency's own programmes. */
@@ -23,6 +23,7 @@ export interface Daerah {
   /** False while it is not counted, and when an earlier version counted it. */
   hasNames: boolean
   pengusul_id: string
+  waktu: Date
   /** Null until it is decided. */
   penetapan_id: string | null
   pencatatan_id: string | null
@@ -34,7 +35,7 @@ export interface Daerah {
 }
 
 const DAERAH = sql`
-  select u.usul_daerah_id, u.program, u.periode, u.sebab, u.komitmen, u.pratinjau, u.petugas_id as pengusul_id,
+  select u.usul_daerah_id, u.program, u.periode, u.sebab, u.komitmen, u.pratinjau, u.petugas_id as pengusul_id, u.waktu,
     u.calon is not null as "hasNames", t.penetapan_id, t.pencatatan_id, t.dasar, t.benih, d.akar, u.kode_kabkota
   from usul_daerah u
   left join penetapan_daerah t on t.program = u.program and t.periode = u.periode and t.kode_kabkota = u.kode_kabkota
@@ -70,10 +71,27 @@ export function hasRule({ program, periode }: Daerah): boolean {
 
 /** The proposed lists that the regent can still decide: no later one has overtaken them. */
 export async function listUndecided(act: Pick<Act, 'tx'>, kode_kabkota: string): Promise<Daerah[]> {
+  const open = (await listDaerah(act, kode_kabkota)).filter((list) => !list.penetapan_id && hasRule(list))
+  if (open.length === 0) return []
   const newest = await findNewest(act, kode_kabkota)
-  return (await listDaerah(act, kode_kabkota)).filter(
-    (list) => list.penetapan_id === null && list.periode > (newest.get(list.program) ?? '') && hasRule(list),
-  )
+  return open.filter((list) => list.periode > (newest.get(list.program) ?? ''))
+}
+
+export function regenciesWithPrograms({ actor }: Act): string[] {
+  return actor.tugas.filter((kode) => kode.length === 4 && programsIn(kode).length > 0)
+}
+
+/** Those of all the officer's regencies. */
+export async function listOwnUndecided(act: Act): Promise<Daerah[]> {
+  const lists: Daerah[] = []
+  for (const kode of regenciesWithPrograms(act)) lists.push(...(await listUndecided(act, kode)))
+  return lists
+}
+
+/** The ids of the lists whose decree a verifikator has recorded, and that wait for the head. */
+export async function findRecorded(act: Act): Promise<unknown[]> {
+  const records = await findWaitingUsul(act, false, ['recordDaerah'])
+  return records.map(({ isi }) => 'usul_daerah_id' in isi && isi.usul_daerah_id)
 }
 
 /** A file may have got a last month, or a later one, since its lists were written. One that is only missing ends nothing. */
@@ -110,9 +128,7 @@ export async function findDaerahMonth(
   const lists = await listDaerah(act, kode_kabkota)
   const newest = await findNewest(act, kode_kabkota)
   const waiting = await countWaiting(act, kode_kabkota)
-  const prepared = (await findWaitingUsul(act)).map(({ isi }) =>
-    'usul_daerah_id' in isi ? isi.usul_daerah_id : null,
-  )
+  const prepared = await findRecorded(act)
   return programsOf(periode).flatMap((rule) => {
     const { program, nama } = rule
     const proposed = lists.filter((one) => one.program === program)

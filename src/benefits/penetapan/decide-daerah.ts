@@ -11,6 +11,7 @@ import { type Daerah, findNewest, listDaerah } from './daerah-store.ts'
 import { decideAlone } from './determine-month.ts'
 import { findOpenLists } from './penetapan-store.ts'
 import { getDaerah, requireProgram, seedOf } from './propose-daerah.ts'
+import { requireSecond } from '../../core/perkara/approval/approval.ts'
 
 /**
  * The regent decides a list that the head has proposed. That opens its seed, and a job writes it (write-daerah.ts). With the first one
@@ -53,7 +54,7 @@ async function decide(act: Act, asked: Asked, dasar: string): Promise<void> {
   const { program, periode, komitmen, pengusul_id, kode_kabkota } = list
   const { petugas_id, peran } = act.actor
   const pencatatan_id = act.pencatatan?.pencatatan_id ?? null
-  if (pencatatan_id === null && petugas_id === pengusul_id) throw new Problem('perkara.orang_sama')
+  if (pencatatan_id === null) requireSecond(act, pengusul_id)
   const tugas = requireTugas(act, kode_kabkota)
   const isi = {
     benih: seedOf(act, list),

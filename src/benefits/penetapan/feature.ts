@@ -17,6 +17,7 @@ import { recordDesil } from './record-desil.ts'
 import { recordKuota, recordKuotaDecree } from './record-kuota.ts'
 import { referReviewed, REVIEW_JOB } from './refer-reviewed.ts'
 import { REPEAT_JOB, repeatList, runRepeat } from './repeat-list.ts'
+import { DAERAH_WORK } from './daerah-work.ts'
 
 export const feature: Feature<{ sampel_per_10000: number }> = {
   acts: [
@@ -37,6 +38,7 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
   ],
   nouns: { kuota: lookKuota, benih: lookBenih, daerah: lookDaerah, penetapan: lookPenetapan },
   choices: { usul_daerah_id: chooseDaerah, kabkota_daftar: chooseList },
+  work: DAERAH_WORK,
   menu: [
     {
       path: '/petugas/penetapan#halaman',

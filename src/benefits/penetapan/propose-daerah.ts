@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
@@ -11,9 +12,11 @@ import { monthOf, periodeOf, previousPeriode } from '../../core/periode/wib.ts'
 import { DAERAH_JOB, isOwnProgram, kabkotaOf } from '../program/daerah.ts'
 import { programsOf } from '../program/load-programs.ts'
 import { CHANGE_FIELDS } from '../program/publish-program.ts'
-import { type Daerah, findDaerah, findNewest, listDaerah } from './daerah-store.ts'
+import { type Daerah, findDaerah, findNewest, listDaerah, listOwnUndecided } from './daerah-store.ts'
 import { findListed } from './programs.ts'
 import { REPEAT_JOB } from './repeat-list.ts'
+import { type ApprovalRequest, requireConfirmed } from '../../core/perkara/approval/approval.ts'
+import { decideAlone } from './determine-month.ts'
 
 /** A month has at most so many corrections: its lists are named by one digit. */
 const MOST = 9
@@ -24,8 +27,14 @@ const MOST = 9
  * penetapan.bulan_lewat, penetapan.masih_ditulis, penetapan.sudah_ada, daerah.sudah_diusulkan, daerah.tanpa_kuota.
  */
 export const proposeDaerah = defineOfficeAct('daerah', 'proposeDaerah', {
-  correction: { final: 'usul_daerah' },
+  correction: { by: 'refuseUsul', text: 'usul_daerah' },
   oleh: ['kepala_opd'],
+  approval: {
+    second: ['penandatangan'],
+    confirmedBy: { tindakan: 'decideDaerah', field: 'usul_daerah_id' },
+    find: async (act) => (await listOwnUndecided(act)).map(requestOf),
+    drop: dropList,
+  },
   fields: {
     kode_program: CHANGE_FIELDS.kode_program,
     periode: Periode,
@@ -46,6 +55,28 @@ export const proposeDaerah = defineOfficeAct('daerah', 'proposeDaerah', {
     await recordAudit(act, { jenis: 'daerah.propose', kode_kabkota, subject_id: null, isi })
   },
 })
+
+function requestOf({
+  usul_daerah_id,
+  program,
+  periode,
+  sebab,
+  pengusul_id,
+  ...list
+}: Daerah): ApprovalRequest {
+  const isi = { kode_program: program, periode, ...(sebab !== null && { sebab_perbaikan: sebab }) }
+  return { ...list, usul_id: usul_daerah_id, isi, petugas_id: pengusul_id }
+}
+
+/** Proposing it again gives the same seed, so nobody withdraws a list to draw another. */
+async function dropList(act: Act, { usul_id, kode_kabkota }: ApprovalRequest): Promise<boolean> {
+  await decideAlone(act)
+  if ((await getDaerah(act, usul_id)).penetapan_id !== null) return false
+  await sql`delete from usul_daerah where usul_daerah_id = ${usul_id} and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+  return true
+}
 
 /** Counts again what a proposed list would change. Decides nothing. */
 export const previewDaerah = defineOfficeAct('daerah', 'previewDaerah', {
@@ -92,8 +123,7 @@ export function seedOf(
 
 /** The regency whose programme it is, if that is the officer's own and can be decided for this month. */
 export async function requireProgram(act: Act, program: string, periode: string): Promise<string> {
-  // the head and the regent are two humans only when somebody has confirmed whose accounts these are
-  if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
+  requireConfirmed(act)
   const rule = programsOf(monthOf(periode)).find((one) => one.program === program)
   const kode_kabkota = rule && isOwnProgram(act, rule) ? kabkotaOf(rule) : null
   if (kode_kabkota === null)

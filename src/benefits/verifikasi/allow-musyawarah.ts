@@ -3,11 +3,11 @@ import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { defineRecordedAct } from '../../core/perkara/pencatatan.ts'
 import { getMusyawarah } from './musyawarah-store.ts'
+import { requireSecond } from '../../core/perkara/approval/approval.ts'
 
 const FIELDS = {
   musyawarah_id: Uuid,
@@ -46,7 +46,7 @@ async function allow(
   const { isValid, kode_desa, kode_kabkota, petugas_id: perekam_id } = await getMusyawarah(act, musyawarah_id)
   if (isValid) return
   const { petugas_id, peran } = act.actor
-  if (perekam_id === petugas_id) throw new Problem('perkara.orang_sama')
+  requireSecond(act, perekam_id)
   const tugas = requireTugas(act, kode_desa)
   const row = { musyawarah_id, keterangan, kode_desa, perekam_id, petugas_id, peran, tugas, kode_kabkota }
   const pencatatan_id = act.pencatatan?.pencatatan_id ?? null

@@ -15,7 +15,7 @@ import type { CaseCorrection, Correction } from './correction.ts'
 import { Bacaan } from './fields.ts'
 import type { LookAbout, Section } from './look.ts'
 import { type ActTable, keepReading, pinReading, withoutPinned } from './table-act.ts'
-import { endUsul, findUsul, ownKabkota, proposeAct, type Usul } from './usul-store.ts'
+import { endUsul, findUsul, ownKabkota, proposeAct, type Usul, lockUsul } from './usul-store.ts'
 import { readOffice, renameFields } from './read-input.ts'
 import type { Begun, Perkara } from './perkara-store.ts'
 import type { Roots } from './roots.ts'
@@ -23,6 +23,7 @@ import type { ActName, Kind, Outcome, OutcomeFields, Peran, Step, StepTable } fr
 import type { Reading } from './table-reading.ts'
 import { takeAll, takeEach, type Verdict } from './take.ts'
 import { claimAnswers, lockAnswers, requireAsProposed } from './same-answers.ts'
+import { type Before, requireConfirmed, requireSecond } from './approval/approval.ts'
 
 /**
  * Which case, which act, and the new status. The caller chooses the act's id: an act sent twice with one id is done
@@ -189,6 +190,7 @@ export interface OfficeAct extends AnyAct, Takers, Parties {
   /** Started from a link beside the thing that it is about, so the page has no button for it. */
   readonly isFromRow?: true
   readonly about?: LookAbout
+  readonly approval?: Before
   /** Today's name of each field that had another one in a released version. Both are taken, also in a waiting proposal. */
   readonly formerly?: Readonly<Record<string, string>>
 }
@@ -236,6 +238,7 @@ export interface Proposer {
 interface OfficeSpec<F extends TProperties, R extends TSchema> extends Parties {
   oleh: readonly [Peran, ...Peran[]]
   kedua?: Peran
+  approval?: Before
   correction?: Exclude<Correction, 'takeBack'>
   isFromRow?: true
   about?: LookAbout
@@ -297,13 +300,7 @@ async function callOffice<F extends TProperties, R extends TSchema>(
   if (!mayTake && kedua !== peran) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
   const absence = findAbsence(spec, act.luar)
   if (absence) throw new Problem(absence)
-  if (kedua && act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
-  const proposed = kedua ? await findProposed(act, tindakan, sent) : null
-  if (proposed?.sebab_penolakan) throw new Problem('perkara.usul_ditolak')
-  // a party has joined or left since it was proposed
-  if (kedua && proposed && proposed.peran !== kedua)
-    throw new Problem('perkara.tanpa_paraf', { peran: kedua })
-  if (proposed) requireAsProposed(withoutPinned(sent, proposed.isi), proposed.isi)
+  const proposed = kedua || spec.approval ? await lockProposed(act, { tindakan, kedua }, sent) : null
   if (kedua && !proposed) {
     // what the ministry has proposed may lie on a worker that is down
     if (kedua !== peran && !isInReach(act.tx, NASIONAL)) throw new WorkerDown()
@@ -315,11 +312,12 @@ async function callOffice<F extends TProperties, R extends TSchema>(
     await claimFiles(act, spec.fields, input)
     return [{ perkara_id: '', status: 'diusulkan' }]
   }
-  if (proposed?.petugas_id === act.actor.petugas_id) {
-    if (kedua === peran) return [{ perkara_id: '', status: 'diusulkan' }]
-    throw new Problem('perkara.orang_sama')
-  }
+  if (proposed?.petugas_id === act.actor.petugas_id && kedua === peran)
+    return [{ perkara_id: '', status: 'diusulkan' }]
+  if (proposed) requireSecond(act, proposed.petugas_id)
   if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
+  // an approval is used once; an act that hands something over finds its own result again
+  if (proposed?.diambil_pada && !spec.hands) return []
   const input = readSent(spec, proposed?.isi ?? sent)
   await requireSigned(input)
   const answers = proposed ? null : { tindakan, input, kode_kabkota: ownKabkota(act) }
@@ -329,6 +327,22 @@ async function callOffice<F extends TProperties, R extends TSchema>(
   if (table) await keepReading(act, table, input)
   await (proposed ? endUsul(act, proposed) : claimFiles(act, spec.fields, input))
   return hasil === undefined ? [] : [{ perkara_id: '', hasil }]
+}
+
+/** The request that is sent again or confirmed, unless it was ended or the input differs. Null for a new one. */
+async function lockProposed(
+  act: Act,
+  { tindakan, kedua }: { tindakan: string; kedua: Peran | undefined },
+  sent: Sent,
+): Promise<Usul | null> {
+  requireConfirmed(act)
+  const proposed = await lockUsul(act, sent.peristiwa_id ?? '')
+  if (proposed?.tindakan !== tindakan || proposed.perkara_id !== null) return null
+  if (proposed.sebab_penolakan) throw new Problem('perkara.usul_ditolak')
+  // a party has joined or left since it was proposed
+  if (proposed.peran !== kedua) throw new Problem('perkara.tanpa_paraf', { peran: kedua ?? '' })
+  requireAsProposed(withoutPinned(sent, proposed.isi), proposed.isi)
+  return proposed
 }
 
 function readSent<F extends TProperties>(

@@ -21,6 +21,7 @@ import { takeAll, type Verdict } from './take.ts'
 import { endUsul } from './usul-store.ts'
 import { subjectOf } from './write-steps.ts'
 import { requireAsProposed } from './same-answers.ts'
+import { requireSecond } from './approval/approval.ts'
 
 /**
  * An officer's act on one case, from its page or the API. The step of an outside party is not taken at once: a
@@ -100,7 +101,7 @@ async function answerPrepared(
   const isOwn = prepared.petugas_id === act.actor.petugas_id
   if (act.actor.peran === 'verifikator' && !isOwn)
     throw new Problem('perkara.peran_lain', { peran: 'kepala_opd' })
-  if (act.actor.peran === 'kepala_opd' && isOwn) throw new Problem('perkara.orang_sama')
+  if (act.actor.peran === 'kepala_opd') requireSecond(act, prepared.petugas_id)
   if (isOwn || prepared.diambil_pada !== null)
     return [{ perkara_id: perkara.perkara_id, status: perkara.status }]
   const step = recordedSteps(declared).find(

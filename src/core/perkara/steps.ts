@@ -125,11 +125,21 @@ export interface Kind<S extends StepTable = StepTable, D = unknown> extends Kind
 export function defineKind<const S extends StepTable, D>(jenis: string, spec: KindSpec<S, D>): Kind<S, D> {
   const steps = [...flatten(jenis, spec.jalur, spec.table)]
   const byPlace = Map.groupBy(steps, (step) => `${step.tindakan} ${step.jalur} ${step.dari}`)
+  for (const alike of byPlace.values()) requireOneOutcome(alike)
   const find = (tindakan: string, jalur: string, dari: string) =>
     byPlace.get(`${tindakan} ${jalur} ${dari}`) ?? []
   const kind = { ...spec, jenis, steps, find }
   DEFINED.set(jenis, kind)
   return kind
+}
+
+/** `paraf` stores the act and the role, so with two outcomes the second officer could take one that the first never meant. */
+function requireOneOutcome(steps: readonly Step[]): void {
+  for (const { jenis, tindakan, peran_kedua, ke } of steps)
+    if (peran_kedua !== '' && steps.some((other) => other.peran_kedua === peran_kedua && other.ke !== ke))
+      throw new Error(
+        `${jenis}/${tindakan} needs two officers, so each of its outcomes needs an act of its own.`,
+      )
 }
 
 /** For shared code that knows only the `jenis` of a row, and comes before the kind in the import order. */

@@ -13,6 +13,8 @@ export interface Usul extends Proposer {
   isi: Sent
   peran: string
   waktu: Date
+  /** When it was confirmed, refused or withdrawn. */
+  diambil_pada: Date | null
   /** Why it is not done; null: it was, or still waits. */
   sebab_penolakan: string | null
   /** Set for the record of a step on one case (prepared-store.ts); its `isi` is empty. */
@@ -20,7 +22,7 @@ export interface Usul extends Proposer {
   kode_kabkota: string
 }
 const COLUMNS = sql`usul_id, noun, tindakan, isi, petugas_id, peran, tugas, hari, waktu, sebab_penolakan, perkara_id,
-  kode_kabkota`
+  diambil_pada, kode_kabkota`
 
 /** What the first officer sent for an act that needs two officers, or null. */
 export async function findUsul(act: Act, usul_id: string): Promise<Usul | null> {
@@ -31,11 +33,19 @@ export async function findUsul(act: Act, usul_id: string): Promise<Usul | null> 
   return rows[0] ?? null
 }
 
+/** The same, once no other answer to it is under way: a request is confirmed or withdrawn, never both. */
+export async function lockUsul(act: Act, usul_id: string): Promise<Usul | null> {
+  await sql`select pg_advisory_xact_lock(hashtextextended(${`usul ${usul_id}`}, 0))`.execute(act.tx)
+  return findUsul(act, usul_id)
+}
+
 interface NewUsul {
   noun: string
   tindakan: string
   /** Without `kode_kabkota`, the officer's own regency is used. */
   input: { peristiwa_id: string; kode_kabkota?: unknown }
+  /** For a request from another table, which is stored here only to keep why it was ended. */
+  origin?: { pengusul_id: string; diusulkan_pada: Date }
 }
 
 /** The region under which an officer's rows stand when they are about no place. */
@@ -44,12 +54,12 @@ export function ownKabkota({ actor }: Pick<Act, 'actor'>): string {
 }
 
 /** Stores the input of the first officer until another officer sends the same id. */
-export async function proposeAct(act: Act, { noun, tindakan, input }: NewUsul): Promise<void> {
+export async function proposeAct(act: Act, { noun, tindakan, input, origin }: NewUsul): Promise<void> {
   const { petugas_id, peran, tugas: appointments } = act.actor
   const kode_kabkota = typeof input.kode_kabkota === 'string' ? input.kode_kabkota : ownKabkota(act)
   const tugas = appointments.find((kode) => kode.startsWith(kode_kabkota) || kode_kabkota.startsWith(kode))
   requireDuty(act, kode_kabkota)
-  const sent = { usul_id: input.peristiwa_id, noun, tindakan, isi: input }
+  const sent = { usul_id: input.peristiwa_id, noun, tindakan, isi: input, ...origin }
   await insertRows(act.tx, 'usul_tindakan', [{ ...sent, petugas_id, peran, tugas, kode_kabkota }])
 }
 
@@ -71,8 +81,9 @@ export async function endUsul(
 /** An officer's own proposals that were refused or taken back in the last two weeks, newest first. */
 export async function findRefusedUsul(act: Act): Promise<Usul[]> {
   const { rows } = await sql<Usul>`
-    select ${COLUMNS} from usul_tindakan
-    where petugas_id = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
+    select usul_id, tindakan, isi, coalesce(pengusul_id, petugas_id) as petugas_id, coalesce(diusulkan_pada, waktu) as waktu,
+      sebab_penolakan, kode_kabkota from usul_tindakan
+    where coalesce(pengusul_id, petugas_id) = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
       and diambil_pada > jam() - interval '14 days' and ${inReach(act.tx)}
     order by diambil_pada desc, usul_id limit 20`.execute(act.tx)
   return rows
@@ -82,10 +93,15 @@ export async function findRefusedUsul(act: Act): Promise<Usul[]> {
  * The latest proposals in this region that wait for a second officer, oldest first. Forgotten ones must not hide them.
  * `needsNation`: false when the ministry's own may be left out, which on Citus lie on another machine.
  */
-export async function findWaitingUsul(act: Act, needsNation = true): Promise<Usul[]> {
+export async function findWaitingUsul(
+  act: Act,
+  needsNation = true,
+  acts?: readonly string[],
+): Promise<Usul[]> {
   const { rows } = await sql<Usul>`
     select ${COLUMNS} from usul_tindakan
     where diambil_pada is null and perkara_id is null and ${needsNation ? inReach(act.tx) : inRegency(act.tx)}
+      and ${acts ? sql`tindakan = any (${acts}::text[])` : sql`true`}
     order by waktu desc, usul_id desc limit 100`.execute(act.tx)
   return rows.toReversed()
 }

@@ -1,5 +1,5 @@
 import type { AnyAct } from '../../core/perkara/act.ts'
-import { refuseUsulOf } from '../../core/perkara/refuse-usul.ts'
+import { refuseUsulOf } from '../../core/perkara/approval/refuse-usul.ts'
 import { feature as perkara } from '../../core/perkara/feature.ts'
 import { feature as pertolongan } from '../../intake/pertolongan/feature.ts'
 import { feature as usulan } from '../../intake/usulan/feature.ts'

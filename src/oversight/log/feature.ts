@@ -6,8 +6,10 @@ import { LINES_JOB, runLogLines } from './log-lines.ts'
 import { chooseSelisih, lookSelisih, SELISIH_SECTIONS } from './look-selisih.ts'
 import { sendCompared } from './send-compared.ts'
 import { LOG_JOB, type LogSettings, runSequencer } from './sequence.ts'
+import { SELISIH_WORK } from './selisih-work.ts'
 
 export const feature: Feature<{ logSettings: LogSettings }> = {
+  work: SELISIH_WORK,
   acts: [acceptSelisih],
   nouns: { selisih: lookSelisih },
   choices: { selisih_id: chooseSelisih },

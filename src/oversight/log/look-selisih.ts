@@ -45,7 +45,7 @@ export async function lookSelisih(act: Act): Promise<Look> {
 export const chooseSelisih: FindChoices = async (act) =>
   (await listOwn(act)).map(({ selisih_id: value, text }) => ({ value, text }))
 
-async function listOwn(act: Act): Promise<(Selisih & { text: string })[]> {
+export async function listOwn(act: Act): Promise<(Selisih & { text: string })[]> {
   const own = (await listOpen(act)).filter(
     ({ kode_wilayah }) =>
       kode_wilayah === NASIONAL || act.actor.tugas.some((kode) => kode_wilayah.startsWith(kode)),

@@ -9,6 +9,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Dasar, KodeKabkota, Uuid } from '../../core/perkara/fields.ts'
 import { type Computed, getRepeatable, keyOf, listSalinan, type Salinan } from './salinan-store.ts'
+import { requireConfirmed, requireSecond } from '../../core/perkara/approval/approval.ts'
 
 /** An auditor asks for the facts, rules and seed of one list. The key is their own: no officer can name another one. */
 export const requestSalinan = defineOfficeAct('salinan', 'requestSalinan', {
@@ -19,7 +20,7 @@ export const requestSalinan = defineOfficeAct('salinan', 'requestSalinan', {
     kunci_auditor: Type.String({ minLength: 1, maxLength: 200 }),
   },
   async run(act, { peristiwa_id: salinan_id, daftar_salinan, kunci_auditor: typed }) {
-    if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
+    requireConfirmed(act)
     const kunci_auditor = typed.trim().toLowerCase()
     if (!readRecipient(kunci_auditor))
       throw new Problem('masukan.tidak_sah', {}, undefined, { kunci_auditor: 'galat.kunci_auditor' })
@@ -72,7 +73,7 @@ async function getReleasable(
   if (salinan?.kode_kabkota !== asked.kode_kabkota) throw new Problem('halaman.tidak_ada')
   const { auditor_id, kode_kabkota } = salinan
   requireTugas(act, kode_kabkota)
-  if (auditor_id === act.actor.petugas_id) throw new Problem('perkara.orang_sama')
+  requireSecond(act, auditor_id)
   const today = dateOf(act.now)
   const { rows } = await sql`
     select from penugasan where petugas_id = ${auditor_id} and peran = 'auditor' and starts_with(${kode_kabkota}, kode_wilayah)

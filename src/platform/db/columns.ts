@@ -2758,6 +2758,8 @@ export const COLUMNS = {
     urutan: 'integer',
     isi_enc: 'bytea',
     untuk: 'text',
+    pengusul_id: 'uuid',
+    diusulkan_pada: 'timestamp with time zone',
   },
   usulan: {
     perkara_id: 'uuid',

@@ -2993,6 +2993,8 @@ export interface UsulTindakan {
   urutan: number | null
   isi_enc: Buffer | null
   untuk: GeneratedAlways<string | null>
+  pengusul_id: string | null
+  diusulkan_pada: Date | null
 }
 
 export interface Usulan {

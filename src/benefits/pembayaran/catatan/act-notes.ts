@@ -1,5 +1,4 @@
 import { type RawBuilder, sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import type { JenisCatatanBantuan, JenisTindakan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { ALIVE_JOB } from '../../../core/penduduk/record-kematian.ts'
@@ -7,16 +6,9 @@ import { oweRestored } from '../../kelayakan/end-kelayakan.ts'
 import { ANSWER_JOB } from '../../pbi/record-jawaban.ts'
 import { followVoided } from '../../pbi/record-kelahiran.ts'
 import type { Catatan } from './catatan-store.ts'
+import type { After } from '../../../core/perkara/approval/approval.ts'
 
-/** What a note about one officer's act waits for. */
-interface ActNote {
-  /** A condition on the note `c`: what the officer did still stands. Once it is corrected, the note waits for nobody. */
-  stands: RawBuilder<unknown>
-  /** A refusal would change nothing, so the note stays until it is confirmed or the act is corrected. */
-  isCorrected?: true
-  /** What had to wait for the confirmation. */
-  follow?(act: Act, note: Catatan): Promise<void>
-}
+type ActNote = After<Catatan>
 
 const OF_PERSON = sql`x.individu_id = c.individu_id and x.kode_kabkota = c.kode_kabkota`
 const person = (is: RawBuilder<unknown>) =>

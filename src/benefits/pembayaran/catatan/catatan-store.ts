@@ -8,6 +8,8 @@ import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk
 import { ACT_KINDS, actStandsSql } from './act-notes.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
+import { answerDue } from '../../../core/perkara/approval/approval.ts'
+import type { WorkItem } from '../../../core/work/work.ts'
 
 /** A stored note about aid. */
 export interface Catatan {
@@ -39,10 +41,10 @@ function isMineSql({ actor: { petugas_id, peran } }: Act): RawBuilder<unknown> {
  * A condition for the notes `c` that wait for this officer; null when all are decided. Nearly all notes are, so those are set aside
  * first: in one statement the planner asks of each of them whether its act still stands.
  */
-async function findMineSql(act: Act): Promise<RawBuilder<unknown> | null> {
+async function findMineSql(act: Act, whose = isMineSql(act)): Promise<RawBuilder<unknown> | null> {
   const undecided = sql<{ catatan_id: string }>`
     select c.catatan_id from catatan_bantuan c
-    where ${inRegency(act.tx, 'c')} and ${isMineSql(act)} and ${isUndecidedSql('c')}`
+    where ${inRegency(act.tx, 'c')} and ${whose} and ${isUndecidedSql('c')}`
   const { rows } = await withPlan(act, 'hashJoins', () => undecided.execute(act.tx))
   if (rows.length === 0) return null
   return sql`c.catatan_id = any (${rows.map(({ catatan_id }) => catatan_id)}::uuid[]) and ${waitingSql(act)}`
@@ -71,6 +73,19 @@ export async function findFirstDue(act: Act): Promise<FirstDue | null> {
   if (!waktu) return null
   const hari = addDays(dateOf(waktu), REVIEW_DAYS)
   return { hari, isLate: hari < dateOf(act.now) }
+}
+
+/** A note that is about no act changes nothing while it waits, and a file takes longer to read. */
+const NOTE_DAYS = 7
+
+/** When each family or file is due: of those that wait for this officer, or of the notes `c` that `whose` selects. */
+export async function findDue(act: Act, whose?: RawBuilder<unknown>): Promise<WorkItem[]> {
+  const mine = await findMineSql(act, whose)
+  if (!mine) return []
+  const { rows } = await sql<{ waktu: Date; is_act: boolean }>`
+    select min(c.waktu) as waktu, bool_or(c.jenis = any (${ACT_KINDS}::text[])) as is_act
+    from catatan_bantuan c where ${mine} group by c.bundel_id`.execute(act.tx)
+  return rows.map(({ waktu, is_act }) => ({ due: is_act ? answerDue(waktu) : answerDue(waktu, NOTE_DAYS) }))
 }
 
 /** The bundles that wait for this officer: acts that are due, then files, then families, each oldest first. */

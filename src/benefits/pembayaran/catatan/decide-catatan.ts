@@ -14,6 +14,7 @@ import { type Catatan, findDecided, findWaiting, insertPutusan, withRefused } fr
 import { findChanges } from './find-changes.ts'
 import { previewConfirm, previewRefuse } from './preview-catatan.ts'
 import { findActNote } from './act-notes.ts'
+import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 
 const DECIDERS = ['kepala_opd', 'verifikator'] as const
 /** Families and files, by their `bundel_id`. */
@@ -87,7 +88,7 @@ async function signNotes(act: Act, input: Decision): Promise<{ catatan: string[]
 }
 
 async function getWaiting(act: Act, { catatan_dipilih }: Decision): Promise<Catatan[]> {
-  if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
+  requireConfirmed(act)
   const notes = await findWaiting(act, catatan_dipilih)
   const found = new Set(notes.map(({ bundel_id }) => bundel_id))
   if (catatan_dipilih.some((id) => !found.has(id.toLowerCase())))

@@ -7,6 +7,7 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import { findImpor, findSpent, lockImpor } from '../store/impor-store.ts'
 import { isRunning, listTarik } from '../take-back/tarik-store.ts'
+import { requireSecond } from '../../../core/perkara/approval/approval.ts'
 
 /**
  * An officer who has seen the findings lets the people of an existing register, or their welfare tenths, be stored. When the
@@ -28,7 +29,7 @@ export const approveImpor = defineOfficeAct('impor', 'approveImpor', {
     if ((await listTarik(act, impor.kode_kabkota)).some(isRunning)) throw new Problem('impor.sedang_ditarik')
     const { petugas_id } = act.actor
     const { terdaftar_sejak, kode_kabkota } = impor
-    if (terdaftar_sejak !== null && petugas_id === impor.petugas_id) throw new Problem('perkara.orang_sama')
+    if (terdaftar_sejak !== null) requireSecond(act, impor.petugas_id)
     // the officer's own signature: the import can't name anybody else
     const signed = { impor_id, petugas_id, waktu: act.now, kode_kabkota }
     await insertRows(act.tx, 'impor_setuju', [signed], sql`do nothing`)

@@ -1,16 +1,19 @@
+import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import { findImpor, findOpenImpor, type Impor, lockImpor } from '../store/impor-store.ts'
+import { findImpor, findOpenImpor, type Impor, lockImpor, findKnownImpor } from '../store/impor-store.ts'
 import { previewTakeBack } from './preview-take-back.ts'
 import { TAKE_BACK_JOB } from './run-take-back.ts'
-import { findTarik } from './tarik-store.ts'
+import { findTarik, listOwnTarik } from './tarik-store.ts'
 import { needsTwo } from './needs-two.ts'
+import type { ApprovalRequest } from '../../../core/perkara/approval/approval.ts'
 
 /**
  * Takes back a stored register or file of deciles; a job carries it out. A file that listed people, or whose aid
@@ -18,12 +21,12 @@ import { needsTwo } from './needs-two.ts'
  */
 export const takeBackRegister = defineOfficeAct('impor', 'takeBackRegister', {
   oleh: ['admin_kabkota', 'pusdatin'],
+  approval: { second: ['admin_kabkota', 'pusdatin'], find: findAsked, drop: dropAsked },
   isFromRow: true,
   correction: { final: 'impor' },
   fields: { impor_id: Uuid, sebab_ditarik: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }) },
   preview: async (act, { impor_id }) => previewTakeBack(act, await getStored(act, impor_id)),
-  async run(act, { peristiwa_id: tarik_id, impor_id, sebab_ditarik: sebab }) {
-    if (act.actor.isUnconfirmed) throw new Problem('petugas.belum_diakui')
+  async run(act, { peristiwa_id, impor_id, sebab_ditarik: sebab }) {
     const impor = await getStored(act, impor_id)
     await lockImpor(act, impor)
     const before = await findTarik(act, impor)
@@ -32,6 +35,8 @@ export const takeBackRegister = defineOfficeAct('impor', 'takeBackRegister', {
     const menentukan = before !== null || !(await needsTwo(act, impor))
     if (menentukan) await requireNoneStoring(act)
     const { sidik_bi, kode_kabkota } = impor
+    // the card sends the id of the first officer's word
+    const tarik_id = before?.tarik_id === peristiwa_id ? uuidFrom(peristiwa_id, 'second') : peristiwa_id
     const word = { tarik_id, impor_id, sidik_bi, sebab, menentukan, petugas_id, waktu: act.now, kode_kabkota }
     await insertRows(act.tx, 'impor_tarik', [word])
     const isi = { impor_id, sebab, menentukan }
@@ -39,6 +44,31 @@ export const takeBackRegister = defineOfficeAct('impor', 'takeBackRegister', {
     if (menentukan) await enqueue(act.tx, { nama: TAKE_BACK_JOB, isi: { impor_id }, key: impor_id })
   },
 })
+
+async function findAsked(act: Act): Promise<ApprovalRequest[]> {
+  const byFile = Map.groupBy(await listOwnTarik(act), ({ impor_id }) => impor_id)
+  const asked = [...byFile.values()].flatMap(([word]) => (word && !word.menentukan ? word : []))
+  // these roles also read the words about files that they can't open
+  const isTaker = asked.length > 0 && ['admin_kabkota', 'pusdatin'].includes(act.actor.peran)
+  const known = isTaker ? await findKnownImpor(act, [...byFile.keys()]) : byFile
+  return asked
+    .filter(({ impor_id }) => known.has(impor_id))
+    .map((word) => ({
+      ...word,
+      usul_id: word.tarik_id,
+      isi: { impor_id: word.impor_id, sebab_ditarik: word.sebab },
+    }))
+}
+
+async function dropAsked(act: Act, { usul_id, isi, kode_kabkota }: ApprovalRequest): Promise<boolean> {
+  const impor = await getStored(act, 'impor_id' in isi ? String(isi.impor_id) : '')
+  await lockImpor(act, impor)
+  if ((await findTarik(act, impor))?.tarik_id !== usul_id) return false
+  await sql`delete from impor_tarik where tarik_id = ${usul_id} and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+  return true
+}
 
 async function getStored(act: Act, impor_id: string): Promise<Impor> {
   const impor = await findImpor(act, impor_id)

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { inReach } from '../../../platform/db/outage.ts'
 import { addDays } from '../../../platform/lib/date.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 
@@ -32,7 +33,7 @@ export function listTarik(act: Act, kode_kabkota: string): Promise<Tarik[]> {
 
 /** Those about the files that this session sees. */
 export function listOwnTarik(act: Act): Promise<Tarik[]> {
-  return listWhere(act, inRegency(act.tx))
+  return listWhere(act, sql`${inRegency(act.tx)} and ${inReach(act.tx)}`)
 }
 
 async function listWhere({ tx, now }: Act, where: RawBuilder<unknown>): Promise<Tarik[]> {

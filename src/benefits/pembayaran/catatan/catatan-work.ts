@@ -1,0 +1,17 @@
+import { sql } from 'kysely'
+import { supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
+import { defineWork, type Work } from '../../../core/work/work.ts'
+import { findDue } from './catatan-store.ts'
+
+/** The head reviews what others have noted, and a verifikator what the head has. Each hears when the other is late. */
+export const CATATAN_WORK: readonly Work[] = ['kepala_opd', 'verifikator'].map((peran) =>
+  defineWork(`catatan_${peran}`, {
+    owners: [peran],
+    whenLate: [supervisorOf(peran)],
+    href: '/petugas/catatan_bantuan',
+    waiting: (act, reader) =>
+      reader === 'owner'
+        ? findDue(act)
+        : findDue(act, sql`c.peran_pencatat ${peran === 'kepala_opd' ? sql`<>` : sql`=`} 'kepala_opd'`),
+  }),
+)

@@ -1,0 +1,101 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { inReach } from '../../../platform/db/outage.ts'
+import { defineWork, type Reader, type Work, type WorkItem } from '../../work/work.ts'
+import type { AnyAct, CaseAct } from '../act.ts'
+import { TAKE_BACK } from '../standing.ts'
+import { isOn, stepsOfAct } from '../steps.ts'
+import { answerDue } from './approval.ts'
+import { findRequests, listApprovals, mayConfirm } from './requests.ts'
+
+/** The noun of the page with the cards of all office acts. */
+export const WAITING_NOUN = 'usul_tindakan'
+export const WAITING_PAGE = `/petugas/${WAITING_NOUN}`
+
+/** Who hears when an officer of this role does not answer. */
+export function supervisorOf(peran: string): string {
+  return { kepala_opd: 'verifikator', menteri: 'pusdatin', pusdatin: 'menteri' }[peran] ?? 'kepala_opd'
+}
+
+/** All that waits for a second officer before it is done, and stands in no queue of cases. */
+export function listApprovalWork(acts: readonly AnyAct[]): Work[] {
+  const roles = new Set(listApprovals(acts).flatMap(({ second }) => second))
+  return [...[...roles].map((peran) => requestWork(acts, peran)), takeBackWork(acts), RECORD_WORK]
+}
+
+const ONLY_WITH: Readonly<Record<string, Pick<Work, 'dengan'>>> = {
+  menteri: { dengan: 'kementerian' },
+  pusdatin: { dengan: 'kementerian' },
+  penandatangan: { dengan: 'bupati' },
+}
+
+function requestWork(acts: readonly AnyAct[], peran: string): Work {
+  return defineWork(`persetujuan_${peran}`, {
+    owners: [peran],
+    whenLate: [supervisorOf(peran)],
+    href: WAITING_PAGE,
+    ...ONLY_WITH[peran],
+    async waiting(act, reader) {
+      const own = listApprovals(acts, act.luar).filter(({ second }) => second.some((one) => one === peran))
+      // a colleague's request may be about a sealed person
+      const isHeard = (id: string) => act.actor.peran !== 'verifikator' || id === act.actor.petugas_id
+      return (await findRequests(act, own))
+        .filter((one) =>
+          reader === 'owner' ? mayConfirm(act, one) : !one.isOutdated && isHeard(one.petugas_id),
+        )
+        .map(({ waktu }) => ({ due: answerDue(waktu) }))
+    },
+  })
+}
+
+function takeBackWork(acts: readonly AnyAct[]): Work {
+  const steps = acts
+    .filter((one): one is CaseAct => one.tindakan === TAKE_BACK)
+    .flatMap(stepsOfAct)
+    .filter(({ peran_kedua }) => peran_kedua !== '')
+  return defineWork('paraf_penarikan', {
+    owners: [...new Set(steps.map(({ peran }) => peran))],
+    whenLate: [...new Set(steps.map(({ peran_kedua }) => peran_kedua))],
+    href: '/petugas',
+    waiting(act, reader) {
+      const places = steps
+        .filter((step) => isOn(step, act.luar) && [step.peran, step.peran_kedua].includes(act.actor.peran))
+        .map(({ jenis, dari }) => `${jenis} ${dari}`)
+      const isAsked = sql`u.tindakan = ${sql.lit(TAKE_BACK)}
+        and p.jenis || ' ' || p.status = any (${[...new Set(places)]}::text[])`
+      return findOnCases(act, reader, 'paraf', isAsked)
+    },
+  })
+}
+
+/** Records for cases that have ended, or that take a step back. */
+const RECORD_WORK: Work = defineWork('pencatatan', {
+  owners: ['kepala_opd'],
+  whenLate: ['verifikator'],
+  href: '/petugas',
+  async waiting(act, reader) {
+    const isAsked = sql`u.perkara_id is not null and u.diambil_pada is null
+      and (p.tenggat is null or u.tindakan = ${TAKE_BACK})`
+    return act.luar.length === 0 ? [] : findOnCases(act, reader, 'usul_tindakan', isAsked)
+  },
+})
+
+/** The cases `p` that have not moved since a first officer's row `u`. That officer hears when it is late. */
+async function findOnCases(
+  { tx, actor }: Act,
+  reader: Reader,
+  table: 'paraf' | 'usul_tindakan',
+  where: RawBuilder<unknown>,
+): Promise<WorkItem[]> {
+  const { rows } = await sql<{ perkara_id: string; waktu: Date }>`
+    select u.perkara_id, min(u.waktu) as waktu from ${sql.table(table)} u
+    join perkara p on p.perkara_id = u.perkara_id and p.urutan = u.urutan and p.kode_kabkota = u.kode_kabkota
+    where ${where} and ${inRegency(tx, 'u')} and ${inReach(tx, 'u.kode_kabkota')}
+      and u.petugas_id ${reader === 'owner' ? sql`<>` : sql`=`} ${actor.petugas_id}
+    group by u.perkara_id`.execute(tx)
+  return rows.map(({ perkara_id, waktu }) => ({
+    due: answerDue(waktu),
+    href: `/petugas/kasus/${perkara_id}`,
+  }))
+}

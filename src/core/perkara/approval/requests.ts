@@ -1,0 +1,54 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
+import { type AnyAct, findAbsence, type OfficeAct, takersOf } from '../act.ts'
+import type { Peran } from '../steps.ts'
+import { findWaitingUsul } from '../usul-store.ts'
+import type { ApprovalRequest } from './approval.ts'
+
+/** An office act that needs two officers, with the roles of each. */
+export interface Approval {
+  declared: OfficeAct
+  first: readonly Peran[]
+  second: readonly [Peran, ...Peran[]]
+}
+
+export interface OpenRequest extends ApprovalRequest, Approval {
+  /** A party has joined or left since, so that the first officer's role no longer counts. */
+  isOutdated?: boolean
+}
+
+/** Those of these acts that need two officers: without these parties, or on any installation. */
+export function listApprovals(acts: readonly AnyAct[], luar?: Act['luar']): Approval[] {
+  return acts
+    .filter((one): one is OfficeAct => 'oleh' in one)
+    .filter((one) => !luar || !findAbsence(one, luar))
+    .flatMap((declared): Approval[] => {
+      if (declared.approval) return [{ declared, first: declared.oleh, second: declared.approval.second }]
+      const ways = luar ? [takersOf(declared, luar)] : [declared, declared.instead ?? []].flat()
+      return ways.flatMap(({ oleh, kedua }) => (kedua ? { declared, first: [kedua], second: oleh } : []))
+    })
+}
+
+/** The requests for these acts that wait for a second officer, oldest first. */
+export async function findRequests(act: Act, approvals: readonly Approval[]): Promise<OpenRequest[]> {
+  if (approvals.length === 0) return []
+  const needsNation = approvals.some(({ first }) => NATIONAL_ROLES.some((peran) => peran === first[0]))
+  const names = approvals.map(({ declared }) => declared.tindakan)
+  const stored = await findWaitingUsul(act, needsNation, names)
+  const requests: OpenRequest[] = []
+  for (const approval of approvals) {
+    const { declared, first } = approval
+    for (const one of stored.filter(({ tindakan }) => tindakan === declared.tindakan))
+      requests.push({ ...one, ...approval, isOutdated: first[0] !== one.peran })
+    for (const one of (await declared.approval?.find(act)) ?? []) requests.push({ ...one, ...approval })
+  }
+  return requests.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+}
+
+/** May this officer be the second of the two? */
+export function mayConfirm(
+  { actor }: Pick<Act, 'actor'>,
+  { petugas_id, second, isOutdated }: Pick<OpenRequest, 'petugas_id' | 'second' | 'isOutdated'>,
+): boolean {
+  return petugas_id !== actor.petugas_id && second.some((peran) => peran === actor.peran) && !isOutdated
+}
