@@ -25,23 +25,25 @@ export async function invite(
   site: Site,
   officers: readonly (readonly [nama: string, peran: string, kode_wilayah: string])[],
 ): Promise<void> {
-  for (const [nama, peran, kode_wilayah] of officers) {
-    const lilis = await at(site, 'Lilis')
-    await lilis.go('Undang petugas')
-    await lilis.send({ nama, peran, kode_wilayah, dasar: DASAR })
-    await useLink(site, nama, await lilis.read())
-  }
+  const lilis = await at(site, 'Lilis')
+  await lilis.go('Undang tim')
+  for (const [n, [nama, peran, desa]] of officers.entries())
+    await lilis.enter({ [`tim.${n}.nama`]: nama, [`tim.${n}.peran`]: peran, [`tim.${n}.desa`]: desa })
+  await lilis.send({ dasar: DASAR })
+  const slips = await lilis.page.locator('.slip').allInnerTexts()
+  for (const [n, [nama]] of officers.entries()) await useLink(site, nama, slips[n] ?? '')
 }
 
-/** The command line confirms Hendra, he confirms these officers, and Lilis records who signs. */
+/** The command line confirms Hendra, he confirms these officers, and Lilis records the contact and who signs. */
 export async function confirmOffice(site: Site, officers: readonly string[]): Promise<void> {
   await site.command('petugas', 'akui', 'Hendra')
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Pengelolaan kantor', 'Akui akun')
-  for (const nama of officers) await hendra.tick(`${nama},`)
+  await hendra.go(`Periksa dan akui ${officers.length} akun`)
   await hendra.send()
   const lilis = await at(site, 'Lilis', 'admin_kabkota')
-  await lilis.go('Pengelolaan kantor', 'Catat penandatangan')
+  await lilis.go('Isi kontak kantor')
+  await lilis.send({ alamat_kantor: 'Jalan Bersih 1', jam_buka: 'Senin sampai Jumat' })
+  await lilis.go('Catat penandatangan')
   await lilis.send({ nama: 'Rahmat Hidayat', jabatan: 'kepala_daerah', dasar: 'Kepmendagri 131/2025' })
 }
 

@@ -89,16 +89,10 @@ test('the administrator comes in by the link of `pasang`, and invites the office
   await invite(site, [
     ['Hendra', 'kepala_opd', '3201'],
     ['Nining', 'kepala_opd', '3201'],
-    ['Budi', 'verifikator', '3201'],
-    ['Sri', 'verifikator', '3201'],
+    ['Budi', 'verifikator+petugas_lapangan', '3201'],
+    ['Sri', 'verifikator+petugas_lapangan', '3201'],
     ['Rina', 'operator_desa', DESA],
   ])
-  for (const nama of ['Budi', 'Sri']) {
-    const lilis = await at(site, 'Lilis')
-    await lilis.go('Pengelolaan kantor', 'Beri peran')
-    const petugas_id = `${nama}, verifikator, Kabupaten Bogor`
-    await lilis.send({ petugas_id, peran: 'petugas_lapangan', kode_wilayah: '3201', dasar: DASAR })
-  }
   for (const peran of ['verifikator', 'petugas_lapangan'])
     await site.command(
       'petugas',

@@ -101,6 +101,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/undangan/:kode/sandi': { open: ANYBODY },
   'GET /petugas/akun': { open: ALL },
   'POST /petugas/akun': { open: ALL },
+  'GET /petugas/petugas/tim': { open: ['admin_kabkota', 'pusdatin'] },
+  'POST /petugas/petugas/tim': { open: ['admin_kabkota', 'pusdatin'] },
   'GET /petugas/kantor': { open: ['kepala_opd', 'admin_kabkota'] },
   'GET /petugas/bulan': { open: ['kepala_opd'] },
   'GET /petugas/pengakuan': { open: ['kepala_opd', 'dpo', 'auditor', 'pusdatin'] },

@@ -30,7 +30,7 @@ import { handOverWork } from './kantor/hand-over.ts'
 import { addHoliday, lookHolidays, removeHoliday } from './kantor/holiday-acts.ts'
 import { KANTOR, KANTOR_READERS } from './kantor/kantor.ts'
 import { discardKerja, retryKerja } from './kantor/kerja-acts.ts'
-import { countPermintaan, findTodos, lookKantor, lookPermintaan } from './kantor/look-kantor.ts'
+import { countPermintaan, findTodos, lookKantor, lookPermintaan, KANTOR_WORK } from './kantor/look-kantor.ts'
 import { chooseKerja, lookKerja } from './kantor/look-kerja.ts'
 import { askKuota, askPerpanjangan, refusePermintaan } from './kantor/permintaan-acts.ts'
 import { recordKantor, recordKantorDesa } from './kantor/record-kantor.ts'
@@ -40,7 +40,12 @@ import { chooseLuar, lookLuar } from './luar/look-luar.ts'
 import { countOutside } from './luar/luar-store.ts'
 import type { OfficeDoors } from './office-doors.ts'
 import { confirmPetugas } from './pengakuan/confirm-petugas.ts'
-import { chooseUnconfirmed, lookPengakuan, PENGAKUAN_SECTIONS } from './pengakuan/look-pengakuan.ts'
+import {
+  chooseUnconfirmed,
+  lookPengakuan,
+  PENGAKUAN_SECTIONS,
+  PENGAKUAN_WORK,
+} from './pengakuan/look-pengakuan.ts'
 import { appointAdmin, chooseAdmin, lookAdmin } from './petugas/appoint-admin.ts'
 import { invitePetugasBulk } from './petugas/invite-petugas-bulk.ts'
 import {
@@ -213,6 +218,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
       count: countLate,
     },
   ],
+  work: [KANTOR_WORK, ...PENGAKUAN_WORK],
   jobs: (deps, sistem) => ({
     [PROGRESS_JOB]: {
       about: 'Counts open cases by village, kind and status.',

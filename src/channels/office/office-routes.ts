@@ -37,6 +37,7 @@ import { addBoardPages } from './rencana/board-routes.tsx'
 import { addRencanaPages } from './rencana/rencana-routes.tsx'
 import { addUnduhanPages } from './bnba/unduhan-routes.tsx'
 import { addRepairPages } from './repair/repair-routes.tsx'
+import { addTeamPage } from './petugas/team-routes.ts'
 
 /**
  * All pages and API operations of all acts, derived from their declarations: pages under /petugas, operations under
@@ -59,6 +60,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)
       addActPages(scope, deps)
+      addTeamPage(scope, deps)
       addPartPages(scope, deps)
       addMovedPages(scope, deps)
       addPenerimaRoutes(scope, deps)

@@ -146,7 +146,7 @@ function tellNext(
     link === null
       ? `Buka ${alamat}/petugas`
       : `Kirim tautan ini kepada administrator. Sekali pakai, berlaku 7 hari:\n   ${link}`,
-    'Administrator mengundang petugas dari halaman Pengelolaan kantor. Tanpa pengawas, pengaduan tidak diterima.',
+    'Beranda menuntun administrator, mulai dari mengundang tim. Tanpa pengawas, pengaduan tidak diterima.',
     `Sesudah kepala dinas masuk, akui akunnya; ia mengakui yang lain: ${writeCommand('petugas akui "NAMA"', home)}`,
     `Buat cadangan pertama: ${writeCommand('cadangkan', home)}`,
   ]

@@ -2,6 +2,7 @@ import { say } from '../../../platform/lib/language.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
 import type { Todo } from './look-kantor.ts'
+import { SetupCard, type SetupProps } from './setup-card.tsx'
 
 /** One topic of the administration: what there is, and what can be done. */
 export interface Topic {
@@ -15,11 +16,17 @@ export interface Topic {
 }
 
 /** What needs attention first, then all topics of the office. */
-export function KantorTopics({ todos, topics }: { todos: readonly Todo[]; topics: readonly Topic[] }) {
+export function KantorTopics(props: {
+  todos: readonly Todo[]
+  topics: readonly Topic[]
+  setup: SetupProps | null
+}) {
+  const { todos, topics, setup } = props
   return (
     <>
+      {setup && <SetupCard {...setup} />}
       {todos.length > 0 && (
-        <section class="card problem" aria-label={say('kantor.perlu')}>
+        <section class={setup ? 'card' : 'card problem'} aria-label={say('kantor.perlu')}>
           <h3>{say('kantor.perlu')}</h3>
           <ul>
             {todos.map(({ text, href }) => (

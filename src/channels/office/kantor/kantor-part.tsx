@@ -4,9 +4,10 @@ import type { Section } from '../../../core/perkara/look.ts'
 import { isOffered, type OfficeDeps } from '../frame/office.ts'
 import { KANTOR_READERS } from './kantor.ts'
 import { lookCadangan, lookInstallation } from './look-installation.ts'
-import { findContact, findTodos, lookCalendar, lookRoles } from './look-kantor.ts'
+import { findContact, findTodos, lookCalendar } from './look-kantor.ts'
 import { KantorTopics, type Topic } from './kantor-page.tsx'
 import type { Part } from '../parts/part.ts'
+import { readSetup } from './setup-card.tsx'
 
 /** The acts that can be started from each topic. */
 const ACTS = {
@@ -25,7 +26,11 @@ export function kantorPart(deps: OfficeDeps): Part {
       const todos = await findTodos(act)
       // its tables have no English
       const topics = await showIn('id', () => readTopics(act, deps))
-      return { title: say('kantor.bagian'), body: <KantorTopics topics={topics} todos={todos} /> }
+      const setup = await readSetup(act, deps)
+      return {
+        title: say('kantor.bagian'),
+        body: <KantorTopics topics={topics} todos={todos} setup={setup} />,
+      }
     },
   }
 }
@@ -38,14 +43,18 @@ async function readTopics(act: Act, deps: OfficeDeps): Promise<Topic[]> {
     sections: await look(noun),
     acts: ACTS[noun].filter((name) => deps.acts.some((one) => one.tindakan === name && isOffered(one, act))),
   })
+  const fold = (section: Section): Section => ({ ...section, isFolded: true })
   return [
-    { noun: 'peran', sections: [await lookRoles(act)], acts: [] },
     { ...(await topicOf('kantor')), id: 'kontak', known: await findContact(act) },
     await topicOf('penyedia'),
     await topicOf('penandatangan'),
     ...(act.luar.includes('kementerian') ? [] : [await topicOf('permintaan')]),
-    { noun: 'perpanjangan', sections: [await lookCalendar(act)], acts: [] },
-    { noun: 'cadangan', sections: [await lookInstallation(act), await lookCadangan(act)], acts: [] },
+    { noun: 'perpanjangan', sections: [fold(await lookCalendar(act))], acts: [] },
+    {
+      noun: 'cadangan',
+      sections: [fold(await lookInstallation(act)), fold(await lookCadangan(act))],
+      acts: [],
+    },
     { noun: 'kerja', sections: await look('kerja'), acts: [] },
     { noun: 'sambungan', sections: await look('sambungan'), acts: [] },
   ]

@@ -9,7 +9,6 @@ import { addPeriode, dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import { currentKantor } from '../../../core/petugas/kantor-store.ts'
 import { listPermintaan, type Permintaan } from '../../../core/petugas/permintaan-store.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
-import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { findUnconfirmedRoles } from '../pengakuan/look-pengakuan.ts'
 import { findAppointed } from '../stuck/stuck-store.ts'
 import { findLacking } from './find-lacking.ts'
@@ -17,12 +16,22 @@ import { KANTOR } from './kantor.ts'
 import { findFailed } from './kerja-acts.ts'
 import { isBackupLate } from './look-installation.ts'
 import { findOption } from '../frame/words.ts'
+import { defineWork, type Work } from '../../../core/work/work.ts'
+import { TEAM_PAGE } from '../petugas/team-rows.ts'
 
 /** What an administrator should see to, with the page where it is done. */
 export interface Todo {
   text: string
   href: string
 }
+
+export const KANTOR_WORK: Work = defineWork('kantor', {
+  owners: ['admin_kabkota'],
+  whenLate: [],
+  href: KANTOR,
+  undated: 'Nothing records since when the office lacks something.',
+  waiting: async (act) => (await findTodos(act)).map(() => ({ due: null })),
+})
 
 const SOON_DAYS = 30
 
@@ -31,15 +40,13 @@ interface Counts {
   peran: readonly string[]
   lockedOut: number
   ending: number
-  signatories: number
-  hasKantor: boolean
 }
 
 /** What is missing or ends soon in the administrator's regency; nothing for others who read the page. */
 export async function findTodos(act: Act): Promise<Todo[]> {
   if (act.actor.peran !== 'admin_kabkota') return []
   const kabkota = regencyOf(act)
-  const { rows } = await sql<Omit<Counts, 'signatories' | 'hasKantor'>>`
+  const { rows } = await sql<Counts>`
     with tugas as (
       select distinct petugas_id, peran, sampai from penugasan where left(kode_wilayah, 4) = ${kabkota} and ${inForce()})
     select count(distinct petugas_id) filter (where peran = 'admin_kabkota')::int as admins,
@@ -50,25 +57,19 @@ export async function findTodos(act: Act): Promise<Todo[]> {
       )::int as "lockedOut",
       count(*) filter (where sampai <= ${addDays(dateOf(act.now), SOON_DAYS)}::date)::int as ending
     from tugas t`.execute(act.tx)
-  // apart, because on a cluster the keys lie on the coordinator, and these rows on a worker
-  const office = await sql<Pick<Counts, 'signatories' | 'hasKantor'>>`
-    select (select count(*) from penandatangan p where p.kode_kabkota = ${kabkota} and ${inForce('p')})::int as signatories,
-      exists (select from kantor where kode_kabkota = ${kabkota} and kode_desa is null) as "hasKantor"`.execute(
-    act.tx,
-  )
   const { admins = 0, lockedOut = 0, ending = 0 } = rows[0] ?? {}
-  const { signatories = 0, hasKantor = false } = office.rows[0] ?? {}
+  const { hasSignatory, hasKantor } = await readOfficeFacts(act)
   const failed = await findFailed(act)
   const missing = findLacking(await findAppointed(act, kabkota))
   const unconfirmed = await findUnconfirmedRoles(act)
   const heads = (rows[0]?.peran ?? []).filter((one) => one === 'kepala_opd').length
   const isHeadless = heads > 0 && unconfirmed.filter((roles) => roles.includes('kepala_opd')).length >= heads
   const todos: [isDue: boolean, name: string, jumlah: number, href: string][] = [
-    [missing.length > 0, 'petugas', 0, '/petugas/petugas/invitePetugas'],
+    [missing.length > 0, 'petugas', 0, TEAM_PAGE],
     [isHeadless, 'akui_kepala', 0, '/petugas/panduan/kantor'],
     [unconfirmed.length > 0, 'akui', unconfirmed.length, '/petugas/panduan/kantor'],
     [!hasKantor, 'kontak', 0, '/petugas/kantor/recordKantor'],
-    [signatories === 0, 'penandatangan', 0, '/petugas/penandatangan/recordPenandatangan'],
+    [!hasSignatory, 'penandatangan', 0, '/petugas/penandatangan/recordPenandatangan'],
     [admins < 2 && !act.luar.includes('kementerian'), 'admin', 0, '/petugas/petugas'],
     [lockedOut > 0, 'belum_masuk', lockedOut, '/petugas/petugas'],
     [ending > 0, 'berakhir', ending, '/petugas/petugas'],
@@ -88,20 +89,14 @@ function regencyOf({ actor }: Pick<Act, 'actor'>): string {
   return actor.kabkota.split(',')[0] ?? ''
 }
 
-/** How many people hold each role. */
-export async function lookRoles(act: Act): Promise<Section> {
-  const { rows } = await sql<{ peran: string; jumlah: number }>`
-    select peran, count(distinct petugas_id)::int as jumlah from penugasan
-    where left(kode_wilayah, 4) = ${regencyOf(act)} and ${inForce()} group by peran`.execute(act.tx)
-  const known = new Map(rows.map(({ peran, jumlah }) => [peran, jumlah]))
-  const shown = PERAN_PETUGAS.filter((peran) => known.has(peran))
-  return {
-    title: say('kantor.jumlah_petugas'),
-    rows: shown.map((peran) => [
-      say(`peran.${peran}`),
-      say('kantor.orang', { jumlah: known.get(peran) ?? 0 }),
-    ]),
-  }
+/** Apart from the query about keys, which lie on a cluster's coordinator. */
+export async function readOfficeFacts(act: Act): Promise<{ hasKantor: boolean; hasSignatory: boolean }> {
+  const { rows } = await sql<{ hasKantor: boolean; hasSignatory: boolean }>`
+    select exists (select from penandatangan where kode_kabkota = ${regencyOf(act)} and ${inForce('penandatangan')}) as "hasSignatory",
+      exists (select from kantor where kode_kabkota = ${regencyOf(act)} and kode_desa is null) as "hasKantor"`.execute(
+    act.tx,
+  )
+  return rows[0] ?? { hasKantor: false, hasSignatory: false }
 }
 
 /** The contact data that citizens see, by the fields of the form. */

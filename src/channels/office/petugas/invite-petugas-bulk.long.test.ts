@@ -7,6 +7,8 @@ import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { startSession } from '../../../core/petugas/session-store.ts'
 import { createToken } from '../../../core/petugas/token-store.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { type Account, readPage, signIn, useLink } from '../../../../test/support/accounts.ts'
+import { confirmAccount } from '../../../core/petugas/petugas-command.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -127,4 +129,78 @@ test('only who may invite one officer may invite many', async () => {
   assert.equal((await rina.get(PAGE)).statusCode, 403)
   for (const dilihat of [{}, { dilihat: 'ya' }])
     assert.equal((await rina.post(PAGE, { ...formOf(['Bu Ani\tKaradenan']), ...dilihat })).statusCode, 403)
+})
+
+const TEAM = '/petugas/petugas/tim'
+const BOTH_ROLES = 'verifikator+petugas_lapangan'
+function teamOf(rows: readonly (readonly string[])[]): Record<string, string> {
+  const { daftar_petugas: _list, ...form } = formOf([])
+  const cells = rows.flatMap((row, n) =>
+    ['nama', 'peran', 'desa', 'surel'].map((column, at) => [`tim.${n}.${column}`, row[at] ?? '']),
+  )
+  return { ...form, ...Object.fromEntries(cells) }
+}
+
+test('a team with a wrong row comes back whole, each error at its row', async () => {
+  const before = await countOfficers()
+  const form = teamOf([
+    ['', 'kepala_opd'],
+    ['"Ujang"; S.Sos, M.Si', BOTH_ROLES],
+    ['Wati', 'operator_desa', 'Pondok Rajek'],
+    ['', 'dpo', '', 'dpo@example.go.id'],
+    ['Eko', 'verifikator+admin_kabkota'],
+  ])
+  const { body } = await agus.post(TEAM, form)
+  assert.deepEqual(body.match(/(?<=id=")tim[\w.]+(?=-galat)/g), ['tim.1.desa', 'tim.2.nama', 'tim.3.peran'])
+  for (const typed of ['&quot;Ujang&quot;; S.Sos, M.Si', 'Pondok Rajek', 'dpo@example.go.id', form['dasar']])
+    assert.ok(body.includes(`value="${typed}"`), typed)
+  assert.equal((await agus.post(TEAM, teamOf([['', 'dpo']]))).statusCode, 422)
+  assert.equal((await (await openAs('rina')).post(TEAM, { ...form, dilihat: 'ya' })).statusCode, 403)
+  assert.equal(await countOfficers(), before)
+})
+
+test('a team without any village is read, also the ministry’s', async () => {
+  const ratna = await openAs('ratna')
+  assert.equal((await ratna.get(TEAM)).statusCode, 200)
+  for (const names of [['Tri'], ['Tri', 'Dra. Nur, M.Si', 'Jumlah', 'Sukamaju']]) {
+    const { body } = await ratna.post(TEAM, teamOf(names.map((nama) => [nama, 'pusdatin'])))
+    assert.match(plain(body), new RegExp(`${names.length} orang akan diundang`))
+  }
+})
+
+test('an empty register leads from inviting the team to its confirmation, which passes over a second account', async () => {
+  await testDb.owner.query(`update installation set jenis = 'nyata';
+    update penugasan set sampai = '2026-11-01' where peran <> 'admin_kabkota'`)
+  const admin = await signIn(regency, app, 'agus')
+  const read = (who: Account) => readPage(who, '/petugas/kantor')
+  assert.match(await read(admin), /1 Tim giliran Anda .* 5 Kementerian belum/)
+  const suggested = (await admin.browser.get(TEAM)).body.match(/(?<=value=")[\w+]+(?=" selected)/g) ?? []
+  assert.deepEqual(suggested.slice(0, 8), [
+    'kepala_opd',
+    'kepala_opd',
+    BOTH_ROLES,
+    BOTH_ROLES,
+    BOTH_ROLES,
+    'operator_desa',
+    'pengawas',
+    'dpo',
+  ])
+  const rows = ['Kadis', '', 'Wulan', 'Yuni', 'Agus'].map((nama, n) => [nama, suggested[n] ?? ''])
+  const accounts: Account[] = []
+  for (const link of linksOf((await admin.send(TEAM, teamOf(rows))).body))
+    accounts.push(await useLink(regency, app, link))
+  const [head, wulan, yuni, second] = accounts
+  assert.ok(head && wulan && yuni && second)
+  assert.match(await read(admin), /✓ Tim selesai 2 Kontak kantor giliran Anda/)
+  assert.match(await readPage(admin, '/petugas/petugas'), /Wulan petugas lapangan .* Wulan verifikator/)
+  await confirmAccount(regency.setara, 'Kadis')
+  const [link = ''] =
+    /\/petugas\/pengakuan\/confirmPetugas\?[^"]+/.exec((await head.browser.get('/petugas/kantor')).body) ?? []
+  const { body } = await head.browser.get(link.replaceAll('&amp;', '&'))
+  const akun_diakui = body.match(/(?<=value=")[\w-]+(?=" checked)/g) ?? []
+  assert.deepEqual(akun_diakui, [wulan.petugas_id, yuni.petugas_id])
+  assert.match(plain(body), /Agus, [^)]*ada akun lain dengan nama ini/)
+  await head.send('/petugas/pengakuan/confirmPetugas', { akun_diakui })
+  assert.doesNotMatch(await readPage(wulan, '/petugas'), /Akun Anda belum diakui/)
+  assert.match(await readPage(second, '/petugas'), /Akun Anda belum diakui/)
 })

@@ -9,7 +9,7 @@ import type { Cell } from '../../../core/perkara/look.ts'
 import { accountSection } from '../../../core/perkara/tell-table.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { ADMIN, invitedId, inviteNew } from './petugas-acts.ts'
+import { ADMIN, giveRole, invitedId, inviteNew } from './petugas-acts.ts'
 import { dutyOf, type Listed, openPetugasList, readPetugasList } from './read-petugas-list.ts'
 
 const MOST_LETTERS = 200_000
@@ -61,7 +61,14 @@ export const invitePetugasBulk = defineOfficeAct('petugas', 'invitePetugasBulk',
     const rows = await readInvited(act, input, (await readPetugasList(act, input)).listed)
     const handed = []
     for (const one of rows.filter(({ isKnown }) => !isKnown)) {
-      const { undangan } = await inviteNew(act, { ...one, ...term })
+      const { petugas_id, undangan } = await inviteNew(act, { ...one, ...term })
+      for (const peran of one.more)
+        await giveRole(act, petugas_id, {
+          ...one,
+          ...term,
+          peran,
+          peristiwa_id: uuidFrom(one.peristiwa_id, peran),
+        })
       handed.push({ ...tellOfficer(one), undangan })
     }
     const known = rows.filter(({ isKnown }) => isKnown)
@@ -106,5 +113,6 @@ function tellOfficer({ nama, peran, kode_wilayah, surel }: Listed) {
 function tellRow({ isKnown, ...one }: Invited): Cell[] {
   const { nama, peran, wilayah, surel = '' } = tellOfficer(one)
   const who = isKnown ? { text: `${nama} `, tag: say('undang.dilewati'), tone: 'warn' as const } : nama
-  return [who, say(`peran.${peran}`), wilayah, surel]
+  const roles = [peran, ...(isKnown ? [] : one.more)].map((role) => say(`peran.${role}`))
+  return [who, roles.join(', '), wilayah, surel]
 }

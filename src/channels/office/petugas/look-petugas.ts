@@ -7,6 +7,9 @@ import type { Cell, Choice, FindChoices, Look, Section } from '../../../core/per
 import { BY_MINISTRY, listAbsentRoles, PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { chooseKodeProgram } from '../../../benefits/program/publish-program.ts'
 import { sayProgram } from '../frame/words.ts'
+import { TEAM_PAGE } from './team-rows.ts'
+import { isOffered } from '../frame/office.ts'
+import { invitePetugas } from './petugas-acts.ts'
 
 const MOST = 100
 
@@ -66,10 +69,12 @@ export async function lookPetugas(act: Act, find: string): Promise<Look> {
     'kolom.akhiri',
   ]
   const table = { title: say('noun.petugas'), columns: columns.map((key) => say(key)) }
+  const team = { title: say('tim.beberapa'), rows: [], next: { href: TEAM_PAGE, text: say('tim.undang') } }
   return {
     hasMore: rows.length > MOST,
     sections: [
       ...(isOne && first ? [formatActs(act, first)] : []),
+      ...(find === '' && isOffered(invitePetugas, act) ? [team] : []),
       { ...table, rows: rows.slice(0, MOST).map(tellRow) },
     ],
   }

@@ -140,7 +140,11 @@ export const appointPetugas = defineOfficeAct('petugas', 'appointPetugas', {
   },
 })
 
-async function giveRole(act: Act, petugas_id: string, tugas: OfficeInput<typeof TUGAS>): Promise<void> {
+export async function giveRole(
+  act: Act,
+  petugas_id: string,
+  tugas: OfficeInput<typeof TUGAS>,
+): Promise<void> {
   const { peristiwa_id: penugasan_id, peran, kode_wilayah = '', mulai, sampai = null, dasar } = tugas
   await requireWilayah(act, kode_wilayah)
   const term = { mulai, sampai, dasar, program: tugas.program_dipegang ?? null }

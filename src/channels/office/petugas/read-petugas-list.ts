@@ -9,12 +9,15 @@ import { SurelField } from '../../../core/petugas/surel.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { loadWilayah, readKode, type Wilayah } from '../../../core/wilayah/wilayah.ts'
+import type { Choice } from '../../../core/perkara/look.ts'
 import { choosePeran } from './look-petugas.ts'
 
 /** An officer to invite, as a row of the list names them. */
 export interface Listed {
   nama: string
   peran: PeranPetugas
+  /** Further roles of the same account, written after a plus sign. */
+  more: readonly PeranPetugas[]
   kode_wilayah: string
   surel?: string
 }
@@ -59,18 +62,20 @@ export async function readPetugasList(
     kinds: { desa: 'code' },
     check(row, fault) {
       const { nama, surel } = row
-      const peran = peranOf(row.peran)
-      const place = placeOf(row, peran === OPERATOR)
+      const typed = row.peran === '' ? [OPERATOR] : row.peran.split('+')
+      const roles = typed.map((one) => peranOf(one.trim()))
+      const [peran, ...more] = new Set(roles.filter((one) => one !== undefined))
+      const place = placeOf(row, roles.includes(OPERATOR))
       if (nama === '') fault('nama', 'galat.required')
       if (nama.length > LONGEST_NAME) fault('nama', 'galat.maxLength')
-      if (peran === undefined) fault('peran', { key: 'galat.peran', tertulis: row.peran })
+      if (roles.includes(undefined)) fault('peran', { key: 'galat.peran', tertulis: row.peran })
       if ('galat' in place) fault('desa', place.galat)
       if (surel !== '' && !Value.Check(SurelField, surel)) fault('surel', 'galat.surel')
       // whoever reads one mailbox would open the invitations of all
       if (surel !== '' && seen.has(surel.toLowerCase())) fault('surel', 'galat.surel_dua_kali')
       seen.add(surel.toLowerCase())
       if (peran === undefined || 'galat' in place) return
-      const one = { nama, peran, kode_wilayah: place.kode, ...(surel !== '' && { surel }) }
+      const one = { nama, peran, more, kode_wilayah: place.kode, ...(surel !== '' && { surel }) }
       if (seen.has(dutyOf(one))) fault('nama', 'galat.dua_kali')
       seen.add(dutyOf(one))
       listed.push(one)
@@ -104,13 +109,18 @@ export function dutyOf({ nama, peran, kode_wilayah }: Listed): string {
   return [peran, kode_wilayah, nama.toLowerCase().replace(/\s+/g, ' ')].join('/')
 }
 
+/** The roles that this officer may give in a list. */
+export async function chooseListedRoles(act: Act): Promise<Choice[]> {
+  return (await choosePeran(act)).filter(({ value }) => value !== ALONE_ONLY)
+}
+
 /** A role by its name on our pages or its code, if this officer may give it. */
 async function peranFinder(act: Act): Promise<(typed: string) => PeranPetugas | undefined> {
   const fold = (text: string) => text.toLowerCase().replaceAll('_', ' ')
   const known = new Map<string, PeranPetugas>()
-  for (const { value, text } of await choosePeran(act))
-    if (isPeranPetugas(value) && value !== ALONE_ONLY) known.set(fold(value), value).set(fold(text), value)
-  return (typed) => (typed === '' ? OPERATOR : known.get(fold(typed)))
+  for (const { value, text } of await chooseListedRoles(act))
+    if (isPeranPetugas(value)) known.set(fold(value), value).set(fold(text), value)
+  return (typed) => known.get(fold(typed))
 }
 
 type Place = { kode: string } | { galat: FieldFault }

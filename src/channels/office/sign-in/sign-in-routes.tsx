@@ -15,7 +15,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { showAsChosen } from '../../../platform/http/office-language.ts'
 import type { Instansi } from '../../../core/petugas/akun-instansi.ts'
 import { isOwnBrowser } from '../../../core/petugas/akun-store.ts'
-import { type Begun, endSession, switchRole } from '../../../core/petugas/session-store.ts'
+import { type Begun, endSession, switchRole, findSignedIn } from '../../../core/petugas/session-store.ts'
 import { finishSignIn, signInWithPassword, startSignIn, type Typed } from '../../../core/petugas/sign-in.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { readDevice } from './device.ts'
@@ -131,7 +131,9 @@ export async function enter(
     await switchRole(db, session, request.actor.peran)
     return `${HOME}/akun`
   }
-  return roles.length > 1 ? `${HOME}/peran` : HOME
+  // no role opens anything before the account is confirmed
+  const hasChoice = roles.length > 1 && !(await findSignedIn(db, session))?.isWaiting
+  return hasChoice ? `${HOME}/peran` : HOME
 }
 
 function addRoles(app: FastifyInstance, { db }: SignInDeps): void {
