@@ -257,6 +257,7 @@ create table penugasan (
   oleh_wilayah text,
   saksi_petugas_id uuid,
   pihak_luar text,
+  mengganti_id uuid,
   primary key (penugasan_id),
   constraint penugasan_lengkap unique (penugasan_id, petugas_id, peran, kode_wilayah),
   check (sampai >= mulai),
@@ -286,10 +287,16 @@ create index penugasan_petugas on penugasan (petugas_id);
 create policy akhiri on penugasan for update using ((current_user = 'setara_pekerja')
     or ((petugas_id <> petugas_sesi()) and (peran_sesi() = any (array['admin_kabkota', 'pusdatin']))
       and dalam_lingkup(left(kode_wilayah, 4), null))) with check (sampai is not null);
+create policy akhiri_pengganti on penugasan for update using ((mengganti_id is not null)
+    and (peran_sesi() = any (array['kepala_opd', 'admin_kabkota'])) and dalam_lingkup(left(kode_wilayah, 4), null)
+      and (sampai > greatest(mulai, ((jam() at time zone 'Asia/Jakarta'))::date))) with check (sampai is not null);
 create policy baca on penugasan for select using true;
 create policy buat on penugasan for insert with check ((current_user = 'setara_pekerja')
     or ((oleh_petugas_id = petugas_sesi()) and (oleh_peran = peran_sesi()) and ((oleh_peran <> 'kepala_opd')
       or (pihak_luar = 'kementerian'))));
+create policy hanya_akhiri on penugasan for update using true with check ((mengganti_id is null)
+    or (current_user = 'setara_pekerja') or ((peran_sesi() <> 'kepala_opd') and (petugas_id <> petugas_sesi()))
+      or (sampai = greatest(mulai, ((jam() at time zone 'Asia/Jakarta'))::date)));
 grant insert, select, update (sampai) on penugasan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table penugasan_hari (
@@ -1028,8 +1035,15 @@ create table pelaku (
   petugas_id uuid not null,
   kelas text not null,
   kode_kabkota text not null,
-  primary key (akar_id, petugas_id, kode_kabkota),
-  unique (akar_id, petugas_id, kelas, kode_kabkota)
+  kedua boolean default false not null,
+  kelas_awal text,
+  primary key (akar_id, petugas_id, kode_kabkota, kedua),
+  unique (akar_id, petugas_id, kelas, kode_kabkota),
+  constraint pelaku_meja check (case when kedua then ((not (kelas_awal is distinct from 'pengisi'))
+      and (kelas = any (array['verifikator', 'pemeriksa', 'penelaah', 'penyaring',
+      'pemutus']))) else (kelas_awal is null) end) not valid,
+  constraint pelaku_pengetik foreign key (akar_id, petugas_id, kelas_awal, kode_kabkota)
+      references pelaku(akar_id, petugas_id, kelas, kode_kabkota) not valid
 );
 create policy baca on pelaku for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on pelaku for insert with check (dalam_lingkup(kode_kabkota, null)
@@ -3304,9 +3318,11 @@ create policy baca on kunjungan_keluarga for select using (dalam_lingkup(kode_ka
 create policy buat on kunjungan_keluarga for insert with check (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu) and (hasil is null));
 create policy catat on kunjungan_keluarga for update using (dalam_lingkup(kode_kabkota, kode_desa)
-    and (hasil is null)) with check (dicatat_oleh = petugas_sesi());
+    and (hasil is null)) with check ((dicatat_oleh = petugas_sesi()) or ((hasil is null)
+      and (peran_sesi() = 'admin_kabkota')));
 grant select on kunjungan_keluarga to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (hasil, dikunjungi_pada, dicatat_oleh, peristiwa_id) on kunjungan_keluarga to setara_petugas;
+grant insert, update (pengunjung_id, hasil, dikunjungi_pada, dicatat_oleh,
+    peristiwa_id) on kunjungan_keluarga to setara_petugas;
 
 create table foto_hunian (
   foto_id uuid not null,
@@ -6182,8 +6198,7 @@ create table cuti (
 );
 create policy baca on cuti for select using true;
 create policy buat on cuti for insert with check (baru_saja(waktu) and (oleh_petugas_id = petugas_sesi())
-    and dalam_lingkup(left(kode_wilayah, 4), null) and ((petugas_id = petugas_sesi())
-      or (peran_sesi() = any (array['kepala_opd', 'admin_kabkota']))));
+    and dalam_lingkup(left(kode_wilayah, 4), null) and (peran_sesi() = any (array['kepala_opd', 'admin_kabkota'])));
 grant insert, select on cuti to setara_nasional, setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$

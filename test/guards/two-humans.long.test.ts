@@ -80,7 +80,7 @@ test('the officer who visited cannot verify', async () => {
   await attempt(perkara_id, verify, 'budi')()
 })
 
-test('the officer who imported or typed a case cannot visit, verify or endorse it', async () => {
+test('the officer who typed a case cannot visit, verify or endorse it in that class', async () => {
   const { perkara_id } = await submitCase(regency, 'Ani Rahayu', 'langsung', actor('yanto', 'operator_desa'))
   const guard = await guardOf('peristiwa_pelaku')
   const direct = { jalur: 'langsung' }
@@ -98,6 +98,17 @@ test('one person has one class per case: a second class is refused', async () =>
   const second: Sql = [text.replace('on conflict do nothing', ''), ...values]
   const guard = await constraint(testDb, 'pelaku', 'pelaku_pkey')
   await assertGuard(testDb, () => direct(testDb, actor('asep'), [second]), taken('pelaku_pkey'), guard)
+})
+
+test('only who typed takes a second class, and never that of the visit', async () => {
+  const { perkara_id } = await createCase(regency, 'Siti Mengetik', 'terverifikasi_lapangan')
+  const text = `insert into pelaku values ($1, $2, $3, '3201', true, 'pengisi')`
+  const second = (nama: OfficerName, kelas: string) => () =>
+    direct(testDb, actor(nama), [[text, perkara_id, petugas[nama], kelas]])
+  const typed = await constraint(testDb, 'pelaku', 'pelaku_pengetik')
+  await assertGuard(testDb, second('asep', 'verifikator'), missingKey('pelaku_pengetik'), typed)
+  const desk = await constraint(testDb, 'pelaku', 'pelaku_meja')
+  await assertGuard(testDb, second('rina', 'lapangan'), unfit('pelaku_meja'), desk)
 })
 
 test('the second officer must be another person', async () => {

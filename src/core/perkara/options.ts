@@ -5,6 +5,7 @@ import type { CaseAct } from './act.ts'
 import type { LastStep, Perkara } from './perkara-store.ts'
 import { TAKE_BACK } from './standing.ts'
 import { isOn, RECORDERS, type Step } from './steps.ts'
+import { TYPIST, isOpenToTypist } from './typist.ts'
 
 /** A possible next step for a case, and why this officer can't take it now. */
 export interface Option {
@@ -153,8 +154,10 @@ export function findConflict(
   // anybody can fill in a form, also without an account
   if (actor.isUnconfirmed && (step.kelas !== 'pengisi' || step.kelas_kedua !== ''))
     return 'petugas.belum_diakui'
-  const kelas = perkara.pelaku[actor.petugas_id ?? '']
-  if (kelas !== undefined && kelas !== (isParaf ? step.kelas_kedua : step.kelas)) return 'perkara.orang_sama'
+  const [peran, kelas] = isParaf ? [step.peran_kedua, step.kelas_kedua] : [step.peran, step.kelas]
+  const held = perkara.pelaku[actor.petugas_id ?? ''] ?? kelas
+  const isFree = held === TYPIST ? kelas === 'pengisi' || isOpenToTypist(peran, kelas) : held === kelas
+  if (!isFree) return 'perkara.orang_sama'
   return step.syarat === 'sekali' && perkara.langkah_saya.includes(step.tindakan)
     ? 'perkara.orang_sama'
     : null

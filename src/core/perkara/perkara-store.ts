@@ -9,6 +9,7 @@ import type { CaseAct, CaseInput } from './act.ts'
 import type { Roots } from './roots.ts'
 import { standsSql } from './standing.ts'
 import type { Kind, Step } from './steps.ts'
+import { classSql } from './typist.ts'
 
 export type Kanal = 'web' | 'kertas' | 'sms' | 'loket' | 'suara' | 'impor' | 'pendamping' | 'sistem'
 
@@ -40,7 +41,7 @@ export interface Perkara<D = unknown> extends PerkaraRow {
   urutan_standing?: number
   /** The last step that stands and did more than carry the case along. A new case has none. */
   last?: LastStep | null
-  /** The class in which each officer has acted on this case and its related cases. */
+  /** The class in which each officer has acted on this case and its related cases. The reader's own may be `TYPIST`. */
   pelaku: Readonly<Record<string, string>>
   /** Which officers have initialled which acts since the last change of the case. */
   paraf: readonly { tindakan: string; petugas_id: string }[]
@@ -159,6 +160,12 @@ async function selectPerkara<D>(
   { passing = [] }: Pick<Kind, 'passing'>,
   where: RawBuilder<unknown>,
 ): Promise<Omit<Perkara<D>, 'rinci'>[]> {
+  const { peran, petugas_id } = act.actor
+  // only a verifikator's own typing changes what they may do
+  const kelas =
+    peran === 'verifikator'
+      ? sql`case when a.petugas_id = ${petugas_id}::uuid then ${classSql(act.tx)} else a.kelas end`
+      : sql`a.kelas`
   const { rows } = await sql<Selected<D>>`${PLAN_ONCE}
     select p.*,
       (select jsonb_build_object('urutan', e.urutan, 'tindakan', e.tindakan, 'dari', e.dari, 'ke', e.ke, 'peran', e.peran,
@@ -170,7 +177,7 @@ async function selectPerkara<D>(
         from peristiwa s where s.perkara_id = p.perkara_id and s.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 's')}
           and ${standsSql('s', act.tx)}
         order by s.urutan desc limit 1) as standing,
-      (select coalesce(jsonb_object_agg(a.petugas_id, a.kelas), '{}') from pelaku a
+      (select coalesce(jsonb_object_agg(a.petugas_id, ${kelas} order by a.kedua), '{}') from pelaku a
         where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota and ${inRegency(act.tx, 'a')}) as pelaku,
       (select coalesce(jsonb_agg(jsonb_build_object('tindakan', f.tindakan, 'petugas_id', f.petugas_id)), '[]')
         from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota

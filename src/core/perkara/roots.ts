@@ -58,7 +58,7 @@ export class Roots {
   async #readPelaku(ids: readonly string[]): Promise<ReadonlyMap<string, readonly PelakuRow[]>> {
     const { rows } = await sql<PelakuRow>`
       select akar_id, petugas_id, kelas from pelaku where akar_id = any (${ids}::uuid[])
-        and ${inRegency(this.#act.tx)}`.execute(this.#act.tx)
+        and ${inRegency(this.#act.tx)} order by kedua`.execute(this.#act.tx)
     return Map.groupBy(rows, (row) => row.akar_id)
   }
 }

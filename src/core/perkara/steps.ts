@@ -24,7 +24,7 @@ type Requirement = '' | 'sekali' | 'kembali' | 'desa_lain'
 
 /**
  * Roles with their class, which is the kind of work that the person does. One person can have only one class on a
- * case and its related cases.
+ * case and its related cases; typist.ts has the one exception.
  */
 type ByRole = { readonly [P in Peran]?: P extends 'luar' ? Pihak : string }
 

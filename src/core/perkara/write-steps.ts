@@ -20,6 +20,7 @@ import { TAKE_BACK } from './standing.ts'
 import { isOn, type Kind, type Stepped, tanpaOf } from './steps.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { dasarOf } from '../../platform/db/transaction.ts'
+import { TYPIST } from './typist.ts'
 
 interface Taken
   extends Case<Perkara, CaseInput & { alasan?: string; kata?: string; sebab_ditarik?: string }> {
@@ -76,11 +77,12 @@ function isParaf({ option }: Taken): boolean {
 async function insertPelaku(act: Act, taken: readonly Taken[]): Promise<void> {
   const { petugas_id } = act.actor
   if (petugas_id === null) return
-  const rows = taken
-    .filter(({ perkara, option }) => option.step.peran !== 'luar' && !(petugas_id in perkara.pelaku))
-    .map(({ perkara: { akar_id, kode_kabkota }, option: { step, isParaf: initials } }) => {
-      return { akar_id, petugas_id, kelas: initials ? step.kelas_kedua : step.kelas, kode_kabkota }
-    })
+  const rows = taken.flatMap(({ perkara: { akar_id, kode_kabkota, pelaku }, option }) => {
+    const kelas = option.isParaf ? option.step.kelas_kedua : option.step.kelas
+    const kedua = pelaku[petugas_id] === TYPIST && kelas !== 'pengisi'
+    if (option.step.peran === 'luar' || (petugas_id in pelaku && !kedua)) return []
+    return { akar_id, petugas_id, kelas, kedua, kelas_awal: kedua ? 'pengisi' : null, kode_kabkota }
+  })
   await insertRows(act.tx, 'pelaku', rows, sql`do nothing`)
 }
 

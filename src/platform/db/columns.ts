@@ -1510,6 +1510,8 @@ export const COLUMNS = {
     petugas_id: 'uuid',
     kelas: 'text',
     kode_kabkota: 'text',
+    kedua: 'boolean',
+    kelas_awal: 'text',
   },
   pelayanan: {
     perkara_id: 'uuid',
@@ -1937,6 +1939,7 @@ export const COLUMNS = {
     oleh_wilayah: 'text',
     saksi_petugas_id: 'uuid',
     pihak_luar: 'text',
+    mengganti_id: 'uuid',
   },
   penugasan_hari: {
     petugas_id: 'uuid',

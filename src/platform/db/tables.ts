@@ -1640,6 +1640,8 @@ export interface Pelaku {
   petugas_id: string
   kelas: string
   kode_kabkota: string
+  kedua: Generated<boolean>
+  kelas_awal: string | null
 }
 
 export interface Pelayanan {
@@ -2103,6 +2105,7 @@ export interface Penugasan {
   oleh_wilayah: string | null
   saksi_petugas_id: string | null
   pihak_luar: string | null
+  mengganti_id: string | null
 }
 
 export interface PenugasanHari {

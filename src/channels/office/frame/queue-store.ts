@@ -10,6 +10,7 @@ import { type Kind, type Step, stepsOn } from '../../../core/perkara/steps.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
 import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 import { createMemo } from '../../../platform/lib/memoize.ts'
+import { classSql, isOpenToTypist, TYPIST } from '../../../core/perkara/typist.ts'
 
 /** Rows per page. */
 export const PAGE = 25
@@ -344,11 +345,14 @@ function isTurn({ actor, tx }: Act, steps: readonly Step[]): RawBuilder<unknown>
   const classes = step.peran === step.peran_kedua ? [step.kelas, step.kelas_kedua] : []
   const kelas = classes.length > 0 ? classes : [initials ? step.kelas_kedua : step.kelas]
   const own = sql`${petugas_id}::uuid`
+  const isBarred = kelas.some((one) => isOpenToTypist(peran, one))
+    ? sql`${classSql(tx)} not in (${names([...kelas, TYPIST])})`
+    : sql`a.kelas not in (${names(kelas)})`
   const conditions = [
     sql`p.jalur in (${names(new Set(steps.map(({ jalur }) => jalur)))})`,
     sql`not exists (select from pelaku a where a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
       and ${inRegency(tx, 'a')}
-      and a.petugas_id = ${own} and a.kelas not in (${names(kelas)}))`,
+      and a.petugas_id = ${own} and ${isBarred})`,
     ...(step.syarat === 'desa_lain' ? [sql`p.kode_desa <> all (${tugas}::text[])`] : villagesOf(tugas)),
     ...(step.syarat === 'sekali'
       ? [

@@ -6,6 +6,7 @@ import { isOn, type Step } from '../../../core/perkara/steps.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
 import { type Appointed, findAwaited, findMissing, type Standing } from './find-missing.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
+import { classSql } from '../../../core/perkara/typist.ts'
 
 /** Open cases that are alike in all that decides who may go on. */
 interface Alike extends Standing, Pick<PerkaraRow, 'jenis' | 'jalur' | 'status' | 'kode_kabkota'> {
@@ -90,7 +91,8 @@ async function readAlike(
           from paraf f where f.perkara_id = p.perkara_id and f.urutan = p.urutan and f.kode_kabkota = p.kode_kabkota)
         end as paraf
       from perkara p
-      left join (select p.perkara_id, p.kode_kabkota, jsonb_object_agg(a.petugas_id, a.kelas) as pelaku from perkara p
+      left join (select p.perkara_id, p.kode_kabkota,
+          jsonb_object_agg(a.petugas_id, ${classSql(tx)} order by a.kedua) as pelaku from perkara p
         join pelaku a on a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
         where ${cases} and ${isBarredSql(steps, officers)}
         group by 1, 2) a on a.perkara_id = p.perkara_id and a.kode_kabkota = p.kode_kabkota

@@ -74,7 +74,7 @@ export const CASES: Declarations = {
   sidik_tindakan: { stays: 'sidik_bi' },
 
   perkara: { stays: 'jenis jalur' },
-  pelaku: { nobody: 'kelas' },
+  pelaku: { nobody: 'kelas kelas_awal' },
   paraf: { nobody: 'tindakan' },
   peristiwa: { ...underSubject('kata_enc'), stays: 'alasan', nobody: 'dasar' },
   catatan: { ...underSubject('isi_enc'), mentions: ofRelatives('isi_enc', 'catatan_id') },
