@@ -77,15 +77,22 @@ export async function findAdvice(
   cases: readonly { perkara_id: string; individu_id: string | null; kode_desa: string }[],
 ): Promise<ReadonlyMap<string, { rekomendasi: string; alasan: string }>> {
   if (cases.length === 0) return new Map()
+  // a baby's proposal is younger than the visit that counts for it
+  const { rows: found } = await sql<{ terima_id: string; individu_id: string }>`
+    select terima_id, individu_id from tindak_lanjut
+    where individu_id = any (${cases.map((one) => one.individu_id)}::uuid[]) and jenis = 'baru' and status = 'dilaksanakan'
+      and ${inRegency(act.tx)}`.execute(act.tx)
+  const foundAt = new Map<string | null, string>(found.map((one) => [one.individu_id, one.terima_id]))
   const where = sql`t.kode_desa = any (${[...new Set(cases.map((one) => one.kode_desa))]}::text[])
-    and t.perkara && ${cases.map((one) => one.perkara_id)}::uuid[] and ${inRegency(act.tx, 't')}`
+    and (t.perkara && ${cases.map((one) => one.perkara_id)}::uuid[] or t.terima_id = any (${[...foundAt.values()]}::uuid[]))
+    and ${inRegency(act.tx, 't')}`
   return new Map(
-    (await readTemuan(act, where, null)).toReversed().flatMap(({ perkara, isi }) => {
+    (await readTemuan(act, where, null)).toReversed().flatMap(({ terima_id, perkara, isi }) => {
       const { rekomendasi, rincian } = isi
       const [, alasan = ''] = rincian.find(([question]) => question === WHY_ADVISED) ?? []
       if (rekomendasi === null) return []
       return cases
-        .filter(({ perkara_id }) => perkara.includes(perkara_id))
+        .filter((one) => perkara.includes(one.perkara_id) || foundAt.get(one.individu_id) === terima_id)
         .map(({ perkara_id, individu_id }) => {
           // the advice is about who lives there
           const away = findWhereabouts(isi, individu_id)

@@ -54,7 +54,7 @@ async function releaseOther(act: Act, row: KirimanRow, read: Read): Promise<Appl
 }
 
 /** Runs `fn` as the sender's work, or without one as the verifikator's own. */
-function runFor<T>(act: Act, sender: Actor | null, fn: (own: Act) => Promise<T>): Promise<T> {
+export function runFor<T>(act: Act, sender: Actor | null, fn: (own: Act) => Promise<T>): Promise<T> {
   if (sender === null) return fn(act)
   const scope = SCOPE.sender(sessionSettings(sender), sessionSettings(act.actor))
   return withScope(act, scope, () => fn({ ...act, actor: sender, applier: act.actor }))
@@ -94,7 +94,10 @@ async function tellReleased({ tx, actor }: Act, changed: readonly string[]): Pro
 }
 
 /** The sender as a field officer today; null for a former one. A key of theirs that nobody has confirmed may be the verifikator's own. */
-async function findSender({ tx }: Act, { petugas_id, waktu }: KirimanRow): Promise<Actor | null> {
+export async function findSender(
+  { tx }: Act,
+  { petugas_id, waktu }: Pick<KirimanRow, 'petugas_id' | 'waktu'>,
+): Promise<Actor | null> {
   const { rows } = await sql<Tugas & { isUnconfirmed: boolean }>`
     select g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota, ${IS_PENGAKUAN_REQUIRED} and (
       exists (select from petugas_token t where t.petugas_id = g.petugas_id and t.kedaluwarsa > ${waktu}

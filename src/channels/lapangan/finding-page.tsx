@@ -34,6 +34,7 @@ import { findInstrumen } from './instrumen.ts'
 import { getKiriman, listKiriman } from './kiriman-store.ts'
 import { INBOX, linkTo } from './look-kiriman.ts'
 import { type Finding, getFinding, lockFinding, openFinding, settleTindakLanjut } from './settle-finding.ts'
+import { countVisit } from './count-visit.ts'
 
 /**
  * A finding with the form of the act that it means, filled in from the visit. The answers are read here, because an
@@ -72,9 +73,10 @@ async function carryOut(act: Act, finding: Finding, body: FormBody): Promise<Ver
   const individu_id = way.findRecord?.(idOf(body))
   const kata = individu_id === undefined ? undefined : await applyAnswers(act, finding, individu_id)
   await endTindakLanjut(act, finding.same, { status: 'dilaksanakan', individu_id, kata })
-  return individu_id === undefined
-    ? verdicts
-    : [...verdicts, ...(await propose(act, individu_id, idOf(body)))]
+  if (individu_id === undefined) return verdicts
+  const proposed = await propose(act, individu_id, idOf(body))
+  await countVisit(act, finding, individu_id)
+  return [...verdicts, ...proposed]
 }
 
 /** The act takes a move to where somebody lives already as done, and the finding would end with nothing changed. */

@@ -187,11 +187,16 @@ async function findWaysIn(act: Act, finding: Finding, { owner, people, hidden }:
 const YEAR_DAYS = 365
 const MOTHER_YEARS = { from: 15, until: 55 }
 
+/** Not yet a year old on that day. */
+export function isInfant(orang: Jawaban, day: string): boolean {
+  const born = dayOf(orang, 'tanggal_lahir')
+  return born === undefined ? orang['umur'] === 0 : born > addDays(day, -YEAR_DAYS)
+}
+
 /** A birth is recorded on the mother, whom the visit does not name. It can't keep a child alone secret. */
 function findBirth(act: Act, { family, said }: Finding, values: Way['values']): Way[] {
   const today = todayOf(act)
   const born = dayOf(said.orang, 'tanggal_lahir')
-  const isInfant = born === undefined ? said.orang['umur'] === 0 : born > addDays(today, -YEAR_DAYS)
   const relation = said.orang['hubungan_keluarga']
   const mothers = family.members.filter((one) => {
     // the head's grandchild is not her child, also when no other woman is shown
@@ -204,7 +209,7 @@ function findBirth(act: Act, { family, said }: Finding, values: Way['values']): 
     const age = one.tanggal_lahir === null ? MOTHER_YEARS.from : ageOn(today, one.tanggal_lahir)
     return mayBeMother(one, today) && age >= MOTHER_YEARS.from && age <= MOTHER_YEARS.until
   })
-  if (!isInfant || mothers.length === 0 || isSecret(said.orang)) return []
+  if (!isInfant(said.orang, today) || mothers.length === 0 || isSecret(said.orang)) return []
   return [
     {
       cara: reportKelahiran.tindakan,
