@@ -11,13 +11,12 @@ import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { findMarks, type Mark } from './marks.ts'
 
 /** How a list tells a mark. The special path is not told: who reads over a shoulder need not know it. */
-const TONES: Readonly<Record<Exclude<Mark, 'khusus'>, Tone>> = {
+const TONES: Readonly<Record<Exclude<Mark, 'khusus' | 'anomali'>, Tone>> = {
   disabilitas: 'info',
   hamil: 'info',
   lansia: 'info',
   tanpa_rumah: 'info',
   tanpa_nik: 'warn',
-  anomali: 'warn',
 }
 
 /** Roles that decide nothing, but meet the people whose cases wait for them. */
@@ -57,8 +56,10 @@ export async function readLines(
     const cells = Object.entries(TONES).flatMap(([mark, tone]) =>
       own?.has(mark as Mark) ? [{ text: '', tag: say(`tanda_daftar.${mark}`), tone }] : [],
     )
+    const doubts = formatGone(status_hidup)
+    if (own?.has('anomali')) doubts.push({ text: '', tag: say('tanda_daftar.anomali'), tone: 'warn' })
     const note = [jenis_kelamin && sayCode(jenis_kelamin), age].filter(Boolean).join(', ')
-    return [[perkara_id, { title, note, cells: isDecider ? [cells] : [], doubts: formatGone(status_hidup) }]]
+    return [[perkara_id, { title, note, cells: isDecider ? [cells] : [], doubts }]]
   })
   return { columns: isDecider ? [say('label.perlu_dilihat')] : [], lines: new Map(lines) }
 }

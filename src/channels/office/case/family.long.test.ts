@@ -8,6 +8,8 @@ import { createFieldClient, createWaitingFamily, MET } from '../../../../test/su
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createCitizen, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
 import { moveAnggotaBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { BIT } from '../../../intake/impor/read/codes.ts'
+import { recordAnomaliBulk } from '../../../intake/impor/check/record-anomali.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -146,10 +148,14 @@ test('the visitor’s advice shows in queue and bulk page, and "Tandai semua" le
   const unsure = await visited(['Darsih'], { rekomendasi: 'ragu', alasan: 'Rumah pinjaman?' })
   const left = await createVisitedFamily(regency, ['Bos Pasir', 'Istri Pasir'])
   await verify(regency, left[0].perkara_id, 'usul_tidak_layak')
+  const odd = await createVisitedFamily(regency, ['Pak Ganjil', 'Anak Ganjil'])
+  const mark = { perkara_id: odd[1].perkara_id, kode_kabkota: '3201', mask: BIT.NIK_DI_TEMPAT_LAIN }
+  await act(regency, 'budi', (own) => recordAnomaliBulk(own, [mark]))
   for (const url of [INBOX, BULK]) {
     const text = textOf(await read('budi', url))
     for (const said of [
       /saran: layak/,
+      /data perlu dicek/,
       /saran: tidak layak 40 kuda dan satu toko/,
       /saran: ragu Rumah pinjaman/,
     ])
@@ -158,6 +164,7 @@ test('the visitor’s advice shows in queue and bulk page, and "Tandai semua" le
     assert.equal(text.split('40 kuda').length, 2, 'once a family')
   }
   const answer = await (await openForm('budi', `${BULK}?tandai=semua`))()
+  assert.deepEqual(await statusesOf(odd), [WAITS, WAITS])
   assert.deepEqual(await statusesOf([...poor, ...rich, ...unsure, left[1]]), [
     'layak',
     'layak',
@@ -168,7 +175,7 @@ test('the visitor’s advice shows in queue and bulk page, and "Tandai semua" le
   ])
   assert.match(
     await read('budi', String(answer.headers.location)),
-    /Tersimpan: 1 keluarga \(2 orang\).*3 keluarga perlu dilihat/,
+    /Tersimpan: 1 keluarga \(2 orang\).*4 keluarga perlu dilihat/,
   )
   await clearQueue([...rich, ...unsure, left[1]])
 })
