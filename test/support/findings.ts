@@ -3,7 +3,8 @@ import { randomUUID } from 'node:crypto'
 import type { Kiriman } from '../../src/channels/lapangan/protocol.ts'
 import { findHtmlFaults } from './html.ts'
 import { createFieldClient, createWaitingFamily } from './lapangan.ts'
-import type { OfficerName, Regency } from './regency.ts'
+import type { Regency } from './regency.ts'
+import type { Signed } from './office-client.ts'
 
 const unescape = (text: string): string =>
   text.replaceAll('&quot;', '"').replaceAll('&lt;', '<').replaceAll('&amp;', '&')
@@ -37,8 +38,8 @@ export async function createFindingsDesk(regency: Regency) {
   const phone = await client.openPhone('asep')
   const query = async (text: string, ...values: unknown[]) =>
     (await regency.testDb.owner.query(text, values)).rows
-  const read = async (url: string, who: OfficerName = 'budi') => (await ask(who, 'GET', url)).body
-  async function openForm(url: string, who: OfficerName = 'budi', action = url) {
+  const read = async (url: string, who: Signed = 'budi') => (await ask(who, 'GET', url)).body
+  async function openForm(url: string, who: Signed = 'budi', action = url) {
     const page = await read(url, who)
     assert.deepEqual(findHtmlFaults(page), [])
     const filled = readFilled(page)

@@ -22,9 +22,9 @@ import { officeRoutes } from '../../src/channels/office/office-routes.ts'
 import { createOfficeDeps } from '../../src/main/assembly/office.ts'
 import { actOn } from './cases.ts'
 import type { Prepare } from './occasion.ts'
-import { clientOf, createOfficeApp, tokenOf } from './office-client.ts'
+import { clientOf, createOfficeApp, tokenOf, type Signed } from './office-client.ts'
 import { orang } from './people.ts'
-import { act, createCitizen, DESA, type OfficerName, type Regency } from './regency.ts'
+import { act, createCitizen, DESA, type Regency } from './regency.ts'
 
 /** A family whose members each have a proposal that waits for a visit. The first is its head. Use each name once. */
 export async function createWaitingFamily(
@@ -83,7 +83,7 @@ export function createFieldClient({ setara }: Regency) {
   const deps = createOfficeDeps(setara, loadWilayah())
   const app = createOfficeApp(officeRoutes(deps), apiRoutes(deps), pageRoutes(deps))
   const ask = clientOf(app)
-  const upload = (who: OfficerName, url: string, payload: Buffer | FormData) => {
+  const upload = (who: Signed, url: string, payload: Buffer | FormData) => {
     const type = Buffer.isBuffer(payload) && { 'content-type': 'application/octet-stream' }
     return app.inject({
       method: 'POST',
@@ -92,7 +92,7 @@ export function createFieldClient({ setara }: Regency) {
       headers: { ...type, authorization: `Bearer ${tokenOf(who)}` },
     })
   }
-  async function openPhone(who: OfficerName, perangkat_id: string = randomUUID()) {
+  async function openPhone(who: Signed, perangkat_id: string = randomUUID()) {
     const ponsel = (await ask(who, 'POST', `${API}/ponsel`, { perangkat_id })).json<Ponsel>()
     const url = `${API}/ponsel/${ponsel.ponsel_id}`
     let nomor = 0

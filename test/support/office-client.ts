@@ -33,7 +33,7 @@ export function createOfficeClient(regency: Regency, ...routes: ((app: FastifyIn
   return clientOf(createOfficeApp(...(routes.length > 0 ? routes : [doorsOf(regency)])))
 }
 
-type Signed = OfficerName | `${OfficerName}.${PeranPetugas}` | ''
+export type Signed = OfficerName | `${OfficerName}.${PeranPetugas}` | ''
 
 /** Credential of this officer, for `Authorization: Bearer ...` or the cookie `petugas`. */
 export function tokenOf(nama: Signed): string {

@@ -86,7 +86,7 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
       submitKeberatan.take(own, [{ ...said, perkara_id, peristiwa_id: perkara_id }]),
     )
     await regency.testDb.owner.query(
-      `insert into pelaku select $1, petugas_id, 'pengisi', '3201' from penugasan where peran = 'verifikator'
+      `insert into pelaku select $1, petugas_id, 'lapangan', '3201' from penugasan where peran = 'verifikator'
        on conflict do nothing`,
       [akar_id],
     )
@@ -96,6 +96,12 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   handOverWork: async (at) => ({
     ...{ petugas_id: (await officerOf(at)).petugas_id, penerus_id: at.regency.petugas.asep },
   }),
+  recordAbsence: async (at) => ({
+    petugas_id: (await officerOf(at)).petugas_id,
+    mulai: '2040-01-02',
+    hari_terakhir: '2040-01-09',
+  }),
+  endAbsence: async (at) => ({ petugas_id: (await officerOf(at)).petugas_id }),
   recordKantorDesa: () => ({ kode_desa: DESA }),
   addHoliday: () => ({ nama_libur: 'Cuti bersama Natal', tanggal: '2026-12-24', dasar: 'SKB 2/2025' }),
   removeHoliday: () => ({ tanggal: '2027-03-09', dasar: 'SKB 2/2026' }),

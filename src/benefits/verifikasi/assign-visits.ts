@@ -8,6 +8,8 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
 import { choosePengunjung } from './look-kunjungan.ts'
 import { findVisitVillages } from './visit-villages.ts'
+import { requirePresent } from '../../core/petugas/absence.ts'
+import { dateOf } from '../../core/periode/wib.ts'
 
 /**
  * Assigns the visits of whole villages to one field officer, from now on, and replaces the earlier one. This only
@@ -24,13 +26,19 @@ export const assignVisits = defineOfficeAct('kunjungan', 'assignVisits', {
 })
 
 /**
- * Gives the villages of one field officer to another. Returns how many. Problem petugas.pengganti_salah: the other has
- * no such role in these regencies.
+ * Gives the villages of one field officer to another, and the single families that the other may visit. Returns how many
+ * villages. Problem petugas.pengganti_salah: the other has no such role in these regencies.
  */
 export async function handOverVisits(
   act: Act,
   { pembagian_id, from, to }: { pembagian_id: string; from: string; to: string },
 ): Promise<number> {
+  await sql`update kunjungan_keluarga k set pengunjung_id = ${to}
+    where k.pengunjung_id = ${from} and k.hasil is null and exists (select from penugasan g
+      where g.petugas_id = ${to} and g.peran = 'petugas_lapangan' and starts_with(k.kode_desa, g.kode_wilayah)
+        and g.mulai <= ${dateOf(act.now)} and (g.sampai is null or g.sampai > ${dateOf(act.now)}))`.execute(
+    act.tx,
+  )
   const assigned = (await findVisitVillages(act)).filter(({ pengunjung_id }) => pengunjung_id === from)
   if (assigned.length === 0) return 0
   if ((await choosePengunjung(act)).every(({ value }) => value !== to))
@@ -45,6 +53,7 @@ async function assign(
   pembagian_id: string,
   { pengunjung_id, desa_kunjungan }: { pengunjung_id: string; desa_kunjungan: readonly string[] },
 ): Promise<void> {
+  await requirePresent(act, pengunjung_id, 'pengunjung_id')
   const { petugas_id, peran } = act.actor
   const rows = [...new Set(desa_kunjungan)].map((kode_desa) => ({
     ...{ pembagian_id, pengunjung_id, petugas_id, peran, tugas: requireTugas(act, kode_desa) },

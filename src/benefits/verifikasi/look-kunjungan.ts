@@ -1,10 +1,11 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
-import { dateOf } from '../../core/periode/wib.ts'
 import { formatFamilies } from '../../core/perkara/bundle.ts'
 import type { Cell, Choice, Look } from '../../core/perkara/look.ts'
 import { findVisitVillages } from './visit-villages.ts'
+import { isAwaySql } from '../../core/petugas/absence.ts'
+import { inForce } from '../../core/petugas/petugas-store.ts'
 
 const INBOX_READERS: readonly string[] = ['petugas_lapangan', 'verifikator', 'kepala_opd']
 
@@ -12,10 +13,10 @@ const INBOX_READERS: readonly string[] = ['petugas_lapangan', 'verifikator', 'ke
 export async function lookKunjungan(act: Act): Promise<Look> {
   const hasMap = INBOX_READERS.includes(act.actor.peran)
   const rows = (await findVisitVillages(act)).map(
-    ({ kode_desa, nama, kecamatan, keluarga, orang, pengunjung }): Cell[] => [
+    ({ kode_desa, nama, kecamatan, keluarga, orang, pengunjung_id, pengunjung }): Cell[] => [
       { text: `${nama}, ${kecamatan}`, ...(hasMap && { href: `/petugas/peta/${kode_desa}` }) },
       formatFamilies(keluarga, orang),
-      pengunjung ?? { text: '', tag: 'belum dibagi', tone: 'warn' },
+      pengunjung ?? { text: '', tag: pengunjung_id ? 'petugasnya cuti' : 'belum dibagi', tone: 'warn' },
     ],
   )
   const section = { title: 'Kunjungan per desa', columns: ['Desa', 'Menunggu', 'Petugas'], rows }
@@ -23,12 +24,12 @@ export async function lookKunjungan(act: Act): Promise<Look> {
   return { sections: [INBOX_READERS.includes(act.actor.peran) ? { ...section, next } : section] }
 }
 
-/** The current field officers in the officer's regencies. */
-export async function choosePengunjung({ tx, actor, now }: Act): Promise<Choice[]> {
+/** The current field officers in the officer's regencies who are not away. */
+export async function choosePengunjung({ tx, actor }: Act): Promise<Choice[]> {
   const { rows } = await sql<Choice>`
     select distinct g.petugas_id as value, g.nama as text from penugasan t join petugas g on g.petugas_id = t.petugas_id
     where t.peran = 'petugas_lapangan' and left(t.kode_wilayah, 4) = any (${actor.kabkota.split(',')}::text[])
-      and t.mulai <= ${dateOf(now)} and (t.sampai is null or t.sampai > ${dateOf(now)})
+      and ${inForce('t')} and not ${isAwaySql(sql`t.petugas_id`)}
     order by text, value`.execute(tx)
   return rows
 }

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { countedFamilySql } from '../../core/perkara/bundle.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { isAbsentSql } from './tindak-lanjut-store.ts'
+import { visitorSql } from '../../core/petugas/absence.ts'
 
 /** A village in which people wait for a visit, or which has an assigned field officer. */
 export interface VisitVillage {
@@ -14,6 +15,8 @@ export interface VisitVillage {
   orang: number
   /** The assigned field officer. */
   pengunjung_id: string | null
+  /** Who goes today, which differs while that officer is away, and their name. Null: anybody. */
+  pelaksana_id: string | null
   pengunjung: string | null
 }
 
@@ -38,15 +41,17 @@ export async function findVisitVillages(act: Act): Promise<VisitVillage[]> {
         and status = any (${STATUSES}::text[]) and status || ' ' || jalur = any (${WAITING}::text[])
         and not ${isAbsentSql(tx)}) w
       group by kode_desa),
-    dibagi as (
+    terbaru as (
       select distinct on (kode_desa) kode_desa, pengunjung_id from pembagian_kunjungan
-      where kode_kabkota = any (${actor.kabkota.split(',')}::text[]) order by kode_desa, waktu desc, pembagian_id desc)
+      where kode_kabkota = any (${actor.kabkota.split(',')}::text[]) order by kode_desa, waktu desc, pembagian_id desc),
+    dibagi as materialized (select b.*, ${visitorSql(sql`b.pengunjung_id`, sql`b.kode_desa`)} as pelaksana_id from terbaru b)
     select coalesce(m.kode_desa, d.kode_desa) as kode_desa, w.nama, k.nama as kecamatan,
-      coalesce(m.keluarga, 0) as keluarga, coalesce(m.orang, 0) as orang, d.pengunjung_id, g.nama as pengunjung
+      coalesce(m.keluarga, 0) as keluarga, coalesce(m.orang, 0) as orang, d.pengunjung_id,
+      d.pelaksana_id, g.nama as pengunjung
     from menunggu m full join dibagi d on d.kode_desa = m.kode_desa
     join wilayah w on w.kode = coalesce(m.kode_desa, d.kode_desa)
     join wilayah k on k.kode = left(w.kode, 6)
-    left join petugas g on g.petugas_id = d.pengunjung_id
+    left join petugas g on g.petugas_id = d.pelaksana_id
     order by keluarga desc, kode_desa`.execute(tx)
   return rows
 }

@@ -7,6 +7,7 @@ import { findAbsent, listWaiting } from '../../benefits/verifikasi/tindak-lanjut
 import { findTurns, findWaitingAmong, readQueue } from '../office/frame/queue-store.ts'
 import { findHandedOver } from './find-handed-over.ts'
 import { hasTujuan } from './roles.ts'
+import { isOwnVisitSql } from '../../core/petugas/absence.ts'
 
 export interface WaitingCase {
   perkara_id: string
@@ -137,8 +138,8 @@ async function readCases(act: Act, where: ReturnType<typeof sql>): Promise<Waiti
 async function readGiven(act: Act, where: ReturnType<typeof sql>) {
   if (!hasTujuan(act, 'kunjungan')) return []
   const { rows } = await sql<{ kunjungan_id: string; keluarga_id: string; kode_desa: string }>`
-    select kunjungan_id, keluarga_id, kode_desa from kunjungan_keluarga
-    where ${where} and pengunjung_id = ${act.actor.petugas_id} and hasil is null
+    select kunjungan_id, keluarga_id, kode_desa from kunjungan_keluarga k
+    where ${where} and ${isOwnVisitSql(act)}
     order by waktu, kunjungan_id`.execute(act.tx)
   return rows
 }

@@ -8,20 +8,20 @@ import { findVisitVillages } from '../../benefits/verifikasi/visit-villages.ts'
  */
 export async function findHandedOver(act: Act, most: number): Promise<string[]> {
   const { petugas_id, kabkota } = act.actor
-  const given = (await findVisitVillages(act)).filter(({ pengunjung_id }) => pengunjung_id !== null)
+  const given = (await findVisitVillages(act)).filter(({ pelaksana_id }) => pelaksana_id !== null)
   const districts = Map.groupBy(given, ({ kode_desa }) => kode_desa.slice(0, 6))
-  const villages = given.filter(({ kode_desa, pengunjung_id, orang }) => {
+  const villages = given.filter(({ kode_desa, pelaksana_id, orang }) => {
     const others =
-      districts.get(kode_desa.slice(0, 6))?.filter((one) => one.pengunjung_id !== pengunjung_id) ?? []
-    const isNear = others.length === 0 || others.some((one) => one.pengunjung_id === petugas_id)
-    return orang > 0 && pengunjung_id !== petugas_id && isNear
+      districts.get(kode_desa.slice(0, 6))?.filter((one) => one.pelaksana_id !== pelaksana_id) ?? []
+    const isNear = others.length === 0 || others.some((one) => one.pelaksana_id === petugas_id)
+    return orang > 0 && pelaksana_id !== petugas_id && isNear
   })
   if (villages.length === 0) return []
   const { rows } = await sql<{ perkara_id: string }>`
     select p.perkara_id from perkara p join pelaku a on a.akar_id = p.akar_id and a.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = any (${kabkota.split(',')}::text[]) and p.jenis = 'usulan' and p.tenggat is not null
       and (p.status = 'diajukan' and a.kelas = 'pengisi' or p.status = 'perlu_verifikasi_ulang')
-      and p.kode_desa || a.petugas_id::text = any (${villages.map((one) => one.kode_desa + one.pengunjung_id)}::text[])
+      and p.kode_desa || a.petugas_id::text = any (${villages.map((one) => one.kode_desa + one.pelaksana_id)}::text[])
     order by p.tenggat, p.perkara_id limit ${most}`.execute(act.tx)
   return rows.map((row) => row.perkara_id)
 }

@@ -113,10 +113,13 @@ function describeSealed({ tugas_id, kode_desa, cases }: Family): NewTugas {
   }
 }
 
-/** The villages that were given to this officer. */
+/** The villages that were given to this officer, with those of absent colleagues. Who was given none works in all. */
 export async function findOwnVillages(act: Act): Promise<VisitVillage[]> {
   if (!hasTujuan(act, 'kunjungan')) return []
-  return (await findVisitVillages(act)).filter((one) => one.pengunjung_id === act.actor.petugas_id)
+  const own = act.actor.petugas_id
+  const given = (await findVisitVillages(act)).filter((one) => one.pengunjung_id !== null)
+  if (given.every((one) => one.pengunjung_id !== own)) return []
+  return given.filter((one) => one.pengunjung_id === own || (one.pelaksana_id ?? own) === own)
 }
 
 /** Everybody who is named in these tasks can read that they were opened for a visit. */

@@ -67,6 +67,8 @@ import {
 import { countProgress, PROGRESS_JOB } from './progress/count-progress.ts'
 import { countLate, PROGRESS_READERS } from './progress/progress-store.ts'
 import { invitePenelaah } from './stuck/invite-penelaah.ts'
+import { endAbsence, recordAbsence } from './kantor/record-absence.ts'
+import { chooseColleagues } from './kantor/look-absences.ts'
 
 export const feature: Feature<unknown, OfficeDoors> = {
   acts: [
@@ -94,6 +96,8 @@ export const feature: Feature<unknown, OfficeDoors> = {
     createToken,
     revokeToken,
     handOverWork,
+    recordAbsence,
+    endAbsence,
     recordKantor,
     askKuota,
     askPerpanjangan,
@@ -128,7 +132,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
     kasus_luar_id: chooseLuar,
     petugas_id: choosePetugas,
     admin_id: chooseAdmin,
-    penerus_id: choosePetugas,
+    penerus_id: chooseColleagues,
     akun_diakui: chooseUnconfirmed,
     peran: choosePeran,
     program_dipegang: chooseProgramDipegang,

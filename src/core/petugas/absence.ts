@@ -1,5 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { inForce } from './petugas-store.ts'
 
 const TODAY: RawBuilder<string> = sql`(jam() at time zone 'Asia/Jakarta')::date`
 
@@ -21,4 +23,41 @@ export async function findAbsences({
   const { rows } = await sql<{ petugas_id: string; sampai: string }>`
     select c.petugas_id, c.sampai from ${AWAY} c order by c.sampai, c.petugas_id`.execute(tx)
   return rows
+}
+
+/** Nothing new is given to somebody who is away. Problem petugas.sedang_cuti, at the field `isian`. */
+export async function requirePresent(
+  { tx }: Act,
+  petugas_id: string,
+  isian: string,
+  hari: string | RawBuilder<string> = TODAY,
+): Promise<void> {
+  const { rows } = await sql`
+    select from ${PLANNED} c where c.petugas_id = ${petugas_id} and ${hari}::date between c.mulai and c.sampai`.execute(
+    tx,
+  )
+  if (rows.length > 0) throw new Problem('petugas.sedang_cuti', { isian })
+}
+
+/**
+ * Who makes the visits today that were given to an officer in a village: they, or their stand-in. Null, which means every field
+ * officer, when the stand-in can't either. Nothing is rewritten, so the work moves on the first day and returns after the last.
+ */
+export function visitorSql(
+  given: RawBuilder<unknown>,
+  kodeDesa: RawBuilder<unknown>,
+): RawBuilder<string | null> {
+  return sql`(case when ${isAwaySql(given)} then (select ganti.pengganti_id from ${AWAY} ganti
+    where ganti.petugas_id = ${given} and not ${isAwaySql(sql`ganti.pengganti_id`)}
+      and exists (select from penugasan where penugasan.petugas_id = ganti.pengganti_id and ${inForce()}
+        and penugasan.peran = 'petugas_lapangan' and starts_with(${kodeDesa}, penugasan.kode_wilayah)))
+    else ${given} end)`
+}
+
+/** SQL condition: the open row `k` of kunjungan_keluarga is for this field officer. Who is away still finds their own. */
+export function isOwnVisitSql({ actor }: Pick<Act, 'actor'>): RawBuilder<boolean> {
+  const own = sql`${actor.petugas_id}::uuid`
+  if (actor.peran !== 'petugas_lapangan') return sql`(k.hasil is null and k.pengunjung_id = ${own})`
+  return sql`(k.hasil is null and k.pengunjung_id = any (array(select c.petugas_id from ${AWAY} c) || ${own})
+    and ${own} in (k.pengunjung_id, coalesce(${visitorSql(sql`k.pengunjung_id`, sql`k.kode_desa`)}, ${own})))`
 }

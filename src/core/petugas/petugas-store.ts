@@ -26,6 +26,8 @@ export interface NewPenugasan {
   dasar: string
   /** The programme that a pemilik_program answers for; nobody else has one. */
   program?: string | null
+  /** The absent officer for whom it stands in. */
+  mengganti_id?: string
 }
 
 /** Creates an officer. Calling it again with the same id changes nothing. */
@@ -46,7 +48,7 @@ export async function createPetugas(
  * caller can't assign, petugas.tanpa_wilayah, petugas.tanpa_program, petugas.diri_sendiri, sesi.di_luar_wilayah.
  */
 export async function createPenugasan(act: Act, input: NewPenugasan): Promise<string> {
-  const { petugas_id, peran, kode_wilayah, mulai, sampai, dasar, program = null } = input
+  const { petugas_id, peran, kode_wilayah, mulai, sampai, dasar, program = null, mengganti_id = null } = input
   if (listAbsentRoles(act.luar).includes(peran)) throw new Problem('petugas.pihak_luar', { peran })
   if (!isPeranPetugas(peran) || !mayGive(act.actor.peran, peran)) throw new Problem('petugas.peran_tidak_ada')
   if (!isServed(act.layanan, kode_wilayah)) throw new Problem('petugas.luar_layanan', { kode_wilayah })
@@ -57,7 +59,7 @@ export async function createPenugasan(act: Act, input: NewPenugasan): Promise<st
   if ((peran === 'pemilik_program') !== (program !== null)) throw new Problem('petugas.tanpa_program')
   if (petugas_id === act.actor.petugas_id) throw new Problem('petugas.diri_sendiri')
   const penugasan_id = input.penugasan_id ?? uuid7(act.now)
-  const row = { penugasan_id, petugas_id, peran, kode_wilayah, mulai, sampai, dasar, program }
+  const row = { penugasan_id, petugas_id, peran, kode_wilayah, mulai, sampai, dasar, program, mengganti_id }
   const own = act.actor.petugas_id === null ? null : await getPenugasan(act, kode_wilayah)
   const appointer = own && {
     ...{ oleh_penugasan_id: own.penugasan_id, oleh_petugas_id: own.petugas_id },

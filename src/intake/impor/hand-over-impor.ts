@@ -7,6 +7,7 @@ import { Uuid } from '../../core/perkara/fields.ts'
 import { inForce } from '../../core/petugas/petugas-store.ts'
 import { enqueueImpor } from './impor-jobs.ts'
 import { findImpor, findOpenImpor, isOpen } from './store/impor-store.ts'
+import { requirePresent } from '../../core/petugas/absence.ts'
 
 /**
  * Who sent a file has left the office before it was stored whole: the administrator gives it to a colleague, in whose
@@ -20,6 +21,7 @@ export const handOverImpor = defineOfficeAct('impor', 'handOverImpor', {
   async run(act, { impor_id, penerus_id }) {
     const impor = await findImpor(act, impor_id)
     if (!impor || !isOpen(impor)) throw new Problem('impor.tidak_ada')
+    await requirePresent(act, penerus_id, 'penerus_id')
     if (!(await passImpor(act, impor_id, penerus_id)))
       throw new Problem('petugas.pengganti_salah', { isian: 'penerus_id' })
   },

@@ -57,6 +57,7 @@ export const ACT_ORDER: readonly string[] = [
   'extendBukaan', 'checkBukaan', 'findBukaan', 'recordTemuanBukaan', 'closeTemuanBukaan',
   'appointAdmin', 'confirmPetugas', 'invitePenelaah', 'invitePetugas', 'invitePetugasBulk', 'renewUndangan',
     'recoverPetugas', 'appointPetugas', 'endPenugasan', 'createToken', 'revokeToken', 'handOverWork',
+    'recordAbsence', 'endAbsence',
   'recordMitra', 'renewKunciMitra', 'stopMitra',
   'recordKantor', 'askKuota', 'askPerpanjangan', 'refusePermintaan', 'retryKerja', 'discardKerja',
   'addPenyedia', 'changePenyedia', 'endPenyedia',

@@ -68,6 +68,8 @@ export const STATUS = {
   'petugas.akun_satu_faktor': 403,
   'sesi.masuk_lagi': 403,
   'petugas.pengganti_salah': 422,
+  'petugas.pengganti_tanpa_peran': 422,
+  'petugas.sedang_cuti': 422,
   'kerja.tidak_ada': 409,
   'permintaan.tidak_ada': 409,
   'petugas.perlu_tanda': 403,

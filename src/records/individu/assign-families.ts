@@ -10,6 +10,7 @@ import { KodeDesa, Uuid } from '../../core/perkara/fields.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findFamilies } from './due-families.ts'
 import { rankFamilies } from './rank-families.ts'
+import { requirePresent } from '../../core/petugas/absence.ts'
 
 /**
  * Gives a field officer the visits of a village that would change most. Families who wait for a visit already are left out, so the
@@ -36,6 +37,7 @@ export const assignFamilies = defineOfficeAct('kunjungan', 'assignFamilies', {
       act.tx,
     )
     if (before.length > 0) return { dibagikan: before.length }
+    await requirePresent(act, pengunjung_id, 'pengunjung_id')
     if (keluarga_dipilih?.length) await requireVisitor(act, pengunjung_id, kode_desa)
     const free = keluarga_dipilih?.length
       ? await findChosen(act, kode_desa, keluarga_dipilih)

@@ -11,6 +11,7 @@ import { findQuestions } from './find-questions.ts'
 import { findMedan, MEDAN, recordMedan } from './medan.ts'
 import { COVERAGES, daysOf, rankFamilies, visitsFor } from './rank-families.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
+import { isOwnVisitSql } from '../../core/petugas/absence.ts'
 
 const PURPOSE: Keperluan = 'kunjungan'
 /** More than a field officer visits in two weeks. */
@@ -103,7 +104,7 @@ async function findOwnVisits(act: Act) {
     from kunjungan_keluarga k join wilayah w on w.kode = k.kode_desa
     join anggota_keluarga a on a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota and i.protection_level = 'biasa'
-    where k.pengunjung_id = ${act.actor.petugas_id} and k.hasil is null
+    where ${isOwnVisitSql(act)}
     order by k.kunjungan_id, a.hubungan_keluarga limit ${MOST}`.execute(act.tx)
   const names = await nameAll(act, rows, rows[0]?.kode_desa ?? '')
   return rows.map((row) => ({ ...row, nama: names.get(row.individu_id) ?? 'Keluarga' }))
@@ -112,8 +113,7 @@ async function findOwnVisits(act: Act) {
 /** Visits without a case that this field officer has not made yet. */
 export async function countOwnVisits({ tx, actor }: Act): Promise<number> {
   const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from kunjungan_keluarga
-    where pengunjung_id = ${actor.petugas_id} and hasil is null`.execute(tx)
+    select count(*)::int as jumlah from kunjungan_keluarga k where ${isOwnVisitSql({ actor })}`.execute(tx)
   return rows[0]?.jumlah ?? 0
 }
 

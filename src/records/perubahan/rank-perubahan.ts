@@ -12,6 +12,7 @@ import { findKeluarga } from '../individu/enter-keluarga.ts'
 import { findFamilyRank, versionOf } from '../individu/family-rank.ts'
 import { perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
+import { requirePresent } from '../../core/petugas/absence.ts'
 
 /**
  * Puts the family on a field officer's list; a visit that waits already serves this case too. Problems:
@@ -31,6 +32,7 @@ export const visitPerubahan = defineAct(perubahan, 'visitPerubahan', {
       select from penugasan where petugas_id = ${input.pengunjung_id} and peran = 'petugas_lapangan' and ${inForce()}
         and starts_with(${person.kode_desa}, kode_wilayah)`.execute(act.tx)
     if (rows.length === 0) throw new Problem('perubahan.petugas_lain', { isian: 'pengunjung_id' })
+    await requirePresent(act, input.pengunjung_id, 'pengunjung_id')
   },
   async write(act, cases) {
     for (const { perkara, input } of cases) await sendVisit(act, perkara, input)

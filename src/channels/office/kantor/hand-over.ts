@@ -8,6 +8,7 @@ import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { endPenugasan, inForce } from '../../../core/petugas/petugas-store.ts'
 import { requireOwnAccount } from '../../../core/petugas/require-account.ts'
 import { handOverVisits } from '../../../benefits/verifikasi/assign-visits.ts'
+import { requirePresent } from '../../../core/petugas/absence.ts'
 
 /**
  * Somebody leaves: all that was assigned to them goes to a colleague in one act, and with `sampai`, the first day
@@ -24,6 +25,7 @@ export const handOverWork = defineOfficeAct('petugas', 'handOverWork', {
   async run(act, { peristiwa_id, petugas_id, penerus_id, sampai }) {
     if (petugas_id === penerus_id) throw new Problem('petugas.pengganti_salah', { isian: 'penerus_id' })
     await requireOwnAccount(act, petugas_id)
+    await requirePresent(act, penerus_id, 'penerus_id')
     const visits = { pembagian_id: peristiwa_id, from: petugas_id, to: penerus_id }
     const desa_diserahkan = await handOverVisits(act, visits)
     await handOverFiles(act, petugas_id, penerus_id)

@@ -115,6 +115,8 @@ test('another regency’s administrator is refused every act on an account', asy
     renewUndangan: {},
     recoverPetugas: {},
     appointPetugas: { ...TERM, peran: 'verifikator', kode_wilayah: '3202', hari: 7 },
+    recordAbsence: { mulai: '2026-12-01', hari_terakhir: '2026-12-02' },
+    endAbsence: {},
     handOverWork: { penerus_id: petugas.asep },
   }
   for (const [tindakan, more] of Object.entries(acts)) {

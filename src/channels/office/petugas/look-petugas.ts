@@ -10,6 +10,7 @@ import { sayProgram } from '../frame/words.ts'
 import { TEAM_PAGE } from './team-rows.ts'
 import { isOffered } from '../frame/office.ts'
 import { invitePetugas } from './petugas-acts.ts'
+import { lookAbsences } from '../kantor/look-absences.ts'
 
 const MOST = 100
 
@@ -65,25 +66,26 @@ export async function lookPetugas(act: Act, find: string): Promise<Look> {
     'sampai',
     'dasar',
     'cara_masuk',
-    'kolom.bantu',
-    'kolom.akhiri',
+    ...(act.actor.peran === 'kepala_opd' ? [] : ['kolom.bantu', 'kolom.akhiri']),
   ]
   const table = { title: say('noun.petugas'), columns: columns.map((key) => say(key)) }
   const team = { title: say('tim.beberapa'), rows: [], next: { href: TEAM_PAGE, text: say('tim.undang') } }
   return {
     hasMore: rows.length > MOST,
     sections: [
+      ...(find === '' ? await lookAbsences(act) : []),
       ...(isOne && first ? [formatActs(act, first)] : []),
       ...(find === '' && isOffered(invitePetugas, act) ? [team] : []),
-      { ...table, rows: rows.slice(0, MOST).map(tellRow) },
+      { ...table, rows: rows.slice(0, MOST).map((row) => tellRow(row).slice(0, columns.length)) },
     ],
   }
 }
 
 function formatActs({ actor }: Act, { nama, petugas_id }: Row): Section {
-  const own = ['appointPetugas', 'createToken', 'revokeToken']
+  const own =
+    actor.peran === 'kepala_opd' ? ['recordAbsence'] : ['appointPetugas', 'createToken', 'revokeToken']
   // Pusdatin has no visits and files of a regency to hand over
-  const acts = actor.peran === 'admin_kabkota' ? ['handOverWork', ...own] : own
+  const acts = actor.peran === 'admin_kabkota' ? ['recordAbsence', 'handOverWork', ...own] : own
   return {
     title: nama,
     rows: acts.map((tindakan) => [

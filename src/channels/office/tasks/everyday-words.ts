@@ -137,6 +137,7 @@ export const WORDS_OF_TASK: Readonly<Record<string, string>> = {
   bukaan: 'log audit akses riwayat siapa',
   invitePetugas: 'tambah petugas akun baru',
   recoverPetugas: 'reset sandi lupa hilang petugas akun',
+  recordAbsence: 'cuti izin berhalangan pengganti plh',
   endPenugasan: 'hapus petugas akun pensiun',
   appointPetugas: 'hak akses jabatan petugas',
   recordKantor: 'ubah alamat telepon',
