@@ -94,7 +94,14 @@ function formatHolders(family: Family, group: readonly Receives[]): string {
   const holders = peopleOf(family).filter(({ records }) =>
     group.some((one) => records.includes(holderOf(one) ?? '')),
   )
-  return holders.map(({ fakta }) => shownName(fakta)).join(', ') || say('sebutan.keluarganya')
+  return formatSome(family, holders) || say('sebutan.keluarganya')
+}
+
+/** Some members by name. All of them stand in their own table. */
+export function formatSome(family: Family, people: ReturnType<typeof peopleOf>): string {
+  if (people.length > 1 && people.length === peopleOf(family).length)
+    return say('keluarga.semua', { jumlah: people.length })
+  return people.map(({ fakta }) => shownName(fakta)).join(', ')
 }
 
 /** The last payment, and newer news if there is any: why the next one has not come. */

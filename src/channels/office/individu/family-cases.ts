@@ -10,7 +10,7 @@ import { daysUntil, formatDay } from '../frame/clock.ts'
 import { kindsOf, type OfficeDeps } from '../frame/office.ts'
 import { type CaseRow, readCases } from './look-cases.ts'
 import { formatNextActor } from './next-actor.ts'
-import { shownName } from '../../../core/penduduk/individu.ts'
+import { formatSome } from './family-aid.ts'
 
 /** Older decisions stand on the page of each member. */
 const MOST_ENDED = 5
@@ -93,11 +93,7 @@ function formatBundle(family: Family, bundle: Bundle): Cell[] {
   const people = peopleOf(family).filter(({ records }) =>
     bundle.some((row) => records.includes(row.individu_id)),
   )
-  const isEverybody = people.length > 1 && people.length === peopleOf(family).length
-  const who = isEverybody
-    ? say('keluarga.semua', { jumlah: people.length })
-    : people.map(({ fakta }) => shownName(fakta)).join(', ')
-  return [{ text, href: `/petugas/kasus/${perkara_id}` }, who, say(`status.${status}`)]
+  return [{ text, href: `/petugas/kasus/${perkara_id}` }, formatSome(family, people), say(`status.${status}`)]
 }
 
 function formatDue({ now }: Act, bundle: Bundle): Cell {

@@ -16,17 +16,19 @@ interface FamilyProps {
   keperluan: KeperluanOrang
   familyActs: readonly FamilyAct[]
   personActs: readonly Startable[]
-  /** Who and where, and the aid: they stand side by side. */
+  /** Where they live, and the aid: they stand side by side. */
   answers: readonly Section[]
   /** What visits found about who belongs to it. */
   findings: readonly Section[]
   open: Section
+  members: Section
   details: readonly Section[]
 }
 
-/** The answers for the counter come first, then the acts, then members, house and history. */
+/** The answers for the counter come first, then the members and the acts, then house and history. */
 export function FamilyPage(props: FamilyProps) {
-  const { title, person, keperluan, familyActs, personActs, answers, findings, open, details } = props
+  const { title, person, keperluan, familyActs, personActs, answers, findings, open, members, details } =
+    props
   const { individu_id, status_hidup, isSealed, fakta } = person
   return (
     <div class="family">
@@ -47,7 +49,7 @@ export function FamilyPage(props: FamilyProps) {
       <div class="answers">
         <Sections sections={answers} />
       </div>
-      <Sections sections={[...findings, open]} />
+      <Sections sections={[...findings, open, members]} />
       <Changes acts={personActs} individu_id={individu_id}>
         <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: shownName(fakta) })}</a>
       </Changes>

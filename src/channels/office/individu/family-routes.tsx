@@ -73,11 +73,8 @@ async function showFamily(
       ]}
       findings={await lookFamilyFindings(act, family)}
       open={bundles.open}
-      details={[
-        lookMembers(act, family, keperluan),
-        ...bundles.ended,
-        ...(await lookBackground(act, family, aid)),
-      ]}
+      members={lookMembers(act, family, keperluan)}
+      details={[...bundles.ended, ...(await lookBackground(act, family, aid))]}
     />
   )
   return { title, body }

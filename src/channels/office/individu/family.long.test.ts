@@ -54,7 +54,8 @@ test('the page says who, where, the decile, each programme once and its last pay
   const family = await createFive(regency, 'Amanah', { desil: 2 })
   await payFive(regency, family, 'PKH', ['dibayar', 'gagal_omspan'])
   const page = await read('budi', family.keluarga_id)
-  assert.match(page, /Keluarga Bapak Amanah .*Keluarga: 5 orang Siapa Bapak Amanah, Ibu Amanah, Sulung/)
+  assert.match(page, /Keluarga Bapak Amanah .*Keluarga: 5 orang .*Bapak Amanah .*Ibu Amanah .*Sulung/)
+  assert.equal(page.match(/Sulung/g)?.length, 1, 'members are listed once')
   assert.match(
     page,
     /Kampung Sawah RT 2 RW 5, Pondok Rajeg, Cibinong Terdaftar 5 dari 5 orang Desil 2 \(DTSEN/,
@@ -132,7 +133,7 @@ test('somebody without a family gets the same first screen', async () => {
   await act(regency, 'sistem', (a) => createIndividuBulk(a, [alone]))
   assert.match(
     await read('budi', alone.individu_id),
-    /Keluarga: 1 orang Siapa Mbah Sendiri .*belum terdaftar Desil belum ada Bantuan: belum ada yang tercatat/,
+    /Keluarga: 1 orang .*belum terdaftar Desil belum ada Bantuan: belum ada yang tercatat/,
   )
 })
 

@@ -22,7 +22,7 @@ import type { Aid } from './family-aid.ts'
 import { personHref } from './person-page.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 
-/** Who the family is, where it lives, whether it is listed, and its decile. */
+/** Where the family lives, whether it is listed, and its decile. */
 export async function lookSummary(act: Act, family: Family, wilayah: WilayahList): Promise<Section> {
   const { members, person } = family
   const { individu_id, kode_desa } = members[0] ?? person
@@ -30,7 +30,6 @@ export async function lookSummary(act: Act, family: Family, wilayah: WilayahList
     peopleOf(family).flatMap(({ fakta }) => fakta[name] || [])[0]
   const place = [known('alamat') ?? [], wilayah.path(kode_desa).slice(-2).toReversed()].flat()
   const rows: [string, Cell | undefined][] = [
-    [say('keluarga.siapa'), members.map(({ fakta }) => shownName(fakta)).join(', ')],
     [say('alamat'), place.join(', ')],
     [say('no_kk'), (await findNoKkBulk(act, [individu_id])).get(individu_id)],
     [say('telepon'), known('telepon')],

@@ -298,7 +298,7 @@ test('a page tells what others recorded about the family, a word of death that w
   const { body } = await open('budi', individu_id)
   assert.match(
     (await openFamily('budi', individu_id)).body,
-    /Pak Sastro ?: Meninggal .*Keluarga: 1 orang Siapa Bu Surti/,
+    /Pak Sastro ?: Meninggal .*Keluarga: 1 orang .*Bu Surti/,
   )
   assert.doesNotMatch(body, /menunggu sumber kedua|belum tercatat dalam keluarga/)
 })
