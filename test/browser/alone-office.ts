@@ -173,18 +173,24 @@ export function findTicket(letters: readonly string[], nama: string): Ticket {
   return { tiket, pin }
 }
 
-/** Hendra opens a step of the month's page. */
+/** Presses the main button of a list on the month's page. */
+export async function takeTurn(clerk: Clerk, daftar: string, button: string): Promise<void> {
+  await clerk.go('Bulan ini')
+  if (daftar !== 'usulan') await clerk.press(clerk.page.locator('main .chips a', { hasText: daftar }))
+  await clerk.go(button)
+}
+
+/** Hendra opens a page that the month's page names. */
 export async function openStep(site: Site, nama: string): Promise<Clerk> {
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Bulan ini')
-  await hendra.press(hendra.page.locator('main td a', { hasText: nama }))
+  await hendra.go('Bulan ini', nama)
   return hendra
 }
 
 /** A frozen list gets its letter: Hendra prints it, Sri uploads the signed paper, and Hendra endorses it. */
 export async function endorse(site: Site, daftar: string, nomor_surat: string): Promise<void> {
   const hendra = await at(site, 'Hendra')
-  await hendra.go(`Cetak surat daftar ${daftar}`)
+  await takeTurn(hendra, daftar, 'Cetak surat')
   await signLetter(site, daftar, await printLetter(hendra, nomor_surat))
 }
 
@@ -207,11 +213,11 @@ export async function printLetter(head: Clerk, nomor_surat: string): Promise<Let
 export async function signLetter(site: Site, daftar: string, { kode_cek, surat }: Letter): Promise<void> {
   const scan = Buffer.concat([surat, Buffer.from('\n% signed and scanned')])
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go(`Unggah surat bertanda tangan untuk daftar ${daftar}`)
+  await takeTurn(sri, daftar, 'Unggah surat bertanda tangan')
   await sri.attach('berkas', 'pindaian.pdf', scan)
   await sri.send({ tanda_tangan: 'basah', kode_cek })
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Surat pengesahan', 'Lihat dulu isinya')
+  await takeTurn(hendra, daftar, 'Periksa surat dan sahkan')
   assert.ok(scan.equals(await hendra.download('Basah, di kertas')))
   await hendra.go('Sahkan daftar ini')
   await site.work()
@@ -228,7 +234,7 @@ export async function agree(site: Site, tindakan: string): Promise<void> {
 /** Hendra prepares the files of an endorsed list, and takes its table. */
 export async function takeHandOver(site: Site, daftar: string): Promise<string> {
   const hendra = await at(site, 'Hendra')
-  await hendra.go(`Siapkan berkas daftar ${daftar}`)
+  await takeTurn(hendra, daftar, 'Siapkan berkas')
   await hendra.send()
   return String(await hendra.download('daftar.csv'))
 }
@@ -236,7 +242,7 @@ export async function takeHandOver(site: Site, daftar: string): Promise<string> 
 /** Sri copies the ministry's receipt for a list. It counts once `agree` has followed. */
 export async function copyReceipt(site: Site, daftar: string, dokumen: Fields): Promise<void> {
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go(`Catat tanda terima daftar ${daftar}`)
+  await takeTurn(sri, daftar, 'Catat tanda terima')
   await sri.send(dokumen)
 }
 

@@ -19,6 +19,7 @@ import {
   invite,
   openPerson,
   openStep,
+  takeTurn,
   propose,
   reads,
   readTicket,
@@ -222,12 +223,10 @@ test('Ujang is proposed for health insurance; Karto’s aid is examined, and a l
 test('the month’s page leads Hendra to two letters; nobody reads "sent" for a signature', async () => {
   const hendra = await at(site, 'Hendra')
   await hendra.go('Bulan ini')
-  await hendra.sees(
-    'Berikutnya: Pembekuan daftar',
-    'Giliran Anda: Surat pengesahan PBI-JKN',
-    /Verifikasi kelayakan ditunggu [^0]*0 menunggu putusan\. 1 keluarga \(1 orang\) masih boleh menjawab/,
-  )
-  await hendra.go('Pembekuan daftar', 'Bekukan daftar ini')
+  await hendra.sees('3 Daftar giliran Anda', 'PBI-JKN giliran Anda')
+  await hendra.go('Kelayakan')
+  await hendra.sees('Masih boleh menjawab: 1 keluarga (1 orang)')
+  await takeTurn(hendra, 'usulan', 'Bekukan daftar')
   await hendra.send()
   await reads(site, maryam, 'Bupati atau wali kota akan menandatangani daftar.')
   await endorse(site, 'usulan', '460/1/2026')
@@ -264,7 +263,7 @@ test('Karto’s time to answer ends, and Hendra agrees that he leaves; he still 
 })
 
 test('the regent decides the rice by a decree, and Inah receives it', async () => {
-  const hendra = await openStep(site, 'Beras untuk lansia')
+  const hendra = await openStep(site, 'Program daerah')
   await hendra.goBeside('Beras untuk lansia', 'Usulkan daftarnya')
   await hendra.send()
   await site.work()
@@ -318,7 +317,7 @@ test('Ujang’s insurance works only once BPJS has said so', async () => {
 
 test('the third letter takes Karto’s removal to the ministry', async () => {
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Bekukan daftar kelayakan')
+  await hendra.go('Bekukan daftar')
   await hendra.send()
   await endorse(site, 'kelayakan', '460/3/2026')
   await reads(site, karto, NOT_SENT)
@@ -370,10 +369,6 @@ test('the ministry’s last answers end Karto’s aid and refuse Slamet, in its 
     'keberatan sampai 8 Februari 2027',
   )
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Bulan ini')
-  await hendra.sees(
-    'Penyerahan ke kementerian selesai',
-    'Jawaban kementerian selesai 5 jawaban diterapkan bulan ini. 0 menunggu jawaban.',
-    'Pembayaran selesai',
-  )
+  await hendra.go('Bulan ini', 'Kelayakan')
+  await hendra.sees('✓ Penyerahan', '✓ Jawaban', 'Jawaban kementerian sudah dicatat')
 })

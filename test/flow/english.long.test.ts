@@ -59,6 +59,7 @@ test('the village’s proposals, the month and its progress are English', async 
   const pages = {
     '/petugas/desa': 'operator_desa',
     '/petugas/bulan': 'kepala_opd',
+    '/petugas/bulan?langkah=2': 'pusdatin',
     '/petugas/kemajuan': 'kepala_opd',
   }
   for (const [url, peran] of Object.entries(pages)) {

@@ -100,7 +100,7 @@ const EVERYDAY: readonly (readonly [PeranPetugas, string, readonly string[], str
   ['verifikator', 'answer objections', ['Kotak tugas', 'Sanggahan'], 'tugas?jenis=sanggahan'],
   ['verifikator', 'judge duplicates', ['Rapikan data', 'Catatan yang mungkin satu orang'], 'telaah'],
   ['verifikator', 'check health cover', ['Kotak tugas', 'Jaminan kesehatan (PBI-JKN)'], 'tugas?jenis=pbi'],
-  ['kepala_opd', 'have the list signed', ['Bulan ini', 'Bekukan daftar'], 'pengesahan/freezeBatch'],
+  ['kepala_opd', 'have the list signed', ['Bulan ini', 'Surat pengesahan'], 'pengesahan'],
   ['kepala_opd', 'judge appeals', ['Kotak tugas', 'Keberatan'], 'tugas?jenis=keberatan'],
   ['kepala_opd', 'see what is late', ['Pantau kerja'], 'kemajuan'],
   ['admin_kabkota', 'invite an officer', ['Undang petugas'], 'petugas/invitePetugas'],

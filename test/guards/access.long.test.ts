@@ -104,7 +104,9 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/petugas/tim': { open: ['admin_kabkota', 'pusdatin'] },
   'POST /petugas/petugas/tim': { open: ['admin_kabkota', 'pusdatin'] },
   'GET /petugas/kantor': { open: ['kepala_opd', 'admin_kabkota'] },
-  'GET /petugas/bulan': { open: ['kepala_opd'] },
+  'GET /petugas/bulan': {
+    open: ['operator_desa', 'verifikator', 'kepala_opd', 'penandatangan', 'pusdatin', 'menteri'],
+  },
   'GET /petugas/pengakuan': { open: ['kepala_opd', 'dpo', 'auditor', 'pusdatin'] },
   'GET /petugas/peran': { open: ALL },
   'POST /petugas/peran': { open: ANYBODY },

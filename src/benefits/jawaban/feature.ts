@@ -5,12 +5,14 @@ import { JAWABAN_JOB } from './jawaban.ts'
 import { chooseJawaban, chooseProgramJawaban, JAWABAN_SECTION, lookJawaban } from './look-jawaban.ts'
 import { recordJawaban, takeBackJawaban } from './record-jawaban.ts'
 import { closeTugasJawaban } from './tasks.ts'
+import { ANSWER_WORK } from './answer-work.ts'
 
 export const feature: Feature = {
   acts: [checkJawaban, typeJawaban, recordJawaban, takeBackJawaban, closeTugasJawaban],
   nouns: { jawaban: lookJawaban },
   choices: { jawaban_id: chooseJawaban, program_jawaban: chooseProgramJawaban },
   menu: [JAWABAN_SECTION],
+  work: ANSWER_WORK,
   jobs: (deps, sistem) => ({
     [JAWABAN_JOB]: {
       about: 'Applies the ministry’s recorded answers, and compares large answer files.',

@@ -3,9 +3,9 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { nextPeriode, startOfDate } from '../../core/periode/wib.ts'
+import { startOfDate, previousPeriode, periodeOf } from '../../core/periode/wib.ts'
 import type { Butir, Efek } from './efek.ts'
-import { type Jawaban, pageOfJawaban } from './jawaban.ts'
+import { type Jawaban } from './jawaban.ts'
 
 export type JawabanKey = Pick<Jawaban, 'jawaban_id' | 'kode_kabkota'>
 
@@ -26,21 +26,16 @@ export async function listJawaban(act: Act): Promise<Jawaban[]> {
   return rows
 }
 
-type OfMonth = Pick<Jawaban, 'jawaban_id' | 'program' | 'cakupan' | 'tanggal' | 'tahap'>
-
-/** The answers that were recorded in a month, and those that were compared in it and still wait. */
-export async function findJawabanMonth(
-  act: Act,
-  kode_kabkota: string,
-  periode: string,
-): Promise<(OfMonth & { href: string })[]> {
-  const { rows } = await sql<OfMonth>`
-    select jawaban_id, program, cakupan, tanggal, tahap from jawaban_kementerian
-    where kode_kabkota = ${kode_kabkota} and tahap in ('siap', 'dicatat', 'selesai')
-      and coalesce(dicatat_pada, waktu) >= ${startOfDate(`${periode}-01`)}
-      and coalesce(dicatat_pada, waktu) < ${startOfDate(`${nextPeriode(periode)}-01`)}
+/** The answers that were compared and not recorded. A wrong file can't be discarded, so it waits only until a later full list, or the end of next month. */
+export async function findUnrecorded(act: Act): Promise<Jawaban[]> {
+  const { rows } = await sql<Jawaban>`
+    select * from jawaban_kementerian j
+    where kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and tahap = 'siap'
+      and waktu >= ${startOfDate(`${previousPeriode(periodeOf(act.now))}-01`)}
+      and not exists (select from jawaban_kementerian l where l.kode_kabkota = j.kode_kabkota and l.waktu > j.waktu
+        and l.cakupan = 'lengkap' and l.program = j.program and l.kode_wilayah = j.kode_wilayah and l.tahap <> 'gagal')
     order by waktu, jawaban_id`.execute(act.tx)
-  return rows.map((row) => ({ ...row, href: pageOfJawaban(row) }))
+  return rows
 }
 
 /** The place up to which all recorded and withdrawn answers of a regency are carried out, and the last place that is taken. */

@@ -22,7 +22,7 @@ import { getRow } from '../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
-import { findJawabanMonth } from './jawaban-store.ts'
+import { getJawaban } from './jawaban-store.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -124,8 +124,7 @@ test('a whole list is shown first, and changes nothing until the head has confir
   ])
   assert.deepEqual(rows, [{ desil: 6, desil_sampai: 10 }])
   assert.match(await desk.page('/petugas/jawaban'), /usulkan lagi \(1\).*?Mbah Sumi/s)
-  const month = await act(regency, 'hendra', (a) => findJawabanMonth(a, '3201', '2026-11'))
-  assert.equal(month.find((one) => one.jawaban_id === id)?.tahap, 'selesai')
+  assert.equal((await act(regency, 'hendra', (a) => getJawaban(a, id))).tahap, 'selesai')
 })
 
 test('a refusal and a stop keep the ministry’s words, at every status after endorsement', async () => {

@@ -19,7 +19,7 @@ import {
   pageOfJawaban,
 } from './jawaban.ts'
 import { listJawaban } from './jawaban-store.ts'
-import { countTasks, findTasks } from './tasks.ts'
+import { findTasks } from './tasks.ts'
 
 export const TAHAP: Readonly<Record<Jawaban['tahap'], { tag: string; tone: Tone }>> = {
   dibandingkan: { tag: 'sedang dibandingkan', tone: 'info' },
@@ -45,7 +45,7 @@ export const JAWABAN_SECTION: OfficeSection = {
   nama: 'menu.jawaban',
   keterangan: 'menu.jawaban.petunjuk',
   peran: ['verifikator', 'kepala_opd'],
-  count: countTasks,
+  count: null,
 }
 
 /** The tasks that recorded answers have left, and the latest answers. */

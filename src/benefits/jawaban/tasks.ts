@@ -25,7 +25,7 @@ export interface Task {
  */
 const OPEN = sql`
   select distinct on (b.efek, b.individu_id, j.program)
-    b.jawaban_id, b.nomor, b.efek, j.program, j.tanggal, b.individu_id, b.perkara_id, b.kode_desa, b.kode_kabkota
+    b.jawaban_id, b.nomor, b.efek, j.program, j.tanggal, j.dicatat_pada, b.individu_id, b.perkara_id, b.kode_desa, b.kode_kabkota
   from jawaban_butir b
   join jawaban_kementerian j on j.jawaban_id = b.jawaban_id and j.kode_kabkota = b.kode_kabkota
   where b.efek = any (${Object.keys(TASKS)}::text[]) and b.ditutup_pada is null and j.tahap = 'selesai'
@@ -49,12 +49,8 @@ export async function findTasks(act: Act, most: number): Promise<(Task & { jumla
   return rows
 }
 
-export async function countTasks(act: Act): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`select count(*)::int as jumlah from (${OPEN}) t`.execute(
-    act.tx,
-  )
-  return rows[0]?.jumlah ?? 0
-}
+/** A task is due two weeks after its answer was recorded. */
+export const DUE_TASKS = sql<{ due: Date }>`select dicatat_pada + interval '14 days' as due from (${OPEN}) t`
 
 /** An officer has looked into a task, and says what came of it. It changes nobody's aid. Problem jawaban.tidak_ada. */
 export const closeTugasJawaban = defineOfficeAct('jawaban', 'closeTugasJawaban', {

@@ -8,7 +8,7 @@ import { decideDaerah, recordDaerah } from './decide-daerah.ts'
 import { determineMonth } from './determine-month.ts'
 import { AGREEMENT_READERS } from './look-agreement.ts'
 import { chooseDaerah, DAERAH_SECTION, lookDaerah } from './look-daerah.ts'
-import { countDueMonth, lookBenih, lookKuota, lookPenetapan } from './look-penetapan.ts'
+import { lookBenih, lookKuota, lookPenetapan } from './look-penetapan.ts'
 import { oweAlive } from './owe-alive.ts'
 import { LISTS_JOB, runLists, runSamples, SAMPLE_JOB } from './penetapan-jobs.ts'
 import { PREVIEW_JOB, previewMonth, runPreview } from './preview-month.ts'
@@ -18,6 +18,7 @@ import { recordKuota, recordKuotaDecree } from './record-kuota.ts'
 import { referReviewed, REVIEW_JOB } from './refer-reviewed.ts'
 import { REPEAT_JOB, repeatList, runRepeat } from './repeat-list.ts'
 import { DAERAH_WORK } from './daerah-work.ts'
+import { DECISION_WORK } from './decision-work.ts'
 
 export const feature: Feature<{ sampel_per_10000: number }> = {
   acts: [
@@ -38,14 +39,14 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
   ],
   nouns: { kuota: lookKuota, benih: lookBenih, daerah: lookDaerah, penetapan: lookPenetapan },
   choices: { usul_daerah_id: chooseDaerah, kabkota_daftar: chooseList },
-  work: DAERAH_WORK,
+  work: [...DAERAH_WORK, DECISION_WORK],
   menu: [
     {
       path: '/petugas/penetapan#halaman',
       nama: 'menu.penetapan',
       keterangan: 'menu.penetapan.petunjuk',
       peran: ['pusdatin'],
-      count: countDueMonth,
+      count: null,
     },
     DAERAH_SECTION,
     {

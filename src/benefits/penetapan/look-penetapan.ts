@@ -8,8 +8,7 @@ import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import { findAlasan } from '../program/alasan.ts'
 import { BY_DECREE, nameOfProgram, SERVED } from '../program/load-programs.ts'
-import { isOpen } from '../../core/periode/periode.ts'
-import { dateOf, isCorrection, periodeOf } from '../../core/periode/wib.ts'
+import { dateOf, isCorrection } from '../../core/periode/wib.ts'
 import { formatProgram, lookPratinjau } from './look-pratinjau.ts'
 import { findOpenLists } from './penetapan-store.ts'
 import { lookRepeated } from './repeat-list.ts'
@@ -34,7 +33,6 @@ export async function lookPenetapan(act: Act): Promise<Look> {
   const namaOf = new Map(names.map((row) => [row.kode, row.nama]))
   return {
     sections: [
-      ...(await lookNeeded(act)),
       ...(await lookPratinjau(act)),
       {
         title: say('tetapan.sudah'),
@@ -138,44 +136,6 @@ function formatReason(alasan: string, program: string): string {
   const { kode, kata } = findAlasan(alasan, program)
   const english = bahasaShown() === 'en' && findText('en', `alasan.${kode}.kata`)
   return english ? noteEnglish(english) : kata
-}
-
-/** 1 when this month's letters are in, and nobody has proposed its decision yet. */
-export async function countDueMonth({ tx, now }: Act): Promise<number> {
-  if (isOpen('pengesahan', now)) return 0
-  const periode = periodeOf(now)
-  const { rows } = await sql`
-    select periode from penetapan where periode >= ${periode}
-    union all select isi ->> 'periode' from usul_tindakan
-      where tindakan = 'determineMonth' and isi ->> 'periode' = ${periode} and diambil_pada is null
-    limit 1`.execute(tx)
-  return rows.length === 0 ? 1 : 0
-}
-
-/** What this month's decision still needs; nothing when it is complete or the month is decided. Pusdatin records it. */
-async function lookNeeded({ tx, now, actor }: Act): Promise<Section[]> {
-  const periode = periodeOf(now)
-  const { rows: decided } = await sql`select from penetapan where periode >= ${periode} limit 1`.execute(tx)
-  const { rows: quotas } = await sql`
-    select from kuota where program <> 'PBI' and periode <= ${periode} limit 1`.execute(tx)
-  const { rows: seeds } = await sql<{ isOpen: boolean }>`
-    select benih is not null as "isOpen" from benih where periode = ${periode} and tujuan = 'penetapan'`.execute(
-    tx,
-  )
-  const [seed] = seeds
-  const needed = [
-    ...(quotas.length > 0
-      ? []
-      : [[say('tetapan.kuota'), say('tetapan.catat_kuota'), '/petugas/kuota/recordKuota']]),
-    ...(seed ? [] : [[say('tetapan.benih'), say('tetapan.janjikan'), '/petugas/benih/promiseBenih']]),
-    ...(seed?.isOpen ? [] : [[say('tetapan.benih'), say('tetapan.buka'), '/petugas/benih/openBenih']]),
-  ]
-  if (decided.length > 0 || needed.length === 0) return []
-  const rows = needed.map(([what = '', text = '', href = '']): Cell[] => [
-    what,
-    actor.peran === 'pusdatin' ? { text, href } : `${text}: Pusdatin`,
-  ])
-  return [{ title: say('tetapan.kurang', { bulan: formatPeriode(periode) }), rows }]
 }
 
 function progress(written: number, waiting: number): Cell {

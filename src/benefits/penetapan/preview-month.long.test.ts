@@ -79,8 +79,7 @@ test('the month after: who stays, and who has died or left', async () => {
     uuidFrom('individu', 'Warga A'),
   ])
   await count('2026-12')
-  const [needed, all] = (await act(regency, 'lestari', lookPenetapan)).sections
-  assert.deepEqual(needed?.rows[0], ['Benih undian', 'Janjikan benih: Pusdatin'])
+  const [all] = (await act(regency, 'lestari', lookPenetapan)).sections
   assert.deepEqual(all?.rows[0], ['Data Terpadu Kesejahteraan Sosial', '0', '0', '14', '0', '0'])
 })
 

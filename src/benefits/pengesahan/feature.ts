@@ -5,8 +5,6 @@ import { freezeBatch } from './freeze-batch.ts'
 import {
   choosePenandatangan,
   choosePengesahan,
-  countLetters,
-  countPrinted,
   lookPenandatangan,
   lookPengesahan,
 } from './look-pengesahan.ts'
@@ -15,6 +13,7 @@ import { FREEZE_JOB, ROLL_OVER_JOB, runFreeze, runRollOver, runSend, SEND_JOB } 
 import { printSurat } from './print-surat.ts'
 import { endPenandatangan, recordPenandatangan } from './record-penandatangan.ts'
 import { recordPengesahan } from './record-pengesahan.ts'
+import { LETTER_WORK } from './letter-work.ts'
 
 export const feature: Feature = {
   acts: [
@@ -35,23 +34,24 @@ export const feature: Feature = {
       nama: 'menu.tanda_tangan',
       keterangan: 'menu.tanda_tangan.petunjuk',
       peran: ['penandatangan'],
-      count: countLetters,
+      count: null,
     },
     {
       path: '/petugas/pengesahan#halaman',
       nama: 'menu.pengesahan',
       keterangan: 'menu.pengesahan.petunjuk',
       peran: ['kepala_opd'],
-      count: countLetters,
+      count: null,
     },
     {
       path: '/petugas/pengesahan#halaman',
       nama: 'menu.unggah_surat',
       keterangan: 'menu.unggah_surat.petunjuk',
       peran: ['verifikator'],
-      count: countPrinted,
+      count: null,
     },
   ],
+  work: LETTER_WORK,
   jobs: (deps, sistem) => ({
     // at night, so that the head of the office finds the list in the morning
     [FREEZE_JOB]: {

@@ -8,7 +8,15 @@ import type { PengesahanRow } from './pengesahan-store.ts'
 /** Steps after which the ministry has not seen a case as it is now. */
 export const RENEWING: readonly string[] = ['recordPengesahan', 'repairUsulan', 'recordNik']
 
-const ENDORSED_USULAN = ['disahkan', 'dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos']
+export const ENDORSED_USULAN = [
+  'disahkan',
+  'dikirim',
+  'perlu_perbaikan',
+  'menunggu_nik',
+  'padan',
+  'qa',
+  'lolos',
+]
 
 /** Case `p` is endorsed and open, and no hand-over was recorded since its letter or its last repair. */
 export const isUndelivered = sql`(p.tenggat is not null

@@ -11,9 +11,8 @@ import { isInOffice, nameOfKegiatan, type Penandatangan } from './pengesahan.ts'
 import { formatDissolved } from './dissolved.ts'
 import { findHandOver } from './hand-over-state.ts'
 import { lookHeld } from './look-held.ts'
-import { countReady, lookReady } from './look-ready.ts'
+import { lookReady } from './look-ready.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
-import { findSentLetter } from './read-batch.ts'
 import { countListed } from './read-listed.ts'
 import { endPenandatangan } from './record-penandatangan.ts'
 
@@ -75,26 +74,6 @@ function linkLetter({ pengesahan_id, nomor_surat, status }: PengesahanRow): Cell
   if (nomor_surat === null) return status === 'bubar' ? 'tidak dicetak' : 'belum dicetak'
   if (status === 'bubar') return { text: `${nomor_surat} `, tag: 'tidak berlaku', tone: 'bad' }
   return { text: nomor_surat, href: `/petugas/pengesahan/${pengesahan_id}/surat.pdf` }
-}
-
-/** Frozen lists whose signed letter nobody has uploaded yet. */
-async function findUnsigned(act: Act): Promise<PengesahanRow[]> {
-  const frozen = (await findBatches(act)).filter(({ status }) => status === 'beku')
-  const sent = await Promise.all(frozen.map((batch) => findSentLetter(act, batch)))
-  return frozen.filter((_, n) => sent[n] === null)
-}
-
-/**
- * Lists that wait for their letter, and those that can be frozen now. Who signs also reads what is being prepared for the next window.
- */
-export async function countLetters(act: Act): Promise<number> {
-  const isOnlyNow = act.actor.peran === 'kepala_opd'
-  return (await findUnsigned(act)).length + (await countReady(act, isOnlyNow))
-}
-
-/** Printed letters that are being signed. */
-export async function countPrinted(act: Act): Promise<number> {
-  return (await findUnsigned(act)).filter(({ nomor_surat }) => nomor_surat !== null).length
 }
 
 /** Lists without a recorded letter. */

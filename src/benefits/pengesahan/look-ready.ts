@@ -23,18 +23,6 @@ export async function lookReady(act: Act): Promise<Section[]> {
   return sections
 }
 
-/** How many lists have ready cases; with `isOnlyNow`, only those that can be frozen today. */
-export async function countReady(act: Act, isOnlyNow: boolean): Promise<number> {
-  let count = 0
-  for (const list of listsOf(act))
-    if (
-      (await hasReady(act, list)) &&
-      (!isOnlyNow || (await mayFreeze(act, list.kegiatan, list.kode_kabkota)))
-    )
-      count += 1
-  return count
-}
-
 function listsOf({ actor: { kabkota } }: Act): { kegiatan: KegiatanPengesahan; kode_kabkota: string }[] {
   const regencies = kabkota === '*' ? [] : kabkota.split(',')
   return regencies.flatMap((kode_kabkota) =>
@@ -68,7 +56,11 @@ async function lookList(act: Act, kegiatan: KegiatanPengesahan, kode_kabkota: st
 }
 
 /** Who freezes must know that protected people would stay behind. */
-async function warnUnasked(act: Act, kegiatan: KegiatanPengesahan, kode_kabkota: string): Promise<Section[]> {
+export async function warnUnasked(
+  act: Act,
+  kegiatan: KegiatanPengesahan,
+  kode_kabkota: string,
+): Promise<Section[]> {
   if (!act.luar.includes('kementerian')) return []
   const { jenis, siap, jalur } = BATCH_KINDS[kegiatan]
   const { rows } = await sql`select from perkara p

@@ -12,7 +12,7 @@ import {
 import { findRefusalsIn } from '../verifikasi/family-refusals.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
 import { mayLeave } from './izin-store.ts'
-import type { PengesahanRow } from './pengesahan-store.ts'
+import type { BatchAsk, PengesahanRow } from './pengesahan-store.ts'
 import type { Signed } from './require-signed.ts'
 
 /** Names of the people who took part in a batch. Null when the step is not done yet, or was done by the system. */
@@ -116,7 +116,17 @@ export async function hasReady(act: Act, list: ListKind): Promise<boolean> {
   return rows.length > 0
 }
 
-function isReadySql({ luar }: Act, { kegiatan }: ListKind): RawBuilder<unknown> {
+/** When the first case that is ready for this month's letter is due; null when there is none. */
+export async function findReadyDue(act: Act, list: BatchAsk): Promise<Date | null> {
+  const { rows } = await sql<{ tenggat: Date }>`select p.tenggat from perkara p
+    where p.jenis = ${BATCH_KINDS[list.kegiatan].jenis} and p.kode_kabkota = ${list.kode_kabkota}
+      and p.periode <= ${list.periode} and ${isReadySql(act, list)} order by p.tenggat limit 1`.execute(
+    act.tx,
+  )
+  return rows[0]?.tenggat ?? null
+}
+
+export function isReadySql({ luar }: Act, { kegiatan }: ListKind): RawBuilder<unknown> {
   const { siap, jalur } = BATCH_KINDS[kegiatan]
   const ready = sql`p.status = ${siap} and p.tenggat is not null and p.jalur = any (${jalur}::text[])`
   return luar.includes('kementerian') ? sql`${ready} and ${mayLeave}` : ready

@@ -9,11 +9,13 @@ import { recordIzin } from './record-izin.ts'
 import { recordPenyerahan } from './record-penyerahan.ts'
 import { PENYERAHAN_SECTIONS } from './sections.ts'
 import { mapTemplat, uploadTemplat } from './templat.ts'
+import { HAND_OVER_WORK } from './hand-over-work.ts'
 
 export const feature: Feature = {
   acts: [recordIzin, preparePenyerahan, recordPenyerahan, assignPenyerahan, uploadTemplat, mapTemplat],
   nouns: { penyerahan: lookPenyerahan, izin: lookIzin },
   choices: { penyerahan_id: choosePenyerahan, penyerah_id: choosePenyerah },
+  work: HAND_OVER_WORK,
   jobs: (deps, sistem) => ({
     // also started by each death, and by its undoing
     [DEATHS_JOB]: {

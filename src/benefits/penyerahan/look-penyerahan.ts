@@ -12,7 +12,7 @@ import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
 import { countFamilies, groupFamilies, linkFamily, readMembers, recordShown } from '../verifikasi/families.ts'
 import { findPenyerah, isPenyerah } from './assign-penyerahan.ts'
 import { findDueMutasi } from './mutasi-store.ts'
-import { findDelivered, findDue, findPrepared, hasDue, ITEMS, type Penyerahan } from './penyerahan-store.ts'
+import { findDelivered, findDue, findPrepared, ITEMS, type Penyerahan } from './penyerahan-store.ts'
 import { lookTemplat } from './templat.ts'
 
 export const PENYERAHAN = '/petugas/penyerahan'
@@ -113,15 +113,6 @@ async function lookTakenBack(act: Act): Promise<Section[]> {
   ])
   const title = 'Dibatalkan sesudah berkasnya disiapkan. Sudah terbawa? Beri tahu kementerian'
   return [{ title, columns: ['Nama', 'Bersama', 'Dibatalkan'], rows: cases }]
-}
-
-/** Lists to prepare, for who may take them, and hand-overs whose delivery is not recorded. */
-export async function countPenyerahan(act: Act): Promise<number> {
-  let count = (await findPrepared(act)).length
-  if (!(await isPenyerah(act, act.actor.kabkota.slice(0, 4)))) return count
-  for (const kegiatan of KEGIATAN_PENGESAHAN) if (await hasDue(act, kegiatan)) count += 1
-  if ((await findDueMutasi(act, act.actor.kabkota.slice(0, 4))).length > 0) count += 1
-  return count
 }
 
 /** The hand-overs whose delivery can be recorded. */

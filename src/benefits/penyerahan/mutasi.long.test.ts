@@ -83,9 +83,8 @@ test('a wrong death is corrected by the next hand-over if it went with one, and 
 })
 
 test('the month’s page names a report as waiting until its delivery is recorded', async () => {
-  const readStep = async () => wordsOf(await hendra.browser.get('/petugas/bulan'))
-  const waiting =
-    /Penyerahan ke kementerian perlu dikerjakan .*?\b(\d+) laporan meninggal atau pindah menunggu/
+  const readStep = async () => wordsOf(await hendra.browser.get('/petugas/bulan?langkah=5'))
+  const waiting = /(\d+) laporan meninggal atau pindah menunggu/
   const count = async () => Number(waiting.exec(await readStep())?.[1] ?? 0)
   assert.equal(await count(), 0)
   const [individu_id = ''] = await createRecipients('Wiryo', 'Tukinem')

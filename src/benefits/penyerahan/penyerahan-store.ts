@@ -70,13 +70,12 @@ export async function findDue(
   return rows
 }
 
-/** Whether there are any. */
-export async function hasDue(act: Act, kegiatan: KegiatanPengesahan): Promise<boolean> {
-  const { rows } = await sql`select from perkara p
-    where p.kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and ${isDue(kegiatan)} limit 1`.execute(
-    act.tx,
-  )
-  return rows.length > 0
+/** When the first of them is due; null when there are none. */
+export async function findFirstDue(act: Act, kegiatan: KegiatanPengesahan): Promise<Date | null> {
+  const { rows } = await sql<{ tenggat: Date }>`select p.tenggat from perkara p
+    where p.kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and ${isDue(kegiatan)}
+    order by p.tenggat limit 1`.execute(act.tx)
+  return rows[0]?.tenggat ?? null
 }
 
 const MOST = 24

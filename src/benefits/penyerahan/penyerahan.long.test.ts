@@ -140,7 +140,7 @@ test('the letter leaves out who declined or has not answered, and the system sen
   assert.deepEqual(statuses, ['disahkan', 'disahkan', 'disahkan', 'layak', 'layak'])
   assert.doesNotMatch(await read(sariyem.perkara_id), SENT)
   assert.match(await see(hendra, usulanBatch), /4 keluarga \(4 orang\) belum diserahkan/)
-  assert.match(await see(hendra, '/petugas'), /Siapkan berkas daftar usulan untuk kementerian/)
+  assert.match(await see(hendra, '/petugas/bulan'), /Siapkan berkas untuk kementerian/)
 })
 
 test('the files hold exactly the endorsed people, with nothing that marks or finds a protected one', async () => {

@@ -1,7 +1,7 @@
 import { countForBpjs } from '../pbi/deliver-bpjs.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
 import { countUnasked } from './look-izin.ts'
-import { countPenyerahan, PENYERAHAN } from './look-penyerahan.ts'
+import { PENYERAHAN } from './look-penyerahan.ts'
 
 /** What an office must take by hand to parties that are not on the installation. */
 export const PENYERAHAN_SECTIONS: readonly OfficeSection[] = [
@@ -21,7 +21,7 @@ export const PENYERAHAN_SECTIONS: readonly OfficeSection[] = [
     keterangan: 'menu.penyerahan.petunjuk',
     peran: ['verifikator', 'kepala_opd'],
     tanpa: 'kementerian',
-    count: countPenyerahan,
+    count: null,
   },
   {
     path: '/petugas/peserta#halaman',

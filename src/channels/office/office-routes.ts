@@ -38,6 +38,7 @@ import { addRencanaPages } from './rencana/rencana-routes.tsx'
 import { addUnduhanPages } from './bnba/unduhan-routes.tsx'
 import { addRepairPages } from './repair/repair-routes.tsx'
 import { addTeamPage } from './petugas/team-routes.ts'
+import { addMonthPage } from './bulan/bulan-routes.tsx'
 
 /**
  * All pages and API operations of all acts, derived from their declarations: pages under /petugas, operations under
@@ -65,6 +66,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addMovedPages(scope, deps)
       addPenerimaRoutes(scope, deps)
       addUnduhanPages(scope, deps)
+      addMonthPage(scope, deps)
       addBatchPage(scope, deps)
       addLampiranRoutes(scope, deps)
       addPenyerahanPages(scope, deps)

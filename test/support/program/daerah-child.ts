@@ -190,7 +190,7 @@ test('a proposal for it never enters the list for the ministry, and waits for th
 test('the head proposes the month and sees what it would do; nothing is decided by that', async () => {
   assert.deepEqual(await stateOf('2026-11'), ['belum_diusulkan'])
   const { body: month } = await ask('hendra', 'GET', '/petugas/bulan')
-  assert.match(month, /Program daerah: [^<]+<\/a>.*perlu dikerjakan.*Daftar bulan ini belum diusulkan/)
+  assert.match(month, /Lihat juga.*href="\/petugas\/daerah"/)
   const page = await follow('hendra', '/petugas', 'Urus bantuan')
   const form = await follow('hendra', page, 'Usulkan daftarnya')
   await fillForm(office, 'hendra', form, Object.entries({ ...BERAS, periode: '2026-11' }))

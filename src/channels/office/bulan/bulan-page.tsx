@@ -1,64 +1,130 @@
-import { say } from '../../../platform/lib/language.ts'
-import { dateOf, lastOf } from '../../../core/periode/wib.ts'
-import type { Cell, Section, Tone } from '../../../core/perkara/look.ts'
+import type { VNode } from 'preact'
+import { findWords, say } from '../../../platform/lib/language.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import { addPeriode, periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
+import type { Choice, Link } from '../../../core/perkara/look.ts'
+import { MONTH_PAGE } from '../../../benefits/pengesahan/month-turn.ts'
 import { Sections } from '../frame/sections.tsx'
-import type { Keadaan, MonthStep } from './bulan.ts'
+import { withQuery } from '../queue/queue-address.ts'
+import type { MonthStep } from './bulan.ts'
+import type { MonthView } from './read-view.ts'
+import { tellAwaited, tellState } from './tell-step.ts'
 
-interface MonthStepsProps {
-  regencies: readonly { nama: string; steps: readonly MonthStep[] }[]
+interface MonthPageProps extends MonthView {
+  shown: { periode: string; kegiatan: string; kode_kabkota: string | undefined }
+  regencies: readonly Choice[]
+  clock: { text: string; isSoon: boolean } | null
+  pages: readonly Link[]
   now: Date
 }
 
-const TONES: { readonly [K in Keadaan]?: Tone } = {
-  selesai: 'good',
-  giliran: 'warn',
-  ditunggu: 'info',
-  lewat: 'bad',
+const MONTHS = 6
+
+export function MonthPage(props: MonthPageProps): VNode {
+  const { shown, steps, at, checks = [], unfinished = [], lastMonth = [], pages } = props
+  const periode = previousPeriode(shown.periode)
+  const next = { href: withQuery(MONTH_PAGE, { ...shown, periode }), text: say('bulan.buka_lalu') }
+  const last = lastMonth.length > 0 ? [{ title: formatPeriode(periode), rows: lastMonth, next }] : []
+  return (
+    <div class="month">
+      <Heading {...props} />
+      <Steps {...props} />
+      <div class="two">
+        <div>
+          {steps[at] && <OpenStep {...props} step={steps[at]} />}
+          <Sections sections={checks} />
+        </div>
+        <div class="counts">
+          <Sections sections={[...unfinished, ...last]} />
+        </div>
+      </div>
+      <nav class="row" aria-label={say('bulan.juga')}>
+        <span class="dim">{say('bulan.juga')}</span>
+        {pages.map(({ href, text }) => (
+          <a href={href}>{text}</a>
+        ))}
+      </nav>
+    </div>
+  )
 }
 
-/** What is next, then every step: how far it is, who does it, and by when. */
-export function MonthSteps({ regencies, now }: MonthStepsProps) {
-  return regencies.map(({ nama, steps }) => (
-    <>
-      <Next steps={steps} />
-      <Sections sections={[tellSteps(nama, steps, now)]} />
-    </>
-  ))
+function Heading({ shown, lists = [], regencies, clock, now }: MonthPageProps): VNode {
+  const chip = (name: keyof typeof shown, value: string, text: string, isMine = false): VNode => (
+    <li>
+      <a
+        href={withQuery(MONTH_PAGE, { ...shown, [name]: value })}
+        aria-current={shown[name] === value || undefined}
+      >
+        {text} {isMine && shown[name] !== value && <span class="tag info">{say('bulan.giliran_anda')}</span>}
+      </a>
+    </li>
+  )
+  const months = Array.from({ length: MONTHS }, (_, n) => addPeriode(periodeOf(now), -n))
+  return (
+    <div class="row">
+      <h1>{formatPeriode(shown.periode)}</h1>
+      <ul class="chips">
+        {lists.map(({ kegiatan, isMine }) =>
+          chip('kegiatan', kegiatan, say(`bulan.daftar.${kegiatan}`), isMine),
+        )}
+        {regencies.length > 1 && regencies.map(({ value, text }) => chip('kode_kabkota', value, text))}
+      </ul>
+      {clock && <span class={clock.isSoon ? 'tag warn' : 'hint'}>{clock.text}</span>}
+      <details>
+        <summary>{say('bulan.lain')}</summary>
+        <ul class="chips">{months.map((periode) => chip('periode', periode, formatPeriode(periode)))}</ul>
+      </details>
+    </div>
+  )
 }
 
-/** The first step that the office can take, and the head's own most urgent one: some proposal is always on its way. */
-function Next({ steps }: { steps: readonly MonthStep[] }) {
-  const open = steps.filter(({ keadaan }) => keadaan === 'giliran')
-  const [first] = open
-  if (!first) return <p class="note info">{say('bulan.tenang')}</p>
-  const dueOf = ({ tenggat }: MonthStep) => tenggat?.getTime() ?? Number.MAX_SAFE_INTEGER
-  const [own = first] = open.filter(({ isForHead }) => isForHead).toSorted((a, b) => dueOf(a) - dueOf(b))
-  return [...new Set([first, own])].map((step) => (
-    <p class="note info">
-      {`${say(step === first ? 'bulan.berikutnya' : 'bulan.giliran_anda')}: `}
-      <a href={step.href}>{step.nama}</a>
-      {`. ${step.kata}`}
-    </p>
-  ))
+function Steps({ shown, steps, at, notes = [] }: MonthPageProps): VNode {
+  return (
+    <ol class="month-steps">
+      {steps.map(({ name, isDone, turn }, n) => (
+        <li class={isDone ? 'done' : undefined}>
+          <a
+            href={withQuery(MONTH_PAGE, { ...shown, langkah: String(n + 1) })}
+            aria-current={n === at ? 'step' : undefined}
+          >
+            <b>
+              {isDone && !(turn && n === at) ? '✓' : n + 1} {say(`bulan.langkah.${name}`)}
+            </b>{' '}
+            {turn?.isMine && (!isDone || n === at)
+              ? say('bulan.giliran_anda')
+              : notes[n] || findWords(`bulan.langkah.${name}.kata`)}
+          </a>
+        </li>
+      ))}
+    </ol>
+  )
 }
 
-function tellSteps(title: string, steps: readonly MonthStep[], now: Date): Section {
-  const rows = steps.map(({ nama, href, keadaan, kata, oleh, tenggat }, n): Cell[] => {
-    const tone = TONES[keadaan]
-    return [
-      { text: `${n + 1}. ${nama}`, href },
-      { text: '', tag: say(`bulan.keadaan.${keadaan}`), ...(tone && { tone }) },
-      kata,
-      oleh,
-      tellDue(tenggat, now),
-    ]
-  })
-  const columns = ['kolom.langkah', 'kolom.keadaan', 'bulan.rincian', 'bulan.siapa', 'bulan.kapan']
-  return { title, columns: columns.map((key) => say(key)), rows }
+function OpenStep({ step, facts = [], more, now }: MonthPageProps & { step: MonthStep }): VNode {
+  const { turn, start } = step
+  const main = turn?.isMine
+    ? { href: turn.href, text: say([`bulan.tombol.${turn.name}`, `tugas.${turn.name}`]) }
+    : start
+  const hint = findWords(turn ? `bulan.petunjuk.${turn.name}` : `bulan.diam.${step.idle}.petunjuk`)
+  const said = [...facts, ...tellAwaited(step, now)]
+  return (
+    <section class="card next">
+      <h2>{tellState(step)}</h2>
+      {said.length > 0 && <p>{said.join(' ')}</p>}
+      {hint && <p class="dim">{hint}</p>}
+      <div class="row">
+        {main && (
+          <a class="button" href={main.href}>
+            {main.text}
+          </a>
+        )}
+        {more && more.href !== main?.href && <a href={more.href}>{more.text}</a>}
+      </div>
+    </section>
+  )
 }
 
-function tellDue(tenggat: Date | null, now: Date): Cell {
-  if (tenggat === null) return ''
-  const text = dateOf(lastOf(tenggat))
-  return tenggat <= now ? { text, tag: say('bulan.terlambat'), tone: 'bad' } : text
+/** The way back from the page of a list, a hand-over or an answer. */
+export function BackToMonth({ kegiatan }: { kegiatan?: string }): VNode {
+  return <a href={withQuery(MONTH_PAGE, { kegiatan })}>{`‹ ${say('bulan.kembali')}`}</a>
 }

@@ -1,68 +1,149 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
-import { ANSWER_DAYS } from '../../../benefits/kelayakan/details.ts'
-import { isDeclined } from '../../../benefits/pengesahan/hand-over-state.ts'
-import { addPeriode, dateOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
-import { isWithin } from '../frame/queue-store.ts'
-import type { Month, OpenCases, People, Taken } from './bulan.ts'
+import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import { countedFamilySql } from '../../../core/perkara/bundle.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
+import { ANSWER_DAYS } from '../../../benefits/kelayakan/details.ts'
+import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
+import { ENDORSED_USULAN, isUndelivered } from '../../../benefits/pengesahan/hand-over-state.ts'
+import { isForMinistry, mayLeave } from '../../../benefits/pengesahan/izin-store.ts'
+import type { BatchAsk } from '../../../benefits/pengesahan/pengesahan-store.ts'
+import { isReadySql } from '../../../benefits/pengesahan/read-batch.ts'
+import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
+import { isWithin } from '../frame/queue-store.ts'
 
-const IS_LISTED = sql`p.jenis in ('usulan', 'pbi', 'kelayakan')`
+/** Where a case can wait before it is ready for a list: in which step of the month, for whom, and in which statuses. */
+// biome-ignore format: one phase, one line
+export const UNFINISHED = [
+  { name: 'daftar_awal', step: 0, peran: 'operator_desa', statuses: ['diajukan'] },
+  { name: 'musyawarah_desa', step: 0, peran: 'operator_desa', statuses: ['daftar_awal'] },
+  { name: 'lengkapi', step: 0, peran: 'subjek', statuses: ['perlu_dilengkapi'] },
+  { name: 'putuskan', step: 1, peran: 'verifikator', statuses: ['terverifikasi_lapangan', 'calon', 'diperiksa'] },
+  { name: 'tegaskan', step: 1, peran: 'kepala_opd', statuses: ['usul_tidak_layak', 'usul_ditolak', 'penghapusan_diusulkan', 'diusulkan_tidak_layak'] },
+  { name: 'kunjungi', step: 1, peran: 'petugas_lapangan', statuses: ['diajukan', 'daftar_akhir', 'perlu_verifikasi_ulang'] },
+  { name: 'menjawab', step: 1, peran: 'subjek', statuses: ['penghapusan_diusulkan', 'diusulkan_tidak_layak'] },
+] as const
 
-/** The person of case `p` as one of `People`. */
-export function personSql(act: Act): RawBuilder<People[number]> {
-  return sql`json_build_object('family', ${countedFamilySql(act)}, 'individu_id', coalesce(p.individu_id, p.perkara_id))`
+/** Where a case stands on its way through the month. */
+export type Phase =
+  | (typeof UNFINISHED)[number]['name']
+  | 'siap'
+  | 'beku'
+  | 'sah'
+  | 'dikirim'
+  | 'diterima'
+  | 'ditolak'
+
+type Condition = RawBuilder<unknown>
+
+const isIn = (statuses: readonly string[]): Condition =>
+  sql`p.tenggat is not null and p.status = any (${statuses}::text[])`
+
+/** What puts case `p` into each phase. Until a case is in a list, it belongs to the present month. */
+function listPhases(act: Act, list: BatchAsk): [Phase, Condition][] {
+  const isUsulan = BATCH_KINDS[list.kegiatan].jenis === 'usulan'
+  const isByHand = act.luar.includes('kementerian')
+  const ofMonth = sql`p.periode = ${list.periode}`
+  const unlisted = list.periode === periodeOf(act.now) ? sql`true` : ofMonth
+  const only: Partial<Record<Phase, Condition>> = {
+    daftar_awal: sql`p.jalur = 'desa'`,
+    kunjungi: sql`not (p.jalur = 'desa' and p.status = 'diajukan')`,
+    tegaskan: isUsulan ? sql`true` : sql`not ${isAnswering(act.now)}`,
+    menjawab: isUsulan ? sql`false` : isAnswering(act.now),
+  }
+  const endorsed = sql`${ofMonth} and ${isIn(isUsulan ? ENDORSED_USULAN : ['disahkan'])}`
+  const unsent = sql`(p.jenis = 'usulan' and p.status = 'disahkan')`
+  const answer = isUsulan ? sql`p.status` : ANSWER
+  return [
+    ...UNFINISHED.map(({ name, statuses }): [Phase, Condition] => [
+      name,
+      sql`${unlisted} and ${isIn(statuses)} and ${only[name] ?? sql`true`}`,
+    ]),
+    ['siap', sql`${unlisted} and ${isReadySql(act, list)}`],
+    ['beku', sql`${ofMonth} and ${isIn(['menunggu_pengesahan'])}`],
+    // a protected person who has not agreed waits neither for the hand-over nor for an answer
+    ['sah', sql`${endorsed} and ${isByHand ? sql`${isUndelivered} and ${mayLeave}` : unsent}`],
+    ['dikirim', sql`${endorsed} and not ${isByHand ? sql`${isUndelivered} and ${isForMinistry}` : unsent}`],
+    ['diterima', sql`${ofMonth} and ${answer} in ('ditetapkan', 'dikecualikan')`],
+    [
+      'ditolak',
+      sql`${ofMonth} and ${answer} in ${isUsulan ? sql`('tidak_ditetapkan')` : sql`('ditolak', 'aktif', 'layak')`}`,
+    ],
+  ]
 }
 
-/** A step on a case that ended longer ago is not this month's work. */
-const MONTHS_BACK = 6
+/** The status that the ministry gave case `p`, which may have moved on since. */
+const ANSWER = sql`(select e.ke from peristiwa e where e.perkara_id = p.perkara_id and e.kode_kabkota = p.kode_kabkota
+  and e.tindakan in ('determine', 'takeBackDecision') order by e.urutan desc limit 1)`
 
-interface Alike extends Omit<OpenCases, 'people'> {
-  isOpen: boolean
-  /** Taken since the month began, with spaces between them. */
-  acts: string | null
-  /** Each as its family's id and its own, with commas between people. */
-  people: string | null
+function casesSql(act: Act, { kegiatan, kode_kabkota }: BatchAsk): RawBuilder<unknown> {
+  const { jenis, jalur } = BATCH_KINDS[kegiatan]
+  return sql`perkara p where p.kode_kabkota = ${kode_kabkota} and p.jenis = ${jenis} and p.jalur = any (${jalur}::text[])
+    and ${act.actor.desa === '' ? sql`true` : isWithin(act.actor.tugas)}
+    and ${isSignatory(act) ? sql`p.segel = 0` : sql`true`}`
 }
 
-/** This month in a regency, with its open cases of all months, and on whose cases each act was taken since it began. */
-export async function readMonth(act: Act, kode_kabkota: string): Promise<{ month: Month; taken: Taken }> {
-  const periode = periodeOf(act.now)
-  const groups = (await readAlike(act, kode_kabkota, periode)).map((row) => ({
-    ...row,
-    people: (row.people?.split(',') ?? []).map(readPerson),
-  }))
-  const taken = new Map<string, People>()
-  for (const { jenis, acts, people } of groups)
-    for (const key of new Set(acts?.split(' ').map((tindakan) => `${jenis} ${tindakan}`)))
-      taken.set(key, people.concat(taken.get(key) ?? []))
-  return { month: { kode_kabkota, periode, open: groups.filter(({ isOpen }) => isOpen) }, taken }
+export const ENDORSED: readonly Phase[] = ['sah', 'dikirim', 'diterima', 'ditolak']
+
+const ANSWERED: readonly Phase[] = ['diterima', 'ditolak']
+
+/** The phases in which any case waits. It counts none. */
+export async function findPhases(act: Act, list: BatchAsk): Promise<Set<Phase>> {
+  const probes = listPhases(act, list)
+    .filter(([phase]) => !ANSWERED.includes(phase))
+    .map(
+      ([phase, holds]) =>
+        sql`(select ${sql.lit(phase)} as phase from ${casesSql(act, list)} and ${holds} limit 1)`,
+    )
+  const { rows } = await sql<{ phase: Phase }>`${sql.join(probes, sql` union all `)}`.execute(act.tx)
+  return new Set(rows.map(({ phase }) => phase))
 }
 
-function readPerson(text: string): People[number] {
-  const [family = '', individu_id = ''] = text.split(' ')
-  return { family, individu_id }
+/** Whether the ministry has decided any case of the list. */
+export async function hasAnswer(act: Act, list: BatchAsk): Promise<boolean> {
+  const answered = listPhases(act, list).flatMap(([phase, holds]) => (ANSWERED.includes(phase) ? holds : []))
+  const { rows } =
+    await sql`select from ${casesSql(act, list)} and (${sql.join(answered, sql` or `)}) limit 1`.execute(
+      act.tx,
+    )
+  return rows.length > 0
 }
 
-/** One pass over the cases. */
-async function readAlike(act: Act, kode_kabkota: string, periode: string): Promise<Alike[]> {
+export interface MonthCase {
+  perkara_id: string
+  individu_id: string
+  family: string
+  status: string
+  periode: string
+  /** Null: it has left the way to the list. */
+  phase: Phase | null
+}
+
+function phaseSql(phases: readonly [Phase, Condition][]): RawBuilder<unknown> {
+  const branches = phases.map(([phase, holds]) => sql`when ${holds} then ${sql.lit(phase)}`)
+  return sql`case ${sql.join(branches, sql` `)} end`
+}
+
+/** The cases of a month's list, in one pass. */
+export async function readCases(act: Act, list: BatchAsk): Promise<MonthCase[]> {
+  const early = [...UNFINISHED.flatMap(({ statuses }) => statuses), BATCH_KINDS[list.kegiatan].siap]
   const { rows } = await withPlan(act, 'onePass', () =>
-    sql<Alike>`
-    select p.jenis, p.jalur, p.status, p.periode, ${isAnswering(act.now)} as "isAnswering",
-      p.tenggat is not null and not ${isDeclined(act)} as "isOpen", t.acts,
-      count(*)::int as jumlah, min(p.tenggat) as tenggat,
-      string_agg(${countedFamilySql(act)}::text || ' ' || coalesce(p.individu_id, p.perkara_id)::text, ',') filter (where ${IS_LISTED}) as people
-    from perkara p
-    left join (select e.perkara_id, e.kode_kabkota, string_agg(e.tindakan, ' ') as acts from peristiwa e
-      where e.kode_kabkota = ${kode_kabkota} and e.waktu >= ${startOfDate(`${periode}-01`)} and ${standsSql()}
-      group by 1, 2) t on t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota
-    where p.kode_kabkota = ${kode_kabkota} and ${isWithin([kode_kabkota])}
-      and (p.tenggat is not null or t.acts is not null and p.periode >= ${addPeriode(periode, -MONTHS_BACK)})
-    group by 1, 2, 3, 4, 5, 6, 7`.execute(act.tx),
+    sql<MonthCase>`
+      select p.perkara_id, coalesce(p.individu_id, p.perkara_id) as individu_id, ${countedFamilySql(act)} as family,
+        p.status, p.periode, ${phaseSql(listPhases(act, list))} as phase
+      from ${casesSql(act, list)} and (p.periode = ${list.periode} or ${isIn(early)})`.execute(act.tx),
   )
-  return rows
+  return rows.filter(({ phase, periode }) => phase !== null || periode === list.periode)
+}
+
+/** How many people of a month's list are in each phase after its letter. */
+export async function countEndorsed(act: Act, list: BatchAsk): Promise<Map<Phase | null, number>> {
+  const phases = listPhases(act, list).filter(([phase]) => ENDORSED.includes(phase))
+  const { rows } = await sql<{ phase: Phase | null; jumlah: number }>`
+    select ${phaseSql(phases)} as phase, count(distinct p.individu_id)::int as jumlah
+    from ${casesSql(act, list)} and p.periode = ${list.periode} group by 1`.execute(act.tx)
+  return new Map(rows.map(({ phase, jumlah }) => [phase, jumlah]))
 }
 
 /** Of `perkara p`. Who leaves by their own wish has nothing to answer. */

@@ -1,118 +1,151 @@
 import assert from 'node:assert/strict'
-import { after, test } from 'node:test'
+import { test } from 'node:test'
 import { createCase } from '../../../../test/support/cases.ts'
-import { createTestDatabase } from '../../../../test/support/database.ts'
-import { reportDeath } from '../../../../test/support/kematian.ts'
-import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { freeze } from '../../../../test/support/pengesahan.ts'
+import { fillForm } from '../../../../test/support/forms.ts'
+import { linksOf } from '../../../../test/support/menu.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
+import { createPengesahanTest, freeze, print, scan, upload } from '../../../../test/support/pengesahan.ts'
 import {
-  actor,
-  createRegency,
-  listCitizen,
+  act,
+  type OfficerName,
   runWithout,
   WINDOW_CLOSED,
   WINDOW_OPEN,
 } from '../../../../test/support/regency.ts'
-import { followDeaths } from '../../../benefits/penyerahan/follow-deaths.ts'
+import { mainOf, textOf } from '../../../../test/support/visitor.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { DECISION_WORK } from '../../../benefits/penetapan/decision-work.ts'
 
-const testDb = await createTestDatabase()
-after(() => testDb.close())
-const regency = await createRegency(testDb)
-const ask = createOfficeClient(regency)
+const { testDb, regency } = await createPengesahanTest()
+const office = createOfficeApp(doorsOf(regency))
+const ask = clientOf(office)
 
-const plain = (html: string) =>
-  html
-    .replace(/<[^>]*>/g, ' ')
-    .replace(/\s+/g, ' ')
-    .trim()
-
-/** The page's steps by their names, after checking that each link opens for the head. */
-async function readMonth(): Promise<{ next: string; steps: Record<string, string> }> {
-  const { body } = await ask('hendra', 'GET', '/petugas/bulan')
-  const rows = [...body.matchAll(/<tr><td><a href="([^"]+)">\d+\. ([^<]+)<\/a>(.*?)<\/tr>/g)]
-  for (const href of new Set(rows.map(([, own = '']) => own.replaceAll('&amp;', '&'))))
-    assert.equal((await ask('hendra', 'GET', href)).statusCode, 200, href)
-  return {
-    next: plain(body.match(/<p class="note info">.*?<\/p>/g)?.join('') ?? ''),
-    steps: Object.fromEntries(rows.map(([, , nama = '', rest = '']) => [nama, plain(rest)])),
-  }
+async function open(who: OfficerName, href: string): Promise<string> {
+  const { statusCode, body } = await ask(who, 'GET', href)
+  assert.equal(statusCode, 200, `${who} ${href}`)
+  return mainOf(body)
 }
 
-const BEFORE = [
-  'Usulan',
-  'Kunjungan',
-  'Verifikasi usulan',
-  'Verifikasi PBI-JKN',
-  'Verifikasi kelayakan',
-  'Pembekuan daftar',
-  'Surat pengesahan usulan',
-  'Surat pengesahan PBI-JKN',
-  'Surat pengesahan kelayakan',
-]
-const AFTER = ['Pemadanan dengan catatan sipil', 'Kabar untuk warga', 'Pembayaran']
+/** Checks the page's words and its only button, which must open. Returns that button's address. */
+async function sees(who: OfficerName, words: RegExp, button?: string, query = ''): Promise<string> {
+  const page = await open(who, `/petugas/bulan${query}`)
+  assert.match(textOf(page, ' '), words)
+  const buttons = linksOf(page.match(/<a class="button".*?<\/a>/g)?.join('') ?? '')
+  assert.deepEqual(
+    buttons.map(({ text }) => text),
+    button ? [button] : [],
+  )
+  for (const { href } of buttons) await open(who, href)
+  return buttons[0]?.href ?? ''
+}
 
-test('the head reaches the month from the home page; where nothing happened, nothing is called done', async () => {
-  assert.match((await ask('hendra', 'GET', '/petugas')).body, /<a href="\/petugas\/bulan">Bulan ini/)
-  const { next, steps } = await readMonth()
-  assert.deepEqual(Object.keys(steps), [
-    ...BEFORE,
-    'Pengiriman ke kementerian',
-    'Penetapan kementerian',
-    ...AFTER,
-  ])
-  assert.doesNotMatch(Object.values(steps).join(), /selesai/)
-  assert.match(next, /tidak ada langkah yang menunggu/)
+async function send(who: OfficerName, path: string, input: object): Promise<void> {
+  const { statusCode, body } = await ask(who, 'POST', `/api/v1/${path}`, {
+    peristiwa_id: uuidFrom(path),
+    ...input,
+  })
+  assert.ok(statusCode < 300, body)
+}
+
+test('where nothing happened, nothing is called done', async () => {
+  for (const who of ['hendra', 'budi', 'surya'] as const)
+    await sees(
+      who,
+      /1 Usulan masuk .*2 Verifikasi .*3 Daftar .*4 Surat .*5 Pengiriman .*6 Penetapan .*Tidak ada yang/,
+    )
+  await sees('ratna', /1 Kuota giliran Anda/, 'Catat kuota')
+  await sees('lestari', /Menunggu Pusdatin\. Paling lambat 30 Nov/)
+  const form = await sees('ratna', /perlu dijanjikan/, 'Janjikan benih', '?langkah=2')
+  const sent = await fillForm(
+    office,
+    'ratna',
+    form,
+    Object.entries({ periode: '2026-11', benih: 'padi menguning' }),
+  )
+  assert.match(String(sent.headers.location), /^\/petugas\/bulan/)
+  await sees('ratna', /✓ Janji benih/, 'Buka benih', '?langkah=4')
+  assert.equal((await ask('hendra', 'GET', '/petugas/bulan?langkah=7')).statusCode, 400)
 })
 
-test('it follows the proposals to their letter, with who is next and by when', async () => {
+test('the signatory and the village learn nothing of a protected person', async () => {
+  const read = async (): Promise<string[]> => [
+    await open('surya', '/petugas/bulan'),
+    await open('rina', '/petugas/bulan'),
+  ]
+  const before = await read()
+  await createCase(regency, 'Bu Sembunyi', 'diajukan', 'khusus')
+  assert.deepEqual(await read(), before)
+  await sees('hendra', /Menunggu kunjungan: 1 keluarga \(1 orang\)\. Menunggu petugas lapangan/)
+})
+
+test('each role opens at its own step, and all its links lead somewhere', async () => {
+  await createCase(regency, 'Pak Karta', 'diajukan', 'desa')
+  await createCase(regency, 'Pak Darno', 'terverifikasi_lapangan', 'langsung')
   await createCase(regency, 'Bu Sariyem', 'layak', 'langsung')
-  const ready = await readMonth()
-  assert.match(
-    ready.next,
-    /^Berikutnya: Pembekuan daftar \. Daftar usulan: 1 keluarga \(1 orang\) siap dibekukan/,
+  await sees('rina', /1 Usulan masuk giliran Anda/, 'Susun daftar awal')
+  await sees('budi', /2 Verifikasi giliran Anda/, 'Mulai verifikasi')
+  await sees(
+    'hendra',
+    /daftar: 1 keluarga \(1 orang\)\. Paling lambat 17 Nov.*Belum selesai: 3 keluarga/,
+    'Bekukan daftar',
   )
-  assert.match(ready.steps['Kunjungan'] ?? '', /^selesai 1 keluarga \(1 orang\) dikunjungi bulan ini/)
-  assert.match(ready.steps['Pembekuan daftar'] ?? '', /kepala dinas sosial 17 November 2026$/)
+  await sees('hendra', /Usulan giliran Anda PBI-JKN/, undefined, '?kegiatan=pbi')
+  assert.match(await open('hendra', '/petugas'), /Bulan ini: langkah 3 dari 6/)
+  for (const who of ['rina', 'hendra', 'surya', 'lestari'] as const)
+    for (const { href } of linksOf(await open(who, '/petugas/bulan'))) await open(who, href)
   await testDb.setJam(WINDOW_CLOSED)
-  assert.match((await readMonth()).steps['Pembekuan daftar'] ?? '', /^masanya lewat .* ikut bulan depan/)
+  await sees('hendra', /menunggu masa berikutnya/, undefined, '?langkah=3')
   await testDb.setJam(WINDOW_OPEN)
-  await freeze(regency, 'bulan ini')
-  await createCase(regency, 'Pak Karta', 'diajukan', 'langsung')
-  const frozen = await readMonth()
-  assert.match(
-    frozen.next,
-    /Kunjungan \. 1 keluarga \(1 orang\) dikunjungi bulan ini\. 1 keluarga \(1 orang\) menunggu kunjungan\. Giliran Anda: Surat pengesahan usulan/,
-  )
-  assert.match(
-    frozen.steps['Surat pengesahan usulan'] ?? '',
-    /^perlu dikerjakan .* belum dicetak\. kepala dinas 17 Nov/,
-  )
 })
 
-test('without the ministry an endorsed list waits for its hand-over, and no answer is awaited before', async () => {
+test('a letter goes from hand to hand', async () => {
+  const { pengesahan_id, kode_cek } = await freeze(regency, 'bulan ini')
+  await sees('hendra', /✓ Daftar 4 Surat/, 'Cetak surat pengesahan')
+  await sees('budi', /perlu dicetak .*Menunggu kepala dinas/)
+  await print(regency, pengesahan_id)
+  const letter = await sees('surya', /perlu ditandatangani Paling lambat/, 'Buka surat untuk ditandatangani')
+  assert.match(await open('surya', letter), /href="\/petugas\/bulan\?kegiatan=usulan"/)
+  await sees('budi', /lalu diunggah/, 'Unggah surat bertanda tangan')
+  const berkas = await upload(regency, scan('surat'))
+  await send('budi', 'pengesahan/recordPengesahan', {
+    pengesahan_id,
+    kode_cek,
+    berkas,
+    tanda_tangan: 'basah',
+  })
+  await sees('hendra', /perlu disahkan/, 'Periksa surat dan sahkan')
+})
+
+test('without the ministry a list waits for its hand-over, and no answer is awaited before', async () => {
   await testDb.setJam('2026-12-10T09:00:00+07:00')
   await createCase(regency, 'Bu Euis', 'disahkan', 'langsung')
   await runWithout(regency)
-  const { steps } = await readMonth()
-  const names = Object.keys(steps).filter((nama) => !nama.startsWith('Program daerah'))
-  assert.deepEqual(names, [...BEFORE, 'Penyerahan ke kementerian', 'Jawaban kementerian', ...AFTER])
-  assert.match(
-    steps['Penyerahan ke kementerian'] ?? '',
-    /^perlu dikerjakan 0 dicatat .* 1 keluarga \(1 orang\) belum diserahkan/,
-  )
-  assert.match(steps['Jawaban kementerian'] ?? '', /^belum waktunya .* 0 menunggu jawaban/)
-  assert.match(steps['Kabar untuk warga'] ?? '', /^tidak ada yang menunggu 0 surat/, 'news needs no paper')
+  await sees('hendra', /5 Penyerahan giliran Anda/, 'Siapkan berkas untuk kementerian')
+  await sees('hendra', /Tidak ada yang menunggu/, undefined, '?langkah=6')
+  await sees('budi', /perlu disiapkan .*Menunggu kepala dinas/)
+  await send('hendra', 'penyerahan/preparePenyerahan', { kode_kabkota: '3201', kegiatan: 'usulan' })
+  await sees('hendra', /siap diserahkan/, 'Ambil berkasnya')
+  await sees('budi', /tanda terimanya/, 'Catat tanda terima kementerian')
+  const penyerahan_id = uuidFrom('penyerahan/preparePenyerahan')
+  await send('budi', 'penyerahan/recordPenyerahan', {
+    penyerahan_id,
+    nomor_dokumen: 'TT/1',
+    tanggal_dokumen: '2026-12-10',
+  })
+  const card = await sees('hendra', /perlu disetujui/, 'Periksa dan setujui')
+  assert.match(await open('hendra', card), /TT\/1/)
+  await sees('surya', /Menunggu dinas sosial/)
 })
 
-test('a death alone keeps the hand-over open', async () => {
-  const { individu_id } = (
-    await testDb.owner.query(`select individu_id from perkara where status = 'disahkan'`)
-  ).rows[0]
-  await listCitizen(regency, individu_id, '2026-01')
-  await reportDeath(regency, individu_id)
-  await followDeaths(regency.setara, actor('sistem'), {})
-  assert.match(
-    (await readMonth()).steps['Penyerahan ke kementerian'] ?? '',
-    /^perlu dikerjakan .* 0 belum diserahkan\. 1 laporan meninggal atau pindah menunggu/,
+test('what a month has left undone does not vanish with it', async () => {
+  await testDb.setJam('2027-01-04T09:00:00+07:00')
+  await sees(
+    'hendra',
+    /Terlambat: batasnya 17 Des.*Desember 2026 Belum sampai ke kementerian 1 orang/,
+    'Periksa dan setujui',
   )
+  await runWithout(regency, [])
+  assert.deepEqual(await act(regency, 'ratna', async (a) => DECISION_WORK.waiting(a, 'owner')), [
+    { due: new Date('2027-01-01T00:00:00+07:00'), href: '/petugas/bulan?periode=2026-12' },
+  ])
 })

@@ -5,7 +5,7 @@ import type { CountedSection } from '../../../core/petugas/home.ts'
 import type { Waiting as WaitingRequests } from '../../../intake/pertolongan/look-pertolongan.ts'
 import type { ReadyList } from '../../../measures/bnba/ready-lists.ts'
 import { ReadyLinks } from '../bnba/ready-links.tsx'
-import type { NextStep } from '../bulan/next-steps.ts'
+import { MonthCard, type MonthCardProps } from '../bulan/month-card.tsx'
 import { HomeFigures, type OwnFigures } from '../figures/home-figures.tsx'
 import { type Frame, type MenuLink, tellCount } from '../frame/frame.tsx'
 import type { MachineLine } from '../frame/office.ts'
@@ -31,8 +31,7 @@ interface HomePageProps {
   work: readonly WaitingWork[]
   /** The case with the earliest due date of all. */
   first: string | undefined
-  /** The steps of the month in which it is this officer's turn. */
-  steps: readonly NextStep[]
+  month: MonthCardProps | null
   /** Pages other than queues, with the number of waiting items. */
   sections: readonly CountedSection[]
   /** Acts and records that wait for this officer's confirmation and stand in no queue. */
@@ -55,7 +54,7 @@ export function HomePage({
   requests,
   work,
   first,
-  steps,
+  month,
   sections,
   records,
   starts,
@@ -67,7 +66,7 @@ export function HomePage({
 }: HomePageProps) {
   const waiting = sections.filter(({ jumlah }) => jumlah)
   const faults = machine.filter(({ tone }) => tone === 'bad')
-  const isIdle = [work, steps, records, waiting, stuck, faults].every((list) => list.length === 0)
+  const isIdle = [work, records, waiting, stuck, faults].every((list) => list.length === 0)
   return (
     <>
       <div class="row">
@@ -89,7 +88,7 @@ export function HomePage({
       )}
       <MachineCard lines={machine} isFaults />
       <Sections sections={stuck} />
-      {steps.length > 0 && <Steps steps={steps} />}
+      {month && <MonthCard {...month} />}
       {work.length > 0 && <Work work={work} now={now} />}
       {records.map(({ href, text, jumlah = 0 }) => (
         <p>
@@ -122,19 +121,6 @@ function UrgentRequests({ urgent, tenggat, now }: WaitingRequests & { now: Date 
       <a class="button" href="/petugas/pertolongan">
         {say('pertolongan.buka')}
       </a>
-    </section>
-  )
-}
-
-function Steps({ steps }: Pick<HomePageProps, 'steps'>) {
-  return (
-    <section class="card">
-      <h2>{say('bulan.judul')}</h2>
-      {steps.map(({ href, text, hint }) => (
-        <p>
-          <a href={href}>{text}</a> <span class="hint">{hint}</span>
-        </p>
-      ))}
     </section>
   )
 }

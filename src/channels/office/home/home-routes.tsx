@@ -10,7 +10,7 @@ import { VISIT_OF } from '../../../benefits/verifikasi/visit-people.ts'
 import { listReady } from '../../../measures/bnba/ready-lists.ts'
 import { HOME_READERS } from '../bnba/ready-links.tsx'
 import { findOwnFigures } from '../figures/home-figures.tsx'
-import { isNamedBy, listNextSteps } from '../bulan/next-steps.ts'
+import { readMonthCard } from '../bulan/month-card.tsx'
 import { addPage, type Shown } from '../frame/add-page.tsx'
 import type { OfficeFrame } from '../frame/frame-store.ts'
 import { findWorkName } from './name-work.ts'
@@ -46,8 +46,7 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
     const nama = findWorkName(act.actor.peran, turn) ?? say(`jenis.${one.jenis}`)
     return [{ ...one, nama, href: hrefOfWork(act, deps, one, actsOf(turn)), tenggat: first.tenggat }]
   })
-  const steps = await listNextSteps(act)
-  const sections = sectionsOf(act, deps).filter(({ path }) => !isNamedBy(steps, path))
+  const sections = sectionsOf(act, deps)
   const body = (
     <HomePage
       frame={frame}
@@ -56,7 +55,7 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
       }
       work={work}
       first={(firsts.find((row) => isEmergency(turns, row, act.now)) ?? firsts[0])?.perkara_id}
-      steps={steps}
+      month={await readMonthCard(act, frame.waiting)}
       sections={await countSections(act, sections)}
       records={[...(await findWaitingRecords(act, deps)), ...frame.usulLinks]}
       starts={listStarts(act, deps)}

@@ -11,6 +11,7 @@ import { UsulCard, type UsulView } from '../forms/act-page.tsx'
 import type { Shown } from '../frame/add-page.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { sayFault } from '../frame/words.ts'
+import { BackToMonth } from '../bulan/bulan-page.tsx'
 
 interface Props {
   jawaban: Jawaban
@@ -30,6 +31,7 @@ export function showJawaban({ jawaban, sections, usulList, isStale, mayPrepare }
   const record = `${JAWABAN_PAGE}/recordJawaban?${new URLSearchParams({ jawaban_id, tanggal_dokumen: tanggal })}`
   const body = (
     <>
+      <BackToMonth />
       <div class="row">
         <h1>{title}</h1>
         <span class={`tag ${TAHAP[tahap].tone}`}>{TAHAP[tahap].tag}</span>

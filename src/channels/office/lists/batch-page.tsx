@@ -18,6 +18,7 @@ import type { OfficeAct } from '../../../core/perkara/act.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatMinute } from '../frame/clock.ts'
 import { Sections } from '../frame/sections.tsx'
+import { BackToMonth } from '../bulan/bulan-page.tsx'
 
 interface BatchPageProps {
   title: string
@@ -63,6 +64,7 @@ export function BatchPage(props: BatchPageProps) {
   const status = props.handOver ? 'disahkan' : batch.status
   return (
     <>
+      <BackToMonth kegiatan={batch.kegiatan} />
       <div class="row">
         <h1>{title}</h1>
         <span class={`tag ${status === 'beku' ? 'warn' : status === 'bubar' ? '' : 'good'}`}>

@@ -19,7 +19,7 @@ import {
 import { countNamed, isSignatory, type Listed, readListed } from '../../../benefits/pengesahan/read-listed.ts'
 import { findSignedProblem } from '../../../benefits/pengesahan/require-signed.ts'
 import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
-import { hasDue } from '../../../benefits/penyerahan/penyerahan-store.ts'
+import { findFirstDue } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import {
   countFamilies,
   formatMember,
@@ -79,7 +79,9 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
           }
           leaving={[...warnings, ...(await lookFrozen(act, batch))]}
           handOver={isByHand ? await findHandOver(act, batch) : null}
-          mayPrepare={isByHand && (await isPenyerah(act, kode_kabkota)) && (await hasDue(act, kegiatan))}
+          mayPrepare={
+            isByHand && (await isPenyerah(act, kode_kabkota)) && (await findFirstDue(act, kegiatan)) !== null
+          }
           places={await openPlace(act, deps, { batch, listed }, place)}
           isPlace={place !== ''}
           since={await noteLook(act, batch)}

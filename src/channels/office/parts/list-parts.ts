@@ -1,4 +1,3 @@
-import { bulanPart } from '../bulan/bulan-part.tsx'
 import { isDerived, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { duePart } from '../individu/due-part.tsx'
 import { kantorPart } from '../kantor/kantor-part.tsx'
@@ -13,7 +12,6 @@ export function listParts(deps: OfficeDeps): Part[] {
   const nouns = [...new Set(officeActsOf(deps.acts).map(({ noun }) => noun))]
   return [
     ...nouns.filter((noun) => isDerived(noun, deps)).map((noun) => nounPart(deps, noun)),
-    bulanPart(deps),
     kantorPart(deps),
     programPart(deps),
     duePart(deps),

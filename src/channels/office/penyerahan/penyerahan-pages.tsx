@@ -7,6 +7,7 @@ import type { LeavingRow } from '../../../benefits/penyerahan/read-rows.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
+import { BackToMonth } from '../bulan/bulan-page.tsx'
 
 interface PenyerahanProps {
   title: string
@@ -38,7 +39,7 @@ export function PenyerahanPage(props: PenyerahanProps) {
   }
   return (
     <>
-      <a href={PENYERAHAN}>{`‹ ${say('noun.penyerahan')}`}</a>
+      <BackToMonth kegiatan={penyerahan.kegiatan} />
       <div class="row">
         <h1>{title}</h1>
         {tanggal === null && props.mayRecord && (

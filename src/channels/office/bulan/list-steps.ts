@@ -1,0 +1,143 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+import type { Link } from '../../../core/perkara/look.ts'
+import { findAnswerTurns } from '../../../benefits/jawaban/answer-work.ts'
+import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
+import { findFreezeTurns, findLetterTurns } from '../../../benefits/pengesahan/letter-work.ts'
+import type { MonthTurn } from '../../../benefits/pengesahan/month-turn.ts'
+import type { KegiatanPengesahan } from '../../../benefits/pengesahan/pengesahan.ts'
+import {
+  type BatchAsk,
+  findOfMonth,
+  type PengesahanRow,
+} from '../../../benefits/pengesahan/pengesahan-store.ts'
+import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
+import { findDeliveryTurns, findPrepareTurns } from '../../../benefits/penyerahan/hand-over-work.ts'
+import type { Waiting } from '../frame/queue-store.ts'
+import { hrefOf } from '../queue/queue-address.ts'
+import type { Month, MonthStep } from './bulan.ts'
+import { findPhases, hasAnswer, type Phase, UNFINISHED } from './bulan-store.ts'
+
+/** The place of each step of a regency's list. */
+export const STEP = { masuk: 0, verifikasi: 1, daftar: 2, surat: 3, serah: 4, jawaban: 5 } as const
+
+export type ListTurn = MonthTurn & { step: number }
+
+/** The village follows its own proposals, and reads nothing about the regency's lists. */
+export function isVillage({ actor }: Act): boolean {
+  return actor.peran === 'operator_desa'
+}
+
+/** What these lists wait for, from their freezing on, as far as this officer may know. */
+export async function findListTurns(act: Act, lists: readonly KegiatanPengesahan[]): Promise<ListTurn[]> {
+  if (isVillage(act)) return []
+  const place = (step: number, turns: MonthTurn[]): ListTurn[] => turns.map((turn) => ({ ...turn, step }))
+  const early = [
+    ...place(STEP.daftar, await findFreezeTurns(act, lists)),
+    ...place(STEP.surat, await findLetterTurns(act)),
+  ]
+  if (isSignatory(act) || !act.luar.includes('kementerian')) return early
+  return [
+    ...early,
+    ...place(STEP.serah, [...(await findDeliveryTurns(act)), ...(await findPrepareTurns(act, lists))]),
+    ...place(STEP.jawaban, await findAnswerTurns(act)),
+  ]
+}
+
+/** The present month also shows what is left of others. */
+export function isTurnOf({ now }: Act, list: BatchAsk, turn: MonthTurn): boolean {
+  const { kegiatan, kode_kabkota, periode } = { ...list, ...turn }
+  const isShown = [periode, periodeOf(now)].includes(list.periode)
+  return isShown && kegiatan === list.kegiatan && kode_kabkota === list.kode_kabkota
+}
+
+export interface ListMonth extends Month {
+  batch: PengesahanRow | null
+}
+
+/** How far a list is. `waiting` are the officer's own queues. */
+export async function readListSteps(
+  act: Act,
+  list: BatchAsk,
+  listTurns: readonly ListTurn[],
+  waiting: readonly Waiting[],
+): Promise<ListMonth> {
+  const batch = isVillage(act) ? null : await findOfMonth(act, list)
+  const phases = await findPhases(act, list)
+  const turns = [
+    ...listCaseTurns(act, list, phases, waiting),
+    ...listTurns.filter((turn) => isTurnOf(act, list, turn)),
+  ]
+  const reached = await findReached(act, list, phases, batch)
+  const steps = listSteps(act, list, phases, batch).map((step, n): MonthStep => {
+    const here = turns.filter((turn) => turn.step === n)
+    return { ...step, isDone: n < reached, turn: here.find(({ isMine }) => isMine) ?? here[0] }
+  })
+  // once the list is frozen, single cases are next month's work
+  const own = turns.filter(({ isMine, step }) => isMine && (!batch || step >= STEP.daftar))
+  const at = (own.find(({ step }) => step === reached) ?? own.at(-1))?.step ?? Math.min(reached, STEP.jawaban)
+  return { steps, at, batch }
+}
+
+/** The first step that the list has not got past. */
+async function findReached(
+  act: Act,
+  list: BatchAsk,
+  phases: ReadonlySet<Phase>,
+  batch: PengesahanRow | null,
+): Promise<number> {
+  if (phases.has('beku') || batch?.status === 'beku') return STEP.surat
+  if (phases.has('sah')) return STEP.serah
+  if (phases.has('dikirim')) return STEP.jawaban
+  if ((batch || isVillage(act)) && (await hasAnswer(act, list))) return STEP.jawaban + 1
+  if (batch) return STEP.serah
+  if (phases.has('siap')) return STEP.daftar
+  return UNFINISHED.findLast(({ name }) => phases.has(name))?.step ?? STEP.masuk
+}
+
+function listSteps(
+  act: Act,
+  { kegiatan }: BatchAsk,
+  phases: ReadonlySet<Phase>,
+  batch: PengesahanRow | null,
+): Omit<MonthStep, 'isDone'>[] {
+  const isByHand = act.luar.includes('kementerian')
+  const during = (phase: Phase, idle: string): string | undefined => (phases.has(phase) ? idle : undefined)
+  const startOf = (peran: string, noun: string, tindakan: string): Link | undefined =>
+    act.actor.peran === peran ? { href: `/petugas/${noun}/${tindakan}`, text: say(tindakan) } : undefined
+  const answer = { idle: during('dikirim', 'kementerian') }
+  return [
+    {
+      name: kegiatan === 'usulan' ? 'usulan' : 'masuk',
+      start: startOf('operator_desa', 'desa', 'startUsulan'),
+    },
+    { name: 'verifikasi' },
+    { name: 'daftar', idle: batch ? undefined : during('siap', isVillage(act) ? 'dinas' : 'tutup') },
+    { name: 'surat', idle: during('beku', 'surat') },
+    { name: isByHand ? 'serah' : 'kirim', idle: during('sah', isByHand ? 'dinas' : 'kirim') },
+    isByHand
+      ? { ...answer, name: 'jawaban', start: startOf('verifikator', 'jawaban', 'checkJawaban') }
+      : { ...answer, name: 'penetapan' },
+  ]
+}
+
+/** The village works on all its proposals at once, not from a queue. */
+const FORMS: Partial<Record<Phase, string>> = {
+  daftar_awal: '/petugas/usulan/listUsulan',
+  musyawarah_desa: '/petugas/musyawarah/recordMusyawarah',
+}
+
+function listCaseTurns(
+  { actor }: Act,
+  { kegiatan }: BatchAsk,
+  phases: ReadonlySet<Phase>,
+  waiting: readonly Waiting[],
+): ListTurn[] {
+  const { jenis } = BATCH_KINDS[kegiatan]
+  return UNFINISHED.filter(({ name }) => phases.has(name)).map(({ name, step, peran, statuses }) => {
+    const status = statuses.find((one) => waiting.some((own) => own.jenis === jenis && own.status === one))
+    const isMine = peran === actor.peran && status !== undefined
+    return { name, step, peran, isMine, href: FORMS[name] ?? hrefOf(jenis, { status }), due: null }
+  })
+}

@@ -1,0 +1,82 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
+import type { BatchAsk } from '../../../benefits/pengesahan/pengesahan-store.ts'
+import { findDueMutasi } from '../../../benefits/penyerahan/mutasi-store.ts'
+import { findPrepared } from '../../../benefits/penyerahan/penyerahan-store.ts'
+import { countFamilies } from '../../../benefits/verifikasi/families.ts'
+import { hrefOf } from '../queue/queue-address.ts'
+import { countEndorsed, ENDORSED, type MonthCase, type Phase, UNFINISHED } from './bulan-store.ts'
+
+export const EARLY: readonly Phase[] = UNFINISHED.map(({ name }) => name)
+
+export function inPhases(cases: readonly MonthCase[], phases: readonly Phase[]): MonthCase[] {
+  return cases.filter(({ phase }) => phase !== null && phases.includes(phase))
+}
+
+function tellFamilies(cases: readonly MonthCase[]): string {
+  return formatAngka(bahasaShown(), new Set(cases.map(({ family }) => family)).size)
+}
+
+/** The few words under the first two steps. */
+export function noteCases(cases: readonly MonthCase[]): string[] {
+  const sudah = tellFamilies(inPhases(cases, ['siap', 'beku', ...ENDORSED]))
+  return [
+    say('bulan.keluarga', { jumlah: tellFamilies(cases) }),
+    say('bulan.diperiksa', { sudah, belum: tellFamilies(inPhases(cases, EARLY)) }),
+  ]
+}
+
+/** By step. The first two have theirs in `UNFINISHED`. */
+const TOLD: readonly (readonly Phase[])[] = [
+  [],
+  [],
+  ['siap'],
+  ['beku'],
+  ['sah'],
+  ['diterima', 'ditolak', 'dikirim'],
+]
+
+/** Who stands in a step, one sentence for each phase. */
+export function tellCases(cases: readonly MonthCase[], at: number): string[] {
+  const early = UNFINISHED.filter(({ step }) => step === at).map(({ name }) => name)
+  const told = [...early, ...(TOLD[at] ?? [])].flatMap((phase) => {
+    const own = inPhases(cases, [phase])
+    return own.length > 0 ? `${say(`bulan.di.${phase}`)}: ${countFamilies(own)}.` : []
+  })
+  const differing = inPhases(cases, TOLD[at] ?? []).filter(
+    ({ phase, status }) => phase === 'dikirim' && ['perlu_perbaikan', 'menunggu_nik'].includes(status),
+  )
+  return differing.length > 0 ? [...told, say('bulan.beda', { jumlah: countFamilies(differing) })] : told
+}
+
+/** The reports of deaths and moves that are not delivered yet, prepared or not. */
+export async function tellReports(act: Act, kode_kabkota: string): Promise<string[]> {
+  const prepared = (await findPrepared(act)).filter((one) => one.kode_kabkota === kode_kabkota)
+  const jumlah = (await findDueMutasi(act, kode_kabkota)).length + sumBy(prepared, ({ mutasi }) => mutasi)
+  return jumlah > 0 ? [say('bulan.mutasi', { jumlah })] : []
+}
+
+/** The families that are not ready for the list, by what they wait for. */
+export function lookUnfinished({ kegiatan }: BatchAsk, cases: readonly MonthCase[]): Section[] {
+  const rows = EARLY.flatMap((phase) => {
+    const own = inPhases(cases, [phase])
+    const [status, other] = new Set(own.map((one) => one.status))
+    const href = hrefOf(BATCH_KINDS[kegiatan].jenis, { bagian: 'semua', status: other ? undefined : status })
+    return status ? [[{ text: say(`bulan.di.${phase}`), href }, tellFamilies(own)]] : []
+  })
+  const title = say('bulan.belum_selesai', { jumlah: tellFamilies(inPhases(cases, EARLY)) })
+  return rows.length > 0 ? [{ title, rows }] : []
+}
+
+/** What came of a month's list, in people. */
+export async function lookOutcome(act: Act, list: BatchAsk): Promise<Section['rows']> {
+  const counts = await countEndorsed(act, list)
+  return ENDORSED.flatMap((phase) => {
+    const jumlah = formatAngka(bahasaShown(), counts.get(phase) ?? 0)
+    return counts.has(phase) ? [[say(`bulan.di.${phase}`), say('bulan.orang', { jumlah })]] : []
+  })
+}

@@ -1,0 +1,48 @@
+import type { VNode } from 'preact'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+import { sectionsOf } from '../frame/office.ts'
+import type { Waiting } from '../frame/queue-store.ts'
+import { BULAN_SECTION, MINISTRY, type Month } from './bulan.ts'
+import { findListTurns, readListSteps } from './list-steps.ts'
+import { readMinistrySteps } from './ministry-steps.ts'
+import { tellAwaited, tellState } from './tell-step.ts'
+
+export interface MonthCardProps extends Month {
+  now: Date
+}
+
+export function hasMonth(act: Act): boolean {
+  return sectionsOf(act, { sections: [BULAN_SECTION] }).length > 0
+}
+
+/** How far this month's proposals are; null for a role without a part in it. `waiting` are the officer's own queues. */
+export async function readMonthCard(
+  act: Act,
+  waiting: readonly Waiting[] = [],
+): Promise<MonthCardProps | null> {
+  if (!hasMonth(act)) return null
+  const { now, actor } = act
+  const periode = periodeOf(now)
+  if (MINISTRY.includes(actor.peran)) return { ...(await readMinistrySteps(act, periode)), now }
+  const list = { kegiatan: 'usulan', periode, kode_kabkota: actor.kabkota.slice(0, 4) } as const
+  return { ...(await readListSteps(act, list, await findListTurns(act, ['usulan']), waiting)), now }
+}
+
+/** The month on the home page. */
+export function MonthCard({ steps, at, now }: MonthCardProps): VNode {
+  const step = steps[at]
+  return (
+    <section class="card">
+      <h2>{say('bulan.kartu', { nomor: at + 1, semua: steps.length })}</h2>
+      <div class="month-bar">
+        {steps.map(({ isDone }, n) => (
+          <i class={isDone ? 'done' : n === at ? 'now' : undefined} />
+        ))}
+      </div>
+      {step && <p>{[`${tellState(step)}.`, ...tellAwaited(step, now)].join(' ')}</p>}
+      <a href={BULAN_SECTION.path}>{say('bulan.buka')}</a>
+    </section>
+  )
+}

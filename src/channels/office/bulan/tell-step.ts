@@ -1,0 +1,21 @@
+import { say } from '../../../platform/lib/language.ts'
+import { lastOf } from '../../../core/periode/wib.ts'
+import { formatDay } from '../frame/clock.ts'
+import type { MonthStep } from './bulan.ts'
+
+/** What has to happen in a step, or why nothing does. */
+export function tellState({ name, turn, idle, isDone }: MonthStep): string {
+  if (turn) return say(`bulan.perlu.${turn.name}`)
+  if (isDone && !idle) return say([`bulan.langkah.${name}.selesai`, 'bulan.diam.selesai'])
+  return say(`bulan.diam.${idle ?? 'kosong'}`)
+}
+
+/** Who is awaited, and until when: up to two sentences. */
+export function tellAwaited({ turn }: MonthStep, now: Date): string[] {
+  if (!turn) return []
+  const { isMine, peran, due } = turn
+  return [
+    ...(isMine ? [] : [say('bulan.menunggu', { peran })]),
+    ...(due ? [say(due > now ? 'bulan.kapan' : 'bulan.terlambat', { hari: formatDay(lastOf(due)) })] : []),
+  ]
+}
