@@ -16,7 +16,7 @@ interface SentFile {
   tanpa_orang: number[]
 }
 
-/** The files that programmes sent, with the rows that still wait for a person, and how a file is written. */
+/** The files that programmes sent, with the rows that still wait for a person. */
 export async function lookPembayaran(act: Act): Promise<Look> {
   const { rows } = await sql<SentFile>`
     select waktu, jumlah, dicatat, tanpa_orang from (
@@ -25,7 +25,7 @@ export async function lookPembayaran(act: Act): Promise<Look> {
       from pembayaran_berkas order by nama_berkas, waktu desc) f
     order by waktu desc limit ${MOST}`.execute(act.tx)
   const files: Section = {
-    title: rows.length > 0 ? 'Berkas yang sudah dibaca' : 'Belum ada berkas',
+    title: 'Berkas yang sudah dibaca',
     columns: ['Tanggal', 'Baris', 'Dicatat dari berkas ini', 'Orangnya belum dikenal'],
     rows: rows.map(({ waktu, jumlah, dicatat, tanpa_orang }): Cell[] => [
       dateOf(waktu),
@@ -35,12 +35,13 @@ export async function lookPembayaran(act: Act): Promise<Look> {
         : 'tidak ada',
     ]),
   }
-  return { sections: [files, HOW] }
+  return { sections: [files] }
 }
 
 /** What each column holds, beside the form that asks for the file. */
-const HOW: Section = {
+export const PAYMENT_COLUMNS: Section = {
   title: 'Isi berkasnya',
+  isFolded: true,
   columns: ['Kolom', 'Isi'],
   rows: [
     [COLUMNS[0], 'NIK penerima, 16 angka; atau acuan dari Daftar penerima'],

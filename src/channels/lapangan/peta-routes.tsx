@@ -26,7 +26,7 @@ export function addPetaPage(scope: FastifyInstance, deps: OfficeDeps): void {
         <>
           <h1>{title}</h1>
           <p class="dim">{say('peta.catatan')}</p>
-          <Sections sections={await lookVisits(act, kode_desa)} />
+          <Sections sections={await lookVisits(act, kode_desa)} isAlone />
         </>
       )
       return { title, body }

@@ -2,6 +2,8 @@ import type { FastifyInstance } from 'fastify'
 import { type TProperties, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import { PAYMENT_COLUMNS } from '../../benefits/pembayaran/look-pembayaran.ts'
 import { lookHeld } from '../../benefits/pengesahan/look-held.ts'
 import { getMusyawarah } from '../../benefits/verifikasi/musyawarah-store.ts'
 import { NEW_MEETING } from '../../benefits/verifikasi/look-musyawarah.ts'
@@ -61,6 +63,8 @@ const SHOWN_NEXT: readonly string[] = ['freezeBatch', 'recordPengesahan', 'recor
 
 /** Acts that begin on another page than that of their noun lead back there. */
 const BEGUN_AT: Readonly<Record<string, string>> = {
+  promiseBenih: '/petugas/bulan',
+  openBenih: '/petugas/bulan',
   assignFamilies: '/petugas/giliran',
   recordKunjungan: '/petugas/giliran',
   invitePenelaah: '/petugas',
@@ -91,7 +95,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const form = { body: given, errors, choices, names: await readNames(act, fields, body) }
       const isProposed = 'oleh' in declared && takersOf(declared, act.luar).kedua !== undefined
       const asked = { ...declared, fields }
-      const sections = declared.tindakan === 'freezeBatch' ? await lookHeld(act) : []
+      const sections = await lookBefore(act, declared)
       const peristiwa_id = uuid7(act.now)
       if (about) return showAbout({ about, again, form, act: asked, peristiwa_id })
       return showAct({ again, form, sections, act: asked, isProposed, peristiwa_id })
@@ -115,6 +119,12 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       return { verdicts, next: async () => (person ? person + SAVED : (thing ?? next)) }
     },
   }
+}
+
+/** What an officer should know before filling in the form. */
+async function lookBefore(act: Act, { tindakan, fields }: CaseAct | OfficeAct): Promise<Section[]> {
+  if ('berkas_pembayaran' in fields) return [PAYMENT_COLUMNS]
+  return tindakan === 'freezeBatch' ? lookHeld(act) : []
 }
 
 function dropResult({ hasil: _shownNext, ...verdict }: Verdict): Verdict {

@@ -41,7 +41,10 @@ export function addOpenersPage(scope: FastifyInstance, deps: OfficeDeps): void {
         <>
           <h1>{title}</h1>
           <p class="dim">{say('bukaan.tercatat')}</p>
-          <Sections sections={[{ title: say(isCut ? 'bukaan.terbaru' : 'bukaan.daftar'), columns, rows }]} />
+          <Sections
+            sections={[{ title: say(isCut ? 'bukaan.terbaru' : 'bukaan.daftar'), columns, rows }]}
+            isAlone
+          />
           <a href="/petugas/bukaan/findBukaan">{say('bukaan.orang_lain')}</a>
         </>
       )

@@ -4,43 +4,35 @@ import type { Cell, PetaView, Section } from '../../../core/perkara/look.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { PETA_FILES } from '../../../platform/web/client/peta.ts'
 
-/**
- * The content of a kind of case or a noun: each section is a table. On a joined page they stand under the heading of
- * their part, and an empty one takes one line.
- */
-export function Sections({
-  sections,
-  isJoined = false,
-}: {
+interface SectionsProps {
   sections: readonly Section[]
-  isJoined?: boolean
-}) {
-  return sections.map((section) => {
-    if (isJoined && isEmpty(section))
-      return (
-        <p class="none">
-          <b lang={langOf(section.title)}>{section.title}</b> <span class="dim">{say('belum_ada')}</span>
-        </p>
-      )
-    return section.isFolded ? (
+  /** The page has nothing else, so it says when they are all empty. */
+  isAlone?: boolean
+}
+
+/** The content of a kind of case or a noun: each section is a table. An empty table is left out. */
+export function Sections({ sections, isAlone = false }: SectionsProps) {
+  const shown = sections.filter(hasContent)
+  if (isAlone && shown.length === 0) return <p class="dim">{say('halaman_kosong')}</p>
+  return shown.map((section) =>
+    section.isFolded ? (
       <details class="folded">
         <summary lang={langOf(section.title)}>{section.title}</summary>
-        <Card {...section} isJoined={isJoined} />
+        <Card {...section} />
       </details>
     ) : (
-      <Card {...section} isJoined={isJoined} />
-    )
-  })
+      <Card {...section} />
+    ),
+  )
 }
 
-function isEmpty({ columns, rows, next, peta }: Section): boolean {
-  return columns !== undefined && rows.length === 0 && !next && !peta
+/** Without columns and rows, the title is what a section says. */
+export function hasContent({ columns, rows, next, peta }: Section): boolean {
+  return columns === undefined || rows.length > 0 || Boolean(next ?? peta)
 }
-
-type CardProps = Section & { isJoined: boolean }
 
 /** On an English page, a section whose title has no English is Indonesian throughout. */
-function Card(section: CardProps) {
+function Card(section: Section) {
   const own = { class: 'card slide', tabIndex: 0, 'aria-label': section.title }
   const content = <Content {...section} />
   return langOf(section.title) ? (
@@ -50,11 +42,10 @@ function Card(section: CardProps) {
   )
 }
 
-function Content({ title, columns, rows, next, peta, isFolded, isJoined }: CardProps) {
-  const Heading = isJoined ? 'h3' : 'h2'
+function Content({ title, columns, rows, next, peta, isFolded }: Section) {
   return (
     <>
-      {!isFolded && <Heading>{title}</Heading>}
+      {!isFolded && <h2>{title}</h2>}
       {peta && <Peta view={peta} />}
       {columns && rows.length === 0 && <p class="dim">{say('belum_ada')}</p>}
       {rows.length > 0 && (

@@ -40,7 +40,7 @@ export function KantorTopics(props: {
       <div class="facts">
         {topics.map(({ noun, id = noun, sections, acts, known }) => (
           <div id={id}>
-            <Sections sections={sections} isJoined />
+            <Sections sections={sections} />
             {acts.length > 0 && (
               <p class="row">
                 {acts.map((tindakan) => (

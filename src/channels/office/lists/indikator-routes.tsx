@@ -62,7 +62,7 @@ export function addIndikatorPage(scope: FastifyInstance, deps: OfficeDeps): void
           <Sections sections={[lookFigure(deps, nilai)]} />
           <p class="dim">{cara}</p>
           {nilai.kode_wilayah.length === KABKOTA && <p>{say(noteOf(act, nilai))}</p>}
-          <Sections sections={behind} />
+          <Sections sections={behind} isAlone={behind.length > 0} />
         </>
       )
       return { title: noteEnglish(nama), body }

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
 import { UsulCard } from '../forms/act-page.tsx'
-import { Sections } from '../frame/sections.tsx'
+import { hasContent, Sections } from '../frame/sections.tsx'
 import type { PartView } from './part.ts'
 
 /** What exists of one subject, with the acts that can be begun and those that wait for a second officer. */
@@ -28,9 +28,9 @@ export function PartPage({ name, view }: { name: string; view: PartView }): VNod
           <button class="send">{say('tampilkan')}</button>
         </form>
       )}
-      <div class={usulList.length > 0 && sections.length > 0 ? 'two' : ''}>
+      <div class={usulList.length > 0 && sections.some(hasContent) ? 'two' : ''}>
         <div>
-          <Sections sections={sections} />
+          <Sections sections={sections} isAlone={!body && usulList.length === 0} />
         </div>
         <div>
           {usulList.map((usul) => (

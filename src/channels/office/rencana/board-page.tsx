@@ -61,7 +61,7 @@ export function showBoard(props: {
           <button class="send">{say('tampilkan')}</button>
         </form>
       )}
-      <Sections sections={sections} />
+      <Sections sections={sections} isAlone />
     </>
   )
   return { title, body }
