@@ -81,7 +81,7 @@ function casesSql(act: Act, { kegiatan, kode_kabkota }: BatchAsk): RawBuilder<un
   const { jenis, jalur } = BATCH_KINDS[kegiatan]
   return sql`perkara p where p.kode_kabkota = ${kode_kabkota} and p.jenis = ${jenis} and p.jalur = any (${jalur}::text[])
     and ${act.actor.desa === '' ? sql`true` : isWithin(act.actor.tugas)}
-    and ${isSignatory(act) ? sql`p.segel = 0` : sql`true`}`
+    and ${isSignatory(act) ? sql`p.segel = 0 and p.jalur <> 'khusus'` : sql`true`}`
 }
 
 export const ENDORSED: readonly Phase[] = ['sah', 'dikirim', 'diterima', 'ditolak']

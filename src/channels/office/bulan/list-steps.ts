@@ -34,7 +34,7 @@ export async function findListTurns(act: Act, lists: readonly KegiatanPengesahan
   if (isVillage(act)) return []
   const place = (step: number, turns: MonthTurn[]): ListTurn[] => turns.map((turn) => ({ ...turn, step }))
   const early = [
-    ...place(STEP.daftar, await findFreezeTurns(act, lists)),
+    ...place(STEP.daftar, isSignatory(act) ? [] : await findFreezeTurns(act, lists)),
     ...place(STEP.surat, await findLetterTurns(act)),
   ]
   if (isSignatory(act) || !act.luar.includes('kementerian')) return early
@@ -75,7 +75,9 @@ export async function readListSteps(
     return { ...step, isDone: n < reached, turn: here.find(({ isMine }) => isMine) ?? here[0] }
   })
   // once the list is frozen, single cases are next month's work
-  const own = turns.filter(({ isMine, step }) => isMine && (!batch || step >= STEP.daftar))
+  const own = turns.filter(
+    ({ isMine, step }) => isMine && (isVillage(act) || reached <= STEP.daftar || step >= STEP.daftar),
+  )
   const at = (own.find(({ step }) => step === reached) ?? own.at(-1))?.step ?? Math.min(reached, STEP.jawaban)
   return { steps, at, batch }
 }
@@ -113,7 +115,10 @@ function listSteps(
       start: startOf('operator_desa', 'desa', 'startUsulan'),
     },
     { name: 'verifikasi' },
-    { name: 'daftar', idle: batch ? undefined : during('siap', isVillage(act) ? 'dinas' : 'tutup') },
+    {
+      name: 'daftar',
+      idle: batch ? undefined : during('siap', isVillage(act) || isSignatory(act) ? 'dinas' : 'tutup'),
+    },
     { name: 'surat', idle: during('beku', 'surat') },
     { name: isByHand ? 'serah' : 'kirim', idle: during('sah', isByHand ? 'dinas' : 'kirim') },
     isByHand
