@@ -6201,6 +6201,23 @@ create policy buat on cuti for insert with check (baru_saja(waktu) and (oleh_pet
     and dalam_lingkup(left(kode_wilayah, 4), null) and (peran_sesi() = any (array['kepala_opd', 'admin_kabkota'])));
 grant insert, select on cuti to setara_nasional, setara_pekerja, setara_petugas;
 
+create table jumlah_daftar (
+  kode_wilayah text not null,
+  daftar text not null,
+  jumlah integer not null,
+  dihitung timestamptz not null,
+  kode_kabkota text not null,
+  primary key (kode_kabkota, kode_wilayah, daftar),
+  check (daftar ~ '^[a-z_]+$'),
+  check ((kode_wilayah ~ '^[0-9]{4}([0-9]{6})?$'))
+);
+create index jumlah_daftar_kabkota on jumlah_daftar (kode_kabkota) where (kode_wilayah = kode_kabkota);
+create policy lingkup on jumlah_daftar using (dalam_lingkup(kode_kabkota, kode_wilayah)
+    and likely(((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'pusdatin']))
+      or ((peran_sesi() = 'operator_desa') and (kode_wilayah <> kode_kabkota)))));
+grant select on jumlah_daftar to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on jumlah_daftar to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;

@@ -85,6 +85,7 @@ const CHANGEABLE = [
   'delete gangguan', // a fault of the machine is over
   'delete impor_tarik', // a first officer's word that was withdrawn or refused
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
+  'delete jumlah_daftar', // counted again, by setara_pekerja
   'delete jumlah_keluarga', // counted again, by setara_pekerja
   'delete kode_masuk', // when no limit counts it any more, by setara_pekerja
   'delete menunggu_desil', // a person who has a decile now or is no longer listed, by setara_pekerja

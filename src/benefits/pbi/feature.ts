@@ -2,7 +2,7 @@ import { KELAHIRAN_JOB } from '../../core/penduduk/tell-kelahiran.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { PINDAH_JOB } from '../../records/individu/move-regency.ts'
 import { chooseBerkasBpjs, deliverBerkasBpjs } from './deliver-bpjs.ts'
-import { choosePengganti, countPatients, lookPeserta } from './look-peserta.ts'
+import { choosePengganti, lookPeserta, patientsWork } from './look-peserta.ts'
 import { runPindah } from './move-insured.ts'
 import { PASSED_ON_JOB } from './pass-on.ts'
 import { PLACES_JOB, runPlaces } from './pbi-jobs.ts'
@@ -32,13 +32,13 @@ export const feature: Feature = {
     berkas_bpjs_id: chooseBerkasBpjs,
     pengganti_id: choosePengganti,
   },
+  work: [patientsWork],
   menu: [
     {
       path: '/petugas/peserta#halaman',
       nama: 'menu.pasien',
       keterangan: 'menu.pasien.petunjuk',
       peran: ['petugas_faskes'],
-      count: countPatients,
     },
   ],
   jobs: (deps, sistem) => ({

@@ -17,6 +17,7 @@ import { findCatatan } from '../../core/perkara/catatan.ts'
 import { pbi } from './steps.ts'
 import type { SumberPbi } from './details.ts'
 import { readLedger } from './tempat.ts'
+import { type Work, defineWork } from '../../core/work/work.ts'
 
 /** Hospitals see their own patients; the social office sees the ledger and the files for BPJS. */
 export async function lookPeserta(act: Act): Promise<Look> {
@@ -190,17 +191,17 @@ async function noteOpened(
   )
 }
 
-/** How many requests of this hospital's social worker still wait for a decision. */
-export async function countPatients(act: Act): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from perkara p
+export const patientsWork: Work = defineWork('pasien', {
+  owners: ['petugas_faskes'],
+  whenLate: [],
+  href: '/petugas/peserta',
+  undated: 'The office decides, and its case has the deadline.',
+  waiting: ({ actor }) => sql`
+    select null::timestamptz as due from perkara p
     where p.jenis = 'pbi' and p.status = 'reaktivasi_diusulkan' and p.tenggat is not null
       and exists (select from peristiwa e where e.perkara_id = p.perkara_id
-        and e.kode_kabkota = p.kode_kabkota and e.urutan = 1 and e.petugas_id = ${act.actor.petugas_id})`.execute(
-    act.tx,
-  )
-  return rows[0]?.jumlah ?? 0
-}
+        and e.kode_kabkota = p.kode_kabkota and e.urutan = 1 and e.petugas_id = ${actor.petugas_id})`,
+})
 
 const STATUS: Readonly<Record<string, Cell>> = {
   aktif: { text: '', tag: 'aktif', tone: 'good' },

@@ -19,8 +19,8 @@ import {
   lookPenyedia,
 } from './keep-penyedia.ts'
 import { linePelayanan, lookPelayanan } from './look-pelayanan.ts'
-import { PELAYANAN_JOB, remindOwners } from './remind-owners.ts'
 import { pelayanan } from './steps.ts'
+import { providersWork } from './work.ts'
 
 /** The acts on a referral to a service. */
 const PELAYANAN = {
@@ -43,24 +43,17 @@ export const feature: Feature<unknown, { alamat: string }> = {
   choices: { penyedia_id: choosePenyedia, layanan_id: chooseEntry },
   lines: { pelayanan: linePelayanan },
   // for the search box: the office's page and each case lead here, so it has no place in the menu
+  work: [providersWork],
   menu: [
     {
       path: '/petugas/penyedia',
       nama: 'menu.penyedia',
       keterangan: 'menu.penyedia.petunjuk',
       peran: addPenyedia.oleh,
-      count: null,
       isDerived: true,
       isRare: true,
     },
   ],
-  jobs: (deps, sistem) => ({
-    [PELAYANAN_JOB]: {
-      about: 'E-mails officers the number of their referrals that are due, late or answered.',
-      cron: '0 23 * * 0-4',
-      run: () => remindOwners(deps, sistem),
-    },
-  }),
   routes: async () => {
     const { addAnswerRoutes } = await import('./penyedia-routes.tsx')
     return ({ db, keystore }) => [(app) => addAnswerRoutes(app, { db, keystore })]

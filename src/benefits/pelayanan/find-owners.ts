@@ -7,7 +7,6 @@ import type { Act } from '../../platform/audit/act.ts'
 export interface Responsible {
   petugas_id: string
   nama: string
-  surel: string | null
   peran: 'verifikator' | 'kepala_opd'
   kode_wilayah: string
 }
@@ -15,10 +14,10 @@ export interface Responsible {
 type Which = Pick<PerkaraRow, 'perkara_id' | 'kode_desa' | 'kode_kabkota'>
 
 /** The verifikators and heads who serve today in the regencies of these cases. */
-export async function listResponsible({ tx }: Act, cases: readonly Which[]): Promise<Responsible[]> {
+async function listResponsible({ tx }: Act, cases: readonly Which[]): Promise<Responsible[]> {
   const regencies = [...new Set(cases.map(({ kode_kabkota }) => kode_kabkota))]
   const { rows } = await sql<Responsible>`
-    select p.petugas_id, p.nama, p.surel, g.peran, g.kode_wilayah
+    select p.petugas_id, p.nama, g.peran, g.kode_wilayah
     from petugas p join penugasan g on g.petugas_id = p.petugas_id
     where g.peran in ('verifikator', 'kepala_opd') and left(g.kode_wilayah, 4) = any (${regencies}::text[])
       and ${inForce('g')} order by p.nama, p.petugas_id`.execute(tx)

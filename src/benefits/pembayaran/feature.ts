@@ -1,7 +1,7 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { FindMitra } from '../mitra/find-mitra.ts'
 import { lookPembayaran } from './look-pembayaran.ts'
-import { lookPenerima, UNTAKEN_SECTION } from './look-penerima.ts'
+import { lookPenerima, untakenWork } from './look-penerima.ts'
 import { recordPembayaran } from './record-pembayaran.ts'
 import { takePenerima } from './take-penerima.ts'
 import { traceDaftar } from './trace-daftar.ts'
@@ -11,10 +11,10 @@ import { CATATAN_SECTION, chooseCatatan, lookCatatan } from './catatan/look-cata
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   acts: [recordPembayaran, takePenerima, traceDaftar, confirmCatatan, refuseCatatan],
-  work: CATATAN_WORK,
+  work: [untakenWork, ...CATATAN_WORK],
   nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
   choices: { catatan_dipilih: chooseCatatan },
-  menu: [UNTAKEN_SECTION, CATATAN_SECTION],
+  menu: [CATATAN_SECTION],
   routes: async () => {
     const { addMitraListRoutes } = await import('./mitra-list-routes.ts')
     return ({ db, keystore, berkas, findMitra }) => [

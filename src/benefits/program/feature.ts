@@ -1,11 +1,27 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { openRancangan } from './open-rancangan.ts'
-import { PROGRAM_SECTIONS } from './program-sections.ts'
 import { publishDaerah, recordAngkaDaerah } from './publish-daerah.ts'
 import { chooseKodeProgram, publishProgram } from './publish-program.ts'
+import { PROGRAM_PAGE } from './look-program.ts'
 
 export const feature: Feature = {
   acts: [publishDaerah, recordAngkaDaerah, openRancangan, publishProgram],
   choices: { kode_program: chooseKodeProgram },
-  menu: PROGRAM_SECTIONS,
+  menu: [
+    {
+      path: PROGRAM_PAGE,
+      nama: 'menu.program',
+      keterangan: 'menu.program.petunjuk',
+      peran: [
+        'pusdatin',
+        'menteri',
+        'provinsi',
+        'pemilik_program',
+        'admin_kabkota',
+        'kepala_opd',
+        'verifikator',
+        'operator_desa',
+      ],
+    },
+  ],
 }

@@ -5,7 +5,7 @@ import { HOLD_JOB, runHolds } from './hold-usulan.ts'
 import { lineRujukan } from './line-orang.ts'
 import { lineUsulan } from './line-usulan.ts'
 import { choosePengunjung, chooseVisitVillages, lookKunjungan } from './look-kunjungan.ts'
-import { chooseMusyawarah, lookMusyawarah } from './look-musyawarah.ts'
+import { chooseMusyawarah, lookMusyawarah, quorumWork, quorumLetterWork } from './look-musyawarah.ts'
 import { recordBeritaAcara } from './record-berita-acara.ts'
 import { recordMusyawarah } from './record-musyawarah.ts'
 import { VISIT_OF } from './visit-people.ts'
@@ -19,29 +19,13 @@ export const feature: Feature = {
     desa_kunjungan: chooseVisitVillages,
   },
   lines: { usulan: lineUsulan, rujukan: lineRujukan },
+  work: [quorumWork, quorumLetterWork],
   menu: [
-    {
-      path: '/petugas/musyawarah#halaman',
-      nama: 'menu.musyawarah',
-      keterangan: 'menu.musyawarah.petunjuk',
-      peran: ['camat'],
-      dengan: 'camat',
-      count: async (act) => (await chooseMusyawarah(act)).length,
-    },
-    {
-      path: '/petugas/musyawarah#halaman',
-      nama: 'menu.musyawarah',
-      keterangan: 'menu.musyawarah.petunjuk_surat',
-      peran: ['verifikator'],
-      tanpa: 'camat',
-      count: async (act) => (await chooseMusyawarah(act)).length,
-    },
     {
       path: '/petugas/rute',
       nama: 'menu.rute',
       keterangan: 'menu.rute.petunjuk',
       peran: Object.keys(VISIT_OF),
-      count: null,
     },
   ],
   jobs: (deps, sistem) => ({

@@ -7,6 +7,7 @@ import type { Cell, Choice, Look, Section } from '../../core/perkara/look.ts'
 import { RECORDERS } from '../../core/perkara/steps.ts'
 import { countFamilies } from './families.ts'
 import { INVITED } from './musyawarah.ts'
+import { type Work, type WorkItem, defineWork, dueAfter } from '../../core/work/work.ts'
 
 interface Row {
   musyawarah_id: string
@@ -142,3 +143,25 @@ export async function chooseMusyawarah(act: Act): Promise<Choice[]> {
     return [{ value: musyawarah_id, text }]
   })
 }
+
+async function listUnallowed(act: Act): Promise<WorkItem[]> {
+  return (await findMusyawarah(act))
+    .filter(({ kuorum_inklusi, keterangan }) => !kuorum_inklusi && keterangan === null)
+    .map(({ tanggal }) => ({ due: dueAfter(tanggal, 7) }))
+}
+
+export const quorumWork: Work = defineWork('kuorum', {
+  owners: ['camat'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/musyawarah',
+  dengan: 'camat',
+  waiting: listUnallowed,
+})
+
+export const quorumLetterWork: Work = defineWork('surat_camat', {
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/musyawarah',
+  tanpa: 'camat',
+  waiting: listUnallowed,
+})

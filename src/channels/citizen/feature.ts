@@ -12,7 +12,6 @@ export const feature: Feature<unknown, CitizenDeps> = {
       nama: 'menu.formulir',
       keterangan: 'menu.formulir.petunjuk',
       peran: ['operator_desa'],
-      count: null,
     },
     {
       path: '/petugas/formulir',
@@ -20,7 +19,6 @@ export const feature: Feature<unknown, CitizenDeps> = {
       nama: 'menu.formulir',
       keterangan: 'menu.formulir.petunjuk',
       peran: ['verifikator'],
-      count: null,
     },
     {
       path: '/petugas/formulir/sanggahan',
@@ -28,7 +26,6 @@ export const feature: Feature<unknown, CitizenDeps> = {
       nama: 'menu.sanggahan_kertas',
       keterangan: 'menu.sanggahan_kertas.petunjuk',
       peran: ['operator_desa', 'verifikator'],
-      count: null,
     },
     {
       path: '/petugas/formulir/keberatan',
@@ -36,7 +33,6 @@ export const feature: Feature<unknown, CitizenDeps> = {
       nama: 'menu.keberatan_kertas',
       keterangan: 'menu.keberatan_kertas.petunjuk',
       peran: ['operator_desa', 'verifikator'],
-      count: null,
     },
   ],
   jobs: (deps, sistem) => ({

@@ -4,13 +4,15 @@ import type { OfficeDeps } from '../office/frame/office.ts'
 import { catchUpFindings } from './catch-up-findings.ts'
 import { settleTindakLanjut } from './settle-finding.ts'
 import { eraseOldKiriman } from './erase-old.ts'
-import { countKiriman, INBOX, lookKiriman } from './look-kiriman.ts'
+import { INBOX, lookKiriman } from './look-kiriman.ts'
 import { SENDERS, SUPERVISORS } from './roles.ts'
 import { settleKiriman } from './settle-kiriman.ts'
+import { findingsWork, heldWork, phonesWork, returnedWork } from './work.ts'
 
 export const feature: Feature<unknown, { office: OfficeDeps }> = {
   acts: [settleTindakLanjut, settleKiriman],
   nouns: { kiriman: lookKiriman },
+  work: [findingsWork, heldWork, phonesWork, returnedWork],
   menu: [
     {
       path: INBOX,
@@ -19,7 +21,6 @@ export const feature: Feature<unknown, { office: OfficeDeps }> = {
       nama: 'menu.kiriman',
       keterangan: 'menu.kiriman.petunjuk',
       peran: [...new Set([...SENDERS, ...SUPERVISORS])],
-      count: countKiriman,
     },
   ],
   jobs: (deps, sistem) => ({

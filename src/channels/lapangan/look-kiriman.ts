@@ -6,7 +6,7 @@ import { textOf } from '../../platform/lib/words/words.ts'
 import { dateOf, lastOf } from '../../core/periode/wib.ts'
 import type { Cell, Look, Section, Tone } from '../../core/perkara/look.ts'
 import { type KirimanRow, listKiriman } from './kiriman-store.ts'
-import { findWaitingFindings, lookWaitingFindings } from './look-findings.ts'
+import { lookWaitingFindings } from './look-findings.ts'
 import { tellTanda } from './mark-visit.ts'
 import type { StatusKiriman } from './protocol.ts'
 import { KEPT_DAYS, statusOf, tellHeld } from './receive-kiriman.ts'
@@ -26,7 +26,7 @@ const STATUS: Readonly<Record<StatusKiriman, readonly [string, Tone]>> = {
 }
 const MOST = 100
 /** A phone that has work and was not heard from for so many days is marked. */
-const SILENT_DAYS = 3
+export const SILENT_DAYS = 3
 const RECENT = sql`jam() - ${KEPT_DAYS} * interval '1 day'`
 
 /** The inbox: for a supervisor held work, phones and odd visits; for who sends, their own work. `find`: a slip's code. */
@@ -53,19 +53,6 @@ export async function lookKiriman(act: Act, find: string): Promise<Look> {
   const next = { href: `${INBOX}/berkas`, text: 'Unggah berkas penyelamat' }
   if (RESCUERS.includes(peran)) sections.push({ title: 'Ponsel yang tidak bisa mengirim', rows: [], next })
   return { sections, hasMore: true }
-}
-
-/** What needs this officer: findings, held work and silent phones, or their own work that was returned this week. */
-export async function countKiriman(act: Act): Promise<number> {
-  const isSupervisor = SUPERVISORS.includes(act.actor.peran)
-  const where = isSupervisor
-    ? sql`k.tenggat is not null and ${supervisedSql(act)}`
-    : sql`k.petugas_id = ${act.actor.petugas_id} and k.status = 'dikembalikan' and k.selesai_pada > jam() - interval '7 days'`
-  const { rows } = await sql<{
-    jumlah: number
-  }>`select count(*)::int as jumlah from kiriman k where ${where}`.execute(act.tx)
-  const silent = isSupervisor ? (await findPhones(act)).filter(({ isSilent }) => isSilent) : []
-  return (rows[0]?.jumlah ?? 0) + silent.length + (await findWaitingFindings(act)).length
 }
 
 export function tellStatus(row: KirimanRow): Cell {
@@ -125,7 +112,7 @@ interface Phone {
 }
 
 /** The phones in use, the longest silent first. One whose rescue file has come is no longer waited for. */
-async function findPhones({ tx, now, actor }: Act) {
+export async function findPhones({ tx, now, actor }: Act) {
   const phones = await sql<Phone & { petugas_id: string }>`
     select p.ponsel_id, p.petugas_id, g.nama, p.terhubung_pada, p.diunduh_pada is not null as "hasWork", p.belum_terkirim
     from ponsel p join petugas g on g.petugas_id = p.petugas_id

@@ -1,13 +1,12 @@
 import { runAct } from '../../platform/audit/act.ts'
 import { BUKAAN_JOB, deleteOldHours } from '../../platform/audit/opening-budget.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
-import { countUnqueued } from './repair/board-store.ts'
 import { mendIndividu } from '../../records/individu/mend-individu.ts'
 import { READERS } from '../../measures/bnba/conditions.ts'
 import { BNBA } from './bnba/address.ts'
 import { checkBukaan } from './bukaan/check-bukaan.ts'
 import { extendBukaan } from './bukaan/extend-bukaan.ts'
-import { chooseBukaan, lookBukaan } from './bukaan/look-bukaan.ts'
+import { chooseBukaan, lookBukaan, alarmsWork } from './bukaan/look-bukaan.ts'
 import { findBukaan } from './bukaan/find-bukaan.ts'
 import {
   chooseAsked,
@@ -15,13 +14,13 @@ import {
   chooseTemuanBukaan,
   lookTemuanBukaan,
   TEMUAN_SECTION,
+  breachesWork,
 } from './bukaan/look-temuan.ts'
 import { closeTemuanBukaan, recordTemuanBukaan } from './bukaan/temuan-acts.ts'
 import { BULAN_SECTION } from './bulan/bulan.ts'
 import { handCetakan, handKabar } from './kabar/hand-kabar.ts'
 import { chooseCetakan, chooseDelivered, chooseKabar, chooseUndelivered } from './kabar/look-kabar.ts'
 import { KARTU_PAGE, KARTU_ROLES } from './kartu/kartu-address.ts'
-import { countSurat } from './kabar/surat.ts'
 import { undoHandKabar } from './kabar/undo-delivery.ts'
 import { chooseFamilyPrograms } from './individu/family-programs.ts'
 import { chooseProposable, proposeKeluarga } from './individu/propose-keluarga.ts'
@@ -30,14 +29,13 @@ import { handOverWork } from './kantor/hand-over.ts'
 import { addHoliday, lookHolidays, removeHoliday } from './kantor/holiday-acts.ts'
 import { KANTOR, KANTOR_READERS } from './kantor/kantor.ts'
 import { discardKerja, retryKerja } from './kantor/kerja-acts.ts'
-import { countPermintaan, findTodos, lookKantor, lookPermintaan, KANTOR_WORK } from './kantor/look-kantor.ts'
+import { lookKantor, lookPermintaan, KANTOR_WORK } from './kantor/look-kantor.ts'
 import { chooseKerja, lookKerja } from './kantor/look-kerja.ts'
 import { askKuota, askPerpanjangan, refusePermintaan } from './kantor/permintaan-acts.ts'
 import { recordKantor, recordKantorDesa } from './kantor/record-kantor.ts'
 import { lookSambungan, testSambungan } from './kantor/sambungan-acts.ts'
 import { answerLuar } from './luar/answer-luar.ts'
 import { chooseLuar, lookLuar } from './luar/look-luar.ts'
-import { countOutside } from './luar/luar-store.ts'
 import type { OfficeDoors } from './office-doors.ts'
 import { confirmPetugas } from './pengakuan/confirm-petugas.ts'
 import {
@@ -65,10 +63,12 @@ import {
   revokeToken,
 } from './petugas/petugas-acts.ts'
 import { countProgress, PROGRESS_JOB } from './progress/count-progress.ts'
-import { countLate, PROGRESS_READERS } from './progress/progress-store.ts'
+import { PROGRESS_READERS, lateKindsWork } from './progress/progress-store.ts'
 import { invitePenelaah } from './stuck/invite-penelaah.ts'
 import { endAbsence, recordAbsence } from './kantor/record-absence.ts'
 import { chooseColleagues } from './kantor/look-absences.ts'
+import { anomaliesWork, unreferredWork } from './repair/board-store.ts'
+import { requestsWork, outsideWork, lettersWork } from './work/sources.ts'
 
 export const feature: Feature<unknown, OfficeDoors> = {
   acts: [
@@ -142,6 +142,18 @@ export const feature: Feature<unknown, OfficeDoors> = {
     tentang_id: chooseOpener,
     lihat_id: chooseAsked,
   },
+  work: [
+    KANTOR_WORK,
+    ...PENGAKUAN_WORK,
+    anomaliesWork,
+    unreferredWork,
+    alarmsWork,
+    breachesWork,
+    lateKindsWork,
+    requestsWork,
+    outsideWork,
+    lettersWork,
+  ],
   menu: [
     BULAN_SECTION,
     {
@@ -149,7 +161,6 @@ export const feature: Feature<unknown, OfficeDoors> = {
       nama: 'menu.kantor',
       keterangan: 'menu.kantor.petunjuk',
       peran: KANTOR_READERS,
-      count: async (act) => (await findTodos(act)).length,
     },
     ...PENGAKUAN_SECTIONS,
     {
@@ -157,7 +168,6 @@ export const feature: Feature<unknown, OfficeDoors> = {
       nama: 'menu.permintaan',
       keterangan: 'menu.permintaan.petunjuk',
       peran: ['pusdatin'],
-      count: countPermintaan,
       isDerived: true,
     },
     {
@@ -167,14 +177,12 @@ export const feature: Feature<unknown, OfficeDoors> = {
       nama: 'menu.luar',
       keterangan: 'menu.luar.petunjuk',
       peran: answerLuar.oleh,
-      count: countOutside,
     },
     {
       path: '/petugas/kabar',
       nama: 'menu.kabar',
       keterangan: 'menu.kabar.petunjuk',
       peran: handKabar.oleh,
-      count: countSurat,
     },
     {
       path: KARTU_PAGE,
@@ -182,7 +190,6 @@ export const feature: Feature<unknown, OfficeDoors> = {
       nama: 'menu.kartu',
       keterangan: 'menu.kartu.petunjuk',
       peran: KARTU_ROLES,
-      count: null,
     },
     TEMUAN_SECTION,
     {
@@ -190,39 +197,39 @@ export const feature: Feature<unknown, OfficeDoors> = {
       nama: 'menu.perbaiki',
       keterangan: 'menu.perbaiki.petunjuk',
       peran: mendIndividu.oleh,
-      count: countUnqueued,
     },
     {
       path: '/petugas/bukaan#halaman',
       nama: 'menu.bukaan',
       keterangan: 'menu.bukaan.petunjuk',
       peran: ['dpo'],
-      count: async (act) => (await chooseBukaan(act)).length,
     },
     {
       path: '/petugas/bukaan#halaman',
       nama: 'menu.bukaan',
       keterangan: 'menu.bukaan.petunjuk_pengawas',
       peran: ['auditor'],
-      count: async (act) => (await chooseBukaan(act)).length,
     },
     {
       path: '/petugas/desa',
       nama: 'menu.desa',
       keterangan: 'menu.desa.petunjuk',
       peran: ['operator_desa'],
-      count: null,
     },
-    { path: BNBA, nama: 'menu.bnba', keterangan: 'menu.bnba.petunjuk', peran: READERS, count: null },
+    { path: BNBA, nama: 'menu.bnba', keterangan: 'menu.bnba.petunjuk', peran: READERS },
+    {
+      path: '/petugas/angka',
+      nama: 'menu.angka',
+      keterangan: 'menu.angka.petunjuk',
+      peran: ['kepala_opd', 'pusdatin'],
+    },
     {
       path: '/petugas/kemajuan',
       nama: 'menu.kemajuan',
       keterangan: 'menu.kemajuan.petunjuk',
       peran: PROGRESS_READERS,
-      count: countLate,
     },
   ],
-  work: [KANTOR_WORK, ...PENGAKUAN_WORK],
   jobs: (deps, sistem) => ({
     [PROGRESS_JOB]: {
       about: 'Counts open cases by village, kind and status.',

@@ -39,6 +39,7 @@ import { addUnduhanPages } from './bnba/unduhan-routes.tsx'
 import { addRepairPages } from './repair/repair-routes.tsx'
 import { addTeamPage } from './petugas/team-routes.ts'
 import { addMonthPage } from './bulan/bulan-routes.tsx'
+import { forgetWorkOnForms } from './work/recall-work.ts'
 
 /**
  * All pages and API operations of all acts, derived from their declarations: pages under /petugas, operations under
@@ -51,6 +52,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       acceptForms(scope)
       addGate(scope)
       addJoinedRedirect(scope)
+      forgetWorkOnForms(scope, deps)
       addAccountPage(scope, deps)
       addHomePage(scope, deps)
       addQueuePages(scope, deps)

@@ -4,20 +4,20 @@ import { ANGKA_JOB, runAngka } from './angka/angka-jobs.ts'
 import { lookPenduduk, recordPenduduk } from './angka/record-penduduk.ts'
 import { BULAN_JOB, countBulan } from './bulan/count-bulan.ts'
 import { decideDaftar } from './daftar/decide-daftar.ts'
-import { countNewLists, lookDaftar } from './daftar/look-daftar.ts'
+import { lookDaftar, newListsWork } from './daftar/look-daftar.ts'
 import { lookPenjangkauan, recordPenjangkauan } from './kajian/record-penjangkauan.ts'
 import type { OpenDeps } from './open-routes.ts'
 
 export const feature: Feature<unknown, OpenDeps> = {
   acts: [decideDaftar, recordPenduduk, recordPenjangkauan],
   nouns: { daftar: lookDaftar, jumlah_penduduk: lookPenduduk, penjangkauan: lookPenjangkauan },
+  work: [newListsWork],
   menu: [
     {
       path: '/petugas/daftar#halaman',
       nama: 'menu.daftar',
       keterangan: 'menu.daftar.petunjuk',
       peran: ['pemilik_program'],
-      count: countNewLists,
     },
   ],
   jobs: (deps, sistem) => ({

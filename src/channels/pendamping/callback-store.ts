@@ -6,6 +6,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { tugasFor } from '../../core/perkara/options.ts'
+import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
 
 export interface Panggilan {
   perkara_id: string
@@ -50,13 +51,6 @@ export async function listContradicted(act: Act): Promise<ReadableCall[]> {
   return rows
 }
 
-/** The number of open call-backs. */
-export async function countPanggilan(act: Act): Promise<number> {
-  const { rows } = await sql<{ n: number }>`select count(*)::int as n from panggilan_balik b
-    where ${WAITS}`.execute(act.tx)
-  return rows[0]?.n ?? 0
-}
-
 /** One call-back, open or finished. Problems: sesi.peran_salah, panggilan.tidak_ada. */
 export async function getPanggilan(act: Act, perkara_id: string): Promise<ReadableCall> {
   requireCaller(act)
@@ -97,4 +91,11 @@ export const recordPanggilan = defineOfficeAct('panggilan', 'recordPanggilan', {
     const jenis = 'usulan.record_panggilan'
     await recordAudit(act, { jenis, kode_kabkota, subject_id, perkara_id, isi: { cara, hasil } })
   },
+})
+
+export const callBacksWork: Work = defineWork('panggilan', {
+  owners: [PERAN_PANGGILAN],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/panggilan',
+  waiting: () => sql`select ${dueAfterSql('b.created_at', 14)} as due from panggilan_balik b where ${WAITS}`,
 })

@@ -1,18 +1,18 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
-import { countPanggilan, PERAN_PANGGILAN, recordPanggilan } from './callback-store.ts'
+import { PERAN_PANGGILAN, recordPanggilan, callBacksWork } from './callback-store.ts'
 import { CALLBACK_JOB, drawAllCallbacks } from './pendamping-jobs.ts'
 import type { PendampingDeps } from './pendamping-routes.tsx'
 import { revokeConsent } from './revoke-persetujuan.ts'
 
 export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCounts'>> = {
   acts: [revokeConsent, recordPanggilan],
+  work: [callBacksWork],
   menu: [
     {
       path: '/petugas/panggilan',
       nama: 'menu.panggilan',
       keterangan: 'menu.panggilan.petunjuk',
       peran: [PERAN_PANGGILAN],
-      count: countPanggilan,
     },
   ],
   jobs: (deps, sistem) => ({

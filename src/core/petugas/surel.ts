@@ -3,7 +3,8 @@ import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { sealJob } from '../../platform/keys/sealed-job.ts'
-import { recordPetugas } from './petugas-store.ts'
+import { recordPetugas, inForce } from './petugas-store.ts'
+import { isAwaySql } from './absence.ts'
 
 export const SUREL_JOB = 'surel.kirim'
 
@@ -31,6 +32,23 @@ export async function sendSurel(
   surel: { ke: string; judul: string; teks: string; isAsked?: boolean },
 ): Promise<void> {
   await enqueue(tx, { nama: SUREL_JOB, isi: sealJob(keystore, surel_id, surel), key: surel_id })
+}
+
+/** An appointment in force of an officer who wants e-mail. */
+export interface Mailed {
+  petugas_id: string
+  peran: string
+  kode_wilayah: string
+  surel: string
+  isAway: boolean
+}
+
+export async function listMailed({ tx }: Act): Promise<Mailed[]> {
+  const { rows } = await sql<Mailed>`
+    select p.petugas_id, g.peran, g.kode_wilayah, p.surel, ${isAwaySql(sql`p.petugas_id`)} as "isAway"
+    from petugas p join penugasan g on g.petugas_id = p.petugas_id
+    where p.surel is not null and ${inForce('g')} order by 1, 2`.execute(tx)
+  return rows
 }
 
 /** Where this officer gets reminders; null: nowhere. */

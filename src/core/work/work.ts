@@ -1,5 +1,7 @@
-import type { RawBuilder } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { addDays } from '../../platform/lib/date.ts'
+import { endOfDate, dateOf } from '../periode/wib.ts'
 
 /** One thing that waits for an officer, or several that are alike. */
 export interface WorkItem {
@@ -25,6 +27,8 @@ export interface Work {
   href: string
   /** Somebody may be in danger, so it stands above all other work. */
   isUrgent?: true
+  /** Nobody's aid waits for it, so it stands last and causes no e-mail. */
+  isUpkeep?: true
   /** Why it has no deadline. */
   undated?: string
   /** Only while this party is not on the installation. */
@@ -43,4 +47,15 @@ export type Reader = 'owner' | 'supervisor'
 /** Declares a source of work, for the `work` of a feature. Each kind of case derives its own. */
 export function defineWork(name: string, work: Omit<Work, 'name'>): Work {
   return { name, ...work }
+}
+
+/** The end of the day that is so many days after a moment or a date. */
+export function dueAfter(since: Date | string, days: number): Date {
+  return endOfDate(addDays(typeof since === 'string' ? since : dateOf(since), days))
+}
+
+/** The same for a column of moments. */
+export function dueAfterSql(column: string, days: number): RawBuilder<Date> {
+  return sql`((${sql.ref(column)} at time zone 'Asia/Jakarta')::date + ${sql.lit(days + 1)})::timestamp
+    at time zone 'Asia/Jakarta'`
 }

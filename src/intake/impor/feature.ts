@@ -8,11 +8,10 @@ import { listRecipients, RECIPIENTS_JOB } from './register/list-recipients.ts'
 import { ANOMALI_JOB, runRegisterAnomali } from './register/register-anomali.ts'
 import { REGISTER_ROLES } from './run-impor.ts'
 import type { ImporDeps } from './store/impor-run.ts'
-import { countReadImpor, findLeftImpor } from './store/impor-store.ts'
 import { runTakeBack, TAKE_BACK_JOB } from './take-back/run-take-back.ts'
 import { takeBackRegister } from './take-back/take-back-register.ts'
-import { countAwaitedTarik } from './take-back/tarik-store.ts'
 import { takeBackImpor } from './take-back-impor.ts'
+import { leftImporWork, readImporWork } from './work.ts'
 
 export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
   acts: [
@@ -25,23 +24,19 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
     forgetSusunan,
   ],
   choices: { impor_id: chooseImpor, susunan_id: chooseSusunan },
+  work: [leftImporWork, readImporWork],
   menu: [
     {
       path: '/petugas/impor',
       nama: 'menu.impor',
       keterangan: 'menu.impor.petunjuk',
       peran: ['operator_desa', 'verifikator', 'pusdatin', 'admin_kabkota'],
-      count: async (act) =>
-        (await findLeftImpor(act)).length +
-        (REGISTER_ROLES.includes(act.actor.peran) ? await countReadImpor(act) : 0) +
-        (await countAwaitedTarik(act)),
     },
     {
       path: '/petugas/impor/register',
       nama: 'menu.register',
       keterangan: 'menu.register.petunjuk',
       peran: REGISTER_ROLES,
-      count: null,
     },
   ],
   jobs: (deps, sistem) => ({

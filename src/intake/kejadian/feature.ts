@@ -20,7 +20,6 @@ export const feature: Feature = {
       nama: 'menu.pendataan',
       keterangan: 'menu.pendataan.petunjuk',
       peran: ['petugas_lapangan', 'operator_desa', 'pusdatin'],
-      count: null,
     },
   ],
   routes: async () => {

@@ -8,28 +8,24 @@ import {
   recordSenyap,
   replyPertolongan,
 } from './acts.ts'
-import { choosePertolongan, countPertolongan, findFirstDue, lookPertolongan } from './look-pertolongan.ts'
+import { choosePertolongan, lookPertolongan } from './look-pertolongan.ts'
 import { KEPT_DAYS, PERTOLONGAN_JOB } from './pertolongan.ts'
 import { takeDanger } from './take-danger.ts'
 import { watchPertolongan } from './watch-pertolongan.ts'
+import { dangerWork, messagesWork } from './work.ts'
 
 export const feature: Feature = {
   acts: [replyPertolongan, answerPertolongan, passPertolongan, recordSenyap, endSenyap],
   nouns: { pertolongan: lookPertolongan },
   choices: { pertolongan_id: choosePertolongan },
+  work: [dangerWork, messagesWork],
   menu: [
     {
       path: '/petugas/pertolongan',
       nama: 'menu.pertolongan',
       keterangan: 'menu.pertolongan.petunjuk',
       peran: ANSWERERS,
-      async count(act) {
-        const { urgent, callBacks } = await countPertolongan(act)
-        return urgent + callBacks
-      },
-      due: findFirstDue,
       isDerived: true,
-      isRare: true,
     },
   ],
   jobs: (deps, sistem) => ({

@@ -1,8 +1,7 @@
 import { sql } from 'kysely'
-import { dateOf, lastOf } from '../../core/periode/wib.ts'
+import { lastOf } from '../../core/periode/wib.ts'
 import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.ts'
 import { ownKabkota } from '../../core/perkara/usul-store.ts'
-import type { FirstDue } from '../../core/petugas/home.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { fold } from '../../platform/lib/text/everyday.ts'
@@ -17,27 +16,6 @@ import { hintsAtViolenceOrDespair } from '../../core/bahaya/hints.ts'
 const MOST_ROWS = 1_000
 const ONE_SCREEN = 15
 const EXCERPT = 200
-
-/** How many requests wait for this officer. */
-export interface Waiting {
-  urgent: number
-  callBacks: number
-  /** When the first urgent one is due, or the first call-back. */
-  tenggat: Date | null
-}
-
-export async function countPertolongan({ tx }: Act): Promise<Waiting> {
-  const { rows } = await sql<Waiting>`
-    select count(*) filter (where mendesak)::int as urgent, count(*) filter (where not mendesak)::int as "callBacks",
-      coalesce(min(tenggat) filter (where mendesak), min(tenggat)) as tenggat
-    from pertolongan where selesai is null`.execute(tx)
-  return rows[0] ?? { urgent: 0, callBacks: 0, tenggat: null }
-}
-
-export async function findFirstDue(act: Act): Promise<FirstDue | null> {
-  const { tenggat } = await countPertolongan(act)
-  return tenggat && { hari: dateOf(new Date(tenggat.getTime() - 1)), isLate: tenggat <= act.now }
-}
 
 /** The inbox: every danger, the gravest first; what hints at one; the rest by due time. Reading it is recorded. */
 export async function lookPertolongan(act: Act, find: string): Promise<Look> {

@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
-import { inForce } from '../../core/petugas/petugas-store.ts'
-import { sendSurel } from '../../core/petugas/surel.ts'
+import { sendSurel, listMailed } from '../../core/petugas/surel.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
@@ -53,11 +52,7 @@ async function moveOrphans(act: Act): Promise<void> {
 /** One e-mail for each officer, however many requests there are. It says nothing about them. */
 async function notifyDesks(act: Act, desks: readonly Desk[], news: 'baru' | 'terlambat'): Promise<void> {
   if (desks.length === 0) return
-  const { rows } = await sql<{ surel: string; peran: string; kode_wilayah: string }>`
-    select p.surel, g.peran, g.kode_wilayah from petugas p join penugasan g on g.petugas_id = p.petugas_id
-    where p.surel is not null and g.peran in ('verifikator', 'kepala_opd', 'pengawas', 'pusdatin')
-      and ${inForce('g')}`.execute(act.tx)
-  const told = rows.filter(({ peran, kode_wilayah }) =>
+  const told = (await listMailed(act)).filter(({ peran, kode_wilayah }) =>
     desks.some((desk) =>
       desk.kode_wilayah === NASIONAL
         ? peran === 'pusdatin' && desk.pembaca === 'dinas'

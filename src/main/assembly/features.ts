@@ -39,6 +39,8 @@ import { feature as open } from '../../channels/open/feature.ts'
 import { feature as released } from '../../channels/released/feature.ts'
 import { joinFeatures } from './join-features.ts'
 import { feature as sharedKinds } from './kinds.ts'
+import type { Work } from '../../core/work/work.ts'
+import { listApprovalWork } from '../../core/perkara/approval/approval-work.ts'
 
 /** Every feature, in the order of the folders. Pages, API, queues, menus and jobs are derived from this list. */
 export const FEATURES = [
@@ -98,3 +100,6 @@ export const ACTS: readonly AnyAct[] = [
   ...joined.acts,
   refuseUsulOf(joined.acts),
 ]
+
+/** Every source of waiting work, other than cases. */
+export const WORK: readonly Work[] = [...joined.work, ...listApprovalWork(ACTS)]

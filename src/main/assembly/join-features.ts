@@ -5,7 +5,7 @@ import { ACT_ORDER, JOB_ORDER, KIND_ORDER, MENU_ORDER } from './order.ts'
 
 type Declared = Omit<Feature, 'jobs' | 'routes' | 'officePages'>
 
-interface Joined extends Required<Pick<Feature, 'nouns' | 'choices' | 'lines'>> {
+interface Joined extends Required<Pick<Feature, 'nouns' | 'choices' | 'lines' | 'work'>> {
   kinds: readonly KindWithActs[]
   /** Those that are not about a case. */
   acts: readonly AnyAct[]
@@ -26,11 +26,17 @@ export function joinFeatures(features: readonly Declared[]): Joined {
     'act',
     acts.map(({ tindakan }) => tindakan),
   )
+  const work = features.flatMap((one) => one.work ?? [])
+  requireOnce(
+    'work',
+    work.map(({ name }) => name),
+  )
   requireOnce('menu entry', menu.flatMap(keysOfSection))
   return {
     kinds,
     acts,
     menu,
+    work,
     nouns: joinRecords(
       'noun',
       features.map((one) => one.nouns ?? {}),

@@ -11,7 +11,7 @@ import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { withTypedJawaban } from '../../benefits/jawaban/look-jawaban.ts'
 import { lineOrang } from '../../benefits/verifikasi/line-orang.ts'
-import { ACTS, CHOICES, KINDS, LINES, NOUN_LOOKS, OFFICE_SECTIONS } from './features.ts'
+import { ACTS, CHOICES, KINDS, LINES, NOUN_LOOKS, OFFICE_SECTIONS, WORK } from './features.ts'
 import { openModelIndividu } from './model-individu.ts'
 
 interface PracticeLinks {
@@ -25,7 +25,6 @@ const PRACTICE_LINK = {
   nama: 'menu.latihan',
   keterangan: 'menu.latihan.petunjuk',
   peran: PERAN_PETUGAS,
-  count: null,
 } as const
 
 /** Everything that the officers' pages and API are derived from. */
@@ -37,6 +36,7 @@ export function createOfficeDeps(
   return {
     ...deps,
     acts: ACTS,
+    work: WORK,
     cases: Object.fromEntries(KINDS.map(({ kind, look }) => [kind.jenis, withTypedJawaban(look)])),
     lines: {
       ...Object.fromEntries(KINDS.map(({ kind }) => [kind.jenis, lineOrang])),

@@ -11,13 +11,11 @@ export const KIND_ORDER: readonly string[] = [
 /** Menu entries, as the home page lists their waiting work. Each is named by its path after /petugas/. */
 // biome-ignore format: related pages share a line
 export const MENU_ORDER: readonly string[] = [
-  'individu#nik-dilindungi',
-  'bulan', 'kantor', 'pengakuan', 'permintaan', 'penetapan#halaman', 'musyawarah#halaman',
+  'bulan', 'kantor', 'pengakuan', 'permintaan', 'penetapan#halaman',
   'luar', 'kabar',
-  'temuan_bukaan', 'kiriman', 'kematian', 'desil#halaman', 'perbaiki', 'bukaan#halaman',
+  'temuan_bukaan', 'kiriman', 'kematian', 'perbaiki', 'bukaan#halaman',
   'daerah', 'pengesahan#halaman', 'izin', 'penyerahan', 'peserta#halaman', 'jawaban', 'catatan_bantuan',
-  'penerima#halaman',
-  'tawaran', 'desa', 'rute', 'giliran', 'giliran#halaman', 'individu#halaman', 'mutu', 'panggilan',
+  'tawaran', 'desa', 'rute', 'giliran', 'mutu', 'panggilan',
   'telaah', 'lintas', 'impor', 'impor/register', 'pendataan',
   'cari', 'penyedia', 'program', 'daftar#halaman',
   'survei', 'kemajuan', 'papan', 'papan#kebijakan', 'rencana',
@@ -76,6 +74,6 @@ export const JOB_ORDER: readonly string[] = [
   'sampel.undi', 'penetapan.tulis', 'penetapan.daerah', 'kemajuan.hitung', 'bulan.hitung', 'angka.hitung',
   'indikator.hitung', 'individu.pindah', 'kematian.perkara', 'usulan.foto_hapus', 'keluarga.menunggu_desil',
   'bukaan.hapus', 'isian.buang', 'pendamping.undi', 'sanggahan.lanjut', 'kejadian.tinjau',
-  'pengaduan.tutup', 'perubahan.ikuti', 'pelayanan.ingat', 'pemadanan.ganda', 'pemadanan.lintas',
+  'pengaduan.tutup', 'perubahan.ikuti', 'pemadanan.ganda', 'pemadanan.lintas',
   'pbi.tempat', 'pbi.kirim',
 ]

@@ -27,7 +27,6 @@ export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
   'pbi.kirim',
   'pbi.tempat',
   'pbi.teruskan',
-  'pelayanan.ingat',
   'pemadanan.berkas',
   'pemadanan.ganda',
   'pemadanan.padankan',

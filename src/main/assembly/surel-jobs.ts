@@ -5,8 +5,8 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { openJob, type SealedJob } from '../../platform/keys/sealed-job.ts'
 import { say } from '../../platform/lib/language.ts'
 import { kindsOf } from '../../channels/office/frame/office.ts'
-import { REMIND_JOB, remindOfficers } from '../../channels/office/queue/remind-officers.ts'
-import { tellUrgent } from '../../channels/office/queue/tell-urgent.ts'
+import { REMIND_JOB, remindOfficers } from '../../channels/office/work/remind-officers.ts'
+import { tellUrgent } from '../../channels/office/work/tell-urgent.ts'
 import { TEST_JOB, TestInput } from '../../channels/office/kantor/sambungan-acts.ts'
 import { isSynthetic, type WithPurpose } from '../../core/kabar/testers.ts'
 import { URGENT_JOB } from '../../core/perkara/write-steps.ts'
@@ -17,6 +17,7 @@ import type { Job } from '../../core/perkara/declare-feature.ts'
 import { readOrigin } from '../settings/origin.ts'
 import type { Setara } from './setara.ts'
 import { trySambungan } from './try-sambungan.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 
 type Deps = ActDeps & Pick<Setara, 'config'> & WithPurpose
 
@@ -41,10 +42,12 @@ export function createSurelJobs(setara: Deps, sistem: Actor): Readonly<Record<st
   const asal = readOrigin(config)
   const acts = kindsOf(ACTS).flatMap((one) => one.acts)
   const ingat: Job = {
-    about: 'E-mails officers how much work waits when a window is about to close.',
+    about: 'E-mails officers their work that is due, and supervisors the work that is late.',
     cron: '0 1 * * *',
     run: async () => {
-      if (link) await remindOfficers({ ...setara, asal }, sistem, acts)
+      if (!link) return
+      const { createOfficeDeps } = await import('./office.ts')
+      await remindOfficers(createOfficeDeps({ ...setara, asal }, loadWilayah()), sistem)
     },
   }
   const darurat: Job = {

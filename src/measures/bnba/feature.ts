@@ -5,6 +5,7 @@ import { continueUnduhan } from './unduhan/collect.ts'
 import { takeBnba } from './unduhan/take-bnba.ts'
 import { EXPIRY_JOB, TAKERS, UNDUHAN_JOB, UNDUHAN_PAGE } from './unduhan/unduhan.ts'
 import { deleteExpired } from './unduhan/unduhan-store.ts'
+import { TOTALS_JOB, storeTotals } from './stored-totals.ts'
 
 export const feature: Feature = {
   acts: [takeBnba],
@@ -15,7 +16,6 @@ export const feature: Feature = {
       nama: 'noun.unduhan',
       keterangan: 'unduhan.petunjuk',
       peran: TAKERS,
-      count: null,
       isRare: true,
     },
   ],
@@ -24,6 +24,12 @@ export const feature: Feature = {
       about: 'Collects the next part of a list that an officer takes as a file, or resumes interrupted ones.',
       atStart: true,
       run: (isi) => continueUnduhan(deps, sistem, isi),
+    },
+    [TOTALS_JOB]: {
+      about: 'Counts the lists whose totals stand on the home page; a large regency less often.',
+      cron: '*/10 * * * *',
+      atStart: true,
+      run: (isi) => storeTotals(deps, sistem, isi),
     },
     [EXPIRY_JOB]: {
       about: 'Deletes the lists that officers took as files, a day after they were ready.',

@@ -13,7 +13,6 @@ export const feature: Feature = {
       nama: 'menu.batas_wilayah',
       keterangan: 'menu.batas_wilayah.petunjuk',
       peran: LOADERS,
-      count: null,
     },
   ],
 }

@@ -2,11 +2,11 @@ import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { announceKebijakan } from './announce-kebijakan.ts'
 import { runKebutuhan } from './kebutuhan-store.ts'
 import { BOARD_READERS, PLANNERS } from './laporan.ts'
-import { countBlocked } from './look-board.ts'
-import { chooseKebijakan, countUnanswered, recordHambatan, reportKebijakan } from './record-laporan.ts'
+import { chooseKebijakan, recordHambatan, reportKebijakan, policiesWork } from './record-laporan.ts'
 import { chooseKecamatan, recordMedanKecamatan, uploadMedan } from './record-medan.ts'
 import { recordRencana, recordSarana } from './record-rencana.ts'
 import { takeLaporan } from './take-laporan.ts'
+import { blockedWork } from './look-board.ts'
 
 export const feature: Feature = {
   acts: [
@@ -28,20 +28,19 @@ export const feature: Feature = {
       run: () => runKebutuhan(deps, sistem),
     },
   }),
+  work: [blockedWork, policiesWork],
   menu: [
     {
       path: '/petugas/papan',
       nama: 'menu.papan',
       keterangan: 'menu.papan.petunjuk',
       peran: BOARD_READERS,
-      count: countBlocked,
     },
     {
       path: '/petugas/papan#kebijakan',
       nama: 'menu.kebijakan',
       keterangan: 'menu.kebijakan.petunjuk',
       peran: PLANNERS,
-      count: countUnanswered,
       isRare: true,
     },
     {
@@ -49,7 +48,6 @@ export const feature: Feature = {
       nama: 'menu.rencana',
       keterangan: 'menu.rencana.petunjuk',
       peran: PLANNERS,
-      count: null,
     },
   ],
 }

@@ -18,9 +18,11 @@ import {
   type Laporan,
   listSarana,
   pickLaporan,
+  BOARD_READERS,
 } from './laporan.ts'
 import { listLaporan } from './laporan-store.ts'
 import { formatAmount, lookYears } from './look-rencana.ts'
+import { type Work, defineWork } from '../../core/work/work.ts'
 
 /** What the board knows of one regency. */
 export interface BoardRow {
@@ -67,7 +69,7 @@ export async function listBoardRows(act: Act, kode_wilayah: string): Promise<Boa
 }
 
 /** The regencies that report an obstacle or a blocked policy. */
-export async function countBlocked(act: Act): Promise<number> {
+async function countBlocked(act: Act): Promise<number> {
   const blocked = (await listLaporan(act, '')).filter((one) => {
     if (one.hal === 'kebijakan') return one.isi.pelaksanaan === 'terhambat'
     return one.hal === 'hambatan' && HAMBATAN_NAMES.some((name) => one.isi[`hambatan_${name}`] !== 'lancar')
@@ -174,3 +176,11 @@ export function lookRegency(row: BoardRow, isOwn: boolean): Section[] {
     lookYears(listSarana(row.laporan), isOwn),
   ]
 }
+
+export const blockedWork: Work = defineWork('hambatan', {
+  owners: BOARD_READERS,
+  whenLate: [],
+  href: '/petugas/papan',
+  undated: 'It ends only when the regency reports that it has.',
+  waiting: async (act) => [{ due: null, jumlah: await countBlocked(act) }],
+})

@@ -5,6 +5,8 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import type { Choice } from '../../core/perkara/look.ts'
 import { Hambatan, keyOfNomor, Pelaksanaan, pickLaporan, PLANNERS, type Said } from './laporan.ts'
 import { insertLaporan, listKebijakan, listLaporan, regencyOf } from './laporan-store.ts'
+import { type Work, defineWork } from '../../core/work/work.ts'
+import { endOfDate } from '../../core/periode/wib.ts'
 
 /** How much each of the six obstacles is in the regency's way. */
 export const recordHambatan = defineOfficeAct('papan', 'recordHambatan', {
@@ -57,11 +59,19 @@ export async function chooseKebijakan(act: Act): Promise<Choice[]> {
   return announced.map(({ nomor, judul }) => ({ value: nomor, text: `${nomor}: ${judul}` }))
 }
 
-/** The policies that the officer's regency has not answered. */
-export async function countUnanswered(act: Act): Promise<number> {
-  const announced = await listKebijakan(act, regencyOf(act))
-  if (announced.length === 0) return 0
-  const answers = pickLaporan(await listLaporan(act, regencyOf(act)), 'kebijakan')
-  const answered = new Set(answers.map(({ isi }) => keyOfNomor(isi.nomor_kebijakan)))
-  return announced.filter(({ nomor }) => !answered.has(keyOfNomor(nomor))).length
-}
+/** Who announced a policy sees the missing answers on the board. */
+export const policiesWork: Work = defineWork('kebijakan', {
+  owners: PLANNERS,
+  whenLate: [],
+  href: '/petugas/papan',
+  isUpkeep: true,
+  async waiting(act) {
+    const announced = await listKebijakan(act, regencyOf(act))
+    if (announced.length === 0) return []
+    const answers = pickLaporan(await listLaporan(act, regencyOf(act)), 'kebijakan')
+    const answered = new Set(answers.map(({ isi }) => keyOfNomor(isi.nomor_kebijakan)))
+    return announced
+      .filter(({ nomor }) => !answered.has(keyOfNomor(nomor)))
+      .map(({ tenggat }) => ({ due: tenggat ? endOfDate(tenggat) : null }))
+  },
+})

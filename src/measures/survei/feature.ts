@@ -4,13 +4,13 @@ import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { announceSurvei, chooseBulan, chooseProgram } from './announce-survei.ts'
 import { drawBlok, recordKerangka } from './draw-blok.ts'
 import { eraseNames } from './erase-names.ts'
-import { chooseSurvei, countOpen, lookSurvei } from './look-survei.ts'
+import { chooseSurvei, lookSurvei, surveysWork } from './look-survei.ts'
 import { publishSurvei } from './publish-survei.ts'
 import { addCacah, drawKeluarga, uploadCacah } from './record-cacah.ts'
 import { addWawancara, uploadWawancara } from './record-wawancara.ts'
 import { reviewTautan } from './review-tautan.ts'
 import { PENELITI } from './survei-store.ts'
-import { chooseTawaran, countOffers, lookTawaran, recordTawaran } from './tawaran.ts'
+import { chooseTawaran, lookTawaran, recordTawaran, offersWork } from './tawaran.ts'
 
 export const feature: Feature<unknown, { asal?: PasskeyOrigin }> = {
   acts: [
@@ -33,6 +33,7 @@ export const feature: Feature<unknown, { asal?: PasskeyOrigin }> = {
     survei_id: chooseSurvei,
     tawaran_id: chooseTawaran,
   },
+  work: [offersWork, surveysWork],
   menu: [
     {
       path: '/petugas/tawaran',
@@ -41,7 +42,6 @@ export const feature: Feature<unknown, { asal?: PasskeyOrigin }> = {
       nama: 'menu.tawaran',
       keterangan: 'menu.tawaran.petunjuk',
       peran: recordTawaran.oleh,
-      count: countOffers,
     },
     {
       path: '/petugas/survei',
@@ -49,7 +49,6 @@ export const feature: Feature<unknown, { asal?: PasskeyOrigin }> = {
       nama: 'menu.survei',
       keterangan: 'menu.survei.petunjuk',
       peran: PENELITI,
-      count: countOpen,
     },
   ],
   jobs: (deps, sistem) => ({

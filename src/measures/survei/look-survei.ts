@@ -19,7 +19,9 @@ import {
   listDrawn,
   listOwnSurvei,
   type StoredBlok,
+  PENELITI,
 } from './survei-store.ts'
+import { type Work, defineWork } from '../../core/work/work.ts'
 
 /** How far a survey has come. */
 interface Progress {
@@ -59,9 +61,14 @@ export const lookSurvei: LookNoun = async (act, find) => {
   return { sections: [about, ...steps.flatMap((look) => look(progress, act) ?? [])] }
 }
 
-export async function countOpen(act: Act): Promise<number> {
-  return (await listOwnSurvei(act)).filter(({ publication }) => !publication).length
-}
+export const surveysWork: Work = defineWork('survei', {
+  owners: PENELITI,
+  whenLate: [],
+  href: '/petugas/survei',
+  undated: 'Researchers keep their own calendar.',
+  waiting: async (act) =>
+    (await listOwnSurvei(act)).filter(({ publication }) => !publication).map(() => ({ due: null })),
+})
 
 export const chooseSurvei: FindChoices = async (act, chosen) =>
   (await listOwnSurvei(act))

@@ -17,6 +17,7 @@ import { AFTER_PUBLICATION_DAYS } from './erase-names.ts'
 import type { Compared } from './find-outcomes.ts'
 import type { Survei } from './published-store.ts'
 import { type Address, cellOf, openAddresses, openRows } from './survei-store.ts'
+import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
 
 /**
  * Hands the office the names and addresses of poor families that are not known to receive and to be registered. Not
@@ -68,10 +69,6 @@ export const recordTawaran = defineOfficeAct('tawaran', 'recordTawaran', {
       })
   },
 })
-
-export async function countOffers(act: Act): Promise<number> {
-  return (await listOpen(act)).length
-}
 
 export const lookTawaran: LookNoun = async (act) => {
   const wilayah = loadWilayah()
@@ -144,3 +141,11 @@ async function openOffers(act: Act, offers: readonly Offer[]): Promise<(Offer & 
     return address ? [{ ...offer, ...address }] : []
   })
 }
+
+/** Only those who go to the door may know whom a survey found. */
+export const offersWork: Work = defineWork('tawaran', {
+  owners: recordTawaran.oleh,
+  whenLate: [],
+  href: '/petugas/tawaran',
+  waiting: async (act) => (await listOpen(act)).map(({ waktu }) => ({ due: dueAfter(waktu, 30) })),
+})

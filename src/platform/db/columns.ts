@@ -756,6 +756,13 @@ export const COLUMNS = {
     dari: 'date',
     sampai: 'date',
   },
+  jumlah_daftar: {
+    kode_wilayah: 'text',
+    daftar: 'text',
+    jumlah: 'integer',
+    dihitung: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
   jumlah_keluarga: {
     kode_desa: 'text',
     dilindungi: 'boolean',

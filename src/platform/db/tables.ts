@@ -818,6 +818,14 @@ export interface JendelaHari {
   sampai: string | null
 }
 
+export interface JumlahDaftar {
+  kode_wilayah: string
+  daftar: string
+  jumlah: number
+  dihitung: Date
+  kode_kabkota: string
+}
+
 export interface JumlahKeluarga {
   kode_desa: string
   dilindungi: boolean
@@ -3122,6 +3130,7 @@ export interface DB {
   jawaban_kementerian: JawabanKementerian
   jawaban_luar: JawabanLuar
   jendela_hari: JendelaHari
+  jumlah_daftar: JumlahDaftar
   jumlah_keluarga: JumlahKeluarga
   jumlah_penduduk: JumlahPenduduk
   kabar: Kabar

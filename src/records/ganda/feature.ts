@@ -6,38 +6,36 @@ import type { OpenModel } from '../linkage/score-online.ts'
 import { GANDA_JOB, runGanda } from './ganda-jobs.ts'
 import { judgePasangan } from './judge-pasangan.ts'
 import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from './lintas-jobs.ts'
-import { countTugasLintas, PERAN_LINTAS, tellLintas } from './lintas-tasks.ts'
-import { countPasangan } from './list-pasangan.ts'
+import { PERAN_LINTAS, tellLintas, lintasWork } from './lintas-tasks.ts'
 import { unmergeIndividu } from './merge-individu.ts'
 import { pairSecondHolders } from './pair-second-holders.ts'
 import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import { PERAN_TELAAH } from './telaah.ts'
+import { pairsWork } from './list-pasangan.ts'
 
 type WithModel = { openModel: () => OpenModel }
 
 export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> = {
   acts: [judgePasangan, unmergeIndividu, tellLintas],
+  work: [pairsWork, lintasWork],
   menu: [
     {
       path: '/petugas/telaah',
       nama: 'menu.telaah',
       keterangan: 'menu.telaah.petunjuk',
       peran: PERAN_TELAAH,
-      count: countPasangan,
     },
     {
       path: '/petugas/lintas',
       nama: 'menu.lintas',
       keterangan: 'menu.lintas.petunjuk',
       peran: PERAN_LINTAS,
-      count: countTugasLintas,
     },
     {
       path: '/petugas/cari',
       nama: 'menu.cari',
       keterangan: 'menu.cari.petunjuk',
       peran: PERAN_CARI,
-      count: null,
     },
   ],
   jobs: (deps, sistem) => ({

@@ -7,6 +7,8 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
+import { type Work, defineWork } from '../../core/work/work.ts'
+import { endOfDate } from '../../core/periode/wib.ts'
 
 /**
  * Roles that are told when a person of their region may also be registered in another regency, and that can answer.
@@ -54,14 +56,22 @@ export async function listTugasLintas(
   return { jumlah: rows[0]?.jumlah ?? 0, menunggu: rows[0]?.semua_menunggu ?? 0, baris }
 }
 
-/** How many tasks wait for this officer's answer. */
-export async function countTugasLintas(act: Act): Promise<number> {
-  // Each task needs the other regency's worker too, and the home page must open without it.
-  if (hasOutage(act.tx)) return 0
-  const { rows } = await sql<{ n: number }>`
-    select count(*)::int as n from tugas_lintas_wilayah() where menunggu`.execute(act.tx)
-  return rows[0]?.n ?? 0
-}
+/** The ministry has the same pairs in its own work. */
+export const lintasWork: Work = defineWork('lintas', {
+  owners: PERAN_LINTAS,
+  whenLate: [],
+  href: '/petugas/lintas',
+  isUpkeep: true,
+  async waiting({ tx }) {
+    // Each task needs the other regency's worker too, and the home page must open without it.
+    if (hasOutage(tx)) return []
+    const { rows } = await sql<{ batas: string; jumlah: number }>`
+      select batas, count(*)::int as jumlah from tugas_lintas_wilayah() where menunggu group by batas`.execute(
+      tx,
+    )
+    return rows.map(({ batas, jumlah }) => ({ due: endOfDate(batas), jumlah }))
+  },
+})
 
 /**
  * One task. Throws `lintas.tidak_ada`, also when it is out of scope, decided, or hidden because somebody was sealed.

@@ -3,6 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
 import type { PasanganRow } from './pasangan-store.ts'
+import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
+import { PERAN_TELAAH } from './telaah.ts'
 
 export const FILTERS = ['terbuka', 'kedua', 'ragu', 'contoh', 'pindah', 'beda', 'digabung'] as const
 /**
@@ -55,14 +57,14 @@ async function findVillages({ tx }: Act, ids: readonly string[]): Promise<Map<st
   return new Map(rows.map(({ individu_id, kode_desa }) => [individu_id, kode_desa]))
 }
 
-/** How many pairs wait for this officer's judgement. */
-export async function countPasangan(act: Act): Promise<number> {
-  const { rows } = await sql<{ n: number }>`
-    ${pairs(act)} select count(*)::int as n from daftar where saringan in ('terbuka', 'kedua')`.execute(
-    act.tx,
-  )
-  return rows[0]?.n ?? 0
-}
+export const pairsWork: Work = defineWork('telaah', {
+  owners: PERAN_TELAAH,
+  whenLate: ['kepala_opd'],
+  href: '/petugas/telaah',
+  isUpkeep: true,
+  waiting: (act) => sql`${pairs(act)}
+    select ${dueAfterSql('created_at', 30)} as due from daftar where saringan in ('terbuka', 'kedua')`,
+})
 
 /**
  * `materialized`, because the two records of a pair may be on different machines of a Citus cluster. The records are read

@@ -4,8 +4,8 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { say } from '../../platform/lib/language.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Section } from '../../core/perkara/look.ts'
-import type { OfficeSection } from '../../core/petugas/home.ts'
 import { SEALERS } from './protect-people.ts'
+import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
 
 // A form with a protected person's NIK, but neither her secret nor a wish for secrecy, makes a record that the village
 // reads. Sealing it unasked would tell a village that sent the form itself who hides. So her team must ask her, today.
@@ -17,20 +17,14 @@ interface Exposed {
   created_at: Date
 }
 
-export const EXPOSED_SECTION: OfficeSection = {
-  path: '/petugas/individu#nik-dilindungi',
-  nama: 'lihat_lindung.terbuka',
-  keterangan: 'lihat_lindung.terbuka.petunjuk',
-  peran: SEALERS,
-  count: async (act) => (await findExposed(act)).length,
-  async due(act) {
-    const [first] = await findExposed(act)
-    return first
-      ? { hari: dateOf(first.created_at), isLate: dateOf(first.created_at) < dateOf(act.now) }
-      : null
-  },
-  isRare: true,
-}
+export const exposedWork: Work = defineWork('nik_dilindungi', {
+  owners: SEALERS,
+  whenLate: [],
+  href: '/petugas/individu',
+  isUrgent: true,
+  waiting: async (act) =>
+    (await findExposed(act)).map(({ created_at }) => ({ due: dueAfter(created_at, 0) })),
+})
 
 /** The open cases of such records, the oldest first: those that job pemadanan.nik_dilindungi has marked. */
 export async function findExposed({ tx }: Act, perkara_id?: string): Promise<Exposed[]> {

@@ -22,12 +22,10 @@ import {
   recordKepulangan,
   recordSekolah,
 } from './life-events.ts'
-import { chooseVisit, countOwnVisits } from './look-due.ts'
+import { chooseVisit, visitsWork } from './look-due.ts'
 import { chooseProgram } from './look-kepesertaan.ts'
 import { lookIndividu } from './look-lately.ts'
 import { choosePeristiwa } from './look-peristiwa.ts'
-import { countAsked } from './look-pindah.ts'
-import { UNRANKED_SECTIONS } from './look-unranked.ts'
 import { recordMedan } from './medan.ts'
 import { mendIndividu } from './mend-individu.ts'
 import { answerPindah, askPindah, sendPindah, withdrawPindah } from './move-regency.ts'
@@ -42,10 +40,12 @@ import { chooseFamily } from './split-keluarga.ts'
 import { createSuratTerdaftar } from './surat-terdaftar.ts'
 import { undoPeristiwa } from './undo-peristiwa.ts'
 import { runUnranked } from './unranked-store.ts'
-import { KEMATIAN_SECTION } from './waiting-kematian.ts'
+import { KEMATIAN_SECTION, deathsWork } from './waiting-kematian.ts'
 import { chooseCovered } from './covered.ts'
 import { MEND_JOB, mendProtection } from './mend-protection.ts'
-import { EXPOSED_SECTION } from './exposed-records.ts'
+import { movesWork } from './look-pindah.ts'
+import { exposedWork } from './exposed-records.ts'
+import { rankingWork, askRankWork } from './look-unranked.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
   await deleteOldFoto(deps, sistem)
@@ -102,30 +102,14 @@ export const feature: Feature<unknown, { alamat: string }> = {
     pekerjaan: chooseCode('pekerjaan'),
     program_bantuan: chooseProgram,
   },
+  work: [visitsWork, movesWork, exposedWork, deathsWork, rankingWork, askRankWork],
   menu: [
-    EXPOSED_SECTION,
-    ...UNRANKED_SECTIONS,
     KEMATIAN_SECTION,
     {
       path: '/petugas/giliran',
       nama: 'menu.giliran',
       keterangan: 'menu.giliran.petunjuk',
       peran: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'],
-      count: null,
-    },
-    {
-      path: '/petugas/giliran#halaman',
-      nama: 'menu.dibagikan',
-      keterangan: 'menu.dibagikan.petunjuk',
-      peran: ['petugas_lapangan'],
-      count: countOwnVisits,
-    },
-    {
-      path: '/petugas/individu#halaman',
-      nama: 'menu.pindah',
-      keterangan: 'menu.pindah.petunjuk',
-      peran: ['verifikator'],
-      count: countAsked,
     },
   ],
   jobs: (deps, sistem) => ({

@@ -3,6 +3,7 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Cell, FindChoices, Section } from '../../core/perkara/look.ts'
 import { type DueFamily, findFamilies } from './due-families.ts'
@@ -12,6 +13,7 @@ import { findMedan, MEDAN, recordMedan } from './medan.ts'
 import { COVERAGES, daysOf, rankFamilies, visitsFor } from './rank-families.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { isOwnVisitSql } from '../../core/petugas/absence.ts'
+import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
 
 const PURPOSE: Keperluan = 'kunjungan'
 /** More than a field officer visits in two weeks. */
@@ -110,12 +112,15 @@ async function findOwnVisits(act: Act) {
   return rows.map((row) => ({ ...row, nama: names.get(row.individu_id) ?? 'Keluarga' }))
 }
 
-/** Visits without a case that this field officer has not made yet. */
-export async function countOwnVisits({ tx, actor }: Act): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from kunjungan_keluarga k where ${isOwnVisitSql({ actor })}`.execute(tx)
-  return rows[0]?.jumlah ?? 0
-}
+/** Visits without a case. */
+export const visitsWork: Work = defineWork('dibagikan', {
+  owners: ['petugas_lapangan'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/giliran',
+  waiting: ({ tx, actor }, reader) => sql`
+    select ${dueAfterSql('waktu', 30)} as due, pengunjung_id as petugas_id from kunjungan_keluarga k
+    where hasil is null and ${reader === 'owner' ? isOwnVisitSql({ actor }) : inRegency(tx)}`,
+})
 
 export const chooseVisit: FindChoices = async (act) =>
   (await findOwnVisits(act)).map(({ kunjungan_id: value, nama: text }) => ({ value, text }))

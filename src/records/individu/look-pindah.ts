@@ -11,6 +11,7 @@ import {
   type StoredPindah,
   withdrawPindah,
 } from './move-regency.ts'
+import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
 
 /**
  * The moves between this region and others that are not finished, and whose turn it is. No names: the regency that a person leaves
@@ -43,11 +44,15 @@ export async function lookPindah(act: Act): Promise<Section[]> {
 /** Who arrives is known by name only to the regency that they leave, until they stand at the counter here. */
 const ARRIVAL = 'Orangnya sudah datang? Pilih Catat pendatang dari kabupaten lain, dan tulis NIK-nya.'
 
-/** Moves about which another regency waits for this one's answer. */
-export async function countAsked(act: Act): Promise<number> {
-  const moves = await findReachablePindah(act)
-  return moves.filter(([first, second]) => first && !second && isOwn(act, nextOf(first))).length
-}
+export const movesWork: Work = defineWork('pindah', {
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/individu',
+  waiting: async (act) =>
+    (await findReachablePindah(act)).flatMap(([first, second]) =>
+      first && !second && isOwn(act, nextOf(first)) ? { due: dueAfter(first.hari, 14) } : [],
+    ),
+})
 
 /** The regency that has not answered yet. */
 function nextOf({ sisi, kode_kabkota_asal: from, kode_kabkota_tujuan: to }: Pindah): string {

@@ -4,29 +4,32 @@ import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { say } from '../../platform/lib/language.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
-import { dateOf } from '../../core/periode/wib.ts'
+import { dateOf, endOfDate } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
-import { MOST_COUNTED, type OfficeSection } from '../../core/petugas/home.ts'
+import { MOST_COUNTED } from '../../core/petugas/home.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
-import { countUnranked, findFirstRankDue, findUnranked } from './unranked-store.ts'
+import { countUnranked, findUnranked } from './unranked-store.ts'
+import { type Work, type WorkItem, defineWork } from '../../core/work/work.ts'
 
-const WORK = {
-  path: '/petugas/desil#halaman',
-  nama: 'menu.desil',
-  count: (act: Act) => countUnranked(act, MOST_COUNTED),
-  due: findFirstRankDue,
-} as const
+async function listDue(act: Act): Promise<WorkItem[]> {
+  return (await findUnranked(act, MOST_COUNTED)).map(({ tenggat }) => ({ due: endOfDate(tenggat) }))
+}
 
-/** The ministry ranks. While it is not on the installation, the office asks it and records the answer. */
-export const UNRANKED_SECTIONS: readonly OfficeSection[] = [
-  { ...WORK, keterangan: 'menu.desil.petunjuk', peran: ['pusdatin'], dengan: 'kementerian' },
-  {
-    ...WORK,
-    keterangan: 'menu.desil.petunjuk_tanya',
-    peran: ['verifikator', 'kepala_opd'],
-    tanpa: 'kementerian',
-  },
-]
+export const rankingWork: Work = defineWork('desil', {
+  owners: ['pusdatin'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/desil',
+  dengan: 'kementerian',
+  waiting: listDue,
+})
+
+export const askRankWork: Work = defineWork('tanya_desil', {
+  owners: ['verifikator', 'kepala_opd'],
+  whenLate: [],
+  href: '/petugas/desil',
+  tanpa: 'kementerian',
+  waiting: listDue,
+})
 
 const MOST_SHOWN = 20
 const ALL_UNRANKED = '/petugas/bnba?unit=keluarga&keluarga_terdaftar=ya&desil=tidak_diketahui'
@@ -62,7 +65,7 @@ export async function lookListedUnranked(act: Act): Promise<Section[]> {
     const desa = loadWilayah().nama(fakta.kode_desa)
     return [[fakta.nama_lengkap, due, next, fakta.nik ?? none, cards.get(individu_id) ?? none, desa]]
   })
-  const jumlah = await countUnranked(act, null)
+  const jumlah = await countUnranked(act)
   const title = say('lihat_individu.tanpa_desil', { jumlah })
   const columns = [
     say('label.nama'),

@@ -6,8 +6,6 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { enqueueUnranked, RANK_DUE } from '../../core/penduduk/unranked.ts'
-import { dateOf } from '../../core/periode/wib.ts'
-import type { FirstDue } from '../../core/petugas/home.ts'
 import { caresFor } from './case-team.ts'
 import { storeFamilyCounts } from './family-counts.ts'
 import type { Person } from './open-person.ts'
@@ -76,20 +74,10 @@ export async function findUnranked(act: Act, most: number): Promise<Unranked[]> 
   return rows
 }
 
-/** `most` null: all. */
-export async function countUnranked(act: Act, most: number | null): Promise<number> {
+export async function countUnranked(act: Act): Promise<number> {
   const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah
-    from (select m.keluarga_id from ${waitingSql(act)} ${most === null ? sql`` : sql`limit ${most}`}) w`.execute(
-    act.tx,
-  )
+    select count(*)::int as jumlah from ${waitingSql(act)}`.execute(act.tx)
   return rows[0]?.jumlah ?? 0
-}
-
-/** The day by which the first of them is due. */
-export async function findFirstRankDue(act: Act): Promise<FirstDue | null> {
-  const [first] = await findUnranked(act, 1)
-  return first ? { hari: first.tenggat, isLate: first.tenggat < dateOf(act.now) } : null
 }
 
 /** The last day by which this person should have a decile; null when they are not listed. */

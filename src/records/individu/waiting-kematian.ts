@@ -1,6 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { addDays } from '../../platform/lib/date.ts'
+import { say } from '../../platform/lib/language.ts'
 import { findRecord, mayOpen } from './open-person.ts'
 import {
   findProof,
@@ -12,6 +14,9 @@ import type { Cell, Section } from '../../core/perkara/look.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
 import { tellKematian } from '../padan/settle-kematian.ts'
 import { findDisputed } from '../../core/penduduk/bantahan-kematian.ts'
+import { type Work, defineWork, dueAfter, type Reader } from '../../core/work/work.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { SEALERS } from './protect-people.ts'
 
 const KEMATIAN_PAGE = '/petugas/kematian'
 
@@ -19,10 +24,10 @@ export const KEMATIAN_SECTION: OfficeSection = {
   path: KEMATIAN_PAGE,
   nama: 'menu.kematian',
   keterangan: 'menu.kematian.petunjuk',
-  peran: tellKematian.oleh,
-  count: countWaitingKematian,
+  peran: [...tellKematian.oleh, 'kepala_opd'],
 }
 
+const DUE_DAYS = 7
 const MOST_SHOWN = 50
 const SEALED = 'Data orang ini dilindungi'
 
@@ -54,9 +59,19 @@ interface WaitingDeath {
   isHeld: boolean
 }
 
-/** The deaths that this officer can confirm. */
-async function countWaitingKematian(act: Act): Promise<number> {
-  return (await findWaiting(act)).filter(({ sources }) => sources.length > 0).length
+export const deathsWork: Work = defineWork('kematian', {
+  owners: tellKematian.oleh,
+  whenLate: ['kepala_opd'],
+  href: KEMATIAN_PAGE,
+  waiting: async (act, reader) =>
+    (await listConfirmable(act, reader)).map(({ hari }) => ({ due: dueAfter(hari, DUE_DAYS) })),
+})
+
+/** The deaths that this officer can confirm; for a supervisor, all that nobody disputes. */
+export async function listConfirmable(act: Act, reader: Reader): Promise<Statement[]> {
+  return (await findWaiting(act))
+    .filter(({ sources, isHeld }) => (reader === 'owner' ? sources.length > 0 : !isHeld))
+    .map(({ last }) => last)
 }
 
 /** The reported deaths in the officer's region: first those that this officer can confirm, the oldest first. */
@@ -75,19 +90,21 @@ export async function lookWaitingKematian(act: Act): Promise<Section[]> {
   await recordAuditBulk(act, openings)
   const title =
     all.length > shown.length ? `${shown.length} pertama dari ${all.length}` : 'Menunggu sumber kedua'
-  const columns = ['Nama', 'Desa', 'Dikabarkan', 'Oleh', 'Langkah berikutnya']
-  return [{ title, columns, rows: shown.map(tellWaiting) }]
+  const columns = ['Nama', 'Desa', 'Dikabarkan', 'Paling lambat', 'Oleh', 'Langkah berikutnya']
+  return [{ title, columns, rows: shown.map((one) => tellWaiting(one, act.now)) }]
 }
 
-function tellWaiting({ last, sources, isClosed, isHeld }: WaitingDeath): Cell[] {
-  if (isClosed) return [SEALED, '', last.hari, '', 'Menunggu tim kasusnya']
+function tellWaiting({ last, sources, isClosed, isHeld }: WaitingDeath, now: Date): Cell[] {
+  const day = addDays(last.hari, DUE_DAYS)
+  const due: Cell = day < dateOf(now) ? { text: day, tag: say('lihat_individu.terlambat'), tone: 'bad' } : day
+  if (isClosed) return [SEALED, '', last.hari, due, '', 'Menunggu tim kasusnya']
   const href = `/petugas/individu/tellKematian?individu_id=${last.individu_id}`
   const names = sources.map((sumber) => SOURCE_NAMES[sumber]).join(' atau ')
   const other = isHeld
     ? 'Ditahan: kabar ini dibantah, dan Dinas Sosial memeriksanya'
     : 'Menunggu petugas lain'
   const next = sources.length > 0 ? { text: `Catat kata ${names}`, href } : other
-  return [last.nama_lengkap ?? SEALED, last.desa ?? '', last.hari, SOURCE_NAMES[last.sumber], next]
+  return [last.nama_lengkap ?? SEALED, last.desa ?? '', last.hari, due, SOURCE_NAMES[last.sumber], next]
 }
 
 /** What the registry alone says stands in the queue of its own task already. */
@@ -106,6 +123,7 @@ async function findWaiting(act: Act): Promise<WaitingDeath[]> {
   const disputed = new Set<string>()
   for (const kode_kabkota of new Set(rows.map((row) => row.kode_kabkota)))
     for (const id of await findDisputed(act, kode_kabkota)) disputed.add(id)
+  const mayTell = tellKematian.oleh.some((peran) => peran === actor.peran)
   const waiting: WaitingDeath[] = []
   for (const said of Map.groupBy(rows, (row) => row.individu_id).values()) {
     const last = findStanding(said)
@@ -113,11 +131,11 @@ async function findWaiting(act: Act): Promise<WaitingDeath[]> {
     const isClosed =
       last.nama_lengkap === null && !(await mayOpen(act, await findRecord(act, last.individu_id)))
     // who works in a few villages would learn that a sealed person lives there
-    if (isClosed && actor.peran !== 'verifikator') continue
+    if (isClosed && !SEALERS.includes(actor.peran)) continue
     const isHeld = disputed.has(last.individu_id)
     const sources = KEMATIAN_SOURCES.filter((sumber) => {
       const own = { arah: 'meninggal', sumber, petugas_id: actor.petugas_id } as const
-      return !isClosed && !isHeld && sumber !== 'dukcapil' && findProof([...said, own]).length > 0
+      return mayTell && !isClosed && !isHeld && sumber !== 'dukcapil' && findProof([...said, own]).length > 0
     })
     waiting.push({ last, sources, isClosed, isHeld })
   }

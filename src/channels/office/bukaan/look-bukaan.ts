@@ -7,6 +7,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { Cell, Choice, Look, Section } from '../../../core/perkara/look.ts'
+import { type Work, defineWork, dueAfter } from '../../../core/work/work.ts'
 
 interface Alarm {
   bukaan_id: string
@@ -126,3 +127,13 @@ export async function chooseBukaan(act: Act): Promise<Choice[]> {
     text: `${nama}, ${tellHour(pukul)}`,
   }))
 }
+
+export const alarmsWork: Work = defineWork('bukaan', {
+  owners: ['dpo'],
+  whenLate: ['auditor'],
+  href: '/petugas/bukaan',
+  waiting: async (act) =>
+    (await findAlarms(act))
+      .filter(({ hasil }) => hasil === null)
+      .map(({ pukul }) => ({ due: dueAfter(pukul, 3) })),
+})

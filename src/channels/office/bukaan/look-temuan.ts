@@ -12,6 +12,7 @@ import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { formatMinute } from '../frame/clock.ts'
 import { findAsked } from './find-bukaan.ts'
 import { closeTemuanBukaan } from './temuan-acts.ts'
+import { type Work, defineWork } from '../../../core/work/work.ts'
 
 interface Temuan {
   temuan_bukaan_id: string
@@ -30,13 +31,11 @@ interface Temuan {
 const PAGE = '/petugas/temuan_bukaan'
 const MOST = 200
 
-/** On the home page of its owner and of those who watch, while a finding is open. */
 export const TEMUAN_SECTION: OfficeSection = {
   path: PAGE,
   nama: 'noun.temuan_bukaan',
   keterangan: 'noun.temuan_bukaan.petunjuk',
   peran: [...closeTemuanBukaan.oleh, 'auditor'],
-  count: async (act) => (await findTemuan(act)).filter(({ hasil }) => hasil === null).length,
   isDerived: true,
   isRare: true,
 }
@@ -128,3 +127,11 @@ export async function chooseAsked(act: Act, chosen?: string): Promise<Choice[]> 
       text: say('temuan.dicari', { kapan: formatMinute(waktu) }),
     }))
 }
+
+export const breachesWork: Work = defineWork('temuan_bukaan', {
+  owners: closeTemuanBukaan.oleh,
+  whenLate: ['auditor'],
+  href: PAGE,
+  waiting: () => sql`
+    select (tenggat + 1)::timestamp at time zone 'Asia/Jakarta' as due from temuan_bukaan where hasil is null`,
+})

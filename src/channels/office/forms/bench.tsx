@@ -8,6 +8,7 @@ import { OfficePage } from '../frame/frame.tsx'
 import { readFrame } from '../frame/frame-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { addJoinedRedirect } from '../moved-routes.ts'
+import { forgetWorkOnForms } from '../work/recall-work.ts'
 
 type Routes = (app: FastifyInstance) => void
 
@@ -20,6 +21,7 @@ export function inBench(deps: OfficeDeps, routes: readonly Routes[]): Routes {
     app.register(async (scope) => {
       addGate(scope)
       addJoinedRedirect(scope)
+      forgetWorkOnForms(scope, deps)
       scope.addHook('preHandler', (request) => prepareBench(request, deps))
       for (const add of routes) add(scope)
     })

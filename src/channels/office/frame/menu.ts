@@ -1,5 +1,7 @@
 import type { MenuEntry, MenuLink } from './frame.tsx'
 import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { INBOX } from '../queue/queue-address.ts'
 
 /**
  * The entries of the menu, each with its pages by their address after /petugas/. A role sees those that it may open; the
@@ -30,15 +32,33 @@ export const PLACES = new Map<string, Place>(
     .map(([href, entry], order) => [href, { entry, order }]),
 )
 
-/** The menu for a role's pages. An entry with one page has that page's name. */
-export function arrangeMenu(pages: readonly MenuLink[]): MenuEntry[] {
+type Count = Required<Omit<MenuLink, 'text'>>
+
+/**
+ * The menu for a role's pages. An entry with one page has that page's name. All waiting work is counted beside the inbox,
+ * or for a role without one beside the home page.
+ */
+export function arrangeMenu(pages: readonly MenuLink[], counts: readonly Count[]): MenuEntry[] {
   const sorted = pages.toSorted((a, b) => placeOf(a).order - placeOf(b).order)
-  const entries = [...Map.groupBy(sorted, (page) => placeOf(page).entry)].flatMap(([entry, own]) => {
-    const [first] = own
-    if (!first) return []
-    return [{ href: first.href, text: own.length > 1 ? say(`menu.${entry}`) : first.text, pages: own }]
-  })
-  return [{ href: '/petugas', text: say('menu.beranda'), pages: [] }, ...entries]
+  const menu: MenuEntry[] = [{ href: '/petugas', text: say('menu.beranda'), pages: [] }]
+  for (const [entry, own] of Map.groupBy(sorted, (page) => placeOf(page).entry)) {
+    const counted = own.map((page) => ({
+      ...page,
+      ...addUp(counts.filter(({ href }) => href === page.href)),
+    }))
+    for (const { href, text } of own.slice(0, 1))
+      menu.push({
+        href,
+        text: own.length > 1 || href === INBOX ? say(`menu.${entry}`) : text,
+        pages: counted,
+      })
+  }
+  const withTotal = menu.find(({ href }) => href === INBOX) ?? menu[0]
+  return menu.map((one) => (one === withTotal ? { ...one, ...addUp(counts) } : one))
+}
+
+function addUp(counts: readonly Count[]): Omit<Count, 'href'> {
+  return { jumlah: sumBy(counts, ({ jumlah }) => jumlah), isMore: counts.some(({ isMore }) => isMore) }
 }
 
 function placeOf({ href }: MenuLink): Place {

@@ -21,6 +21,7 @@ import type { Coach } from './frame.tsx'
 import { MOVED } from './moved.ts'
 import type { Operation } from '../api/operations.ts'
 import { createMemo } from '../../../platform/lib/memoize.ts'
+import type { Work } from '../../../core/work/work.ts'
 
 /** Everything that the officers' pages and API are derived from, put together by src/main. */
 export interface OfficeDeps extends ActDeps {
@@ -32,6 +33,7 @@ export interface OfficeDeps extends ActDeps {
   choices: Readonly<Record<string, FindChoices>>
   /** Pages other than the derived ones. */
   sections: readonly OfficeSection[]
+  work: readonly Work[]
   wilayah: WilayahList
   /** The linkage model. */
   padan: () => OpenModel

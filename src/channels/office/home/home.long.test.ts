@@ -11,7 +11,7 @@ import { ACTS } from '../../../main/assembly/features.ts'
 import { PIHAK } from '../../../platform/db/pihak.ts'
 import { kindsOf } from '../frame/office.ts'
 import { findTurns } from '../frame/queue-store.ts'
-import { findWorkName } from './name-work.ts'
+import { findWorkName } from '../work/name-work.ts'
 
 const { regency } = await createPengesahanTest()
 const ask = createOfficeClient(regency)

@@ -186,8 +186,3 @@ function answerLinks({ permintaan_id, jenis, periode, isi, kode_kabkota }: Permi
     },
   ]
 }
-
-/** Requests without an answer. */
-export async function countPermintaan(act: Act): Promise<number> {
-  return (await listPermintaan(act)).filter(({ dikabulkan }) => dikabulkan === null).length
-}

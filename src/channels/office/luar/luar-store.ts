@@ -1,10 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { hasOutage } from '../../../platform/db/outage.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
-import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 
 /** An open case of a region that is not served, or has no officers. */
 export interface OutsideCase
@@ -23,13 +21,6 @@ export async function listOutside(act: Act): Promise<OutsideCase[]> {
     act.tx,
   )
   return rows
-}
-
-export async function countOutside(act: Act): Promise<number> {
-  // These cases lie on any worker, and the home page must open without one.
-  if (hasOutage(act.tx)) return 0
-  const { rows } = await sql`select from perkara_luar(${MOST_COUNTED}::int)`.execute(act.tx)
-  return rows.length
 }
 
 /** Runs `fn` with the regions of these cases in the session's scope, for their people's keys and audit entries. */

@@ -25,7 +25,6 @@ export const PENGAKUAN_SECTIONS: readonly OfficeSection[] = [
     ...PAGE,
     keterangan: 'pengakuan.untuk_kepala',
     peran: ['kepala_opd', 'pusdatin'],
-    count: countUnconfirmed,
   },
   { ...PAGE, keterangan: 'pengakuan.untuk_dpo', peran: ['dpo', 'auditor'], count: countAlarms },
 ]

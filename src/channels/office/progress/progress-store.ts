@@ -4,6 +4,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { addUp, type Station } from './progress.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
+import { type Work, defineWork } from '../../../core/work/work.ts'
 
 /** Who answers for a place, from the village to the nation. */
 export const PROGRESS_READERS: readonly string[] = [
@@ -58,11 +59,17 @@ export async function readProgress(act: Act, asked: string | undefined): Promise
   return { ...shared, total, inside }
 }
 
-/** In how many statuses cases are late, in the officer's own place. */
-export async function countLate(act: Act): Promise<number> {
-  const { total } = await readProgress(act, undefined)
-  return total.filter(({ terlambat }) => terlambat > 0).length
-}
+/** For those who watch an office, and read its counts instead of its cases. */
+export const lateKindsWork: Work = defineWork('kemajuan', {
+  owners: ['camat', 'admin_kabkota', 'auditor', 'provinsi', 'pusdatin', 'menteri'],
+  whenLate: [],
+  href: '/petugas/kemajuan',
+  undated: 'The deadlines are those of other officers.',
+  async waiting(act) {
+    const { total } = await readProgress(act, undefined)
+    return total.filter(({ terlambat }) => terlambat > 0).map(() => ({ due: null }))
+  },
+})
 
 function statusOf({ jenis, status }: Station): string {
   return `${jenis} ${status}`

@@ -10,6 +10,7 @@ import { ORDER_NAMES } from './queue-order.ts'
 import { Rows, type RowsProps } from './queue-rows.tsx'
 import { formatWaiting, type QueueRow, type Waiting } from '../frame/queue-store.ts'
 import type { MenuLink } from '../frame/frame.tsx'
+import { rowOf } from '../work/own-work.ts'
 
 interface QueuePageProps extends RowsProps {
   title: string
@@ -56,6 +57,9 @@ export function QueuePage(props: QueuePageProps) {
         <Acts title={say('sekaligus')} acts={bulk.map(({ declared }) => linkOfAct(declared))} />
         <Acts title={say('baru')} acts={begin} />
       </div>
+      {(jenis === undefined || props.kinds.length === 1) && (
+        <Acts title={say('tugas_lain')} acts={listOtherWork(props.frame)} />
+      )}
       {first ? <Rows {...props} /> : <p>{say(last ? 'siapa.belum' : 'antrean_kosong')}</p>}
       {last && (
         <p>
@@ -64,6 +68,10 @@ export function QueuePage(props: QueuePageProps) {
       )}
     </>
   )
+}
+
+function listOtherWork({ work }: OfficeFrame): MenuLink[] {
+  return work.map(rowOf).map((row) => ({ href: row.href, text: `${row.text} (${formatWaiting(row)})` }))
 }
 
 /** Filters by kind of case: those with waiting work first, each with how many rows wait there. */

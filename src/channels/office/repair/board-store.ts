@@ -5,9 +5,10 @@ import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { CATALOGUE } from '../../../intake/impor/check/catalogue.ts'
 import { recheckPeople } from '../../../intake/impor/check/recheck-people.ts'
 import type { Kode } from '../../../intake/impor/read/codes.ts'
-import { countUnreferred } from '../../../records/padan/refer-desa.ts'
+import { countUnreferred, referDesa } from '../../../records/padan/refer-desa.ts'
 import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 import type { StatusPadan } from '../../../records/padan/pemadanan.ts'
+import { type Work, defineWork } from '../../../core/work/work.ts'
 
 /** Repairs per page. */
 export const PAGE = 25
@@ -94,12 +95,21 @@ export async function countRepairs(act: Act): Promise<RepairCount[]> {
   return rows
 }
 
-/** For the home page: the work on the board that stands in no queue of cases. */
-export async function countUnqueued(act: Act): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from (${registerSql(act)} limit ${MOST_COUNTED}) p`.execute(act.tx)
-  return (rows[0]?.jumlah ?? 0) + (await countUnreferred(act, MOST_COUNTED))
-}
+export const anomaliesWork: Work = defineWork('anomali', {
+  owners: ['operator_desa', 'verifikator', 'dukcapil'],
+  whenLate: ['admin_kabkota'],
+  href: '/petugas/perbaiki',
+  isUpkeep: true,
+  waiting: (act) => sql`select tenggat as due from (${registerSql(act)}) p`,
+})
+
+export const unreferredWork: Work = defineWork('tanpa_nik', {
+  owners: referDesa.oleh,
+  whenLate: [],
+  href: '/petugas/perbaiki',
+  undated: 'Nobody has asked yet. The referral that follows has a deadline.',
+  waiting: async (act) => [{ due: null, jumlah: await countUnreferred(act, MOST_COUNTED) }],
+})
 
 /** A person with something to mend. */
 export interface RepairRow extends Known {

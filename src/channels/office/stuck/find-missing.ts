@@ -74,6 +74,26 @@ function findMissingRole(step: Step, standing: Standing, officers: readonly Appo
   return takers.some((taker) => firsts.some((one) => one.petugas_id !== taker.petugas_id)) ? null : last
 }
 
+/** The officers who may take one of these steps, or prepare it. */
+export function findTakers<T extends Appointed>(
+  steps: readonly Step[],
+  standing: Standing,
+  officers: readonly T[],
+): T[] {
+  return officers.filter((one) =>
+    steps.some((step) => {
+      if (step.peran === 'luar')
+        return one.peran === 'verifikator' && isFree(one, { ...standing, pelaku: {} }, step, true)
+      const first = standing.paraf.find(({ tindakan }) => tindakan === step.tindakan)
+      const isParaf = step.peran_kedua !== '' && !first
+      const peran = isParaf ? step.peran_kedua : step.peran
+      return (
+        one.peran === peran && one.petugas_id !== first?.petugas_id && isFree(one, standing, step, isParaf)
+      )
+    }),
+  )
+}
+
 function isFree(actor: Appointed, standing: Standing, step: Step, isParaf: boolean): boolean {
   const langkah_saya = standing.sekali
     .filter(({ petugas_id }) => petugas_id === actor.petugas_id)

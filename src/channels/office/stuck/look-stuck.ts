@@ -1,65 +1,71 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
-import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { findInvited, type Invited } from '../../../core/petugas/penelaah-store.ts'
-import { BY_MINISTRY } from '../../../core/petugas/petugas.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { REVIEW } from './invite-penelaah.ts'
-import { findStuck, type Stuck } from './stuck-store.ts'
+import { findStuck, type Stuck, type Officer } from './stuck-store.ts'
+import type { LateRow } from '../work/late-work.ts'
+import { linkHandOver, remedyOfMissing, formatAwaited, formatRoles } from '../work/awaited.ts'
+import { hrefOf } from '../queue/queue-address.ts'
+import { findWorkName } from '../work/name-work.ts'
 
-const MOST_ROWS = 20
+/** For the head: the cases that are late with other officers, and those that no officer who is here may go on with. */
+export async function listLateCases(act: Act, deps: OfficeDeps): Promise<LateRow[]> {
+  const acts = deps.acts.filter((one): one is CaseAct => 'kind' in one)
+  const isOwn = ({ petugas_id, peran }: Officer): boolean =>
+    petugas_id === act.actor.petugas_id && peran === act.actor.peran
+  const stuck = (await findStuck(act, acts)).filter(
+    ({ missing, awaited }) => missing.length > 0 || (awaited.length > 0 && !awaited.some(isOwn)),
+  )
+  const reviews = stuck.filter(isReview).map(({ perkara_id }) => perkara_id)
+  const invited = reviews.length === 0 ? [] : await findInvited(act, reviews)
+  // a reviewer is invited for one appeal
+  const groups = Map.groupBy(stuck, (one) =>
+    isReview(one) ? one.perkara_id : [one.jenis, nameOf(one), one.missing].join(),
+  )
+  return [...groups.values()].flatMap((same): LateRow[] => {
+    const [first] = same
+    if (!first) return []
+    const { jenis, status, perkara_id, missing } = first
+    const jumlah = sumBy(same, (one) => (missing.length > 0 ? one.jumlah : one.terlambat))
+    const awaited = same.flatMap((one) => one.awaited).filter(({ sampai }) => sampai || missing.length === 0)
+    const remedy = awaited.length > 0 ? linkHandOver(act, awaited) : remedyOfMissing(missing)
+    return [
+      {
+        text: nameOf(first),
+        href: jumlah === 1 ? `/petugas/kasus/${perkara_id}` : hrefOf(jenis, { status, bagian: 'semua' }),
+        jumlah: say('beranda.kasus', { jumlah }),
+        due: first.tenggat,
+        awaited: awaited.length > 0 ? formatAwaited(awaited) : formatMissing(deps, same),
+        remedy: isReview(first) ? linkReviewer(perkara_id, invited) : remedy,
+      },
+    ]
+  })
+}
 
-/** For the head's home page: the cases that no appointed officer may go on with, and whom to appoint. */
-export async function lookStuck(
-  act: Act,
-  { acts, wilayah }: Pick<OfficeDeps, 'acts' | 'wilayah'>,
-): Promise<Section[]> {
-  if (act.actor.peran !== 'kepala_opd') return []
-  const stuck = await findStuck(
-    act,
-    acts.filter((one): one is CaseAct => 'kind' in one),
-  )
-  if (stuck.length === 0) return []
-  // a village without an operator has many, which must not push an appeal off the page
-  const shown = [...stuck.filter(isReview), ...stuck.filter((one) => !isReview(one)).slice(0, MOST_ROWS)]
-  const invited = await findInvited(
-    act,
-    shown.map(({ perkara_id }) => perkara_id),
-  )
-  const rows = shown.map((one): Cell[] => [
-    tellCases(one),
-    wilayah.nama(one.kode_desa),
-    say('buntu.perlu', {
-      siapa: one.missing.map((peran) => say(`peran.${peran}`)).join(` ${say('sebutan.atau')} `),
-    }),
-    tellRemedy(
-      one,
-      invited.find(({ perkara_id }) => perkara_id === one.perkara_id),
-    ),
-  ])
-  const jumlah = sumBy(stuck, (one) => one.jumlah)
-  const columns = ['buntu.kasus', 'buntu.desa', 'buntu.kurang', 'buntu.jalan'].map((key) => say(key))
-  return [{ title: say('buntu.judul', { jumlah }), columns, rows }]
+function nameOf({ jenis, status, steps }: Stuck): string {
+  return findWorkName(steps[0]?.peran ?? '', { kind: { jenis }, status, steps }) ?? say(`jenis.${jenis}`)
 }
 
 function isReview({ steps, missing }: Stuck): boolean {
   return missing.includes('verifikator') && steps.some(({ tindakan }) => tindakan === REVIEW)
 }
 
-function tellCases({ jenis, status, perkara_id, jumlah }: Stuck): Cell {
-  const more = jumlah > 1 ? ` ${say('buntu.serupa', { jumlah: jumlah - 1 })}` : ''
-  const text = `${say(`jenis.${jenis}`)} ${kodeOf(perkara_id)}${more}: ${say(`status.${status}`)}`
-  return { text, href: `/petugas/kasus/${perkara_id}` }
+function formatMissing({ wilayah }: OfficeDeps, same: readonly Stuck[]): string {
+  const [first = '', ...others] = new Set(same.map(({ kode_desa }) => kode_desa))
+  const nama = wilayah.nama(first)
+  return say('buntu.perlu', {
+    desa: others.length === 0 ? nama : say('dan_lain', { nama, jumlah: others.length }),
+    siapa: formatRoles(same.flatMap(({ missing }) => missing)),
+  })
 }
 
-function tellRemedy(one: Stuck, invited: Invited | undefined): Cell {
-  if (!isReview(one))
-    return say(one.missing.every((peran) => BY_MINISTRY.includes(peran)) ? 'buntu.pusat' : 'buntu.admin')
-  const href = `/petugas/penelaah/invitePenelaah?perkara_id=${one.perkara_id}`
+function linkReviewer(perkara_id: string, all: readonly Invited[]): LateRow['remedy'] {
+  const href = `/petugas/penelaah/invitePenelaah?perkara_id=${perkara_id}`
+  const invited = all.find((one) => one.perkara_id === perkara_id)
   if (!invited) return { text: say('invitePenelaah'), href }
-  const tag = say(invited.hasKunci ? 'penelaah.ditunggu' : 'penelaah.belum_masuk', { nama: invited.nama })
-  return { text: `${say('penelaah.ganti')} `, href, tag, tone: 'info' }
+  const state = say(invited.hasKunci ? 'penelaah.ditunggu' : 'penelaah.belum_masuk', { nama: invited.nama })
+  return { text: `${say('penelaah.ganti')} (${state})`, href }
 }

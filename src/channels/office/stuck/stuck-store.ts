@@ -4,25 +4,35 @@ import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { isOn, type Step } from '../../../core/perkara/steps.ts'
 import { inForce } from '../../../core/petugas/petugas-store.ts'
-import { type Appointed, findAwaited, findMissing, type Standing } from './find-missing.ts'
+import { type Appointed, findAwaited, findMissing, type Standing, findTakers } from './find-missing.ts'
 import { standsSql } from '../../../core/perkara/standing.ts'
 import { classSql } from '../../../core/perkara/typist.ts'
+import { findAbsences } from '../../../core/petugas/absence.ts'
 
 /** Open cases that are alike in all that decides who may go on. */
 interface Alike extends Standing, Pick<PerkaraRow, 'jenis' | 'jalur' | 'status' | 'kode_kabkota'> {
   jumlah: number
+  terlambat: number
   /** The most urgent of them. */
   perkara_id: string
   tenggat: Date
 }
 
-/** Cases for which no appointed officer may take the next step, and the roles of which one would help. */
-export interface Stuck extends Alike {
-  steps: readonly Step[]
-  missing: readonly string[]
+/** An appointed officer. `sampai` is the last day of their absence, if they are away today. */
+export interface Officer extends Appointed {
+  nama: string
+  sampai: string | undefined
 }
 
-/** The cases of the actor's regencies that wait in nobody's queue, the most urgent first. */
+/** Cases that are late, or for which no officer who is here may take the next step. */
+export interface Stuck extends Alike {
+  steps: readonly Step[]
+  /** The roles of which one more officer would help; none when somebody can go on. */
+  missing: readonly string[]
+  awaited: readonly Officer[]
+}
+
+/** The cases of the actor's regencies that are late or wait in nobody's queue, the most urgent first. */
 export async function findStuck(act: Act, acts: readonly CaseAct[]): Promise<Stuck[]> {
   const stuck: Stuck[] = []
   const byKind = Map.groupBy(acts, ({ kind }) => kind.jenis)
@@ -31,37 +41,41 @@ export async function findStuck(act: Act, acts: readonly CaseAct[]): Promise<Stu
   )
   for (const kode_kabkota of act.actor.kabkota.split(',')) {
     const officers = await findAppointed(act, kode_kabkota)
+    const present = officers.filter(({ sampai }) => !sampai)
     const cases = await readAlike(act, kode_kabkota, sql`p.tenggat is not null`, { steps: all, officers })
     for (const same of Map.groupBy(cases, (one) => `${one.jenis} ${one.jalur} ${one.status}`).values()) {
       const [first] = same
       const steps = first ? findAwaited(byKind.get(first.jenis) ?? [], act.luar, first) : []
       for (const one of same) {
-        const missing = findMissing(steps, one, officers)
-        if (missing.length > 0) stuck.push({ ...one, steps, missing })
+        const missing = findMissing(steps, one, present)
+        if (missing.length > 0 || one.terlambat > 0)
+          stuck.push({ ...one, steps, missing, awaited: findTakers(steps, one, officers) })
       }
     }
   }
   return stuck.toSorted((a, b) => a.tenggat.getTime() - b.tenggat.getTime())
 }
 
-/** May an appointed officer take one of these steps of this case? */
+/** May an officer who is here take one of these steps of this case? */
 export async function hasTaker(
   act: Act,
   { perkara_id, kode_kabkota }: PerkaraRow,
   steps: readonly Step[],
 ): Promise<boolean> {
-  const officers = await findAppointed(act, kode_kabkota)
+  const officers = (await findAppointed(act, kode_kabkota)).filter(({ sampai }) => !sampai)
   const cases = await readAlike(act, kode_kabkota, sql`p.perkara_id = ${perkara_id}`, { steps, officers })
   return cases.every((one) => findMissing(steps, one, officers).length === 0)
 }
 
 /** Who has which role today, in the regency or above it. */
-export async function findAppointed({ tx }: Act, kode_kabkota: string): Promise<Appointed[]> {
-  const { rows } = await sql<Appointed>`
-    select petugas_id, peran, array_agg(distinct kode_wilayah) as tugas from penugasan
-    where (starts_with(kode_wilayah, ${kode_kabkota}) or starts_with(${kode_kabkota}, kode_wilayah)) and ${inForce()}
-    group by petugas_id, peran`.execute(tx)
-  return rows
+export async function findAppointed(act: Act, kode_kabkota: string): Promise<Officer[]> {
+  const { rows } = await sql<Omit<Officer, 'sampai'>>`
+    select g.petugas_id, p.nama, g.peran, array_agg(distinct g.kode_wilayah) as tugas
+    from penugasan g join petugas p on p.petugas_id = g.petugas_id
+    where (starts_with(g.kode_wilayah, ${kode_kabkota}) or starts_with(${kode_kabkota}, g.kode_wilayah)) and ${inForce('g')}
+    group by 1, 2, 3 order by 2, 3`.execute(act.tx)
+  const away = new Map((await findAbsences(act)).map(({ petugas_id, sampai }) => [petugas_id, sampai]))
+  return rows.map((one) => ({ ...one, sampai: away.get(one.petugas_id) }))
 }
 
 /**
@@ -69,7 +83,7 @@ export async function findAppointed({ tx }: Act, kode_kabkota: string): Promise<
  * reviewer is invited for one.
  */
 async function readAlike(
-  { tx }: Act,
+  { tx, now }: Act,
   kode_kabkota: string,
   where: RawBuilder<unknown>,
   { steps, officers }: { steps: readonly Step[]; officers: readonly Appointed[] },
@@ -80,6 +94,7 @@ async function readAlike(
   const cases = sql`p.kode_kabkota = ${kode_kabkota} and ${where}`
   const { rows } = await sql<Alike>`
     select jenis, jalur, status, kode_desa, kode_kabkota, count(*)::int as jumlah,
+      count(*) filter (where tenggat <= ${now})::int as terlambat,
       coalesce(pelaku, '{}') as pelaku, coalesce(paraf, '[]') as paraf, coalesce(sekali, '[]') as sekali,
       min(tenggat) as tenggat, (array_agg(perkara_id order by tenggat, perkara_id))[1] as perkara_id
     from (

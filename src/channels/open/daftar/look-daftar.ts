@@ -6,6 +6,7 @@ import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 import type { Cell, Look, Section } from '../../../core/perkara/look.ts'
 import { daerahOf } from '../../../core/petugas/regency-signatures.ts'
+import { type Work, defineWork } from '../../../core/work/work.ts'
 
 const MOST = 100
 
@@ -89,9 +90,14 @@ async function findOpen(
   return new Map(rows.filter(({ terbuka }) => terbuka).map((row) => [row.kode_kabkota, row.dasar]))
 }
 
-/** The lists of the newest decided month. */
-export async function countNewLists(act: Act): Promise<number> {
-  const lists = newestOf(await findLists(act, ''))
-  const bulan = monthOf(lists[0]?.periode ?? '')
-  return lists.filter(({ periode }) => monthOf(periode) === bulan).length
-}
+export const newListsWork: Work = defineWork('daftar_baru', {
+  owners: ['pemilik_program'],
+  whenLate: [],
+  href: '/petugas/daftar',
+  undated: 'Each programme pays by its own calendar.',
+  async waiting(act) {
+    const lists = newestOf(await findLists(act, ''))
+    const bulan = monthOf(lists[0]?.periode ?? '')
+    return lists.filter(({ periode }) => monthOf(periode) === bulan).map(() => ({ due: null }))
+  },
+})

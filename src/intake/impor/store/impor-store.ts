@@ -174,14 +174,6 @@ export async function findLeftImpor(act: Act): Promise<string[]> {
   return (await findOpenImpor(act)).filter((one) => one.is_left).map(({ impor_id }) => impor_id)
 }
 
-/** Files that were read and wait until this officer has them stored. Who is in the register is not said by one officer alone. */
-export async function countReadImpor({ tx, actor }: Act): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from impor
-    where tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})`.execute(tx)
-  return rows[0]?.jumlah ?? 0
-}
-
 /** Which of these imports exist. */
 export async function findKnownImpor(act: Act, impor_ids: readonly string[]): Promise<Set<string>> {
   const { rows } = await sql<Pick<Impor, 'impor_id'>>`

@@ -1,0 +1,21 @@
+import { sql } from 'kysely'
+import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
+import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
+import { inRegency } from '../../platform/db/citus.ts'
+import { findAnswered } from './penyedia-link.ts'
+import { AT_PENYEDIA } from './steps.ts'
+
+/** An answer is due on each day that it waits. The head hears when its case is late. */
+export const providersWork: Work = defineWork('jawaban_penyedia', {
+  owners: ['verifikator'],
+  whenLate: [],
+  href: '/petugas/tugas?jenis=pelayanan',
+  async waiting(act) {
+    const { rows } = await sql<PerkaraRow>`select * from perkara
+      where jenis = 'pelayanan' and status = any (${AT_PENYEDIA}::text[]) and tenggat is not null and ${inRegency(act.tx)}`.execute(
+      act.tx,
+    )
+    const answered = rows.length === 0 ? [] : await findAnswered(act, rows)
+    return [...answered].map((id) => ({ due: dueAfter(act.now, 0), href: `/petugas/kasus/${id}` }))
+  },
+})

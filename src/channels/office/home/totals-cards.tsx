@@ -1,0 +1,54 @@
+import type { VNode } from 'preact'
+import { say, bahasaShown } from '../../../platform/lib/language.ts'
+import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { hrefOf } from '../bnba/address.ts'
+import { formatMinute } from '../frame/clock.ts'
+
+const TILES: readonly string[] = ['terdaftar', 'penerima', 'gagal_bayar', 'termiskin']
+const PEOPLE: readonly string[] = ['orang', 'penduduk']
+
+/** How many families are listed, helped, and not helped. Each number leads to its list. */
+export function Tiles({ totals }: StoredTotals): VNode {
+  const people = Object.fromEntries(
+    PEOPLE.map((key) => [key, formatAngka(bahasaShown(), totals.get(key)?.total ?? 0)]),
+  )
+  return (
+    <div class="tiles">
+      {TILES.map((key) => {
+        const count = totals.get(key)
+        return (
+          count && (
+            <div class="card">
+              <a href={hrefOf(count.filter)}>{say(`beranda.${key}`)}</a>
+              <b>{say('beranda.keluarga', { jumlah: formatAngka(bahasaShown(), count.total) })}</b>
+              <span class="hint">{say(`beranda.${key}.petunjuk`, people)}</span>
+            </div>
+          )
+        )
+      })}
+    </div>
+  )
+}
+
+export function LeftBehind({ totals, dihitung }: StoredTotals): VNode {
+  const lists = [...totals].filter(([key]) => !TILES.includes(key) && !PEOPLE.includes(key))
+  return (
+    <section class="card">
+      <h2>{say('bnba.kelompok.tertinggal')}</h2>
+      <table>
+        <tbody>
+          {lists.map(([key, { filter, total }]) => (
+            <tr>
+              <td>
+                <a href={hrefOf(filter)}>{say(`bnba.siap.${key}`)}</a>
+              </td>
+              <td class="n">{formatAngka(bahasaShown(), total)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <span class="hint">{say('beranda.dihitung', { kapan: formatMinute(dihitung) })}</span>
+    </section>
+  )
+}

@@ -1,0 +1,54 @@
+import type { FastifyInstance } from 'fastify'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { type OpenWork, readWork, countItems } from '../../../core/work/read-work.ts'
+import type { Work } from '../../../core/work/work.ts'
+
+// Every page shows the number of waiting things, and counting all sources takes longer than most pages. So the number
+// of those that are no cases is kept for some minutes. The home page and a source's own page always count.
+
+const KEPT_MS = 5 * 60_000
+const MOST_KEPT = 5_000
+
+interface Kept {
+  session: string
+  at: number
+  open: OpenWork[]
+}
+
+const kept = new WeakMap<OfficeDeps, Map<string | null, Kept>>()
+
+/** The officer's own work other than cases, for the page at this path. */
+export async function recallWork(act: Act, deps: OfficeDeps, path: string): Promise<OpenWork[]> {
+  const { petugas_id, peran, tugas } = act.actor
+  const byOfficer = kept.get(deps) ?? new Map<string | null, Kept>()
+  const session = [peran, tugas, act.luar].join(' ')
+  const at = act.now.getTime()
+  const last = byOfficer.get(petugas_id)
+  if (path !== '/petugas' && last?.session === session && Math.abs(at - last.at) < KEPT_MS) {
+    const here = deps.work.filter(({ href }) => href === path)
+    const fresh = await readSummed(act, here)
+    last.open = [...last.open.filter(({ work }) => !here.includes(work)), ...fresh]
+    return last.open
+  }
+  const open = await readSummed(act, deps.work)
+  if (byOfficer.size >= MOST_KEPT) byOfficer.clear()
+  kept.set(deps, byOfficer.set(petugas_id, { session, at, open }))
+  return open
+}
+
+/** The first item of each source stands for all. */
+async function readSummed(act: Act, sources: readonly Work[]): Promise<OpenWork[]> {
+  return (await readWork(act, sources, 'owner')).map(({ work, items }) => ({
+    work,
+    items: items.slice(0, 1).map((first) => ({ ...first, jumlah: countItems(items) })),
+  }))
+}
+
+/** A form may end some work, unless it is a search or a step of a case. */
+export function forgetWorkOnForms(scope: FastifyInstance, deps: OfficeDeps): void {
+  scope.addHook('onResponse', async ({ method, url, actor }) => {
+    if (method === 'POST' && actor && !/^\/petugas\/(cari|kasus)\b/.test(url))
+      kept.get(deps)?.delete(actor.petugas_id)
+  })
+}

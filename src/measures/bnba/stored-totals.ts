@@ -1,0 +1,100 @@
+import { sql } from 'kysely'
+import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { NEIGHBOURS } from '../../platform/db/protection.ts'
+import { inRegency } from '../../platform/db/citus.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { DAY_MS } from '../../platform/lib/duration.ts'
+import { type Count, countBnba } from './totals.ts'
+import type { Filter } from './filter.ts'
+import { listReady } from './ready-lists.ts'
+import { READERS } from './conditions.ts'
+
+export const TOTALS_JOB = 'bnba.hitung'
+
+/** The totals of an officer's region by the key of their list, and when the oldest was counted. */
+export interface StoredTotals {
+  totals: ReadonlyMap<string, Count>
+  dihitung: Date
+}
+
+/** A regency is counted again after a minute for each 1,000 people, and at least daily. */
+const MS_PER_PERSON = 60
+
+/** The lists on a role's home page. */
+function listCounted({ actor, now }: Act, peran: string): Map<string, Filter> {
+  const of = (unit: Filter['unit'], conditions: Filter['conditions']): Filter => ({
+    unit,
+    conditions,
+    wilayah: '',
+    dilindungi: false,
+  })
+  const ready = listReady({ actor: { ...actor, peran }, now }).filter(
+    ({ key, group }) => group === 'tertinggal' || ['penerima', 'gagal_bayar'].includes(key),
+  )
+  return new Map([
+    ['penduduk', of('individu', {})],
+    ['orang', of('individu', { terdaftar: ['ya'] })],
+    ['terdaftar', of('keluarga', { keluarga_terdaftar: ['ya'] })],
+    ...ready.map(({ key, filter }) => [key, filter] as const),
+  ])
+}
+
+/** Null before the first count, and for a role that reads none. */
+export async function readStoredTotals(act: Act): Promise<StoredTotals | null> {
+  const { peran, tugas } = act.actor
+  if (!READERS.includes(peran)) return null
+  const isLocal = NEIGHBOURS.includes(peran) || tugas.some((kode) => kode.length > 4)
+  const { rows } = await sql<{ daftar: string; jumlah: number; dihitung: Date }>`
+    select daftar, sum(jumlah)::int as jumlah, min(dihitung) as dihitung from jumlah_daftar
+    where ${isLocal ? sql`kode_wilayah <> kode_kabkota` : sql`kode_wilayah = kode_kabkota`} and ${inRegency(act.tx)}
+    group by daftar order by 3`.execute(act.tx)
+  if (!rows[0]) return null
+  const totals = [...listCounted(act, isLocal ? 'operator_desa' : peran)].map(
+    ([key, filter]) =>
+      [key, { filter, total: rows.find(({ daftar }) => daftar === key)?.jumlah ?? 0 }] as const,
+  )
+  return { totals: new Map(totals), dihitung: rows[0].dihitung }
+}
+
+/** Job bnba.hitung: counts a regency; without one, starts a job for each whose count is old. */
+export function storeTotals(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  const { kode_kabkota } = Object(isi)
+  if (typeof kode_kabkota !== 'string') return runAct(deps, sistem, enqueueStale)
+  return runAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) => countRegency(act, kode_kabkota))
+}
+
+async function enqueueStale({ tx, now }: Act): Promise<void> {
+  const counted = await sql<{ kode_kabkota: string; jumlah: number; dihitung: Date }>`
+    select kode_kabkota, jumlah, dihitung from jumlah_daftar
+    where kode_wilayah = kode_kabkota and daftar = 'penduduk'`.execute(tx)
+  const stale = new Set([...(await listPopulated(tx)), ...counted.rows.map((one) => one.kode_kabkota)])
+  for (const { kode_kabkota, jumlah, dihitung } of counted.rows)
+    if (now.getTime() - dihitung.getTime() < Math.min(jumlah * MS_PER_PERSON, DAY_MS))
+      stale.delete(kode_kabkota)
+  for (const kode_kabkota of stale)
+    await enqueue(tx, { nama: TOTALS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+}
+
+/** Jumps from one regency to the next in the index of villages. */
+async function listPopulated(tx: Act['tx'], after = '0000'): Promise<string[]> {
+  const { rows } = await sql<{ kode: string | null }>`
+    select left(min(kode_desa), 4) as kode from individu where kode_desa > ${`${after}999999`}`.execute(tx)
+  const kode = rows[0]?.kode
+  return kode ? [kode, ...(await listPopulated(tx, kode))] : []
+}
+
+async function countRegency(act: Act, kode_kabkota: string): Promise<void> {
+  const asHead = { ...act, actor: { ...act.actor, peran: 'kepala_opd', tugas: [kode_kabkota] } }
+  const local = listCounted(act, 'operator_desa')
+  const rows = []
+  for (const [daftar, filter] of new Map([...listCounted(act, 'kepala_opd'), ...local])) {
+    const by = local.has(daftar) ? 'desa' : undefined
+    const { total, places } = await countBnba(asHead, { ...filter, wilayah: kode_kabkota }, { by })
+    for (const { kode, total: jumlah } of [{ kode: kode_kabkota, total }, ...places])
+      rows.push({ kode_wilayah: kode, daftar, jumlah, dihitung: act.now, kode_kabkota })
+  }
+  await sql`delete from jumlah_daftar where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await insertRows(act.tx, 'jumlah_daftar', rows)
+}
