@@ -25,12 +25,12 @@ groups:
         expr: setara_jobs_failed > 0
         for: 30m
         annotations:
-          summary: Ada pekerjaan latar yang gagal. Administrator melihatnya di Pengelolaan kantor.
+          summary: Ada pekerjaan latar yang gagal. Administrator melihatnya di menu Kantor.
       - alert: SetaraServiceDown
         expr: setara_dukcapil_up == 0 or setara_sms_up == 0 or setara_surel_up == 0 or setara_whatsapp_up == 0
         for: 1h
         annotations:
-          summary: Dukcapil, SMS, atau surel tidak menjawab. Tidak ada warga yang dirugikan; administrator melihatnya di Pengelolaan kantor.
+          summary: Dukcapil, SMS, atau surel tidak menjawab. Tidak ada warga yang dirugikan; administrator melihatnya di menu Kantor.
       - alert: SetaraBackupOld
         expr: setara_backup_age_seconds > 180000 or (setara_database_up == 1 unless setara_backup_age_seconds)
         for: 1h

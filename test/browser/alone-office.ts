@@ -50,7 +50,7 @@ export async function confirmOffice(site: Site, officers: readonly string[]): Pr
 /** Lilis stores a file of the existing register, and stands on its page. */
 export async function importRegister(site: Site, name: string, file: string): Promise<Clerk> {
   const lilis = await at(site, 'Lilis', 'admin_kabkota')
-  await lilis.go('Rapikan data', 'Register yang sudah ada')
+  await lilis.go('Warga', 'Register yang sudah ada')
   await lilis.enter({ asal: 'SIKS-NG' })
   await lilis.attach('berkas', name, file)
   await lilis.go('Kirim dan periksa')
@@ -142,7 +142,7 @@ export async function check(site: Site, person: Fields): Promise<Clerk> {
 
 /** Finds somebody by name, and opens their page. */
 export async function openPerson(clerk: Clerk, nama: string): Promise<void> {
-  await clerk.go('Layani warga')
+  await clerk.go('Warga')
   await clerk.enter({ nama })
   await clerk.go('Cari', nama, 'Orangnya datang atau menelepon')
 }
@@ -157,7 +157,7 @@ export async function readTicket(clerk: Clerk): Promise<Ticket> {
 /** Rina prints the letters that wait, and records that they were handed over. Returns their bold words. */
 export async function handLetters(site: Site): Promise<string[]> {
   const rina = await at(site, 'Rina')
-  await rina.go('Layani warga', 'Surat untuk diserahkan')
+  await rina.go('Tugas', 'Surat untuk diserahkan')
   const [print] = /Cetak \d+ surat/.exec(await rina.read()) ?? assert.fail('no letter waits')
   const letters = readBoldText(await rina.download(print))
   await rina.send()
@@ -279,9 +279,9 @@ export async function recordAnswer(site: Site, verifikator: Clerk, nomor_dokumen
 /** Sri copies an outside party's document onto one case of a queue, and Nining agrees on the case's page. */
 export async function recordOnCase(site: Site, queue: string, nama: string, fields: Fields): Promise<void> {
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Kotak tugas', queue, nama)
+  await sri.go('Tugas', queue, nama)
   await sri.send(fields)
   const nining = await at(site, 'Nining')
-  await nining.go('Kotak tugas', queue, nama, 'Setujui dan simpan')
+  await nining.go('Tugas', queue, nama, 'Setujui dan simpan')
   await site.work()
 }

@@ -54,7 +54,7 @@ test('one member is ready for the list of PBI-JKN within 15 clicks, choices and 
     ['the purpose', () => budi.go('Orangnya datang')],
     ['propose', () => budi.go('Usulkan jaminan kesehatan')],
     ['send', () => budi.send()],
-    ['second officer: home', () => sri.go('Menunggu Anda')],
+    ['second officer: home', () => sri.go('Beranda')],
     ['the first case', () => sri.press(sri.page.locator('main a.button').first())],
     ['eligible', () => sri.tick('Berhak')],
     ['send', () => sri.send()],

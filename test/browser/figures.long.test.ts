@@ -74,8 +74,8 @@ test('the pages of figures fit 320 px with all their tables open, and axe finds 
   }
 })
 
-test('the head finds the five T at home, and each leads to the cases behind it', async () => {
-  const page = await open('/petugas', { viewport: { width: 1366, height: 768 } }, tokenOf('hendra'))
+test('the head finds the five T, and each leads to the cases behind it', async () => {
+  const page = await open('/petugas/angka', { viewport: { width: 1366, height: 768 } }, tokenOf('hendra'))
   await assertFit(page, 'beranda')
   await page.setViewportSize(SMALL)
   assert.ok((await overflowPx(page)) <= 0)

@@ -98,7 +98,7 @@ export async function openOffice() {
     /** Gives a person a role, and keeps the token that they are given for signing in. */
     async appoint(by: string, nama: string, peran: string, wilayah: string): Promise<void> {
       const admin = await at(by)
-      await admin.press('Pengelolaan kantor')
+      await admin.press('Kantor')
       await admin.press('Beri peran')
       await admin.type(/^Nama \(/, nama)
       await admin.type('Peran', peran)

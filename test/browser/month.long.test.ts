@@ -58,7 +58,7 @@ test('The command line confirms the head and the minister, and the head confirms
   assert.match(await (await office.at('Siti')).read(), /Akun Anda belum diakui/)
   for (const nama of ['Asep Suherman', 'Menteri Sosial']) assert.ok(await office.confirm(nama))
   const asep = await office.at('Asep')
-  await asep.press('Pengelolaan kantor')
+  await asep.press('Kantor')
   await asep.press('Akui akun')
   for (const nama of [/^Dedi/, /^Maria/, /^Nining/, /^Siti/, /^Wahyu/, /^Yusuf/]) await asep.mark(nama)
   await asep.send()
@@ -67,7 +67,7 @@ test('The command line confirms the head and the minister, and the head confirms
 
 test('Ratna records the quota and commits the seed', async () => {
   const ratna = await office.at('Ratna')
-  await ratna.press('Urus bantuan')
+  await ratna.press('Program')
   await ratna.press('Catat kuota')
   await ratna.type('Program', 'Program Sembako')
   await ratna.type('Kabupaten atau kota', 'Kabupaten Bogor')
@@ -82,7 +82,7 @@ test('Ratna records the quota and commits the seed', async () => {
 
 test('Lilis records the regency’s signatory', async () => {
   const lilis = await office.at('Lilis')
-  await lilis.press('Pengelolaan kantor')
+  await lilis.press('Kantor')
   await lilis.press('Catat penandatangan')
   await lilis.type('Nama', 'Rahmat Hidayat')
   await lilis.type('Jabatan', 'Kepala daerah')
@@ -93,7 +93,7 @@ test('Lilis records the regency’s signatory', async () => {
 
 test('Siti uploads the file of her village', async () => {
   const siti = await office.at('Siti')
-  await siti.press('Rapikan data')
+  await siti.press('Warga')
   await siti.press('Impor usulan')
   await siti.attach('Berkas usulan', 'pondok-rajeg.csv', Buffer.from(VILLAGE_FILE))
   await siti.press('Kirim berkas')
@@ -135,7 +135,7 @@ test('Siti puts the villagers on the first list, and records the decisions of th
   await siti.send()
   await office.turnTo('05')
   await office.at('Siti')
-  await siti.press('Urus usulan')
+  await siti.press('Warga')
   await siti.press('Musyawarah desa')
   await siti.press('Catat siapa yang hadir')
   await siti.type('Dasar', 'Berita acara')
@@ -328,7 +328,7 @@ test('Ratna opens the seed and proposes the month; the minister decides it', asy
 
 test('Ratna and the minister publish the list, and Pak Slamet reads that he is on it', async () => {
   const ratna = await office.at('Ratna')
-  await ratna.press('Urus bantuan')
+  await ratna.press('Program')
   await ratna.press('Buka atau tutup untuk umum')
   await ratna.type('Kabupaten atau kota', 'Kabupaten Bogor')
   await ratna.type(/^Nama penerima/, 'Bisa dibaca siapa pun')

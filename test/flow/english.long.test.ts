@@ -60,6 +60,7 @@ test('the village’s proposals, the month and its progress are English', async 
     '/petugas/desa': 'operator_desa',
     '/petugas/bulan': 'kepala_opd',
     '/petugas/bulan?langkah=2': 'pusdatin',
+    '/petugas/angka': 'kepala_opd',
     '/petugas/kemajuan': 'kepala_opd',
   }
   for (const [url, peran] of Object.entries(pages)) {
@@ -71,7 +72,8 @@ test('the village’s proposals, the month and its progress are English', async 
 test('each figure leads to an English page of what is behind it', async () => {
   const found: string[] = []
   for (const peran of ['kepala_opd', 'pusdatin']) {
-    const links = (await open(peran, '/petugas')).body.match(/(?<=href=")\/petugas\/indikator[^"]+/g) ?? []
+    const links =
+      (await open(peran, '/petugas/angka')).body.match(/(?<=href=")\/petugas\/indikator[^"]+/g) ?? []
     assert.ok(links.length >= 4, peran)
     for (const url of links) {
       const { body } = await open(peran, url.replaceAll('&amp;', '&'))

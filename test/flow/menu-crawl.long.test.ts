@@ -12,7 +12,7 @@ import { act, programOf, runWithout } from '../support/regency.ts'
 /** What the menu and the home page linked to while the menu listed every page. */
 import FORMER from './former-menu.json' with { type: 'json' }
 
-const { regency, ask, send } = await openEveryRole()
+const { regency, ask } = await openEveryRole()
 const office = createOfficeDeps(regency.setara, loadWilayah())
 
 /** Every address within two clicks from home. Each page that is one click away must open. */
@@ -39,8 +39,8 @@ for (const [way, luar] of [
       for (const page of pages.split(' ').filter(Boolean)) {
         // the form of an act is opened from the row of its thing
         const [href = ''] = MOVED[page]?.[0]?.split('#') ?? [`/petugas/${page.replace(/\/\w*[A-Z]\w*$/, '')}`]
-        // a queue leads to the inbox, and a part to its joined page
-        const { location = href } = (await send(peran, href)).headers
+        // a queue leads to the inbox
+        const { location = href } = (await ask(peran, href)).headers
         assert.ok(reached.has(location.replace(/\?.*/, '')), `${peran}: ${href}`)
         assert.equal((await ask(peran, location)).statusCode, 200, `${peran}: ${href}`)
       }

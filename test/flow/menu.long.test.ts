@@ -10,10 +10,10 @@ import { runWithout } from '../support/regency.ts'
 import { mainOf } from '../support/visitor.ts'
 
 const LATIHAN = 'https://latihan.example.go.id'
-const { regency, app, ask, send } = await openEveryRole({ SETARA_LATIHAN: LATIHAN })
+const { regency, app, ask } = await openEveryRole({ SETARA_LATIHAN: LATIHAN })
 const read = async (peran: PeranPetugas, url: string) => (await ask(peran, url)).body
 
-/** The pages in each role's menu and its rows of tabs: with all parties, and in a regency on its own. Join before adding one. */
+/** The pages in each role's menu: with all parties, and in a regency on its own. */
 const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]>> = {
   operator_desa: [14, 14],
   camat: [2, 1],
@@ -40,13 +40,13 @@ for (const [way, luar, column] of [
   ['with all parties', [], 0],
   ['in a regency on its own', PIHAK, 1],
 ] as const)
-  test(`${way}, every role has at most eight entries and its number of pages, each once`, async (t) => {
+  test(`${way}, every role has at most seven entries and its number of pages, each once`, async (t) => {
     await runWithout(regency, luar)
     t.after(() => runWithout(regency, []))
     const counts = new Map<string, number>()
     for (const peran of PERAN_PETUGAS) {
       const menu = navOf(await read(peran, '/petugas'))
-      assert.ok(menu.length >= 1 && menu.length <= 8, `${peran}: ${menu.length}`)
+      assert.ok(menu.length >= 1 && menu.length <= 7, `${peran}: ${menu.length}`)
       assert.equal(new Set(menu.map(({ text }) => text)).size, menu.length, peran)
       const pages: string[] = []
       for (const { href } of menu.slice(1)) {
@@ -60,7 +60,7 @@ for (const [way, luar, column] of [
       assert.deepEqual(
         pages.filter((href) => !PLACES.has(href)),
         [],
-        'name these pages in TASKS of src/channels/office/frame/menu.ts',
+        'name these pages in ENTRIES of src/channels/office/frame/menu.ts',
       )
       for (const href of pages) assert.doesNotMatch(href, /[A-Z]/, 'the name of an act')
       counts.set(peran, pages.length)
@@ -77,7 +77,9 @@ test('who has four roles sees the menu of the chosen one only', async () => {
 })
 
 test('the minister’s page has the name that the handbook gives it, also when nothing waits', async () => {
-  const entry = navOf(await read('menteri', '/petugas')).find(({ href }) => href === '/petugas/penetapan')
+  const entry = navOf(await read('menteri', '/petugas/bulan'), 'sisters').find(
+    ({ href }) => href === '/petugas/penetapan',
+  )
   assert.equal(entry?.text, 'Penetapan bulanan')
   assert.match(await read('menteri', '/petugas/penetapan'), /<h1[^>]*>Penetapan bulanan</)
 })
@@ -87,22 +89,22 @@ test('the minister’s page has the name that the handbook gives it, also when n
 const EVERYDAY: readonly (readonly [PeranPetugas, string, readonly string[], string])[] = [
   ['operator_desa', 'propose somebody', ['Usulkan seseorang'], 'desa/startUsulan'],
   ['operator_desa', 'enter a paper form', ['Masukkan formulir kertas'], 'formulir'],
-  ['operator_desa', 'import a list', ['Rapikan data', 'Impor usulan'], 'impor'],
+  ['operator_desa', 'import a list', ['Warga', 'Impor usulan'], 'impor'],
   ['operator_desa', 'record a village meeting', ['Catat musyawarah'], 'musyawarah/recordMusyawarah'],
   ['operator_desa', 'give a new PIN', ['Buat PIN baru'], 'tiket/givePin'],
   ['operator_desa', 'have health cover restored', ['Minta jaminan aktif lagi'], 'pbi/startReaktivasi'],
-  ['operator_desa', 'hand over letters', ['Layani warga', 'Surat untuk diserahkan'], 'kabar'],
-  ['operator_desa', 'repair data', ['Rapikan data'], 'perbaiki'],
-  ['petugas_lapangan', 'see the visits of today', ['Kunjungan hari ini'], 'rute'],
-  ['petugas_lapangan', 'confirm a death', ['Cari orang dan keluarga'], 'individu'],
-  ['verifikator', 'verify proposals', ['Kotak tugas', 'Usulan'], 'tugas?jenis=usulan'],
+  ['operator_desa', 'hand over letters', ['Tugas', 'Surat untuk diserahkan'], 'kabar'],
+  ['operator_desa', 'repair data', ['Tugas', 'Perbaiki data'], 'perbaiki'],
+  ['petugas_lapangan', 'see the visits of today', ['Tugas', 'Kunjungan hari ini'], 'rute'],
+  ['petugas_lapangan', 'confirm a death', ['Tugas', 'Kabar duka yang perlu dipastikan'], 'kematian'],
+  ['verifikator', 'verify proposals', ['Tugas', 'Usulan'], 'tugas?jenis=usulan'],
   ['verifikator', 'share out visits', ['Bagi kunjungan'], 'kunjungan/assignVisits'],
-  ['verifikator', 'answer objections', ['Kotak tugas', 'Sanggahan'], 'tugas?jenis=sanggahan'],
-  ['verifikator', 'judge duplicates', ['Rapikan data', 'Catatan yang mungkin satu orang'], 'telaah'],
-  ['verifikator', 'check health cover', ['Kotak tugas', 'Jaminan kesehatan (PBI-JKN)'], 'tugas?jenis=pbi'],
+  ['verifikator', 'answer objections', ['Tugas', 'Sanggahan'], 'tugas?jenis=sanggahan'],
+  ['verifikator', 'judge duplicates', ['Tugas', 'Catatan yang mungkin satu orang'], 'telaah'],
+  ['verifikator', 'check health cover', ['Tugas', 'Jaminan kesehatan (PBI-JKN)'], 'tugas?jenis=pbi'],
   ['kepala_opd', 'have the list signed', ['Bulan ini', 'Surat pengesahan'], 'pengesahan'],
-  ['kepala_opd', 'judge appeals', ['Kotak tugas', 'Keberatan'], 'tugas?jenis=keberatan'],
-  ['kepala_opd', 'see what is late', ['Pantau kerja'], 'kemajuan'],
+  ['kepala_opd', 'judge appeals', ['Tugas', 'Keberatan'], 'tugas?jenis=keberatan'],
+  ['kepala_opd', 'see what is late', ['Laporan', 'Kemajuan'], 'kemajuan'],
   ['admin_kabkota', 'invite an officer', ['Undang petugas'], 'petugas/invitePetugas'],
   ['pusdatin', 'determine the month', ['Bulan ini', 'Hitung dampaknya dulu'], 'penetapan/previewMonth'],
 ]
@@ -134,7 +136,7 @@ test('the addresses of removed pages lead to where their things are, for the sam
     ['admin_kabkota', 'kerja', '/petugas/kantor#kerja'],
     ['admin_kabkota', 'sambungan', '/petugas/kantor#sambungan'],
   ] as const) {
-    assert.equal((await send(peran, `/petugas/${from}`)).headers.location, to)
+    assert.equal((await ask(peran, `/petugas/${from}`)).headers.location, to)
     const [path = '', part = 'halaman'] = to.split('#')
     const { statusCode, body } = await ask(peran, path)
     assert.ok(statusCode === 200 && body.includes(`id="${part}"`), to)
@@ -198,7 +200,45 @@ test('it finds only what the role may do here, and no task for a name', async ()
 test('the inbox counts what waits, and a role that searches for nobody finds nobody', async () => {
   await createCase(regency, 'Bu Sariyem', 'terverifikasi_lapangan')
   const home = await read('verifikator', '/petugas')
-  assert.match(home, /Kotak tugas <span class="count">1</)
+  assert.match(home, /Tugas <span class="count">1</)
   assert.ok(linksOf(mainOf(home)).some(({ href }) => href === LATIHAN))
   assert.doesNotMatch((await ask('camat', '/petugas/cari', { nama: 'Sariyem' })).body, /Bu Sariyem/)
+})
+
+test('a bookmark of a part of a page leads to its own page, for the roles that had it', async () => {
+  for (const [from, to] of [
+    ['bulan?bagian=pengesahan', 'pengesahan'],
+    ['telaah?halaman=2&bagian=lintas', 'lintas?halaman=2'],
+    ['individu?bagian=kematian', 'kematian'],
+  ]) {
+    assert.equal((await ask('verifikator', `/petugas/${from}`)).headers.location, `/petugas/${to}`)
+    assert.equal((await ask('dpo', `/petugas/${to}`)).statusCode, 403)
+  }
+  assert.equal((await ask('verifikator', '/petugas/individu?bagian=/example.org')).statusCode, 200)
+})
+
+test('the acts on an officer or a holiday start from their row, and no button asks whom they are about', async () => {
+  const links = linksOf(mainOf(await read('admin_kabkota', '/petugas/petugas')))
+  const acts = ['createToken', 'revokeToken', 'handOverWork']
+  for (const tindakan of [...acts, 'removeHoliday', 'endPenandatangan'])
+    assert.ok(!links.some(({ href }) => href.endsWith(`/${tindakan}`)), tindakan)
+  assert.match(await read('admin_kabkota', '/petugas/hari_libur'), /removeHoliday\?tanggal=\d{4}-08-17"/)
+  const { href: own } = links.find(({ text }) => text === 'budi') ?? assert.fail('no row')
+  const offered = linksOf(await read('admin_kabkota', own))
+  for (const tindakan of acts) {
+    const link = offered.find(({ href }) => href.includes(`/${tindakan}?`)) ?? assert.fail(tindakan)
+    assert.match(await read('admin_kabkota', link.href), /<option[^>]* selected[^>]*>budi,/, tindakan)
+  }
+})
+
+test('the inbox offers the paper forms that begin a case, and the menu marks the page of a form', async () => {
+  const papers = async (url: string) =>
+    linksOf(mainOf(await read('verifikator', url))).flatMap(
+      ({ href }) => /formulir\/(\w+)/.exec(href)?.[1] ?? [],
+    )
+  assert.deepEqual(await papers('/petugas/tugas'), ['sanggahan', 'keberatan'])
+  assert.deepEqual(await papers('/petugas/tugas?jenis=keberatan'), ['keberatan'])
+  const form = await read('kepala_opd', '/petugas/pengesahan/freezeBatch')
+  assert.match(form, /<a href="\/petugas\/bulan" aria-current="true">Bulan ini/)
+  assert.equal(navOf(form).length, 7)
 })

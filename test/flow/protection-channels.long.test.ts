@@ -319,7 +319,7 @@ test('a form that is not secret says so above its button, and links to the quest
 test('when she forgets to ask, her team reads it on its home page and seals the new record in one step', async () => {
   const her = await enter('Lestari Lupa', 42)
   await seal(register, her)
-  const WARNING = /Catatan baru dengan NIK orang yang dilindungi/
+  const WARNING = /Catatan baru dengan NIK orang yang dilindungi|dilindungi yang NIK-nya dipakai/
   const insurance = { minta: { minta: 'jaminan' }, jaminan: { jaminan: 'kronis' } }
   const { perkara_id, individu_id } = await sendForm(her, insurance)
   assert.match((await ask('verifikator', '/petugas')).body, WARNING)

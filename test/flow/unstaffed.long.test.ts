@@ -82,7 +82,7 @@ test('a stored emergency promises nothing, and Pusdatin answers it, not another 
   assert.match(body, WHERE_TO_GO)
   assert.doesNotMatch(body, /24 jam|paling lambat/)
   assert.doesNotMatch((await ask('budi', 'GET', '/petugas/luar')).body, /Depok/)
-  assert.match((await ask('ratna', 'GET', '/petugas')).body, /Kasus dari luar wilayah/)
+  assert.match((await ask('ratna', 'GET', '/petugas')).body, /Jawab kasus dari luar wilayah/)
   const [, kasus_luar_id] =
     /kasus_luar_id=([\w-]+)/.exec((await ask('ratna', 'GET', '/petugas/luar')).body) ?? []
   const sent = { peristiwa_id: randomUUID(), kasus_luar_id, jawaban_luar: 'Dinas Sosial Depok menunggu Ibu.' }

@@ -24,8 +24,10 @@ import { openJob } from '../../platform/keys/sealed-job.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { joinKeluarga } from '../../records/individu/change-keluarga.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
-import { remindOwners } from './remind-owners.ts'
 import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
+import { remindOfficers } from '../../channels/office/work/remind-officers.ts'
+import { createOfficeDeps } from '../../main/assembly/office.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -237,26 +239,30 @@ test('the family’s page has its facts by date; a shelter stands on no relative
 
 test('the owner is reminded on the last day, the head when it is late, and the person reads that it is', async (t) => {
   t.after(() => testDb.setJam(WINDOW_OPEN))
-  for (const who of ['budi', 'sri', 'hendra'] as const)
+  for (const who of ['budi', 'hendra'] as const)
     await act(regency, who, (a) => changeSurel(a, `${who}@example.go.id`))
   const made = await submit({ nama_lengkap: 'Pak Rebo' })
   await take(made.perkara_id, 'sendPelayanan', { penyedia_id: await offer(regency, 'alat_bantu'), ...SURE })
   const remindOn = async (day: string) => {
     await testDb.setJam(`${day}T06:00:00+07:00`)
-    await remindOwners(regency.setara, actor('sistem'))
+    await remindOfficers(createOfficeDeps(regency.setara, loadWilayah()), actor('sistem'))
     const { rows } = await testDb.owner.query(
       `delete from graphile_worker._private_jobs j using graphile_worker._private_tasks t
        where t.id = j.task_id and t.identifier = 'surel.kirim' returning j.payload`,
     )
     return rows
       .map(({ payload }) => JSON.stringify(openJob(regency.setara.keystore, payload)))
+      .filter((mail) => mail.includes('Tanyakan jawaban penyedia'))
       .toSorted()
       .join()
   }
   assert.equal(await remindOn('2026-11-16'), '')
-  assert.match(await remindOn('2026-11-17'), /^{"ke":"budi@[^}]*Jatuh tempo hari ini: 1[^}]*}$/)
+  assert.match(
+    await remindOn('2026-11-17'),
+    /^{"ke":"budi@[^}]*penyedia: 1, ada yang jatuh tempo hari ini[^}]*}$/,
+  )
   const late = await remindOn('2026-11-18')
-  assert.match(late, /^{"ke":"budi@[^}]*lewat tenggat: 1[^}]*},{"ke":"hendra@[^}]*}$/)
+  assert.match(late, /^{"ke":"budi@[^}]*penyedia: 1, ada yang lewat tenggat[^}]*},{"ke":"hendra@[^}]*}$/)
   assert.doesNotMatch(late, /Rebo/)
   assert.match((await openCase(site, made)).body, /sudah lewat dari rencana. Tanyakan ke Dinas Sosial/)
 })

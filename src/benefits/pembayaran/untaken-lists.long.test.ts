@@ -15,7 +15,7 @@ import {
   runWithout,
 } from '../../../test/support/regency.ts'
 
-const NOTICE = 'Daftar orang yang dilindungi belum diunduh'
+const NOTICE = /Daftar orang yang dilindungi belum diunduh|Ambil daftar penerima yang dilindungi/
 const PAGE = '/petugas/penerima'
 
 /** Three people who live alone and receive BPNT in November. */
@@ -55,7 +55,7 @@ for (const [way, isAlone] of [
     const seal = ({ individu_id }: Relative) =>
       post('budi', 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' })
     const told = (who: OfficerName) =>
-      Promise.all(['/petugas', PAGE].map(async (url) => (await ask(who, 'GET', url)).body.includes(NOTICE)))
+      Promise.all(['/petugas', PAGE].map(async (url) => NOTICE.test((await ask(who, 'GET', url)).body)))
     /** Follows each link of the notice, and returns the BPNT file. */
     const download = async () => {
       const links = (await ask('hendra', 'GET', PAGE)).body.matchAll(/takePenerima\?([^"]+dilindungi)"/g)

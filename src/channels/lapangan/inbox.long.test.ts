@@ -234,7 +234,7 @@ test('a visit to a withdrawn case is held beside the register, changes nothing, 
   assert.equal((await act(regency, 'budi', (own) => findFakta(own, individu_id))).pekerjaan, 19)
   const { url, settle } = await heldOf(sent)
   assert.ok((await read('budi', '/petugas/kiriman')).includes(url))
-  assert.match(await read('budi', '/petugas'), /Kiriman dari lapangan/)
+  assert.match(await read('budi', '/petugas'), /Periksa kiriman lapangan yang ditahan/)
   assert.match(
     await read('budi', url),
     /Di register sekarang[^]*Petani\/Pekebun[^]*beda[^]*Buruh Harian Lepas/,

@@ -32,13 +32,13 @@ async function offered(who: Parameters<typeof ask>[0]): Promise<string> {
 
 test('menus offer what stands in for a party only while it is absent, and nothing to its own officers', async () => {
   await runWithout(regency, [])
-  assert.doesNotMatch(await offered('budi'), /id="(mitra|admin|daftar|musyawarah)"/)
+  assert.doesNotMatch(await offered('budi'), /href="\/petugas\/(mitra|admin|daftar|musyawarah)"/)
   assert.equal((await ask('budi', 'GET', '/petugas/musyawarah/recordIzinMusyawarah')).statusCode, 409)
   assert.match(await page('hendra', '/petugas/kantor'), /askKuota/)
   await runWithout(regency)
   const pages = await offered('budi')
   for (const noun of ['mitra', 'admin', 'daftar', 'musyawarah'])
-    assert.ok(pages.includes(`id="${noun}"`), noun)
+    assert.ok(pages.includes(`href="/petugas/${noun}"`), noun)
   assert.doesNotMatch(await page('hendra', '/petugas/kantor'), /askKuota/)
   assert.match(await page('hendra', '/petugas/tugas?jenis=kejadian'), /openKejadian/)
   assert.doesNotMatch(await page('ratna', '/petugas'), /\/petugas\/(mitra|kuota|penetapan|kejadian)/)

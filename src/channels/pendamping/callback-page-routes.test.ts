@@ -8,7 +8,8 @@ import { openTicket } from '../citizen/case/holder.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'
 import { panggilanPetugasRoutes } from './callback-page-routes.tsx'
-import { countPanggilan } from './callback-store.ts'
+import { callBacksWork } from './callback-store.ts'
+import { readItems } from '../../core/work/read-work.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -25,7 +26,7 @@ await act(regency, 'sistem', (a) => drawPanggilan(a, undian))
 
 const PANGGILAN = '/petugas/panggilan'
 const url = (kasus: { perkara_id: string }) => `${PANGGILAN}/${kasus.perkara_id}`
-const waiting = () => act(regency, 'budi', countPanggilan)
+const waiting = () => act(regency, 'budi', async (a) => (await readItems(a, callBacksWork)).length)
 
 test('only a verifikator can see who was drawn, or that a case came through a companion', async () => {
   for (const nama of ['rina', 'asep', 'hendra', 'ratna'] as const)

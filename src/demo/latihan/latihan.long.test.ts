@@ -95,7 +95,7 @@ test('a verifier practises on a case of their own; only the asked result counts,
   )
   await decide(budi, first, 'verifyUsulan.perlu_verifikasi_ulang')
   assert.match((await ask(budi, '/petugas/latihan')).body, /0 dari 5 selesai/)
-  assert.equal(navOf((await ask(budi, '/petugas')).body).length, 8, 'practice adds no entry to the menu')
+  assert.equal(navOf((await ask(budi, '/petugas')).body).length, 6, 'practice adds no entry to the menu')
   const second = await start(budi, 'verifikator.layak')
   assert.notEqual(second, first)
   await decide(budi, second, 'verifyUsulan.layak')

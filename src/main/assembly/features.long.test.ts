@@ -69,7 +69,7 @@ test('a key that is declared twice stops the start, and is named', () => {
 test('order.ts gives the order, not the folders; what it does not list comes last', () => {
   const reversed = joinFeatures(FEATURES.toReversed())
   assert.equal(KINDS[0]?.kind.jenis, 'usulan')
-  assert.equal(OFFICE_SECTIONS[0]?.path, '/petugas/individu#nik-dilindungi')
+  assert.equal(OFFICE_SECTIONS[0]?.path, '/petugas/bulan')
   assert.deepEqual(
     reversed.kinds.slice(0, 3).map(({ kind }) => kind.jenis),
     ['usulan', 'perbaikan', 'rujukan'],

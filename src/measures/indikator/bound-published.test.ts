@@ -82,7 +82,7 @@ test('its corrections are a file of their own, to which the old file links; a sh
   assert.doesNotMatch(file, /diberitahu|dikabulkan/)
   const ask = createOfficeClient(regency)
   assert.equal((await app.inject('/angka/indikator/3201/csv?ralat=1')).statusCode, 422)
-  assert.match((await ask('hendra', 'GET', '/petugas')).body, /Diralat\. Semula: 14%/)
+  assert.match((await ask('hendra', 'GET', '/petugas/angka')).body, /Diralat\. Semula: 14%/)
 })
 
 test('pages and the five T of a regency show the correction with its mark', async () => {

@@ -106,7 +106,7 @@ test('a policy is announced, and a regency reports what blocks it, then that it 
     'papan.tenggat_lewat',
   )
   assert.equal(await nation.post('gita', 'announceKebijakan', kebijakanOf('9/P', '2026-11-10')), 'ok')
-  assert.match((await nation.ask('hendra', 'GET', '/petugas')).body, /Kebijakan yang belum dijawab/)
+  assert.match((await nation.ask('hendra', 'GET', '/petugas')).body, /Jawab pertanyaan tentang kebijakan/)
   const report = (input: object) =>
     nation.post('hendra', 'reportKebijakan', { nomor_kebijakan: '400/1/SJ', ...input })
   const blocked = {

@@ -69,7 +69,7 @@ test('the month’s list starts the job that finds them', async () => {
 })
 
 test('Pusdatin has them on its home page with a date, and the citizen reads who acts by when', async () => {
-  assert.match(await see('ratna', '/petugas'), /Keluarga terdaftar tanpa desil 3 .*?31 Desember 2026/)
+  assert.match(await see('ratna', '/petugas'), /keluarga tanpa desil 3 36 hari lagi/)
   const page = await see('ratna', '/petugas/desil')
   for (const nama of ['Bu Banjir', 'Pak Sendiri', 'Karto'])
     assert.match(page, new RegExp(`${nama} 31 Des.*?Catat desil`))
@@ -83,7 +83,7 @@ test('a decile needs no family card and no family, and a second one replaces it'
   for (const desil of [9, 1])
     assert.equal((await rank('ratna', individuOf('Bu Banjir'), desil)).statusCode, 200)
   await rank('ratna', alone.individu_id, 2)
-  assert.match(await see('ratna', '/petugas'), /Keluarga terdaftar tanpa desil 1 /)
+  assert.match(await see('ratna', '/petugas'), /keluarga tanpa desil 1 /)
   const own = await readOwn()
   assert.match(own, /keluarga Anda: 1 dari 10/)
   assert.doesNotMatch(own, /yang menghitungnya/)
@@ -92,7 +92,7 @@ test('a decile needs no family card and no family, and a second one replaces it'
 test('without the ministry the office owns it, two officers record it, and only the case team sees who is sealed', async () => {
   await runWithout(regency)
   await testDb.setJam('2027-01-02T09:00:00+07:00')
-  assert.match(await see('sri', '/petugas'), /Keluarga terdaftar tanpa desil 1 .*?terlambat/i)
+  assert.match(await see('sri', '/petugas'), /keluarga tanpa desil 1 lewat 2 hari/)
   assert.doesNotMatch(await see('sri', '/petugas/desil'), /Ningsih/)
   assert.match(await see('budi', '/petugas/desil'), /Ningsih/)
   const peristiwa_id = randomUUID()

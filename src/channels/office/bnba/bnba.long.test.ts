@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { sql } from 'kysely'
 import { createAskedFamilies, HIDDEN } from '../../../../test/support/asked-families.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { findHtmlFaults } from '../../../../test/support/html.ts'
@@ -7,12 +8,13 @@ import { findIndonesian } from '../../../../test/support/indonesian.ts'
 import { linksOf } from '../../../../test/support/menu.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
 import { orang } from '../../../../test/support/people.ts'
-import { act, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
+import { act, createRegency, DESA, type OfficerName, actor } from '../../../../test/support/regency.ts'
 import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createHunianBulk } from '../../../core/penduduk/hunian-store.ts'
 import { tickedKriteria } from '../../../core/penduduk/keluarga.ts'
+import { storeTotals } from '../../../measures/bnba/stored-totals.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -199,16 +201,31 @@ test('Pusdatin counts the nation when it asks; a province and Kemendagri are led
   }
 })
 
-test('the home pages of the head and the village link to their ready lists, and each one opens', async () => {
+test('each number on the home page is the total of the list that it leads to, and the village gets none about health', async () => {
+  await storeTotals(regency.setara, actor('sistem'), {})
+  const { rows } = await regency.testDb.owner.query(
+    `select j.payload from graphile_worker._private_jobs j join graphile_worker._private_tasks t on t.id = j.task_id
+     where t.identifier = 'bnba.hitung'`,
+  )
+  for (const { payload } of rows) await storeTotals(regency.setara, actor('sistem'), payload)
   for (const [who, count] of [
-    ['hendra', 11],
-    ['rina', 9],
+    ['hendra', 8],
+    ['ratna', 8],
+    ['rina', 7],
   ] as const) {
-    const links = linksOf(await htmlOf(who, '/petugas')).filter(({ href }) => href.startsWith(`${BNBA}?`))
-    assert.equal(links.length, count)
-    for (const { href, text } of links)
-      assert.ok((await htmlOf(who, href)).includes(`<h1>${text}</h1>`), href)
+    const shown = [...(await htmlOf(who, '/petugas')).matchAll(/bnba(\?[^"]+)">[^<]+(?:<[^>]+>)+(\d+)/g)]
+    assert.equal(shown.length, count)
+    assert.ok(shown.some(([, , total]) => total !== '0'))
+    for (const [, query = '', total] of shown)
+      assert.equal((await call(who, query.replaceAll('&amp;', '&'))).json().jumlah, Number(total), query)
   }
+  const read = await act(regency, 'rina', ({ tx }) =>
+    sql<{ kode_wilayah: string; daftar: string }>`select * from jumlah_daftar`.execute(tx),
+  )
+  assert.deepEqual(
+    read.rows.filter((row) => row.kode_wilayah !== DESA || /hamil|rentan/.test(row.daftar)),
+    [],
+  )
 })
 
 test('the API gives the same totals and names, and is documented', async () => {

@@ -59,7 +59,7 @@ test('an officer looks up people until the hour’s budget is used up; a reason 
 })
 
 test('the data protection officer sees who opened too many and why, and says what it was', async () => {
-  assert.match(await read('intan', '/petugas'), /Petugas yang membuka data banyak orang 1 /)
+  assert.match(await read('intan', '/petugas'), /Periksa petugas yang membuka data banyak orang 1 /)
   assert.match(
     await read('intan', '/petugas/bukaan'),
     /rina operator desa 10 November 2026, 09.00 2000 .*Banyak warga/,
@@ -75,7 +75,7 @@ test('the data protection officer sees who opened too many and why, and says wha
   const said = { peristiwa_id: uuidFrom('periksa'), bukaan_id, hasil_bukaan: 'wajar' }
   await sendOffice(regency, 'intan', checkBukaan, said)
   assert.match(await read('intan', '/petugas/bukaan'), /Wajar: sesuai tugasnya/)
-  assert.doesNotMatch(await read('intan', '/petugas'), /Petugas yang membuka data banyak orang/)
+  assert.doesNotMatch(await read('intan', '/petugas'), /Periksa petugas yang membuka data banyak orang/)
 })
 
 test('work on waiting cases is never refused, but far too much of it raises the alarm', async () => {

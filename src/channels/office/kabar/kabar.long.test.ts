@@ -101,7 +101,7 @@ test('a letter waits until its officer records that it was handed over; nobody e
   const { kabar_id: secret } = await readStatus(wahyuni.warga.individu_id)
   const sent = { peristiwa_id: '01a1c32f-0100-7a53-995a-09920b6b65aa', kabar_id: [kabar_id, secret] }
   const waiting = async () =>
-    /Surat untuk diserahkan<\/a> <span class="tag warn">(\d+)/.exec(
+    /Serahkan surat kepada warga<\/a><\/td><td class="n">(\d+)/.exec(
       (await ask('rina', 'GET', '/petugas')).body,
     )?.[1]
   const before = Number(await waiting())

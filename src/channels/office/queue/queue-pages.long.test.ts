@@ -32,7 +32,7 @@ async function waits(nama: OfficerName): Promise<Record<string, number>> {
   const queues = body.matchAll(
     /"\/petugas\/tugas\?jenis=(\w+)&amp;status=(\w+)">[\s\S]*?<td class="n"[^>]*>(\d+)/g,
   )
-  const others = body.matchAll(/<p><a href="[^"]+">([^<]+)<\/a> <span class="tag [^"]*">(\d+)</g)
+  const others = body.matchAll(/<td><a href="[^"?]+">([^<]+)<\/a><\/td><td class="n">(\d+)</g)
   return Object.fromEntries([
     ...[...queues].map(([, jenis, status, n]) => [`${jenis} ${status}`, Number(n)]),
     ...[...others].flatMap(([, name, n]) => (n === '0' ? [] : [[name, Number(n)]])),
@@ -57,18 +57,18 @@ test('the home page counts the work that waits for this officer', async () => {
   ]
   await createPasangan(regency, one.individu_id, other.individu_id)
   const desk = { 'usulan terverifikasi_lapangan': 1, 'sanggahan diajukan': 1 }
-  const pairs = { 'Catatan yang mungkin satu orang': 1, 'Perbaiki data': 4 }
+  const pairs = { 'Bandingkan catatan yang mungkin satu orang': 1, 'Bantu warga tanpa NIK mengurusnya': 4 }
   assert.deepEqual(await waits('sri'), { ...desk, 'keberatan diajukan': 1, ...pairs })
   assert.deepEqual(await waits('budi'), { ...desk, ...pairs }, 'he decided the case of the appeal')
   const visits =
-    /href="\/petugas\/rute">Kunjungi keluarga yang mengusulkan<\/a><span class="hint">Usulan: Diajukan<\/span><\/td><td class="n"[^>]*>1 keluarga \(1 orang\)</
+    /href="\/petugas\/rute">Kunjungi keluarga yang mengusulkan<\/a><\/td><td class="n"[^>]*>1 keluarga \(1 orang\)</
   assert.match(await read('asep', '/petugas'), visits, 'his route has the names, the queue has not')
   assert.deepEqual(
     await waits('rina'),
-    { 'Surat untuk diserahkan': 1, 'Perbaiki data': 4 },
+    { 'Serahkan surat kepada warga': 1, 'Bantu warga tanpa NIK mengurusnya': 4 },
     'who came by themselves is visited first',
   )
-  assert.deepEqual(await waits('agus'), { 'Pengelolaan kantor': 4 }, 'a new office has things to set up')
+  assert.deepEqual(Object.values(await waits('agus')), [4], 'a new office has things to set up')
 })
 
 test('two proposals of one person: the merge waits for the head of the office once a verifikator has agreed, not before', async () => {

@@ -24,7 +24,7 @@ const read = async (text: string, ...values: unknown[]) => (await testDb.owner.q
 const idOf = async (nama: string): Promise<string> =>
   (await read('select individu_id from individu where nama_lengkap = $1', nama))[0]?.individu_id
 const countOnHome = async (nama: 'rina' | 'budi') =>
-  /href="\/petugas\/perbaiki"[^>]*>[^<]*<\/a> <span class="tag warn">(\d+)</.exec(
+  /href="\/petugas\/perbaiki"[^>]*>[^<]*<\/a><\/td><td class="n">(\d+)</.exec(
     await open(nama, '/petugas'),
   )?.[1]
 

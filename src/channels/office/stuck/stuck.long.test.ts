@@ -50,17 +50,14 @@ const take = async (by: Account, langkah: string, field: string, value: string) 
 let reviewer: Account
 
 test('an appeal against the only verifier stands on the head’s home page, and only then a reviewer is invited', async () => {
-  assert.doesNotMatch(await readPage(head, '/petugas'), /tidak boleh dilanjutkan/)
+  assert.doesNotMatch(await readPage(head, '/petugas'), /belum menangani kasus ini/)
   assert.equal((await invite('Pak Inspektur')).statusCode, 409)
   await testDb.owner.query(
     `update penugasan set sampai = '2026-11-01' where peran = 'verifikator' and petugas_id <> $1`,
     [budi],
   )
   const home = await readPage(head, '/petugas')
-  assert.match(
-    home,
-    /1 kasus tidak boleh dilanjutkan .* Perlu verifikator yang belum .* Undang penelaah dari luar/,
-  )
+  assert.match(home, /tertahan di kantor .* perlu verifikator yang belum .* Undang penelaah dari luar/)
   const wrong = await useLink(regency, app, (await invite('Salah Kirim')).body)
   const link = (await invite('Bu Hakim')).body
   assert.match(await readPage(head, '/petugas'), /Bu Hakim diundang, belum masuk/)
@@ -119,7 +116,7 @@ test('in every table the database gives the reviewer’s session only rows of th
 test('the deputy grants the appeal, and may endorse the list with that person', async () => {
   const review = () => take(reviewer, 'reviewKeberatan.ditelaah', 'alasan', 'kabul')
   assert.equal((await review()).statusCode, 200)
-  assert.doesNotMatch(await readPage(head, '/petugas'), /tidak boleh dilanjutkan/)
+  assert.doesNotMatch(await readPage(head, '/petugas'), /belum menangani kasus ini/)
   await take(deputy, 'decideKeberatan.dikabulkan', 'kata', 'Rumah itu milik kakaknya.')
   assert.equal((await readCase(regency, refused.perkara_id)).status, 'layak')
   assert.equal((await reviewer.browser.get(`/petugas/kasus/${perkara_id}`)).statusCode, 404)
@@ -143,8 +140,5 @@ test('a reviewer from outside also reviews an appeal against a ministry that is 
 test('cases of other kinds stand there too: a village without an operator', async () => {
   for (const nama of ['Bu Euis', 'Bu Ijah']) await createCase(regency, nama, 'diajukan', 'desa')
   await testDb.owner.query(`update penugasan set sampai = '2026-11-01' where peran = 'operator_desa'`)
-  assert.match(
-    await readPage(head, '/petugas'),
-    /2 kasus tidak boleh .* dan 1 yang serupa.* Perlu operator desa/,
-  )
+  assert.match(await readPage(head, '/petugas'), /Susun daftar awal desa .* perlu operator desa .* 2 kasus/)
 })

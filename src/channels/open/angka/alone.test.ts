@@ -30,7 +30,7 @@ async function count(): Promise<void> {
 
 test('an empty register of a regency on its own says that it has no figures', async () => {
   await count()
-  for (const { body } of [await ask('', 'GET', '/angka'), await ask('hendra', 'GET', '/petugas')])
+  for (const { body } of [await ask('', 'GET', '/angka'), await ask('hendra', 'GET', '/petugas/angka')])
     assert.match(body, /Belum ada bulan yang dihitung/)
 })
 
@@ -39,7 +39,7 @@ test('with three people and no proposal, its first month has a page and a study,
   await testDb.setJam('2026-12-01T09:00:00+07:00')
   await count()
   assert.equal((await ask('', 'GET', '/angka')).headers.location, '/angka/2026-11/3201')
-  const home = (await ask('hendra', 'GET', '/petugas')).body
+  const home = (await ask('hendra', 'GET', '/petugas/angka')).body
   for (const body of [home, (await ask('', 'GET', '/angka/2026-11/3201')).body]) {
     assert.equal(body.match(/Itu bukan nol/g)?.length, 5)
     assert.doesNotMatch(body, />[^<]*\d%/)

@@ -31,8 +31,8 @@ async function open(url: string): Promise<string> {
   return body
 }
 
-test('before the first month has ended, the home page of the head says so and shows no figure', async () => {
-  const { body } = await ask('hendra', 'GET', '/petugas')
+test('before the first month has ended, the head's page of figures says so and shows no figure', async () => {
+  const { body } = await ask('hendra', 'GET', '/petugas/angka')
   assert.match(body, /Belum ada bulan yang dihitung/)
   assert.doesNotMatch(body, /\d%/)
 })
@@ -106,9 +106,9 @@ test("the cumulative 19.05 percent stands beside the share that is fresh, and no
     assert.doesNotMatch(await open(url), /19,05|6\.620|sekitar 10%/, url)
 })
 
-test("the head, the province and the ministry see their own place's figures at home; a verifikator sees none", async () => {
+test("the head, the province and the ministry see their own place's figures; a verifikator sees none", async () => {
   const home = async (who: Parameters<typeof ask>[0]) => (await ask(who, 'GET', '/petugas')).body
-  const head = await home('hendra')
+  const head = (await ask('hendra', 'GET', '/petugas/angka')).body
   assert.match(read(head, 'lima-t'), /78%/)
   assert.match(head, /href="\/petugas\/indikator\/dibayar_tepat\?periode=2026-10&amp;wilayah=3201"/)
   assert.match(read(await home('gita'), 'daerah'), /Kabupaten Bogor \D+ 90% 78% \D+ 64% $/)

@@ -7,9 +7,10 @@ import { act, createRegency, DESA, type OfficerName } from '../../../../test/sup
 import { holderActor } from '../../../channels/citizen/case/holder.ts'
 import { readOpenings } from '../../../channels/citizen/case/read-openings.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { countReadImpor } from '../store/impor-store.ts'
+import { readImporWork } from '../work.ts'
 import { fileOf } from '../store/row-ids.ts'
 import { approveImpor } from './approve-impor.ts'
+import { readItems } from '../../../core/work/read-work.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -167,7 +168,8 @@ test('only the ministry says who is listed, and two of its officers', async () =
   const offers = async (who: 'ratna' | 'joko') =>
     /Simpan ke register/.test((await get(`/petugas/impor/${impor_id}`, who)).body)
   assert.deepEqual([await offers('ratna'), await offers('joko')], [false, true])
-  const waiting = (who: 'ratna' | 'joko') => act(regency, who, countReadImpor)
+  const waiting = (who: 'ratna' | 'joko') =>
+    act(regency, who, async (a) => (await readItems(a, readImporWork)).length)
   assert.deepEqual([await waiting('ratna'), await waiting('joko')], [0, 1])
   await approve(impor_id, 'joko')
   await drain()
