@@ -31,7 +31,7 @@ async function open(url: string): Promise<string> {
   return body
 }
 
-test('before the first month has ended, the head's page of figures says so and shows no figure', async () => {
+test('before the first month has ended, the head’s page of figures says so and shows no figure', async () => {
   const { body } = await ask('hendra', 'GET', '/petugas/angka')
   assert.match(body, /Belum ada bulan yang dihitung/)
   assert.doesNotMatch(body, /\d%/)
