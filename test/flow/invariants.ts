@@ -82,7 +82,7 @@ const DUTY: Readonly<Record<string, string>> = {
 }
 
 /**
- * On one case, verifier, approver, importer and field officer are different people; each visit has another officer;
+ * On one case, verifier, approver and field officer are different people, and an importer may only verify; each visit has another officer;
  * two officers are really two people.
  */
 function checkHumans(rows: readonly Baris[]): void {
@@ -91,7 +91,9 @@ function checkHumans(rows: readonly Baris[]): void {
   for (const { tindakan, petugas_id, petugas_kedua_id } of rows) {
     const duty = DUTY[tindakan]
     if (petugas_id && duty) {
-      assert.equal(duties.get(petugas_id) ?? duty, duty, 'humans: one human in two duties on one case')
+      const before = duties.get(petugas_id) ?? duty
+      const isTypist = before === DUTY['submitUsulan'] && duty === DUTY['verifyUsulan']
+      assert.ok(before === duty || isTypist, 'humans: one human in two duties on one case')
       duties.set(petugas_id, duty)
     }
     if (petugas_id && tindakan === 'recordVerifikasiLapangan') {

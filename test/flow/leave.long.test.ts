@@ -8,6 +8,8 @@ import { createFindingsDesk } from '../support/findings.ts'
 import { MET } from '../support/lapangan.ts'
 import type { Signed } from '../support/office-client.ts'
 import { actor, createRegency, DESA, DESA_LAIN, runWithout } from '../support/regency.ts'
+import { KODE_SANGGAHAN } from '../../src/oversight/sanggahan/alasan.ts'
+import { say } from '../../src/platform/lib/language.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -105,6 +107,41 @@ for (const [away, clerk, visitor, nama, baby] of [
     await send('hendra', 'petugas/endAbsence', { petugas_id: petugas[away] })
   })
 
+test('who typed an objection may screen it, and who typed a correction may check it', async () => {
+  const { warga } = await createCase(regency, 'Haji Sulaeman', 'layak', 'langsung')
+  const path = `perkara/${randomUUID()}`
+  await send('budi', `${path}/submitSanggahan`, {
+    kanal: 'kertas',
+    alasan_sanggahan: KODE_SANGGAHAN[0],
+    sasaran: { nama_lengkap: 'Haji Sulaeman', kode_desa: DESA },
+    pembuat: { nama_lengkap: 'Tetangga' },
+  })
+  await send('budi', `${path}/screenSanggahan`, {})
+  const wish = { individu_id: warga.individu_id, kanal: 'loket', kolom: 'pembayaran', benar: 'Belum cair.' }
+  await send('yanto.operator_desa', 'individu/startPerubahan', wish)
+  const [{ perkara_id }] = await query('select perkara_id from perubahan')
+  await send('yanto.verifikator', `perkara/${perkara_id}/tracePerubahan`, {
+    ke: 'ditelusuri',
+    kata: 'Kami tanyakan.',
+  })
+})
+
+test('when the only officer who had no part is away, the head may invite a reviewer at once', async () => {
+  const { perkara_id: refused } = await createCase(regency, 'Bu Menunggu', 'tidak_layak', 'langsung')
+  const invited = {
+    perkara_id: await typeKeberatan('dewi.verifikator', refused),
+    nama: 'Bu Hakim',
+    dasar: 'SP 1',
+  }
+  const free = [petugas.sri, petugas.yanto, petugas.dewi]
+  for (const petugas_id of free) {
+    assert.equal(await tell('hendra', 'penelaah/invitePenelaah', invited), 'penelaah.tidak_perlu')
+    await send('hendra', 'petugas/recordAbsence', { ...DAYS, petugas_id })
+  }
+  await send('hendra', 'penelaah/invitePenelaah', invited)
+  for (const petugas_id of free) await send('hendra', 'petugas/endAbsence', { petugas_id })
+})
+
 test('who typed and refused, or recorded the meeting that refused, does not review the appeal', async () => {
   const typed = await submitCase(regency, 'Pak Ditolak', 'langsung', actor('yanto', 'verifikator'))
   await visit(regency, typed.perkara_id, 'asep')
@@ -161,6 +198,7 @@ test('visits move on the first day of an absence and return after the last, and 
   assert.deepEqual(await findHolders(), [false, false])
   await testDb.setJam('2026-11-11T00:30:00+07:00')
   assert.deepEqual(await findHolders(), [true, false])
+  assert.match(await read('/petugas', 'dewi'), new RegExp(say('tugas.dibagikan')))
   assert.equal(await tell('budi', 'kunjungan/assignFamilies', given), 'petugas.sedang_cuti')
   assert.doesNotMatch(await read('/petugas/kunjungan/assignVisits'), new RegExp(petugas.asep))
   await send('hendra', 'petugas/recordAbsence', { ...DAYS, petugas_id: petugas.dewi })

@@ -12,7 +12,7 @@ import { findQuestions } from './find-questions.ts'
 import { findMedan, MEDAN, recordMedan } from './medan.ts'
 import { COVERAGES, daysOf, rankFamilies, visitsFor } from './rank-families.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
-import { isOwnVisitSql } from '../../core/petugas/absence.ts'
+import { isOwnVisitSql, visitorSql } from '../../core/petugas/absence.ts'
 import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
 
 const PURPOSE: Keperluan = 'kunjungan'
@@ -118,7 +118,8 @@ export const visitsWork: Work = defineWork('dibagikan', {
   whenLate: ['kepala_opd'],
   href: '/petugas/giliran',
   waiting: ({ tx, actor }, reader) => sql`
-    select ${dueAfterSql('waktu', 30)} as due, pengunjung_id as petugas_id from kunjungan_keluarga k
+    select ${dueAfterSql('waktu', 30)} as due, ${visitorSql(sql`k.pengunjung_id`, sql`k.kode_desa`)} as petugas_id
+    from kunjungan_keluarga k
     where hasil is null and ${reader === 'owner' ? isOwnVisitSql({ actor }) : inRegency(tx)}`,
 })
 

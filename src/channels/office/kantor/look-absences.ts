@@ -23,7 +23,7 @@ export async function lookAbsences({ tx, actor }: Act): Promise<Section[]> {
     tx,
   )
   if (rows.length === 0) return []
-  const columns = ['nama', 'hari_pertama', 'hari_terakhir', 'pengganti_id', 'cuti.ubah', 'kolom.akhiri']
+  const columns = ['nama', 'hari_pertama', 'hari_terakhir', 'pengganti_id', 'cuti.berubah', 'cuti.kembali']
   return [{ title: say('cuti.judul'), columns: columns.map((key) => say(key)), rows: rows.map(formatRow) }]
 }
 
@@ -38,7 +38,7 @@ function formatRow({ petugas_id, nama, mulai, sampai, pengganti_id, pengganti }:
     nama,
     mulai,
     sampai,
-    pengganti ?? say('cuti.semua_rekan'),
+    pengganti ?? say('cuti.tanpa_pengganti'),
     { text: say('cuti.ubah'), href: `/petugas/petugas/recordAbsence?${stored}` },
     { text: say('endAbsence'), href: `/petugas/petugas/endAbsence?petugas_id=${petugas_id}` },
   ]
