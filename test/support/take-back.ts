@@ -92,7 +92,10 @@ export async function assertRestores(regency: Regency, app: FastifyInstance, tri
   assert.equal((await readCase(regency, perkara_id)).status, step.ke)
 }
 
-async function reachStart(regency: Regency, { declared: { kind }, step, nama }: Trial): Promise<string> {
+export async function reachStart(
+  regency: Regency,
+  { declared: { kind }, step, nama }: Pick<Trial, 'declared' | 'step' | 'nama'>,
+): Promise<string> {
   await runWithout(regency, [])
   const perkara_id = await beginCase(regency, kind, step, nama)
   // as if he had entered it

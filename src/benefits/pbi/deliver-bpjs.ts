@@ -13,6 +13,7 @@ import { Uuid } from '../../core/perkara/fields.ts'
 import type { Cell, Choice, Section } from '../../core/perkara/look.ts'
 import { defineRecordedAct } from '../../core/perkara/pencatatan.ts'
 import { pbi } from './steps.ts'
+import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
 
 /** A BPJS that is not on this installation has been told of one case, for example of an emergency by telephone. */
 export const deliverBpjs = defineAct(pbi, 'deliverBpjs', {
@@ -85,12 +86,16 @@ export function formatBerkasBpjs(file: { berkas_id: string; waktu: Date; jumlah:
   }
 }
 
-/** How many decided cases BPJS has not been told of. */
-export async function countForBpjs(act: Act): Promise<number> {
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from perkara p where ${isUndelivered}`.execute(act.tx)
-  return rows[0]?.jumlah ?? 0
-}
+/** Decided cases that BPJS has not been told of. An emergency is due on the day of its request. */
+export const deliveryWork: Work = defineWork('bpjs', {
+  owners: ['verifikator', 'kepala_opd'],
+  whenLate: [],
+  href: '/petugas/peserta',
+  tanpa: 'bpjs',
+  waiting: () => sql`
+    select case when p.jalur = 'darurat' then ${dueAfterSql('p.created_at', 0)} else p.tenggat end as due
+    from perkara p where ${isUndelivered}`,
+})
 
 /** What somebody has to bring to a BPJS that is not on this installation: emergencies one by one and today, the others by file. */
 export async function lookForBpjs(act: Act): Promise<Section[]> {

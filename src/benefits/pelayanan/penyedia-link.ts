@@ -91,11 +91,14 @@ function answerId({ perkara_id, urutan }: Sending, n: number): string {
   return uuidFrom('penyedia', perkara_id, String(urutan), String(n))
 }
 
-/** Those of these cases whose provider has answered since their last step. */
-export async function findAnswered({ tx }: Act, cases: readonly Sending[]): Promise<ReadonlySet<string>> {
-  const { rows } = await sql<{ perkara_id: string }>`
-    select perkara_id from catatan where catatan_id = any (${cases.map((one) => answerId(one, 0))}::uuid[])`.execute(
+/** Those of these cases whose provider has answered since their last step, and when. */
+export async function findAnswered(
+  { tx }: Act,
+  cases: readonly Sending[],
+): Promise<ReadonlyMap<string, Date>> {
+  const { rows } = await sql<{ perkara_id: string; waktu: Date }>`
+    select perkara_id, waktu from catatan where catatan_id = any (${cases.map((one) => answerId(one, 0))}::uuid[])`.execute(
     tx,
   )
-  return new Set(rows.map((row) => row.perkara_id))
+  return new Map(rows.map((row) => [row.perkara_id, row.waktu]))
 }

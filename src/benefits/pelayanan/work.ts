@@ -5,10 +5,9 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { findAnswered } from './penyedia-link.ts'
 import { AT_PENYEDIA } from './steps.ts'
 
-/** An answer is due on each day that it waits. The head hears when its case is late. */
 export const providersWork: Work = defineWork('jawaban_penyedia', {
   owners: ['verifikator'],
-  whenLate: [],
+  whenLate: ['kepala_opd'],
   href: '/petugas/tugas?jenis=pelayanan',
   async waiting(act) {
     const { rows } = await sql<PerkaraRow>`select * from perkara
@@ -16,6 +15,6 @@ export const providersWork: Work = defineWork('jawaban_penyedia', {
       act.tx,
     )
     const answered = rows.length === 0 ? [] : await findAnswered(act, rows)
-    return [...answered].map((id) => ({ due: dueAfter(act.now, 0), href: `/petugas/kasus/${id}` }))
+    return [...answered].map(([id, waktu]) => ({ due: dueAfter(waktu, 0), href: `/petugas/kasus/${id}` }))
   },
 })

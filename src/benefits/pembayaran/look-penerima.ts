@@ -4,24 +4,21 @@ import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
-import { dateOf, nextPeriode, monthOf } from '../../core/periode/wib.ts'
+import { dateOf } from '../../core/periode/wib.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 import type { TakenList } from './take-penerima.ts'
 import { findUntaken } from './untaken-lists.ts'
-import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
+import { type Work, defineWork } from '../../core/work/work.ts'
 
 export const PENERIMA = '/petugas/penerima'
 const MOST = 50
 
-/** A month's list is due a week after that month. Only the head may know of it. */
+/** Only the head may know of such a list. */
 export const untakenWork: Work = defineWork('belum_diambil', {
   owners: ['kepala_opd'],
   whenLate: [],
   href: PENERIMA,
-  waiting: async (act) =>
-    (await findUntaken(act)).map(({ periode }) => ({
-      due: dueAfter(`${nextPeriode(monthOf(periode))}-01`, 6),
-    })),
+  waiting: async (act) => (await findUntaken(act)).map(({ due }) => ({ due })),
 })
 
 interface TakenRow extends TakenList {

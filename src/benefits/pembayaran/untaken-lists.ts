@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { listsSql } from '../../core/kepesertaan/receives.ts'
-import { monthOf, periodeOf } from '../../core/periode/wib.ts'
+import { monthOf, periodeOf, endOfDate, nextPeriode } from '../../core/periode/wib.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
 import { findHeld, type List, type Place } from './held-places.ts'
@@ -12,6 +12,8 @@ export interface Untaken extends ListAsk {
   jumlah: number
   /** It was downloaded, but somebody has come onto it since. */
   isOutdated: boolean
+  /** A decided list is due a week after its month. Recorded recipients are paid within the month. */
+  due: Date
 }
 
 /** Protected recipients are on no list for a bank, so nobody pays them until the head has downloaded theirs. */
@@ -65,6 +67,7 @@ async function compare(act: Act, list: List): Promise<Untaken[]> {
       isi_daftar: 'dilindungi',
       jumlah: places.length,
       isOutdated: taken.length > 0,
+      due: endOfDate(list.isRecorded ? `${periode}-20` : `${nextPeriode(monthOf(periode))}-07`),
     },
   ]
 }

@@ -2,7 +2,7 @@ import { DEATHS_JOB } from '../../core/penduduk/record-kematian.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { assignPenyerahan, choosePenyerah } from './assign-penyerahan.ts'
 import { followDeaths } from './follow-deaths.ts'
-import { lookIzin } from './look-izin.ts'
+import { lookIzin, consentWork } from './look-izin.ts'
 import { choosePenyerahan, lookPenyerahan } from './look-penyerahan.ts'
 import { preparePenyerahan } from './prepare-penyerahan.ts'
 import { recordIzin } from './record-izin.ts'
@@ -10,12 +10,13 @@ import { recordPenyerahan } from './record-penyerahan.ts'
 import { PENYERAHAN_SECTIONS } from './sections.ts'
 import { mapTemplat, uploadTemplat } from './templat.ts'
 import { HAND_OVER_WORK } from './hand-over-work.ts'
+import { deliveryWork } from '../pbi/deliver-bpjs.ts'
 
 export const feature: Feature = {
   acts: [recordIzin, preparePenyerahan, recordPenyerahan, assignPenyerahan, uploadTemplat, mapTemplat],
   nouns: { penyerahan: lookPenyerahan, izin: lookIzin },
   choices: { penyerahan_id: choosePenyerahan, penyerah_id: choosePenyerah },
-  work: HAND_OVER_WORK,
+  work: [...HAND_OVER_WORK, consentWork, deliveryWork],
   jobs: (deps, sistem) => ({
     // also started by each death, and by its undoing
     [DEATHS_JOB]: {

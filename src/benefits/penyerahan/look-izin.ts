@@ -7,6 +7,7 @@ import { isUndelivered } from '../pengesahan/hand-over-state.ts'
 import { isForMinistry, lastSetuju } from '../pengesahan/izin-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Look } from '../../core/perkara/look.ts'
+import { type Work, defineWork } from '../../core/work/work.ts'
 
 /** Case `p` is of a protected person, and ready for a letter or on its way to the hand-over. */
 function isToAsk({ actor }: Act): RawBuilder<unknown> {
@@ -17,15 +18,15 @@ function isToAsk({ actor }: Act): RawBuilder<unknown> {
     and (${sql.join(ready, sql` or `)} or ${isUndelivered}) and ${isProtected} and ${isForMinistry}`
 }
 
-/** How many protected people have not said yet whether their case may go to the ministry. */
-export async function countUnasked(act: Act): Promise<number> {
-  if (!act.luar.includes('kementerian')) return 0
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from perkara p where ${isToAsk(act)} and ${lastSetuju} is null`.execute(
-    act.tx,
-  )
-  return rows[0]?.jumlah ?? 0
-}
+/** Protected people who have not said yet whether their case may go to the ministry. */
+export const consentWork: Work = defineWork('izin', {
+  owners: ['verifikator', 'kepala_opd'],
+  whenLate: [],
+  href: '/petugas/izin',
+  tanpa: 'kementerian',
+  waiting: (act) =>
+    sql`select p.tenggat as due from perkara p where ${isToAsk(act)} and ${lastSetuju} is null`,
+})
 
 interface Row {
   perkara_id: string

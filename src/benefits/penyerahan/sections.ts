@@ -1,6 +1,4 @@
-import { countForBpjs } from '../pbi/deliver-bpjs.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
-import { countUnasked } from './look-izin.ts'
 import { PENYERAHAN } from './look-penyerahan.ts'
 
 /** What an office must take by hand to parties that are not on the installation. */
@@ -12,7 +10,6 @@ export const PENYERAHAN_SECTIONS: readonly OfficeSection[] = [
     keterangan: 'menu.izin.petunjuk',
     peran: ['verifikator', 'kepala_opd'],
     tanpa: 'kementerian',
-    count: countUnasked,
   },
   {
     path: PENYERAHAN,
@@ -21,7 +18,6 @@ export const PENYERAHAN_SECTIONS: readonly OfficeSection[] = [
     keterangan: 'menu.penyerahan.petunjuk',
     peran: ['verifikator', 'kepala_opd'],
     tanpa: 'kementerian',
-    count: null,
   },
   {
     path: '/petugas/peserta#halaman',
@@ -29,6 +25,5 @@ export const PENYERAHAN_SECTIONS: readonly OfficeSection[] = [
     keterangan: 'menu.bpjs.petunjuk',
     peran: ['verifikator', 'kepala_opd'],
     tanpa: 'bpjs',
-    count: countForBpjs,
   },
 ]

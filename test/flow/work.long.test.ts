@@ -1,0 +1,114 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { WORK_ITEMS } from '../support/work-items.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
+import { OFFICE_INPUTS } from '../support/office-inputs.ts'
+import { playerOf, isOfficer, OFFICERS } from '../support/walk.ts'
+import { WORK } from '../../src/main/assembly/features.ts'
+import { actor, act, runWithout, createRegency, type OfficerName } from '../support/regency.ts'
+import { askForHelp } from '../support/pertolongan.ts'
+import { createCase, sendOffice } from '../support/cases.ts'
+import { addPeriode } from '../../src/core/periode/wib.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { loadCalendar } from '../../src/core/periode/load-calendar.ts'
+import { tellKematian } from '../../src/records/padan/settle-kematian.ts'
+import { sumBy } from '../../src/platform/lib/sum.ts'
+import { recordAbsence } from '../../src/channels/office/kantor/record-absence.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import type { Work } from '../../src/core/work/work.ts'
+import { readWork } from '../../src/core/work/read-work.ts'
+import { recordLayanan, WHOLE_NATION } from '../../src/platform/db/layanan.ts'
+import { say, findWords } from '../../src/platform/lib/language.ts'
+import { DAY_MS } from '../../src/platform/lib/duration.ts'
+import { linksOf } from '../support/menu.ts'
+import { textOf } from '../support/visitor.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = clientOf(createOfficeApp(doorsOf(regency)))
+await loadCalendar(testDb.owner, '2036-12')
+
+/** The row of some work in one of the home page's two tables. */
+async function findRow(who: OfficerName, table: 'menunggu' | 'terlambat', title: string): Promise<string> {
+  const { statusCode, body } = await ask(who, 'GET', '/petugas')
+  assert.equal(statusCode, 200, body)
+  const [card = ''] = new RegExp(`id="${table}".*?</section>`, 's').exec(body) ?? []
+  return card.split('<tr>').find((row) => textOf(row).startsWith(title)) ?? ''
+}
+
+test('a death that a visit found stands once, and the menu counts what the table lists', async () => {
+  const { tindak_lanjut_id } =
+    (await OFFICE_INPUTS['settleTindakLanjut']?.({ regency, periode: '2026-11', hari: '2026-11-10' })) ?? {}
+  const shown = async () => [
+    Boolean(await findRow('budi', 'menunggu', 'Selesaikan temuan')),
+    Boolean(await findRow('budi', 'menunggu', 'Pastikan laporan kematian')),
+  ]
+  assert.deepEqual(await shown(), [true, false])
+  const { rows } = await testDb.owner.query('select individu_id from tindak_lanjut')
+  const said = { ...rows[0], arah: 'meninggal', sumber: 'kunjungan', bukti: 'Kata tetangga.' }
+  await sendOffice(regency, 'asep', tellKematian, { ...said, peristiwa_id: tindak_lanjut_id })
+  assert.deepEqual(await shown(), [false, true])
+  const count = async (url: string) =>
+    Number(/Tugas <span class="count">(\d+)/.exec((await ask('budi', 'GET', url)).body)?.[1])
+  const listed = [...(await ask('budi', 'GET', '/petugas')).body.matchAll(/<\/a><\/td><td class="n">(\d+)/g)]
+  const total = sumBy(listed, ([, n]) => Number(n))
+  assert.equal(await count('/petugas/program'), total)
+  await askForHelp(regency, 'Minta ditelepon')
+  assert.equal(await count('/petugas/pertolongan'), total + 1, 'its own page counts at once')
+})
+
+test('the head sees who is awaited for a late case, and at once when that officer is away', async () => {
+  await createCase(regency, 'Bu Euis', 'diajukan', 'desa')
+  await testDb.owner.query(
+    `update penugasan set sampai = '2026-11-01' where peran = 'operator_desa' and petugas_id <> $1`,
+    [regency.petugas.rina],
+  )
+  const row = () => findRow('hendra', 'terlambat', 'Susun daftar awal')
+  assert.equal(await row(), '')
+  const away = { petugas_id: regency.petugas.rina, mulai: '2026-11-10', hari_terakhir: '2026-11-23' }
+  await sendOffice(regency, 'hendra', recordAbsence, { ...away, peristiwa_id: uuidFrom('cuti') })
+  assert.match(await row(), /rina, cuti sampai 23 Nov.*recordAbsence/)
+  await testDb.setJam('2026-12-20T09:00:00+07:00')
+  assert.match(textOf(await row(), ' '), /rina · Alihkan 1 kasus lewat \d+ hari/)
+})
+
+test('every source has a title, and a deadline with an entry in work-items.ts or a reason for none', () => {
+  assert.deepEqual(
+    WORK.filter(({ name }) => !findWords(`tugas.${name}`)),
+    [],
+  )
+  const dated = WORK.filter(({ undated }) => !undated).map(({ name }) => name)
+  assert.deepEqual(Object.keys(WORK_ITEMS).toSorted(), dated.toSorted())
+})
+
+/** The first officer for whom something of this source waits, with the item that is due first. */
+async function findOwner(work: Work): Promise<{ who: OfficerName; due: Date }> {
+  for (const peran of work.owners.filter(isOfficer))
+    for (const who of OFFICERS[peran]) {
+      const [open] = await act(regency, actor(who, peran), (own) => readWork(own, [work], 'owner'))
+      if (open) return { who, due: open.items[0]?.due ?? assert.fail('no deadline') }
+    }
+  return assert.fail('it waits for nobody')
+}
+
+for (const [n, [name, make]] of Object.entries(WORK_ITEMS).entries())
+  test(`${name}: once overdue, it is late for its owner and its supervisors`, async () => {
+    const work = WORK.find((one) => one.name === name) ?? assert.fail('no such source')
+    const periode = addPeriode('2027-01', n)
+    await testDb.setJam(`${periode}-10T09:00:00+07:00`)
+    await runWithout(regency, [])
+    await recordLayanan(testDb.owner, [WHOLE_NATION])
+    await make({ regency, periode, hari: `${periode}-10` }, ask)
+    if (work.tanpa) await runWithout(regency)
+    const { who, due } = await findOwner(work)
+    const now = await act(regency, 'sistem', async (own) => own.now)
+    await testDb.setJam(new Date(Math.max(now.getTime(), due.getTime() + DAY_MS)).toISOString())
+    const title = say(`tugas.${name}`)
+    const own = await findRow(who, 'menunggu', title)
+    assert.match(own, /"tag bad">lewat/, who)
+    const [{ href } = assert.fail('no link')] = linksOf(own)
+    if (href.startsWith('/petugas')) assert.equal((await ask(who, 'GET', href)).statusCode, 200, href)
+    for (const peran of work.whenLate.filter((one) => !work.owners.includes(one)))
+      assert.match(await findRow(playerOf(peran), 'terlambat', title), /"tag bad">lewat/, peran)
+  })

@@ -1,0 +1,186 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { clientOf } from './office-client.ts'
+import { type Occasion, type Prepare, officerOf } from './occasion.ts'
+import { OFFICE_INPUTS, usualInputs } from './office-inputs.ts'
+import { playerOf } from './walk.ts'
+import { officeActsOf } from '../../src/channels/office/frame/office.ts'
+import { ACTS } from '../../src/main/assembly/features.ts'
+import { sampleOf } from './forms.ts'
+import { listCitizen, createCitizen, actor, act, runWithout, DESA } from './regency.ts'
+import { runUnranked } from '../../src/records/individu/unranked-store.ts'
+import type { Step } from '../../src/core/perkara/steps.ts'
+import { UNDOABLE, reachStart } from './take-back.ts'
+import { samplesFor } from './first-case.ts'
+import { askForHelp } from './pertolongan.ts'
+import { createByNik } from './pbi.ts'
+import { createCase } from './cases.ts'
+import { seal } from './penyerahan.ts'
+import { insertRows } from '../../src/platform/db/insert-rows.ts'
+import { anomaliOf } from '../../src/intake/usulan/record-nik-elsewhere.ts'
+import { nextPeriode } from '../../src/core/periode/wib.ts'
+import { createFamily } from './jawaban.ts'
+import { askFor, offer } from './pelayanan.ts'
+import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
+import { DOKUMEN_SAMPLE } from './without.ts'
+
+type Ask = ReturnType<typeof clientOf>
+type Make = (at: Occasion, ask: Ask) => unknown
+
+const BOGOR = { kode_kabkota: '3201' }
+
+/** What must exist before the act that ends the work. */
+function before(tindakan: string): Prepare {
+  return OFFICE_INPUTS[tindakan] ?? usualInputs
+}
+
+async function post(ask: Ask, peran: string, path: string, input: object): Promise<void> {
+  const answer = await ask(playerOf(peran), 'POST', `/api/v1/${path}`, {
+    peristiwa_id: randomUUID(),
+    ...input,
+  })
+  assert.equal(answer.statusCode, 200, answer.body)
+}
+
+/** What waits once this role has sent an act. */
+function after(peran: string, tindakan: string): Make {
+  return async (at, ask) => {
+    const { noun, fields } =
+      officeActsOf(ACTS).find((one) => one.tindakan === tindakan) ?? assert.fail(tindakan)
+    const samples = { dasar: 'SK 9/2026', ...(await before(tindakan)(at)) }
+    await post(ask, peran, `${noun}/${tindakan}`, sampleOf(fields, samples))
+  }
+}
+
+const unranked: Make = async ({ regency, periode }) => {
+  await listCitizen(regency, (await createCitizen(regency, `Tanpa desil ${periode}`)).individu_id, periode)
+  await runUnranked(regency.setara, actor('sistem'), BOGOR)
+}
+
+/** A verifier asks to take back a step of two officers. */
+function takenBack(isChosen: (step: Step) => boolean, more: object = {}): Make {
+  return async ({ regency, periode }, ask) => {
+    const { declared, step } = UNDOABLE.find((one) => isChosen(one.step)) ?? assert.fail('no such step')
+    const nama = `Ditarik ${periode}`
+    const path = `perkara/${await reachStart(regency, { declared, step, nama })}`
+    const input = sampleOf(
+      { ...declared.fields, ...declared.ke[step.ke] },
+      await samplesFor(regency, declared, nama),
+    )
+    const sent = { ...input, ...more, ke: step.ke, peristiwa_id: randomUUID() }
+    for (const peran of ['verifikator', 'kepala_opd'])
+      await post(ask, peran, `${path}/${step.tindakan}`, sent)
+    await post(ask, 'verifikator', `${path}/takeBackStep`, {
+      ...more,
+      ke: step.dari,
+      sebab_ditarik: 'Salah klik.',
+    })
+  }
+}
+
+/** For each source of work with a deadline: makes one item, while every party is on the installation. */
+export const WORK_ITEMS: Readonly<Record<string, Make>> = {
+  daerah_catat: before('recordDaerah'),
+  persetujuan_penandatangan: before('decideDaerah'),
+  daerah_usul: before('proposeDaerah'),
+  bahaya: ({ regency }) =>
+    askForHelp(regency, 'saya dipukul', { bahaya: ['violence'], telepon: '62800000901' }),
+  pesan: before('replyPertolongan'),
+  impor_dibaca: before('approveImpor'),
+  async impor_ditinggal(at) {
+    const { impor_id } = await before('handOverImpor')(at)
+    const left = [impor_id, (await officerOf(at)).petugas_id]
+    await at.regency.testDb.owner.query('update impor set petugas_id = $2 where impor_id = $1', left)
+  },
+  telaah: before('judgePasangan'),
+  lintas: before('tellLintas'),
+  pindah: before('answerPindah'),
+  async nik_dilindungi({ regency }) {
+    const { owner } = regency.testDb
+    const her = await createByNik(regency, 'Lestari Lupa', '3201015708800042')
+    const { perkara_id, warga } = await createCase(regency, 'Lestari Lagi')
+    await seal(regency, her)
+    await owner.query(
+      'update individu set nik_bi = (select nik_bi from nik_indeks where individu_id = $2) where individu_id = $1',
+      [warga.individu_id, her],
+    )
+    await act(regency, 'sistem', ({ tx }) =>
+      insertRows(tx, 'anomali', [{ ...anomaliOf({ perkara_id, ...BOGOR }), segel: 2 }]),
+    )
+  },
+  kematian: after('operator_desa', 'tellKematian'),
+  desil: unranked,
+  tanya_desil: unranked,
+  kuorum: before('allowMusyawarah'),
+  surat_camat: before('recordIzinMusyawarah'),
+  bekukan: before('freezeBatch'),
+  cetak_surat: before('printSurat'),
+  tanda_tangan: before('recordPengesahan'),
+  unggah_surat: before('recordPengesahan'),
+  siapkan_berkas: before('preparePenyerahan'),
+  serahkan_berkas: before('recordPenyerahan'),
+  tanda_terima: before('recordPenyerahan'),
+  izin: async ({ regency }) =>
+    seal(regency, (await createCase(regency, 'Ditanya', 'layak')).warga.individu_id),
+  bpjs: before('deliverBerkasBpjs'),
+  async penetapan(at, ask) {
+    const sent = { ...(await before('recordPengesahan')(at)), peristiwa_id: randomUUID() }
+    for (const peran of ['verifikator', 'kepala_opd'])
+      await post(ask, peran, 'pengesahan/recordPengesahan', sent)
+    await at.regency.testDb.setJam(`${nextPeriode(at.periode)}-01T09:00:00+07:00`)
+  },
+  async belum_diambil({ regency }) {
+    await runWithout(regency)
+    await seal(regency, (await createFamily(regency, 'Kak Sinta', DESA, { program: 'BPNT' })).individu_id)
+  },
+  catatan_kepala_opd: before('confirmCatatan'),
+  catatan_verifikator: after('kepala_opd', 'recordPeserta'),
+  catat_jawaban: before('recordJawaban'),
+  sisa_jawaban: before('closeTugasJawaban'),
+  async jawaban_penyedia({ regency }, ask) {
+    const perkara_id = randomUUID()
+    await askFor(regency, perkara_id, await createCitizen(regency, 'Pak Rebo'), 'alat_bantu')
+    const penyedia_id = await offer(regency, 'alat_bantu')
+    await post(ask, 'verifikator', `perkara/${perkara_id}/sendPelayanan`, {
+      penyedia_id,
+      dipastikan: 'Ia setuju.',
+    })
+    await answerByLink(regency.setara, { perkara_id, urutan: 2, ...BOGOR }, { jawaban: 'diberikan', isi: '' })
+  },
+  tawaran: before('recordTawaran'),
+  kebijakan: before('reportKebijakan'),
+  panggilan: before('recordPanggilan'),
+  pengakuan: before('confirmPetugas'),
+  async anomali({ regency }) {
+    const { individu_id } = await createCitizen(regency, 'Made Asih')
+    await regency.testDb.owner.query(
+      `insert into anomali_individu (individu_id, kode, tenggat, kode_desa, kode_kabkota)
+       values ($1, '{nama_ibu_kosong}', jam() + interval '30 days', $2, '3201')`,
+      [individu_id, DESA],
+    )
+  },
+  bukaan: before('checkBukaan'),
+  temuan_bukaan: before('closeTemuanBukaan'),
+  permintaan: before('refusePermintaan'),
+  luar: before('answerLuar'),
+  kabar: before('handKabar'),
+  temuan: before('settleTindakLanjut'),
+  kiriman: before('settleKiriman'),
+  ponsel: ({ regency }) =>
+    regency.testDb.owner.query(
+      `insert into ponsel (ponsel_id, petugas_id, penelitian, kunci_enc, terhubung_pada, belum_terkirim, kode_kabkota)
+       values (gen_random_uuid(), $1, false, '', jam() - interval '30 days', 2, '3201')`,
+      [regency.petugas.asep],
+    ),
+  persetujuan_kepala_opd: after('verifikator', 'recordPengesahan'),
+  persetujuan_menteri: after('pusdatin', 'publishProgram'),
+  paraf_penarikan: takenBack(({ tindakan }) => tindakan === 'mergeUsulan'),
+  pencatatan: takenBack(({ peran }) => peran === 'luar', DOKUMEN_SAMPLE),
+  // by now some data are two years old
+  dibagikan: before('recordKunjungan'),
+  // last, because a difference from the log holds up other acts
+  selisih: before('acceptSelisih'),
+  selisih_pusat: before('acceptSelisih'),
+  selisih_daerah: before('acceptSelisih'),
+  selisih_dpo: before('acceptSelisih'),
+}
