@@ -68,7 +68,7 @@ export async function confirmImport(site: Site): Promise<void> {
   const hendra = await at(site, 'Hendra')
   await hendra.go('Catatan bantuan')
   await hendra.sees('1 keluarga atau berkas menunggu Anda')
-  await hendra.go('Periksa 1 baris')
+  await hendra.go('Periksa 1 catatan')
   await hendra.send()
   await site.work()
 }

@@ -10,9 +10,12 @@ import { createTestDatabase } from '../support/database.ts'
 import { fillForm, flatten, sampleOf } from '../support/forms.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/office-inputs.ts'
-import { createRegency, runWithout } from '../support/regency.ts'
+import { createRegency, runWithout, createCitizen } from '../support/regency.ts'
 import { playerOf } from '../support/walk.ts'
 import { DOKUMEN_SAMPLE } from '../support/without.ts'
+import { listApprovals } from '../../src/core/perkara/approval/requests.ts'
+import { assertApproval, secondOf } from '../support/approval.ts'
+import { appointSecondAdmin } from '../support/catatan-bantuan.ts'
 
 // Tests every act that is not about a case through its page and through the API, each time in another month.
 const testDb = await createTestDatabase()
@@ -20,6 +23,7 @@ after(() => testDb.close())
 const regency = await createRegency(testDb)
 const app = createOfficeApp(doorsOf(regency))
 const ask = clientOf(app)
+await appointSecondAdmin(regency, 'nani')
 
 // a month for each test leads past the end of the usual calendar
 await loadCalendar(testDb.owner, '2060-12')
@@ -53,16 +57,27 @@ for (const declared of WAYS)
       await (door === 'api' ? takeByApi(declared, sent) : takeByPage(declared, sent))
     })
 
-/** When an act needs two officers, the first sends the data, and the second sends only the same id. */
-async function takeByApi({ noun, tindakan, oleh: [peran], kedua }: OfficeAct, sent: object): Promise<void> {
-  const peristiwa_id = uuidFrom(tindakan, peran, JSON.stringify(sent))
-  const url = `/api/v1/${noun}/${tindakan}`
-  const [first = '', second] = [kedua, peran].flatMap((one) => one ?? [])
-  const answer = await ask(playerOf(first), 'POST', url, { ...sent, peristiwa_id })
+async function takeByApi(declared: OfficeAct, sent: Readonly<Record<string, unknown>>): Promise<void> {
+  const { noun, tindakan, oleh } = declared
+  const [approval] = listApprovals([declared], declared.pihak ? [declared.pihak] : [])
+  if (tindakan === 'takeBackRegister') await giveAid(sent['impor_id'])
+  if (approval) return assertApproval({ regency, ask }, approval, sent)
+  const peristiwa_id = uuidFrom(tindakan, oleh[0], JSON.stringify(sent))
+  const answer = await ask(playerOf(oleh[0]), 'POST', `/api/v1/${noun}/${tindakan}`, {
+    ...sent,
+    peristiwa_id,
+  })
   assert.equal(answer.statusCode, 200, answer.body)
-  if (second === undefined) return
-  const taken = await ask(playerOf(second), 'POST', url, { peristiwa_id })
-  assert.equal(taken.statusCode, 200, taken.body)
+}
+
+/** Only a file whose aid counts is taken back by two. */
+async function giveAid(impor_id: unknown): Promise<void> {
+  const { keluarga_id } = await createCitizen(regency, 'Penerima Lama')
+  await testDb.owner.query(
+    `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota, warisan, created_at)
+     select impor_id, 'PKH', 'ikut', $2, 'impor', tanggal, kode_kabkota, true, created_at from impor where impor_id = $1`,
+    [impor_id, keluarga_id],
+  )
 }
 
 /** Ids are in the URL, because an officer comes from the page of a person, a pair or a case. */
@@ -74,7 +89,12 @@ async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields, pihak 
   if (pihak && kedua)
     assert.ok((await ask(playerOf(peran), 'GET', '/petugas')).body.includes(`href="${waiting}"`))
   const action = `/petugas/${noun}/${tindakan}`
-  if (kedua) await passPreview(peran, action, await fillForm(app, playerOf(peran), waiting, [], action))
+  if (kedua)
+    await passPreview(
+      peran,
+      action,
+      await fillForm(app, `${secondOf(kedua, peran)}.${peran}`, waiting, [], action),
+    )
 }
 
 /** A list is shown first, and sent again from that page. */

@@ -246,6 +246,8 @@ test('what two officers did, two take back; the second finds it on the home page
 test('initials are withdrawn by who gave them, and can be given again', async () => {
   const perkara_id = await beginTwin('Bu Paraf')
   await send('budi', perkara_id, 'mergeUsulan', {})
+  const { body } = await clientOf(app)('hendra', 'GET', `/petugas/kasus/${perkara_id}`)
+  assert.match(body, /Diajukan oleh budi[^]*Bila disetujui[^]* → /i)
   assert.equal(await send('sri', perkara_id, 'withdrawParaf', { ke: 'diajukan' }), 'perkara.paraf_tidak_ada')
   await fillForm(app, 'budi', `/petugas/kasus/${perkara_id}`, [
     [`${perkara_id}.langkah`, 'withdrawParaf.diajukan'],

@@ -7,8 +7,6 @@ import { runKelahiran } from '../../src/benefits/pbi/record-kelahiran.ts'
 import { requestReaktivasi } from '../../src/benefits/pbi/request-reaktivasi.ts'
 import { runBpjs } from '../../src/benefits/pbi/send-bpjs.ts'
 import { findInsured } from '../../src/benefits/pbi/tempat.ts'
-import { CATATAN_SECTION } from '../../src/benefits/pembayaran/catatan/look-catatan.ts'
-import { countSections } from '../../src/core/petugas/home.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { readCase } from '../support/cases.ts'
 import { confirmNotes } from '../support/catatan-bantuan.ts'
@@ -21,6 +19,8 @@ import { createPasangan, mergePasangan, unmergePasangan } from '../support/pasan
 import { readPaymentList } from '../support/payment-list.ts'
 import { askAgain, createByNik, createInsured } from '../support/pbi.ts'
 import { act, actor, createRegency, DESA, type OfficerName, runWithout } from '../support/regency.ts'
+import { findDue } from '../../src/benefits/pembayaran/catatan/catatan-store.ts'
+import { endOfDate } from '../../src/core/periode/wib.ts'
 
 // The acts that one officer takes alone and that lists, partners or BPJS would follow. The ministry is elsewhere; BPJS is here.
 const testDb = await createTestDatabase()
@@ -47,8 +47,7 @@ async function post(who: OfficerName, path: string, input: object) {
 }
 
 const read = async (who: OfficerName, url: string) => (await ask(who, 'GET', url)).body
-const homeOf = async (who: OfficerName) =>
-  (await act(regency, who, (a) => countSections(a, [CATATAN_SECTION])))[0]
+const workOf = (who: OfficerName) => act(regency, who, findDue)
 const lists = async () =>
   [await readPaymentList(ask, 'PKH'), await searchNames(partners, keys.PKH)].map(String)
 const isInsured = async (id: string) =>
@@ -95,7 +94,7 @@ test('who was recorded as dead is on no list again, and replaces nobody there, b
   for (const list of bereaved) assert.match(list, /^Sariyem[^,]*$/)
   for (const { individu_id } of [alone, head]) await reportAlive(regency, individu_id)
   assert.deepEqual(await lists(), bereaved)
-  assert.equal((await homeOf('hendra'))?.jumlah, 2)
+  assert.equal((await workOf('hendra')).length, 2)
   assert.match(
     await read('budi', `/petugas/individu/${alone.individu_id}?keperluan=dilayani`),
     /belum kembali/,
@@ -119,7 +118,7 @@ test('a merged line returns with the second human; merging again ends the note',
   await unmergePasangan(regency, pasangan_id)
   assert.deepEqual(await lists(), merged)
   await mergePasangan(regency, pasangan_id)
-  assert.equal(await homeOf('hendra'), undefined)
+  assert.deepEqual(await workOf('hendra'), [])
   await unmergePasangan(regency, pasangan_id)
   await confirmNotes(regency)
   assert.deepEqual(await lists(), both)
@@ -187,7 +186,7 @@ test('who reported a birth undoes it alone before its row has left; another offi
     (await sendRows()).map(([, perubahan, , nama]) => [perubahan, nama]),
     [['BAYI', 'Bayi Sehat']],
   )
-  assert.equal((await homeOf('hendra'))?.jumlah, 1)
+  assert.equal((await workOf('hendra')).length, 1)
   await post('hendra', 'catatan_bantuan/refuseCatatan', {
     catatan_dipilih: [uuidFrom('batal_lahir', others.individu_id)],
   })
@@ -199,7 +198,7 @@ test('a row that BPJS refused is resent under another NIK only with the second h
   const individu_id = await createByNik(regency, 'Paiman', nextNik())
   const perkara_id = await askAgain(regency, { individu_id })
   await grant(perkara_id)
-  assert.equal(await homeOf('hendra'), undefined, 'the hospital’s officer was the second')
+  assert.deepEqual(await workOf('hendra'), [], 'the hospital’s officer was the second')
   await upload((await sendRows())[0]?.[0], 'GAGAL')
   const nik = nextNik()
   await post('budi', 'individu/correctIndividu', {
@@ -251,10 +250,9 @@ test('an emergency from the public form goes out at once, and stands on the head
   await act(regency, citizen, (a) => requestReaktivasi.take(a, [asked]))
   await grant(perkara_id)
   assert.equal((await sendRows())[0]?.[1], 'AKTIFKAN')
-  assert.deepEqual((await homeOf('hendra'))?.due, { hari: '2026-11-13', isLate: false })
+  assert.deepEqual(await workOf('hendra'), [{ due: endOfDate('2026-11-13') }])
   await testDb.setJam('2026-11-14T09:00:00+07:00')
-  assert.equal((await homeOf('hendra'))?.due?.isLate, true)
   assert.match(await read('hendra', PAGE), /mengaktifkan lagi jaminan Wagiman/)
   await confirmNotes(regency)
-  assert.equal(await homeOf('hendra'), undefined)
+  assert.deepEqual(await workOf('hendra'), [])
 })

@@ -31,10 +31,10 @@ export async function confirmNotes(regency: Regency, nama: OfficerName | Actor =
 }
 
 /** Tuti is an administrator too, beside Agus. */
-export async function appointSecondAdmin(regency: Regency): Promise<void> {
+export async function appointSecondAdmin(regency: Regency, nama: OfficerName = 'tuti'): Promise<void> {
   const role = { peran: 'admin_kabkota', kode_wilayah: '3201', mulai: '2022-01-01', sampai: null } as const
   await act(regency, 'sistem', (sistem) =>
-    createPenugasan(sistem, { ...role, petugas_id: regency.petugas.tuti, dasar: 'SK 2/2022' }),
+    createPenugasan(sistem, { ...role, petugas_id: regency.petugas[nama], dasar: 'SK 2/2022' }),
   )
 }
 

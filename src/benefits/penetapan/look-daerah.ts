@@ -121,15 +121,14 @@ function lookProposed(act: Act, list: Daerah, annexes: readonly Cell[][]): Secti
   const waits = isRecorded
     ? 'Setelah keputusannya ditandatangani, verifikator mencatatnya.'
     : 'Bupati atau wali kota menetapkannya.'
-  const own: Readonly<Record<string, Cell>> = {
-    penandatangan: link('decideDaerah', 'Tetapkan daftar ini'),
-    verifikator: isRecorded ? link('recordDaerah', 'Catat keputusannya') : waits,
-  }
   const proposed: Section = {
     title: `Menunggu keputusan: ${titleOf(list)}`,
     rows: [
       ...annexes,
-      ['Berikutnya', own[peran] ?? waits],
+      [
+        'Berikutnya',
+        isRecorded && peran === 'verifikator' ? link('recordDaerah', 'Catat keputusannya') : waits,
+      ],
       ...(sebab === null ? [] : [['Yang keliru', sebab]]),
       ...(pratinjau ? [] : [['Akibatnya', 'Sedang dihitung. Buka lagi halaman ini sebentar lagi.']]),
     ],

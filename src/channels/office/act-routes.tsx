@@ -4,6 +4,7 @@ import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { PAYMENT_COLUMNS } from '../../benefits/pembayaran/look-pembayaran.ts'
+import { say } from '../../platform/lib/language.ts'
 import { lookHeld } from '../../benefits/pengesahan/look-held.ts'
 import { getMusyawarah } from '../../benefits/verifikasi/musyawarah-store.ts'
 import { NEW_MEETING } from '../../benefits/verifikasi/look-musyawarah.ts'
@@ -17,7 +18,7 @@ import { findUsul } from '../../core/perkara/usul-store.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { pageOfThing } from './forms/read-usul.ts'
 import { showAbout } from './forms/about-page.tsx'
-import { tellUsul, showAct } from './forms/act-page.tsx'
+import { showAct } from './forms/act-page.tsx'
 import { errorsOf } from './forms/again.tsx'
 import { chooseOnly, readChoices } from './forms/choices.ts'
 import { addFormPage, type FormPage } from './forms/form-page.tsx'
@@ -25,9 +26,11 @@ import { bulkPage } from './queue/bulk-page.tsx'
 import { hrefOf } from './queue/queue-address.ts'
 import { kindsOf, type OfficeDeps, officeActsOf, requirePart } from './frame/office.ts'
 import { aloneFields, type FormBody, idOf, takeAlone } from './forms/take-form.ts'
-import { WAITING_NOUN } from './forms/waiting-records.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
+import { findRequests, listApprovals } from '../../core/perkara/approval/requests.ts'
+import { WAITING_PAGE } from '../../core/perkara/approval/approval-work.ts'
+import { formatMinute } from './frame/clock.ts'
 
 /**
  * /petugas/{kind}/{act}: an act on many cases at once, or one that begins a case. /petugas/{noun}/{act}: an act on
@@ -92,7 +95,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const errors = errorsOf(again?.verdicts ?? [], fields)
       const choices = await readChoices(act, deps, [fields], body)
       const given = { ...chooseOnly(declared.tindakan, choices), ...body }
-      const form = { body: given, errors, choices, names: await readNames(act, fields, body) }
+      const form = { body: given, errors, choices, names: await readNames(act, deps, fields, body) }
       const isProposed = 'oleh' in declared && takersOf(declared, act.luar).kedua !== undefined
       const asked = { ...declared, fields }
       const sections = await lookBefore(act, declared)
@@ -115,7 +118,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const person = isOfPerson ? pageOfThing('individu', body) : undefined
       // a record is not saved before the head has confirmed it
       const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
-      if (isWaiting) return { verdicts, next: async () => `/petugas/${WAITING_NOUN}` }
+      if (isWaiting) return { verdicts, next: async () => WAITING_PAGE }
       return { verdicts, next: async () => (person ? person + SAVED : (thing ?? next)) }
     },
   }
@@ -140,11 +143,20 @@ async function findAfterMeeting(act: Act, musyawarah_id: string): Promise<string
 /**
  * Whom or what the form is about, so that nobody records something about the wrong person. The person can read that they were opened.
  */
-async function readNames(act: Act, fields: TProperties, body: FormBody): Promise<Record<string, string>> {
+async function readNames(
+  act: Act,
+  deps: OfficeDeps,
+  fields: TProperties,
+  body: FormBody,
+): Promise<Record<string, string>> {
   const { individu_id, usul_id } = body
   if ('usul_id' in fields) {
-    const usul = await findUsul(act, String(usul_id))
-    return usul ? { usul_id: tellUsul(usul) } : {}
+    const open = (await findRequests(act, listApprovals(deps.acts, act.luar))).find(
+      (one) => one.usul_id === usul_id,
+    )
+    const usul = open ? { ...open, ...open.declared } : await findUsul(act, String(usul_id))
+    if (!usul) return {}
+    return { usul_id: say('diusulkan', { tindakan: say(usul.tindakan), kapan: formatMinute(usul.waktu) }) }
   }
   if (!('individu_id' in fields) || typeof individu_id !== 'string' || !Value.Check(Uuid, individu_id))
     return {}

@@ -1,3 +1,4 @@
+import type { Card } from './approval/card.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
 import type { Perkara } from './perkara-store.ts'
@@ -69,6 +70,8 @@ export interface Look {
   /** Heading of the page: the person or thing that it is about. */
   title?: string
   sections: readonly Section[]
+  /** What waits for a second officer after the act. */
+  cards?: readonly Card[]
   /** Shown to those who decide, beside the register and the civil registry. */
   declared?: Identity
   /** There are more rows than the sections show, so the page offers a search. */

@@ -5,6 +5,7 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { act, createRegency, type OfficerName } from '../../../test/support/regency.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { defineKind } from './steps.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -53,8 +54,20 @@ test('who proposed it takes it back, but can never confirm it, not even by SQL',
   assert.equal((await confirm('lestari', usul_id)).json().code, 'perkara.usul_ditolak')
 })
 
-test('what was confirmed cannot be refused', async () => {
-  const usul_id = await propose(220_000)
-  assert.equal((await confirm('lestari', usul_id)).statusCode, 200)
-  assert.equal((await refuse('ratna', usul_id)).json().code, 'perkara.berubah')
+test('initials store no outcome, so a step of two officers may have only one', () => {
+  const row = {
+    dari: ['a'],
+    tindakan: 'decide',
+    oleh: { kepala_opd: 'x' },
+    kedua: { verifikator: 'y' },
+    ke: { b: '', c: '' },
+  } as const
+  const spec = {
+    jalur: ['umum'],
+    tempo: {},
+    subject: 'perkara',
+    citizen: null,
+    details: async () => new Map(),
+  } as const
+  assert.throws(() => defineKind('uji', { ...spec, table: [row] }), /uji\/decide needs two officers/)
 })

@@ -98,7 +98,7 @@ test('one verifikator puts nobody on the list and takes nobody off, until the he
   assert.deepEqual(await paid('BPNT'), [lineOf(sariyem)])
   assert.match(await pageOf(ipar), /belum berlaku.*dicatat .{1,6}menerima.*Menunggu persetujuan/)
   assert.doesNotMatch(await pageOf(ipar), /keluarganya menerima/)
-  assert.match(await read('hendra', '/petugas'), /Catatan bantuan/)
+  assert.match(await read('hendra', '/petugas'), /catatan bantuan/i)
   assert.match(await read('hendra', PAGE), /2 keluarga.*Keluarga Ipar Budi.*Keluarga Sariyem/)
   const both = [ipar.keluarga_id, sariyem.keluarga_id]
   for (const who of ['budi', 'sri'] as const)
@@ -111,7 +111,7 @@ test('one verifikator puts nobody on the list and takes nobody off, until the he
   await post('hendra', 'catatan_bantuan/confirmCatatan', sent)
   await post('hendra', 'catatan_bantuan/confirmCatatan', sent)
   assert.deepEqual(await paid('BPNT'), [lineOf(ipar)])
-  assert.doesNotMatch(await read('hendra', '/petugas'), /Catatan bantuan/)
+  assert.doesNotMatch(await read('hendra', '/petugas'), /catatan bantuan/i)
 })
 
 test('who is taken off gets a letter, appeals from its ticket, and is back on the list when two others agree', async () => {

@@ -1,9 +1,10 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
-import type { Cell, Choice, Look } from '../../../core/perkara/look.ts'
+import type { Choice, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
-import { countBundles, findBundles, findFirstDue, findWaiting } from './catatan-store.ts'
+import { countBundles, findBundles, findFirstDue, findWaiting, findDue } from './catatan-store.ts'
 import { type Bundle, describeBundles } from './tell-catatan.ts'
+import type { Card } from '../../../core/perkara/approval/card.ts'
 
 const PAGE = '/petugas/catatan_bantuan'
 /** Families and files on one page. The next ones follow when these are decided. */
@@ -20,31 +21,30 @@ export const CATATAN_SECTION: OfficeSection = {
   isRare: true,
 }
 
-/** The notes that wait for this officer, a row for each family or file. */
+/** The notes that wait for this officer, a card for each family or file. */
 export async function lookCatatan(act: Act): Promise<Look> {
   const bundles = await findShown(act)
   if (bundles.length === 0) return { sections: [{ title: say('catatan_bantuan.kosong'), rows: [] }] }
   const linkTo = (tindakan: string, chosen: readonly Bundle[]) =>
     `${PAGE}/${tindakan}?${new URLSearchParams(chosen.map(({ bundel_id }) => ['catatan_dipilih', bundel_id]))}`
-  const rows = bundles.map((bundle): Cell[] => [
-    bundle.href ? { text: bundle.title, href: bundle.href } : bundle.title,
-    bundle.lines.join('\n'),
-    bundle.by,
-    { text: say('catatan_bantuan.periksa'), href: linkTo('confirmCatatan', [bundle]) },
-  ])
-  return {
-    sections: [
-      {
-        title: say('catatan_bantuan.menunggu', { jumlah: await countBundles(act) }),
-        columns: ['tentang', 'isi', 'oleh', 'langkah'].map((key) => say(`catatan_bantuan.${key}`)),
-        rows,
-        next: {
-          href: linkTo('confirmCatatan', bundles),
-          text: say('catatan_bantuan.semua', { jumlah: bundles.length }),
-        },
-      },
-    ],
+  const cards = bundles.map(
+    (bundle): Card => ({
+      title: bundle.title,
+      by: bundle.by && `${say('catatan_bantuan.oleh')} ${bundle.by}`,
+      rows: [[say('catatan_bantuan.isi'), bundle.lines.join('\n')]],
+      page: bundle.href ? { href: bundle.href, text: say('lihat_dulu') } : undefined,
+      confirm: { href: linkTo('confirmCatatan', [bundle]), text: say('catatan_bantuan.periksa') },
+      end: bundle.mayRefuse
+        ? { href: linkTo('refuseCatatan', [bundle]), text: say('refuseCatatan') }
+        : undefined,
+    }),
+  )
+  const title = say('catatan_bantuan.menunggu', { jumlah: (await findDue(act)).length })
+  const next = {
+    href: linkTo('confirmCatatan', bundles),
+    text: say('catatan_bantuan.semua', { jumlah: bundles.length }),
   }
+  return { sections: [{ title, rows: [], next }], cards }
 }
 
 export async function chooseCatatan(act: Act): Promise<Choice[]> {

@@ -1,4 +1,3 @@
-import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
@@ -11,7 +10,8 @@ import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import { type Catatan, countSaid, type Said } from './catatan-store.ts'
 import { findEvidence } from './find-evidence.ts'
-import { isAboutAct } from './act-notes.ts'
+import { isAboutAct, findActNote } from './act-notes.ts'
+import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 
 /** The waiting notes of a family or a file, in words. */
 export interface Bundle {
@@ -22,6 +22,7 @@ export interface Bundle {
   lines: string[]
   /** Who noted it, and when first. */
   by: string
+  mayRefuse: boolean
 }
 
 /** In the order of the notes. */
@@ -31,7 +32,10 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
     act,
     notes.flatMap(({ individu_id }) => individu_id ?? []),
   )
-  const senders = await findSenders(act, notes)
+  const senders = await findOfficerNames(
+    act,
+    notes.map((note) => note.pencatat_id),
+  )
   // words about somebody whose name is not shown may name her
   const evidence = await findEvidence(
     act,
@@ -55,6 +59,7 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
       bundel_id,
       ...formatHeading(first, nameOf(individu_id)),
       lines: [...new Set(lines)],
+      mayRefuse: !isEarlier && !own.some((note) => findActNote(note)?.isCorrected),
       by: isEarlier ? '' : `${[...who].join(', ')}, ${formatTanggal(dateOf(first.waktu))}`,
     }
   })
@@ -81,13 +86,6 @@ export async function findNames(act: Act, ids: readonly string[]): Promise<(id: 
   const people = [...new Set(ids)].map((individu_id) => ({ individu_id, perkara_id: null }))
   const listed = await findListed(act, people, 'penyaluran')
   return (id) => listed.get(id ?? '')?.nama_lengkap ?? say('catatan_bantuan.tanpa_nama')
-}
-
-async function findSenders({ tx }: Act, notes: readonly Catatan[]): Promise<Map<string, string>> {
-  const ids = [...new Set(notes.map(({ pencatat_id }) => pencatat_id))]
-  const { rows } = await sql<{ petugas_id: string; nama: string }>`
-    select petugas_id, nama from petugas where petugas_id = any (${ids}::uuid[])`.execute(tx)
-  return new Map(rows.map(({ petugas_id, nama }) => [petugas_id, nama]))
 }
 
 function formatCounts(facts: readonly Said[]): string[] {

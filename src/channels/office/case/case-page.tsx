@@ -13,12 +13,13 @@ import { lastOf } from '../../../core/periode/wib.ts'
 import { FotoForm, FotoPart } from './foto-form.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import { Again, type Sent } from '../forms/again.tsx'
-import { documentHref, PreparedCard } from '../forms/prepared-card.tsx'
+import { documentHref } from '../forms/case-cards.ts'
 import { formatWaiting, type Waiting } from '../frame/queue-store.ts'
 import { Saved } from '../queue/bundle-parts.tsx'
 import { FamilyCard, FamilyFields, type FamilyView } from './family-parts.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { DEATH_STEPS, TAKE_BACK } from '../../../core/perkara/standing.ts'
+import { ApprovalCard } from '../forms/approval-card.tsx'
 
 interface CasePageProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
   frame: Frame
@@ -141,10 +142,13 @@ function Decide({ view, family, form, peristiwa_id }: CasePageProps) {
   const members = family && <FamilyFields family={family} options={options} form={own} />
   const steps = <ActForm cases={[{ perkara, options, members }]} form={own} peristiwa_id={peristiwa_id} />
   const { elsewhere } = view.look
-  if (!prepared && !elsewhere) return steps
+  const cards = [...view.initials, ...(prepared ? [prepared.card(form.choices)] : [])]
+  if (cards.length === 0 && !elsewhere) return steps
   return (
     <div class="prepared">
-      {prepared && <PreparedCard view={prepared} choices={form.choices} />}
+      {cards.map((card) => (
+        <ApprovalCard {...card} />
+      ))}
       {elsewhere && (
         <div class="card">
           <h2>{elsewhere.title}</h2>

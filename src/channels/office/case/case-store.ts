@@ -15,11 +15,12 @@ import { findPrepared } from '../../../core/perkara/prepared-store.ts'
 import { isErasedCase, readHistory, type TakenStep } from '../../../core/perkara/read-steps.ts'
 import { DECIDERS } from '../../../intake/usulan/look-usulan.ts'
 import { isOffered, type KindOfCase, kindsOf, type OfficeDeps } from '../frame/office.ts'
-import { type PreparedView, viewPrepared } from '../forms/prepared-card.tsx'
+import { type PreparedView, readParafCards, viewPrepared } from '../forms/case-cards.ts'
 import { type Beside, lookSides } from '../forms/sides.ts'
 import { REVIEW } from '../stuck/invite-penelaah.ts'
 import { findRecord, mayOpen } from '../../../records/individu/open-person.ts'
 import { lookProtection } from '../../../records/individu/look-protection.ts'
+import type { Card } from '../../../core/perkara/approval/card.ts'
 
 /** Roles that see a case only while it waits for them. */
 const GUESTS: readonly string[] = ['perguruan_tinggi', 'dukcapil', 'menteri']
@@ -36,6 +37,7 @@ export interface CaseView extends KindOfCase {
   /** With those that were taken back. */
   history: readonly TakenStep[]
   prepared: PreparedView | null
+  initials: readonly Card[]
   /** Colleagues in the same role who opened it a moment ago. */
   others: readonly string[]
 }
@@ -77,6 +79,7 @@ export async function readCase(
     kind,
     acts,
     prepared,
+    initials: await readParafCards(act, perkara, options),
     options: options.filter(({ step }) => !isErased && !(prepared?.isWaiting && step.peran === 'luar')),
     // anybody's NIK can be typed there, and must not tell where they live
     perkara: isHospital || isWithheld ? { ...perkara, kode_desa: perkara.kode_kabkota } : perkara,

@@ -13,7 +13,7 @@ import { findUsul } from '../../../core/perkara/usul-store.ts'
 import { subjectOf } from '../../../core/perkara/write-steps.ts'
 import { readCase } from './case-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { isClosedTo } from '../forms/waiting-records.ts'
+import { isClosedTo } from '../forms/read-usul.ts'
 
 interface Asked {
   Params: { perkara_id: string; pencatatan_id: string }

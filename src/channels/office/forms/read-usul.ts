@@ -1,46 +1,112 @@
+import { DAERAH_PAGE } from '../../../benefits/penetapan/daerah-store.ts'
 import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
+import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import type { OfficeAct } from '../../../core/perkara/act.ts'
-import { findRefusedUsul, findWaitingUsul } from '../../../core/perkara/usul-store.ts'
+import type { ApprovalRequest } from '../../../core/perkara/approval/approval.ts'
+import type { Card } from '../../../core/perkara/approval/card.ts'
+import {
+  findRequests,
+  listApprovals,
+  mayConfirm,
+  type OpenRequest,
+} from '../../../core/perkara/approval/requests.ts'
+import type { Cell } from '../../../core/perkara/look.ts'
+import { findRefusedUsul } from '../../../core/perkara/usul-store.ts'
+import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import { mayTake, type OfficeDeps } from '../frame/office.ts'
-import { isClosedTo, tellWhom } from './waiting-records.ts'
-import type { UsulView } from './act-page.tsx'
+import { say } from '../../../platform/lib/language.ts'
+import { findRecordBulk, mayOpen, openPerson } from '../../../records/individu/open-person.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { tellAct } from './button-words.ts'
+import { formatProposer, offerAnswers, tellBody } from './card-words.ts'
 import { readChoices } from './choices.ts'
 import { formatActCorrections } from './correction-words.ts'
 
-/** Acts of these kinds that were proposed and wait for a second officer, and one's own that were refused. */
-export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly OfficeAct[]): Promise<UsulView[]> {
-  const views: UsulView[] = []
-  for (const one of [...(await findWaitingUsul(act)), ...(await findRefusedUsul(act))]) {
-    const declared = acts.find(({ tindakan }) => tindakan === one.tindakan)
-    if (!declared) continue
-    const isMine = acts.some((own) => mayTake(act, own, one))
+/** The cards of these acts: the requests that wait for a second officer, and one's own that were ended. */
+export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly OfficeAct[]): Promise<Card[]> {
+  const approvals = listApprovals(acts, act.luar)
+  if (approvals.length === 0) return []
+  const refused = (await findRefusedUsul(act)).flatMap((usul) =>
+    approvals
+      .filter(({ declared }) => declared.tindakan === usul.tindakan)
+      .map((one) => ({ ...usul, ...one })),
+  )
+  const requests = [...(await findRequests(act, approvals)), ...refused]
+  const names = await findOfficerNames(
+    act,
+    requests.map((one) => one.petugas_id),
+  )
+  const cards: Card[] = []
+  for (const one of requests) {
+    const { declared, usul_id, isi, petugas_id, waktu } = one
+    const isMine = mayConfirm(act, one)
     if (!isMine && (await isClosedTo(act, one))) continue
-    const whom = await tellWhom(act, declared, one)
-    const isi: object = { ...whom, ...(await tellInput(act, deps, declared, one.isi)) }
-    const isOwn = one.petugas_id === act.actor.petugas_id
-    const href = one.noun === 'program' ? draftHref(one.isi) : pageOfThing(one.noun, one.isi)
-    const [correction] = acts
-      .filter(({ tindakan }) => tindakan === one.tindakan)
-      .flatMap((own) => formatActCorrections(own))
-    views.push({ ...one, isi, isMine, isOwn, page: href, correction })
+    const isOwn = petugas_id === act.actor.petugas_id
+    const href = pageOfRequest(one)
+    const file = { text: say('pencatatan.unduh'), href: `/petugas/dokumen/${usul_id}` }
+    const choices = await readChoices(act, deps, [declared.fields], { ...isi })
+    cards.push({
+      title: say(declared.tindakan),
+      by: formatProposer({ nama: names.get(petugas_id) ?? '', waktu }),
+      rows: [
+        ...((isMine || isOwn) && !one.sebab_penolakan ? await readWhom(act, isi) : []),
+        ...tellBody({ ...isi }, choices, {
+          ...declared,
+          fields: { ...declared.fields, ...declared.formerly },
+        }),
+        ...('berkas_dokumen' in isi ? [[say('berkas_dokumen'), file]] : []),
+      ],
+      effect: say(`akibat.${declared.tindakan}`),
+      page: href && hasPart(act, one) ? { href, text: say('lihat_dulu') } : undefined,
+      ...offerAnswers(one, isOwn, isMine && offerConfirm(one)),
+    })
   }
-  return views
+  return cards
 }
 
-/** What was sent, in the order of the form, with codes and ids in the words of its lists. */
-async function tellInput(act: Act, deps: OfficeDeps, { fields }: OfficeAct, isi: object): Promise<object> {
-  const choices = await readChoices(act, deps, [fields], { ...isi })
-  const told = new Map(
-    Object.entries(isi).map(([name, value]: [string, unknown]) => {
-      const texts = [value]
-        .flat()
-        .map((sent) => choices[name]?.find((choice) => choice.value === sent)?.text ?? sent)
-      return [name, Array.isArray(value) ? texts.join(', ') : texts[0]]
-    }),
-  )
-  const names = new Set([...Object.keys(fields).filter((name) => told.has(name)), ...told.keys()])
-  return Object.fromEntries([...names].map((name) => [name, told.get(name)]))
+function hasPart({ actor }: Act, { first, second }: OpenRequest): boolean {
+  return [...first, ...second].some((peran) => peran === actor.peran)
+}
+
+function offerConfirm({ declared, usul_id, isi }: OpenRequest): Pick<Card, 'confirm' | 'hints'> {
+  const { noun, tindakan, approval } = declared
+  const other = approval?.confirmedBy
+  if (other)
+    return {
+      confirm: {
+        href: `/petugas/${noun}/${other.tindakan}?${other.field}=${usul_id}`,
+        text: tellAct(other.tindakan),
+      },
+    }
+  const fields = { ...(approval && isi), peristiwa_id: usul_id }
+  return {
+    confirm: { href: `/petugas/${noun}/${tindakan}`, text: say('ambil'), fields },
+    hints: formatActCorrections(declared),
+  }
+}
+
+/** A request about a sealed person, such as where they move to, is for its two officers and the case team only. */
+export async function isClosedTo(act: Act, { isi, petugas_id }: ApprovalRequest): Promise<boolean> {
+  return 'individu_id' in isi && petugas_id !== act.actor.petugas_id && !(await maySee(act, isi.individu_id))
+}
+
+async function maySee(act: Act, individu_id: unknown): Promise<boolean> {
+  const [person] = await findRecordBulk(act, [String(individu_id)])
+  return person !== undefined && mayOpen(act, person)
+}
+
+/** The two officers read the name, and the person can read that they did. */
+async function readWhom(act: Act, isi: object): Promise<Cell[][]> {
+  if (!('individu_id' in isi)) return []
+  if (!(await maySee(act, isi.individu_id))) return [[say('nama'), say('catatan_bantuan.tanpa_nama')]]
+  const { individu_id } = await openPerson(act, String(isi.individu_id), 'diperiksa')
+  return [[say('nama'), shownName(await findFakta(act, individu_id))]]
+}
+
+function pageOfRequest({ declared: { noun }, isi }: OpenRequest): string | undefined {
+  if (noun === 'daerah') return DAERAH_PAGE
+  return noun === 'program' ? draftHref(isi) : pageOfThing(noun, isi)
 }
 
 /** Nouns whose things each have their own page, a letter or a person, with the start of its address. */

@@ -1,20 +1,13 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { findPerson, findRecord, mayOpen, openPerson } from '../../../records/individu/open-person.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { Problem } from '../../../platform/lib/problem.ts'
-import { findFakta } from '../../../core/penduduk/open-individu.ts'
-import type { OfficeAct } from '../../../core/perkara/act.ts'
 import { findWaitingOnEnded } from '../../../core/perkara/prepared-store.ts'
 import { RECORDERS } from '../../../core/perkara/steps.ts'
-import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
+import { findWaitingUsul } from '../../../core/perkara/usul-store.ts'
 import type { MenuLink } from '../frame/frame.tsx'
 import { isStandIn, kindsOf, mayTake, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { findInitialledTakeBacks } from '../../../core/perkara/find-initialled.ts'
 import { TAKE_BACK } from '../../../core/perkara/standing.ts'
-import { shownName } from '../../../core/penduduk/individu.ts'
-
-/** The page with every act that waits for a second officer, whatever its noun. */
-export const WAITING_NOUN = 'usul_tindakan'
+import { WAITING_NOUN } from '../../../core/perkara/approval/approval-work.ts'
 
 /** What waits for this officer as the second of two, and stands in no queue. */
 export async function findWaitingRecords(act: Act, deps: OfficeDeps): Promise<MenuLink[]> {
@@ -53,29 +46,4 @@ async function findStandIns(act: Act, deps: OfficeDeps): Promise<MenuLink[]> {
       jumlah: 1,
     })),
   ]
-}
-
-/** A record about a sealed person, such as where they move to, is for its two officers and the case team only. */
-export async function isClosedTo(act: Act, usul: Pick<Usul, 'isi' | 'petugas_id'>): Promise<boolean> {
-  if (!('nomor_dokumen' in usul.isi && 'individu_id' in usul.isi) || usul.petugas_id === act.actor.petugas_id)
-    return false
-  try {
-    await findPerson(act, String(usul.isi.individu_id))
-    return false
-  } catch (error) {
-    // also of somebody outside the officer's villages
-    if (error instanceof Problem && error.code === 'individu.tidak_ada') return true
-    throw error
-  }
-}
-
-/** The head who confirms a record about a person reads the name, to compare it with the document. The person can read that. */
-export async function tellWhom(act: Act, declared: OfficeAct, usul: Usul): Promise<{ nama?: string }> {
-  const isAsked =
-    isStandIn(declared, act.luar) && usul.sebab_penolakan === null && mayTake(act, declared, usul)
-  if (!isAsked || !('individu_id' in usul.isi)) return {}
-  const person = await findRecord(act, String(usul.isi.individu_id))
-  if (!(await mayOpen(act, person))) return {}
-  await openPerson(act, person.individu_id, 'diperiksa')
-  return { nama: shownName(await findFakta(act, person.individu_id)) }
 }

@@ -7,17 +7,18 @@ import {
 } from '../../../benefits/jawaban/jawaban.ts'
 import { TAHAP, tellJawaban } from '../../../benefits/jawaban/look-jawaban.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import { UsulCard, type UsulView } from '../forms/act-page.tsx'
 import type { Shown } from '../frame/add-page.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { sayFault } from '../frame/words.ts'
 import { BackToMonth } from '../bulan/bulan-page.tsx'
+import type { Card } from '../../../core/perkara/approval/card.ts'
+import { ApprovalCard } from '../forms/approval-card.tsx'
 
 interface Props {
   jawaban: Jawaban
   sections: readonly Section[]
   /** Its record, or its taking back, that waits for the head or was refused. */
-  usulList: readonly UsulView[]
+  usulList: readonly Card[]
   isStale: boolean
   mayPrepare: boolean
 }
@@ -65,7 +66,7 @@ export function showJawaban({ jawaban, sections, usulList, isStale, mayPrepare }
         </div>
         <div>
           {usulList.map((usul) => (
-            <UsulCard {...usul} page={undefined} />
+            <ApprovalCard {...usul} page={undefined} />
           ))}
         </div>
       </div>

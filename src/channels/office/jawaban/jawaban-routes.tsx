@@ -26,12 +26,12 @@ export function addJawabanPage(scope: FastifyInstance, deps: OfficeDeps): void {
     async show(act, { params, query }) {
       const jawaban = await getJawaban(act, params.jawaban_id)
       const prepared = await readUsul(act, deps, [recordJawaban, takeBackJawaban])
-      const usulList = prepared.filter(({ page }) => page === pageOfJawaban(jawaban))
+      const usulList = prepared.filter(({ page }) => page?.href === pageOfJawaban(jawaban))
       const isOld = jawaban.tahap === 'siap' && (await isStale(act, jawaban))
       const mayPrepare =
         act.actor.peran === 'verifikator' &&
         act.luar.includes('kementerian') &&
-        usulList.every((one) => one.sebab_penolakan !== null)
+        usulList.every((one) => one.ended)
       const sections = [
         ...lookSummary(jawaban, deps.wilayah),
         ...(await lookDifferences(act, jawaban, query)),

@@ -87,7 +87,7 @@ test('the progress of the signature in plain words, until the second officer end
   const berkas = await upload(regency, signed)
   const record = '/api/v1/pengesahan/recordPengesahan'
   assert.equal((await ask('sri', 'POST', record, { ...sent, berkas })).statusCode, 200)
-  assert.match(await read('sri'), /Kepala dinas, orang lain, yang mengesahkannya/)
+  assert.match(await read('sri'), /menunggu petugas kedua/)
   await print(regency, pengesahan_id, { nomor_surat: '460/lain' })
   const reprinted = await read('hendra')
   assert.match(reprinted, /Tanda tangan Berkas yang diunggah bukan surat asli/)

@@ -19,6 +19,8 @@ import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatMinute } from '../frame/clock.ts'
 import { Sections } from '../frame/sections.tsx'
 import { BackToMonth } from '../bulan/bulan-page.tsx'
+import { ApprovalCard } from '../forms/approval-card.tsx'
+import { formatProposer, offerAnswers } from '../forms/card-words.ts'
 
 interface BatchPageProps {
   title: string
@@ -33,6 +35,8 @@ interface BatchPageProps {
   problem: Problem | null
   /** This officer may be the second one. */
   isMine: boolean
+  /** This officer has uploaded it. */
+  isOwn: boolean
   /** Why it was dissolved. */
   dissolved: string | null
   /** Its families in which somebody was refused since the freeze. */
@@ -212,24 +216,19 @@ function tellSignature({ batch, people, sent, problem }: BatchPageProps): Cell {
 }
 
 /** The letter sent by the first officer: the second one looks at the same file and endorses. */
-function Sent({ batch, sent, problem, isMine }: BatchPageProps) {
+function Sent({ batch, sent, problem, isMine, isOwn }: BatchPageProps) {
   if (!sent || problem) return null
-  const values = { nama: sent.nama, kapan: formatMinute(sent.waktu) }
-  if (!isMine) return <p class="note info">{say('batch.orang_lain', values)}</p>
+  const href = '/petugas/pengesahan/recordPengesahan'
+  const confirm = { href, text: say('batch.sahkan'), fields: { peristiwa_id: sent.usul_id } }
   return (
-    <form
-      method="post"
-      action="/petugas/pengesahan/recordPengesahan"
-      enctype="multipart/form-data"
-      class="card"
-    >
-      <p>{say('batch.ambil', values)}</p>
-      <p>
-        <a href={`/petugas/pengesahan/${batch.pengesahan_id}/bertanda-tangan`}>{say('batch.berkas')}</a>
-      </p>
-      <input type="hidden" name="peristiwa_id" value={sent.usul_id} />
-      <button class="send">{say('batch.sahkan')}</button>
-    </form>
+    <ApprovalCard
+      title={say('recordPengesahan')}
+      by={formatProposer(sent)}
+      rows={[]}
+      effect={say('akibat.recordPengesahan')}
+      page={{ href: `/petugas/pengesahan/${batch.pengesahan_id}/bertanda-tangan`, text: say('batch.berkas') }}
+      {...offerAnswers(sent, isOwn, isMine && { confirm, hints: [say('batch.ambil')] })}
+    />
   )
 }
 

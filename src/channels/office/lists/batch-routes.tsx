@@ -34,7 +34,8 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { BatchPage } from './batch-page.tsx'
 import { addPage } from '../frame/add-page.tsx'
-import { isOffered, mayTake, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import { isOffered, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import { mayConfirm } from '../../../core/perkara/approval/requests.ts'
 
 /**
  * GET /petugas/pengesahan/:pengesahan_id: one batch and its letter. `wilayah` opens one of its districts or villages.
@@ -69,7 +70,8 @@ export function addBatchPage(scope: FastifyInstance, deps: OfficeDeps): void {
           people={await findBatchPeople(act, batch)}
           sent={sent}
           problem={sent && (await findSignedProblem(act, batch, sent))}
-          isMine={sent !== null && mayTake(act, endorse, { ...sent, tindakan: endorse.tindakan })}
+          isMine={sent !== null && mayConfirm(act, { ...sent, second: endorse.oleh })}
+          isOwn={sent?.petugas_id === act.actor.petugas_id}
           dissolved={status === 'bubar' ? await formatDissolved(act, batch) : null}
           refused={status === 'beku' ? await lookRefusedSince(act, listed) : []}
           changes={

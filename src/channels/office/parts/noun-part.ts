@@ -6,17 +6,11 @@ import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { readChoices } from '../forms/choices.ts'
 import { readUsul } from '../forms/read-usul.ts'
-import { WAITING_NOUN } from '../forms/waiting-records.ts'
-import {
-  isOffered,
-  isReader,
-  isStandIn,
-  isTypable,
-  isUuid,
-  type OfficeDeps,
-  officeActsOf,
-} from '../frame/office.ts'
+import { isOffered, isReader, isTypable, isUuid, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import type { Part, PartView } from './part.ts'
+import { listApprovals } from '../../../core/perkara/approval/requests.ts'
+import { WAITING_NOUN, supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
+import type { Look } from '../../../core/perkara/look.ts'
 
 /** What exists of something that is not a case, derived from its look and its acts. */
 export function nounPart(deps: OfficeDeps, noun: string): Part {
@@ -33,12 +27,19 @@ export function nounPart(deps: OfficeDeps, noun: string): Part {
 const TRANSLATED: readonly string[] = ['penetapan']
 
 async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string): Promise<PartView> {
-  const offered = officeActsOf(deps.acts).filter((one) => isOffered(one, act))
-  const acts = offered.filter((one) => one.noun === noun)
-  const standIns = offered.filter((one) => isStandIn(one, act.luar))
-  const usulList = await readUsul(act, deps, noun === WAITING_NOUN ? standIns : acts)
+  const acts = officeActsOf(deps.acts).filter((one) => one.noun === noun && isOffered(one, act))
+  const followed = listApprovals(deps.acts, act.luar)
+    .filter(({ first, second }) =>
+      [...first, ...second, ...second.map(supervisorOf)].includes(act.actor.peran),
+    )
+    .map(({ declared }) => declared)
+  const usulList = await readUsul(
+    act,
+    deps,
+    followed.filter((one) => [one.noun, WAITING_NOUN].includes(noun)),
+  )
   const bahasa = TRANSLATED.includes(noun) ? bahasaShown() : 'id'
-  const look = (await showIn(bahasa, () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
+  const look: Look = (await showIn(bahasa, () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
   // the second of two officers confirms what the first one sent, and starts nothing
   const begun = acts.filter((one) => [undefined, act.actor.peran].includes(takersOf(one, act.luar).kedua))
   const typable = begun.filter((one) => !one.isFromRow && isTypable(one, deps))
@@ -47,10 +48,10 @@ async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string):
   const typed = Value.Check(Uuid, cari) ? '' : cari
   return {
     title: say(`noun.${noun}`),
-    hint: findWords(`noun.${noun}.petunjuk`),
+    hint: findWords([...(usulList.length === 0 ? [`noun.${noun}.tanpa_usul`] : []), `noun.${noun}.petunjuk`]),
     acts: startable.map(({ tindakan }) => ({ href: `/petugas/${noun}/${tindakan}`, text: say(tindakan) })),
     sections: look.sections,
-    usulList,
+    usulList: [...usulList, ...(look.cards ?? [])],
     find: cari !== '' || look.hasMore ? typed : undefined,
   }
 }

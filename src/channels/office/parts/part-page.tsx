@@ -1,8 +1,8 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
-import { UsulCard } from '../forms/act-page.tsx'
-import { hasContent, Sections } from '../frame/sections.tsx'
+import { Sections } from '../frame/sections.tsx'
 import type { PartView } from './part.ts'
+import { ApprovalCard } from '../forms/approval-card.tsx'
 
 /** What exists of one subject, with the acts that can be begun and those that wait for a second officer. */
 export function PartPage({ name, view }: { name: string; view: PartView }): VNode {
@@ -28,13 +28,13 @@ export function PartPage({ name, view }: { name: string; view: PartView }): VNod
           <button class="send">{say('tampilkan')}</button>
         </form>
       )}
-      <div class={usulList.length > 0 && sections.some(hasContent) ? 'two' : ''}>
+      <div class={usulList.length > 0 && sections.some(({ rows }) => rows.length > 0) ? 'two' : ''}>
         <div>
           <Sections sections={sections} isAlone={!body && usulList.length === 0} />
         </div>
         <div>
           {usulList.map((usul) => (
-            <UsulCard {...usul} />
+            <ApprovalCard {...usul} />
           ))}
         </div>
       </div>

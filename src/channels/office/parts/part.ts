@@ -2,8 +2,8 @@ import type { ComponentChildren } from 'preact'
 import type { TProperties } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import type { UsulView } from '../forms/act-page.tsx'
 import type { MenuLink } from '../frame/frame.tsx'
+import type { Card } from '../../../core/perkara/approval/card.ts'
 
 export type PartQuery = Readonly<Record<string, string>>
 
@@ -26,7 +26,7 @@ export interface PartView {
   body?: ComponentChildren
   sections?: readonly Section[]
   /** Acts sent by a first officer that wait for a second one. */
-  usulList?: readonly UsulView[]
+  usulList?: readonly Card[]
   /** The search text; undefined when the part has no search. */
   find?: string | undefined
 }

@@ -15,6 +15,7 @@ export interface Approval {
 export interface OpenRequest extends ApprovalRequest, Approval {
   /** A party has joined or left since, so that the first officer's role no longer counts. */
   isOutdated?: boolean
+  sebab_penolakan?: string | null
 }
 
 /** Those of these acts that need two officers: without these parties, or on any installation. */

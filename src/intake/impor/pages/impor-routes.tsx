@@ -257,7 +257,7 @@ async function readTakeBack(run: ImporRun, impor: Impor, after?: string): Promis
     const tarik = await findTarik(act, impor)
     const kept = impor.tahap === 'ditarik' ? await listKept(act, impor, after) : null
     const villageOf = (kode_desa: string) => run.wilayah.path(kode_desa).at(-1) ?? kode_desa
-    return { tarik, isOwn: tarik?.petugas_id === act.actor.petugas_id, kept, villageOf }
+    return { tarik, kept, villageOf }
   })
 }
 

@@ -4,13 +4,12 @@ import { formatAngka, formatTanggal } from '../../../platform/lib/words/format.t
 import type { Impor } from '../store/impor-store.ts'
 import { KEPT_NEXT, KEPT_PROTECTED, type KeptPage } from '../take-back/list-kept.ts'
 import { type Tarik, WAITS_DAYS } from '../take-back/tarik-store.ts'
+import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
 
 /** How far taking a register back is. */
 export interface TakeBack {
   /** Null: nobody has asked for it. */
   tarik: Tarik | null
-  /** The officer who reads the page has asked for it. */
-  isOwn: boolean
   /** Null until it is done. */
   kept: KeptPage | null
   villageOf: (kode_desa: string) => string
@@ -21,7 +20,6 @@ export function TakeBackSection({
   at,
   impor,
   tarik,
-  isOwn,
   kept,
   villageOf,
 }: TakeBack & { at: string; impor: Impor }) {
@@ -45,11 +43,9 @@ export function TakeBackSection({
         {!tarik.menentukan && (
           <p class="govuk-body">
             {`Belum ada yang berubah. Admin atau petugas Pusdatin lain harus ikut menariknya dalam ${WAITS_DAYS} hari. `}
-            {!isOwn && (
-              <a class="govuk-link" href={`${form}&${new URLSearchParams({ sebab_ditarik: tarik.sebab })}`}>
-                Tarik kembali berkas ini
-              </a>
-            )}
+            <a class="govuk-link" href={WAITING_PAGE}>
+              Buka permintaannya
+            </a>
           </p>
         )}
         {tarik.menentukan && !kept && (

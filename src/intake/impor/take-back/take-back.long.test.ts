@@ -24,6 +24,7 @@ import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { openRujukan } from '../../rujukan/open-rujukan.ts'
 import { appointSecondAdmin, confirmNotes, secondTakeBack } from '../../../../test/support/catatan-bantuan.ts'
 import { assertMatchesLog } from '../../../../test/support/public-log.ts'
+import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -236,8 +237,8 @@ test('a file that listed people needs two officers, also in the database', async
   const { individu_id, terdaftar_sejak } = await personOf('Wa Ode Ratna')
   assert.equal(terdaftar_sejak, '2026-09')
   assert.match(
-    await open('joko', '/petugas'),
-    /href="\/petugas\/impor"[^>]*>[^<]*<\/a> <span class="tag warn">1</,
+    await open('joko', WAITING_PAGE),
+    /Diajukan oleh ratna[^]*kabupaten tetangga[^]*Tolak, dengan/i,
   )
   await read('update impor_tarik set menentukan = true where impor_id = $1', impor_id)
   await assert.rejects(
@@ -255,6 +256,29 @@ test('a file that listed people needs two officers, also in the database', async
     null,
     'the regency’s own import of the file stands',
   )
+})
+
+test('a request that was withdrawn or refused leaves no word that an earlier release would count', async () => {
+  const impor_id = await store([{ nik: nikOf(303), nama_lengkap: 'Ina Tetap' }], {
+    terdaftar_sejak: '2026-09',
+  })
+  // all that such a release and `tarik_impor()` read, and all that it writes for a request
+  const words = () => read('select tarik_id, menentukan from impor_tarik where impor_id = $1', impor_id)
+  for (const [asker, ender] of [
+    ['ratna', 'ratna'],
+    ['joko', 'ratna'],
+  ] as const) {
+    await takeBack(impor_id, asker)
+    const [{ tarik_id, menentukan }] = await words()
+    assert.equal(menentukan, false)
+    assert.doesNotMatch(await open('agus', WAITING_PAGE), /kabupaten tetangga/)
+    await fillForm(app, ender, `${WAITING_PAGE}/refuseUsul?usul_id=${tarik_id}`, [
+      ['sebab_penolakan', 'Sudah benar.'],
+    ])
+    assert.deepEqual(await words(), [])
+    assert.match(await open(asker, WAITING_PAGE), /Tidak dijalankan: Sudah benar/)
+  }
+  assert.equal((await personOf('Ina Tetap')).terdaftar_sejak, '2026-09')
 })
 
 test('another officer who sends a file that was taken back stores its people anew', async () => {

@@ -1,0 +1,53 @@
+import { say } from '../../../platform/lib/language.ts'
+import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
+import type { Card } from '../../../core/perkara/approval/card.ts'
+import { formatMinute } from '../frame/clock.ts'
+import { sayValue } from '../frame/words.ts'
+import type { FormState } from './fields.tsx'
+
+/** Ids and hashes are hidden, because they mean nothing to people; programs get them from the API. */
+export const NOT_SAID = /^[0-9a-f]{8}-?[0-9a-f-]{24,}$/
+
+/** A sent form in words: the names of its fields, and the chosen options as the form showed them. */
+export function tellBody(
+  body: Readonly<Record<string, unknown>>,
+  choices: FormState['choices'],
+  { tindakan = '', fields = body }: { tindakan?: string; fields?: object } = {},
+): [name: string, value: string][] {
+  return Object.keys(fields).flatMap((name): [string, string][] => {
+    const told = name === 'tindakan' || name === 'bacaan' ? '' : tellValue(name, body[name] ?? '', choices)
+    return told === '' ? [] : [[say([`${tindakan}.${name}`, name]), told]]
+  })
+}
+
+function tellValue(name: string, value: unknown, choices: FormState['choices']): string {
+  if (Array.isArray(value))
+    return value
+      .flatMap((one) => tellValue(name, one, choices) || [])
+      .join(typeof value[0] === 'object' ? '; ' : ', ')
+  if (typeof value === 'object' && value !== null)
+    return tellBody({ ...value }, choices)
+      .map((row) => row.join(': '))
+      .join(', ')
+  const sent = String(value)
+  const text = choices[name]?.find((choice) => choice.value === sent)?.text ?? sayValue(name, sent)
+  return NOT_SAID.test(text) ? '' : text
+}
+
+export function formatProposer({ nama, waktu }: { nama: string; waktu: Date }): string {
+  return say('persetujuan.oleh', { nama, kapan: formatMinute(waktu) })
+}
+
+/** What the reader can do with a request, or why it is over. `asSecond`: false unless they may confirm it. */
+export function offerAnswers(
+  { usul_id, sebab_penolakan: sebab }: { usul_id: string; sebab_penolakan?: string | null },
+  isOwn: boolean,
+  asSecond: Pick<Card, 'confirm' | 'hints'> | false,
+): Partial<Card> {
+  if (sebab) return { ended: { text: say('usul_ditolak', { sebab: '' }), sebab } }
+  const end = {
+    href: `${WAITING_PAGE}/refuseUsul?usul_id=${usul_id}`,
+    text: say(isOwn ? 'usul_tarik' : 'usul_tolak'),
+  }
+  return asSecond ? { ...asSecond, end } : { hints: [say('menunggu_kedua')], ...(isOwn && { end }) }
+}

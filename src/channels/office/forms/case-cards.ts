@@ -1,0 +1,92 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import type { CaseAct } from '../../../core/perkara/act.ts'
+import type { Card } from '../../../core/perkara/approval/card.ts'
+import { mayConfirm } from '../../../core/perkara/approval/requests.ts'
+import type { Cell } from '../../../core/perkara/look.ts'
+import type { Option } from '../../../core/perkara/options.ts'
+import { DOKUMEN } from '../../../core/perkara/pencatatan.ts'
+import type { Perkara } from '../../../core/perkara/perkara-store.ts'
+import { isWaiting, type Prepared } from '../../../core/perkara/prepared-store.ts'
+import { formatProposer, offerAnswers, tellBody } from './card-words.ts'
+import { formatActCorrections } from './correction-words.ts'
+import type { FormState } from './fields.tsx'
+
+/** The newest record that was prepared for a case and is not confirmed. */
+export interface PreparedView {
+  usul_id: string
+  isWaiting: boolean
+  card(choices: FormState['choices']): Card
+}
+
+/** A refused record is shown until the case moves on, an overtaken one until the step after that. */
+export function viewPrepared(
+  act: Act,
+  perkara: Perkara,
+  acts: readonly CaseAct[],
+  last: Prepared | undefined,
+): PreparedView | null {
+  const declared = acts.find(({ tindakan }) => tindakan === last?.tindakan)
+  if (!last || !declared) return null
+  const isRefused = last.sebab_penolakan !== null && last.urutan === perkara.urutan
+  if (!isRefused && (last.diambil_pada !== null || last.urutan < perkara.urutan - 1)) return null
+  const { usul_id, tindakan, input } = last
+  const { perkara_id, ke } = input
+  const waits = isWaiting(last, perkara)
+  const asSecond = mayConfirm(act, { ...last, second: ['kepala_opd'] }) && {
+    confirm: {
+      href: '',
+      text: say('ambil'),
+      fields: { peristiwa_id: usul_id, [`${perkara_id}.langkah`]: `${tindakan}.${ke}` },
+    },
+    hints: [say('pencatatan.bandingkan'), ...formatActCorrections(declared, [ke]).slice(0, 1)],
+  }
+  const fields = { ...declared.ke[ke], ...declared.fields, ...DOKUMEN }
+  const card: PreparedView['card'] = (choices) => ({
+    title: say([`${tindakan}.${ke}`, tindakan]),
+    by: formatProposer(last),
+    rows: [
+      ...tellBody({ ...input }, choices, { tindakan, fields }),
+      ...(waits ? statusRows(perkara, ke) : []),
+    ],
+    page: input.berkas_dokumen
+      ? { text: say('pencatatan.unduh'), href: documentHref(perkara_id, usul_id) }
+      : undefined,
+    ...(waits || isRefused
+      ? offerAnswers(last, last.petugas_id === act.actor.petugas_id, asSecond)
+      : { ended: { text: say('pencatatan.usang'), sebab: '' } }),
+  })
+  return { usul_id, isWaiting: waits, card }
+}
+
+/** The initials on a case, for the two roles of their step. The case's own form completes or withdraws them. */
+export async function readParafCards(
+  act: Act,
+  perkara: Perkara,
+  options: readonly Option[],
+): Promise<Card[]> {
+  if (perkara.paraf.length === 0) return []
+  const { rows } = await sql<{ tindakan: string; nama: string; waktu: Date }>`
+    select f.tindakan, g.nama, f.waktu from paraf f join petugas g on g.petugas_id = f.petugas_id
+    where f.perkara_id = ${perkara.perkara_id} and f.urutan = ${perkara.urutan} and f.kode_kabkota = ${perkara.kode_kabkota}
+    order by f.waktu`.execute(act.tx)
+  return options.flatMap(({ step, langkah }) => {
+    const paraf = rows.find(({ tindakan }) => tindakan === step.tindakan)
+    if (!paraf || ![step.peran, step.peran_kedua].includes(act.actor.peran)) return []
+    return {
+      title: say([langkah, step.tindakan]),
+      by: formatProposer(paraf),
+      rows: statusRows(perkara, step.ke),
+    }
+  })
+}
+
+function statusRows({ status }: Perkara, ke: string): Cell[][] {
+  return status === ke ? [] : [[say('persetujuan.akibat'), say(`status.${status}`), say(`status.${ke}`)]]
+}
+
+/** Where the document of a case's record is downloaded. */
+export function documentHref(perkara_id: string, pencatatan_id: string): string {
+  return `/petugas/kasus/${perkara_id}/dokumen/${pencatatan_id}`
+}

@@ -1,0 +1,21 @@
+import type { Cell, Link } from '../look.ts'
+
+/** What any second officer reads before answering, and the first one while waiting. */
+export interface Card {
+  title: string
+  /** Who asked, and when. */
+  by: string
+  /** Whom it is about and what was sent: a name and its value, or its values before and after. */
+  rows: readonly (readonly Cell[])[]
+  /** What confirming does. */
+  effect?: string | undefined
+  /** Where the whole of it can be read. */
+  page?: Link | undefined
+  hints?: readonly string[]
+  /** With `fields` it posts them; without, it leads to a form. */
+  confirm?: (Link & { fields?: Readonly<Record<string, unknown>> }) | undefined
+  /** Refuses it, or withdraws it for whoever asked. */
+  end?: Link | undefined
+  /** It can no longer be confirmed: the text says so, before the officer's own words. */
+  ended?: { text: string; sebab: string } | undefined
+}
