@@ -14,7 +14,6 @@ import {
   countWaiting,
   type Daerah,
   DAERAH_PAGE,
-  findDaerahMonth,
   findNewest,
   listDaerah,
   listUndecided,
@@ -24,14 +23,12 @@ import { CHANGES, GROUPS } from './look-pratinjau.ts'
 
 const MOST = 36
 
-/** Its entry on the home page. */
 export const DAERAH_SECTION: OfficeSection = {
   path: DAERAH_PAGE,
   isDerived: true,
   nama: 'menu.daerah',
   keterangan: 'menu.daerah.petunjuk',
   peran: ['kepala_opd', 'penandatangan', 'verifikator'],
-  count: countDaerahWork,
 }
 
 /** The regency's own programmes, the lists that wait for the regent with what they would change, and the decided ones. */
@@ -216,18 +213,4 @@ export const chooseDaerah: FindChoices = async (act, chosen) => {
     lists.push(...(linked.length > 0 ? linked : await listUndecided(act, kode_kabkota)))
   }
   return lists.map((list) => ({ value: list.usul_daerah_id, text: titleOf(list) }))
-}
-
-/** How many lists wait for this officer: the head proposes, the regent decides, or a verifikator records that. */
-async function countDaerahWork(act: Act): Promise<number> {
-  const { peran } = act.actor
-  let count = 0
-  for (const kode_kabkota of regenciesOf(act).filter((kode) => programsIn(kode).length > 0)) {
-    if (peran === 'kepala_opd') {
-      const months = await findDaerahMonth(act, kode_kabkota, periodeOf(act.now))
-      count += months.filter(({ keadaan }) => keadaan === 'belum_diusulkan').length
-    } else if (peran === 'penandatangan' || act.luar.includes('bupati'))
-      count += (await listUndecided(act, kode_kabkota)).length
-  }
-  return count
 }

@@ -8,7 +8,6 @@ import type { Dokumen } from './pencatatan.ts'
 import type { PerkaraRow } from './perkara-store.ts'
 import type { Kind } from './steps.ts'
 import { subjectOf } from './write-steps.ts'
-import { TAKE_BACK } from './standing.ts'
 
 /** The record of an outside party's step on one case, as a verifikator prepared it. */
 export interface Prepared {
@@ -84,17 +83,6 @@ export function isWaiting(prepared: Prepared, perkara: Pick<PerkaraRow, 'urutan'
 export function hasWaitingSql(tx: Act['tx'], where: RawBuilder<unknown> = sql`true`): RawBuilder<unknown> {
   return sql`exists (select from usul_tindakan u where u.perkara_id = p.perkara_id and u.urutan = p.urutan
     and u.kode_kabkota = p.kode_kabkota and ${inRegency(tx, 'u')} and u.diambil_pada is null and ${where})`
-}
-
-/** Records that another officer prepared for cases that have ended, or to take a step back, oldest first: no queue holds these. */
-export async function findWaitingOnEnded(act: Act): Promise<{ perkara_id: string; tindakan: string }[]> {
-  const { rows } = await sql<{ perkara_id: string; tindakan: string }>`
-    select u.perkara_id, u.tindakan from usul_tindakan u
-    join perkara p on p.perkara_id = u.perkara_id and p.urutan = u.urutan and p.kode_kabkota = u.kode_kabkota
-    where u.perkara_id is not null and u.diambil_pada is null and u.petugas_id <> ${act.actor.petugas_id}
-      and (p.tenggat is null or u.tindakan = ${TAKE_BACK})
-    order by u.waktu limit 25`.execute(act.tx)
-  return rows
 }
 
 export function preparedCell(usul_id: string): { table: string; column: string; id: string } {

@@ -3,7 +3,7 @@ import { BPJS_JOB } from '../../benefits/pbi/judge-pbi.ts'
 import { acceptSelisih } from './accept-selisih.ts'
 import { COMPARE_JOB, compareRegister } from './compare-register.ts'
 import { LINES_JOB, runLogLines } from './log-lines.ts'
-import { chooseSelisih, lookSelisih, SELISIH_SECTIONS } from './look-selisih.ts'
+import { chooseSelisih, lookSelisih } from './look-selisih.ts'
 import { sendCompared } from './send-compared.ts'
 import { LOG_JOB, type LogSettings, runSequencer } from './sequence.ts'
 import { SELISIH_WORK } from './selisih-work.ts'
@@ -13,7 +13,6 @@ export const feature: Feature<{ logSettings: LogSettings }> = {
   acts: [acceptSelisih],
   nouns: { selisih: lookSelisih },
   choices: { selisih_id: chooseSelisih },
-  menu: SELISIH_SECTIONS,
   jobs: (deps, sistem) => ({
     [LOG_JOB]: {
       about: 'Appends new audit entries to the public log, signs it, and asks the witnesses.',

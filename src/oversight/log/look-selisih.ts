@@ -6,27 +6,9 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { takersOf } from '../../core/perkara/act.ts'
 import type { FindChoices, Look } from '../../core/perkara/look.ts'
-import type { OfficeSection } from '../../core/petugas/home.ts'
 import { acceptSelisih } from './accept-selisih.ts'
 import { INSURED } from './require-logged.ts'
 import { listOpen, type Selisih } from './selisih-store.ts'
-
-const OPEN = {
-  path: '/petugas/selisih#halaman',
-  nama: 'selisih.terbuka',
-  keterangan: 'selisih.terbuka.petunjuk',
-  count: async (act: Act) => (await listOwn(act)).length,
-  isRare: true,
-} as const
-
-/** The home page tells of a difference: a job writes the file for BPJS, so nobody else notices that it is held. */
-export const SELISIH_SECTIONS: readonly OfficeSection[] = [
-  { ...OPEN, peran: ['kepala_opd', 'verifikator'], tanpa: 'kementerian' },
-  { ...OPEN, peran: ['pusdatin', 'menteri'], dengan: 'kementerian' },
-  // who can't accept it reads the public page
-  { ...OPEN, path: '/log', peran: ['kepala_opd', 'verifikator'], dengan: 'kementerian' },
-  { ...OPEN, path: '/log', peran: ['dpo'] },
-]
 
 /** The open differences of the officer's regions, with the way to accept one. */
 export async function lookSelisih(act: Act): Promise<Look> {

@@ -1,13 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { FirstDue } from '../../../core/petugas/home.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { ACT_KINDS, actStandsSql } from './act-notes.ts'
-import { addDays } from '../../../platform/lib/date.ts'
-import { dateOf } from '../../../core/periode/wib.ts'
 import { answerDue } from '../../../core/perkara/approval/approval.ts'
 import type { WorkItem } from '../../../core/work/work.ts'
 
@@ -48,31 +45,6 @@ async function findMineSql(act: Act, whose = isMineSql(act)): Promise<RawBuilder
   const { rows } = await withPlan(act, 'hashJoins', () => undecided.execute(act.tx))
   if (rows.length === 0) return null
   return sql`c.catatan_id = any (${rows.map(({ catatan_id }) => catatan_id)}::uuid[]) and ${waitingSql(act)}`
-}
-
-/** How many families and files wait for this officer. */
-export async function countBundles(act: Act): Promise<number> {
-  const mine = await findMineSql(act)
-  if (!mine) return 0
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(distinct c.bundel_id)::int as jumlah from catatan_bantuan c where ${mine}`.execute(act.tx)
-  return rows[0]?.jumlah ?? 0
-}
-
-/** The days in which a second human looks at one officer's act. */
-const REVIEW_DAYS = 3
-
-/** When the oldest act that waits for this officer is due. */
-export async function findFirstDue(act: Act): Promise<FirstDue | null> {
-  const mine = await findMineSql(act)
-  if (!mine) return null
-  const { rows } = await sql<{ waktu: Date | null }>`
-    select min(c.waktu) as waktu from catatan_bantuan c
-    where c.jenis = any (${ACT_KINDS}::text[]) and ${mine}`.execute(act.tx)
-  const waktu = rows[0]?.waktu
-  if (!waktu) return null
-  const hari = addDays(dateOf(waktu), REVIEW_DAYS)
-  return { hari, isLate: hari < dateOf(act.now) }
 }
 
 /** A note that is about no act changes nothing while it waits, and a file takes longer to read. */

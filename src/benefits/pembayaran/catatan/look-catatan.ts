@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Choice, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
-import { countBundles, findBundles, findFirstDue, findWaiting, findDue } from './catatan-store.ts'
+import { findBundles, findWaiting, findDue } from './catatan-store.ts'
 import { type Bundle, describeBundles } from './tell-catatan.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 
@@ -15,8 +15,6 @@ export const CATATAN_SECTION: OfficeSection = {
   nama: 'noun.catatan_bantuan',
   keterangan: 'catatan_bantuan.untuk_kepala',
   peran: ['kepala_opd', 'verifikator'],
-  count: countBundles,
-  due: findFirstDue,
   isDerived: true,
   isRare: true,
 }

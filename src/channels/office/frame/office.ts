@@ -13,7 +13,6 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun, Tone } from '../../../core/perkara/look.ts'
 import type { OpenModel } from '../../../records/linkage/score-online.ts'
 import type { RegistryDoor } from '../../../records/padan/registry-door.ts'
-import type { Usul } from '../../../core/perkara/usul-store.ts'
 import { isOn, type Kind, PIHAK_OF, RECORDERS, stepsOfAct } from '../../../core/perkara/steps.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
@@ -121,11 +120,6 @@ function listRoles(act: AnyAct, luar?: Act['luar']): string[] {
     .filter(Boolean)
 }
 
-/** Does the office take this act here only because a party is not on the installation? */
-export function isStandIn({ pihak, instead }: OfficeAct, luar: Act['luar']): boolean {
-  return luar.some((one) => one === (pihak ?? instead?.tanpa))
-}
-
 /** The pages of this officer's role that have a use on this installation. */
 export function sectionsOf(
   { actor, luar }: Act,
@@ -176,18 +170,6 @@ export function hasOwnPage(noun: string, { sections }: Pick<OfficeDeps, 'section
 export function isDerived(noun: string, { sections }: Pick<OfficeDeps, 'sections'>): boolean {
   const own = sections.find(({ path }) => path === `/petugas/${noun}`)
   return own === undefined ? !(noun in MOVED) : own.isDerived === true
-}
-
-/** May this officer be the second of two, and confirm what another one proposed? */
-export function mayTake(
-  { actor: { petugas_id, peran }, luar }: Pick<Act, 'actor' | 'luar'>,
-  declared: OfficeAct,
-  usul: Pick<Usul, 'tindakan' | 'petugas_id'> & { peran?: string },
-): boolean {
-  const isOwn = usul.petugas_id === petugas_id
-  if (usul.tindakan !== declared.tindakan || isOwn || findAbsence(declared, luar)) return false
-  const { oleh, kedua } = takersOf(declared, luar)
-  return oleh.some((one) => one === peran) && (usul.peran ?? kedua) === kedua
 }
 
 /** Roles that are not officers: citizens have their own pages, and the system needs none. */

@@ -54,15 +54,3 @@ export async function findTarik(
 export function isRunning({ menentukan, selesai_at }: Tarik): boolean {
   return menentukan && selesai_at === null
 }
-
-/** How many files another officer wants taken back, and that wait for this one. */
-export async function countAwaitedTarik(act: Act): Promise<number> {
-  if (!['pusdatin', 'admin_kabkota'].includes(act.actor.peran)) return 0
-  const isNation = act.actor.peran === 'pusdatin'
-  const words = await listOwnTarik(act)
-  const own = words.filter(({ kode_kabkota }) => isNation || kode_kabkota !== NASIONAL)
-  const byFile = Map.groupBy(own, (one) => one.impor_id)
-  return [...byFile.values()].filter(
-    ([newest]) => newest && !newest.menentukan && newest.petugas_id !== act.actor.petugas_id,
-  ).length
-}
