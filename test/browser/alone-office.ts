@@ -226,7 +226,9 @@ export async function signLetter(site: Site, daftar: string, { kode_cek, surat }
 /** Nining agrees to what a verifikator has copied from the document of an outside party, and the jobs carry it out. */
 export async function agree(site: Site, tindakan: string): Promise<void> {
   const nining = await at(site, 'Nining')
-  await nining.go(tindakan, 'Setujui dan simpan')
+  await nining.go('Setujui yang diajukan')
+  await nining.sees(tindakan)
+  await nining.go('Setujui dan simpan')
   assert.deepEqual(await nining.page.locator('main .problem:visible').allInnerTexts(), [])
   await site.work()
 }

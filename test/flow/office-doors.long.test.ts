@@ -11,7 +11,7 @@ import { fillForm, flatten, sampleOf } from '../support/forms.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/office-inputs.ts'
 import { createRegency, runWithout, createCitizen } from '../support/regency.ts'
-import { playerOf } from '../support/walk.ts'
+import { isOfficer, playerOf } from '../support/walk.ts'
 import { DOKUMEN_SAMPLE } from '../support/without.ts'
 import { listApprovals } from '../../src/core/perkara/approval/requests.ts'
 import { assertApproval, secondOf } from '../support/approval.ts'
@@ -82,6 +82,7 @@ async function giveAid(impor_id: unknown): Promise<void> {
 
 /** Ids are in the URL, because an officer comes from the page of a person, a pair or a case. */
 async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields, pihak }: OfficeAct, sent: object) {
+  assert.ok(isOfficer(peran))
   const ids = Object.entries(sent).filter(([name]) => fields[name] && isUuid(fields[name]))
   const url = `/petugas/${noun}/${tindakan}?${new URLSearchParams(ids)}`
   await passPreview(kedua ?? peran, url, await fillForm(app, playerOf(kedua ?? peran), url, flatten(sent)))

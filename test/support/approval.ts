@@ -10,7 +10,7 @@ import { ACTS } from '../../src/main/assembly/features.ts'
 import { findWords } from '../../src/platform/lib/language.ts'
 import type { clientOf } from './office-client.ts'
 import { act, actor, type OfficerName, type Regency } from './regency.ts'
-import { playerOf } from './walk.ts'
+import { isOfficer, playerOf } from './walk.ts'
 
 interface Office {
   regency: Regency
@@ -25,6 +25,7 @@ export function secondOf(first: string | undefined, peran: string): OfficerName 
 }
 
 function openDoors({ regency, ask }: Office, { declared, first, second: [peran] }: Approval, sent: object) {
+  assert.ok(isOfficer(peran))
   const proposer = playerOf(first[0] ?? '')
   const nama = secondOf(first[0], peran)
   const other = declared.approval?.confirmedBy

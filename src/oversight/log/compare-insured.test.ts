@@ -103,7 +103,7 @@ test('a forged place stops a partner’s answer about it until two officers acce
     values ('${uuidFrom('tempat')}', 'di_luar', '${stranger}', '3201')`)
   const ask = createOfficeClient(regency)
   const isTold = async (who: 'hendra' | 'ratna') =>
-    (await ask(who, 'GET', '/petugas')).body.includes('Selisih yang belum selesai')
+    (await ask(who, 'GET', '/petugas')).body.includes('selisih dengan log')
   await search(karto)
   assert.equal(await isTold('hendra'), false)
   await assert.rejects(search(stranger), SELISIH)

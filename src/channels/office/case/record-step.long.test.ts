@@ -64,7 +64,7 @@ test('a record waits for a verifikator, then for a head who reads it, and the hi
     /href="\/petugas\/tugas\?jenis=rujukan&amp;status=diproses"/,
   )
   const shown = await page('hendra', perkara_id)
-  assert.match(shown, /disiapkan budi.*Akta lahir &lt;b>Sariyem.*470\/12\/2026/s)
+  assert.match(shown, /Diajukan oleh budi.*Akta lahir &lt;b>Sariyem.*470\/12\/2026/s)
   const href = `/petugas/kasus/${perkara_id}/dokumen/${uuidFrom('catat', perkara_id)}`
   assert.deepEqual((await ask('hendra', 'GET', href)).rawPayload, PDF)
   assert.doesNotMatch(await page('rina', perkara_id), /Akta lahir|470\/12/)

@@ -14,8 +14,8 @@ import { formatActCorrections } from './correction-words.ts'
 import type { FormState } from './fields.tsx'
 
 /** The newest record that was prepared for a case and is not confirmed. */
-export interface PreparedView {
-  usul_id: string
+export interface PreparedView extends Prepared {
+  declared: CaseAct
   isWaiting: boolean
   card(choices: FormState['choices']): Card
 }
@@ -57,7 +57,7 @@ export function viewPrepared(
       ? offerAnswers(last, last.petugas_id === act.actor.petugas_id, asSecond)
       : { ended: { text: say('pencatatan.usang'), sebab: '' } }),
   })
-  return { usul_id, isWaiting: waits, card }
+  return { ...last, declared, isWaiting: waits, card }
 }
 
 /** The initials on a case, for the two roles of their step. The case's own form completes or withdraws them. */

@@ -32,7 +32,7 @@ export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly Office
       .filter(({ declared }) => declared.tindakan === usul.tindakan)
       .map((one) => ({ ...usul, ...one })),
   )
-  const requests = [...(await findRequests(act, approvals)), ...refused]
+  const requests: OpenRequest[] = [...(await findRequests(act, approvals)), ...refused]
   const names = await findOfficerNames(
     act,
     requests.map((one) => one.petugas_id),
