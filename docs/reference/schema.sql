@@ -3506,6 +3506,7 @@ create policy ubah_dinas on kejadian for update using likely(((peran_sesi() = 'k
     and dalam_lingkup(kode_kabkota, null))) with check ((peran_sesi() = 'kepala_opd') and (pihak_luar = 'kementerian'));
 grant select on kejadian to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (dasar, berlaku_sampai, terbuka, pihak_luar) on kejadian to setara_nasional, setara_petugas;
+grant update (terbuka, pihak_luar) on kejadian to setara_pekerja;
 
 create table kejadian_orang (
   perkara_id uuid not null,
@@ -6174,6 +6175,71 @@ create policy lingkup on jumlah_keluarga using (dalam_lingkup(kode_kabkota, kode
 grant select on jumlah_keluarga to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on jumlah_keluarga to setara_pekerja;
 
+create table penanggung (
+  individu_id uuid not null,
+  petugas_id uuid,
+  diwakili_id uuid,
+  tenggat timestamptz,
+  kode_kabkota text not null,
+  primary key (individu_id, kode_kabkota),
+  constraint penanggung_ditunggu check (((petugas_id is not null) or (tenggat is not null))),
+  foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
+);
+create index penanggung_kabkota on penanggung (kode_kabkota);
+create policy baca on penanggung for select using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd']))));
+create policy sistem on penanggung to setara_pekerja using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem')));
+create policy terima on penanggung for update to setara_petugas using likely((dalam_lingkup(kode_kabkota, null)
+    and ((petugas_id = petugas_sesi()) or ((petugas_id is null) and (peran_sesi() = 'kepala_opd')))))
+      with check ((petugas_id = petugas_sesi()) and diakui_sesi());
+grant select on penanggung to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert, update (petugas_id, diwakili_id, tenggat) on penanggung to setara_pekerja;
+grant update (petugas_id, tenggat) on penanggung to setara_petugas;
+
+create table pengasuhan (
+  individu_id uuid not null,
+  keluarga_id uuid not null,
+  tenggat timestamptz not null,
+  hasil text,
+  petugas_id uuid,
+  dicatat_pada timestamptz,
+  kode_kabkota text not null,
+  primary key (individu_id, kode_kabkota),
+  constraint pengasuhan_dicatat check ((num_nulls(hasil, petugas_id, dicatat_pada) = any (array[0, 3]))),
+  check ((hasil = any (array['diasuh', 'dirujuk', 'belum_aman']))),
+  foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
+);
+create index pengasuhan_kabkota on pengasuhan (kode_kabkota);
+create policy baca on pengasuhan for select using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['petugas_lapangan', 'verifikator', 'kepala_opd']))));
+create policy catat on pengasuhan for update to setara_petugas using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = any (array['petugas_lapangan', 'verifikator', 'kepala_opd']))))
+      with check ((petugas_id = petugas_sesi()) and baru_saja(dicatat_pada));
+create policy sistem on pengasuhan to setara_pekerja using likely((dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem')));
+grant delete, insert on pengasuhan to setara_pekerja;
+grant select on pengasuhan to setara_pekerja, setara_petugas;
+grant update (hasil, petugas_id, dicatat_pada) on pengasuhan to setara_petugas;
+
+create table desa_lama (
+  kode text not null,
+  penerus text[] not null,
+  pasti boolean not null,
+  tenggat timestamptz not null,
+  primary key (kode),
+  check (kode ~ '^[0-9]{10}$'),
+  constraint desa_lama_sedaerah check ((array_to_string(penerus, '') ~ (('^(' || left(kode, 4)) || '[0-9]{6})*$')))
+);
+create policy baca on desa_lama for select using true;
+create policy bagi on desa_lama for update to setara_petugas using likely(((not pasti)
+    and (peran_sesi() = any (array['verifikator', 'kepala_opd'])) and dalam_lingkup(left(kode, 4), kode)
+      and diakui_sesi()));
+create policy sistem on desa_lama to setara_pekerja using likely((peran_sesi() = 'sistem'));
+grant select on desa_lama to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert, update (penerus, pasti) on desa_lama to setara_pekerja;
+grant update (penerus) on desa_lama to setara_petugas;
+
 create table cuti (
   cuti_id uuid not null,
   petugas_id uuid not null,
@@ -6322,7 +6388,9 @@ declare
   sebagai text := public.peran_sesi();
 begin
   insert into public.penugasan_hari (petugas_id, peran, kode_wilayah, hari, kode_kabkota)
-  select distinct oleh, sebagai, g.kode_wilayah, kini, kabkota from public.penugasan g
+  select distinct oleh, sebagai, w.kode, kini, kabkota from public.penugasan g,
+    unnest(g.kode_wilayah || array(select desa from public.desa_lama l, unnest(l.penerus || l.kode) desa
+      where public.mewarisi(g.kode_wilayah, desa, l.kode, l.penerus, l.pasti))) w (kode)
   where g.petugas_id = oleh and g.peran = sebagai and g.mulai <= kini and (g.sampai is null or g.sampai > kini)
     and (starts_with(kabkota, g.kode_wilayah) or starts_with(g.kode_wilayah, kabkota))
   on conflict do nothing;
@@ -7385,4 +7453,10 @@ end $$;
 
 create or replace function likely(condition boolean) returns boolean language sql immutable parallel safe
     return (nullif(condition, false) is not null);
+-- may call it: everybody
+
+create or replace function mewarisi(tugas text, desa text, lama text, penerus text[], pasti boolean)
+    returns boolean language sql immutable parallel safe return ((not starts_with(desa, tugas))
+      and case when (desa = lama) then (strpos((' ' || array_to_string(penerus, ' ')), (' ' || tugas)) > 0) else (pasti
+      and (tugas = lama)) end);
 -- may call it: everybody

@@ -76,6 +76,7 @@ const CHANGEABLE = [
   'delete berkas', // the file of an import that was not begun; by erasure or expiry
   'delete berkas_aturan', // an upload that no act took
   'delete bukaan', // hours that are over and raised no alarm, by setara_pekerja
+  'delete desa_lama', // nothing is left under a split village's code
   'delete diberitahu', // a delivery that was recorded by mistake, until a consent rests on it
   'delete fakta_butir', // temporary results of a count
   'delete fakta_keluarga', // facts for one month's decision, replaced for the next one
@@ -92,6 +93,8 @@ const CHANGEABLE = [
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
   'delete paraf', // one's own initials that no step has used; the audit trail keeps them
   'delete pbi_tempat', // free places that no decree pays for; a place beside the quota that is no longer needed
+  'delete penanggung', // she is no longer sealed here
+  'delete pengasuhan', // an adult is at home again
   'delete pertolongan', // ninety days after its outcome, or by an erasure
   'delete pesan_dijawab', // ids of messages that can't come again
   'delete petugas_perangkat', // browsers of an officer who lost all keys
@@ -116,6 +119,7 @@ const CHANGEABLE = [
   'update bukaan', // the number of people whom an officer opened within the hour
   'update catatan', // a text about somebody who is erased, by setara_pekerja
   'update daftar_daerah', // the programme's last month, when its file gets one
+  'update desa_lama', // its successors
   'update fakta_keluarga',
   'update fakta_orang',
   'update foto', // erased ninety days after the end of its case, by setara_pekerja
@@ -168,6 +172,7 @@ const CHANGEABLE = [
   'update pemadanan_putaran', // its cursor
   'update pembayaran', // a text about somebody who is erased, by setara_pekerja
   'update penandatangan', // the last day in office
+  'update penanggung', // another officer; their acceptance
   'update pencatatan', // a text about somebody who is erased, by setara_pekerja
   'update pendamping', // suspended
   'update pendamping_kunci', // its counter; revoked
@@ -175,6 +180,7 @@ const CHANGEABLE = [
   'update penerima_berkas', // how many rows were sent, and their fingerprint
   'update penetapan', // a text about somebody who is erased, by setara_pekerja
   'update pengaduan', // a text about somebody who is erased, by setara_pekerja
+  'update pengasuhan', // the visit's result
   'update pengesahan', // its letter
   'update pengesahan_dilihat', // when an officer last looked at a batch
   'update penggabungan', // undone, and by whom

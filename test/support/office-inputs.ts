@@ -43,6 +43,7 @@ import {
   storeRegister,
   visitOf,
 } from './occasion.ts'
+import { CARE_INPUTS } from './care.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 
@@ -66,6 +67,7 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...PROGRAM_INPUTS,
   ...PENYERAHAN_INPUTS,
   ...BOARD_INPUTS,
+  ...CARE_INPUTS,
   ...LAYOUT_INPUTS,
   ...JAWABAN_INPUTS,
   ...SURVEI_INPUTS,

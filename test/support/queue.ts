@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Logger, run, type Runner, type TaskList } from 'graphile-worker'
 import type { TestDatabase } from './database.ts'
+import { ALONE_JOB } from '../../src/core/penduduk/at-home.ts'
+import { NAME_JOB } from '../../src/core/petugas/review-officers.ts'
 
 const PATIENCE_MS = 60_000
 
@@ -12,7 +14,8 @@ export async function drainQueue(
   testDb: Pick<TestDatabase, 'owner' | 'url'>,
   taskList: TaskList,
 ): Promise<void> {
-  const runner = await startQueue(testDb, taskList)
+  // any change of a family or an appointment asks for these, also in a test of other jobs
+  const runner = await startQueue(testDb, { [ALONE_JOB]: () => {}, [NAME_JOB]: () => {}, ...taskList })
   try {
     await emptied(testDb)
   } finally {

@@ -9,6 +9,7 @@ import { formatAngka, formatMoment } from '../../platform/lib/words/format.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { nameOfProgram, PROGRAMS } from '../program/load-programs.ts'
+import { joinVillage, VILLAGE_NAME } from '../../core/wilayah/former-villages.ts'
 
 export const CHANGES = {
   masuk: 'masuk',
@@ -127,12 +128,12 @@ async function lookRegions({ tx }: Act, programs: Programs, rows: readonly Row[]
 /** The villages and programmes with most changes. */
 async function lookVillages({ tx }: Act, periode: string): Promise<Section> {
   const { rows } = await sql<{ nama: string; program: string } & Record<(typeof MOVES)[number], number>>`
-    select w.nama || ', ' || k.nama as nama, p.program,
+    select ${VILLAGE_NAME} || ', ' || k.nama as nama, p.program,
       coalesce(sum(p.jumlah) filter (where p.perubahan = 'masuk'), 0)::int as masuk,
       coalesce(sum(p.jumlah) filter (where p.perubahan = 'keluar'), 0)::int as keluar
-    from pratinjau p join wilayah w on w.kode = p.kode_desa join wilayah k on k.kode = p.kode_kabkota
+    from pratinjau p ${joinVillage(sql`p.kode_desa`)} join wilayah k on k.kode = p.kode_kabkota
     where p.periode = ${periode} and p.perubahan = any (${MOVES}::text[])
-    group by p.kode_desa, w.nama, k.nama, p.program
+    group by p.kode_desa, w.nama, wr.nama, k.nama, p.program
     order by sum(p.jumlah) desc, p.kode_desa, p.program limit ${MOST}`.execute(tx)
   return {
     title: say('tetapan.desa_berubah'),

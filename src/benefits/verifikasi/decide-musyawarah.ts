@@ -7,6 +7,7 @@ import { insertDissent, DissentList } from './dissent.ts'
 import { enqueueHolds, recheckHolds } from './hold-usulan.ts'
 import { getMusyawarah } from './musyawarah-store.ts'
 import { Alasan } from './verifikasi.ts'
+import { findVillageCodes } from '../../core/wilayah/former-villages.ts'
 
 /**
  * Records a meeting's decision on a proposal from the first list, and who disagreed with it. A person who was not agreed on is told the reason,
@@ -27,7 +28,8 @@ export const decideMusyawarah = defineAct(usulan, 'decideMusyawarah', {
     for (const [musyawarah_id, list] of Map.groupBy(cases, ({ input }) => input.musyawarah_id)) {
       const musyawarah = await getMusyawarah(act, musyawarah_id)
       if (!musyawarah.isValid) throw new Problem('musyawarah.tanpa_kuorum', { isian: 'musyawarah_id' })
-      if (list.some(({ perkara }) => perkara.kode_desa !== musyawarah.kode_desa))
+      const codes = await findVillageCodes(act, musyawarah.kode_desa)
+      if (list.some(({ perkara }) => !codes.includes(perkara.kode_desa)))
         throw new Problem('musyawarah.desa_lain', { isian: 'musyawarah_id' })
     }
     await insertDissent(act, cases)

@@ -8,6 +8,7 @@ import { RECORDERS } from '../../core/perkara/steps.ts'
 import { countFamilies } from './families.ts'
 import { INVITED } from './musyawarah.ts'
 import { type Work, type WorkItem, defineWork, dueAfter } from '../../core/work/work.ts'
+import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
 
 interface Row {
   musyawarah_id: string
@@ -27,10 +28,10 @@ const MOST = 50
 /** The last meetings in the officer's villages, newest first; for who allows them, first those that wait. */
 async function findMusyawarah(act: Act): Promise<Row[]> {
   const { rows } = await sql<Row>`
-    select m.musyawarah_id, m.dasar, m.nomor, m.tanggal, w.nama as desa, m.kuorum_inklusi or m.dasar = 'sptjm' as kuorum_inklusi,
+    select m.musyawarah_id, m.dasar, m.nomor, m.tanggal, ${VILLAGE_NAME} as desa, m.kuorum_inklusi or m.dasar = 'sptjm' as kuorum_inklusi,
       i.keterangan || coalesce(' (surat camat ' || c.nomor || ')', '') as keterangan, exists (select from musyawarah_berkas b where b.musyawarah_id = m.musyawarah_id
         and b.kode_kabkota = m.kode_kabkota) as "isSigned"
-    from musyawarah m join wilayah w on w.kode = m.kode_desa
+    from musyawarah m ${joinVillage(sql`m.kode_desa`)}
     left join musyawarah_izin i on i.musyawarah_id = m.musyawarah_id and i.kode_kabkota = m.kode_kabkota
     left join pencatatan c on c.pencatatan_id = i.pencatatan_id and c.kode_kabkota = i.kode_kabkota
     order by (${isAllowing(act)} and not m.kuorum_inklusi and m.dasar <> 'sptjm' and i.musyawarah_id is null) desc,
@@ -99,7 +100,8 @@ async function lookAgenda({ tx, actor }: Act): Promise<Section[]> {
   const { rows } = await sql<{ kode: string; nama: string }>`
     select kode, nama from wilayah where kode = any (${actor.tugas}::text[]) order by nama`.execute(tx)
   const { rows: people } = await sql<{ kode_desa: string; family: string; individu_id: string }>`
-    select p.kode_desa, ${familyOfCaseSql(tx)} as family, p.individu_id
+    select case when p.kode_desa = any (${rows.map(({ kode }) => kode)}::text[]) then p.kode_desa else i.kode_desa end as kode_desa,
+      ${familyOfCaseSql(tx)} as family, p.individu_id
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     where p.kode_desa = any (${actor.tugas}::text[]) and p.jenis = 'usulan' and p.status = 'daftar_awal' and p.jalur = 'desa'
       and p.tenggat is not null`.execute(tx)

@@ -12,6 +12,7 @@ import {
 } from './families.ts'
 import type { MusyawarahRow } from './musyawarah-store.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
+import { findVillageCodes } from '../../core/wilayah/former-villages.ts'
 
 /** The families on a paper of a village meeting. */
 export interface Named {
@@ -49,10 +50,12 @@ export function findDecided(
  */
 async function findNames(act: Act, kode_desa: string, where: RawBuilder<unknown>): Promise<Named> {
   const kode_kabkota = kode_desa.slice(0, 4)
+  const codes = await findVillageCodes(act, kode_desa)
   const { rows } = await sql<{ perkara_id: string }>`
     select p.perkara_id
     from perkara p join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
-    where p.kode_desa = ${kode_desa} and p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.jalur = 'desa'
+    where p.kode_desa = any (${codes}::text[]) and ${kode_desa} in (p.kode_desa, i.kode_desa)
+      and p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and p.jalur = 'desa'
       and i.protection_level = 'biasa' and ${where}`.execute(act.tx)
   const members = await readMembers(
     act,

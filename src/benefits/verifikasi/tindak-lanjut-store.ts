@@ -119,6 +119,7 @@ function isAnsweredSql(tx: Act['tx']): RawBuilder<unknown> {
       where k.individu_id = t.individu_id and k.kode_kabkota = t.kode_kabkota and ${inRegency(tx, 'k')}
         and k.arah = 'hidup' and k.sumber <> 'dukcapil' and k.waktu >= t.waktu)
     or t.jenis = 'pergi' and (i.kode_desa <> t.kode_desa
+        and not exists (select from desa_lama l where l.kode = t.kode_desa and i.kode_desa = any (l.penerus))
       or t.keluarga_id is not null and not exists (select from anggota_keluarga a
         where a.individu_id = t.individu_id and a.kode_kabkota = t.kode_kabkota and ${inRegency(tx, 'a')}
           and a.keluarga_id = t.keluarga_id and a.sampai is null)

@@ -4,6 +4,7 @@ import { countedFamilySql } from '../../core/perkara/bundle.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { isAbsentSql } from './tindak-lanjut-store.ts'
 import { visitorSql } from '../../core/petugas/absence.ts'
+import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
 
 /** A village in which people wait for a visit, or which has an assigned field officer. */
 export interface VisitVillage {
@@ -45,12 +46,12 @@ export async function findVisitVillages(act: Act): Promise<VisitVillage[]> {
       select distinct on (kode_desa) kode_desa, pengunjung_id from pembagian_kunjungan
       where kode_kabkota = any (${actor.kabkota.split(',')}::text[]) order by kode_desa, waktu desc, pembagian_id desc),
     dibagi as materialized (select b.*, ${visitorSql(sql`b.pengunjung_id`, sql`b.kode_desa`)} as pelaksana_id from terbaru b)
-    select coalesce(m.kode_desa, d.kode_desa) as kode_desa, w.nama, k.nama as kecamatan,
+    select coalesce(m.kode_desa, d.kode_desa) as kode_desa, ${VILLAGE_NAME} as nama, coalesce(k.nama, '') as kecamatan,
       coalesce(m.keluarga, 0) as keluarga, coalesce(m.orang, 0) as orang, d.pengunjung_id,
       d.pelaksana_id, g.nama as pengunjung
     from menunggu m full join dibagi d on d.kode_desa = m.kode_desa
-    join wilayah w on w.kode = coalesce(m.kode_desa, d.kode_desa)
-    join wilayah k on k.kode = left(w.kode, 6)
+    ${joinVillage(sql`coalesce(m.kode_desa, d.kode_desa)`)}
+    left join wilayah k on k.kode = left(coalesce(w.kode, wr.kode), 6)
     left join petugas g on g.petugas_id = d.pelaksana_id
     order by keluarga desc, kode_desa`.execute(tx)
   return rows

@@ -21,6 +21,7 @@ import { inheritFoto } from './kiriman-foto.ts'
 import type { KirimanRow } from './kiriman-store.ts'
 import type { Read } from './read-kiriman.ts'
 import type { Released } from './record-temuan.ts'
+import { INHERITED } from '../../core/wilayah/former-villages.ts'
 
 /**
  * Runs held work for who settles it. A visit or a proposal stays its field officer's, with all guards of that officer's
@@ -99,7 +100,7 @@ export async function findSender(
   { petugas_id, waktu }: Pick<KirimanRow, 'petugas_id' | 'waktu'>,
 ): Promise<Actor | null> {
   const { rows } = await sql<Tugas & { isUnconfirmed: boolean }>`
-    select g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota, ${IS_PENGAKUAN_REQUIRED} and (
+    select g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota, ${INHERITED} as inherited, ${IS_PENGAKUAN_REQUIRED} and (
       exists (select from petugas_token t where t.petugas_id = g.petugas_id and t.kedaluwarsa > ${waktu}
         and (t.dicabut is null or t.dicabut >= ${waktu}) and ${IS_TOKEN_UNCONFIRMED})
       or exists (select from petugas_kunci k where k.petugas_id = g.petugas_id

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { HUBUNGAN } from './keluarga.ts'
 import { type Relative, relationsTo } from './new-head.ts'
 
-const ADULT_YEARS = 18
+export const ADULT_YEARS = 18
 /** Nobody is the parent of somebody who is nearer in age than this. */
 const PARENT_YEARS = 12
 

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { HUBUNGAN } from './keluarga.ts'
 import { moveAnggotaBulk } from './keluarga-store.ts'
 import { type Relative, relationsTo } from './new-head.ts'
+import { findAwayBulk, lastAdultBirth } from './at-home.ts'
 
 export interface Membership {
   individu_id: string
@@ -39,6 +40,28 @@ export async function passHead(
   const [next] = members
   if (next && next.hubungan_keluarga !== HUBUNGAN.kepala_keluarga)
     await makeHead(act, next, members, { dari, kode_kabkota })
+}
+
+/** The first of these members. One who is away gives way to an adult relative at home. */
+export async function chooseHead(
+  act: Act,
+  members: readonly FamilyMember[],
+  kode_kabkota: string,
+): Promise<FamilyMember | undefined> {
+  if (members.length < 2) return members[0]
+  const away = await findAwayBulk(
+    act,
+    members.map((one) => one.individu_id),
+    kode_kabkota,
+  )
+  const { rows: adults } = await sql<{ individu_id: string }>`
+    select individu_id from individu where individu_id = any (${members.map((one) => one.individu_id)}::uuid[])
+      and kode_kabkota = ${kode_kabkota} and tanggal_lahir <= ${lastAdultBirth(act.now)}`.execute(act.tx)
+  const atHome = members.filter((one) => !away.has(one.individu_id))
+  if (atHome[0] === members[0]) return members[0]
+  const mayLead = ({ individu_id, hubungan_keluarga }: FamilyMember): boolean =>
+    (hubungan_keluarga ?? 0) < HUBUNGAN.pembantu && adults.some((one) => one.individu_id === individu_id)
+  return atHome.find(mayLead) ?? members[0]
 }
 
 /** Makes one of these members the head from a day on; the others are from then on what they are to them. */

@@ -8,6 +8,7 @@ import { isWellFormed } from '../../platform/lib/nik.ts'
 import type { NewAnggota, NewKeluarga } from './keluarga.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { keepPenerima } from './penerima.ts'
+import { checkHomes } from './at-home.ts'
 
 /** Stores families with their keys. Errors: an id that exists, a village out of scope. Writes no audit entry. */
 export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[]): Promise<void> {
@@ -88,6 +89,11 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
   }
   const keluargaIds = [...open, ...moved].map(({ keluarga_id }) => keluarga_id)
   await keepPenerima(act, { keluargaIds, individuIds: [] }, () => writeMoved(act, moved))
+  const changes = moved.flatMap(({ individu_id, keluarga_id: joined }) => {
+    const left = before.get(individu_id)
+    return left && left.keluarga_id !== joined ? [{ ...left, joined }] : []
+  })
+  await checkHomes(act, changes)
 }
 
 async function writeMoved(act: Act, moved: readonly NewAnggota[]): Promise<void> {
@@ -113,6 +119,7 @@ export async function endAnggota(act: Act, individu_id: string, sampai: string):
     update anggota_keluarga set sampai = greatest(dari, ${sampai}::date)
     where individu_id = ${individu_id} and sampai is null returning keluarga_id, kode_kabkota`.execute(act.tx)
     for (const left of rows) noteAbout(act.tx, 'rumah', left.keluarga_id, left.kode_kabkota)
+    await checkHomes(act, rows)
   })
 }
 

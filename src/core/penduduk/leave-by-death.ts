@@ -1,9 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { findMembers, lockKeluarga, type Membership, passHead } from './head-keluarga.ts'
+import { findMembers, lockKeluarga, type Membership, chooseHead, makeHead } from './head-keluarga.ts'
 import { endAnggota } from './keluarga-store.ts'
 import { markWidowed, type Said } from './mark-widowed.ts'
+import { HUBUNGAN } from './keluarga.ts'
 
 /** A death, by the statement `urutan` with which it took effect. */
 export interface Death {
@@ -39,7 +40,10 @@ export async function leaveByDeath(act: Act, death: Death, died: string | null, 
   const day = died !== null && died < own.today ? died : own.today
   const last = day < own.dari ? own.dari : day
   await endAnggota(act, individu_id, last)
-  await passHead(act, keluarga_id, kode_kabkota, last)
+  const left = before.filter((one) => one.individu_id !== individu_id)
+  const head =
+    left[0]?.hubungan_keluarga !== HUBUNGAN.kepala_keluarga && (await chooseHead(act, left, kode_kabkota))
+  if (head) await makeHead(act, head, left, { dari: last, kode_kabkota })
   const after = await findMembers(act, keluarga_id, kode_kabkota)
   const rows = before.map((one): Death & Bereaved => ({
     ...death,

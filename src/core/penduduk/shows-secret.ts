@@ -4,6 +4,7 @@ import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 import type { IndividuFakta } from './individu.ts'
 import { findSeorangBulk } from './merged-store.ts'
 import { findVersionsBulk } from './open-individu.ts'
+import { loadWilayah } from '../wilayah/wilayah.ts'
 
 /**
  * Do these facts hold something that was stored about a sealed person only while she was sealed: her telephone, her
@@ -17,7 +18,11 @@ export async function showsSecret(act: Act, individu_id: string, told: IndividuF
   const versions = [...(await findVersionsBulk(act, records)).values()].flat()
   const open = versions.filter((one) => one.versi <= (lastOpen.get(one.individu_id) ?? 0))
   const stored = new Set(versions.flatMap(secretsIn))
-  const read = new Set(open.flatMap(secretsIn))
+  // an address does not become a secret when its village gets a new code
+  const recoded = open
+    .filter((one) => loadWilayah().findRiwayat(one.kode_desa))
+    .map((one) => ({ ...one, kode_desa: told.kode_desa }))
+  const read = new Set([...open, ...recoded].flatMap(secretsIn))
   return shown.some((one) => stored.has(one) && !read.has(one))
 }
 

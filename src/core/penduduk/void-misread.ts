@@ -6,6 +6,7 @@ import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-stor
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { hideRecords } from './hide-records.ts'
 import { type IndividuRow, lockIndividuBulk } from './open-individu.ts'
+import { peristiwaCell } from './at-home.ts'
 
 const BUKTI = 'Dicatat karena berkas impor salah terbaca.'
 
@@ -87,9 +88,4 @@ async function recordEvents(act: Act, rows: readonly IndividuRow[], mulai: strin
 
 function eventOf(individu_id: string): string {
   return uuidFrom('salah baca', individu_id)
-}
-
-/** Where the encrypted part of an event in somebody's life stands. */
-export function peristiwaCell(id: string) {
-  return { table: 'peristiwa_penting', column: 'isi_enc', id }
 }

@@ -11,6 +11,8 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { actorOf, BY_MINISTRY, isPeranPetugas, listAbsentRoles, type Tugas } from './petugas.ts'
 import { requireAllCopies } from '../../platform/db/outage.ts'
 import { nationOr } from '../../platform/audit/nation-or.ts'
+import { INHERITED } from '../wilayah/former-villages.ts'
+import { reviewOfficers } from './review-officers.ts'
 
 export interface NewPenugasan {
   penugasan_id?: string
@@ -110,6 +112,7 @@ export async function endPenugasan(act: Act, penugasan_id: string, sampai: strin
     where penugasan_id = ${penugasan_id} and (sampai is null or sampai > ${sampai}::date)
     returning petugas_id, peran`.execute(act.tx)
   const [row] = rows
+  if (row?.peran === 'verifikator' || row?.peran === 'kepala_opd') await reviewOfficers(act)
   if (row) return recordPetugas(act, 'petugas.unassign', row.petugas_id, { peran: row.peran, sampai })
   const { rows: ended } = await sql`
     select from penugasan where penugasan_id = ${penugasan_id} and sampai <= ${sampai}::date`.execute(act.tx)
@@ -168,7 +171,7 @@ export const REGENCIES = sql`case when length(g.kode_wilayah) = 2 then (
  */
 export async function findActor(db: Database, petugas_id: string, peran?: string): Promise<Actor> {
   const { rows } = await sql<Tugas>`
-    select g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota from penugasan g
+    select g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota, ${INHERITED} as inherited from penugasan g
     where g.petugas_id = ${petugas_id} and ${inForce('g')} order by g.peran, g.kode_wilayah`.execute(
     db.petugas,
   )

@@ -68,6 +68,8 @@ export interface Tugas {
   kode_wilayah: string
   /** The regencies of a province; null for other regions. */
   kabkota: string[] | null
+  /** Villages in which it holds too, because a code was abolished. */
+  inherited?: readonly string[]
   /** The programme of a pemilik_program. */
   program?: string | null
 }
@@ -76,9 +78,11 @@ export interface Tugas {
 export function actorOf(petugas_id: string, peran: string, tugasList: readonly Tugas[]): Actor | null {
   const own = tugasList.filter((one) => one.peran === peran)
   if (own.length === 0 || !isPeranPetugas(peran)) return null
-  const tugas = [...new Set(own.map(({ kode_wilayah }) => kode_wilayah))].sort()
+  const inherited = own.flatMap((one) => one.inherited ?? []).sort()
+  const tugas = [...new Set([...own.map(({ kode_wilayah }) => kode_wilayah).sort(), ...inherited])]
+  const places = [...own, ...inherited.map((kode_wilayah) => ({ kode_wilayah, kabkota: null }))]
   const program = [...new Set(own.flatMap((one) => one.program ?? []))].sort()
-  return { petugas_id, peran, tugas, ...(program.length > 0 && { program }), ...scopeOf(own) }
+  return { petugas_id, peran, tugas, ...(program.length > 0 && { program }), ...scopeOf(places) }
 }
 
 /** A region of any level. `kabkota`: the regencies of a province; null for other regions. */

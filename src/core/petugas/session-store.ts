@@ -13,6 +13,7 @@ import { BY_MINISTRY, FIGURES_ONLY, PERAN_PETUGAS, type Tugas } from './petugas.
 import { chooseActor, inForce, REGENCIES } from './petugas-store.ts'
 import { isAlive, MOST_SESSIONS, type SessionTimes } from './session.ts'
 import { hashToken, isToken, newSession } from './token.ts'
+import { INHERITED } from '../wilayah/former-villages.ts'
 
 /** A signed-in officer in one role, with what the page header shows about the officer. */
 export interface SignedIn extends Actor {
@@ -109,7 +110,7 @@ async function findRoles(
       union all
       select petugas_id, kode_wilayah, null, ${IS_KUNCI_UNCONFIRMED}, ${IS_KUNCI_WAITING} from petugas_kunci k
       where kunci_id = ${kunci} and dicabut is null)
-    select p.petugas_id, p.nama, g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota,
+    select p.petugas_id, p.nama, g.peran, g.kode_wilayah, g.program, ${REGENCIES} as kabkota, ${INHERITED} as inherited,
       t.belum and ${IS_PENGAKUAN_REQUIRED} as belum, t.menunggu
     from masuk t join petugas p on p.petugas_id = t.petugas_id
     left join penugasan g on g.petugas_id = p.petugas_id and ${inForce('g')}

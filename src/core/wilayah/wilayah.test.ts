@@ -142,5 +142,6 @@ test('names keep commas and quotes, and may occur twice', () => {
 test('a path starts with the province', () => {
   assert.deepEqual(list.path('3201').slice(0, 2), ['Jawa Barat', 'Kabupaten Bogor'])
   assert.equal(list.path('3201022001').length, 4)
-  assert.deepEqual(list.path('1112032018'), [])
+  assert.deepEqual(list.path('1112032018'), [...list.path('111203'), 'Ladang Tuha I'])
+  assert.deepEqual(list.path('1112039999'), [])
 })

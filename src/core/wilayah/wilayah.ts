@@ -1,4 +1,5 @@
 import { readRiwayatRows, readWilayahRows, type Wilayah, type WilayahRiwayat } from './wilayah-source.ts'
+import { kodeInduk } from './code.ts'
 
 export { formatKode, readKode } from './code.ts'
 export type { Wilayah, WilayahRiwayat } from './wilayah-source.ts'
@@ -34,9 +35,9 @@ export class WilayahList {
     return this.#wilayah.get(kode) ?? null
   }
 
-  /** The name of a current region; for any other code, the code itself. */
+  /** The name of a current or former region; for any other code, the code itself. */
   nama(kode: string): string {
-    return this.#wilayah.get(kode)?.nama ?? kode
+    return (this.#wilayah.get(kode) ?? this.#riwayat.get(kode))?.nama ?? kode
   }
 
   findRiwayat(kode: string): WilayahRiwayat | null {
@@ -57,11 +58,10 @@ export class WilayahList {
     return this.#anak.get(kode_induk) ?? []
   }
 
-  /** The names from the province down to `kode`; empty when it is not a current code. */
+  /** The names from the province down to `kode`; empty when it never was a code. */
   path(kode: string): string[] {
-    const wilayah = this.#wilayah.get(kode)
-    if (!wilayah) return []
-    return [...(wilayah.kode_induk ? this.path(wilayah.kode_induk) : []), wilayah.nama]
+    const wilayah = this.#wilayah.get(kode) ?? this.#riwayat.get(kode)
+    return wilayah ? [...this.path(kodeInduk(kode) ?? ''), wilayah.nama] : []
   }
 
   /** Every current region, parents before children. */

@@ -9,6 +9,7 @@ import { feature as padan } from '../../records/padan/feature.ts'
 import { feature as ganda } from '../../records/ganda/feature.ts'
 import { feature as individu } from '../../records/individu/feature.ts'
 import { feature as kelompok } from '../../records/kelompok/feature.ts'
+import { feature as care } from '../../records/care/feature.ts'
 import { feature as perubahan } from '../../records/perubahan/feature.ts'
 import { feature as program } from '../../benefits/program/feature.ts'
 import { feature as verifikasi } from '../../benefits/verifikasi/feature.ts'
@@ -53,6 +54,7 @@ export const FEATURES = [
   ganda,
   individu,
   kelompok,
+  care,
   perubahan,
   program,
   verifikasi,

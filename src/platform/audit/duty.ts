@@ -3,7 +3,7 @@ import { DAY_MS, WIB_MS } from '../lib/duration.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx } from '../db/transaction.ts'
 
-/** Cache per database: days of duty that this process has recorded, by officer, role, regency and day. */
+/** Cache per database: days of duty that this process has recorded, by officer, role, regions and day. */
 const noted = new WeakMap<Database, Set<string>>()
 const MOST = 10_000
 
@@ -17,8 +17,8 @@ function dutyOf(db: Database): Set<string> {
   return known
 }
 
-export function dutyKey({ petugas_id, peran }: Actor, kode_kabkota: string, now: Date): string {
-  return `${petugas_id} ${peran} ${kode_kabkota} ${Math.floor((now.getTime() + WIB_MS) / DAY_MS)}`
+export function dutyKey({ petugas_id, peran, tugas }: Actor, kode_kabkota: string, now: Date): string {
+  return `${petugas_id} ${peran} ${tugas.join()} ${kode_kabkota} ${Math.floor((now.getTime() + WIB_MS) / DAY_MS)}`
 }
 
 /**

@@ -304,6 +304,12 @@ export const COLUMNS = {
     nomor_hari: 'smallint',
     kode_kabkota: 'text',
   },
+  desa_lama: {
+    kode: 'text',
+    penerus: 'text[]',
+    pasti: 'boolean',
+    tenggat: 'timestamp with time zone',
+  },
   desil: {
     keluarga_id: 'uuid',
     sumber: 'text',
@@ -1601,6 +1607,13 @@ export const COLUMNS = {
     sidik_kunci: 'text',
     kode_kabkota: 'text',
   },
+  penanggung: {
+    individu_id: 'uuid',
+    petugas_id: 'uuid',
+    diwakili_id: 'uuid',
+    tenggat: 'timestamp with time zone',
+    kode_kabkota: 'text',
+  },
   pencatatan: {
     pencatatan_id: 'uuid',
     pihak: 'text',
@@ -1838,6 +1851,15 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     hash_diakui: 'bytea[]',
     oleh_pemilik: 'boolean',
+  },
+  pengasuhan: {
+    individu_id: 'uuid',
+    keluarga_id: 'uuid',
+    tenggat: 'timestamp with time zone',
+    hasil: 'text',
+    petugas_id: 'uuid',
+    dicatat_pada: 'timestamp with time zone',
+    kode_kabkota: 'text',
   },
   pengesahan: {
     pengesahan_id: 'uuid',

@@ -335,6 +335,13 @@ export interface DampinganPerubahan {
   kode_kabkota: string
 }
 
+export interface DesaLama {
+  kode: string
+  penerus: string[]
+  pasti: boolean
+  tenggat: Date
+}
+
 export interface Desil {
   keluarga_id: string
   sumber: string
@@ -1740,6 +1747,14 @@ export interface Penandatangan {
   kode_kabkota: string
 }
 
+export interface Penanggung {
+  individu_id: string
+  petugas_id: string | null
+  diwakili_id: string | null
+  tenggat: Date | null
+  kode_kabkota: string
+}
+
 export interface Pencatatan {
   pencatatan_id: string
   pihak: string
@@ -1998,6 +2013,16 @@ export interface Pengakuan {
   waktu: Generated<Date>
   hash_diakui: Generated<Buffer[]>
   oleh_pemilik: Generated<boolean>
+}
+
+export interface Pengasuhan {
+  individu_id: string
+  keluarga_id: string
+  tenggat: Date
+  hasil: string | null
+  petugas_id: string | null
+  dicatat_pada: Date | null
+  kode_kabkota: string
 }
 
 export interface Pengesahan {
@@ -3099,6 +3124,7 @@ export interface DB {
   daftar_daerah: DaftarDaerah
   daftar_kebijakan: DaftarKebijakan
   dampingan_perubahan: DampinganPerubahan
+  desa_lama: DesaLama
   desil: Desil
   diberitahu: Diberitahu
   fakta_butir: FaktaButir
@@ -3207,6 +3233,7 @@ export interface DB {
   pembayaran: Pembayaran
   pembayaran_berkas: PembayaranBerkas
   penandatangan: Penandatangan
+  penanggung: Penanggung
   pencatatan: Pencatatan
   pencatatan_batal: PencatatanBatal
   pendamping: Pendamping
@@ -3229,6 +3256,7 @@ export interface DB {
   penetapan_ulang: PenetapanUlang
   pengaduan: Pengaduan
   pengakuan: Pengakuan
+  pengasuhan: Pengasuhan
   pengesahan: Pengesahan
   pengesahan_butir: PengesahanButir
   pengesahan_dilihat: PengesahanDilihat

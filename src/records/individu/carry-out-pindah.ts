@@ -25,6 +25,9 @@ import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
 import { findOpenPindah, findPindah, type Pindah } from './move-regency.ts'
 import { findPerson, type Person } from './open-person.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { checkHomes } from '../../core/penduduk/at-home.ts'
+import { reviewOfficers } from '../../core/petugas/review-officers.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
@@ -94,9 +97,22 @@ async function carryOut(
     const moved = movedOf(pindah, movers)
     await bringAid(act, moved, movers.keluarga_id, newIdOf(pindah, 'keluarga'))
     await bringEvents(act, moved, pindah.kode_desa ?? '')
+    await checkHomes(act, [{ keluarga_id: newIdOf(pindah, 'keluarga'), kode_kabkota: moved.to }])
+    await nameReceiver(act, moved)
     await follow(act, moved)
   }
   await end(act, pindah.pindah_id)
+}
+
+/** The verifier who agreed to receive sealed people is their officer, so that nobody else has to learn of them. */
+async function nameReceiver(act: Act, { pindah_id, to, people }: Moved): Promise<void> {
+  const { rows } = await sql<{ individu_id: string; petugas_id: string; kode_kabkota: string }>`
+    select i.individu_id, p.petugas_id, i.kode_kabkota from individu i
+    join pindah p on p.pindah_id = ${pindah_id} and p.kode_kabkota = i.kode_kabkota
+    where i.individu_id = any (${people.map((one) => one.individu_id)}::uuid[]) and i.kode_kabkota = ${to}
+      and i.protection_level = 'tersegel'`.execute(act.tx)
+  // they may have left since
+  if (await insertRows(act.tx, 'penanggung', rows)) await reviewOfficers(act)
 }
 
 /** Who has left for a regency elsewhere leaves the register; who came from one has a record here already. */

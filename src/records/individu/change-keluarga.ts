@@ -17,6 +17,7 @@ import { splitKeluarga } from './split-keluarga.ts'
 import { protectPeople } from './protect-people.ts'
 import { Tersegel } from '../../core/perkara/protection-wish.ts'
 import { requireOffered, storeProtected } from './offer-protection.ts'
+import { reviewOfficers } from '../../core/petugas/review-officers.ts'
 
 /** A change in a family: since when, and what shows it. */
 export const CHANGE = { individu_id: Uuid, mulai: Tanggal, bukti: Kata }
@@ -95,6 +96,7 @@ export const moveIndividu = defineOfficeAct('individu', 'moveIndividu', {
     const move = async () => {
       const together = sekeluarga ? await moveHome(act, person, kode_desa) : []
       await protectMovers(act, person, together, peristiwa_id)
+      if (person.isSealed) await reviewOfficers(act)
       const said = { sumber: 'petugas', tanggal_sumber: mulai, bukti, fakta: { kode_desa, alamat } }
       for (const one of new Set([person.individu_id, ...together]))
         await changeIndividu(act, { ...said, individu_id: one })

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { DISABILITAS, RANAH } from '../../core/penduduk/disabilitas.ts'
-import { findMembers, makeHead } from '../../core/penduduk/head-keluarga.ts'
+import { findMembers, makeHead, chooseHead } from '../../core/penduduk/head-keluarga.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 import { pregnantUntil, requireMother } from '../../core/penduduk/kehamilan.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
@@ -61,9 +61,10 @@ async function leaveHead(
   if (keluarga_id === null) return
   const members = await findMembers(act, keluarga_id, kode_kabkota)
   const own = members.find((one) => records.includes(one.individu_id))
-  const next = members.find((one) => !records.includes(one.individu_id))
-  if (!own || !next || own.hubungan_keluarga !== HUBUNGAN.kepala_keluarga) return
-  await makeHead(act, next, members, { dari, kode_kabkota })
+  if (own?.hubungan_keluarga !== HUBUNGAN.kepala_keluarga) return
+  const others = members.filter((one) => !records.includes(one.individu_id))
+  const next = await chooseHead(act, others, kode_kabkota)
+  if (next) await makeHead(act, next, members, { dari, kode_kabkota })
 }
 
 /**

@@ -14,6 +14,7 @@ import { COVERAGES, daysOf, rankFamilies, visitsFor } from './rank-families.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { isOwnVisitSql, visitorSql } from '../../core/petugas/absence.ts'
 import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
+import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
 
 const PURPOSE: Keperluan = 'kunjungan'
 /** More than a field officer visits in two weeks. */
@@ -102,8 +103,8 @@ interface OwnVisit {
 /** The visits that were given to this field officer and wait, with the names of the families. */
 async function findOwnVisits(act: Act) {
   const { rows } = await sql<OwnVisit>`
-    select distinct on (k.kunjungan_id) k.kunjungan_id, k.keluarga_id, a.individu_id, k.hari, k.kode_desa, w.nama as desa
-    from kunjungan_keluarga k join wilayah w on w.kode = k.kode_desa
+    select distinct on (k.kunjungan_id) k.kunjungan_id, k.keluarga_id, a.individu_id, k.hari, k.kode_desa, ${VILLAGE_NAME} as desa
+    from kunjungan_keluarga k ${joinVillage(sql`k.kode_desa`)}
     join anggota_keluarga a on a.keluarga_id = k.keluarga_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
     join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota and i.protection_level = 'biasa'
     where ${isOwnVisitSql(act)}

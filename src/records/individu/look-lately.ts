@@ -9,6 +9,7 @@ import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { PERAN_CARI } from '../../core/petugas/petugas.ts'
 import { lookPindah } from './look-pindah.ts'
 import { lookExposed } from './exposed-records.ts'
+import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
 
 /** Neither list can be paged or filtered: nobody browses the register. */
 const MOST = 10
@@ -72,9 +73,9 @@ async function findProposed({ tx, actor }: Act): Promise<Seen[]> {
 /** Each person can read that their name was shown. Who is sealed has no row. */
 async function tellPeople(act: Act, seen: readonly Seen[], keperluan: Keperluan): Promise<Cell[][]> {
   const { rows } = await sql<Listed>`
-    select i.individu_id, i.kode_kabkota, w.nama as desa,
+    select i.individu_id, i.kode_kabkota, ${VILLAGE_NAME} as desa,
       concat_ws(', ', i.nama_lengkap, left(i.tanggal_lahir::text, 4)) as nama
-    from individu i join wilayah w on w.kode = i.kode_desa
+    from individu i ${joinVillage(sql`i.kode_desa`)}
     where i.individu_id = any (${seen.map(({ individu_id }) => individu_id)}::uuid[])
       and i.nama_lengkap is not null`.execute(act.tx)
   const people = new Map(rows.map((row) => [row.individu_id, row]))

@@ -5,7 +5,7 @@ import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
-import { caresFor, NEIGHBOURS } from './case-team.ts'
+import { caresFor, NEIGHBOURS, familyTeamSql } from './case-team.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 
 /** A person of the register, under the record that all others of the same person point to. */
@@ -88,7 +88,7 @@ export async function openPerson(act: Act, individu_id: string, keperluan: Keper
   return person
 }
 
-/** Who took part in one of the person's cases, who sealed them, who may see them in an emergency, and the second human who is asked to unseal them or to confirm their move. */
+/** Their named officer, who took part in one of the person's cases, who sealed them, who may see them in an emergency, and the second human who is asked to unseal them or to confirm their move. */
 async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<boolean> {
   const { tx, actor } = act
   if (actor.peran === 'sistem') return true
@@ -106,27 +106,8 @@ async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<bo
     where tentang_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and tindakan in ('unsealIndividu', 'recordPindahKeluar', 'recordPindahMasuk') and diambil_pada is null and ${actor.peran} = 'kepala_opd'
     limit 1`.execute(tx)
-  return rows.length > 0 || isInFamilyTeam(act, { records, kode_kabkota })
-}
-
-/**
- * Somebody who was entered with, or born to, a sealed member has no team of their own, and has that member's. A member
- * who was sealed later does not count: any verifier could otherwise seal a relative to get in.
- */
-async function isInFamilyTeam(
-  act: Act,
-  { records, kode_kabkota }: Pick<Person, 'records' | 'kode_kabkota'>,
-): Promise<boolean> {
-  const { rows } = await sql`
-    select 1 from individu o
-    join anggota_keluarga a on a.individu_id = o.individu_id and a.kode_kabkota = o.kode_kabkota and a.sampai is null
-    join anggota_keluarga b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota and b.sampai is null
-    join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota
-    where o.individu_id = any (${records}::uuid[]) and o.kode_kabkota = ${kode_kabkota}
-      and i.protection_level = 'tersegel' and i.created_at <= o.created_at and ${caresFor(act)}
-      and not exists (select from perlindungan s where s.individu_id = o.individu_id and s.kode_kabkota = o.kode_kabkota)
-      and not exists (select from perlindungan s where s.individu_id = i.individu_id and s.kode_kabkota = i.kode_kabkota
-        and s.arah = 'tersegel' and s.waktu > o.created_at and s.petugas_id = ${act.actor.petugas_id})
-    limit 1`.execute(act.tx)
-  return rows.length > 0
+  if (rows.length > 0) return true
+  const family = await sql`${familyTeamSql(actor.petugas_id, kode_kabkota, caresFor(act))}
+    and o.individu_id = any (${records}::uuid[]) limit 1`.execute(tx)
+  return family.rows.length > 0
 }

@@ -6,7 +6,7 @@ import { insertKabar } from '../../core/kabar/kabar-store.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { lockKeluarga } from '../../core/penduduk/head-keluarga.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
-import { peristiwaCell } from '../../core/penduduk/void-misread.ts'
+import { peristiwaCell, checkHomes } from '../../core/penduduk/at-home.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { NEIGHBOURS } from './case-team.ts'
 import type { Person } from './open-person.ts'
@@ -97,6 +97,8 @@ export async function recordPeristiwa(
   const sebelum = moved.flatMap((id) => before.get(id) ?? [])
   const sesudah = moved.flatMap((id) => after.get(id) ?? [])
   await insertPeristiwa(act, first, said, { sebelum, sesudah })
+  const keluarga_id = after.get(first.individu_id)?.keluarga_id
+  if (keluarga_id) await checkHomes(act, [{ keluarga_id, kode_kabkota }])
   const heads = sesudah.filter((one) => isHead(one) && !isHead(before.get(one.individu_id)))
   await tellChange(act, kode_kabkota, [...ids, ...heads.map((one) => one.individu_id)])
 }

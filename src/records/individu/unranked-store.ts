@@ -6,9 +6,9 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { enqueueUnranked, RANK_DUE } from '../../core/penduduk/unranked.ts'
-import { caresFor } from './case-team.ts'
 import { storeFamilyCounts } from './family-counts.ts'
 import type { Person } from './open-person.ts'
+import { isShownTo } from './case-team.ts'
 
 /** A listed family without a decile, or a listed person without a family. */
 export interface Unranked {
@@ -62,7 +62,7 @@ async function spread(act: Act): Promise<void> {
 /** The rows `m` that still wait, and that this officer may know of: a sealed person only in their case team. */
 function waitingSql(act: Act): RawBuilder<unknown> {
   return sql`menunggu_desil m join individu i on i.individu_id = m.individu_id and i.kode_kabkota = m.kode_kabkota
-    where i.terdaftar_sejak is not null and i.status_hidup = 'hidup' and (i.protection_level = 'biasa' or ${caresFor(act)})
+    where i.terdaftar_sejak is not null and i.status_hidup = 'hidup' and ${isShownTo(act)}
       and (select d.desil from desil d where d.keluarga_id = m.keluarga_id and d.kode_kabkota = m.kode_kabkota
         order by d.tanggal desc, d.versi collate "C" desc limit 1) is null`
 }

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { createSubjectKeys, getSubjectKey } from '../../platform/keys/keys-store.ts'
+import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
 
 export const JENIS_KELOMPOK = ['panti', 'rumah_singgah', 'komunitas_adat', 'lembaga'] as const
 
@@ -47,12 +48,12 @@ export async function findKelompok(
   most: number,
 ): Promise<Kelompok[]> {
   const { rows } = await sql<Kelompok>`
-    select k.kelompok_id, k.jenis_kelompok, k.nama, k.kode_desa, k.kode_kabkota, w.nama as desa, (
+    select k.kelompok_id, k.jenis_kelompok, k.nama, k.kode_desa, k.kode_kabkota, ${VILLAGE_NAME} as desa, (
       select count(*)::int from anggota_kelompok a
       join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
       where a.kelompok_id = k.kelompok_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
         and i.protection_level = 'biasa') as jumlah
-    from kelompok k join wilayah w on w.kode = k.kode_desa
+    from kelompok k ${joinVillage(sql`k.kode_desa`)}
     where ${kelompok_id}::uuid is null or k.kelompok_id = ${kelompok_id}::uuid
     order by k.nama, k.kelompok_id limit ${most}`.execute(tx)
   return rows

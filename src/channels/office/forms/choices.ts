@@ -75,7 +75,7 @@ function regenciesOf(wilayah: WilayahList): string[] {
 }
 
 function villagesOf(wilayah: WilayahList, kode: string): Choice[] {
-  return within(wilayah, kode).filter(({ value }) => value.length === 10)
+  return within(wilayah, kode).filter(({ value }) => wilayah.isDesa(value))
 }
 
 /** A region with its districts and villages. */

@@ -16,6 +16,7 @@ import {
   waitsFor,
 } from './waiting.ts'
 import { listCitizenKinds } from '../../../core/perkara/steps.ts'
+import { VILLAGE_NAME, joinVillage } from '../../../core/wilayah/former-villages.ts'
 
 /** Maximum number of letters on a page and in one print. */
 export const MOST_LETTERS = 100
@@ -119,11 +120,11 @@ export async function readNotices(
   const bySubjek = listCitizenKinds(({ audiences }) => !audiences.pembuat?.isPerson)
   const { rows } = await sql<Surat>`
     select k.kabar_id, ${letterId} as surat_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota,
-      w.nama as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
+      ${VILLAGE_NAME} as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
       ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
       coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile"
     from ${NOTICES}
-    join wilayah w on w.kode = k.kode_desa
+    ${joinVillage(sql`k.kode_desa`)}
     left join anggota_keluarga m on m.individu_id = k.individu_id and m.kode_kabkota = k.kode_kabkota and m.sampai is null
     left join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     left join lateral (

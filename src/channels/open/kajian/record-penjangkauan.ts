@@ -10,6 +10,7 @@ import { KodeDesa, Tanggal } from '../../../core/perkara/fields.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { todayOf } from '../../../core/periode/local-day.ts'
+import { VILLAGE_NAME, joinVillage } from '../../../core/wilayah/former-villages.ts'
 
 const CARA = ['pertemuan', 'dari_rumah', 'layanan_keliling'] as const
 const AUDIENCES = [
@@ -54,8 +55,8 @@ export const recordPenjangkauan = defineOfficeAct('penjangkauan', 'recordPenjang
 /** The newest events in the officer's region. */
 export async function lookPenjangkauan({ tx }: Act): Promise<Look> {
   const { rows } = await sql<{ tanggal: string; desa: string; cara: string; untuk: string }>`
-    select j.tanggal::text, w.nama as desa, j.cara, j.untuk
-    from penjangkauan j join wilayah w on w.kode = j.kode_desa
+    select j.tanggal::text, ${VILLAGE_NAME} as desa, j.cara, j.untuk
+    from penjangkauan j ${joinVillage(sql`j.kode_desa`)}
     order by j.tanggal desc, j.kode_desa limit ${MOST_SHOWN}`.execute(tx)
   return {
     sections: [

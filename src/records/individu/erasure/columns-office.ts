@@ -35,6 +35,7 @@ const NOBODY: Readonly<Record<string, string>> = {
   latihan: 'kode apa ke',
   // regions and the calendar
   wilayah: 'nama kode_induk',
+  desa_lama: 'penerus',
   wilayah_riwayat: 'nama kode_pengganti dasar_pengganti',
   wilayah_edisi: 'sidik',
   batas_wilayah: 'bentuk bentuk_kasar sumber',

@@ -1,0 +1,42 @@
+import { ALONE_JOB } from '../../core/penduduk/at-home.ts'
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { NAME_JOB } from '../../core/petugas/review-officers.ts'
+import {
+  assignVillage,
+  chooseFormerVillage,
+  chooseUnassigned,
+  lookFormerVillages,
+  withoutVillage,
+} from './assign-village.ts'
+import { followVillages } from './follow-villages.ts'
+import { nameOfficers } from './name-officers.ts'
+import { acceptProtected, lookProtected, newlyNamed, withoutOfficer } from './own-protected.ts'
+import { childrenAlone, lookChildren, recordPengasuhan } from './visit-children.ts'
+import { watchChildren } from './watch-children.ts'
+
+export const feature: Feature = {
+  acts: [acceptProtected, recordPengasuhan, assignVillage],
+  nouns: { penanggung: lookProtected, pengasuhan: lookChildren, desa_lama: lookFormerVillages },
+  choices: { kode_lama: chooseFormerVillage, keluarga_lama: chooseUnassigned },
+  work: [childrenAlone, withoutOfficer, newlyNamed, withoutVillage],
+  jobs: (deps, sistem) => ({
+    'wilayah.ikuti': {
+      about: 'Moves people from an abolished village code to its successor, or has them wait for an officer.',
+      cron: '10 17 * * *',
+      atStart: true,
+      run: () => followVillages(deps, sistem),
+    },
+    [NAME_JOB]: {
+      about: 'Names a serving officer for each sealed person, and a stand-in during a leave.',
+      cron: '*/10 * * * *',
+      atStart: true,
+      run: () => nameOfficers(deps, sistem),
+    },
+    [ALONE_JOB]: {
+      about: 'Opens an urgent visit to children who are left with no adult at home.',
+      cron: '20 18 * * *',
+      atStart: true,
+      run: (isi) => watchChildren(deps, sistem, isi),
+    },
+  }),
+}
