@@ -56,6 +56,33 @@ test('before an event ends, each person who is listed only by it is examined, an
   assert.deepEqual(await review('2027-07-16'), { rows, status: 'selesai' })
 })
 
+test('the people of a list that is left open are examined, and the list closes with its decree', async () => {
+  await testDb.setJam('2027-08-10T09:00:00+07:00')
+  const kejadian_id = await beginCase(regency, kejadian, kejadian.steps[0] as Step, 'Gempa Cibinong')
+  await testDb.owner.query('update kejadian_orang set kejadian_id = $1', [kejadian_id])
+  await testDb.owner.query(`update kejadian set berlaku_sampai = '2027-09-30' where perkara_id = $1`, [
+    kejadian_id,
+  ])
+  const review = async (day: string) => {
+    await testDb.setJam(`${day}T00:06:00+07:00`)
+    await reviewKejadianPeople(regency.setara, actor('sistem'))
+    const { rows } = await testDb.owner.query(
+      `select p.status, k.terbuka, (select count(*)::int from kelayakan where terbuka)
+       from kejadian k join perkara p using (perkara_id, kode_kabkota) where perkara_id = $1`,
+      [kejadian_id],
+    )
+    return Object.values(rows[0])
+  }
+  assert.deepEqual(await review('2027-08-11'), ['pendataan', true, 0])
+  assert.deepEqual(await review('2027-09-01'), ['pendataan', true, 1])
+  const perkara_id = uuidFrom('kelayakan', kejadian_id, individuOf('Iyah Rokayah'))
+  await actOn(regency, perkara_id, 'hendra', (a) =>
+    stopKelayakan.take(a, [{ perkara_id, peristiwa_id: uuidFrom('gempa'), ke: 'layak' }]),
+  )
+  assert.deepEqual(await review('2027-09-30'), ['pendataan', true, 0])
+  assert.deepEqual(await review('2027-10-01'), ['selesai', false, 0])
+})
+
 test('an event does not end while somebody on its list waits for a decision', async () => {
   const { perkara_id } = await createCase(regency, 'Pak Ujang', 'diajukan', 'kemensos')
   const kejadian_id = await beginCase(regency, kejadian, kejadian.steps[0] as Step, 'Longsor Sukajaya')

@@ -2,7 +2,13 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { closeKejadian } from '../../intake/kejadian/acts.ts'
-import { findListedOnlyBy, isAwaited, reviewEvents } from '../../intake/kejadian/review-jobs.ts'
+import {
+  findListedOnlyBy,
+  isAwaited,
+  reviewEvents,
+  type Reviewed,
+  findReviewed,
+} from '../../intake/kejadian/review-jobs.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { referKelayakan } from './open-kelayakan.ts'
 
@@ -16,24 +22,20 @@ const REGISTER = 'DTKS'
 export async function reviewKejadianPeople(setara: ActDeps, sistem: Actor): Promise<void> {
   await reviewEvents(setara, sistem)
   const events = await runAct(setara, sistem, findReviewed)
-  for (const { perkara_id, kode_kabkota } of events)
-    await runAct(setara, { ...sistem, kabkota: kode_kabkota }, (act) => reviewOne(act, perkara_id))
+  for (const event of events)
+    await runAct(setara, { ...sistem, kabkota: event.kode_kabkota }, (act) => reviewOne(act, event))
 }
 
-async function findReviewed({ tx }: Act): Promise<{ perkara_id: string; kode_kabkota: string }[]> {
-  const { rows } = await sql<{ perkara_id: string; kode_kabkota: string }>`
-    select perkara_id, kode_kabkota from perkara where jenis = 'kejadian' and status = 'ditinjau'
-    order by perkara_id`.execute(tx)
-  return rows
-}
-
-async function reviewOne(act: Act, kejadian_id: string): Promise<void> {
+async function reviewOne(act: Act, { perkara_id: kejadian_id, status }: Reviewed): Promise<void> {
+  const caseOf = (individu_id: string): string => uuidFrom('kelayakan', kejadian_id, individu_id)
   const people = await findListedOnlyBy(act, kejadian_id)
+  const ids = [...people.values()].flat()
   const { rows } = await sql<{ individu_id: string; terbuka: boolean }>`
     select k.individu_id, bool_or(k.terbuka) as terbuka from kelayakan k
-    join peristiwa e on e.perkara_id = ${kejadian_id} and e.kode_kabkota = k.kode_kabkota and e.ke = 'ditinjau'
+    left join peristiwa e on e.perkara_id = ${kejadian_id} and e.kode_kabkota = k.kode_kabkota and e.ke = 'ditinjau'
     join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
-    where k.individu_id = any (${[...people.values()].flat()}::uuid[]) and k.program = ${REGISTER} and (k.terbuka or p.created_at >= e.waktu)
+    where k.individu_id = any (${ids}::uuid[]) and k.program = ${REGISTER}
+      and (k.terbuka or p.created_at >= e.waktu or k.perkara_id = any (${ids.map(caseOf)}::uuid[]))
     group by k.individu_id`.execute(act.tx)
   const examined = new Map(rows.map((row) => [row.individu_id, row.terbuka]))
   const missing = [...people].flatMap(([individu_id, records]) =>
@@ -42,7 +44,7 @@ async function reviewOne(act: Act, kejadian_id: string): Promise<void> {
   await referKelayakan.take(
     act,
     missing.map((individu_id) => {
-      const perkara_id = uuidFrom('kelayakan', kejadian_id, individu_id)
+      const perkara_id = caseOf(individu_id)
       return {
         ...{ perkara_id, peristiwa_id: uuidFrom(perkara_id), ke: 'diperiksa' as const, acuan: kejadian_id },
         ...{ individu_id, program: REGISTER, sumber_kelayakan: 'sementara' as const },
@@ -50,7 +52,7 @@ async function reviewOne(act: Act, kejadian_id: string): Promise<void> {
     }),
   )
   if (missing.length > 0 || [...examined.values()].some(Boolean)) return
-  if (await isAwaited(act, kejadian_id)) return
+  if (status !== 'ditinjau' || (await isAwaited(act, kejadian_id))) return
   const peristiwa_id = uuidFrom(kejadian_id, 'selesai')
   await closeKejadian.take(act, [{ perkara_id: kejadian_id, peristiwa_id, ke: 'selesai' }])
 }

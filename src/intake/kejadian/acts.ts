@@ -44,12 +44,7 @@ export const openKejadian = defineAct(kejadian, 'openKejadian', {
 export const closePendataan = defineAct(kejadian, 'closePendataan', {
   correction: { by: 'reopenPendataan' },
   ke: { berlaku: {} },
-  write: (act, cases) =>
-    setOpen(
-      act,
-      cases.map(({ perkara }) => perkara),
-      false,
-    ),
+  write: (act, cases) => setOpen(act, cases, false),
 })
 
 /** Somebody was missed, or a new decree prolongs the event. */
@@ -60,11 +55,7 @@ export const reopenPendataan = defineAct(kejadian, 'reopenPendataan', {
   fields: { dasar: Type.Optional(Dasar), berlaku_sampai: Type.Optional(Tanggal) },
   check: (act, { input }) => requireFuture(act, input.berlaku_sampai),
   async write(act, cases) {
-    await setOpen(
-      act,
-      cases.map(({ perkara }) => perkara),
-      true,
-    )
+    await setOpen(act, cases, true)
     for (const { perkara, input } of cases)
       await sql`update kejadian set dasar = coalesce(${input.dasar ?? null}, dasar),
           berlaku_sampai = coalesce(${input.berlaku_sampai ?? null}::date, berlaku_sampai)
@@ -73,7 +64,11 @@ export const reopenPendataan = defineAct(kejadian, 'reopenPendataan', {
 })
 
 /** Sixty days before its end, the system has the people who are listed only by the event asked again. */
-export const reviewKejadian = defineAct(kejadian, 'reviewKejadian', { ke: { ditinjau: {} }, aside: true })
+export const reviewKejadian = defineAct(kejadian, 'reviewKejadian', {
+  ke: { ditinjau: {} },
+  aside: true,
+  write: (act, cases) => setOpen(act, cases, false),
+})
 
 /** Nobody of the event waits for an answer any more. */
 export const closeKejadian = defineAct(kejadian, 'closeKejadian', { ke: { selesai: {} }, aside: true })
@@ -85,10 +80,10 @@ function requireFuture({ now }: Act, berlaku_sampai: string | undefined): void {
 
 async function setOpen(
   act: Act,
-  cases: readonly { perkara_id: string; kode_kabkota: string }[],
+  cases: readonly { perkara: { perkara_id: string; kode_kabkota: string } }[],
   terbuka: boolean,
 ): Promise<void> {
-  for (const { perkara_id, kode_kabkota } of cases)
+  for (const { perkara } of cases)
     await sql`update kejadian set terbuka = ${terbuka}, pihak_luar = ${absentOf(act)}
-      where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+      where perkara_id = ${perkara.perkara_id} and kode_kabkota = ${perkara.kode_kabkota}`.execute(act.tx)
 }

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -36,8 +36,29 @@ async function findEnding({ tx, now }: Act): Promise<string[]> {
     select k.perkara_id from kejadian k
     join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     where p.status = 'berlaku' and k.berlaku_sampai <= ${addDays(dateOf(now), REVIEW_DAYS)}::date
+      or ${isLeftOpen(now)} and k.berlaku_sampai < ${dateOf(now)}::date
     order by k.perkara_id`.execute(tx)
   return rows.map((row) => row.perkara_id)
+}
+
+function isLeftOpen(now: Date): RawBuilder<boolean> {
+  return sql`(p.status = 'pendataan' and p.tenggat <= ${now})`
+}
+
+export interface Reviewed {
+  perkara_id: string
+  status: string
+  kode_kabkota: string
+}
+
+/** The events whose people are asked again. A list that was left open takes people meanwhile, until its decree ends. */
+export async function findReviewed({ tx, now }: Act): Promise<Reviewed[]> {
+  const { rows } = await sql<Reviewed>`
+    select p.perkara_id, p.status, p.kode_kabkota from kejadian k
+    join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
+    where p.status = 'ditinjau' or ${isLeftOpen(now)} and k.berlaku_sampai <= ${addDays(dateOf(now), REVIEW_DAYS)}::date
+    order by p.perkara_id`.execute(tx)
+  return rows
 }
 
 /**

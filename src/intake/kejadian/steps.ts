@@ -26,7 +26,7 @@ export const kejadian = defineKind('kejadian', {
     { dari: ['belum_ada'], tindakan: 'openKejadian', oleh: HEAD, ke: { pendataan: '' }, tanpa: 'kementerian' },
     { dari: ['pendataan'], tindakan: 'closePendataan', oleh: HEAD, ke: { berlaku: '' }, tanpa: 'kementerian' },
     { dari: ['berlaku'], tindakan: 'reopenPendataan', oleh: HEAD, ke: { pendataan: '' }, tanpa: 'kementerian' },
-    { dari: ['berlaku'], tindakan: 'reviewKejadian', oleh: SISTEM, ke: { ditinjau: '' } },
+    { dari: ['berlaku', 'pendataan'], tindakan: 'reviewKejadian', oleh: SISTEM, ke: { ditinjau: '' } },
     { dari: ['ditinjau'], tindakan: 'closeKejadian', oleh: SISTEM, ke: { selesai: '' } },
   ],
 })
