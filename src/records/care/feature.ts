@@ -18,6 +18,32 @@ export const feature: Feature = {
   acts: [acceptProtected, recordPengasuhan, assignVillage],
   nouns: { penanggung: lookProtected, pengasuhan: lookChildren, desa_lama: lookFormerVillages },
   choices: { kode_lama: chooseFormerVillage, keluarga_lama: chooseUnassigned },
+  menu: [
+    {
+      path: '/petugas/penanggung',
+      nama: 'noun.penanggung',
+      keterangan: 'noun.penanggung.petunjuk',
+      peran: acceptProtected.oleh,
+      isDerived: true,
+      isRare: true,
+    },
+    {
+      path: '/petugas/pengasuhan',
+      nama: 'noun.pengasuhan',
+      keterangan: 'noun.pengasuhan.petunjuk',
+      peran: recordPengasuhan.oleh,
+      isDerived: true,
+      isRare: true,
+    },
+    {
+      path: '/petugas/desa_lama',
+      nama: 'noun.desa_lama',
+      keterangan: 'noun.desa_lama.petunjuk',
+      peran: assignVillage.oleh,
+      isDerived: true,
+      isRare: true,
+    },
+  ],
   work: [childrenAlone, withoutOfficer, newlyNamed, withoutVillage],
   jobs: (deps, sistem) => ({
     'wilayah.ikuti': {
