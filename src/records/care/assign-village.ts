@@ -146,10 +146,11 @@ export async function lookFormerVillages(act: Act): Promise<Look> {
   const waiting = await findUnassigned(act, act.actor.peran === 'kepala_opd' ? 'supervisor' : 'owner')
   const rows = waiting.map(({ kode, jumlah, due }): Cell[] => {
     const meaning = loadWilayah().read(kode)
-    const elsewhere = meaning.arti === 'riwayat' && meaning.pengganti
-    const step = elsewhere
-      ? say('desa_lama.daerah_lain', { nama: nameOf(elsewhere.kode.slice(0, 4)) })
-      : { text: say('assignVillage'), href: `${PAGE}/assignVillage?kode_lama=${kode}` }
+    const regency = meaning.arti === 'riwayat' && meaning.pengganti?.kode.slice(0, 4)
+    const step =
+      regency && !kode.startsWith(regency)
+        ? say('desa_lama.daerah_lain', { nama: nameOf(regency) })
+        : { text: say('assignVillage'), href: `${PAGE}/assignVillage?kode_lama=${kode}` }
     return [nameOf(kode), step, String(jumlah), dueCell(act, due)]
   })
   const columns = [

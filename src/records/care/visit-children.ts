@@ -97,7 +97,7 @@ export async function lookChildren(act: Act): Promise<Look> {
     homes.map((one) => one.children[0]),
     'kunjungan',
   )
-  const rows = homes.flatMap(({ children, tenggat, hasil, isWaiting }): Cell[][] => {
+  const toRows = ({ children, tenggat, hasil, isWaiting }: Home): Cell[][] => {
     const [oldest] = children
     const fakta = named.get(oldest)
     if (!fakta) return []
@@ -111,10 +111,15 @@ export async function lookChildren(act: Act): Promise<Look> {
         String(children.length),
       ],
     ]
-  })
+  }
+  const rowsOf = (isWaiting: boolean): Cell[][] =>
+    homes.filter((one) => one.isWaiting === isWaiting).flatMap(toRows)
   const columns = ['tertua', 'tenggat', 'hasil', 'alamat', 'anak'].map((one) => say(`pengasuhan.${one}`))
   const count = (list: readonly Home[]): number => list.filter((one) => one.isWaiting).length
-  const sections: Section[] = [{ title: say('pengasuhan.judul', { jumlah: count(all) }), columns, rows }]
+  const sections: Section[] = [
+    { title: say('pengasuhan.judul', { jumlah: count(all) }), columns, rows: rowsOf(true) },
+    { title: say('pengasuhan.selesai'), columns, rows: rowsOf(false), isFolded: true },
+  ]
   const jumlah = act.actor.peran === 'kepala_opd' ? count(await findHomes(act, 'supervisor')) - count(all) : 0
   if (jumlah > 0)
     sections.push({
