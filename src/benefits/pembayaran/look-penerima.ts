@@ -55,7 +55,7 @@ export async function lookPenerima(act: Act): Promise<Look> {
 }
 
 async function lookUntaken(act: Act): Promise<Section[]> {
-  const rows = (await findUntaken(act)).map(({ jumlah, isOutdated, ...ask }): Cell[] => [
+  const rows = (await findUntaken(act)).map(({ jumlah, isOutdated, due: _due, ...ask }): Cell[] => [
     `${nameOfProgram(ask.program)}, ${formatPeriode(ask.periode)}`,
     formatAngka('id', jumlah),
     {
