@@ -23,10 +23,9 @@ const PAGE = { path: '/petugas/pengakuan', nama: 'noun.pengakuan', isDerived: tr
 export const PENGAKUAN_SECTIONS: readonly OfficeSection[] = [
   {
     ...PAGE,
-    keterangan: 'pengakuan.untuk_kepala',
     peran: ['kepala_opd', 'pusdatin'],
   },
-  { ...PAGE, keterangan: 'pengakuan.untuk_dpo', peran: ['dpo', 'auditor'], count: countAlarms },
+  { ...PAGE, peran: ['dpo', 'auditor'] },
 ]
 
 const WORKING_DAYS = 2
@@ -130,16 +129,6 @@ async function findAwaited(act: Act): Promise<Unconfirmed[][]> {
 /** The roles of each of them. */
 export async function findUnconfirmedRoles(act: Act): Promise<string[][]> {
   return (await findAwaited(act)).map(([first]) => first?.roles ?? [])
-}
-
-/** How many accounts wait for a confirmation. */
-async function countUnconfirmed(act: Act): Promise<number> {
-  return (await findUnconfirmedRoles(act)).length
-}
-
-/** How many unconfirmed accounts are used where nothing refuses them. */
-async function countAlarms(act: Act): Promise<number> {
-  return (await findUsed(act, await findAccounts(act))).size
 }
 
 async function findAccounts(act: Act): Promise<Map<string, Unconfirmed[]>> {
