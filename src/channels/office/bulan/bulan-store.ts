@@ -12,6 +12,7 @@ import type { BatchAsk } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import { isReadySql } from '../../../benefits/pengesahan/read-batch.ts'
 import { isSignatory } from '../../../benefits/pengesahan/read-listed.ts'
 import { isWithin } from '../frame/queue-store.ts'
+import { findRefusalsIn } from '../../../benefits/verifikasi/family-refusals.ts'
 
 /** Where a case can wait before it is ready for a list: in which step of the month, for whom, and in which statuses. */
 // biome-ignore format: one phase, one line
@@ -118,6 +119,8 @@ export interface MonthCase {
   periode: string
   /** Null: it has left the way to the list. */
   phase: Phase | null
+  /** A relative was refused for a reason that concerns the household. Freezing leaves such a case out. */
+  isHeld?: boolean
 }
 
 function phaseSql(phases: readonly [Phase, Condition][]): RawBuilder<unknown> {
@@ -134,6 +137,8 @@ export async function readCases(act: Act, list: BatchAsk): Promise<MonthCase[]> 
         p.status, p.periode, ${phaseSql(listPhases(act, list))} as phase
       from ${casesSql(act, list)} and (p.periode = ${list.periode} or ${isIn(early)})`.execute(act.tx),
   )
+  const refused = await findRefusalsIn(act, list.kode_kabkota, ['layak', 'menunggu_pengesahan'])
+  for (const row of rows) row.isHeld = refused.has(row.perkara_id)
   return rows.filter(({ phase, periode }) => phase !== null || periode === list.periode)
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createCase } from '../../../../test/support/cases.ts'
+import { createCase, sendOffice } from '../../../../test/support/cases.ts'
 import { fillForm } from '../../../../test/support/forms.ts'
 import { linksOf } from '../../../../test/support/menu.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
@@ -15,6 +15,7 @@ import {
 import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { DECISION_WORK } from '../../../benefits/penetapan/decision-work.ts'
+import { recordPengesahan } from '../../../benefits/pengesahan/record-pengesahan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const office = createOfficeApp(doorsOf(regency))
@@ -67,6 +68,14 @@ test('where nothing happened, nothing is called done', async () => {
   assert.equal((await ask('hendra', 'GET', '/petugas/bulan?langkah=7')).statusCode, 422)
 })
 
+test('an empty page says so once, and columns are explained on the form that asks for them', async () => {
+  const page = textOf(await open('hendra', '/petugas/pembayaran'), ' ')
+  assert.match(page, /Tidak ada yang perlu ditampilkan/)
+  assert.doesNotMatch(page, /Isi berkasnya|sudah dibaca/)
+  const [form] = linksOf(await open('hendra', '/petugas/pembayaran'))
+  assert.match(await open('hendra', form?.href ?? ''), /Isi berkasnya/)
+})
+
 test('the signatory and the village learn nothing of a protected person', async () => {
   const read = async (): Promise<string[]> => [
     await open('surya', '/petugas/bulan'),
@@ -107,13 +116,11 @@ test('a letter goes from hand to hand', async () => {
   assert.match(await open('surya', letter), /href="\/petugas\/bulan\?kegiatan=usulan"/)
   await sees('budi', /lalu diunggah/, 'Unggah surat bertanda tangan')
   const berkas = await upload(regency, scan('surat'))
-  await send('budi', 'pengesahan/recordPengesahan', {
-    pengesahan_id,
-    kode_cek,
-    berkas,
-    tanda_tangan: 'basah',
-  })
+  const signed = { peristiwa_id: uuidFrom('surat'), pengesahan_id, kode_cek, berkas, tanda_tangan: 'basah' }
+  await sendOffice(regency, 'budi', recordPengesahan, signed)
   await sees('hendra', /perlu disahkan/, 'Periksa surat dan sahkan')
+  await sendOffice(regency, 'hendra', recordPengesahan, signed)
+  await sees('hendra', /✓ Surat pengesahan 5 Pengiriman .*akan terkirim sendiri/)
 })
 
 test('without the ministry a list waits for its hand-over, and no answer is awaited before', async () => {
@@ -146,6 +153,6 @@ test('what a month has left undone does not vanish with it', async () => {
   )
   await runWithout(regency, [])
   assert.deepEqual(await act(regency, 'ratna', async (a) => DECISION_WORK.waiting(a, 'owner')), [
-    { due: new Date('2027-01-01T00:00:00+07:00'), href: '/petugas/bulan?periode=2026-12' },
+    { due: new Date('2026-12-01T00:00:00+07:00'), href: '/petugas/bulan?periode=2026-11' },
   ])
 })

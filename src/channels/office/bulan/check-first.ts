@@ -6,7 +6,6 @@ import { warnKuota } from '../../../benefits/pbi/kuota-state.ts'
 import { warnUnasked } from '../../../benefits/pengesahan/look-ready.ts'
 import type { BatchAsk } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import { linkFamily, readMembers, recordShown } from '../../../benefits/verifikasi/families.ts'
-import { findRefusalsIn } from '../../../benefits/verifikasi/family-refusals.ts'
 import { findAbsent } from '../../../benefits/verifikasi/tindak-lanjut-store.ts'
 import type { MonthCase } from './bulan-store.ts'
 import { EARLY, inPhases } from './look-list.ts'
@@ -23,7 +22,7 @@ export async function lookCheckFirst(
   const unasked = await warnUnasked(act, kegiatan, kode_kabkota)
   if (kegiatan === 'kelayakan' || inPhases(cases, ['siap', 'beku']).length === 0) return unasked
   if (kegiatan === 'pbi') return [...unasked, ...(await warnKuota(act, kode_kabkota))]
-  const doubts = await findDoubts(act, kode_kabkota, cases)
+  const doubts = await findDoubts(act, cases)
   if (doubts.size === 0) return unasked
   const members = await readMembers(act, [...doubts.keys()].slice(0, MOST_NAMED))
   await recordShown(act, members, 'pengesahan')
@@ -40,20 +39,15 @@ export async function lookCheckFirst(
 }
 
 /** One case of each doubtful family with its reason, the gravest first. */
-async function findDoubts(
-  act: Act,
-  kode_kabkota: string,
-  cases: readonly MonthCase[],
-): Promise<Map<string, string>> {
+async function findDoubts(act: Act, cases: readonly MonthCase[]): Promise<Map<string, string>> {
   const listed = inPhases(cases, ['siap', 'beku'])
-  const refused = await findRefusalsIn(act, kode_kabkota, ['layak', 'menunggu_pengesahan'])
   const absent = await findAbsent(
     act,
     listed.map(({ individu_id }) => individu_id),
   )
   const unfinished = new Set(inPhases(cases, EARLY).map(({ family }) => family))
   const reasons = {
-    ditolak: listed.filter(({ perkara_id }) => refused.has(perkara_id)),
+    ditolak: listed.filter(({ isHeld }) => isHeld),
     temuan: listed.filter(({ individu_id }) => absent.has(individu_id)),
     tertinggal: listed.filter(({ family }) => unfinished.has(family)),
   }

@@ -44,7 +44,7 @@ const TOLD: readonly (readonly Phase[])[] = [
 export function tellCases(cases: readonly MonthCase[], at: number): string[] {
   const early = UNFINISHED.filter(({ step }) => step === at).map(({ name }) => name)
   const told = [...early, ...(TOLD[at] ?? [])].flatMap((phase) => {
-    const own = inPhases(cases, [phase])
+    const own = inPhases(cases, [phase]).filter(({ isHeld }) => !(isHeld && phase === 'siap'))
     return own.length > 0 ? `${say(`bulan.di.${phase}`)}: ${countFamilies(own)}.` : []
   })
   const differing = inPhases(cases, TOLD[at] ?? []).filter(
