@@ -41,7 +41,7 @@ export function FamilyPage(props: FamilyProps) {
           </span>
         )}
         {familyActs.map(({ href, tindakan }, n) => (
-          <a class={n === 0 ? 'button last' : 'button'} href={href}>
+          <a class={n === 0 ? 'button last' : 'button quiet'} href={href}>
             {say(tindakan)}
           </a>
         ))}
