@@ -22,7 +22,6 @@ import { getRow } from '../../core/perkara/perkara-store.ts'
 import { readSteps } from '../../core/perkara/read-steps.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
-import { getJawaban } from './jawaban-store.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -100,6 +99,8 @@ test('a whole list is shown first, and changes nothing until the head has confir
   assert.match(page, /Berhenti: tidak ada lagi di daftar \(1\).*?Mbah Sumi/s)
   assert.match(page, /70 tahun ke atas<\/th><td>1</)
   assert.match(page, /menjadi 6-10/)
+  const readMonth = (): Promise<string> => desk.page('/petugas/bulan?langkah=6')
+  assert.match(await readMonth(), new RegExp(`${id}">Periksa dan catat jawaban`))
   const form = /href="([^"]*recordJawaban[^"]*)"/.exec(page)?.[1]?.replaceAll('&amp;', '&') ?? ''
   await fillForm(desk.app, 'budi', form, [
     ['jawaban_id', id],
@@ -108,6 +109,7 @@ test('a whole list is shown first, and changes nothing until the head has confir
   ])
   await desk.work()
   assert.deepEqual(await desk.receive(stays, leaves, granted), [true, true, false])
+  assert.match(await readMonth(), /Catatan verifikator perlu disetujui/)
 
   await fillForm(desk.app, 'hendra', `/petugas/jawaban/${id}`, [], '/petugas/jawaban/recordJawaban')
   await desk.work()
@@ -124,7 +126,8 @@ test('a whole list is shown first, and changes nothing until the head has confir
   ])
   assert.deepEqual(rows, [{ desil: 6, desil_sampai: 10 }])
   assert.match(await desk.page('/petugas/jawaban'), /usulkan lagi \(1\).*?Mbah Sumi/s)
-  assert.equal((await act(regency, 'hendra', (a) => getJawaban(a, id))).tahap, 'selesai')
+  assert.match(await readMonth(), /Disetujui kementerian: 1 keluarga/)
+  assert.match(await desk.page('/petugas'), /Tindak lanjuti jawaban kementerian/)
 })
 
 test('a refusal and a stop keep the ministry’s words, at every status after endorsement', async () => {

@@ -1,20 +1,9 @@
 import { type RawBuilder, sql } from 'kysely'
-import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import type { KodeKabar } from '../../../core/kabar/kabar.ts'
-import {
-  IS_OPEN,
-  IS_PRINTED,
-  IS_PRIVATE,
-  IS_WAITING,
-  LETTER_DAYS,
-  LETTER_KEY,
-  letterIdSql,
-  NOTICES,
-  waitsFor,
-} from './waiting.ts'
+import { IS_OPEN, IS_PRINTED, IS_PRIVATE, LETTER_KEY, letterIdSql, NOTICES, waitsFor } from './waiting.ts'
 import { listCitizenKinds } from '../../../core/perkara/steps.ts'
 import { VILLAGE_NAME, joinVillage } from '../../../core/wilayah/former-villages.ts'
 
@@ -156,20 +145,6 @@ const COUNTED_NOTICES = [1.5 * MOST_COUNTED, 8 * MOST_COUNTED]
 /** How many letters wait for this officer, up to MOST_COUNTED. */
 export function countSurat(act: Act): Promise<number> {
   return countLetters(act, waitsFor(act))
-}
-
-/** How many letters of a regency nobody has handed over yet, up to MOST_COUNTED, and when the oldest is late. */
-export async function countUndelivered(
-  act: Act,
-  kode_kabkota: string,
-): Promise<{ jumlah: number; tenggat: Date | null }> {
-  const waits = sql`k.kode_kabkota = ${kode_kabkota} and ${IS_WAITING}`
-  const { rows } = await sql<{ created_at: Date }>`
-    select k.created_at from kabar k where ${waits} order by k.created_at limit 1`.execute(act.tx)
-  const [oldest] = rows
-  if (!oldest) return { jumlah: 0, tenggat: null }
-  const tenggat = new Date(oldest.created_at.getTime() + LETTER_DAYS * DAY_MS)
-  return { jumlah: await countLetters(act, waits), tenggat }
 }
 
 async function countLetters({ tx }: Act, waits: RawBuilder<unknown>): Promise<number> {
