@@ -23,6 +23,7 @@ import { createFamily } from './jawaban.ts'
 import { askFor, offer } from './pelayanan.ts'
 import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
 import { DOKUMEN_SAMPLE } from './without.ts'
+import { handOverSealed } from './care.ts'
 
 type Ask = ReturnType<typeof clientOf>
 type Make = (at: Occasion, ask: Ask) => unknown
@@ -176,6 +177,10 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   persetujuan_menteri: after('pusdatin', 'publishProgram'),
   paraf_penarikan: takenBack(({ tindakan }) => tindakan === 'mergeUsulan'),
   pencatatan: takenBack(({ peran }) => peran === 'luar', DOKUMEN_SAMPLE),
+  pengasuhan: before('recordPengasuhan'),
+  penanggung: before('acceptProtected'),
+  tanpa_penanggung: ({ regency }) => handOverSealed(regency, 'Tanpa petugas', null),
+  desa_lama: before('assignVillage'),
   // by now some data are two years old
   dibagikan: before('recordKunjungan'),
   // last, because a difference from the log holds up other acts

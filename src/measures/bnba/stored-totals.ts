@@ -10,6 +10,7 @@ import { type Count, countBnba } from './totals.ts'
 import type { Filter } from './filter.ts'
 import { listReady } from './ready-lists.ts'
 import { READERS } from './conditions.ts'
+import { findPopulatedKabkota } from '../../records/padan/round-store.ts'
 
 export const TOTALS_JOB = 'bnba.hitung'
 
@@ -65,24 +66,20 @@ export function storeTotals(deps: ActDeps, sistem: Actor, isi: unknown): Promise
   return runAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) => countRegency(act, kode_kabkota))
 }
 
-async function enqueueStale({ tx, now }: Act): Promise<void> {
+async function enqueueStale(act: Act): Promise<void> {
+  const { tx, now } = act
   const counted = await sql<{ kode_kabkota: string; jumlah: number; dihitung: Date }>`
     select kode_kabkota, jumlah, dihitung from jumlah_daftar
     where kode_wilayah = kode_kabkota and daftar = 'penduduk'`.execute(tx)
-  const stale = new Set([...(await listPopulated(tx)), ...counted.rows.map((one) => one.kode_kabkota)])
+  const stale = new Set([
+    ...(await findPopulatedKabkota(act)),
+    ...counted.rows.map((one) => one.kode_kabkota),
+  ])
   for (const { kode_kabkota, jumlah, dihitung } of counted.rows)
     if (now.getTime() - dihitung.getTime() < Math.min(jumlah * MS_PER_PERSON, DAY_MS))
       stale.delete(kode_kabkota)
   for (const kode_kabkota of stale)
     await enqueue(tx, { nama: TOTALS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
-}
-
-/** Jumps from one regency to the next in the index of villages. */
-async function listPopulated(tx: Act['tx'], after = '0000'): Promise<string[]> {
-  const { rows } = await sql<{ kode: string | null }>`
-    select left(min(kode_desa), 4) as kode from individu where kode_desa > ${`${after}999999`}`.execute(tx)
-  const kode = rows[0]?.kode
-  return kode ? [kode, ...(await listPopulated(tx, kode))] : []
 }
 
 async function countRegency(act: Act, kode_kabkota: string): Promise<void> {

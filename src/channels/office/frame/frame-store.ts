@@ -11,7 +11,7 @@ import { arrangeMenu } from './menu.ts'
 import type { OfficeDeps } from './office.ts'
 import { listPages } from './pages.ts'
 import { countWaiting, type Waiting } from './queue-store.ts'
-import type { OpenWork } from '../../../core/work/read-work.ts'
+import type { OpenWork } from '../work/read-work.ts'
 import { findAllTurns, rowOf } from '../work/own-work.ts'
 import { recallWork } from '../work/recall-work.ts'
 
@@ -50,7 +50,9 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
   }
 }
 
-function placeOf([first = '', ...more]: readonly string[], { wilayah }: OfficeDeps): string {
+function placeOf(tugas: readonly string[], { wilayah }: OfficeDeps): string {
+  // an abolished code is no further place
+  const [first = tugas[0] ?? '', ...more] = tugas.filter((kode) => kode === '' || wilayah.find(kode))
   const nama = first === '' ? say('nasional') : wilayah.nama(first)
   return more.length === 0 ? nama : say('dan_lain', { nama, jumlah: more.length })
 }

@@ -3,7 +3,7 @@ import { say } from '../../../platform/lib/language.ts'
 import type { WorkRow } from '../work/own-work.ts'
 import type { LateRow } from '../work/late-work.ts'
 import { formatWaiting } from '../frame/queue-store.ts'
-import { isLate } from '../../../core/work/read-work.ts'
+import { isLate } from '../work/read-work.ts'
 import { Due } from '../queue/queue-rows.tsx'
 
 interface Props<Row> {

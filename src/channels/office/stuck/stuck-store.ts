@@ -8,6 +8,7 @@ import { type Appointed, findAwaited, findMissing, type Standing, findTakers } f
 import { standsSql } from '../../../core/perkara/standing.ts'
 import { classSql } from '../../../core/perkara/typist.ts'
 import { findAbsences } from '../../../core/petugas/absence.ts'
+import { INHERITED } from '../../../core/wilayah/former-villages.ts'
 
 /** Open cases that are alike in all that decides who may go on. */
 interface Alike extends Standing, Pick<PerkaraRow, 'jenis' | 'jalur' | 'status' | 'kode_kabkota'> {
@@ -70,8 +71,8 @@ export async function hasTaker(
 /** Who has which role today, in the regency or above it. */
 export async function findAppointed(act: Act, kode_kabkota: string): Promise<Officer[]> {
   const { rows } = await sql<Omit<Officer, 'sampai'>>`
-    select g.petugas_id, p.nama, g.peran, array_agg(distinct g.kode_wilayah) as tugas
-    from penugasan g join petugas p on p.petugas_id = g.petugas_id
+    select g.petugas_id, p.nama, g.peran, array_agg(distinct w.kode) as tugas
+    from penugasan g join petugas p on p.petugas_id = g.petugas_id, unnest(g.kode_wilayah || ${INHERITED}) w (kode)
     where (starts_with(g.kode_wilayah, ${kode_kabkota}) or starts_with(${kode_kabkota}, g.kode_wilayah)) and ${inForce('g')}
     group by 1, 2, 3 order by 2, 3`.execute(act.tx)
   const away = new Map((await findAbsences(act)).map(({ petugas_id, sampai }) => [petugas_id, sampai]))

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { type OpenWork, readWork, countItems } from '../../../core/work/read-work.ts'
+import { type OpenWork, readWork, countItems } from './read-work.ts'
 import type { Work } from '../../../core/work/work.ts'
 
 // Every page shows the number of waiting things, and counting all sources takes longer than most pages. So the number

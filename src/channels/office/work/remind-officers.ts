@@ -16,7 +16,7 @@ import { sendSurel, type Mailed, listMailed } from '../../../core/petugas/surel.
 import { countWaiting, type Waiting, formatWaiting } from '../frame/queue-store.ts'
 import { type OfficeDeps, kindsOf } from '../frame/office.ts'
 import { findAllTurns, listOwnWork } from './own-work.ts'
-import { readWork, isLate } from '../../../core/work/read-work.ts'
+import { readWork, isLate } from './read-work.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { listLateWork } from './late-work.ts'
 

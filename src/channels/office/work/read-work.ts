@@ -1,9 +1,9 @@
 import { sql } from 'kysely'
-import type { Act } from '../../platform/audit/act.ts'
-import { sumBy } from '../../platform/lib/sum.ts'
-import type { Reader, Work, WorkItem } from './work.ts'
-import { PIHAK_OF } from '../perkara/steps.ts'
-import { MOST_COUNTED } from '../petugas/home.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import type { Reader, Work, WorkItem } from '../../../core/work/work.ts'
+import { PIHAK_OF } from '../../../core/perkara/steps.ts'
+import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 
 /** The open items of one source, the earliest due date first. */
 export interface OpenWork {
