@@ -23,9 +23,10 @@ const PAGE = { path: '/petugas/pengakuan', nama: 'noun.pengakuan', isDerived: tr
 export const PENGAKUAN_SECTIONS: readonly OfficeSection[] = [
   {
     ...PAGE,
+    keterangan: 'pengakuan.untuk_kepala',
     peran: ['kepala_opd', 'pusdatin'],
   },
-  { ...PAGE, peran: ['dpo', 'auditor'] },
+  { ...PAGE, keterangan: 'pengakuan.untuk_dpo', peran: ['dpo', 'auditor'] },
 ]
 
 const WORKING_DAYS = 2
