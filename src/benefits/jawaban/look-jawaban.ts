@@ -45,7 +45,6 @@ export const JAWABAN_SECTION: OfficeSection = {
   nama: 'menu.jawaban',
   keterangan: 'menu.jawaban.petunjuk',
   peran: ['verifikator', 'kepala_opd'],
-  count: null,
 }
 
 /** The tasks that recorded answers have left, and the latest answers. */

@@ -41,20 +41,12 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
   choices: { usul_daerah_id: chooseDaerah, kabkota_daftar: chooseList },
   work: [...DAERAH_WORK, DECISION_WORK],
   menu: [
-    {
-      path: '/petugas/penetapan#halaman',
-      nama: 'menu.penetapan',
-      keterangan: 'menu.penetapan.petunjuk',
-      peran: ['pusdatin'],
-      count: null,
-    },
     DAERAH_SECTION,
     {
       path: '/petugas/mutu',
       nama: 'menu.mutu',
       keterangan: 'menu.mutu.petunjuk',
       peran: AGREEMENT_READERS,
-      count: null,
     },
   ],
   jobs: (deps, sistem) => ({

@@ -9,7 +9,6 @@ export const BULAN_SECTION: OfficeSection = {
   nama: 'bulan.judul',
   keterangan: 'bulan.keterangan',
   peran: ['operator_desa', 'verifikator', 'kepala_opd', 'penandatangan', ...MINISTRY],
-  count: null,
 }
 
 export interface MonthStep {
