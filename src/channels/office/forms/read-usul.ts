@@ -1,4 +1,3 @@
-import { DAERAH_PAGE } from '../../../benefits/penetapan/daerah-store.ts'
 import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
@@ -105,7 +104,8 @@ async function readWhom(act: Act, isi: object): Promise<Cell[][]> {
 }
 
 function pageOfRequest({ declared: { noun }, isi }: OpenRequest): string | undefined {
-  if (noun === 'daerah') return DAERAH_PAGE
+  // their pages count what a decision would change
+  if (noun === 'daerah' || noun === 'penetapan') return `/petugas/${noun}`
   return noun === 'program' ? draftHref(isi) : pageOfThing(noun, isi)
 }
 

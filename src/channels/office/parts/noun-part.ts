@@ -48,7 +48,7 @@ async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string):
   const typed = Value.Check(Uuid, cari) ? '' : cari
   return {
     title: say(`noun.${noun}`),
-    hint: findWords([...(usulList.length === 0 ? [`noun.${noun}.tanpa_usul`] : []), `noun.${noun}.petunjuk`]),
+    hint: findWords(`noun.${noun}.petunjuk`),
     acts: startable.map(({ tindakan }) => ({ href: `/petugas/${noun}/${tindakan}`, text: say(tindakan) })),
     sections: look.sections,
     usulList: [...usulList, ...(look.cards ?? [])],

@@ -46,6 +46,7 @@ import { templateXlsx } from '../read/template.ts'
 import { villagesOf } from './village-field.tsx'
 import { ImporQuery } from '../describe-impor.ts'
 import { resultXlsx } from '../write-result.ts'
+import { findRefusedUsul } from '../../../core/perkara/usul-store.ts'
 
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
@@ -257,7 +258,10 @@ async function readTakeBack(run: ImporRun, impor: Impor, after?: string): Promis
     const tarik = await findTarik(act, impor)
     const kept = impor.tahap === 'ditarik' ? await listKept(act, impor, after) : null
     const villageOf = (kode_desa: string) => run.wilayah.path(kode_desa).at(-1) ?? kode_desa
-    return { tarik, kept, villageOf }
+    const ended = (await findRefusedUsul(act)).find(
+      ({ isi }) => 'impor_id' in isi && isi.impor_id === impor.impor_id,
+    )
+    return { tarik, refusal: ended?.sebab_penolakan ?? null, kept, villageOf }
   })
 }
 

@@ -10,6 +10,8 @@ import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
 export interface TakeBack {
   /** Null: nobody has asked for it. */
   tarik: Tarik | null
+  /** Why this officer's own request was ended. */
+  refusal: string | null
   /** Null until it is done. */
   kept: KeptPage | null
   villageOf: (kode_desa: string) => string
@@ -20,6 +22,7 @@ export function TakeBackSection({
   at,
   impor,
   tarik,
+  refusal,
   kept,
   villageOf,
 }: TakeBack & { at: string; impor: Impor }) {
@@ -28,6 +31,7 @@ export function TakeBackSection({
   if (!tarik)
     return (
       <p class="govuk-body">
+        {refusal && `Permintaan Anda untuk menariknya tidak dijalankan (${refusal}). `}
         Salah berkas?{' '}
         <a class="govuk-link" href={form}>
           Tarik kembali berkas ini

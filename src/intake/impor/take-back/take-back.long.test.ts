@@ -276,7 +276,7 @@ test('a request that was withdrawn or refused leaves no word that an earlier rel
       ['sebab_penolakan', 'Sudah benar.'],
     ])
     assert.deepEqual(await words(), [])
-    assert.match(await open(asker, WAITING_PAGE), /Tidak dijalankan: Sudah benar/)
+    assert.match(await open(asker, `/petugas/impor/${impor_id}`), /tidak dijalankan \(Sudah benar/)
   }
   assert.equal((await personOf('Ina Tetap')).terdaftar_sejak, '2026-09')
 })

@@ -17,7 +17,7 @@ const source = globSync(['{bin,src}/**/*.{ts,tsx,js,mjs,typ}', 'program/*.yaml']
   .join('\n')
 const words = new Set([...(source.match(/\w+/g) ?? []), ...FORMER])
 /** `xlsx_` of `galat.xlsx_${fault}`, and `Pin` of `tiket${hasPin ? 'Pin' : ''}`. */
-const starts = source.match(/(?<=\.)[a-z]+_(?=\$\{)/g) ?? []
+const starts = source.match(/(?<=\.|defineWork\(`)[a-z]+_(?=\$\{)/g) ?? []
 const ends = source.match(/(?<=\? ')[A-Z][a-z]+(?=' : ''\}`)/g) ?? []
 
 function isNamed(part: string): boolean {
