@@ -5636,9 +5636,9 @@ create table anomali_individu (
 create index anomali_individu_antrean on anomali_individu (kode_kabkota, tenggat, individu_id)
     where (tenggat is not null);
 create index anomali_individu_desa on anomali_individu (kode_desa, tenggat, individu_id) where (tenggat is not null);
-create policy lingkup on anomali_individu using likely((dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = any (array['operator_desa', 'verifikator', 'dukcapil', 'admin_kabkota', 'pusdatin', 'sistem']))
-      and segel_tampak(segel)));
+create policy lingkup on anomali_individu using likely((dalam_lingkup(kode_kabkota, null) and segel_tampak(segel)
+    and (peran_sesi() = any (array['operator_desa', 'verifikator', 'kepala_opd', 'dukcapil', 'admin_kabkota', 'pusdatin',
+      'sistem']))));
 grant insert, select, update (kode, tenggat, kode_desa) on anomali_individu to setara_nasional, setara_pekerja,
     setara_petugas;
 

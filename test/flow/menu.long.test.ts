@@ -119,7 +119,7 @@ test('twenty everyday tasks are each at most two clicks from home, also when not
       assert.ok(link, `${task}: ${at} has no "${words}"`)
       at = link.href
     }
-    assert.equal(at, `/petugas/${page}`, task)
+    assert.equal(at.replace(/\?periode=.*/, ''), `/petugas/${page}`, task)
     assert.equal((await ask(peran, at)).statusCode, 200, task)
   }
 })

@@ -10,12 +10,13 @@ import { createTestDatabase } from '../support/database.ts'
 import { fillForm, flatten, sampleOf } from '../support/forms.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS, usualInputs } from '../support/office-inputs.ts'
-import { createRegency, runWithout, createCitizen } from '../support/regency.ts'
+import { createRegency, runWithout } from '../support/regency.ts'
 import { isOfficer, playerOf } from '../support/walk.ts'
 import { DOKUMEN_SAMPLE } from '../support/without.ts'
 import { listApprovals } from '../../src/core/perkara/approval/requests.ts'
 import { assertApproval, secondOf } from '../support/approval.ts'
 import { appointSecondAdmin } from '../support/catatan-bantuan.ts'
+import { giveAid } from '../support/occasion.ts'
 
 // Tests every act that is not about a case through its page and through the API, each time in another month.
 const testDb = await createTestDatabase()
@@ -60,7 +61,7 @@ for (const declared of WAYS)
 async function takeByApi(declared: OfficeAct, sent: Readonly<Record<string, unknown>>): Promise<void> {
   const { noun, tindakan, oleh } = declared
   const [approval] = listApprovals([declared], declared.pihak ? [declared.pihak] : [])
-  if (tindakan === 'takeBackRegister') await giveAid(sent['impor_id'])
+  if (tindakan === 'takeBackRegister') await giveAid(regency, sent['impor_id'])
   if (approval) return assertApproval({ regency, ask }, approval, sent)
   const peristiwa_id = uuidFrom(tindakan, oleh[0], JSON.stringify(sent))
   const answer = await ask(playerOf(oleh[0]), 'POST', `/api/v1/${noun}/${tindakan}`, {
@@ -68,16 +69,6 @@ async function takeByApi(declared: OfficeAct, sent: Readonly<Record<string, unkn
     peristiwa_id,
   })
   assert.equal(answer.statusCode, 200, answer.body)
-}
-
-/** Only a file whose aid counts is taken back by two. */
-async function giveAid(impor_id: unknown): Promise<void> {
-  const { keluarga_id } = await createCitizen(regency, 'Penerima Lama')
-  await testDb.owner.query(
-    `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota, warisan, created_at)
-     select impor_id, 'PKH', 'ikut', $2, 'impor', tanggal, kode_kabkota, true, created_at from impor where impor_id = $1`,
-    [impor_id, keluarga_id],
-  )
 }
 
 /** Ids are in the URL, because an officer comes from the page of a person, a pair or a case. */

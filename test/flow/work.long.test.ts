@@ -5,7 +5,7 @@ import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/office-inputs.ts'
 import { playerOf, isOfficer, OFFICERS } from '../support/walk.ts'
 import { WORK } from '../../src/main/assembly/features.ts'
-import { actor, act, runWithout, createRegency, type OfficerName } from '../support/regency.ts'
+import { actor, act, runWithout, createRegency } from '../support/regency.ts'
 import { askForHelp } from '../support/pertolongan.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
 import { addPeriode } from '../../src/core/periode/wib.ts'
@@ -22,15 +22,21 @@ import { say, findWords } from '../../src/platform/lib/language.ts'
 import { DAY_MS } from '../../src/platform/lib/duration.ts'
 import { linksOf } from '../support/menu.ts'
 import { textOf } from '../support/visitor.ts'
+import { secondOf } from '../support/approval.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
-const ask = clientOf(createOfficeApp(doorsOf(regency)))
+const app = createOfficeApp(doorsOf(regency))
+const ask = clientOf(app)
 await loadCalendar(testDb.owner, '2036-12')
 
 /** The row of some work in one of the home page's two tables. */
-async function findRow(who: OfficerName, table: 'menunggu' | 'terlambat', title: string): Promise<string> {
+async function findRow(
+  who: Parameters<typeof ask>[0],
+  table: 'menunggu' | 'terlambat',
+  title: string,
+): Promise<string> {
   const { statusCode, body } = await ask(who, 'GET', '/petugas')
   assert.equal(statusCode, 200, body)
   const [card = ''] = new RegExp(`id="${table}".*?</section>`, 's').exec(body) ?? []
@@ -83,11 +89,11 @@ test('every source has a title, and a deadline with an entry in work-items.ts or
 })
 
 /** The first officer for whom something of this source waits, with the item that is due first. */
-async function findOwner(work: Work): Promise<{ who: OfficerName; due: Date }> {
+async function findOwner(work: Work): Promise<{ who: Parameters<typeof ask>[0]; due: Date }> {
   for (const peran of work.owners.filter(isOfficer))
-    for (const who of OFFICERS[peran]) {
+    for (const who of [...OFFICERS[peran], secondOf(peran, peran)]) {
       const [open] = await act(regency, actor(who, peran), (own) => readWork(own, [work], 'owner'))
-      if (open) return { who, due: open.items[0]?.due ?? assert.fail('no deadline') }
+      if (open) return { who: `${who}.${peran}`, due: open.items[0]?.due ?? assert.fail('no deadline') }
     }
   return assert.fail('it waits for nobody')
 }
@@ -108,7 +114,9 @@ for (const [n, [name, make]] of Object.entries(WORK_ITEMS).entries())
     const own = await findRow(who, 'menunggu', title)
     assert.match(own, /"tag bad">lewat/, who)
     const [{ href } = assert.fail('no link')] = linksOf(own)
-    if (href.startsWith('/petugas')) assert.equal((await ask(who, 'GET', href)).statusCode, 200, href)
+    // this app lacks the pages of other folders
+    if (app.findRoute({ method: 'GET', url: href }))
+      assert.equal((await ask(who, 'GET', href)).statusCode, 200, href)
     for (const peran of work.whenLate.filter((one) => !work.owners.includes(one)))
       assert.match(await findRow(playerOf(peran), 'terlambat', title), /"tag bad">lewat/, peran)
   })

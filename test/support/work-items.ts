@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { clientOf } from './office-client.ts'
-import { type Occasion, type Prepare, officerOf } from './occasion.ts'
+import { type Occasion, type Prepare, officerOf, giveAid, imporOf, storeRegister } from './occasion.ts'
 import { OFFICE_INPUTS, usualInputs } from './office-inputs.ts'
 import { playerOf } from './walk.ts'
 import { officeActsOf } from '../../src/channels/office/frame/office.ts'
@@ -24,6 +24,7 @@ import { askFor, offer } from './pelayanan.ts'
 import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
 import { DOKUMEN_SAMPLE } from './without.ts'
 import { handOverSealed } from './care.ts'
+import { appointSecondAdmin } from './catatan-bantuan.ts'
 
 type Ask = ReturnType<typeof clientOf>
 type Make = (at: Occasion, ask: Ask) => unknown
@@ -79,11 +80,28 @@ function takenBack(isChosen: (step: Step) => boolean, more: object = {}): Make {
   }
 }
 
+function fileTakenBack(peran: string): Make {
+  return async (at, ask) => {
+    if (peran === 'admin_kabkota') await appointSecondAdmin(at.regency, 'nani')
+    const impor_id = await imporOf(
+      at,
+      playerOf(peran),
+      { tujuan: 'register', asal: 'SIKS-NG' },
+      storeRegister,
+    )
+    await giveAid(at.regency, impor_id)
+    await post(ask, peran, 'impor/takeBackRegister', { impor_id, sebab_ditarik: 'Berkas keliru.' })
+  }
+}
+
 /** For each source of work with a deadline: makes one item, while every party is on the installation. */
 export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   daerah_catat: before('recordDaerah'),
   persetujuan_penandatangan: before('decideDaerah'),
-  daerah_usul: before('proposeDaerah'),
+  async daerah_usul(at) {
+    await before('proposeDaerah')(at)
+    await runWithout(at.regency, ['kementerian'])
+  },
   bahaya: ({ regency }) =>
     askForHelp(regency, 'saya dipukul', { bahaya: ['violence'], telepon: '62800000901' }),
   pesan: before('replyPertolongan'),
@@ -114,7 +132,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   tanya_desil: unranked,
   kuorum: before('allowMusyawarah'),
   surat_camat: before('recordIzinMusyawarah'),
-  bekukan: before('freezeBatch'),
+  // only a disaster's list can be late: the system freezes the others
+  bekukan: ({ regency }) => createCase(regency, 'Korban Banjir', 'layak', 'kementerian'),
   cetak_surat: before('printSurat'),
   tanda_tangan: before('recordPengesahan'),
   unggah_surat: before('recordPengesahan'),
@@ -174,6 +193,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
       [regency.petugas.asep],
     ),
   persetujuan_kepala_opd: after('verifikator', 'recordPengesahan'),
+  persetujuan_admin_kabkota: fileTakenBack('admin_kabkota'),
+  persetujuan_pusdatin: fileTakenBack('pusdatin'),
   persetujuan_menteri: after('pusdatin', 'publishProgram'),
   paraf_penarikan: takenBack(({ tindakan }) => tindakan === 'mergeUsulan'),
   pencatatan: takenBack(({ peran }) => peran === 'luar', DOKUMEN_SAMPLE),

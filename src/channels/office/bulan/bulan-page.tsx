@@ -38,12 +38,14 @@ export function MonthPage(props: MonthPageProps): VNode {
           <Sections sections={[...unfinished, ...last]} />
         </div>
       </div>
-      <nav class="row" aria-label={say('bulan.juga')}>
-        <span class="dim">{say('bulan.juga')}</span>
-        {pages.map(({ href, text }) => (
-          <a href={href}>{text}</a>
-        ))}
-      </nav>
+      {pages.length > 0 && (
+        <nav class="row" aria-label={say('bulan.juga')}>
+          <span class="dim">{say('bulan.juga')}</span>
+          {pages.map(({ href, text }) => (
+            <a href={href}>{text}</a>
+          ))}
+        </nav>
+      )}
     </div>
   )
 }

@@ -22,16 +22,10 @@ const Query = Type.Object({
   kegiatan: Type.Optional(Type.Enum(KEGIATAN_PENGESAHAN)),
   kode_kabkota: Type.Optional(KodeKabkota),
   langkah: Type.Optional(Type.Integer({ minimum: 1, maximum: 6 })),
-  /** An old address of one of the other pages. */
-  bagian: Type.Optional(Type.String()),
 })
 
-/** The month's other pages, in the order in which it needs them. */
-// biome-ignore format: names only
-const PAGES: readonly string[] = [
-  'musyawarah', 'kunjungan', 'izin', 'pengesahan', 'penyerahan', 'jawaban', 'benih', 'penetapan',
-  'daerah', 'pemadanan', 'kabar', 'pembayaran', 'kemajuan', 'perpanjangan', 'selisih',
-]
+/** Pages under other entries of the menu, in the order in which the month needs them. */
+const PAGES: readonly string[] = ['kunjungan', 'daerah', 'pemadanan', 'kabar', 'pembayaran', 'kemajuan']
 
 /** GET /petugas/bulan: the steps of a month, with one of them open. */
 export function addMonthPage(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -39,7 +33,6 @@ export function addMonthPage(scope: FastifyInstance, deps: OfficeDeps): void {
     path: MONTH_PAGE,
     peran: hasMonth,
     query: Query,
-    movedTo: (_, { bagian = '' }) => (PAGES.includes(bagian) ? `/petugas/${bagian}` : undefined),
     async show(act, { query, frame: { waiting } }) {
       const present = periodeOf(act.now)
       const periode = query.periode && query.periode < present ? query.periode : present

@@ -97,7 +97,7 @@ export async function countRepairs(act: Act): Promise<RepairCount[]> {
 
 export const anomaliesWork: Work = defineWork('anomali', {
   owners: ['operator_desa', 'verifikator', 'dukcapil'],
-  whenLate: ['admin_kabkota'],
+  whenLate: ['kepala_opd'],
   href: '/petugas/perbaiki',
   isUpkeep: true,
   waiting: (act) => sql`select tenggat as due from (${registerSql(act)}) p`,

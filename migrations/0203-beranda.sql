@@ -17,3 +17,8 @@ create policy lingkup on jumlah_daftar using (
     or peran_sesi() = 'operator_desa' and kode_wilayah <> kode_kabkota));
 grant select on jumlah_daftar to setara_petugas, setara_nasional;
 grant select, insert, delete on jumlah_daftar to setara_pekerja;
+
+-- The head hears when the findings of an imported register are late.
+alter policy lingkup on anomali_individu
+  using (likely(dalam_lingkup(kode_kabkota, null) and segel_tampak(segel)
+    and peran_sesi() in ('operator_desa', 'verifikator', 'kepala_opd', 'dukcapil', 'admin_kabkota', 'pusdatin', 'sistem')));
