@@ -9,7 +9,8 @@ create table penanggung (
   constraint penanggung_ditunggu check (petugas_id is not null or tenggat is not null)
 );
 select sebar('penanggung', 'kode_kabkota');
-alter table penanggung add foreign key (individu_id, kode_kabkota) references individu (individu_id, kode_kabkota);
+alter table penanggung add constraint penanggung_orang
+  foreign key (individu_id, kode_kabkota) references individu (individu_id, kode_kabkota);
 create index penanggung_kabkota on penanggung (kode_kabkota);
 alter table penanggung enable row level security;
 create policy baca on penanggung for select using (
@@ -38,7 +39,8 @@ create table pengasuhan (
   constraint pengasuhan_dicatat check (num_nulls(hasil, petugas_id, dicatat_pada) in (0, 3))
 );
 select sebar('pengasuhan', 'kode_kabkota');
-alter table pengasuhan add foreign key (individu_id, kode_kabkota) references individu (individu_id, kode_kabkota);
+alter table pengasuhan add constraint pengasuhan_orang
+  foreign key (individu_id, kode_kabkota) references individu (individu_id, kode_kabkota);
 create index pengasuhan_kabkota on pengasuhan (kode_kabkota);
 alter table pengasuhan enable row level security;
 create policy baca on pengasuhan for select using (

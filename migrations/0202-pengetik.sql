@@ -5,7 +5,7 @@
 alter table pelaku add column kedua boolean not null default false;
 alter table pelaku add column kelas_awal text;
 alter table pelaku drop constraint pelaku_pkey;
-alter table pelaku add constraint pelaku_pkey primary key (akar_id, petugas_id, kode_kabkota, kedua);
+alter table pelaku add constraint pelaku_pkey primary key (akar_id, petugas_id, kedua, kode_kabkota);
 alter table pelaku add constraint pelaku_meja check (case when kedua
   then kelas_awal is not distinct from 'pengisi' and kelas in ('verifikator', 'pemeriksa', 'penelaah', 'penyaring', 'pemutus')
   else kelas_awal is null end) not valid;
@@ -17,10 +17,10 @@ alter table penugasan add column mengganti_id uuid; -- the officer who is away
 create policy akhiri_pengganti on penugasan for update
   using (mengganti_id is not null and peran_sesi() in ('kepala_opd', 'admin_kabkota') and dalam_lingkup(left(kode_wilayah, 4), null)
     and sampai > greatest(mulai, (jam() at time zone 'Asia/Jakarta')::date))
-  with check (sampai is not null);
-create policy hanya_akhiri on penugasan as restrictive for update using (true) with check (
-  mengganti_id is null or current_user = 'setara_pekerja' or peran_sesi() <> 'kepala_opd' and petugas_id <> petugas_sesi()
-  or sampai = greatest(mulai, (jam() at time zone 'Asia/Jakarta')::date));
+  with check (sampai = greatest(mulai, (jam() at time zone 'Asia/Jakarta')::date));
+-- Any policy's check admits a row, so the older one must not let these officers choose another day.
+alter policy akhiri on penugasan with check (sampai is not null
+  and (current_user = 'setara_pekerja' or petugas_id <> petugas_sesi() and peran_sesi() in ('admin_kabkota', 'pusdatin')));
 
 -- An absence lets a head invite a reviewer from outside, so only who answers for the office records one.
 alter policy buat on cuti with check (

@@ -5,10 +5,11 @@ create table jumlah_daftar (
   jumlah int not null,
   dihitung timestamptz not null,
   kode_kabkota text not null,
-  primary key (kode_kabkota, kode_wilayah, daftar)
+  primary key (kode_wilayah, daftar, kode_kabkota)
 );
 select sebar('jumlah_daftar', 'kode_kabkota');
-create index jumlah_daftar_kabkota on jumlah_daftar (kode_kabkota) where kode_wilayah = kode_kabkota;
+create index jumlah_daftar_kabkota on jumlah_daftar (kode_kabkota);
+create index jumlah_daftar_nasional on jumlah_daftar (kode_kabkota) where kode_wilayah = kode_kabkota;
 alter table jumlah_daftar enable row level security;
 -- Totals about health are stored only for the regency, whose row a village does not read.
 create policy lingkup on jumlah_daftar using (
