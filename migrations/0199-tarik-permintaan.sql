@@ -15,3 +15,14 @@ create policy awasi on impor_tarik for select using (
 create policy tarik on usul_daerah for delete using (
   dalam_lingkup(kode_kabkota, null) and (petugas_id = petugas_sesi() or peran_sesi() = 'penandatangan'));
 grant delete on usul_daerah to setara_petugas;
+
+-- The second officer refuses initials in the same way: they are deleted, and an ended row keeps the reason.
+create policy tolak on paraf for delete using (
+  dalam_lingkup(kode_kabkota, kode_desa) and segel_tampak(segel) and diakui_sesi() and peran_sesi() in ('kepala_opd', 'pusdatin'));
+create policy tolak on usul_tindakan for insert with check (
+  petugas_id = petugas_sesi() and peran = peran_sesi() and baru_saja(diambil_pada) and sebab_penolakan is not null
+  and pengusul_id <> petugas_id);
+-- squawk-ignore ban-drop-constraint
+alter table usul_tindakan drop constraint usul_perkara_utuh;
+alter table usul_tindakan add constraint usul_perkara_utuh check (num_nonnulls(perkara_id, urutan, isi_enc) in (0, 3)
+  and (perkara_id is null or isi = '{}' and (peran = 'verifikator' or sebab_penolakan is not null))) not valid;

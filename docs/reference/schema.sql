@@ -286,17 +286,17 @@ create index penugasan_dinas on penugasan (kode_wilayah) where (peran = any (arr
 create index penugasan_petugas on penugasan (petugas_id);
 create policy akhiri on penugasan for update using ((current_user = 'setara_pekerja')
     or ((petugas_id <> petugas_sesi()) and (peran_sesi() = any (array['admin_kabkota', 'pusdatin']))
-      and dalam_lingkup(left(kode_wilayah, 4), null))) with check (sampai is not null);
+      and dalam_lingkup(left(kode_wilayah, 4), null))) with check ((sampai is not null)
+      and ((current_user = 'setara_pekerja') or ((petugas_id <> petugas_sesi())
+      and (peran_sesi() = any (array['admin_kabkota', 'pusdatin'])))));
 create policy akhiri_pengganti on penugasan for update using ((mengganti_id is not null)
     and (peran_sesi() = any (array['kepala_opd', 'admin_kabkota'])) and dalam_lingkup(left(kode_wilayah, 4), null)
-      and (sampai > greatest(mulai, ((jam() at time zone 'Asia/Jakarta'))::date))) with check (sampai is not null);
+      and (sampai > greatest(mulai, ((jam() at time zone 'Asia/Jakarta'))::date)))
+      with check (sampai = greatest(mulai, ((jam() at time zone 'Asia/Jakarta'))::date));
 create policy baca on penugasan for select using true;
 create policy buat on penugasan for insert with check ((current_user = 'setara_pekerja')
     or ((oleh_petugas_id = petugas_sesi()) and (oleh_peran = peran_sesi()) and ((oleh_peran <> 'kepala_opd')
       or (pihak_luar = 'kementerian'))));
-create policy hanya_akhiri on penugasan for update using true with check ((mengganti_id is null)
-    or (current_user = 'setara_pekerja') or ((peran_sesi() <> 'kepala_opd') and (petugas_id <> petugas_sesi()))
-      or (sampai = greatest(mulai, ((jam() at time zone 'Asia/Jakarta'))::date)));
 grant insert, select, update (sampai) on penugasan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table penugasan_hari (
@@ -1037,7 +1037,7 @@ create table pelaku (
   kode_kabkota text not null,
   kedua boolean default false not null,
   kelas_awal text,
-  primary key (akar_id, petugas_id, kode_kabkota, kedua),
+  primary key (akar_id, petugas_id, kedua, kode_kabkota),
   unique (akar_id, petugas_id, kelas, kode_kabkota),
   constraint pelaku_meja check (case when kedua then ((not (kelas_awal is distinct from 'pengisi'))
       and (kelas = any (array['verifikator', 'pemeriksa', 'penelaah', 'penyaring',
@@ -1086,6 +1086,8 @@ create policy penelaah_buat on paraf for insert to setara_petugas with check (di
     and (tindakan = 'grantKeberatan') and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 create policy tarik on paraf for delete using (dalam_lingkup(kode_kabkota, kode_desa)
     and (petugas_id = petugas_sesi()));
+create policy tolak on paraf for delete using (dalam_lingkup(kode_kabkota, kode_desa) and segel_tampak(segel)
+    and diakui_sesi() and (peran_sesi() = any (array['kepala_opd', 'pusdatin'])));
 grant insert, select on paraf to setara_nasional, setara_pekerja, setara_petugas;
 grant delete on paraf to setara_nasional, setara_petugas;
 
@@ -1316,7 +1318,8 @@ create table usul_tindakan (
   constraint usul_diakui check (((sebab_penolakan is not null) or diakui_sesi())) not valid,
   constraint usul_penelaah check ((coalesce(current_setting('app.ditelaah', true), '') = '')) not valid,
   constraint usul_perkara_utuh check (((num_nonnulls(perkara_id, urutan, isi_enc) = any (array[0, 3]))
-      and ((perkara_id is null) or ((isi = '{}'::jsonb) and (peran = 'verifikator'))))),
+      and ((perkara_id is null) or ((isi = '{}'::jsonb) and ((peran = 'verifikator')
+      or (sebab_penolakan is not null)))))) not valid,
   constraint usul_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
       references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota)
 );
@@ -1332,6 +1335,8 @@ create policy baca on usul_tindakan for select using likely(((dalam_lingkup(kode
 create policy buat on usul_tindakan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(waktu) and (diambil_pada is null));
 create policy hapus_orang on usul_tindakan for update to setara_pekerja using menghapus();
+create policy tolak on usul_tindakan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
+    and baru_saja(diambil_pada) and (sebab_penolakan is not null) and (pengusul_id <> petugas_id));
 grant insert, select on usul_tindakan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (diambil_pada, sebab_penolakan) on usul_tindakan to setara_nasional, setara_petugas;
 grant update (isi, diambil_pada, sebab_penolakan) on usul_tindakan to setara_pekerja;
@@ -6183,7 +6188,7 @@ create table penanggung (
   kode_kabkota text not null,
   primary key (individu_id, kode_kabkota),
   constraint penanggung_ditunggu check (((petugas_id is not null) or (tenggat is not null))),
-  foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
+  constraint penanggung_orang foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index penanggung_kabkota on penanggung (kode_kabkota);
 create policy baca on penanggung for select using likely((dalam_lingkup(kode_kabkota, null)
@@ -6208,7 +6213,7 @@ create table pengasuhan (
   primary key (individu_id, kode_kabkota),
   constraint pengasuhan_dicatat check ((num_nulls(hasil, petugas_id, dicatat_pada) = any (array[0, 3]))),
   check ((hasil = any (array['diasuh', 'dirujuk', 'belum_aman']))),
-  foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
+  constraint pengasuhan_orang foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota)
 );
 create index pengasuhan_kabkota on pengasuhan (kode_kabkota);
 create policy baca on pengasuhan for select using likely((dalam_lingkup(kode_kabkota, null)
@@ -6273,11 +6278,12 @@ create table jumlah_daftar (
   jumlah integer not null,
   dihitung timestamptz not null,
   kode_kabkota text not null,
-  primary key (kode_kabkota, kode_wilayah, daftar),
+  primary key (kode_wilayah, daftar, kode_kabkota),
   check (daftar ~ '^[a-z_]+$'),
   check ((kode_wilayah ~ '^[0-9]{4}([0-9]{6})?$'))
 );
-create index jumlah_daftar_kabkota on jumlah_daftar (kode_kabkota) where (kode_wilayah = kode_kabkota);
+create index jumlah_daftar_kabkota on jumlah_daftar (kode_kabkota);
+create index jumlah_daftar_nasional on jumlah_daftar (kode_kabkota) where (kode_wilayah = kode_kabkota);
 create policy lingkup on jumlah_daftar using (dalam_lingkup(kode_kabkota, kode_wilayah)
     and likely(((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator', 'pusdatin']))
       or ((peran_sesi() = 'operator_desa') and (kode_wilayah <> kode_kabkota)))));

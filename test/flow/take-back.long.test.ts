@@ -243,7 +243,7 @@ test('what two officers did, two take back; the second finds it on the home page
   assert.equal(await takeBack('hendra', perkara_id, 'diajukan'), 'diajukan')
 })
 
-test('initials are withdrawn by who gave them, and can be given again', async () => {
+test('initials are withdrawn by who gave them, refused by the second, and can be given again', async () => {
   const perkara_id = await beginTwin('Bu Paraf')
   await send('budi', perkara_id, 'mergeUsulan', {})
   const { body } = await clientOf(app)('hendra', 'GET', `/petugas/kasus/${perkara_id}`)
@@ -252,6 +252,15 @@ test('initials are withdrawn by who gave them, and can be given again', async ()
   await fillForm(app, 'budi', `/petugas/kasus/${perkara_id}`, [
     [`${perkara_id}.langkah`, 'withdrawParaf.diajukan'],
   ])
+  assert.equal(await send('hendra', perkara_id, 'mergeUsulan', {}), 'perkara.tanpa_paraf')
+  await send('budi', perkara_id, 'mergeUsulan', {})
+  assert.equal(await send('hendra', perkara_id, 'refuseParaf', { ke: 'diajukan' }), 'masukan.tidak_sah')
+  await fillForm(app, 'hendra', `/petugas/kasus/${perkara_id}`, [
+    [`${perkara_id}.langkah`, 'refuseParaf.diajukan'],
+    [`${perkara_id}.sebab_penolakan`, 'Mereka kembar.'],
+  ])
+  assert.match(await pageOf('budi', perkara_id), /Diajukan oleh budi.*Mereka kembar/is)
+  assert.doesNotMatch(await pageOf('rina', perkara_id), /Mereka kembar/)
   assert.equal(await send('hendra', perkara_id, 'mergeUsulan', {}), 'perkara.tanpa_paraf')
   await send('budi', perkara_id, 'mergeUsulan', {})
   assert.equal(await send('hendra', perkara_id, 'mergeUsulan', {}), 'duplikat')

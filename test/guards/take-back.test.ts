@@ -40,10 +40,10 @@ test('a take-back names the step that it restores', async () => {
   )
 })
 
-test('an officer deletes only their own initials, and none that a step has used', async () => {
+test('a verifier deletes only their own initials, and none that a step has used', async () => {
   const waiting = await createCase(regency, 'Bu Tanpa NIK', 'menunggu_nik')
   await paraf(regency, waiting.perkara_id, 'sri', 'acceptWithoutNik', 'lolos')
-  assert.deepEqual(await direct(testDb, actor('hendra'), [['delete from paraf']]), [0])
+  assert.deepEqual(await direct(testDb, actor('budi'), [['delete from paraf']]), [0])
   assert.deepEqual(await direct(testDb, actor('sri'), [['delete from paraf']]), [1])
   await assert.rejects(direct(testDb, actor('sri'), [['update paraf set tindakan = tindakan']]), {
     code: '42501',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { clientOf } from './office-client.ts'
+import type { clientOf } from './office-client.ts'
 import { type Occasion, type Prepare, officerOf, giveAid, imporOf, storeRegister } from './occasion.ts'
 import { OFFICE_INPUTS, usualInputs } from './office-inputs.ts'
 import { playerOf } from './walk.ts'
@@ -25,6 +25,8 @@ import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
 import { DOKUMEN_SAMPLE } from './without.ts'
 import { handOverSealed } from './care.ts'
 import { appointSecondAdmin } from './catatan-bantuan.ts'
+import { usulan } from '../../src/intake/usulan/steps.ts'
+import { verifyUsulan } from '../../src/benefits/verifikasi/verify-usulan.ts'
 
 type Ask = ReturnType<typeof clientOf>
 type Make = (at: Occasion, ask: Ask) => unknown
@@ -133,7 +135,10 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   kuorum: before('allowMusyawarah'),
   surat_camat: before('recordIzinMusyawarah'),
   // only a disaster's list can be late: the system freezes the others
-  bekukan: ({ regency }) => createCase(regency, 'Korban Banjir', 'layak', 'kementerian'),
+  async bekukan({ regency }) {
+    const step = usulan.find('freezeBatch', 'kemensos', 'layak')[0] ?? assert.fail('no such step')
+    await reachStart(regency, { declared: verifyUsulan, step, nama: 'Korban Banjir' })
+  },
   cetak_surat: before('printSurat'),
   tanda_tangan: before('recordPengesahan'),
   unggah_surat: before('recordPengesahan'),

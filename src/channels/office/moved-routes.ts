@@ -5,7 +5,7 @@ import { MOVED, pageOfNoun } from './frame/moved.ts'
 import { isOffered, type OfficeDeps, officeActsOf } from './frame/office.ts'
 import { listPages } from './frame/pages.ts'
 import { PLACES } from './frame/menu.ts'
-import { withQuery } from './queue/queue-address.ts'
+import { withQuery, INBOX } from './queue/queue-address.ts'
 
 /** GET /petugas/{noun} for nouns without a page: bookmarks and finished forms go on to where the things are. */
 export function addMovedPages(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -21,7 +21,7 @@ export function addMovedPages(scope: FastifyInstance, deps: OfficeDeps): void {
 export function addJoinedRedirect(scope: FastifyInstance): void {
   scope.addHook('onRequest', async ({ method, url }, reply) => {
     const [path = '', search] = url.split('?')
-    if (method !== 'GET' || !search || !PLACES.has(path)) return
+    if (method !== 'GET' || !search || path === INBOX || !PLACES.has(path)) return
     const { bagian, ...query } = Object.fromEntries(new URLSearchParams(search))
     const page = `/petugas/${bagian}`
     if (PLACES.has(page)) return sendAnswer(reply, redirectAnswer(withQuery(page, query)))

@@ -102,6 +102,8 @@ export interface AnyAct {
   readonly isSigned?: boolean
   /** For an act on a list that officers send: its rows as they were understood, shown before anything is done. */
   preview?(act: Act, sent: Sent): Promise<readonly Section[]>
+  /** What a signature covers besides the input, as a digest. For an officer who has no passkey. */
+  digest?(act: Act, sent: Sent): Promise<string>
   /** For an act with a `table`: its field, and how the file that was sent is read; null when none was sent. */
   readonly sentTable?: { field: string; open(act: Act, sent: Sent): Promise<Reading | null> }
   /** Validates the input and runs the act. Returns a result for each case, in order. */
@@ -275,7 +277,11 @@ export function defineOfficeAct<F extends TProperties, R extends TSchema = TSche
   const inputOf = async (act: Act, sent: Sent) =>
     readSent<F>(spec, (await findProposed(act, tindakan, sent))?.isi ?? sent)
   const { preview, ...more } = spec
-  const shown = preview && { preview: async (act: Act, sent: Sent) => preview(act, await inputOf(act, sent)) }
+  const shown = preview && {
+    preview: async (act: Act, sent: Sent) => preview(act, await inputOf(act, sent)),
+    digest: async (act: Act, sent: Sent) =>
+      uuidFrom(JSON.stringify((await spec.tanda?.(act, await inputOf(act, sent))) ?? {})),
+  }
   const opened = table && {
     sentTable: {
       field: table.field,

@@ -30,12 +30,13 @@ export interface Prepared {
 
 type OfCase = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'kode_kabkota'>
 
-/** Stores what the verifikator sent, encrypted like the other texts of the case. */
+/** Stores what the verifikator sent, encrypted like the other texts of the case. With `refusal`: initials that were refused. */
 export async function insertPrepared(
   act: Act,
-  { kind, tindakan }: CaseAct,
+  { kind, tindakan }: Pick<CaseAct, 'kind' | 'tindakan'>,
   perkara: PerkaraRow,
-  input: Prepared['input'],
+  input: CaseInput,
+  refusal: object = {},
 ): Promise<void> {
   const key = await getSubjectKey(act, subjectOf(kind, perkara))
   const row = {
@@ -50,6 +51,7 @@ export async function insertPrepared(
     peran: act.actor.peran,
     tugas: requireTugas(act, perkara.kode_desa),
     kode_kabkota: perkara.kode_kabkota,
+    ...refusal,
   }
   await insertRows(act.tx, 'usul_tindakan', [row])
 }
@@ -61,9 +63,9 @@ export async function findPrepared(
   perkara: OfCase,
 ): Promise<Prepared[]> {
   const { rows } = await sql<Omit<Prepared, 'input'> & { isi_enc: Buffer }>`
-    select u.usul_id, u.tindakan, u.urutan, u.petugas_id, g.nama, u.tugas, u.waktu, u.diambil_pada,
-      u.sebab_penolakan, u.untuk, u.isi_enc, u.kode_kabkota
-    from usul_tindakan u join petugas g on g.petugas_id = u.petugas_id
+    select u.usul_id, u.tindakan, u.urutan, u.petugas_id, g.nama, u.tugas, u.diambil_pada,
+      coalesce(u.diusulkan_pada, u.waktu) as waktu, u.sebab_penolakan, u.untuk, u.isi_enc, u.kode_kabkota
+    from usul_tindakan u join petugas g on g.petugas_id = coalesce(u.pengusul_id, u.petugas_id)
     where u.perkara_id = ${perkara.perkara_id} and u.kode_kabkota = ${perkara.kode_kabkota}
     order by u.urutan, u.waktu, u.diambil_pada nulls last`.execute(act.tx)
   if (rows.length === 0) return []

@@ -2,84 +2,105 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { jenisOf } from '../../platform/audit/entry.ts'
-import { type CaseAct, withCall } from './act.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { type CaseAct, withCall, type Case } from './act.ts'
 import type { Perkara } from './perkara-store.ts'
 import { type Kind, type Step, stepsOfAct } from './steps.ts'
 import { subjectOf } from './write-steps.ts'
+import { Refusal } from './approval/refuse-usul.ts'
+import { insertPrepared } from './prepared-store.ts'
 
 export const WITHDRAW_PARAF = 'withdrawParaf'
+const REFUSE_PARAF = 'refuseParaf'
+
+/** The policy `tolak` of `paraf` has the same list. */
+const REFUSERS: readonly string[] = ['kepala_opd', 'pusdatin']
 
 /**
- * The act by which an officer withdraws their own initials before the second officer has used them; none if no act of `acts` needs
- * two. The case does not change, so it writes no step. Problem perkara.paraf_tidak_ada.
+ * The acts that end initials before they are used: their officer withdraws them, or the second officer refuses them. None if no act
+ * of `acts` needs two. The case does not change, so they write no step. Problem perkara.paraf_tidak_ada.
  */
 export function deriveWithdrawParaf(kind: Kind, acts: readonly CaseAct[]): CaseAct[] {
   const initialled = acts
     .filter(({ through }) => !through)
     .flatMap(stepsOfAct)
     .filter(({ peran_kedua }) => peran_kedua !== '')
-  if (initialled.length === 0) return []
-  const findOwn = ({ actor }: Act, { jalur, status, paraf }: Perkara) => {
-    const own = paraf.filter(({ petugas_id }) => petugas_id === actor.petugas_id)
-    return own.flatMap(({ tindakan }) =>
-      initialled.filter(
-        (step) =>
-          step.tindakan === tindakan &&
-          step.jalur === jalur &&
-          step.dari === status &&
-          step.peran_kedua === actor.peran,
-      ),
-    )
-  }
-  const withdraw = withCall({
-    tindakan: WITHDRAW_PARAF,
-    kind,
-    noun: 'perkara',
-    correction: { final: 'pembatalan' },
-    aside: true,
-    writesNoStep: true,
-    fields: {},
-    ke: Object.fromEntries(initialled.map(({ dari }) => [dari, {}])),
-    derived: {
-      steps: initialled.map(withdrawalOf),
-      absent: 'perkara.paraf_tidak_ada',
-      find: (perkara, act) => findOwn(act, perkara).map(withdrawalOf),
-    },
-    async write(act, cases) {
-      for (const { perkara } of cases)
-        await deleteParaf(act, kind, perkara, [
-          ...new Set(findOwn(act, perkara).map((step) => step.tindakan)),
-        ])
-    },
-  })
-  return [withdraw]
+  const refusable = initialled.filter(({ peran }) => REFUSERS.includes(peran))
+  return [...deriveEnd(kind, WITHDRAW_PARAF, initialled), ...deriveEnd(kind, REFUSE_PARAF, refusable)]
 }
 
-function withdrawalOf(step: Step): Step {
-  return {
+function deriveEnd(kind: Kind, tindakan: string, steps: readonly Step[]): CaseAct[] {
+  if (steps.length === 0) return []
+  const isOwn = tindakan === WITHDRAW_PARAF
+  const endOf = (step: Step): Step => ({
     ...step,
-    tindakan: WITHDRAW_PARAF,
+    ...(isOwn && { peran: step.peran_kedua, kelas: step.kelas_kedua }),
+    tindakan,
     ke: step.dari,
-    peran: step.peran_kedua,
-    kelas: step.kelas_kedua,
     peran_kedua: '',
     kelas_kedua: '',
     jendela: '',
     beralasan: '',
-  }
+  })
+  const findEnded = ({ actor }: Act, { jalur, status, paraf }: Perkara): Step[] =>
+    steps.filter(
+      (step) =>
+        paraf.some(
+          (one) => one.tindakan === step.tindakan && (one.petugas_id === actor.petugas_id) === isOwn,
+        ) &&
+        step.jalur === jalur &&
+        step.dari === status &&
+        endOf(step).peran === actor.peran,
+    )
+  const end = withCall({
+    tindakan,
+    kind,
+    noun: 'perkara',
+    correction: { final: isOwn ? 'pembatalan' : 'ditolak' },
+    aside: true,
+    writesNoStep: true,
+    fields: isOwn ? {} : { sebab_penolakan: Refusal },
+    ke: Object.fromEntries(steps.map(({ dari }) => [dari, {}])),
+    derived: {
+      steps: steps.map(endOf),
+      absent: 'perkara.paraf_tidak_ada',
+      find: (perkara, act) => findEnded(act, perkara).map(endOf),
+    },
+    async check(_, { input }) {
+      if (!isOwn && !('sebab_penolakan' in input))
+        throw new Problem('masukan.tidak_sah', {}, undefined, { sebab_penolakan: 'galat.required' })
+    },
+    async write(act, cases) {
+      for (const one of cases)
+        await deleteParaf(act, kind, one, { isOwn, steps: findEnded(act, one.perkara) })
+    },
+  })
+  return [end]
 }
 
-async function deleteParaf(act: Act, kind: Kind, perkara: Perkara, tindakan: string[]): Promise<void> {
+async function deleteParaf(
+  act: Act,
+  kind: Kind,
+  { perkara, input }: Case,
+  { isOwn, steps }: { isOwn: boolean; steps: readonly Step[] },
+): Promise<void> {
   const { perkara_id, urutan, kode_kabkota } = perkara
+  const tindakan = [...new Set(steps.map((step) => step.tindakan))]
   const ofCase = sql`perkara_id = ${perkara_id} and urutan = ${urutan} and kode_kabkota = ${kode_kabkota}`
-  const { numAffectedRows = 0n } = await sql`
-    delete from paraf where ${ofCase} and petugas_id = ${act.actor.petugas_id} and tindakan = any (${tindakan}::text[])`.execute(
-    act.tx,
-  )
-  if (Number(numAffectedRows) === perkara.paraf.length)
+  const { rows } = await sql<{ pengusul_id: string; diusulkan_pada: Date }>`
+    delete from paraf where ${ofCase} and (petugas_id = ${act.actor.petugas_id}) = ${isOwn} and tindakan = any (${tindakan}::text[])
+    returning petugas_id as pengusul_id, waktu as diusulkan_pada`.execute(act.tx)
+  if (rows.length === perkara.paraf.length)
     await sql`update perkara set paraf_urutan = null where ${ofCase}`.execute(act.tx)
+  const [step] = steps
+  if (step && 'sebab_penolakan' in input) {
+    const asked = { perkara_id, peristiwa_id: uuidFrom(input.peristiwa_id, perkara_id), ke: step.ke }
+    const refusal = { ...rows[0], sebab_penolakan: input.sebab_penolakan, diambil_pada: act.now }
+    await insertPrepared(act, { kind, tindakan: step.tindakan }, perkara, asked, refusal)
+  }
   await recordAudit(act, {
-    jenis: jenisOf(kind.jenis, WITHDRAW_PARAF),
+    jenis: jenisOf(kind.jenis, isOwn ? WITHDRAW_PARAF : REFUSE_PARAF),
     kode_kabkota,
     perkara_id,
     subject_id: subjectOf(kind, perkara),

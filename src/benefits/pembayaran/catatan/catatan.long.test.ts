@@ -301,3 +301,18 @@ test('a register that two officers of the ministry stored counts at once', async
   await runWithout(regency)
   assert.ok((await paid()).includes(lineOfRow(row)))
 })
+
+test('without a passkey too, a note that arrives while the head reads is not confirmed unseen', async () => {
+  const late = await family('Mbah Susulan')
+  await note('budi', late, 'ikut')
+  const form = { peristiwa_id: randomUUID(), catatan_dipilih: late.keluarga_id }
+  const confirm = (more = {}) => ask('hendra', 'POST', `${PAGE}/confirmCatatan`, { ...form, ...more })
+  const see = async () => ({ dilihat: /name="dilihat" value="([^"]+)"/.exec((await confirm()).body)?.[1] })
+  const seen = await see()
+  await note('budi', late, 'ikut', 'BPNT')
+  assert.equal((await confirm(seen)).statusCode, 409)
+  assert.ok(!(await paid('BPNT')).includes(lineOf(late)))
+  const again = await see()
+  for (const _ of [1, 2]) assert.equal((await confirm(again)).statusCode, 303)
+  assert.ok((await paid('BPNT')).includes(lineOf(late)))
+})

@@ -70,7 +70,8 @@ export async function readCase(
       : []
   const taken = (await readHistory(act, kind, perkara)).map(hideDokumen(act, isProtected))
   const history = isNeighbour || isWithheld ? taken.map(hideWords(isWithheld ? [] : options)) : taken
-  const records = act.luar.length > 0 && !isErased ? await findPrepared(act, kind, perkara) : []
+  const mayHaveRecords = act.luar.length > 0 || options.some(({ step }) => step.peran_kedua !== '')
+  const records = mayHaveRecords && !isErased ? await findPrepared(act, kind, perkara) : []
   const asks: Look = isWithheld
     ? { sections: [] }
     : await lookProtection(act, kind, perkara, isProtected || isErased)

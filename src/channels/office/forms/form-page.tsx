@@ -35,6 +35,7 @@ import {
   readAlone,
   type SentBody,
 } from './take-form.ts'
+import { isUuidText } from '../../../core/perkara/read-input.ts'
 
 export type FormRequest = FastifyRequest<{
   Params: { perkara_id: string }
@@ -105,7 +106,15 @@ export function addFormPage(scope: FastifyInstance, deps: OfficeDeps, page: Form
         ? refuse(request, reply, { body, ...preview }, table)
         : sendAnswer(reply, preview)
     }
-    const taken = await runAct(deps, actor, (act) => page.take(act, body, request)).catch(refusalOf)
+    const taken = await runAct(deps, actor, async (act) => {
+      if (
+        list &&
+        isUuidText(String(dilihat)) &&
+        dilihat !== (await list.digest?.(act, readAlone(list, body)))
+      )
+        throw new Problem('perkara.berubah')
+      return page.take(act, body, request)
+    }).catch(refusalOf)
     const { verdicts } = taken
     const unsigned = verdicts.find(({ masalah }) => masalah?.code === 'petugas.perlu_tanda')
     if (unsigned) return askToSign(reply, deps, page, body, unsigned)
@@ -224,6 +233,7 @@ function previewList(
           return showPreview({
             frame,
             tindakan: list.tindakan,
+            digest: (await list.digest?.(act, readAlone(list, body))) ?? 'ya',
             body,
             ...(await tellSent(act, deps, [list], body)),
           })

@@ -73,8 +73,10 @@ export function showSign(props: {
 }
 
 /** Shows a list as it was understood, before anything is done; for officers who don't sign. */
-export function showPreview(props: Told & { frame: Frame; tindakan: string; body: FormBody }): Shown {
-  const { frame, tindakan, body, rows, list } = props
+export function showPreview(
+  props: Told & { frame: Frame; tindakan: string; body: FormBody; digest: string },
+): Shown {
+  const { frame, tindakan, digest, body, rows, list } = props
   const content = (
     <>
       <div class="row">
@@ -83,7 +85,7 @@ export function showPreview(props: Told & { frame: Frame; tindakan: string; body
       <Sections sections={[{ title: say(tindakan), rows }, ...list]} />
       <form method="post" enctype="multipart/form-data" class="card">
         <SentAgain body={body} />
-        <input type="hidden" name="dilihat" value="ya" />
+        <input type="hidden" name="dilihat" value={digest} />
         <button class="send">{tellAct(tindakan)}</button> <a href={frame.path}>{say('tanda.batal')}</a>
       </form>
     </>

@@ -7,6 +7,8 @@ import { Uuid } from '../fields.ts'
 import { endUsul, findUsul, lockUsul, proposeAct, type Usul } from '../usul-store.ts'
 import { findRequests, listApprovals, mayConfirm, type Approval } from './requests.ts'
 
+export const Refusal = Type.String({ minLength: 3, maxLength: 500, pattern: '\\S' })
+
 /**
  * Ends what one officer has proposed and another one has to confirm: who may confirm it refuses it, or who proposed it takes it back.
  * The proposer reads why. `acts`: those that may have been proposed. Problems: perkara.tidak_ada, perkara.peran_lain, perkara.berubah.
@@ -18,7 +20,7 @@ export function refuseUsulOf(acts: readonly AnyAct[]) {
     correction: { final: 'ditolak' },
     oleh: [first, ...others],
     isFromRow: true,
-    fields: { usul_id: Uuid, sebab_penolakan: Type.String({ minLength: 3, maxLength: 500, pattern: '\\S' }) },
+    fields: { usul_id: Uuid, sebab_penolakan: Refusal },
     async run(act, { usul_id, sebab_penolakan }) {
       const { petugas_id, peran } = act.actor
       const usul = (await lockUsul(act, usul_id)) ?? (await dropRequest(act, approvals, usul_id))
