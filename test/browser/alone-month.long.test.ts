@@ -271,7 +271,7 @@ test('each family gets one letter, and one press records them all', async (t) =>
   const rina = await at(site, 'Rina')
   let letters: string[] = []
   await stage(t, 'letters', async () => {
-    await rina.go('Surat untuk diserahkan')
+    await rina.go('Serahkan surat')
     letters = readBoldText(await rina.download(`Cetak ${families.length} surat`)).map((page) =>
       page.replace(/ +/g, ' '),
     )

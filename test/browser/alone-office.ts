@@ -66,7 +66,7 @@ export async function importRegister(site: Site, name: string, file: string): Pr
 /** Hendra confirms what the one file that waits for him says about aid. */
 export async function confirmImport(site: Site): Promise<void> {
   const hendra = await at(site, 'Hendra')
-  await hendra.go('Catatan bantuan')
+  await hendra.go('Periksa catatan bantuan')
   await hendra.sees('1 keluarga atau berkas menunggu Anda')
   await hendra.go('Periksa 1 catatan')
   await hendra.send()

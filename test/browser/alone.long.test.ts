@@ -268,7 +268,7 @@ test('the regent decides the rice by a decree, and Inah receives it', async () =
   await hendra.send()
   await site.work()
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Program', 'Catat keputusannya')
+  await sri.go('Program', 'Program daerah', 'Catat keputusannya')
   await sri.send({ nomor_dokumen: '400/7/2026', tanggal_dokumen: '2026-11-24' })
   await agree(site, 'Catat keputusan bupati')
   await reads(site, inah, 'Status sekarang Disetujui bupati atau wali kota', 'Beras untuk lansia Menerima')

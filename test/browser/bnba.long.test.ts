@@ -6,8 +6,9 @@ import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
-import { createRegency, type OfficerName } from '../support/regency.ts'
+import { createRegency, type OfficerName, actor } from '../support/regency.ts'
 import { Clerk } from './clerk.ts'
+import { storeTotals } from '../../src/measures/bnba/stored-totals.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -32,6 +33,7 @@ async function sitAs(who: OfficerName, options: BrowserContextOptions): Promise<
   return new Clerk(await context.newPage())
 }
 
+await storeTotals(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
 const head = await sitAs('hendra', { viewport: LAPTOP })
 const village = await sitAs('rina', { viewport: PHONE, javaScriptEnabled: false })
 
@@ -49,7 +51,7 @@ async function take(clerk: Clerk, step: Step): Promise<void> {
   else await field.selectOption({ label: step.value })
 }
 
-const OWN = 'Saring sendiri'
+const OWN = 'Laporan'
 const NAMES = ['Lihat nama', 'Memeriksa bantuan']
 
 /** The question, the way from the home page, and what then stands there: words, and all the names. */
@@ -58,7 +60,7 @@ type Question = readonly [string, readonly Step[], string | RegExp, (readonly st
 // biome-ignore format: one question, one paragraph
 const OF_HEAD: readonly Question[] = [
   ['which of the poorest families get nothing',
-    ['Desil 1 atau 2, tanpa bantuan', ...NAMES], '2 keluarga Kabupaten Bogor', ['Mbah Karto', 'Sutarno']],
+    ['Termiskin tanpa bantuan', ...NAMES], '2 keluarga Kabupaten Bogor', ['Mbah Karto', 'Sutarno']],
   ['who is disabled and without aid',
     [OWN, { field: 'Bantuan', value: 'tanpa bantuan apa pun' }, { unfold: 'Orangnya' }, { field: 'Disabilitas', value: 'ya' },
       'Tampilkan', ...NAMES], '1 orang', ['Ujang']],
@@ -69,9 +71,9 @@ const OF_HEAD: readonly Question[] = [
   ['who is pregnant without insurance', ['Hamil, tanpa jaminan PBI', ...NAMES], '1 orang', ['Wati']],
   ['who is listed without a NIK', ['Terdaftar, tanpa NIK', ...NAMES], '1 orang', ['Mbah Karto']],
   ['how many families receive each programme',
-    ['Keluarga penerima bantuan', { field: 'Menurut', value: 'Menerima' }, 'Rinci'], /2 keluarga .*Menerima Keluarga PKH 1 BPNT 1/],
+    ['Menerima bantuan', { field: 'Menurut', value: 'Menerima' }, 'Rinci'], /2 keluarga .*Menerima Keluarga PKH 1 BPNT 1/],
   ['who in one village is eligible for BPNT and does not receive it',
-    ['Memenuhi syarat BPNT', 'Cibinong', { numberOf: 'Pondok Rajeg' }, 'Menyiapkan kunjungan'], 'Pondok Rajeg', ['Sariyem', 'Sutarno']],
+    [OWN, 'Memenuhi syarat BPNT', 'Cibinong', { numberOf: 'Pondok Rajeg' }, 'Menyiapkan kunjungan'], 'Pondok Rajeg', ['Sariyem', 'Sutarno']],
   ['whose payment failed', ['Gagal dibayar', ...NAMES], '1 keluarga', ['Sariyem']],
   ['which families are headed by a woman',
     [OWN, { field: 'Hitung', value: 'Keluarga' }, { unfold: 'Keluarganya' }, { field: 'Kepala keluarga perempuan', value: 'ya' },
@@ -83,7 +85,7 @@ const OF_VILLAGE: readonly Question[] = [
   ['which families live in one RT',
     [OWN, { field: 'Hitung', value: 'Keluarga' }, 'Tampilkan', 'Krajan', { numberOf: 'RW 2, RT 1' }, 'Melayani warga'],
     '1 keluarga Pondok Rajeg', ['Sutarno']],
-  ['who receives aid, and which', ['Keluarga penerima bantuan', ...NAMES], /Sariyem .*RW 03.*PKH/, ['Sariyem']],
+  ['who receives aid, and which', ['Menerima bantuan', ...NAMES], /Sariyem .*RW 03.*PKH/, ['Sariyem']],
   ['which old person lives alone and gets nothing, and what is known of them',
     ['Lansia sendiri', 'Lihat nama', 'Menyiapkan kunjungan', 'Mbah Karto'], /Keluarga Mbah Karto .*Desil 2 .*Bantuan: belum ada/],
 ]

@@ -99,6 +99,7 @@ export async function openOffice() {
     async appoint(by: string, nama: string, peran: string, wilayah: string): Promise<void> {
       const admin = await at(by)
       await admin.press('Kantor')
+      await admin.press('Petugas dan peran')
       await admin.press('Beri peran')
       await admin.type(/^Nama \(/, nama)
       await admin.type('Peran', peran)

@@ -58,7 +58,7 @@ test('The command line confirms the head and the minister, and the head confirms
   assert.match(await (await office.at('Siti')).read(), /Akun Anda belum diakui/)
   for (const nama of ['Asep Suherman', 'Menteri Sosial']) assert.ok(await office.confirm(nama))
   const asep = await office.at('Asep')
-  await asep.press('Kantor')
+  await asep.press('Akui akun baru')
   await asep.press('Akui akun')
   for (const nama of [/^Dedi/, /^Maria/, /^Nining/, /^Siti/, /^Wahyu/, /^Yusuf/]) await asep.mark(nama)
   await asep.send()
@@ -68,6 +68,7 @@ test('The command line confirms the head and the minister, and the head confirms
 test('Ratna records the quota and commits the seed', async () => {
   const ratna = await office.at('Ratna')
   await ratna.press('Program')
+  await ratna.press('Kuota program')
   await ratna.press('Catat kuota')
   await ratna.type('Program', 'Program Sembako')
   await ratna.type('Kabupaten atau kota', 'Kabupaten Bogor')
@@ -93,7 +94,6 @@ test('Lilis records the regency’s signatory', async () => {
 
 test('Siti uploads the file of her village', async () => {
   const siti = await office.at('Siti')
-  await siti.press('Warga')
   await siti.press('Impor usulan')
   await siti.attach('Berkas usulan', 'pondok-rajeg.csv', Buffer.from(VILLAGE_FILE))
   await siti.press('Kirim berkas')
@@ -135,7 +135,7 @@ test('Siti puts the villagers on the first list, and records the decisions of th
   await siti.send()
   await office.turnTo('05')
   await office.at('Siti')
-  await siti.press('Warga')
+  await siti.press('Bulan ini')
   await siti.press('Musyawarah desa')
   await siti.press('Catat siapa yang hadir')
   await siti.type('Dasar', 'Berita acara')
@@ -297,7 +297,7 @@ test('Wahyu of the university asks the other three again', async () => {
     await wahyu.type(/^Tidak punya tempat tinggal tetap/, 'Tidak')
     await wahyu.type(/^Kesimpulan wawancara/, 'Usulan diteruskan')
     await wahyu.send()
-    await wahyu.press('Kunjungan hari ini')
+    await wahyu.open('/petugas/rute')
   }
 })
 
@@ -313,6 +313,7 @@ test('Ratna opens the seed and proposes the month; the minister decides it', asy
   await ratna.send()
   await office.work()
   const menteri = await office.at('Menteri')
+  await menteri.press('Bulan ini')
   await menteri.press('Penetapan bulanan')
   assert.match(
     await menteri.read(),
@@ -322,6 +323,7 @@ test('Ratna opens the seed and proposes the month; the minister decides it', asy
   await menteri.press('Setujui dan simpan')
   await office.work()
   await office.at('Menteri')
+  await menteri.press('Bulan ini')
   await menteri.press('Penetapan bulanan')
   assert.match(await menteri.read(), /1 dari 1/)
 })
@@ -329,13 +331,14 @@ test('Ratna opens the seed and proposes the month; the minister decides it', asy
 test('Ratna and the minister publish the list, and Pak Slamet reads that he is on it', async () => {
   const ratna = await office.at('Ratna')
   await ratna.press('Program')
+  await ratna.press('Daftar untuk umum')
   await ratna.press('Buka atau tutup untuk umum')
   await ratna.type('Kabupaten atau kota', 'Kabupaten Bogor')
   await ratna.type(/^Nama penerima/, 'Bisa dibaca siapa pun')
   await ratna.type('Dasar', 'Perda 4/2026')
   await ratna.send()
   const menteri = await office.at('Menteri')
-  await menteri.press('Daftar untuk umum')
+  await menteri.press(/^Setujui yang diajukan/)
   await menteri.press('Setujui dan simpan')
   const page = await openCase(slamet)
   assert.match(await page.locator('main').innerText(), /Disetujui Kementerian Sosial/)

@@ -172,7 +172,7 @@ test('a university goes from its announcement to published estimates, and the of
     /kesalahan eksklusi\.\s+\d+% \(selang 95%: \d+ sampai \d+%\)[^]*360 keluarga yang diundi, 90% menjawab/,
   )
   const officer = await openAs('asep', 1366)
-  await press(officer, 'Tawaran usulan')
+  await press(officer, 'Tawarkan usulan')
   await look(officer, 'tawaran')
   const waiting = await officer.getByRole('link', { name: 'Catat hasilnya' }).count()
   await officer.getByRole('link', { name: 'Catat hasilnya' }).first().click()

@@ -35,6 +35,7 @@ export const WALKERS: readonly string[] = ['petugas_lapangan', 'perguruan_tinggi
 /** What is begun most often from nothing, for the home page. */
 // biome-ignore format: a list of words
 const STARTS: readonly string[] = [
+  'rute', 'survei',
   'startKeluarga', 'startUsulan', 'formulir', 'impor', 'recordMusyawarah', 'startPbi', 'startReaktivasi', 'submitSanggahan',
   'assignVisits', 'checkJawaban', 'givePin', 'invitePetugas', 'recordPembayaran', 'latihan',
 ]
