@@ -75,7 +75,7 @@ test('a head plans from an empty register, tries a budget and takes both papers'
 
 test('a head answers the policy and reports the six obstacles', () =>
   visit('hendra', async (page) => {
-    await follow(page, 'Kebijakan yang belum dijawab')
+    await follow(page, 'Jawab pertanyaan tentang kebijakan')
     await follow(page, 'Bentuk tim data')
     await page.getByLabel('Pelaksanaan').selectOption('terhambat')
     await page.getByLabel('Bila terhambat').selectOption('anggaran')

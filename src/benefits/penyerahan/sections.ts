@@ -19,11 +19,4 @@ export const PENYERAHAN_SECTIONS: readonly OfficeSection[] = [
     peran: ['verifikator', 'kepala_opd'],
     tanpa: 'kementerian',
   },
-  {
-    path: '/petugas/peserta#halaman',
-    nama: 'menu.bpjs',
-    keterangan: 'menu.bpjs.petunjuk',
-    peran: ['verifikator', 'kepala_opd'],
-    tanpa: 'bpjs',
-  },
 ]

@@ -202,13 +202,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
       path: '/petugas/bukaan#halaman',
       nama: 'menu.bukaan',
       keterangan: 'menu.bukaan.petunjuk',
-      peran: ['dpo'],
-    },
-    {
-      path: '/petugas/bukaan#halaman',
-      nama: 'menu.bukaan',
-      keterangan: 'menu.bukaan.petunjuk_pengawas',
-      peran: ['auditor'],
+      peran: ['dpo', 'auditor'],
     },
     {
       path: '/petugas/desa',

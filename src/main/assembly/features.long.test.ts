@@ -7,9 +7,9 @@ import { promisify } from 'node:util'
 import { root } from '../../../test/support/cluster.ts'
 import type { Feature, Job } from '../../core/perkara/declare-feature.ts'
 import { feature as kejadian } from '../../intake/kejadian/feature.ts'
-import { ACTS, FEATURES, KINDS, OFFICE_SECTIONS } from './features.ts'
-import { joinFeatures, joinJobs, nameOfSection } from './join-features.ts'
-import { ACT_ORDER, KIND_ORDER, MENU_ORDER } from './order.ts'
+import { ACTS, FEATURES, KINDS } from './features.ts'
+import { joinFeatures, joinJobs } from './join-features.ts'
+import { ACT_ORDER, KIND_ORDER } from './order.ts'
 
 const job: Job = { about: 'Does nothing.', run: async () => {} }
 
@@ -69,7 +69,6 @@ test('a key that is declared twice stops the start, and is named', () => {
 test('order.ts gives the order, not the folders; what it does not list comes last', () => {
   const reversed = joinFeatures(FEATURES.toReversed())
   assert.equal(KINDS[0]?.kind.jenis, 'usulan')
-  assert.equal(OFFICE_SECTIONS[0]?.path, '/petugas/bulan')
   assert.deepEqual(
     reversed.kinds.slice(0, 3).map(({ kind }) => kind.jenis),
     ['usulan', 'perbaikan', 'rujukan'],
@@ -87,11 +86,10 @@ test('order.ts gives the order, not the folders; what it does not list comes las
 })
 
 test('order.ts lists only names that exist, each once', () => {
-  const { kinds, acts, menu } = joinFeatures(FEATURES)
+  const { kinds, acts } = joinFeatures(FEATURES)
   const lists = [
     [KIND_ORDER, kinds.map(({ kind }) => kind.jenis)],
     [ACT_ORDER, acts.map(({ tindakan }) => tindakan)],
-    [MENU_ORDER, menu.map(nameOfSection)],
   ] as const
   for (const [order, names] of lists) assert.deepEqual(order, [...new Set(names)].slice(0, order.length))
 })

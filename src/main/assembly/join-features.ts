@@ -1,7 +1,7 @@
 import type { AnyAct } from '../../core/perkara/act.ts'
 import type { Feature, Job, KindWithActs } from '../../core/perkara/declare-feature.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
-import { ACT_ORDER, JOB_ORDER, KIND_ORDER, MENU_ORDER } from './order.ts'
+import { ACT_ORDER, JOB_ORDER, KIND_ORDER } from './order.ts'
 
 type Declared = Omit<Feature, 'jobs' | 'routes' | 'officePages'>
 
@@ -16,7 +16,7 @@ interface Joined extends Required<Pick<Feature, 'nouns' | 'choices' | 'lines' | 
 export function joinFeatures(features: readonly Declared[]): Joined {
   const kinds = features.flatMap((one) => one.kinds ?? []).sort(by(KIND_ORDER, ({ kind }) => kind.jenis))
   const acts = features.flatMap((one) => one.acts ?? []).sort(by(ACT_ORDER, ({ tindakan }) => tindakan))
-  const menu = features.flatMap((one) => one.menu ?? []).sort(by(MENU_ORDER, nameOfSection))
+  const menu = features.flatMap((one) => one.menu ?? [])
   requireOnce(
     'kind',
     kinds.map(({ kind }) => kind.jenis),
@@ -56,11 +56,6 @@ export function joinFeatures(features: readonly Declared[]): Joined {
 export function joinJobs(lists: readonly Readonly<Record<string, Job>>[]): Record<string, Job> {
   const jobs = Object.entries(joinRecords('job', lists))
   return Object.fromEntries(jobs.sort(by(JOB_ORDER, ([nama]) => nama)))
-}
-
-/** The name of a menu entry in `MENU_ORDER`. */
-export function nameOfSection({ path }: OfficeSection): string {
-  return path.replace('/petugas/', '')
 }
 
 function joinRecords<T>(what: string, records: readonly Readonly<Record<string, T>>[]): Record<string, T> {

@@ -8,20 +8,6 @@ export const KIND_ORDER: readonly string[] = [
   'pbi', 'pelayanan', 'kejadian',
 ]
 
-/** Menu entries, as the home page lists their waiting work. Each is named by its path after /petugas/. */
-// biome-ignore format: related pages share a line
-export const MENU_ORDER: readonly string[] = [
-  'bulan', 'kantor', 'pengakuan', 'permintaan', 'penetapan#halaman',
-  'luar', 'kabar',
-  'temuan_bukaan', 'kiriman', 'kematian', 'perbaiki', 'bukaan#halaman',
-  'daerah', 'pengesahan#halaman', 'izin', 'penyerahan', 'peserta#halaman', 'jawaban', 'catatan_bantuan',
-  'tawaran', 'desa', 'rute', 'giliran', 'mutu', 'panggilan',
-  'telaah', 'lintas', 'impor', 'impor/register', 'pendataan',
-  'cari', 'penyedia', 'program', 'daftar#halaman',
-  'survei', 'kemajuan', 'papan', 'papan#kebijakan', 'rencana',
-  'formulir', 'formulir/sanggahan', 'formulir/keberatan', 'batas_wilayah',
-]
-
 /** Acts that are not about a case, as their buttons stand on a page. */
 // biome-ignore format: related acts share a line
 export const ACT_ORDER: readonly string[] = [

@@ -31,7 +31,7 @@ export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
       .map(({ path, nama }) => ({ href: path, text: say(nama) })),
     ...(hasInbox ? [{ href: INBOX, text: say('kotak_tugas') }] : []),
     ...listNouns(act, deps).map((noun) => ({ href: `/petugas/${noun}`, text: say(`noun.${noun}`) })),
-    // a section with a fragment names some work on a page, and the page itself only for those who just read it
+    // a section with a fragment gives a page to a role that only reads it
     ...sections.map(({ path, nama }) => ({ href: path.replace(/#.*/, ''), text: say(nama) })),
   ]
   return pages.filter(({ href }, n) => pages.findIndex((page) => page.href === href) === n)
