@@ -15,25 +15,25 @@ const read = async (peran: PeranPetugas, url: string) => (await ask(peran, url))
 
 /** The pages in each role's menu: with all parties, and in a regency on its own. */
 const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]>> = {
-  operator_desa: [14, 14],
+  operator_desa: [21, 21],
   camat: [2, 1],
-  petugas_lapangan: [7, 7],
-  verifikator: [13, 16],
-  kepala_opd: [12, 14],
-  penandatangan: [2, 2],
-  admin_kabkota: [9, 9],
-  pengawas: [1, 1],
+  petugas_lapangan: [11, 11],
+  verifikator: [23, 35],
+  kepala_opd: [26, 38],
+  penandatangan: [3, 3],
+  admin_kabkota: [14, 13],
+  pengawas: [2, 2],
   dpo: [3, 3],
-  auditor: [3, 3],
+  auditor: [5, 5],
   provinsi: [3, 3],
   kemendagri: [1, 0],
   perguruan_tinggi: [4, 0],
   peneliti: [1, 1],
   dukcapil: [2, 0],
   petugas_faskes: [2, 2],
-  pemilik_program: [2, 0],
-  pusdatin: [15, 0],
-  menteri: [4, 0],
+  pemilik_program: [4, 0],
+  pusdatin: [30, 0],
+  menteri: [7, 0],
 }
 
 for (const [way, luar, column] of [

@@ -98,8 +98,8 @@ export const PETUGAS_INPUTS: Readonly<Record<string, Prepare>> = {
   }),
   recordAbsence: async (at) => ({
     petugas_id: (await officerOf(at)).petugas_id,
-    mulai: '2040-01-02',
-    hari_terakhir: '2040-01-09',
+    mulai: at.hari,
+    hari_terakhir: at.hari,
   }),
   endAbsence: async (at) => ({ petugas_id: (await officerOf(at)).petugas_id }),
   recordKantorDesa: () => ({ kode_desa: DESA }),

@@ -1,5 +1,5 @@
 // The order of what the features declare. A name that is not listed comes last, in the order of the folders.
-// The menu bar groups pages by task: see TASKS in src/channels/office/frame/menu.ts.
+// The menu bar has its own order: see ENTRIES in src/channels/office/frame/menu.ts.
 
 /** Kinds of case, as the inbox, the home page and the API list them. */
 // biome-ignore format: a list to read
