@@ -18,6 +18,7 @@ export interface Cost {
 export interface Probe {
   /** Of the answer; 0 for a job. */
   bytes: number
+  url?: string
   /** The least so far: what else the machine does only adds. */
   least: Cost
   repeat(): Promise<void>
@@ -34,6 +35,7 @@ export const MOST_RATIO = 2
 export const VISITORS = ['publik', ...PERAN_PETUGAS] as const
 export type Visitor = (typeof VISITORS)[number]
 
+const NOWHERE = /(?!)/
 const PUBLIC = /^\/(?!petugas|coba)/
 /** A list's filters combine without end, and an import's files hold all of its rows. Both have benches of their own. */
 const OFFICE = /^\/(?!petugas\/bnba.*\?|.*\/hasil\.(csv|xlsx))(petugas|impor)\b/
@@ -43,8 +45,12 @@ const INDICATOR_LISTS = FIGURES.filter(({ query }) => query?.listed).map(
   ({ kode }) => `/petugas/indikator/${kode}?periode=${PERIODE}&wilayah=${REGENCY}`,
 )
 
-/** Opens every route without parameters and every kind of link on them. Keys are `visitor shape-of-address`. */
-export async function walkPages(site: Site, visitor: Visitor): Promise<Map<string, Probe>> {
+/** Opens every route without parameters and every kind of link on them, or `only` these. Keys are `visitor shape-of-address`. */
+export async function walkPages(
+  site: Site,
+  visitor: Visitor,
+  only?: readonly string[],
+): Promise<Map<string, Probe>> {
   const isPublic = visitor === 'publik'
   const count = await openBufferCounter(site.testDb.owner)
   const cookies: Record<string, string> = {}
@@ -61,10 +67,14 @@ export async function walkPages(site: Site, visitor: Visitor): Promise<Map<strin
     const [visit, probe] = await startProbe(count, open, ({ statusCode }) => statusCode === 200)
     const key = `${visitor} ${shapeOf(visit.url)}`
     if (visit.statusCode >= 500) throw new Error(`${key}: ${visit.statusCode}`)
-    if (visit.statusCode === 200) probes.set(key, { ...probe, bytes: visit.body.length })
+    if (visit.statusCode === 200) probes.set(key, { ...probe, url: visit.url, bytes: visit.body.length })
     return { ...visit, body: '' }
   }
-  await crawl(site.app, starts, { cookies, watch, within: isPublic ? PUBLIC : OFFICE })
+  await crawl(site.app, only ?? starts, {
+    cookies,
+    watch,
+    within: only ? NOWHERE : isPublic ? PUBLIC : OFFICE,
+  })
   return probes
 }
 
@@ -88,10 +98,25 @@ export async function walkJobs(site: Site): Promise<Map<string, Probe>> {
   return probes
 }
 
-/** What both registers have. The large one goes first, so that cold code does not flatter it. */
-export async function walkBoth(small: Site, large: Site, who: Visitor | 'job'): Promise<Pair[]> {
-  const walk = (site: Site) => (who === 'job' ? walkJobs(site) : walkPages(site, who))
-  const [ofLarge, ofSmall] = [await walk(large), await walk(small)]
+/**
+ * What both registers have. The large one goes first, so that cold code does not flatter it. With `isCostly`, the small one is
+ * asked only for such pages, unless it must be walked to find their ids and villages.
+ */
+export async function walkBoth(
+  small: Site,
+  large: Site,
+  who: Visitor | 'job',
+  isCostly?: (key: string, probe: Probe) => boolean,
+): Promise<Pair[]> {
+  const walk = (site: Site, only?: string[]) => (who === 'job' ? walkJobs(site) : walkPages(site, who, only))
+  const ofLarge = await walk(large)
+  if (ofLarge.size <= 5) throw new Error(`${who} opened only ${ofLarge.size} pages`)
+  const costly =
+    isCostly && [...ofLarge].filter(([key, probe]) => isCostly(key, probe)).map(([, { url = '' }]) => url)
+  const ofSmall = await walk(
+    small,
+    costly?.some((url) => /[0-9a-f]{8}-|wilayah=\d{6}|desa=/.test(url)) ? undefined : costly,
+  )
   return [...ofLarge].flatMap(([key, probe]) => {
     const other = ofSmall.get(key)
     return other ? { key, small: other, large: probe } : []

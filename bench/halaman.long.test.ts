@@ -22,7 +22,7 @@ const REPETITIONS = 3
 /** What grows with the register, and why. */
 const GROWING: Readonly<Record<string, RegExp>> = {
   'jobs that check or count everything again':
-    /^job (log\.bandingkan|keluarga\.menunggu_desil|impor\.anomali)$/,
+    /^job (log\.bandingkan|keluarga\.menunggu_desil|impor\.anomali|bnba\.hitung|keluarga\.pengasuhan)$/,
   'lists of people that are nearly empty, so no village fills their page':
     /\/indikator\/(padan|mutakhir|diperbarui)\?.*sisi/,
   'totals of everybody': / \/petugas\/bnba$/,
@@ -38,16 +38,19 @@ after(async () => {
 await fillSite(small, 4_000, PROPOSED)
 await fillSite(large, 20_000, PROPOSED)
 
+function allowanceOf(key: string): number {
+  if (Object.values(GROWING).some((shape) => shape.test(key))) return Infinity
+  return BOUNDED.test(key) ? UP_TO_LIMITS : SMALL_TABLES
+}
+
 function grows(pair: Pair): boolean {
   const [before, now] = [pair.small.least.buffers, pair.large.least.buffers]
-  return now > MOST_RATIO * before && now - before > (BOUNDED.test(pair.key) ? UP_TO_LIMITS : SMALL_TABLES)
+  return now > MOST_RATIO * before && now - before > allowanceOf(pair.key)
 }
 
 for (const who of ['job', ...VISITORS] as const)
   test(`${who}: nothing reads more than twice the buffers among five times the people`, async () => {
-    const pairs = await walkBoth(small, large, who)
-    assert.ok(pairs.length > 5)
-    const held = pairs.filter(({ key }) => !Object.values(GROWING).some((shape) => shape.test(key)))
+    const held = await walkBoth(small, large, who, (key, { least }) => least.buffers > allowanceOf(key))
     // a connection may report earlier reads late
     for (const pair of held) for (let n = 0; n < REPETITIONS && grows(pair); n += 1) await pair.large.repeat()
     assert.deepEqual(

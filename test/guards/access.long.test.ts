@@ -523,8 +523,7 @@ async function tryAs(route: string, role: Role) {
   const strangers = hasSubject && tokens.has(`${role} outside`) ? (['plain', 'sealed'] as const) : []
   const answers = await Promise.all(strangers.map((subject) => ask(route, `${role} outside`, subject)))
   return {
-    // a part's address leads its roles to the joined page, whose own route is tried too
-    open: isOpen(route, one.statusCode) || /^GET.* .*\bbagian=\w+#/.test(`${route} ${one.headers.location}`),
+    open: isOpen(route, one.statusCode),
     plain: one.body.includes(PEOPLE.plain),
     silent: one.body.includes(PEOPLE.plain) && (await isSilent(route, role)),
     sealed: other.body.includes(PEOPLE.sealed),

@@ -160,7 +160,10 @@ test('her children are covered unless she says otherwise, and are not found by t
     anggota_lain: [family.of('Sulung')],
   })
   assert.deepEqual([await sealedOf(all), await isFound()], [[false, true, true, false, true], false])
-  assert.match(await pageOf('rina', family.keluarga_id), /2 orang Siapa Bapak Lestari, Tengah Lestari Alamat/)
+  assert.match(
+    await pageOf('rina', family.keluarga_id),
+    /2 orang .* pada Bapak Lestari kepala keluarga 46 belum ada Mei 2026 Tengah Lestari anak 11 belum ada Mei 2026 Tentang/,
+  )
   await seal(family.of('Tengah'))
   await unseal(family.of('Ibu'))
   assert.deepEqual(

@@ -237,7 +237,7 @@ export async function giveAid(regency: Regency, impor_id: unknown): Promise<void
   const { keluarga_id } = await createCitizen(regency, `Penerima ${String(impor_id).slice(0, 4)}`)
   await regency.testDb.owner.query(
     `insert into kepesertaan (kepesertaan_id, program, status, keluarga_id, sumber, tanggal_sumber, kode_kabkota, warisan, created_at)
-     select impor_id, 'PKH', 'ikut', $2, 'impor', tanggal, kode_kabkota, true, created_at from impor where impor_id = $1`,
+     select impor_id, 'PKH', 'ikut', $2, 'impor', tanggal, '3201', true, created_at from impor where impor_id = $1`,
     [impor_id, keluarga_id],
   )
 }
