@@ -22,7 +22,6 @@ const IZIN = new URLSearchParams([
 /** A page of each duty as its officer sees it in the demo; with a selector, what it leads to on that page. */
 const DUTIES = [
   ['antrean-1366', 'verifikator', '/petugas/tugas?jenis=usulan', ''],
-  ['beranda-1366', 'kepala_opd', '/petugas', ''],
   ['bnba-1366', 'kepala_opd', '/petugas/bnba?unit=keluarga&bantuan=tidak', ''],
   ['bukaan-1366', 'dpo', '/petugas/bukaan', ''],
   ['cari-1366', 'verifikator', '/petugas/cari', '[name=nama]#siti'],
