@@ -127,7 +127,7 @@ export class Clerk {
   async #find(words: string, beside?: string): Promise<Locator> {
     const { page } = this
     const start = `^\\s*${words.replace(/[()?.]/g, '\\$&')}`
-    for (const hasText of [new RegExp(`${start}[\\s\\d]*$`), new RegExp(start)]) {
+    for (const hasText of [new RegExp(`${start}[\\s\\d+]*$`), new RegExp(start)]) {
       const named = page.locator('a:visible, button:visible', { hasText })
       const places =
         beside === undefined

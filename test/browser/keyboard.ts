@@ -139,7 +139,7 @@ export class Typist {
     const named = page.getByRole('link', { name, exact }).or(page.getByRole('button', { name, exact }))
     if (!exact) return named.first()
     // in the menu, a count may follow the words
-    const counted = new RegExp(`^${name.replace(/[^\w\s]/g, '\\$&')} \\d+$`)
+    const counted = new RegExp(`^${name.replace(/[^\w\s]/g, '\\$&')} \\d+\\+?$`)
     return named.or(page.locator('nav').getByRole('link', { name: counted })).first()
   }
 

@@ -98,7 +98,7 @@ test('a page without English is marked as Indonesian inside the English frame, w
 test('dates follow the language', async () => {
   await createCase(regency, 'Pak Slamet', 'terverifikasi_lapangan')
   assert.match((await open('budi', 'en', '/petugas/bulan')).body, /closes \d+ Nov, 23:59 WIB/)
-  assert.match((await open('budi', '', '/petugas/tugas?jenis=usulan')).body, /ditutup \d+ Nov, 23\.59 WIB/)
+  assert.match((await open('budi', '', '/petugas/bulan')).body, /ditutup \d+ Nov, 23\.59 WIB/)
 })
 
 test('a refusal is English, and so is the page for who has not signed in', async () => {

@@ -21,6 +21,8 @@ export interface OfficeFrame extends Frame {
   work: readonly OpenWork[]
 }
 
+const UNCOUNTED = { href: '', jumlah: 0, isMore: true }
+
 /** The frame of a page, with all that waits for the officer. */
 export function readFrame(act: Act, deps: OfficeDeps, request: FastifyRequest): Promise<OfficeFrame> {
   return showIn(chosenBahasa(request), () => readParts(act, deps, request))
@@ -30,7 +32,7 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
   const path = request.url.split('?')[0] ?? '/petugas'
   const waiting = await countWaiting(act, findAllTurns(act, deps))
   const work = await recallWork(act, deps, path)
-  const counts = [...waiting.map((one) => ({ ...one, href: INBOX })), ...work.map(rowOf)]
+  const counts = [...waiting.map((one) => ({ ...one, href: INBOX })), ...(work?.map(rowOf) ?? [UNCOUNTED])]
   const menu = arrangeMenu(listPages(act, deps), counts)
   const place = placeOf(act.actor.tugas, deps)
   const coach = await showIn('id', () => deps.findCoach?.(act.actor))
@@ -46,7 +48,7 @@ async function readParts(act: Act, deps: OfficeDeps, request: FastifyRequest): P
     coach,
     notice: () => findNotice(request),
     waiting,
-    work,
+    work: work ?? [],
   }
 }
 

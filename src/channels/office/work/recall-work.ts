@@ -3,6 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { type OpenWork, readWork, countItems } from './read-work.ts'
 import type { Work } from '../../../core/work/work.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { INBOX } from '../queue/queue-address.ts'
 
 // Every page shows the number of waiting things, and counting all sources takes longer than most pages. So the number
 // of those that are no cases is kept for some minutes. The home page and a source's own page always count.
@@ -18,14 +20,16 @@ interface Kept {
 
 const kept = new WeakMap<OfficeDeps, Map<string | null, Kept>>()
 
-/** The officer's own work other than cases, for the page at this path. */
-export async function recallWork(act: Act, deps: OfficeDeps, path: string): Promise<OpenWork[]> {
+/** The officer's own work other than cases, for the page at this path. Null until they have opened the home page or the inbox today. */
+export async function recallWork(act: Act, deps: OfficeDeps, path: string): Promise<OpenWork[] | null> {
   const { petugas_id, peran, tugas } = act.actor
   const byOfficer = kept.get(deps) ?? new Map<string | null, Kept>()
-  const session = [peran, tugas, act.luar].join(' ')
+  const session = [peran, tugas, act.luar, dateOf(act.now)].join(' ')
   const at = act.now.getTime()
   const last = byOfficer.get(petugas_id)
-  if (path !== '/petugas' && last?.session === session && Math.abs(at - last.at) < KEPT_MS) {
+  if (last?.session !== session) {
+    if (path !== '/petugas' && path !== INBOX) return null
+  } else if (path !== '/petugas' && at - last.at < KEPT_MS) {
     const here = deps.work.filter(({ href }) => href === path)
     const fresh = await readSummed(act, here)
     last.open = [...last.open.filter(({ work }) => !here.includes(work)), ...fresh]
@@ -47,8 +51,8 @@ async function readSummed(act: Act, sources: readonly Work[]): Promise<OpenWork[
 
 /** A form may end some work, unless it is a search or a step of a case. */
 export function forgetWorkOnForms(scope: FastifyInstance, deps: OfficeDeps): void {
-  scope.addHook('onResponse', async ({ method, url, actor }) => {
-    if (method === 'POST' && actor && !/^\/petugas\/(cari|kasus)\b/.test(url))
-      kept.get(deps)?.delete(actor.petugas_id)
+  scope.addHook('onResponse', async ({ method, url, actor }, { statusCode }) => {
+    const last = actor && kept.get(deps)?.get(actor.petugas_id)
+    if (last && method === 'POST' && statusCode < 400 && !/^\/petugas\/(cari|kasus)\b/.test(url)) last.at = 0
   })
 }
