@@ -46,7 +46,7 @@ test('an invitation also goes by e-mail, and the queue does not show to whom', a
   assert.ok(message.replaceAll('=\n', '').replaceAll('=3D', '=').includes(undangan))
 })
 
-test('three days and one day before a window ends, who wants it learns what still waits for them', async () => {
+test('three days and one day before a window ends, and when work is due, who wants it learns what still waits for them', async () => {
   await createCase(regency, 'Siti Aminah', 'terverifikasi_lapangan')
   await act(regency, 'budi', (a) => changeSurel(a, 'budi@example.go.id'))
   const told: string[] = []
@@ -60,6 +60,7 @@ test('three days and one day before a window ends, who wants it learns what stil
   assert.deepEqual(told, [
     '14 1 pekerjaan menunggu Anda sampai 17 November 2026',
     '16 1 pekerjaan menunggu Anda sampai 17 November 2026',
+    '17 Ada pekerjaan yang perlu ditindaklanjuti',
   ])
 })
 

@@ -92,7 +92,7 @@ export function lookRegencies(shown: readonly BoardRow[], silent: number): Secti
   const rows = shown.map((row) => [linkTo(row), ...tellFigures(row), tellObstacles(row)])
   return {
     title: silent > 0 ? `Menurut daerah (${silent} lainnya tanpa angka dan laporan)` : 'Menurut daerah',
-    columns: ['Daerah', ...FIGURE_LABELS, 'Hambatan'],
+    ...(rows.length > 0 && { columns: ['Daerah', ...FIGURE_LABELS, 'Hambatan'] }),
     rows,
   }
 }

@@ -101,7 +101,7 @@ test('the list leaves out protected people, is audited, and opens only for who t
   const sealed = await propose('Bu Segel')
   const seal = { peristiwa_id: randomUUID(), individu_id: sealed.individu_id, diminta_oleh: 'diri' }
   await sendOffice(regency, 'budi', sealIndividu, seal)
-  assert.match(await open('budi', '/petugas/perbaiki'), /href="\/petugas\/pemadanan"/)
+  assert.match(await open('budi', '/petugas/individu'), /href="\/petugas\/pemadanan"/)
   const list = await takeList()
   const [, ...lines] = (await open('budi', `${list}.csv`)).trimEnd().split('\n')
   assert.deepEqual(lines, [`"${plain.nik}","","'=Bu Sariyem","1961-08-17","P","","",""`])
