@@ -95,7 +95,8 @@ export async function findPhases(act: Act, list: BatchAsk): Promise<Set<Phase>> 
     .filter(([phase]) => !ANSWERED.includes(phase))
     .map(
       ([phase, holds]) =>
-        sql`(select ${sql.lit(phase)} as phase from ${casesSql(act, list)} and ${holds} limit 1)`,
+        sql`(select ${sql.lit(phase)} as phase from ${casesSql(act, list)} and ${holds}
+          order by p.status, p.tenggat limit 1)`,
     )
   const { rows } = await sql<{ phase: Phase }>`${sql.join(probes, sql` union all `)}`.execute(act.tx)
   return new Set(rows.map(({ phase }) => phase))

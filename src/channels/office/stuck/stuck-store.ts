@@ -14,7 +14,7 @@ import { INHERITED } from '../../../core/wilayah/former-villages.ts'
 interface Alike extends Standing, Pick<PerkaraRow, 'jenis' | 'jalur' | 'status' | 'kode_kabkota'> {
   jumlah: number
   terlambat: number
-  /** The most urgent of them. */
+  /** One of them, a late one if there is any. */
   perkara_id: string
   tenggat: Date
 }
@@ -97,7 +97,8 @@ async function readAlike(
     select jenis, jalur, status, kode_desa, kode_kabkota, count(*)::int as jumlah,
       count(*) filter (where tenggat <= ${now})::int as terlambat,
       coalesce(pelaku, '{}') as pelaku, coalesce(paraf, '[]') as paraf, coalesce(sekali, '[]') as sekali,
-      min(tenggat) as tenggat, (array_agg(perkara_id order by tenggat, perkara_id))[1] as perkara_id
+      min(tenggat) as tenggat,
+      coalesce(min(perkara_id::text) filter (where tenggat <= ${now}), min(perkara_id::text)) as perkara_id
     from (
       select p.perkara_id, p.jenis, p.jalur, p.status, p.kode_desa, p.kode_kabkota, p.tenggat,
         case when p.jenis = 'keberatan' then p.perkara_id end as sendiri,
