@@ -27,7 +27,7 @@ export function KantorTopics(props: {
       {setup && <SetupCard {...setup} />}
       {todos.length > 0 && (
         <section class={setup ? 'card' : 'card problem'} aria-label={say('kantor.perlu')}>
-          <h3>{say('kantor.perlu')}</h3>
+          <h2>{say('kantor.perlu')}</h2>
           <ul>
             {todos.map(({ text, href }) => (
               <li>
