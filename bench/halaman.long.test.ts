@@ -9,6 +9,7 @@ import { type Act, runAct } from '../src/platform/audit/act.ts'
 import { withPlan } from '../src/platform/db/plans.ts'
 import { closeSite, createSite, fillSite, PERIODE, REGENCY } from './halaman-register.ts'
 import { MOST_RATIO, type Pair, VISITORS, walkBoth } from './halaman-walk.ts'
+import { IS_FULL } from '../test/support/pairwise.ts'
 
 /** As many on both: at this size no count of cases has reached its limit, so each would grow. */
 const PROPOSED = 40
@@ -48,7 +49,18 @@ function grows(pair: Pair): boolean {
   return now > MOST_RATIO * before && now - before > allowanceOf(pair.key)
 }
 
-for (const who of ['job', ...VISITORS] as const)
+/** Between them they open nearly every kind of page, from a village to the nation. */
+const USUAL = [
+  'publik',
+  'operator_desa',
+  'petugas_lapangan',
+  'verifikator',
+  'kepala_opd',
+  'admin_kabkota',
+  'pusdatin',
+] as const
+
+for (const who of ['job', ...(IS_FULL ? VISITORS : USUAL)] as const)
   test(`${who}: nothing reads more than twice the buffers among five times the people`, async () => {
     const held = await walkBoth(small, large, who, (key, { least }) => least.buffers > allowanceOf(key))
     // a connection may report earlier reads late

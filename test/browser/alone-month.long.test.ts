@@ -26,6 +26,7 @@ import {
 import { openSite } from './alone-site.ts'
 import type { Clerk } from './clerk.ts'
 import { addCounts, type Counts, countSteps, formatCounts, Tally } from './tally.ts'
+import { IS_FULL } from '../support/pairwise.ts'
 
 // November and December of a social office on its own, by family. Hendra is the head and Nining his deputy; Budi visits, Sri and
 // Dewi verify, Rina is the operator of a village, and Lilis the administrator. The tests follow each other as their days do.
@@ -43,7 +44,13 @@ const OFFICERS = [
   ['Rina', 'operator_desa', DESA],
 ] as const
 
-const families = generateFamilies(100)
+/** Each further family costs one click, for its visit. So only `--full` plays all hundred. */
+const families = generateFamilies(100).filter(
+  ({ anggota }, n) =>
+    IS_FULL ||
+    n < 12 ||
+    anggota.some(({ nama_lengkap }) => /^(Otong Kosasih|Nur Mawaddah Fadilah)$/.test(nama_lengkap)),
+)
 const rich = families.find(({ anggota }) => anggota[0]?.nama_lengkap === 'Otong Kosasih') ?? assert.fail()
 const poor = families.filter((one) => one !== rich)
 const peopleOf = (some: typeof families) => some.flatMap(({ anggota }) => anggota)
@@ -106,7 +113,7 @@ test('the count misses no click, key, choice, field or typed address', async () 
   assert.deepEqual(counts, { address: 2, choice: 2, field: 2, key: 1, click: 1 })
 })
 
-test('the village’s file of 100 families becomes its first list', async (t) => {
+test('the village’s file becomes its first list', async (t) => {
   const rina = await at(site, 'Rina')
   await stage(t, 'file', async () => {
     await rina.go('Impor usulan')
@@ -165,15 +172,23 @@ test('Budi visits every family once, and advises against one', async (t) => {
   await budi.sees('Kunjungan tadi tersimpan', 'Tidak ada yang menunggu di sini.')
 })
 
-test('"Tandai semua" leaves out the family that Budi advised against', async (t) => {
+test('"Tandai semua" leaves out the family that Budi advised against, and those with an anomaly', async (t) => {
   const sri = await at(site, 'Sri')
   await sri.sees(formatSize(families))
   await stage(t, 'verification', async () => {
     await sri.go('Verifikasi usulan', 'Verifikasi', 'Tandai semua')
-    await sri.sees('1 keluarga perlu dilihat dulu')
     await sri.send()
   })
-  await sri.sees(`Tersimpan: ${formatSize(poor)}`, RICH, `saran: tidak layak ${TRUCK}`)
+  const doubted = await sri.page
+    .locator('main .steps', { hasText: 'data perlu dicek', hasNotText: RICH })
+    .all()
+  assert.ok(doubted.length > 0)
+  await sri.sees(`Tersimpan: ${poor.length - doubted.length} keluarga`)
+  await count(t, 'apart: anomalies', async () => {
+    for (const family of doubted) await family.locator('.pilih').first().click()
+    await sri.send()
+  })
+  await sri.sees('1 keluarga perlu dilihat dulu', RICH, `saran: tidak layak ${TRUCK}`)
 })
 
 test('Sri finds that family eligible by mistake, and takes it back for all its members', async (t) => {
@@ -188,7 +203,7 @@ test('Sri finds that family eligible by mistake, and takes it back for all its m
     await sri.tick('Tarik kembali langkah terakhir')
     await sri.send({ sebab_ditarik: 'Salah tandai.' })
     await sri.go('Beranda')
-    await sri.sees(`Usulan: Sudah dikunjungi ${formatSize([rich])}`)
+    await sri.sees(`Verifikasi usulan ${formatSize([rich])}`)
     // back to where she stood before the mistake
     await sri.go('Verifikasi usulan', 'Verifikasi')
   })
@@ -200,7 +215,7 @@ test('Sri refuses the family as a whole, and Hendra confirms it', async (t) => {
     await sri.go(RICH)
     await sri.send({ langkah: 'verifyUsulan.usul_tidak_layak', alasan: 'mampu', bukti: TRUCK })
     const hendra = await at(site, 'Hendra')
-    await hendra.sees(`Diusulkan tidak layak ${formatSize([rich])}`)
+    await hendra.sees(`Periksa penolakan usulan ${formatSize([rich])}`)
     await hendra.go('Mulai dari yang paling mendesak')
     await hendra.tick('Tegaskan tidak layak')
     await hendra.send({ bukti: 'Catatan kunjungan.' })
@@ -232,7 +247,7 @@ test('the regent reads the families’ names in the annex before he signs', asyn
   })
 })
 
-test('every member of the 99 families is handed over, and nobody of the refused one', async (t) => {
+test('every member of the other families is handed over, and nobody of the refused one', async (t) => {
   await site.turnTo('2026-11-10')
   await stage(t, 'hand-over', async () => {
     const rows = parse<{ nik: string }>(await takeHandOver(site, 'usulan'), { columns: true, bom: true })
@@ -294,11 +309,11 @@ test('each family gets one letter, and one press records them all', async (t) =>
   assert.doesNotMatch(await son.read(), /Memenuhi syarat|Salah tandai/)
 })
 
-test('the month took at most 200 clicks, choices and fields, apart from the visits’ answers', (t) => {
+test('the month took at most 200 clicks, choices and fields, apart from the visits’ answers and anomalies', (t) => {
   const all = addCounts(month)
   t.diagnostic(`the month of ${formatSize(families)}: ${formatCounts(all)}`)
   assert.equal(month.length, 12, 'every stage was played')
-  assert.ok(countSteps(all) <= MOST_STEPS.month, formatCounts(all))
+  assert.ok(countSteps(all) + 100 - families.length <= MOST_STEPS.month, formatCounts(all))
 })
 
 test('a wrong register file lists nobody and is taken back; the right one counts when the head has confirmed it', async (t) => {

@@ -280,6 +280,7 @@ test('Yusuf and Asep let Yohana go on without a NIK', async () => {
   await yusuf.mark(/^Lanjutkan tanpa NIK/)
   await yusuf.send()
   const asep = await office.at('Asep')
+  await asep.press('Urus usulan yang menunggu NIK')
   await asep.press('Mulai dari yang paling mendesak')
   await asep.mark(/^Lanjutkan tanpa NIK/)
   await asep.type('Tingkat bukti', 'Surat lembaga')

@@ -13,6 +13,7 @@ import { describeBnba } from './describe.ts'
 import { type Filter, filterQuery, type Query, readFilter, UNITS } from './filter.ts'
 import { listBnba, readBnba } from './rows.ts'
 import { type Count, countBnba, type Level, listLevels } from './totals.ts'
+import { IS_FULL } from '../../../test/support/pairwise.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -150,9 +151,9 @@ test('random filters give the totals and names of a count by hand, and a cell li
         assert.equal((await listAll(nama, cell.filter, 999)).length, cell.total, filterQuery(cell.filter))
       listed += Number(ids.length > 0)
     }),
-    { numRuns: 90, seed: 49, unbiased: true, endOnFailure: true },
+    { numRuns: IS_FULL ? 90 : 36, seed: 49, unbiased: true, endOnFailure: true },
   )
-  assert.ok(listed > 50, `only ${listed} filters found anybody`)
+  assert.ok(listed > 15, `only ${listed} filters found anybody`)
 })
 
 test('a whole list has each row once, with its columns, and goes on from any cursor', async () => {

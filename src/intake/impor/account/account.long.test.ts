@@ -15,6 +15,7 @@ import {
 import { readSaid, withVillage } from '../../../main/commands/impor-options.ts'
 import { checkUsulan, imporUsulan } from '../impor-usulan.ts'
 import { COLUMNS } from '../read/header.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const desk = await createDesk()
 const dir = await mkdtemp(join(tmpdir(), 'setara-rincian-'))
@@ -100,7 +101,7 @@ test('rows in = rows stored + rows named, whatever stands between the people; an
     )
     assert.ok(tried.text.includes(whole), tried.text)
   })
-  await fc.assert(property, { seed: 34, numRuns: 10, endOnFailure: true })
+  await fc.assert(property, { seed: 34, numRuns: IS_FULL ? 10 : 4, endOnFailure: true })
 })
 
 test('a script runs on unattended with what it always sent, and stops only where a column is in doubt', async () => {

@@ -11,6 +11,7 @@ import { findHead } from './table-head.ts'
 import { rowJudge } from './table-rows.ts'
 import { openXlsx, unpackPart } from './xlsx-package.ts'
 import { zipForTest } from './zip-for-test.ts'
+import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const sample = (name: string) => readFileSync(new URL(`../../../../data/berkas/${name}`, import.meta.url))
 
@@ -86,7 +87,7 @@ async function fuzz(numRuns: number, make: (list: Edit[], pick: number) => Buffe
     fc.nat(),
     async (list, pick) => void outcomes.add(await outcomeOf(make(list, pick))),
   )
-  await fc.assert(property, { seed: 34, numRuns })
+  await fc.assert(property, { seed: 34, numRuns: IS_FULL ? numRuns : Math.ceil(numRuns / 3) })
   assert.ok(outcomes.has('read') && outcomes.size > 1, [...outcomes].join())
 }
 
