@@ -70,8 +70,13 @@ export function QueuePage(props: QueuePageProps) {
   )
 }
 
-function listOtherWork({ work }: OfficeFrame): MenuLink[] {
-  return work.map(rowOf).map((row) => ({ href: row.href, text: `${row.text} (${formatWaiting(row)})` }))
+/** The rest of the menu's count: work whose page does not stand beside the inbox. */
+function listOtherWork({ work, menu }: OfficeFrame): MenuLink[] {
+  const beside = menu.find(({ href }) => href === INBOX)?.pages ?? []
+  return work
+    .map(rowOf)
+    .filter((row) => row.urgency === 'danger' || !beside.some(({ href }) => href === row.href))
+    .map((row) => ({ href: row.href, text: `${row.text} (${formatWaiting(row)})` }))
 }
 
 /** Filters by kind of case: those with waiting work first, each with how many rows wait there. */
