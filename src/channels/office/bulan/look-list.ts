@@ -53,6 +53,12 @@ export function tellCases(cases: readonly MonthCase[], at: number): string[] {
   return differing.length > 0 ? [...told, say('bulan.beda', { jumlah: countFamilies(differing) })] : told
 }
 
+/** Who is not in a list that is frozen. */
+export function tellLeftOver(cases: readonly MonthCase[]): string[] {
+  const left = inPhases(cases, [...EARLY, 'siap'])
+  return left.length > 0 ? [say('bulan.sisa', { jumlah: countFamilies(left) })] : []
+}
+
 /** The reports of deaths and moves that are not delivered yet, prepared or not. */
 export async function tellReports(act: Act, kode_kabkota: string): Promise<string[]> {
   const prepared = (await findPrepared(act)).filter((one) => one.kode_kabkota === kode_kabkota)

@@ -23,7 +23,7 @@ import {
   readListSteps,
   STEP,
 } from './list-steps.ts'
-import { lookOutcome, lookUnfinished, noteCases, tellCases, tellReports } from './look-list.ts'
+import { lookOutcome, lookUnfinished, noteCases, tellCases, tellLeftOver, tellReports } from './look-list.ts'
 import { readMinistrySteps } from './ministry-steps.ts'
 
 /** A month with what its page says around the steps. `at` is the open step. */
@@ -76,7 +76,11 @@ export async function readListView(
   return {
     ...view,
     notes: [...noteCases(cases), ...closing],
-    facts: [...tellCases(cases, at), ...(hasReports ? await tellReports(act, list.kode_kabkota) : [])],
+    facts: [
+      ...tellCases(cases, at),
+      ...(hasReports ? await tellReports(act, list.kode_kabkota) : []),
+      ...(month.steps[STEP.daftar]?.isDone ? tellLeftOver(cases) : []),
+    ],
     checks: isVillage(act) || at > STEP.surat ? [] : await lookCheckFirst(act, wilayah, list, cases),
     unfinished: lookUnfinished(list, cases),
     lastMonth: await lookOutcome(act, { ...list, periode: previousPeriode(list.periode) }),

@@ -29,8 +29,7 @@ export function remedyOfMissing(roles: readonly string[]): { text: string } {
 
 /** The form that gives an officer's work to a stand-in, where it waits for one of the head's own officers. */
 export function linkHandOver({ actor }: Act, officers: readonly Officer[]): MenuLink | undefined {
-  const one =
-    officers.find(({ sampai }) => sampai) ?? (new Set(officers).size === 1 ? officers[0] : undefined)
+  const [one] = new Set(officers).size === 1 || officers.every(({ sampai }) => sampai) ? officers : []
   if (!one || actor.peran !== 'kepala_opd' || BY_MINISTRY.includes(one.peran)) return undefined
   return { text: say('beranda.alihkan'), href: `/petugas/petugas/recordAbsence?petugas_id=${one.petugas_id}` }
 }
