@@ -79,6 +79,16 @@ test('the head sees who is awaited for a late case, and at once when that office
   assert.match(textOf(await row(), ' '), /rina · Alihkan 1 kasus lewat \d+ hari/)
 })
 
+test('an officer whose request is refused finds that on the home page', async () => {
+  const usul_id = uuidFrom('ditolak')
+  const asked = { kode_program: 'BPNT', periode: '2027-01', angka_baru: 'jumlah: 250000', dasar: 'SK 9/2026' }
+  await ask('ratna', 'POST', '/api/v1/program/publishProgram', { ...asked, peristiwa_id: usul_id })
+  const refusal = { peristiwa_id: uuidFrom('tolak'), usul_id, sebab_penolakan: 'Angkanya keliru.' }
+  await ask(playerOf('menteri'), 'POST', '/api/v1/usul_tindakan/refuseUsul', refusal)
+  const [link] = linksOf(await findRow('ratna', 'menunggu', 'Baca pengajuan'))
+  assert.match((await ask('ratna', 'GET', link?.href ?? '')).body, /Angkanya keliru/)
+})
+
 test('every source has a title, and a deadline with an entry in work-items.ts or a reason for none', () => {
   assert.deepEqual(
     WORK.filter(({ name }) => !findWords(`tugas.${name}`)),

@@ -38,7 +38,7 @@ export function MonthCard({ steps, at, now }: MonthCardProps): VNode {
       <h2>{say('bulan.kartu', { nomor: at + 1, semua: steps.length })}</h2>
       <div class="month-bar">
         {steps.map(({ isDone }, n) => (
-          <i class={isDone ? 'done' : n === at ? 'now' : undefined} />
+          <i class={n === at && !steps.every((one) => one.isDone) ? 'now' : isDone ? 'done' : undefined} />
         ))}
       </div>
       {step && <p>{[`${tellState(step)}.`, ...tellAwaited(step, now)].join(' ')}</p>}

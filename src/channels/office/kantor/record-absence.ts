@@ -8,6 +8,7 @@ import { Dasar, Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { recordPetugas } from '../../../core/petugas/petugas-store.ts'
 import { appointStandIn, endStandIn, findHeld } from './stand-in.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
+import { reviewOfficers } from '../../../core/petugas/review-officers.ts'
 
 const OFFICE = ['admin_kabkota', 'kepala_opd'] as const
 /** Anything longer is a mistyped year, or a matter for `handOverWork`. */
@@ -82,5 +83,6 @@ async function insertAbsence(act: Act, absence: NewAbsence): Promise<boolean> {
     on conflict (cuti_id) do nothing`.execute(act.tx)
   // without the days: the log is public, and they would tell whose pseudonym this is
   if (numAffectedRows) await recordPetugas(act, 'petugas.record_absence', petugas_id, {})
+  await reviewOfficers(act)
   return Boolean(numAffectedRows)
 }

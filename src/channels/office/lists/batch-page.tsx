@@ -72,7 +72,7 @@ export function BatchPage(props: BatchPageProps) {
       <div class="row">
         <h1>{title}</h1>
         <span class={`tag ${status === 'beku' ? 'warn' : status === 'bubar' ? '' : 'good'}`}>
-          {say(`batch.${status}`)}
+          {say(status === 'beku' && props.sent ? 'batch.menunggu_kepala' : `batch.${status}`)}
         </span>
         {acts.map(({ tindakan }) => (
           <a

@@ -37,7 +37,7 @@ export const WALKERS: readonly string[] = ['petugas_lapangan', 'perguruan_tinggi
 const STARTS: readonly string[] = [
   'rute', 'survei',
   'startKeluarga', 'startUsulan', 'formulir', 'impor', 'recordMusyawarah', 'startPbi', 'startReaktivasi', 'submitSanggahan',
-  'assignVisits', 'checkJawaban', 'givePin', 'invitePetugas', 'recordPembayaran', 'latihan',
+  'assignVisits', 'checkJawaban', 'givePin', 'invitePetugas', 'recordAbsence', 'recordPembayaran', 'latihan',
 ]
 
 /** The tasks that this officer starts from the home page. */

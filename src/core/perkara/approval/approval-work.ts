@@ -21,7 +21,12 @@ export function supervisorOf(peran: string): string {
 /** All that waits for a second officer before it is done, and stands in no queue of cases. */
 export function listApprovalWork(acts: readonly AnyAct[]): Work[] {
   const roles = new Set(listApprovals(acts).flatMap(({ second }) => second))
-  return [...[...roles].map((peran) => requestWork(acts, peran)), takeBackWork(acts), RECORD_WORK]
+  return [
+    ...[...roles].map((peran) => requestWork(acts, peran)),
+    takeBackWork(acts),
+    RECORD_WORK,
+    refusedWork(acts),
+  ]
 }
 
 const ONLY_WITH: Readonly<Record<string, Pick<Work, 'dengan'>>> = {
@@ -46,6 +51,18 @@ function requestWork(acts: readonly AnyAct[], peran: string): Work {
         )
         .map(({ waktu }) => ({ due: answerDue(waktu) }))
     },
+  })
+}
+
+function refusedWork(acts: readonly AnyAct[]): Work {
+  return defineWork('usul_berakhir', {
+    owners: [...new Set(listApprovals(acts).flatMap(({ first }) => first))],
+    whenLate: [],
+    href: WAITING_PAGE,
+    undated: 'It is news for some days. What was asked for keeps its own deadline.',
+    waiting: ({ tx, actor }) => sql`select null::timestamptz as due from usul_tindakan
+      where coalesce(pengusul_id, petugas_id) = ${actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
+        and diambil_pada > jam() - interval '4 days' and ${inReach(tx)}`,
   })
 }
 
