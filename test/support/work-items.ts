@@ -91,7 +91,12 @@ function fileTakenBack(peran: string): Make {
       { tujuan: 'register', asal: 'SIKS-NG' },
       storeRegister,
     )
-    await giveAid(at.regency, impor_id)
+    if (peran === 'admin_kabkota') await giveAid(at.regency, impor_id)
+    else
+      await at.regency.testDb.owner.query(
+        `update impor set terdaftar_sejak = '2026-01', disetujui_oleh = $2 where impor_id = $1`,
+        [impor_id, at.regency.petugas.joko],
+      )
     await post(ask, peran, 'impor/takeBackRegister', { impor_id, sebab_ditarik: 'Berkas keliru.' })
   }
 }

@@ -17,14 +17,14 @@ export interface Decision {
 }
 
 export async function readDecision({ tx }: Act, periode: string): Promise<Decision> {
-  const seed = sql`select from benih where periode = ${periode} and tujuan = 'penetapan'`
+  const seed = sql`select 1 from benih where periode = ${periode} and tujuan = 'penetapan'`
   const { rows } = await sql<Decision>`
-    select exists (select from kuota where program <> 'PBI' and periode <= ${periode}) as "hasKuota",
+    select exists (select 1 from kuota where program <> 'PBI' and periode <= ${periode} limit 1) as "hasKuota",
       exists (${seed}) as "isPromised", exists (${seed} and benih is not null) as "isOpened",
-      exists (select from usul_tindakan
+      exists (select 1 from usul_tindakan
         where tindakan = 'determineMonth' and isi ->> 'periode' = ${periode} and diambil_pada is null) as "isProposed",
-      exists (select from penetapan where periode = ${periode}) as "isDecided",
-      exists (select from penetapan where periode >= ${periode}) as "isClosed"`.execute(tx)
+      exists (select 1 from penetapan where periode = ${periode}) as "isDecided",
+      exists (select 1 from penetapan where periode >= ${periode}) as "isClosed"`.execute(tx)
   if (!rows[0]) throw new Error('a select without a table gave no row')
   return rows[0]
 }

@@ -92,8 +92,8 @@ function regencyOf({ actor }: Pick<Act, 'actor'>): string {
 /** Apart from the query about keys, which lie on a cluster's coordinator. */
 export async function readOfficeFacts(act: Act): Promise<{ hasKantor: boolean; hasSignatory: boolean }> {
   const { rows } = await sql<{ hasKantor: boolean; hasSignatory: boolean }>`
-    select exists (select from penandatangan where kode_kabkota = ${regencyOf(act)} and ${inForce('penandatangan')}) as "hasSignatory",
-      exists (select from kantor where kode_kabkota = ${regencyOf(act)} and kode_desa is null) as "hasKantor"`.execute(
+    select exists (select 1 from penandatangan where kode_kabkota = ${regencyOf(act)} and ${inForce('penandatangan')}) as "hasSignatory",
+      exists (select 1 from kantor where kode_kabkota = ${regencyOf(act)} and kode_desa is null) as "hasKantor"`.execute(
     act.tx,
   )
   return rows[0] ?? { hasKantor: false, hasSignatory: false }
