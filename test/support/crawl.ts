@@ -29,7 +29,7 @@ export async function crawl(
 ): Promise<Visit[]> {
   const { watch = (open) => open() } = visitor
   const waiting = [...starts]
-  const shapes = new Set(starts.flatMap(traitsOf))
+  const shapes = new Set(starts.map(shapeOf).flatMap(traitsOf))
   const visits: Visit[] = []
   while (waiting.length > 0) {
     const urls = waiting.splice(0, visitor.watch ? 1 : AT_ONCE)
@@ -37,7 +37,7 @@ export async function crawl(
     visits.push(...next)
     for (const link of next.flatMap(({ links }) => links)) {
       if (!visitor.within.test(link) || ASIDE.test(link)) continue
-      const traits = traitsOf(link)
+      const traits = traitsOf(shapeOf(link))
       if (traits.every((trait) => shapes.has(trait))) continue
       for (const trait of traits) shapes.add(trait)
       waiting.push(link)
@@ -47,8 +47,7 @@ export async function crawl(
 }
 
 /** What makes a link worth following. Filters combine without end, so a test takes each alone and with each other one. */
-function traitsOf(url: string): string[] {
-  const shape = shapeOf(url)
+export function traitsOf(shape: string): string[] {
   const [path, ...filters] = shape.split(/[?&]/)
   if (IS_FULL || !isLane() || filters.length < 2) return [shape]
   return filters.sort().flatMap((one, at) => filters.slice(at + 1).map((other) => `${path}?${one}&${other}`))

@@ -7,6 +7,7 @@ import { HUSBAND, MOTHER } from './people.ts'
 import type { Register } from './registers.ts'
 import type { Twins } from './twins.ts'
 import { KEJADIAN } from './field-work.ts'
+import { traitsOf } from '../crawl.ts'
 
 /** The values of each parameter of a route. */
 export type Params = ReadonlyMap<string, readonly string[]>
@@ -124,7 +125,7 @@ export async function readAll(twins: Twins, role: string, paths: readonly string
   const links: string[] = []
   const unfilled: string[] = []
   const read = async (url: string) => {
-    seen.add(shapeOf(url))
+    for (const trait of traitsOf(shapeOf(url))) seen.add(trait)
     const { statusCode, body, headers } = await twins.ask(role, { url })
     const found = [...body.matchAll(/ href="(\/[^"#]*)/g)].map(([, link = '']) =>
       link.replaceAll('&amp;', '&'),
@@ -141,8 +142,9 @@ export async function readAll(twins: Twins, role: string, paths: readonly string
     }
   }
   const within = new Set(paths.map((path) => path.split('/')[1]))
+  const isNew = (link: string) => traitsOf(shapeOf(link)).some((trait) => !seen.has(trait))
   for (const link of links)
-    if (!seen.has(shapeOf(link)) && !ASIDE.test(link) && within.has(link.split(/[/?]/)[1])) await read(link)
+    if (isNew(link) && !ASIDE.test(link) && within.has(link.split(/[/?]/)[1])) await read(link)
   return [...new Set(unfilled)]
 }
 
