@@ -151,7 +151,7 @@ export function lookObstacles(all: readonly BoardRow[]): Section {
   ])
   return {
     title: `Enam hambatan: ${reports.length} dari ${all.length} daerah sudah melapor`,
-    columns: ['Hambatan', 'Menghentikan', 'Mengganggu', 'Lancar'],
+    ...(reports.length > 0 && { columns: ['Hambatan', 'Menghentikan', 'Mengganggu', 'Lancar'] }),
     rows: reports.length > 0 ? rows : [],
   }
 }
