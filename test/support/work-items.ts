@@ -93,10 +93,11 @@ function fileTakenBack(peran: string): Make {
     )
     if (peran === 'admin_kabkota') await giveAid(at.regency, impor_id)
     else
-      await at.regency.testDb.owner.query(
+      for (const statement of [
+        `insert into impor_setuju (impor_id, petugas_id, kode_kabkota) values ($1, $2, '0000')`,
         `update impor set terdaftar_sejak = '2026-01', disetujui_oleh = $2 where impor_id = $1`,
-        [impor_id, at.regency.petugas.joko],
-      )
+      ])
+        await at.regency.testDb.owner.query(statement, [impor_id, at.regency.petugas.joko])
     await post(ask, peran, 'impor/takeBackRegister', { impor_id, sebab_ditarik: 'Berkas keliru.' })
   }
 }
