@@ -5,9 +5,10 @@ import { type OpenWork, readWork, countItems } from './read-work.ts'
 import type { Work } from '../../../core/work/work.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { INBOX } from '../queue/queue-address.ts'
+import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 
 // Every page shows the number of waiting things, and counting all sources takes longer than most pages. So the number
-// of those that are no cases is kept for some minutes. The home page and a source's own page always count.
+// of those that are no cases is kept for some minutes. The home page and a source's own page count again.
 
 const KEPT_MS = 5 * 60_000
 const MOST_KEPT = 5_000
@@ -30,7 +31,9 @@ export async function recallWork(act: Act, deps: OfficeDeps, path: string): Prom
   if (last?.session !== session) {
     if (path !== '/petugas' && path !== INBOX) return null
   } else if (path !== '/petugas' && at - last.at < KEPT_MS) {
-    const here = deps.work.filter(({ href }) => href === path)
+    // a count at its limit costs most, and would stay there
+    const full = last.open.filter(({ items }) => countItems(items) >= MOST_COUNTED).map(({ work }) => work)
+    const here = deps.work.filter((work) => work.href === path && !full.includes(work))
     const fresh = await readSummed(act, here)
     last.open = [...last.open.filter(({ work }) => !here.includes(work)), ...fresh]
     return last.open
