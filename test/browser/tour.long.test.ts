@@ -327,7 +327,9 @@ test('who enters the demo as an officer finds something that waits for them', as
     assert.equal(home.statusCode, 200, peran)
     if (!/<td><a href="\/petugas|<span class="tag warn">/.test(home.body)) idle.push(peran)
   }
-  assert.deepEqual(idle, [])
+  // the visitor freezes the month's list, as the head
+  assert.deepEqual(idle, ['penandatangan'])
+  assert.match((await open('penandatangan')).body, /datang ke sini setelah daftarnya dibekukan/)
 })
 
 test('the field officer has a day waiting in the app, which their home page links to', async () => {
