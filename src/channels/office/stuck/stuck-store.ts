@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { isOn, type Step } from '../../../core/perkara/steps.ts'
@@ -43,7 +44,10 @@ export async function findStuck(act: Act, acts: readonly CaseAct[]): Promise<Stu
   for (const kode_kabkota of act.actor.kabkota.split(',')) {
     const officers = await findAppointed(act, kode_kabkota)
     const present = officers.filter(({ sampai }) => !sampai)
-    const cases = await readAlike(act, kode_kabkota, sql`p.tenggat is not null`, { steps: all, officers })
+    // a nested loop would group the officers of all cases again for each case
+    const cases = await withPlan(act, 'hashJoins', () =>
+      readAlike(act, kode_kabkota, sql`p.tenggat is not null`, { steps: all, officers }),
+    )
     for (const same of Map.groupBy(cases, (one) => `${one.jenis} ${one.jalur} ${one.status}`).values()) {
       const [first] = same
       const steps = first ? findAwaited(byKind.get(first.jenis) ?? [], act.luar, first) : []
