@@ -71,7 +71,7 @@ export function findActNote({ jenis }: Pick<Catatan, 'jenis'>): ActNote | undefi
 /** Whether the act of note `c` stands; `otherwise` for a note of another kind. */
 export function actStandsSql(otherwise: RawBuilder<unknown>): RawBuilder<unknown> {
   const branches = Object.entries(ACT_NOTES).map(
-    ([jenis, { stands }]) => sql`when ${sql.lit(jenis)} then ${stands}`,
+    ([jenis, { stands }]) => sql`when c.jenis = ${sql.lit(jenis)} then ${stands}`,
   )
-  return sql`case c.jenis ${sql.join(branches, sql` `)} else ${otherwise} end`
+  return sql`case ${sql.join(branches, sql` `)} else ${otherwise} end`
 }
