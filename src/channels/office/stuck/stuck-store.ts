@@ -44,8 +44,8 @@ export async function findStuck(act: Act, acts: readonly CaseAct[]): Promise<Stu
   for (const kode_kabkota of act.actor.kabkota.split(',')) {
     const officers = await findAppointed(act, kode_kabkota)
     const present = officers.filter(({ sampai }) => !sampai)
-    // a nested loop would group the officers of all cases again for each case
-    const cases = await withPlan(act, 'hashJoins', () =>
+    // a kept generic plan takes minutes for a regency's cases
+    const cases = await withPlan(act, 'onePass', () =>
       readAlike(act, kode_kabkota, sql`p.tenggat is not null`, { steps: all, officers }),
     )
     for (const same of Map.groupBy(cases, (one) => `${one.jenis} ${one.jalur} ${one.status}`).values()) {
