@@ -46,7 +46,7 @@ const DUTIES = [
   ['penetapan-1366', 'menteri', '/petugas/penetapan', ''],
   ['pengaduan-1366', 'pengawas', '/petugas/tugas?jenis=pengaduan', 'td a'],
   ['pengesahan-1366', 'kepala_opd', '/petugas/pengesahan', 'td a'],
-  ['perbaiki-orang', 'operator_desa', '/petugas/perbaiki', 'td a'],
+  ['perbaiki-orang', 'operator_desa', '/petugas/perbaiki', 'td a[href*="/perbaiki/"]'],
   ['perbaiki-papan', 'operator_desa', '/petugas/perbaiki', ''],
   ['perubahan-1366', 'verifikator', '/petugas/tugas?jenis=perubahan', 'td a'],
   ['program-1366', 'verifikator', '/petugas/program', 'td a'],
