@@ -2292,7 +2292,8 @@ create unlogged table fakta_program (
   menolak boolean,
   keluar boolean,
   kode_kabkota text not null,
-  check ((hal = any (array['kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga'])))
+  asal_id uuid,
+  check ((hal = any (array['kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih']))) not valid
 );
 grant delete, insert, select on fakta_program to setara_nasional, setara_pekerja;
 
@@ -3237,6 +3238,9 @@ create table pindah_program (
   terakhir text not null,
   dipakai text,
   kode_kabkota text not null,
+  tempat_id uuid,
+  nilai_enc bytea,
+  pecah boolean,
   primary key (individu_id, program, kode_kabkota),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint pindah_program_individu foreign key (individu_id, kode_kabkota)
@@ -6289,6 +6293,54 @@ create policy lingkup on jumlah_daftar using (dalam_lingkup(kode_kabkota, kode_w
       or ((peran_sesi() = 'operator_desa') and (kode_wilayah <> kode_kabkota)))));
 grant select on jumlah_daftar to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on jumlah_daftar to setara_pekerja;
+
+create table putaran (
+  program text not null,
+  urutan integer not null,
+  periode text not null,
+  tercatat boolean not null,
+  sidik uuid not null,
+  tanda uuid not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (program, urutan, kode_kabkota),
+  check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check (urutan >= 1)
+);
+create unique index putaran_sekali on putaran (program, periode, kode_kabkota) where (not tercatat);
+create policy baca on putaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on putaran for insert with check ((kode_kabkota = current_setting('app.tetap', true))
+    and (peran_sesi() = 'menteri'));
+create policy buat_sistem on putaran for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant insert on putaran to setara_nasional, setara_pekerja;
+grant select on putaran to setara_nasional, setara_pekerja, setara_petugas;
+
+create table hak (
+  tempat_id uuid not null,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  urutan integer not null,
+  berjalan boolean not null,
+  program text not null,
+  periode text not null,
+  sebab text not null,
+  nilai_enc bytea,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (tempat_id, program, urutan, kode_kabkota),
+  constraint hak_sebab check (case when berjalan then (sebab = any (array['dibuka', 'ditetapkan', 'kembali', 'datang',
+      'pecah', 'beralih', 'penerima', 'alamat', 'nilai'])) else (sebab = any (array['meninggal', 'pindah', 'dikecualikan',
+      'bergabung', 'berhenti'])) end)
+);
+create index hak_keluarga on hak (keluarga_id);
+create index hak_putaran on hak (kode_kabkota, program, urutan);
+create policy baca on hak for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on hak for insert with check ((kode_kabkota = current_setting('app.tetap', true))
+    and (peran_sesi() = 'menteri'));
+create policy buat_sistem on hak for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant insert on hak to setara_nasional, setara_pekerja;
+grant select on hak to setara_nasional, setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

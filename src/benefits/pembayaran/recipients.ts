@@ -3,13 +3,13 @@ import type { Act } from '../../platform/audit/act.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
 import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
 import { findFaktaPenerima } from '../../core/penduduk/identitas-penerima.ts'
-import { openAmount } from '../penetapan/amounts.ts'
 import { isCorrection, monthOf, nextPeriode, periodeOf, previousPeriode } from '../../core/periode/wib.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
 import type { Mark } from './mark.ts'
 import { findInhabitants, recordedSql, type Whose } from './recorded-places.ts'
+import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {

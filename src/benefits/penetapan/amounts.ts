@@ -2,23 +2,19 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { hashKomponen, KOMPONEN } from '../kelayakan/details.ts'
-import { BLOCK, openBlocks, sealBlock } from '../../platform/keys/block.ts'
-import { uuidBytes, uuidFrom } from '../../platform/lib/uuid.ts'
 import { addPeriode } from '../../core/periode/periode.ts'
 import { priceAnswers } from '../program/answers-sql.ts'
 import { type Before, countedPlaces } from './candidates.ts'
 import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
 import { isExcludedSql } from '../../core/penduduk/awaited.ts'
+import { sealAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 
 interface Counted {
   keluarga_id: string
   individu_id: string
   tanda: number[]
 }
-
-/** A place whose worth is stored. */
-export type Valued = Pick<Counted, 'keluarga_id' | 'individu_id'> & { program: string; periode: string }
 
 /**
  * Stores what each place is worth where that depends on the members: rupiah, sealed, because an amount may say who is pregnant or has
@@ -43,10 +39,7 @@ export async function insertAmounts(
   )
   const sealed = rows.map(({ keluarga_id, individu_id }, n) => {
     const place = { keluarga_id, individu_id, program: rule.program, periode }
-    const rupiah = Buffer.alloc(6)
-    rupiah.writeUIntBE(prices[n] ?? 0, 0, 6)
-    const nilai_enc = sealBlock(act.keystore, PURPOSE, idOf(place), rupiah)
-    return { ...place, nilai_enc, kode_kabkota }
+    return { ...place, nilai_enc: sealAmount(act, place, prices[n] ?? 0), kode_kabkota }
   })
   await insertRows(act.tx, 'penetapan_nilai', sealed)
 }
@@ -78,28 +71,4 @@ async function findEnded(
       own.map((one) => one.individu_id),
     ]),
   )
-}
-
-const PURPOSE = 'penetapan_nilai'
-
-function idOf({ keluarga_id, individu_id, program, periode }: Valued): Buffer {
-  return uuidBytes(uuidFrom(periode, program, keluarga_id, individu_id))
-}
-
-/** Rupiah of a place, as it was stored. */
-export function openAmount({ keystore }: Pick<Act, 'keystore'>, place: Valued, nilai_enc: Buffer): number {
-  return openBlocks(keystore, PURPOSE, Buffer.concat([idOf(place), nilai_enc])).readUIntBE(BLOCK, 6)
-}
-
-/** Like `openAmount` for many places at once, in their order. */
-export function openAmounts(
-  { keystore }: Pick<Act, 'keystore'>,
-  places: readonly (Valued & { nilai_enc: Buffer })[],
-): number[] {
-  const plain = openBlocks(
-    keystore,
-    PURPOSE,
-    Buffer.concat(places.flatMap((one) => [idOf(one), one.nilai_enc])),
-  )
-  return places.map((_, at) => plain.readUIntBE((2 * at + 1) * BLOCK, 6))
 }

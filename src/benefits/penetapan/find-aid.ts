@@ -12,9 +12,9 @@ import { findKnown, type KnownFamily } from '../program/known.ts'
 import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
 import type { Family } from '../program/members.ts'
 import type { Program } from '../program/program.ts'
-import { openAmount } from './amounts.ts'
 import { findAwaited, readRules } from './aid-rules.ts'
 import { DTKS, RECEIVES, TOLD } from './rule.ts'
+import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 
 /** What one programme means for a family: whether it receives, how much, and the reason. */
 export interface Aid {

@@ -13,7 +13,7 @@ import type { Answer } from '../program/answer.ts'
 import { factsIn } from '../program/facts-in.ts'
 import { isDecidedMonthly, programsOf } from '../program/load-programs.ts'
 import { withNumbers } from '../program/numbers.ts'
-import { insertAmounts, openAmount } from './amounts.ts'
+import { insertAmounts } from './amounts.ts'
 import { insertCounts } from './close-list.ts'
 import { readFacts } from './facts.ts'
 import { insertDtks, insertProgram } from './lines.ts'
@@ -21,6 +21,7 @@ import { insertReceived } from './program-facts.ts'
 import type { Listed } from './programs.ts'
 import { askedPrograms } from './recipients.ts'
 import { insertLines } from './saved-facts.ts'
+import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 
 const { among, close } = await openFamilies()
 after(close)

@@ -12,7 +12,10 @@ import type { Scope } from './scope.ts'
 import type { Listed, MonthRules } from './programs.ts'
 
 /** Version of the rules in this folder; those of the programmes are in their files. Increase it when the same facts may give different lines. */
-export const RULES = 5
+export const RULES = 6
+
+/** The versions whose lists can be computed again. */
+export const REPEATABLE_RULES: readonly number[] = [5, RULES]
 
 export type Which = Pick<Scope, 'kode_kabkota' | 'periode' | 'daerah'>
 
@@ -68,7 +71,7 @@ const ORDER: Readonly<Record<FactTable, readonly [string, ...string[]]>> = {
   fakta_orang: ['keluarga_id', 'individu_id'],
   fakta_keluarga: ['keluarga_id'],
   fakta_pecah: ['keluarga_id', 'asal_id'],
-  fakta_program: ['id', 'program', 'hal'],
+  fakta_program: ['id', 'program', 'hal', 'asal_id'],
 }
 /** Rows that are read at once, about. A large regency has millions. */
 const AT_ONCE = 500_000
@@ -146,7 +149,7 @@ export async function fillFacts(
   const first = await pieces.next()
   if (first.done) return null
   const { aturan, benih, lalu, dtks, program } = JSON.parse(first.value.toString()) as Saved
-  if (aturan !== RULES) return null
+  if (!REPEATABLE_RULES.includes(aturan)) return null
   for (const table of FACT_TABLES) await replaceTable(act, table)
   for await (const piece of pieces) {
     const [table = '', ...lines] = piece.toString().split('\n')
@@ -154,7 +157,7 @@ export async function fillFacts(
   }
   const programs = program.map(({ file, ...listed }) => ({ ...listed, rule: withNumbers({ file }, {}) }))
   return {
-    scope: { ...where, benih, lalu, keluar: [] },
+    scope: { ...where, benih, lalu, keluar: [], aturan },
     rules: { dtks: withNumbers({ file: dtks }, {}), programs },
   }
 }

@@ -13,6 +13,8 @@ export interface Scope {
   keluar: readonly string[]
   /** The one programme of a list that the regency decides itself (write-daerah.ts). `lalu` is then the list of that programme. */
   daerah?: string
+  /** Only when a list is computed again: the version of the rules that decided it. */
+  aturan?: number
 }
 
 /** Also filters on kode_desa: the indexes that find a regency's people and cases start with the village. */

@@ -26,6 +26,7 @@ import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
 import { lockRegency } from '../../core/kepesertaan/lock-lists.ts'
 import { hashOf } from '../program/program-hash.ts'
+import { bookList } from './book-list.ts'
 
 /** A list that the regent has decided. */
 export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', string>
@@ -45,6 +46,7 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
     const before = { into: 'penetapan_butir', decided: [] } as const
     await insertProgram(act, scope, own, before)
     await insertAmounts(act, scope, own, before)
+    await bookList(act, scope, own)
     await insertCounts(act.tx, scope, [own])
     return nameList(act, scope, own, fakta)
   })

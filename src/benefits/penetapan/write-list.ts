@@ -23,6 +23,7 @@ import { REVIEW_JOB } from './refer-reviewed.ts'
 import { saveFacts } from './saved-facts.ts'
 import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
+import { bookList } from './book-list.ts'
 
 /** The part of the ministry's decision that the lists need. */
 export interface Penetapan {
@@ -98,6 +99,7 @@ async function writeLines(act: Act, scope: Scope, rules: MonthRules): ReturnType
     const before = { into: 'penetapan_butir', decided: rules.programs.slice(0, n) } as const
     await insertProgram(act, scope, program, before)
     await insertAmounts(act, scope, program, before)
+    await bookList(act, scope, program)
   }
   return closeList(act, scope, rules, fakta)
 }

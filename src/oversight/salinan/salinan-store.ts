@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { RULES, type Which } from '../../benefits/penetapan/saved-facts.ts'
+import { type Which, REPEATABLE_RULES } from '../../benefits/penetapan/saved-facts.ts'
 
 export const SALINAN_PAGE = '/petugas/salinan'
 /** How long a released copy can be downloaded. */
@@ -56,7 +56,7 @@ export function findObstacle({
   manifes,
 }: Computed): 'salinan.tidak_disimpan' | 'salinan.versi_lain' | null {
   if (!isKept) return 'salinan.tidak_disimpan'
-  return Object(JSON.parse(manifes)).aturan === RULES ? null : 'salinan.versi_lain'
+  return REPEATABLE_RULES.includes(Object(JSON.parse(manifes)).aturan) ? null : 'salinan.versi_lain'
 }
 
 /** The list with this key. Problems salinan.bukan_hitungan, and those of findObstacle. */

@@ -424,6 +424,7 @@ export const COLUMNS = {
     menolak: 'boolean',
     keluar: 'boolean',
     kode_kabkota: 'text',
+    asal_id: 'uuid',
   },
   foto: {
     foto_id: 'uuid',
@@ -460,6 +461,19 @@ export const COLUMNS = {
   gangguan: {
     nama: 'text',
     terlihat: 'timestamp with time zone',
+  },
+  hak: {
+    tempat_id: 'uuid',
+    keluarga_id: 'uuid',
+    individu_id: 'uuid',
+    urutan: 'integer',
+    berjalan: 'boolean',
+    program: 'text',
+    periode: 'text',
+    sebab: 'text',
+    nilai_enc: 'bytea',
+    kode_desa: 'text',
+    kode_kabkota: 'text',
   },
   hari_libur: {
     peristiwa_id: 'uuid',
@@ -2337,6 +2351,9 @@ export const COLUMNS = {
     terakhir: 'text',
     dipakai: 'text',
     kode_kabkota: 'text',
+    tempat_id: 'uuid',
+    nilai_enc: 'bytea',
+    pecah: 'boolean',
   },
   ponsel: {
     ponsel_id: 'uuid',
@@ -2380,6 +2397,16 @@ export const COLUMNS = {
     hari: 'date',
     perbaikan: 'text',
     perbaikan_wilayah: 'text',
+  },
+  putaran: {
+    program: 'text',
+    urutan: 'integer',
+    periode: 'text',
+    tercatat: 'boolean',
+    sidik: 'uuid',
+    tanda: 'uuid',
+    waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
   },
   rancangan: {
     rancangan_id: 'uuid',

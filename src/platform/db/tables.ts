@@ -462,6 +462,7 @@ export interface FaktaProgram {
   menolak: boolean | null
   keluar: boolean | null
   kode_kabkota: string
+  asal_id: string | null
 }
 
 export interface Foto {
@@ -501,6 +502,20 @@ export interface FotoHunian {
 export interface Gangguan {
   nama: string
   terlihat: Date
+}
+
+export interface Hak {
+  tempat_id: string
+  keluarga_id: string
+  individu_id: string
+  urutan: number
+  berjalan: boolean
+  program: string
+  periode: string
+  sebab: string
+  nilai_enc: Buffer | null
+  kode_desa: string
+  kode_kabkota: string
 }
 
 export interface HariLibur {
@@ -2535,6 +2550,9 @@ export interface PindahProgram {
   terakhir: string
   dipakai: string | null
   kode_kabkota: string
+  tempat_id: string | null
+  nilai_enc: Buffer | null
+  pecah: boolean | null
 }
 
 export interface Ponsel {
@@ -2581,6 +2599,17 @@ export interface ProgramNilai {
   hari: GeneratedAlways<string>
   perbaikan: string | null
   perbaikan_wilayah: Generated<string>
+}
+
+export interface Putaran {
+  program: string
+  urutan: number
+  periode: string
+  tercatat: boolean
+  sidik: string
+  tanda: string
+  waktu: Generated<Date>
+  kode_kabkota: string
 }
 
 export interface Rancangan {
@@ -3135,6 +3164,7 @@ export interface DB {
   foto: Foto
   foto_hunian: FotoHunian
   gangguan: Gangguan
+  hak: Hak
   hari_libur: HariLibur
   hunian: Hunian
   impor: Impor
@@ -3295,6 +3325,7 @@ export interface DB {
   ponsel: Ponsel
   pratinjau: Pratinjau
   program_nilai: ProgramNilai
+  putaran: Putaran
   rancangan: Rancangan
   rate_count: RateCount
   rencana: Rencana

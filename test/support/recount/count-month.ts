@@ -2,8 +2,8 @@ import type { Keystore } from '../../../src/platform/keys/keys.ts'
 import { NEWS } from '../../../src/core/kabar/kabar-rules.ts'
 import { openRentan } from '../../../src/core/penduduk/rentan.ts'
 import { addPeriode } from '../../../src/core/periode/wib.ts'
-import { openAmounts } from '../../../src/benefits/penetapan/amounts.ts'
 import { bytesOf, dayOf, type Rows } from './rows.ts'
+import { openAmounts } from '../../../src/core/kepesertaan/hak/sealed-amount.ts'
 
 // The demo's figures, counted by their definitions at /angka/cara. Of the program it uses only keys, to open what is encrypted.
 // It knows what the demo does: nobody is merged, no step is taken back, and no case reaches its 60th day.

@@ -2,10 +2,10 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { listsSql } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
-import { openAmounts, type Valued } from '../../../benefits/penetapan/amounts.ts'
 import { readDecided } from '../../../benefits/program/published-store.ts'
 import { countsIn, holdersSql, type Month, ofHolders, type Rows, within } from './month.ts'
 import { MONTHS_IN } from './place-rows.ts'
+import { openAmounts, type Valued } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 
 /** News about aid for a month that is longer ago is not counted. */
 const LONGEST_MONTHS = 24

@@ -63,7 +63,7 @@ export const PEOPLE: Declarations = {
       },
     },
   },
-  pindah_program: { stays: 'sejak terakhir dipakai' },
+  pindah_program: { stays: 'sejak terakhir dipakai nilai_enc' },
   kelompok: { mentions: { column: 'kontak_enc', id: 'kelompok_id', key: 'kelompok_id' }, nobody: 'nama' },
   anomali_individu: { stays: 'kode' },
 
@@ -110,6 +110,7 @@ export const PEOPLE: Declarations = {
     },
   },
   penetapan_butir: { stays: 'sejak alasan' },
+  hak: { stays: 'sebab nilai_enc' },
   penetapan_nilai: { stays: 'nilai_enc' },
   // by id and without names; an auditor computes the month again from it
   penetapan_fakta: { stays: 'isi_enc' },

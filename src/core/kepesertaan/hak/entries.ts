@@ -1,0 +1,69 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+
+export type StartCause = 'dibuka' | 'ditetapkan' | 'kembali' | 'datang' | 'pecah'
+export type ChangeCause = 'beralih' | 'penerima' | 'alamat' | 'nilai'
+export type EndCause = 'meninggal' | 'pindah' | 'dikecualikan' | 'bergabung' | 'berhenti'
+
+/** Who holds a place, who is paid for it, where, and how much. */
+export interface Terms {
+  keluarga_id: string
+  individu_id: string
+  kode_desa: string
+  nilai_enc: Buffer | null
+}
+
+/** A row of `hak`. */
+export interface Entry extends Terms {
+  tempat_id: string
+  urutan: number
+  berjalan: boolean
+  program: string
+  periode: string
+  sebab: StartCause | ChangeCause | EndCause
+  kode_kabkota: string
+}
+
+/** A programme's ledger in one month; with `urutan`, as that round froze it. */
+export interface Cut {
+  kode_kabkota: string
+  program: string
+  periode: string
+  urutan?: number
+}
+
+/** The newest entry of each place in a cut, also of those that have ended. `tempatIds`: only of these places. */
+export function newestEntriesSql(cut: Cut, tempatIds?: readonly string[]): RawBuilder<Entry> {
+  return sql<Entry>`
+    select distinct on (tempat_id, kode_kabkota) * from hak
+    where kode_kabkota = ${cut.kode_kabkota} and program = ${cut.program} and periode <= ${cut.periode}
+      ${cut.urutan === undefined ? sql`` : sql`and urutan <= ${cut.urutan}`}
+      ${tempatIds === undefined ? sql`` : sql`and tempat_id = any (${tempatIds}::uuid[])`}
+    order by tempat_id, kode_kabkota, periode desc, urutan desc`
+}
+
+/** The places of a cut: its lines. */
+export function placesSql(cut: Cut, tempatIds?: readonly string[]): RawBuilder<Entry> {
+  return sql<Entry>`select * from (${newestEntriesSql(cut, tempatIds)}) h where berjalan`
+}
+
+/** Every entry of every place that one of these families has held, oldest first. */
+export async function findEntries(
+  { tx }: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+  keluargaIds: readonly string[],
+): Promise<Entry[]> {
+  const { rows } = await sql<Entry>`
+    select h.* from (
+      select distinct tempat_id, program, kode_kabkota from hak
+      where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${keluargaIds}::uuid[])) t
+    join hak h on h.tempat_id = t.tempat_id and h.program = t.program and h.kode_kabkota = t.kode_kabkota
+    where h.kode_kabkota = ${kode_kabkota}
+    order by h.periode, h.urutan, h.program, h.tempat_id`.execute(tx)
+  return rows
+}
+
+/** A programme serves persons or families. */
+export function holderOf(isPersonal: boolean, place: Pick<Terms, 'keluarga_id' | 'individu_id'>): string {
+  return isPersonal ? place.individu_id : place.keluarga_id
+}
