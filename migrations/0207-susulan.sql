@@ -1,1 +1,62 @@
-select 1;
+-- Arrears: a month that a place is owed, and that no month's own list pays.
+create table susulan (
+  susulan_id uuid not null,
+  tempat_id uuid not null,
+  keluarga_id uuid not null,   -- holder and payee when it became owed; a list pays today's payee
+  individu_id uuid not null,
+  dasar_id uuid not null,      -- its authority: a round's signature, a case, a download, an approval, or the arrear that it replaces
+  tanda uuid not null,         -- keyed signature of this row
+  waktu timestamptz not null default jam(),
+  program text not null check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  periode text not null check (periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$'),  -- the month that is owed
+  sebab text not null check (sebab in (
+    'terlewat', 'hidup', 'dipulihkan', 'dikabulkan', 'pindah', 'ditahan', 'tertunda', 'disetujui', 'ulang', 'dibawa')),
+  tambahan boolean not null,   -- on top of what the month's own list pays
+  nilai_enc bytea,             -- as in penetapan_nilai; null: the programme's rate of that month
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (susulan_id, kode_kabkota),
+  constraint susulan_dasar unique (tempat_id, program, periode, dasar_id, kode_kabkota)
+);
+select sebar('susulan', 'kode_kabkota');
+create unique index susulan_sekali on susulan (tempat_id, program, periode, kode_kabkota)
+  where not tambahan and sebab not in ('ulang', 'dibawa');
+create index susulan_keluarga on susulan (keluarga_id);
+create index susulan_program on susulan (kode_kabkota, program);
+
+-- The one way by which an arrear leaves: a list for the bank or for the head, or a move to another regency.
+create table susulan_keluar (
+  susulan_id uuid not null,
+  waktu timestamptz not null default jam(),
+  lewat text not null check (lewat in ('susulan', 'susulan_dilindungi', 'pindah')),
+  periode text not null check (periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$'),  -- of the list or the move
+  kode_kabkota text not null,
+  primary key (susulan_id, kode_kabkota)
+);
+select sebar('susulan_keluar', 'kode_kabkota');
+
+alter table susulan enable row level security;
+create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on susulan for insert with check (
+  kode_kabkota = current_setting('app.tetap', true) and peran_sesi() = 'menteri');
+create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+alter table susulan_keluar enable row level security;
+create policy baca on susulan_keluar for select using (dalam_lingkup(kode_kabkota, null));
+create policy buat on susulan_keluar for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on susulan, susulan_keluar to setara_petugas, setara_nasional, setara_pekerja;
+grant insert on susulan to setara_nasional, setara_pekerja;
+grant insert on susulan_keluar to setara_pekerja;
+
+-- True: its months are arrears. False: they were paid in another way. Null after `sampai` is set: an earlier release
+-- settled it, so the head has to say which.
+alter table kelayakan_utang add column disusulkan boolean;
+grant update (disusulkan) on kelayakan_utang to setara_nasional, setara_pekerja;
+
+-- squawk-ignore ban-drop-constraint
+alter table penerima_berkas drop constraint penerima_berkas_isi;
+alter table penerima_berkas add constraint penerima_berkas_isi check (
+  isi_daftar in ('semua', 'perubahan', 'susulan')
+  or isi_daftar in ('dilindungi', 'susulan_dilindungi') and peran = 'kepala_opd') not valid;
+alter policy baca on penerima_berkas using (
+  dalam_lingkup(kode_kabkota, null) and (peran_sesi() <> 'mitra' or pengambil_id = mitra_sesi())
+  and (isi_daftar not in ('dilindungi', 'susulan_dilindungi') or segel_tampak(2::smallint)));

@@ -3744,6 +3744,7 @@ create table kelayakan_utang (
   ke text default 'dipulihkan' not null,
   kematian_id uuid,
   kode_kabkota text not null,
+  disusulkan boolean,
   primary key (individu_id, program, dari, kode_kabkota),
   check ((ke = any (array['dipulihkan', 'dikabulkan']))),
   constraint utang_sebab check ((((perkara_id is null) = (urutan is null))
@@ -3755,7 +3756,7 @@ create table kelayakan_utang (
 );
 create index kelayakan_utang_buka on kelayakan_utang (kode_kabkota) where (sampai is null);
 create policy lingkup on kelayakan_utang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
-grant update (sampai) on kelayakan_utang to setara_nasional, setara_pekerja;
+grant update (sampai, disusulkan) on kelayakan_utang to setara_nasional, setara_pekerja;
 grant insert, select on kelayakan_utang to setara_nasional, setara_pekerja, setara_petugas;
 
 create table pbi_tempat (
@@ -4311,8 +4312,8 @@ create table penerima_berkas (
   periode_daftar text generated always as (case when (not tercatat) then periode else null end) stored,
   primary key (berkas_id, kode_kabkota),
   check ((bentuk = any (array['csv', 'xlsx', 'parquet']))),
-  constraint penerima_berkas_isi check (((isi_daftar = any (array['semua', 'perubahan']))
-      or ((isi_daftar = 'dilindungi') and (peran = 'kepala_opd')))) not valid,
+  constraint penerima_berkas_isi check (((isi_daftar = any (array['semua', 'perubahan', 'susulan']))
+      or ((isi_daftar = any (array['dilindungi', 'susulan_dilindungi'])) and (peran = 'kepala_opd')))) not valid,
   check (kode ~ '^[0-9A-Z]{8}$'),
   constraint penerima_berkas_mitra check ((num_nonnulls(mitra, tujuan,
       izin_id) = case peran when 'mitra' then 3 else 0 end)),
@@ -4326,8 +4327,8 @@ create table penerima_berkas (
 );
 create index penerima_berkas_program on penerima_berkas (program, periode, kode_kabkota);
 create policy baca on penerima_berkas for select using (dalam_lingkup(kode_kabkota, null)
-    and ((peran_sesi() <> 'mitra') or (pengambil_id = mitra_sesi())) and ((isi_daftar <> 'dilindungi')
-      or segel_tampak((2)::smallint)));
+    and ((peran_sesi() <> 'mitra') or (pengambil_id = mitra_sesi()))
+      and ((isi_daftar <> all (array['dilindungi', 'susulan_dilindungi'])) or segel_tampak((2)::smallint)));
 create policy buat on penerima_berkas for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())) and dalam_program(program));
 create policy selesai on penerima_berkas for update using (dalam_lingkup(kode_kabkota, null)
@@ -6341,6 +6342,54 @@ create policy buat on hak for insert with check ((kode_kabkota = current_setting
 create policy buat_sistem on hak for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant insert on hak to setara_nasional, setara_pekerja;
 grant select on hak to setara_nasional, setara_pekerja, setara_petugas;
+
+create table susulan (
+  susulan_id uuid not null,
+  tempat_id uuid not null,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  dasar_id uuid not null,
+  tanda uuid not null,
+  waktu timestamptz default jam() not null,
+  program text not null,
+  periode text not null,
+  sebab text not null,
+  tambahan boolean not null,
+  nilai_enc bytea,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (susulan_id, kode_kabkota),
+  constraint susulan_dasar unique (tempat_id, program, periode, dasar_id, kode_kabkota),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check ((sebab = any (array['terlewat', 'hidup', 'dipulihkan', 'dikabulkan', 'pindah', 'ditahan', 'tertunda',
+      'disetujui', 'ulang', 'dibawa'])))
+);
+create index susulan_keluarga on susulan (keluarga_id);
+create index susulan_program on susulan (kode_kabkota, program);
+create unique index susulan_sekali on susulan (tempat_id, program, periode, kode_kabkota) where ((not tambahan)
+    and (sebab <> all (array['ulang', 'dibawa'])));
+create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on susulan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
+    and (peran_sesi() = 'menteri'));
+create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant insert on susulan to setara_nasional, setara_pekerja;
+grant select on susulan to setara_nasional, setara_pekerja, setara_petugas;
+
+create table susulan_keluar (
+  susulan_id uuid not null,
+  waktu timestamptz default jam() not null,
+  lewat text not null,
+  periode text not null,
+  kode_kabkota text not null,
+  primary key (susulan_id, kode_kabkota),
+  check ((lewat = any (array['susulan', 'susulan_dilindungi', 'pindah']))),
+  check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$'))
+);
+create policy baca on susulan_keluar for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on susulan_keluar for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on susulan_keluar to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on susulan_keluar to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -1035,6 +1035,7 @@ export interface KelayakanUtang {
   ke: Generated<string>
   kematian_id: string | null
   kode_kabkota: string
+  disusulkan: boolean | null
 }
 
 export interface Kelompok {
@@ -2857,6 +2858,31 @@ export interface SurveiUndian {
   kode_kabkota: string
 }
 
+export interface Susulan {
+  susulan_id: string
+  tempat_id: string
+  keluarga_id: string
+  individu_id: string
+  dasar_id: string
+  tanda: string
+  waktu: Generated<Date>
+  program: string
+  periode: string
+  sebab: string
+  tambahan: boolean
+  nilai_enc: Buffer | null
+  kode_desa: string
+  kode_kabkota: string
+}
+
+export interface SusulanKeluar {
+  susulan_id: string
+  waktu: Generated<Date>
+  lewat: string
+  periode: string
+  kode_kabkota: string
+}
+
 export interface Susunan {
   susunan_id: string
   judul_bi: Buffer
@@ -3349,6 +3375,8 @@ export interface DB {
   survei_telaah: SurveiTelaah
   survei_terbitan: SurveiTerbitan
   survei_undian: SurveiUndian
+  susulan: Susulan
+  susulan_keluar: SusulanKeluar
   susunan: Susunan
   tanda_kunci: TandaKunci
   tanggapan: Tanggapan

@@ -112,6 +112,7 @@ export const PEOPLE: Declarations = {
   penetapan_butir: { stays: 'sejak alasan' },
   hak: { stays: 'sebab nilai_enc' },
   penetapan_nilai: { stays: 'nilai_enc' },
+  susulan: { stays: 'nilai_enc' },
   // by id and without names; an auditor computes the month again from it
   penetapan_fakta: { stays: 'isi_enc' },
   fakta_orang: { stays: 'keluar hilang tolak terdaftar_sejak jenjang_sekolah' },
