@@ -4,7 +4,6 @@ import { isCitus } from '../../platform/db/citus.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import { ANSWERS_WITHOUT_NIK } from '../../records/padan/pemadanan.ts'
 import { obstacleSql } from '../program/answers-sql.ts'
-import { monthOf } from '../../core/periode/periode.ts'
 import { factsIn } from '../program/facts-in.ts'
 import { agesSql } from '../program/facts-sql.ts'
 import type { Program } from '../program/program.ts'
@@ -17,6 +16,7 @@ import { openSealed } from './sealed-facts.ts'
 import { followFamilies, followNewFamilies } from './split-families.ts'
 import { findDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 import { findLastMembership } from '../../core/penduduk/leave-by-death.ts'
+import { lastPayeeBirth } from '../../core/penduduk/penerima.ts'
 
 /** They hold everything that decides a month, besides last month's lines. */
 export const FACT_TABLES = ['fakta_orang', 'fakta_keluarga', 'fakta_pecah', 'fakta_program'] as const
@@ -66,16 +66,10 @@ export async function clearFacts({ tx }: { tx: Tx }, { kode_kabkota }: Scope): P
     await sql`delete from ${sql.table(name)} where kode_kabkota = ${kode_kabkota}`.execute(tx)
 }
 
-/** Who has this age on the first of the month was born on this day, or before. */
-function bornBefore(periode: string, years: number): string {
-  const [year = '', month = ''] = monthOf(periode).split('-')
-  return `${Number(year) - years}-${month}-01`
-}
-
-/** Who is younger receives for a family only when nobody else is left. */
-const ADULT = 17
-
-/** Inserts every record of the regency, ordered by family, so that later sorts are faster. `urutan`: who receives for the family. */
+/**
+ * Inserts every record of the regency, ordered by family, so that later sorts are faster. `urutan` says who receives for the family:
+ * 0 the head, 1 the spouse, 2 another adult, 3 a child; and 4 more without a NIK.
+ */
 async function insertOrang({ tx }: { tx: Tx }, scope: Scope, sealed: RawBuilder<unknown>): Promise<void> {
   await sql`
     insert into fakta_orang (keluarga_id, individu_id, digabung_ke, urutan, masuk, keluar, hilang, lebur, terdaftar_sejak,
@@ -83,8 +77,8 @@ async function insertOrang({ tx }: { tx: Tx }, scope: Scope, sealed: RawBuilder<
       kode_kabkota, sakit_menahun)
     select coalesce(a.keluarga_id, i.individu_id), i.individu_id, i.digabung_ke,
       (case when i.nik_bi is null or i.status_padan = any (${ANSWERS_WITHOUT_NIK}::text[]) then 4 else 0 end
-        + case when a.hubungan_keluarga = 1 then 0 when a.hubungan_keluarga in (2, 3) then 1
-          when i.tanggal_lahir > ${bornBefore(scope.periode, ADULT)}::date then 3 else 2 end)::smallint as urutan,
+        + case when i.tanggal_lahir > ${lastPayeeBirth(scope.periode)}::date then 3
+            when a.hubungan_keluarga = 1 then 0 when a.hubungan_keluarga in (2, 3) then 1 else 2 end)::smallint as urutan,
       coalesce(k.masuk, false), k.keluar,
       case when i.status_hidup = 'meninggal' then 'meninggal' when i.status_hidup <> 'hidup' then 'pindah_luar_wilayah'
         when i.digabung_ke is not null then 'ganda' end, false, i.terdaftar_sejak,

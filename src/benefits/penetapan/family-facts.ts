@@ -10,12 +10,12 @@ const ANSWERS = sql.join(KRITERIA_262.map((kode) => sql.ref(kode)))
 
 /** A column of the member who receives. All of them have the same order, so that one sort is enough. */
 const receiver = (column: string) =>
-  sql`(array_agg(${sql.ref(column)} order by terdaftar desc, urutan, individu_id))[1]`
+  sql`(array_agg(${sql.ref(column)} order by urutan % 4 = 3, terdaftar desc, urutan, kepala_keluarga is not true, individu_id))[1]`
 
 /**
  * Families with a living member: the person who receives for it, and every fact that a rule may ask, except what it
- * receives. Who is in the register receives before the others. Of the house and its goods only what is `asked`: the facts are kept
- * and go to auditors.
+ * receives. An adult receives before a child, then who is in the register before the others. Of the house and its goods only
+ * what is `asked`: the facts are kept and go to auditors.
  */
 export async function insertKeluarga(
   { tx }: { tx: Tx },
@@ -28,13 +28,14 @@ export async function insertKeluarga(
   await sql`
     insert into fakta_keluarga (keluarga_id, individu_id, jumlah_anggota, terdaftar, nik_sah, desil, desil_sampai, ${ANSWERS},
       kriteria_262, sejak, kode_desa, ${sql.join(names)})
-    select k.keluarga_id, k.individu_id, k.jumlah_anggota, k.terdaftar, case when k.terdaftar then k.nik_sah end, d.desil,
+    select k.keluarga_id, k.individu_id, k.jumlah_anggota, k.terdaftar, k.nik_sah, d.desil,
       d.desil_sampai, ${ANSWERS}, case when h.tanpa_tempat_tinggal then 9 else h.kriteria_262 end, k.sejak, k.kode_desa,
       ${sql.join([sql`k.kode_kabkota`, ...dwellingColumns(house)])}
     from (
       select keluarga_id, kode_kabkota, count(*) as jumlah_anggota, bool_or(terdaftar) as terdaftar,
         coalesce(min(coalesce(terdaftar_sejak, ${periode})) filter (where terdaftar), ${periode}) as sejak,
-        ${receiver('individu_id')} as individu_id, ${receiver('kode_desa')} as kode_desa, ${receiver('nik_sah')} as nik_sah
+        ${receiver('individu_id')} as individu_id, ${receiver('kode_desa')} as kode_desa,
+        bool_or(nik_sah) filter (where terdaftar) as nik_sah
       from ${peopleSql(scope)} o where hidup group by keluarga_id, kode_kabkota) k
     left join (
       select distinct on (keluarga_id, kode_kabkota) keluarga_id, kode_kabkota, desil, desil_sampai from desil

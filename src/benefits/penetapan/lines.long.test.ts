@@ -178,3 +178,16 @@ test('people of other regencies, cases of other months and cases that have not p
   }
   assert.deepEqual(await linesOf(write, CONDITION), [])
 })
+
+test('a mother receives before her child, without a NIK, unlisted, or under the child as head; the family keeps its place', async () => {
+  const keluarga_id = uuidFrom('keluarga')
+  const desil = [{ keluarga_id, sumber: 'DTSEN', versi: '1', tanggal: '2026-01-01', desil: 1 }]
+  const child = { ...orang(1), keluarga_id, hubungan_keluarga: 1, tanggal_lahir: '2021-05-05' }
+  for (const lack of [{}, { ada_nik: false }, { terdaftar_sejak: null }]) {
+    const mother = { ...orang(2), keluarga_id, hubungan_keluarga: 7, ...lack }
+    const populasi = { ...EMPTY, orang: [child, mother], desil }
+    const lines = await linesOf((tx) => writePopulation(tx, populasi), { ...CONDITION, perlu_nik: true })
+    const line = lines.find(({ program }) => program === 'BPNT')
+    assert.deepEqual([line?.individu_id, line?.nomor], [mother.individu_id, 1])
+  }
+})

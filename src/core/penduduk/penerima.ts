@@ -20,11 +20,21 @@ export interface Penerima {
   kode_kabkota: string
 }
 
+/** A bank pays against an identity card, which is issued at this age. */
+const PAYEE_AGE = 17
+
+/** Who was born after this day is a child on the first of the month. */
+export function lastPayeeBirth(periode: string): string {
+  return `${Number(periode.slice(0, 4)) - PAYEE_AGE}${periode.slice(4, 7)}-01`
+}
+
 /**
- * Of a family's rows `a` of `candidatesSql`, with their people `i`, the first living one in this order is paid. A protected member
- * comes last, so that the list is the same for those who see her and those who don't.
+ * Of a family's rows `a` of `candidatesSql`, with their people `i`, the first living one in this order is paid: an adult before a
+ * child. A protected member comes last, so that the list is the same for those who see her and those who don't.
  */
-export const FIRST_PAID = sql`i.protection_level, a.ditahan nulls last, a.hubungan_keluarga, a.individu_id`
+export const FIRST_PAID = sql`i.protection_level, a.ditahan nulls last,
+  (i.tanggal_lahir > date_trunc('month', jam() at time zone 'Asia/Jakarta') - ${sql.lit(`${PAYEE_AGE} years`)}::interval) is true,
+  a.hubungan_keluarga, a.individu_id`
 
 /**
  * Who may be paid for a family where no decided line names somebody: its members, the head before all; and before them whoever was

@@ -59,6 +59,8 @@ function dtksLine(person: Seorang, periode: string): Butir[] {
 interface Keluarga {
   urut: Sort
   penerima: Seorang
+  /** Of any listed member. */
+  hasNik: boolean
   sejak: string
   lalu: Previous | null
   /** The latest case about this programme is a request to leave it. */
@@ -109,7 +111,8 @@ function familiesOf(
         menunggu: waitOf(periode, sejak),
         random: randomOf(benih, keluarga_id),
       },
-      penerima: own.reduce((a, b) => (compareText(placeOf(a, periode), placeOf(b, periode)) < 0 ? a : b)),
+      hasNik: own.some((one) => one.ber_nik),
+      penerima: members.reduce((a, b) => (compareText(placeOf(a, periode), placeOf(b, periode)) < 0 ? a : b)),
       sejak,
       lalu: lalu.get(keluarga_id) ?? null,
       keluar: latestOf(wishes)?.jenis_usulan === 'keluar',
@@ -142,14 +145,15 @@ function latestOf(cases: readonly OwnCaseRef[]): OwnCaseRef | undefined {
 }
 
 /**
- * Sort key for the member who receives: first a NIK that allows payments, then the head, then the spouse, then another adult, then
- * the lowest id.
+ * Sort key for the member who receives: first an adult, then who is listed, then a NIK that allows payments, then the head, then an
+ * adult spouse, then the lowest id.
  */
-function placeOf({ ber_nik, orang }: Seorang, periode: string): string {
-  const isChild = (orang.tanggal_lahir ?? '') > `${Number(periode.slice(0, 4)) - 17}${periode.slice(4, 7)}-01`
-  const rest = isChild ? 3 : 2
-  const place = orang.hubungan_keluarga === 1 ? 0 : [2, 3].includes(orang.hubungan_keluarga ?? 0) ? 1 : rest
-  return `${ber_nik ? 0 : 1}${place}${orang.individu_id}`
+function placeOf(person: Seorang, periode: string): string {
+  const { tanggal_lahir, hubungan_keluarga, individu_id } = person.orang
+  const isAdult = (tanggal_lahir ?? '') <= `${Number(periode.slice(0, 4)) - 17}${periode.slice(4, 7)}-01`
+  const isSpouse = isAdult && [2, 3].includes(hubungan_keluarga ?? 0)
+  const first = [isAdult, isListed(person), person.ber_nik, hubungan_keluarga === 1, isSpouse]
+  return `${first.map((is) => Number(!is)).join('')}${individu_id}`
 }
 
 /** Families that keep their place first, then the ranked ones, then those that are not ranked. */
@@ -190,9 +194,9 @@ function programLines(families: readonly Keluarga[], condition: Condition): Buti
   })
 }
 
-function obstacle({ keluar, urut, penerima }: Keluarga, { perlu_nik }: Condition): string | null {
+function obstacle({ keluar, urut, hasNik }: Keluarga, { perlu_nik }: Condition): string | null {
   if (keluar) return 'dikecualikan'
   if (urut.desil === null) return 'menunggu_desil'
   if (urut.desil > TARGET_DESIL) return 'desil_di_luar_sasaran'
-  return perlu_nik && !penerima.ber_nik ? 'menunggu_nik' : null
+  return perlu_nik && !hasNik ? 'menunggu_nik' : null
 }
