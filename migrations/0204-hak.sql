@@ -48,13 +48,30 @@ create policy buat_sistem on hak for insert to setara_pekerja with check (peran_
 grant select on putaran, hak to setara_petugas, setara_nasional, setara_pekerja;
 grant insert on putaran, hak to setara_nasional, setara_pekerja;
 
--- `beralih`: the place that `asal_id` held in the last list goes to `id`.
+-- `beralih`: the place that `asal_id` held in the last list goes to `id`. `datang`: so does the row of `asal_id` in pindah_program.
 alter table fakta_program add column asal_id uuid;
+alter table fakta_program add column alasan text;  -- `beralih`: the reason of its last line
 alter table fakta_program drop constraint fakta_program_hal_check;
 alter table fakta_program add constraint fakta_program_hal_check
-  check (hal in ('kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih')) not valid;
+  check (hal in ('kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih', 'datang')) not valid;
 
 -- A place keeps its id and its amount on its way to another regency.
 alter table pindah_program add column tempat_id uuid;
+alter table pindah_program add column keluarga_id uuid;  -- the family that arrived with it; null: it follows the person
 alter table pindah_program add column nilai_enc bytea;  -- sealed for (individu_id, program, terakhir)
 alter table pindah_program add column pecah boolean;    -- the family split off from one that keeps its own place
+
+-- A family's place of that month's list has left for another regency. The key lets it leave only once.
+create table hak_pindah (
+  keluarga_id uuid not null,
+  program text not null,
+  periode text not null,
+  kode_kabkota text not null,
+  primary key (keluarga_id, program, periode, kode_kabkota)
+);
+select sebar('hak_pindah', 'kode_kabkota');
+alter table hak_pindah enable row level security;
+create policy baca on hak_pindah for select using (dalam_lingkup(kode_kabkota, null));
+create policy buat on hak_pindah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on hak_pindah to setara_petugas, setara_nasional, setara_pekerja;
+grant insert on hak_pindah to setara_pekerja;

@@ -2293,7 +2293,8 @@ create unlogged table fakta_program (
   keluar boolean,
   kode_kabkota text not null,
   asal_id uuid,
-  check ((hal = any (array['kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih']))) not valid
+  alasan text,
+  check ((hal = any (array['kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih', 'datang']))) not valid
 );
 grant delete, insert, select on fakta_program to setara_nasional, setara_pekerja;
 
@@ -3239,6 +3240,7 @@ create table pindah_program (
   dipakai text,
   kode_kabkota text not null,
   tempat_id uuid,
+  keluarga_id uuid,
   nilai_enc bytea,
   pecah boolean,
   primary key (individu_id, program, kode_kabkota),
@@ -6342,6 +6344,18 @@ create policy buat on hak for insert with check ((kode_kabkota = current_setting
 create policy buat_sistem on hak for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant insert on hak to setara_nasional, setara_pekerja;
 grant select on hak to setara_nasional, setara_pekerja, setara_petugas;
+
+create table hak_pindah (
+  keluarga_id uuid not null,
+  program text not null,
+  periode text not null,
+  kode_kabkota text not null,
+  primary key (keluarga_id, program, periode, kode_kabkota)
+);
+create policy baca on hak_pindah for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on hak_pindah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on hak_pindah to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on hak_pindah to setara_pekerja;
 
 create table susulan (
   susulan_id uuid not null,

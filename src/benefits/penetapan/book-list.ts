@@ -4,7 +4,7 @@ import { bookRound, type Origin } from '../../core/kepesertaan/hak/book-round.ts
 import type { Listing } from '../../core/kepesertaan/hak/compare-lines.ts'
 import { type EndCause, type Entry, holderOf } from '../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
-import { holderSql } from './places.ts'
+import { arrivalsSql } from './places.ts'
 import type { Listed } from './programs.ts'
 import type { Scope } from './scope.ts'
 
@@ -52,10 +52,8 @@ async function findOrigins({ tx }: Act, scope: Scope, own: Listed): Promise<Map<
     from fakta_program
     where kode_kabkota = ${kode_kabkota} and program = ${own.rule.program} and (hal = 'beralih' or pecah)
     union all
-    select ${holderSql(own)}, 'datang', null, p.tempat_id from pindah_program p
-    join fakta_orang o on o.individu_id = p.individu_id and o.kode_kabkota = p.kode_kabkota
-    where p.kode_kabkota = ${kode_kabkota} and p.program = ${own.rule.program} and p.dipakai is null
-    order by sebab desc`.execute(tx)
+    select id, 'datang', null, tempat_id from (${arrivalsSql(scope, own)}) p
+    order by sebab desc, asal_id, tempat_id`.execute(tx)
   // of several origins the last counts: a transfer before an arrival before a split
   return new Map(rows.map((row) => [row.id, row]))
 }
@@ -63,13 +61,14 @@ async function findOrigins({ tx }: Act, scope: Scope, own: Listed): Promise<Map<
 /** By what became of the payee, or of the holder to whom the place would have gone. */
 async function findEndings(
   { tx }: Act,
-  { kode_kabkota, periode }: Scope,
+  { kode_kabkota, periode, lalu }: Scope,
   { rule }: Listed,
   ended: readonly Entry[],
 ): Promise<(place: Entry) => EndCause> {
   const holder = sql.ref(rule.isPersonal ? 'individu_id' : 'keluarga_id')
   const { rows } = await sql<{ id: string; sebab: EndCause }>`
     select e.id, case
+      when m.keluarga_id is not null then 'pindah'
       when b.nomor is not null then 'bergabung'
       when b.alasan = 'program.dikecualikan' or o.keluar is not null then 'dikecualikan'
       when o.hilang = 'meninggal' then 'meninggal'
@@ -78,6 +77,10 @@ async function findEndings(
     from unnest(${ended.map((place) => holderOf(rule.isPersonal, place))}::uuid[],
       ${ended.map((place) => place.individu_id)}::uuid[]) e (id, individu_id)
     join fakta_orang o on o.individu_id = e.individu_id and o.kode_kabkota = ${kode_kabkota}
+    left join (
+      select keluarga_id, kode_kabkota from hak_pindah
+      where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and periode = ${lalu ?? ''}) m
+      on m.keluarga_id = e.id and m.kode_kabkota = o.kode_kabkota
     left join (
       select id, asal_id, kode_kabkota from fakta_program
       where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and hal = 'beralih') t

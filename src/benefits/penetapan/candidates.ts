@@ -16,7 +16,7 @@ export interface Before {
 /**
  * Everybody whom a programme may serve: what they had last month (`dulu`) and still hold (`pegang`), what stands in the way by its
  * rule (`hambatan`), whether an officer must ask first (`tanya`), and the keys of the ranking (`u0`, `u1`, ...). Leaves out who surely
- * has no line. `moved`: movedPlaces().
+ * has no line. `moved`: transferredLines().
  */
 export function candidates(
   scope: Scope,

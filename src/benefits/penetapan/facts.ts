@@ -17,6 +17,7 @@ import { followFamilies, followNewFamilies } from './split-families.ts'
 import { findDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 import { findLastMembership } from '../../core/penduduk/leave-by-death.ts'
 import { lastPayeeBirth } from '../../core/penduduk/penerima.ts'
+import { transferPlaces } from './transfer-places.ts'
 
 /** They hold everything that decides a month, besides last month's lines. */
 export const FACT_TABLES = ['fakta_orang', 'fakta_keluarga', 'fakta_pecah', 'fakta_program'] as const
@@ -41,6 +42,7 @@ export async function readFacts(
     programs.flatMap(({ rule }) => factsIn(rule)),
   )
   await (scope.daerah ? followNewFamilies(act, scope) : followFamilies(act, scope))
+  await transferPlaces(act, scope, programs)
   await insertProgramFacts(act, scope, programs)
   if (!(await isCitus(act.tx)))
     await sql`analyze fakta_orang, fakta_keluarga, fakta_pecah, fakta_program`.execute(act.tx)

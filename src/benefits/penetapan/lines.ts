@@ -4,8 +4,9 @@ import { type Before, candidates } from './candidates.ts'
 import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
 import type { LineTable } from './recipients.ts'
-import { movedPlaces } from './places.ts'
+import { transferredLines } from './places.ts'
 import { DTKS } from './rule.ts'
+import { movedPlaces } from './rules-5.ts'
 
 /**
  * The register itself: one line for each person who is listed or whose case has passed. `fakta_orang` has nearly the order of the
@@ -43,7 +44,7 @@ export async function insertProgram(
 ): Promise<void> {
   const { rule, kuota, isPerDesa } = own
   const { periode, benih } = scope
-  const moved = await movedPlaces({ tx }, scope, own)
+  const moved = scope.aturan === 5 ? await movedPlaces({ tx }, scope, own) : transferredLines(scope, own)
   const keys = rule.urutan.map(({ arah }, n) => `u${n} ${arah === 'turun' ? 'desc ' : ''}nulls last`)
   await sql`
     insert into ${sql.table(into)} (keluarga_id, individu_id, nomor, baru, periode, sejak, program, alasan, kelas_posisi,

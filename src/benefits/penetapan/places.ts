@@ -1,5 +1,4 @@
 import { type RawBuilder, sql } from 'kysely'
-import type { Tx } from '../../platform/db/transaction.ts'
 import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
 
@@ -24,37 +23,18 @@ export function lastLines(
     order by ${id}`
 }
 
-/** Who received for families of which nobody is listed any more. */
-async function findGone({ tx }: { tx: Tx }, scope: Scope, own: Listed): Promise<string[]> {
-  const { rows } = await sql<{ individu_id: string }>`
-    select l.individu_id from penetapan_butir l where ${lastPlaces(scope, own)} and ${isGone(scope, own)}`.execute(
-    tx,
-  )
-  return rows.map(({ individu_id }) => individu_id)
-}
-
-/**
- * Places whose holder is somebody else now: a family split or has a new id, and the current family of the person who received the
- * aid gets it; or the person's record was merged into another one. The few families that are gone are asked for first: joining them to
- * all people of the regency for each programme takes much longer.
- */
-export async function movedPlaces(act: { tx: Tx }, scope: Scope, own: Listed): Promise<RawBuilder<unknown>> {
-  const { kode_kabkota } = scope
-  const gone = own.rule.isPersonal ? [] : await findGone(act, scope, own)
-  const isMoved = own.rule.isPersonal
-    ? sql`o.lebur`
-    : sql`o.individu_id = any (${gone}::uuid[]) and l.individu_id = any (${gone}::uuid[]) and ${isGone(scope, own)}`
+/** Last month's places that have gone to another holder (transfer-places.ts), as `lastLines`. Of several, the oldest. */
+export function transferredLines(scope: Scope, own: Listed): RawBuilder<unknown> {
   return sql`
-    select distinct on (${holderSql(own)}, o.kode_kabkota) ${holderSql(own)} as id, o.kode_kabkota, l.nomor, l.sejak, l.alasan
-    from penetapan_butir l
-    join fakta_orang o on o.individu_id = l.individu_id and o.kode_kabkota = l.kode_kabkota
-    where ${lastPlaces(scope, own)} and o.kode_kabkota = ${kode_kabkota} and ${isMoved}
-    order by ${holderSql(own)}, o.kode_kabkota, l.sejak, l.keluarga_id`
+    select distinct on (id, kode_kabkota) id, kode_kabkota, 1 as nomor, dari as sejak, alasan from fakta_program
+    where kode_kabkota = ${scope.kode_kabkota} and program = ${own.rule.program} and hal = 'beralih'
+    order by id, kode_kabkota, dari, asal_id`
 }
 
-const lastPlaces = ({ kode_kabkota, lalu }: Scope, { rule }: Listed) => sql`
-  l.kode_kabkota = ${kode_kabkota} and l.program = ${rule.program} and l.periode = ${lalu ?? ''} and l.nomor is not null`
-
-const isGone = ({ kode_kabkota }: Scope, { asksRegister }: Listed) => sql`
-  not exists (select from fakta_keluarga k where k.keluarga_id = l.keluarga_id and k.kode_kabkota = l.kode_kabkota
-    and k.kode_kabkota = ${kode_kabkota} ${asksRegister ? sql`and k.terdaftar` : sql``})`
+/** The rows of `pindah_program` that this list takes over, each with its holder of today as `id`. */
+export function arrivalsSql({ kode_kabkota }: Scope, { rule }: Pick<Listed, 'rule'>): RawBuilder<unknown> {
+  return sql`
+    select f.id, p.* from fakta_program f
+    join pindah_program p on p.individu_id = f.asal_id and p.program = f.program and p.kode_kabkota = f.kode_kabkota
+    where f.kode_kabkota = ${kode_kabkota} and f.program = ${rule.program} and f.hal = 'datang'`
+}

@@ -69,28 +69,25 @@ function restored(scope: Scope, own: Listed): RawBuilder<unknown> {
       select ${holderSql(own)} as id, o.kode_kabkota, x.dari, false as pecah
       from (
         select individu_id, kode_kabkota, dari from kelayakan_utang
-        where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and sampai is null
-        union all
-        select individu_id, kode_kabkota, sejak from pindah_program
-        where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and dipakai is null and terakhir < ${monthOf(periode)}) x
+        where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and sampai is null) x
       join fakta_orang o on o.individu_id = x.individu_id and o.kode_kabkota = x.kode_kabkota
+      union all
+      select id, kode_kabkota, dari, coalesce(pecah, false) from fakta_program
+      where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and hal = 'datang'
       ${isFirst ? sql`union all select id, kode_kabkota, least(to_char(tanggal_sumber, 'YYYY-MM'), ${monthOf(periode)}), false from (${toldBy(scope, own)}) t where status = 'ikut'` : sql``}
       ${rule.isPersonal ? sql`` : sql`union all ${splitPlaces(scope, own)}`}) r
     group by id, kode_kabkota`
 }
 
-/** The places of families that others have left. If nobody stayed, the receiver's new family has the old place (movedPlaces). */
-function splitPlaces({ kode_kabkota, lalu }: Scope, { rule, asksRegister }: Listed): RawBuilder<unknown> {
+/** A new place for each family that came out of one with a place, unless it has inherited that one. */
+function splitPlaces({ kode_kabkota, lalu }: Scope, { rule }: Listed): RawBuilder<unknown> {
   return sql`
     select x.keluarga_id, x.kode_kabkota, l.sejak, true
-    from fakta_pecah x
-    join penetapan_butir l on l.keluarga_id = x.asal_id and l.kode_kabkota = x.kode_kabkota
-    left join fakta_orang o on o.individu_id = l.individu_id and o.kode_kabkota = l.kode_kabkota and o.kode_kabkota = ${kode_kabkota}
-    left join fakta_keluarga k on k.keluarga_id = l.keluarga_id and k.kode_kabkota = l.kode_kabkota and k.kode_kabkota = ${kode_kabkota}
-      ${asksRegister ? sql`and k.terdaftar` : sql``}
+    from fakta_pecah x join penetapan_butir l on l.keluarga_id = x.asal_id and l.kode_kabkota = x.kode_kabkota
     where x.kode_kabkota = ${kode_kabkota} and l.kode_kabkota = ${kode_kabkota} and l.program = ${rule.program}
       and l.periode = ${lalu ?? ''} and l.nomor is not null
-      and (k.keluarga_id is not null or o.keluarga_id is distinct from x.keluarga_id)`
+      and not exists (select t.id from fakta_program t where t.id = x.keluarga_id and t.kode_kabkota = x.kode_kabkota
+        and t.program = ${rule.program} and t.hal = 'beralih')`
 }
 
 /** What the lists of others say about each holder. */

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { sql, type RawBuilder } from 'kysely'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import type { Scope } from './scope.ts'
@@ -29,7 +29,7 @@ export async function followFamilies({ tx }: { tx: Tx }, scope: Scope): Promise<
   if (rows.length === 0) return
   await keepListed(tx, scope, [...new Set(rows.map(({ asal_id }) => asal_id))])
   const moved = rows.filter((row) => row.isAlive && row.keluarga_id !== row.asal_id)
-  const known = await findListed(
+  const known = await findListedFamilies(
     tx,
     scope,
     moved.map(({ keluarga_id }) => keluarga_id),
@@ -75,15 +75,19 @@ export async function followNewFamilies(
 /** The only listed member has left or died, and the family has a place: whoever receives for it now is listed in their stead. */
 async function keepListed(tx: Tx, scope: Scope, families: readonly string[]): Promise<void> {
   const { kode_kabkota, lalu } = scope
+  const hasPlace = sql`k.keluarga_id = any (${families}::uuid[]) and k.keluarga_id in (
+    select l.keluarga_id from penetapan_butir l where l.kode_kabkota = ${kode_kabkota}
+      and l.keluarga_id = any (${families}::uuid[]) and l.periode = ${lalu} and l.nomor is not null)`
+  await listPayees(tx, scope, hasPlace)
+}
+
+/** Lists whoever receives for the families `k` that meet the condition and have no listed member. */
+export async function listPayees(tx: Tx, { kode_kabkota }: Scope, which: RawBuilder<unknown>): Promise<void> {
   const { rows } = await sql<{ individu_id: string }>`
     update fakta_keluarga k set terdaftar = true, nik_sah = case when o.urutan < 4 then true end
     from fakta_orang o
     where k.kode_kabkota = ${kode_kabkota} and o.kode_kabkota = ${kode_kabkota} and o.individu_id = k.individu_id
-      and k.keluarga_id = any (${families}::uuid[]) and not k.terdaftar and o.keluar is null
-      and k.keluarga_id in (
-        select l.keluarga_id from penetapan_butir l
-        where l.kode_kabkota = ${kode_kabkota} and l.keluarga_id = any (${families}::uuid[]) and l.periode = ${lalu}
-          and l.nomor is not null)
+      and not k.terdaftar and o.keluar is null and ${which}
     returning k.individu_id`.execute(tx)
   if (rows.length > 0)
     await sql`update fakta_orang set masuk = true
@@ -93,7 +97,7 @@ async function keepListed(tx: Tx, scope: Scope, families: readonly string[]): Pr
 }
 
 /** Those of these families that last month's list had already: what they get, was decided by their own data. */
-async function findListed(
+export async function findListedFamilies(
   tx: Tx,
   { kode_kabkota, lalu }: Scope,
   families: readonly string[],
@@ -101,6 +105,6 @@ async function findListed(
   const { rows } = await sql<{ keluarga_id: string }>`
     select distinct keluarga_id from penetapan_butir
     where kode_kabkota = ${kode_kabkota} and program = ${DTKS} and keluarga_id = any (${families}::uuid[])
-      and periode = ${lalu}`.execute(tx)
+      and periode = ${lalu ?? ''}`.execute(tx)
   return new Set(rows.map((row) => row.keluarga_id))
 }

@@ -425,6 +425,7 @@ export const COLUMNS = {
     keluar: 'boolean',
     kode_kabkota: 'text',
     asal_id: 'uuid',
+    alasan: 'text',
   },
   foto: {
     foto_id: 'uuid',
@@ -473,6 +474,12 @@ export const COLUMNS = {
     sebab: 'text',
     nilai_enc: 'bytea',
     kode_desa: 'text',
+    kode_kabkota: 'text',
+  },
+  hak_pindah: {
+    keluarga_id: 'uuid',
+    program: 'text',
+    periode: 'text',
     kode_kabkota: 'text',
   },
   hari_libur: {
@@ -2353,6 +2360,7 @@ export const COLUMNS = {
     dipakai: 'text',
     kode_kabkota: 'text',
     tempat_id: 'uuid',
+    keluarga_id: 'uuid',
     nilai_enc: 'bytea',
     pecah: 'boolean',
   },

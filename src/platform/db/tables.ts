@@ -463,6 +463,7 @@ export interface FaktaProgram {
   keluar: boolean | null
   kode_kabkota: string
   asal_id: string | null
+  alasan: string | null
 }
 
 export interface Foto {
@@ -515,6 +516,13 @@ export interface Hak {
   sebab: string
   nilai_enc: Buffer | null
   kode_desa: string
+  kode_kabkota: string
+}
+
+export interface HakPindah {
+  keluarga_id: string
+  program: string
+  periode: string
   kode_kabkota: string
 }
 
@@ -2552,6 +2560,7 @@ export interface PindahProgram {
   dipakai: string | null
   kode_kabkota: string
   tempat_id: string | null
+  keluarga_id: string | null
   nilai_enc: Buffer | null
   pecah: boolean | null
 }
@@ -3191,6 +3200,7 @@ export interface DB {
   foto_hunian: FotoHunian
   gangguan: Gangguan
   hak: Hak
+  hak_pindah: HakPindah
   hari_libur: HariLibur
   hunian: Hunian
   impor: Impor

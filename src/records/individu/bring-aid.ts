@@ -2,11 +2,11 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findKepesertaan, recordKepesertaanBulk } from '../../core/kepesertaan/kepesertaan-store.ts'
-import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findMembers } from '../../core/penduduk/head-keluarga.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 import type { Moved } from './carry-out-pindah.ts'
+import { carryPlaces, findLastMonth, isOfFamily } from './carry-places.ts'
 
 /**
  * What people receive goes with them to another regency: the aid that is on record, and their places in programmes, which the
@@ -21,6 +21,7 @@ export async function bringAid(
   const stays = old === null ? [] : await findMembers(act, old, moved.from)
   const left = old !== null && stays.length === 0 ? [old] : []
   await copyKepesertaan(act, moved, left, keluarga_id)
+  await carryPlaces(act, moved, { whole: left[0] ?? null, keluarga_id })
   await keepPlaces(act, moved, stays.length === 0)
   await leaveAid(act, moved, old)
 }
@@ -72,6 +73,7 @@ async function keepPlaces(
       act.tx,
       'pindah_program',
       places.map((row) => ({ ...row, individu_id, kode_kabkota })),
+      sql`do nothing`,
     )
   }
 }
@@ -82,30 +84,14 @@ interface Place {
   terakhir: string
 }
 
-function isOfFamily({ program }: Place): boolean {
-  return !isProgramBantuan(program) || PROGRAM_BANTUAN[program].unit === 'keluarga'
-}
-
-/**
- * Places of the last decided month whose receiver has moved, when nobody of the family is left to receive instead; and places that
- * the next decision would have given: to who came from elsewhere, or had wrongly been taken out.
- */
+/** Places that the next decision would have given to these people, whichever family they have: those that are given back to them. */
 async function findPlaces(act: Act, from: string, records: readonly string[]): Promise<Place[]> {
-  const { rows: last } = await sql<{ periode: string | null }>`
-    select max(periode) as periode from penetapan_kabkota where kode_kabkota = ${from}`.execute(act.tx)
-  const periode = last[0]?.periode ?? ''
-  const own = (table: string) =>
-    sql`${sql.ref(`${table}.kode_kabkota`)} = ${from} and ${sql.ref(`${table}.individu_id`)} = any (${records}::uuid[])`
+  const own = sql`kode_kabkota = ${from} and individu_id = any (${records}::uuid[])`
   const { rows } = await sql<Place>`
     select program, min(sejak) as sejak, max(terakhir) as terakhir from (
-      select l.program, l.sejak, l.periode as terakhir from penetapan_butir l
-      where ${own('l')} and l.nomor is not null and l.periode = ${periode}
-        and not exists (select from anggota_keluarga a where a.keluarga_id = l.keluarga_id
-          and a.kode_kabkota = l.kode_kabkota and a.sampai is null)
+      select program, sejak, terakhir from pindah_program where ${own} and dipakai is null and keluarga_id is null
       union all
-      select p.program, p.sejak, p.terakhir from pindah_program p where ${own('p')} and p.dipakai is null
-      union all
-      select u.program, u.dari, ${periode}::text from kelayakan_utang u where ${own('u')} and u.sampai is null) t
+      select program, dari, ${await findLastMonth(act, from)}::text from kelayakan_utang where ${own} and sampai is null) t
     group by program`.execute(act.tx)
   return rows
 }

@@ -28,6 +28,7 @@ import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { checkHomes } from '../../core/penduduk/at-home.ts'
 import { reviewOfficers } from '../../core/petugas/review-officers.ts'
+import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
@@ -88,6 +89,8 @@ async function carryOut(
   pindah: Pindah,
   follow: (act: Act, moved: Moved) => Promise<void>,
 ): Promise<void> {
+  // a list that is being written would give a month that the new regency gives too
+  await holdLists(act, pindah.kode_kabkota_asal)
   const movers = await findMovers(act, pindah)
   if (movers.people.length > 0) {
     const records = movers.people.flatMap((one) => one.records)

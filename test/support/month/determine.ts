@@ -133,6 +133,7 @@ function placesOf(
   const own = lines.filter((line) => families.has(line.keluarga_id))
   const moved = lines
     .filter((line) => line.nomor !== null && !families.has(line.keluarga_id))
+    .filter((line) => personOf.get(line.individu_id)?.hilang === null)
     .toSorted((a, b) => compareText(b.sejak, a.sejak) || compareText(b.keluarga_id, a.keluarga_id))
     .map((line): [string, Previous] => [personOf.get(line.individu_id)?.keluarga_id ?? '', line])
   return new Map([...own.map((line): [string, Previous] => [line.keluarga_id, line]), ...moved])

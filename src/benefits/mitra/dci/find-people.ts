@@ -208,7 +208,7 @@ const NOBODY = sql`select kode_desa, keluarga_id, individu_id, sejak, program, k
 
 /**
  * Places that the newest month gave. A family's aid is in one member's name, and meant for all. Until the next list, a place follows
- * its holder as that list will do it (movedPlaces): who receives may have died since, or have another record or family now.
+ * its holder as that list will do it (transferPlace): who receives may have died since, or have another record or family now.
  */
 function placesSql(
   { entity, wilayah, whom, villages }: Wanted,

@@ -119,7 +119,7 @@ export const PEOPLE: Declarations = {
   fakta_keluarga: {
     stays: 'sejak kepemilikan lantai dinding atap air penerangan bahan_bakar jamban kloset pembuangan aset',
   },
-  fakta_program: { stays: 'dari' },
+  fakta_program: { stays: 'dari alasan' },
   fakta_butir: { stays: 'sejak alasan kelas_posisi' },
 
   survei_cacah: { keyed: { surveyed: 'isi_enc' } },
