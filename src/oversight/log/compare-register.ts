@@ -17,6 +17,7 @@ import {
   recordedOf,
   type Result,
   runAsSystem,
+  ledgerOf,
 } from './require-logged.ts'
 import { type Compared, listOpen } from './selisih-store.ts'
 
@@ -76,7 +77,7 @@ function compareOne(deps: ActDeps, compared: Compared): Promise<Result> {
   })
 }
 
-/** Of each regency its recorded aid and health insurance, the newest lists of each programme, and one older list. */
+/** Of each regency its ledger, recorded aid and health insurance, the newest lists of each programme, and one older list. */
 async function chooseAid(act: Act, isAll: boolean, night: number): Promise<Compared[]> {
   const tables = ['penetapan_kabkota', 'daftar_daerah', 'log_daftar', ...SIGNED]
   const { rows } = await sql<{ kode_kabkota: string }>`${sql.join(
@@ -93,6 +94,7 @@ async function chooseAid(act: Act, isAll: boolean, night: number): Promise<Compa
     chosen.push(
       recordedOf(kode_kabkota),
       insuredOf(kode_kabkota),
+      ledgerOf(kode_kabkota),
       ...[...byProgram.flatMap((keys) => keys.slice(0, NEWEST)), ...due].map(comparedOf),
     )
   }

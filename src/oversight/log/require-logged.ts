@@ -11,6 +11,7 @@ import { areFactsSigned, compareRecorded, type Differences } from './compare-row
 import { isBeginning, readLedgerState } from './ledger-state.ts'
 import { lockSequencer } from './log-store.ts'
 import { type Compared, listOpen, recordResult } from './selisih-store.ts'
+import { compareLedger } from './compare-ledger.ts'
 
 /** What a door is about to read in one regency. */
 export type Read = { kode_kabkota: string } & (OfMonths | OfVillages | OfInsured)
@@ -24,6 +25,9 @@ type OfInsured = { isInsured: true }
 
 /** The `bagian` of recorded aid that is health insurance. */
 export const INSURED = 'pbi'
+
+/** And that of the ledger's entries and rounds. */
+const LEDGER = 'hak'
 
 const SISTEM: Actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '' }
 
@@ -92,6 +96,10 @@ export function recordedOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: '' }
 }
 
+export function ledgerOf(kode_wilayah: string): Compared {
+  return { hal: 'catatan', kode_wilayah, bagian: LEDGER }
+}
+
 export function insuredOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: INSURED }
 }
@@ -103,6 +111,7 @@ export function compareWhole(deps: Deps, compared: Compared): Promise<Result> {
     const { hal, kode_wilayah: kode_kabkota, bagian } = compared
     const [periode = '', program = ''] = bagian.split(' ')
     if (hal === 'daftar') return compareList(act, { kode_kabkota, periode, program }, isBeginning(state))
+    if (bagian === LEDGER) return compareLedger(act, kode_kabkota)
     // without the check's own state nobody can tell whether a fact is gone
     if (state === 'rusak' || (await listOpen(act)).some((one) => one.hal === 'log')) return null
     if (hal === 'log') return []
@@ -121,7 +130,7 @@ async function findDoubted(act: Act, read: Read): Promise<Compared[]> {
         (program) => keys.find((key) => key.program === program && monthOf(key.periode) <= month) ?? [],
       ),
     )
-    return [recordedOf(kode_kabkota), ...[...new Set(inForce)].map(comparedOf)]
+    return [recordedOf(kode_kabkota), ledgerOf(kode_kabkota), ...[...new Set(inForce)].map(comparedOf)]
   }
   if ('months' in read)
     return read.months.map((periode) => {

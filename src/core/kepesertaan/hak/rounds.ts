@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { createSign } from '../../../platform/audit/ledger.ts'
@@ -33,8 +34,8 @@ export async function insertRound(act: Act, opened: Omit<Round, 'sidik' | 'tanda
   return round
 }
 
-/** The numbers of the rounds that are missing, or whose row or entries are not as they were signed. */
-export async function findAltered(act: Act, ledger: Ledger): Promise<number[]> {
+/** The rounds that are missing, or whose row or entries are not as they were signed: each with a digest of its state. */
+export async function findAltered(act: Act, ledger: Ledger): Promise<Pick<Round, 'urutan' | 'sidik'>[]> {
   const rounds = await findRounds(act, ledger)
   const digests = await digestEntries(act, ledger, sql`true`)
   const sound = rounds.filter(
@@ -42,7 +43,12 @@ export async function findAltered(act: Act, ledger: Ledger): Promise<number[]> {
       round.sidik === (digests.get(round.urutan) ?? NO_ENTRIES) && round.tanda === signRound(act, round),
   )
   const expected = new Set([...rounds.map((_, at) => at + 1), ...digests.keys()])
-  return [...expected.difference(new Set(sound.map(({ urutan }) => urutan)))].toSorted((a, b) => a - b)
+  return [...expected.difference(new Set(sound.map(({ urutan }) => urutan)))]
+    .toSorted((a, b) => a - b)
+    .map((urutan) => {
+      const state = [rounds.find((round) => round.urutan === urutan), digests.get(urutan)]
+      return { urutan, sidik: hash('sha256', JSON.stringify(state)) }
+    })
 }
 
 const NO_ENTRIES = '00000000-0000-0000-0000-000000000000'

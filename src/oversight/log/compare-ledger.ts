@@ -1,0 +1,19 @@
+import { sql } from 'kysely'
+import { findAltered } from '../../core/kepesertaan/hak/rounds.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { withPlan } from '../../platform/db/plans.ts'
+import type { Differences } from './compare-rows.ts'
+
+/** Compares a regency's ledger of aid with the signatures of its rounds. */
+export function compareLedger(act: Act, kode_kabkota: string): Promise<Differences> {
+  return withPlan(act, 'bulk', async () => {
+    const { rows } = await sql<{ program: string }>`
+      select program from putaran where kode_kabkota = ${kode_kabkota}
+      union select program from hak where kode_kabkota = ${kode_kabkota} order by program`.execute(act.tx)
+    const found: string[] = []
+    for (const { program } of rows)
+      for (const { urutan, sidik } of await findAltered(act, { kode_kabkota, program }))
+        found.push(`putaran ${urutan} ${program} tidak sama dengan yang ditandai, sidik sekarang ${sidik}`)
+    return found
+  })
+}
