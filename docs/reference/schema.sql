@@ -2076,6 +2076,7 @@ create table penetapan_butir (
   kelas_posisi text,
   kode_desa text not null,
   kode_kabkota text not null,
+  keraguan text[],
   primary key (periode, kode_kabkota, program, keluarga_id, individu_id),
   check ((kelas_posisi = any (array['dekat', 'sedang', 'jauh']))),
   check (nomor >= 1)
@@ -2294,6 +2295,7 @@ create unlogged table fakta_program (
   kode_kabkota text not null,
   asal_id uuid,
   alasan text,
+  keraguan text[],
   check ((hal = any (array['kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih', 'datang']))) not valid
 );
 grant delete, insert, select on fakta_program to setara_nasional, setara_pekerja;
@@ -2309,7 +2311,8 @@ create unlogged table fakta_butir (
   alasan text not null,
   kelas_posisi text,
   kode_desa text not null,
-  kode_kabkota text not null
+  kode_kabkota text not null,
+  keraguan text[]
 );
 grant delete, insert, select on fakta_butir to setara_pekerja;
 
@@ -6404,6 +6407,42 @@ create policy baca on susulan_keluar for select using dalam_lingkup(kode_kabkota
 create policy buat on susulan_keluar for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant select on susulan_keluar to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on susulan_keluar to setara_pekerja;
+
+create table anggota_pindah (
+  individu_id uuid not null,
+  urutan integer not null,
+  asal_id uuid not null,
+  tujuan_id uuid not null,
+  pendiri boolean not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (individu_id, urutan, kode_kabkota),
+  check (urutan >= 1)
+);
+create index anggota_pindah_asal on anggota_pindah (asal_id);
+create policy baca on anggota_pindah for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
+create policy buat on anggota_pindah for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu));
+grant insert, select on anggota_pindah to setara_nasional, setara_pekerja, setara_petugas;
+
+create table kelayakan_pindah (
+  individu_id uuid not null,
+  asal_id uuid not null,
+  tujuan_id uuid not null,
+  program text not null,
+  alasan text not null,
+  periode text not null,
+  created_at timestamptz not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (individu_id, asal_id, kode_kabkota),
+  check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create policy baca on kelayakan_pindah for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
+create policy buat on kelayakan_pindah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on kelayakan_pindah to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on kelayakan_pindah to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -100,7 +100,11 @@ test('restored in one step: the next list gives the place back, and the missed m
   await confirmNotes(regency)
   const march = { ...FEBRUARY, periode: '2027-03', benih: 'kacang tanah', kuota: 5 }
   await playMonth(regency, march)
-  assert.equal(await lineOf('Bu Sariyem', march), 'program.ditinjau yes', 'above the quota, too')
+  assert.equal(
+    await lineOf('Bu Sariyem', march),
+    'program.masuk_kuota yes',
+    'above the quota, and not examined again',
+  )
   const owed = await testDb.owner.query('select program, dari, sampai from kelayakan_utang')
   assert.deepEqual(owed.rows, [{ program: 'BPNT', dari: '2027-01', sampai: '2027-02' }])
 })

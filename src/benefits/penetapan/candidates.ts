@@ -6,6 +6,7 @@ import { peopleSql, type Scope } from './scope.ts'
 import { lastLines } from './places.ts'
 import type { Listed } from './programs.ts'
 import { factsAbout, type LineTable, receivedSql } from './recipients.ts'
+import { doubtsSql } from './doubts.ts'
 
 /** Where the recipients of the programmes stand that this month has already decided. */
 export interface Before {
@@ -16,7 +17,7 @@ export interface Before {
 /**
  * Everybody whom a programme may serve: what they had last month (`dulu`) and still hold (`pegang`), what stands in the way by its
  * rule (`hambatan`), whether an officer must ask first (`tanya`), and the keys of the ranking (`u0`, `u1`, ...). Leaves out who surely
- * has no line. `moved`: transferredLines().
+ * has no line. `keraguan`, `selesai`: a holder's doubts, and those that are settled (doubts.ts). `moved`: transferredLines().
  */
 export function candidates(
   scope: Scope,
@@ -28,6 +29,7 @@ export function candidates(
   const members: string[] = []
   const hambatan = obstacleSql(rule, members)
   const tanya = rule.pertanyaan.map(({ tree }) => `coalesce(${sqlOf(tree, members)}, false)`).join(' or ')
+  const doubts = doubtsSql(rule, members)
   const keys = rule.urutan.map((one, n) => `, ${orderSql(one, members)} as u${n}`).join('')
   const who = rule.isPersonal ? sql`o` : sql`k`
   const families = rule.isPersonal
@@ -38,7 +40,8 @@ export function candidates(
   return sql`
     select ${who}.keluarga_id, ${who}.individu_id, ${who}.id, ${who}.kode_desa, ${who}.kode_kabkota, ${who}.dulu,
       ${who}.pegang, ${who}.mulai, ${who}.alasan_lalu, ${who}.minta, ${sql.raw(hambatan)} as hambatan,
-      ${who}.pecah or ${sql.raw(tanya || 'false')} as tanya ${sql.raw(keys)}
+      ${who}.pecah, ${who}.selesai, case when ${who}.pegang then ${sql.raw(doubts)} end as keraguan,
+      ${sql.raw(tanya || 'false')} as tanya ${sql.raw(keys)}
     from ${families} ${members.length > 0 ? sql`left join ${membersSql(scope, own, before, members)}` : sql``} offset 0`
 }
 
@@ -61,7 +64,8 @@ function holders(scope: Scope, own: Listed, before: Before, moved: RawBuilder<un
       select ${sql.ref(to)}.*, ${id} as id, coalesce(p.nomor, l.nomor) is not null or r.dari is not null as dulu,
         (coalesce(p.nomor, l.nomor) is not null or r.dari is not null) and not coalesce(w.keluar, false) as pegang,
         coalesce(p.sejak, l.sejak, r.dari, ${isPerson ? sql`o.terdaftar_sejak, ${periode}` : sql`f.sejak`}) as mulai,
-        coalesce(p.alasan, l.alasan) as alasan_lalu, coalesce(r.pecah, false) as pecah, coalesce(w.minta, false) as minta, ${program} as program,
+        coalesce(p.alasan, l.alasan) as alasan_lalu, coalesce(r.pecah or w.pecah, false) as pecah, w.keraguan as selesai,
+        coalesce(w.minta, false) as minta, ${program} as program,
         case when w.menolak then array[${own.rule.program}::text] else '{}' end as menolak
       from ${isPerson ? sql`${peopleSql(scope)} o` : sql`fakta_keluarga f`}
       ${join('l', lastLines(scope, own))} ${join('p', moved)} ${join('r', factsAbout(scope, own.rule.program, 'kembali'))}

@@ -15,6 +15,7 @@ import type { Program } from '../program/program.ts'
 import { findAwaited, readRules } from './aid-rules.ts'
 import { DTKS, RECEIVES, TOLD } from './rule.ts'
 import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
+import { withReviewsEnded } from './reviews.ts'
 
 /** What one programme means for a family: whether it receives, how much, and the reason. */
 export interface Aid {
@@ -77,7 +78,7 @@ export async function findAid(
   if (!known) return null
   const people = [...known.people.keys()]
   const own = person.records.find((id) => known.people.has(id)) ?? person.individu_id
-  const lines = await findMonth(act, family, people, lists)
+  const lines = await withReviewsEnded(act, kode_kabkota, await findMonth(act, family, people, lists))
   const individuIds = [...people, ...person.records]
   const words = await findReceives(act, { kode_kabkota, individuIds, keluargaIds: [family.keluarga_id] })
   const awaited = await findAwaited(act, person)

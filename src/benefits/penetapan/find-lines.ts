@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
 import { DTKS, TOLD } from './rule.ts'
+import { withReviewsEnded } from './reviews.ts'
 
 /** The newest line about a person or their family, for one programme. */
 export interface Line {
@@ -33,11 +34,11 @@ export async function findLines(
   const programs = [...new Map(PROGRAMS.map((one) => [one.program, one])).values()].toSorted(
     (a, b) => Number(a.program === DTKS) - Number(b.program === DTKS),
   )
-  const { rows } = await sql<Line & { individu_id: string }>`
+  const { rows } = await sql<Line & Record<'individu_id' | 'keluarga_id', string>>`
     with keluarga_mereka as materialized (
       select keluarga_id, dari, sampai from anggota_keluarga
       where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota})
-    select b.program, b.periode, ${TOLD} as alasan, b.kelas_posisi, b.individu_id from penetapan_butir b
+    select b.program, b.periode, ${TOLD} as alasan, b.kelas_posisi, b.individu_id, b.keluarga_id from penetapan_butir b
     join (
       select periode, waktu, null::text as program, kode_kabkota from penetapan_kabkota where kode_kabkota = ${kode_kabkota}
       union all select periode, waktu, program, kode_kabkota from daftar_daerah where kode_kabkota = ${kode_kabkota}) p
@@ -50,8 +51,9 @@ export async function findLines(
           and (k.sampai is null or (p.waktu at time zone 'Asia/Jakarta')::date < k.sampai)))
       and (${before ?? null}::timestamptz is null or p.waktu < ${before ?? null}::timestamptz)
     order by b.periode desc`.execute(tx)
+  const told = before ? rows : await withReviewsEnded({ tx }, kode_kabkota, rows)
   return programs.flatMap(({ program, isPersonal }) => {
-    const line = rows.find(
+    const line = told.find(
       (row) => row.program === program && (!isPersonal || individu_ids.includes(row.individu_id)),
     )
     return line

@@ -7,6 +7,7 @@ import type { LineTable } from './recipients.ts'
 import { transferredLines } from './places.ts'
 import { DTKS } from './rule.ts'
 import { movedPlaces } from './rules-5.ts'
+import { ALL_DOUBTS } from './doubts.ts'
 
 /**
  * The register itself: one line for each person who is listed or whose case has passed. `fakta_orang` has nearly the order of the
@@ -31,10 +32,13 @@ export async function insertDtks(
       and (terdaftar_sejak is not null or masuk or keluar is not null)`.execute(tx)
 }
 
+const IS_RESTORED = sql`coalesce(${ALL_DOUBTS}::text = any (selesai), false)`
+const IS_SETTLED = sql`(${IS_RESTORED} or coalesce(keraguan <@ selesai, false))`
+
 /**
  * One programme by its file: a line for each family or person that has a place, is in the ranking, waits for missing data, or asked
  * for it. Who has a place comes first and keeps it, even above the quota; the ranking fills the free places. Somebody examines whoever
- * has one against the rule or the quota; a missing fact only opens its worklist.
+ * has one against the rule, unless a review has settled that, or above a quota that was just cut; a missing fact only opens its worklist.
  */
 export async function insertProgram(
   { tx }: { tx: Tx },
@@ -45,21 +49,24 @@ export async function insertProgram(
   const { rule, kuota, isPerDesa } = own
   const { periode, benih } = scope
   const moved = scope.aturan === 5 ? await movedPlaces({ tx }, scope, own) : transferredLines(scope, own)
+  const isOver = own.isQuotaKept ? sql`false` : sql`urutan > ${kuota}::int and not ${IS_RESTORED}`
   const keys = rule.urutan.map(({ arah }, n) => `u${n} ${arah === 'turun' ? 'desc ' : ''}nulls last`)
   await sql`
     insert into ${sql.table(into)} (keluarga_id, individu_id, nomor, baru, periode, sejak, program, alasan, kelas_posisi,
-      kode_desa, kode_kabkota)
+      keraguan, kode_desa, kode_kabkota)
     select keluarga_id, individu_id, case when dapat then urutan end, alasan is distinct from alasan_lalu, ${periode}::text,
       case when dapat = dulu then mulai else ${periode} end, ${rule.program}::text, alasan,
       case when alasan <> 'program.di_luar_kuota' then null
         when urutan * 10::bigint <= ${kuota}::int * 11::bigint then 'dekat'
         when urutan * 2::bigint <= ${kuota}::int * 3::bigint then 'sedang' else 'jauh' end,
+      case when alasan = 'program.ditinjau' then keraguan else nullif(keraguan, '{}') end,
       kode_desa, kode_kabkota
     from (
       select *, pegang or (hambatan is null and urutan <= ${kuota}::int) as dapat,
-        'program.' || case when pegang and tanya then 'ditinjau'
+        'program.' || case when pegang and (pecah or tanya and not ${IS_SETTLED}) then 'ditinjau'
           when starts_with(hambatan, 'menunggu') then hambatan
-          when pegang and (hambatan is not null or urutan > ${kuota}::int) then 'ditinjau'
+          when pegang and (hambatan is not null and not ${IS_SETTLED} or ${isOver}) then 'ditinjau'
+          when pegang then 'masuk_kuota'
           when hambatan is not null then hambatan
           when urutan <= ${kuota}::int then 'masuk_kuota' else 'di_luar_kuota' end as alasan
       from (

@@ -95,7 +95,11 @@ test('a decision took somebody out as dead who lives: the next one gives back li
   await tell('hidup')
   await confirmNotes(regency)
   await follow()
-  assert.deepEqual(await linesIn('2027-05'), ['program.ditinjau', 'dtks.ditetapkan'], 'above the quota, too')
+  assert.deepEqual(
+    await linesIn('2027-05'),
+    ['program.masuk_kuota', 'dtks.ditetapkan'],
+    'above the quota, too',
+  )
   await follow()
   const owed = await testDb.owner.query(
     'select program, dari, sampai from kelayakan_utang order by program, dari',

@@ -3,12 +3,17 @@ import type { Tx } from '../../platform/db/transaction.ts'
 import { receivesSql, refusesSql, toldSql } from '../../core/kepesertaan/receives.ts'
 import { monthOf } from '../../core/periode/periode.ts'
 import { findTakenOver } from '../program/daerah.ts'
-import { SERVED } from '../program/load-programs.ts'
+import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { asksNow, type Scope, within } from './scope.ts'
 import { holderSql } from './places.ts'
 import type { Listed } from './programs.ts'
 import { askedPrograms, type Asker } from './recipients.ts'
 import { isExcludedSql } from '../../core/penduduk/awaited.ts'
+import { findExclusions } from '../../records/individu/exclusions.ts'
+import { type ChangedLeavers, findChangedLeavers } from './changed-leavers.ts'
+import { findSettled, type Settled } from './doubts.ts'
+import { findKeptOut, type KeptOut, unlistedSince } from './kept-out.ts'
+import { findReviews } from './reviews.ts'
 
 /**
  * Reads what is known about a programme and those whom it may serve, besides last month's lines: places that come from elsewhere
@@ -20,6 +25,8 @@ export async function insertProgramFacts(
   scope: Scope,
   programs: readonly Listed[],
 ): Promise<void> {
+  const exclusions = await findExclusions({ tx }, { regencies: [scope.kode_kabkota], periode: scope.periode })
+  const reviews = await findReviews({ tx }, scope.kode_kabkota)
   for (const own of programs) {
     const { program } = own.rule
     await sql`
@@ -27,11 +34,15 @@ export async function insertProgramFacts(
       select ${program}::text, 'kembali', id, dari, pecah, kode_kabkota from (${restored(scope, own)}) r`.execute(
       tx,
     )
+    const decided = {
+      barred: await findKeptOut({ tx }, scope, own, exclusions),
+      settled: await findSettled({ tx }, scope, own, reviews),
+      ...(await findChangedLeavers({ tx }, scope, own)),
+    }
     await sql`
-      insert into fakta_program (program, hal, id, minta, menolak, keluar, kode_kabkota)
-      select ${program}::text, 'kehendak', id, minta, menolak, keluar, kode_kabkota from (${wishes(scope, own)}) w`.execute(
-      tx,
-    )
+      insert into fakta_program (program, hal, id, minta, menolak, keluar, pecah, keraguan, kode_kabkota)
+      select ${program}::text, 'kehendak', id, minta, menolak, keluar, pecah, keraguan, kode_kabkota
+      from (${wishes(scope, own, decided)}) w`.execute(tx)
   }
   for (const asker of ['individu', 'keluarga'] as const) {
     const asked = programs.flatMap(({ rule }, n) =>
@@ -107,19 +118,41 @@ function toldBy(
     join fakta_orang o on o.individu_id = b.id and o.kode_kabkota = b.kode_kabkota`
 }
 
+/** What earlier reviews mean for this list. */
+interface Decided extends ChangedLeavers {
+  barred: readonly KeptOut[]
+  settled: readonly Settled[]
+}
+
+/** The same as rows of `wishes`. Only an exclusion has a time, by which it competes with what people have asked for. */
+function decidedSql({ kode_kabkota }: Scope, { barred, settled, doubted }: Decided): RawBuilder<unknown> {
+  const rows = [
+    ...barred.map((one) => ({ ...one, menolak: true })),
+    ...settled,
+    ...doubted.map((id) => ({ id, pecah: true })),
+  ]
+  return sql`
+    select id, ${kode_kabkota}::text, perkara_id, created_at, false, menolak, pecah, keraguan
+    from json_to_recordset(${JSON.stringify(rows)}::json)
+      as d (id uuid, perkara_id uuid, created_at timestamptz, menolak boolean, pecah boolean, keraguan text[])`
+}
+
 /**
  * What holders want of this programme: is there a request to answer this month (`minta`); does their latest case say that they have
- * to leave (`keluar`); was their last word, also to others, that they don't want it (`menolak`)?
+ * to leave (`keluar`); was their last word, also to others, that they don't want it (`menolak`)? Also whether the place must be
+ * examined (`pecah`), and the doubts that a review has settled (`keraguan`).
  */
-function wishes(scope: Scope, own: Pick<Listed, 'rule'>): RawBuilder<unknown> {
+function wishes(scope: Scope, own: Pick<Listed, 'rule'>, decided: Decided): RawBuilder<unknown> {
   const { program } = own.rule
   const latest = (column: string) =>
-    sql`(array_agg(${sql.ref(column)} order by created_at desc, perkara_id desc)`
+    sql`(array_agg(${sql.ref(column)} order by created_at desc nulls last, perkara_id desc)`
   return sql`
     select id, kode_kabkota, bool_or(minta) as minta, ${latest('menolak')})[1] as menolak,
-      ${latest('menolak')} filter (where perkara_id is not null))[1] as keluar
+      ${latest('menolak')} filter (where perkara_id is not null))[1] as keluar, bool_or(pecah) as pecah,
+      max(keraguan) as keraguan
     from (
-      select ${holderSql(own)} as id, o.kode_kabkota, c.perkara_id, c.created_at, c.minta, c.menolak
+      select ${holderSql(own)} as id, o.kode_kabkota, c.perkara_id, c.created_at, c.minta, c.menolak,
+        null::boolean as pecah, null::text[] as keraguan
       from (
         select p.perkara_id, p.individu_id, p.created_at, p.status not in ('ditetapkan', 'ditetapkan_daerah') as minta, false as menolak, p.kode_kabkota
         from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
@@ -129,10 +162,12 @@ function wishes(scope: Scope, own: Pick<Listed, 'rule'>): RawBuilder<unknown> {
         select p.perkara_id, p.individu_id, p.created_at, false, true, p.kode_kabkota
         from perkara p join kelayakan k on k.perkara_id = p.perkara_id and k.kode_kabkota = p.kode_kabkota
         where ${within(scope, 'p')} and p.jenis = 'kelayakan' and k.program = ${program} and k.komponen_bi is null
-          and (${isExcludedSql('p')} or p.perkara_id = any (${scope.keluar}::uuid[]))) c
+          and p.perkara_id <> all (${decided.spared}::uuid[])
+          and (p.periode >= ${unlistedSince(scope)} and ${isExcludedSql('p')} or p.perkara_id = any (${scope.keluar}::uuid[]))) c
       join fakta_orang o on o.individu_id = c.individu_id and o.kode_kabkota = c.kode_kabkota and o.hilang is null
       union all
-      select id, kode_kabkota, null, created_at, false, true from (${toldBy(scope, own, refusesSql)}) t) w
+      select id, kode_kabkota, null, created_at, false, true, null, null from (${toldBy(scope, own, refusesSql)}) t
+      union all ${decidedSql(scope, decided)}) w
     group by id, kode_kabkota`
 }
 
@@ -140,7 +175,7 @@ function wishes(scope: Scope, own: Pick<Listed, 'rule'>): RawBuilder<unknown> {
 function listedElsewhere({ kode_kabkota }: Scope, program: string, asker: Asker, hasOwnList: boolean) {
   // no month decides health insurance, so there is no earlier list of it to leave out
   const words = program === 'PBI' || hasOwnList ? receivesSql : toldSql
-  const isPersonal = hasOwnList && SERVED.some((one) => one.program === program && one.isPersonal)
+  const isPersonal = hasOwnList && FOR_PEOPLE.includes(program)
   // a line of a local programme for single people stands under the family, too
   const told = isPersonal
     ? sql`select coalesce(individu_id, penerima_id) as individu_id, null::uuid as keluarga_id, kode_kabkota, status
@@ -153,8 +188,15 @@ function listedElsewhere({ kode_kabkota }: Scope, program: string, asker: Asker,
     from (
       select individu_id, kode_kabkota from (${newest('individu_id')}) b where status = 'ikut') p
     join fakta_orang o on o.individu_id = p.individu_id and o.kode_kabkota = p.kode_kabkota`
-  if (asker === 'individu') return sql`select distinct individu_id as id, kode_kabkota from (${people}) p`
-  return sql`
+  const families = sql`
     select keluarga_id as id, kode_kabkota from (${people}) p
-    union select keluarga_id, kode_kabkota from (${newest('keluarga_id')}) b where status = 'ikut'`
+    union
+    select keluarga_id, kode_kabkota from (${newest('keluarga_id')}) b where status = 'ikut'`
+  if (asker === 'keluarga') return families
+  if (FOR_PEOPLE.includes(program))
+    return sql`select distinct individu_id as id, kode_kabkota from (${people}) p`
+  // a family's aid is each member's
+  return sql`
+    select o.individu_id as id, o.kode_kabkota
+    from (${families}) f join fakta_orang o on o.keluarga_id = f.id and o.kode_kabkota = f.kode_kabkota`
 }

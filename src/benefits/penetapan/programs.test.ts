@@ -22,6 +22,9 @@ import type { Listed } from './programs.ts'
 import { askedPrograms } from './recipients.ts'
 import { insertLines } from './saved-facts.ts'
 import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
+import { type AnswerRow, answersSql } from '../program/answers-sql.ts'
+import { factsSql } from '../program/facts-sql.ts'
+import { findMembers } from '../program/members.ts'
 
 const { among, close } = await openFamilies()
 after(close)
@@ -47,10 +50,10 @@ interface Line {
 }
 
 /** The month's lines. `isInOrder`: each programme knows who receives those before it this month. */
-async function decide(tx: Tx, programs: readonly Listed[], isInOrder: boolean): Promise<Line[]> {
+async function decide(tx: Tx, programs: readonly Listed[], isInOrder: boolean, aturan = 6): Promise<Line[]> {
   const { rows: leaving } = await sql<{ perkara_id: string }>`select perkara_id from kelayakan`.execute(tx)
   const keluar = leaving.map(({ perkara_id }) => perkara_id)
-  const scope = { kode_kabkota: '3201', periode: PERIODE, benih: 'padi', lalu: null, keluar }
+  const scope = { kode_kabkota: '3201', periode: PERIODE, benih: 'padi', lalu: null, keluar, aturan }
   const dtks = RULES.find(({ program }) => program === 'DTKS')
   assert.ok(dtks)
   const act = { tx, keystore: KEYSTORE }
@@ -143,6 +146,47 @@ test('a programme knows who receives the ones before it: this month, or by the l
     'BLT_DESA empat': 'menunggu_hunian -',
   })
   assert.deepEqual(await linesOf([pip]), { 'PIP empat': 'masuk_kuota 1' })
+})
+
+/** Aid for everybody in the register, except with the other programme. */
+function exclusive(unit: 'individu' | 'keluarga', other: string): Listed {
+  const { file } = listed('BPNT').rule
+  const own = {
+    ...file,
+    program: 'TONGKAT',
+    unit,
+    syarat: file.syarat.slice(0, 1),
+    bersama: { boleh: [], tidak: [other] },
+  }
+  return listed('BPNT', { rule: withNumbers({ file: own }, {}) })
+}
+
+test('a family’s aid excludes each member, and a member’s aid the family but no other member', async () => {
+  const served = async (programs: readonly Listed[], aturan?: number) => {
+    const lines = await among(SOME, (tx) => decide(tx, programs, true, aturan))
+    const own = lines.filter(({ program }) => program === 'TONGKAT')
+    return SOME.map(({ nama }) => own.filter(({ keluarga_id }) => keluarga_id === familyId(nama)).length)
+  }
+  const personal = exclusive('individu', 'PKH')
+  assert.deepEqual(await served([personal]), [1, 1, 1, 0], 'by the lists of others')
+  assert.deepEqual(await served([listed('PKH'), personal]), [0, 1, 1, 2], 'by the same list')
+  assert.deepEqual(
+    await served([listed('PKH'), personal], 5),
+    [1, 1, 1, 2],
+    'an old list is computed as it was',
+  )
+  assert.deepEqual(await served([listed('PIP'), exclusive('individu', 'PIP')]), [1, 1, 1, 1])
+  assert.deepEqual(await served([listed('PIP'), exclusive('keluarga', 'PIP')]), [1, 1, 1, 0])
+  const family = { keluarga_id: familyId('empat'), kode_kabkota: '3201' }
+  const answers = await among(SOME, async (tx) => {
+    const members = await findMembers({ tx, keystore: KEYSTORE }, [family], `${PERIODE}-01`)
+    return sql<AnswerRow>`with ${factsSql(members, PERIODE)} ${answersSql(personal.rule)}`.execute(tx)
+  })
+  assert.deepEqual(
+    answers.rows.map(({ alasan }) => alasan),
+    ['sudah_menerima', 'sudah_menerima'],
+    'pages and simulation',
+  )
 })
 
 test('in the first month who receives by the lists of others keeps the place, also above the quota', async () => {

@@ -19,6 +19,8 @@ export interface Listed {
   isPerDesa: boolean
   /** Nobody has decided it here before: who receives by other lists keeps the place. */
   isFirst: boolean
+  /** The quota has not fallen since the last list, so nobody is examined for standing above it. Version 5 never says so. */
+  isQuotaKept?: boolean
   /** Only for people of the register: who leaves it also leaves the programme. */
   asksRegister: boolean
 }
@@ -55,8 +57,8 @@ export async function findListed(
     select distinct on (program) program, jumlah as kuota, kuota_id, periode from kuota
     where kode_kabkota = ${kode_kabkota} and periode <= ${periode}
     order by program, periode desc, waktu desc, kuota_id`.execute(tx)
-  const { rows: before } = await sql<{ program: string }>`
-    select program from penetapan_program
+  const { rows: before } = await sql<{ program: string; kuota: number }>`
+    select program, kuota from penetapan_program
     where kode_kabkota = ${kode_kabkota} and periode = ${lalu ?? ''}`.execute(tx)
   return rules
     .filter(({ program }) => (daerah ? program === daerah : !taken.includes(program)))
@@ -67,11 +69,18 @@ export async function findListed(
       const decree = quotas.find(
         (row) => row.program === rule.program && (!daerah || row.periode >= rule.berlaku.dari),
       )
-      const isFirst = before.every(({ program }) => program !== rule.program)
+      const last = before.find(({ program }) => program === rule.program)
+      const isFirst = last === undefined
       // a regency's list has no line of the register that would tell who has left it: they keep the place until it is examined
       const asksRegister = !daerah && factsIn(rule).some(({ name }) => name === 'terdaftar')
       const isPerDesa = tingkat === 'desa' && !decree
-      const own = { rule, isFirst, asksRegister, isPerDesa, kuota_id: decree?.kuota_id ?? null }
+      // the last list has only the sum of the villages' places
+      const earlier = isPerDesa
+        ? programsOf(monthOf(lalu ?? periode)).find(({ program }) => program === rule.program)?.file.kuota
+            .jumlah
+        : last?.kuota
+      const isQuotaKept = !isFirst && (decree?.kuota ?? jumlah ?? NO_LIMIT) >= (earlier ?? NO_LIMIT)
+      const own = { rule, isFirst, isQuotaKept, asksRegister, isPerDesa, kuota_id: decree?.kuota_id ?? null }
       if (decree) return [{ ...own, kuota: decree.kuota }]
       if (tingkat === 'tanpa') return [{ ...own, kuota: NO_LIMIT }]
       return jumlah === undefined || tingkat === 'nasional' ? [] : [{ ...own, kuota: jumlah }]

@@ -26,14 +26,16 @@ export function receivedSql(
   { to, asker, into, decided }: { to: string; asker: Asker; into: LineTable; decided: readonly Listed[] },
 ): { joins: RawBuilder<unknown>; program: RawBuilder<unknown> } {
   const codes = askedPrograms(rule, asker)
-  const id = asker === 'individu' ? 'individu_id' : 'keluarga_id'
   const joins = codes.map((program, n) => {
     const now = decided.find((one) => one.rule.program === program)
+    // a family's aid is each member's; version 5 took it for nobody's
+    const isShared = asker === 'individu' && now?.rule.isPersonal === false
+    const id = asker === 'individu' && !isShared ? 'individu_id' : 'keluarga_id'
     const whose = now
       ? sql`
         select distinct ${sql.ref(id)} as id, kode_kabkota from ${sql.table(into)}
         where kode_kabkota = ${scope.kode_kabkota} and program = ${program} and periode = ${scope.periode} and nomor is not null
-          ${asker === 'individu' && !now.rule.isPersonal ? sql`and false` : sql``}`
+          ${isShared && scope.aturan === 5 ? sql`and false` : sql``}`
       : factsAbout(scope, program, `ikut_${asker}`)
     const name = sql.ref(`r${n}`)
     return sql`left join (${whose}) ${name} on ${name}.id = ${sql.ref(`${to}.${id}`)} and ${name}.kode_kabkota = ${sql.ref(`${to}.kode_kabkota`)}`
@@ -54,6 +56,6 @@ export function factsAbout(
   hal: 'kembali' | 'kehendak' | `ikut_${Asker}`,
 ): RawBuilder<unknown> {
   return sql`
-    select id, kode_kabkota, dari, pecah, minta, menolak, keluar from fakta_program
+    select id, kode_kabkota, dari, pecah, minta, menolak, keluar, keraguan from fakta_program
     where kode_kabkota = ${kode_kabkota} and program = ${program} and hal = ${hal}`
 }

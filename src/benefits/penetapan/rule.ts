@@ -16,8 +16,8 @@ export type Putusan = { ke: 'ditetapkan' } | { ke: 'tidak_ditetapkan'; alasan: s
 
 /** Who has one of these reasons has a place. */
 export const RECEIVES: readonly string[] = ['program.masuk_kuota', 'program.ditinjau']
-/** The reason of line `b` as people read it: who keeps a place while a fact is missing reads first that they keep it. */
-export const TOLD = sql<string>`case when b.nomor is not null and starts_with(b.alasan, 'program.menunggu') then 'program.ditinjau'
+/** The reason of line `b` as people read it: who keeps a place while a fact is missing reads that they keep it. No review opens for that. */
+export const TOLD = sql<string>`case when b.nomor is not null and starts_with(b.alasan, 'program.menunggu') then 'program.masuk_kuota'
   else b.alasan end`
 /** Who waits for a place or for a missing fact was not refused. */
 export const WAITS = /^program\.(di_luar_kuota$|menunggu)/

@@ -4,7 +4,7 @@ import { ANSWERS_WITHOUT_NIK } from '../../records/padan/pemadanan.ts'
 import { monthOf, nextPeriode } from '../../core/periode/wib.ts'
 import { DWELLING_FACTS, dwellingColumns } from './dwelling-facts.ts'
 import type { Member } from './members.ts'
-import { isExcludedSql } from '../../core/penduduk/awaited.ts'
+import { FOR_PEOPLE } from './load-programs.ts'
 
 /** The longest wait that counts, in months. */
 export const MAX_WAIT = 12
@@ -73,11 +73,7 @@ function keluargaSql(periode: string): RawBuilder<unknown> {
       left join (
         select keluarga_id, array_agg(distinct program) filter (where status = 'ikut') as ikut,
           array_agg(distinct program) filter (where status = 'menolak') as menolak
-        from (
-          select keluarga_id, program, status from bantuan_keluarga
-          union all
-          select s.keluarga_id, b.program, b.status from bantuan_orang b join siapa s on s.individu_id = b.individu_id
-          where b.status = 'ikut') b
+        from bantuan_keluarga
         group by keluarga_id) b on b.keluarga_id = f.keluarga_id)`
 }
 
@@ -93,13 +89,6 @@ export function hasPassedSql(periode: string): RawBuilder<unknown> {
 
 /** Case `p`, with its row `l` of `kelayakan`, is somebody's endorsed wish to leave the register. */
 export const WANTS_OUT = sql`p.jenis = 'kelayakan' and p.jalur = 'keinginan_sendiri' and p.status = 'disahkan' and l.program = 'DTKS'`
-
-/** The same pair took somebody out of `l.program`, and no later proposal has let them in again. */
-export const IS_TAKEN_OUT = sql`p.jenis = 'kelayakan' and ${isExcludedSql('p')} and l.program <> 'DTKS'
-  and not exists (
-    select from perkara q join usulan u on u.perkara_id = q.perkara_id and u.kode_kabkota = q.kode_kabkota
-    where q.individu_id = p.individu_id and q.kode_kabkota = p.kode_kabkota and u.program = l.program
-      and q.status in ('lolos', 'ditetapkan', 'lolos_daerah', 'ditetapkan_daerah') and q.created_at > p.created_at)`
 
 /** An aggregate over a family's living members: its months in the register. */
 export function waitedSql(periode: string): RawBuilder<unknown> {
@@ -157,7 +146,7 @@ function peopleSql(members: readonly Member[]): RawBuilder<unknown> {
         ${records.map((one) => one.kode_kabkota)}::text[]) as c (individu_id, catatan_id, kode_kabkota))`
 }
 
-/** Who gets what (`receivesSql`), who said that they don't want it, and who was taken out. */
+/** Who gets what (`receivesSql`), who said that they don't want it, and who is excluded. A family's aid is each member's. */
 function aidSql(members: readonly Member[], periode: string): RawBuilder<unknown> {
   const asked = {
     kode_kabkota: [...new Set(members.map(({ kode_kabkota }) => kode_kabkota))],
@@ -165,18 +154,30 @@ function aidSql(members: readonly Member[], periode: string): RawBuilder<unknown
     individuIds: members.flatMap(({ records }) => records),
     keluargaIds: [...new Set(members.map(({ keluarga_id }) => keluarga_id))],
   }
+  const barred = members.flatMap((one) => one.barred.map((program) => ({ ...one, program })))
+  const isPersonal = sql`program = any (${FOR_PEOPLE}::text[])`
+  // a line of a regency's programme for single people stands under the family
   return sql`bantuan as materialized (
-      select individu_id, keluarga_id, program, status from (${receivesSql(asked)}) r where status = 'ikut'
+      select coalesce(individu_id, case when ${isPersonal} then penerima_id end) as individu_id, keluarga_id, program, status
+      from (${receivesSql(asked)}) r where status = 'ikut'
       union all
       select individu_id, keluarga_id, program, status from (${refusesSql(asked)}) r),
-    bantuan_orang as materialized (
-      select k.individu_id, b.program, b.status from catatan k join bantuan b on b.individu_id = k.catatan_id),
+    dikecualikan as materialized (
+      select * from unnest(${barred.map((one) => one.individu_id)}::uuid[], ${barred.map((one) => one.keluarga_id)}::uuid[],
+        ${barred.map((one) => one.program)}::text[]) as x (individu_id, keluarga_id, program)),
     bantuan_keluarga as materialized (
       select keluarga_id, program, status from bantuan where keluarga_id is not null
       union all
-      select s.keluarga_id, l.program, 'menolak'
-      from catatan k join perkara p on p.individu_id = k.catatan_id and p.kode_kabkota = k.kode_kabkota
-      join kelayakan l on l.perkara_id = p.perkara_id and l.kode_kabkota = p.kode_kabkota
-      join siapa s on s.individu_id = k.individu_id
-      where ${IS_TAKEN_OUT})`
+      select s.keluarga_id, b.program, b.status
+      from catatan k join bantuan b on b.individu_id = k.catatan_id join siapa s on s.individu_id = k.individu_id
+      where b.status = 'ikut'
+      union all
+      select keluarga_id, program, 'menolak' from dikecualikan where not ${isPersonal}),
+    bantuan_orang as materialized (
+      select k.individu_id, b.program, b.status from catatan k join bantuan b on b.individu_id = k.catatan_id
+      union
+      select s.individu_id, b.program, b.status from siapa s join bantuan_keluarga b on b.keluarga_id = s.keluarga_id
+      where b.status = 'ikut' and not ${isPersonal}
+      union
+      select individu_id, program, 'menolak' from dikecualikan where ${isPersonal})`
 }

@@ -86,6 +86,11 @@ export function isDecidedMonthly({ file }: Program): boolean {
   return file.bentuk !== 'daftar' && file.bentuk !== 'iuran'
 }
 
+/** The codes of the programmes that serve single people. All others serve families. */
+export const FOR_PEOPLE: readonly string[] = pickNewest(PROGRAMS)
+  .filter(({ isPersonal }) => isPersonal)
+  .map(({ program }) => program)
+
 const REGISTER = PROGRAMS.find(({ file }) => file.bentuk === 'daftar')
 
 /** Every programme that takes people from the register, once; not those that ended before the register began. */

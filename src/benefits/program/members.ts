@@ -3,6 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { openRuleFacts, type RuleFacts } from '../../core/penduduk/rentan.ts'
 import { isEdgeClass, levelOn } from './school.ts'
+import { findBarred } from '../../records/individu/barred.ts'
+import { FOR_PEOPLE } from './load-programs.ts'
 
 /** A family, or a person without one, by whose id it is then known. */
 export interface Family {
@@ -15,6 +17,8 @@ export interface Member extends Family {
   individu_id: string
   /** All records of this person. */
   records: readonly string[]
+  /** The programmes from which an exclusion bars this person or their family. */
+  barred: readonly string[]
   disabilitas: boolean | null
   disabilitas_berat: boolean | null
   hamil: boolean
@@ -53,8 +57,20 @@ export async function findMembers(
     }),
   )
   const sealed = await openAll(act, [...people.keys()])
+  const query = {
+    regencies: [...new Set(regencies)],
+    periode: awal.slice(0, 7),
+    ids: { records: [...recordsOf.values()].flat(), families: ids },
+  }
+  const barred = Map.groupBy(
+    await findBarred(act, query, (kode) => FOR_PEOPLE.includes(kode)),
+    ({ id }) => id,
+  )
+  const programsOf = (id: string, isPersonal: boolean): string[] =>
+    (barred.get(id) ?? []).filter((one) => one.isPersonal === isPersonal).map(({ program }) => program)
   return [...people].map(([individu_id, { keluarga_id, kode_kabkota, records }]) => ({
     ...{ individu_id, keluarga_id, kode_kabkota, records },
+    barred: [...programsOf(individu_id, true), ...programsOf(keluarga_id, false)],
     ...openedFacts(awal, sealed.get(individu_id)),
   }))
 }

@@ -4,10 +4,11 @@ import { uuidsIn } from '../../platform/db/insert-rows.ts'
 import { type Asked, receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
 import { startOfDate } from '../../core/periode/wib.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
-import { hasPassedSql, IS_TAKEN_OUT, WANTS_OUT } from '../../benefits/program/facts-sql.ts'
+import { hasPassedSql, WANTS_OUT } from '../../benefits/program/facts-sql.ts'
 import { CODES, KEADAAN } from '../../benefits/pembayaran/keadaan.ts'
 import { type Circle, inCircle } from './circle.ts'
 import { listByUnit } from './programs.ts'
+import { findBarred } from '../../records/individu/barred.ts'
 
 /**
  * The people or the families of whom something is true. Each kind is read by a statement of its own and goes into the list's
@@ -37,13 +38,17 @@ export function findReceiving(act: Act, circle: Circle, periode: string, only?: 
 }
 
 /** Who does not want a programme, or was taken out of it. */
-export function findRefusing(act: Act, circle: Circle, periode: string): Promise<Holders[]> {
+export async function findRefusing(act: Act, circle: Circle, periode: string): Promise<Holders[]> {
+  const query = { regencies: [circle.kode_kabkota], periode, ids: circle.ids }
+  const barred = await findBarred(act, query, (kode) => FOR_PEOPLE.includes(kode))
+  const people = barred.map(({ id, isPersonal }) => (isPersonal ? id : null))
+  const families = barred.map(({ id, isPersonal }) => (isPersonal ? null : id))
   return collect(
     act,
     circle,
     sql`select program, individu_id, keluarga_id from (${refusesSql(askedOf(circle, periode))}) r
       union all
-      select l.program, p.individu_id, null from ${reviewsSql(circle)} and l.komponen_bi is null and ${IS_TAKEN_OUT}`,
+      select * from unnest(${barred.map(({ program }) => program)}::text[], ${people}::uuid[], ${families}::uuid[])`,
   )
 }
 

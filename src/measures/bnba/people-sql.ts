@@ -154,7 +154,7 @@ function heldColumns(circle: Circle, held: Held): Record<string, Sql> {
     codesSql([...Map.groupBy(all, ({ program }) => program)].map(([program, own]) => [program, isAmong(own)]))
   const personal = (all: readonly Holders[]): Holders[] => all.filter(({ isFamily }) => !isFamily)
   return {
-    program: codesOf(personal(held.receiving)),
+    program: codesOf(held.receiving),
     menerima: codesOf(held.receiving),
     bantuan: isAmong(held.receiving),
     menolak: codesOf(personal(held.refusing)),

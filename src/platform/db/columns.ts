@@ -32,6 +32,16 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     segel: 'smallint',
   },
+  anggota_pindah: {
+    individu_id: 'uuid',
+    urutan: 'integer',
+    asal_id: 'uuid',
+    tujuan_id: 'uuid',
+    pendiri: 'boolean',
+    waktu: 'timestamp with time zone',
+    kode_kabkota: 'text',
+    segel: 'smallint',
+  },
   angka: {
     periode: 'text',
     hal: 'text',
@@ -342,6 +352,7 @@ export const COLUMNS = {
     kelas_posisi: 'text',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    keraguan: 'text[]',
   },
   fakta_keluarga: {
     keluarga_id: 'uuid',
@@ -426,6 +437,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     asal_id: 'uuid',
     alasan: 'text',
+    keraguan: 'text[]',
   },
   foto: {
     foto_id: 'uuid',
@@ -940,6 +952,17 @@ export const COLUMNS = {
     keluar: 'integer',
     kode_desa: 'text',
     kode_kabkota: 'text',
+  },
+  kelayakan_pindah: {
+    individu_id: 'uuid',
+    asal_id: 'uuid',
+    tujuan_id: 'uuid',
+    program: 'text',
+    alasan: 'text',
+    periode: 'text',
+    created_at: 'timestamp with time zone',
+    kode_kabkota: 'text',
+    segel: 'smallint',
   },
   kelayakan_setuju: {
     perkara_id: 'uuid',
@@ -1774,6 +1797,7 @@ export const COLUMNS = {
     kelas_posisi: 'text',
     kode_desa: 'text',
     kode_kabkota: 'text',
+    keraguan: 'text[]',
   },
   penetapan_daerah: {
     penetapan_id: 'uuid',

@@ -20,6 +20,8 @@ export const SCOPE = {
   publicForm: { 'app.formulir': 'ya' },
   /** Every case of the session's regions. Only what the session may know of them may reach the answer. */
   allCases: ALL_CASES,
+  /** A review of one member holds for the household. Only its effect on that household may reach the answer. */
+  reviews: { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' },
   /** Erasure rewrites rows that nothing else may change. */
   erasure: { 'app.menghapus': 'ya' },
   /** A file of any regency may name the person who is erased. */

@@ -38,6 +38,17 @@ export interface AnggotaKeluarga {
   segel: Generated<number>
 }
 
+export interface AnggotaPindah {
+  individu_id: string
+  urutan: number
+  asal_id: string
+  tujuan_id: string
+  pendiri: boolean
+  waktu: Generated<Date>
+  kode_kabkota: string
+  segel: Generated<number>
+}
+
 export interface Angka {
   periode: string
   hal: string
@@ -376,6 +387,7 @@ export interface FaktaButir {
   kelas_posisi: string | null
   kode_desa: string
   kode_kabkota: string
+  keraguan: string[] | null
 }
 
 export interface FaktaKeluarga {
@@ -464,6 +476,7 @@ export interface FaktaProgram {
   kode_kabkota: string
   asal_id: string | null
   alasan: string | null
+  keraguan: string[] | null
 }
 
 export interface Foto {
@@ -1018,6 +1031,18 @@ export interface KelayakanKeluar {
   keluar: number
   kode_desa: string
   kode_kabkota: string
+}
+
+export interface KelayakanPindah {
+  individu_id: string
+  asal_id: string
+  tujuan_id: string
+  program: string
+  alasan: string
+  periode: string
+  created_at: Date
+  kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface KelayakanSetuju {
@@ -1928,6 +1953,7 @@ export interface PenetapanButir {
   kelas_posisi: string | null
   kode_desa: string
   kode_kabkota: string
+  keraguan: string[] | null
 }
 
 export interface PenetapanDaerah {
@@ -3163,6 +3189,7 @@ export interface DB {
   alur: Alur
   anggota_kelompok: AnggotaKelompok
   anggota_keluarga: AnggotaKeluarga
+  anggota_pindah: AnggotaPindah
   angka: Angka
   angka_berjalan: AngkaBerjalan
   angka_daerah: AngkaDaerah
@@ -3236,6 +3263,7 @@ export interface DB {
   kelayakan: Kelayakan
   kelayakan_batas: KelayakanBatas
   kelayakan_keluar: KelayakanKeluar
+  kelayakan_pindah: KelayakanPindah
   kelayakan_setuju: KelayakanSetuju
   kelayakan_utang: KelayakanUtang
   kelompok: Kelompok

@@ -29,6 +29,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { checkHomes } from '../../core/penduduk/at-home.ts'
 import { reviewOfficers } from '../../core/petugas/review-officers.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
+import { carryExclusions } from './carry-exclusions.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
@@ -96,6 +97,7 @@ async function carryOut(
     const records = movers.people.flatMap((one) => one.records)
     const rows = await lockIndividuBulk(act, records)
     if (await hasOpenCase(act, records)) return
+    await carryExclusions(act, movedOf(pindah, movers), movers.keluarga_id, newIdOf(pindah, 'keluarga'))
     await arrive(act, pindah, movers, await leave(act, pindah, movers, [...rows.values()]))
     const moved = movedOf(pindah, movers)
     await bringAid(act, moved, movers.keluarga_id, newIdOf(pindah, 'keluarga'))
@@ -245,7 +247,9 @@ async function arrive(
     hubungan_keluarga: people.length === 1 ? HUBUNGAN.kepala_keluarga : (relations.get(individu_id) ?? null),
   }))
   await addAnggotaBulk(act, members)
-  await copyDesil(act, old, { keluarga_id, kode_kabkota })
+  const ids = people.map(({ individu_id }) => individu_id)
+  const from = { keluarga_id: old ?? pindah.individu_id, kode_kabkota: pindah.kode_kabkota_asal }
+  await copyDesil(act, ids, from, { keluarga_id, kode_kabkota })
   const entries = members.map(({ individu_id: subject_id }) => ({
     ...{ jenis: 'individu.arrive', kode_kabkota, subject_id, isi: { pindah_id } },
   }))

@@ -1,44 +1,91 @@
 import { sql } from 'kysely'
-import { Type } from 'typebox'
+import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
 import type { NewDesil } from '../../core/penduduk/keluarga.ts'
+import { findFamilyChanges, type FamilyChange } from './family-changes.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { DAY_MS } from '../../platform/lib/duration.ts'
 
 /** Job: a family that came out of another one gets its rank. Only the system may write ranks. */
 export const DESIL_JOB = 'keluarga.peringkat'
 
-const Split = Type.Object({ asal_id: Type.String(), keluarga_id: Type.String(), kode_kabkota: Type.String() })
+const Split = Type.Object({
+  asal_id: Type.String(),
+  keluarga_id: Type.String(),
+  kode_kabkota: Type.String(),
+  // the jobs of earlier releases have none
+  individu_id: Type.Optional(Type.String()),
+})
 
-/** A new family has the welfare rank of the one that it left until it gets its own, so that no programme passes it by. */
-export function followDesil(
-  { tx }: Pick<Act, 'tx'>,
-  split: { asal_id: string; keluarga_id: string; kode_kabkota: string },
-): Promise<void> {
+/** Who has lived in a family for so long shares its rank, though it was ranked without them. */
+const SETTLED_DAYS = 365
+
+type Rank = Pick<NewDesil, 'sumber' | 'versi' | 'tanggal' | 'desil' | 'desil_sampai'>
+
+/** A new family has its founder's welfare rank until it gets its own, so that no programme passes it by. */
+export function followDesil({ tx }: Pick<Act, 'tx'>, split: Static<typeof Split>): Promise<void> {
   return enqueue(tx, { nama: DESIL_JOB, isi: split, key: split.keluarga_id })
 }
 
 export async function runDesil(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(Split, isi)) return
-  const { asal_id, keluarga_id, kode_kabkota } = isi
-  const own = { ...sistem, kabkota: kode_kabkota }
-  await runAct(deps, own, (act) => copyDesil(act, asal_id, { keluarga_id, kode_kabkota }))
+  const { asal_id, individu_id = asal_id, keluarga_id, kode_kabkota } = isi
+  const from = { keluarga_id: asal_id, kode_kabkota }
+  await runAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) =>
+    copyDesil(act, [individu_id], from, { keluarga_id, kode_kabkota }),
+  )
 }
 
+type Home = Record<'keluarga_id' | 'kode_kabkota', string>
+
+/**
+ * Gives the new family of these people the rank that they bring. That is the rank of the family that they leave only if it
+ * was ranked with one of them: who has merely passed through it has the rank of before, or none.
+ */
 export async function copyDesil(
   act: Act,
-  asal_id: string | null,
-  to: { keluarga_id: string; kode_kabkota: string },
+  individuIds: readonly string[],
+  from: Home,
+  to: Home,
 ): Promise<void> {
-  const { rows } = await sql<NewDesil>`
-    select sumber, versi, tanggal, desil, desil_sampai from desil where keluarga_id = ${asal_id}`.execute(
-    act.tx,
+  const changes = await findFamilyChanges(act, [from.kode_kabkota], individuIds)
+  const families = [from.keluarga_id, ...changes.map(({ asal_id }) => asal_id)]
+  const { rows } = await sql<Rank & { keluarga_id: string }>`
+    select keluarga_id, sumber, versi, tanggal, desil, desil_sampai from desil
+    where kode_kabkota = ${from.kode_kabkota} and keluarga_id = any (${families}::uuid[])`.execute(act.tx)
+  const ranks = Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
+  const sources = individuIds.map((id) => {
+    const own = changes.filter(({ individu_id }) => individu_id === id)
+    return traceRank(from.keluarga_id, own, ranks, act.now)
+  })
+  const source = sources.find(({ keluarga_id }) => keluarga_id === from.keluarga_id) ?? sources[0]
+  if (!source) return
+  const brought = (ranks.get(source.keluarga_id) ?? []).filter(
+    ({ tanggal }) => source.keluarga_id === from.keluarga_id || tanggal <= dateOf(source.left),
   )
-  if (rows.length > 0)
-    await recordDesilBulk(
-      act,
-      rows.map((row) => ({ ...row, ...to })),
-    )
+  await recordDesilBulk(
+    act,
+    brought.map((row) => ({ ...row, ...to })),
+  )
+}
+
+/** The last family whose rank was this person's own, and when they left it. */
+function traceRank(
+  keluarga_id: string,
+  changes: readonly FamilyChange[],
+  ranks: ReadonlyMap<string, readonly Rank[]>,
+  left: Date,
+): { keluarga_id: string; left: Date } {
+  const at = changes.findLastIndex(({ tujuan_id }) => tujuan_id === keluarga_id)
+  const entry = changes[at]
+  if (!entry) return { keluarga_id, left }
+  const belongs = entry.pendiri || left.getTime() - entry.waktu.getTime() >= SETTLED_DAYS * DAY_MS
+  const isOwn = ({ tanggal }: Rank): boolean =>
+    belongs || (tanggal > dateOf(entry.waktu) && tanggal <= dateOf(left))
+  if (ranks.get(keluarga_id)?.some(isOwn)) return { keluarga_id, left }
+  return traceRank(entry.asal_id, changes.slice(0, at), ranks, entry.waktu)
 }

@@ -9,6 +9,7 @@ import type { Person } from './open-person.ts'
 import { protectPeople } from './protect-people.ts'
 import { shareAid } from './share-aid.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { recordFamilyChange } from './family-changes.ts'
 
 /** The place of a person in a family, from a day on, and what shows it. */
 export interface Place {
@@ -31,7 +32,7 @@ export async function findKeluarga(act: Act, { records, kode_kabkota }: Person):
  * Moves a person into a family. The family they leave gets a new head if it has lost its own. A second record of the same person
  * leaves its family too, so that nobody is in two. Whoever joins a protected household is protected, or would lead to it.
  */
-export async function enterKeluarga(act: Act, person: Person, place: Place): Promise<void> {
+export async function enterKeluarga(act: Act, person: Person, place: Place, pendiri = false): Promise<void> {
   const { individu_id, records, kode_kabkota } = person
   const { keluarga_id, hubungan_keluarga, mulai, bukti } = place
   const found = await findKeluarga(act, person)
@@ -44,6 +45,8 @@ export async function enterKeluarga(act: Act, person: Person, place: Place): Pro
   }
   for (const one of records) if (one !== individu_id) await endAnggota(act, one, mulai)
   await moveAnggotaBulk(act, [{ keluarga_id, individu_id, hubungan_keluarga, dari: mulai, kode_kabkota }])
+  const change = { individu_id, asal_id: left ?? individu_id, tujuan_id: keluarga_id, pendiri, kode_kabkota }
+  if (left !== keluarga_id) await recordFamilyChange(act, change)
   if (left !== null && left !== keluarga_id) await passHead(act, left, kode_kabkota, mulai)
   const isi = { keluarga_id, hubungan_keluarga, mulai, bukti }
   await recordAudit(act, { jenis: 'individu.enter_keluarga', kode_kabkota, subject_id: individu_id, isi })
@@ -60,7 +63,7 @@ async function isProtectedKeluarga({ tx }: Act, keluarga_id: string, kode_kabkot
   return rows[0]?.isProtected === true
 }
 
-/** Gives a person a family of their own, whose head they are. It keeps the welfare rank and the aid of the family that they leave. */
+/** Gives a person a family of their own, whose head they are. It keeps their welfare rank, and the aid of the family that they leave. */
 export async function createOwnKeluarga(
   act: Act,
   person: Person,
@@ -70,8 +73,8 @@ export async function createOwnKeluarga(
   const asal_id = await findKeluarga(act, person)
   await createKeluargaBulk(act, [{ keluarga_id, no_kk: null, kode_desa, sumber: 'petugas' }])
   const hubungan_keluarga = HUBUNGAN.kepala_keluarga
-  await enterKeluarga(act, person, { keluarga_id, hubungan_keluarga, mulai, bukti })
+  await enterKeluarga(act, person, { keluarga_id, hubungan_keluarga, mulai, bukti }, true)
   // somebody without a family has a decile under their own id
-  await followDesil(act, { asal_id: asal_id ?? individu_id, keluarga_id, kode_kabkota })
+  await followDesil(act, { individu_id, asal_id: asal_id ?? individu_id, keluarga_id, kode_kabkota })
   if (asal_id !== null) await shareAid(act, { individu_id, asal_id, keluarga_id, kode_kabkota })
 }

@@ -101,6 +101,7 @@ export const PEOPLE: Declarations = {
   kepesertaan: { stays: 'sumber' },
   catatan_bantuan: { nobody: 'peran_pencatat' },
   catatan_putusan: { nobody: 'peran_pemutus' },
+  kelayakan_pindah: { stays: 'alasan' },
   kelayakan_utang: { stays: 'dari sampai' },
   pembayaran: {
     rewritten: {
@@ -109,7 +110,7 @@ export const PEOPLE: Declarations = {
       to: { kata_pengirim: ERASED },
     },
   },
-  penetapan_butir: { stays: 'sejak alasan' },
+  penetapan_butir: { stays: 'sejak alasan keraguan' },
   hak: { stays: 'sebab nilai_enc' },
   penetapan_nilai: { stays: 'nilai_enc' },
   susulan: { stays: 'nilai_enc' },
@@ -119,8 +120,8 @@ export const PEOPLE: Declarations = {
   fakta_keluarga: {
     stays: 'sejak kepemilikan lantai dinding atap air penerangan bahan_bakar jamban kloset pembuangan aset',
   },
-  fakta_program: { stays: 'dari alasan' },
-  fakta_butir: { stays: 'sejak alasan kelas_posisi' },
+  fakta_program: { stays: 'dari alasan keraguan' },
+  fakta_butir: { stays: 'sejak alasan kelas_posisi keraguan' },
 
   survei_cacah: { keyed: { surveyed: 'isi_enc' } },
   survei_jawaban: { keyed: { surveyed: 'isi_enc ciri_enc' }, stays: 'wilayah_lain' },
