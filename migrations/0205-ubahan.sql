@@ -1,1 +1,94 @@
-select 1;
+-- What one officer changed of the facts that decide aid, with what held before. Where that makes a difference, a
+-- decided list takes the earlier facts until a second officer agrees.
+create table ubahan (
+  ubahan_id uuid not null,
+  n bigint generated always as identity,  -- order of insertion
+  hal text not null check (hal in ('anggota', 'fakta', 'hunian', 'desil')),
+  individu_id uuid,
+  keluarga_id uuid,            -- `anggota`: the family before, if any
+  tujuan_id uuid,              -- `anggota`: the family after, if any
+  hubungan_keluarga smallint,  -- `anggota`: the relation before
+  versi integer,               -- `fakta`, `hunian`: the version before; 0: there was none
+  sumber_desil text,           -- `desil`: the row that was added
+  versi_desil text,
+  pencatat_id uuid not null,
+  peran_pencatat text not null,
+  waktu timestamptz not null default jam(),
+  catatan_id uuid,             -- the note that shows its difference
+  pemutus_id uuid,             -- the second officer; null while it is open
+  diputus_pada timestamptz,
+  kode_kabkota text not null,
+  primary key (ubahan_id, kode_kabkota),
+  constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
+  constraint ubahan_utuh check (
+    (hal in ('anggota', 'fakta')) = (individu_id is not null) and coalesce(individu_id, keluarga_id) is not null
+    and (hal in ('fakta', 'hunian')) = (versi is not null) and (hal = 'desil') = (sumber_desil || versi_desil is not null)
+    and (pemutus_id is null) = (diputus_pada is null))
+);
+select sebar('ubahan', 'kode_kabkota');
+create index ubahan_terbuka on ubahan (coalesce(individu_id, keluarga_id)) where pemutus_id is null;
+create index ubahan_kabkota on ubahan (kode_kabkota) where pemutus_id is null;
+create index ubahan_tujuan on ubahan (tujuan_id) where tujuan_id is not null;
+create index ubahan_dicatat on ubahan (catatan_id) where catatan_id is not null;
+
+alter table ubahan enable row level security;
+create policy baca on ubahan for select using (
+  dalam_lingkup(kode_kabkota, null) and likely(peran_sesi() in ('sistem', 'menteri', 'kepala_opd', 'verifikator')));
+create policy buat on ubahan for insert with check (
+  dalam_lingkup(kode_kabkota, null) and pencatat_id = petugas_sesi() and baru_saja(waktu)
+  and pemutus_id is null and catatan_id is null);
+create policy putus on ubahan for update to setara_petugas, setara_nasional
+  using (dalam_lingkup(kode_kabkota, null) and pemutus_id is null)
+  with check (pemutus_id = petugas_sesi() and baru_saja(diputus_pada) and diakui_sesi());
+create policy catat on ubahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null) and pemutus_id is null);
+grant select, insert on ubahan to setara_petugas, setara_nasional, setara_pekerja;
+grant update (pemutus_id, diputus_pada) on ubahan to setara_petugas, setara_nasional;
+grant update (catatan_id) on ubahan to setara_pekerja;
+
+-- What a note of the kind `ubahan` shows: ids, places, amounts and ranks. Deleted once it is confirmed or obsolete.
+create table ubahan_catatan (
+  catatan_id uuid not null,
+  isi_enc bytea not null,
+  kode_kabkota text not null,
+  primary key (catatan_id, kode_kabkota)
+);
+select sebar('ubahan_catatan', 'kode_kabkota');
+alter table ubahan_catatan enable row level security;
+create policy lingkup on ubahan_catatan using (
+  dalam_lingkup(kode_kabkota, null) and likely(peran_sesi() in ('sistem', 'kepala_opd', 'verifikator')));
+grant select on ubahan_catatan to setara_petugas, setara_nasional, setara_pekerja;
+grant insert, delete on ubahan_catatan to setara_pekerja;
+
+-- What a list did not give because a change waited: a higher amount, or a place for a family that split off.
+create table ubahan_tahan (
+  ubahan_id uuid not null,     -- the newest of the changes
+  program text not null check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  periode text not null,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  asal_id uuid,                -- the family that it split from
+  nilai_enc bytea,             -- by how much the amount would have been higher
+  kode_kabkota text not null,
+  primary key (ubahan_id, program, periode, keluarga_id, individu_id, kode_kabkota),
+  constraint ubahan_tahan_utuh check ((asal_id is null) <> (nilai_enc is null))
+);
+select sebar('ubahan_tahan', 'kode_kabkota');
+alter table ubahan_tahan enable row level security;
+create policy baca on ubahan_tahan for select using (dalam_lingkup(kode_kabkota, null) and likely(peran_sesi() = 'sistem'));
+create policy buat on ubahan_tahan for insert with check (
+  kode_kabkota = current_setting('app.tetap', true) and peran_sesi() = 'menteri');
+create policy buat_daerah on ubahan_tahan for insert to setara_pekerja with check (
+  peran_sesi() = 'sistem' and kode_kabkota || ' ' || periode || ' ' || program = current_setting('app.daerah', true));
+grant select, insert on ubahan_tahan to setara_nasional, setara_pekerja;
+
+-- The system writes such a note in the name of an officer who made the change.
+alter table catatan_bantuan drop constraint catatan_bantuan_jenis_check;
+alter table catatan_bantuan add constraint catatan_bantuan_jenis_check check (jenis in ('petugas', 'impor', 'pembayaran', 'bpjs',
+  'penerima', 'identitas', 'lama', 'hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi', 'batal_lahir', 'jawaban_aktif',
+  'jawaban_nonaktif', 'segel', 'ubahan')) not valid;
+create policy buat_ubahan on catatan_bantuan for insert to setara_pekerja with check (
+  dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem' and jenis = 'ubahan');
+
+alter table pratinjau drop constraint pratinjau_perubahan_check;
+alter table pratinjau add constraint pratinjau_perubahan_check
+  check (perubahan in ('masuk', 'keluar', 'tetap', 'di_luar_kuota', 'menunggu', 'ditahan')) not valid;

@@ -2329,7 +2329,7 @@ create table pratinjau (
   kode_desa text not null,
   kode_kabkota text not null,
   primary key (periode, kode_desa, program, perubahan, kode_kabkota),
-  check ((perubahan = any (array['masuk', 'keluar', 'tetap', 'di_luar_kuota', 'menunggu'])))
+  check ((perubahan = any (array['masuk', 'keluar', 'tetap', 'di_luar_kuota', 'menunggu', 'ditahan']))) not valid
 );
 create policy baca on pratinjau for select using likely((peran_sesi() = any (array['pusdatin', 'menteri', 'sistem'])));
 create policy buat on pratinjau for insert with check ((peran_sesi() = 'sistem') and baru_saja(waktu));
@@ -5762,7 +5762,8 @@ create table catatan_bantuan (
   constraint catatan_bantuan_diakui check (((jenis <> all (array['petugas', 'impor', 'pembayaran', 'bpjs', 'lama']))
       or diakui_sesi())) not valid,
   check ((jenis = any (array['petugas', 'impor', 'pembayaran', 'bpjs', 'penerima', 'identitas', 'lama', 'hidup', 'pisah',
-      'pulih', 'kelahiran', 'reaktivasi', 'batal_lahir', 'jawaban_aktif', 'jawaban_nonaktif', 'segel']))) not valid,
+      'pulih', 'kelahiran', 'reaktivasi', 'batal_lahir', 'jawaban_aktif', 'jawaban_nonaktif', 'segel',
+      'ubahan']))) not valid,
   constraint catatan_bantuan_utuh check ((((jenis = 'penerima') = (keluarga_id is not null))
       and ((jenis = 'identitas') = (versi is not null)) and ((jenis = 'pisah') = (tujuan_id is not null))
       and ((jenis = any (array['impor', 'pembayaran', 'bpjs', 'lama'])) = (individu_id is null)))) not valid
@@ -5775,6 +5776,8 @@ create policy baca on catatan_bantuan for select using (dalam_lingkup(kode_kabko
 create policy buat on catatan_bantuan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (jenis <> 'lama') and (peran_pencatat = peran_sesi()) and ((pencatat_id = petugas_sesi())
       or ((peran_pencatat = 'mitra') and (current_user = 'setara_pekerja'))));
+create policy buat_ubahan on catatan_bantuan for insert to setara_pekerja
+    with check (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem') and (jenis = 'ubahan'));
 grant insert, select on catatan_bantuan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table impor_berdua (
@@ -6359,6 +6362,81 @@ create policy baca on hak_pindah for select using dalam_lingkup(kode_kabkota, nu
 create policy buat on hak_pindah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant select on hak_pindah to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on hak_pindah to setara_pekerja;
+
+create table ubahan (
+  ubahan_id uuid not null,
+  n bigint generated always as identity not null,
+  hal text not null,
+  individu_id uuid,
+  keluarga_id uuid,
+  tujuan_id uuid,
+  hubungan_keluarga smallint,
+  versi integer,
+  sumber_desil text,
+  versi_desil text,
+  pencatat_id uuid not null,
+  peran_pencatat text not null,
+  waktu timestamptz default jam() not null,
+  catatan_id uuid,
+  pemutus_id uuid,
+  diputus_pada timestamptz,
+  kode_kabkota text not null,
+  primary key (ubahan_id, kode_kabkota),
+  constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
+  check ((hal = any (array['anggota', 'fakta', 'hunian', 'desil']))),
+  constraint ubahan_utuh check ((((hal = any (array['anggota', 'fakta'])) = (individu_id is not null))
+      and (coalesce(individu_id, keluarga_id) is not null)
+      and ((hal = any (array['fakta', 'hunian'])) = (versi is not null))
+      and ((hal = 'desil') = ((sumber_desil || versi_desil) is not null))
+      and ((pemutus_id is null) = (diputus_pada is null))))
+);
+create index ubahan_dicatat on ubahan (catatan_id) where (catatan_id is not null);
+create index ubahan_kabkota on ubahan (kode_kabkota) where (pemutus_id is null);
+create index ubahan_terbuka on ubahan (coalesce(individu_id, keluarga_id)) where (pemutus_id is null);
+create index ubahan_tujuan on ubahan (tujuan_id) where (tujuan_id is not null);
+create policy baca on ubahan for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = any (array['sistem', 'menteri', 'kepala_opd', 'verifikator']))));
+create policy buat on ubahan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (pencatat_id = petugas_sesi()) and baru_saja(waktu) and (pemutus_id is null) and (catatan_id is null));
+create policy catat on ubahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
+    and (pemutus_id is null));
+create policy putus on ubahan for update to setara_nasional, setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (pemutus_id is null)) with check ((pemutus_id = petugas_sesi()) and baru_saja(diputus_pada) and diakui_sesi());
+grant insert, select on ubahan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (pemutus_id, diputus_pada) on ubahan to setara_nasional, setara_petugas;
+grant update (catatan_id) on ubahan to setara_pekerja;
+
+create table ubahan_catatan (
+  catatan_id uuid not null,
+  isi_enc bytea not null,
+  kode_kabkota text not null,
+  primary key (catatan_id, kode_kabkota)
+);
+create policy lingkup on ubahan_catatan using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = any (array['sistem', 'kepala_opd', 'verifikator']))));
+grant select on ubahan_catatan to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on ubahan_catatan to setara_pekerja;
+
+create table ubahan_tahan (
+  ubahan_id uuid not null,
+  program text not null,
+  periode text not null,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  asal_id uuid,
+  nilai_enc bytea,
+  kode_kabkota text not null,
+  primary key (ubahan_id, program, periode, keluarga_id, individu_id, kode_kabkota),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint ubahan_tahan_utuh check (((asal_id is null) <> (nilai_enc is null)))
+);
+create policy baca on ubahan_tahan for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy buat on ubahan_tahan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
+    and (peran_sesi() = 'menteri'));
+create policy buat_daerah on ubahan_tahan for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
+    and (((((kode_kabkota || ' ') || periode) || ' ') || program) = current_setting('app.daerah', true)));
+grant insert, select on ubahan_tahan to setara_nasional, setara_pekerja;
 
 create table susulan (
   susulan_id uuid not null,

@@ -105,6 +105,7 @@ const CHANGEABLE = [
   'delete subject_key', // erasure, by setara_pekerja
   'delete susunan', // an office's layout
   'delete tantangan', // used once
+  'delete ubahan_catatan', // confirmed or obsolete, by setara_pekerja
   'delete unduhan', // a day after the file was ready, by setara_pekerja
   'delete usul_daerah', // withdrawn or refused before it was decided
   'update anggota_kelompok', // the day on which a person left; another group on the same day
@@ -219,6 +220,7 @@ const CHANGEABLE = [
   'update tiket', // another PIN; when it was opened
   'update tindak_lanjut', // how a finding ended, once
   'update tugas_lintas', // the judgement of a pair across two regencies
+  'update ubahan', // its note; its second officer, once
   'update usul_daerah', // its preview, counted again
   'update usul_tindakan', // that the second officer completed it
   'update usulan', // the maker's message

@@ -6,7 +6,8 @@ import type { NewKepesertaan } from '../../src/core/kepesertaan/kepesertaan-stor
 import { createPenugasan } from '../../src/core/petugas/petugas-store.ts'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import type { clientOf } from './office-client.ts'
-import { act, type OfficerName, type Regency } from './regency.ts'
+import { act, type OfficerName, type Regency, actor } from './regency.ts'
+import { runComparison } from '../../src/benefits/penetapan/ubahan/note-differences.ts'
 
 /** Facts that count without a confirmation, like those that a register had before its upgrade. */
 export async function storeEarlier(
@@ -28,6 +29,19 @@ export async function confirmNotes(regency: Regency, nama: OfficerName | Actor =
     const sent = { peristiwa_id: randomUUID(), catatan_dipilih: await findBundles(own, 1000) }
     if (sent.catatan_dipilih.length > 0) await confirmCatatan.call(own, sent)
   })
+}
+
+/** Runs the job that gives one officer's changes their notes. */
+export function noteChanges({ setara }: Regency, kode_kabkota = '3201'): Promise<void> {
+  return runComparison(setara, actor('sistem'), { kode_kabkota })
+}
+
+/** The head confirms all that waits, also changes that no job has compared yet. */
+export async function confirmChanges(regency: Regency, head: OfficerName | Actor = 'hendra'): Promise<void> {
+  const { kabkota } = typeof head === 'string' ? actor(head) : head
+  await noteChanges(regency, kabkota)
+  await confirmNotes(regency, head)
+  await noteChanges(regency, kabkota)
 }
 
 /** Tuti is an administrator too, beside Agus. */

@@ -3,6 +3,7 @@ import { Logger, run, type Runner, type TaskList } from 'graphile-worker'
 import type { TestDatabase } from './database.ts'
 import { ALONE_JOB } from '../../src/core/penduduk/at-home.ts'
 import { NAME_JOB } from '../../src/core/petugas/review-officers.ts'
+import { COMPARE_JOB } from '../../src/core/penduduk/ubahan/ubahan.ts'
 
 const PATIENCE_MS = 60_000
 
@@ -15,7 +16,12 @@ export async function drainQueue(
   taskList: TaskList,
 ): Promise<void> {
   // any change of a family or an appointment asks for these, also in a test of other jobs
-  const runner = await startQueue(testDb, { [ALONE_JOB]: () => {}, [NAME_JOB]: () => {}, ...taskList })
+  const runner = await startQueue(testDb, {
+    [ALONE_JOB]: () => {},
+    [NAME_JOB]: () => {},
+    [COMPARE_JOB]: () => {},
+    ...taskList,
+  })
   try {
     await emptied(testDb)
   } finally {

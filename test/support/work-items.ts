@@ -24,7 +24,7 @@ import { askFor, offer } from './pelayanan.ts'
 import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
 import { DOKUMEN_SAMPLE } from './without.ts'
 import { handOverSealed } from './care.ts'
-import { appointSecondAdmin } from './catatan-bantuan.ts'
+import { appointSecondAdmin, noteChanges } from './catatan-bantuan.ts'
 import { usulan } from '../../src/intake/usulan/steps.ts'
 import { verifyUsulan } from '../../src/benefits/verifikasi/verify-usulan.ts'
 
@@ -215,6 +215,26 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   desa_lama: before('assignVillage'),
   // by now some data are two years old
   dibagikan: before('recordKunjungan'),
+  async ubahan_ditolak({ regency, periode, hari }, ask) {
+    const { owner } = regency.testDb
+    const { individu_id, keluarga_id } = await createCitizen(regency, 'Bu Darsih')
+    await listCitizen(regency, individu_id, periode)
+    await owner.query(
+      `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', $2, 1, '3201')`,
+      [keluarga_id, hari],
+    )
+    await post(ask, 'pusdatin', 'kuota/recordKuota', {
+      ...BOGOR,
+      program: 'BPNT',
+      periode,
+      jumlah: 10,
+      dasar: 'SK 9/2026',
+    })
+    const said = { individu_id, menurut: 'dokumen', mulai: hari, bukti: 'KTP dilihat.' }
+    await post(ask, 'verifikator', 'individu/correctIndividu', { ...said, nik: '3201015708610077' })
+    await noteChanges(regency)
+    await post(ask, 'kepala_opd', 'catatan_bantuan/refuseCatatan', { catatan_dipilih: [keluarga_id] })
+  },
   // last, because a difference from the log holds up other acts
   selisih: before('acceptSelisih'),
   selisih_pusat: before('acceptSelisih'),

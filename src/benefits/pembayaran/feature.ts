@@ -5,13 +5,13 @@ import { lookPenerima, untakenWork } from './look-penerima.ts'
 import { recordPembayaran } from './record-pembayaran.ts'
 import { takePenerima } from './take-penerima.ts'
 import { traceDaftar } from './trace-daftar.ts'
-import { CATATAN_WORK } from './catatan/catatan-work.ts'
+import { CATATAN_WORK, repairWork } from './catatan/catatan-work.ts'
 import { confirmCatatan, refuseCatatan } from './catatan/decide-catatan.ts'
 import { CATATAN_SECTION, chooseCatatan, lookCatatan } from './catatan/look-catatan.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   acts: [recordPembayaran, takePenerima, traceDaftar, confirmCatatan, refuseCatatan],
-  work: [untakenWork, ...CATATAN_WORK],
+  work: [untakenWork, ...CATATAN_WORK, repairWork],
   nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
   choices: { catatan_dipilih: chooseCatatan },
   menu: [CATATAN_SECTION],

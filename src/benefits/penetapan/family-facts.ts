@@ -5,6 +5,8 @@ import { nextPeriode } from '../../core/periode/periode.ts'
 import { DWELLING_FACTS, dwellingColumns } from '../program/dwelling-facts.ts'
 import type { AskedFact } from '../program/facts-in.ts'
 import { peopleSql, type Scope } from './scope.ts'
+import type { View } from './read-register.ts'
+import { isEarlierSql } from './ubahan/earlier-facts.ts'
 
 const ANSWERS = sql.join(KRITERIA_262.map((kode) => sql.ref(kode)))
 
@@ -21,10 +23,12 @@ export async function insertKeluarga(
   { tx }: { tx: Tx },
   scope: Scope,
   asked: readonly AskedFact[],
+  { earlier, ids }: View,
 ): Promise<void> {
   const { kode_kabkota, periode } = scope
   const house = Object.keys(DWELLING_FACTS).filter((one) => asked.some(({ name }) => name === one))
   const names = [sql`kode_kabkota`, ...house.map((name) => sql.ref(name))]
+  const isRead = ids ? sql`keluarga_id = any (${ids}::uuid[])` : sql`true`
   await sql`
     insert into fakta_keluarga (keluarga_id, individu_id, jumlah_anggota, terdaftar, nik_sah, desil, desil_sampai, ${ANSWERS},
       kriteria_262, sejak, kode_desa, ${sql.join(names)})
@@ -40,10 +44,12 @@ export async function insertKeluarga(
     left join (
       select distinct on (keluarga_id, kode_kabkota) keluarga_id, kode_kabkota, desil, desil_sampai from desil
       where kode_kabkota = ${kode_kabkota} and tanggal < ${`${nextPeriode(periode)}-01`}::date
+        and ${isRead} and ${isEarlierSql('desil', earlier)}
       order by keluarga_id, kode_kabkota, tanggal desc, versi collate "C" desc, sumber collate "C") d
       on d.keluarga_id = k.keluarga_id and d.kode_kabkota = k.kode_kabkota
     left join (
-      select distinct on (keluarga_id, kode_kabkota) * from hunian where kode_kabkota = ${kode_kabkota}
+      select distinct on (keluarga_id, kode_kabkota) * from hunian
+      where kode_kabkota = ${kode_kabkota} and ${isRead} and ${isEarlierSql('hunian', earlier)}
       order by keluarga_id, kode_kabkota, versi desc) h
       on h.keluarga_id = k.keluarga_id and h.kode_kabkota = k.kode_kabkota`.execute(tx)
 }

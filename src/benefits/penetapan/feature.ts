@@ -19,6 +19,8 @@ import { referReviewed, REVIEW_JOB } from './refer-reviewed.ts'
 import { REPEAT_JOB, repeatList, runRepeat } from './repeat-list.ts'
 import { DAERAH_WORK } from './daerah-work.ts'
 import { DECISION_WORK } from './decision-work.ts'
+import { COMPARE_JOB } from '../../core/penduduk/ubahan/ubahan.ts'
+import { runComparison } from './ubahan/note-differences.ts'
 
 export const feature: Feature<{ sampel_per_10000: number }> = {
   acts: [
@@ -75,6 +77,12 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
     [ALIVE_JOB]: {
       about: 'Restores the aid of people who were wrongly recorded as dead.',
       run: (isi) => oweAlive(deps, sistem, isi),
+    },
+    // nightly too: a birthday or a passed proposal can make an older change matter
+    [COMPARE_JOB]: {
+      about: 'Shows a second officer what one officer’s changes would do to aid.',
+      cron: '50 19 * * *',
+      run: (isi) => runComparison(deps, sistem, isi),
     },
     [PREVIEW_JOB]: {
       about: 'Counts what the month’s decision would give each regency.',

@@ -27,7 +27,7 @@ export const GROUPS = {
 } as const
 type Group = keyof typeof GROUPS
 
-type Row = Record<Group | 'jumlah', number> & { kode: string; program: string; perubahan: Change }
+type Row = Record<Group | 'jumlah', number> & { kode: string; program: string; perubahan: Change | 'ditahan' }
 interface Counted {
   periode: string
   awal: Date
@@ -69,10 +69,18 @@ export async function lookPratinjau(act: Act): Promise<Section[]> {
       columns: [say('tetapan.program'), ...keysOf(CHANGES).map(sayKey)],
       rows: all,
     },
+    ...lookHeld(rows),
     lookGroups(programs, rows),
     ...(await lookRegions(act, programs, rows)),
     await lookVillages(act, periode),
   ]
+}
+
+function lookHeld(rows: readonly Row[]): Section[] {
+  const held = sumWhere(rows, { perubahan: 'ditahan' })
+  return held === 0
+    ? []
+    : [{ title: say('tetapan.ditahan'), rows: [[say('tetapan.ditahan_keluarga'), tell(held)]] }]
 }
 
 type Programs = readonly { program: string; nama: string }[]

@@ -21,7 +21,7 @@ import { oweAlive } from './owe-alive.ts'
 import { runLists } from './penetapan-jobs.ts'
 import { recordKuota } from './record-kuota.ts'
 import { referReviewed } from './refer-reviewed.ts'
-import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
+import { confirmNotes, confirmChanges } from '../../../test/support/catatan-bantuan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 await createRecipients(regency, ['Bu Lastri', 'Pak Karto', 'Pak Arif', 'Bu Elsa', 'Bu Tuti', 'Bu Sri'])
@@ -136,6 +136,7 @@ test('a family that receives splits: both go on receiving, an officer examines t
   await join(individuOf('Bu Elsa'), 'Pak Arif', 3)
   const { individu_id: rudi } = await createCitizen(regency, 'Rudi')
   await join(rudi, 'Bu Tuti', 4)
+  await confirmChanges(regency)
   await playMonth(regency, { ...NOVEMBER, periode: '2027-06', benih: 'kopi tubruk', kuota: 10 })
   const kept = 'program.masuk_kuota 2026-11'
   const june = await placesIn('2027-06')
@@ -167,6 +168,7 @@ test('a family that receives splits: both go on receiving, an officer examines t
     ids,
   )
   await testDb.owner.query('update anggota_keluarga set keluarga_id = $2 where keluarga_id = $1', ids)
+  await confirmChanges(regency)
   await playMonth(regency, { ...NOVEMBER, periode: '2027-07', benih: 'teh melati', kuota: 10 })
   const asked = 'program.ditinjau 2026-11'
   const july = await placesIn('2027-07')

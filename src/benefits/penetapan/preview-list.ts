@@ -11,6 +11,8 @@ import { insertDtks, insertProgram } from './lines.ts'
 import { DTKS } from './rule.ts'
 import { findRules, ofList } from './programs.ts'
 import { findPrevious } from './write-list.ts'
+import type { Difference } from './ubahan/compare-changes.ts'
+import { enqueueComparison } from '../../core/penduduk/ubahan/ubahan.ts'
 
 /**
  * Counts the effect of a month's decision in a regency, with the same SQL that writes its list. Nothing is decided:
@@ -27,7 +29,7 @@ export async function previewList(act: Act, periode: string, kode_kabkota: strin
   const rules = await findRules(act, scope)
   const { programs } = rules
   await withPlan(act, 'decision', async () => {
-    await readFacts(act, scope, rules)
+    const held = await readFacts(act, scope, rules)
     await replaceTable(act, 'fakta_butir')
     await insertDtks(act, scope, 'fakta_butir')
     for (const [n, program] of programs.entries())
@@ -36,7 +38,8 @@ export async function previewList(act: Act, periode: string, kode_kabkota: strin
       act.tx,
     )
     // Read first, then written: Citus does not insert from a query into a table with row-level security.
-    await insertRows(act.tx, 'pratinjau', await countChanges(act, scope))
+    await insertRows(act.tx, 'pratinjau', [...(await countChanges(act, scope)), ...countHeld(scope, held)])
+    if (held.length > 0) await enqueueComparison(act, kode_kabkota, 'all')
     await sql`delete from fakta_butir where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
     await clearFacts(act, scope)
   })
@@ -44,6 +47,23 @@ export async function previewList(act: Act, periode: string, kode_kabkota: strin
 
 /** One kind of change in one village. */
 type Pratinjau = Counts & Record<'periode' | 'program' | 'perubahan' | 'kode_desa' | 'kode_kabkota', string>
+
+/** The families that keep their earlier facts, by village. Those between which people went count as one. */
+function countHeld({ periode, kode_kabkota }: Scope, held: readonly Difference[]): Pratinjau[] {
+  const families = held.flatMap(({ effects: [first] }) => first?.before ?? first?.after ?? [])
+  return [...Map.groupBy(families, ({ kode_desa }) => kode_desa)].map(([kode_desa, own]) => ({
+    periode,
+    program: DTKS,
+    perubahan: 'ditahan',
+    jumlah: own.length,
+    disabilitas: 0,
+    lansia: 0,
+    anak: 0,
+    hamil: 0,
+    kode_desa,
+    kode_kabkota,
+  }))
+}
 
 /**
  * Counts people for the register and families for programmes. A family belongs to a vulnerable group when one of its

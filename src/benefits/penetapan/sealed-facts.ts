@@ -31,8 +31,9 @@ const [PERSON, YEAR] = [2 * BLOCK, 2]
 export async function openSealed(
   act: Pick<Act, 'tx' | 'keystore'>,
   scope: Scope,
+  from?: RawBuilder<unknown>,
 ): Promise<RawBuilder<unknown>> {
-  return (await openSealedOf(act, scope, within(scope, 'i'), () => true)).joins
+  return (await openSealedOf(act, scope, within(scope, 'i'), () => true, from)).joins
 }
 
 /** The same for the people `i` who meet `whose`. Whose facts `matter` refuses is left out, as if nothing were known; `ids`: the others. */
@@ -41,11 +42,12 @@ export async function openSealedOf(
   scope: Pick<Scope, 'periode'>,
   whose: RawBuilder<unknown>,
   matter: (ciri: Ciri) => boolean,
+  from: RawBuilder<unknown> = sql`individu`,
 ): Promise<{ joins: RawBuilder<unknown>; ids: RawBuilder<unknown> }> {
   const { rows } = await sql<{ isi: Buffer; lahir: Buffer }>`
     select string_agg(uuid_send(i.individu_id) || i.rentan_enc, '') as isi,
       string_agg(int2send(coalesce(date_part('year', i.tanggal_lahir), 0)::smallint), '') as lahir
-    from individu i where ${whose} and i.rentan_enc is not null group by i.kode_desa`.execute(act.tx)
+    from ${from} i where ${whose} and i.rentan_enc is not null group by i.kode_desa`.execute(act.tx)
   const { all, numberOf } = numberCiri(scope)
   const told = new Map<number, Told>()
   const numbers: number[] = []

@@ -3,6 +3,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import type { Scope } from './scope.ts'
 import { DTKS } from './rule.ts'
+import { heldSplitsSql } from './ubahan/held-back.ts'
 
 interface Gone {
   /** The family in which last month's list has the person. */
@@ -46,10 +47,8 @@ export async function followFamilies({ tx }: { tx: Tx }, scope: Scope): Promise<
  * The same for a regency's own list, which has no line for each person. So the register says it: a family that was made since the last
  * list comes from the one in which a member of it was on that list's day.
  */
-export async function followNewFamilies(
-  { tx }: { tx: Tx },
-  { kode_kabkota, lalu, daerah }: Scope,
-): Promise<void> {
+export async function followNewFamilies({ tx }: { tx: Tx }, scope: Scope): Promise<void> {
+  const { kode_kabkota, lalu, daerah } = scope
   const { rows: lists } = await sql<{ waktu: Date; hari: string }>`
     select waktu, hari from (
       select waktu, hari, 1 as urutan from daftar_daerah
@@ -68,6 +67,7 @@ export async function followNewFamilies(
       where o.kode_kabkota = ${kode_kabkota} and o.hilang is null and n.created_at > ${last.waktu}
         and k.created_at <= ${last.waktu} and a.dari <= ${last.hari}::date
       order by o.individu_id, o.kode_kabkota, a.dari desc) f
+    union ${heldSplitsSql(scope)}
     order by 1, 2`.execute(tx)
   await insertRows(tx, 'fakta_pecah', rows)
 }

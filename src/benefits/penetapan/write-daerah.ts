@@ -27,6 +27,8 @@ import { tellLines } from './tell-lines.ts'
 import { lockRegency } from '../../core/kepesertaan/lock-lists.ts'
 import { hashOf } from '../program/program-hash.ts'
 import { bookList } from './book-list.ts'
+import { recordHeldBack } from './ubahan/held-back.ts'
+import type { Difference } from './ubahan/compare-changes.ts'
 
 /** A list that the regent has decided. */
 export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', string>
@@ -39,9 +41,10 @@ export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', 
 export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> {
   const { penetapan_id, program, periode, kode_kabkota } = list
   if (!(await lockRegency(act, kode_kabkota)) || (await findDaerah(act, list.usul_daerah_id))?.akar) return
-  const { scope, rules, own, leaving } = await readMonth(act, list, list.benih)
+  const { scope, rules, own, leaving, held } = await readMonth(act, list, list.benih)
   await enterScope(act, SCOPE.regionalList(kode_kabkota, periode, program))
   const { akar, manifes } = await withPlan(act, 'decision', async () => {
+    await recordHeldBack(act, scope, held)
     const fakta = await saveFacts(act, scope, rules)
     const before = { into: 'penetapan_butir', decided: [] } as const
     await insertProgram(act, scope, own, before)
@@ -127,6 +130,7 @@ interface Month {
   scope: Scope
   rules: MonthRules
   own: Listed
+  held: Difference[]
   leaving: Awaited<ReturnType<typeof findLeaving>>
 }
 
@@ -140,8 +144,8 @@ async function readMonth(act: Act, list: Daerah, benih: string): Promise<Month> 
   const rules = await findRules(act, scope)
   const [own] = rules.programs
   if (!own) throw new Error(`the file of ${daerah} is missing, or names no places`)
-  await withPlan(act, 'decision', () => readFacts(act, scope, rules))
-  return { scope, rules, own, leaving }
+  const held = await withPlan(act, 'decision', () => readFacts(act, scope, rules))
+  return { scope, rules, own, leaving, held }
 }
 
 /** The list whose places go on. Nobody keeps a place over months in which the programme had ended. */

@@ -24,6 +24,7 @@ import { saveFacts } from './saved-facts.ts'
 import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
 import { bookList } from './book-list.ts'
+import { recordHeldBack } from './ubahan/held-back.ts'
 
 /** The part of the ministry's decision that the lists need. */
 export interface Penetapan {
@@ -91,8 +92,9 @@ async function writeRegency(act: Act, penetapan: Penetapan, kode_kabkota: string
 }
 
 async function writeLines(act: Act, scope: Scope, rules: MonthRules): ReturnType<typeof closeList> {
-  await readFacts(act, scope, rules)
+  const held = await readFacts(act, scope, rules)
   await enterScope(act, SCOPE.monthlyList(scope.kode_kabkota))
+  await recordHeldBack(act, scope, held)
   const fakta = await saveFacts(act, scope, rules)
   await insertDtks(act, scope)
   for (const [n, program] of rules.programs.entries()) {

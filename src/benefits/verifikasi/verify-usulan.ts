@@ -14,6 +14,7 @@ import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findAbsent } from './tindak-lanjut-store.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
+import { settleVerified } from '../../core/penduduk/ubahan/settle-changes.ts'
 
 /**
  * The result of a verifikator's check at the desk. A refusal is only proposed: a second officer confirms it before
@@ -36,6 +37,10 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
   },
   async write(act, cases) {
     await insertVerifikasi(act, usulan, 'meja', cases)
+    await settleVerified(
+      act,
+      cases.flatMap(({ perkara, input }) => (input.ke === 'perlu_verifikasi_ulang' ? [] : perkara)),
+    )
     await enqueueHolds(act, cases)
     for (const { perkara } of cases) {
       const { kode_kabkota } = perkara

@@ -54,7 +54,9 @@ export async function answerWaiting(
 ): Promise<{ keadaan_catatan?: 'menunggu' }> {
   const { rows } = await sql`
     select c.catatan_id from catatan_bantuan c
-    where c.bundel_id = ${bundel_id} and ${isUndecidedSql('c')} and ${inRegency(tx, 'c')} limit 1`.execute(tx)
+    where c.bundel_id = ${bundel_id} and c.jenis <> 'ubahan' and ${isUndecidedSql('c')} and ${inRegency(tx, 'c')} limit 1`.execute(
+    tx,
+  )
   return rows.length > 0 ? { keadaan_catatan: 'menunggu' } : {}
 }
 

@@ -20,7 +20,7 @@ export type JenisTindakan =
   | 'reaktivasi'
   | 'segel'
 
-/** Who or what said it. `penerima` and `identitas` are changes in the register (penerima.ts); `lama`: all facts from before the upgrade. */
+/** Who or what said it. `penerima`, `identitas` and `ubahan` are changes in the register; `lama`: all facts from before the upgrade. */
 export type JenisCatatanBantuan =
   | 'petugas'
   | 'impor'
@@ -29,6 +29,7 @@ export type JenisCatatanBantuan =
   | 'penerima'
   | 'identitas'
   | 'lama'
+  | 'ubahan'
   | JenisTindakan
 
 /** What one sender says about aid. No list follows it before a second human has confirmed it. */

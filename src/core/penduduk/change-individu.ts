@@ -11,6 +11,8 @@ import { claimNikBulk, releaseNikBulk } from './nik-store.ts'
 import { type IndividuRow, lockIndividu, lockIndividuBulk, openVersi } from './open-individu.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { keepIdentity } from './identitas-penerima.ts'
+import { markChanges } from './ubahan/mark-changes.ts'
+import { listChangedFacts } from './ubahan/ubahan.ts'
 
 /** New facts that a source gives about a person. Facts that it does not mention stay as they are. */
 export type IndividuChange = Sumber & {
@@ -80,12 +82,14 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
     changes.map(({ row }) => row.individu_id),
   )
   const renamed: IndividuRow[] = []
+  const altered: IndividuRow[] = []
   const sealed = changes.map(({ row, input, protection_level }) => {
     const { individu_id, sumber, tanggal_sumber, fakta } = input
     const before = openVersi(act, row)
     const after = { ...before, ...fakta, individu_id, sumber, tanggal_sumber, versi: before.versi + 1 }
     if (after.kode_desa.slice(0, 4) !== row.kode_kabkota) throw new Problem('individu.pindah_kabkota')
     if (after.nik !== before.nik || after.nama_lengkap !== before.nama_lengkap) renamed.push(row)
+    if (listChangedFacts(before, after).length > 0) altered.push(row)
     const nik_diragukan = row.nik_bi === null && !('nik' in fakta)
     return sealRow(act, { ...after, protection_level, nik_diragukan })
   })
@@ -94,6 +98,10 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
     changes.map(({ row }) => row),
   )
   await keepIdentity(act, renamed)
+  await markChanges(
+    act,
+    altered.map((row) => ({ ...row, hal: 'fakta' })),
+  )
   await updateIndividu(act, sealed)
   await moveClaims(
     act,

@@ -9,6 +9,7 @@ import type { NewAnggota, NewKeluarga } from './keluarga.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { keepPenerima } from './penerima.ts'
 import { checkHomes } from './at-home.ts'
+import { noteNewFamilies, markAdded, markChanges } from './ubahan/mark-changes.ts'
 
 /** Stores families with their keys. Errors: an id that exists, a village out of scope. Writes no audit entry. */
 export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[]): Promise<void> {
@@ -26,6 +27,7 @@ export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[])
     }
   })
   await insertRows(act.tx, 'keluarga', sealed)
+  noteNewFamilies(act, rows)
 }
 
 /** Gives families without a card theirs. Writes no audit entry. */
@@ -47,6 +49,7 @@ export async function giveCards(act: Act, cards: readonly KeluargaOfCard[]): Pro
  * Adds people to families. Errors: a person who is already in one (`anggota_keluarga_satu`). Writes no audit entry.
  */
 export async function addAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Promise<void> {
+  await markAdded(act, rows)
   const keluargaIds = rows.map(({ keluarga_id }) => keluarga_id)
   await keepPenerima(act, { keluargaIds, individuIds: [] }, () => addFirstAnggota(act, rows))
 }
@@ -89,6 +92,16 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
   }
   const keluargaIds = [...open, ...moved].map(({ keluarga_id }) => keluarga_id)
   await keepPenerima(act, { keluargaIds, individuIds: [] }, () => writeMoved(act, moved))
+  await markChanges(
+    act,
+    moved.map(({ individu_id, keluarga_id: tujuan_id, kode_kabkota }) => ({
+      ...before.get(individu_id),
+      hal: 'anggota',
+      individu_id,
+      tujuan_id,
+      kode_kabkota,
+    })),
+  )
   const changes = moved.flatMap(({ individu_id, keluarga_id: joined }) => {
     const left = before.get(individu_id)
     return left && left.keluarga_id !== joined ? [{ ...left, joined }] : []
@@ -115,9 +128,14 @@ async function writeMoved(act: Act, moved: readonly NewAnggota[]): Promise<void>
 /** Removes a person from their family. `sampai` is the first day on which they no longer belong to it. */
 export async function endAnggota(act: Act, individu_id: string, sampai: string): Promise<void> {
   await keepPenerima(act, { keluargaIds: [], individuIds: [individu_id] }, async () => {
-    const { rows } = await sql<{ keluarga_id: string; kode_kabkota: string }>`
+    const { rows } = await sql<Omit<NewAnggota, 'dari'>>`
     update anggota_keluarga set sampai = greatest(dari, ${sampai}::date)
-    where individu_id = ${individu_id} and sampai is null returning keluarga_id, kode_kabkota`.execute(act.tx)
+    where individu_id = ${individu_id} and sampai is null
+    returning individu_id, keluarga_id, hubungan_keluarga, kode_kabkota`.execute(act.tx)
+    await markChanges(
+      act,
+      rows.map((left) => ({ ...left, hal: 'anggota' })),
+    )
     for (const left of rows) noteAbout(act.tx, 'rumah', left.keluarga_id, left.kode_kabkota)
     await checkHomes(act, rows)
   })

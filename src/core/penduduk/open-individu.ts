@@ -69,7 +69,7 @@ type VersiRow = Sumber & { individu_id: string; versi: number; fakta_enc: Buffer
  * entry.
  */
 export async function findFaktaBulk(
-  act: Act,
+  act: Pick<Act, 'tx' | 'keystore'>,
   individuIds: readonly string[],
 ): Promise<ReadonlyMap<string, IndividuVersi>> {
   const { rows } = await sql<VersiRow>`
@@ -103,7 +103,7 @@ export async function findFaktaRiwayat(
 
 /** All versions of the facts about these people, oldest first. People out of scope, or erased, are missing. */
 export async function findVersionsBulk(
-  act: Act,
+  act: Pick<Act, 'tx' | 'keystore'>,
   individuIds: readonly string[],
 ): Promise<ReadonlyMap<string, readonly IndividuVersi[]>> {
   if (individuIds.length === 0) return new Map()
@@ -119,7 +119,7 @@ export async function findVersionsBulk(
 }
 
 /** Decrypts a version of the facts. The person's key must already be open. */
-export function openVersi(act: Act, { fakta_enc, ...row }: VersiRow): IndividuVersi {
+export function openVersi(act: Pick<Act, 'tx' | 'keystore'>, { fakta_enc, ...row }: VersiRow): IndividuVersi {
   const { individu_id, versi, sumber, tanggal_sumber } = row
   const key = openedSubjectKey(act, individu_id)
   const fakta: IndividuFakta = JSON.parse(

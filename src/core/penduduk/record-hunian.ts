@@ -1,10 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Sumber } from './individu.ts'
 import { KRITERIA_262, type Kriteria262, tickedKriteria } from './keluarga.ts'
 import { DWELLING, isOutdated } from './rumah.ts'
+import { insertHunian } from './hunian-store.ts'
 
 /** The answers to the criteria of Kepmensos 262/HUK/2022, as seen at a family's dwelling on a given day. */
 export interface Hunian262 extends Kriteria262, Sumber {
@@ -41,7 +41,7 @@ export async function recordHunian262(
   )
   const lastOf = new Map(rows.map((row) => [row.keluarga_id, row]))
   const written = seen.flatMap((hunian) => nextVersions(hunian, lastOf.get(hunian.keluarga_id)))
-  await insertRows(act.tx, 'hunian', written)
+  await insertHunian(act, written)
   return new Map(written.map((row) => [row.keluarga_id, row.hunian_id]))
 }
 

@@ -87,7 +87,8 @@ async function followFamily(
   } else {
     // perhaps only one of the two knows the day
     const died = proof.findLast((one) => one.tanggal_meninggal)?.tanggal_meninggal ?? null
-    await leaveByDeath(act, { individu_id, urutan: earlier.length + 1, kode_kabkota }, died, said)
+    const death = { individu_id, urutan: earlier.length + 1, kode_kabkota }
+    await leaveByDeath({ ...act, isSeconded: true }, death, died, said)
   }
 }
 

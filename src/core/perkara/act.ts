@@ -328,7 +328,7 @@ async function callOffice<F extends TProperties, R extends TSchema>(
   await requireSigned(input)
   const answers = proposed ? null : { tindakan, input, kode_kabkota: ownKabkota(act) }
   if (answers) await (spec.isClaimedLast ? lockAnswers : claimAnswers)(act, answers)
-  const hasil = await spec.run(act, input, proposed)
+  const hasil = await spec.run(proposed ? { ...act, isSeconded: true } : act, input, proposed)
   if (answers && spec.isClaimedLast) await claimAnswers(act, answers)
   if (table) await keepReading(act, table, input)
   await (proposed ? endUsul(act, proposed) : claimFiles(act, spec.fields, input))

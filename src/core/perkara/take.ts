@@ -140,7 +140,8 @@ async function writePassed(act: Act, declared: CaseAct, passed: readonly Passed[
   if (passed.length === 0) return
   const stepped = passed.filter(({ option }) => !option.isParaf)
   if (!declared.writesNoStep) await writeSteps(act, declared, passed)
-  if (stepped.length > 0) await declared.write?.(act, stepped)
+  const isSeconded = stepped.every(({ option }) => option.step.peran_kedua !== '')
+  if (stepped.length > 0) await declared.write?.(isSeconded ? { ...act, isSeconded } : act, stepped)
   await watchTold(act, declared, stepped)
 }
 

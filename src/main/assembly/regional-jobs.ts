@@ -38,6 +38,7 @@ export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
   'penetapan.daerah',
   'penetapan.hidup_lagi',
   'penetapan.tulis',
+  'penetapan.ubahan',
   'penetapan.ulang',
   'pengaduan.tutup',
   'pengesahan.beku',

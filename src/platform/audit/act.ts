@@ -27,6 +27,8 @@ export interface Act {
   unstaffed: readonly string[]
   /** The confirmed record whose party's steps this act takes (perkara/pencatatan.ts); `untuk`: the one step that it is for. */
   pencatatan?: { pencatatan_id: string; pihak: Pihak; untuk?: string }
+  /** Two people have decided what this act changes, so no list waits for another. */
+  isSeconded?: true
   /** Who really sends this act, when it applies the actor's held field work. Audit entries are theirs, and steps name both. */
   applier?: Actor
   /** Days of duty that are already recorded (duty.ts). */

@@ -3072,6 +3072,43 @@ export interface TugasLintas {
   kode_kabkota: string
 }
 
+export interface Ubahan {
+  ubahan_id: string
+  n: GeneratedAlways<string>
+  hal: string
+  individu_id: string | null
+  keluarga_id: string | null
+  tujuan_id: string | null
+  hubungan_keluarga: number | null
+  versi: number | null
+  sumber_desil: string | null
+  versi_desil: string | null
+  pencatat_id: string
+  peran_pencatat: string
+  waktu: Generated<Date>
+  catatan_id: string | null
+  pemutus_id: string | null
+  diputus_pada: Date | null
+  kode_kabkota: string
+}
+
+export interface UbahanCatatan {
+  catatan_id: string
+  isi_enc: Buffer
+  kode_kabkota: string
+}
+
+export interface UbahanTahan {
+  ubahan_id: string
+  program: string
+  periode: string
+  keluarga_id: string
+  individu_id: string
+  asal_id: string | null
+  nilai_enc: Buffer | null
+  kode_kabkota: string
+}
+
 export interface Unduhan {
   unduhan_id: string
   urutan: number
@@ -3427,6 +3464,9 @@ export interface DB {
   tiket_gagal: TiketGagal
   tindak_lanjut: TindakLanjut
   tugas_lintas: TugasLintas
+  ubahan: Ubahan
+  ubahan_catatan: UbahanCatatan
+  ubahan_tahan: UbahanTahan
   unduhan: Unduhan
   usul_daerah: UsulDaerah
   usul_tindakan: UsulTindakan

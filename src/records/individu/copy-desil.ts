@@ -9,6 +9,7 @@ import type { NewDesil } from '../../core/penduduk/keluarga.ts'
 import { findFamilyChanges, type FamilyChange } from './family-changes.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
+import { enqueueComparison } from '../../core/penduduk/ubahan/ubahan.ts'
 
 /** Job: a family that came out of another one gets its rank. Only the system may write ranks. */
 export const DESIL_JOB = 'keluarga.peringkat'
@@ -35,9 +36,10 @@ export async function runDesil(deps: ActDeps, sistem: Actor, isi: unknown): Prom
   if (!Value.Check(Split, isi)) return
   const { asal_id, individu_id = asal_id, keluarga_id, kode_kabkota } = isi
   const from = { keluarga_id: asal_id, kode_kabkota }
-  await runAct(deps, { ...sistem, kabkota: kode_kabkota }, (act) =>
-    copyDesil(act, [individu_id], from, { keluarga_id, kode_kabkota }),
-  )
+  await runAct(deps, { ...sistem, kabkota: kode_kabkota }, async (act) => {
+    await copyDesil(act, [individu_id], from, { keluarga_id, kode_kabkota })
+    await enqueueComparison(act, kode_kabkota, 'recent')
+  })
 }
 
 type Home = Record<'keluarga_id' | 'kode_kabkota', string>

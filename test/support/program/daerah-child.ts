@@ -45,7 +45,7 @@ import {
   type Regency,
   runWithout,
 } from '../regency.ts'
-import { confirmNotes } from '../catatan-bantuan.ts'
+import { confirmNotes, confirmChanges } from '../catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 const nationDb = await createTestDatabase()
@@ -464,6 +464,7 @@ test('a place follows a family that splits, comes back after a wrong death, and 
     bukti: 'KK baru.',
   })
   for (const who of ['rina', 'asep'] as const) await tell(who, 'meninggal')
+  await confirmChanges(village)
   await createElder(village, 'Mbah Baru', 1)
   assert.deepEqual(await play('2026-12'), ['Mbah A', 'Mbah B', 'Mbah Ikut'])
   await tell('rina', 'hidup')

@@ -7,6 +7,7 @@ import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk
 import { ACT_KINDS, actStandsSql } from './act-notes.ts'
 import { answerDue } from '../../../core/perkara/approval/approval.ts'
 import type { WorkItem } from '../../../core/work/work.ts'
+import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 
 /** A stored note about aid. */
 export interface Catatan {
@@ -22,16 +23,20 @@ export interface Catatan {
   kode_kabkota: string
 }
 
+/** The note `c` shows a difference that lists hold back. A refusal does not end that. */
+const IS_HELD = sql`(c.jenis = 'ubahan' and ${hasOpenChangesSql()})`
+
 /** Notes `c` that nobody has decided. Those of a file that was taken back have no facts left, and wait for nothing. */
-function waitingSql({ tx }: Act): RawBuilder<unknown> {
+function waitingSql({ tx }: Act, isOpen = isUndecidedSql('c')): RawBuilder<unknown> {
   const hasMatter = sql`c.jenis in ('penerima', 'identitas', 'lama') or (select b.kepesertaan_id from kepesertaan b
-      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota limit 1) is not null`
-  return sql`${inRegency(tx, 'c')} and ${isUndecidedSql('c')} and ${actStandsSql(hasMatter)}`
+      where b.catatan_id = c.catatan_id and b.kode_kabkota = c.kode_kabkota limit 1) is not null or ${IS_HELD}`
+  return sql`${inRegency(tx, 'c')} and ${isOpen} and ${actStandsSql(hasMatter)}`
 }
 
 /** The head decides what others have noted, and a verifikator what a head has. */
 function isMineSql({ actor: { petugas_id, peran } }: Act): RawBuilder<unknown> {
-  return sql`c.pencatat_id <> ${petugas_id} ${peran === 'kepala_opd' ? sql`` : sql`and c.peran_pencatat = 'kepala_opd'`}`
+  const isAuthor = sql`c.pencatat_id = ${petugas_id} or c.jenis = 'ubahan' and ${hasOpenChangesSql(sql`u.pencatat_id = ${petugas_id}`)}`
+  return sql`not (${isAuthor}) ${peran === 'kepala_opd' ? sql`` : sql`and c.peran_pencatat = 'kepala_opd'`}`
 }
 
 /**
@@ -49,15 +54,19 @@ async function findMineSql(act: Act, whose = isMineSql(act)): Promise<RawBuilder
 
 /** A note that is about no act changes nothing while it waits, and a file takes longer to read. */
 const NOTE_DAYS = 7
+/** A difference may need a visit, and its confirmation is backdated. */
+export const DIFFERENCE_DAYS = 14
 
 /** When each family or file is due: of those that wait for this officer, or of the notes `c` that `whose` selects. */
 export async function findDue(act: Act, whose?: RawBuilder<unknown>): Promise<WorkItem[]> {
   const mine = await findMineSql(act, whose)
   if (!mine) return []
-  const { rows } = await sql<{ waktu: Date; is_act: boolean }>`
-    select min(c.waktu) as waktu, bool_or(c.jenis = any (${ACT_KINDS}::text[])) as is_act
+  const { rows } = await sql<{ waktu: Date; is_act: boolean; is_held: boolean }>`
+    select min(c.waktu) as waktu, bool_or(c.jenis = any (${ACT_KINDS}::text[])) as is_act, bool_and(c.jenis = 'ubahan') as is_held
     from catatan_bantuan c where ${mine} group by c.bundel_id`.execute(act.tx)
-  return rows.map(({ waktu, is_act }) => ({ due: is_act ? answerDue(waktu) : answerDue(waktu, NOTE_DAYS) }))
+  return rows.map(({ waktu, is_act, is_held }) => ({
+    due: is_act ? answerDue(waktu) : answerDue(waktu, is_held ? DIFFERENCE_DAYS : NOTE_DAYS),
+  }))
 }
 
 /** The bundles that wait for this officer: acts that are due, then files, then families, each oldest first. */
@@ -73,12 +82,29 @@ export async function findBundles(act: Act, most: number): Promise<string[]> {
   return rows.map(({ bundel_id }) => bundel_id)
 }
 
-/** The notes of these bundles that wait for this officer, oldest first. */
-export async function findWaiting(act: Act, bundles: readonly string[]): Promise<Catatan[]> {
+/** The notes of these bundles that wait for this officer, oldest first. A refused difference can still be confirmed. */
+export async function findWaiting(
+  act: Act,
+  bundles: readonly string[],
+  to: 'confirm' | 'refuse' = 'confirm',
+): Promise<Catatan[]> {
+  const isOpen = to === 'confirm' ? sql`(c.jenis = 'ubahan' or ${isUndecidedSql('c')})` : isUndecidedSql('c')
   const { rows } = await sql<Catatan>`
     select c.* from catatan_bantuan c
-    where c.bundel_id = any (${bundles}::uuid[]) and ${waitingSql(act)} and ${isMineSql(act)}
+    where c.bundel_id = any (${bundles}::uuid[]) and ${waitingSql(act, isOpen)} and ${isMineSql(act)}
     order by c.waktu, c.catatan_id`.execute(act.tx)
+  return rows
+}
+
+/** The refused differences whose facts nobody has repaired yet, oldest refusal first. */
+export async function findUnrepaired(
+  act: Act,
+): Promise<(Catatan & { ditolak_pada: Date; isMine: boolean })[]> {
+  const { rows } = await sql<Catatan & { ditolak_pada: Date; isMine: boolean }>`
+    select c.*, p.waktu as ditolak_pada, ${isMineSql(act)} as "isMine" from ubahan_catatan s
+    join catatan_putusan p on p.catatan_id = s.catatan_id and p.kode_kabkota = s.kode_kabkota and not p.diterima
+    join catatan_bantuan c on c.catatan_id = s.catatan_id and c.kode_kabkota = s.kode_kabkota
+    where ${IS_HELD} order by p.waktu, c.catatan_id`.execute(act.tx)
   return rows
 }
 
@@ -104,7 +130,10 @@ export async function findDecided(
     select p.catatan_id from catatan_bantuan c
     join catatan_putusan p on p.catatan_id = c.catatan_id and p.kode_kabkota = c.kode_kabkota
     where c.bundel_id = any (${bundles}::uuid[]) and ${inRegency(tx, 'c')}
-    group by p.catatan_id having bool_and(p.putusan_id = ${putusan_id})`.execute(tx)
+    group by p.catatan_id
+    having bool_and(p.putusan_id = ${putusan_id}) or bool_or(p.putusan_id = ${putusan_id} and p.jenis = 'ubahan')`.execute(
+    tx,
+  )
   return rows.map(({ catatan_id }) => catatan_id)
 }
 

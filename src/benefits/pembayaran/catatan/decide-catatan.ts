@@ -15,6 +15,7 @@ import { findChanges } from './find-changes.ts'
 import { previewConfirm, previewRefuse } from './preview-catatan.ts'
 import { findActNote } from './act-notes.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
+import { settleNoted } from '../../../core/penduduk/ubahan/settle-changes.ts'
 
 const DECIDERS = ['kepala_opd', 'verifikator'] as const
 /** Families and files, by their `bundel_id`. */
@@ -64,10 +65,10 @@ export const refuseCatatan = defineOfficeAct('catatan_bantuan', 'refuseCatatan',
   correction: { final: 'ditolak' },
   oleh: DECIDERS,
   fields: CHOSEN,
-  preview: async (act, input) => previewRefuse(act, requireNew(await getWaiting(act, input))),
+  preview: async (act, input) => previewRefuse(act, requireNew(await getWaiting(act, input, 'refuse'))),
   async run(act, input) {
     const { peristiwa_id: putusan_id } = input
-    const notes = requireNew(await lockWaiting(act, input))
+    const notes = requireNew(await lockWaiting(act, input, 'refuse'))
     await insertPutusan(act, { putusan_id, diterima: false }, notes)
     await recordAuditBulk(
       act,
@@ -87,9 +88,9 @@ async function signNotes(act: Act, input: Decision): Promise<{ catatan: string[]
   return { catatan: notes.toSorted() }
 }
 
-async function getWaiting(act: Act, { catatan_dipilih }: Decision): Promise<Catatan[]> {
+async function getWaiting(act: Act, { catatan_dipilih }: Decision, to?: 'refuse'): Promise<Catatan[]> {
   requireConfirmed(act)
-  const notes = await findWaiting(act, catatan_dipilih)
+  const notes = await findWaiting(act, catatan_dipilih, to)
   const found = new Set(notes.map(({ bundel_id }) => bundel_id))
   if (catatan_dipilih.some((id) => !found.has(id.toLowerCase())))
     throw new Problem('catatan.tidak_menunggu', { isian: 'catatan_dipilih' })
@@ -97,15 +98,17 @@ async function getWaiting(act: Act, { catatan_dipilih }: Decision): Promise<Cata
 }
 
 /** The notes to decide, once no list is being written and nobody else decides any. None when the decision was sent before. */
-async function lockWaiting(act: Act, input: Decision): Promise<Catatan[]> {
-  const first = await findWaiting(act, input.catatan_dipilih)
+async function lockWaiting(act: Act, input: Decision, to?: 'refuse'): Promise<Catatan[]> {
+  const first = await findWaiting(act, input.catatan_dipilih, to)
   for (const kode_kabkota of new Set(first.map((note) => note.kode_kabkota).toSorted())) {
     requireDuty(act, kode_kabkota)
     await holdLists(act, kode_kabkota)
   }
   if ((await findDecided(act, input.peristiwa_id, input.catatan_dipilih)).length > 0) return []
   const seen = new Set(first.map(({ catatan_id }) => catatan_id))
-  return (await getWaiting(act, input)).filter(({ catatan_id }) => seen.has(catatan_id))
+  const notes = (await getWaiting(act, input, to)).filter(({ catatan_id }) => seen.has(catatan_id))
+  if (notes.length === 0) throw new Problem('catatan.tidak_menunggu', { isian: 'catatan_dipilih' })
+  return notes
 }
 
 function requireNew(notes: Catatan[]): Catatan[] {
@@ -118,7 +121,12 @@ function requireNew(notes: Catatan[]): Catatan[] {
 
 /** What had to wait with the notes: places in the ledger, the listing of a file's recipients, rows for BPJS. */
 async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catatan[]): Promise<void> {
-  const { bpjs = [], impor = [], identitas } = Object.groupBy(notes, ({ jenis }) => jenis)
+  const { bpjs = [], impor = [], ubahan = [], identitas } = Object.groupBy(notes, ({ jenis }) => jenis)
+  await settleNoted(
+    act,
+    kode_kabkota,
+    ubahan.map(({ catatan_id }) => catatan_id),
+  )
   const lists = bpjs.map(({ catatan_id }) => catatan_id)
   if (lists.length > 0) await seatPeserta(act, kode_kabkota, lists)
   for (const impor_id of new Set(impor.map(({ bundel_id }) => bundel_id)))

@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Choice, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
-import { findBundles, findWaiting, findDue } from './catatan-store.ts'
+import { findBundles, findWaiting, findDue, findUnrepaired } from './catatan-store.ts'
 import { type Bundle, describeBundles } from './tell-catatan.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 
@@ -22,21 +22,18 @@ export const CATATAN_SECTION: OfficeSection = {
 /** The notes that wait for this officer, a card for each family or file. */
 export async function lookCatatan(act: Act): Promise<Look> {
   const bundles = await findShown(act)
-  if (bundles.length === 0) return { sections: [{ title: say('catatan_bantuan.kosong'), rows: [] }] }
-  const linkTo = (tindakan: string, chosen: readonly Bundle[]) =>
-    `${PAGE}/${tindakan}?${new URLSearchParams(chosen.map(({ bundel_id }) => ['catatan_dipilih', bundel_id]))}`
-  const cards = bundles.map(
-    (bundle): Card => ({
-      title: bundle.title,
-      by: bundle.by && `${say('catatan_bantuan.oleh')} ${bundle.by}`,
-      rows: [[say('catatan_bantuan.isi'), bundle.lines.join('\n')]],
-      page: bundle.href ? { href: bundle.href, text: say('lihat_dulu') } : undefined,
-      confirm: { href: linkTo('confirmCatatan', [bundle]), text: say('catatan_bantuan.periksa') },
-      end: bundle.mayRefuse
-        ? { href: linkTo('refuseCatatan', [bundle]), text: say('refuseCatatan') }
-        : undefined,
-    }),
-  )
+  const refused = (await findRefused(act, bundles)).map(({ isMine, ...bundle }): Card => {
+    const card = cardOf(bundle)
+    return {
+      ...card,
+      hints: [say('ubahan.ditolak')],
+      confirm: isMine ? card.confirm : undefined,
+      end: undefined,
+    }
+  })
+  const cards = [...bundles.map(cardOf), ...refused]
+  if (cards.length === 0) return { sections: [{ title: say('catatan_bantuan.kosong'), rows: [] }] }
+  if (bundles.length === 0) return { sections: [{ title: say('tugas.ubahan_ditolak'), rows: [] }], cards }
   const title = say('catatan_bantuan.menunggu', { jumlah: (await findDue(act)).length })
   const next = {
     href: linkTo('confirmCatatan', bundles),
@@ -45,8 +42,27 @@ export async function lookCatatan(act: Act): Promise<Look> {
   return { sections: [{ title, rows: [], next }], cards }
 }
 
+function cardOf(bundle: Bundle): Card {
+  return {
+    title: bundle.title,
+    by: bundle.by && `${say('catatan_bantuan.oleh')} ${bundle.by}`,
+    rows: [[say('catatan_bantuan.isi'), bundle.lines.join('\n')], ...bundle.effects],
+    page: bundle.href ? { href: bundle.href, text: say('lihat_dulu') } : undefined,
+    confirm: { href: linkTo('confirmCatatan', [bundle]), text: say('catatan_bantuan.periksa') },
+    end: bundle.mayRefuse
+      ? { href: linkTo('refuseCatatan', [bundle]), text: say('refuseCatatan') }
+      : undefined,
+  }
+}
+
+function linkTo(tindakan: string, chosen: readonly Bundle[]): string {
+  return `${PAGE}/${tindakan}?${new URLSearchParams(chosen.map(({ bundel_id }) => ['catatan_dipilih', bundel_id]))}`
+}
+
 export async function chooseCatatan(act: Act): Promise<Choice[]> {
-  return (await findShown(act)).map(({ bundel_id, title, lines }) => ({
+  const waiting = await findShown(act)
+  const refused = (await findRefused(act, waiting)).filter(({ isMine }) => isMine)
+  return [...waiting, ...refused].map(({ bundel_id, title, lines }) => ({
     value: bundel_id,
     text: `${title} (${lines.join('; ')})`,
   }))
@@ -57,4 +73,16 @@ async function findShown(act: Act): Promise<Bundle[]> {
   if (ids.length === 0) return []
   const bundles = await describeBundles(act, await findWaiting(act, ids))
   return bundles.toSorted((a, b) => ids.indexOf(a.bundel_id) - ids.indexOf(b.bundel_id))
+}
+
+/** Refused differences, besides those that are `shown` with a waiting note. `isMine`: this officer may still confirm it. */
+async function findRefused(act: Act, shown: readonly Bundle[]): Promise<(Bundle & { isMine: boolean })[]> {
+  const refused = Map.groupBy(await findUnrepaired(act), ({ bundel_id }) => bundel_id)
+  for (const { bundel_id } of shown) refused.delete(bundel_id)
+  if (refused.size === 0) return []
+  const bundles = await describeBundles(act, [...refused.values()].slice(0, MOST_SHOWN).flat())
+  return bundles.map((one) => ({
+    ...one,
+    isMine: refused.get(one.bundel_id)?.some(({ isMine }) => isMine) ?? false,
+  }))
 }

@@ -10,8 +10,9 @@ import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import type { Catatan, Said } from './catatan-store.ts'
 import { findChanges, findPaid, type Holder, idOf, type Place } from './find-changes.ts'
-import { describeBundles, findNames } from './tell-catatan.ts'
+import { describeBundles, type Bundle } from './tell-catatan.ts'
 import { isAboutAct } from './act-notes.ts'
+import { findNames, findVillages } from './find-names.ts'
 
 /** Names in one table of a page. A larger change is told by its counts too. */
 const MOST_NAMED = 200
@@ -31,16 +32,18 @@ export async function previewConfirm(act: Act, notes: readonly Catatan[]): Promi
     )
     if (own.some(({ jenis }) => jenis === 'lama')) earlier.push(await lookEarlier(act, kode_kabkota))
   }
+  const bundles = await describeBundles(act, notes)
+  changes.push(...lookEffects(bundles))
   changes.push(...(await lookIdentities(act, notes)))
   changes.push(...lookActs(notes, 'disetujui'))
   const unchanged = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.tanpa_perubahan')]] }
-  return [await lookNotes(act, notes), ...(changes.length > 0 ? changes : [unchanged]), ...earlier]
+  return [lookNotes(bundles), ...(changes.length > 0 ? changes : [unchanged]), ...earlier]
 }
 
 export async function previewRefuse(act: Act, notes: readonly Catatan[]): Promise<Section[]> {
   const effect = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.bila_ditolak')]] }
   const others = notes.some(({ jenis }) => !isAboutAct(jenis)) ? [effect] : []
-  return [await lookNotes(act, notes), ...others, ...lookActs(notes, 'keliru')]
+  return [lookNotes(await describeBundles(act, notes)), ...others, ...lookActs(notes, 'keliru')]
 }
 
 /** What follows from each kind of act among the notes: when it is confirmed, with what to do instead; or when it is wrong. */
@@ -54,11 +57,17 @@ function lookActs(notes: readonly Catatan[], when: 'disetujui' | 'keliru'): Sect
   return [{ title: say('catatan_bantuan.akibat'), rows }]
 }
 
-async function lookNotes(act: Act, notes: readonly Catatan[]): Promise<Section> {
+function lookEffects(bundles: readonly Bundle[]): Section[] {
+  const rows = bundles.flatMap(({ effects }) => effects)
+  const columns = [say('label.program'), say('catatan_bantuan.semula'), say('catatan_bantuan.sesudahnya')]
+  return rows.length === 0 ? [] : [{ title: say('ubahan.akibat'), columns, rows }]
+}
+
+function lookNotes(bundles: readonly Bundle[]): Section {
   return {
     title: say('catatan_bantuan.dipilih'),
     columns: [say('catatan_bantuan.tentang'), say('catatan'), say('catatan_bantuan.oleh')],
-    rows: (await describeBundles(act, notes)).map(({ title, lines, by }) => [title, lines.join('\n'), by]),
+    rows: bundles.map(({ title, lines, by }) => [title, lines.join('\n'), by]),
   }
 }
 
@@ -91,14 +100,6 @@ async function lookPlaces(
       rows: rest > 0 ? [...rows, [say('catatan_bantuan.lainnya', { jumlah: rest }), '', '']] : rows,
     },
   ]
-}
-
-async function findVillages({ tx }: Act, places: readonly Place[]): Promise<Map<string, string>> {
-  const { rows } = await sql<{ kode: string; nama: string }>`
-    select kode, nama from wilayah where kode = any (${places.map((one) => one.kode_desa)}::text[])`.execute(
-    tx,
-  )
-  return new Map(rows.map(({ kode, nama }) => [kode, nama]))
 }
 
 /** The name and NIK that lists show, beside those that they will. */

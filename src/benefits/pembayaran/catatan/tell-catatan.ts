@@ -2,7 +2,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { familyHref } from '../../../core/penduduk/family-href.ts'
-import { findListed } from '../../../core/penduduk/list-individu.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { FROM_SPLIT } from '../../../records/individu/share-aid.ts'
@@ -12,6 +11,8 @@ import { type Catatan, countSaid, type Said } from './catatan-store.ts'
 import { findEvidence } from './find-evidence.ts'
 import { isAboutAct, findActNote } from './act-notes.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
+import { findNames } from './find-names.ts'
+import { describeDifferences, type ToldDifference } from './tell-ubahan.ts'
 
 /** The waiting notes of a family or a file, in words. */
 export interface Bundle {
@@ -20,6 +21,8 @@ export interface Bundle {
   /** The family's page. */
   href: string | null
   lines: string[]
+  /** What changes in the register do to decided lists. */
+  effects: ToldDifference['rows']
   /** Who noted it, and when first. */
   by: string
   mayRefuse: boolean
@@ -28,9 +31,12 @@ export interface Bundle {
 /** In the order of the notes. */
 export async function describeBundles(act: Act, notes: readonly Catatan[]): Promise<Bundle[]> {
   const said = Map.groupBy(await countSaid(act, notes), ({ catatan_id }) => catatan_id)
+  const differences = await describeDifferences(act, notes)
   const nameOf = await findNames(
     act,
-    notes.flatMap(({ individu_id }) => individu_id ?? []),
+    notes.flatMap(({ individu_id, jenis, catatan_id }) =>
+      jenis === 'ubahan' && !differences.has(catatan_id) ? [] : (individu_id ?? []),
+    ),
   )
   const senders = await findOfficerNames(
     act,
@@ -51,13 +57,15 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
         ? formatCounts(own.flatMap(factsOf))
         : own.flatMap((note) => [
             ...formatNote(note, nameOf(note.individu_id), factsOf(note)),
+            ...(differences.get(note.catatan_id)?.lines ?? []),
             ...formatEvidence(evidence.get(note.catatan_id)),
           ])
     const who = new Set(own.map((note) => senders.get(note.pencatat_id) ?? say('catatan_bantuan.mitra')))
     const isEarlier = jenis === 'lama'
     return {
       bundel_id,
-      ...formatHeading(first, nameOf(individu_id)),
+      ...formatHeading(first, nameOf(individu_id), own.filter((note) => note.jenis === 'ubahan').length),
+      effects: own.flatMap(({ catatan_id }) => differences.get(catatan_id)?.rows ?? []),
       lines: [...new Set(lines)],
       mayRefuse: !isEarlier && !own.some((note) => findActNote(note)?.isCorrected),
       by: isEarlier ? '' : `${[...who].join(', ')}, ${formatTanggal(dateOf(first.waktu))}`,
@@ -68,7 +76,9 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
 function formatHeading(
   { jenis, bundel_id, individu_id }: Catatan,
   nama: string,
+  families: number,
 ): Pick<Bundle, 'title' | 'href'> {
+  if (families > 1) return { title: say('ubahan.berkas', { jumlah: families }), href: null }
   if (jenis === 'jawaban_aktif' || jenis === 'jawaban_nonaktif')
     return { title: say('catatan_bantuan.jenis.jawaban'), href: null }
   if (individu_id === null) return { title: say([`catatan_bantuan.jenis.${jenis}`]), href: null }
@@ -78,14 +88,13 @@ function formatHeading(
       title: nama,
       href: jenis === 'batal_lahir' || jenis === 'segel' ? null : familyHref(individu_id, 'diperiksa'),
     }
-  return { title: say('catatan_bantuan.keluarga', { nama }), href: familyHref(bundel_id, 'diperiksa') }
-}
-
-/** Names for a page. Each person can read that theirs was shown; a protected one's is not. */
-export async function findNames(act: Act, ids: readonly string[]): Promise<(id: string | null) => string> {
-  const people = [...new Set(ids)].map((individu_id) => ({ individu_id, perkara_id: null }))
-  const listed = await findListed(act, people, 'penyaluran')
-  return (id) => listed.get(id ?? '')?.nama_lengkap ?? say('catatan_bantuan.tanpa_nama')
+  const title = say('catatan_bantuan.keluarga', { nama })
+  if (jenis !== 'ubahan') return { title, href: familyHref(bundel_id, 'diperiksa') }
+  // the change may have emptied the family
+  return {
+    title,
+    href: nama === say('catatan_bantuan.tanpa_nama') ? null : familyHref(individu_id, 'diperiksa'),
+  }
 }
 
 function formatCounts(facts: readonly Said[]): string[] {

@@ -1,8 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { createHunianBulk } from '../../../core/penduduk/hunian-store.ts'
+import { createHunianBulk, insertHunian } from '../../../core/penduduk/hunian-store.ts'
 import { KRITERIA_262, type NewHunian, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
 import { DWELLING } from '../../../core/penduduk/rumah.ts'
 import { mappedWords, wasDwelling } from '../mend/earlier-reading.ts'
@@ -61,10 +60,9 @@ export async function recordDwellings(
     }
   }
   await createHunianBulk(act, made)
-  await insertRows(
-    act.tx,
-    'hunian',
-    mended.map(({ hunian }) => ({ ...hunian })),
+  await insertHunian(
+    act,
+    mended.map(({ hunian }) => hunian),
   )
   const notes = mended.flatMap(({ row: { simpan, individu_id }, kolom }) =>
     noteColumns('diperbaiki', { baris: simpan.baris, individu_id }, kolom),

@@ -28,10 +28,12 @@ import { passWishes } from '../store/pass-wishes.ts'
  * new people, `diperbarui` the records of those who were here.
  */
 export async function storePeople(
-  act: Act,
+  sent: Act,
   list: readonly RowToStore[],
   context: BatchContext,
 ): Promise<Stored> {
+  // a file that lists people was approved by a second officer
+  const act: Act = context.impor.terdaftar_sejak === null ? sent : { ...sent, isSeconded: true }
   const due = await withoutStored(act, list, context)
   for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
   const rounds: Placed[][] = []

@@ -1,0 +1,102 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Catatan } from './catatan-store.ts'
+import { findShown, type Shown, type ShownChange } from '../../penetapan/ubahan/shown-store.ts'
+import type { Standing } from '../../penetapan/ubahan/effects.ts'
+import { findNames, findVillages } from './find-names.ts'
+import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
+import { formatProgram } from '../../penetapan/look-pratinjau.ts'
+import { say, sayCode } from '../../../platform/lib/language.ts'
+
+/** A difference in words. */
+export interface ToldDifference {
+  /** Who did what. */
+  lines: string[]
+  /** The programme, and a holder's standing before and after. */
+  rows: [string, string, string][]
+}
+
+type NameOf = (id: string | null) => string
+
+/** Families that are named for one file. Its count is complete. */
+const MOST_NAMED = 200
+
+/** By note, for those of the kind `ubahan`. Of somebody whose name is not shown, neither facts nor village are. */
+export async function describeDifferences(
+  act: Act,
+  notes: readonly Catatan[],
+): Promise<Map<string, ToldDifference>> {
+  const bundles = Map.groupBy(
+    notes.filter(({ jenis }) => jenis === 'ubahan'),
+    ({ bundel_id }) => bundel_id,
+  )
+  const named = [...bundles.values()].flatMap((own) => own.slice(0, MOST_NAMED))
+  const shown = await findShown(
+    act,
+    named.map(({ catatan_id }) => catatan_id),
+  )
+  if (shown.size === 0) return new Map()
+  const changes = [...shown.values()].flatMap((one) => one.changes)
+  const standings = [...shown.values()]
+    .flatMap(({ effects }) => effects.flatMap(({ before, after }) => [before, after]))
+    .filter((one) => one !== null)
+  const nameOf = await findNames(act, [
+    ...changes.flatMap(({ individu_id }) => individu_id ?? []),
+    ...standings.flatMap(({ individu_id, members }) => [individu_id, ...members]),
+  ])
+  const officers = await findOfficerNames(
+    act,
+    changes.map(({ pencatat_id }) => pencatat_id),
+  )
+  const villages = await findVillages(act, standings)
+  const tell = (one: Shown): ToldDifference => ({
+    lines: one.changes.flatMap((change) =>
+      formatChange(change, officers.get(change.pencatat_id) ?? '', nameOf),
+    ),
+    rows: one.effects.map(({ program, before, after }) => [
+      formatProgram(program),
+      formatStanding(before, after, nameOf, villages),
+      formatStanding(after, before, nameOf, villages),
+    ]),
+  })
+  return new Map([...shown].map(([catatan_id, one]) => [catatan_id, tell(one)]))
+}
+
+function formatChange({ what, individu_id, facts }: ShownChange, petugas: string, nameOf: NameOf): string[] {
+  const nama = nameOf(individu_id)
+  if (what !== 'fakta') return [say(`ubahan.${what}`, { petugas, nama })]
+  if (facts.length === 0) return []
+  if (nama === nameOf(null)) return [say('ubahan.tanpa_rincian', { petugas, nama })]
+  return [
+    say('ubahan.fakta', {
+      petugas,
+      nama,
+      rincian: facts.map((name) => say(`ubahan.kolom.${name}`)).join(', '),
+    }),
+  ]
+}
+
+/** Place, payee and amount always; the rest where it differs from the `other` side. */
+function formatStanding(
+  own: Standing | null,
+  other: Standing | null,
+  nameOf: NameOf,
+  villages: ReadonlyMap<string, string>,
+): string {
+  if (own === null) return say('ubahan.tempat.tidak')
+  const { place, isEligible, individu_id, kode_desa, nilai, rank, members } = own
+  const nama = nameOf(individu_id)
+  const parts = [say(`ubahan.tempat.${place}`, { nama })]
+  if (nilai > 0) parts.push(say('ubahan.nilai', { jumlah: nilai }))
+  if (!isEligible && place !== 'menunggu') parts.push(say('ubahan.tidak_memenuhi'))
+  if (other && other.kode_desa !== kode_desa && nama !== nameOf(null))
+    parts.push(villages.get(kode_desa) ?? kode_desa)
+  if (other && other.members.join() !== members.join())
+    parts.push(say('ubahan.anggota', { rincian: members.map(nameOf).join(', ') }))
+  const keys = Object.entries(rank).filter(([kode, value]) => value !== null && value !== other?.rank[kode])
+  const ranks = keys.map(
+    ([kode, value]) =>
+      `${sayCode(kode)} ${typeof value === 'boolean' ? say(value ? 'ubahan.ya' : 'ubahan.bukan') : value}`,
+  )
+  if (ranks.length > 0) parts.push(say('ubahan.urutan', { rincian: ranks.join(', ') }))
+  return parts.join('; ')
+}

@@ -1,0 +1,72 @@
+import { sql, type RawBuilder } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Scope } from '../scope.ts'
+import type { Difference } from './compare-changes.ts'
+import { riseOf } from './effects.ts'
+import { sealAmount, openAmount, type Valued } from '../../../core/kepesertaan/hak/sealed-amount.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
+import type { Shown } from './shown-store.ts'
+import { findEntries } from '../../../core/kepesertaan/hak/entries.ts'
+import { type Owed, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+
+/** Keeps what this list does not give because these differences wait, and has them shown to a second officer. */
+export async function recordHeldBack(
+  act: Act,
+  { kode_kabkota, periode }: Scope,
+  differences: readonly Difference[],
+): Promise<void> {
+  if (differences.length === 0) return
+  const rows = differences.flatMap(({ group, effects }) =>
+    effects.flatMap((effect) => {
+      const { program, before, after } = effect
+      const [asal_id, rise, holder] = [after?.asal_id ?? null, riseOf(effect), before ?? after]
+      if (!holder || (asal_id === null && rise === 0)) return []
+      const place = { keluarga_id: holder.keluarga_id, individu_id: holder.individu_id, program, periode }
+      const nilai_enc = asal_id === null ? sealAmount(act, place, rise) : null
+      return { ...place, ubahan_id: group.marks.at(-1)?.ubahan_id, asal_id, nilai_enc, kode_kabkota }
+    }),
+  )
+  await insertRows(act.tx, 'ubahan_tahan', rows)
+  await enqueueComparison(act, kode_kabkota, 'all')
+}
+
+/** Backdates a confirmed note: each month that held a higher amount back is owed it, up to the rise that was confirmed. */
+export async function oweHeldBack(
+  act: Act,
+  kode_kabkota: string,
+  dasar_id: string,
+  { changes, effects }: Shown,
+): Promise<void> {
+  const rises = effects.filter((effect) => riseOf(effect) > 0)
+  if (rises.length === 0) return
+  const { rows } = await sql<Valued & { nilai_enc: Buffer }>`
+    select program, periode, keluarga_id, individu_id, nilai_enc from ubahan_tahan
+    where ubahan_id = any (${changes.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and nilai_enc is not null order by periode desc`.execute(act.tx)
+  const entries = await findEntries(
+    act,
+    kode_kabkota,
+    rows.map(({ keluarga_id }) => keluarga_id),
+  )
+  const owed = rows.flatMap((row): Owed[] => {
+    const { program, periode, keluarga_id, individu_id } = row
+    const effect = rises.find((one) => one.program === program && [keluarga_id, individu_id].includes(one.id))
+    const cut = entries.filter((one) => one.program === program && one.periode <= periode)
+    const place = new Map(cut.map((one) => [one.tempat_id, one]))
+      .values()
+      .find((one) => one.berjalan && one.individu_id === individu_id)
+    if (!effect || !place) return []
+    const nilai = Math.min(openAmount(act, row, row.nilai_enc), riseOf(effect))
+    return [{ ...place, periode, sebab: 'disetujui', dasar_id, nilai }]
+  })
+  await oweArrears(act, owed)
+}
+
+/** The splits that a regency's last list held back. The next one can't tell them by the age of the family. */
+export function heldSplitsSql({ kode_kabkota, lalu, daerah }: Scope): RawBuilder<unknown> {
+  return sql`
+    select t.keluarga_id, t.asal_id, t.kode_kabkota from ubahan_tahan t
+    join fakta_keluarga k on k.keluarga_id = t.keluarga_id and k.kode_kabkota = t.kode_kabkota
+    where t.kode_kabkota = ${kode_kabkota} and t.program = ${daerah} and t.periode = ${lalu} and t.asal_id is not null`
+}

@@ -1,0 +1,202 @@
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { sql } from 'kysely'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { enterPlan } from '../../../platform/db/plans.ts'
+import { findOpenMarks, findGroups, type Group } from './groups.ts'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
+import { enqueueComparison, type Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
+import { findShown, type Shown, type ShownChange, insertShown } from './shown-store.ts'
+import { oweHeldBack } from './held-back.ts'
+import { findEarlier } from './earlier-facts.ts'
+import { replaceTable } from '../facts.ts'
+import { compareChanges } from './compare-changes.ts'
+import type { Scope } from '../scope.ts'
+import { type MonthRules, findRules } from '../programs.ts'
+import { periodeOf, nextPeriode, monthOf, dateOf } from '../../../core/periode/wib.ts'
+import { findNewest } from '../daerah-store.ts'
+import { findProgramsOf } from '../../program/daerah.ts'
+import { findPrevious } from '../write-list.ts'
+import { isUndecidedSql, type NewCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
+import { uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
+import { insertGuarded } from '../../../platform/audit/ledger.ts'
+
+const JobInput = Type.Object({ kode_kabkota: Type.String(), reach: Type.Optional(Type.String()) })
+
+/** These roles change the register only by files. */
+const FILE_SENDERS: readonly string[] = ['admin_kabkota', 'pusdatin']
+
+/**
+ * Job penetapan.ubahan: gives each difference a note for the second officer, ends the notes that are obsolete, and
+ * backdates the confirmed ones. Without a regency, enqueues a job for each that has open changes.
+ */
+export async function runComparison(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  if (!Value.Check(JobInput, isi)) return runAct(deps, sistem, spread)
+  const { kode_kabkota, reach } = isi
+  const compare = async (act: Act): Promise<void> => {
+    await enterPlan(act, 'onePass')
+    await closeSettled(act, kode_kabkota)
+    const open = await findOpenMarks(act, kode_kabkota)
+    const wanted = open.filter(
+      ({ waktu }) => reach !== 'recent' || act.now.getTime() - waktu.getTime() < DAY_MS,
+    )
+    const groups = await findGroups(act, kode_kabkota, open, wanted)
+    if (groups.length > 0)
+      await renewNotes(act, kode_kabkota, await describeGroups(act, kode_kabkota, groups))
+  }
+  await runAct(deps, { ...sistem, kabkota: kode_kabkota }, compare, 'repeatable read')
+}
+
+async function spread(act: Act): Promise<void> {
+  const { rows } = await sql<{ kode_kabkota: string }>`
+    select distinct kode_kabkota from ubahan where pemutus_id is null`.execute(act.tx)
+  for (const { kode_kabkota } of rows) await enqueueComparison(act, kode_kabkota, 'all')
+}
+
+async function closeSettled(act: Act, kode_kabkota: string): Promise<void> {
+  const { rows } = await sql<{ catatan_id: string }>`
+    select c.catatan_id from ubahan_catatan c where c.kode_kabkota = ${kode_kabkota} and not ${hasOpenChangesSql()}`.execute(
+    act.tx,
+  )
+  const ids = rows.map(({ catatan_id }) => catatan_id)
+  for (const [catatan_id, shown] of await findShown(act, ids))
+    await oweHeldBack(act, kode_kabkota, catatan_id, shown)
+  await deleteShown(act, kode_kabkota, ids)
+}
+
+async function deleteShown({ tx }: Act, kode_kabkota: string, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return
+  await sql`delete from ubahan_catatan where catatan_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(
+    tx,
+  )
+}
+
+/** What each group's changes do to the regency's next lists. */
+async function describeGroups(
+  act: Act,
+  kode_kabkota: string,
+  groups: readonly Group[],
+): Promise<Map<Group, Shown>> {
+  const described = new Map<Group, Shown>(groups.map((group) => [group, { changes: [], effects: [] }]))
+  const lists = await findNextLists(act, kode_kabkota)
+  if (lists.length === 0) return described
+  const earlier = await findEarlier(
+    act,
+    kode_kabkota,
+    groups.flatMap(({ marks }) => marks),
+  )
+  const changed = new Map(earlier.people.map((one) => [one.individu_id, one.changed]))
+  await replaceTable(act, 'fakta_orang')
+  await replaceTable(act, 'fakta_keluarga')
+  for (const { scope, rules } of lists)
+    for (const { group, effects } of await compareChanges(act, scope, rules, { groups, earlier })) {
+      const changes = group.marks.map((mark): ShownChange => {
+        const { ubahan_id, individu_id, pencatat_id } = mark
+        return {
+          ubahan_id,
+          individu_id,
+          pencatat_id,
+          what: kindOf(mark),
+          facts: changed.get(individu_id ?? '') ?? [],
+        }
+      })
+      described.set(group, { changes, effects: [...(described.get(group)?.effects ?? []), ...effects] })
+    }
+  return described
+}
+
+/** The ministry's and each of the regency's own: this month's, or the next one's when it is decided. */
+async function findNextLists(act: Act, kode_kabkota: string): Promise<{ scope: Scope; rules: MonthRules }[]> {
+  const month = periodeOf(act.now)
+  const after = (lalu: string | null): Scope => {
+    const periode = lalu !== null && lalu >= month ? nextPeriode(monthOf(lalu)) : month
+    return { kode_kabkota, periode, benih: '', lalu, keluar: [] }
+  }
+  const newest = await findNewest(act, kode_kabkota)
+  const own = new Set(await findProgramsOf(act, kode_kabkota))
+  const scopes = [...own].map((daerah): Scope => ({ ...after(newest.get(daerah) ?? null), daerah }))
+  if (!act.luar.includes('kementerian'))
+    scopes.unshift(after((await findPrevious(act, kode_kabkota, nextPeriode(month)))?.periode_lalu ?? null))
+  const lists = []
+  for (const scope of scopes) lists.push({ scope, rules: await findRules(act, scope) })
+  return lists.filter(({ rules }) => rules.programs.length > 0)
+}
+
+function kindOf({ hal, keluarga_id, tujuan_id }: Mark): ShownChange['what'] {
+  if (hal !== 'anggota') return hal
+  if (keluarga_id === null) return 'masuk'
+  if (tujuan_id === null) return 'keluar'
+  return keluarga_id === tujuan_id ? 'hubungan' : 'pindah'
+}
+
+/** A note stays while it shows the same. Otherwise its changes go to a new note, or to none. */
+async function renewNotes(
+  act: Act,
+  kode_kabkota: string,
+  described: ReadonlyMap<Group, Shown>,
+): Promise<void> {
+  const notesOf = ({ marks }: Group): string[] => marks.flatMap(({ catatan_id }) => catatan_id ?? [])
+  const known = await findShown(act, [...described.keys()].flatMap(notesOf))
+  const stale = [...described].filter(([group, shown]) => {
+    const [note] = notesOf(group)
+    return note ? JSON.stringify(known.get(note)) !== JSON.stringify(shown) : shown.effects.length > 0
+  })
+  if (stale.length === 0) return
+  const replaced = stale.flatMap(([group]) => notesOf(group))
+  const { rows } = await sql<{ catatan_id: string; waktu: Date }>`
+    select c.catatan_id, c.waktu from catatan_bantuan c
+    where c.catatan_id = any (${replaced}::uuid[]) and c.kode_kabkota = ${kode_kabkota} and ${isUndecidedSql('c')}`.execute(
+    act.tx,
+  )
+  const waitsSince = new Map(rows.map(({ catatan_id, waktu }) => [catatan_id, waktu]))
+  const renewed = stale.map(([group, shown]) => {
+    // a further change does not put off the deadline
+    const waktu = waitsSince.get(notesOf(group)[0] ?? '') ?? act.now
+    return { group, shown, note: noteOf(uuid7(act.now), group, shown, waktu) }
+  })
+  const links = renewed.flatMap(({ group, note }) =>
+    group.marks.map(({ ubahan_id }) => ({ ubahan_id, catatan_id: note?.catatan_id ?? null })),
+  )
+  await sql`update ubahan u set catatan_id = l.catatan_id
+    from unnest(${links.map((one) => one.ubahan_id)}::uuid[], ${links.map((one) => one.catatan_id)}::uuid[]) l (ubahan_id, catatan_id)
+    where u.ubahan_id = l.ubahan_id and u.kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await deleteShown(act, kode_kabkota, replaced)
+  await insertGuarded(
+    act,
+    'catatan_bantuan',
+    renewed.flatMap(({ note }) => note ?? []),
+  )
+  await insertShown(
+    act,
+    renewed.flatMap(({ note, shown }) => (note ? { ...note, shown } : [])),
+  )
+}
+
+type Note = NewCatatanBantuan & Pick<Mark, 'pencatat_id' | 'peran_pencatat' | 'waktu'>
+
+/** Null without a difference. If a head is among its authors, it is the head's, so that a verifier may decide it. */
+function noteOf(catatan_id: string, { marks }: Group, { effects }: Shown, waktu: Date): Note | null {
+  const standings = [
+    ...effects.flatMap(({ before }) => before ?? []),
+    ...effects.flatMap(({ after }) => after ?? []),
+  ]
+  const about = standings.find(({ place }) => place === 'dapat') ?? standings[0]
+  const last = marks.findLast((mark) => mark.peran_pencatat === 'kepala_opd') ?? marks.at(-1)
+  if (!about || !last) return null
+  const { pencatat_id, peran_pencatat, kode_kabkota } = last
+  const isFile = marks.every((mark) => FILE_SENDERS.includes(mark.peran_pencatat))
+  const file = last.hal === 'desil' ? `${last.sumber_desil} ${last.versi_desil}` : dateOf(last.waktu)
+  const bundel_id = isFile ? uuidFrom('ubahan', kode_kabkota, pencatat_id, file) : about.keluarga_id
+  return {
+    catatan_id,
+    jenis: 'ubahan',
+    bundel_id,
+    individu_id: about.individu_id,
+    pencatat_id,
+    peran_pencatat,
+    waktu,
+    kode_kabkota,
+  }
+}

@@ -1,0 +1,248 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { test } from 'node:test'
+import { direct } from '../../../../test/guards/guard.ts'
+import { createPengesahanTest } from '../../../../test/support/pengesahan.ts'
+import { createOfficeClient, type Signed } from '../../../../test/support/office-client.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { createCitizen, listCitizen, act, actor } from '../../../../test/support/regency.ts'
+import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
+import { moveAnggotaBulk, giveCards } from '../../../core/penduduk/keluarga-store.ts'
+import { send, playMonth } from '../../../../test/support/ministry.ts'
+import { recordKuota } from '../record-kuota.ts'
+import { NOVEMBER, individuOf } from '../../../../test/support/kelayakan.ts'
+import { findFakta } from '../../../core/penduduk/open-individu.ts'
+import { type Valued, openAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
+import { confirmChanges, noteChanges } from '../../../../test/support/catatan-bantuan.ts'
+import { runPreview } from '../preview-month.ts'
+import { createCase } from '../../../../test/support/cases.ts'
+import { tellKematian } from '../../../records/padan/settle-kematian.ts'
+
+const { testDb, regency } = await createPengesahanTest()
+const { owner } = testDb
+const ask = createOfficeClient(regency)
+const PAGE = '/petugas/catatan_bantuan'
+const SAID = { mulai: '2026-11-25', bukti: 'Dilihat di loket.' }
+const familyOf = (nama: string): string => uuidFrom('keluarga', nama)
+const cardOf = (nama: string): string => `32010101010100${10 + Object.keys(DECILES).indexOf(nama)}`
+
+const DECILES = {
+  Wati: 1,
+  Kaya: 7,
+  Induk: 1,
+  Inang: 2,
+  Tamu: 7,
+  Hamil: 1,
+  Tetap: 1,
+  Antre: 4,
+  Jauh: 8,
+  Wafat: 1,
+  Lama: 1,
+}
+const PLACES = ['Hamil', 'Inang', 'Induk', 'Lama', 'Tetap', 'Wafat', 'Wati']
+
+async function createMember(nama: string, tanggal_lahir: string, head?: string): Promise<void> {
+  const { individu_id } = await createCitizen(regency, nama)
+  await listCitizen(regency, individu_id, '2026-10')
+  const nik = `32010155059000${String(10 + (await owner.query('select from individu')).rows.length)}`
+  await act(regency, 'sistem', async (own) => {
+    await changeIndividu(own, {
+      individu_id,
+      fakta: { nik, tanggal_lahir },
+      sumber: 'warga',
+      tanggal_sumber: '2026-11-01',
+    })
+    const family = { keluarga_id: familyOf(head ?? nama), kode_kabkota: '3201' }
+    if (head)
+      await moveAnggotaBulk(own, [{ ...family, individu_id, hubungan_keluarga: 4, dari: '2026-01-01' }])
+    else await giveCards(own, [{ ...family, no_kk: cardOf(nama) }])
+  })
+}
+
+for (const [nama, desil] of Object.entries(DECILES)) {
+  await createMember(nama, '1990-05-15')
+  await owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', $2, '3201')`,
+    [familyOf(nama), desil],
+  )
+}
+await createMember('Sulung', '2005-01-01', 'Induk')
+await createMember('Balita', '2024-01-01', 'Hamil')
+await send(regency, 'ratna', recordKuota, {
+  program: 'PKH',
+  kode_kabkota: '3201',
+  periode: '2026-11',
+  jumlah: 5,
+  dasar: 'SK 8/2026',
+})
+await playMonth(regency, { ...NOVEMBER, kuota: PLACES.length })
+await testDb.setJam('2026-11-25T09:00:00+07:00')
+
+function call(who: Signed, path: string, input: object): ReturnType<typeof ask> {
+  return ask(who, 'POST', `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })
+}
+
+async function post(who: Signed, path: string, input: object): Promise<void> {
+  const answer = await call(who, path, input)
+  assert.equal(answer.statusCode, 200, answer.body)
+}
+
+function change(who: Signed, tindakan: string, nama: string, more: object = {}): Promise<void> {
+  return post(who, `individu/${tindakan}`, { individu_id: individuOf(nama), ...more })
+}
+
+async function join(nama: string, head: string, peristiwa_id = randomUUID()): Promise<void> {
+  const { nik } = await act(regency, 'budi', (own) => findFakta(own, individuOf(head)))
+  await change('rina', 'joinKeluarga', nama, {
+    ...SAID,
+    peristiwa_id,
+    nomor_anggota: nik,
+    hubungan_keluarga: 3,
+  })
+}
+
+const chosen = (...names: string[]): object => ({ catatan_dipilih: names.map(familyOf) })
+
+async function readPage(who: Signed = 'hendra', path = PAGE): Promise<string> {
+  const { statusCode, body } = await ask(who, 'GET', path)
+  assert.equal(statusCode, 200, body)
+  return body.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')
+}
+
+/** Decides a month. Returns who is paid Sembako. */
+async function decide(periode: string): Promise<string[]> {
+  await playMonth(regency, { ...NOVEMBER, periode, benih: `ubi ${periode}`, kuota: null })
+  const { rows } = await owner.query<{ nama_lengkap: string }>(
+    `select nama_lengkap from penetapan_butir join individu using (individu_id, kode_kabkota)
+     where program = 'BPNT' and periode = $1 and nomor is not null order by 1`,
+    [periode],
+  )
+  return rows.map(({ nama_lengkap }) => nama_lengkap)
+}
+
+async function listAmounts(table: 'penetapan_nilai' | 'susulan'): Promise<string[]> {
+  const { rows } = await owner.query<Valued & { nilai_enc: Buffer }>(
+    `select * from ${table} where program = 'PKH' order by periode`,
+  )
+  return rows.map((row) => `${row.periode} ${openAmount(regency.setara, row, row.nilai_enc)}`)
+}
+
+const joined = randomUUID()
+
+test('what one officer changed moves no place, payee or amount, also when no job has run', async () => {
+  await join('Wati', 'Kaya', joined)
+  await change('rina', 'leaveKeluarga', 'Sulung', SAID)
+  await join('Tamu', 'Inang')
+  await change('rina', 'leaveKeluarga', 'Tamu', SAID)
+  await change('rina', 'recordKehamilan', 'Hamil', { perkiraan_lahir: '2027-06-01', bukti: SAID.bukti })
+  await change('budi', 'correctIndividu', 'Antre', {
+    ...SAID,
+    menurut: 'dokumen',
+    tanggal_lahir: '1950-05-15',
+  })
+  await change('rina', 'correctIndividu', 'Tetap', { ...SAID, menurut: 'dokumen', pekerjaan: 9 })
+  assert.deepEqual(await decide('2026-12'), PLACES)
+  assert.deepEqual(await listAmounts('penetapan_nilai'), ['2026-11 3000000', '2026-12 3000000'])
+})
+
+test('the head reads who did what, with before and after, and nothing that makes no difference', async () => {
+  await noteChanges(regency)
+  await noteChanges(regency)
+  const page = await readPage()
+  assert.match(page, /memindahkan Wati ke keluarga lain/)
+  assert.match(page, /Dibayarkan kepada Kaya/)
+  assert.match(page, /Tempat baru untuk Sulung, juga di atas kuota/)
+  assert.match(page, /kehamilan.*Rp3.000.000.*Rp6.000.000/)
+  assert.match(page, /rentan tidak.*rentan ya/)
+  assert.doesNotMatch(page, /Keluarga Tetap/)
+  assert.equal((await owner.query('select from catatan_bantuan')).rowCount, 4, 'one note for each')
+})
+
+test('the minister’s preview counts the families that wait', async () => {
+  await runPreview(regency.setara, actor('sistem'), { periode: '2027-01', kode_kabkota: '3201' })
+  const { rows } = await owner.query("select jumlah from pratinjau where perubahan = 'ditahan'")
+  assert.deepEqual(rows, [{ jumlah: 4 }])
+  assert.match(await readPage('lestari', '/petugas/penetapan'), /dihitung dengan data lamanya/)
+})
+
+test('no author confirms, in the act or in the database', async () => {
+  assert.match(
+    (await call('budi', 'catatan_bantuan/confirmCatatan', chosen('Antre'))).body,
+    /catatan.tidak_menunggu/,
+  )
+  const settle = 'update ubahan set pemutus_id = petugas_sesi(), diputus_pada = jam()'
+  await assert.rejects(direct(testDb, actor('budi'), [[settle]]), /ubahan_dua_orang/)
+})
+
+test('of two confirmations at once one counts, and the month that waited is owed the rise once', async () => {
+  const answers = await Promise.all(
+    [1, 2].map(() => call('hendra', 'catatan_bantuan/confirmCatatan', chosen('Hamil'))),
+  )
+  assert.equal(answers.filter(({ statusCode }) => statusCode === 200).length, 1)
+  await noteChanges(regency)
+  await noteChanges(regency)
+  assert.deepEqual(await listAmounts('susulan'), ['2026-12 3000000'])
+})
+
+test('a refusal keeps the hold until the facts are repaired, and a mistaken one can be confirmed', async () => {
+  await post('hendra', 'catatan_bantuan/refuseCatatan', chosen('Wati', 'Induk'))
+  assert.match(await readPage('budi'), /Keluarga Wati.*Perubahan ini ditolak/)
+  const confirmation = { ...chosen('Induk'), peristiwa_id: randomUUID() }
+  await post('hendra', 'catatan_bantuan/confirmCatatan', confirmation)
+  await post('hendra', 'catatan_bantuan/confirmCatatan', confirmation)
+  assert.deepEqual(await decide('2027-01'), [...PLACES, 'Sulung'].toSorted())
+  assert.equal((await listAmounts('penetapan_nilai')).at(-1), '2027-01 6000000')
+  await change('budi', 'undoPeristiwa', 'Wati', { peristiwa_penting_id: joined, bukti: SAID.bukti })
+  await noteChanges(regency)
+  assert.doesNotMatch(await readPage('budi'), /Keluarga Wati/)
+})
+
+test('a confirmation covers only the changes that its note showed', async () => {
+  await join('Antre', 'Lama')
+  await post('hendra', 'catatan_bantuan/confirmCatatan', chosen('Antre'))
+  await noteChanges(regency)
+  const page = await readPage()
+  assert.match(page, /memindahkan Antre/)
+  assert.doesNotMatch(page, /tanggal lahir/)
+  await confirmChanges(regency)
+})
+
+test('a regency’s file of deciles waits as one bundle, also when it is sent twice', async () => {
+  const tabel = `no_kk,desil\n${cardOf('Jauh')},1\n${cardOf('Induk')},9\n${cardOf('Wafat')},1\n`
+  for (const versi of ['2', '3'])
+    await post('agus', 'desil/recordDesil', {
+      kode_kabkota: '3201',
+      sumber_desil: 'DTSEN',
+      versi,
+      tanggal: '2027-01-05',
+      tabel,
+    })
+  await noteChanges(regency)
+  assert.match(await readPage(), /1 keluarga atau berkas menunggu.*Berkas yang mengubah 2 keluarga/)
+})
+
+test('a visit’s answers about a listed family wait, until another officer has verified it', async () => {
+  const open = async (): Promise<number | null> =>
+    (await owner.query("select from ubahan where hal = 'hunian' and pemutus_id is null")).rowCount
+  const { perkara_id, warga } = await createCase(regency, 'Pemohon', 'daftar_akhir')
+  await listCitizen(regency, warga.individu_id, '2026-10')
+  await testDb.setJam('2027-01-20T10:00:00+07:00')
+  const kunjungan = [{ tanggal: '2027-01-20', cara: 'kunjungan' }]
+  await post('asep', `perkara/${perkara_id}/recordVerifikasiLapangan`, {
+    hasil: 'ditemui',
+    kunjungan,
+    kriteria: { lantai_tanah: true },
+  })
+  assert.equal(await open(), 1)
+  await noteChanges(regency)
+  await post('budi', `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' })
+  assert.equal(await open(), 0)
+})
+
+test('one officer’s word against a recorded death keeps no place', async () => {
+  const said = { individu_id: individuOf('Wafat'), bukti: SAID.bukti }
+  await send(regency, 'rina', tellKematian, { ...said, arah: 'meninggal', sumber: 'keluarga' })
+  await send(regency, 'asep', tellKematian, { ...said, arah: 'meninggal', sumber: 'desa' })
+  await send(regency, 'rina', tellKematian, { ...said, arah: 'hidup', sumber: 'keluarga' })
+  assert.ok(!(await decide('2027-02')).includes('Wafat'))
+})

@@ -1,0 +1,166 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { type Mark, enqueueComparison } from './ubahan.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { isOneHand } from '../catatan-bantuan.ts'
+import type { NewAnggota, NewDesil } from '../keluarga.ts'
+import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
+import type { Tx } from '../../../platform/db/transaction.ts'
+
+type NewMark = Pick<Mark, 'hal' | 'kode_kabkota'> & Partial<Mark>
+
+interface OfFamily {
+  keluarga_id: string
+  kode_kabkota: string
+}
+
+/** Keeps what held before these changes, if one officer makes them alone. */
+export async function markChanges(act: Act, marks: readonly NewMark[]): Promise<void> {
+  if (marks.length === 0 || !isAlone(act)) return
+  const rows = marks.map((mark) => ({
+    ubahan_id: uuid7(act.now),
+    hal: mark.hal,
+    individu_id: mark.individu_id ?? null,
+    keluarga_id: mark.keluarga_id ?? null,
+    tujuan_id: mark.tujuan_id ?? null,
+    hubungan_keluarga: mark.hubungan_keluarga ?? null,
+    versi: mark.versi ?? null,
+    sumber_desil: mark.sumber_desil ?? null,
+    versi_desil: mark.versi_desil ?? null,
+    pencatat_id: act.actor.petugas_id,
+    peran_pencatat: act.actor.peran,
+    waktu: act.now,
+    kode_kabkota: mark.kode_kabkota,
+  }))
+  await insertRows(act.tx, 'ubahan', rows)
+  for (const kode_kabkota of new Set(marks.map((mark) => mark.kode_kabkota)))
+    await enqueueComparison(act, kode_kabkota, 'recent')
+}
+
+function isAlone(act: Act): boolean {
+  return isOneHand(act) && !act.isSeconded
+}
+
+/** Call it before people without a family are added to one. */
+export async function markAdded(act: Act, rows: readonly NewAnggota[]): Promise<void> {
+  const added = await keepEstablished(act, rows)
+  await markChanges(
+    act,
+    added.map(({ individu_id, keluarga_id, kode_kabkota }) => ({
+      hal: 'anggota',
+      individu_id,
+      tujuan_id: keluarga_id,
+      kode_kabkota,
+    })),
+  )
+}
+
+/** For new versions of dwellings. */
+export async function markDwellings(
+  act: Act,
+  rows: readonly (OfFamily & { versi: number })[],
+): Promise<void> {
+  const changed = await keepEstablished(act, rows)
+  await markChanges(
+    act,
+    changed.map(({ keluarga_id, versi, kode_kabkota }) => ({
+      hal: 'hunian',
+      keluarga_id,
+      versi: versi - 1,
+      kode_kabkota,
+    })),
+  )
+}
+
+/** Call it before deciles are stored. The ministry is their source, so only a regency's word on a family of a list waits. */
+export async function markDeciles(act: Act, rows: readonly NewDesil[]): Promise<void> {
+  if (act.actor.peran === 'pusdatin') return
+  for (const [kode_kabkota, own] of groupOlder(act, rows)) {
+    const changed = await withScope(act, SCOPE.allCases, () => keepReranked(act, kode_kabkota, own))
+    await markChanges(
+      act,
+      changed.map(({ keluarga_id, sumber, versi }) => ({
+        hal: 'desil',
+        keluarga_id,
+        sumber_desil: sumber,
+        versi_desil: versi,
+        kode_kabkota,
+      })),
+    )
+  }
+}
+
+async function keepReranked(act: Act, kode_kabkota: string, rows: readonly NewDesil[]): Promise<NewDesil[]> {
+  const lined = await findLined(act, kode_kabkota, rows)
+  if (lined.size === 0) return []
+  const { rows: stored } = await sql<NewDesil & { isOpen: boolean }>`
+    select d.*, exists (select u.ubahan_id from ubahan u
+      where coalesce(u.individu_id, u.keluarga_id) = d.keluarga_id and u.kode_kabkota = ${kode_kabkota}
+        and u.hal = 'desil' and u.pemutus_id is null) as "isOpen"
+    from desil d where d.keluarga_id = any (${[...lined]}::uuid[]) and d.kode_kabkota = ${kode_kabkota}
+    order by d.tanggal desc, d.versi collate "C" desc, d.sumber collate "C"`.execute(act.tx)
+  const earlier = Map.groupBy(stored, ({ keluarga_id }) => keluarga_id)
+  return rows.filter(({ keluarga_id, sumber, versi, desil, desil_sampai = null }) => {
+    const known = earlier.get(keluarga_id) ?? []
+    if (!lined.has(keluarga_id) || known.some((one) => one.sumber === sumber && one.versi === versi))
+      return false
+    const [newest] = known
+    // repeating a decile that waits must not let it pass
+    return !newest || newest.isOpen || newest.desil !== desil || newest.desil_sampai !== desil_sampai
+  })
+}
+
+const created = new WeakMap<Tx, Set<string>>()
+
+/** Nothing held before in these families, so proposals and first imports read and mark nothing for them. */
+export function noteNewFamilies({ tx }: Act, families: readonly { keluarga_id: string }[]): void {
+  const known = created.get(tx) ?? new Set()
+  for (const { keluarga_id } of families) known.add(keluarga_id)
+  created.set(tx, known)
+}
+
+/** By regency, the rows that one officer writes about families from before this transaction. */
+function groupOlder<T extends OfFamily>(act: Act, rows: readonly T[]): Map<string, T[]> {
+  const older = isAlone(act) ? rows.filter(({ keluarga_id }) => !created.get(act.tx)?.has(keluarga_id)) : []
+  return Map.groupBy(older, ({ kode_kabkota }) => kode_kabkota)
+}
+
+/** The rows about families that are listed, verified, or in a decided list. The others are still being entered. */
+async function keepEstablished<T extends OfFamily>(act: Act, rows: readonly T[]): Promise<T[]> {
+  const established = new Set<string>()
+  for (const [kode_kabkota, own] of groupOlder(act, rows))
+    await withScope(act, SCOPE.allCases, async () => {
+      const { rows: known } = await sql<{ keluarga_id: string }>`
+        select a.keluarga_id from anggota_keluarga a
+        join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+        where a.keluarga_id = any (${own.map((one) => one.keluarga_id)}::uuid[]) and a.kode_kabkota = ${kode_kabkota}
+          and a.sampai is null and (i.terdaftar_sejak is not null or (
+            select v.verifikasi_id from perkara p join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+            where p.individu_id = a.individu_id and p.kode_kabkota = ${kode_kabkota} and v.hasil = 'layak' limit 1) is not null)`.execute(
+        act.tx,
+      )
+      for (const { keluarga_id } of known) established.add(keluarga_id)
+      for (const keluarga_id of await findLined(act, kode_kabkota, own)) established.add(keluarga_id)
+    })
+  return rows.filter(({ keluarga_id }) => established.has(keluarga_id))
+}
+
+/** Those of these families that have a line in some programme's newest list. */
+async function findLined(
+  { tx }: Act,
+  kode_kabkota: string,
+  families: readonly OfFamily[],
+): Promise<Set<string>> {
+  const { rows: lists } = await sql<{ program: string; periode: string }>`
+    select program, max(periode) as periode from penetapan_program where kode_kabkota = ${kode_kabkota} group by program`.execute(
+    tx,
+  )
+  if (lists.length === 0) return new Set()
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select distinct keluarga_id from penetapan_butir
+    where kode_kabkota = ${kode_kabkota} and periode = any (${lists.map(({ periode }) => periode)}::text[])
+      and program = any (${['DTKS', ...lists.map(({ program }) => program)]}::text[])
+      and keluarga_id = any (${families.map(({ keluarga_id }) => keluarga_id)}::uuid[])`.execute(tx)
+  return new Set(rows.map(({ keluarga_id }) => keluarga_id))
+}
