@@ -6,6 +6,7 @@ import { runAct } from '../../src/platform/audit/act.ts'
 import { type AuditRow, openAudit } from '../../src/platform/audit/audit-store.ts'
 import { commit } from '../../src/platform/audit/entry.ts'
 import { withClient } from '../../src/platform/db/prepare-database.ts'
+import { assertLedger, assertRepeatable } from './assert-ledger.ts'
 import { compareDeclared } from './differences.ts'
 import { findOpenCases, finishCases, formatCoverage } from './finish-cases.ts'
 import { type App, withTodaysSite } from './open-site.ts'
@@ -54,6 +55,11 @@ export function assertPromises(
   return withTodaysSite(setara, app, tokens, async (site) => {
     const cases = await findOpenCases(site)
     t.diagnostic(formatCoverage(cases))
+    await t.test('its lists can be computed again', async () => {
+      const count = await assertRepeatable(site, setara)
+      t.diagnostic(`${count} lists computed again`)
+      if (!/^0\.[19]\./.test(release.name)) assert.ok(count > 0)
+    })
     await t.test('its client is answered as it was, but for the declared differences', async () => {
       const losses = findLosses(readRecording(release.commit), await runClient(site, release))
       assert.deepEqual(compareDeclared(release, losses), { undeclared: [], outdated: [] })
@@ -64,5 +70,6 @@ export function assertPromises(
       await site.owner.query(`update installation set jenis = 'latihan'`)
       assert.deepEqual(await finishCases(site, setara, cases), [])
     })
+    await t.test('its ledger opens with the same places', () => assertLedger(site))
   })
 }
