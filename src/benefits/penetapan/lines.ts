@@ -49,7 +49,7 @@ export async function insertProgram(
   const { rule, kuota, isPerDesa } = own
   const { periode, benih } = scope
   const moved = scope.aturan === 5 ? await movedPlaces({ tx }, scope, own) : transferredLines(scope, own)
-  const isOver = own.isQuotaKept ? sql`false` : sql`urutan > ${kuota}::int and not ${IS_RESTORED}`
+  const isOver = own.isKuotaKept ? sql`false` : sql`urutan > ${kuota}::int and not ${IS_RESTORED}`
   const keys = rule.urutan.map(({ arah }, n) => `u${n} ${arah === 'turun' ? 'desc ' : ''}nulls last`)
   await sql`
     insert into ${sql.table(into)} (keluarga_id, individu_id, nomor, baru, periode, sejak, program, alasan, kelas_posisi,

@@ -20,7 +20,7 @@ export interface Listed {
   /** Nobody has decided it here before: who receives by other lists keeps the place. */
   isFirst: boolean
   /** The quota has not fallen since the last list, so nobody is examined for standing above it. Version 5 never says so. */
-  isQuotaKept?: boolean
+  isKuotaKept?: boolean
   /** Only for people of the register: who leaves it also leaves the programme. */
   asksRegister: boolean
 }
@@ -79,8 +79,8 @@ export async function findListed(
         ? programsOf(monthOf(lalu ?? periode)).find(({ program }) => program === rule.program)?.file.kuota
             .jumlah
         : last?.kuota
-      const isQuotaKept = !isFirst && (decree?.kuota ?? jumlah ?? NO_LIMIT) >= (earlier ?? NO_LIMIT)
-      const own = { rule, isFirst, isQuotaKept, asksRegister, isPerDesa, kuota_id: decree?.kuota_id ?? null }
+      const isKuotaKept = !isFirst && (decree?.kuota ?? jumlah ?? NO_LIMIT) >= (earlier ?? NO_LIMIT)
+      const own = { rule, isFirst, isKuotaKept, asksRegister, isPerDesa, kuota_id: decree?.kuota_id ?? null }
       if (decree) return [{ ...own, kuota: decree.kuota }]
       if (tingkat === 'tanpa') return [{ ...own, kuota: NO_LIMIT }]
       return jumlah === undefined || tingkat === 'nasional' ? [] : [{ ...own, kuota: jumlah }]
