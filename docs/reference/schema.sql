@@ -6437,6 +6437,65 @@ create policy buat on ubahan_tahan for insert with check ((kode_kabkota = curren
 create policy buat_daerah on ubahan_tahan for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
     and (((((kode_kabkota || ' ') || periode) || ' ') || program) = current_setting('app.daerah', true)));
 grant insert, select on ubahan_tahan to setara_nasional, setara_pekerja;
+create table kuasa (
+  kuasa_id uuid not null,
+  individu_id uuid not null,
+  wakil_id uuid,
+  petugas_pertama uuid not null,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
+  urutan integer not null,
+  versi_wakil integer,
+  cara_terima text not null,
+  peran text not null,
+  tugas text not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (kuasa_id, kode_kabkota),
+  constraint kuasa_urutan unique (individu_id, urutan, kode_kabkota),
+  check ((cara_terima = any (array['wali', 'diambilkan', 'diantar', 'sendiri']))),
+  constraint kuasa_dua_orang check (petugas_pertama <> petugas_id),
+  check (peran = 'kepala_opd'),
+  constraint kuasa_wakil check (((wakil_id <> individu_id)
+      and (num_nonnulls(wakil_id, versi_wakil) = case when (cara_terima = any (array['wali',
+      'diambilkan'])) then 2 else 0 end))),
+  constraint kuasa_bertugas foreign key (petugas_id, peran, tugas, hari, kode_kabkota)
+      references penugasan_hari(petugas_id, peran, kode_wilayah, hari, kode_kabkota),
+  constraint kuasa_diusulkan foreign key (kuasa_id, petugas_pertama, individu_id, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota),
+  constraint kuasa_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
+  constraint kuasa_wakil_individu foreign key (wakil_id, kode_kabkota) references individu(individu_id, kode_kabkota)
+);
+create index kuasa_wakil_id on kuasa (kode_kabkota, wakil_id);
+create policy baca on kuasa for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
+create policy buat on kuasa for insert with check (dalam_lingkup(kode_kabkota, null) and (petugas_id = petugas_sesi())
+    and (peran = peran_sesi()) and baru_saja(waktu));
+grant select on kuasa to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on kuasa to setara_petugas;
+
+create table penahanan (
+  tempat_id uuid not null,
+  individu_id uuid not null,
+  waktu timestamptz default jam() not null,
+  program text not null,
+  periode text not null,
+  sebab text not null,
+  hasil text not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (individu_id, tempat_id, program, periode, hasil, kode_kabkota),
+  check ((hasil = any (array['ditahan', 'sudah_keluar', 'tetap']))),
+  check (periode ~ '^[0-9]{4}-[0-9]{2}$'),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check ((sebab = any (array['meninggal', 'anak'])))
+);
+create index penahanan_periode on penahanan (kode_kabkota, periode);
+create policy baca on penahanan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
+    and segel_tampak(segel));
+create policy buat on penahanan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+grant select on penahanan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on penahanan to setara_pekerja;
 
 create table susulan (
   susulan_id uuid not null,

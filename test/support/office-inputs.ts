@@ -220,6 +220,10 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     await sendOffice(regency, 'budi', sealIndividu, sealed)
     return { individu_id }
   },
+  recordKuasa: async ({ regency, periode }) => ({
+    individu_id: (await createCitizen(regency, `Terbaring ${periode}`)).individu_id,
+    cara_terima: 'diantar',
+  }),
   judgePasangan: async (at) => ({ pasangan_id: await pairOf(at) }),
   async unmergeIndividu(at) {
     const pasangan_id = await pairOf(at)

@@ -27,6 +27,7 @@ import { handOverSealed } from './care.ts'
 import { appointSecondAdmin, noteChanges } from './catatan-bantuan.ts'
 import { usulan } from '../../src/intake/usulan/steps.ts'
 import { verifyUsulan } from '../../src/benefits/verifikasi/verify-usulan.ts'
+import { readPaymentList } from './payment-list.ts'
 
 type Ask = ReturnType<typeof clientOf>
 type Make = (at: Occasion, ask: Ask) => unknown
@@ -159,6 +160,11 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     for (const peran of ['verifikator', 'kepala_opd'])
       await post(ask, peran, 'pengesahan/recordPengesahan', sent)
     await at.regency.testDb.setJam(`${nextPeriode(at.periode)}-01T09:00:00+07:00`)
+  },
+  async penahanan({ regency, periode }, ask) {
+    await runWithout(regency)
+    await createFamily(regency, 'Dik Dini', DESA, { program: 'PKH', head: { tanggal_lahir: '2024-04-01' } })
+    await readPaymentList(ask, 'PKH', periode)
   },
   async belum_diambil({ regency }) {
     await runWithout(regency)

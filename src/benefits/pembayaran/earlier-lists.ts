@@ -47,7 +47,11 @@ function findStanding(downloads: readonly KnownDownload[], { periode }: List): K
 }
 
 /** Those of these places that a download had, or may have had. */
-async function findCarried(act: Act, download: KnownDownload, places: readonly Place[]): Promise<Place[]> {
+export async function findCarried(
+  act: Act,
+  download: KnownDownload,
+  places: readonly Place[],
+): Promise<Place[]> {
   const tempat = new Set(download.tempat)
   const isHeads = download.isi_daftar === 'dilindungi'
   const possible = places.filter(({ id }) =>

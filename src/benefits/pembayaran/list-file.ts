@@ -24,11 +24,19 @@ const COLUMNS = {
   per: { ...TEXT, width: 9 },
   sudah_keluar: { ...TEXT, width: 80 },
   jumlah_sudah_keluar: { type: 'INT32', width: 20 },
+  cara_terima: { ...TEXT, width: 12 },
+  nik_wakil: { ...TEXT, width: 18 },
+  nama_wakil: { ...TEXT, width: 28 },
 } as const satisfies Record<keyof Recipient, object>
 export type Column = keyof Recipient
-/** What the head's list of the protected has after `ALL_COLUMNS`. */
+/** What the head's list of the protected has besides `ALL_COLUMNS`. */
 export const HEADS_COLUMNS: readonly Column[] = ['sudah_keluar', 'jumlah_sudah_keluar']
 export const ALL_COLUMNS = (Object.keys(COLUMNS) as Column[]).filter((name) => !HEADS_COLUMNS.includes(name))
+
+/** A released column keeps its position, so newer ones come last. */
+export function inFileOrder(columns: readonly Column[]): Column[] {
+  return (Object.keys(COLUMNS) as Column[]).filter((name) => columns.includes(name))
+}
 
 export const TYPES: Readonly<Record<Bentuk, string>> = {
   csv: 'text/csv; charset=utf-8',

@@ -9,6 +9,7 @@ import { nameOfProgram } from '../program/load-programs.ts'
 import type { TakenList } from './take-penerima.ts'
 import { findUntaken } from './untaken-lists.ts'
 import { type Work, defineWork } from '../../core/work/work.ts'
+import { lookWithheld } from './look-withheld.ts'
 
 export const PENERIMA = '/petugas/penerima'
 const MOST = 50
@@ -51,7 +52,14 @@ export async function lookPenerima(act: Act): Promise<Look> {
     rows: hashes,
   }
   const taken = { title, columns, rows: rows.map(tellTaken) }
-  return { sections: [...(await lookUntaken(act)), taken, ...(hashes.length > 0 ? [folded] : [])] }
+  return {
+    sections: [
+      ...(await lookUntaken(act)),
+      ...(await lookWithheld(act)),
+      taken,
+      ...(hashes.length > 0 ? [folded] : []),
+    ],
+  }
 }
 
 async function lookUntaken(act: Act): Promise<Section[]> {

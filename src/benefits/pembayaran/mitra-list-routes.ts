@@ -27,9 +27,17 @@ const AT_ONCE = 1000
 const LATE_MS = 5 * 60_000
 
 /** What a partner must be allowed to see for these columns; the others are in each list. */
-const NEEDS: Readonly<Record<string, KolomMitra>> = {
-  ...{ nik: 'nik', no_kk: 'no_kk', nama_lengkap: 'nama_lengkap', alamat: 'alamat', kode_desa: 'kode_desa' },
-  ...{ jumlah: 'bantuan', per: 'bantuan' },
+const NEEDS: Readonly<Record<string, readonly KolomMitra[]>> = {
+  nik: ['nik'],
+  no_kk: ['no_kk'],
+  nama_lengkap: ['nama_lengkap'],
+  alamat: ['alamat'],
+  kode_desa: ['kode_desa'],
+  jumlah: ['bantuan'],
+  per: ['bantuan'],
+  cara_terima: ['bantuan'],
+  nik_wakil: ['bantuan', 'nik'],
+  nama_wakil: ['bantuan', 'nama_lengkap'],
 }
 
 /**
@@ -64,10 +72,9 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
       await noteTaken(act, taken, regencies, { pengambil_id, izin_id, mitra: nama, tujuan })
       return regencies
     })
-    const columns = ALL_COLUMNS.filter((name) => {
-      const kolom = NEEDS[name]
-      return kolom === undefined || maySee(mitra, { kolom })
-    })
+    const columns = ALL_COLUMNS.filter((name) =>
+      (NEEDS[name] ?? []).every((kolom) => maySee(mitra, { kolom })),
+    )
     reply.header('link', `</mitra/penerima/${taken.berkas_id}/sidik>; rel="describedby"`)
     return sendDownload(
       reply,

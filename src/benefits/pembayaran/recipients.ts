@@ -10,6 +10,9 @@ import { readDecided } from '../program/published-store.ts'
 import type { Mark } from './mark.ts'
 import { findInhabitants, recordedSql, type Whose } from './recorded-places.ts'
 import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
+import type { Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
+import { type HandoverCells, handoverOf } from './handover.ts'
+import type { Withheld } from './withhold.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -22,7 +25,7 @@ export interface ListAsk {
 }
 
 /** One line of a list: who receives, and what changed since the last month. */
-export interface Recipient {
+export interface Recipient extends HandoverCells {
   acuan: string
   perubahan: 'baru' | 'tetap' | 'berubah' | 'berakhir'
   program: string
@@ -44,13 +47,25 @@ export interface Recipient {
 /** How a month is divided between the bank and the head, by the ids of places. A sealed payee's place is the head's in any case. */
 export interface Split {
   held: readonly string[]
-  /** The head's in the month before, and so new to a bank. */
+  /** The head's or withheld in the month before, and so new to a bank. */
   returned: ReadonlySet<string>
   /** What `sudah_keluar` says. */
   earlier: ReadonlyMap<string, string>
+  /** Neither pays these. */
+  withheld: ReadonlyMap<string, Withheld>
+  /** By payee; and those whose handover has changed. */
+  kuasa: ReadonlyMap<string, Kuasa>
+  rearranged: ReadonlySet<string>
 }
 
-const BY_SEALING: Split = { held: [], returned: new Set(), earlier: new Map() }
+const BY_SEALING: Split = {
+  held: [],
+  returned: new Set(),
+  earlier: new Map(),
+  withheld: new Map(),
+  kuasa: new Map(),
+  rearranged: new Set(),
+}
 
 export type RunAct = <T>(fn: (act: Act) => Promise<T>) => Promise<T>
 
@@ -218,8 +233,16 @@ async function findListed(act: Act, wanted: Wanted, villages: readonly string[])
   const { isRecorded, kode_kabkota } = wanted.regency
   const whose = isRecorded && (await findInhabitants(act, kode_kabkota, villages))
   return (await findLines(act, wanted, sql`and b.kode_desa = any (${villages}::text[])`, whose))
+    .flatMap((line) => endWithheld(wanted.split, line))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
     .filter(({ perubahan }) => wanted.ask.isi_daftar !== 'perubahan' || perubahan !== 'tetap')
+}
+
+/** A withheld place ends, so that a bank with a standing list stops. One that no bank knows is left out. */
+function endWithheld({ withheld }: Split, line: Line): Line[] {
+  const one = withheld.get(line.id)
+  if (!one) return [line]
+  return line.individu_lalu === null && !one.isCarried ? [] : [{ ...line, isEnded: true }]
 }
 
 async function readVillages(
@@ -238,29 +261,33 @@ async function readVillages(
     const fakta = facts.get(individu_id)
     if (!fakta) return []
     const full = nilai_enc ? openWorth(act, wanted, line, nilai_enc) : (file.jumlah?.nilai ?? null)
+    const withheld = wanted.split.withheld.get(line.id)
     const jumlah = isEnded ? null : full
-    const sudah_keluar = wanted.split.earlier.get(line.id) ?? null
+    const sudah_keluar = withheld?.isCarried === false ? null : (wanted.split.earlier.get(line.id) ?? null)
     return [
       {
         ...{
           acuan: isPersonal ? mark.acuanOf('individu', individu_id) : mark.acuanOf('keluarga', keluarga_id),
           perubahan,
         },
-        ...{ program: program.program, periode: monthFor(ask, isEnded), kode_desa },
+        ...{ program: program.program, periode: monthFor(ask, isEnded, withheld), kode_desa },
         ...{ nik: fakta.nik, no_kk: cards.get(individu_id) ?? null },
         ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
         jumlah: sudah_keluar === null ? jumlah : null,
         per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),
         sudah_keluar,
         jumlah_sudah_keluar: sudah_keluar === null ? null : jumlah,
+        ...handoverOf(isEnded ? undefined : wanted.split.kuasa.get(individu_id)),
+        ...(withheld && { cara_terima: 'ditahan' as const }),
       },
     ]
   })
 }
 
-/** A correction takes no month away that was decided: who has died or moved since then still gets it. */
-function monthFor({ periode }: ListAsk, isEnded: boolean): string {
-  return isEnded && isCorrection(periode) ? nextPeriode(periode) : monthOf(periode)
+/** A correction takes no month away that was decided, nor a withholding one that has gone out. */
+function monthFor({ periode }: ListAsk, isEnded: boolean, withheld: Withheld | undefined): string {
+  const keepsMonth = withheld ? withheld.isCarried : isEnded && isCorrection(periode)
+  return keepsMonth ? nextPeriode(periode) : monthOf(periode)
 }
 
 /**
@@ -311,6 +338,7 @@ function changeOf(act: Act, wanted: Wanted, line: Line): Recipient['perubahan'] 
   if (isEnded) return 'berakhir'
   if (individu_lalu === null || wanted.split.returned.has(line.id)) return 'baru'
   if (individu_lalu !== individu_id || desa_lalu !== kode_desa) return 'berubah'
+  if (wanted.split.rearranged.has(individu_id)) return 'berubah'
   if (!nilai_enc || !nilai_lalu) return wanted.isRepriced ? 'berubah' : 'tetap'
   const before = { ...wanted, ask: { ...wanted.ask, periode: wanted.regency.periode_lalu ?? '' } }
   return openWorth(act, wanted, line, nilai_enc) === openWorth(act, before, line, nilai_lalu)

@@ -1,8 +1,8 @@
 import { Readable } from 'node:stream'
-import type { ActDeps } from '../../platform/audit/act.ts'
+import { type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { findDiffering, requireLogged, runAsSystem } from '../../oversight/log/require-logged.ts'
-import { type Column, HEADS_COLUMNS, TYPES, writeList } from './list-file.ts'
+import { findDiffering, requireLogged, SISTEM } from '../../oversight/log/require-logged.ts'
+import { type Column, HEADS_COLUMNS, TYPES, writeList, inFileOrder } from './list-file.ts'
 import type { Mark } from './mark.ts'
 import { readRecipients, type Recipient, type RunAct, type Written } from './recipients.ts'
 import { findSplit, recordSplit } from './split-list.ts'
@@ -26,7 +26,10 @@ interface Sending {
 /** A list that is sent while it is being read. Problem log.selisih; a change made meanwhile breaks the download off. */
 export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending): Promise<ListFile> {
   const { deps, run, written, mark } = sending
-  const columns = [...sending.columns, ...(taken.isi_daftar === 'dilindungi' ? HEADS_COLUMNS : [])]
+  const columns = inFileOrder([
+    ...sending.columns,
+    ...(taken.isi_daftar === 'dilindungi' ? HEADS_COLUMNS : []),
+  ])
   const compare = ({ kode_kabkota, periode_lalu, isRecorded }: Written) => {
     const months = periode_lalu === null ? [taken.periode] : [taken.periode, periode_lalu]
     return requireLogged(deps, [
@@ -41,9 +44,10 @@ export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending
     for (const [n, regency] of written.entries()) {
       if (n > 0) await compare(regency)
       const part = { ...taken, ...regency }
-      const split = await runAsSystem(deps, (act) => findSplit(act, part))
+      // not in one snapshot: after a lock these must see what another download has done
+      const split = await runAct(deps, SISTEM, (act) => findSplit(act, part))
       yield* readRecipients(run, taken, [regency], mark, split)
-      await runAsSystem(deps, (act) => recordSplit(act, part, split))
+      await runAct(deps, SISTEM, (act) => recordSplit(act, part, split))
       await compare({ ...regency, periode_lalu: null })
     }
   }

@@ -4,24 +4,34 @@ import { recordDownload } from './download-store.ts'
 import { findEarlier } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
 import type { ListAsk, Split, Written } from './recipients.ts'
+import { findKuasa } from '../../core/kepesertaan/payee/kuasa.ts'
+import { findRearranged } from './handover.ts'
+import { findResumed, requireNoneOwedSince, withhold } from './withhold.ts'
 
 /** One regency's part of a list that somebody took. */
-type Part = Written & ListAsk & { berkas_id: string }
+export type Part = Written & ListAsk & { berkas_id: string }
 
 /** How a list that is about to be read is divided between the bank and the head. The system asks: it sees who is protected. */
 export async function findSplit(act: Act, part: Part): Promise<Split> {
   const isHeads = part.isi_daftar === 'dilindungi'
   const found = await findHeld(act, part, isHeads ? '' : monthOf(part.periode_lalu ?? part.periode))
   const before = found.downloads.filter(({ periode }) => monthOf(periode) < monthOf(part.periode))
+  const kuasa = await findKuasa(act, part)
   return {
     held: found.places.map(({ id }) => id),
-    returned: new Set(isHeads ? [] : before.flatMap(({ tempat }) => tempat)),
+    returned: new Set(
+      isHeads ? [] : [...before.flatMap(({ tempat }) => tempat), ...(await findResumed(act, part))],
+    ),
     earlier: isHeads ? await findEarlier(act, part, found) : new Map(),
+    withheld: await withhold(act, part),
+    kuasa,
+    rearranged: await findRearranged(act, part, kuasa),
   }
 }
 
 /** Remembers how a list was divided, once its rows have gone out. */
-export async function recordSplit(act: Act, part: Part, { held }: Split): Promise<void> {
+export async function recordSplit(act: Act, part: Part, { held, withheld }: Split): Promise<void> {
+  await requireNoneOwedSince(act, part, withheld)
   const known = new Set(held)
   const { places } = await findHeld(act, part)
   const { berkas_id, kode_kabkota } = part

@@ -13,6 +13,7 @@ import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { keepIdentity } from './identitas-penerima.ts'
 import { markChanges } from './ubahan/mark-changes.ts'
 import { listChangedFacts } from './ubahan/ubahan.ts'
+import { keepPenerima, lastPayeeBirth } from './penerima.ts'
 
 /** New facts that a source gives about a person. Facts that it does not mention stay as they are. */
 export type IndividuChange = Sumber & {
@@ -81,6 +82,7 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
     act,
     changes.map(({ row }) => row.individu_id),
   )
+  const redated: IndividuRow[] = []
   const renamed: IndividuRow[] = []
   const altered: IndividuRow[] = []
   const sealed = changes.map(({ row, input, protection_level }) => {
@@ -88,6 +90,7 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
     const before = openVersi(act, row)
     const after = { ...before, ...fakta, individu_id, sumber, tanggal_sumber, versi: before.versi + 1 }
     if (after.kode_desa.slice(0, 4) !== row.kode_kabkota) throw new Problem('individu.pindah_kabkota')
+    if (changesMinority(act, [before.tanggal_lahir, after.tanggal_lahir])) redated.push(row)
     if (after.nik !== before.nik || after.nama_lengkap !== before.nama_lengkap) renamed.push(row)
     if (listChangedFacts(before, after).length > 0) altered.push(row)
     const nik_diragukan = row.nik_bi === null && !('nik' in fakta)
@@ -102,7 +105,10 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
     act,
     altered.map((row) => ({ ...row, hal: 'fakta' })),
   )
-  await updateIndividu(act, sealed)
+  await keepIdentity(act, [...new Set(redated).difference(new Set(renamed))], true)
+  const whose = { keluargaIds: [], individuIds: redated.map(({ individu_id }) => individu_id) }
+  const update = () => updateIndividu(act, sealed)
+  await (redated.length === 0 ? update() : keepPenerima(act, whose, update))
   await moveClaims(
     act,
     changes.flatMap(({ row, input }, n) =>
@@ -111,6 +117,13 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
   )
   await recordAuditBulk(act, changes.map(auditOf))
   return sealed.map(({ versi }) => versi)
+}
+
+/** Whether the person comes of age on another day, and by one of the two birth dates has not yet. */
+function changesMinority({ now }: Act, births: readonly [string | null, string | null]): boolean {
+  // the month in UTC begins later, which only takes in more people
+  const last = lastPayeeBirth(now.toISOString())
+  return births[0] !== births[1] && births.some((born) => (born ?? '') > last)
 }
 
 function auditOf({ row, input, protection_level }: Change): AuditEntry {

@@ -14,14 +14,18 @@ interface Renamed {
   kode_kabkota: string
 }
 
-/** A bank pays by name and NIK. When one officer changes those of somebody who is paid, a note keeps the old ones in the lists. */
-export async function keepIdentity(act: Act, renamed: readonly Renamed[]): Promise<void> {
+/**
+ * A bank pays by name and NIK, and only to an adult. When one officer changes that about somebody who is paid, a note keeps the old
+ * facts in the lists. `isAgeOnly`: only the birth date changes, which matters neither to pupils nor to the insured.
+ */
+export async function keepIdentity(act: Act, renamed: readonly Renamed[], isAgeOnly = false): Promise<void> {
   if (!isOneHand(act)) return
   for (const [kode_kabkota, people] of Map.groupBy(renamed, (one) => one.kode_kabkota)) {
     const bundles = await findPaid(
       act,
       kode_kabkota,
       people.map(({ individu_id }) => individu_id),
+      isAgeOnly,
     )
     await insertCatatanBantuan(
       act,
@@ -35,26 +39,32 @@ export async function keepIdentity(act: Act, renamed: readonly Renamed[]): Promi
 }
 
 /** Those of these people whom a list in force names, who are insured, or on their way to BPJS: each with their family, or their own id. */
-async function findPaid(act: Act, kode_kabkota: string, ids: string[]): Promise<Map<string, string>> {
+async function findPaid(
+  act: Act,
+  kode_kabkota: string,
+  ids: string[],
+  isAgeOnly: boolean,
+): Promise<Map<string, string>> {
   const whose = sql`kode_kabkota = ${kode_kabkota} and individu_id = any (${ids}::uuid[])`
   const { rows: lists } = await sql<{ periode: string }>`
     select distinct max(periode) as periode from penetapan_program where kode_kabkota = ${kode_kabkota}
     group by program`.execute(act.tx)
-  const { rows } = await sql<{ individu_id: string }>`
-    select individu_id from penetapan_butir
+  const { rows } = await sql<{ individu_id: string; program: string }>`
+    select individu_id, program from penetapan_butir
     where ${whose} and periode = any (${lists.map(({ periode }) => periode)}::text[]) and nomor is not null
     union all
-    select individu_id from ${countedSql()} b where ${whose} and status = 'ikut' and program <> 'PBI'
+    select individu_id, program from ${countedSql()} b where ${whose} and status = 'ikut' and program <> 'PBI'
     union all
-    select individu_id from pbi_tempat where ${whose}
+    select individu_id, 'PBI' from pbi_tempat where ${whose}
     union all
-    select individu_id from perkara where ${whose} and jenis = 'pbi'
+    select individu_id, 'PBI' from perkara where ${whose} and jenis = 'pbi'
       and status in ('reaktivasi_diusulkan', 'menunggu_pengesahan', 'disahkan', 'ditetapkan', 'didaftarkan_bpjs', 'perlu_perbaikan')`.execute(
     act.tx,
   )
   const isRecorded = act.luar.includes('kementerian')
   const families = isRecorded ? await findAided(act, { keluargaIds: [], individuIds: ids }) : []
-  const paid = [...rows, ...(await findPenerima(act, families)).values()].map(
+  const named = rows.filter(({ program }) => !isAgeOnly || !['PBI', 'PIP'].includes(program))
+  const paid = [...named, ...(await findPenerima(act, families)).values()].map(
     ({ individu_id }) => individu_id,
   )
   if (paid.length === 0) return new Map()
@@ -99,6 +109,19 @@ export async function findFaktaPenerima(
   individuIds: readonly string[],
 ): Promise<ReadonlyMap<string, IndividuVersi>> {
   const facts = new Map(await findFaktaBulk(act, individuIds))
+  for (const [individu_id, { nik, nama_lengkap }] of await findKeptVersions(act, individuIds)) {
+    const now = facts.get(individu_id)
+    if (now) facts.set(individu_id, { ...now, nik, nama_lengkap })
+  }
+  return facts
+}
+
+/** Of those with such a change, the facts from before it. */
+export async function findKeptVersions(
+  act: Act,
+  individuIds: readonly string[],
+): Promise<Map<string, IndividuVersi>> {
+  const facts = new Map<string, IndividuVersi>()
   const { rows } = await sql<{ individu_id: string; versi: number }>`
     select c.individu_id, min(c.versi) as versi from catatan_bantuan c
     where c.individu_id = any (${individuIds}::uuid[]) and c.jenis = 'identitas' and ${isUndecidedSql('c', 'confirmed')}
@@ -109,9 +132,8 @@ export async function findFaktaPenerima(
     rows.map(({ individu_id }) => individu_id),
   )
   for (const { individu_id, versi } of rows) {
-    const now = facts.get(individu_id)
     const kept = versions.get(individu_id)?.find((one) => one.versi === versi)
-    if (now && kept) facts.set(individu_id, { ...now, nik: kept.nik, nama_lengkap: kept.nama_lengkap })
+    if (kept) facts.set(individu_id, kept)
   }
   return facts
 }

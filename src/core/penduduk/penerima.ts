@@ -28,6 +28,11 @@ export function lastPayeeBirth(periode: string): string {
   return `${Number(periode.slice(0, 4)) - PAYEE_AGE}${periode.slice(4, 7)}-01`
 }
 
+/** Too young to be paid on this day. An unknown birth date keeps nobody from their aid. */
+export function isUnderAge(tanggal_lahir: string | null, hari: string): boolean {
+  return (tanggal_lahir ?? '') > `${Number(hari.slice(0, 4)) - PAYEE_AGE}${hari.slice(4)}`
+}
+
 /**
  * Of a family's rows `a` of `candidatesSql`, with their people `i`, the first living one in this order is paid: an adult before a
  * child. A protected member comes last, so that the list is the same for those who see her and those who don't.

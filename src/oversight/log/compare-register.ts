@@ -18,6 +18,7 @@ import {
   type Result,
   runAsSystem,
   ledgerOf,
+  kuasaOf,
 } from './require-logged.ts'
 import { type Compared, listOpen } from './selisih-store.ts'
 
@@ -94,6 +95,7 @@ async function chooseAid(act: Act, isAll: boolean, night: number): Promise<Compa
     chosen.push(
       recordedOf(kode_kabkota),
       insuredOf(kode_kabkota),
+      kuasaOf(kode_kabkota),
       ledgerOf(kode_kabkota),
       ...[...byProgram.flatMap((keys) => keys.slice(0, NEWEST)), ...due].map(comparedOf),
     )

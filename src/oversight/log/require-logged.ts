@@ -7,7 +7,7 @@ import { monthOf } from '../../core/periode/wib.ts'
 import type { ListKey } from '../../benefits/penetapan/sign-list.ts'
 import { areInsuredSigned, compareInsured } from './compare-insured.ts'
 import { arePlacesSigned, compareList, listKeys } from './compare-list.ts'
-import { areFactsSigned, compareRecorded, type Differences } from './compare-rows.ts'
+import { areFactsSigned, compareRecorded, type Differences, compareSigned } from './compare-rows.ts'
 import { isBeginning, readLedgerState } from './ledger-state.ts'
 import { lockSequencer } from './log-store.ts'
 import { type Compared, listOpen, recordResult } from './selisih-store.ts'
@@ -29,7 +29,10 @@ export const INSURED = 'pbi'
 /** And that of the ledger's entries and rounds. */
 const LEDGER = 'hak'
 
-const SISTEM: Actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '' }
+/** And that of guardians and collectors. */
+export const KUASA = 'kuasa'
+
+export const SISTEM: Actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '' }
 
 type Deps = Pick<ActDeps, 'db' | 'keystore'>
 
@@ -39,7 +42,10 @@ type Deps = Pick<ActDeps, 'db' | 'keystore'>
  */
 export async function requireLogged(deps: Deps, reads: readonly Read[]): Promise<void> {
   for (const read of reads) {
-    const doubted = await runAsSystem(deps, (act) => findDoubted(act, read))
+    const doubted = await runAsSystem(deps, async (act) => [
+      ...(await findDoubted(act, read)),
+      ...(await findRedirecting(act, read)),
+    ])
     for (const compared of doubted)
       if (!(await compareWhole(deps, compared)).isUsable) throw new Problem('log.selisih')
   }
@@ -100,6 +106,10 @@ export function ledgerOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: LEDGER }
 }
 
+export function kuasaOf(kode_wilayah: string): Compared {
+  return { hal: 'catatan', kode_wilayah, bagian: KUASA }
+}
+
 export function insuredOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: INSURED }
 }
@@ -115,6 +125,7 @@ export function compareWhole(deps: Deps, compared: Compared): Promise<Result> {
     // without the check's own state nobody can tell whether a fact is gone
     if (state === 'rusak' || (await listOpen(act)).some((one) => one.hal === 'log')) return null
     if (hal === 'log') return []
+    if (bagian === KUASA) return compareSigned(act, state, kode_kabkota, ['kuasa'])
     return (bagian === INSURED ? compareInsured : compareRecorded)(act, state, kode_kabkota)
   })
 }
@@ -156,6 +167,15 @@ async function findDoubted(act: Act, read: Read): Promise<Compared[]> {
   const ids = read.ids ?? (await findHolders(act, kode_kabkota, read.villages))
   const isSigned = state !== 'rusak' && (await areFactsSigned(act, state, { kode_kabkota, ids }))
   return isSigned ? doubted : [...doubted, recordedOf(kode_kabkota)]
+}
+
+/** A payment list names guardians and collectors, where the regency has any. */
+async function findRedirecting({ tx }: Act, read: Read): Promise<Compared[]> {
+  if (!('months' in read)) return []
+  const { rows } = await sql`select 1 from kuasa where kode_kabkota = ${read.kode_kabkota} limit 1`.execute(
+    tx,
+  )
+  return rows.map(() => kuasaOf(read.kode_kabkota))
 }
 
 async function findHolders(

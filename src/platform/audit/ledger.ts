@@ -18,6 +18,7 @@ const GUARDED = {
   catatan_bantuan: 'catatan_id jenis keluarga_id individu_id versi pencatat_id waktu',
   catatan_putusan: 'catatan_id diterima pemutus_id waktu',
   pencatatan_batal: 'pencatatan_id pembatal_id',
+  kuasa: 'kuasa_id individu_id urutan cara_terima wakil_id versi_wakil petugas_pertama petugas_id waktu',
   pbi_jejak: 'jejak_id perkara_id individu_id dari ke',
 } as const
 
@@ -32,7 +33,7 @@ export const RECORDED = [
 ] as const satisfies readonly Guarded[]
 
 /** The writer of these signs each row, so that none can be added. */
-export const SIGNED = [...RECORDED, 'pbi_jejak'] as const satisfies readonly Guarded[]
+export const SIGNED = [...RECORDED, 'pbi_jejak', 'kuasa'] as const satisfies readonly Guarded[]
 
 /** In place of a table's name: this fact about aid may be gone, because its import was taken back. */
 export const REMOVED = 'ditarik'

@@ -1218,6 +1218,23 @@ export interface KodeMasuk {
   kode_kabkota: string
 }
 
+export interface Kuasa {
+  kuasa_id: string
+  individu_id: string
+  wakil_id: string | null
+  petugas_pertama: string
+  petugas_id: string
+  waktu: Generated<Date>
+  hari: GeneratedAlways<string>
+  urutan: number
+  versi_wakil: number | null
+  cara_terima: string
+  peran: string
+  tugas: string
+  kode_kabkota: string
+  segel: Generated<number>
+}
+
 export interface KunjunganKeluarga {
   kunjungan_id: string
   pembagian_id: string
@@ -1782,6 +1799,18 @@ export interface PembayaranBerkas {
   peran: string
   waktu: Generated<Date>
   kode_kabkota: string
+}
+
+export interface Penahanan {
+  tempat_id: string
+  individu_id: string
+  waktu: Generated<Date>
+  program: string
+  periode: string
+  sebab: string
+  hasil: string
+  kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface Penandatangan {
@@ -3313,6 +3342,7 @@ export interface DB {
   kiriman: Kiriman
   kiriman_foto: KirimanFoto
   kode_masuk: KodeMasuk
+  kuasa: Kuasa
   kunjungan_keluarga: KunjunganKeluarga
   kuota: Kuota
   laporan: Laporan
@@ -3363,6 +3393,7 @@ export interface DB {
   pembagian_kunjungan: PembagianKunjungan
   pembayaran: Pembayaran
   pembayaran_berkas: PembayaranBerkas
+  penahanan: Penahanan
   penandatangan: Penandatangan
   penanggung: Penanggung
   pencatatan: Pencatatan

@@ -46,6 +46,8 @@ import { MEND_JOB, mendProtection } from './mend-protection.ts'
 import { movesWork } from './look-pindah.ts'
 import { exposedWork } from './exposed-records.ts'
 import { rankingWork, askRankWork } from './look-unranked.ts'
+import { recordKuasa, chooseWakil } from './record-kuasa.ts'
+import { unpayableWork } from './unpayable-work.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
   await deleteOldFoto(deps, sistem)
@@ -85,6 +87,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     sealIndividu,
     unsealIndividu,
     openDarurat,
+    recordKuasa,
     rankKeluarga,
   ],
   nouns: { individu: lookIndividu },
@@ -95,6 +98,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     peristiwa_penting_id: choosePeristiwa,
     hubungan_keluarga: chooseHubungan,
     anggota_ikut: chooseFamily,
+    wakil_id: chooseWakil,
     anak_tidak_ikut: chooseCovered(true),
     anggota_lain: chooseCovered(false),
     status_kawin: chooseCode('status_kawin'),
@@ -102,7 +106,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     pekerjaan: chooseCode('pekerjaan'),
     program_bantuan: chooseProgram,
   },
-  work: [visitsWork, movesWork, exposedWork, deathsWork, rankingWork, askRankWork],
+  work: [visitsWork, movesWork, exposedWork, deathsWork, rankingWork, askRankWork, unpayableWork],
   menu: [
     KEMATIAN_SECTION,
     {

@@ -88,7 +88,7 @@ export async function openPerson(act: Act, individu_id: string, keperluan: Keper
   return person
 }
 
-/** Their named officer, who took part in one of the person's cases, who sealed them, who may see them in an emergency, and the second human who is asked to unseal them or to confirm their move. */
+/** Their named officer, who took part in one of the person's cases, who sealed them, who may see them in an emergency, and the second human who is asked to unseal them or to confirm their move or who collects their aid. */
 async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<boolean> {
   const { tx, actor } = act
   if (actor.peran === 'sistem') return true
@@ -104,7 +104,7 @@ async function isInTeam(act: Act, { records, kode_kabkota }: Person): Promise<bo
     union all
     select 1 from usul_tindakan
     where tentang_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
-      and tindakan in ('unsealIndividu', 'recordPindahKeluar', 'recordPindahMasuk') and diambil_pada is null and ${actor.peran} = 'kepala_opd'
+      and tindakan in ('unsealIndividu', 'recordPindahKeluar', 'recordPindahMasuk', 'recordKuasa') and diambil_pada is null and ${actor.peran} = 'kepala_opd'
     limit 1`.execute(tx)
   if (rows.length > 0) return true
   const family = await sql`${familyTeamSql(actor.petugas_id, kode_kabkota, caresFor(act))}

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { findFaktaPenerima } from '../../../core/penduduk/identitas-penerima.ts'
+import { findKeptVersions } from '../../../core/penduduk/identitas-penerima.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { findListed } from '../../../core/penduduk/list-individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
@@ -110,9 +110,13 @@ async function lookIdentities(act: Act, notes: readonly Catatan[]): Promise<Sect
   if (ids.length === 0) return []
   const people = ids.map((individu_id) => ({ individu_id, perkara_id: null }))
   const listed = await findListed(act, people, 'penyaluran')
-  const [before, after] = [await findFaktaPenerima(act, ids), await findFaktaBulk(act, ids)]
-  const format = (id: string, fakta: IndividuFakta | undefined) =>
-    fakta && listed.has(id) ? `${fakta.nama_lengkap}\n${fakta.nik ?? ''}` : say('catatan_bantuan.tanpa_nama')
+  const [before, after] = [await findKeptVersions(act, ids), await findFaktaBulk(act, ids)]
+  const format = (id: string, fakta: IndividuFakta | undefined) => {
+    if (!fakta || !listed.has(id)) return say('catatan_bantuan.tanpa_nama')
+    const isRedated = before.get(id)?.tanggal_lahir !== after.get(id)?.tanggal_lahir
+    const born = isRedated && fakta.tanggal_lahir ? `\n${formatTanggal(fakta.tanggal_lahir)}` : ''
+    return `${fakta.nama_lengkap}\n${fakta.nik ?? ''}${born}`
+  }
   return [
     {
       title: say('catatan_bantuan.identitas_berubah'),

@@ -22,6 +22,7 @@ import { isSealedFrom } from './person-routes.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
+import { lookKuasa } from '../../../records/individu/look-kuasa.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -69,6 +70,7 @@ async function showFamily(
       answers={[
         ...(await markSilenced(act, [await lookSummary(act, family, deps.wilayah)])),
         lookAid(family, aid),
+        ...(await lookKuasa(act, members)),
         ...(await lookCatatanBantuan(act, person, aid.withheld)),
       ]}
       findings={await lookFamilyFindings(act, family)}

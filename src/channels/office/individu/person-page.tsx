@@ -64,7 +64,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'recordKepergian',
     'recordKepulangan',
   ],
-  'orang.bantuan': ['recordPerawatan', 'recordKepesertaan', 'typeJawaban'],
+  'orang.bantuan': ['recordPerawatan', 'recordKepesertaan', 'typeJawaban', 'recordKuasa'],
   'orang.ubah': ['openAkses', 'issueKartu'],
 }
 

@@ -33,6 +33,7 @@ import { lookCases } from './look-cases.ts'
 import { findPersonActs, GONE } from './person-acts.ts'
 import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
 import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
+import { lookKuasa } from '../../../records/individu/look-kuasa.ts'
 
 const Query = Type.Object({
   keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])),
@@ -92,6 +93,7 @@ async function showPerson(
   const sections = [
     ...(isToday ? await lookAbsence(act, person.individu_id) : []),
     ...(isToday ? await lookCatatanBantuan(act, person) : []),
+    ...(isToday ? await lookKuasa(act, [person]) : []),
     ...(await lookLembar(act, person)),
     ...(hasLetter ? await lookSurat(act, person) : []),
     ...look.sections,

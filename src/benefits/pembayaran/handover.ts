@@ -1,0 +1,36 @@
+import type { Handover, Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
+import { isCorrection } from '../../core/periode/wib.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { findDownloads } from './download-store.ts'
+import type { Part } from './split-list.ts'
+
+/** The columns of a payment list that say how a row is handed over. All null: to the recipient, as usual. */
+export interface HandoverCells {
+  /** `ditahan`: the row ends only because its payee can't be paid. */
+  cara_terima: Exclude<Handover, 'sendiri'> | 'ditahan' | null
+  nik_wakil: string | null
+  nama_wakil: string | null
+}
+
+export function handoverOf(kuasa: Kuasa | undefined): HandoverCells {
+  return {
+    cara_terima: !kuasa || kuasa.isLapsed || kuasa.cara_terima === 'sendiri' ? null : kuasa.cara_terima,
+    nik_wakil: kuasa?.wakil?.nik ?? null,
+    nama_wakil: kuasa?.wakil?.nama_lengkap ?? null,
+  }
+}
+
+/** The payees whose handover may differ from that in somebody's copy of the list before. */
+export async function findRearranged(
+  act: Act,
+  part: Part,
+  kuasa: ReadonlyMap<string, Kuasa>,
+): Promise<Set<string>> {
+  if (kuasa.size === 0 || part.periode_lalu === null) return new Set()
+  const downloads = await findDownloads(act, part, part.periode_lalu)
+  const since = downloads.find(({ periode }) => periode === part.periode_lalu)?.waktu ?? new Date(0)
+  // a lapse has no date, so each month repeats it
+  const isChanged = ({ waktu, isLapsed }: Kuasa): boolean =>
+    waktu >= since || (isLapsed && !isCorrection(part.periode))
+  return new Set([...kuasa].flatMap(([individu_id, one]) => (isChanged(one) ? individu_id : [])))
+}

@@ -1,0 +1,30 @@
+import { sql } from 'kysely'
+import type { Penahanan } from '../../core/kepesertaan/payee/unpayable.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { previousPeriode, periodeOf, startOfDate } from '../../core/periode/wib.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { say } from '../../platform/lib/language.ts'
+import { formatAngka } from '../../platform/lib/words/format.ts'
+import { formatPenahanan } from '../../records/individu/unpayable-work.ts'
+import { nameOfProgram } from '../program/load-programs.ts'
+
+/** For who takes the lists: how many rows the downloads of this month and the last have not paid, and why. */
+export async function lookWithheld(act: Act): Promise<Section[]> {
+  const { rows } = await sql<Pick<Penahanan, 'program' | 'periode' | 'sebab' | 'hasil'> & { jumlah: number }>`
+    select program, periode, sebab, hasil, count(*)::int as jumlah from penahanan
+    where waktu >= ${startOfDate(`${previousPeriode(periodeOf(act.now))}-01`)}
+    group by program, periode, sebab, hasil order by periode desc, program, sebab, hasil`.execute(act.tx)
+  if (rows.length === 0) return []
+  return [
+    {
+      title: say('penahanan.judul'),
+      columns: [say('belum_diambil.daftar'), say('belum_diambil.penerima'), say('penahanan.saat_diunduh')],
+      rows: rows.map((row) => [
+        `${nameOfProgram(row.program)}, ${formatPeriode(row.periode)}`,
+        formatAngka('id', row.jumlah),
+        formatPenahanan(row),
+      ]),
+    },
+  ]
+}

@@ -1,0 +1,244 @@
+import { sql } from 'kysely'
+import { insertKabar } from '../../core/kabar/kabar-store.ts'
+import { oweArrears } from '../../core/kepesertaan/hak/arrears.ts'
+import {
+  type Entry,
+  findEntries,
+  holderOf,
+  newestEntriesSql,
+  placesSql,
+} from '../../core/kepesertaan/hak/entries.ts'
+import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
+import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
+import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
+import { doubtedSql } from '../../core/kepesertaan/payee/dead-or-young.ts'
+import { findUnpayable, type Penahanan, type Unpayable } from '../../core/kepesertaan/payee/unpayable.ts'
+import { findPenerima } from '../../core/penduduk/penerima.ts'
+import { monthOf } from '../../core/periode/wib.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { withPlan } from '../../platform/db/plans.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { findRecordBulk } from '../../records/individu/open-person.ts'
+import { openLedger } from '../penetapan/book-list.ts'
+import { findCarried } from './earlier-lists.ts'
+import { findHeld } from './held-places.ts'
+import type { Part } from './split-list.ts'
+import { SERVED } from '../program/load-programs.ts'
+
+/** A place that a list does not pay. `isCarried`: an earlier download has, so it stops with the next month. */
+export interface Withheld {
+  isCarried: boolean
+}
+
+type UnpayablePlace = Entry & { cause: Unpayable }
+
+/**
+ * Takes the places whose payee can't be paid off a list that is about to be read, and returns them by holder. A month goes out
+ * once: it becomes an arrear unless an earlier download carried it, and from then on no list of that month has the place.
+ * The system asks, at read committed.
+ */
+export async function withhold(act: Act, part: Part): Promise<Map<string, Withheld>> {
+  await lockWithholding(act, part)
+  const owed = await findOwed(act, part)
+  const withheld = new Map(owed.map((place) => [holderIn(part, place), { isCarried: false }]))
+  const { places, history } = await findUnpayablePlaces(act, part)
+  const isOwed = ({ tempat_id }: Entry): boolean => owed.some((one) => one.tempat_id === tempat_id)
+  const carried = await findCarriedIds(act, part, history)
+  const opened = new Set(
+    history.filter(({ sebab }) => sebab === 'dibuka').map(({ individu_id }) => individu_id),
+  )
+  const resultOf = (place: UnpayablePlace): Penahanan['hasil'] => {
+    if (isOwed(place)) return 'ditahan'
+    if (place.cause === 'anak' && opened.has(place.individu_id)) return 'tetap'
+    return carried.has(place.tempat_id) ? 'sudah_keluar' : 'ditahan'
+  }
+  const found = places.map((place) => ({ ...place, hasil: resultOf(place) }))
+  const rows = found.map(({ tempat_id, individu_id, program, cause, hasil, kode_kabkota }) => {
+    return {
+      tempat_id,
+      individu_id,
+      program,
+      periode: monthOf(part.periode),
+      sebab: cause,
+      hasil,
+      kode_kabkota,
+    }
+  })
+  await insertRows(act.tx, 'penahanan', rows, sql`do nothing`)
+  const fresh = found.filter((place) => place.hasil === 'ditahan' && !isOwed(place))
+  await oweMonth(act, part, fresh)
+  await notifyWithheld(act, part, fresh)
+  for (const place of found.filter(({ hasil }) => hasil !== 'tetap'))
+    withheld.set(holderIn(part, place), { isCarried: place.hasil === 'sudah_keluar' })
+  return withheld
+}
+
+/**
+ * Before a download is recorded, in that transaction. Problem perkara.berubah breaks it off when another download has
+ * meanwhile made one of its rows an arrear.
+ */
+export async function requireNoneOwedSince(
+  act: Act,
+  part: Part,
+  withheld: ReadonlyMap<string, Withheld>,
+): Promise<void> {
+  await lockWithholding(act, part)
+  const owed = (await findOwed(act, part)).filter(({ kode_desa }) => kode_desa.startsWith(part.wilayah))
+  if (owed.some((place) => !withheld.has(holderIn(part, place)))) throw new Problem('perkara.berubah')
+}
+
+/** The holders whose row a download ended in the month before: to a bank that takes only changes they are new. */
+export async function findResumed(act: Act, part: Part): Promise<string[]> {
+  const before = monthOf(part.periode_lalu ?? part.periode)
+  if (before === monthOf(part.periode)) return []
+  const { rows } = await sql<Pick<Entry, 'tempat_id'>>`
+    select tempat_id from penahanan
+    where kode_kabkota = ${part.kode_kabkota} and program = ${part.program} and periode = ${before} and hasil <> 'tetap'`.execute(
+    act.tx,
+  )
+  return (await findNewest(act, part, rows)).map((place) => holderIn(part, place))
+}
+
+/** Pupils have accounts of their own, so they need no guardian. */
+export function isForPupils(program: string): boolean {
+  return SERVED.some((one) => one.program === program && one.file.unit === 'pelajar')
+}
+
+function isPersonal({ program }: Part): boolean {
+  return SERVED.some((one) => one.program === program && one.isPersonal)
+}
+
+function holderIn(part: Part, place: Entry): string {
+  return holderOf(isPersonal(part), place)
+}
+
+async function lockWithholding({ tx }: Act, { kode_kabkota, program }: Part): Promise<void> {
+  await sql`select pg_advisory_xact_lock(hashtext(${`penahanan ${kode_kabkota} ${program}`}))`.execute(tx)
+}
+
+async function findOwed(act: Act, part: Part): Promise<Entry[]> {
+  const { rows } = await sql<Pick<Entry, 'tempat_id'>>`
+    select tempat_id from susulan where kode_kabkota = ${part.kode_kabkota} and program = ${part.program}
+      and periode = ${monthOf(part.periode)} and sebab = 'ditahan'`.execute(act.tx)
+  return findNewest(act, part, rows)
+}
+
+async function findNewest(
+  { tx }: Act,
+  part: Part,
+  places: readonly Pick<Entry, 'tempat_id'>[],
+): Promise<Entry[]> {
+  if (places.length === 0) return []
+  const ids = places.map(({ tempat_id }) => tempat_id)
+  return (await newestEntriesSql(part, ids).execute(tx)).rows
+}
+
+/** With all their entries. A month from before the ledger has no places, and stays as it was. */
+async function findUnpayablePlaces(
+  act: Act,
+  part: Part,
+): Promise<{ places: UnpayablePlace[]; history: Entry[] }> {
+  const { kode_kabkota, program, periode } = part
+  const paysPupils = isForPupils(program)
+  const doubted = await withPlan(act, 'hashJoins', () => findDoubted(act, part, !paysPupils))
+  if (doubted.length === 0) return { places: [], history: [] }
+  const { approved, isUnbooked } = await findApproval(act, part)
+  const individuIds = doubted.map(({ individu_id }) => individu_id)
+  const causes = await findUnpayable(act, { kode_kabkota, individuIds, paysPupils, approved })
+  if (causes.size === 0) return { places: [], history: [] }
+  if (isUnbooked) {
+    await holdLists(act, kode_kabkota)
+    await openLedger(act, { kode_kabkota, program, periode, isPersonal: isPersonal(part) })
+  }
+  const families = doubted.filter((line) => causes.has(line.individu_id)).map((line) => line.keluarga_id)
+  const history = (await findEntries(act, kode_kabkota, families)).filter((one) => one.program === program)
+  const places = (await findNewest(act, part, history)).flatMap((place) => {
+    const cause = causes.get(place.individu_id)
+    return cause && place.berjalan ? { ...place, cause } : []
+  })
+  return { places, history }
+}
+
+type Line = Pick<Entry, 'keluarga_id' | 'individu_id'>
+
+async function findDoubted(act: Act, part: Part, withChildren: boolean): Promise<Line[]> {
+  const { kode_kabkota, program, periode, wilayah } = part
+  const lines = part.isRecorded
+    ? placesSql(part)
+    : sql`select * from penetapan_butir
+        where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and nomor is not null`
+  const { rows } = await sql<Line>`
+    select distinct b.keluarga_id, b.individu_id from (${lines}) b
+    join (${doubtedSql(act, kode_kabkota, withChildren)}) d on d.individu_id = b.individu_id and d.kode_kabkota = b.kode_kabkota
+    where starts_with(b.kode_desa, ${wilayah})`.execute(act.tx)
+  return rows
+}
+
+/** When a decided list was written. `isUnbooked`: it is in force, and a release without the ledger wrote it. */
+async function findApproval(
+  act: Act,
+  part: Part,
+): Promise<{ approved: Date | undefined; isUnbooked: boolean }> {
+  const { kode_kabkota, program, periode } = part
+  if (part.isRecorded) return { approved: undefined, isUnbooked: false }
+  const { rows } = await sql<{ waktu: Date }>`
+    select coalesce(d.waktu, k.waktu) as waktu from penetapan_program p
+    left join penetapan_kabkota k on k.kode_kabkota = p.kode_kabkota and k.periode = p.periode
+    left join daftar_daerah d on d.kode_kabkota = p.kode_kabkota and d.periode = p.periode and d.program = p.program
+    where p.kode_kabkota = ${kode_kabkota} and p.program = ${program} and p.periode >= ${periode}
+    order by p.periode limit 2`.execute(act.tx)
+  const rounds = await findRounds(act, part)
+  return {
+    approved: rows[0]?.waktu,
+    isUnbooked: rows.length === 1 && rounds.every((one) => one.periode < periode),
+  }
+}
+
+/** The places that a download of this month had, for the bank or the head, under any of their holders. */
+async function findCarriedIds(act: Act, part: Part, history: readonly Entry[]): Promise<Set<string>> {
+  if (history.length === 0) return new Set()
+  const places = history.map((entry) => ({ ...entry, id: holderIn(part, entry), isSealed: false }))
+  const holders = new Set<string>()
+  for (const download of (await findHeld(act, part)).downloads)
+    for (const { id } of await findCarried(act, download, places)) holders.add(id)
+  return new Set(places.filter(({ id }) => holders.has(id)).map(({ tempat_id }) => tempat_id))
+}
+
+async function oweMonth(act: Act, { periode, berkas_id }: Part, places: readonly Entry[]): Promise<void> {
+  await oweArrears(
+    act,
+    places.map((place) => ({
+      ...place,
+      periode,
+      sebab: 'ditahan',
+      dasar_id: berkas_id,
+      nilai: place.nilai_enc && openAmount(act, place, place.nilai_enc),
+    })),
+  )
+}
+
+/** Tells the child, or who is left of the family. Nobody is told of a sealed person's death. */
+async function notifyWithheld(act: Act, part: Part, places: readonly UnpayablePlace[]): Promise<void> {
+  if (places.length === 0) return
+  const records = await findRecordBulk(
+    act,
+    places.map(({ individu_id }) => individu_id),
+  )
+  const sealed = new Set(records.flatMap((one) => (one.isSealed ? one.records : [])))
+  const bereaved = places.filter(
+    (one) => one.cause === 'meninggal' && !isPersonal(part) && !sealed.has(one.individu_id),
+  )
+  const successors = await findPenerima(
+    act,
+    bereaved.map(({ keluarga_id }) => keluarga_id),
+  )
+  const notice = { pembawa: 'desa', periode: monthOf(part.periode) } as const
+  await insertKabar(
+    act,
+    places.flatMap((place) => {
+      const told = place.cause === 'anak' ? place : successors.get(place.keluarga_id)
+      return told ? { ...told, ...notice, kode: `penahanan.${place.cause}` as const } : []
+    }),
+  )
+}

@@ -1,0 +1,76 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findVersionsBulk } from '../../penduduk/open-individu.ts'
+import type { IndividuVersi } from '../../penduduk/individu.ts'
+import { findSeorangBulk } from '../../penduduk/merged-store.ts'
+import { findDead, findUnderAge, type People } from './dead-or-young.ts'
+
+/** A child's guardian is paid; somebody collects for the recipient; it is brought home; or, as usual, they collect it. */
+export const HANDOVERS = ['wali', 'diambilkan', 'diantar', 'sendiri'] as const
+export type Handover = (typeof HANDOVERS)[number]
+
+interface KuasaRow {
+  individu_id: string
+  cara_terima: Handover
+  wakil_id: string | null
+  versi_wakil: number | null
+  waktu: Date
+}
+
+/** How two officers last said that a person's aid is handed over. */
+export interface Kuasa extends Pick<KuasaRow, 'cara_terima' | 'waktu'> {
+  /** Who is paid in their stead, as the officers knew them. Null when nobody is, or it has lapsed. */
+  wakil: IndividuVersi | null
+  /** The named person has died, left or is sealed or erased, or the child has come of age. */
+  isLapsed: boolean
+}
+
+/** Under each record of the person. Without ids: of the whole regency. */
+export async function findKuasa(
+  act: Act,
+  { kode_kabkota, individuIds }: Pick<People, 'kode_kabkota'> & Partial<People>,
+): Promise<Map<string, Kuasa>> {
+  const asked = individuIds && [...(await findSeorangBulk(act, individuIds)).values()].flat()
+  const { rows } = await sql<KuasaRow>`
+    select distinct on (individu_id) individu_id, cara_terima, wakil_id, versi_wakil, waktu from kuasa
+    where kode_kabkota = ${kode_kabkota} ${asked ? sql`and individu_id = any (${asked}::uuid[])` : sql``}
+    order by individu_id, urutan desc`.execute(act.tx)
+  const found = new Map<string, Kuasa>()
+  if (rows.length === 0) return found
+  const records = await findSeorangBulk(
+    act,
+    rows.map(({ individu_id }) => individu_id),
+  )
+  const wakilOf = await findWakil(act, kode_kabkota, rows)
+  for (const row of rows.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())) {
+    const { individu_id, cara_terima, wakil_id, waktu } = row
+    const wakil = wakilOf(row)
+    for (const id of records.get(individu_id) ?? [])
+      found.set(id, { cara_terima, waktu, wakil, isLapsed: wakil_id !== null && wakil === null })
+  }
+  return found
+}
+
+async function findWakil(
+  act: Act,
+  kode_kabkota: string,
+  all: readonly KuasaRow[],
+): Promise<(row: KuasaRow) => IndividuVersi | null> {
+  const named = all.flatMap(({ wakil_id }) => wakil_id ?? [])
+  const wards = all.filter((row) => row.cara_terima === 'wali').map((row) => row.individu_id)
+  const { rows } = await sql<{ individu_id: string; isSealed: boolean }>`
+    select individu_id, protection_level = 'tersegel' as "isSealed" from individu
+    where kode_kabkota = ${kode_kabkota} and status_hidup in ('hidup', 'meninggal')
+      and individu_id = any (${[...named, ...all.map((row) => row.individu_id)]}::uuid[])`.execute(act.tx)
+  const present = new Map(rows.map((row) => [row.individu_id, row]))
+  const dead = await findDead(act, { kode_kabkota, individuIds: named })
+  const children = await findUnderAge(act, { kode_kabkota, individuIds: wards })
+  const versions = await findVersionsBulk(act, named)
+  return ({ individu_id, cara_terima, wakil_id, versi_wakil }) => {
+    if (wakil_id === null || !present.has(wakil_id) || dead.has(wakil_id)) return null
+    if (cara_terima === 'wali' && !children.has(individu_id)) return null
+    // only the head's list may name a sealed person
+    if (present.get(wakil_id)?.isSealed && !present.get(individu_id)?.isSealed) return null
+    return versions.get(wakil_id)?.find(({ versi }) => versi === versi_wakil) ?? null
+  }
+}

@@ -1,0 +1,53 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findDead, findUnderAge, type People } from './dead-or-young.ts'
+import { findKuasa } from './kuasa.ts'
+
+export type Unpayable = 'meninggal' | 'anak'
+
+export interface Payees extends People {
+  /** The programme pays into pupils' own accounts. */
+  paysPupils: boolean
+  /** When the list that names them was approved. */
+  approved?: Date | undefined
+}
+
+/** Those of these payees whom no list may pay today, and why. A payee is a living adult, or has a guardian. */
+export async function findUnpayable(act: Act, payees: Payees): Promise<Map<string, Unpayable>> {
+  const children = payees.paysPupils ? [] : [...(await findUnderAge(act, payees))]
+  const kuasa = await findKuasa(act, { ...payees, individuIds: children })
+  const found = new Map<string, Unpayable>()
+  for (const id of children) if (!kuasa.get(id)?.wakil) found.set(id, 'anak')
+  for (const id of await findDead(act, payees, payees.approved)) found.set(id, 'meninggal')
+  return found
+}
+
+/** A row of `penahanan`. */
+export interface Penahanan {
+  tempat_id: string
+  individu_id: string
+  program: string
+  periode: string
+  sebab: Unpayable
+  hasil: 'ditahan' | 'sudah_keluar' | 'tetap'
+  waktu: Date
+  kode_kabkota: string
+}
+
+/** What downloads have found and is still so: the place names that payee, who can't be paid. Each once, oldest first. */
+export async function findUnresolved(act: Act, kode_kabkota: string): Promise<Penahanan[]> {
+  const { rows } = await sql<Penahanan>`
+    select distinct on (p.tempat_id, p.program, p.sebab) p.* from penahanan p
+    join lateral (
+      select h.individu_id, h.berjalan from hak h
+      where h.tempat_id = p.tempat_id and h.program = p.program and h.kode_kabkota = p.kode_kabkota
+      order by h.periode desc, h.urutan desc limit 1) n on n.berjalan and n.individu_id = p.individu_id
+    where p.kode_kabkota = ${kode_kabkota}
+    order by p.tempat_id, p.program, p.sebab, p.hasil, p.waktu`.execute(act.tx)
+  if (rows.length === 0) return []
+  const individuIds = rows.map(({ individu_id }) => individu_id)
+  const causes = await findUnpayable(act, { kode_kabkota, individuIds, paysPupils: false })
+  return rows
+    .filter(({ individu_id, sebab }) => causes.get(individu_id) === sebab)
+    .toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+}
