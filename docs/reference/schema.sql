@@ -4315,6 +4315,7 @@ create table penerima_berkas (
   kode_kabkota text not null,
   tercatat boolean default false not null,
   periode_daftar text generated always as (case when (not tercatat) then periode else null end) stored,
+  putaran integer[],
   primary key (berkas_id, kode_kabkota),
   check ((bentuk = any (array['csv', 'xlsx', 'parquet']))),
   constraint penerima_berkas_isi check (((isi_daftar = any (array['semua', 'perubahan', 'susulan']))
@@ -4336,9 +4337,12 @@ create policy baca on penerima_berkas for select using (dalam_lingkup(kode_kabko
       and ((isi_daftar <> all (array['dilindungi', 'susulan_dilindungi'])) or segel_tampak((2)::smallint)));
 create policy buat on penerima_berkas for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())) and dalam_program(program));
+create policy dibukukan on penerima_berkas for update to setara_pekerja using (tercatat and (peran_sesi() = 'sistem'));
 create policy selesai on penerima_berkas for update using (dalam_lingkup(kode_kabkota, null)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())));
-grant insert, select, update (jumlah, sidik) on penerima_berkas to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, select on penerima_berkas to setara_nasional, setara_pekerja, setara_petugas;
+grant update (jumlah, sidik) on penerima_berkas to setara_nasional, setara_petugas;
+grant update (jumlah, sidik, putaran) on penerima_berkas to setara_pekerja;
 
 create table pihak_luar (
   pihak text not null,
@@ -5911,6 +5915,7 @@ create table penerima_unduhan (
   pasti boolean not null,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  urutan integer,
   primary key (berkas_id, unduhan_id, kode_kabkota)
 );
 create policy baca on penerima_unduhan for select using likely((dalam_lingkup(kode_kabkota, null)

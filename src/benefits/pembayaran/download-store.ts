@@ -14,6 +14,8 @@ export interface Download extends ListAsk {
   /** Who took it, for people. */
   nama: string
   isRecorded: boolean
+  /** The round of recorded aid that it sent. */
+  urutan: number | null
   /** The places that were the head's then. Null: an earlier version sent it. */
   tempat: string[] | null
   isWhole: boolean
@@ -30,7 +32,7 @@ export async function findDownloads(
   const { rows } = await sql<Download>`
     select b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota, coalesce(u.waktu, b.waktu) as waktu,
       case when b.mitra is null then '' else b.pengambil_id::text end as receiver, coalesce(b.mitra, g.nama, b.kode) as nama,
-      b.tercatat as "isRecorded", u.tempat, b.sidik is not null as "isWhole", coalesce(u.pasti, false) as "isExact"
+      b.tercatat as "isRecorded", u.urutan, u.tempat, b.sidik is not null as "isWhole", coalesce(u.pasti, false) as "isExact"
     from penerima_berkas b
     left join penerima_unduhan u on u.berkas_id = b.berkas_id and u.kode_kabkota = b.kode_kabkota
     left join petugas g on g.petugas_id = b.pengambil_id
@@ -42,9 +44,15 @@ export async function findDownloads(
 
 export async function recordDownload(
   act: Act,
-  download: { berkas_id: string; kode_kabkota: string; tempat: readonly string[]; pasti: boolean },
+  download: {
+    berkas_id: string
+    kode_kabkota: string
+    tempat: readonly string[]
+    pasti: boolean
+    urutan: number | null
+  },
 ): Promise<void> {
-  await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, kode_kabkota)
+  await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, kode_kabkota)
     values (${uuid7(act.now)}, ${download.berkas_id}, ${download.tempat}::uuid[], ${download.pasti}, ${act.now},
-      ${download.kode_kabkota})`.execute(act.tx)
+      ${download.urutan}, ${download.kode_kabkota})`.execute(act.tx)
 }

@@ -5,7 +5,7 @@ import { monthOf } from '../../core/periode/wib.ts'
 import { coveredIdOf } from '../../records/individu/protect-people.ts'
 import { SERVED } from '../program/load-programs.ts'
 import { type Download, findDownloads } from './download-store.ts'
-import { recordedSql, type RecordedList, type Whose } from './recorded-places.ts'
+import { type RecordedList, type Whose, findRecordedLines } from './recorded-places.ts'
 
 /** One regency's list of a programme and month. */
 export interface List extends RecordedList {
@@ -56,7 +56,7 @@ export async function findPlaces({ tx }: Act, list: List, whose: Whose): Promise
   if (ids.length === 0) return []
   const isPersonal = SERVED.some((one) => one.program === program && one.isPersonal)
   const lines = list.isRecorded
-    ? recordedSql(list, whose)
+    ? await findRecordedLines({ tx }, list, whose)
     : sql`select keluarga_id, individu_id, kode_desa, kode_kabkota from penetapan_butir
       where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and nomor is not null
         and keluarga_id = any (${ids}::uuid[])`

@@ -8,7 +8,7 @@ import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
 import type { Mark } from './mark.ts'
-import { findInhabitants, recordedSql, type Whose } from './recorded-places.ts'
+import { findInhabitants, findRecordedLines } from './recorded-places.ts'
 import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 import type { Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { type HandoverCells, handoverOf } from './handover.ts'
@@ -75,6 +75,9 @@ export interface Written {
   periode_lalu: string | null
   /** The ministry decides it elsewhere: the list is what was recorded. */
   isRecorded?: true
+  /** The rounds of a recorded list and of the month before, once its download has booked them. */
+  urutan?: number
+  urutan_lalu?: number
 }
 
 /** The regencies of the region that have this list, in order. */
@@ -172,23 +175,33 @@ interface Village {
   jumlah: number
 }
 
-async function countVillages(
-  { tx }: Act,
-  ask: ListAsk,
-  { kode_kabkota, periode_lalu, isRecorded }: Written,
-): Promise<Village[]> {
+/** The lines of a recorded list and of the month before, by month. */
+async function findRecordedMonths(
+  act: Act,
+  { program, periode }: ListAsk,
+  regency: Written,
+  villages?: readonly string[],
+): Promise<Map<string | null, RawBuilder<unknown>>> {
+  const list = { ...regency, program, periode }
+  const before = { ...list, periode: previousPeriode(periode), urutan: regency.urutan_lalu }
+  const whose = villages && (await findInhabitants(act, list, villages))
+  return new Map([
+    [periode, await findRecordedLines(act, list, whose)],
+    [before.periode, await findRecordedLines(act, before, whose)],
+  ])
+}
+
+async function countVillages(act: Act, ask: ListAsk, regency: Written): Promise<Village[]> {
+  const { kode_kabkota, periode_lalu, isRecorded } = regency
   const { program } = ask
   const months = [ask.periode, periode_lalu ?? '']
   const places = isRecorded
-    ? sql.join(
-        months.map((periode) => sql`(${recordedSql({ program, periode, kode_kabkota })})`),
-        sql` union all `,
-      )
+    ? sql.join([...(await findRecordedMonths(act, ask, regency)).values()], sql` union all `)
     : sql`select kode_desa from penetapan_butir
       where kode_kabkota = ${kode_kabkota} and program = ${program} and periode in (${sql.join(months)}) and nomor is not null`
   const { rows } = await sql<Village>`
     select kode_desa, count(*)::int as jumlah from (${places}) b where starts_with(kode_desa, ${ask.wilayah})
-    group by kode_desa order by kode_desa`.execute(tx)
+    group by kode_desa order by kode_desa`.execute(act.tx)
   return rows
 }
 
@@ -230,9 +243,9 @@ interface Wanted {
 }
 
 async function findListed(act: Act, wanted: Wanted, villages: readonly string[]) {
-  const { isRecorded, kode_kabkota } = wanted.regency
-  const whose = isRecorded && (await findInhabitants(act, kode_kabkota, villages))
-  return (await findLines(act, wanted, sql`and b.kode_desa = any (${villages}::text[])`, whose))
+  const { ask, regency } = wanted
+  const recorded = regency.isRecorded && (await findRecordedMonths(act, ask, regency, villages))
+  return (await findLines(act, wanted, sql`and b.kode_desa = any (${villages}::text[])`, recorded))
     .flatMap((line) => endWithheld(wanted.split, line))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
     .filter(({ perubahan }) => wanted.ask.isi_daftar !== 'perubahan' || perubahan !== 'tetap')
@@ -292,13 +305,13 @@ function monthFor({ periode }: ListAsk, isEnded: boolean, withheld: Withheld | u
 
 /**
  * The places `b` of this month that `here` chooses, each with that of the month before; and those that ended since.
- * `whose`: their people and families, for a recorded list.
+ * `recorded`: the lines of a recorded list, by month.
  */
 async function findLines(
   { tx }: Act,
   { ask, regency: { kode_kabkota, periode_lalu }, program, split }: Wanted,
   here: RawBuilder<unknown>,
-  whose: Whose | undefined,
+  recorded: ReadonlyMap<string | null, RawBuilder<unknown>> | undefined,
 ): Promise<Line[]> {
   const linesOf = (periode: string | null, inside: RawBuilder<unknown>) => sql`
     select b.keluarga_id, b.individu_id, b.kode_desa, b.kode_kabkota, n.nilai_enc from penetapan_butir b
@@ -307,9 +320,7 @@ async function findLines(
     where b.kode_kabkota = ${kode_kabkota} and b.program = ${ask.program} and b.periode = ${periode ?? ''}
       and b.nomor is not null ${inside}`
   const placesOf = (periode: string | null, inside: RawBuilder<unknown>) =>
-    whose
-      ? sql`select * from (${recordedSql({ program: ask.program, periode: periode ?? '', kode_kabkota }, whose)}) b where true ${inside}`
-      : linesOf(periode, inside)
+    recorded ? sql`select * from (${recorded.get(periode)}) b where true ${inside}` : linesOf(periode, inside)
   const isSame = (one: string, other: string) =>
     sql.raw(
       `${one}.kode_kabkota = ${other}.kode_kabkota and ${one}.keluarga_id = ${other}.keluarga_id` +

@@ -4,15 +4,51 @@ import { type Asked, receivesSql } from '../../core/kepesertaan/receives.ts'
 import { dateOf, lastOf, nextPeriode, startOfDate } from '../../core/periode/wib.ts'
 import { candidatesSql, FIRST_PAID } from '../../core/penduduk/penerima.ts'
 import { isListableSql } from '../../core/penduduk/awaited.ts'
+import { placesSql } from '../../core/kepesertaan/hak/entries.ts'
 
 /** A programme that the ministry decides elsewhere, in one regency and month. */
 export interface RecordedList {
   program: string
   periode: string
   kode_kabkota: string
+  /** Its round. Without one it is not booked yet, or an earlier release sent it. */
+  urutan?: number | null | undefined
 }
 
 export type Whose = Pick<Asked, 'individuIds' | 'keluargaIds' | 'before'>
+
+/** The lines of these holders, with `tempat_id`: as the list's round froze them, or else as a round would. */
+export async function findRecordedLines(
+  act: Pick<Act, 'tx'>,
+  list: RecordedList,
+  whose?: Whose,
+): Promise<RawBuilder<unknown>> {
+  const { urutan } = list
+  if (!urutan) return sql`select *, null::uuid as tempat_id from (${recordedSql(list, whose)}) b`
+  const tempatIds =
+    whose && (await findPlaceIds(act, list, [...(whose.keluargaIds ?? []), ...(whose.individuIds ?? [])]))
+  return sql`select keluarga_id, individu_id, kode_desa, kode_kabkota, null::bytea as nilai_enc, tempat_id
+    from (${placesSql({ ...list, urutan }, tempatIds)}) b`
+}
+
+/** The places that these families, or people with aid of their own, have ever held. */
+async function findPlaceIds(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, program }: RecordedList,
+  holders: readonly string[],
+): Promise<string[]> {
+  const { rows } = await sql<{ tempat_id: string }>`
+    select distinct tempat_id from hak
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and keluarga_id = any (${holders}::uuid[])`.execute(
+    tx,
+  )
+  return rows.map(({ tempat_id }) => tempat_id)
+}
+
+/** The day on which recorded aid counts for a month. */
+export function lastDayOf(periode: string): string {
+  return dateOf(lastOf(startOfDate(`${nextPeriode(periode)}-01`)))
+}
 
 /**
  * Who receives it at the end of that month, in the shape of an own list's lines: `keluarga_id`, `individu_id`, `kode_desa`,
@@ -22,7 +58,7 @@ export function recordedSql(
   { program, periode, kode_kabkota }: RecordedList,
   whose: Whose = {},
 ): RawBuilder<unknown> {
-  const hari = dateOf(lastOf(startOfDate(`${nextPeriode(periode)}-01`)))
+  const hari = lastDayOf(periode)
   return sql`
     select distinct on (r.kode_kabkota, r.keluarga_id, r.individu_id) coalesce(r.keluarga_id, r.individu_id) as keluarga_id,
       i.individu_id, i.kode_desa, r.kode_kabkota, null::bytea as nilai_enc
@@ -36,9 +72,17 @@ export function recordedSql(
 /** The people of these villages and their families, so that a list is read in parts. */
 export async function findInhabitants(
   { tx }: Pick<Act, 'tx'>,
-  kode_kabkota: string,
+  { kode_kabkota, program, urutan }: RecordedList,
   villages: readonly string[],
 ): Promise<Whose> {
+  if (urutan) {
+    const { rows: holders } = await sql<{ keluarga_id: string }>`
+      select distinct keluarga_id from hak
+      where kode_kabkota = ${kode_kabkota} and program = ${program} and kode_desa = any (${villages}::text[])`.execute(
+      tx,
+    )
+    return { keluargaIds: holders.map(({ keluarga_id }) => keluarga_id) }
+  }
   const { rows } = await sql<{ individu_id: string; keluarga_id: string | null }>`
     select i.individu_id, a.keluarga_id from individu i
     left join ${candidatesSql()} a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota

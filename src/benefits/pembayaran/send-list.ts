@@ -7,6 +7,7 @@ import type { Mark } from './mark.ts'
 import { readRecipients, type Recipient, type RunAct, type Written } from './recipients.ts'
 import { findSplit, recordSplit } from './split-list.ts'
 import { noteSent, type TakenList } from './take-penerima.ts'
+import { bookDownload } from './recorded/book-download.ts'
 
 interface ListFile {
   name: string
@@ -41,8 +42,9 @@ export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending
   for (const [n, regency] of written.entries())
     if (n === 0 || differing.has(regency.kode_kabkota)) await compare(regency)
   async function* readCompared(): AsyncGenerator<Recipient[]> {
-    for (const [n, regency] of written.entries()) {
-      if (n > 0) await compare(regency)
+    for (const [n, next] of written.entries()) {
+      if (n > 0) await compare(next)
+      const regency = await bookDownload(deps, taken, next)
       const part = { ...taken, ...regency }
       // not in one snapshot: after a lock these must see what another download has done
       const split = await runAct(deps, SISTEM, (act) => findSplit(act, part))

@@ -39,6 +39,7 @@ export async function recordSplit(act: Act, part: Part, { held, withheld }: Spli
     berkas_id,
     kode_kabkota,
     tempat: held,
+    urutan: part.urutan ?? null,
     pasti: places.every(({ id }) => known.has(id)),
   })
 }

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { PROGRAM_BANTUAN } from './program-bantuan.ts'
 import { nextPeriode } from '../periode/wib.ts'
 import { countedSql, isUndecidedSql } from '../penduduk/catatan-bantuan.ts'
+import { PASSED_ANSWER } from './passed-on.ts'
 
 /** Whom and which day a question is about. Without ids: everybody in the regency. */
 export interface Asked {
@@ -144,7 +145,7 @@ function factsSql(asked: Asked): RawBuilder<unknown> {
     within({ kode_kabkota: asked.kode_kabkota }, 'p'),
   )
   return sql`
-    select b.*, b.pencatatan_id is not null or b.sumber = 'bpjs' as tegas from ${counted} b
+    select b.*, b.pencatatan_id is not null or b.sumber in ('bpjs', ${sql.lit(PASSED_ANSWER)}) as tegas from ${counted} b
     where ${within(asked, 'b')} and b.program <> 'DTKS' ${isAboutSome(asked) ? whose : sql``}
       ${trueThen(asked, 'b.tanggal_sumber')} ${knownThen(asked, 'b.created_at')}
       and not exists (select from pencatatan_batal x

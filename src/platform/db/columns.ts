@@ -1784,6 +1784,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     tercatat: 'boolean',
     periode_daftar: 'text',
+    putaran: 'integer[]',
   },
   penerima_unduhan: {
     unduhan_id: 'uuid',
@@ -1792,6 +1793,7 @@ export const COLUMNS = {
     pasti: 'boolean',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    urutan: 'integer',
   },
   penetapan: {
     penetapan_id: 'uuid',

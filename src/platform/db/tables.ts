@@ -1939,6 +1939,7 @@ export interface PenerimaBerkas {
   kode_kabkota: string
   tercatat: Generated<boolean>
   periode_daftar: GeneratedAlways<string | null>
+  putaran: number[] | null
 }
 
 export interface PenerimaUnduhan {
@@ -1948,6 +1949,7 @@ export interface PenerimaUnduhan {
   pasti: boolean
   waktu: Generated<Date>
   kode_kabkota: string
+  urutan: number | null
 }
 
 export interface Penetapan {

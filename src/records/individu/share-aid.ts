@@ -1,11 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
-import { findReceives } from '../../core/kepesertaan/receives.ts'
-import { dateOf } from '../../core/periode/wib.ts'
-
-/** The source of a fact that a new family has from the one that it left. */
-export const FROM_SPLIT = 'keluarga_asal'
+import { FROM_SPLIT } from '../../core/kepesertaan/passed-on.ts'
+import { canNoteAid, findAidWords, noteEventAid } from './note-event-aid.ts'
 
 interface Split {
   /** Who left, and is the head of the new family. */
@@ -22,20 +17,11 @@ interface Split {
  */
 export async function shareAid(act: Act, split: Split): Promise<void> {
   const { individu_id, asal_id, keluarga_id, kode_kabkota } = split
-  // an unconfirmed account is not the first of two humans
-  if (!act.luar.includes('kementerian') || act.actor.isUnconfirmed) return
-  const aid = await findReceives(act, { kode_kabkota, keluargaIds: [asal_id] })
-  const facts = aid
-    .filter(({ status, periode }) => status === 'ikut' && periode === null)
-    .map(({ program, status }) => ({
-      kepesertaan_id: uuidFrom(FROM_SPLIT, keluarga_id, program),
-      program,
-      status,
-      individu_id: null,
-      keluarga_id,
-      sumber: FROM_SPLIT,
-      tanggal_sumber: dateOf(act.now),
-      kode_kabkota,
-    }))
-  await noteKepesertaan(act, { jenis: 'petugas', bundel_id: asal_id, individu_id }, facts)
+  if (!canNoteAid(act)) return
+  const words = await findAidWords(act, kode_kabkota, { keluarga_id: asal_id, individu_id: null })
+  const holder = { keluarga_id, individu_id: null }
+  const facts = [...words.values()]
+    .filter(({ status }) => status === 'ikut')
+    .map((word) => ({ holder, word, status: word.status, sumber: FROM_SPLIT }))
+  await noteEventAid(act, { individu_id, bundel_id: asal_id, kode_kabkota }, facts)
 }

@@ -240,15 +240,15 @@ test('a village clerk who puts a friend at the head of a family, or empties one,
   await join(ketut, halimah)
   assert.deepEqual([await paid(), await searchNames(partners, kunci)], before)
   assert.match(await pageOf(halimah), /masih menyebut orang yang lama/)
-  assert.match(await preview(ketut.keluarga_id), /Keluar dari daftar.*Ketut/)
+  assert.match(
+    await preview(ketut.keluarga_id),
+    /ikut Ketut ke keluarga.*Barisnya berakhir.*Ketut.*Masuk daftar.*Halimah/,
+  )
   assert.match(await preview(halimah.keluarga_id), /berganti.*Halimah menjadi Teman Rina/)
   assert.equal((await decide('hendra', 'refuse', halimah.keluarga_id)).statusCode, 200)
   assert.equal((await decide('hendra', 'confirm', ketut.keluarga_id)).statusCode, 200)
-  assert.deepEqual(
-    await paid(),
-    before[0]?.filter((line) => line !== lineOf(ketut)),
-  )
-  assert.equal((await casesOf(ketut)).length, 1)
+  assert.deepEqual(await paid(), before[0], 'this month has gone out under his name')
+  assert.deepEqual(await casesOf(ketut), [])
 })
 
 test('a wife who leaves a family with aid gets it too once the head agrees, and the others keep theirs', async () => {

@@ -16,6 +16,7 @@ import { previewConfirm, previewRefuse } from './preview-catatan.ts'
 import { findActNote } from './act-notes.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { settleNoted } from '../../../core/penduduk/ubahan/settle-changes.ts'
+import { enqueueForwarding } from '../../../records/individu/forward-aid.ts'
 
 const DECIDERS = ['kepala_opd', 'verifikator'] as const
 /** Families and files, by their `bundel_id`. */
@@ -121,7 +122,13 @@ function requireNew(notes: Catatan[]): Catatan[] {
 
 /** What had to wait with the notes: places in the ledger, the listing of a file's recipients, rows for BPJS. */
 async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catatan[]): Promise<void> {
-  const { bpjs = [], impor = [], ubahan = [], identitas } = Object.groupBy(notes, ({ jenis }) => jenis)
+  const {
+    bpjs = [],
+    impor = [],
+    petugas = [],
+    ubahan = [],
+    identitas,
+  } = Object.groupBy(notes, ({ jenis }) => jenis)
   await settleNoted(
     act,
     kode_kabkota,
@@ -131,6 +138,11 @@ async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catat
   if (lists.length > 0) await seatPeserta(act, kode_kabkota, lists)
   for (const impor_id of new Set(impor.map(({ bundel_id }) => bundel_id)))
     await enqueueRecipients(act, impor_id, kode_kabkota)
+  await enqueueForwarding(
+    act,
+    kode_kabkota,
+    petugas.map(({ catatan_id }) => catatan_id),
+  )
   if (identitas) await enqueue(act.tx, { nama: BPJS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   for (const note of notes) await findActNote(note)?.follow?.(act, note)
 }

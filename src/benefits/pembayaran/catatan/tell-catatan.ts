@@ -4,7 +4,6 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import { familyHref } from '../../../core/penduduk/family-href.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { FROM_SPLIT } from '../../../records/individu/share-aid.ts'
 import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import { type Catatan, countSaid, type Said } from './catatan-store.ts'
@@ -13,6 +12,7 @@ import { isAboutAct, findActNote } from './act-notes.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { findNames } from './find-names.ts'
 import { describeDifferences, type ToldDifference } from './tell-ubahan.ts'
+import { FROM_SPLIT, PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 
 /** The waiting notes of a family or a file, in words. */
 export interface Bundle {
@@ -115,13 +115,22 @@ function formatNote({ jenis }: Catatan, nama: string, facts: readonly Said[]): s
   if (jenis === 'penerima' || jenis === 'identitas' || isAboutAct(jenis))
     return [say(`catatan_bantuan.${jenis}`, { nama })]
   return facts.map(({ program, status, sumber, tanggal_sumber }) =>
-    say(sumber === FROM_SPLIT ? 'catatan_bantuan.berpisah' : 'catatan_bantuan.satu', {
+    say(chooseSentence(sumber, status), {
       nama,
       bantuan: formatBantuan(program),
       keadaan: say(`keadaan_bantuan.${status}`),
       tanggal: formatTanggal(tanggal_sumber),
     }),
   )
+}
+
+function chooseSentence(
+  sumber: string,
+  status: Said['status'],
+): `catatan_bantuan.${'satu' | 'berpisah' | 'beralih' | 'dilepas'}` {
+  if (PASSED_ON.includes(sumber))
+    return status === 'ikut' ? 'catatan_bantuan.beralih' : 'catatan_bantuan.dilepas'
+  return sumber === FROM_SPLIT ? 'catatan_bantuan.berpisah' : 'catatan_bantuan.satu'
 }
 
 function formatEvidence(bukti: string | undefined): string[] {

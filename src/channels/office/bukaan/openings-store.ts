@@ -8,6 +8,8 @@ import { type RecordedList, recordedSql } from '../../../benefits/pembayaran/rec
 import { findFamily } from '../../../benefits/program/known.ts'
 import { previousPeriode } from '../../../core/periode/wib.ts'
 import type { PeranPetugas } from '../../../core/petugas/petugas.ts'
+import { type Entry, findEntries } from '../../../core/kepesertaan/hak/entries.ts'
+import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
 
 /** One opening of a person's data. */
 export interface Opened {
@@ -107,15 +109,23 @@ async function findTakenRecorded(
   kode_kabkota: string,
   isSealed: boolean,
 ): Promise<Taken[]> {
-  const { rows } = await sql<Taken & RecordedList & { wilayah: string }>`
-    select waktu, pengambil_id as petugas_id, peran, mitra, tujuan, program, periode, wilayah, kode_kabkota from penerima_berkas
+  const { rows } = await sql<Taken & RecordedList & { wilayah: string; putaran: number[] | null }>`
+    select waktu, pengambil_id as petugas_id, peran, mitra, tujuan, program, periode, wilayah, putaran, kode_kabkota
+    from penerima_berkas
     where kode_kabkota = ${kode_kabkota} and tercatat and (isi_daftar <> 'dilindungi' or ${isSealed})
     order by waktu desc limit ${MOST_LISTS}`.execute(act.tx)
   if (rows.length === 0) return []
   const { keluarga_id } = await findFamily(act, { individu_id: records[0] ?? '', records, kode_kabkota })
+  const lines = await findFrozenLines(act, records, kode_kabkota)
   const found: Taken[] = []
   for (const list of rows) {
-    // as it was while it could be downloaded, with those whose aid ended in its month
+    const { program, wilayah, putaran } = list
+    if (putaran !== null) {
+      const own = lines.filter((line) => line.program === program && putaran.includes(line.urutan))
+      if (own.some(({ kode_desa }) => kode_desa.startsWith(wilayah))) found.push(list)
+      continue
+    }
+    // no round has frozen it: as it was while it could be downloaded, with those whose aid ended in its month
     const before = new Date(list.waktu.getTime() + DAY_MS)
     const asked = { individuIds: records, keluargaIds: [keluarga_id], before }
     const last = { ...list, periode: previousPeriode(list.periode) }
@@ -127,6 +137,23 @@ async function findTakenRecorded(
     if (places.length > 0) found.push(list)
   }
   return found
+}
+
+/** The person's line in each round that names them. */
+async function findFrozenLines(act: Act, records: readonly string[], kode_kabkota: string): Promise<Entry[]> {
+  const own = sql`kode_kabkota = ${kode_kabkota} and individu_id = any (${records}::uuid[])`
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select keluarga_id from anggota_keluarga where ${own}
+    union select keluarga_id from catatan_bantuan where ${own} and keluarga_id is not null`.execute(act.tx)
+  const entries = await findEntries(act, kode_kabkota, [...records, ...rows.map((row) => row.keluarga_id)])
+  const lines: Entry[] = []
+  for (const [program, all] of Map.groupBy(entries, (entry) => entry.program))
+    for (const { periode, urutan } of await findRounds(act, { kode_kabkota, program })) {
+      const cut = all.filter((entry) => entry.periode <= periode && entry.urutan <= urutan)
+      for (const newest of new Map(cut.map((entry) => [entry.tempat_id, entry])).values())
+        if (newest.berjalan && records.includes(newest.individu_id)) lines.push({ ...newest, urutan })
+    }
+  return lines
 }
 
 /** The imported files that name the person, whether they came with the file or were here before: who opens one sees everybody in it. */

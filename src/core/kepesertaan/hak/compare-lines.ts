@@ -6,6 +6,8 @@ import { openAmounts } from './sealed-amount.ts'
 /** What an authority says about one programme and month. */
 export interface Listing extends Omit<Cut, 'urutan'> {
   isPersonal: boolean
+  /** Recorded aid, whose months are booked in any order. */
+  tercatat?: boolean
   /** One row for each holder, with the columns of `Terms` and `kode_kabkota`. Amounts are sealed for `periode`. */
   lines: RawBuilder<unknown>
 }
@@ -40,12 +42,25 @@ export async function compareLines(act: Act, listing: Listing): Promise<Comparis
   const { rows: ended } = await sql<Entry>`
     select h.* from (${placesSql(listing)}) h
     where not exists (select l.individu_id from (${listing.lines}) l where ${isSame})`.execute(act.tx)
+  const surplus = listing.tercatat ? await findSurplus(act, listing, holder) : []
+  const ending = new Map<string | null, Entry>([...ended, ...surplus].map((one) => [one.tempat_id, one]))
   const repriced = findRepriced(act, listing, rows)
   const changed = rows.flatMap((row) => {
+    if (ending.has(row.tempat_id)) return []
     const sebab = repriced.has(row) ? 'nilai' : row.sebab
     return row.tempat_id !== null && sebab !== null ? { ...row, tempat_id: row.tempat_id, sebab } : []
   })
-  return { begun: rows.filter(({ tempat_id }) => tempat_id === null), changed, ended }
+  return { begun: rows.filter(({ tempat_id }) => tempat_id === null), changed, ended: [...ending.values()] }
+}
+
+/** A month that is booked late can start a place for somebody who holds another since. Only the later one goes on. */
+async function findSurplus({ tx }: Act, cut: Cut, holder: RawBuilder<unknown>): Promise<Entry[]> {
+  const { rows } = await sql<Entry>`
+    select * from (
+      select *, row_number() over (partition by ${holder}, kode_kabkota order by periode desc, urutan desc, tempat_id) as nomor
+      from (${placesSql(cut)}) h) h
+    where nomor > 1`.execute(tx)
+  return rows
 }
 
 /** The database cannot compare sealed amounts. */

@@ -1,0 +1,48 @@
+import { type Act, type ActDeps, runBulkAct } from '../../../platform/audit/act.ts'
+import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
+import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
+import { previousPeriode } from '../../../core/periode/wib.ts'
+import { SISTEM } from '../../../oversight/log/require-logged.ts'
+import type { ListAsk, Written } from '../recipients.ts'
+import { type Sent, findSent, findReceiver, recordSent } from './sent-rounds.ts'
+import { bookMonth } from './book-month.ts'
+import { oweLate } from './owe-late.ts'
+
+type Taken = ListAsk & { berkas_id: string }
+
+/** Books a recorded list that is about to be read, and returns it with its rounds. A decided list is booked already. */
+export async function bookDownload(deps: ActDeps, taken: Taken, regency: Written): Promise<Written> {
+  if (!regency.isRecorded) return regency
+  const { kode_kabkota } = regency
+  const { berkas_id, program, periode } = taken
+  const list = { kode_kabkota, program, periode }
+  // not in one snapshot: after the lock it must see what another download has booked
+  return runBulkAct(deps, SISTEM, async (act) => {
+    await holdLists(act, kode_kabkota)
+    const sent = await findSent(act, list)
+    const urutan_lalu = await openMonthBefore(act, { ...taken, kode_kabkota }, sent)
+    const round = await bookMonth(act, list)
+    await oweLate(act, round, sent)
+    await recordSent(act, { berkas_id, kode_kabkota }, [urutan_lalu, round.urutan])
+    return { ...regency, urutan: round.urutan, urutan_lalu }
+  })
+}
+
+/** The round against which changes are told: the one that this receiver has of the month before, or else that month's last. */
+async function openMonthBefore(
+  act: Act,
+  taken: Taken & Pick<Written, 'kode_kabkota'>,
+  sent: readonly Sent[],
+): Promise<number> {
+  const { kode_kabkota, program } = taken
+  const before = { kode_kabkota, program, periode: previousPeriode(taken.periode) }
+  const receiver = await findReceiver(act, taken)
+  const wilayah = taken.wilayah.startsWith(kode_kabkota) ? taken.wilayah : kode_kabkota
+  const isAlike = (one: Sent): boolean =>
+    one.receiver === receiver &&
+    wilayah.startsWith(one.wilayah) &&
+    (one.isi_daftar === 'dilindungi') === (taken.isi_daftar === 'dilindungi')
+  const known = [...(await findRounds(act, before)), ...sent.filter(isAlike)]
+  return (known.findLast(({ periode }) => periode === before.periode) ?? (await bookMonth(act, before)))
+    .urutan
+}

@@ -1,0 +1,149 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { sql, type RawBuilder } from 'kysely'
+import { withPlan } from '../../../platform/db/plans.ts'
+import {
+  type Cut,
+  type Entry,
+  type Terms,
+  placesSql,
+  findEntries,
+} from '../../../core/kepesertaan/hak/entries.ts'
+import { type Round, findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
+import { bookRound, type Causes, type Origin } from '../../../core/kepesertaan/hak/book-round.ts'
+import { compareLines } from '../../../core/kepesertaan/hak/compare-lines.ts'
+import { findReceives, toldSql } from '../../../core/kepesertaan/receives.ts'
+import { recordedSql } from '../recorded-places.ts'
+import { PASSED_ON, FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
+import { findGoneOut } from './sent-rounds.ts'
+import { type Former, findFormerHolders, findFormerGoneOut, findPaidBeforeArrival } from './former-holders.ts'
+import { type Ending, findEndings } from './find-endings.ts'
+import { findOwedLate } from './owe-late.ts'
+
+/**
+ * Books what is recorded for a month. A place is on one month's lists under one holder only, whatever happens to its people
+ * after it has gone out. The caller holds the regency's lock.
+ */
+export async function bookMonth(act: Act, list: Cut): Promise<Round> {
+  // a person's own aid has their id as `keluarga_id`
+  const listing = { ...list, isPersonal: false, tercatat: true }
+  const { begun, changed, ended } = await withPlan(act, 'hashJoins', () =>
+    compareLines(act, { ...listing, lines: recordedSql(list) }),
+  )
+  const formers = await findFormerHolders(
+    act,
+    list,
+    begun.map(({ keluarga_id }) => keluarga_id),
+  )
+  const passed = await findFormerGoneOut(act, list, [...formers.values()].flat())
+  const endings = await findEndings(act, list, ended)
+  const kept = await findKept(act, list, { ended, endings, passed })
+  const left = ended.filter((place) => !kept.has(place))
+  // a payee who has died since cannot collect, so the heir takes the line over
+  const elsewhere = passed.difference(new Set(left.map(({ keluarga_id }) => keluarga_id)))
+  const owed = await findOwedLate(act, list)
+  const started = begun.filter(
+    ({ keluarga_id }) => !formers.get(keluarga_id)?.some(({ id }) => elsewhere.has(id) || owed.has(id)),
+  )
+  // these may run on from an earlier month
+  const barred = [...owed, ...(await findPaidBeforeArrival(act, list))]
+  const lines = sql`select * from (${patchedSql(list, [...left, ...changed], [...started, ...changed])}) l
+    where keluarga_id <> all (${barred}::uuid[])`
+  const causes: Causes = {
+    origins: await findOrigins(act, list, { started, left, formers }),
+    start: (await findRounds(act, list)).some(({ periode }) => periode <= list.periode)
+      ? 'ditetapkan'
+      : 'dibuka',
+    findEndings: () => Promise.resolve(({ tempat_id }) => endings.get(tempat_id)?.sebab ?? 'berhenti'),
+  }
+  return (await withPlan(act, 'hashJoins', () => bookRound(act, { ...listing, lines }, causes))).round
+}
+
+interface Ended {
+  ended: readonly Entry[]
+  endings: ReadonlyMap<string, Ending>
+  /** Holders who have gone out, and whose place an heir has now. */
+  passed: ReadonlySet<string>
+}
+
+/** The places that keep this month: it went out before their people left, or ended before they joined another family. */
+async function findKept(act: Act, list: Cut, { ended, endings, passed }: Ended): Promise<Set<Entry>> {
+  const holders = ended.map(({ keluarga_id }) => keluarga_id)
+  if (holders.length === 0) return new Set()
+  const goneOut = await findGoneOut(act, list, holders)
+  const { kode_kabkota, program } = list
+  const words = await findReceives(act, { kode_kabkota, program, keluargaIds: holders })
+  const dissolved = new Set(
+    words.flatMap((one) =>
+      one.status === 'berhenti' && PASSED_ON.includes(one.sumber) ? one.keluarga_id : [],
+    ),
+  )
+  return new Set(
+    ended.filter(({ tempat_id, keluarga_id }) => {
+      const { sebab, isVacant, status_hidup, isMerged } = endings.get(tempat_id) ?? {}
+      if (sebab === 'pindah') return status_hidup === 'pindah' && goneOut.has(keluarga_id)
+      return (
+        status_hidup === 'hidup' &&
+        (passed.has(keluarga_id) || (isVacant && !isMerged && dissolved.has(keluarga_id)))
+      )
+    }),
+  )
+}
+
+/** The month's places without some, and with other lines. */
+function patchedSql(
+  list: Cut,
+  removed: readonly Pick<Entry, 'tempat_id'>[],
+  added: readonly Terms[],
+): RawBuilder<unknown> {
+  const column = (name: keyof Terms): unknown[] => added.map((line) => line[name])
+  return sql`
+    select keluarga_id, individu_id, kode_desa, kode_kabkota, null::bytea as nilai_enc from (${placesSql(list)}) h
+    where tempat_id <> all (${removed.map(({ tempat_id }) => tempat_id)}::uuid[])
+    union all
+    select *, ${list.kode_kabkota}::text, null::bytea
+    from unnest(${column('keluarga_id')}::uuid[], ${column('individu_id')}::uuid[], ${column('kode_desa')}::text[])`
+}
+
+interface Started {
+  started: readonly Terms[]
+  left: readonly Entry[]
+  formers: ReadonlyMap<string, readonly Former[]>
+}
+
+async function findOrigins(
+  act: Act,
+  list: Cut,
+  { started, left, formers }: Started,
+): Promise<Map<string, Origin>> {
+  const { kode_kabkota, program } = list
+  const origins = new Map<string, Origin>()
+  if (started.length === 0) return origins
+  const keluargaIds = started.map(({ keluarga_id }) => keluarga_id)
+  const { rows: known } = await sql<Pick<Entry, 'keluarga_id'>>`
+    select distinct keluarga_id from hak where kode_kabkota = ${kode_kabkota} and program = ${program}
+      and periode <= ${list.periode} and keluarga_id = any (${keluargaIds}::uuid[])`.execute(act.tx)
+  const returning = new Set(known.map(({ keluarga_id }) => keluarga_id))
+  const { rows: split } = await sql<Pick<Entry, 'keluarga_id'>>`
+    select keluarga_id from (${toldSql({ kode_kabkota, program, keluargaIds })}) t where sumber = ${FROM_SPLIT}`.execute(
+    act.tx,
+  )
+  for (const { keluarga_id } of split)
+    if (!returning.has(keluarga_id)) origins.set(keluarga_id, { sebab: 'pecah' })
+  const leaving = new Set(left.map(({ keluarga_id }) => keluarga_id))
+  for (const [holder, chain] of formers) {
+    const before = chain.find(({ id }) => leaving.has(id))
+    if (before) origins.set(holder, { sebab: 'beralih', asal_id: before.id })
+    else if (!returning.has(holder) && chain.some((one) => one.kode_kabkota !== kode_kabkota))
+      origins.set(holder, { sebab: 'datang', tempat_id: await findBrought(act, list, chain) })
+  }
+  return origins
+}
+
+async function findBrought(act: Act, list: Cut, chain: readonly Former[]): Promise<string | null> {
+  for (const { id, kode_kabkota } of chain) {
+    const entries = await findEntries(act, kode_kabkota, [id])
+    const last = entries.findLast((one) => one.program === list.program && one.keluarga_id === id)
+    if (last) return last.tempat_id
+  }
+  return null
+}

@@ -1,0 +1,132 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { sql } from 'kysely'
+import { type Cut, type Entry, placesSql } from '../../../core/kepesertaan/hak/entries.ts'
+import type { Round } from '../../../core/kepesertaan/hak/rounds.ts'
+import { type Owed, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+import { findReceives } from '../../../core/kepesertaan/receives.ts'
+import { addPeriode } from '../../../core/periode/wib.ts'
+import { findDownloads } from '../download-store.ts'
+import { lastDayOf } from '../recorded-places.ts'
+import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
+import type { Sent } from './sent-rounds.ts'
+import { type Former, findFormerHolders, findFormerGoneOut } from './former-holders.ts'
+
+/** A place that has started since the last list of an earlier month went out. */
+interface Late extends Entry {
+  /** The first month that it lost by a recorded death. */
+  meninggal: string | null
+}
+
+/**
+ * Owes the earlier months whose lists went out without a place that had a right to them. Such a month is paid one way: by
+ * its own list if that is downloaded again first, or else as an arrear. The caller holds the regency's lock.
+ */
+export async function oweLate(act: Act, round: Round, sent: readonly Sent[]): Promise<void> {
+  const earlier = sent.filter(
+    ({ periode, isi_daftar }) => periode < round.periode && isi_daftar !== 'dilindungi',
+  )
+  const months = [...Map.groupBy(earlier, ({ periode }) => periode)].toSorted(([a], [b]) =>
+    b.localeCompare(a),
+  )
+  const since = months[0]?.[1][0]?.urutan
+  if (since === undefined) return
+  const { kode_kabkota, program } = round
+  const late = await findLate(act, round, since)
+  for (const [periode, downloads] of months) {
+    const list = { kode_kabkota, program, periode }
+    const here = late.filter(({ kode_desa }) =>
+      downloads.some(({ wilayah }) => kode_desa.startsWith(wilayah)),
+    )
+    const due = await findDue(act, list, here, round.tanda)
+    if (due.length > 0) await oweArrears(act, await withoutPaid(act, list, due))
+  }
+}
+
+async function findLate({ tx }: Act, round: Round, since: number): Promise<Late[]> {
+  const ledger = sql`kode_kabkota = ${round.kode_kabkota} and program = ${round.program}`
+  const { rows: started } = await sql<Pick<Entry, 'tempat_id'>>`
+    select distinct tempat_id from hak
+    where ${ledger} and urutan > ${since} and sebab in ('ditetapkan', 'kembali', 'datang', 'pecah')`.execute(
+    tx,
+  )
+  if (started.length === 0) return []
+  const { rows } = await sql<Late>`
+    select h.*, (select min(periode) from hak e where ${ledger} and e.tempat_id = h.tempat_id and sebab = 'meninggal') as meninggal
+    from (${placesSql(
+      round,
+      started.map(({ tempat_id }) => tempat_id),
+    )}) h`.execute(tx)
+  return rows
+}
+
+/** A file, a payment or an officer's note only tells of aid that was running, which was paid without these lists. */
+async function findDue(
+  act: Act,
+  { kode_kabkota, program, periode }: Cut,
+  late: readonly Late[],
+  dasar_id: string,
+): Promise<Owed[]> {
+  if (late.length === 0) return []
+  const ids = late.map(({ keluarga_id }) => keluarga_id)
+  const words = await findReceives(act, {
+    kode_kabkota,
+    program,
+    hari: lastDayOf(periode),
+    individuIds: ids,
+    keluargaIds: ids,
+  })
+  const wordOf = new Map(words.map((word) => [word.keluarga_id ?? word.individu_id, word]))
+  return late.flatMap((place): Owed | [] => {
+    const word = wordOf.get(place.keluarga_id)
+    if (word?.status !== 'ikut') return []
+    const owed = { ...place, periode, dasar_id, nilai: null }
+    if (place.meninggal !== null && place.meninggal <= periode) return { ...owed, sebab: 'hidup' }
+    if (word.sumber === 'keberatan') return { ...owed, sebab: 'dikabulkan' }
+    return word.pencatatan_id !== null || PASSED_ON.includes(word.sumber)
+      ? { ...owed, sebab: 'tertunda' }
+      : []
+  })
+}
+
+/** Without those that may have had the month: themselves, under a former holder, or in a family that a member has left. */
+async function withoutPaid(act: Act, list: Cut, due: readonly Owed[]): Promise<Owed[]> {
+  const { kode_kabkota, program, periode } = list
+  const downloads = await findDownloads(act, list, periode)
+  // nobody knows what an earlier release has sent
+  if (downloads.some(({ urutan, isi_daftar }) => urutan === null && !isi_daftar.startsWith('susulan')))
+    return []
+  const ids = due.map(({ keluarga_id }) => keluarga_id)
+  const formers = await findFormerHolders(act, list, ids)
+  const { rows: left } = await sql<Former & { holder: string }>`
+    select distinct a.keluarga_id as holder, b.keluarga_id as id, b.kode_kabkota from anggota_keluarga a
+    join anggota_keluarga b on b.individu_id = a.individu_id and b.kode_kabkota = a.kode_kabkota
+    where a.kode_kabkota = ${kode_kabkota} and a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null
+      and b.sampai >= ${`${periode}-01`}::date`.execute(act.tx)
+  const leftOf = Map.groupBy(left, ({ holder }) => holder)
+  const relatedTo = (id: string): Former[] => [
+    { id, kode_kabkota },
+    ...(formers.get(id) ?? []),
+    ...(leftOf.get(id) ?? []),
+  ]
+  const paid = await findFormerGoneOut(act, list, ids.flatMap(relatedTo))
+  for (const kode of new Set(ids.flatMap(relatedTo).map((one) => one.kode_kabkota)))
+    for (const id of await findOwedLate(act, { ...list, kode_kabkota: kode })) paid.add(id)
+  const { rows: reported } = await sql<{ id: string; periode: string; jumlah_bulan: number | null }>`
+    select coalesce(keluarga_id, individu_id) as id, periode, jumlah_bulan from pembayaran
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and keadaan = 'dibayar' and periode <= ${periode}
+      and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`.execute(act.tx)
+  for (const one of reported) if (addPeriode(one.periode, one.jumlah_bulan ?? 1) > periode) paid.add(one.id)
+  return due.filter(({ keluarga_id }) => !relatedTo(keluarga_id).some(({ id }) => paid.has(id)))
+}
+
+/** The holders who get this month as an arrear, and so on none of its lists. */
+export async function findOwedLate(
+  { tx }: Act,
+  { kode_kabkota, program, periode }: Cut,
+): Promise<Set<string>> {
+  const { rows } = await sql<Pick<Entry, 'keluarga_id'>>`
+    select keluarga_id from susulan
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
+      and sebab in ('hidup', 'dikabulkan', 'tertunda', 'dibawa')`.execute(tx)
+  return new Set(rows.map(({ keluarga_id }) => keluarga_id))
+}

@@ -1,0 +1,260 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import {
+  createRegency,
+  appointElsewhere,
+  runWithout,
+  DESA,
+  act,
+  actor,
+  type OfficerName,
+} from '../../../../test/support/regency.ts'
+import { createMitraApp, createMitra } from '../../../../test/support/mitra.ts'
+import {
+  createAnswerDesk,
+  createFamily,
+  type Family,
+  type Relative,
+} from '../../../../test/support/jawaban.ts'
+import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { nextPeriode } from '../../../core/periode/wib.ts'
+import { sendOffice } from '../../../../test/support/cases.ts'
+import { answerPindah } from '../../../records/individu/move-regency.ts'
+import { runPindah } from '../../pbi/move-insured.ts'
+import { reportDeath, reportAlive } from '../../../../test/support/kematian.ts'
+import { findTaken } from '../../../channels/office/bukaan/openings-store.ts'
+import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/pasangan.ts'
+
+// Two regencies without the ministry. Each test takes further months of one register.
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const tarno = await appointElsewhere(regency, 'tarno', '3301')
+const partners = createMitraApp(regency)
+const bank = await createMitra(regency, {
+  program_mitra: ['PKH'],
+  wilayah_mitra: '3201\n3301',
+  hari_terakhir: '2027-10-31',
+})
+await runWithout(regency)
+const desk = createAnswerDesk(regency)
+
+type Row = Record<'nama_lengkap' | 'perubahan' | 'jumlah' | 'kode_desa', string>
+let periode = '2026-11'
+let minutes = 0
+const tick = () =>
+  testDb.setJam(new Date(Date.parse(`${periode}-12T01:00:00Z`) + (minutes += 1) * 60_000).toISOString())
+const query = async (text: string, ...values: unknown[]) => (await testDb.owner.query(text, values)).rows
+const aided = (nama: string, ...others: string[]) =>
+  createFamily(regency, nama, DESA, { others, program: 'PKH' })
+const unaided = (nama: string) => createFamily(regency, nama, DESA)
+const confirm = () => tick().then(() => confirmNotes(regency))
+const since = () => ({ mulai: `${periode}-02`, bukti: 'Suratnya.' })
+const wifeOf = ({ others }: Family) => others[0] ?? assert.fail()
+
+async function nextMonth(): Promise<void> {
+  periode = nextPeriode(periode)
+  await tick()
+}
+
+async function post(
+  who: OfficerName,
+  tindakan: string,
+  { individu_id }: Relative,
+  input: object,
+): Promise<string> {
+  await tick()
+  const sent = { peristiwa_id: randomUUID(), individu_id, ...input }
+  const answer = await desk.ask(who, 'POST', `/api/v1/individu/${tindakan}`, sent)
+  assert.equal(answer.statusCode, 200, answer.body)
+  return sent.peristiwa_id
+}
+
+const marry = (one: Relative, { nik }: Relative) =>
+  post('rina', 'recordPerkawinan', one, { nomor_pasangan: nik, tinggal: 'keluarga_pasangan', ...since() })
+
+async function move(one: Relative): Promise<void> {
+  const pindah_id = await post('budi', 'sendPindah', one, {
+    sekeluarga: true,
+    kode_kabkota_tujuan: '3301',
+    ...since(),
+  })
+  const agreed = { pindah_id, setuju: true, bukti: 'Suratnya.', kode_desa: '3301012001' }
+  await sendOffice(regency, tarno, answerPindah, { ...agreed, peristiwa_id: randomUUID() })
+  await runPindah(regency.setara, actor('sistem'))
+}
+
+/** The bank's rows about these people. */
+async function read(people: readonly Relative[], more = {}): Promise<Row[]> {
+  const asked = new URLSearchParams({ program: 'PKH', periode, wilayah: '3201', ...more })
+  const file = await partners.inject({
+    url: `/mitra/penerima/daftar.csv?${asked}`,
+    headers: { authorization: `Bearer ${bank}` },
+  })
+  assert.equal(file.statusCode, 200, file.body)
+  return parse<Row>(file.body, { columns: true, bom: true }).filter((row) =>
+    people.some(({ nama }) => nama === row.nama_lengkap),
+  )
+}
+
+const paid = async (people: readonly Relative[], more = {}) =>
+  (await read(people, more))
+    .flatMap((row) => (row.perubahan === 'berakhir' ? [] : row.nama_lengkap))
+    .toSorted()
+
+const causesOf = async ({ keluarga_id }: Family) =>
+  (
+    await query(
+      'select sebab from hak where tempat_id = $1 order by periode, kode_kabkota, urutan',
+      keluarga_id,
+    )
+  ).map((row) => row.sebab)
+
+test('downloads at once book one round, and a list of changes tells of deaths since the last one', async () => {
+  const [ani, karto] = [await aided('Ani'), await aided('Karto', 'Sarmi')]
+  const all = [ani, karto, wifeOf(karto)]
+  const [one, other] = await Promise.all([read(all), read(all)])
+  assert.deepEqual(one, other)
+  assert.deepEqual(
+    one.map(({ jumlah }) => jumlah),
+    ['', ''],
+    'the amount is unknown',
+  )
+  assert.deepEqual(await query('select periode from putaran order by urutan'), [
+    { periode: '2026-10' },
+    { periode },
+  ])
+  for (const { individu_id } of [ani, karto]) await reportDeath(regency, individu_id)
+  await nextMonth()
+  const changes = await read(all, { isi_daftar: 'perubahan' })
+  assert.deepEqual(changes.map((row) => `${row.nama_lengkap} ${row.perubahan}`).toSorted(), [
+    'Ani berakhir',
+    'Sarmi berubah',
+  ])
+  assert.deepEqual(
+    [await causesOf(ani), await causesOf(karto)],
+    [
+      ['dibuka', 'meninggal'],
+      ['dibuka', 'penerima'],
+    ],
+  )
+  const taken = await act(regency, 'sistem', (a) => findTaken(a, [wifeOf(karto).individu_id], '3201'))
+  assert.equal(taken.length, 1, 'she was on no list of November')
+})
+
+test('a month lost by a wrong death or a late answer goes out once: on its own list, or as an arrear', async () => {
+  const [darmo, euis, fitri] = [await aided('Darmo'), await unaided('Euis'), await unaided('Fitri')]
+  const all = [darmo, euis, fitri]
+  await read(all)
+  await nextMonth()
+  await reportDeath(regency, darmo.individu_id)
+  assert.deepEqual(await paid(all), [])
+  const lost = { periode }
+  const answer = async ({ individu_id }: Relative) =>
+    desk.record(await desk.type(individu_id, 'PKH', 'menerima', { tanggal_jawaban: `${lost.periode}-20` }))
+  await nextMonth()
+  await answer(fitri)
+  assert.deepEqual(await paid(all, lost), ['Fitri'])
+  await answer(euis)
+  await reportAlive(regency, darmo.individu_id)
+  await confirm()
+  for (const _ of [1, 2]) assert.deepEqual(await paid(all), ['Darmo', 'Euis', 'Fitri'])
+  assert.deepEqual(await query('select individu_id, periode, sebab from susulan order by sebab'), [
+    { individu_id: darmo.individu_id, ...lost, sebab: 'hidup' },
+    { individu_id: euis.individu_id, ...lost, sebab: 'tertunda' },
+  ])
+  assert.deepEqual(await paid(all, lost), ['Fitri'])
+})
+
+test('aid follows a marriage once the head agrees, also to a man whom the ministry has stopped, and comes back if it is undone', async () => {
+  const [gita, hadi] = [await aided('Gita'), await aided('Hadi')]
+  const stop = await desk.type(hadi.individu_id, 'PKH', 'berhenti')
+  await desk.record(stop)
+  const both = [gita, hadi]
+  const peristiwa_penting_id = await marry(gita, hadi)
+  assert.deepEqual(await paid(both), ['Gita'])
+  await confirm()
+  assert.deepEqual(await paid(both), ['Gita'], 'this month has gone out')
+  const wedding = { periode }
+  await nextMonth()
+  assert.deepEqual([await paid(both), await paid(both, wedding)], [['Hadi'], ['Gita']])
+  assert.deepEqual((await desk.about(gita)).cases, [])
+  await post('rina', 'undoPeristiwa', gita, { peristiwa_penting_id, bukti: 'Salah orang.' })
+  assert.deepEqual(await paid(both), ['Hadi'])
+  await confirm()
+  await nextMonth()
+  assert.deepEqual(await paid(both), ['Gita'])
+  assert.deepEqual(await causesOf(gita), ['ditetapkan', 'beralih', 'beralih'])
+})
+
+test('two events before the head decides lose no aid, and no month goes out in both regencies', async () => {
+  const [ikin, joko, kasan] = [
+    await aided('Ikin', 'Imas'),
+    await aided('Joko', 'Juju'),
+    await aided('Kasan', 'Kokom'),
+  ]
+  const [lilis, maman, nana] = [await aided('Lilis'), await unaided('Maman'), await unaided('Nana')]
+  const all = [ikin, joko, kasan, lilis, maman, nana].flatMap((one) => [one, ...one.others])
+  const there = { wilayah: '3301' }
+  assert.deepEqual(await paid(all), ['Ikin', 'Joko', 'Kasan', 'Lilis'])
+  for (const { individu_id } of [ikin, joko]) await reportDeath(regency, individu_id)
+  await marry(wifeOf(ikin), maman)
+  await post('rina', 'recordPerceraian', wifeOf(kasan), since())
+  await marry(lilis, nana)
+  for (const one of [wifeOf(joko), wifeOf(kasan), lilis]) await move(one)
+  assert.deepEqual(await paid(all, there), [])
+  await confirm()
+  for (const { payload } of await query(
+    `select payload from graphile_worker._private_jobs where payload::jsonb ? 'catatan'`,
+  ))
+    await runPindah(regency.setara, actor('sistem'), payload)
+  assert.deepEqual(await paid(all, there), ['Kokom'])
+  await nextMonth()
+  assert.deepEqual(
+    [await paid(all), await paid(all, there)],
+    [
+      ['Kasan', 'Maman'],
+      ['Juju', 'Kokom', 'Nana'],
+    ],
+  )
+  assert.deepEqual(await causesOf(ikin), ['ditetapkan', 'beralih'])
+  assert.deepEqual(await causesOf(lilis), ['ditetapkan', 'pindah', 'datang'])
+  assert.deepEqual(await query(`select from susulan where kode_kabkota = '3301'`), [])
+})
+
+test('the aid of a merged record goes to the one that stays, and back when they are parted', async () => {
+  const stays = await unaided('Ningsih')
+  await tick()
+  const merged = await aided('Ningsi')
+  const both = [stays, merged]
+  const pasangan_id = await createPasangan(regency, stays.individu_id, merged.individu_id)
+  await mergePasangan(regency, pasangan_id)
+  await confirm()
+  assert.deepEqual(await paid(both), ['Ningsih'])
+  await nextMonth()
+  await unmergePasangan(regency, pasangan_id)
+  await confirm()
+  assert.deepEqual(await paid(both), ['Ningsi'])
+})
+
+test('a month that is booked late gives nobody a second place', async () => {
+  const [oom, parto] = [await aided('Oom'), await unaided('Parto')]
+  const both = [oom, parto]
+  await read(both)
+  const first = { periode }
+  await nextMonth()
+  await marry(oom, parto)
+  await confirm()
+  assert.deepEqual(await paid(both), ['Parto'])
+  await post('budi', 'recordKepesertaan', parto, {
+    program_bantuan: 'PKH',
+    status_kepesertaan: 'ikut',
+    mulai: `${first.periode}-01`,
+    bukti: 'Kartunya.',
+  })
+  await confirm()
+  assert.deepEqual([await paid(both, first), await paid(both)], [['Oom', 'Parto'], ['Parto']])
+})
