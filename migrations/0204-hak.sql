@@ -33,6 +33,7 @@ create table hak (
 );
 select sebar('hak', 'kode_kabkota');
 create index hak_keluarga on hak (keluarga_id);
+create index hak_penerima on hak (individu_id);
 create index hak_putaran on hak (kode_kabkota, program, urutan);
 
 alter table putaran enable row level security;
@@ -60,6 +61,7 @@ alter table pindah_program add column tempat_id uuid;
 alter table pindah_program add column keluarga_id uuid;  -- the family that arrived with it; null: it follows the person
 alter table pindah_program add column nilai_enc bytea;  -- sealed for (individu_id, program, terakhir)
 alter table pindah_program add column pecah boolean;    -- the family split off from one that keeps its own place
+create index pindah_program_keluarga on pindah_program (keluarga_id) where keluarga_id is not null;
 
 -- A family's place of that month's list has left for another regency. The key lets it leave only once.
 create table hak_pindah (

@@ -3251,6 +3251,7 @@ create table pindah_program (
   constraint pindah_program_individu foreign key (individu_id, kode_kabkota)
       references individu(individu_id, kode_kabkota)
 );
+create index pindah_program_keluarga on pindah_program (keluarga_id) where (keluarga_id is not null);
 create policy baca on pindah_program for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on pindah_program for insert with check ((current_user = 'setara_pekerja') and (dipakai is null));
 create policy pakai on pindah_program for update using (dalam_lingkup(kode_kabkota, null) and (dipakai is null))
@@ -6348,6 +6349,7 @@ create table hak (
       'bergabung', 'berhenti'])) end)
 );
 create index hak_keluarga on hak (keluarga_id);
+create index hak_penerima on hak (individu_id);
 create index hak_putaran on hak (kode_kabkota, program, urutan);
 create policy baca on hak for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy buat on hak for insert with check ((kode_kabkota = current_setting('app.tetap', true))

@@ -115,6 +115,7 @@ export async function findListFacts({ tx }: Act, whose: Whose): Promise<Fact[]> 
       where p.kode_kabkota = ${kode_kabkota} and p.program <> 'DTKS'
       union all select program, periode, hari from daftar_daerah where kode_kabkota = ${kode_kabkota}) l
     order by periode collate "C", hari`.execute(tx)
+  if (lists.length === 0) return []
   const all = (name: keyof List) => [...new Set(lists.map((one) => one[name]))]
   const { rows: lines } = await sql<Omit<List, 'hari'> & { individu_id: string }>`
     select program, periode, individu_id from penetapan_butir

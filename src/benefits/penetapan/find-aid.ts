@@ -1,12 +1,12 @@
 import { sql } from 'kysely'
 import { sumBy } from '../../platform/lib/sum.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { findReceives, listsSql, type Receives } from '../../core/kepesertaan/receives.ts'
+import { listsSql, type Receives } from '../../core/kepesertaan/receives.ts'
 import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import { findAdvice } from '../program/advice.ts'
 import { answerOf, payOf } from '../program/answer.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
-import { findOwnFamily } from '../program/own-family.ts'
+import { findOwnFamily, type OwnFamily } from '../program/own-family.ts'
 import type { Known, Row } from '../program/judge.ts'
 import { findKnown, type KnownFamily } from '../program/known.ts'
 import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
@@ -16,6 +16,12 @@ import { findAwaited, readRules } from './aid-rules.ts'
 import { DTKS, RECEIVES, TOLD } from './rule.ts'
 import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 import { withReviewsEnded } from './reviews.ts'
+import {
+  type Arrival,
+  findTraces,
+  type Followed,
+  followPayees,
+} from '../../core/kepesertaan/follow-payees.ts'
 
 /** What one programme means for a family: whether it receives, how much, and the reason. */
 export interface Aid {
@@ -78,15 +84,17 @@ export async function findAid(
   if (!known) return null
   const people = [...known.people.keys()]
   const own = person.records.find((id) => known.people.has(id)) ?? person.individu_id
-  const lines = await withReviewsEnded(act, kode_kabkota, await findMonth(act, family, people, lists))
-  const individuIds = [...people, ...person.records]
-  const words = await findReceives(act, { kode_kabkota, individuIds, keluargaIds: [family.keluarga_id] })
+  const { lines, words, arrivals } = await findOwnPlaces(
+    act,
+    { family, people, records: person.records },
+    lists,
+  )
   const awaited = await findAwaited(act, person)
   const list = (await readRules(act, kode_kabkota, periode, lists))
     .filter(({ program }) => program !== DTKS)
     .map((program) => {
       const asked = program.unit === 'pelajar' ? people : [own]
-      const whose = program.isPersonal ? asked : [family.keluarga_id, own]
+      const whose = program.isPersonal ? asked : [family.keluarga_id, own, ...listLeft(words, program)]
       const decided = lists.find((one) => one.program === program.program) ?? null
       const holders = [...whose, ...person.records]
       const said = words.filter(
@@ -100,12 +108,10 @@ export async function findAid(
         const isAwaited = !recorded.isReceiving && awaited.includes(program.program)
         return isAwaited ? { program, ...AWAITED, whose } : { ...recorded, nasihat: [], decided: null, whose }
       }
-      const mine = lines.filter(
-        (line) =>
-          line.program === program.program && (!program.isPersonal || asked.includes(line.individu_id)),
-      )
-      if (mine.length === 0 && awaited.includes(program.program)) return { program, ...AWAITED, whose }
-      const one = { known, asked, lines: mine, isListed: decided !== null }
+      const one = { known, asked, lines: selectOwn(lines, program, holders), isListed: decided !== null }
+      const arrived = tellArrived(act, program, one, selectOwn(arrivals, program, holders))
+      if (arrived) return { ...arrived, nasihat: [], decided: null, whose }
+      if (one.lines.length === 0 && awaited.includes(program.program)) return { program, ...AWAITED, whose }
       const told = tellProgram(act, program, one)
       const nasihat = told.isReceiving ? [] : adviceFor(program, one)
       return { ...told, nasihat, decided, whose }
@@ -120,6 +126,75 @@ export async function findAid(
   })
   return { periode, isRecorded: newest === undefined, list: [...insured, ...gone] }
 }
+
+interface Reader {
+  family: OwnFamily
+  /** The household. */
+  people: readonly string[]
+  records: readonly string[]
+}
+
+/** A place under another family counts if its payee is in the household and the reader was in that family: not for a new husband. */
+async function findOwnPlaces(
+  act: Act,
+  { family, people, records }: Reader,
+  lists: readonly Decided[],
+): Promise<{ lines: Line[]; words: Followed[]; arrivals: Arrival[] }> {
+  const individuIds = [...new Set([...people, ...family.individuIds])]
+  const asked = { kode_kabkota: family.kode_kabkota, individuIds, keluargaIds: [family.keluarga_id] }
+  const { homes, arrivals } = await findTraces(act, asked)
+  const here = [family.keluarga_id, ...people, ...records]
+  const known = [
+    ...here,
+    ...homes.flatMap((one) => (records.includes(one.individu_id) ? one.keluarga_id : [])),
+  ]
+  const mayKnow = ({ program, keluarga_id }: Pick<Receives, 'program' | 'keluarga_id'>): boolean =>
+    known.includes(keluarga_id ?? '') || PROGRAMS.some((one) => one.program === program && one.isPersonal)
+  const isPaidHere = (line: Line): boolean =>
+    RECEIVES.includes(line.alasan) && individuIds.includes(line.individu_id) && mayKnow(line)
+  const lines = await findMonth(act, family, [...here, ...homes.map(({ keluarga_id }) => keluarga_id)], lists)
+  const theirs = lines.filter((line) => here.includes(line.keluarga_id) || isPaidHere(line))
+  return {
+    lines: await withReviewsEnded(act, family.kode_kabkota, theirs),
+    words: (await followPayees(act, asked, homes)).filter((word) => !word.isFollowed || mayKnow(word)),
+    arrivals: arrivals.filter((one) => records.includes(one.individu_id) || mayKnow(one)),
+  }
+}
+
+/** The families that they have left, and under which this programme still pays them. */
+function listLeft(words: readonly Followed[], { program }: Program): string[] {
+  return words.flatMap((word) => (word.isFollowed && word.program === program && word.keluarga_id) || [])
+}
+
+/** A household that has two places of one family programme since a marriage: each payee reads their own. */
+function selectOwn<T extends Pick<Line, 'program' | 'individu_id'> & { alasan?: string }>(
+  all: readonly T[],
+  { program, isPersonal }: Program,
+  holders: readonly string[],
+): T[] {
+  const rows = all.filter((one) => one.program === program)
+  const named = rows.filter(({ individu_id }) => holders.includes(individu_id))
+  return isPersonal || named.some(({ alasan = '' }) => RECEIVES.includes(alasan)) ? named : rows
+}
+
+/** Between a move and the new regency's next list. A family that had just split off is on no list yet. */
+function tellArrived(act: Act, program: Program, one: Asked, arrivals: readonly Arrival[]): Told | null {
+  const isGivenHere = one.isListed || NATIONAL_PROGRAMS.includes(program.program)
+  const hasPlace = one.lines.some(({ alasan }) => RECEIVES.includes(alasan))
+  if (arrivals.length === 0 || !isGivenHere || hasPlace) return null
+  const paid = arrivals
+    .filter(({ pecah }) => !pecah)
+    .map((place) => ({ ...place, keluarga_id: place.individu_id, periode: place.terakhir, alasan: ARRIVED }))
+  const isReceiving = paid.length > 0
+  return {
+    program,
+    isReceiving,
+    jumlah: (isReceiving && worthOf(act, program, paid, one)) || null,
+    alasan: ARRIVED,
+  }
+}
+
+const ARRIVED = 'program.ikut_pindah'
 
 /** The register counts a place in health insurance at once, but the card works only when BPJS has said so. */
 function awaitsBpjs(said: readonly Receives[]): boolean {
@@ -207,8 +282,8 @@ async function findEnded(
 
 async function findMonth(
   { tx }: Pick<Act, 'tx'>,
-  { keluarga_id, kode_kabkota }: { keluarga_id: string; kode_kabkota: string },
-  people: readonly string[],
+  { kode_kabkota }: Family,
+  keluargaIds: readonly string[],
   lists: readonly Decided[],
 ): Promise<Line[]> {
   const { rows } = await sql<Line>`
@@ -218,7 +293,7 @@ async function findMonth(
       and n.keluarga_id = b.keluarga_id and n.individu_id = b.individu_id and n.periode = b.periode
     where b.kode_kabkota = ${kode_kabkota} and b.periode = any (${lists.map(({ periode }) => periode)}::text[])
       and b.program = any (${lists.map(({ program }) => program)}::text[])
-      and b.keluarga_id = any (${[keluarga_id, ...people]}::uuid[])`.execute(tx)
+      and b.keluarga_id = any (${keluargaIds}::uuid[])`.execute(tx)
   return rows.filter((line) =>
     lists.some(({ program, periode }) => program === line.program && periode === line.periode),
   )

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
 import { DTKS, TOLD } from './rule.ts'
 import { withReviewsEnded } from './reviews.ts'
+import { bookedHomesSql } from '../../core/kepesertaan/follow-payees.ts'
 
 /** The newest line about a person or their family, for one programme. */
 export interface Line {
@@ -24,8 +25,8 @@ interface Whose {
 
 /**
  * The newest line of each programme since a given month; programmes come before the register. A family's line counts when one of these
- * records was in it on the day of that decision: what a former husband receives is his. Searches by month and family, because this is
- * the order of the key.
+ * records is its payee, or was in it on the day of that decision: what a former husband receives is his. Searches by month and
+ * family, because this is the order of the key.
  */
 export async function findLines(
   { tx }: Pick<Act, 'tx'>,
@@ -37,7 +38,8 @@ export async function findLines(
   const { rows } = await sql<Line & Record<'individu_id' | 'keluarga_id', string>>`
     with keluarga_mereka as materialized (
       select keluarga_id, dari, sampai from anggota_keluarga
-      where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota})
+      where individu_id = any (${individu_ids}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      union all select keluarga_id, null::date, null::date from (${bookedHomesSql(kode_kabkota, individu_ids)}) h)
     select b.program, b.periode, ${TOLD} as alasan, b.kelas_posisi, b.individu_id, b.keluarga_id from penetapan_butir b
     join (
       select periode, waktu, null::text as program, kode_kabkota from penetapan_kabkota where kode_kabkota = ${kode_kabkota}
@@ -50,7 +52,7 @@ export async function findLines(
           and (p.waktu at time zone 'Asia/Jakarta')::date >= k.dari
           and (k.sampai is null or (p.waktu at time zone 'Asia/Jakarta')::date < k.sampai)))
       and (${before ?? null}::timestamptz is null or p.waktu < ${before ?? null}::timestamptz)
-    order by b.periode desc`.execute(tx)
+    order by b.periode desc, b.nomor is null`.execute(tx)
   const told = before ? rows : await withReviewsEnded({ tx }, kode_kabkota, rows)
   return programs.flatMap(({ program, isPersonal }) => {
     const line = told.find(

@@ -2,10 +2,10 @@ import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { lookKepesertaan } from '../../records/individu/look-kepesertaan.ts'
 import { MEMBER_COLUMNS, readMembers } from '../../records/individu/read-members.ts'
-import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
+import { findFollowed } from '../../core/kepesertaan/follow-payees.ts'
 
 /** Roles that use this for a decision. */
 const READERS: readonly string[] = ['verifikator', 'kepala_opd']
@@ -17,7 +17,7 @@ export async function lookKeluarga(act: Act, perkara: Perkara): Promise<Section[
   const rows = await readMembers(act, { ...perkara, keluarga_id }, dateOf(act.now))
   const records = individu_id === null ? [] : [individu_id]
   const recorded = { individuIds: records, keluargaIds: [keluarga_id], kode_kabkota }
-  const programs = (await findReceives(act, recorded)).flatMap(({ status, program }) =>
+  const programs = (await findFollowed(act, recorded)).flatMap(({ status, program }) =>
     status === 'ikut' ? program : [],
   )
   const aid =

@@ -101,6 +101,10 @@ export const ALASAN_PROGRAM = {
     dasar: OWN,
     bukti: 'Usulan yang lolos sesudah daftar terakhir.',
   },
+  'program.ikut_pindah': {
+    dasar: OWN,
+    bukti: 'Tempat di daftar terakhir daerah asal.',
+  },
   'program.menunggu_bpjs': {
     dasar: OWN,
     bukti: 'Tempat di PBI-JKN yang belum dinyatakan aktif oleh BPJS.',

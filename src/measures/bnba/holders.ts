@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { uuidsIn } from '../../platform/db/insert-rows.ts'
+import { uuidsIn, arrayOf } from '../../platform/db/insert-rows.ts'
 import { type Asked, receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
 import { startOfDate } from '../../core/periode/wib.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
@@ -9,6 +9,8 @@ import { CODES, KEADAAN } from '../../benefits/pembayaran/keadaan.ts'
 import { type Circle, inCircle } from './circle.ts'
 import { listByUnit } from './programs.ts'
 import { findBarred } from '../../records/individu/barred.ts'
+import { bookedHomesSql, findFollowed } from '../../core/kepesertaan/follow-payees.ts'
+import { candidatesSql } from '../../core/penduduk/penerima.ts'
 
 /**
  * The people or the families of whom something is true. Each kind is read by a statement of its own and goes into the list's
@@ -18,6 +20,8 @@ export interface Holders {
   /** '' where it is about no programme. */
   program: string
   isFamily: boolean
+  /** They are paid a family's aid, in whichever family they are today. */
+  isPayee?: true
   ids: RawBuilder<unknown>
 }
 
@@ -26,15 +30,50 @@ const FOR_FAMILIES = listByUnit('keluarga')
 const FOR_PEOPLE = listByUnit('individu')
 
 /** Who receives, by the query behind the payment lists. `only`: one programme is enough. */
-export function findReceiving(act: Act, circle: Circle, periode: string, only?: string): Promise<Holders[]> {
+export async function findReceiving(
+  act: Act,
+  circle: Circle,
+  periode: string,
+  only?: string,
+): Promise<Holders[]> {
+  const asked = { ...askedOf(circle, periode), ...(only && { program: only }) }
+  if (circle.ids) {
+    const { rows } = await sql<{ ids: string[] | null }>`
+      select json_agg(keluarga_id) as ids from (${bookedHomesSql(circle.kode_kabkota, circle.ids.records)}) h`.execute(
+      act.tx,
+    )
+    asked.keluargaIds = [...new Set([...circle.ids.families, ...(rows[0]?.ids ?? [])])]
+  }
   // a line of a regency's programme for single people stands under the family, as does the line of somebody without one
   const isOwn = sql`(program = any (${FOR_PEOPLE}::text[]) or keluarga_id = penerima_id)`
-  return collect(
+  const listed = await collect(
     act,
     circle,
-    sql`select program, coalesce(individu_id, case when ${isOwn} then penerima_id end) as individu_id, keluarga_id
-      from (${receivesSql({ ...askedOf(circle, periode), ...(only && { program: only }) })}) r where status = 'ikut'`,
+    sql`select program, coalesce(individu_id, case when ${isOwn} then penerima_id end) as individu_id, keluarga_id, penerima_id
+      from (${receivesSql(asked)}) r where status = 'ikut'`,
+    sql`case when h.individu_id is null then h.penerima_id end`,
   )
+  return [
+    ...listed,
+    ...(await findHeldPayees(act, circle)).filter(({ program }) => !only || program === only),
+  ]
+}
+
+/** Recorded aid names no payee, but a note keeps the one whom a single officer took out of the family. */
+async function findHeldPayees(act: Act, circle: Circle): Promise<Holders[]> {
+  if (!act.luar.includes('kementerian')) return []
+  const { rows } = await sql<{ individu_id: string }>`
+    select individu_id from ${candidatesSql()} a where ${inCircle(circle, 'a', 'individu_id')} and ditahan is not null`.execute(
+    act.tx,
+  )
+  if (rows.length === 0) return []
+  const individuIds = rows.map(({ individu_id }) => individu_id)
+  const all = await findFollowed(act, { kode_kabkota: circle.kode_kabkota, individuIds, keluargaIds: [] })
+  const followed = all.filter(({ isFollowed }) => isFollowed)
+  return [...Map.groupBy(followed, ({ program }) => program)].map(([program, places]) => {
+    const payees = places.map(({ penerima_id }) => penerima_id)
+    return { program, isFamily: false, isPayee: true, ids: arrayOf('uuid', payees) }
+  })
 }
 
 /** Who does not want a programme, or was taken out of it. */
@@ -112,9 +151,14 @@ function reviewsSql(circle: Circle): RawBuilder<unknown> {
 
 /**
  * `rows` has `program`, and `individu_id` or else `keluarga_id`. A record stands for its person, and a person with a programme for
- * families for the family that they are in now.
+ * families for the family that they are in now. `payee`: who is paid for the row `h`.
  */
-async function collect({ tx }: Act, circle: Circle, rows: RawBuilder<unknown>): Promise<Holders[]> {
+async function collect(
+  { tx }: Act,
+  circle: Circle,
+  rows: RawBuilder<unknown>,
+  payee: RawBuilder<unknown> = sql`null::uuid`,
+): Promise<Holders[]> {
   const { merged } = circle
   const folded = merged
     ? sql`coalesce(g.akar_id, h.individu_id) as individu_id, g.keluarga_id as folded_id from (${rows}) h
@@ -124,10 +168,16 @@ async function collect({ tx }: Act, circle: Circle, rows: RawBuilder<unknown>): 
   const family = sql`(select a.keluarga_id from anggota_keluarga a
     where a.individu_id = h.individu_id and ${inCircle(circle, 'a')} and a.sampai is null)`
   // `offset 0`: under a row policy, an index is used for a plain column and not for an expression
-  const found = await sql<{ program: string; isFamily: boolean; ids: Buffer | null }>`
+  const found = await sql<{ program: string; isFamily: boolean; ids: Buffer | null; payees: Buffer | null }>`
     select h.program, ${isFamily} as "isFamily", string_agg(uuid_send(case when h.individu_id is null then h.keluarga_id
-      when ${isFamily} then coalesce(${family}, h.folded_id, h.individu_id) else h.individu_id end), '') as ids
-    from (select h.program, h.keluarga_id, ${folded} offset 0) h
+      when ${isFamily} then coalesce(${family}, h.folded_id, h.individu_id) else h.individu_id end), '') as ids,
+      string_agg(uuid_send(h.penerima_id), '') as payees
+    from (select h.program, h.keluarga_id, ${payee} as penerima_id, ${folded} offset 0) h
     group by 1, 2`.execute(tx)
-  return found.rows.flatMap(({ ids, ...kind }) => (ids ? { ...kind, ids: uuidsIn([ids], UUID_BYTES) } : []))
+  const holders: Holders[] = []
+  for (const { ids, payees, ...kind } of found.rows) {
+    if (ids) holders.push({ ...kind, ids: uuidsIn([ids], UUID_BYTES) })
+    if (payees) holders.push({ ...kind, isFamily: false, isPayee: true, ids: uuidsIn([payees], UUID_BYTES) })
+  }
+  return holders
 }

@@ -152,7 +152,8 @@ function heldColumns(circle: Circle, held: Held): Record<string, Sql> {
   }
   const codesOf = (all: readonly Holders[]): Sql =>
     codesSql([...Map.groupBy(all, ({ program }) => program)].map(([program, own]) => [program, isAmong(own)]))
-  const personal = (all: readonly Holders[]): Holders[] => all.filter(({ isFamily }) => !isFamily)
+  const personal = (all: readonly Holders[]): Holders[] =>
+    all.filter(({ isFamily, isPayee }) => !isFamily && !isPayee)
   return {
     program: codesOf(held.receiving),
     menerima: codesOf(held.receiving),

@@ -2,11 +2,12 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
-import { findReceives, type Receives } from '../../core/kepesertaan/receives.ts'
+import type { Receives } from '../../core/kepesertaan/receives.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { Cell, FindChoices, Section, Tone } from '../../core/perkara/look.ts'
 import { tellSource } from './tell-facts.ts'
 import { formatBantuan } from './look-catatan-bantuan.ts'
+import { findFollowed, type Followed } from '../../core/kepesertaan/follow-payees.ts'
 
 /** A person with all their records, and their family. */
 interface Recipients {
@@ -38,11 +39,12 @@ export async function lookKepesertaan(
   const members = await findOthers(act, own, records)
   const others = [...members, ...(await findOthers(act, serumah, records))]
   const individuIds = [...records, ...others]
-  const found = await findReceives(act, { individuIds, keluargaIds, kode_kabkota, before })
+  const found = await findFollowed(act, { individuIds, keluargaIds, kode_kabkota, before })
   if (found.length === 0) return []
   // they stand by name in the family too, where each can read that they were opened
   const facts = await findFaktaBulk(act, members)
-  const whoOf = ({ individu_id, keluarga_id: of }: Receives) => {
+  const whoOf = ({ keluarga_id: of, ...row }: Followed): string => {
+    const individu_id = row.isFollowed ? row.penerima_id : row.individu_id
     if (individu_id === null)
       return of === keluarga_id ? say('sebutan.keluarganya') : say('lihat_individu.keluarga_serumah')
     if (records.includes(individu_id)) return say('lihat_individu.orangnya')

@@ -10,6 +10,7 @@ import { fromPseudonym } from '../pseudonym.ts'
 import { findRegencies, type Found, readPeople, type Wanted, type Whom } from './find-people.ts'
 import { PSEUDONYM } from './records.ts'
 import { Refused } from './refused.ts'
+import { homesSql } from '../../../core/kepesertaan/follow-payees.ts'
 
 /** Names of the same identifier in other systems, and what the partner must be allowed to see to ask by it. */
 const TYPES: Readonly<Record<string, { kind: 'nik' | 'no_kk'; kolom: KolomMitra }>> = {
@@ -44,7 +45,14 @@ export async function findAsked(
     if (!hidup) continue
     const isPerson = entity === 'Member' && individu_id !== null
     const own = isPerson ? { ...whom, individu_ids: [individu_id] } : whom
-    const wanted = { entity, whom: own, program: mitra.program, wilayah: mitra.wilayah, filter: null }
+    const held_ids = await findHeld(act, kode_kabkota, whom)
+    const wanted = {
+      entity,
+      whom: { ...own, held_ids },
+      program: mitra.program,
+      wilayah: mitra.wilayah,
+      filter: null,
+    }
     for (const regency of await findRegencies(act, { ...wanted, wilayah: [kode_kabkota] })) {
       const places = await readPeople(act, wanted, regency, { skip: 0, limit: MOST_MEMBERS })
       const [first] = places
@@ -54,6 +62,12 @@ export async function findAsked(
     }
   }
   return found
+}
+
+async function findHeld({ tx, luar }: Act, kode_kabkota: string, { individu_ids }: Whom): Promise<string[]> {
+  if (!luar.includes('kementerian')) return []
+  const { rows } = await homesSql(kode_kabkota, individu_ids).execute(tx)
+  return rows.flatMap(({ keluarga_id, isHeld }) => (isHeld ? keluarga_id : []))
 }
 
 const MOST_MEMBERS = 100

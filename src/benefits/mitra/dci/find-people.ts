@@ -5,6 +5,7 @@ import { DTKS } from '../../penetapan/rule.ts'
 import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
 import { heldSql, type List, type Sources } from './held-places.ts'
 import { isListableSql, isLivingSql, mergedIntoSql } from '../../../core/penduduk/awaited.ts'
+import { homesSql } from '../../../core/kepesertaan/follow-payees.ts'
 
 /** Which of a partner's regions and programmes are asked about. */
 export interface Places {
@@ -30,6 +31,8 @@ export interface Regency extends Sources {
 export interface Whom {
   keluarga_ids: readonly string[]
   individu_ids: readonly string[]
+  /** Other families, whose recorded aid a note keeps for one of these people. */
+  held_ids?: readonly string[]
 }
 
 /** SQL for one regency. Citus runs a search only if every subquery names the regency by its code. */
@@ -222,25 +225,28 @@ function placesSql(
     from anggota_keluarga m join individu h on h.individu_id = m.individu_id and h.kode_kabkota = m.kode_kabkota
     where m.keluarga_id = b.keluarga_id and m.kode_kabkota = ${kode_kabkota} and m.sampai is null
       and ${isListableSql('h', { kode_kabkota })}`
-  const own = sql`(p.individu_id = any (${whom?.individu_ids}::uuid[]) or p.program = any (${shared}::text[]))`
+  const isOfFamily = sql`p.keluarga_id = any (${whom?.keluarga_ids}::uuid[])`
+  // a payee is found also when she has left the family that keeps the place
+  const isOfMember = sql`(p.individu_id = any (${whom?.individu_ids}::uuid[])
+    or ${isOfFamily} and p.program = any (${shared}::text[]))`
+  const isAsked = entity === 'Member' ? isOfMember : isOfFamily
   const holders = sql`
     select b.kode_desa, b.sejak, b.program, b.kode_kabkota, coalesce(o.digabung_ke, o.individu_id) as individu_id,
       not o.hidup and o.digabung_ke is null and ${isShared} as diganti,
       case when a.keluarga_id is distinct from b.keluarga_id and ${isShared} and exists (select ${members})
         then b.keluarga_id else coalesce(a.keluarga_id, o.digabung_ke, o.individu_id) end as keluarga_id
-    from (${heldSql(regency, program, whom)}) b
+    from (${heldSql(regency, program, whom && { ...whom, keluarga_ids: [...whom.keluarga_ids, ...(whom.held_ids ?? [])] })}) b
     join ${personSql(sql`b.individu_id`, kode_kabkota)} o on o.kode_kabkota = b.kode_kabkota
     left join ${memberSql(sql`o.merged_id`, kode_kabkota)} a on a.kode_kabkota = o.kode_kabkota
     where ${villagesSql('b', wilayah, kode_kabkota, villages)}
-      ${whom ? sql`and b.keluarga_id = any (${homesSql(whom, kode_kabkota)})` : sql``}`
+      ${whom ? sql`and b.keluarga_id = any (${everHomesSql(whom, kode_kabkota)})` : sql``}`
   return sql`
     select p.* from (
       select b.kode_desa, b.keluarga_id, case when b.diganti
           then (select m.individu_id ${members} order by m.hubungan_keluarga, m.individu_id limit 1) else b.individu_id end as individu_id,
         b.sejak, b.program, b.kode_kabkota
       from (${holders} offset 0) b) p
-    where ${whom ? sql`p.keluarga_id = any (${whom.keluarga_ids}::uuid[])` : sql`true`}
-      ${whom && entity === 'Member' ? sql`and ${own}` : sql``}`
+    where ${whom ? isAsked : sql`true`}`
 }
 
 /** Programmes whose aid is for the whole family. */
@@ -249,9 +255,10 @@ export function sharedOf(program: readonly string[]): string[] {
 }
 
 /** Under which families these people's places may stand: those that they, or other records of theirs, have ever had. */
-function homesSql({ keluarga_ids }: Whom, kode_kabkota: string): RawBuilder<unknown> {
+function everHomesSql({ keluarga_ids }: Whom, kode_kabkota: string): RawBuilder<unknown> {
   return sql`array(
     select unnest(${keluarga_ids}::uuid[])
+    union select keluarga_id from (${homesSql(kode_kabkota, keluarga_ids)}) k
     union select unnest(array[h.individu_id, g.keluarga_id]) from individu h
     left join anggota_keluarga g on g.individu_id = h.individu_id and g.kode_kabkota = h.kode_kabkota
     where h.kode_kabkota = ${kode_kabkota}

@@ -2,7 +2,6 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { CODE_WORDS } from '../../../core/penduduk/code-tables.ts'
 import type { Rank } from '../../../core/penduduk/desil.ts'
-import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
@@ -12,9 +11,9 @@ import { type KolomMitra, maySee, type Mitra } from '../mitra.ts'
 import { toPseudonym } from '../pseudonym.ts'
 import { recordSight } from '../record-sight.ts'
 import { type Found, monthlyOf } from './find-people.ts'
-import { candidatesSql } from '../../../core/penduduk/penerima.ts'
 import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
 import { isListableSql } from '../../../core/penduduk/awaited.ts'
+import { followPayees, homesSql, type AskedFamily } from '../../../core/kepesertaan/follow-payees.ts'
 
 /** A record of the standard: only what the partner may see. */
 export type DciRecord = Readonly<Record<string, unknown>>
@@ -130,37 +129,42 @@ async function findRanks({ tx }: Act, ids: readonly string[]): Promise<Map<strin
   )
 }
 
-/** The partner's programmes that each family, or one of its members, receives. */
+/** The partner's programmes that each family, or one of its members, receives, and those that its payee has brought along. */
 async function findAidOf(act: Act, mitra: Mitra, found: readonly Found[]): Promise<Map<string, string[]>> {
-  const people = await findMembers(act, found)
-  const familyOf = new Map(people.map(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]))
-  const left = await findLeft(act, found)
-  const all = await findReceives(act, {
-    kode_kabkota: [...new Set(people.map(({ kode_kabkota }) => kode_kabkota))],
-    individuIds: [...familyOf.keys()],
-    keluargaIds: [...found.map(({ keluarga_id }) => keluarga_id), ...left.keys()],
-  })
+  const people = [...found.map(alone), ...(await findMembers(act, found))]
   const monthly = monthlyOf(mitra.program)
-  const own = all.filter(({ status, program }) => status === 'ikut' && monthly.includes(program))
-  const byFamily = Map.groupBy(
-    own,
-    (one) => left.get(one.keluarga_id ?? '') ?? one.keluarga_id ?? familyOf.get(one.individu_id ?? '') ?? '',
-  )
-  return new Map([...byFamily].map(([id, rows]) => [id, [...new Set(rows.map(({ program }) => program))]]))
+  const aid = new Map<string, string[]>()
+  for (const [kode_kabkota, here] of Map.groupBy(people, (one) => one.kode_kabkota)) {
+    const familyOf = new Map(here.map(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]))
+    const keluargaIds = [...new Set(here.map(({ keluarga_id }) => keluarga_id))]
+    const asked = { kode_kabkota, individuIds: [...familyOf.keys()], keluargaIds }
+    const { rows: homes } = await homesSql(kode_kabkota, asked.individuIds).execute(act.tx)
+    const emptied = await findEmptied(
+      act,
+      asked,
+      homes.map(({ keluarga_id }) => keluarga_id),
+    )
+    for (const { status, program, isFollowed, ...one } of await followPayees(act, asked, homes)) {
+      if (status !== 'ikut' || !monthly.includes(program)) continue
+      if (isFollowed && !emptied.has(one.keluarga_id ?? '')) continue
+      const holder = (isFollowed ? one.penerima_id : (one.keluarga_id ?? one.individu_id)) ?? ''
+      const id = familyOf.get(holder) ?? holder
+      aid.set(id, [...new Set([...(aid.get(id) ?? []), program])])
+    }
+  }
+  return aid
 }
 
-/** Emptied families for which these people are still paid, each with the family under which they are found. */
-async function findLeft({ tx }: Act, found: readonly Found[]): Promise<Map<string, string>> {
-  const familyOf = new Map(found.map(({ individu_id, keluarga_id }) => [individu_id, keluarga_id]))
-  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
-    select a.individu_id, a.keluarga_id from ${candidatesSql()} a
-    where a.individu_id = any (${[...familyOf.keys()]}::uuid[]) and a.ditahan is not null
-      and a.keluarga_id <> all (${[...familyOf.values()]}::uuid[])
-      and not exists (select m.individu_id from anggota_keluarga m
-        where m.keluarga_id = a.keluarga_id and m.kode_kabkota = a.kode_kabkota and m.sampai is null)`.execute(
+/** Those of these other families in which nobody has stayed to keep a place. */
+async function findEmptied({ tx }: Act, asked: AskedFamily, homes: readonly string[]): Promise<Set<string>> {
+  const left = new Set(homes).difference(new Set(asked.keluargaIds))
+  if (left.size === 0) return left
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select keluarga_id from anggota_keluarga
+    where kode_kabkota = ${asked.kode_kabkota} and keluarga_id = any (${[...left]}::uuid[]) and sampai is null`.execute(
     tx,
   )
-  return new Map(rows.map((row) => [row.keluarga_id, familyOf.get(row.individu_id) ?? row.keluarga_id]))
+  return left.difference(new Set(rows.map(({ keluarga_id }) => keluarga_id)))
 }
 
 function tellGroup(known: Known, found: Found, members: readonly Person[], isWhole: boolean): DciRecord {

@@ -1,10 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import type { AidPart, MyAid, ShownAid, Stop } from './own-case.ts'
 import { isHeld } from './summary.ts'
 import type { Tie } from './tie.ts'
+import { findFollowed } from '../../../core/kepesertaan/follow-payees.ts'
 
 interface Page {
   saya: MyAid
@@ -61,7 +61,7 @@ function listPaid(payments: readonly Payment[]): Payment[] {
 
 /** As on the village's page of the family: aid whose recipient is protected, or has left the regency, counts as hers. */
 async function findWithheld(act: Act, { family, person: { kode_kabkota } }: Tie): Promise<string[]> {
-  const all = await findReceives(act, {
+  const all = await findFollowed(act, {
     kode_kabkota,
     individuIds: family.individuIds,
     keluargaIds: [family.keluarga_id],

@@ -40,7 +40,7 @@ export async function readGranted(act: Act, perkara: Perkara): Promise<Granted |
   const aid = person && !isGone(person, perkara, { pengusul: 'keluarga' }) ? await findAid(act, person) : null
   if (!person || !aid) return null
   const family = await findOwnFamily(act, person)
-  const before = await findEarlier(act, perkara, family)
+  const before = await findEarlier(act, perkara, family, aid)
   const earlier = aid.list.filter(({ program, whose }) =>
     [...whose, ...person.records].some((id) => before.has(`${program.program} ${id}`)),
   )
@@ -60,8 +60,9 @@ async function findEarlier(
   { tx }: Act,
   { created_at, periode, kode_kabkota }: Perkara,
   { keluarga_id, individuIds }: OwnFamily,
+  { list }: FamilyAid,
 ): Promise<ReadonlySet<string>> {
-  const ids = sql`any (${[keluarga_id, ...individuIds]}::uuid[])`
+  const ids = sql`any (${[keluarga_id, ...individuIds, ...list.flatMap(({ whose }) => whose)]}::uuid[])`
   const isTheirs = sql`kode_kabkota = ${kode_kabkota} and (individu_id = ${ids} or keluarga_id = ${ids})`
   const months = Array.from({ length: MONTHS_BACK }, (_, n) => addPeriode(monthOf(periode), -n - 1))
   const queries = [

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { isProgramBantuan } from '../../../core/kepesertaan/program-bantuan.ts'
-import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
+import type { Receives } from '../../../core/kepesertaan/receives.ts'
 import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { NEIGHBOURS } from '../../../records/individu/case-team.ts'
@@ -13,10 +13,11 @@ import { tellKeadaan } from '../../../benefits/pembayaran/keadaan.ts'
 import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { nameOfProgram, SERVED } from '../../../benefits/program/load-programs.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
+import { findFollowed, type Followed } from '../../../core/kepesertaan/follow-payees.ts'
 
 /** What a family receives, as far as this officer may read it. */
 export interface Aid {
-  receives: readonly Receives[]
+  receives: readonly Followed[]
   /** Newest first. */
   payments: readonly Payment[]
   /** Programmes whose recipient for the family is protected: they count as that person's. */
@@ -28,46 +29,64 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
   const { keluarga_id, kode_kabkota, hasHidden } = family
   const individuIds = peopleOf(family).flatMap(({ records }) => records)
   const keluargaIds = keluarga_id === null ? [] : [keluarga_id]
-  const all = await findReceives(act, { individuIds, keluargaIds, kode_kabkota })
-  const known = [...individuIds, ...(await findPlainRecipients(act, all, kode_kabkota))]
+  const all = await findFollowed(act, { individuIds, keluargaIds, kode_kabkota })
+  const known = await findPlainRecipients(
+    act,
+    family,
+    all.flatMap(({ penerima_id }) => penerima_id ?? []),
+  )
   const receives = all.filter(({ penerima_id }) => penerima_id === null || known.includes(penerima_id))
   const withheld = all
     .map(({ program }) => program)
     .filter((program) => !receives.some((one) => one.program === program))
-  const found = await findPayments(act, { ids: [...individuIds, ...keluargaIds], kode_kabkota }, '')
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
-  const payments = found
+  const own = [...individuIds, ...keluargaIds]
+  const left = receives.filter(({ isFollowed }) => isFollowed && !isNeighbour)
+  const ids = [...own, ...left.flatMap((one) => one.keluarga_id ?? [])]
+  const isOwn = (one: Payment): boolean => own.includes(one.individu_id ?? one.keluarga_id ?? '')
+  const isLeft = (one: Payment): boolean =>
+    left.some((place) => place.program === one.program && place.keluarga_id === one.keluarga_id)
+  const payments = (await findPayments(act, { ids, kode_kabkota }, ''))
+    .filter((one) => isOwn(one) || isLeft(one))
     // other news gives a reason, and an amount tells how many members count, and for what
     .filter(({ program, keadaan }) => !withheld.includes(program) && (!isNeighbour || keadaan === 'dibayar'))
-    .map((one) => (isNeighbour || hasHidden ? { ...one, jumlah: null } : one))
+    .map((one) => (isNeighbour || hasHidden || !isOwn(one) ? { ...one, jumlah: null } : one))
   return { receives, payments, withheld }
 }
 
-/** A recipient may have died or left the family since the list was made. */
-async function findPlainRecipients(
+/** The people whom the page shows, and those of these payees who are not protected: they may have died or left since. */
+export async function findPlainRecipients(
   act: Act,
-  all: readonly Receives[],
-  kode_kabkota: string,
+  family: Family,
+  payees: readonly string[],
 ): Promise<string[]> {
-  const ids = all.flatMap(({ penerima_id }) => penerima_id ?? [])
-  if (ids.length === 0) return []
+  const { kode_kabkota } = family
+  const shown = peopleOf(family).flatMap(({ records }) => records)
+  const ids = payees.filter((id) => !shown.includes(id))
+  if (ids.length === 0) return shown
   const { rows } = await sql<{ individu_id: string }>`
     select individu_id from individu
     where individu_id = any (${ids}::uuid[])
       and kode_kabkota = ${kode_kabkota} and protection_level = 'biasa'`.execute(act.tx)
-  return rows.map(({ individu_id }) => individu_id)
+  return [...shown, ...rows.map(({ individu_id }) => individu_id)]
 }
 
 /** One row for each programme and state, with its last payment. */
 export function lookAid(family: Family, { receives, payments }: Aid): Section {
   if (receives.length === 0) return { title: say('keluarga.tanpa_bantuan'), rows: [] }
-  const groups = Map.groupBy(receives, ({ program, status }) => `${program} ${status}`)
+  const groups = Map.groupBy(receives, ({ program, status, isFollowed }) =>
+    [program, status, isFollowed].join(),
+  )
   const rows = [...groups.values()].flatMap((group): Cell[][] => {
     const [first] = group
     if (!first) return []
     const isPending = group.every(({ tanggal_sumber }) => tanggal_sumber === null)
     const state: Cell = isPending
-      ? { text: '', tag: say('sebutan.sedang_didaftarkan'), tone: 'info' }
+      ? {
+          text: '',
+          tag: say(first.isFollowed ? 'keluarga.ikut_pindah' : 'sebutan.sedang_didaftarkan'),
+          tone: 'info',
+        }
       : { text: '', tag: say(`keadaan_bantuan.${first.status}`), tone: AID_TONES[first.status] }
     // news of a family's aid that came under a sealed member's NIK is stored as hers
     const own = payments.filter(
@@ -90,9 +109,9 @@ function holderOf({ program, individu_id, penerima_id }: Receives): string | nul
   return individu_id ?? (SERVED.some((one) => one.program === program && one.isPersonal) ? penerima_id : null)
 }
 
-function formatHolders(family: Family, group: readonly Receives[]): string {
+function formatHolders(family: Family, group: readonly Followed[]): string {
   const holders = peopleOf(family).filter(({ records }) =>
-    group.some((one) => records.includes(holderOf(one) ?? '')),
+    group.some((one) => records.includes((one.isFollowed ? one.penerima_id : holderOf(one)) ?? '')),
   )
   return formatSome(family, holders) || say('sebutan.keluarganya')
 }

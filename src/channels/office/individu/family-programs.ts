@@ -42,7 +42,10 @@ export async function findOpenPrograms(
     from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
     where p.individu_id = any (${members.flatMap(({ records }) => records)}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
       and p.tenggat is not null and p.jalur <> 'khusus'`.execute(act.tx)
-  const taken = [...rows, ...receives.filter(({ status }) => status === 'ikut')].map(({ program }) => program)
+  const taken = [
+    ...rows,
+    ...receives.filter(({ status, isFollowed }) => status === 'ikut' && !isFollowed),
+  ].map(({ program }) => program)
   const open = listFamilyPrograms(act, [kode_kabkota]).filter((program) => !taken.includes(program))
   return { open, hasUsulan: rows.length > 0 }
 }

@@ -21,6 +21,7 @@ import { formatPayments } from '../../../benefits/pembayaran/look-payments.ts'
 import type { Aid } from './family-aid.ts'
 import { personHref } from './person-page.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
+import { lookLedger } from './family-ledger.ts'
 
 /** Where the family lives, whether it is listed, and its decile. */
 export async function lookSummary(act: Act, family: Family, wilayah: WilayahList): Promise<Section> {
@@ -92,6 +93,7 @@ export async function lookBackground(act: Act, family: Family, aid: Aid): Promis
   const housemates = { records: [], keluarga_id: undefined, serumah, kode_kabkota }
   const folded = [
     ...(serumah.length > 0 ? await lookKepesertaan(act, housemates) : []),
+    ...(await lookLedger(act, family, aid)),
     ...formatPayments(aid.payments),
   ]
   return [

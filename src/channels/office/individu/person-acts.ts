@@ -46,7 +46,9 @@ async function findIdleActs(act: Act, person: Person): Promise<string[]> {
     ...(isAlone ? ['sendPindah'] : []),
     // the head confirms these, and starts none
     ...(act.actor.peran === 'kepala_opd' ? ['recordPindahKeluar', 'recordPindahMasuk', 'recordKuasa'] : []),
-    ...((await findPlaces(act, person)).length > 0 ? [] : ['openKelayakan']),
+    ...(person.terdaftar_sejak !== null || (await findPlaces(act, person)).length > 0
+      ? []
+      : ['openKelayakan']),
     ...((await findUnlisted(act, [individu_id])).length > 0 ? [] : ['proposePerson']),
     ...((await needsRujukan(act, person)) ? [] : ['openRujukan']),
     ...(insured.get(individu_id) ? ['startReaktivasi'] : []),

@@ -1,11 +1,11 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { findKeluarga } from '../enter-keluarga.ts'
 import type { Person } from '../open-person.ts'
 import { findFamily } from '../split-keluarga.ts'
 import { isAmong } from './declare.ts'
+import { findFollowed } from '../../../core/kepesertaan/follow-payees.ts'
 
 /** What a person would lose by an erasure. */
 interface Losses {
@@ -40,7 +40,7 @@ async function findPrograms(act: Act, person: Person): Promise<string[]> {
   const keluarga_id = await findKeluarga(act, person)
   const isAlone = (await findFamily(act, person)).length === 0
   const keluargaIds = keluarga_id === null ? [] : [keluarga_id]
-  const aid = await findReceives(act, { kode_kabkota, individuIds: records, keluargaIds })
+  const aid = await findFollowed(act, { kode_kabkota, individuIds: records, keluargaIds })
   return aid.flatMap((one) => {
     const named = one.individu_id ?? one.penerima_id
     return one.status === 'ikut' && (named === null ? isAlone : records.includes(named)) ? one.program : []

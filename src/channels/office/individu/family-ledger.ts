@@ -1,0 +1,93 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { bahasaShown, say } from '../../../platform/lib/language.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { type Entry, findEntries } from '../../../core/kepesertaan/hak/entries.ts'
+import { openAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
+import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
+import { type Aid, findPlainRecipients, formatProgram } from './family-aid.ts'
+
+const MOST_ROWS = 24
+
+/** An entry as this family's page tells it. `dialihkan`: the place went to another family. */
+type Told = Omit<Entry, 'sebab'> & { sebab: Entry['sebab'] | 'dialihkan' }
+
+/** Why the family is paid what it is: the ledger's entries, newest first. Not for neighbours in the village office. */
+export async function lookLedger(act: Act, family: Family, { receives }: Aid): Promise<Section[]> {
+  const people = peopleOf(family).flatMap(({ records }) => records)
+  const own = family.keluarga_id === null ? people : [family.keluarga_id, ...people]
+  const left = receives.flatMap(({ isFollowed, keluarga_id }) => (isFollowed && keluarga_id) || [])
+  const entries = await findEntries(act, family.kode_kabkota, [...own, ...left])
+  const plain = await findPlainRecipients(
+    act,
+    family,
+    entries.map(({ individu_id }) => individu_id),
+  )
+  // an amount counts the members, and those of another family may be protected too
+  const hasAmount = ({ keluarga_id }: Told): boolean => !family.hasHidden && own.includes(keluarga_id)
+  const told = [...Map.groupBy(entries, ({ program, tempat_id }) => `${program} ${tempat_id}`).values()]
+    .flatMap((place) => selectOwn(dropProtected(place, plain), own))
+    .filter((one) => one.sebab !== 'nilai' || hasAmount(one))
+    .toSorted(
+      (a, b) =>
+        b.periode.localeCompare(a.periode) || a.program.localeCompare(b.program) || b.urutan - a.urutan,
+    )
+  if (told.length === 0) return []
+  const rows = told
+    .slice(0, MOST_ROWS)
+    .map((one) => [
+      formatPeriode(monthOf(one.periode)),
+      formatProgram(one.program),
+      say(`riwayat_hak.sebab.${one.sebab}`),
+      formatPayee(family, one),
+      one.berjalan ? formatAmount(act, one, hasAmount(one)) : '',
+    ])
+  const title =
+    told.length > MOST_ROWS ? say('riwayat_hak.terbaru', { jumlah: MOST_ROWS }) : say('riwayat_hak.judul')
+  const columns = [
+    say('riwayat_hak.bulan'),
+    say('label.program'),
+    say('riwayat_hak.perubahan'),
+    say('riwayat_hak.penerima'),
+    say('riwayat_hak.besaran'),
+  ]
+  return [{ title, columns, rows }]
+}
+
+/** A place's history begins after its last protected or erased payee, as if the ledger had been opened then. */
+function dropProtected(place: readonly Entry[], plain: readonly string[]): readonly Entry[] {
+  const last = place.findLastIndex(({ individu_id }) => !plain.includes(individu_id))
+  if (last === -1) return place
+  return place.slice(last + 1).map((one, at) => (at === 0 ? { ...one, sebab: 'dibuka' } : one))
+}
+
+/** Of a place's time with another family, only that it went there. */
+function selectOwn(place: readonly Entry[], own: readonly string[]): Told[] {
+  const isOwn = (one: Entry): boolean => own.includes(one.keluarga_id) || own.includes(one.individu_id)
+  return place.flatMap((one, at): Told[] => {
+    if (isOwn(one)) return [one]
+    const before = place[at - 1]
+    if (!before?.berjalan || !isOwn(before)) return []
+    return [{ ...before, periode: one.periode, urutan: one.urutan, berjalan: false, sebab: 'dialihkan' }]
+  })
+}
+
+/** Only the people on the page are named: they can read that they were shown. */
+function formatPayee(family: Family, { individu_id }: Told): string {
+  const member = peopleOf(family).find(({ records }) => records.includes(individu_id))
+  return member ? shownName(member.fakta) : say('riwayat_hak.bukan_anggota')
+}
+
+function formatAmount(act: Act, entry: Told, isShown: boolean): string {
+  const { program, nilai_enc } = entry
+  if (nilai_enc === null) {
+    const hasRate = PROGRAMS.findLast((one) => one.program === program)?.komponen.length === 0
+    return hasRate ? say('riwayat_hak.tarif') : ''
+  }
+  const jumlah = formatAngka(bahasaShown(), openAmount(act, entry, nilai_enc))
+  return isShown ? say('riwayat_hak.setahun', { jumlah }) : ''
+}
