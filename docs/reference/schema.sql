@@ -6587,6 +6587,57 @@ create policy baca on kelayakan_pindah for select using (dalam_lingkup(kode_kabk
 create policy buat on kelayakan_pindah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant select on kelayakan_pindah to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on kelayakan_pindah to setara_pekerja;
+create table nilai_sebab (
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  program text not null,
+  periode text not null,
+  turun text,
+  ditahan text,
+  sejak text not null,
+  tersegel_id uuid,
+  kode_kabkota text not null,
+  primary key (keluarga_id, individu_id, program, periode, kode_kabkota),
+  constraint nilai_sebab_ada check (((turun is not null) or (ditahan is not null))),
+  check ((ditahan = any (array['data_kurang', 'tenggang', 'tanpa_komponen', 'terendah']))),
+  check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check (sejak ~ '^[0-9]{4}-[0-9]{2}$'),
+  check ((turun = any (array['waktu', 'data', 'surat'])))
+);
+create index nilai_sebab_daftar on nilai_sebab (kode_kabkota, program, periode);
+create policy baca on nilai_sebab for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on nilai_sebab for insert with check ((kode_kabkota = current_setting('app.tetap', true))
+    and (peran_sesi() = 'menteri'));
+create policy buat_daerah on nilai_sebab for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
+    and (((((kode_kabkota || ' ') || periode) || ' ') || program) = current_setting('app.daerah', true)));
+grant insert on nilai_sebab to setara_nasional, setara_pekerja;
+grant select on nilai_sebab to setara_nasional, setara_pekerja, setara_petugas;
+
+create table ramalan (
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  program text not null,
+  mulai text not null,
+  periode text not null,
+  sebab text not null,
+  nilai_enc bytea not null,
+  ditanya uuid[] not null,
+  tersegel_id uuid,
+  kode_kabkota text not null,
+  primary key (keluarga_id, individu_id, program, mulai, kode_kabkota),
+  check (mulai ~ '^[0-9]{4}-[0-9]{2}$'),
+  check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  check ((sebab = any (array['waktu', 'aturan', 'berakhir'])))
+);
+create index ramalan_daftar on ramalan (kode_kabkota, program);
+create policy baca on ramalan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
+create policy buat on ramalan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy hapus on ramalan for delete to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+grant select on ramalan to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert on ramalan to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

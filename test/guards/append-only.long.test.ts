@@ -100,6 +100,7 @@ const CHANGEABLE = [
   'delete petugas_perangkat', // browsers of an officer who lost all keys
   'delete petugas_sesi', // signed out
   'delete pratinjau', // the expected result of a decision, counted again
+  'delete ramalan', // a fall that has happened or no longer threatens; its notice stays
   'delete senyap', // its owner has told an officer that the number is safe again
   'delete sms_dialog', // expired conversations, by setara_pekerja
   'delete subject_key', // erasure, by setara_pekerja

@@ -350,7 +350,7 @@ function changeOf(act: Act, wanted: Wanted, line: Line): Recipient['perubahan'] 
   if (individu_lalu === null || wanted.split.returned.has(line.id)) return 'baru'
   if (individu_lalu !== individu_id || desa_lalu !== kode_desa) return 'berubah'
   if (wanted.split.rearranged.has(individu_id)) return 'berubah'
-  if (!nilai_enc || !nilai_lalu) return wanted.isRepriced ? 'berubah' : 'tetap'
+  if (!nilai_enc || !nilai_lalu) return wanted.isRepriced || nilai_enc || nilai_lalu ? 'berubah' : 'tetap'
   const before = { ...wanted, ask: { ...wanted.ask, periode: wanted.regency.periode_lalu ?? '' } }
   return openWorth(act, wanted, line, nilai_enc) === openWorth(act, before, line, nilai_lalu)
     ? 'tetap'

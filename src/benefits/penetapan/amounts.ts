@@ -1,74 +1,109 @@
-import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { sql, type RawBuilder } from 'kysely'
+import { withPlan } from '../../platform/db/plans.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { hashKomponen, KOMPONEN } from '../kelayakan/details.ts'
-import { addPeriode } from '../../core/periode/periode.ts'
+import { sealAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
+import { holderOf } from '../../core/kepesertaan/hak/entries.ts'
+import { monthOf } from '../../core/periode/wib.ts'
 import { priceAnswers } from '../program/answers-sql.ts'
-import { type Before, countedPlaces } from './candidates.ts'
+import type { Program } from '../program/program.ts'
 import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
-import { isExcludedSql } from '../../core/penduduk/awaited.ts'
-import { sealAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
+import { type Before, countedPlaces, withReceived } from './candidates.ts'
+import { findEndedComponents } from './nilai/ended-components.ts'
+import { settlePlaces, type Lowered } from './nilai/settle-places.ts'
+import { type Priced, type LastAmount, findLastAmounts, findLastRate } from './nilai/last-amounts.ts'
+import type { MemberRow } from './nilai/members.ts'
 
-interface Counted {
-  keluarga_id: string
-  individu_id: string
-  tanda: number[]
-}
+type Writer = Pick<Act, 'tx' | 'keystore'>
 
 /**
- * Stores what each place is worth where that depends on the members: rupiah, sealed, because an amount may say who is pregnant or has
- * a disability. The other programmes give everybody the amount of their file.
+ * Stores what each place is worth where that depends on the members, or is held above the programme's rate: rupiah, sealed, because
+ * an amount may say who is pregnant or has a disability. Returns the people who must be told that theirs has fallen.
  */
 export async function insertAmounts(
-  act: Pick<Act, 'tx' | 'keystore'>,
+  act: Writer,
   scope: Scope,
   own: Listed,
   before: Before,
-) {
-  const { rule } = own
-  if (rule.komponen.length === 0) return
+): Promise<string[]> {
   const { kode_kabkota, periode } = scope
-  const { rows } =
-    await sql<Counted>`${countedPlaces(scope, own, before, await findEnded(act, scope, rule.program))}`.execute(
-      act.tx,
-    )
+  const { rule } = own
+  const { program } = rule
+  const isFlat = rule.komponen.length === 0
+  if (isFlat && !(await isRateLowered(act, scope, own))) return []
+  const ended = await findEndedComponents(act, scope, program)
+  const places = await pricePlaces(act, rule, countedPlaces(scope, own, before, ended))
+  const lowered = await findLowered(act, scope, own, before, places)
+  const settled =
+    lowered.length === 0
+      ? []
+      : await withPlan(act, 'decisionCases', () => settlePlaces(act, scope, { rule, ended }, lowered))
+  const held = new Map(settled.filter(({ ditahan }) => ditahan).map(({ id, jumlah }) => [id, jumlah]))
+  const sealed = places
+    .filter(({ id }) => !isFlat || held.has(id))
+    .map(({ id, keluarga_id, individu_id, sure }) => {
+      const place = { keluarga_id, individu_id, program, periode }
+      return { ...place, nilai_enc: sealAmount(act, place, held.get(id) ?? sure), kode_kabkota }
+    })
+  await insertRows(act.tx, 'penetapan_nilai', sealed)
+  const causes = settled.flatMap(({ keluarga_id, individu_id, turun, ditahan, sejak, tersegel_id }) =>
+    turun || ditahan
+      ? { keluarga_id, individu_id, program, periode, turun, ditahan, sejak, tersegel_id, kode_kabkota }
+      : [],
+  )
+  await insertRows(act.tx, 'nilai_sebab', causes)
+  return settled.flatMap(({ turun, tersegel_id, individu_id }) => (turun ? (tersegel_id ?? individu_id) : []))
+}
+
+/** Since the last list, or before it while places still keep the higher one. */
+async function isRateLowered(act: Writer, scope: Scope, own: Listed): Promise<boolean> {
+  const { program, file } = own.rule
+  if (!file.jumlah?.nilai || scope.lalu === null) return false
+  if ((await findLastRate(act, scope, own)) > file.jumlah.nilai) return true
+  const { rows } = await sql`
+    select ditahan from nilai_sebab
+    where kode_kabkota = ${scope.kode_kabkota} and program = ${program} and periode = ${scope.lalu} and ditahan is not null
+    limit 1`.execute(act.tx)
+  return rows.length > 0
+}
+
+async function pricePlaces({ tx }: Writer, rule: Program, counted: RawBuilder<unknown>): Promise<Priced[]> {
+  const { rows } = await sql<{
+    keluarga_id: string
+    individu_id: string
+    tanda: number[]
+  }>`${counted}`.execute(tx)
   const prices = priceAnswers(
     rule,
     rows.map(({ tanda }) => tanda),
   )
-  const sealed = rows.map(({ keluarga_id, individu_id }, n) => {
-    const place = { keluarga_id, individu_id, program: rule.program, periode }
-    return { ...place, nilai_enc: sealAmount(act, place, prices[n] ?? 0), kode_kabkota }
-  })
-  await insertRows(act.tx, 'penetapan_nilai', sealed)
+  return rows.map((row, at) => ({ ...row, id: holderOf(rule.isPersonal, row), sure: prices[at] ?? 0 }))
 }
 
-/** A component that ended by a letter is not paid again while the facts that led to it are corrected: for a year. */
-const ENDED_MONTHS = 12
-
-/** Who no longer counts for a component, by its code: decided earlier, or by this month's letter. */
-async function findEnded(
-  act: Pick<Act, 'tx' | 'keystore'>,
-  { kode_kabkota, periode, keluar }: Scope,
-  program: string,
-): Promise<ReadonlyMap<string, readonly string[]>> {
-  const { rows } = await sql<{ individu_id: string; komponen_bi: Buffer }>`
-    select k.individu_id, k.komponen_bi from kelayakan k
-    join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
-    where k.kode_kabkota = ${kode_kabkota} and k.program = ${program} and k.komponen_bi is not null
-      and p.periode >= ${addPeriode(periode, -ENDED_MONTHS)}
-      and (${isExcludedSql('p')} or p.perkara_id = any (${keluar}::uuid[]))`.execute(act.tx)
-  const ended = rows.flatMap(({ individu_id, komponen_bi }) =>
-    KOMPONEN.filter((kode) => hashKomponen(act, individu_id, kode).equals(komponen_bi)).map((kode) => ({
-      kode,
-      individu_id,
-    })),
+/** With them the split-off families, since what those take along is not kept by the one that they left. */
+async function findLowered(
+  act: Writer,
+  scope: Scope,
+  own: Listed,
+  before: Before,
+  places: readonly Priced[],
+): Promise<Lowered[]> {
+  const { isPersonal, komponen } = own.rule
+  const amounts = await findLastAmounts(act, scope, own, places)
+  const none: LastAmount = { jumlah: 0, ditahan: null, months: [monthOf(scope.periode)] }
+  const lowered = places.flatMap((place) => {
+    const last = amounts.get(place.id) ?? none
+    return place.sure === 0 || place.sure < last.jumlah || last.splitFrom
+      ? { ...place, last, members: [] }
+      : []
+  })
+  if (lowered.length === 0 || komponen.length === 0) return lowered
+  const { rows } = await sql<MemberRow>`
+    select * from ${withReceived(scope, own, before)} o
+    where ${sql.ref(isPersonal ? 'individu_id' : 'keluarga_id')} = any (${lowered.map(({ id }) => id)}::uuid[])`.execute(
+    act.tx,
   )
-  return new Map(
-    [...Map.groupBy(ended, ({ kode }) => kode)].map(([kode, own]) => [
-      kode,
-      own.map((one) => one.individu_id),
-    ]),
-  )
+  const members = Map.groupBy(rows, (row) => holderOf(isPersonal, row))
+  return lowered.map((place) => ({ ...place, members: members.get(place.id) ?? [] }))
 }

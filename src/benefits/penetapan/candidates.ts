@@ -97,7 +97,7 @@ function membersSql(
 }
 
 /** The living, with what they receive themselves. */
-function withReceived(scope: Scope, own: Listed, before: Before): RawBuilder<unknown> {
+export function withReceived(scope: Scope, own: Listed, before: Before): RawBuilder<unknown> {
   const { joins, program } = receivedSql(scope, own, { to: 'o', asker: 'individu', ...before })
   return sql`(select o.*, ${program} as program, '{}'::text[] as menolak from ${peopleSql(scope)} o ${joins} where o.hidup)`
 }

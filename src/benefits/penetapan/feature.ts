@@ -21,6 +21,7 @@ import { DAERAH_WORK } from './daerah-work.ts'
 import { DECISION_WORK } from './decision-work.ts'
 import { COMPARE_JOB } from '../../core/penduduk/ubahan/ubahan.ts'
 import { runComparison } from './ubahan/note-differences.ts'
+import { FORECAST_JOB, announceFalls } from './nilai/announce-falls.ts'
 
 export const feature: Feature<{ sampel_per_10000: number }> = {
   acts: [
@@ -73,6 +74,11 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
     [REVIEW_JOB]: {
       about: 'After each list, opens a review of recipients whom the rule would refuse.',
       run: (isi) => referReviewed(deps, sistem, isi),
+    },
+    [FORECAST_JOB]: {
+      about: 'Also after each list: announces two months ahead that aid may fall or end.',
+      cron: '40 14 5 * *',
+      run: (isi) => announceFalls(deps, sistem, isi),
     },
     [ALIVE_JOB]: {
       about: 'Restores the aid of people who were wrongly recorded as dead.',

@@ -22,6 +22,7 @@ import {
   type Followed,
   followPayees,
 } from '../../core/kepesertaan/follow-payees.ts'
+import { hasUnseen } from './nilai/show-amounts.ts'
 
 /** What one programme means for a family: whether it receives, how much, and the reason. */
 export interface Aid {
@@ -90,6 +91,7 @@ export async function findAid(
     lists,
   )
   const awaited = await findAwaited(act, person)
+  const isPartial = await hasUnseen(act, kode_kabkota, lines, people)
   const list = (await readRules(act, kode_kabkota, periode, lists))
     .filter(({ program }) => program !== DTKS)
     .map((program) => {
@@ -108,7 +110,13 @@ export async function findAid(
         const isAwaited = !recorded.isReceiving && awaited.includes(program.program)
         return isAwaited ? { program, ...AWAITED, whose } : { ...recorded, nasihat: [], decided: null, whose }
       }
-      const one = { known, asked, lines: selectOwn(lines, program, holders), isListed: decided !== null }
+      const one = {
+        known,
+        asked,
+        lines: selectOwn(lines, program, holders),
+        isListed: decided !== null,
+        isPartial,
+      }
       const arrived = tellArrived(act, program, one, selectOwn(arrivals, program, holders))
       if (arrived) return { ...arrived, nasihat: [], decided: null, whose }
       if (one.lines.length === 0 && awaited.includes(program.program)) return { program, ...AWAITED, whose }
@@ -308,6 +316,8 @@ interface Asked {
   lines: readonly Line[]
   /** This month decided who gets it here. */
   isListed: boolean
+  /** The list counted somebody whom the reader may not know of. */
+  isPartial: boolean
 }
 
 function tellProgram(act: Pick<Act, 'keystore'>, program: Program, one: Asked): Told {
@@ -353,10 +363,18 @@ function askedOf(program: Program, known: KnownFamily, people: readonly Row[]): 
 }
 
 /** Rupiah of these places together. A sum that the household's own members don't explain could tell of a sealed one. */
-function worthOf(act: Pick<Act, 'keystore'>, program: Program, places: readonly Line[], { known }: Asked) {
-  if (program.komponen.length === 0) return program.file.jumlah?.nilai ?? null
+function worthOf(
+  act: Pick<Act, 'keystore'>,
+  program: Program,
+  places: readonly Line[],
+  { known, isPartial }: Asked,
+) {
+  if (program.komponen.length === 0) {
+    const [held] = places
+    return held?.nilai_enc ? openAmount(act, held, held.nilai_enc) : (program.file.jumlah?.nilai ?? null)
+  }
   const sum = sumBy(places, ({ nilai_enc, ...place }) => (nilai_enc ? openAmount(act, place, nilai_enc) : 0))
-  return program.isPersonal || sum <= (payOf(program, known)?.dari ?? 0) ? sum : null
+  return program.isPersonal || !isPartial || sum <= (payOf(program, known)?.dari ?? 0) ? sum : null
 }
 
 function gets(row: Row, { program }: Program): boolean {

@@ -29,6 +29,8 @@ import { hashOf } from '../program/program-hash.ts'
 import { bookList } from './book-list.ts'
 import { recordHeldBack } from './ubahan/held-back.ts'
 import type { Difference } from './ubahan/compare-changes.ts'
+import { notifyAmounts } from './nilai/notify-amounts.ts'
+import { enqueueForecast } from './nilai/announce-falls.ts'
 
 /** A list that the regent has decided. */
 export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', string>
@@ -48,7 +50,7 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
     const fakta = await saveFacts(act, scope, rules)
     const before = { into: 'penetapan_butir', decided: [] } as const
     await insertProgram(act, scope, own, before)
-    await insertAmounts(act, scope, own, before)
+    await notifyAmounts(act, scope, 'turun', await insertAmounts(act, scope, own, before))
     await bookList(act, scope, own)
     await insertCounts(act.tx, scope, [own])
     return nameList(act, scope, own, fakta)
@@ -74,6 +76,7 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
     await settleRestored(act, scope)
     const review = { kode_kabkota, periode, daerah: program }
     await enqueue(act.tx, { nama: REVIEW_JOB, isi: review, key: penetapan_id })
+    await enqueueForecast(act, kode_kabkota)
     await clearFacts(act, scope)
     const counts = { kabar, keluar: leaving.length, usulan: usulan.length }
     const isi = { ...counts, akar: akar.toString('hex'), manifes, penetapan_id, periode, program }

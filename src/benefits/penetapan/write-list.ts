@@ -25,6 +25,8 @@ import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
 import { bookList } from './book-list.ts'
 import { recordHeldBack } from './ubahan/held-back.ts'
+import { notifyAmounts } from './nilai/notify-amounts.ts'
+import { enqueueForecast } from './nilai/announce-falls.ts'
 
 /** The part of the ministry's decision that the lists need. */
 export interface Penetapan {
@@ -74,6 +76,7 @@ async function writeRegency(act: Act, penetapan: Penetapan, kode_kabkota: string
   })
   // for who was said to be alive while this list was being written
   await enqueue(act.tx, { nama: ALIVE_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+  await enqueueForecast(act, kode_kabkota)
   await enqueueUnranked(act, kode_kabkota)
   await clearFacts(act, scope)
   const isi = {
@@ -100,7 +103,7 @@ async function writeLines(act: Act, scope: Scope, rules: MonthRules): ReturnType
   for (const [n, program] of rules.programs.entries()) {
     const before = { into: 'penetapan_butir', decided: rules.programs.slice(0, n) } as const
     await insertProgram(act, scope, program, before)
-    await insertAmounts(act, scope, program, before)
+    await notifyAmounts(act, scope, 'turun', await insertAmounts(act, scope, program, before))
     await bookList(act, scope, program)
   }
   return closeList(act, scope, rules, fakta)

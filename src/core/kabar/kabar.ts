@@ -1,4 +1,10 @@
-import { type Bahasa, formatText, type WordKey } from '../../platform/lib/words/words.ts'
+import {
+  type Bahasa,
+  formatText,
+  type WordKey,
+  findText,
+  type Words,
+} from '../../platform/lib/words/words.ts'
 
 type KodeOf<K> = K extends `kabar.${infer Kode}` ? Kode : never
 
@@ -9,8 +15,19 @@ export type KodeKabar = KodeOf<WordKey>
  * The text of a notice: what happened, what comes next, and that nothing was lost. It fits in one SMS, and contains no name,
  * no NIK and no program.
  */
-export function sayKabar(bahasa: Bahasa, kode: KodeKabar): string {
-  return formatText(bahasa, `kabar.${kode}`)
+export function sayKabar(bahasa: Bahasa, kode: KodeKabar, alasan: string | null = null): string {
+  return findAmountText(bahasa, alasan) ?? formatText(bahasa, `kabar.${kode}`)
+}
+
+/**
+ * A notice about an amount is `penetapan.hasil` with the reason `nilai.<kind>`. After a rollback the previous release sends that
+ * code's general text; for a code that it does not know, it would print the key.
+ */
+export type AmountNotice = keyof Words['kabarNilai']
+
+export function findAmountText(bahasa: Bahasa, alasan: string | null): string | undefined {
+  const [group, kind] = alasan?.split('.') ?? []
+  return group === 'nilai' ? findText(bahasa, `kabarNilai.${kind}`) : undefined
 }
 
 /**

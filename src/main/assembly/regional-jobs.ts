@@ -37,6 +37,7 @@ export const REGIONAL_JOBS: ReadonlySet<string> = new Set([
   'pendamping.undi',
   'penetapan.daerah',
   'penetapan.hidup_lagi',
+  'penetapan.ramalan',
   'penetapan.tulis',
   'penetapan.ubahan',
   'penetapan.ulang',

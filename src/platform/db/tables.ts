@@ -1583,6 +1583,18 @@ export interface NikIndeks {
   segel: Generated<number>
 }
 
+export interface NilaiSebab {
+  keluarga_id: string
+  individu_id: string
+  program: string
+  periode: string
+  turun: string | null
+  ditahan: string | null
+  sejak: string
+  tersegel_id: string | null
+  kode_kabkota: string
+}
+
 export interface NomorPenguji {
   pengirim_bi: Buffer
 }
@@ -2679,6 +2691,19 @@ export interface Putaran {
   kode_kabkota: string
 }
 
+export interface Ramalan {
+  keluarga_id: string
+  individu_id: string
+  program: string
+  mulai: string
+  periode: string
+  sebab: string
+  nilai_enc: Buffer
+  ditanya: string[]
+  tersegel_id: string | null
+  kode_kabkota: string
+}
+
 export interface Rancangan {
   rancangan_id: string
   program: string
@@ -3376,6 +3401,7 @@ export interface DB {
   musyawarah_izin: MusyawarahIzin
   musyawarah_kelompok: MusyawarahKelompok
   nik_indeks: NikIndeks
+  nilai_sebab: NilaiSebab
   nomor_penguji: NomorPenguji
   padan_berkas: PadanBerkas
   padan_daftar: PadanDaftar
@@ -3460,6 +3486,7 @@ export interface DB {
   pratinjau: Pratinjau
   program_nilai: ProgramNilai
   putaran: Putaran
+  ramalan: Ramalan
   rancangan: Rancangan
   rate_count: RateCount
   rencana: Rencana

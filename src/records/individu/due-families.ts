@@ -4,11 +4,10 @@ import { receivesSql } from '../../core/kepesertaan/receives.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { expectedBirth } from '../../core/penduduk/kehamilan.ts'
 import { openRentan } from '../../core/penduduk/rentan.ts'
-import { dateOf, periodeOf } from '../../core/periode/wib.ts'
-import { addPeriode } from '../../core/periode/wib.ts'
-import type { FamilyState } from './rank-families.ts'
-import { FRESH_MONTHS } from './rank-families.ts'
+import { dateOf, periodeOf, addPeriode } from '../../core/periode/wib.ts'
+import { type FamilyState, FRESH_MONTHS } from './rank-families.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
+import { unansweredSql } from './find-questions.ts'
 
 /** Sources behind which no human looked at the person: a file that was imported again, a record that moved. */
 export const MACHINES: readonly string[] = ['impor', 'daerah_asal']
@@ -32,6 +31,7 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
   const since = `${addPeriode(periodeOf(act.now), -FRESH_MONTHS)}${today.slice(7)}`
   const asked = [...(await findBirths(act, kode_desa)), ...(await findDeaths(act, kode_desa))]
   const keluargaIds = await findKeluargaIds(act, kode_desa)
+  const { rows: unanswered } = await unansweredSql(keluargaIds, kode_kabkota).execute(act.tx)
   const { rows } = await sql<DueFamily>`
     with orang as materialized (
       select i.individu_id, i.status_padan, a.keluarga_id, a.hubungan_keluarga,
@@ -66,7 +66,8 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
       select distinct keluarga_id from penetapan_butir
       where kode_desa = ${kode_desa} and kode_kabkota = ${kode_kabkota} and starts_with(alasan, 'program.menunggu')
         and alasan not in ('program.menunggu_desil', 'program.menunggu_nik')
-        and periode = (select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota})),
+        and periode = (select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota})
+      union select keluarga_id from orang where individu_id = any (${unanswered.map((one) => one.individu_id)}::uuid[])),
     periksa as (
       select o.*, greatest(o.diisi, k.hari, h.hari, d.hari) as hari,
         greatest(h.tinjau, l.hari) = ${today}::date

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { expectedBirth } from '../../core/penduduk/kehamilan.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
@@ -31,6 +31,8 @@ export async function findQuestions(
   const facts = await findFaktaBulk(act, records)
   const eventsOf = Map.groupBy(await findPeristiwa(act, { records, kode_kabkota }), (one) => one.individu_id)
   const today = dateOf(act.now)
+  const { rows: open } = await unansweredSql(keluargaIds, kode_kabkota).execute(act.tx)
+  const unanswered = new Set(open.map(({ individu_id }) => individu_id))
   const asked = []
   for (const { individu_id, keluarga_id } of rows) {
     const fakta = facts.get(individu_id)
@@ -40,12 +42,23 @@ export async function findQuestions(
     const questions = [
       isBirthDue && 'apakah anaknya sudah lahir?',
       words?.arah === 'meninggal' && 'ada kabar duka yang belum pasti',
+      unanswered.has(individu_id) && 'kapan lahirnya, apakah sekolah, dan di kelas berapa?',
       ...askEvents(eventsOf.get(individu_id) ?? [], today),
     ]
     for (const one of questions)
       if (one) asked.push({ individu_id, keluarga_id, text: `${shownName(fakta)}: ${one}` })
   }
   return Map.groupBy(asked, (one) => one.keluarga_id)
+}
+
+/** The members of these families whose missing school or date of birth decides an announced fall of their aid. */
+export function unansweredSql(
+  keluargaIds: readonly string[],
+  kode_kabkota: string,
+): RawBuilder<{ individu_id: string }> {
+  return sql`
+    select unnest(ditanya) as individu_id from ramalan
+    where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${keluargaIds}::uuid[]) and tersegel_id is null`
 }
 
 /** What was to be asked again by now. */

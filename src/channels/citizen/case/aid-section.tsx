@@ -15,6 +15,7 @@ import type { TypedReport } from './report-matter.ts'
 import { AidReportForm, type ReportOutcome } from './report-section.tsx'
 import { isCash, isHeld, splitAid } from './summary.ts'
 import { sayAmount, sayStop, sayStopped } from './summary-words.ts'
+import { formatAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
 
 interface Props {
   context: PageContext
@@ -65,7 +66,7 @@ function AidCard(props: Props & { one: ShownAid }) {
   const { context, own, one } = props
   const { bahasa } = context
   const { bantuan: kata } = wordsIn(bahasa).kasus
-  const { program, isReceiving, alasan, payments } = one
+  const { program, isReceiving, alasan, payments, notes = [] } = one
   const stop = own.saya?.isCard && own.saya.stops.find((each) => each.program === program.program)
   return (
     <div class="kartu kartu--bantuan" id={anchorOfAid(program.program)}>
@@ -78,6 +79,7 @@ function AidCard(props: Props & { one: ShownAid }) {
         )}
       </h3>
       {isReceiving && <Worth bahasa={bahasa} aid={one} />}
+      {isReceiving && notes.length > 0 && <p class="govuk-body">{formatAmountNotes(bahasa, notes)}</p>}
       <Reason bahasa={bahasa} own={own} aid={one} />
       {stop && <p class="govuk-body">{sayStopped(bahasa, stop)}</p>}
       {!one.isPlaceOnly && ((isReceiving && !stop) || payments.length > 0) && (

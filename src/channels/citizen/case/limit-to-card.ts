@@ -50,6 +50,7 @@ function limitAid(aid: ShownAid): ShownAid {
     jumlah: isReceiving && program.komponen.length === 0 ? jumlah : null,
     alasan: alasan === 'program.berakhir' ? alasan : plain,
     nasihat: [],
+    notes: [],
     decided: null,
     payments: listPaid(payments),
   }

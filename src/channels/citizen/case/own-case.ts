@@ -24,6 +24,7 @@ import type { Words } from '../../../platform/lib/words/words.ts'
 import type { Tie } from './tie.ts'
 import type { TicketUse } from './ticket-use.ts'
 import type { Recorded } from './read-recorded.ts'
+import type { AmountNote } from '../../../benefits/penetapan/nilai/show-amounts.ts'
 
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {
@@ -125,6 +126,7 @@ export interface AidPart extends FamilyAid {
 }
 
 export interface ShownAid extends Aid {
+  notes?: readonly AmountNote[]
   payments: readonly Payment[]
   /** A proposal of the family has named this programme. */
   isAsked: boolean

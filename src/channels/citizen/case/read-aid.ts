@@ -17,6 +17,7 @@ import type { AidPart, MyAid, Stop } from './own-case.ts'
 import { readGranted } from './read-granted.ts'
 import { readTurns } from './read-turns.ts'
 import { listOwnCases, readTie, type Tie, withTie } from './tie.ts'
+import { findAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
 
 interface Read {
   saya: MyAid | null
@@ -91,6 +92,11 @@ async function completeAid(
 ): Promise<AidPart> {
   const { records, kode_kabkota } = tie.person
   const proposed = await findProposed(act, tie)
+  const notesOf = await findAmountNotes(
+    act,
+    tie.person,
+    aid.list.filter(({ isReceiving }) => isReceiving),
+  )
   const list = aid.list.map((one) => {
     const whose = [...records, ...one.whose]
     const name = one.program.program
@@ -104,6 +110,7 @@ async function completeAid(
     return {
       ...one,
       payments: said.filter(isOwn),
+      notes: notesOf(one),
       isAsked: asked.length > 0,
       isProposed: !one.isReceiving && (isUnlisted || asked.some(({ isOpen }) => isOpen)),
     }

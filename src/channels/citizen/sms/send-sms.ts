@@ -15,6 +15,7 @@ import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
 import { type Carrier, Refused } from './carrier.ts'
 import { referenceOf } from './smpp-link.ts'
 import { IS_WITHHELD } from '../../../core/kabar/withheld.ts'
+import { findAmountText } from '../../../core/kabar/kabar.ts'
 
 export const KABAR_SMS = 'kabar.sms'
 
@@ -32,6 +33,7 @@ interface Outgoing {
   individu_id: string
   perkara_id: string | null
   kode: string
+  alasan: string | null
   kode_kabkota: string
   nomor_enc: Buffer
   /** The number of this try, from 1. */
@@ -125,7 +127,7 @@ async function claim(
   const locked = await lockDue(act, due, kode_kabkota)
   // read again under the lock, since another process may have claimed some just before
   const { rows } = await sql<Outgoing>`
-    select kabar_id, individu_id, p.perkara_id, p.kode, kode_kabkota, t.nomor_enc,
+    select kabar_id, individu_id, p.perkara_id, p.kode, p.alasan, kode_kabkota, t.nomor_enc,
       coalesce(k.percobaan, 0) + 1 as percobaan,
       exists (select from kabar p2 join sms_kirim k2 using (kabar_id, kode_kabkota)
         where p2.individu_id = p.individu_id and p2.kode_kabkota = p.kode_kabkota
@@ -151,8 +153,9 @@ async function claim(
   const languages = await findBahasaBulk(act, people)
   const claimed = rows.flatMap((message) => {
     const key = keys.get(message.individu_id)
+    const bahasa = languages.get(message.individu_id) ?? 'id'
     // a later version may have written a code that this one does not know
-    const text = findText(languages.get(message.individu_id) ?? 'id', `kabar.${message.kode}`)
+    const text = findAmountText(bahasa, message.alasan) ?? findText(bahasa, `kabar.${message.kode}`)
     if (!key || text === undefined) return []
     const nomor = act.keystore.decryptField(key, targetCell(message.individu_id), message.nomor_enc)
     return [{ message, nomor, text }]

@@ -23,6 +23,7 @@ import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
 import { lookKuasa } from '../../../records/individu/look-kuasa.ts'
+import { lookAmounts } from './family-amounts.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -71,6 +72,7 @@ async function showFamily(
         ...(await markSilenced(act, [await lookSummary(act, family, deps.wilayah)])),
         lookAid(family, aid),
         ...(await lookKuasa(act, members)),
+        ...(await lookAmounts(act, family, aid)),
         ...(await lookCatatanBantuan(act, person, aid.withheld)),
       ]}
       findings={await lookFamilyFindings(act, family)}

@@ -103,8 +103,8 @@ function formatLetter(letter: Letter): string {
   return `${formatAddressee(letter)}: ${formatSubjects(letter)}`
 }
 
-function formatSubject({ kode }: Surat): string {
-  return sayKabar('id', kode).split('.')[0] ?? ''
+function formatSubject({ kode, alasan }: Surat): string {
+  return sayKabar('id', kode, alasan).split('.')[0] ?? ''
 }
 
 /** A sealed person is in no list by name: the code of the case is enough for who works on it. */

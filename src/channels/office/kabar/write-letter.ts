@@ -94,7 +94,7 @@ function writeMessage(bahasa: Bahasa, notice: Surat, { proposals, refusals }: De
     refusal?.criterion && sayCriterion(refusal.criterion, (key) => findText(bahasa, key)),
   )
   return {
-    kata: sayKabar(bahasa, kode),
+    kata: sayKabar(bahasa, kode, alasan),
     tentang,
     alasan: ending && alasan !== null ? writeEnding(bahasa, alasan, ending.kata) : null,
     penolakan: penolakan || null,

@@ -85,12 +85,16 @@ async function findWorth(act: Act, month: Month): Promise<Worth[]> {
       periode: list?.startsWith(periode) ? list : periode,
     })
     const { file, komponen = [] } = programs.find((one) => one.program === program) ?? {}
+    const own = list === undefined ? [] : await findSealed(act, month, { program, periode: list })
     if (komponen.length > 0) {
-      const own = list === undefined ? [] : await findSealed(act, month, { program, periode: list })
       found.push(own.map((one) => ({ program, periode, ...one })))
     } else if (file?.jumlah) {
-      const setahun = (file.jumlah.nilai * MONTHS_IN.tahun) / MONTHS_IN[file.jumlah.per]
-      found.push([{ program, periode, pemilik_id: null, setahun }])
+      const times = MONTHS_IN.tahun / MONTHS_IN[file.jumlah.per]
+      found.push([{ program, periode, pemilik_id: null, setahun: file.jumlah.nilai * times }])
+      // places that still keep a higher rate
+      found.push(
+        own.map(({ pemilik_id, setahun: rate }) => ({ program, periode, pemilik_id, setahun: rate * times })),
+      )
     }
   }
   return found.flat()

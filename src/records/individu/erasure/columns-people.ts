@@ -116,6 +116,7 @@ export const PEOPLE: Declarations = {
   },
   penetapan_butir: { stays: 'sejak alasan keraguan' },
   hak: { stays: 'sebab nilai_enc' },
+  ramalan: { stays: 'nilai_enc' },
   penetapan_nilai: { stays: 'nilai_enc' },
   susulan: { stays: 'nilai_enc' },
   // by id and without names; an auditor computes the month again from it

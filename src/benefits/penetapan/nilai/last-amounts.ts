@@ -1,0 +1,168 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { sql, type RawBuilder } from 'kysely'
+import { withPlan } from '../../../platform/db/plans.ts'
+import type { HoldCause } from './settle-amount.ts'
+import { type Valued, openAmount, openAmounts } from '../../../core/kepesertaan/hak/sealed-amount.ts'
+import type { Scope } from '../scope.ts'
+import type { Listed } from '../programs.ts'
+import { readDecided } from '../../program/published-store.ts'
+import { lastLines, arrivalsSql } from '../places.ts'
+import { monthOf, addPeriode } from '../../../core/periode/wib.ts'
+import { holderOf } from '../../../core/kepesertaan/hak/entries.ts'
+
+/** A place of this month's list, with what its rule gives. */
+export interface Priced {
+  /** Its holder. */
+  id: string
+  keluarga_id: string
+  individu_id: string
+  sure: number
+}
+
+/** What a place was last worth. */
+export interface LastAmount {
+  jumlah: number
+  ditahan: HoldCause | null
+  /** The months whose ages and rule may have given it, the likeliest first. */
+  months: readonly string[]
+  /** The place is new, and the amount is that of this family, from which its own has split. */
+  splitFrom?: string
+  /** Who held the place in the last list, if another does now. */
+  transferredFrom?: string
+}
+
+/** A place's stored amount in one list, and why it is held. */
+export interface StoredAmount extends Valued {
+  nilai_enc: Buffer
+  ditahan: HoldCause | null
+  sejak: string | null
+}
+
+type Reader = Pick<Act, 'tx' | 'keystore'>
+
+/** An amount may arrive from another regency held, without the month that gave it. */
+const ARRIVAL_MONTHS_BACK = [0, 3, 12]
+
+/** By holder of today: the amount follows a place through transfers, moves and interruptions. Of two places the higher counts. */
+export async function findLastAmounts(
+  act: Reader,
+  scope: Scope,
+  own: Listed,
+  places: readonly Priced[],
+): Promise<Map<string, LastAmount>> {
+  const listed = await findListedAmounts(act, scope, own)
+  const found = new Map(listed)
+  const offer = (id: string, last: LastAmount): void => {
+    if (last.jumlah > (found.get(id)?.jumlah ?? 0)) found.set(id, last)
+  }
+  for (const [id, last] of await findArrived(act, scope, own)) offer(id, last)
+  if (listed.size === 0 && own.isFirst) return found
+  const links = await findLinks(act, scope, own)
+  for (const { id, hal, asal_id } of links) {
+    const origin = hal === 'beralih' && listed.get(asal_id)
+    if (origin) offer(id, { ...origin, transferredFrom: asal_id })
+  }
+  for (const { id, hal, asal_id } of links) {
+    const origin = hal === 'pecah' && !found.has(id) && listed.get(asal_id)
+    if (origin) offer(id, { ...origin, splitFrom: asal_id })
+  }
+  const restored = new Set(links.flatMap(({ id, hal }) => (hal === 'kembali' ? id : [])))
+  // earlier releases listed a place without a component at Rp0
+  const lost = places.filter(({ id, sure }) => !found.get(id)?.jumlah && (sure === 0 || restored.has(id)))
+  for (const [id, last] of await findOlder(act, scope, own, lost)) offer(id, last)
+  return found
+}
+
+/** Rows of `StoredAmount`. `which`: a condition on `n`. */
+export function storedAmountsSql(
+  kode_kabkota: string,
+  program: string,
+  which: RawBuilder<unknown>,
+): RawBuilder<StoredAmount> {
+  return sql<StoredAmount>`
+    select n.keluarga_id, n.individu_id, n.program, n.periode, n.nilai_enc, s.ditahan, s.sejak from penetapan_nilai n
+    left join nilai_sebab s on s.kode_kabkota = n.kode_kabkota and s.program = n.program and s.periode = n.periode
+      and s.keluarga_id = n.keluarga_id and s.individu_id = n.individu_id
+    where n.kode_kabkota = ${kode_kabkota} and n.program = ${program} and ${which}`
+}
+
+/** What the last list paid where it stored no amount; 0 for a programme by components. */
+export async function findLastRate(
+  act: Reader,
+  { kode_kabkota, lalu }: Scope,
+  { rule }: Listed,
+): Promise<number> {
+  if (lalu === null || rule.komponen.length > 0) return 0
+  const rules = await readDecided(act, { kode_kabkota, periode: lalu })
+  const rate = rules.find(({ program }) => program === rule.program)?.file.jumlah
+  return rate && rate.per === rule.file.jumlah?.per ? rate.nilai : 0
+}
+
+async function findListedAmounts(act: Reader, scope: Scope, own: Listed): Promise<Map<string, LastAmount>> {
+  const { kode_kabkota, lalu } = scope
+  if (lalu === null) return new Map()
+  const { rows } = await storedAmountsSql(kode_kabkota, own.rule.program, sql`n.periode = ${lalu}`).execute(
+    act.tx,
+  )
+  const found = new Map(openStored(act, own, rows))
+  const jumlah = await findLastRate(act, scope, own)
+  if (jumlah === 0) return found
+  const { rows: holders } = await sql<{ id: string }>`
+    select id from (${lastLines(scope, own)}) l where nomor is not null`.execute(act.tx)
+  const rate = { jumlah, ditahan: null, months: [monthOf(lalu)] }
+  for (const { id } of holders) if (!found.has(id)) found.set(id, rate)
+  return found
+}
+
+function openStored(act: Reader, { rule }: Listed, rows: readonly StoredAmount[]): [string, LastAmount][] {
+  const amounts = openAmounts(act, rows)
+  return rows.map((row, at) => {
+    const { ditahan, sejak, periode } = row
+    const months = ditahan && sejak ? [sejak, monthOf(periode)] : [monthOf(periode)]
+    return [holderOf(rule.isPersonal, row), { jumlah: amounts[at] ?? 0, ditahan, months }]
+  })
+}
+
+async function findArrived(act: Reader, scope: Scope, own: Listed): Promise<[string, LastAmount][]> {
+  const { rows } = await sql<Valued & { id: string; nilai_enc: Buffer }>`
+    select id, individu_id as keluarga_id, individu_id, program, terakhir as periode, nilai_enc
+    from (${arrivalsSql(scope, own)}) a where nilai_enc is not null`.execute(act.tx)
+  return rows.map((row) => {
+    const months = ARRIVAL_MONTHS_BACK.map((back) => addPeriode(monthOf(row.periode), -back))
+    return [row.id, { jumlah: openAmount(act, row, row.nilai_enc), ditahan: null, months }]
+  })
+}
+
+interface Link {
+  id: string
+  hal: 'beralih' | 'kembali' | 'pecah'
+  asal_id: string
+}
+
+async function findLinks({ tx }: Reader, { kode_kabkota }: Scope, { rule }: Listed): Promise<Link[]> {
+  const { rows } = await sql<Link>`
+    select id, hal, coalesce(asal_id, id) as asal_id from fakta_program
+    where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and hal in ('beralih', 'kembali')
+    union all
+    select keluarga_id, 'pecah', asal_id from fakta_pecah where kode_kabkota = ${kode_kabkota}
+    order by asal_id`.execute(tx)
+  return rows
+}
+
+/** The newest amount above nothing that any list gave these holders. */
+async function findOlder(
+  act: Reader,
+  { kode_kabkota }: Scope,
+  own: Listed,
+  places: readonly Priced[],
+): Promise<Map<string, LastAmount>> {
+  if (places.length === 0 || own.rule.komponen.length === 0) return new Map()
+  const theirs = sql`n.keluarga_id = any (${places.map(({ keluarga_id }) => keluarga_id)}::uuid[])`
+  const { rows } = await withPlan(act, 'decisionCases', () =>
+    sql<StoredAmount>`${storedAmountsSql(kode_kabkota, own.rule.program, theirs)} order by n.periode`.execute(
+      act.tx,
+    ),
+  )
+  const holders = new Set(places.map(({ id }) => id))
+  return new Map(openStored(act, own, rows).filter(([id, { jumlah }]) => holders.has(id) && jumlah > 0))
+}

@@ -1,0 +1,138 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Scope } from '../scope.ts'
+import type { Program } from '../../program/program.ts'
+import { readPrograms } from '../../program/published-store.ts'
+import { holderOf } from '../../../core/kepesertaan/hak/entries.ts'
+import type { Priced, LastAmount } from './last-amounts.ts'
+import {
+  type MemberRow,
+  type Shift,
+  priceCarried,
+  priceMembers,
+  isSealed,
+  pickSealed,
+  readShift,
+} from './members.ts'
+import { type Settled, settleAmount } from './settle-amount.ts'
+import type { Ended } from './ended-components.ts'
+import { findRamalan } from './ramalan-store.ts'
+import { findOpenMarks } from '../ubahan/groups.ts'
+import { findEarlier, earlierPeopleSql } from '../ubahan/earlier-facts.ts'
+
+/** A place whose rule gives nothing, or less than it last had. */
+export interface Lowered extends Priced {
+  last: LastAmount
+  members: readonly MemberRow[]
+}
+
+export interface SettledPlace extends Priced, Settled {
+  /** The month whose ages and rule gave the last amount. */
+  sejak: string
+  /** Who is told in place of the payee, because only sealed members explain the fall. */
+  tersegel_id: string | null
+}
+
+interface Month {
+  rule: Program
+  shift: Shift
+}
+
+/** Finds what time alone has changed, by pricing the members of today in the month that gave the last amount. */
+export async function settlePlaces(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  scope: Scope,
+  { rule, ended }: { rule: Program; ended: Ended },
+  places: readonly Lowered[],
+): Promise<SettledPlace[]> {
+  const months = await readMonths(act, scope, rule, places)
+  const announced = await findRamalan(act, { ...scope, program: rule.program }, places)
+  const due = Map.groupBy(
+    announced.filter(({ mulai }) => mulai <= scope.periode),
+    (one) => holderOf(rule.isPersonal, one),
+  )
+  const least = Math.min(...rule.komponen.map(({ jumlah }) => jumlah).filter((jumlah) => jumlah > 0))
+  // the regent signs the rate with the names, and what is signed is paid
+  const isDecreed = scope.daerah !== undefined && rule.komponen.length === 0
+  const takenAlong = new Map<string, number>()
+  const splitFirst = places.toSorted((a, b) => Number(!a.last.splitFrom) - Number(!b.last.splitFrom))
+  return splitFirst.map(({ last, members, ...place }) => {
+    const basis = pickBasis(months, ended, { last, members })
+    const floors = isDecreed ? [place.sure] : due.get(place.id)?.map(({ jumlah }) => jumlah)
+    const settled = settleAmount({
+      sure: place.sure,
+      last: last.jumlah,
+      earlier: basis.jumlah,
+      carried: priceCarried(rule, ended, members, basis.members),
+      announced: floors ? Math.min(...floors) : null,
+      takenAlong: takenAlong.get(last.transferredFrom ?? place.id) ?? 0,
+      least: Number.isFinite(least) ? least : 0,
+      isSplitOff: last.splitFrom !== undefined,
+      hasEnded:
+        priceMembers(basis.rule, new Map(), basis.members) > priceMembers(basis.rule, ended, basis.members),
+      heldBefore: last.ditahan,
+    })
+    if (last.splitFrom && settled.ditahan !== 'terendah')
+      takenAlong.set(last.splitFrom, (takenAlong.get(last.splitFrom) ?? 0) + settled.jumlah)
+    const isSeen = basis.members.map((one) => !isSealed(one))
+    const priceSeen = (by: Program, all: readonly MemberRow[]): number =>
+      priceMembers(
+        by,
+        ended,
+        all.filter((_, at) => isSeen[at]),
+      )
+    const isHidden =
+      settled.turun === 'waktu' && priceSeen(rule, members) >= priceSeen(basis.rule, basis.members)
+    const tersegel_id = isHidden ? pickSealed(basis.members, place.individu_id) : null
+    return { ...place, ...settled, sejak: basis.periode, tersegel_id }
+  })
+}
+
+/** Each rule with the repairs that were published since: a wrong number is not kept for two more months. */
+async function readMonths(
+  act: Pick<Act, 'tx' | 'keystore'>,
+  { kode_kabkota }: Scope,
+  current: Program,
+  places: readonly Lowered[],
+): Promise<Map<string, Month>> {
+  // what one officer has changed alone does not take a held amount away
+  const ids = new Set(places.flatMap(({ members }) => members.map(({ individu_id }) => individu_id)))
+  const marks = (await findOpenMarks(act, kode_kabkota)).filter(({ individu_id }) =>
+    ids.has(individu_id ?? ''),
+  )
+  const changed = marks.length > 0 ? (await findEarlier(act, kode_kabkota, marks)).people : []
+  const { individu: unchanged } = earlierPeopleSql(kode_kabkota, changed)
+  const months = new Map<string, Month>()
+  for (const periode of new Set(places.flatMap(({ last }) => last.months))) {
+    const people = places.flatMap(({ last, members }) => (last.months.includes(periode) ? members : []))
+    const rule =
+      (await readPrograms(act, periode)).find(({ program }) => program === current.program) ?? current
+    const shift = await readShift(act, { kode_kabkota, periode }, people)
+    const undo = await readShift(act, { kode_kabkota, periode }, changed, unchanged)
+    months.set(periode, { rule, shift: (members) => undo(shift(members)) })
+  }
+  return months
+}
+
+interface Basis {
+  periode: string
+  rule: Program
+  members: readonly MemberRow[]
+  jumlah: number
+}
+
+/** The month that explains most of the last amount. */
+function pickBasis(
+  months: ReadonlyMap<string, Month>,
+  ended: Ended,
+  place: Pick<Lowered, 'last' | 'members'>,
+): Basis {
+  return place.last.months
+    .flatMap((periode) => {
+      const month = months.get(periode)
+      if (!month) return []
+      const members = month.shift(place.members)
+      const jumlah = Math.min(place.last.jumlah, priceMembers(month.rule, ended, members))
+      return { periode, rule: month.rule, members, jumlah }
+    })
+    .reduce((best, one) => (one.jumlah > best.jumlah ? one : best))
+}

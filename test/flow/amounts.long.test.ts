@@ -1,0 +1,323 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createPengesahanTest } from '../support/pengesahan.ts'
+import { createSampleApp } from '../support/citizen-app.ts'
+import { caseWeb } from '../support/case-web.ts'
+import { createOfficeClient } from '../support/office-client.ts'
+import { orang } from '../support/people.ts'
+import { openCase } from '../support/browser.ts'
+import { sendOffice } from '../support/cases.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { HUBUNGAN } from '../../src/core/penduduk/keluarga.ts'
+import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
+import { createKeluargaBulk, addAnggotaBulk } from '../../src/core/penduduk/keluarga-store.ts'
+import type { AnyAct } from '../../src/core/perkara/act.ts'
+import { recordKuota } from '../../src/benefits/penetapan/record-kuota.ts'
+import { announceFalls } from '../../src/benefits/penetapan/nilai/announce-falls.ts'
+import { type Valued, openAmount, sealAmount } from '../../src/core/kepesertaan/hak/sealed-amount.ts'
+import type { AmountNotice } from '../../src/core/kabar/kabar.ts'
+import { openAkses } from '../../src/records/individu/akses.ts'
+import { findFamilies } from '../../src/records/individu/due-families.ts'
+import { findQuestions } from '../../src/records/individu/find-questions.ts'
+import { leaveKeluarga } from '../../src/records/individu/change-keluarga.ts'
+import { publishProgram } from '../../src/benefits/program/publish-program.ts'
+import { recordSekolah } from '../../src/records/individu/life-events.ts'
+import { sendPindah, answerPindah } from '../../src/records/individu/move-regency.ts'
+import { runPindah } from '../../src/benefits/pbi/move-insured.ts'
+import { openKelayakan } from '../../src/benefits/kelayakan/open-kelayakan.ts'
+import { BAHASA, wordsIn } from '../../src/platform/lib/words/words.ts'
+import { countSeptets, toGsm7, SMS_SEPTETS } from '../../src/channels/citizen/sms/gsm7.ts'
+import {
+  individuOf,
+  giveAid,
+  NOVEMBER,
+  take,
+  propose,
+  handLetter,
+  confirm,
+  signLetter,
+} from '../support/kelayakan.ts'
+import { act, actor, DESA, appointElsewhere } from '../support/regency.ts'
+import { send, playMonth, writeLists } from '../support/ministry.ts'
+import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
+import { confirmChanges } from '../support/catatan-bantuan.ts'
+import { correctIndividu } from '../../src/records/individu/correct-individu.ts'
+
+const { testDb, regency } = await createPengesahanTest()
+const { owner } = testDb
+const app = createSampleApp({ cases: caseWeb(regency.setara) })
+const ask = createOfficeClient(regency)
+after(() => app.close())
+
+const bukti = 'Suratnya dilihat di loket.'
+const ADULT = { tanggal_lahir: '1990-03-15' }
+const SEVEN_IN_JANUARY = { tanggal_lahir: '2019-12-15' }
+const TODDLER = { tanggal_lahir: '2024-05-01' }
+const PUPIL = { tanggal_lahir: '2017-05-01', mulai_sekolah: 2024 }
+const ELDER = { tanggal_lahir: '1945-05-01' }
+
+/** The first of each is its head and payee. */
+const FAMILIES: readonly Record<string, object>[] = [
+  { Ani: ADULT, Adit: SEVEN_IN_JANUARY },
+  { Bela: ADULT, Bayu: { ...SEVEN_IN_JANUARY, mulai_sekolah: 2026 } },
+  { Cici: ADULT, Caca: { tanggal_lahir: '2019-11-15', mulai_sekolah: 2026 } },
+  { Dewi: { ...ADULT, hamil_sampai: '2026-12-20' } },
+  { Endang: { ...ADULT, hamil_sampai: '2026-12-20' }, Eko: PUPIL },
+  { Fitri: ADULT, Fajar: TODDLER, Fatimah: ELDER },
+  { Gita: ADULT, Galih: PUPIL, Gunawan: ADULT },
+  { Hana: ADULT, Harjo: ELDER },
+  { Indra: ADULT, Iwan: PUPIL, Ika: { ...ADULT, hamil_sampai: '2026-12-20' } },
+  { Juju: ADULT, Joni: { tanggal_lahir: '2020-01-15', mulai_sekolah: 2026 } },
+  { Kiki: ADULT },
+  { Lina: ADULT, Lutfi: SEVEN_IN_JANUARY, Lala: PUPIL },
+  { Nur: ADULT },
+  { Mira: ADULT, Marto: ELDER },
+]
+
+for (const members of FAMILIES) {
+  const keluarga_id = uuidFrom('keluarga', Object.keys(members)[0] ?? '')
+  const people = Object.entries(members).map(([nama, facts], at) => ({
+    ...orang(nama, { individu_id: individuOf(nama), kode_desa: DESA, ...facts }),
+    keluarga_id,
+    hubungan_keluarga: at === 0 ? HUBUNGAN.kepala_keluarga : HUBUNGAN.lainnya,
+    dari: '2026-07-01',
+    kode_kabkota: '3201',
+  }))
+  await act(regency, 'sistem', async (a) => {
+    await createIndividuBulk(a, people)
+    await createKeluargaBulk(a, [{ keluarga_id, kode_desa: DESA, no_kk: null, sumber: 'warga' }])
+    await addAnggotaBulk(a, people)
+  })
+}
+await owner.query(`insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)
+  select keluarga_id, 'DTSEN', '1', '2026-10-01', 1, kode_kabkota from keluarga`)
+await owner.query(
+  `update individu set nik_bi = sha256(individu_id::text::bytea), terdaftar_sejak = '2026-05'`,
+)
+await giveAid(regency, 'Kiki', 'PKH')
+const record = (declared: AnyAct, nama: string, more: object) =>
+  send(regency, 'budi', declared, { individu_id: individuOf(nama), bukti, ...more })
+for (const kode_kabkota of ['3201', '3301'])
+  await send(regency, 'ratna', recordKuota, {
+    program: 'PKH',
+    kode_kabkota,
+    periode: '2026-11',
+    jumlah: 100,
+    dasar: 'SK 9/2026',
+  })
+
+const announce = () => announceFalls(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+const decide = (periode: string) => playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` })
+
+/** Thousands of rupiah on the month's list, by payee. */
+async function assertPaid(
+  periode: string,
+  expected: Record<string, number | undefined>,
+  program = 'PKH',
+): Promise<void> {
+  const { rows } = await owner.query<Valued & { nama: string; nilai_enc: Buffer }>(
+    `select n.*, i.nama_lengkap as nama from penetapan_nilai n join individu i using (individu_id, kode_kabkota)
+     where program = $1 and periode = $2`,
+    [program, periode],
+  )
+  const paid = new Map(rows.map((row) => [row.nama, openAmount(regency.setara, row, row.nilai_enc) / 1000]))
+  assert.ok([...paid.values()].every((jumlah) => jumlah > 0))
+  assert.deepEqual(Object.fromEntries(Object.keys(expected).map((nama) => [nama, paid.get(nama)])), expected)
+}
+
+async function listTold(periode: string, kind: AmountNotice): Promise<string[]> {
+  const { rows } = await owner.query<{ nama: string }>(
+    `select case when pembawa = 'tim' then 'the case team' else nama_lengkap end as nama
+     from kabar join individu using (individu_id, kode_kabkota) where periode = $1 and alasan = $2`,
+    [periode, `nilai.${kind}`],
+  )
+  return rows.map(({ nama }) => nama).toSorted()
+}
+
+const tickets = new Map<string, { tiket: string; pin: string }>()
+
+/** A programme's card on this person's own page. */
+async function readCard(nama: string, program = 'PKH'): Promise<string> {
+  if (!tickets.has(nama)) {
+    const ids = {
+      perkara_id: uuidFrom('akses', nama),
+      peristiwa_id: uuidFrom('buka', nama),
+      individu_id: individuOf(nama),
+    }
+    const [made] = await act(regency, 'budi', (a) =>
+      openAkses.take(a, [{ ...ids, ke: 'diserahkan', dikenal: 'KTP-nya dilihat.' }]),
+    )
+    tickets.set(nama, { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' })
+  }
+  const { body } = await openCase(app, tickets.get(nama) ?? assert.fail(nama))
+  return body.split(`id="bantuan-${program}"`)[1]?.split('</details>')[0] ?? assert.fail(program)
+}
+
+test('a first list gives a place without a component the cheapest one', async () => {
+  await decide('2026-11')
+  await assertPaid('2026-11', { Kiki: 900, Ani: 3000, Fitri: 5400, Indra: 3900 })
+})
+
+test('a fall is announced once, two months ahead, in the same words whatever its cause', async () => {
+  await send(regency, 'budi', sealIndividu, { individu_id: individuOf('Ika'), diminta_oleh: 'diri' })
+  await announce()
+  await announce()
+  assert.deepEqual(await listTold('2026-11', 'waktu'), [
+    'Ani',
+    'Bela',
+    'Cici',
+    'Dewi',
+    'Endang',
+    'Lina',
+    'the case team',
+  ])
+  assert.match(await readCard('Ani'), /Rp3\.000\.000.*mulai Januari 2027\. Sudahkah/s)
+  assert.match(
+    (await ask('rina', 'GET', '/petugas/kabar')).body,
+    /bisa berkurang atau berakhir dua bulan lagi/,
+  )
+})
+
+test('the end of a programme is announced to those who receive it', async () => {
+  assert.deepEqual(await listTold('2026-11', 'berakhir'), ['Nur'])
+  assert.match(await readCard('Nur', 'BLT_DESA'), /selesai sebelum Januari 2027/)
+})
+
+test('the household reads neither the amount nor the fall that a sealed member explains', async () => {
+  assert.doesNotMatch(await readCard('Indra'), /Rp\d|berkurang/)
+})
+
+test('a missing school puts the family on the list of visits, with the question', async () => {
+  const due = await act(regency, 'budi', (a) => findFamilies(a, DESA))
+  const isAwaited = (nama: string) => due.find((one) => one.individu_id === individuOf(nama))?.isAwaited
+  assert.deepEqual(['Ani', 'Lina', 'Bela'].map(isAwaited), [true, true, false])
+  const asked = await act(regency, 'budi', (a) => findQuestions(a, [uuidFrom('keluarga', 'Ani')], '3201'))
+  assert.match(JSON.stringify([...asked.values()]), /Adit: .*kelas berapa/)
+})
+
+test('a split pays no component twice, and a fall that was announced late waits', async () => {
+  for (const nama of ['Fatimah', 'Gunawan', 'Harjo'])
+    await record(leaveKeluarga, nama, { mulai: '2026-11-20' })
+  await confirmChanges(regency)
+  await decide('2026-12')
+  await assertPaid('2026-12', {
+    Fitri: 3000,
+    Fatimah: 2400,
+    Gita: 900,
+    Gunawan: 450,
+    Hana: 900,
+    Harjo: 2400,
+    Cici: 3000,
+  })
+  assert.deepEqual(await listTold('2026-12', 'turun'), ['Fitri', 'Hana'])
+  assert.match(await readCard('Fitri'), /Rp3\.000\.000.*anggota atau data yang dihitung berubah/s)
+})
+
+test('an announced fall happens in its month, unless a fact is missing or no component is left', async () => {
+  const lower = {
+    kode_program: 'BPNT',
+    angka_baru: 'jumlah: 150000',
+    periode: '2027-01',
+    dasar: 'SK 11/2026',
+  }
+  for (const who of ['ratna', 'lestari'] as const) await send(regency, who, publishProgram, lower)
+  await decide('2027-01')
+  await assertPaid('2027-01', {
+    Ani: 3000,
+    Bela: 900,
+    Cici: 900,
+    Dewi: 3000,
+    Endang: 900,
+    Lina: 3900,
+    Gunawan: 450,
+    Hana: 900,
+  })
+  assert.deepEqual(await listTold('2027-01', 'turun'), ['Bela', 'Cici', 'Endang', 'the case team'])
+})
+
+test('her page and the family’s page show a held amount, and the village’s does not', async () => {
+  const held = /Rp3\.000\.000.*tetap selama sekolah/s
+  assert.match(await readCard('Ani'), held)
+  assert.match(await readCard('Ani', 'BPNT'), /Rp200\.000/)
+  const path = `/petugas/keluarga/${uuidFrom('keluarga', 'Ani')}?keperluan=dilayani`
+  assert.match((await ask('budi', 'GET', path)).body, held)
+  assert.doesNotMatch((await ask('rina', 'GET', path)).body, /Rp3/)
+})
+
+test('after a missed job the next one announces, and the fall waits, whatever one officer changes; a held amount moves with its family', async () => {
+  await announce()
+  assert.deepEqual(await listTold('2027-01', 'waktu'), ['Juju'])
+  assert.ok((await listTold('2027-01', 'aturan')).includes('Ani'))
+  await record(recordSekolah, 'Adit', { kelas_sekolah: 1, mulai: '2027-01-10' })
+  const pindah_id = uuidFrom('pindah')
+  await record(sendPindah, 'Lina', {
+    peristiwa_id: pindah_id,
+    kode_kabkota_tujuan: '3301',
+    sekeluarga: true,
+    mulai: '2027-01-20',
+  })
+  const welcome = { peristiwa_id: uuidFrom('jawab'), pindah_id, setuju: true, kode_desa: '3301012001', bukti }
+  await sendOffice(regency, await appointElsewhere(regency, 'tarno', '3301'), answerPindah, welcome)
+  await runPindah(regency.setara, actor('sistem'))
+  await confirmChanges(regency)
+  await record(correctIndividu, 'Joni', {
+    tanggal_lahir: '2000-01-15',
+    menurut: 'dokumen',
+    mulai: '2027-01-20',
+  })
+  await decide('2027-02')
+  await writeLists(regency, '3301')
+  await assertPaid('2027-02', { Juju: 3000, Ani: 900, Lina: 3900 })
+  await assertPaid('2027-02', { Ani: 200 }, 'BPNT')
+})
+
+test('two months later it falls, and a place that an earlier release left at nothing has its amount again', async () => {
+  await announce()
+  const place = {
+    keluarga_id: uuidFrom('keluarga', 'Dewi'),
+    individu_id: individuOf('Dewi'),
+    program: 'PKH',
+    periode: '2027-02',
+  }
+  await owner.query(
+    `update penetapan_nilai set nilai_enc = $1 where individu_id = $2 and program = 'PKH' and periode = $3`,
+    [sealAmount(regency.setara, place, 0), place.individu_id, place.periode],
+  )
+  await decide('2027-03')
+  await assertPaid('2027-03', { Juju: 900, Dewi: 3000 })
+  assert.match(await readCard('Ani', 'BPNT'), /Rp150\.000.*berkurang karena/s)
+})
+
+test('a letter ends the last component too: the place has the lowest amount, and is examined once', async () => {
+  await testDb.setJam('2027-03-22T09:00:00+07:00')
+  const perkara_id = uuidFrom('komponen')
+  const about = {
+    individu_id: individuOf('Marto'),
+    program: 'PKH',
+    komponen: 'lansia',
+    sumber_kelayakan: 'lapangan',
+    bukti,
+  }
+  await take(regency, perkara_id, 'sri', openKelayakan, about)
+  await propose(regency, perkara_id)
+  await handLetter(regency, perkara_id)
+  await testDb.setJam('2027-04-06T09:00:00+07:00')
+  await confirm(regency, perkara_id)
+  await testDb.setJam('2027-04-15T09:00:00+07:00')
+  await signLetter(regency, '2027-04', '2027-04-15')
+  await decide('2027-05')
+  await announce()
+  await announce()
+  await assertPaid('2027-05', { Mira: 900 })
+  assert.deepEqual(await listTold('2027-05', 'turun'), ['Mira'])
+  const open = await owner.query('select from kelayakan where terbuka and individu_id = $1', [
+    individuOf('Mira'),
+  ])
+  assert.equal(open.rowCount, 1)
+})
+
+test('each notice fits in one SMS in every language', () => {
+  for (const bahasa of BAHASA)
+    for (const text of Object.values(wordsIn(bahasa).kabarNilai))
+      assert.ok((countSeptets(toGsm7(text)) ?? Infinity) <= SMS_SEPTETS, text)
+})
