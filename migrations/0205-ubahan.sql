@@ -1,3 +1,4 @@
+-- squawk-ignore-file ban-drop-constraint
 -- What one officer changed of the facts that decide aid, with what held before. Where that makes a difference, a
 -- decided list takes the earlier facts until a second officer agrees.
 create table ubahan (
@@ -7,6 +8,7 @@ create table ubahan (
   individu_id uuid,
   keluarga_id uuid,            -- `anggota`: the family before, if any
   tujuan_id uuid,              -- `anggota`: the family after, if any
+  tentang_id uuid not null generated always as (coalesce(individu_id, keluarga_id)) stored,
   hubungan_keluarga smallint,  -- `anggota`: the relation before
   versi integer,               -- `fakta`, `hunian`: the version before; 0: there was none
   sumber_desil text,           -- `desil`: the row that was added
@@ -21,19 +23,20 @@ create table ubahan (
   primary key (ubahan_id, kode_kabkota),
   constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
   constraint ubahan_utuh check (
-    (hal in ('anggota', 'fakta')) = (individu_id is not null) and coalesce(individu_id, keluarga_id) is not null
+    (hal in ('anggota', 'fakta')) = (individu_id is not null)
     and (hal in ('fakta', 'hunian')) = (versi is not null) and (hal = 'desil') = (sumber_desil || versi_desil is not null)
     and (pemutus_id is null) = (diputus_pada is null))
 );
 select sebar('ubahan', 'kode_kabkota');
-create index ubahan_terbuka on ubahan (coalesce(individu_id, keluarga_id)) where pemutus_id is null;
+create index ubahan_terbuka on ubahan (tentang_id) where pemutus_id is null;
 create index ubahan_kabkota on ubahan (kode_kabkota) where pemutus_id is null;
 create index ubahan_tujuan on ubahan (tujuan_id) where tujuan_id is not null;
 create index ubahan_dicatat on ubahan (catatan_id) where catatan_id is not null;
 
 alter table ubahan enable row level security;
 create policy baca on ubahan for select using (
-  dalam_lingkup(kode_kabkota, null) and likely(peran_sesi() in ('sistem', 'menteri', 'kepala_opd', 'verifikator')));
+  dalam_lingkup(kode_kabkota, null)
+  and likely(peran_sesi() in ('sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan')));
 create policy buat on ubahan for insert with check (
   dalam_lingkup(kode_kabkota, null) and pencatat_id = petugas_sesi() and baru_saja(waktu)
   and pemutus_id is null and catatan_id is null);

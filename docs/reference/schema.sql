@@ -6377,6 +6377,7 @@ create table ubahan (
   individu_id uuid,
   keluarga_id uuid,
   tujuan_id uuid,
+  tentang_id uuid generated always as (coalesce(individu_id, keluarga_id)) stored not null,
   hubungan_keluarga smallint,
   versi integer,
   sumber_desil text,
@@ -6392,17 +6393,16 @@ create table ubahan (
   constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
   check ((hal = any (array['anggota', 'fakta', 'hunian', 'desil']))),
   constraint ubahan_utuh check ((((hal = any (array['anggota', 'fakta'])) = (individu_id is not null))
-      and (coalesce(individu_id, keluarga_id) is not null)
       and ((hal = any (array['fakta', 'hunian'])) = (versi is not null))
       and ((hal = 'desil') = ((sumber_desil || versi_desil) is not null))
       and ((pemutus_id is null) = (diputus_pada is null))))
 );
 create index ubahan_dicatat on ubahan (catatan_id) where (catatan_id is not null);
 create index ubahan_kabkota on ubahan (kode_kabkota) where (pemutus_id is null);
-create index ubahan_terbuka on ubahan (coalesce(individu_id, keluarga_id)) where (pemutus_id is null);
+create index ubahan_terbuka on ubahan (tentang_id) where (pemutus_id is null);
 create index ubahan_tujuan on ubahan (tujuan_id) where (tujuan_id is not null);
 create policy baca on ubahan for select using (dalam_lingkup(kode_kabkota, null)
-    and likely((peran_sesi() = any (array['sistem', 'menteri', 'kepala_opd', 'verifikator']))));
+    and likely((peran_sesi() = any (array['sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan']))));
 create policy buat on ubahan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (pencatat_id = petugas_sesi()) and baru_saja(waktu) and (pemutus_id is null) and (catatan_id is null));
 create policy catat on ubahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)

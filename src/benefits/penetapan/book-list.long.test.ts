@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { sendOffice } from '../../../test/support/cases.ts'
-import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
+import { confirmChanges } from '../../../test/support/catatan-bantuan.ts'
 import { createFive } from '../../../test/support/family-of-five.ts'
 import { NOVEMBER } from '../../../test/support/kelayakan.ts'
 import { playMonth, send, writeLists } from '../../../test/support/ministry.ts'
@@ -81,7 +81,7 @@ test('a place outlasts two life events in one month, under one id and with a cau
       nomor_anggota: nomorSementara(duda.of('Bapak')),
       hubungan_keluarga: relative === 'Ibu' ? 3 : 4,
     })
-  await confirmNotes(regency)
+  await confirmChanges(regency)
   await move(cerai.of('Ibu'))
   await die(await move(tiba.of('Bapak')), [tarno, await appointElsewhere(regency, 'warno', '3301')])
   const full = { program: 'BPNT', kode_kabkota: '3301', periode: '2026-12', jumlah: 0, dasar: 'SK 9/2026' }

@@ -22,11 +22,11 @@ export async function findKeptOut(
   { rule, isFirst }: Listed,
   exclusions: readonly Exclusion[],
 ): Promise<KeptOut[]> {
-  const barred = exclusions
-    .filter(({ program }) => program === rule.program)
-    .flatMap(({ individu_id, families, perkara_id, created_at }) =>
+  const ofProgram = exclusions.filter(({ program }) => program === rule.program)
+  const barred = (await withHeldHomes({ tx }, scope, ofProgram)).flatMap(
+    ({ individu_id, families, perkara_id, created_at }) =>
       (rule.isPersonal ? [individu_id] : families).map((id) => ({ id, perkara_id, created_at })),
-    )
+  )
   // the places of a first list come from files, which may be older than the exclusion
   if (barred.length === 0 || isFirst) return barred
   const ids = barred.map(({ id }) => id)
@@ -41,4 +41,26 @@ export async function findKeptOut(
   )
   const holding = new Set(rows.map(({ id }) => id))
   return barred.filter(({ id }) => !holding.has(id))
+}
+
+/** While its person's departure waits for a second officer, an exclusion still bars the family that they left. */
+async function withHeldHomes(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota }: Scope,
+  exclusions: readonly Exclusion[],
+): Promise<readonly Exclusion[]> {
+  const left = exclusions.filter(
+    ({ keluarga_id, families }) => keluarga_id !== null && !families.includes(keluarga_id),
+  )
+  if (left.length === 0) return exclusions
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
+    select individu_id, keluarga_id from fakta_orang
+    where kode_kabkota = ${kode_kabkota} and individu_id = any (${left.map((one) => one.individu_id)}::uuid[])`.execute(
+    tx,
+  )
+  const homes = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
+  return exclusions.map((one) => {
+    const home = homes.get(one.individu_id)
+    return home === one.keluarga_id ? { ...one, families: [...one.families, home] } : one
+  })
 }

@@ -9,6 +9,7 @@ import { enterValues } from '../../platform/db/session.ts'
 import { readFacts } from './facts.ts'
 import { insertDtks } from './lines.ts'
 import { findRules } from './programs.ts'
+import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -48,6 +49,8 @@ test('when a listed provisional record is merged into one with a NIK, the person
   assert.deepEqual(await determine(), [`${baru.individu_id} dtks.dikeluarkan_meninggal`])
   await give('kematian_id', null, lama.individu_id)
   await unmergePasangan(regency, pasangan_id)
+  assert.deepEqual(await determine(), [`${baru.individu_id} dtks.ditetapkan`], 'not by one officer')
+  await confirmNotes(regency)
   assert.deepEqual(await determine(), alone)
   await give('terdaftar_sejak', null, lama.individu_id)
 })

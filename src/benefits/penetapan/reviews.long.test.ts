@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sendOffice, WELL_OFF } from '../../../test/support/cases.ts'
-import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
+import { confirmChanges } from '../../../test/support/catatan-bantuan.ts'
 import {
   createRecipients,
   examine,
@@ -84,7 +84,7 @@ const rank = (nama: string, desil: number, day: string) =>
   )
 
 async function decide(periode: string, kuota: number | null = null): Promise<void> {
-  await confirmNotes(regency)
+  await confirmChanges(regency)
   await playMonth(regency, { ...NOVEMBER, periode, benih: `ubi ${periode}`, kuota })
   await referReviewed(regency.setara, sistem, { kode_kabkota: '3201', periode })
   await setDay(`${periode}-25`)

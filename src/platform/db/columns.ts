@@ -2887,6 +2887,7 @@ export const COLUMNS = {
     individu_id: 'uuid',
     keluarga_id: 'uuid',
     tujuan_id: 'uuid',
+    tentang_id: 'uuid',
     hubungan_keluarga: 'smallint',
     versi: 'integer',
     sumber_desil: 'text',

@@ -3135,6 +3135,7 @@ export interface Ubahan {
   individu_id: string | null
   keluarga_id: string | null
   tujuan_id: string | null
+  tentang_id: GeneratedAlways<string>
   hubungan_keluarga: number | null
   versi: number | null
   sumber_desil: string | null

@@ -12,6 +12,7 @@ import { findKeluarga } from './enter-keluarga.ts'
 import type { Person } from './open-person.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { findAwaited } from '../../core/penduduk/awaited.ts'
+import { hasOpenChangesSql } from '../../core/penduduk/ubahan/settle-changes.ts'
 
 /** The notes about a person and their family that no list follows: those that wait, and refused ones. Not for the village. `withheld`: programmes that the page must not name. */
 export async function lookCatatanBantuan(
@@ -34,7 +35,8 @@ export async function lookCatatanBantuan(
     select c.jenis, bool_and(d.catatan_id is not null) as "isRefused" from catatan_bantuan c
     join individu i on i.individu_id = c.individu_id and i.kode_kabkota = c.kode_kabkota
     left join catatan_putusan d on d.catatan_id = c.catatan_id and d.kode_kabkota = c.kode_kabkota
-    where (c.individu_id = any (${records}::uuid[]) and c.jenis in ('penerima', 'identitas')
+    where (c.individu_id = any (${records}::uuid[])
+        and (c.jenis in ('penerima', 'identitas') or c.jenis = 'ubahan' and ${hasOpenChangesSql()})
       or c.keluarga_id = any (${keluargaIds}::uuid[]) and i.protection_level = 'biasa') and ${isOpen}
     group by c.jenis order by c.jenis`.execute(tx)
   const rows = [

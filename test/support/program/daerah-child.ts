@@ -45,7 +45,7 @@ import {
   type Regency,
   runWithout,
 } from '../regency.ts'
-import { confirmNotes, confirmChanges } from '../catatan-bantuan.ts'
+import { confirmChanges } from '../catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 const nationDb = await createTestDatabase()
@@ -428,10 +428,11 @@ test('a place follows a family that splits, comes back after a wrong death, and 
   await decideLists(village, true, 'Perbup Bogor 12/2026')
   await runWithout(village)
   const idOf = (nama: string) => uuidFrom('individu', nama)
-  for (const nama of ['Mbah A', 'Mbah B', 'Mbah C', 'Mbah Ikut']) await createElder(village, nama, 1)
+  for (const nama of ['Mbah A', 'Mbah B', 'Mbah C', 'Mbah Ikut', 'Mbah Nanti'])
+    await createElder(village, nama, 1)
   await owner.query(
-    'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = 3 where individu_id = $2',
-    [uuidFrom('keluarga', 'Mbah A'), idOf('Mbah Ikut')],
+    'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = 3 where individu_id = any ($2)',
+    [uuidFrom('keluarga', 'Mbah A'), ['Mbah Ikut', 'Mbah Nanti'].map(idOf)],
   )
   // a village's list is shown from ten recipients on
   for (const letter of 'PQRSTUVW') {
@@ -458,19 +459,23 @@ test('a place follows a family that splits, comes back after a wrong death, and 
     })
   assert.deepEqual(await play('2026-11'), ['Mbah A', 'Mbah B', 'Mbah C'])
   await villageDb.setJam('2026-11-20T09:00:00+07:00')
-  await send(village, 'rina', leaveKeluarga, {
-    individu_id: idOf('Mbah Ikut'),
-    mulai: '2026-11-20',
-    bukti: 'KK baru.',
-  })
+  const leave = (nama: string) =>
+    send(village, 'rina', leaveKeluarga, { individu_id: idOf(nama), mulai: '2026-11-20', bukti: 'KK baru.' })
+  await leave('Mbah Ikut')
   for (const who of ['rina', 'asep'] as const) await tell(who, 'meninggal')
   await confirmChanges(village)
+  // this split is confirmed only after December's list
+  await leave('Mbah Nanti')
   await createElder(village, 'Mbah Baru', 1)
   assert.deepEqual(await play('2026-12'), ['Mbah A', 'Mbah B', 'Mbah Ikut'])
   await tell('rina', 'hidup')
-  await confirmNotes(village)
+  await confirmChanges(village)
   for (const _ of [1, 2]) await oweAlive(village.setara, actor('sistem'), { kode_kabkota: '3201' })
-  assert.deepEqual(await play('2027-01'), ['Mbah A', 'Mbah B', 'Mbah C', 'Mbah Ikut'], 'above the quota, too')
+  assert.deepEqual(
+    await play('2027-01'),
+    ['Mbah A', 'Mbah B', 'Mbah C', 'Mbah Ikut', 'Mbah Nanti'],
+    'above the quota, too',
+  )
   const owed = await owner.query('select program, dari, sampai from kelayakan_utang')
   assert.deepEqual(owed.rows, [{ program: 'BERAS', dari: '2026-12', sampai: '2026-12' }])
   await villageDb.setJam('2027-02-01T09:00:00+07:00')

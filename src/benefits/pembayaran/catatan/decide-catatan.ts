@@ -81,11 +81,14 @@ export const refuseCatatan = defineOfficeAct('catatan_bantuan', 'refuseCatatan',
   },
 })
 
+const signed = new WeakMap<Act['tx'], readonly string[]>()
+
 /** The signature covers the notes that were shown, so that one which arrives meanwhile is not confirmed unseen. */
 async function signNotes(act: Act, input: Decision): Promise<{ catatan: string[] }> {
   const { peristiwa_id, catatan_dipilih } = input
   const done = await findDecided(act, peristiwa_id, catatan_dipilih)
   const notes = done.length > 0 ? done : (await getWaiting(act, input)).map(({ catatan_id }) => catatan_id)
+  signed.set(act.tx, notes)
   return { catatan: notes.toSorted() }
 }
 
@@ -106,7 +109,7 @@ async function lockWaiting(act: Act, input: Decision, to?: 'refuse'): Promise<Ca
     await holdLists(act, kode_kabkota)
   }
   if ((await findDecided(act, input.peristiwa_id, input.catatan_dipilih)).length > 0) return []
-  const seen = new Set(first.map(({ catatan_id }) => catatan_id))
+  const seen = new Set(signed.get(act.tx) ?? first.map(({ catatan_id }) => catatan_id))
   const notes = (await getWaiting(act, input, to)).filter(({ catatan_id }) => seen.has(catatan_id))
   if (notes.length === 0) throw new Problem('catatan.tidak_menunggu', { isian: 'catatan_dipilih' })
   return notes

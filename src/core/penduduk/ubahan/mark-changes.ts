@@ -96,7 +96,7 @@ async function keepReranked(act: Act, kode_kabkota: string, rows: readonly NewDe
   if (lined.size === 0) return []
   const { rows: stored } = await sql<NewDesil & { isOpen: boolean }>`
     select d.*, exists (select u.ubahan_id from ubahan u
-      where coalesce(u.individu_id, u.keluarga_id) = d.keluarga_id and u.kode_kabkota = ${kode_kabkota}
+      where u.tentang_id = d.keluarga_id and u.kode_kabkota = ${kode_kabkota}
         and u.hal = 'desil' and u.pemutus_id is null) as "isOpen"
     from desil d where d.keluarga_id = any (${[...lined]}::uuid[]) and d.kode_kabkota = ${kode_kabkota}
     order by d.tanggal desc, d.versi collate "C" desc, d.sumber collate "C"`.execute(act.tx)

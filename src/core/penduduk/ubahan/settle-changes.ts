@@ -1,9 +1,9 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { isUndecidedSql } from '../catatan-bantuan.ts'
-import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
-import { enqueueComparison } from './ubahan.ts'
+import { enqueueComparison, type Mark } from './ubahan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
 
 /**
  * This officer has verified these families as they stand, which settles what others changed in them. Not what the head
@@ -18,27 +18,42 @@ export async function settleVerified(
   if (petugas_id === null || isUnconfirmed) return
   for (const [kode_kabkota, own] of Map.groupBy(families, (one) => one.kode_kabkota)) {
     const keluargaIds = own.flatMap(({ keluarga_id }) => keluarga_id ?? [])
-    const { rows: seen } = await sql<{ individu_id: string; terdaftar_sejak: string | null }>`
-      select i.individu_id, i.terdaftar_sejak from anggota_keluarga a
-      join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-      where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null`.execute(
-      act.tx,
+    const open = await findOpen(act, kode_kabkota, keluargaIds)
+    const subjects = Map.groupBy(
+      open,
+      ({ hal, individu_id, keluarga_id }) => `${hal} ${individu_id ?? keluarga_id}`,
     )
-    const ids = [...keluargaIds, ...seen.map(({ individu_id }) => individu_id)]
-    const unlisted = seen.flatMap((one) => (one.terdaftar_sejak === null ? one.individu_id : []))
-    const settle = sql<{ catatan_id: string | null }>`
-      update ubahan u set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
-      where coalesce(u.individu_id, u.keluarga_id) = any (${ids}::uuid[]) and u.kode_kabkota = ${kode_kabkota}
-        and u.pemutus_id is null and u.pencatat_id <> ${petugas_id} and ${isUndecidedSql('u', 'refused')}
-        and (u.hal in ('fakta', 'hunian') or u.hal = 'anggota'
-          and (u.keluarga_id is null or u.keluarga_id = u.tujuan_id or u.individu_id = any (${unlisted}::uuid[])))
-        and not exists (select own.ubahan_id from ubahan own
-          where coalesce(own.individu_id, own.keluarga_id) = coalesce(u.individu_id, u.keluarga_id) and own.hal = u.hal
-            and own.kode_kabkota = u.kode_kabkota and own.pemutus_id is null and own.pencatat_id = ${petugas_id} and own.n > u.n)
-      returning u.catatan_id`
-    const { rows } = await withScope(act, SCOPE.allCases, () => settle.execute(act.tx))
-    if (rows.some(({ catatan_id }) => catatan_id !== null)) await enqueueComparison(act, kode_kabkota, 'all')
+    const seen = [...subjects.values()]
+      .flatMap((marks) =>
+        marks.slice(marks.findLastIndex(({ pencatat_id }) => pencatat_id === petugas_id) + 1),
+      )
+      .filter(
+        ({ isListed, keluarga_id, tujuan_id }) =>
+          !isListed || keluarga_id === null || keluarga_id === tujuan_id,
+      )
+    if (seen.length === 0) continue
+    await sql`update ubahan u set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
+      where u.ubahan_id = any (${seen.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and u.kode_kabkota = ${kode_kabkota}
+        and u.pemutus_id is null and ${isUndecidedSql('u', 'refused')}`.execute(act.tx)
+    if (seen.some(({ catatan_id }) => catatan_id !== null)) await enqueueComparison(act, kode_kabkota, 'all')
   }
+}
+
+/** The open changes of these families' members and dwellings, oldest first. A visit can't tell a decile. */
+async function findOpen(
+  { tx }: Act,
+  kode_kabkota: string,
+  keluargaIds: readonly string[],
+): Promise<(Mark & { isListed: boolean })[]> {
+  const { rows } = await sql<Mark & { isListed: boolean }>`${PLAN_ONCE}
+    select u.*, (select i.terdaftar_sejak from individu i
+      where i.individu_id = u.individu_id and i.kode_kabkota = ${kode_kabkota}) is not null as "isListed"
+    from ubahan u
+    where u.kode_kabkota = ${kode_kabkota} and u.pemutus_id is null and u.hal <> 'desil'
+      and u.tentang_id = any (${keluargaIds}::uuid[] || array(select a.individu_id from anggota_keluarga a
+        where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null))
+    order by u.n`.execute(tx)
+  return rows
 }
 
 /** Settles exactly the changes that these notes showed. Problem catatan.tidak_menunggu when one was replaced meanwhile. */
