@@ -110,13 +110,8 @@ export async function findAid(
         const isAwaited = !recorded.isReceiving && awaited.includes(program.program)
         return isAwaited ? { program, ...AWAITED, whose } : { ...recorded, nasihat: [], decided: null, whose }
       }
-      const one = {
-        known,
-        asked,
-        lines: selectOwn(lines, program, holders),
-        isListed: decided !== null,
-        isPartial,
-      }
+      const mine = selectOwn(lines, program, holders)
+      const one = { known, asked, lines: mine, isListed: decided !== null, isPartial }
       const arrived = tellArrived(act, program, one, selectOwn(arrivals, program, holders))
       if (arrived) return { ...arrived, nasihat: [], decided: null, whose }
       if (one.lines.length === 0 && awaited.includes(program.program)) return { program, ...AWAITED, whose }
@@ -197,7 +192,8 @@ function tellArrived(act: Act, program: Program, one: Asked, arrivals: readonly 
   return {
     program,
     isReceiving,
-    jumlah: (isReceiving && worthOf(act, program, paid, one)) || null,
+    // whom the old regency counted cannot be read here
+    jumlah: (isReceiving && worthOf(act, program, paid, { ...one, isPartial: true })) || null,
     alasan: ARRIVED,
   }
 }

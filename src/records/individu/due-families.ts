@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { receivesSql } from '../../core/kepesertaan/receives.ts'
 import { addDays } from '../../platform/lib/date.ts'
@@ -7,7 +7,7 @@ import { openRentan } from '../../core/penduduk/rentan.ts'
 import { dateOf, periodeOf, addPeriode } from '../../core/periode/wib.ts'
 import { type FamilyState, FRESH_MONTHS } from './rank-families.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
-import { unansweredSql } from './find-questions.ts'
+import { findUnanswered } from './find-questions.ts'
 
 /** Sources behind which no human looked at the person: a file that was imported again, a record that moved. */
 export const MACHINES: readonly string[] = ['impor', 'daerah_asal']
@@ -31,7 +31,7 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
   const since = `${addPeriode(periodeOf(act.now), -FRESH_MONTHS)}${today.slice(7)}`
   const asked = [...(await findBirths(act, kode_desa)), ...(await findDeaths(act, kode_desa))]
   const keluargaIds = await findKeluargaIds(act, kode_desa)
-  const { rows: unanswered } = await unansweredSql(keluargaIds, kode_kabkota).execute(act.tx)
+  const unanswered = await findUnanswered(act, keluargaIds, kode_kabkota)
   const { rows } = await sql<DueFamily>`
     with orang as materialized (
       select i.individu_id, i.status_padan, a.keluarga_id, a.hubungan_keluarga,
@@ -62,12 +62,7 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
       order by keluarga_id, tanggal desc, versi desc),
     bantuan as (
       select distinct keluarga_id from (${receivesSql({ kode_kabkota, keluargaIds })}) r where status = 'ikut'),
-    tunggu as (
-      select distinct keluarga_id from penetapan_butir
-      where kode_desa = ${kode_desa} and kode_kabkota = ${kode_kabkota} and starts_with(alasan, 'program.menunggu')
-        and alasan not in ('program.menunggu_desil', 'program.menunggu_nik')
-        and periode = (select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota})
-      union select keluarga_id from orang where individu_id = any (${unanswered.map((one) => one.individu_id)}::uuid[])),
+    tunggu as (${awaitedSql(kode_desa, unanswered)}),
     periksa as (
       select o.*, greatest(o.diisi, k.hari, h.hari, d.hari) as hari,
         greatest(h.tinjau, l.hari) = ${today}::date
@@ -86,6 +81,17 @@ export async function findFamilies(act: Act, kode_desa: string): Promise<DueFami
     left join datang d using (keluarga_id) left join tunggu t using (keluarga_id)
     group by o.keluarga_id order by o.keluarga_id`.execute(act.tx)
   return rows
+}
+
+/** Families whose place, or its amount, waits for a fact that a visit can bring. Reads `orang`. */
+function awaitedSql(kode_desa: string, unanswered: readonly string[]): RawBuilder<unknown> {
+  const kode_kabkota = kode_desa.slice(0, 4)
+  return sql`
+    select distinct keluarga_id from penetapan_butir
+    where kode_desa = ${kode_desa} and kode_kabkota = ${kode_kabkota} and starts_with(alasan, 'program.menunggu')
+      and alasan not in ('program.menunggu_desil', 'program.menunggu_nik')
+      and periode = (select max(periode) from penetapan_kabkota where kode_kabkota = ${kode_kabkota})
+    union select keluarga_id from orang where individu_id = any (${unanswered}::uuid[])`
 }
 
 async function findKeluargaIds({ tx }: Act, kode_desa: string): Promise<string[]> {

@@ -1,4 +1,4 @@
-import { sql, type RawBuilder } from 'kysely'
+import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { expectedBirth } from '../../core/penduduk/kehamilan.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
@@ -31,8 +31,7 @@ export async function findQuestions(
   const facts = await findFaktaBulk(act, records)
   const eventsOf = Map.groupBy(await findPeristiwa(act, { records, kode_kabkota }), (one) => one.individu_id)
   const today = dateOf(act.now)
-  const { rows: open } = await unansweredSql(keluargaIds, kode_kabkota).execute(act.tx)
-  const unanswered = new Set(open.map(({ individu_id }) => individu_id))
+  const unanswered = new Set(await findUnanswered(act, keluargaIds, kode_kabkota))
   const asked = []
   for (const { individu_id, keluarga_id } of rows) {
     const fakta = facts.get(individu_id)
@@ -52,13 +51,17 @@ export async function findQuestions(
 }
 
 /** The members of these families whose missing school or date of birth decides an announced fall of their aid. */
-export function unansweredSql(
+export async function findUnanswered(
+  { tx }: Act,
   keluargaIds: readonly string[],
   kode_kabkota: string,
-): RawBuilder<{ individu_id: string }> {
-  return sql`
+): Promise<string[]> {
+  const { rows } = await sql<{ individu_id: string }>`
     select unnest(ditanya) as individu_id from ramalan
-    where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${keluargaIds}::uuid[]) and tersegel_id is null`
+    where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${keluargaIds}::uuid[]) and tersegel_id is null`.execute(
+    tx,
+  )
+  return rows.map(({ individu_id }) => individu_id)
 }
 
 /** What was to be asked again by now. */
