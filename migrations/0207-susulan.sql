@@ -23,34 +23,46 @@ create unique index susulan_sekali on susulan (tempat_id, program, periode, kode
   where not tambahan and sebab not in ('ulang', 'dibawa');
 create index susulan_keluarga on susulan (keluarga_id);
 create index susulan_program on susulan (kode_kabkota, program);
+create index susulan_individu on susulan (individu_id);
 
--- The one way by which an arrear leaves: a list for the bank or for the head, or a move to another regency.
+-- The one way by which an arrear leaves: a list for the bank or the head, a move to another regency, or a payment without a list.
 create table susulan_keluar (
   susulan_id uuid not null,
-  waktu timestamptz not null default jam(),
-  lewat text not null check (lewat in ('susulan', 'susulan_dilindungi', 'pindah')),
-  periode text not null check (periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$'),  -- of the list or the move
+  keluarga_id uuid not null,   -- holder and payee then
+  individu_id uuid not null,
+  berkas_id uuid,              -- the first download that carried it
+  waktu timestamptz not null,
+  lewat text not null check (lewat in ('susulan', 'susulan_dilindungi', 'pindah', 'dibayar')),
+  periode text not null check (periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$'),  -- of the list, or else that month
+  kode_desa text not null,
   kode_kabkota text not null,
   primary key (susulan_id, kode_kabkota)
 );
 select sebar('susulan_keluar', 'kode_kabkota');
+create index susulan_keluar_daftar on susulan_keluar (kode_kabkota, periode);
+create index susulan_keluar_keluarga on susulan_keluar (keluarga_id);
+create index susulan_keluar_individu on susulan_keluar (individu_id);
 
 alter table susulan enable row level security;
 create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy buat on susulan for insert with check (
   kode_kabkota = current_setting('app.tetap', true) and peran_sesi() = 'menteri');
 create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
+  and peran_sesi() = 'kepala_opd' and sebab in ('hidup', 'dipulihkan', 'dikabulkan') and not tambahan);
 alter table susulan_keluar enable row level security;
 create policy baca on susulan_keluar for select using (dalam_lingkup(kode_kabkota, null));
 create policy buat on susulan_keluar for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy kirim on susulan_keluar for update to setara_pekerja
+  using (peran_sesi() = 'sistem' and berkas_id is null) with check (lewat in ('susulan', 'susulan_dilindungi'));
 grant select on susulan, susulan_keluar to setara_petugas, setara_nasional, setara_pekerja;
-grant insert on susulan to setara_nasional, setara_pekerja;
-grant insert on susulan_keluar to setara_pekerja;
+grant insert on susulan to setara_petugas, setara_nasional, setara_pekerja;
+grant insert, update (berkas_id, lewat) on susulan_keluar to setara_pekerja;
 
 -- True: its months are arrears. False: they were paid in another way. Null after `sampai` is set: an earlier release
 -- settled it, so the head has to say which.
 alter table kelayakan_utang add column disusulkan boolean;
-grant update (disusulkan) on kelayakan_utang to setara_nasional, setara_pekerja;
+grant update (disusulkan) on kelayakan_utang to setara_petugas, setara_nasional, setara_pekerja;
 
 -- squawk-ignore ban-drop-constraint
 alter table penerima_berkas drop constraint penerima_berkas_isi;

@@ -3764,6 +3764,7 @@ create index kelayakan_utang_buka on kelayakan_utang (kode_kabkota) where (sampa
 create policy lingkup on kelayakan_utang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
 grant update (sampai, disusulkan) on kelayakan_utang to setara_nasional, setara_pekerja;
 grant insert, select on kelayakan_utang to setara_nasional, setara_pekerja, setara_petugas;
+grant update (disusulkan) on kelayakan_utang to setara_petugas;
 
 create table pbi_tempat (
   tempat_id uuid not null,
@@ -6526,6 +6527,7 @@ create table susulan (
   check ((sebab = any (array['terlewat', 'hidup', 'dipulihkan', 'dikabulkan', 'pindah', 'ditahan', 'tertunda',
       'disetujui', 'ulang', 'dibawa'])))
 );
+create index susulan_individu on susulan (individu_id);
 create index susulan_keluarga on susulan (keluarga_id);
 create index susulan_program on susulan (kode_kabkota, program);
 create unique index susulan_sekali on susulan (tempat_id, program, periode, kode_kabkota) where ((not tambahan)
@@ -6533,24 +6535,34 @@ create unique index susulan_sekali on susulan (tempat_id, program, periode, kode
 create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy buat on susulan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
+create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'kepala_opd') and (sebab = any (array['hidup', 'dipulihkan', 'dikabulkan'])) and (not tambahan));
 create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
-grant insert on susulan to setara_nasional, setara_pekerja;
-grant select on susulan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, select on susulan to setara_nasional, setara_pekerja, setara_petugas;
 
 create table susulan_keluar (
   susulan_id uuid not null,
-  waktu timestamptz default jam() not null,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  berkas_id uuid,
+  waktu timestamptz not null,
   lewat text not null,
   periode text not null,
+  kode_desa text not null,
   kode_kabkota text not null,
   primary key (susulan_id, kode_kabkota),
-  check ((lewat = any (array['susulan', 'susulan_dilindungi', 'pindah']))),
+  check ((lewat = any (array['susulan', 'susulan_dilindungi', 'pindah', 'dibayar']))),
   check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$'))
 );
+create index susulan_keluar_daftar on susulan_keluar (kode_kabkota, periode);
+create index susulan_keluar_individu on susulan_keluar (individu_id);
+create index susulan_keluar_keluarga on susulan_keluar (keluarga_id);
 create policy baca on susulan_keluar for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on susulan_keluar for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy kirim on susulan_keluar for update to setara_pekerja using ((peran_sesi() = 'sistem')
+    and (berkas_id is null)) with check (lewat = any (array['susulan', 'susulan_dilindungi']));
 grant select on susulan_keluar to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on susulan_keluar to setara_pekerja;
+grant insert, update (berkas_id, lewat) on susulan_keluar to setara_pekerja;
 
 create table anggota_pindah (
   individu_id uuid not null,

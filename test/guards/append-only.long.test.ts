@@ -141,7 +141,7 @@ const CHANGEABLE = [
   'update kejadian', // prolonged by a decree; open or closed
   'update kelayakan', // whose wish it is; why the person leaves; that the case has ended
   'update kelayakan_batas', // a text about somebody who is erased, by setara_pekerja
-  'update kelayakan_utang', // the last month that is owed
+  'update kelayakan_utang', // the last month that is owed; whether its months became arrears
   'update kelompok', // a text about somebody who is erased, by setara_pekerja
   'update keluarga', // the number of its card
   'update kemajuan', // counted again every few minutes
@@ -213,6 +213,7 @@ const CHANGEABLE = [
   'update sms_kirim', // the next attempt, and that the operator accepted the message
   'update sms_tujuan', // another number, or STOP
   'update subject_key', // encrypted again, by setara_pekerja
+  'update susulan_keluar', // the first download that carried it, once
   'update susunan', // renamed
   'update tanggapan', // a text about somebody who is erased, by setara_pekerja
   'update tawaran', // its result, once

@@ -11,6 +11,7 @@ import { act, createCitizen, DESA } from './regency.ts'
 import { SALINAN_INPUTS } from './salinan.ts'
 import { sendOffice } from './cases.ts'
 import { recordKepesertaan } from '../../src/records/individu/record-kepesertaan.ts'
+import { reportDeath } from './kematian.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 const MONTH = { benih: 'benih-uji', kuota: 1, dasar: 'SK 9/2026' }
@@ -36,6 +37,16 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
       [periode],
     )
     return { program: 'BLT_DESA', periode }
+  },
+  async decideSusulan({ regency, periode }) {
+    const { individu_id } = await createCitizen(regency, `Terutang ${periode}`)
+    await reportDeath(regency, individu_id)
+    await regency.testDb.owner.query(
+      `insert into kelayakan_utang (individu_id, program, dari, sampai, kematian_id, kode_kabkota)
+       select individu_id, 'BPNT', $2, $2, kematian_id, kode_kabkota from kematian where individu_id = $1`,
+      [individu_id, periode],
+    )
+    return { individu_id, program: 'BPNT', periode }
   },
   takeBnba: () => ({ saringan_bnba: 'unit=keluarga', kolom_bnba: ['nama', 'nik'] }),
   confirmCatatan: (at) => noteOf(at, 'disetujui'),

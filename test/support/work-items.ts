@@ -28,6 +28,7 @@ import { appointSecondAdmin, noteChanges } from './catatan-bantuan.ts'
 import { usulan } from '../../src/intake/usulan/steps.ts'
 import { verifyUsulan } from '../../src/benefits/verifikasi/verify-usulan.ts'
 import { readPaymentList } from './payment-list.ts'
+import { oweArrears } from '../../src/core/kepesertaan/hak/arrears.ts'
 
 type Ask = ReturnType<typeof clientOf>
 type Make = (at: Occasion, ask: Ask) => unknown
@@ -169,6 +170,18 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   async belum_diambil({ regency }) {
     await runWithout(regency)
     await seal(regency, (await createFamily(regency, 'Kak Sinta', DESA, { program: 'BPNT' })).individu_id)
+  },
+  async susulan({ regency, periode }) {
+    const { individu_id, keluarga_id } = await createCitizen(regency, 'Bu Terlewat')
+    const place = { tempat_id: keluarga_id, keluarga_id, individu_id, kode_desa: DESA, ...BOGOR }
+    const month = {
+      program: 'BPNT',
+      periode,
+      sebab: 'terlewat',
+      nilai: null,
+      dasar_id: randomUUID(),
+    } as const
+    await act(regency, 'sistem', (own) => oweArrears(own, [{ ...place, ...month }]))
   },
   catatan_kepala_opd: before('confirmCatatan'),
   catatan_verifikator: after('kepala_opd', 'recordPeserta'),

@@ -107,6 +107,10 @@ test('restored in one step: the next list gives the place back, and the missed m
   )
   const owed = await testDb.owner.query('select program, dari, sampai from kelayakan_utang')
   assert.deepEqual(owed.rows, [{ program: 'BPNT', dari: '2027-01', sampai: '2027-02' }])
+  const arrears = await testDb.owner.query(
+    "select periode from susulan where sebab = 'dipulihkan' order by 1",
+  )
+  assert.deepEqual(arrears.rows, [{ periode: '2027-01' }, { periode: '2027-02' }])
 })
 
 test('one officer is enough to let somebody stay, even after the letter', async () => {

@@ -137,7 +137,7 @@ async function lookWaiting(act: Act, perkara: Perkara): Promise<Cell[][]> {
   return [[say('keadaan_catatan.menunggu'), say('keadaan_catatan.serahkan')]]
 }
 
-/** The months of aid that are owed to a person with these records. */
+/** The months of aid that are owed to a person with these records, until they become arrears of a place. */
 export async function tellOwed(
   { tx }: Pick<Act, 'tx'>,
   { records, kode_kabkota }: { records: readonly (string | null)[]; kode_kabkota: string },
@@ -145,7 +145,7 @@ export async function tellOwed(
   const { rows } = await sql<{ program: string; dari: string; sampai: string | null }>`
     select program, dari, sampai from kelayakan_utang
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota}
-      and (sampai is null or sampai >= dari) order by dari, program`.execute(tx)
+      and disusulkan is null and (sampai is null or sampai >= dari) order by dari, program`.execute(tx)
   return rows.map(({ program, dari, sampai }) => {
     const until = sampai === null ? say('lihat_kelayakan.penetapan_berikutnya') : formatPeriode(sampai)
     return [

@@ -4,7 +4,7 @@ import { WRONG_ROWS, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { BENTUK } from './list-file.ts'
 
 const Wilayah = Type.String({ pattern: '^([0-9]{2}){0,3}$|^[0-9]{10}$' })
-const Which = Type.Enum(['semua', 'perubahan'])
+const Which = Type.Enum(['semua', 'perubahan', 'susulan'])
 
 export const SINCE = { querystring: Type.Object({ sejak: Type.String({ format: 'date-time' }) }) }
 export const ASK = {

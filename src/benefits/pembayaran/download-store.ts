@@ -38,6 +38,7 @@ export async function findDownloads(
     left join petugas g on g.petugas_id = b.pengambil_id
     where b.program = ${program} and b.kode_kabkota = ${kode_kabkota} and b.periode >= ${since}
       and left(b.periode, 7) <= ${monthOf(periode)} and (b.sidik is not null or u.berkas_id is not null)
+      and b.isi_daftar not like 'susulan%'
     order by left(b.periode, 7), 7, u.unduhan_id`.execute(tx)
   return rows
 }

@@ -8,13 +8,24 @@ import { traceDaftar } from './trace-daftar.ts'
 import { CATATAN_WORK, repairWork } from './catatan/catatan-work.ts'
 import { confirmCatatan, refuseCatatan } from './catatan/decide-catatan.ts'
 import { CATATAN_SECTION, chooseCatatan, lookCatatan } from './catatan/look-catatan.ts'
+import { decideSusulan } from './susulan/decide-susulan.ts'
+import { ARREARS_WORK } from './susulan/look-susulan.ts'
+import { ARREARS_JOB } from '../../core/kepesertaan/hak/arrears.ts'
+import { runArrears } from './susulan/follow-arrears.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
-  acts: [recordPembayaran, takePenerima, traceDaftar, confirmCatatan, refuseCatatan],
-  work: [untakenWork, ...CATATAN_WORK, repairWork],
+  acts: [recordPembayaran, takePenerima, decideSusulan, traceDaftar, confirmCatatan, refuseCatatan],
+  work: [untakenWork, ...ARREARS_WORK, ...CATATAN_WORK, repairWork],
   nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
   choices: { catatan_dipilih: chooseCatatan },
   menu: [CATATAN_SECTION],
+  jobs: (deps, sistem) => ({
+    [ARREARS_JOB]: {
+      about: 'Takes arrears along with who has moved, and issues a failed one again.',
+      cron: '50 18 * * *',
+      run: (isi) => runArrears(deps, sistem, isi),
+    },
+  }),
   routes: async () => {
     const { addMitraListRoutes } = await import('./mitra-list-routes.ts')
     return ({ db, keystore, berkas, findMitra }) => [

@@ -150,7 +150,13 @@ export async function findServed(
     const { rows: lines } = await sql<{ program: string; individu_id: string; keluarga_id: string }>`
       select distinct program, individu_id, keluarga_id from penetapan_butir
       where kode_kabkota = ${kode_kabkota} and program = any (${programs}::text[])
-        and keluarga_id = any (${[...new Set(ids)]}::uuid[]) and nomor is not null`.execute(tx)
+        and keluarga_id = any (${[...new Set(ids)]}::uuid[]) and nomor is not null
+      union
+      select s.program, k.individu_id, k.keluarga_id from susulan_keluar k
+      join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota
+      where k.kode_kabkota = ${kode_kabkota} and k.keluarga_id = any (${[...new Set(ids)]}::uuid[])`.execute(
+      tx,
+    )
     for (const { program, individu_id, keluarga_id } of lines)
       for (const id of [individu_id, keluarga_id]) served.add(`${program} ${id}`)
   }

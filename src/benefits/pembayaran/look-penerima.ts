@@ -10,6 +10,7 @@ import type { TakenList } from './take-penerima.ts'
 import { findUntaken } from './untaken-lists.ts'
 import { type Work, defineWork } from '../../core/work/work.ts'
 import { lookWithheld } from './look-withheld.ts'
+import { lookSusulan } from './susulan/look-susulan.ts'
 
 export const PENERIMA = '/petugas/penerima'
 const MOST = 50
@@ -56,6 +57,7 @@ export async function lookPenerima(act: Act): Promise<Look> {
     sections: [
       ...(await lookUntaken(act)),
       ...(await lookWithheld(act)),
+      ...(await lookSusulan(act)),
       taken,
       ...(hashes.length > 0 ? [folded] : []),
     ],
@@ -84,6 +86,8 @@ function tellHash({ berkas_id, program, periode, kode, waktu, sidik, isOpen }: T
 const PARTS: Readonly<Record<string, string>> = {
   perubahan: ', perubahannya',
   dilindungi: ', yang dilindungi',
+  susulan: ', susulan',
+  susulan_dilindungi: ', susulan yang dilindungi',
 }
 
 function tellTaken(row: TakenRow): Cell[] {

@@ -386,6 +386,11 @@ test('“why not me”: contested from the case page until a day that it names; 
     changes.map((row) => [row[head.indexOf('nama_lengkap')], row[head.indexOf('perubahan')]]),
     [['Mama Yohana', 'baru']],
   )
+  const [, ...arrears] = csvRows((await take('agus', 'csv', '2026-12', 'susulan')).file)
+  assert.deepEqual(
+    arrears.map((row) => [row[head.indexOf('nama_lengkap')], row[head.indexOf('periode')]]),
+    [['Mama Yohana', '2026-11']],
+  )
 })
 
 test('who asked for SMS hears of a payment or a problem, once a month and programme; nobody gets a letter about it', async () => {

@@ -13,6 +13,8 @@ import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 import type { Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { type HandoverCells, handoverOf } from './handover.ts'
 import type { Withheld } from './withhold.ts'
+import { type ArrearsList, isArrearsList } from './susulan/susulan-store.ts'
+import { findArrearsWritten, countArrears } from './susulan/arrears-list.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -21,7 +23,7 @@ export interface ListAsk {
   /** 0, 2, 4, 6 or 10 digits. */
   wilayah: string
   /** `dilindungi`: the places that the head pays (held-places.ts), which are on neither of the other lists. */
-  isi_daftar: 'semua' | 'perubahan' | 'dilindungi'
+  isi_daftar: 'semua' | 'perubahan' | 'dilindungi' | ArrearsList
 }
 
 /** One line of a list: who receives, and what changed since the last month. */
@@ -86,7 +88,8 @@ export async function findWritten(act: Act, ask: ListAsk): Promise<Written[]> {
     select kode_kabkota, periode_lalu from penetapan_program
     where program = ${ask.program} and periode = ${ask.periode}
       and starts_with(kode_kabkota, ${ask.wilayah.slice(0, 4)}) order by kode_kabkota`.execute(act.tx)
-  return rows.length > 0 ? rows : findRecorded(act, ask)
+  const written = rows.length > 0 ? rows : await findRecorded(act, ask)
+  return isArrearsList(ask.isi_daftar) ? findArrearsWritten(act, ask, written) : written
 }
 
 async function findRecorded(
@@ -133,6 +136,7 @@ export async function isLongerThan(
   written: readonly Written[],
   most: number,
 ): Promise<boolean> {
+  if (isArrearsList(ask.isi_daftar)) return (await countArrears(act, ask, written)) > most
   let bothMonths = 0
   for (const regency of written) {
     for (const { jumlah } of await countVillages(act, ask, regency)) bothMonths += jumlah

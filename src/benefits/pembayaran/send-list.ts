@@ -8,6 +8,8 @@ import { readRecipients, type Recipient, type RunAct, type Written } from './rec
 import { findSplit, recordSplit } from './split-list.ts'
 import { noteSent, type TakenList } from './take-penerima.ts'
 import { bookDownload } from './recorded/book-download.ts'
+import { type ArrearsList, isArrearsList } from './susulan/susulan-store.ts'
+import { readArrears } from './susulan/read-arrears.ts'
 
 interface ListFile {
   name: string
@@ -16,7 +18,7 @@ interface ListFile {
 }
 
 /** How a list is read and for whom. */
-interface Sending {
+export interface Sending {
   deps: ActDeps
   run: RunAct
   written: readonly Written[]
@@ -26,6 +28,7 @@ interface Sending {
 
 /** A list that is sent while it is being read. Problem log.selisih; a change made meanwhile breaks the download off. */
 export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending): Promise<ListFile> {
+  if (isArrearsList(taken.isi_daftar)) return arrearsFile({ ...taken, isi_daftar: taken.isi_daftar }, sending)
   const { deps, run, written, mark } = sending
   const columns = inFileOrder([
     ...sending.columns,
@@ -55,6 +58,20 @@ export async function listFile(taken: Omit<TakenList, 'sidik'>, sending: Sending
   }
   const pieces = writeList({ ...taken, columns }, readCompared(), (sent) =>
     run((act) => noteSent(act, taken.berkas_id, sent)),
+  )
+  return { name: nameOf(taken), type: TYPES[taken.bentuk], body: Readable.from(pieces) }
+}
+
+async function arrearsFile(
+  taken: Omit<TakenList, 'sidik'> & { isi_daftar: ArrearsList },
+  sending: Sending,
+): Promise<ListFile> {
+  const columns = inFileOrder([
+    ...sending.columns,
+    ...(taken.isi_daftar === 'susulan_dilindungi' ? HEADS_COLUMNS : []),
+  ])
+  const pieces = writeList({ ...taken, columns }, await readArrears(taken, sending), (sent) =>
+    sending.run((act) => noteSent(act, taken.berkas_id, sent)),
   )
   return { name: nameOf(taken), type: TYPES[taken.bentuk], body: Readable.from(pieces) }
 }

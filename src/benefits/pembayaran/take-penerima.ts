@@ -12,6 +12,7 @@ import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
 import { BENTUK, type Bentuk } from './list-file.ts'
 import { openMark } from './mark.ts'
 import { findWritten, isLongerThan, type ListAsk, type Written } from './recipients.ts'
+import { ARREARS_LISTS } from './susulan/susulan-store.ts'
 
 const LISTED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
 
@@ -26,13 +27,13 @@ export const takePenerima = defineOfficeAct('penerima', 'takePenerima', {
     program: Type.Enum(LISTED),
     periode: PeriodeDaftar,
     wilayah: Type.Optional(Type.String({ pattern: '^([0-9]{2}){1,3}$|^[0-9]{10}$' })),
-    isi_daftar: Type.Enum(['semua', 'perubahan', 'dilindungi']),
+    isi_daftar: Type.Enum(['semua', 'perubahan', 'dilindungi', ...ARREARS_LISTS]),
     bentuk: Type.Enum([...BENTUK]),
   },
   tanda: () => ({}),
   async run(act, { peristiwa_id: berkas_id, wilayah = '', bentuk, ...asked }) {
     if (wilayah !== '') requireTugas(act, wilayah)
-    if (asked.isi_daftar === 'dilindungi' && act.actor.peran !== 'kepala_opd')
+    if (asked.isi_daftar.endsWith('dilindungi') && act.actor.peran !== 'kepala_opd')
       throw new Problem('masukan.tidak_sah', {}, undefined, { isi_daftar: 'galat.hanya_kepala' })
     const { program = [asked.program] } = act.actor
     if (!program.includes(asked.program))

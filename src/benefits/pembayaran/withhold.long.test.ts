@@ -196,6 +196,11 @@ test('a death between approval and download: never paid twice, never lost', asyn
   await decide('2027-01')
   const { Aminah, Bunga, Dini } = await read('perubahan')
   assert.deepEqual([Aminah, Bunga, Dini], ['baru 2027-01 Rp', 'baru 2027-01 Rp', undefined])
+  assert.deepEqual(await read('susulan'), {
+    Aminah: 'baru 2026-12 Rp',
+    Citra: 'baru 2026-12 Rp',
+    Dini: 'baru 2026-11 Rp wali Bi Gita',
+  })
   assert.doesNotMatch(await pageOf('hendra', '/petugas/individu'), /(Ahmad|Bakri) [^.]*tercatat meninggal/)
 })
 

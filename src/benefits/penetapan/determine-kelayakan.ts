@@ -11,6 +11,7 @@ import { Kata } from '../../core/perkara/fields.ts'
 import type { Scope } from './scope.ts'
 import { ofList } from './programs.ts'
 import { isDisputedSql } from '../../core/penduduk/bantahan-kematian.ts'
+import { oweGaps } from './owe-gaps.ts'
 
 /** The month's list takes somebody out, as the regent's letter says. */
 export const endAid = defineAct(kelayakan, 'determine', {
@@ -88,13 +89,14 @@ export async function determineKelayakan(
  */
 export async function settleRestored(act: Act, scope: Scope): Promise<void> {
   const { kode_kabkota, lalu, periode } = scope
+  await oweGaps(act, scope)
   if (!scope.daerah)
     await sql`update pindah_program set dipakai = ${periode}
     where kode_kabkota = ${kode_kabkota} and dipakai is null and terakhir < ${monthOf(periode)}`.execute(
       act.tx,
     )
   const sampai = isCorrection(periode) ? previousPeriode(periode) : lalu && monthOf(lalu)
-  await sql`update kelayakan_utang set sampai = ${sampai}
+  await sql`update kelayakan_utang set sampai = ${sampai}, disusulkan = true
     where kode_kabkota = ${kode_kabkota} and sampai is null and ${await ofList(act, scope, 'program')}`.execute(
     act.tx,
   )

@@ -37,7 +37,7 @@ export const ACT_ORDER: readonly string[] = [
   'recordDesil', 'recordKuota', 'recordKuotaDecree', 'rankKeluarga', 'openRancangan', 'publishProgram',
   'promiseBenih', 'openBenih', 'previewMonth', 'repeatList', 'determineMonth', 'correctMonth', 'decideDaftar',
   'checkJawaban', 'typeJawaban', 'recordJawaban', 'takeBackJawaban', 'closeTugasJawaban',
-  'confirmCatatan', 'refuseCatatan', 'recordPembayaran', 'takePenerima', 'traceDaftar',
+  'confirmCatatan', 'refuseCatatan', 'recordPembayaran', 'takePenerima', 'decideSusulan', 'traceDaftar',
   'extendBukaan', 'checkBukaan', 'findBukaan', 'recordTemuanBukaan', 'closeTemuanBukaan',
   'appointAdmin', 'confirmPetugas', 'invitePenelaah', 'invitePetugas', 'invitePetugasBulk', 'renewUndangan',
     'recoverPetugas', 'appointPetugas', 'endPenugasan', 'createToken', 'revokeToken', 'handOverWork',

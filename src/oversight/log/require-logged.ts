@@ -14,7 +14,7 @@ import { type Compared, listOpen, recordResult } from './selisih-store.ts'
 import { compareLedger } from './compare-ledger.ts'
 
 /** What a door is about to read in one regency. */
-export type Read = { kode_kabkota: string } & (OfMonths | OfVillages | OfInsured)
+export type Read = { kode_kabkota: string } & (OfMonths | OfVillages | OfInsured | OfLedger)
 
 /** `isRecorded`: what the ministry's answers said, beside any list that was still in force. */
 type OfMonths = { program: string; months: readonly string[]; isRecorded?: boolean }
@@ -22,6 +22,8 @@ type OfMonths = { program: string; months: readonly string[]; isRecorded?: boole
 type OfVillages = { villages: readonly string[]; ids?: readonly string[] }
 /** All places and cases of health insurance. */
 type OfInsured = { isInsured: true }
+/** The ledger's entries, rounds and arrears. */
+type OfLedger = { isLedger: true }
 
 /** The `bagian` of recorded aid that is health insurance. */
 export const INSURED = 'pbi'
@@ -133,6 +135,7 @@ export function compareWhole(deps: Deps, compared: Compared): Promise<Result> {
 /** What must be compared as a whole. A reader of villages is spared that while their own rows are as they were signed. */
 async function findDoubted(act: Act, read: Read): Promise<Compared[]> {
   const { kode_kabkota } = read
+  if ('isLedger' in read) return [ledgerOf(kode_kabkota)]
   if ('isInsured' in read) return [insuredOf(kode_kabkota)]
   const keys = await listKeys(act, kode_kabkota)
   if ('months' in read && read.isRecorded) {
@@ -171,7 +174,7 @@ async function findDoubted(act: Act, read: Read): Promise<Compared[]> {
 
 /** A payment list names guardians and collectors, where the regency has any. */
 async function findRedirecting({ tx }: Act, read: Read): Promise<Compared[]> {
-  if (!('months' in read)) return []
+  if (!('months' in read || 'isLedger' in read)) return []
   const { rows } = await sql`select 1 from kuasa where kode_kabkota = ${read.kode_kabkota} limit 1`.execute(
     tx,
   )

@@ -2733,9 +2733,13 @@ export const COLUMNS = {
   },
   susulan_keluar: {
     susulan_id: 'uuid',
+    keluarga_id: 'uuid',
+    individu_id: 'uuid',
+    berkas_id: 'uuid',
     waktu: 'timestamp with time zone',
     lewat: 'text',
     periode: 'text',
+    kode_desa: 'text',
     kode_kabkota: 'text',
   },
   susunan: {

@@ -2968,9 +2968,13 @@ export interface Susulan {
 
 export interface SusulanKeluar {
   susulan_id: string
-  waktu: Generated<Date>
+  keluarga_id: string
+  individu_id: string
+  berkas_id: string | null
+  waktu: Date
   lewat: string
   periode: string
+  kode_desa: string
   kode_kabkota: string
 }
 

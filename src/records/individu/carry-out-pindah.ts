@@ -30,6 +30,7 @@ import { checkHomes } from '../../core/penduduk/at-home.ts'
 import { reviewOfficers } from '../../core/petugas/review-officers.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { carryExclusions } from './carry-exclusions.ts'
+import { enqueueArrears } from '../../core/kepesertaan/hak/arrears.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
@@ -104,6 +105,7 @@ async function carryOut(
     await bringEvents(act, moved, pindah.kode_desa ?? '')
     await checkHomes(act, [{ keluarga_id: newIdOf(pindah, 'keluarga'), kode_kabkota: moved.to }])
     await nameReceiver(act, moved)
+    await enqueueArrears(act, moved.from)
     await follow(act, moved)
   }
   await end(act, pindah.pindah_id)

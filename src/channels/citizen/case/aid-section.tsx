@@ -16,6 +16,7 @@ import { AidReportForm, type ReportOutcome } from './report-section.tsx'
 import { isCash, isHeld, splitAid } from './summary.ts'
 import { sayAmount, sayStop, sayStopped } from './summary-words.ts'
 import { formatAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
+import { ArrearsPart } from './arrears-part.tsx'
 
 interface Props {
   context: PageContext
@@ -85,6 +86,9 @@ function AidCard(props: Props & { one: ShownAid }) {
       {!one.isPlaceOnly && ((isReceiving && !stop) || payments.length > 0) && (
         <PaymentPart bahasa={bahasa} program={program.program} payments={payments} />
       )}
+      {one.arrears?.map((owed) => (
+        <ArrearsPart bahasa={bahasa} owed={owed} />
+      ))}
       <WrongForm {...props} />
     </div>
   )

@@ -25,6 +25,7 @@ import type { Tie } from './tie.ts'
 import type { TicketUse } from './ticket-use.ts'
 import type { Recorded } from './read-recorded.ts'
 import type { AmountNote } from '../../../benefits/penetapan/nilai/show-amounts.ts'
+import type { StillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
 
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {
@@ -132,6 +133,8 @@ export interface ShownAid extends Aid {
   isAsked: boolean
   /** An open proposal asks for it, so nobody is advised to propose. */
   isProposed: boolean
+  /** Not on a card, whose PIN the village has seen. */
+  arrears?: readonly StillOwed[]
   /** This ticket reads no payment of it. */
   isPlaceOnly?: true
 }

@@ -18,6 +18,8 @@ import { readGranted } from './read-granted.ts'
 import { readTurns } from './read-turns.ts'
 import { listOwnCases, readTie, type Tie, withTie } from './tie.ts'
 import { findAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
+import { findStillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
+import type { Payee } from '../../../benefits/pembayaran/susulan/susulan-store.ts'
 
 interface Read {
   saya: MyAid | null
@@ -62,8 +64,21 @@ export async function readMyAid(
     const roots = listOwnCases(tie, holder).map(({ akar_id }) => akar_id)
     const mayContest = bantuan !== null && shows.includes('contestAid')
     const contestable = mayContest ? await findContestable(act, roots, person.kode_kabkota, bantuan) : []
-    return { saya, bantuan, contestable }
+    return { saya, bantuan: bantuan && (await addArrears(act, tie, bantuan)), contestable }
   })
+}
+
+async function addArrears(act: Act, { family, person }: Tie, aid: AidPart): Promise<AidPart> {
+  const isTheirs = ({ program }: Aid, { individu_id }: Payee): boolean =>
+    program.unit !== 'individu' || person.records.includes(individu_id)
+  const owed = await findStillOwed(act, family, ({ program, place }) =>
+    aid.list.some((one) => one.program.program === program && isTheirs(one, place)),
+  )
+  const list = aid.list.map((one) => ({
+    ...one,
+    arrears: owed.filter(({ program }) => program === one.program.program),
+  }))
+  return { ...aid, list }
 }
 
 /** What an untied proposal's ticket reads: its own result, with the payments since it was sent. */

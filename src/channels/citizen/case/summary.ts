@@ -104,8 +104,9 @@ export function splitAid(
   { list }: AidPart,
   stops: readonly Stop[],
 ): [theirs: ShownAid[], others: ShownAid[]] {
-  const isTheirs = ({ program, isAsked, payments, alasan, insured }: ShownAid) =>
+  const isTheirs = ({ program, isAsked, payments, alasan, insured, arrears = [] }: ShownAid) =>
     isAsked ||
+    arrears.length > 0 ||
     payments.length > 0 ||
     Boolean(insured?.jumlah) ||
     !NOT_THEIRS.includes(alasan) ||

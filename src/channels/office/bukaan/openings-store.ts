@@ -89,8 +89,14 @@ export async function findTaken(
       and b.keluarga_id = any (${records}::uuid[] || array(select a.keluarga_id from anggota_keluarga a
         where a.individu_id = any (${records}::uuid[]) and a.kode_kabkota = ${kode_kabkota}))
       and b.nomor is not null and starts_with(b.kode_desa, t.wilayah)
-      and not t.tercatat and (t.isi_daftar <> 'dilindungi' or ${isSealed})
-    order by t.waktu desc limit ${MOST_LISTS}`.execute(tx)
+      and not t.tercatat and (t.isi_daftar <> 'dilindungi' or ${isSealed}) and t.isi_daftar not like 'susulan%'
+    union
+    select t.waktu, t.pengambil_id, t.peran, t.mitra, t.tujuan from susulan_keluar k
+    join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota
+    join penerima_berkas t on t.program = s.program and t.periode = k.periode and t.kode_kabkota = k.kode_kabkota
+    where k.kode_kabkota = ${kode_kabkota} and k.individu_id = any (${records}::uuid[])
+      and t.isi_daftar = k.lewat and starts_with(k.kode_desa, t.wilayah)
+    order by waktu desc limit ${MOST_LISTS}`.execute(tx)
   return [...rows, ...(await findTakenRecorded(act, records, kode_kabkota, isSealed))].map(
     ({ waktu, petugas_id, peran, mitra, tujuan }) => ({
       waktu,
@@ -112,7 +118,8 @@ async function findTakenRecorded(
   const { rows } = await sql<Taken & RecordedList & { wilayah: string; putaran: number[] | null }>`
     select waktu, pengambil_id as petugas_id, peran, mitra, tujuan, program, periode, wilayah, putaran, kode_kabkota
     from penerima_berkas
-    where kode_kabkota = ${kode_kabkota} and tercatat and (isi_daftar <> 'dilindungi' or ${isSealed})
+    where kode_kabkota = ${kode_kabkota} and tercatat and isi_daftar not like 'susulan%'
+      and (isi_daftar <> 'dilindungi' or ${isSealed})
     order by waktu desc limit ${MOST_LISTS}`.execute(act.tx)
   if (rows.length === 0) return []
   const { keluarga_id } = await findFamily(act, { individu_id: records[0] ?? '', records, kode_kabkota })

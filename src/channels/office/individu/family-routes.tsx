@@ -24,6 +24,7 @@ import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantu
 import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
 import { lookKuasa } from '../../../records/individu/look-kuasa.ts'
 import { lookAmounts } from './family-amounts.ts'
+import { lookArrears } from './family-arrears.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -73,6 +74,7 @@ async function showFamily(
         lookAid(family, aid),
         ...(await lookKuasa(act, members)),
         ...(await lookAmounts(act, family, aid)),
+        ...(await lookArrears(act, family)),
         ...(await lookCatatanBantuan(act, person, aid.withheld)),
       ]}
       findings={await lookFamilyFindings(act, family)}

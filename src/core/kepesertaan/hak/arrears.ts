@@ -5,7 +5,8 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { monthOf } from '../../periode/wib.ts'
 import type { Terms } from './entries.ts'
-import { sealAmount } from './sealed-amount.ts'
+import { sealAmount, openAmount, type Valued } from './sealed-amount.ts'
+import { enqueue } from '../../../platform/db/enqueue.ts'
 
 /** Why a month is owed. */
 export type ArrearCause =
@@ -85,4 +86,26 @@ export function signArrear(sign: Sign, row: Omit<Arrear, 'tanda'>): string {
     row.nilai_enc?.toString('hex') ?? '',
   ]
   return sign('susulan', row.kode_kabkota, row.kode_desa, ids.join().toLowerCase(), ...what)
+}
+
+/** The `nilai` of an arrear, an entry or a line. */
+export function worthOf(act: Pick<Act, 'keystore'>, row: Valued & Pick<Terms, 'nilai_enc'>): number | null {
+  return row.nilai_enc && openAmount(act, row, row.nilai_enc)
+}
+
+/** Job: arrears follow who has moved, and what was reported about their payment. */
+export const ARREARS_JOB = 'pembayaran.susulan'
+
+/** Starts that job, if the regency has any arrears. */
+export async function enqueueArrears({ tx }: Pick<Act, 'tx'>, kode_kabkota: string): Promise<void> {
+  const { rows } =
+    await sql`select susulan_id from susulan where kode_kabkota = ${kode_kabkota} limit 1`.execute(tx)
+  if (rows.length > 0) await enqueue(tx, { nama: ARREARS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+}
+
+/** The ids of a regency's arrears that are not as they were signed. */
+export async function findAlteredArrears({ tx, keystore }: Act, kode_kabkota: string): Promise<string[]> {
+  const { rows } = await sql<Arrear>`select * from susulan where kode_kabkota = ${kode_kabkota}`.execute(tx)
+  const sign = createSign(keystore)
+  return rows.flatMap((row) => (row.tanda === signArrear(sign, row) ? [] : row.susulan_id)).toSorted()
 }

@@ -1,0 +1,101 @@
+import { sql } from 'kysely'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { holderOf } from '../../../core/kepesertaan/hak/entries.ts'
+import { findFaktaPenerima } from '../../../core/penduduk/identitas-penerima.ts'
+import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { runAsSystem, requireLogged, SISTEM } from '../../../oversight/log/require-logged.ts'
+import type { ListAsk, Written, Recipient } from '../recipients.ts'
+import type { Mark } from '../mark.ts'
+import type { Sending } from '../send-list.ts'
+import { ARREARS_LISTS, type ArrearsList, findBatches, findBatch, recordSent } from './susulan-store.ts'
+import { type Payable, findPayable, listOf, payeesOf } from './find-payees.ts'
+import { fillList } from './arrears-list.ts'
+import { findKuasa, type Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { handoverOf } from '../handover.ts'
+
+type Taken = ListAsk & { berkas_id: string; isi_daftar: ArrearsList }
+
+/**
+ * An arrears list in batches: a row for each month owed, with what is outstanding and the payee of today. The ledger
+ * names the payees, so it is compared with the log before and after. Problem log.selisih.
+ */
+export async function readArrears(taken: Taken, sending: Sending): Promise<AsyncGenerator<Recipient[]>> {
+  const { deps, written } = sending
+  const open = async ({ kode_kabkota }: Written): Promise<void> => {
+    await requireLogged(deps, [{ kode_kabkota, isLedger: true }])
+    // not in one snapshot, which would be older than the lock
+    await runAct(deps, SISTEM, (act) => fillList(act, { ...taken, kode_kabkota }))
+  }
+  // before the answer begins, so that a refusal can still be shown
+  if (written[0]) await open(written[0])
+  async function* readAll(): AsyncGenerator<Recipient[]> {
+    for (const [n, regency] of written.entries()) {
+      if (n > 0) await open(regency)
+      yield* readRegency(taken, regency, sending)
+    }
+  }
+  return readAll()
+}
+
+async function* readRegency(
+  taken: Taken,
+  { kode_kabkota }: Written,
+  { deps, run, mark }: Sending,
+): AsyncGenerator<Recipient[]> {
+  const isListed = sql`s.program = ${taken.program} and k.periode = ${taken.periode}
+    and k.lewat = any (${ARREARS_LISTS}::text[]) and starts_with(k.kode_desa, ${taken.wilayah})`
+  const sent: string[] = []
+  for (const ids of await runAsSystem(deps, (act) => findBatches(act, kode_kabkota, isListed))) {
+    const payable = await runAsSystem(deps, async (act) =>
+      findPayable(act, await findBatch(act, kode_kabkota, ids)),
+    )
+    const own = payable.filter((one) => listOf(one) === taken.isi_daftar)
+    if (own.length === 0) continue
+    const kuasa = await runAsSystem(deps, (act) => findKuasa(act, payeesOf(own)))
+    const rows = await run((act) => nameRows(act, taken, own, { mark, kuasa }))
+    yield [...rows.values()].toSorted(
+      (a, b) => a.acuan.localeCompare(b.acuan) || a.periode.localeCompare(b.periode),
+    )
+    for (const id of rows.keys()) sent.push(id)
+  }
+  await requireLogged(deps, [{ kode_kabkota, isLedger: true }])
+  await runAct(deps, SISTEM, (act) => recordSent(act, { ...taken, kode_kabkota }, sent))
+}
+
+/** By arrear, in the session of who takes the list. */
+async function nameRows(
+  act: Act,
+  taken: Taken,
+  arrears: readonly Payable[],
+  { mark, kuasa }: { mark: Mark; kuasa: ReadonlyMap<string, Kuasa> },
+): Promise<Map<string, Recipient>> {
+  const ids = arrears.map(({ payee }) => payee.individu_id)
+  const facts = await findFaktaPenerima(act, ids)
+  const cards = await findNoKkBulk(act, ids)
+  const rows = new Map<string, Recipient>()
+  for (const { susulan_id, program, periode, isPersonal, outstanding, payee, keluar } of arrears) {
+    const fakta = facts.get(payee.individu_id)
+    if (!fakta || !keluar) continue
+    const isOut =
+      taken.isi_daftar === 'susulan_dilindungi' && ![null, taken.berkas_id].includes(keluar.berkas_id)
+    const earlier = say(keluar.lewat === 'susulan' ? 'susulan.keluar.bank' : 'susulan.keluar.kepala')
+    rows.set(susulan_id, {
+      acuan: mark.acuanOf(isPersonal ? 'individu' : 'keluarga', holderOf(isPersonal, keluar)),
+      perubahan: 'baru',
+      program,
+      periode,
+      kode_desa: keluar.kode_desa,
+      nik: fakta.nik,
+      no_kk: cards.get(payee.individu_id) ?? null,
+      nama_lengkap: fakta.nama_lengkap,
+      alamat: fakta.alamat,
+      jumlah: isOut ? null : outstanding,
+      per: 'bulan',
+      sudah_keluar: isOut ? earlier : null,
+      jumlah_sudah_keluar: isOut ? outstanding : null,
+      ...handoverOf(kuasa.get(payee.individu_id)),
+    })
+  }
+  return rows
+}

@@ -1,0 +1,274 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { openCase } from '../../../../test/support/browser.ts'
+import { caseWeb } from '../../../../test/support/case-web.ts'
+import { createCase, sendOffice } from '../../../../test/support/cases.ts'
+import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createRecipients, individuOf, NOVEMBER } from '../../../../test/support/kelayakan.ts'
+import { reportDeath, reportAlive } from '../../../../test/support/kematian.ts'
+import { playMonth, send, writeLists } from '../../../../test/support/ministry.ts'
+import { createMitra, createMitraApp } from '../../../../test/support/mitra.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { giveOwnTicket } from '../../../../test/support/pelayanan.ts'
+import { actor, appointElsewhere, createRegency, runWithout, DESA } from '../../../../test/support/regency.ts'
+import { answerPindah, sendPindah } from '../../../records/individu/move-regency.ts'
+import { runPindah } from '../../pbi/move-insured.ts'
+import { oweAlive } from '../../penetapan/owe-alive.ts'
+import { recordKuota } from '../../penetapan/record-kuota.ts'
+import { runArrears } from './follow-arrears.ts'
+import { textOf } from '../../../../test/support/visitor.ts'
+import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { createFamily } from '../../../../test/support/jawaban.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const app = createSampleApp({ cases: caseWeb(regency.setara) })
+after(async () => {
+  await app.close()
+  await testDb.close()
+})
+const kasus = await createCase(regency, 'Ani', 'lolos')
+await testDb.owner.query(
+  `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+  [kasus.warga.keluarga_id],
+)
+const ticket = { ...kasus, ...(await giveOwnTicket(regency, kasus.warga)) }
+await createRecipients(regency, ['Bunga', 'Citra', 'Dewi', 'Eka', 'Fitri'])
+const tarno = await appointElsewhere(regency, 'tarno', '3301')
+const bank = createMitraApp(regency)
+const key = await createMitra(regency, { wilayah_mitra: '3201\n3301', hari_terakhir: '2027-10-31' })
+const headers = { authorization: `Bearer ${key}` }
+
+type Row = Record<string, string>
+
+function readRows({ statusCode, body }: { statusCode: number; body: string }): Row[] {
+  assert.equal(statusCode, 200, body)
+  const [head = [], ...lines] = body
+    .trim()
+    .split(/\r?\n/)
+    .map((line) => line.slice(1, -1).split('","'))
+  return lines.map((cells) => Object.fromEntries(head.map((name, n) => [name, cells[n] ?? ''])))
+}
+
+async function takeAsBank(periode: string, wilayah = '3201', isi_daftar = 'susulan'): Promise<Row[]> {
+  const query = { program: 'BPNT', periode, wilayah, isi_daftar }
+  return readRows(await bank.inject({ url: '/mitra/penerima/daftar.csv', query, headers }))
+}
+
+async function takeAsHead(periode: string, isi_daftar: string, program = 'BPNT'): Promise<Row[]> {
+  const sent = { peristiwa_id: randomUUID(), program, periode, isi_daftar, bentuk: 'csv' }
+  const taken = await ask('hendra', 'POST', '/api/v1/penerima/takePenerima', sent)
+  assert.equal(taken.statusCode, 200, taken.body)
+  return readRows(await ask('hendra', 'GET', `/petugas/penerima/${sent.peristiwa_id}/daftar.csv`))
+}
+
+const toPay = (rows: readonly Row[]): string[] =>
+  rows
+    .filter((row) => row['jumlah'])
+    .map((row) => `${row['nama_lengkap']} ${row['periode']} ${row['jumlah']}`)
+    .toSorted()
+
+async function report(row: Row | undefined, keadaan: string, hari: string, jumlah = ''): Promise<void> {
+  await testDb.setJam(`${hari}T09:00:00+07:00`)
+  const answer = await bank.inject({
+    method: 'POST',
+    url: '/mitra/pembayaran',
+    headers: { ...headers, 'content-type': 'text/csv' },
+    payload: `nik,program,periode,keadaan,tanggal,jumlah\n${row?.['acuan']},BPNT,${row?.['periode']},${keadaan},${hari},${jumlah}\n`,
+  })
+  assert.equal(answer.json().dicatat, 1, answer.body)
+}
+
+async function decide(periode: string): Promise<void> {
+  await playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}`, kuota: null })
+  await writeLists(regency, '3301')
+}
+
+async function move(nama: string, mulai: string): Promise<void> {
+  await testDb.setJam(`${mulai}T09:00:00+07:00`)
+  const pindah_id = randomUUID()
+  const bukti = 'Surat pindah.'
+  const who = { individu_id: individuOf(nama), sekeluarga: true }
+  await sendOffice(regency, 'budi', sendPindah, {
+    ...who,
+    peristiwa_id: pindah_id,
+    kode_kabkota_tujuan: '3301',
+    mulai,
+    bukti,
+  })
+  await sendOffice(regency, tarno, answerPindah, {
+    peristiwa_id: randomUUID(),
+    pindah_id,
+    setuju: true,
+    kode_desa: '3301012001',
+    bukti,
+  })
+  await runPindah(regency.setara, actor('sistem'))
+  await runArrears(regency.setara, actor('sistem'), {})
+}
+
+const seal = (nama: string) =>
+  sendOffice(regency, 'budi', sealIndividu, {
+    peristiwa_id: randomUUID(),
+    individu_id: individuOf(nama),
+    diminta_oleh: 'diri',
+  })
+const readHeads = async (path = '/petugas/penerima'): Promise<string> =>
+  (await ask('hendra', 'GET', path)).body
+const readAnis = async (): Promise<string> => textOf((await openCase(app, ticket, '/kasus')).body, ' ')
+const december = (...names: string[]): string[] => names.map((nama) => `${nama} 2026-12 200000`)
+
+test('a month that nobody decided is owed: pages say so, and the head is asked to take the list', async () => {
+  await move('Eka', '2026-12-01')
+  await send(regency, 'ratna', recordKuota, {
+    program: 'BPNT',
+    kode_kabkota: '3301',
+    periode: '2027-01',
+    jumlah: 5,
+    dasar: 'SK 9/2026',
+  })
+  await decide('2027-01')
+  assert.match(await readAnis(), /Bantuan Desember 2026 tetap hak Anda\. .*200\.000.*menunggu daftar/)
+  const family = await readHeads(`/petugas/keluarga/${kasus.warga.keluarga_id}?keperluan=diperiksa`)
+  assert.match(textOf(family, ' '), /masih terutang.*Desember 2026 Rp200\.000/)
+  assert.match(await readHeads(), /periode=2027-01&amp;wilayah=3201&amp;isi_daftar=susulan"/)
+})
+
+test('each place’s month is on one list: the bank’s, the head’s, or that of the regency to which she has moved', async () => {
+  await move('Fitri', '2027-01-21')
+  await seal('Dewi')
+  assert.deepEqual(await takeAsBank('2026-11'), [], 'an outdated list takes nothing')
+  for (let times = 0; times < 2; times += 1)
+    assert.deepEqual(toPay(await takeAsBank('2027-01')), december('Ani', 'Bunga', 'Citra'))
+  assert.deepEqual(toPay(await takeAsBank('2027-01', '3301')), december('Eka', 'Fitri'))
+  await seal('Citra')
+  const heads = await takeAsHead('2027-01', 'susulan_dilindungi')
+  assert.deepEqual(toPay(heads), december('Dewi'))
+  assert.match(heads.find((row) => row['nama_lengkap'] === 'Citra')?.['sudah_keluar'] ?? '', /bank/)
+  assert.deepEqual(toPay(await takeAsHead('2027-01', 'susulan_dilindungi')), [])
+  assert.doesNotMatch(await readHeads(), /program=BPNT[^"]*isi_daftar=susulan/)
+  assert.match(await readAnis(), /sudah masuk daftar/)
+})
+
+test('a programme that has ended still pays its last month, also to who has moved', async () => {
+  const rows = await takeAsHead('2027-01', 'susulan', 'BLT_DESA')
+  assert.deepEqual(
+    toPay(rows),
+    ['Ani', 'Bunga', 'Eka', 'Fitri'].map((nama) => `${nama} 2026-12 300000`),
+  )
+})
+
+test('the month’s own lists carry no arrear, and count no arrears list as an earlier one', async () => {
+  assert.deepEqual(toPay(await takeAsHead('2027-01', 'dilindungi')), [
+    'Citra 2027-01 200000',
+    'Dewi 2027-01 200000',
+  ])
+  assert.doesNotMatch(toPay(await takeAsBank('2027-01', '3201', 'semua')).join(), /2026-12/)
+  const sent = {
+    peristiwa_id: randomUUID(),
+    program: 'BPNT',
+    periode: '2027-01',
+    isi_daftar: 'susulan_dilindungi',
+    bentuk: 'csv',
+  }
+  assert.equal((await ask('agus', 'POST', '/api/v1/penerima/takePenerima', sent)).statusCode, 422)
+})
+
+test('a reported failure brings an arrear onto one more list, silence does not, and a payment settles it', async () => {
+  const row = (await takeAsBank('2027-01')).find((one) => one['nama_lengkap'] === 'Ani')
+  await report(row, 'gagal_omspan', '2027-02-01')
+  assert.match(await readAnis(), /Pembayarannya belum berhasil/)
+  await testDb.setJam('2027-02-02T09:00:00+07:00')
+  assert.deepEqual(toPay(await takeAsBank('2027-02')), december('Ani'))
+  await report(row, 'dibayar', '2027-02-03', '150000')
+  assert.match(await readAnis(), /tetap hak Anda\. Nilainya Rp.?50\.000/)
+  await report(row, 'dibayar', '2027-02-04', '50000')
+  assert.doesNotMatch(await readAnis(), /tetap hak Anda/)
+})
+
+test('who was wrongly recorded dead gets the months between', async () => {
+  await reportDeath(regency, individuOf('Bunga'))
+  await decide('2027-02')
+  await reportAlive(regency, individuOf('Bunga'))
+  await confirmNotes(regency)
+  await oweAlive(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  await decide('2027-04')
+  assert.deepEqual(toPay(await takeAsHead('2027-04', 'susulan')), [
+    'Ani 2027-03 200000',
+    'Bunga 2027-02 200000',
+    'Bunga 2027-03 200000',
+  ])
+  assert.doesNotMatch(await readHeads(), /decideSusulan/)
+})
+
+test('a debt that an earlier release settled waits for the head, and gives no month that a list had', async () => {
+  const individu_id = individuOf('Bunga')
+  await testDb.owner.query(`
+    insert into kelayakan_utang (individu_id, program, dari, sampai, kematian_id, kode_kabkota)
+    select individu_id, program, '2026-10', '2026-11', kematian_id, kode_kabkota from kelayakan_utang where program = 'BPNT'`)
+  await testDb.setJam('2027-05-02T09:00:00+07:00')
+  assert.deepEqual(await takeAsBank('2027-05'), [])
+  assert.match(await readHeads(), /decideSusulan/)
+  const answer = async (putusan_susulan: string): Promise<number> => {
+    const sent = {
+      peristiwa_id: randomUUID(),
+      individu_id,
+      program: 'BPNT',
+      periode: '2026-10',
+      putusan_susulan,
+    }
+    return (await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode
+  }
+  assert.deepEqual(
+    [await answer('terutang'), await answer('terutang'), await answer('dibayar')],
+    [200, 200, 422],
+  )
+  assert.deepEqual(
+    await takeAsBank('2027-04').then(({ length }) => length),
+    3,
+    'a list that has gone out does not grow',
+  )
+  assert.deepEqual(toPay(await takeAsBank('2027-05')), ['Bunga 2026-10 200000'])
+})
+
+test('without the ministry, a withheld month of PKH is an arrear only if no list of its quarter paid the place', async () => {
+  await runWithout(regency)
+  const aunt = await createFamily(regency, 'Bi Ida', DESA, { program: 'PKH' })
+  // opens the ledger: a child who was paid before it is not withheld
+  await testDb.setJam('2027-05-03T09:00:00+07:00')
+  await takeAsHead('2027-04', 'semua', 'PKH')
+  await testDb.setJam('2027-05-04T09:00:00+07:00')
+  const child = { head: { tanggal_lahir: '2014-04-01' }, program: 'PKH' }
+  const gita = await createFamily(regency, 'Gita', DESA, child)
+  const hana = await createFamily(regency, 'Hana', DESA, child)
+  const readMonth = async (periode: string, individu_id: string): Promise<string[]> => {
+    await testDb.setJam(`${periode}-05T09:00:00+07:00`)
+    await takeAsHead(periode, 'semua', 'PKH')
+    const sent = { peristiwa_id: randomUUID(), individu_id, cara_terima: 'wali', nomor_wakil: aunt.nik }
+    await ask('budi', 'POST', '/api/v1/individu/recordKuasa', sent)
+    await ask('hendra', 'POST', '/api/v1/individu/recordKuasa', { peristiwa_id: sent.peristiwa_id })
+    const rows = await takeAsHead(periode, 'susulan', 'PKH')
+    return rows.map((row) => `${row['nama_lengkap']} ${row['periode']} ${row['nama_wakil']}`)
+  }
+  assert.deepEqual(await readMonth('2027-05', gita.individu_id), [], 'June’s list may still pay her')
+  assert.deepEqual(await readMonth('2027-06', hana.individu_id), [
+    'Hana 2027-05 Bi Ida',
+    'Hana 2027-06 Bi Ida',
+  ])
+})
+
+test('the database refuses to owe a month twice, and an arrear that its owner adds holds the list', async () => {
+  const copy = (periode: string) =>
+    testDb.owner.query(
+      `insert into susulan select gen_random_uuid(), tempat_id, keluarga_id, individu_id, gen_random_uuid(), tanda, waktu,
+         program, $1, sebab, tambahan, nilai_enc, kode_desa, kode_kabkota from susulan where periode = '2026-10'`,
+      [periode],
+    )
+  await assert.rejects(copy('2026-10'), /susulan_sekali/)
+  await copy('2026-09')
+  await assert.rejects(takeAsBank('2027-06'), /log\.selisih/)
+})

@@ -1,0 +1,44 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
+import { monthOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
+import { dueAfter } from '../../../core/work/work.ts'
+import type { ListAsk } from '../recipients.ts'
+import { IS_UNSENT, findArrears } from './susulan-store.ts'
+import { type Payable, findPayable, listOf } from './find-payees.ts'
+import { findLastRound, isOpenList } from './arrears-list.ts'
+
+/** The newest so many tell which lists wait, however many rows those have. */
+const MOST = 500
+const DUE_DAYS = 14
+
+/** An arrears list with a row that nobody has downloaded. */
+interface Untaken {
+  ask: ListAsk
+  due: Date
+}
+
+/** For the head, who sees every payee. */
+export async function findUntakenArrears(act: Act): Promise<Untaken[]> {
+  const lists: Untaken[] = []
+  for (const kode_kabkota of act.actor.peran === 'kepala_opd' ? act.actor.kabkota.split(',') : []) {
+    const found = await withPlan(act, 'bulk', () => findArrears(act, kode_kabkota, IS_UNSENT, MOST))
+    const payable = await findPayable(act, found)
+    const byList = Map.groupBy(payable, (one) => `${one.program} ${listOf(one)} ${one.keluar?.periode}`)
+    for (const oldest of [...byList.values()].flatMap((own) => own.slice(0, 1))) {
+      const periode = oldest.keluar?.periode ?? (await findOpenName(act, oldest))
+      if (periode === undefined) continue
+      const ask = { program: oldest.program, periode, wilayah: kode_kabkota, isi_daftar: listOf(oldest) }
+      const since = Math.max(oldest.waktu.getTime(), startOfDate(`${monthOf(periode)}-01`).getTime())
+      lists.push({ ask, due: dueAfter(new Date(since), DUE_DAYS) })
+    }
+  }
+  return lists
+}
+
+/** The newest round's list, or else this month's. Undefined: both have gone out. */
+async function findOpenName(act: Act, arrear: Payable): Promise<string | undefined> {
+  const month = periodeOf(act.now)
+  for (const periode of new Set([(await findLastRound(act, arrear)) ?? month, month]))
+    if (await isOpenList(act, { ...arrear, periode, isi_daftar: listOf(arrear) })) return periode
+  return undefined
+}

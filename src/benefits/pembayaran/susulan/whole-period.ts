@@ -1,0 +1,49 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { monthOf, nextPeriode, periodeOf } from '../../../core/periode/wib.ts'
+import type { Entry, Cut } from '../../../core/kepesertaan/hak/entries.ts'
+import type { StoredArrear } from './susulan-store.ts'
+import { listPeriod } from '../../penetapan/owed-months.ts'
+
+/** Another list of its quarter or year has paid an owed month, or a later one still may. */
+type PeriodState = 'paid' | 'open'
+
+/** By arrear of one programme. Any list of a period pays all of it, so such a month must not be paid as an arrear too. */
+export async function findPeriodStates(
+  act: Act,
+  { kode_kabkota, program }: Omit<Cut, 'periode'>,
+  arrears: readonly StoredArrear[],
+): Promise<Map<string, PeriodState>> {
+  const states = new Map<string, PeriodState>()
+  const waiting = arrears.filter(
+    ({ sebab, tambahan, keluar, periode }) =>
+      sebab !== 'ulang' && !tambahan && !keluar && listPeriod(program, periode).length > 1,
+  )
+  if (waiting.length === 0) return states
+  const isOwn = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
+  const ofPlaces = sql`${isOwn} and tempat_id = any (${waiting.map((one) => one.tempat_id)}::uuid[])`
+  const { rows: sent } = await sql<{ periode: string; wilayah: string }>`
+    select distinct periode, wilayah from penerima_berkas
+    where ${isOwn} and sidik is not null and isi_daftar in ('semua', 'perubahan')`.execute(act.tx)
+  const { rows: entries } =
+    await sql<Entry>`select * from hak where ${ofPlaces} order by periode, urutan`.execute(act.tx)
+  const { rows: owed } = await sql<Pick<Entry, 'tempat_id' | 'periode'>>`
+    select tempat_id, periode from susulan where ${ofPlaces} and not tambahan`.execute(act.tx)
+  const unpaid = new Set(owed.map(({ tempat_id, periode }) => `${tempat_id} ${periode}`))
+  const histories = Map.groupBy(entries, ({ tempat_id }) => tempat_id)
+  for (const { susulan_id, tempat_id, periode: month } of waiting) {
+    const period = listPeriod(program, month)
+    const history = histories.get(tempat_id) ?? []
+    const isPaid = sent.some(({ periode, wilayah }) => {
+      if (!period.includes(monthOf(periode)) || unpaid.has(`${tempat_id} ${monthOf(periode)}`)) return false
+      const entry = history.findLast((one) => one.periode <= periode)
+      return entry?.berjalan === true && entry.kode_desa.startsWith(wilayah)
+    })
+    const last = period.at(-1) ?? month
+    // a month's list may be decided and taken in the month after it
+    const isOver = periodeOf(act.now) > nextPeriode(last) || sent.some(({ periode }) => periode >= last)
+    if (isPaid) states.set(susulan_id, 'paid')
+    else if (!isOver && history.at(-1)?.berjalan !== false) states.set(susulan_id, 'open')
+  }
+  return states
+}

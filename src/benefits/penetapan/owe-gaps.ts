@@ -1,0 +1,132 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { withPlan } from '../../platform/db/plans.ts'
+import { monthOf, nextPeriode, previousPeriode } from '../../core/periode/wib.ts'
+import { type Owed, oweArrears, worthOf, enqueueArrears } from '../../core/kepesertaan/hak/arrears.ts'
+import { type Entry, type Cut, holderOf, placesSql } from '../../core/kepesertaan/hak/entries.ts'
+import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
+import type { Program } from '../program/program.ts'
+import { SERVED } from '../program/load-programs.ts'
+import type { Scope } from './scope.ts'
+import { ofList } from './programs.ts'
+import { arrivalsSql } from './places.ts'
+import { openLedger } from './book-list.ts'
+import { listMonths, listOwedMonths } from './owed-months.ts'
+import { findDebts, oweDebt } from './owe-debt.ts'
+
+/**
+ * After a list was booked, owes the earlier months that a place has missed although they were its due: those that
+ * nobody decided, those between two regencies' lists, and those of a debt that this list settles.
+ */
+export function oweGaps(act: Act, scope: Scope): Promise<void> {
+  return withPlan(act, 'bulk', async () => {
+    const { kode_kabkota, periode, lalu } = scope
+    const isOwn = await ofList(act, scope, 'program')
+    // a regency's own list stays in force until the next one, and its places don't move
+    if (!scope.daerah) {
+      const { rows } = await sql<{ program: string; last: string }>`
+        select program, max(periode) as last from penetapan_program
+        where kode_kabkota = ${kode_kabkota} and periode in (${lalu ?? ''}, ${periode}) and ${isOwn}
+        group by program`.execute(act.tx)
+      for (const { program, last } of rows) {
+        const rule = SERVED.find((one) => one.program === program)
+        if (!rule) continue
+        await oweSkipped(act, scope, rule, last)
+        await oweMoved(act, scope, rule)
+      }
+    }
+    for (const debt of await findDebts(act, kode_kabkota, sql`u.sampai is null and ${isOwn}`)) {
+      // the new regency owes what follows this one's last list
+      const sampai = debt.hasMoved && lalu !== null ? monthOf(lalu) : previousPeriode(periode)
+      await oweDebt(act, { ...debt, sampai })
+      if (debt.hasMoved) await enqueueArrears(act, kode_kabkota)
+    }
+  })
+}
+
+/** The places of the last round hold through the months that nobody decided. `last`: the programme's newest list. */
+async function oweSkipped(
+  act: Act,
+  scope: Scope,
+  { program, isPersonal }: Program,
+  last: string,
+): Promise<void> {
+  const { kode_kabkota, periode, lalu } = scope
+  if (lalu === null) return
+  const missed = listMonths(nextPeriode(lalu), periode)
+  if (missed.length === 0) return
+  const cut = { kode_kabkota, program, periode: lalu }
+  const recorded = await findLastRecorded(act, cut)
+  const had = [monthOf(lalu), monthOf(last), ...missed.filter((month) => month <= recorded)]
+  const months = listOwedMonths(program, missed, had)
+  if (months.length === 0) return
+  // a programme that has ended meanwhile was not booked with this list
+  if (last === lalu) await openLedger(act, { ...cut, isPersonal })
+  const round = (await findRounds(act, cut)).findLast((one) => one.periode === lalu)
+  if (!round) return
+  const { rows: places } = await sql<Entry>`
+    select p.* from (${placesSql(round)}) p
+    where not exists (select e.urutan from hak e
+      where e.tempat_id = p.tempat_id and e.program = p.program and e.kode_kabkota = p.kode_kabkota
+        and e.periode = ${periode} and e.sebab = 'pindah')`.execute(act.tx)
+  const owed = places.map((place) => ({ ...place, nilai: worthOf(act, place), dasar_id: round.tanda }))
+  for (const month of months)
+    await oweArrears(
+      act,
+      owed.map((one) => ({ ...one, periode: month, sebab: 'terlewat' })),
+    )
+}
+
+/** Until this month the ministry decided elsewhere, and lists were made from what was recorded. '' if never. */
+async function findLastRecorded({ tx }: Act, { kode_kabkota, program }: Cut): Promise<string> {
+  const { rows } = await sql<{ periode: string | null }>`
+    select max(periode) as periode from penerima_berkas
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and tercatat
+      and isi_daftar in ('semua', 'perubahan')`.execute(tx)
+  return rows[0]?.periode ?? ''
+}
+
+interface Arrival {
+  /** Its holder here. */
+  id: string
+  individu_id: string
+  tempat_id: string | null
+  terakhir: string
+  nilai_enc: Buffer | null
+}
+
+/** The months after the old regency's last list with the place, at the amount that it had there. */
+async function oweMoved(act: Act, scope: Scope, rule: Program): Promise<void> {
+  const { kode_kabkota, periode } = scope
+  const { program, isPersonal } = rule
+  const { rows: arrivals } = await sql<Arrival>`
+    select * from (${arrivalsSql(scope, { rule })}) p
+    where pecah is not true and terakhir > '' and terakhir < ${previousPeriode(periode)}`.execute(act.tx)
+  const cut = { kode_kabkota, program, periode }
+  const round = arrivals.length > 0 && (await findRounds(act, cut)).at(-1)
+  if (!round) return
+  const { rows } = await sql<Entry>`
+    select * from (${placesSql(cut)}) p
+    where ${sql.ref(isPersonal ? 'individu_id' : 'keluarga_id')} = any (${arrivals.map(({ id }) => id)}::uuid[])`.execute(
+    act.tx,
+  )
+  const places = new Map(rows.map((place) => [holderOf(isPersonal, place), place]))
+  const owed = arrivals.flatMap(({ id, individu_id, tempat_id, terakhir, nilai_enc }) => {
+    const place = places.get(id)
+    if (!place) return []
+    const brought = { keluarga_id: individu_id, individu_id, program, periode: terakhir, nilai_enc }
+    const missed = listMonths(nextPeriode(terakhir), periode)
+    return listOwedMonths(program, missed, [monthOf(terakhir), monthOf(periode)]).map(
+      (month): Owed => ({
+        ...place,
+        // she may have joined a family that has a place of its own
+        tempat_id: place.sebab === 'datang' ? place.tempat_id : (tempat_id ?? place.tempat_id),
+        periode: month,
+        sebab: 'pindah',
+        nilai: worthOf(act, brought) ?? worthOf(act, place),
+        dasar_id: round.tanda,
+      }),
+    )
+  })
+  await oweArrears(act, owed)
+}
