@@ -1,4 +1,4 @@
-import { findKuasa, type Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
+import { type Kuasa, findKuasaOfRecords } from '../../core/kepesertaan/payee/kuasa.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
@@ -13,7 +13,11 @@ export async function lookKuasa(act: Act, people: readonly Person[]): Promise<Se
   const [first] = people
   if (!first || NEIGHBOURS.includes(act.actor.peran)) return []
   const individuIds = people.map(({ individu_id }) => individu_id)
-  const found = await findKuasa(act, { kode_kabkota: first.kode_kabkota, individuIds })
+  const found = await findKuasaOfRecords(
+    act,
+    first.kode_kabkota,
+    people.flatMap(({ records }) => records),
+  )
   const rows: Cell[][] = []
   for (const id of new Set(individuIds)) {
     const kuasa = found.get(id)

@@ -8,7 +8,6 @@ import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import { hasUsableNik } from '../../../intake/rujukan/open-rujukan.ts'
-import { findKeluarga } from '../../../records/individu/enter-keluarga.ts'
 import { mayReturn } from '../../../records/individu/look-peristiwa.ts'
 import { findAnswering } from '../../../records/individu/move-regency.ts'
 import type { Person } from '../../../records/individu/open-person.ts'
@@ -72,13 +71,16 @@ const AT_SCHOOL = { from: 4, until: 25 }
 
 /** Events that can't happen to somebody of this age, or in this family. What is unknown rules out nothing. */
 async function findIdleEvents(act: Act, person: Person | Member): Promise<string[]> {
-  const { individu_id, kode_kabkota, tanggal_lahir } = person
+  const { individu_id, records, kode_kabkota, tanggal_lahir } = person
   const age =
     tanggal_lahir === null ? null : Number(dateOf(act.now).slice(0, 4)) - Number(tanggal_lahir.slice(0, 4))
   const { status_kawin } = 'fakta' in person ? person.fakta : await findFakta(act, individu_id)
   const { rows: members } = await sql`
-    select from anggota_keluarga where keluarga_id = ${(await findKeluarga(act, person)) ?? individu_id}
-      and kode_kabkota = ${kode_kabkota} and sampai is null limit 2`.execute(act.tx)
+    select individu_id from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null
+      and keluarga_id = (select a.keluarga_id from anggota_keluarga a
+        where a.individu_id = any (${records}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null
+        order by a.individu_id <> ${individu_id} limit 1)
+    limit 2`.execute(act.tx)
   return [
     ...((await mayReturn(act, person)) ? [] : ['recordKepulangan']),
     ...(age !== null && age < MARRIES_FROM ? ['recordPerkawinan', 'recordPerceraian'] : []),

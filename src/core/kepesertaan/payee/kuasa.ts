@@ -31,6 +31,15 @@ export async function findKuasa(
   { kode_kabkota, individuIds }: Pick<People, 'kode_kabkota'> & Partial<People>,
 ): Promise<Map<string, Kuasa>> {
   const asked = individuIds && [...(await findSeorangBulk(act, individuIds)).values()].flat()
+  return findKuasaOfRecords(act, kode_kabkota, asked)
+}
+
+/** `findKuasa` for a caller who knows all records of these people. */
+export async function findKuasaOfRecords(
+  act: Act,
+  kode_kabkota: string,
+  asked: readonly string[] | undefined,
+): Promise<Map<string, Kuasa>> {
   const { rows } = await sql<KuasaRow>`
     select distinct on (individu_id) individu_id, cara_terima, wakil_id, versi_wakil, waktu from kuasa
     where kode_kabkota = ${kode_kabkota} ${asked ? sql`and individu_id = any (${asked}::uuid[])` : sql``}
