@@ -17,7 +17,7 @@ import { protectPeople } from '../individu/protect-people.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 import { stopWithheld } from '../../core/kabar/withheld.ts'
-import { passMergedAid, returnAid } from '../individu/pass-aid.ts'
+import { passMergedAid, returnAid } from '../../core/kepesertaan/pass-aid.ts'
 
 /**
  * Merges two records that two officers have judged to be one person: one record gets a pointer to the other, and

@@ -10,7 +10,7 @@ import { protectPeople } from './protect-people.ts'
 import { shareAid } from './share-aid.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { recordFamilyChange } from './family-changes.ts'
-import { passAid } from './pass-aid.ts'
+import { passAid } from '../../core/kepesertaan/pass-aid.ts'
 
 /** The place of a person in a family, from a day on, and what shows it. */
 export interface Place {

@@ -7,7 +7,7 @@ import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { type NewKepesertaan, recordKepesertaanBulk } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
 import { PINDAH_JOB } from './move-regency.ts'
-import { findHome, hasMembers } from './pass-aid.ts'
+import { findHome, hasMembers } from '../../core/kepesertaan/pass-aid.ts'
 import { FROM_EVENTS } from '../../core/kepesertaan/passed-on.ts'
 
 /** What the job of moves gets when the head has confirmed a note about a family that has moved away since. */

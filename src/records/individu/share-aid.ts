@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { FROM_SPLIT } from '../../core/kepesertaan/passed-on.ts'
-import { canNoteAid, findAidWords, noteEventAid } from './note-event-aid.ts'
+import { canNoteAid, findAidWords, noteEventAid } from '../../core/kepesertaan/note-event-aid.ts'
 
 interface Split {
   /** Who left, and is the head of the new family. */

@@ -22,7 +22,7 @@ import {
   type Standing,
 } from './peristiwa-penting.ts'
 import { voidKelahiran } from './void-kelahiran.ts'
-import { returnAid } from './pass-aid.ts'
+import { returnAid } from '../../core/kepesertaan/pass-aid.ts'
 
 /**
  * An event was recorded by mistake: everybody stands again where they stood before it, and their facts are as they were. The event

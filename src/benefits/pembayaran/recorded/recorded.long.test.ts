@@ -221,8 +221,12 @@ test('two events before the head decides lose no aid, and no month goes out in b
     ],
   )
   assert.deepEqual(await causesOf(ikin), ['ditetapkan', 'beralih'])
-  assert.deepEqual(await causesOf(lilis), ['ditetapkan', 'pindah', 'datang'])
+  assert.deepEqual(await causesOf(lilis), ['ditetapkan', 'bergabung', 'datang'])
   assert.deepEqual(await query(`select from susulan where kode_kabkota = '3301'`), [])
+  await reportAlive(regency, ikin.individu_id)
+  assert.deepEqual(await paid(all), ['Kasan', 'Maman'])
+  await confirm()
+  assert.deepEqual(await paid(all), ['Ikin', 'Kasan', 'Maman'])
 })
 
 test('the aid of a merged record goes to the one that stays, and back when they are parted', async () => {

@@ -1,12 +1,12 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { sql } from 'kysely'
 import { uuid7 } from '../../platform/lib/uuid.ts'
-import { findReceives, toldSql } from '../../core/kepesertaan/receives.ts'
-import type { Kepesertaan } from '../../core/kepesertaan/kepesertaan-store.ts'
-import { noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
-import { isUndecidedSql } from '../../core/penduduk/catatan-bantuan.ts'
-import { dateOf } from '../../core/periode/wib.ts'
-import { FROM_EVENTS } from '../../core/kepesertaan/passed-on.ts'
+import { findReceives, toldSql } from './receives.ts'
+import type { Kepesertaan } from './kepesertaan-store.ts'
+import { noteKepesertaan } from './note-kepesertaan.ts'
+import { isUndecidedSql } from '../penduduk/catatan-bantuan.ts'
+import { dateOf } from '../periode/wib.ts'
+import { FROM_EVENTS } from './passed-on.ts'
 
 /** A family, or a person with aid of their own: one of the two is null. */
 export type AidHolder = Pick<Kepesertaan, 'individu_id' | 'keluarga_id'>
@@ -66,10 +66,22 @@ export interface EventFact extends Pick<Kepesertaan, 'status' | 'sumber'> {
 
 /** Notes what a life event means for recorded aid from today on. It counts once a second human has confirmed it. */
 export async function noteEventAid(act: Act, event: AidEvent, facts: readonly EventFact[]): Promise<void> {
+  if (facts.length === 0) return
   const { individu_id, kode_kabkota } = event
+  const ids = facts.map(({ holder }) => holder.keluarga_id ?? holder.individu_id)
+  const { rows: earlier } = await sql<AidHolder>`
+    select individu_id, keluarga_id from kepesertaan where kode_kabkota = ${kode_kabkota} and created_at = ${act.now}
+      and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`.execute(act.tx)
+  // of a holder's facts of one instant the lowest id counts
+  const nextId = (holder: AidHolder): string => {
+    const own = earlier.filter(
+      (one) => one.keluarga_id === holder.keluarga_id && one.individu_id === holder.individu_id,
+    )
+    return uuid7(new Date(act.now.getTime() - own.length))
+  }
   for (const [bundel_id, own] of Map.groupBy(facts, ({ word }) => word.waitsIn ?? event.bundel_id)) {
     const rows = own.map(({ holder, word, status, sumber }) => ({
-      kepesertaan_id: uuid7(act.now),
+      kepesertaan_id: nextId(holder),
       program: word.program,
       status,
       individu_id: holder.individu_id,

@@ -1,9 +1,9 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { sql } from 'kysely'
 import { withScope, SCOPE } from '../../platform/db/scopes.ts'
-import { transferPlace, type Member } from '../../core/kepesertaan/hak/transfer.ts'
-import { findPenerima } from '../../core/penduduk/penerima.ts'
-import { PASSED, PASSED_ON, PASSED_ANSWER } from '../../core/kepesertaan/passed-on.ts'
+import { transferPlace, type Member } from './hak/transfer.ts'
+import { findPenerima } from '../penduduk/penerima.ts'
+import { PASSED, PASSED_ON, PASSED_ANSWER } from './passed-on.ts'
 import {
   type AidHolder,
   type AidWord,
@@ -13,6 +13,7 @@ import {
   findAidWords,
   noteEventAid,
 } from './note-event-aid.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 
 interface Left {
   /** Who has left `asal_id` for `keluarga_id`. */
@@ -97,6 +98,20 @@ export async function returnAid(act: Act, event: AidEvent): Promise<void> {
       )
     }
   await noteEventAid(act, event, facts)
+}
+
+/** Who was wrongly recorded dead may return to a family that the others have left with its aid. As after a split, both get it. */
+export async function renewAid(
+  act: Act,
+  { individu_id, kode_kabkota }: Omit<AidEvent, 'bundel_id'>,
+): Promise<void> {
+  if (!canNoteAid(act)) return
+  const home = await findHome(act, individu_id, kode_kabkota)
+  if (home === null) return
+  const facts = [...(await findAidWords(act, kode_kabkota, familyOf(home))).values()]
+    .filter(({ status, sumber }) => status === 'berhenti' && PASSED_ON.includes(sumber))
+    .map((word): EventFact => ({ holder: word, word, status: 'ikut', sumber: word.sumber }))
+  await noteEventAid(act, { individu_id, bundel_id: uuidFrom('hidup', individu_id), kode_kabkota }, facts)
 }
 
 /** An heir who receives already gets no second place, and one who has declined the programme none. */
