@@ -70,7 +70,14 @@ async function requireLiving(act: Act, { perkara: { individu_id } }: Pick<Case, 
   if (found?.jenis === 'meninggal') throw new Problem('usulan.ditemukan_meninggal')
 }
 
-async function requireUnheld(act: Act, { perkara: { perkara_id } }: Pick<Case, 'perkara'>): Promise<void> {
+/** A hold comes after a submission and a verdict. */
+const EARLIEST_HOLD = 3
+
+async function requireUnheld(
+  act: Act,
+  { perkara: { perkara_id, urutan } }: Pick<Case, 'perkara'>,
+): Promise<void> {
+  if (urutan < EARLIEST_HOLD) return
   if ((await wasHeld(act, perkara_id)) && (await findFamilyRefusals(act, [perkara_id])).size > 0)
     throw new Problem('usulan.keluarga_ditolak', { isian: 'bukti' })
 }

@@ -12,7 +12,7 @@ import { NOT_ASKED } from '../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import { requireMother } from '../../core/penduduk/kehamilan.ts'
 import { HUBUNGAN, MARITAL } from '../../core/penduduk/keluarga.ts'
-import { addAnggotaBulk } from '../../core/penduduk/keluarga-store.ts'
+import { moveAnggotaBulk } from '../../core/penduduk/keluarga-store.ts'
 import { findFakta, findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { tellKelahiran } from '../../core/penduduk/tell-kelahiran.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
@@ -181,7 +181,7 @@ export const reportKelahiran = defineOfficeAct('individu', 'reportKelahiran', {
       if (taken.size > 0) throw new Problem('individu.nik_dipakai')
       const { individu_id: ibu_id, kode_kabkota } = mother
       const place = await findPlaceOfChild(act, mother)
-      await addAnggotaBulk(act, [{ ...place, individu_id: child, dari: mulai, kode_kabkota }])
+      await moveAnggotaBulk(act, [{ ...place, individu_id: child, dari: mulai, kode_kabkota }])
       await noteTindakan(act, 'kelahiran', { individu_id: child, kode_kabkota })
       await tellKelahiran(act, { individu_id: child, ibu_id, kode_kabkota })
       const said = { sumber: 'petugas', tanggal_sumber: mulai, bukti }

@@ -53,9 +53,8 @@ export async function oweHeldBack(
     const { program, periode, keluarga_id, individu_id } = row
     const effect = rises.find((one) => one.program === program && [keluarga_id, individu_id].includes(one.id))
     const cut = entries.filter((one) => one.program === program && one.periode <= periode)
-    const place = new Map(cut.map((one) => [one.tempat_id, one]))
-      .values()
-      .find((one) => one.berjalan && one.individu_id === individu_id)
+    const newest = new Map(cut.map((one) => [one.tempat_id, one]))
+    const place = [...newest.values()].find((one) => one.berjalan && one.individu_id === individu_id)
     if (!effect || !place) return []
     const nilai = Math.min(openAmount(act, row, row.nilai_enc), riseOf(effect))
     return [{ ...place, periode, sebab: 'disetujui', dasar_id, nilai }]

@@ -239,10 +239,26 @@ test('a visit’s answers about a listed family wait, until another officer has 
   assert.equal(await open(), 0)
 })
 
+test('a birth that one officer reported raises no amount', async () => {
+  await change('rina', 'reportKelahiran', 'Tetap', {
+    ...SAID,
+    nama_lengkap: 'Bayi',
+    jenis_kelamin: 'L',
+    mulai: '2027-01-15',
+  })
+  await decide('2027-02')
+  const { rowCount } = await owner.query('select from penetapan_nilai where keluarga_id = $1', [
+    familyOf('Tetap'),
+  ])
+  assert.equal(rowCount, 0)
+  await noteChanges(regency)
+  assert.match(await readPage(), /menambahkan Bayi ke keluarga/)
+})
+
 test('one officer’s word against a recorded death keeps no place', async () => {
   const said = { individu_id: individuOf('Wafat'), bukti: SAID.bukti }
   await send(regency, 'rina', tellKematian, { ...said, arah: 'meninggal', sumber: 'keluarga' })
   await send(regency, 'asep', tellKematian, { ...said, arah: 'meninggal', sumber: 'desa' })
   await send(regency, 'rina', tellKematian, { ...said, arah: 'hidup', sumber: 'keluarga' })
-  assert.ok(!(await decide('2027-02')).includes('Wafat'))
+  assert.ok(!(await decide('2027-03')).includes('Wafat'))
 })

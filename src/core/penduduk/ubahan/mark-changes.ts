@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { type Mark, enqueueComparison } from './ubahan.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
@@ -92,7 +92,8 @@ export async function markDeciles(act: Act, rows: readonly NewDesil[]): Promise<
 }
 
 async function keepReranked(act: Act, kode_kabkota: string, rows: readonly NewDesil[]): Promise<NewDesil[]> {
-  const lined = await findLined(act, kode_kabkota, rows)
+  const lines = await linedSql(kode_kabkota, rows).execute(act.tx)
+  const lined = new Set(lines.rows.map(({ keluarga_id }) => keluarga_id))
   if (lined.size === 0) return []
   const { rows: stored } = await sql<NewDesil & { isOpen: boolean }>`
     select d.*, exists (select u.ubahan_id from ubahan u
@@ -129,38 +130,26 @@ function groupOlder<T extends OfFamily>(act: Act, rows: readonly T[]): Map<strin
 /** The rows about families that are listed, verified, or in a decided list. The others are still being entered. */
 async function keepEstablished<T extends OfFamily>(act: Act, rows: readonly T[]): Promise<T[]> {
   const established = new Set<string>()
-  for (const [kode_kabkota, own] of groupOlder(act, rows))
-    await withScope(act, SCOPE.allCases, async () => {
-      const { rows: known } = await sql<{ keluarga_id: string }>`
-        select a.keluarga_id from anggota_keluarga a
-        join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-        where a.keluarga_id = any (${own.map((one) => one.keluarga_id)}::uuid[]) and a.kode_kabkota = ${kode_kabkota}
-          and a.sampai is null and (i.terdaftar_sejak is not null or (
-            select v.verifikasi_id from perkara p join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
-            where p.individu_id = a.individu_id and p.kode_kabkota = ${kode_kabkota} and v.hasil = 'layak' limit 1) is not null)`.execute(
-        act.tx,
-      )
-      for (const { keluarga_id } of known) established.add(keluarga_id)
-      for (const keluarga_id of await findLined(act, kode_kabkota, own)) established.add(keluarga_id)
-    })
+  for (const [kode_kabkota, own] of groupOlder(act, rows)) {
+    const { rows: known } = await sql<{ keluarga_id: string }>`
+      select a.keluarga_id from anggota_keluarga a
+      join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+      where a.keluarga_id = any (${own.map((one) => one.keluarga_id)}::uuid[]) and a.kode_kabkota = ${kode_kabkota}
+        and a.sampai is null and (i.terdaftar_sejak is not null or (
+          select v.verifikasi_id from perkara p join verifikasi v on v.perkara_id = p.perkara_id and v.kode_kabkota = p.kode_kabkota
+          where p.individu_id = a.individu_id and p.kode_kabkota = ${kode_kabkota} and v.hasil = 'layak' limit 1) is not null)
+      union all ${linedSql(kode_kabkota, own)}`.execute(act.tx)
+    for (const { keluarga_id } of known) established.add(keluarga_id)
+  }
   return rows.filter(({ keluarga_id }) => established.has(keluarga_id))
 }
 
 /** Those of these families that have a line in some programme's newest list. */
-async function findLined(
-  { tx }: Act,
-  kode_kabkota: string,
-  families: readonly OfFamily[],
-): Promise<Set<string>> {
-  const { rows: lists } = await sql<{ program: string; periode: string }>`
-    select program, max(periode) as periode from penetapan_program where kode_kabkota = ${kode_kabkota} group by program`.execute(
-    tx,
-  )
-  if (lists.length === 0) return new Set()
-  const { rows } = await sql<{ keluarga_id: string }>`
-    select distinct keluarga_id from penetapan_butir
-    where kode_kabkota = ${kode_kabkota} and periode = any (${lists.map(({ periode }) => periode)}::text[])
-      and program = any (${['DTKS', ...lists.map(({ program }) => program)]}::text[])
-      and keluarga_id = any (${families.map(({ keluarga_id }) => keluarga_id)}::uuid[])`.execute(tx)
-  return new Set(rows.map(({ keluarga_id }) => keluarga_id))
+function linedSql(kode_kabkota: string, families: readonly OfFamily[]): RawBuilder<{ keluarga_id: string }> {
+  const lists = sql`from penetapan_program n where n.kode_kabkota = ${kode_kabkota} group by n.program`
+  return sql`
+    select keluarga_id from penetapan_butir
+    where kode_kabkota = ${kode_kabkota} and periode = any (array(select max(n.periode) ${lists}))
+      and program = any (array['DTKS'] || array(select n.program ${lists}))
+      and keluarga_id = any (${families.map(({ keluarga_id }) => keluarga_id)}::uuid[])`
 }
