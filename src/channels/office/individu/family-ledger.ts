@@ -10,6 +10,7 @@ import type { Section } from '../../../core/perkara/look.ts'
 import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { type Aid, findPlainRecipients, formatProgram } from './family-aid.ts'
+import { wordsIn, fill } from '../../../platform/lib/words/words.ts'
 
 const MOST_ROWS = 24
 
@@ -84,10 +85,10 @@ function formatPayee(family: Family, { individu_id }: Told): string {
 
 function formatAmount(act: Act, entry: Told, isShown: boolean): string {
   const { program, nilai_enc } = entry
-  if (nilai_enc === null) {
-    const hasRate = PROGRAMS.findLast((one) => one.program === program)?.komponen.length === 0
-    return hasRate ? say('riwayat_hak.tarif') : ''
-  }
-  const jumlah = formatAngka(bahasaShown(), openAmount(act, entry, nilai_enc))
-  return isShown ? say('riwayat_hak.setahun', { jumlah }) : ''
+  const rule = PROGRAMS.findLast((one) => one.program === program)
+  const rate = rule?.komponen.length === 0 ? rule.file.jumlah : null
+  if (nilai_enc === null) return rate ? say('riwayat_hak.tarif') : ''
+  if (!rate && !isShown) return ''
+  const jumlah = `Rp${formatAngka(bahasaShown(), openAmount(act, entry, nilai_enc))}`
+  return fill(wordsIn(bahasaShown()).kasus.bantuan.per[rate?.per ?? 'tahun'], { jumlah })
 }
