@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { direct } from '../../../test/guards/guard.ts'
-import { sendOffice } from '../../../test/support/cases.ts'
+import { sendOffice, holderOf } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { textOf } from '../../../test/support/visitor.ts'
 import { createFamily } from '../../../test/support/jawaban.ts'
@@ -17,10 +17,14 @@ import {
   DESA,
   listCitizen,
   type OfficerName,
+  runWithout,
 } from '../../../test/support/regency.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
 import { sealIndividu } from '../../records/individu/seal-individu.ts'
 import { correctIndividu } from '../../records/individu/correct-individu.ts'
+import { findSplit, recordSplit } from './split-list.ts'
+import { findFakta } from '../../core/penduduk/open-individu.ts'
+import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -172,6 +176,9 @@ test('two officers name a guardian, a collector or delivery; the withheld month 
 
 test('a death between approval and download: never paid twice, never lost', async () => {
   await decide('2026-12')
+  const list = { program: 'BPNT', periode, periode_lalu: '2026-11', wilayah: '', kode_kabkota: '3201' }
+  const slow = { ...list, isi_daftar: 'semua', berkas_id: randomUUID() } as const
+  const begun = await act(regency, 'sistem', (own) => findSplit(own, slow))
   await reportDeath(regency, idOf('Ahmad'))
   await reportDeath(regency, idOf('Cecep'))
   await reportAlive(regency, idOf('Cecep'))
@@ -184,6 +191,11 @@ test('a death between approval and download: never paid twice, never lost', asyn
     Fatma: 'berubah 2026-12 Rp diantar',
   })
   assert.deepEqual(whole, { ...changes, Bakri: 'tetap 2026-12 Rp' })
+  await assert.rejects(
+    act(regency, 'sistem', (own) => recordSplit(own, slow, begun)),
+    { code: 'perkara.berubah' },
+    'a download that began before the deaths does not finish',
+  )
   await reportDeath(regency, idOf('Bakri'))
   assert.deepEqual(await read('semua'), { ...changes, Bakri: 'berakhir 2027-01 ditahan' })
   assert.deepEqual(await listOwed(), ['Ahmad 2026-12', 'Cecep 2026-12', 'Dini 2026-11'])
@@ -217,6 +229,36 @@ test('an arrangement can be ended, and lapses when the named person is sealed or
     [Dini, Euis, Fatma],
     ['berakhir 2027-02 ditahan', 'berubah 2027-01 Rp', 'berubah 2027-01 Rp'],
   )
+})
+
+test('who disputes her death is paid, also after one officer has said that she lives', async () => {
+  await reportDeath(regency, idOf('Bunga'))
+  const perkara_id = randomUUID()
+  const fakta = await act(regency, 'sistem', (own) => findFakta(own, idOf('Bunga')))
+  const wish = { kolom: 'ditandai', benar: 'Saya hidup.', salah: '', bukti: '', kanal: 'web' } as const
+  await act(regency, holderOf(perkara_id), (own) =>
+    requestPerubahan(own, [{ ...wish, perkara_id, fakta, pengusul: 'diri' }]),
+  )
+  assert.equal((await read('semua'))['Bunga'], 'baru 2027-01 Rp')
+  await reportAlive(regency, idOf('Bunga'))
+  assert.equal((await read('semua'))['Bunga'], 'baru 2027-01 Rp')
+})
+
+test('a recorded list names the adult before a child who is head, and withholds an orphan’s row', async (t) => {
+  await runWithout(regency)
+  t.after(() => runWithout(regency, []))
+  const PKH = { program: 'PKH' } as const
+  const { individu_id } = await createFamily(regency, 'Hani', DESA, {
+    ...CHILD,
+    ...PKH,
+    others: ['Nek Ijah'],
+  })
+  people.push({ nama_lengkap: 'Hani', individu_id })
+  assert.deepEqual(Object.keys(await read('semua', PKH)), ['Nek Ijah'])
+  await correct('Hani', { tanggal_lahir: '2002-04-01' })
+  await createFamily(regency, 'Jaka', DESA, { ...CHILD, ...PKH })
+  assert.deepEqual(Object.keys(await read('semua', PKH)), ['Nek Ijah'])
+  assert.ok((await listOwed()).includes('Jaka 2027-01'))
 })
 
 test('a child whom a list named before the ledger is still paid, and needs a guardian', async () => {
