@@ -16,7 +16,7 @@ export interface StillOwed {
 }
 
 /** A family, with the records of the members whom the reader may know of. */
-interface Household {
+interface Members {
   keluarga_id: string | null
   individuIds: readonly string[]
   kode_kabkota: string
@@ -25,7 +25,7 @@ interface Household {
 /** What pages say about arrears. One whose payee is hidden from the reader, or has left the regency, counts as that person's. */
 export async function findStillOwed(
   act: Act,
-  { keluarga_id, individuIds, kode_kabkota }: Household,
+  { keluarga_id, individuIds, kode_kabkota }: Members,
   mayRead: (one: Balance) => boolean = () => true,
 ): Promise<StillOwed[]> {
   const ids = keluarga_id === null ? individuIds : [keluarga_id, ...individuIds]
