@@ -253,7 +253,8 @@ test('a list of recipients: the same in each format, without protected people, w
   }))
     sheet.push(...batch)
   assert.deepEqual(
-    sheet.map(({ cells }) => cells),
+    // a sheet stores no empty cells at the end of a row
+    sheet.map(({ cells }) => [...cells, ...head.slice(cells.length).fill('')]),
     [head, ...rows],
   )
   const { buffer: bytes, byteOffset, byteLength } = (await take('agus', 'parquet')).file
