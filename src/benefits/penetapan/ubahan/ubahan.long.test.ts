@@ -17,6 +17,7 @@ import { confirmChanges, noteChanges } from '../../../../test/support/catatan-ba
 import { runPreview } from '../preview-month.ts'
 import { createCase } from '../../../../test/support/cases.ts'
 import { tellKematian } from '../../../records/padan/settle-kematian.ts'
+import { oweAlive } from '../owe-alive.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -255,10 +256,15 @@ test('a birth that one officer reported raises no amount', async () => {
   assert.match(await readPage(), /menambahkan Bayi ke keluarga/)
 })
 
-test('one officer’s word against a recorded death keeps no place', async () => {
+test('one officer’s word against a recorded death keeps no place, and the head’s gives it back with the lost month', async () => {
   const said = { individu_id: individuOf('Wafat'), bukti: SAID.bukti }
   await send(regency, 'rina', tellKematian, { ...said, arah: 'meninggal', sumber: 'keluarga' })
   await send(regency, 'asep', tellKematian, { ...said, arah: 'meninggal', sumber: 'desa' })
   await send(regency, 'rina', tellKematian, { ...said, arah: 'hidup', sumber: 'keluarga' })
   assert.ok(!(await decide('2027-03')).includes('Wafat'))
+  await confirmChanges(regency)
+  await oweAlive(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  assert.ok((await decide('2027-04')).includes('Wafat'))
+  const owed = await owner.query('select periode from susulan where individu_id = $1', [said.individu_id])
+  assert.deepEqual(owed.rows, [{ periode: '2027-03' }])
 })
