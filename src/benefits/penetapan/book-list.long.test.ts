@@ -12,12 +12,13 @@ import { nomorSementara } from '../../core/penduduk/individu.ts'
 import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
 import { compareRegister } from '../../oversight/log/compare-register.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { joinKeluarga } from '../../records/individu/change-keluarga.ts'
+import { joinKeluarga, leaveKeluarga } from '../../records/individu/change-keluarga.ts'
 import { recordPerceraian } from '../../records/individu/family-events.ts'
 import { answerPindah, sendPindah } from '../../records/individu/move-regency.ts'
 import { tellKematian } from '../../records/padan/settle-kematian.ts'
 import { runPindah } from '../pbi/move-insured.ts'
 import { recordKuota } from './record-kuota.ts'
+import { runComparison } from './ubahan/note-differences.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const tarno = await appointElsewhere(regency, 'tarno', '3301')
@@ -46,12 +47,12 @@ async function die(individu_id: string, officers: Parameters<typeof sendOffice>[
   }
 }
 
-async function move(individu_id: string) {
+async function move(individu_id: string, receiver = tarno, kode = '3301') {
   const pindah_id = randomUUID()
-  const asked = { individu_id, kode_kabkota_tujuan: '3301', sekeluarga: true, mulai: '2026-12-01', bukti }
+  const asked = { individu_id, kode_kabkota_tujuan: kode, sekeluarga: true, mulai: '2026-12-01', bukti }
   await sendOffice(regency, 'budi', sendPindah, { peristiwa_id: pindah_id, ...asked })
-  const answer = { pindah_id, setuju: true, kode_desa: '3301012001', bukti }
-  await sendOffice(regency, tarno, answerPindah, { peristiwa_id: randomUUID(), ...answer })
+  const answer = { pindah_id, setuju: true, kode_desa: `${kode}012001`, bukti }
+  await sendOffice(regency, receiver, answerPindah, { peristiwa_id: randomUUID(), ...answer })
   await runPindah(regency.setara, actor('sistem'))
   return arrivedIdOf(pindah_id, individu_id)
 }
@@ -123,6 +124,30 @@ test('after a rollback, the ledger catches up with the list that the earlier rel
   for (const table of ['hak', 'putaran']) await query(`delete from ${table} where periode = '2027-01'`)
   await playMonth(regency, monthOf('2027-02'))
   assert.deepEqual((await readStory(tetap.keluarga_id)).slice(1), ['2027-01 3201 penerima Ibu Tetap'])
+})
+
+test('a move waits for the second officer of a change, and a place for the new regency’s first list', async () => {
+  await testDb.setJam('2027-03-02T09:00:00+07:00')
+  const individu_id = tetap.of('Sulung')
+  await sendOffice(regency, 'rina', leaveKeluarga, {
+    peristiwa_id: randomUUID(),
+    individu_id,
+    mulai: '2027-03-01',
+    bukti,
+  })
+  await runComparison(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  const arrived = await move(individu_id, await appointElsewhere(regency, 'parno', '3302'), '3302')
+  const findBrought = () =>
+    query(`select dipakai from pindah_program where individu_id = $1 and program = 'BPNT'`, [arrived])
+  assert.deepEqual(await findBrought(), [])
+  await confirmChanges(regency)
+  await runPindah(regency.setara, actor('sistem'))
+  const other = { program: 'PIP', kode_kabkota: '3302', periode: '2027-03', jumlah: 0, dasar: 'SK 9/2026' }
+  await send(regency, 'ratna', recordKuota, other)
+  await playMonth(regency, monthOf('2027-03'))
+  await writeLists(regency, '3302')
+  assert.equal((await query(`select periode from penetapan_kabkota where kode_kabkota = '3302'`)).length, 1)
+  assert.deepEqual(await findBrought(), [{ dipakai: null }])
 })
 
 test('no officer writes the ledger, and the night finds what the database’s owner changed', async () => {

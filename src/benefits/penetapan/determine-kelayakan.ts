@@ -12,6 +12,7 @@ import type { Scope } from './scope.ts'
 import { ofList } from './programs.ts'
 import { isDisputedSql } from '../../core/penduduk/bantahan-kematian.ts'
 import { oweGaps } from './owe-gaps.ts'
+import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 
 /** The month's list takes somebody out, as the regent's letter says. */
 export const endAid = defineAct(kelayakan, 'determine', {
@@ -90,14 +91,22 @@ export async function determineKelayakan(
 export async function settleRestored(act: Act, scope: Scope): Promise<void> {
   const { kode_kabkota, lalu, periode } = scope
   await oweGaps(act, scope)
-  if (!scope.daerah)
-    await sql`update pindah_program set dipakai = ${periode}
-    where kode_kabkota = ${kode_kabkota} and dipakai is null and terakhir < ${monthOf(periode)}`.execute(
-      act.tx,
-    )
+  if (!scope.daerah) await settleArrivals(act, scope)
   const sampai = isCorrection(periode) ? previousPeriode(periode) : lalu && monthOf(lalu)
   await sql`update kelayakan_utang set sampai = ${sampai}, disusulkan = true
     where kode_kabkota = ${kode_kabkota} and sampai is null and ${await ofList(act, scope, 'program')}`.execute(
     act.tx,
   )
+}
+
+/** A place in a national programme waits while the regency has no list of it. */
+async function settleArrivals({ tx }: Act, { kode_kabkota, periode }: Scope): Promise<void> {
+  const { rows } = await sql<{ program: string }>`
+    select program from penetapan_program where kode_kabkota = ${kode_kabkota} and periode = ${periode}`.execute(
+    tx,
+  )
+  const undecided = NATIONAL_PROGRAMS.filter((code) => rows.every(({ program }) => program !== code))
+  await sql`update pindah_program set dipakai = ${periode}
+    where kode_kabkota = ${kode_kabkota} and dipakai is null and terakhir < ${monthOf(periode)}
+      and program <> all (${undecided}::text[])`.execute(tx)
 }

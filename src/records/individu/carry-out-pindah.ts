@@ -97,7 +97,7 @@ async function carryOut(
   if (movers.people.length > 0) {
     const records = movers.people.flatMap((one) => one.records)
     const rows = await lockIndividuBulk(act, records)
-    if (await hasOpenCase(act, records)) return
+    if ((await hasOpenCase(act, records)) || (await hasWaitingChange(act, pindah, movers))) return
     await carryExclusions(act, movedOf(pindah, movers), movers.keluarga_id, newIdOf(pindah, 'keluarga'))
     await arrive(act, pindah, movers, await leave(act, pindah, movers, [...rows.values()]))
     const moved = movedOf(pindah, movers)
@@ -182,6 +182,27 @@ async function findMovers(act: Act, { individu_id, sekeluarga }: Pindah): Promis
     keluarga_id,
     no_kk: [...noKkOf.values()][0] ?? null,
   }
+}
+
+/**
+ * The new regency takes the facts as they stand, so one officer's change must not travel unconfirmed. One that was made
+ * after the agreement gets an hour in which to be compared.
+ */
+async function hasWaitingChange(
+  { tx }: Act,
+  pindah: Pindah,
+  { people, keluarga_id }: Movers,
+): Promise<boolean> {
+  const ids = [...people.flatMap(({ records }) => records), keluarga_id]
+  const { rows: agreed } = await sql<{ waktu: Date }>`
+    select greatest(max(waktu), jam() - interval '1 hour') as waktu from pindah where pindah_id = ${pindah.pindah_id}`.execute(
+    tx,
+  )
+  const { rows } = await sql`
+    select ubahan_id from ubahan where kode_kabkota = ${pindah.kode_kabkota_asal} and pemutus_id is null
+      and (tentang_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
+      and (catatan_id is not null or waktu > ${agreed[0]?.waktu}) limit 1`.execute(tx)
+  return rows.length > 0
 }
 
 async function hasOpenCase({ tx }: Act, records: readonly string[]): Promise<boolean> {

@@ -35,7 +35,7 @@ export type Belonging = Pick<Terms, 'keluarga_id' | 'individu_id'>
 
 /**
  * Who was in which family in a list, or has been since. The register alone cannot tell, because an event may be dated
- * back; nor can the list, which has only listed members.
+ * back; nor can the list, which has only listed members. Whom one officer entered and removed again has never belonged.
  */
 export async function findBelonging(
   { tx }: Pick<Act, 'tx'>,
@@ -54,6 +54,9 @@ export async function findBelonging(
     where ${list} and program = 'DTKS' and alasan = 'dtks.ditetapkan' and ${isAsked}
     union
     select keluarga_id, individu_id from anggota_keluarga a where kode_kabkota = ${kode_kabkota} and ${isAsked}
-      and (sampai is null or sampai >= ${days[0]?.hari ?? '-infinity'}::date)`.execute(tx)
+      and (sampai is null or sampai >= ${days[0]?.hari ?? '-infinity'}::date)
+      and (sampai is null or not exists (select u.ubahan_id from ubahan u
+        where u.individu_id = a.individu_id and u.tujuan_id = a.keluarga_id and u.keluarga_id is distinct from u.tujuan_id
+          and u.kode_kabkota = ${kode_kabkota} and u.pemutus_id is null))`.execute(tx)
   return rows
 }
