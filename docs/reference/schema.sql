@@ -6445,6 +6445,7 @@ create policy buat on ubahan_tahan for insert with check ((kode_kabkota = curren
 create policy buat_daerah on ubahan_tahan for insert to setara_pekerja with check ((peran_sesi() = 'sistem')
     and (((((kode_kabkota || ' ') || periode) || ' ') || program) = current_setting('app.daerah', true)));
 grant insert, select on ubahan_tahan to setara_nasional, setara_pekerja;
+
 create table kuasa (
   kuasa_id uuid not null,
   individu_id uuid not null,
@@ -6599,6 +6600,7 @@ create policy baca on kelayakan_pindah for select using (dalam_lingkup(kode_kabk
 create policy buat on kelayakan_pindah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant select on kelayakan_pindah to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on kelayakan_pindah to setara_pekerja;
+
 create table nilai_sebab (
   keluarga_id uuid not null,
   individu_id uuid not null,
