@@ -4,17 +4,17 @@ import type { Act } from '../../platform/audit/act.ts'
 import { findDownloads } from './download-store.ts'
 import type { Part } from './split-list.ts'
 
-/** The columns of a payment list that say how a row is handed over. All null: to the recipient, as usual. */
+/** The columns of a payment list that say how a row is handed over. */
 export interface HandoverCells {
   /** `ditahan`: the row ends only because its payee can't be paid. */
-  cara_terima: Exclude<Handover, 'sendiri'> | 'ditahan' | null
+  cara_terima: Handover | 'ditahan'
   nik_wakil: string | null
   nama_wakil: string | null
 }
 
 export function handoverOf(kuasa: Kuasa | undefined): HandoverCells {
   return {
-    cara_terima: !kuasa || kuasa.isLapsed || kuasa.cara_terima === 'sendiri' ? null : kuasa.cara_terima,
+    cara_terima: !kuasa || kuasa.isLapsed ? 'sendiri' : kuasa.cara_terima,
     nik_wakil: kuasa?.wakil?.nik ?? null,
     nama_wakil: kuasa?.wakil?.nama_lengkap ?? null,
   }

@@ -24,9 +24,10 @@ const COLUMNS = {
   per: { ...TEXT, width: 9 },
   sudah_keluar: { ...TEXT, width: 80 },
   jumlah_sudah_keluar: { type: 'INT32', width: 20 },
-  cara_terima: { ...TEXT, width: 12 },
   nik_wakil: { ...TEXT, width: 18 },
   nama_wakil: { ...TEXT, width: 28 },
+  // never empty: some readers of a sheet drop the empty cells at a row's end
+  cara_terima: { ...TEXT, width: 12 },
 } as const satisfies Record<keyof Recipient, object>
 export type Column = keyof Recipient
 /** What the head's list of the protected has besides `ALL_COLUMNS`. */

@@ -72,7 +72,7 @@ async function download(isi_daftar: string, more: object = {}) {
   return ask('agus', 'GET', `/petugas/penerima/${sent.peristiwa_id}/daftar.csv`)
 }
 
-/** By name: the change, the month, whether it has an amount, and the handover. */
+/** By name: the change, the month, whether it has an amount, and an unusual handover. */
 async function read(isi_daftar: string, more: object = {}): Promise<Record<string, string>> {
   const { statusCode, body } = await download(isi_daftar, more)
   assert.equal(statusCode, 200, body)
@@ -80,7 +80,7 @@ async function read(isi_daftar: string, more: object = {}): Promise<Record<strin
   const told: Record<string, string> = {}
   for (const { nama_lengkap = '', perubahan, periode: month, jumlah, cara_terima, nama_wakil } of rows)
     told[nama_lengkap] = [told[nama_lengkap], perubahan, month, jumlah && 'Rp', cara_terima, nama_wakil]
-      .filter(Boolean)
+      .filter((cell) => cell && cell !== 'sendiri')
       .join(' ')
   return told
 }
