@@ -11,7 +11,9 @@ import { createRegency, DESA, runWithout } from '../../../../test/support/regenc
 import { migrate, readMigrations } from '../../../platform/db/migrate.ts'
 
 const migrations = readMigrations(join(root, 'migrations'))
-const testDb = await createEarlierDatabase(migrations.filter(({ nama }) => !/^(012[3-6]|0131)-/.test(nama)))
+const testDb = await createEarlierDatabase(
+  migrations.filter(({ nama }) => !/^(012[3-6]|0131|0205)-/.test(nama)),
+)
 after(() => testDb.close())
 
 test('whoever was on a list before the upgrade is on it afterwards, and the head confirms the earlier notes together', async () => {

@@ -93,8 +93,7 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Owed[]): Promise<O
   const { kode_kabkota, program, periode } = list
   const downloads = await findDownloads(act, list, periode)
   // nobody knows what an earlier release has sent
-  if (downloads.some(({ urutan, isi_daftar }) => urutan === null && !isi_daftar.startsWith('susulan')))
-    return []
+  if (downloads.some(({ urutan }) => urutan === null)) return []
   const ids = due.map(({ keluarga_id }) => keluarga_id)
   const formers = await findFormerHolders(act, list, ids)
   const { rows: left } = await sql<Former & { holder: string }>`
