@@ -28,7 +28,7 @@ create table ubahan (
     and (pemutus_id is null) = (diputus_pada is null))
 );
 select sebar('ubahan', 'kode_kabkota');
-create index ubahan_terbuka on ubahan (tentang_id) where pemutus_id is null;
+create index ubahan_tentang on ubahan (tentang_id);
 create index ubahan_kabkota on ubahan (kode_kabkota) where pemutus_id is null;
 create index ubahan_tujuan on ubahan (tujuan_id) where tujuan_id is not null;
 create index ubahan_dicatat on ubahan (catatan_id) where catatan_id is not null;
@@ -43,6 +43,10 @@ create policy buat on ubahan for insert with check (
 create policy putus on ubahan for update to setara_petugas, setara_nasional
   using (dalam_lingkup(kode_kabkota, null) and pemutus_id is null)
   with check (pemutus_id = petugas_sesi() and baru_saja(diputus_pada) and diakui_sesi());
+-- a verification that is taken back opens again what it had settled
+create policy buka on ubahan for update to setara_petugas, setara_nasional
+  using (dalam_lingkup(kode_kabkota, null) and (pemutus_id = petugas_sesi() or peran_sesi() = 'kepala_opd'))
+  with check (pemutus_id is null);
 create policy catat on ubahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null) and pemutus_id is null);
 grant select, insert on ubahan to setara_petugas, setara_nasional, setara_pekerja;
 grant update (pemutus_id, diputus_pada) on ubahan to setara_petugas, setara_nasional;
@@ -70,14 +74,15 @@ create table ubahan_tahan (
   keluarga_id uuid not null,
   individu_id uuid not null,
   asal_id uuid,                -- the family that it split from
-  nilai_enc bytea,             -- by how much the amount would have been higher
+  nilai_enc bytea,             -- the higher amount
   kode_kabkota text not null,
   primary key (ubahan_id, program, periode, keluarga_id, individu_id, kode_kabkota),
   constraint ubahan_tahan_utuh check ((asal_id is null) <> (nilai_enc is null))
 );
 select sebar('ubahan_tahan', 'kode_kabkota');
 alter table ubahan_tahan enable row level security;
-create policy baca on ubahan_tahan for select using (dalam_lingkup(kode_kabkota, null) and likely(peran_sesi() = 'sistem'));
+create policy baca on ubahan_tahan for select using (
+  dalam_lingkup(kode_kabkota, null) and likely(peran_sesi() in ('sistem', 'menteri')));
 create policy buat on ubahan_tahan for insert with check (
   kode_kabkota = current_setting('app.tetap', true) and peran_sesi() = 'menteri');
 create policy buat_daerah on ubahan_tahan for insert to setara_pekerja with check (

@@ -6400,12 +6400,14 @@ create table ubahan (
 );
 create index ubahan_dicatat on ubahan (catatan_id) where (catatan_id is not null);
 create index ubahan_kabkota on ubahan (kode_kabkota) where (pemutus_id is null);
-create index ubahan_terbuka on ubahan (tentang_id) where (pemutus_id is null);
+create index ubahan_tentang on ubahan (tentang_id);
 create index ubahan_tujuan on ubahan (tujuan_id) where (tujuan_id is not null);
 create policy baca on ubahan for select using (dalam_lingkup(kode_kabkota, null)
     and likely((peran_sesi() = any (array['sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan']))));
 create policy buat on ubahan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (pencatat_id = petugas_sesi()) and baru_saja(waktu) and (pemutus_id is null) and (catatan_id is null));
+create policy buka on ubahan for update to setara_nasional, setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and ((pemutus_id = petugas_sesi()) or (peran_sesi() = 'kepala_opd'))) with check (pemutus_id is null);
 create policy catat on ubahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
     and (pemutus_id is null));
 create policy putus on ubahan for update to setara_nasional, setara_petugas using (dalam_lingkup(kode_kabkota, null)
@@ -6439,7 +6441,7 @@ create table ubahan_tahan (
   constraint ubahan_tahan_utuh check (((asal_id is null) <> (nilai_enc is null)))
 );
 create policy baca on ubahan_tahan for select using (dalam_lingkup(kode_kabkota, null)
-    and likely((peran_sesi() = 'sistem')));
+    and likely((peran_sesi() = any (array['sistem', 'menteri']))));
 create policy buat on ubahan_tahan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
 create policy buat_daerah on ubahan_tahan for insert to setara_pekerja with check ((peran_sesi() = 'sistem')

@@ -71,6 +71,7 @@ const FAMILIES: readonly Record<string, object>[] = [
   { Kiki: ADULT },
   { Lina: ADULT, Lutfi: SEVEN_IN_JANUARY, Lala: PUPIL },
   { Nur: ADULT },
+  { Oki: ADULT, Omar: TODDLER, Opik: PUPIL },
   { Mira: ADULT, Marto: ELDER },
 ]
 
@@ -259,6 +260,11 @@ test('after a missed job the next one announces, and the fall waits, whatever on
   const welcome = { peristiwa_id: uuidFrom('jawab'), pindah_id, setuju: true, kode_desa: '3301012001', bukti }
   await sendOffice(regency, await appointElsewhere(regency, 'tarno', '3301'), answerPindah, welcome)
   await runPindah(regency.setara, actor('sistem'))
+  await record(correctIndividu, 'Omar', {
+    kosongkan: ['tanggal_lahir'],
+    menurut: 'dokumen',
+    mulai: '2027-01-20',
+  })
   await confirmChanges(regency)
   await record(correctIndividu, 'Joni', {
     tanggal_lahir: '2000-01-15',
@@ -267,7 +273,7 @@ test('after a missed job the next one announces, and the fall waits, whatever on
   })
   await decide('2027-02')
   await writeLists(regency, '3301')
-  await assertPaid('2027-02', { Juju: 3000, Ani: 900, Lina: 3900 })
+  await assertPaid('2027-02', { Juju: 3000, Ani: 900, Lina: 3900, Oki: 3900 })
   await assertPaid('2027-02', { Ani: 200 }, 'BPNT')
 })
 
@@ -308,7 +314,7 @@ test('a letter ends the last component too: the place has the lowest amount, and
   await decide('2027-05')
   await announce()
   await announce()
-  await assertPaid('2027-05', { Mira: 900 })
+  await assertPaid('2027-05', { Mira: 900, Oki: 3900 })
   assert.deepEqual(await listTold('2027-05', 'turun'), ['Mira'])
   const open = await owner.query('select from kelayakan where terbuka and individu_id = $1', [
     individuOf('Mira'),

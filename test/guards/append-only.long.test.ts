@@ -222,7 +222,7 @@ const CHANGEABLE = [
   'update tiket', // another PIN; when it was opened
   'update tindak_lanjut', // how a finding ended, once
   'update tugas_lintas', // the judgement of a pair across two regencies
-  'update ubahan', // its note; its second officer, once
+  'update ubahan', // its note; its second officer, until a take-back
   'update usul_daerah', // its preview, counted again
   'update usul_tindakan', // that the second officer completed it
   'update usulan', // the maker's message

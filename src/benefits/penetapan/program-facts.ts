@@ -14,6 +14,8 @@ import { type ChangedLeavers, findChangedLeavers } from './changed-leavers.ts'
 import { findSettled, type Settled } from './doubts.ts'
 import { findKeptOut, type KeptOut, unlistedSince } from './kept-out.ts'
 import { findReviews } from './reviews.ts'
+import { findUnmerged } from './ubahan/keep-undone.ts'
+import type { Debt } from './owe-debt.ts'
 
 /**
  * Reads what is known about a programme and those whom it may serve, besides last month's lines: places that come from elsewhere
@@ -27,11 +29,12 @@ export async function insertProgramFacts(
 ): Promise<void> {
   const exclusions = await findExclusions({ tx }, { regencies: [scope.kode_kabkota], periode: scope.periode })
   const reviews = await findReviews({ tx }, scope.kode_kabkota)
+  const unmerged = await findUnmerged({ tx }, scope)
   for (const own of programs) {
     const { program } = own.rule
     await sql`
       insert into fakta_program (program, hal, id, dari, pecah, kode_kabkota)
-      select ${program}::text, 'kembali', id, dari, pecah, kode_kabkota from (${restored(scope, own)}) r`.execute(
+      select ${program}::text, 'kembali', id, dari, pecah, kode_kabkota from (${restored(scope, own, unmerged)}) r`.execute(
       tx,
     )
     const decided = {
@@ -71,16 +74,23 @@ export async function insertReceived(tx: Tx, scope: Scope, asker: Asker, program
  * left, to a family that came out of one with a place (`pecah`: nobody has examined it yet), and in a programme's first month to who
  * gets it by the lists of others.
  */
-function restored(scope: Scope, own: Listed): RawBuilder<unknown> {
+function restored(scope: Scope, own: Listed, unmerged: readonly Debt[]): RawBuilder<unknown> {
   const { kode_kabkota, periode } = scope
   const { rule, isFirst } = own
+  const lost = unmerged
+    .filter(({ program }) => program === rule.program)
+    .map(
+      ({ individu_id, dari }) =>
+        sql`union all select ${individu_id}::uuid, ${kode_kabkota}::text, ${dari}::text`,
+    )
   return sql`
     select id, kode_kabkota, min(dari) as dari, bool_and(pecah) as pecah
     from (
       select ${holderSql(own)} as id, o.kode_kabkota, x.dari, false as pecah
       from (
         select individu_id, kode_kabkota, dari from kelayakan_utang
-        where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and sampai is null) x
+        where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and sampai is null
+        ${sql.join(lost, sql` `)}) x
       join fakta_orang o on o.individu_id = x.individu_id and o.kode_kabkota = x.kode_kabkota
       union all
       select id, kode_kabkota, dari, coalesce(pecah, false) from fakta_program

@@ -14,7 +14,7 @@ import { isSearchedEnough, Refusal } from './verifikasi.ts'
 import { findAbsent } from './tindak-lanjut-store.ts'
 import { findVisits, insertVerifikasi } from './verifikasi-store.ts'
 import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
-import { settleVerified } from '../../core/penduduk/ubahan/settle-changes.ts'
+import { settleVerified, reopenVerified } from '../../core/penduduk/ubahan/settle-changes.ts'
 
 /**
  * The result of a verifikator's check at the desk. A refusal is only proposed: a second officer confirms it before
@@ -23,7 +23,10 @@ import { settleVerified } from '../../core/penduduk/ubahan/settle-changes.ts'
  */
 export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
   correction: 'takeBack',
-  restore: recheckHolds,
+  async restore(act, cases) {
+    await reopenVerified(act, cases)
+    await recheckHolds(act, cases)
+  },
   ke: {
     layak: { bukti: Type.Optional(Catatan) },
     usul_tidak_layak: Refusal,

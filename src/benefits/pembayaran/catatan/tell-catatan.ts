@@ -61,14 +61,19 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
             ...formatEvidence(evidence.get(note.catatan_id)),
           ])
     const who = new Set(own.map((note) => senders.get(note.pencatat_id) ?? say('catatan_bantuan.mitra')))
+    const { isHidden, hari = dateOf(first.waktu) } = differences.get(first.catatan_id) ?? {}
     const isEarlier = jenis === 'lama'
     return {
       bundel_id,
-      ...formatHeading(first, nameOf(individu_id), own.filter((note) => note.jenis === 'ubahan').length),
+      ...formatHeading(
+        first,
+        nameOf(isHidden ? null : individu_id),
+        own.filter((note) => note.jenis === 'ubahan').length,
+      ),
       effects: own.flatMap(({ catatan_id }) => differences.get(catatan_id)?.rows ?? []),
       lines: [...new Set(lines)],
       mayRefuse: !isEarlier && !own.some((note) => findActNote(note)?.isCorrected),
-      by: isEarlier ? '' : `${[...who].join(', ')}, ${formatTanggal(dateOf(first.waktu))}`,
+      by: isEarlier ? '' : `${[...who].join(', ')}, ${formatTanggal(hari)}`,
     }
   })
 }

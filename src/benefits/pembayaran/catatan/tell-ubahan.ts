@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Catatan } from './catatan-store.ts'
 import { findShown, type Shown, type ShownChange } from '../../penetapan/ubahan/shown-store.ts'
-import type { Standing } from '../../penetapan/ubahan/effects.ts'
+import type { Standing, Effect } from '../../penetapan/ubahan/effects.ts'
 import { findNames, findVillages } from './find-names.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { formatProgram } from '../../penetapan/look-pratinjau.ts'
@@ -11,6 +11,10 @@ import { say, sayCode } from '../../../platform/lib/language.ts'
 export interface ToldDifference {
   /** Who did what. */
   lines: string[]
+  /** The day of the first change. */
+  hari: string | undefined
+  /** It is about a sealed person, to whom any other name would lead. */
+  isHidden: boolean
   /** The programme, and a holder's standing before and after. */
   rows: [string, string, string][]
 }
@@ -48,16 +52,24 @@ export async function describeDifferences(
     changes.map(({ pencatat_id }) => pencatat_id),
   )
   const villages = await findVillages(act, standings)
-  const tell = (one: Shown): ToldDifference => ({
-    lines: one.changes.flatMap((change) =>
-      formatChange(change, officers.get(change.pencatat_id) ?? '', nameOf),
-    ),
-    rows: one.effects.map(({ program, before, after }) => [
-      formatProgram(program),
-      formatStanding(before, after, nameOf, villages),
-      formatStanding(after, before, nameOf, villages),
-    ]),
-  })
+  const tell = (one: Shown): ToldDifference => {
+    const isUrgent = one.changes.some((change) => change.isUrgent)
+    const isHidden = isUrgent || one.changes.some(({ individu_id: id }) => id && nameOf(id) === nameOf(null))
+    const name: NameOf = (id) => nameOf(isHidden ? null : id)
+    const lines = one.changes.flatMap((change) =>
+      formatChange(change, officers.get(change.pencatat_id) ?? '', name),
+    )
+    return {
+      isHidden,
+      hari: one.changes[0]?.hari,
+      lines: isUrgent ? [...lines, say('ubahan.segera')] : lines,
+      rows: one.effects.map(({ program, per, before, after }) => [
+        formatProgram(program),
+        formatStanding([before, after], per, name, villages),
+        formatStanding([after, before], per, name, villages),
+      ]),
+    }
+  }
   return new Map([...shown].map(([catatan_id, one]) => [catatan_id, tell(one)]))
 }
 
@@ -77,8 +89,8 @@ function formatChange({ what, individu_id, facts }: ShownChange, petugas: string
 
 /** Place, payee and amount always; the rest where it differs from the `other` side. */
 function formatStanding(
-  own: Standing | null,
-  other: Standing | null,
+  [own, other]: [Standing | null, Standing | null],
+  per: Effect['per'],
   nameOf: NameOf,
   villages: ReadonlyMap<string, string>,
 ): string {
@@ -86,10 +98,12 @@ function formatStanding(
   const { place, isEligible, individu_id, kode_desa, nilai, rank, members } = own
   const nama = nameOf(individu_id)
   const parts = [say(`ubahan.tempat.${place}`, { nama })]
-  if (nilai > 0) parts.push(say('ubahan.nilai', { jumlah: nilai }))
+  if (per && nilai > 0) parts.push(say(`ubahan.nilai.${per}`, { jumlah: nilai }))
+  const isLower = nilai === 0 || nilai < (other?.nilai ?? 0)
+  if (per && isLower && (place === 'dapat' || place === 'pecah')) parts.push(say('ubahan.nilai.dijaga'))
   if (!isEligible && place !== 'menunggu') parts.push(say('ubahan.tidak_memenuhi'))
-  if (other && other.kode_desa !== kode_desa && nama !== nameOf(null))
-    parts.push(villages.get(kode_desa) ?? kode_desa)
+  if (nama === nameOf(null)) return parts.join('; ')
+  if (other && other.kode_desa !== kode_desa) parts.push(villages.get(kode_desa) ?? kode_desa)
   if (other && other.members.join() !== members.join())
     parts.push(say('ubahan.anggota', { rincian: members.map(nameOf).join(', ') }))
   const keys = Object.entries(rank).filter(([kode, value]) => value !== null && value !== other?.rank[kode])

@@ -12,12 +12,15 @@ import {
   isSealed,
   pickSealed,
   readShift,
+  isUnanswered,
 } from './members.ts'
 import { type Settled, settleAmount } from './settle-amount.ts'
 import type { Ended } from './ended-components.ts'
 import { findRamalan } from './ramalan-store.ts'
-import { findOpenMarks } from '../ubahan/groups.ts'
 import { findEarlier, earlierPeopleSql } from '../ubahan/earlier-facts.ts'
+import { sql } from 'kysely'
+import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
 
 /** A place whose rule gives nothing, or less than it last had. */
 export interface Lowered extends Priced {
@@ -94,19 +97,22 @@ async function readMonths(
   current: Program,
   places: readonly Lowered[],
 ): Promise<Map<string, Month>> {
-  // what one officer has changed alone does not take a held amount away
-  const ids = new Set(places.flatMap(({ members }) => members.map(({ individu_id }) => individu_id)))
-  const marks = (await findOpenMarks(act, kode_kabkota)).filter(({ individu_id }) =>
-    ids.has(individu_id ?? ''),
-  )
-  const changed = marks.length > 0 ? (await findEarlier(act, kode_kabkota, marks)).people : []
-  const { individu: unchanged } = earlierPeopleSql(kode_kabkota, changed)
+  // neither what one officer has changed alone takes a held amount away, nor a change that has left a question open
+  const all = places.flatMap(({ members }) => members)
+  const unanswered = all.flatMap((one) => (isUnanswered(current, one) ? one.individu_id : []))
+  const { rows: known } = await sql<Mark & { diputus_pada: Date | null }>`
+    select * from ubahan where kode_kabkota = ${kode_kabkota} and hal = 'fakta'
+      and tentang_id = any (${all.map(({ individu_id }) => individu_id)}::uuid[])
+      and (pemutus_id is null or tentang_id = any (${unanswered}::uuid[])) order by n`.execute(act.tx)
   const months = new Map<string, Month>()
   for (const periode of new Set(places.flatMap(({ last }) => last.months))) {
     const people = places.flatMap(({ last, members }) => (last.months.includes(periode) ? members : []))
     const rule =
       (await readPrograms(act, periode)).find(({ program }) => program === current.program) ?? current
     const shift = await readShift(act, { kode_kabkota, periode }, people)
+    const marks = known.filter(({ diputus_pada }) => !diputus_pada || periodeOf(diputus_pada) >= periode)
+    const changed = marks.length > 0 ? (await findEarlier(act, kode_kabkota, marks)).people : []
+    const { individu: unchanged } = earlierPeopleSql(kode_kabkota, changed)
     const undo = await readShift(act, { kode_kabkota, periode }, changed, unchanged)
     months.set(periode, { rule, shift: (members) => undo(shift(members)) })
   }

@@ -7,6 +7,7 @@ import { obstacleSql, countedSql, priceAnswers } from '../../program/answers-sql
 import { orderSql } from '../../program/rule-sql.ts'
 import { type Asker, askedPrograms } from '../recipients.ts'
 import { MAX_WAIT } from '../../program/facts-sql.ts'
+import { FOR_PEOPLE } from '../../program/load-programs.ts'
 
 /** What a programme's rule says about a family or a person. */
 export interface Answer {
@@ -41,18 +42,19 @@ export async function findAnswers(
   })
   const programs = (
     asker: Asker,
-    receives: (ids: RawBuilder<unknown>) => RawBuilder<unknown>,
+    receives: (ids: RawBuilder<unknown>, isPersonal: boolean) => RawBuilder<unknown>,
   ): RawBuilder<unknown> => {
     const items = askedPrograms(rule, asker).map((program) => {
+      const isPersonal = FOR_PEOPLE.includes(program)
       const ids = received.flatMap((one) =>
-        one.program === program ? (one.individu_id ?? one.keluarga_id) : [],
+        one.program === program ? (one.individu_id ?? (isPersonal ? one.penerima_id : one.keluarga_id)) : [],
       )
-      return sql`case when ${receives(sql`${ids}::uuid[]`)} then ${program}::text end`
+      return sql`case when ${receives(sql`${ids}::uuid[]`, isPersonal)} then ${program}::text end`
     })
     return sql`array_remove(array[${sql.join([sql`null::text`, ...items])}], null)`
   }
   const constant = sql`'{}'::text[] as menolak, ${MAX_WAIT}::int as bulan_menunggu`
-  const people = sql`(select p.*, ${programs('individu', (ids) => sql`p.individu_id = any (${ids})`)} as program, ${constant}
+  const people = sql`(select p.*, ${programs('individu', ofPerson)} as program, ${constant}
     from ${peopleSql(scope)} p where p.hidup)`
   const own = rule.isPersonal
     ? sql`o.individu_id as id, o.individu_id, o.kode_desa, array[${sql.raw(tanda)}] as tanda,
@@ -64,7 +66,7 @@ export async function findAnswers(
       select f.*, r.program, ${constant} from fakta_keluarga f
       join (
         select keluarga_id, kode_kabkota,
-          ${programs('keluarga', (ids) => sql`bool_or(individu_id = any (${ids}) or keluarga_id = any (${ids}))`)} as program
+          ${programs('keluarga', inFamily)} as program
         from ${peopleSql(scope)} p group by keluarga_id, kode_kabkota) r
         on r.keluarga_id = f.keluarga_id and r.kode_kabkota = f.kode_kabkota) k
     join (
@@ -80,4 +82,15 @@ export async function findAnswers(
     rows.map((row) => row.tanda),
   )
   return rows.map((row, at) => ({ ...row, nilai: prices[at] ?? 0 }))
+}
+
+function inFamily(ids: RawBuilder<unknown>): RawBuilder<unknown> {
+  return sql`bool_or(individu_id = any (${ids}) or keluarga_id = any (${ids}))`
+}
+
+/** A family's aid is each member's. */
+function ofPerson(ids: RawBuilder<unknown>, isPersonal: boolean): RawBuilder<unknown> {
+  return isPersonal
+    ? sql`individu_id = any (${ids})`
+    : sql`${inFamily(ids)} over (partition by keluarga_id, kode_kabkota)`
 }

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { type Group, findOpenMarks, findGroups } from './groups.ts'
 import { type Effect, listEffects } from './effects.ts'
-import { type Earlier, findEarlier } from './earlier-facts.ts'
+import { type Earlier, findEarlier, findUrgent } from './earlier-facts.ts'
 import type { Scope } from '../scope.ts'
 import type { MonthRules, Listed } from '../programs.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
@@ -36,10 +36,14 @@ export function findHeld(
     const marks = await findOpenMarks(act, kode_kabkota)
     if (marks.length === 0) return { differences: [], earlier: TODAY }
     const groups = await findGroups(act, kode_kabkota, marks)
-    const earlier = await findEarlier(act, kode_kabkota, marks)
+    const undone = await findEarlier(act, kode_kabkota, marks)
+    const urgent = await findUrgent(act, kode_kabkota, undone)
+    const earlier = { marks, people: undone.people.map((one) => urgent.get(one.individu_id) ?? one) }
     const differences = await compareChanges(act, scope, rules, { groups, earlier })
     const held = new Set(differences.flatMap(({ group }) => group.ids))
-    const people = earlier.people.filter(({ individu_id }) => held.has(individu_id))
+    const people = earlier.people.filter(
+      ({ individu_id }) => held.has(individu_id) || urgent.has(individu_id),
+    )
     return { differences, earlier: { people, marks: differences.flatMap(({ group }) => group.marks) } }
   })
 }
@@ -72,13 +76,14 @@ export async function compareChanges(
     daerah ? members.filter((id) => !added.has(id)) : listed
   const effects: Effect[][] = []
   for (const [n, own] of rules.programs.entries()) {
-    const { program } = own.rule
+    const { program, komponen, file } = own.rule
+    const per = komponen.length > 0 ? 'tahun' : file.jumlah?.per
     const holders = await findHolders(act, scope, own, ids)
     if (own.isFirst)
       for (const one of received)
         if (one.program === program) holders.add(one.individu_id ?? one.keluarga_id ?? '')
     effects.push(
-      listEffects({ program, before: before[n] ?? [], after: after[n] ?? [], holders, carriersOf }),
+      listEffects({ program, per, before: before[n] ?? [], after: after[n] ?? [], holders, carriersOf }),
     )
   }
   return [...Map.groupBy(effects.flat(), ({ id }) => groupOf.get(id))].flatMap(([group, own]) =>

@@ -5,6 +5,7 @@ import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { sealRentan } from '../../../core/penduduk/rentan.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 
 /** A living person as they would stand without the open changes. */
 export interface EarlierPerson {
@@ -20,6 +21,8 @@ export interface EarlierPerson {
   isAdded: boolean
   /** The facts that are different today. */
   changed: RuleFact[]
+  isSealed: boolean
+  today: Pick<EarlierPerson, 'keluarga_id' | 'hubungan_keluarga' | 'kode_desa'>
 }
 
 /** What a list takes in place of today's register. */
@@ -28,7 +31,7 @@ export interface Earlier {
   marks: readonly Mark[]
 }
 
-type Stored = Omit<EarlierPerson, 'isAdded' | 'changed'> & {
+type Stored = Omit<EarlierPerson, 'isAdded' | 'changed' | 'today'> & {
   terdaftar_sejak: string | null
   created_at: Date
 }
@@ -42,22 +45,58 @@ export async function findEarlier(
   const marksOf = Map.groupBy(marks, ({ individu_id }) => individu_id)
   const { rows } = await sql<Stored>`
     select i.individu_id, a.keluarga_id, a.hubungan_keluarga, i.tanggal_lahir, i.presisi_tanggal, i.kode_desa, i.nik_bi,
-      i.rentan_enc, i.terdaftar_sejak, i.created_at
+      i.rentan_enc, i.terdaftar_sejak, i.created_at, i.protection_level = 'tersegel' as "isSealed"
     from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where i.individu_id = any (${marks.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
       and i.kode_kabkota = ${kode_kabkota} and i.status_hidup = 'hidup' and i.dihapus_pada is null`.execute(
     act.tx,
   )
-  const versions = await findVersionsBulk(act, [
-    ...new Set(marks.flatMap(({ hal, individu_id }) => (hal === 'fakta' && individu_id) || [])),
-  ])
+  const altered = rows.filter(({ individu_id }) =>
+    marksOf.get(individu_id)?.some(({ hal }) => hal === 'fakta'),
+  )
+  const versions = await findVersionsBulk(
+    act,
+    altered.map(({ individu_id }) => individu_id),
+  )
   const people = rows.map((row): EarlierPerson => {
     const { anggota = [], fakta = [] } = Object.groupBy(marksOf.get(row.individu_id) ?? [], ({ hal }) => hal)
     const facts = undoFacts(act, row, fakta, versions.get(row.individu_id) ?? [])
-    return { ...row, isAdded: false, changed: [], ...undoMoves(row, anggota), ...facts }
+    return { ...row, today: row, isAdded: false, changed: [], ...undoMoves(row, anggota), ...facts }
   })
   return { people, marks }
+}
+
+/**
+ * Safety does not wait. By person, what lists take from today all the same: a sealed person's village, and the family of
+ * those who part when she leaves others behind, or when her family's head or spouse leaves her.
+ */
+export async function findUrgent(
+  { tx }: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+  { people }: Earlier,
+): Promise<Map<string, EarlierPerson>> {
+  const moved = people.filter(({ keluarga_id, today }) => keluarga_id !== today.keluarga_id)
+  const { rows } = await sql<{ keluarga_id: string | null; hasSealed: boolean }>`
+    select a.keluarga_id, bool_or(i.protection_level = 'tersegel') as "hasSealed" from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.keluarga_id = any (${moved.flatMap(({ keluarga_id }) => keluarga_id ?? [])}::uuid[])
+      and a.kode_kabkota = ${kode_kabkota} and a.sampai is null group by a.keluarga_id`.execute(tx)
+  const left = new Map(rows.map(({ keluarga_id, hasSealed }) => [keluarga_id, hasSealed]))
+  const isParting = ({ isSealed, keluarga_id, hubungan_keluarga }: EarlierPerson): boolean =>
+    isSealed
+      ? left.has(keluarga_id)
+      : left.get(keluarga_id) === true && Number(hubungan_keluarga) <= HUBUNGAN.istri
+  const wayOf = ({ keluarga_id, today }: EarlierPerson): string => `${keluarga_id} ${today.keluarga_id}`
+  const ways = new Set(moved.filter(isParting).map(wayOf))
+  const urgent = new Map<string, EarlierPerson>()
+  for (const one of people) {
+    const { keluarga_id, hubungan_keluarga, kode_desa } = one.today
+    if (ways.has(wayOf(one)))
+      urgent.set(one.individu_id, { ...one, keluarga_id, hubungan_keluarga, kode_desa })
+    else if (one.isSealed && one.kode_desa !== kode_desa) urgent.set(one.individu_id, { ...one, kode_desa })
+  }
+  return urgent
 }
 
 /** Walks back from today's family, as far as open changes lead without a gap: a move that two people decided stands. */

@@ -13,14 +13,15 @@ export interface Standing
 /** What open changes do to one holder. Null: neither a place nor a chance of one. */
 export interface Effect {
   program: string
+  /** What its amounts are for. Undefined: it has none. */
+  per: 'bulan' | 'triwulan' | 'tahun' | undefined
   id: string
   before: Standing | null
   after: Standing | null
 }
 
 /** One programme's answers without and with the open changes. */
-export interface Trial {
-  program: string
+export interface Trial extends Pick<Effect, 'program' | 'per'> {
   before: readonly Answer[]
   after: readonly Answer[]
   /** The families and people who hold a place, or bring one. */
@@ -31,7 +32,7 @@ export interface Trial {
 
 /** The holders whose place, payee, village, amount or rank differs. */
 export function listEffects(trial: Trial): Effect[] {
-  const { program, holders, carriersOf } = trial
+  const { program, per, holders, carriersOf } = trial
   const before = new Map(trial.before.map((one) => [one.id, one]))
   const after = new Map(trial.after.map((one) => [one.id, one]))
   const places = new Set(trial.before.filter((one) => [one.id, ...one.members].some((id) => holders.has(id))))
@@ -48,6 +49,7 @@ export function listEffects(trial: Trial): Effect[] {
     const [origin] = is && !was ? carriersOf(is).flatMap((member) => origins.get(member) ?? []) : []
     const effect = {
       program,
+      per,
       id,
       before: stand(was, hadPlace ? 'dapat' : undefined),
       after: stand(is, hadPlace || inherits ? 'dapat' : origin && 'pecah'),

@@ -7,8 +7,11 @@ import { sealAmount, openAmount, type Valued } from '../../../core/kepesertaan/h
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
 import type { Shown } from './shown-store.ts'
-import { findEntries } from '../../../core/kepesertaan/hak/entries.ts'
-import { type Owed, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+import { findEntries, type Entry } from '../../../core/kepesertaan/hak/entries.ts'
+import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { SERVED } from '../../program/load-programs.ts'
+import { listOwedMonths, listMonths } from '../owed-months.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
 
 /** Keeps what this list does not give because these differences wait, and has them shown to a second officer. */
 export async function recordHeldBack(
@@ -21,9 +24,9 @@ export async function recordHeldBack(
     effects.flatMap((effect) => {
       const { program, before, after } = effect
       const [asal_id, rise, holder] = [after?.asal_id ?? null, riseOf(effect), before ?? after]
-      if (!holder || (asal_id === null && rise === 0)) return []
+      if (!holder || !after || (asal_id === null && rise === 0)) return []
       const place = { keluarga_id: holder.keluarga_id, individu_id: holder.individu_id, program, periode }
-      const nilai_enc = asal_id === null ? sealAmount(act, place, rise) : null
+      const nilai_enc = asal_id === null ? sealAmount(act, place, after.nilai) : null
       return { ...place, ubahan_id: group.marks.at(-1)?.ubahan_id, asal_id, nilai_enc, kode_kabkota }
     }),
   )
@@ -35,11 +38,12 @@ export async function recordHeldBack(
 export async function oweHeldBack(
   act: Act,
   kode_kabkota: string,
-  dasar_id: string,
   { changes, effects }: Shown,
 ): Promise<void> {
   const rises = effects.filter((effect) => riseOf(effect) > 0)
-  if (rises.length === 0) return
+  // not the note: changes that are opened again get another
+  const dasar_id = changes[0]?.ubahan_id
+  if (rises.length === 0 || !dasar_id) return
   const { rows } = await sql<Valued & { nilai_enc: Buffer }>`
     select program, periode, keluarga_id, individu_id, nilai_enc from ubahan_tahan
     where ubahan_id = any (${changes.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}
@@ -56,9 +60,28 @@ export async function oweHeldBack(
     const newest = new Map(cut.map((one) => [one.tempat_id, one]))
     const place = [...newest.values()].find((one) => one.berjalan && one.individu_id === individu_id)
     if (!effect || !place) return []
-    const nilai = Math.min(openAmount(act, row, row.nilai_enc), riseOf(effect))
-    return [{ ...place, periode, sebab: 'disetujui', dasar_id, nilai }]
+    // the list may have paid more than the rule gave
+    const unpaid = openAmount(act, row, row.nilai_enc) - (worthOf(act, place) ?? 0)
+    const nilai = Math.min(unpaid, riseOf(effect))
+    return nilai > 0 ? [{ ...place, periode, sebab: 'disetujui', dasar_id, nilai }] : []
   })
+  await oweArrears(act, owed)
+}
+
+/** Backdates the places that this list gives to confirmed splits. Not by components: the old family was paid those. */
+export async function oweHeldSplits(act: Act, { kode_kabkota, periode }: Scope): Promise<void> {
+  const flat = SERVED.flatMap(({ program, komponen }) => (komponen.length === 0 ? program : []))
+  const { rows } = await sql<Entry & { dari: string; dasar_id: string }>`
+    select h.*, t.periode as dari, t.ubahan_id as dasar_id from ubahan_tahan t
+    join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota and u.pemutus_id is not null
+    join hak h on h.keluarga_id = t.keluarga_id and h.program = t.program and h.kode_kabkota = t.kode_kabkota
+    where t.kode_kabkota = ${kode_kabkota} and t.asal_id is not null and t.program = any (${flat}::text[])
+      and h.periode = ${periode} and h.sebab = 'pecah' order by t.periode`.execute(act.tx)
+  const owed = rows.flatMap((place) =>
+    listOwedMonths(place.program, listMonths(place.dari, periode), [monthOf(periode)]).map(
+      (month): Owed => ({ ...place, periode: month, sebab: 'tertunda', nilai: null }),
+    ),
+  )
   await oweArrears(act, owed)
 }
 

@@ -10,7 +10,7 @@ import { enqueueComparison, type Mark } from '../../../core/penduduk/ubahan/ubah
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { findShown, type Shown, type ShownChange, insertShown } from './shown-store.ts'
 import { oweHeldBack } from './held-back.ts'
-import { findEarlier } from './earlier-facts.ts'
+import { findEarlier, findUrgent } from './earlier-facts.ts'
 import { replaceTable } from '../facts.ts'
 import { compareChanges } from './compare-changes.ts'
 import type { Scope } from '../scope.ts'
@@ -61,8 +61,7 @@ async function closeSettled(act: Act, kode_kabkota: string): Promise<void> {
     act.tx,
   )
   const ids = rows.map(({ catatan_id }) => catatan_id)
-  for (const [catatan_id, shown] of await findShown(act, ids))
-    await oweHeldBack(act, kode_kabkota, catatan_id, shown)
+  for (const shown of (await findShown(act, ids)).values()) await oweHeldBack(act, kode_kabkota, shown)
   await deleteShown(act, kode_kabkota, ids)
 }
 
@@ -87,19 +86,24 @@ async function describeGroups(
     kode_kabkota,
     groups.flatMap(({ marks }) => marks),
   )
-  const changed = new Map(earlier.people.map((one) => [one.individu_id, one.changed]))
+  const people = new Map(earlier.people.map((one) => [one.individu_id, one]))
+  const urgent = await findUrgent(act, kode_kabkota, earlier)
   await replaceTable(act, 'fakta_orang')
   await replaceTable(act, 'fakta_keluarga')
   for (const { scope, rules } of lists)
     for (const { group, effects } of await compareChanges(act, scope, rules, { groups, earlier })) {
       const changes = group.marks.map((mark): ShownChange => {
         const { ubahan_id, individu_id, pencatat_id } = mark
+        const person = people.get(individu_id ?? '')
         return {
           ubahan_id,
           individu_id,
           pencatat_id,
           what: kindOf(mark),
-          facts: changed.get(individu_id ?? '') ?? [],
+          facts: person?.changed ?? [],
+          hari: dateOf(mark.waktu),
+          isSealed: person?.isSealed ?? false,
+          isUrgent: urgent.has(individu_id ?? ''),
         }
       })
       described.set(group, { changes, effects: [...(described.get(group)?.effects ?? []), ...effects] })
@@ -177,7 +181,7 @@ async function renewNotes(
 type Note = NewCatatanBantuan & Pick<Mark, 'pencatat_id' | 'peran_pencatat' | 'waktu'>
 
 /** Null without a difference. If a head is among its authors, it is the head's, so that a verifier may decide it. */
-function noteOf(catatan_id: string, { marks }: Group, { effects }: Shown, waktu: Date): Note | null {
+function noteOf(catatan_id: string, { marks }: Group, { changes, effects }: Shown, waktu: Date): Note | null {
   const standings = [
     ...effects.flatMap(({ before }) => before ?? []),
     ...effects.flatMap(({ after }) => after ?? []),
@@ -189,11 +193,13 @@ function noteOf(catatan_id: string, { marks }: Group, { effects }: Shown, waktu:
   const isFile = marks.every((mark) => FILE_SENDERS.includes(mark.peran_pencatat))
   const file = last.hal === 'desil' ? `${last.sumber_desil} ${last.versi_desil}` : dateOf(last.waktu)
   const bundel_id = isFile ? uuidFrom('ubahan', kode_kabkota, pencatat_id, file) : about.keluarga_id
+  // a change of a sealed person stands neither on another's page nor among a family's notes
+  const sealed = changes.find(({ isSealed }) => isSealed)?.individu_id
   return {
     catatan_id,
     jenis: 'ubahan',
-    bundel_id,
-    individu_id: about.individu_id,
+    bundel_id: sealed ? uuidFrom('ubahan', sealed) : bundel_id,
+    individu_id: sealed ?? about.individu_id,
     pencatat_id,
     peran_pencatat,
     waktu,

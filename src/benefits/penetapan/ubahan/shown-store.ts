@@ -8,6 +8,10 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 export interface ShownChange extends Pick<Mark, 'ubahan_id' | 'individu_id' | 'pencatat_id'> {
   what: 'masuk' | 'keluar' | 'pindah' | 'hubungan' | Exclude<Mark['hal'], 'anggota'>
   facts: RuleFact[]
+  hari: string
+  isSealed: boolean
+  /** Lists follow the person's move already: see `findUrgent`. */
+  isUrgent: boolean
 }
 
 /** What a note shows. It never changes: another difference gets another note. */

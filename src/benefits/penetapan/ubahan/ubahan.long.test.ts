@@ -18,6 +18,8 @@ import { runPreview } from '../preview-month.ts'
 import { createCase } from '../../../../test/support/cases.ts'
 import { tellKematian } from '../../../records/padan/settle-kematian.ts'
 import { oweAlive } from '../owe-alive.ts'
+import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
+import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/pasangan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -128,6 +130,13 @@ async function listAmounts(table: 'penetapan_nilai' | 'susulan'): Promise<string
   return rows.map((row) => `${row.periode} ${openAmount(regency.setara, row, row.nilai_enc)}`)
 }
 
+async function listOwed(nama: string): Promise<string[]> {
+  const { rows } = await owner.query('select periode from susulan where individu_id = $1 order by 1', [
+    individuOf(nama),
+  ])
+  return rows.map(({ periode }) => periode)
+}
+
 const joined = randomUUID()
 
 test('what one officer changed moves no place, payee or amount, also when no job has run', async () => {
@@ -154,6 +163,7 @@ test('the head reads who did what, with before and after, and nothing that makes
   assert.match(page, /Dibayarkan kepada Kaya/)
   assert.match(page, /Tempat baru untuk Sulung, juga di atas kuota/)
   assert.match(page, /kehamilan.*Rp3.000.000.*Rp6.000.000/)
+  assert.match(page, /25 November 2026.*Rp3.000.000 per tahun/)
   assert.match(page, /rentan tidak.*rentan ya/)
   assert.doesNotMatch(page, /Keluarga Tetap/)
   assert.equal((await owner.query('select from catatan_bantuan')).rowCount, 4, 'one note for each')
@@ -192,6 +202,7 @@ test('a refusal keeps the hold until the facts are repaired, and a mistaken one 
   await post('hendra', 'catatan_bantuan/confirmCatatan', confirmation)
   await post('hendra', 'catatan_bantuan/confirmCatatan', confirmation)
   assert.deepEqual(await decide('2027-01'), [...PLACES, 'Sulung'].toSorted())
+  assert.deepEqual(await listOwed('Sulung'), ['2026-12'])
   assert.equal((await listAmounts('penetapan_nilai')).at(-1), '2027-01 6000000')
   await change('budi', 'undoPeristiwa', 'Wati', { peristiwa_penting_id: joined, bukti: SAID.bukti })
   await noteChanges(regency)
@@ -238,6 +249,11 @@ test('a visit’s answers about a listed family wait, until another officer has 
   await noteChanges(regency)
   await post('budi', `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' })
   assert.equal(await open(), 0)
+  await post('budi', `perkara/${perkara_id}/takeBackStep`, {
+    ke: 'terverifikasi_lapangan',
+    sebab_ditarik: 'Salah memilih keluarga.',
+  })
+  assert.equal(await open(), 1)
 })
 
 test('a birth that one officer reported raises no amount', async () => {
@@ -265,6 +281,53 @@ test('one officer’s word against a recorded death keeps no place, and the head
   await confirmChanges(regency)
   await oweAlive(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
   assert.ok((await decide('2027-04')).includes('Wafat'))
-  const owed = await owner.query('select periode from susulan where individu_id = $1', [said.individu_id])
-  assert.deepEqual(owed.rows, [{ periode: '2027-03' }])
+  assert.deepEqual(await listOwed('Wafat'), ['2027-03'])
+})
+
+test('a sealed woman parts from her family at once, and the head sees the new place without a name', async () => {
+  await change('budi', 'sealIndividu', 'Antre', { diminta_oleh: 'diri' })
+  const moved = { ...SAID, mulai: '2027-04-10', kode_desa: '3201012002', sekeluarga: false }
+  await change('budi', 'moveIndividu', 'Antre', moved)
+  assert.ok((await decide('2027-05')).includes('Lama'))
+  const { rows } = await owner.query(
+    "select kode_desa from hak where individu_id = $1 and program = 'BPNT' and periode = '2027-05' and berjalan",
+    [individuOf('Antre')],
+  )
+  assert.deepEqual(rows, [{ kode_desa: moved.kode_desa }])
+  await noteChanges(regency)
+  const page = await readPage()
+  assert.match(page, /langsung mengikuti.*Tempat baru untuk \(nama tidak/)
+  assert.doesNotMatch(page, /Antre|Lama/)
+  await confirmChanges(regency)
+  assert.doesNotMatch(await readPage(), /Tempat baru/)
+})
+
+test('an erasure leaves the page, the job and the decision working', async () => {
+  await createMember('Cucu', '2025-01-01', 'Hamil')
+  await owner.query('update individu set terdaftar_sejak = null where individu_id = $1', [individuOf('Cucu')])
+  await change('budi', 'correctIndividu', 'Cucu', {
+    ...SAID,
+    menurut: 'dokumen',
+    kosongkan: ['tanggal_lahir'],
+  })
+  await change('budi', 'leaveKeluarga', 'Cucu', SAID)
+  await noteChanges(regency)
+  assert.match(await readPage(), /Cucu.*tidak pernah Rp0/)
+  await act(regency, 'sistem', (own) => eraseIndividu(own, individuOf('Cucu')))
+  assert.doesNotMatch(await readPage(), /Cucu/)
+  assert.ok((await decide('2027-06')).includes('Hamil'))
+  await noteChanges(regency)
+  assert.doesNotMatch(await readPage(), /Keluarga Hamil/)
+})
+
+test('a place that was lost while an unmerge waited comes back with its month', async () => {
+  const pair = ['Inang', 'Wafat']
+  const pasangan_id = await createPasangan(regency, individuOf('Inang'), individuOf('Wafat'))
+  await mergePasangan(regency, pasangan_id)
+  await unmergePasangan(regency, pasangan_id)
+  const paid = await decide('2027-07')
+  const lost = pair.find((nama) => !paid.includes(nama)) ?? assert.fail()
+  await confirmChanges(regency)
+  assert.deepEqual(await decide('2027-08'), [...paid, lost].toSorted())
+  assert.equal((await listOwed(lost)).at(-1), '2027-07')
 })

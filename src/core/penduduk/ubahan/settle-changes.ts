@@ -18,7 +18,7 @@ export async function settleVerified(
   if (petugas_id === null || isUnconfirmed) return
   for (const [kode_kabkota, own] of Map.groupBy(families, (one) => one.kode_kabkota)) {
     const keluargaIds = own.flatMap(({ keluarga_id }) => keluarga_id ?? [])
-    const open = await findOpen(act, kode_kabkota, keluargaIds)
+    const open = await findMarks(act, kode_kabkota, keluargaIds, sql`u.pemutus_id is null`)
     const subjects = Map.groupBy(
       open,
       ({ hal, individu_id, keluarga_id }) => `${hal} ${individu_id ?? keluarga_id}`,
@@ -39,17 +39,36 @@ export async function settleVerified(
   }
 }
 
-/** The open changes of these families' members and dwellings, oldest first. A visit can't tell a decile. */
-async function findOpen(
+/** The last step of these cases, a verification, is taken back: what it settled waits again. */
+export async function reopenVerified(
+  act: Act,
+  cases: readonly { perkara_id: string; urutan: number; keluarga_id: string | null; kode_kabkota: string }[],
+): Promise<void> {
+  for (const { perkara_id, urutan, keluarga_id, kode_kabkota } of cases) {
+    const byStep = sql`(u.pemutus_id, u.diputus_pada) in (select e.petugas_id, date_trunc('milliseconds', e.waktu) from peristiwa e
+      where e.perkara_id = ${perkara_id} and e.urutan = ${urutan} and e.kode_kabkota = ${kode_kabkota})`
+    const settled = keluarga_id ? await findMarks(act, kode_kabkota, [keluarga_id], byStep) : []
+    if (settled.length === 0) continue
+    await sql`update ubahan set pemutus_id = null, diputus_pada = null
+      where ubahan_id = any (${settled.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(
+      act.tx,
+    )
+    await enqueueComparison(act, kode_kabkota, 'all')
+  }
+}
+
+/** The changes `u` of these families' members and dwellings, oldest first. A visit can't tell a decile. */
+async function findMarks(
   { tx }: Act,
   kode_kabkota: string,
   keluargaIds: readonly string[],
+  which: RawBuilder<unknown>,
 ): Promise<(Mark & { isListed: boolean })[]> {
   const { rows } = await sql<Mark & { isListed: boolean }>`${PLAN_ONCE}
     select u.*, (select i.terdaftar_sejak from individu i
       where i.individu_id = u.individu_id and i.kode_kabkota = ${kode_kabkota}) is not null as "isListed"
     from ubahan u
-    where u.kode_kabkota = ${kode_kabkota} and u.pemutus_id is null and u.hal <> 'desil'
+    where u.kode_kabkota = ${kode_kabkota} and ${which} and u.hal <> 'desil'
       and u.tentang_id = any (${keluargaIds}::uuid[] || array(select a.individu_id from anggota_keluarga a
         where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null))
     order by u.n`.execute(tx)

@@ -3,12 +3,15 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import type { Impor } from '../store/impor-store.ts'
+import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
 
-/** Two officers take back a file that listed people, or whose aid counts. */
-export async function needsTwo({ tx }: Act, impor: Impor): Promise<boolean> {
+/** Two officers take back a file that listed people, or whose aid or deciles count. */
+export async function needsTwo(act: Act, impor: Impor): Promise<boolean> {
+  const { tx } = act
   const { impor_id, terdaftar_sejak, tujuan, kode_kabkota, created_at, selesai_at } = impor
   if (terdaftar_sejak !== null) return true
-  if (tujuan !== 'register' || isSendersAlone(impor)) return false
+  if (tujuan === 'usulan' || isSendersAlone(impor)) return false
+  if (tujuan === 'desil') return withScope(act, SCOPE.allCases, () => isRelied(act, impor))
   const { rows: confirmed } = await sql`
     select p.catatan_id from catatan_putusan p where p.kode_kabkota = ${kode_kabkota} and p.bundel_id = ${impor_id} and p.diterima limit 1`.execute(
     tx,
@@ -19,6 +22,19 @@ export async function needsTwo({ tx }: Act, impor: Impor): Promise<boolean> {
     where b.kode_kabkota = ${kode_kabkota} and b.warisan and b.sumber in ('impor', 'ralat') and b.created_at between ${created_at} and ${selesai_at}
     limit 1`.execute(tx)
   return earlier.length > 0
+}
+
+/** A list was decided since these deciles came, or a second officer has confirmed one of them. */
+async function isRelied({ tx }: Act, { kode_kabkota, created_at, asal, tanggal }: Impor): Promise<boolean> {
+  const isSince = sql`kode_kabkota = ${kode_kabkota} and waktu >= ${created_at}`
+  const { rows } = await sql`
+    select waktu from penetapan_kabkota where ${isSince}
+    union all select waktu from daftar_daerah where ${isSince}
+    union all select waktu from ubahan
+    where ${isSince} and sumber_desil = ${asal} and versi_desil = ${tanggal} and pemutus_id is not null limit 1`.execute(
+    tx,
+  )
+  return rows.length > 0
 }
 
 /** Another officer of the ministry sees a file only when it lists people. */
