@@ -12,29 +12,44 @@ import type { Listed } from './programs.ts'
 import { type Before, countedPlaces, withReceived } from './candidates.ts'
 import { findEndedComponents } from './nilai/ended-components.ts'
 import { settlePlaces, type Lowered } from './nilai/settle-places.ts'
-import { type Priced, type LastAmount, findLastAmounts, findLastRate } from './nilai/last-amounts.ts'
+import {
+  type Priced,
+  type LastAmount,
+  findLastAmounts,
+  findLastRate,
+  findListedAmounts,
+} from './nilai/last-amounts.ts'
 import type { MemberRow } from './nilai/members.ts'
 
 type Writer = Pick<Act, 'tx' | 'keystore'>
 
+interface Changed {
+  /** The people who must be told that their amount has fallen. */
+  fallen: string[]
+  /** The holders whose amount is not that of the last list. */
+  repriced: string[]
+}
+
 /**
  * Stores what each place is worth where that depends on the members, or is held above the programme's rate: rupiah, sealed, because
- * an amount may say who is pregnant or has a disability. Returns the people who must be told that theirs has fallen.
+ * an amount may say who is pregnant or has a disability.
  */
 export async function insertAmounts(
   act: Writer,
   scope: Scope,
   own: Listed,
   before: Before,
-): Promise<string[]> {
+): Promise<Changed> {
   const { kode_kabkota, periode } = scope
   const { rule } = own
   const { program } = rule
   const isFlat = rule.komponen.length === 0
-  if (isFlat && !(await isRateLowered(act, scope, own))) return []
+  if (isFlat && !(await isRateLowered(act, scope, own))) return { fallen: [], repriced: [] }
   const ended = await findEndedComponents(act, scope, program)
   const places = await pricePlaces(act, rule, countedPlaces(scope, own, before, ended))
-  const lowered = await findLowered(act, scope, own, before, places)
+  const listed = await findListedAmounts(act, scope, own)
+  const amounts = await findLastAmounts(act, scope, own, places, listed)
+  const lowered = await findLowered(act, scope, own, before, { places, amounts })
   const settled =
     lowered.length === 0
       ? []
@@ -43,8 +58,8 @@ export async function insertAmounts(
   const sealed = places
     .filter(({ id }) => !isFlat || held.has(id))
     .map(({ id, keluarga_id, individu_id, sure }) => {
-      const place = { keluarga_id, individu_id, program, periode }
-      return { ...place, nilai_enc: sealAmount(act, place, held.get(id) ?? sure), kode_kabkota }
+      const nilai_enc = sealAmount(act, { keluarga_id, individu_id, program, periode }, held.get(id) ?? sure)
+      return { keluarga_id, individu_id, program, periode, nilai_enc, kode_kabkota }
     })
   await insertRows(act.tx, 'penetapan_nilai', sealed)
   const causes = settled.flatMap(({ keluarga_id, individu_id, turun, ditahan, sejak, tersegel_id }) =>
@@ -53,7 +68,14 @@ export async function insertAmounts(
       : [],
   )
   await insertRows(act.tx, 'nilai_sebab', causes)
-  return settled.flatMap(({ turun, tersegel_id, individu_id }) => (turun ? (tersegel_id ?? individu_id) : []))
+  return {
+    fallen: settled.flatMap(({ turun, tersegel_id, individu_id }) =>
+      turun ? (tersegel_id ?? individu_id) : [],
+    ),
+    repriced: places
+      .filter(({ id, sure }) => (held.get(id) ?? sure) !== listed.get(id)?.jumlah)
+      .map(({ id }) => id),
+  }
 }
 
 /** Since the last list, or before it while places still keep the higher one. */
@@ -78,7 +100,10 @@ async function pricePlaces({ tx }: Writer, rule: Program, counted: RawBuilder<un
     rule,
     rows.map(({ tanda }) => tanda),
   )
-  return rows.map((row, at) => ({ ...row, id: holderOf(rule.isPersonal, row), sure: prices[at] ?? 0 }))
+  return rows.map((row, at) => {
+    const { keluarga_id, individu_id } = row
+    return { keluarga_id, individu_id, id: holderOf(rule.isPersonal, row), sure: prices[at] ?? 0 }
+  })
 }
 
 /** With them the split-off families, since what those take along is not kept by the one that they left. */
@@ -87,10 +112,9 @@ async function findLowered(
   scope: Scope,
   own: Listed,
   before: Before,
-  places: readonly Priced[],
+  { places, amounts }: { places: readonly Priced[]; amounts: ReadonlyMap<string, LastAmount> },
 ): Promise<Lowered[]> {
   const { isPersonal, komponen } = own.rule
-  const amounts = await findLastAmounts(act, scope, own, places)
   const none: LastAmount = { jumlah: 0, ditahan: null, months: [monthOf(scope.periode)] }
   const lowered = places.flatMap((place) => {
     const last = amounts.get(place.id) ?? none

@@ -12,12 +12,17 @@ import type { Scope } from './scope.ts'
 type DecidedList = Omit<Listing, 'lines'>
 
 /** Books the lines that a decision has just written, while its facts are still there. */
-export async function bookList(act: Act, scope: Scope, own: Listed): Promise<void> {
+export async function bookList(
+  act: Act,
+  scope: Scope,
+  own: Listed,
+  repriced: readonly string[],
+): Promise<void> {
   const { kode_kabkota, periode, lalu } = scope
   const { program, isPersonal } = own.rule
   const list = { kode_kabkota, program, periode, isPersonal }
   if (lalu !== null && !own.isFirst) await openLedger(act, { ...list, periode: lalu })
-  await bookRound(act, listingOf(list), {
+  await bookRound(act, listingOf({ ...list, repriced }), {
     origins: await findOrigins(act, scope, own),
     start: 'ditetapkan',
     findEndings: (ended) => findEndings(act, scope, own, ended),

@@ -46,7 +46,7 @@ export async function transferPlaces(
   const former = Map.groupBy(belonging, ({ keluarga_id }) => keluarga_id)
   const known = await findListedFamilies(act.tx, scope, [
     ...families,
-    ...people.values().map((one) => one.keluarga_id),
+    ...Array.from(people.values(), (one) => one.keluarga_id),
   ])
   const rows: object[] = []
   const toList = new Set<string>()

@@ -9,7 +9,6 @@ import { canonicalJson } from '../../platform/lib/jcs.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import { lastMonthOf } from '../program/daerah.ts'
-import { insertAmounts } from './amounts.ts'
 import { insertCounts, rootSql, villagesSql } from './close-list.ts'
 import { type Counts, type Daerah, findDaerah, findNewest } from './daerah-store.ts'
 import { determineKelayakanDaerah, determineUsulanDaerah } from './determine-daerah.ts'
@@ -26,11 +25,10 @@ import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
 import { lockRegency } from '../../core/kepesertaan/lock-lists.ts'
 import { hashOf } from '../program/program-hash.ts'
-import { bookList } from './book-list.ts'
 import { recordHeldBack } from './ubahan/held-back.ts'
 import type { Difference } from './ubahan/compare-changes.ts'
-import { notifyAmounts } from './nilai/notify-amounts.ts'
 import { enqueueForecast } from './nilai/announce-falls.ts'
+import { decideProgram } from './decide-program.ts'
 
 /** A list that the regent has decided. */
 export type DecidedDaerah = Daerah & Record<'penetapan_id' | 'dasar' | 'benih', string>
@@ -48,10 +46,7 @@ export async function writeDaerah(act: Act, list: DecidedDaerah): Promise<void> 
   const { akar, manifes } = await withPlan(act, 'decision', async () => {
     await recordHeldBack(act, scope, held)
     const fakta = await saveFacts(act, scope, rules)
-    const before = { into: 'penetapan_butir', decided: [] } as const
-    await insertProgram(act, scope, own, before)
-    await notifyAmounts(act, scope, 'turun', await insertAmounts(act, scope, own, before))
-    await bookList(act, scope, own)
+    await decideProgram(act, scope, own, [])
     await insertCounts(act.tx, scope, [own])
     return nameList(act, scope, own, fakta)
   })

@@ -13,20 +13,18 @@ import { closeList } from './close-list.ts'
 import { determineInsurance } from './determine-pbi.ts'
 import { determineKelayakan, findLeaving, settleRestored } from './determine-kelayakan.ts'
 import { determineUsulan } from './determine-usulan.ts'
-import { insertAmounts } from './amounts.ts'
 import { clearFacts, readFacts } from './facts.ts'
 import { type Scope, within } from './scope.ts'
-import { insertDtks, insertProgram } from './lines.ts'
+import { insertDtks } from './lines.ts'
 import { findRules, type MonthRules } from './programs.ts'
 import { DTKS } from './rule.ts'
 import { REVIEW_JOB } from './refer-reviewed.ts'
 import { saveFacts } from './saved-facts.ts'
 import { signList } from './sign-list.ts'
 import { tellLines } from './tell-lines.ts'
-import { bookList } from './book-list.ts'
 import { recordHeldBack } from './ubahan/held-back.ts'
-import { notifyAmounts } from './nilai/notify-amounts.ts'
 import { enqueueForecast } from './nilai/announce-falls.ts'
+import { decideProgram } from './decide-program.ts'
 
 /** The part of the ministry's decision that the lists need. */
 export interface Penetapan {
@@ -100,12 +98,8 @@ async function writeLines(act: Act, scope: Scope, rules: MonthRules): ReturnType
   await recordHeldBack(act, scope, held)
   const fakta = await saveFacts(act, scope, rules)
   await insertDtks(act, scope)
-  for (const [n, program] of rules.programs.entries()) {
-    const before = { into: 'penetapan_butir', decided: rules.programs.slice(0, n) } as const
-    await insertProgram(act, scope, program, before)
-    await notifyAmounts(act, scope, 'turun', await insertAmounts(act, scope, program, before))
-    await bookList(act, scope, program)
-  }
+  for (const [n, program] of rules.programs.entries())
+    await decideProgram(act, scope, program, rules.programs.slice(0, n))
   return closeList(act, scope, rules, fakta)
 }
 

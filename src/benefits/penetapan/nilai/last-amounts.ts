@@ -49,8 +49,8 @@ export async function findLastAmounts(
   scope: Scope,
   own: Listed,
   places: readonly Priced[],
+  listed: ReadonlyMap<string, LastAmount>,
 ): Promise<Map<string, LastAmount>> {
-  const listed = await findListedAmounts(act, scope, own)
   const found = new Map(listed)
   const offer = (id: string, last: LastAmount): void => {
     if (last.jumlah > (found.get(id)?.jumlah ?? 0)) found.set(id, last)
@@ -98,7 +98,12 @@ export async function findLastRate(
   return rate && rate.per === rule.file.jumlah?.per ? rate.nilai : 0
 }
 
-async function findListedAmounts(act: Reader, scope: Scope, own: Listed): Promise<Map<string, LastAmount>> {
+/** By holder of the last list. */
+export async function findListedAmounts(
+  act: Reader,
+  scope: Scope,
+  own: Listed,
+): Promise<Map<string, LastAmount>> {
   const { kode_kabkota, lalu } = scope
   if (lalu === null) return new Map()
   const { rows } = await storedAmountsSql(kode_kabkota, own.rule.program, sql`n.periode = ${lalu}`).execute(

@@ -10,6 +10,8 @@ export interface Listing extends Omit<Cut, 'urutan'> {
   tercatat?: boolean
   /** One row for each holder, with the columns of `Terms` and `kode_kabkota`. Amounts are sealed for `periode`. */
   lines: RawBuilder<unknown>
+  /** Only these holders can have another amount than in the last round. Without it, all amounts are opened. */
+  repriced?: readonly string[]
 }
 
 /** Where a list and the ledger disagree, holder by holder. */
@@ -38,7 +40,8 @@ export async function compareLines(act: Act, listing: Listing): Promise<Comparis
           when h.kode_desa <> l.kode_desa then 'alamat'
           when (h.nilai_enc is null) <> (l.nilai_enc is null) then 'nilai' end as sebab
       from (${listing.lines}) l left join (${placesSql(listing)}) h on ${isSame}) p
-    where tempat_id is null or sebab is not null or nilai_enc is not null`.execute(act.tx)
+    where tempat_id is null or sebab is not null or nilai_enc is not null
+      ${listing.repriced ? sql`and ${holder} = any (${listing.repriced}::uuid[])` : sql``}`.execute(act.tx)
   const { rows: ended } = await sql<Entry>`
     select h.* from (${placesSql(listing)}) h
     where not exists (select l.individu_id from (${listing.lines}) l where ${isSame})`.execute(act.tx)

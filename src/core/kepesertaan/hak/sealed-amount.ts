@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { BLOCK, openBlocks, sealBlock } from '../../../platform/keys/block.ts'
-import { uuidBytes, uuidFrom } from '../../../platform/lib/uuid.ts'
+import { uuidBytesFrom } from '../../../platform/lib/uuid.ts'
 
 /** A place whose worth is stored. */
 export type Valued = Record<'keluarga_id' | 'individu_id' | 'program' | 'periode', string>
@@ -8,7 +8,7 @@ export type Valued = Record<'keluarga_id' | 'individu_id' | 'program' | 'periode
 const PURPOSE = 'penetapan_nilai'
 
 function idOf({ keluarga_id, individu_id, program, periode }: Valued): Buffer {
-  return uuidBytes(uuidFrom(periode, program, keluarga_id, individu_id))
+  return uuidBytesFrom(periode, program, keluarga_id, individu_id)
 }
 
 /** Sealed, because an amount may say who is pregnant or has a disability. */
