@@ -10,7 +10,7 @@ create table susulan (
   program text not null check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   periode text not null check (periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$'),  -- the month that is owed
   sebab text not null check (sebab in (
-    'terlewat', 'hidup', 'dipulihkan', 'dikabulkan', 'pindah', 'ditahan', 'tertunda', 'disetujui', 'ulang', 'dibawa')),
+    'terlewat', 'hidup', 'dipulihkan', 'dikabulkan', 'pindah', 'ditahan', 'tertunda', 'disetujui', 'gagal', 'ulang', 'dibawa')),
   tambahan boolean not null,   -- on top of what the month's own list pays
   nilai_enc bytea,             -- as in penetapan_nilai; null: the programme's rate of that month
   kode_desa text not null,
@@ -49,7 +49,7 @@ create policy buat on susulan for insert with check (
   kode_kabkota = current_setting('app.tetap', true) and peran_sesi() = 'menteri');
 create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
-  and peran_sesi() = 'kepala_opd' and sebab in ('hidup', 'dipulihkan', 'dikabulkan') and not tambahan);
+  and peran_sesi() = 'kepala_opd' and (sebab = 'ulang' or sebab in ('hidup', 'dipulihkan', 'dikabulkan', 'gagal') and not tambahan));
 alter table susulan_keluar enable row level security;
 create policy baca on susulan_keluar for select using (dalam_lingkup(kode_kabkota, null));
 create policy buat on susulan_keluar for insert to setara_pekerja with check (peran_sesi() = 'sistem');
@@ -64,11 +64,23 @@ grant insert, update (berkas_id, lewat) on susulan_keluar to setara_pekerja;
 alter table kelayakan_utang add column disusulkan boolean;
 grant update (disusulkan) on kelayakan_utang to setara_petugas, setara_nasional, setara_pekerja;
 
+-- A report that a payment failed waits for the head, who says once whether it is owed again. Null: any other report, or
+-- one that an earlier release stored.
+alter table pembayaran add column putusan_susulan text;
+alter table pembayaran add constraint pembayaran_putusan check (putusan_susulan in ('menunggu', 'terutang', 'dibayar')) not valid;
+create index if not exists pembayaran_menunggu on pembayaran (kode_kabkota) where putusan_susulan = 'menunggu';
+create policy putus on pembayaran for update to setara_petugas
+  using (dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'kepala_opd' and putusan_susulan = 'menunggu')
+  with check (putusan_susulan <> 'menunggu');
+grant update (putusan_susulan) on pembayaran to setara_petugas;
+
 -- squawk-ignore ban-drop-constraint
 alter table penerima_berkas drop constraint penerima_berkas_isi;
 alter table penerima_berkas add constraint penerima_berkas_isi check (
   isi_daftar in ('semua', 'perubahan', 'susulan')
   or isi_daftar in ('dilindungi', 'susulan_dilindungi') and peran = 'kepala_opd') not valid;
+-- An earlier release would take a list of arrears for the month's whole list. It does not set `app.susulan`.
 alter policy baca on penerima_berkas using (
   dalam_lingkup(kode_kabkota, null) and (peran_sesi() <> 'mitra' or pengambil_id = mitra_sesi())
+  and (isi_daftar not in ('susulan', 'susulan_dilindungi') or current_setting('app.susulan', true) = 'ya')
   and (isi_daftar not in ('dilindungi', 'susulan_dilindungi') or segel_tampak(2::smallint)));

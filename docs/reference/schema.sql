@@ -4270,6 +4270,7 @@ create table pembayaran (
   jatuh_tempo date,
   jumlah_bulan smallint,
   segel smallint default 0 not null,
+  putusan_susulan text,
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
   constraint pembayaran_jumlah check (((keadaan <> 'dibayar') or (jumlah is not null))),
@@ -4283,20 +4284,25 @@ create table pembayaran (
   check ((lewat = any (array['bank', 'pos', 'desa', 'bpjs']))),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint pembayaran_putusan check ((putusan_susulan = any (array['menunggu', 'terutang', 'dibayar']))) not valid,
   constraint pembayaran_siapa check ((num_nonnulls(individu_id, keluarga_id) = 1)),
   constraint pembayaran_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
   constraint pembayaran_keluarga foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota)
 );
 create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (individu_id is not null);
 create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (keluarga_id is not null);
+create index pembayaran_menunggu on pembayaran (kode_kabkota) where (putusan_susulan = 'menunggu');
 create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and segel_tampak(segel));
 create policy buat on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra']))
       and dalam_program(program) and baru_saja(waktu));
 create policy hapus_orang on pembayaran for update to setara_pekerja using menghapus();
+create policy putus on pembayaran for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'kepala_opd') and (putusan_susulan = 'menunggu')) with check (putusan_susulan <> 'menunggu');
 grant insert, select on pembayaran to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kata_pengirim) on pembayaran to setara_pekerja;
+grant update (putusan_susulan) on pembayaran to setara_petugas;
 
 create table penerima_berkas (
   berkas_id uuid not null,
@@ -4336,6 +4342,7 @@ create table penerima_berkas (
 create index penerima_berkas_program on penerima_berkas (program, periode, kode_kabkota);
 create policy baca on penerima_berkas for select using (dalam_lingkup(kode_kabkota, null)
     and ((peran_sesi() <> 'mitra') or (pengambil_id = mitra_sesi()))
+      and ((isi_daftar <> all (array['susulan', 'susulan_dilindungi'])) or (current_setting('app.susulan', true) = 'ya'))
       and ((isi_daftar <> all (array['dilindungi', 'susulan_dilindungi'])) or segel_tampak((2)::smallint)));
 create policy buat on penerima_berkas for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())) and dalam_program(program));
@@ -6528,7 +6535,7 @@ create table susulan (
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   check ((sebab = any (array['terlewat', 'hidup', 'dipulihkan', 'dikabulkan', 'pindah', 'ditahan', 'tertunda',
-      'disetujui', 'ulang', 'dibawa'])))
+      'disetujui', 'gagal', 'ulang', 'dibawa'])))
 );
 create index susulan_individu on susulan (individu_id);
 create index susulan_keluarga on susulan (keluarga_id);
@@ -6539,7 +6546,8 @@ create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null
 create policy buat on susulan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
 create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = 'kepala_opd') and (sebab = any (array['hidup', 'dipulihkan', 'dikabulkan'])) and (not tambahan));
+    and (peran_sesi() = 'kepala_opd') and ((sebab = 'ulang')
+      or ((sebab = any (array['hidup', 'dipulihkan', 'dikabulkan', 'gagal'])) and (not tambahan))));
 create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant insert, select on susulan to setara_nasional, setara_pekerja, setara_petugas;
 

@@ -172,7 +172,7 @@ const CHANGEABLE = [
   'update pbi_tempat', // who has the place
   'update pelayanan', // whom it is about, once
   'update pemadanan_putaran', // its cursor
-  'update pembayaran', // a text about somebody who is erased, by setara_pekerja
+  'update pembayaran', // a text about somebody who is erased; the head's decision on a failure, once
   'update penandatangan', // the last day in office
   'update penanggung', // another officer; their acceptance
   'update pencatatan', // a text about somebody who is erased, by setara_pekerja

@@ -21,7 +21,7 @@ export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   menu: [CATATAN_SECTION],
   jobs: (deps, sistem) => ({
     [ARREARS_JOB]: {
-      about: 'Takes arrears along with who has moved, and issues a failed one again.',
+      about: 'Takes arrears along with who has moved, and closes those that were paid.',
       cron: '50 18 * * *',
       run: (isi) => runArrears(deps, sistem, isi),
     },

@@ -4,6 +4,7 @@ import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { isAcuan, readAcuan } from './receivers.ts'
+import { findMonthsLines, type Terms } from '../../core/kepesertaan/hak/entries.ts'
 
 /** Whom a row is about. A reference to a family names no person. */
 export interface Recipient {
@@ -24,6 +25,39 @@ export interface Whose {
 export function familyOn({ families }: Recipient, tanggal: string): string | null {
   const then = families.find(({ dari, sampai }) => dari <= tanggal && (sampai === null || tanggal < sampai))
   return (then ?? families[0])?.keluarga_id ?? null
+}
+
+/** Puts a payee into the family under which a list pays her for a row's month, wherever she lives on the day of payment. */
+export async function findListedHomes(
+  act: Act,
+  rows: readonly PaymentRow[],
+  recipients: ReadonlyMap<string, readonly Recipient[]>,
+): Promise<(one: Recipient, row: PaymentRow) => Recipient> {
+  const named = rows.flatMap(({ nik, program, periode }) =>
+    (recipients.get(nik) ?? []).map((one) => ({ ...one, program, periode })),
+  )
+  const homes = new Map<string, string>()
+  for (const own of Map.groupBy(
+    named,
+    (one) => `${one.kode_kabkota} ${one.program} ${one.periode}`,
+  ).values()) {
+    const [cut] = own
+    const ids = own.flatMap(({ individu_id }) => individu_id ?? [])
+    if (!cut || ids.length === 0) continue
+    const { rows: arrears } = await sql<Pick<Terms, 'individu_id' | 'keluarga_id'>>`
+      select k.individu_id, k.keluarga_id from susulan_keluar k
+      join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota
+      where k.kode_kabkota = ${cut.kode_kabkota} and k.individu_id = any (${ids}::uuid[])
+        and s.program = ${cut.program} and s.periode = ${cut.periode} order by k.waktu`.execute(act.tx)
+    for (const { individu_id, keluarga_id } of [...(await findMonthsLines(act, cut, ids)), ...arrears])
+      if (keluarga_id !== individu_id) homes.set(`${individu_id} ${cut.program} ${cut.periode}`, keluarga_id)
+  }
+  return (one, { program, periode }) => {
+    const keluarga_id = homes.get(`${one.individu_id} ${program} ${periode}`)
+    return keluarga_id
+      ? { ...one, families: [{ keluarga_id, dari: '', sampai: null }, ...one.families] }
+      : one
+  }
 }
 
 /** The person, or their family; null when a programme for single people names a family. */

@@ -29,8 +29,8 @@ export async function findRearranged(
   if (kuasa.size === 0 || part.periode_lalu === null) return new Set()
   const downloads = await findDownloads(act, part, part.periode_lalu)
   const since = downloads.find(({ periode }) => periode === part.periode_lalu)?.waktu ?? new Date(0)
-  // a lapse has no date, so each month repeats it
-  const isChanged = ({ waktu, isLapsed }: Kuasa): boolean =>
-    waktu >= since || (isLapsed && !isCorrection(part.periode))
+  // a lapse has no date, nor has a change of a family's adult, so each month repeats it
+  const isChanged = ({ waktu, isLapsed, byFamily }: Kuasa): boolean =>
+    waktu >= since || ((isLapsed || byFamily !== undefined) && !isCorrection(part.periode))
   return new Set([...kuasa].flatMap(([individu_id, one]) => (isChanged(one) ? individu_id : [])))
 }

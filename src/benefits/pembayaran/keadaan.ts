@@ -39,6 +39,9 @@ interface Keadaan {
 }
 
 export type KodeKeadaan = keyof typeof KEADAAN
+/** Reports that the money did not reach the payee. */
+export const FAILED: readonly KodeKeadaan[] = ['gagal_omspan', 'dikembalikan']
+
 /** The statuses that we know. */
 export const CODES = (Object.keys(KEADAAN) as KodeKeadaan[]).filter((kode) => kode !== 'lain')
 

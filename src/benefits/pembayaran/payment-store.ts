@@ -12,9 +12,10 @@ import {
   type Recipient,
   type Whose,
   whoseOf,
+  findListedHomes,
 } from './find-recipients.ts'
 import { findHiddenPayees } from './find-hidden-payees.ts'
-import { KEADAAN } from './keadaan.ts'
+import { KEADAAN, FAILED } from './keadaan.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
 import { noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
@@ -73,6 +74,7 @@ export async function recordPayments(
     found.map(({ row, payee }) => ({
       ...row,
       ...(payee?.isShared && { individu_id: payee.individu_id, keluarga_id: null }),
+      putusan_susulan: FAILED.includes(row.keadaan) ? 'menunggu' : null,
       berkas_id,
     })),
     'pembayaran_id',
@@ -114,10 +116,15 @@ async function attribute(
 ): Promise<Attributed[]> {
   const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
   const payeeOf = await choosePayees(act, rows, recipients)
+  const asListed = await findListedHomes(
+    act,
+    rows.filter(({ program }) => !personal.has(program)),
+    recipients,
+  )
   const named = rows.map((row) => {
     const name = (one: Recipient | undefined) => ({ row, one, whose: whoseOf(one, row, personal) })
     const { meant, apparent } = payeeOf(row)
-    return { meant: name(meant), apparent: name(apparent) }
+    return { meant: name(meant && asListed(meant, row)), apparent: name(apparent && asListed(apparent, row)) }
   })
   const isServed = await findServed(
     act,

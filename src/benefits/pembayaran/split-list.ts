@@ -6,7 +6,7 @@ import { findHeld } from './held-places.ts'
 import type { ListAsk, Split, Written } from './recipients.ts'
 import { findKuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { findRearranged } from './handover.ts'
-import { findResumed, requireNoneOwedSince, withhold } from './withhold.ts'
+import { findResumed, requireNoneOwedSince, withhold, findDoubts } from './withhold.ts'
 
 /** One regency's part of a list that somebody took. */
 export type Part = Written & ListAsk & { berkas_id: string }
@@ -17,13 +17,15 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
   const found = await findHeld(act, part, isHeads ? '' : monthOf(part.periode_lalu ?? part.periode))
   const before = found.downloads.filter(({ periode }) => monthOf(periode) < monthOf(part.periode))
   const kuasa = await findKuasa(act, part)
+  const doubts = await findDoubts(act, part)
+  for (const [id, guardian] of doubts.guardians) if (guardian) kuasa.set(id, guardian)
   return {
     held: found.places.map(({ id }) => id),
     returned: new Set(
       isHeads ? [] : [...before.flatMap(({ tempat }) => tempat), ...(await findResumed(act, part))],
     ),
     earlier: isHeads ? await findEarlier(act, part, found) : new Map(),
-    withheld: await withhold(act, part),
+    withheld: await withhold(act, part, doubts),
     kuasa,
     rearranged: await findRearranged(act, part, kuasa),
   }

@@ -12,7 +12,12 @@ import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
 import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { doubtedSql } from '../../core/kepesertaan/payee/dead-or-young.ts'
-import { findUnpayable, type Penahanan, type Unpayable } from '../../core/kepesertaan/payee/unpayable.ts'
+import {
+  findUnpayable,
+  type Penahanan,
+  type Unpayable,
+  type Payees,
+} from '../../core/kepesertaan/payee/unpayable.ts'
 import { findPenerima } from '../../core/penduduk/penerima.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import type { Act } from '../../platform/audit/act.ts'
@@ -25,6 +30,7 @@ import { findCarried } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
 import type { Part } from './split-list.ts'
 import { SERVED } from '../program/load-programs.ts'
+import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
 
 /** A place that a list does not pay. `isCarried`: an earlier download has, so it stops with the next month. */
 export interface Withheld {
@@ -38,11 +44,11 @@ type UnpayablePlace = Entry & { cause: Unpayable }
  * once: it becomes an arrear unless an earlier download carried it, and from then on no list of that month has the place.
  * The system asks, at read committed.
  */
-export async function withhold(act: Act, part: Part): Promise<Map<string, Withheld>> {
+export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Map<string, Withheld>> {
   await lockWithholding(act, part)
   const owed = await findOwed(act, part)
   const withheld = new Map(owed.map((place) => [holderIn(part, place), { isCarried: false }]))
-  const { places, history } = await findUnpayablePlaces(act, part)
+  const { places, history } = await findUnpayablePlaces(act, part, doubts)
   const isOwed = ({ tempat_id }: Entry): boolean => owed.some((one) => one.tempat_id === tempat_id)
   const carried = await findCarriedIds(act, part, history)
   const opened = new Set(
@@ -138,14 +144,13 @@ async function findNewest(
 async function findUnpayablePlaces(
   act: Act,
   part: Part,
+  { doubted, guardians }: Doubts,
 ): Promise<{ places: UnpayablePlace[]; history: Entry[] }> {
   const { kode_kabkota, program, periode } = part
-  const paysPupils = isForPupils(program)
-  const doubted = await withPlan(act, 'hashJoins', () => findDoubted(act, part, !paysPupils))
   if (doubted.length === 0) return { places: [], history: [] }
   const { approved, isUnbooked } = await findApproval(act, part)
   const individuIds = doubted.map(({ individu_id }) => individu_id)
-  const causes = await findUnpayable(act, { kode_kabkota, individuIds, paysPupils, approved })
+  const causes = await findUnpayable(act, { kode_kabkota, individuIds, guardians, approved })
   if (causes.size === 0) return { places: [], history: [] }
   if (isUnbooked) {
     await holdLists(act, kode_kabkota)
@@ -161,6 +166,23 @@ async function findUnpayablePlaces(
 }
 
 type Line = Pick<Entry, 'keluarga_id' | 'individu_id'>
+
+interface Doubts extends Pick<Payees, 'guardians'> {
+  doubted: Line[]
+}
+
+/**
+ * The lines whose payee may be dead or a child. To a bank, a child whose only adult is sealed looks like any other without
+ * a guardian; the head's list of arrears pays her that month.
+ */
+export async function findDoubts(act: Act, part: Part): Promise<Doubts> {
+  const paysPupils = isForPupils(part.program)
+  const doubted = await withPlan(act, 'hashJoins', () => findDoubted(act, part, !paysPupils))
+  const individuIds = paysPupils ? [] : doubted.map(({ individu_id }) => individu_id)
+  const guardians = await findGuardians(act, { ...part, individuIds })
+  for (const [id, guardian] of guardians) if (guardian?.byFamily === 'hidden') guardians.set(id, null)
+  return { doubted, guardians }
+}
 
 async function findDoubted(act: Act, part: Part, withChildren: boolean): Promise<Line[]> {
   const { kode_kabkota, program, periode, wilayah } = part

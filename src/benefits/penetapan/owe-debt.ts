@@ -48,21 +48,26 @@ export async function oweDebt(act: Act, debt: Debt): Promise<void> {
     where kode_kabkota = ${kode_kabkota} and individu_id = any (${records}::uuid[])
     order by sampai nulls last, dari`.execute(act.tx)
   const families = [...records, ...homes.map(({ keluarga_id }) => keluarga_id)]
-  const lines = (await findLines(act, debt, families)).filter(
+  const all = await findLines(act, debt, families)
+  const lines = all.filter(
     (line) => records.includes(line.individu_id) || (!isPersonal && homes.some((home) => wasAt(home, line))),
   )
   const end = nextPeriode(sampai)
   // who has moved gets the next month in the new regency
   const had = [...lines.flatMap(({ months }) => months), ...(debt.hasMoved ? [end] : [])]
   const priced = lines.findLast(({ periode }) => periode < dari) ?? lines[0]
-  const holder = { keluarga_id: homes.at(-1)?.keluarga_id ?? individu_id, individu_id }
+  const owed = listOwedMonths(program, listMonths(dari, end), had)
+  // a family that she has joined since may have had these months itself, and its payments must not settle hers
+  const paid = all.filter(({ months }) => !isPersonal && months.some((month) => owed.includes(month)))
+  const unpaid = homes.findLast(({ keluarga_id }) => paid.every((line) => line.keluarga_id !== keluarga_id))
+  const holder = { keluarga_id: unpaid?.keluarga_id ?? individu_id, individu_id }
   const entries = (await findEntries(act, kode_kabkota, families)).filter((one) => one.program === program)
   const places = [...new Map(entries.map((one) => [one.tempat_id, one])).values()]
   const held = places.filter((one) => holderOf(isPersonal, one) === holderOf(isPersonal, holder))
   const place = held.find(({ berjalan }) => berjalan) ?? held.at(-1)
   await oweArrears(
     act,
-    listOwedMonths(program, listMonths(dari, end), had).map((periode) => ({
+    owed.map((periode) => ({
       ...debt,
       ...holder,
       tempat_id: place?.tempat_id ?? holderOf(isPersonal, holder),

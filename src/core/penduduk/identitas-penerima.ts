@@ -5,7 +5,8 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { countedSql, insertCatatanBantuan, isUndecidedSql, isOneHand } from './catatan-bantuan.ts'
 import type { IndividuVersi } from './individu.ts'
 import { findFaktaBulk, findVersionsBulk } from './open-individu.ts'
-import { findAided, findPenerima } from './penerima.ts'
+import { findAided, findPenerima, lastPayeeBirth } from './penerima.ts'
+import { periodeOf } from '../periode/wib.ts'
 
 /** Somebody whose name or NIK is being replaced, with the version that still has the old ones. */
 interface Renamed {
@@ -38,7 +39,10 @@ export async function keepIdentity(act: Act, renamed: readonly Renamed[], isAgeO
   }
 }
 
-/** Those of these people whom a list in force names, who are insured, or on their way to BPJS: each with their family, or their own id. */
+/**
+ * Those of these people whom a list in force names or may name for a child, who are insured, or on their way to BPJS: each with
+ * their family, or their own id.
+ */
 async function findPaid(
   act: Act,
   kode_kabkota: string,
@@ -54,6 +58,11 @@ async function findPaid(
     where ${whose} and periode = any (${lists.map(({ periode }) => periode)}::text[]) and nomor is not null
     union all
     select individu_id, program from ${countedSql()} b where ${whose} and status = 'ikut' and program <> 'PBI'
+    union all
+    select a.individu_id, h.program from (select * from anggota_keluarga where ${whose} and sampai is null) a
+    join hak h on h.keluarga_id = a.keluarga_id and h.kode_kabkota = a.kode_kabkota and h.program <> 'PIP'
+    join individu i on i.individu_id = h.individu_id and i.kode_kabkota = h.kode_kabkota
+    where i.tanggal_lahir > ${lastPayeeBirth(periodeOf(act.now))}::date
     union all
     select individu_id, 'PBI' from pbi_tempat where ${whose}
     union all

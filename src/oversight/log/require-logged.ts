@@ -123,10 +123,14 @@ export function compareWhole(deps: Deps, compared: Compared): Promise<Result> {
     const { hal, kode_wilayah: kode_kabkota, bagian } = compared
     const [periode = '', program = ''] = bagian.split(' ')
     if (hal === 'daftar') return compareList(act, { kode_kabkota, periode, program }, isBeginning(state))
-    if (bagian === LEDGER) return compareLedger(act, kode_kabkota)
     // without the check's own state nobody can tell whether a fact is gone
     if (state === 'rusak' || (await listOpen(act)).some((one) => one.hal === 'log')) return null
     if (hal === 'log') return []
+    if (bagian === LEDGER)
+      return [
+        ...(await compareLedger(act, kode_kabkota)),
+        ...(await compareSigned(act, state, kode_kabkota, ['susulan_keluar'])),
+      ]
     if (bagian === KUASA) return compareSigned(act, state, kode_kabkota, ['kuasa'])
     return (bagian === INSURED ? compareInsured : compareRecorded)(act, state, kode_kabkota)
   })

@@ -19,6 +19,7 @@ const GUARDED = {
   catatan_putusan: 'catatan_id diterima pemutus_id waktu',
   pencatatan_batal: 'pencatatan_id pembatal_id',
   kuasa: 'kuasa_id individu_id urutan cara_terima wakil_id versi_wakil petugas_pertama petugas_id waktu',
+  susulan_keluar: 'susulan_id keluarga_id individu_id periode kode_desa waktu',
   pbi_jejak: 'jejak_id perkara_id individu_id dari ke',
 } as const
 
@@ -33,7 +34,12 @@ export const RECORDED = [
 ] as const satisfies readonly Guarded[]
 
 /** The writer of these signs each row, so that none can be added. */
-export const SIGNED = [...RECORDED, 'pbi_jejak', 'kuasa'] as const satisfies readonly Guarded[]
+export const SIGNED = [
+  ...RECORDED,
+  'pbi_jejak',
+  'kuasa',
+  'susulan_keluar',
+] as const satisfies readonly Guarded[]
 
 /** In place of a table's name: this fact about aid may be gone, because its import was taken back. */
 export const REMOVED = 'ditarik'

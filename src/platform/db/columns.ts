@@ -1656,6 +1656,7 @@ export const COLUMNS = {
     jatuh_tempo: 'date',
     jumlah_bulan: 'smallint',
     segel: 'smallint',
+    putusan_susulan: 'text',
   },
   pembayaran_berkas: {
     berkas_id: 'uuid',

@@ -1799,6 +1799,7 @@ export interface Pembayaran {
   jatuh_tempo: string | null
   jumlah_bulan: number | null
   segel: Generated<number>
+  putusan_susulan: string | null
 }
 
 export interface PembayaranBerkas {

@@ -145,6 +145,8 @@ export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, 
     'app.perkara': perkara.join(),
     'app.individu': individu.join(),
     'app.pendamping': pendamping,
+    // downloads of arrears are hidden from a release that does not know them
+    'app.susulan': 'ya',
     ...(actor.isUnconfirmed && { 'app.belum_diakui': 'ya' }),
     ...(actor.ditelaah && { 'app.ditelaah': actor.ditelaah.ids.join() }),
     ...(mitra && { 'app.mitra': mitra.mitra_id, 'app.kolom': mitra.kolom.join() }),

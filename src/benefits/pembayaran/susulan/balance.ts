@@ -6,8 +6,8 @@ import { type Cut, holderOf, newestEntriesSql } from '../../../core/kepesertaan/
 import type { Program } from '../../program/program.ts'
 import { SERVED } from '../../program/load-programs.ts'
 import { readPrograms } from '../../program/published-store.ts'
-import { listMonths, MONTHS_IN } from '../../penetapan/owed-months.ts'
-import type { KodeKeadaan } from '../keadaan.ts'
+import { listMonths, MONTHS_IN, listPeriod } from '../../penetapan/owed-months.ts'
+import { type KodeKeadaan, FAILED } from '../keadaan.ts'
 import type { Payee, StoredArrear } from './susulan-store.ts'
 import { findPeriodStates } from './whole-period.ts'
 
@@ -24,10 +24,9 @@ export interface Balance extends StoredArrear {
   outstanding: number | null
   /** After it had left, the last report says that none of it arrived. */
   hasFailed: boolean
+  /** The last report, if it says so, whenever it came. */
+  failure: Report | undefined
 }
-
-/** Reports that the money did not reach the payee. */
-export const FAILED: readonly KodeKeadaan[] = ['gagal_omspan', 'dikembalikan']
 
 /** One month's part of a payment report. */
 interface Report {
@@ -36,6 +35,13 @@ interface Report {
   jumlah: number | null
   tanggal: string
   waktu: Date
+  periode: string
+  /** It names no number of months, so about a month's own line it speaks of the whole quarter or year. */
+  isOpenEnded: boolean
+  /** Those of its rows that wait for the head. */
+  waiting: string[] | null
+  /** The head says that what failed was paid in another way. */
+  isMadeGood: boolean | null
   /** What no other arrear has taken of it. */
   left: number
 }
@@ -73,7 +79,10 @@ export async function findBalances(act: Act, arrears: readonly StoredArrear[]): 
               arrear,
               rules.get(arrear.periode)?.find((one) => one.program === program),
             )
-      const said = holdersOf(arrear).flatMap((id) => reports.get(`${id} ${arrear.periode}`) ?? [])
+      const months = arrear.sebab === 'gagal' ? listPeriod(program, arrear.periode) : [arrear.periode]
+      const said = holdersOf(arrear).flatMap((id) =>
+        months.flatMap((month) => reports.get(`${id} ${month}`) ?? []),
+      )
       const place = places.get(arrear.tempat_id) ?? { ...arrear, berjalan: false }
       balances.push({
         ...arrear,
@@ -94,10 +103,13 @@ async function findReports(
   { kode_kabkota, program }: Cut,
   ids: readonly string[],
 ): Promise<Map<string, Report[]>> {
-  const { rows } = await sql<Omit<Report, 'left'> & { periode: string; months: number }>`
+  const { rows } = await sql<Omit<Report, 'left'> & { months: number }>`
     select coalesce(individu_id, keluarga_id) as pemilik_id, periode, keadaan, jumlah, tanggal, min(waktu) as waktu,
-      coalesce(max(jumlah_bulan), 1) as months
+      coalesce(max(jumlah_bulan), 1) as months, max(jumlah_bulan) is null as "isOpenEnded",
+      array_agg(pembayaran_id::text) filter (where putusan_susulan = 'menunggu') as waiting,
+      bool_or(putusan_susulan = 'dibayar') as "isMadeGood"
     from pembayaran where kode_kabkota = ${kode_kabkota} and program = ${program}
+      and keadaan = any (${['dibayar', ...FAILED]}::text[])
       and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
     group by 1, 2, 3, 4, 5`.execute(tx)
   const parts = rows.flatMap((row) => {
@@ -127,26 +139,31 @@ function settle(
   arrear: StoredArrear,
   owed: number | null,
   reports: readonly Report[],
-): Pick<Balance, 'paid' | 'outstanding' | 'hasFailed'> {
+): Pick<Balance, 'paid' | 'outstanding' | 'hasFailed' | 'failure'> {
   const { keluar, tambahan, keluarga_id, individu_id } = arrear
   const isSince = ({ waktu }: Report): boolean => keluar !== null && waktu >= new Date(keluar.waktu)
   // the month's own payment settles no top-up, nor the arrear of somebody who has joined that family since
   const isAbout = (one: Report): boolean =>
     tambahan
-      ? isSince(one) && one.jumlah === owed
+      ? (isSince(one) || (arrear.sebab === 'ulang' && one.waktu >= arrear.waktu)) && one.jumlah === owed
       : isSince(one) || [keluarga_id, individu_id].includes(one.pemilik_id)
   const isFailure = ({ keadaan, jumlah }: Report): boolean =>
     FAILED.includes(keadaan) && (jumlah === null || jumlah >= (owed ?? 0))
   const own = reports
     .filter(isAbout)
+    .filter((one) => one.periode === arrear.periode || (one.isOpenEnded && !isSince(one)))
     .toSorted((a, b) => a.tanggal.localeCompare(b.tanggal) || a.waktu.getTime() - b.waktu.getTime())
   let paid = 0
   for (const report of own.slice(own.findLastIndex(isFailure) + 1)) {
     const taken = report.keadaan === 'dibayar' ? Math.min(report.left, (owed ?? Infinity) - paid) : 0
-    report.left -= taken
+    if (owed !== null) report.left -= taken
     paid += taken
   }
   const last = own.at(-1)
+  const failure = last && isFailure(last) ? last : undefined
+  const hasFailed = failure !== undefined && isSince(failure)
+  if (hasFailed && failure.isMadeGood)
+    return { paid: owed ?? 0, outstanding: 0, hasFailed: false, failure: undefined }
   const outstanding = owed === null && paid === 0 ? null : (owed ?? paid) - paid
-  return { paid, outstanding, hasFailed: last !== undefined && isFailure(last) && isSince(last) }
+  return { paid, outstanding, hasFailed, failure }
 }

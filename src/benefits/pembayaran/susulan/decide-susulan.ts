@@ -7,6 +7,8 @@ import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid, PeriodeDaftar } from '../../../core/perkara/fields.ts'
 import { SERVED, isDecidedMonthly } from '../../program/load-programs.ts'
 import { type Debt, findDebts, oweDebt } from '../../penetapan/owe-debt.ts'
+import { findFailures } from './find-failures.ts'
+import { oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 
 /** An earlier release showed these months as owed and put them on no list, so the office may have paid them in another way. */
 const IS_UNDECIDED = sql`u.disusulkan is null and u.sampai >= u.dari`
@@ -20,8 +22,8 @@ export async function findOldDebts(act: Act, which: RawBuilder<unknown> = sql`tr
 }
 
 /**
- * The head says whether a debt from before the ledger, which begins with `periode`, is still to be paid. Two humans have
- * decided its cause. The same answer again changes nothing. Problem masukan.tidak_sah when no such debt waits.
+ * The head says whether a debt from before the ledger, or a payment that was reported failed, is still to be paid. It begins
+ * with `periode`. The same answer again changes nothing. Problem masukan.tidak_sah when nothing such waits.
  */
 export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
   isFromRow: true,
@@ -35,22 +37,49 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
   },
   tanda: () => ({}),
   async run(act, { individu_id, program, periode, putusan_susulan }) {
+    const isi = { program, periode, putusan_susulan }
+    const note = (kode_kabkota: string): Promise<unknown> => {
+      requireTugas(act, kode_kabkota)
+      return recordAudit(act, {
+        jenis: 'penerima.decide_susulan',
+        kode_kabkota,
+        subject_id: individu_id,
+        isi,
+      })
+    }
     const disusulkan = putusan_susulan === 'terutang'
     const isMeant = sql`u.individu_id = ${individu_id} and u.program = ${program} and u.dari = ${periode}`
     for (const debt of await findOldDebts(act, isMeant)) {
-      const { kode_kabkota } = debt
-      requireTugas(act, kode_kabkota)
       const { numAffectedRows } = await sql`update kelayakan_utang u set disusulkan = ${disusulkan}
-        where u.kode_kabkota = ${kode_kabkota} and ${isMeant} and ${IS_UNDECIDED}`.execute(act.tx)
+        where u.kode_kabkota = ${debt.kode_kabkota} and ${isMeant} and ${IS_UNDECIDED}`.execute(act.tx)
       if (!numAffectedRows) continue
       if (disusulkan) await oweDebt(act, debt)
-      const isi = { program, periode, putusan_susulan }
-      await recordAudit(act, { jenis: 'penerima.decide_susulan', kode_kabkota, subject_id: individu_id, isi })
+      await note(debt.kode_kabkota)
     }
-    const { rows } =
-      await sql`select u.dari from kelayakan_utang u where ${isMeant} and u.disusulkan = ${disusulkan}`.execute(
+    const { rows: homes } = await sql<{ keluarga_id: string }>`
+      select keluarga_id from hak where individu_id = ${individu_id}
+      union select keluarga_id from susulan_keluar where individu_id = ${individu_id}`.execute(act.tx)
+    const isReported = sql`p.program = ${program} and p.periode = ${periode}
+      and (p.individu_id = ${individu_id} or p.keluarga_id = any (${homes.map((one) => one.keluarga_id)}::uuid[]))`
+    for (const [kode_kabkota, failures] of Map.groupBy(
+      await findFailures(act, isReported),
+      (one) => one.kode_kabkota,
+    )) {
+      const ids = failures.flatMap((one) => (one.individu_id === individu_id ? one.reportIds : []))
+      const { numAffectedRows } = await sql`update pembayaran set putusan_susulan = ${putusan_susulan}
+        where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${ids}::uuid[]) and putusan_susulan = 'menunggu'`.execute(
         act.tx,
       )
+      if (!numAffectedRows) continue
+      const decided = failures.filter(({ reportIds }) => reportIds.some((id) => ids.includes(id)))
+      if (disusulkan) await oweArrears(act, decided)
+      await note(kode_kabkota)
+    }
+    const { rows } = await sql`
+      select u.dari from kelayakan_utang u where ${isMeant} and u.disusulkan = ${disusulkan}
+      union all select p.periode from pembayaran p where ${isReported} and p.putusan_susulan = ${putusan_susulan}`.execute(
+      act.tx,
+    )
     if (rows.length === 0)
       throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.tanpa_utang' })
   },

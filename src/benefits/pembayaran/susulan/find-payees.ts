@@ -8,6 +8,8 @@ import { type Balance, findBalances } from './balance.ts'
 import { isForPupils } from '../withhold.ts'
 import { findUnpayable } from '../../../core/kepesertaan/payee/unpayable.ts'
 import type { People } from '../../../core/kepesertaan/payee/dead-or-young.ts'
+import { findGuardians } from '../../../core/kepesertaan/payee/guardians.ts'
+import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
 
 /** A living person, with their family and village of today. */
 interface Person extends Payee, Member {
@@ -19,6 +21,8 @@ interface Person extends Payee, Member {
 /** An arrear with the person whom a list would name for it today. */
 export interface Payable extends Balance {
   payee: Person
+  /** Who is paid for a child. */
+  guardian?: Kuasa | null | undefined
 }
 
 /**
@@ -47,8 +51,8 @@ export async function findPayees(act: Act, balances: readonly Balance[]): Promis
   return balances.flatMap((one): Payable[] => {
     const { place } = one
     const first = named.get(place.individu_id)
-    if (first && isHere(one))
-      return [{ ...one, payee: place.berjalan ? { ...first, keluarga_id: place.keluarga_id } : first }]
+    // not under a family that she has joined since, whose own payments would settle it
+    if (first && isHere(one)) return [{ ...one, payee: { ...first, keluarga_id: place.keluarga_id } }]
     const members = (one.isPersonal ? [] : (byFamily.get(place.keluarga_id) ?? []))
       .filter(({ dari, sampai }) => dari <= dateOf(one.waktu) && (sampai === null || sampai >= one.periode))
       .flatMap(({ individu_id }) => others.get(individu_id) ?? [])
@@ -88,8 +92,10 @@ export async function findPayable(act: Act, arrears: readonly StoredArrear[]): P
   for (const [paysPupils, own] of Map.groupBy(await findPayees(act, open), (one) =>
     isForPupils(one.program),
   )) {
-    const unpayable = await findUnpayable(act, { ...payeesOf(own), paysPupils })
-    payable.push(own.filter(({ payee }) => !unpayable.has(payee.individu_id)))
+    const guardians = await findGuardians(act, payeesOf(paysPupils ? [] : own))
+    const unpayable = await findUnpayable(act, { ...payeesOf(own), guardians })
+    const paid = own.filter(({ payee }) => !unpayable.has(payee.individu_id))
+    payable.push(paid.map((one) => ({ ...one, guardian: guardians.get(one.payee.individu_id) })))
   }
   return payable.flat()
 }
@@ -102,6 +108,7 @@ export function payeesOf(arrears: readonly Payable[]): People {
 }
 
 /** What has been the head's stays so, also when the seal is lifted. */
-export function listOf({ payee, keluar }: Payable): ArrearsList {
-  return payee.isSealed || keluar?.lewat === 'susulan_dilindungi' ? 'susulan_dilindungi' : 'susulan'
+export function listOf({ payee, guardian, keluar }: Payable): ArrearsList {
+  const isSealed = payee.isSealed || guardian?.byFamily === 'hidden'
+  return isSealed || keluar?.lewat === 'susulan_dilindungi' ? 'susulan_dilindungi' : 'susulan'
 }

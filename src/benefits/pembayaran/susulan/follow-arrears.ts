@@ -4,18 +4,12 @@ import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
-import {
-  type Arrear,
-  type ArrearCause,
-  type Owed,
-  oweArrears,
-  worthOf,
-} from '../../../core/kepesertaan/hak/arrears.ts'
+import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { NATIONAL_PROGRAMS } from '../../program/daerah.ts'
 import { findBatches, findBatch, recordExits } from './susulan-store.ts'
-import { FAILED, findBalances } from './balance.ts'
+import { findBalances } from './balance.ts'
 import { type Payable, findPayees } from './find-payees.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
@@ -29,26 +23,11 @@ export async function runArrears(deps: ActDeps, sistem: Actor, isi: unknown): Pr
 }
 
 /**
- * Brings a regency's arrears up to date, as the system, and keeps the regency's lock. One whose payment was reported
- * failed is issued again, once. One that is on no list yet is closed if it was paid, and follows a payee who has moved.
+ * Brings a regency's arrears up to date, as the system, and keeps the regency's lock. One that is on no list yet
+ * is closed if it was paid, and follows a payee who has moved.
  */
 export async function followArrears(act: Act, kode_kabkota: string): Promise<void> {
   await holdLists(act, kode_kabkota)
-  for (const column of ['keluarga_id', 'individu_id']) {
-    const mayHaveFailed = sql`s.sebab <> 'ulang' and (k.berkas_id is not null or k.lewat = 'dibayar')
-      and exists (select p.pembayaran_id from pembayaran p
-        where ${sql.ref(`p.${column}`)} = ${sql.ref(`k.${column}`)} and p.kode_kabkota = s.kode_kabkota
-          and p.program = s.program and p.waktu >= k.waktu and p.keadaan = any (${FAILED}::text[]))`
-    for (const ids of await findBatches(act, kode_kabkota, mayHaveFailed)) {
-      const failed = (await findBalances(act, await findBatch(act, kode_kabkota, ids))).filter(
-        (one) => one.hasFailed,
-      )
-      await oweArrears(
-        act,
-        failed.map((one) => replace(act, one, 'ulang')),
-      )
-    }
-  }
   for (const ids of await findBatches(act, kode_kabkota, sql`k.lewat is null`)) {
     const balances = await findBalances(act, await findBatch(act, kode_kabkota, ids))
     const settled = balances.filter(({ outstanding }) => outstanding === 0)
@@ -58,10 +37,6 @@ export async function followArrears(act: Act, kode_kabkota: string): Promise<voi
     )
     for (const one of await findPayees(act, national)) await carryOver(act, one)
   }
-}
-
-function replace(act: Act, arrear: Arrear, sebab: ArrearCause): Owed {
-  return { ...arrear, sebab, nilai: worthOf(act, arrear), dasar_id: arrear.susulan_id }
 }
 
 /** Where the new regency has no lists of the programme here, the old one still pays. */
@@ -77,6 +52,9 @@ async function carryOver(act: Act, arrear: Payable): Promise<void> {
   const [arrived] = rows
   if (!arrived) return
   const keluarga_id = arrivedIdOf(pindah_id, 'keluarga')
-  await oweArrears(act, [{ ...replace(act, arrear, 'dibawa'), ...arrived, keluarga_id }])
+  const nilai = worthOf(act, arrear)
+  await oweArrears(act, [
+    { ...arrear, ...arrived, keluarga_id, sebab: 'dibawa', nilai, dasar_id: arrear.susulan_id },
+  ])
   await recordExits(act, { lewat: 'pindah', periode: periodeOf(act.now) }, [arrear])
 }

@@ -6,6 +6,7 @@ import { type Work, defineWork } from '../../../core/work/work.ts'
 import { nameOfProgram } from '../../program/load-programs.ts'
 import { findUntakenArrears } from './untaken-arrears.ts'
 import { findOldDebts } from './decide-susulan.ts'
+import { findFailures } from './find-failures.ts'
 
 const href = '/petugas/penerima'
 
@@ -20,12 +21,12 @@ export const ARREARS_WORK: readonly Work[] = [
     owners: ['kepala_opd'],
     whenLate: [],
     href,
-    undated: 'An earlier release stored no day on which they fell due.',
-    waiting: async (act) => (await findOldDebts(act)).map(() => ({ due: null })),
+    undated: 'The bank may still pay a failed one, and an earlier release stored no day for its debts.',
+    waiting: async (act) => (await findUndecided(act)).map(() => ({ due: null })),
   }),
 ]
 
-/** What the head has to do about arrears: lists to take, and old debts to decide. */
+/** What the head has to do about arrears: lists to take, and debts to decide. */
 export async function lookSusulan(act: Act): Promise<Section[]> {
   const lists = await findUntakenArrears(act)
   const untaken = lists.map(({ ask }): Cell[] => [
@@ -35,9 +36,10 @@ export async function lookSusulan(act: Act): Promise<Section[]> {
       href: `${href}/takePenerima?${new URLSearchParams({ ...ask })}`,
     },
   ])
-  const debts = (await findOldDebts(act)).map(({ individu_id, program, dari, sampai }): Cell[] => [
+  const debts = (await findUndecided(act)).map(({ individu_id, program, dari, sampai, why }): Cell[] => [
     nameOfProgram(program),
     say('lihat_kelayakan.rentang', { dari: formatPeriode(dari), until: formatPeriode(sampai) }),
+    why,
     { text: say('susulan.lama.orang'), href: `/petugas/individu/${individu_id}` },
     {
       text: say('decideSusulan'),
@@ -48,10 +50,24 @@ export async function lookSusulan(act: Act): Promise<Section[]> {
   const sections: Section[] = [
     { title: say('susulan.belum_diambil'), columns: [say('belum_diambil.daftar'), next], rows: untaken },
     {
-      title: say('susulan.lama'),
-      columns: [say('label.program'), say('periode'), say('label.untuk'), next],
+      title: say('susulan.belum_diputus'),
+      columns: [say('label.program'), say('periode'), say('label.keadaan'), say('label.untuk'), next],
       rows: debts,
     },
   ]
   return sections.filter(({ rows }) => rows.length > 0)
+}
+
+type Undecided = Record<'individu_id' | 'program' | 'dari' | 'sampai' | 'why', string>
+
+/** One for each decision, however many months it is about. */
+async function findUndecided(act: Act): Promise<Undecided[]> {
+  const failed = new Map<string, Undecided>()
+  const why = say('susulan.keadaan.gagal')
+  for (const one of (await findFailures(act)).toSorted((a, b) => a.periode.localeCompare(b.periode)))
+    failed.set(`${one.individu_id} ${one.program} ${one.dari}`, { ...one, sampai: one.periode, why })
+  return [
+    ...(await findOldDebts(act)).map((debt) => ({ ...debt, why: say('susulan.lama') })),
+    ...failed.values(),
+  ]
 }

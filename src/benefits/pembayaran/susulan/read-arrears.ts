@@ -74,7 +74,7 @@ async function nameRows(
   const facts = await findFaktaPenerima(act, ids)
   const cards = await findNoKkBulk(act, ids)
   const rows = new Map<string, Recipient>()
-  for (const { susulan_id, program, periode, isPersonal, outstanding, payee, keluar } of arrears) {
+  for (const { susulan_id, program, periode, isPersonal, outstanding, payee, guardian, keluar } of arrears) {
     const fakta = facts.get(payee.individu_id)
     if (!fakta || !keluar) continue
     const isOut =
@@ -94,7 +94,7 @@ async function nameRows(
       per: 'bulan',
       sudah_keluar: isOut ? earlier : null,
       jumlah_sudah_keluar: isOut ? outstanding : null,
-      ...handoverOf(kuasa.get(payee.individu_id)),
+      ...handoverOf(guardian ?? kuasa.get(payee.individu_id)),
     })
   }
   return rows

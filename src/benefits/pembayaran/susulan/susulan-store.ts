@@ -1,8 +1,7 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
-import { createSign } from '../../../platform/audit/ledger.ts'
+import { createSign, insertGuarded } from '../../../platform/audit/ledger.ts'
 import { type Arrear, signArrear } from '../../../core/kepesertaan/hak/arrears.ts'
 import type { Terms } from '../../../core/kepesertaan/hak/entries.ts'
 
@@ -82,7 +81,7 @@ export function findBatch(act: Act, kode_kabkota: string, ids: readonly string[]
 
 /** The database refuses a second exit of an arrear. */
 export async function recordExits(
-  { tx, now }: Act,
+  act: Act,
   { lewat, periode }: Pick<Exit, 'lewat' | 'periode'>,
   leaving: readonly (Payee & Pick<Arrear, 'susulan_id' | 'kode_kabkota'>)[],
 ): Promise<void> {
@@ -90,13 +89,13 @@ export async function recordExits(
     susulan_id,
     keluarga_id,
     individu_id,
-    waktu: now,
+    waktu: act.now,
     lewat,
     periode,
     kode_desa,
     kode_kabkota,
   }))
-  await insertRows(tx, 'susulan_keluar', rows)
+  await insertGuarded(act, 'susulan_keluar', rows)
 }
 
 /** These arrears have gone out, on the head's list also those whose payee was sealed before any bank got them. */

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { direct } from '../../../../test/guards/guard.ts'
 import { openCase } from '../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../test/support/case-web.ts'
 import { createCase, sendOffice } from '../../../../test/support/cases.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes, storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createRecipients, individuOf, NOVEMBER } from '../../../../test/support/kelayakan.ts'
@@ -22,6 +23,7 @@ import { runArrears } from './follow-arrears.ts'
 import { textOf } from '../../../../test/support/visitor.ts'
 import { sealIndividu } from '../../../records/individu/seal-individu.ts'
 import { createFamily } from '../../../../test/support/jawaban.ts'
+import { recordPembayaran } from '../record-pembayaran.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -83,9 +85,26 @@ async function report(row: Row | undefined, keadaan: string, hari: string, jumla
   assert.equal(answer.json().dicatat, 1, answer.body)
 }
 
+async function reportByNik(row: string): Promise<void> {
+  const table = Buffer.from(`nik,program,periode,keadaan,tanggal,jumlah\n${row}\n`)
+  await send(regency, 'agus', recordPembayaran, {
+    berkas_pembayaran: await regency.setara.berkas.put(table, 'expires'),
+  })
+}
+
 async function decide(periode: string): Promise<void> {
   await playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}`, kuota: null })
   await writeLists(regency, '3301')
+}
+
+async function decideOwed(
+  individu_id: string,
+  periode: string,
+  putusan_susulan: string,
+  program = 'BPNT',
+): Promise<number> {
+  const sent = { peristiwa_id: randomUUID(), individu_id, program, periode, putusan_susulan }
+  return (await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode
 }
 
 async function move(nama: string, mulai: string): Promise<void> {
@@ -111,10 +130,10 @@ async function move(nama: string, mulai: string): Promise<void> {
   await runArrears(regency.setara, actor('sistem'), {})
 }
 
-const seal = (nama: string) =>
+const seal = (individu_id: string) =>
   sendOffice(regency, 'budi', sealIndividu, {
     peristiwa_id: randomUUID(),
-    individu_id: individuOf(nama),
+    individu_id,
     diminta_oleh: 'diri',
   })
 const readHeads = async (path = '/petugas/penerima'): Promise<string> =>
@@ -140,12 +159,12 @@ test('a month that nobody decided is owed: pages say so, and the head is asked t
 
 test('each place’s month is on one list: the bank’s, the head’s, or that of the regency to which she has moved', async () => {
   await move('Fitri', '2027-01-21')
-  await seal('Dewi')
+  await seal(individuOf('Dewi'))
   assert.deepEqual(await takeAsBank('2026-11'), [], 'an outdated list takes nothing')
   for (let times = 0; times < 2; times += 1)
     assert.deepEqual(toPay(await takeAsBank('2027-01')), december('Ani', 'Bunga', 'Citra'))
   assert.deepEqual(toPay(await takeAsBank('2027-01', '3301')), december('Eka', 'Fitri'))
-  await seal('Citra')
+  await seal(individuOf('Citra'))
   const heads = await takeAsHead('2027-01', 'susulan_dilindungi')
   assert.deepEqual(toPay(heads), december('Dewi'))
   assert.match(heads.find((row) => row['nama_lengkap'] === 'Citra')?.['sudah_keluar'] ?? '', /bank/)
@@ -178,16 +197,37 @@ test('the month’s own lists carry no arrear, and count no arrears list as an e
   assert.equal((await ask('agus', 'POST', '/api/v1/penerima/takePenerima', sent)).statusCode, 422)
 })
 
-test('a reported failure brings an arrear onto one more list, silence does not, and a payment settles it', async () => {
+test('after each reported failure the head decides whether an arrear is owed again, and a payment settles it', async () => {
   const row = (await takeAsBank('2027-01')).find((one) => one['nama_lengkap'] === 'Ani')
   await report(row, 'gagal_omspan', '2027-02-01')
   assert.match(await readAnis(), /Pembayarannya belum berhasil/)
   await testDb.setJam('2027-02-02T09:00:00+07:00')
+  assert.deepEqual(await takeAsBank('2027-02'), [])
+  assert.equal(await decideOwed(kasus.warga.individu_id, '2026-12', 'terutang'), 200)
   assert.deepEqual(toPay(await takeAsBank('2027-02')), december('Ani'))
+  assert.doesNotMatch(await readHeads(), /decideSusulan/)
+  await report(row, 'dikembalikan', '2027-02-02')
+  assert.match(await readHeads(), /decideSusulan/)
   await report(row, 'dibayar', '2027-02-03', '150000')
   assert.match(await readAnis(), /tetap hak Anda\. Nilainya Rp.?50\.000/)
   await report(row, 'dibayar', '2027-02-04', '50000')
   assert.doesNotMatch(await readAnis(), /tetap hak Anda/)
+})
+
+test('a month’s own line that failed is not owed once a report or the head says that it was paid', async () => {
+  const rows = await takeAsBank('2027-01', '3201', 'semua')
+  const [ani, bunga] = ['Ani', 'Bunga'].map((nama) => rows.find((one) => one['nama_lengkap'] === nama))
+  for (const row of [ani, bunga]) await report(row, 'gagal_omspan', '2027-02-04')
+  await report(ani, 'dibayar', '2027-02-05', '200000')
+  assert.equal(await decideOwed(kasus.warga.individu_id, '2027-01', 'terutang'), 422)
+  assert.equal(await decideOwed(individuOf('Bunga'), '2027-01', 'dibayar'), 200)
+  assert.equal(await decideOwed(individuOf('Bunga'), '2027-01', 'terutang'), 422)
+})
+
+test('a release that knows no arrears sees none of their downloads', async () => {
+  const count = `select 1 / count(*) from penerima_berkas where isi_daftar like 'susulan%'`
+  await direct(testDb, actor('hendra'), [[count]])
+  await assert.rejects(direct(testDb, actor('hendra'), [[`set local app.susulan = ''`], [count]]), /by zero/)
 })
 
 test('who was wrongly recorded dead gets the months between', async () => {
@@ -213,16 +253,7 @@ test('a debt that an earlier release settled waits for the head, and gives no mo
   await testDb.setJam('2027-05-02T09:00:00+07:00')
   assert.deepEqual(await takeAsBank('2027-05'), [])
   assert.match(await readHeads(), /decideSusulan/)
-  const answer = async (putusan_susulan: string): Promise<number> => {
-    const sent = {
-      peristiwa_id: randomUUID(),
-      individu_id,
-      program: 'BPNT',
-      periode: '2026-10',
-      putusan_susulan,
-    }
-    return (await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode
-  }
+  const answer = (putusan: string): Promise<number> => decideOwed(individu_id, '2026-10', putusan)
   assert.deepEqual(
     [await answer('terutang'), await answer('terutang'), await answer('dibayar')],
     [200, 200, 422],
@@ -259,6 +290,57 @@ test('without the ministry, a withheld month of PKH is an arrear only if no list
     'Hana 2027-05 Bi Ida',
     'Hana 2027-06 Bi Ida',
   ])
+})
+
+test('a returned line of PKH is owed for its whole quarter', async () => {
+  const row = (await takeAsHead('2027-06', 'semua', 'PKH')).find((one) => one['nama_lengkap'] === 'Bi Ida')
+  await reportByNik(`${row?.['nik']},PKH,2027-04,dikembalikan,2027-06-05,`)
+  const [, individu_id = ''] = /decideSusulan\?individu_id=([^&]+)/.exec(await readHeads()) ?? []
+  assert.equal(await decideOwed(individu_id, '2027-04', 'terutang', 'PKH'), 200)
+  await testDb.setJam('2027-07-01T09:00:00+07:00')
+  const months = (await takeAsHead('2027-07', 'susulan', 'PKH')).map((one) => one['periode'])
+  assert.deepEqual(months, ['2027-04', '2027-05', '2027-06'])
+})
+
+test('the family’s adult stands in for a child, and a sealed one only on the head’s list', async () => {
+  await testDb.setJam('2027-09-05T09:00:00+07:00')
+  const head = { tanggal_lahir: '2014-04-01' }
+  const { individu_id } = await createFamily(regency, 'Joni', DESA, { head, others: ['Bu Joni'] })
+  const own = { kepesertaan_id: individu_id, individu_id, keluarga_id: null, kode_kabkota: '3201' }
+  const said = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2027-09-01' } as const
+  await storeEarlier(regency, [{ ...own, ...said }])
+  const kiki = await createFamily(regency, 'Kiki', DESA, { head, others: ['Bu Kiki'], program: 'PKH' })
+  await seal(kiki.others[0]?.individu_id ?? '')
+  const read = async (isi_daftar: string): Promise<string[]> =>
+    (await takeAsHead('2027-09', isi_daftar, 'PKH'))
+      .filter((row) => row['perubahan'] !== 'berakhir')
+      .map((row) => `${row['nama_lengkap']}, ${row['nama_wakil']}`)
+      .filter((row) => /Joni|Kiki/.test(row))
+  assert.deepEqual(await read('semua'), ['Joni, Bu Joni'])
+  assert.deepEqual(await read('susulan'), [])
+  assert.deepEqual(await read('susulan_dilindungi'), ['Kiki, Bu Kiki'])
+})
+
+test('a payment reported by NIK is booked to the family that the list paid, not to her new husband’s', async () => {
+  const lina = await createFamily(regency, 'Lina', DESA, { program: 'PKH' })
+  const { nik } = await createFamily(regency, 'Maman', DESA)
+  await takeAsHead('2027-09', 'semua', 'PKH')
+  const wedding = {
+    nomor_pasangan: nik,
+    tinggal: 'keluarga_pasangan',
+    mulai: '2027-09-02',
+    bukti: 'Suratnya.',
+  }
+  const sent = { ...wedding, peristiwa_id: randomUUID(), individu_id: lina.individu_id }
+  assert.equal((await ask('rina', 'POST', '/api/v1/individu/recordPerkawinan', sent)).statusCode, 200)
+  await reportByNik(`${lina.nik},PKH,2027-09,dibayar,2027-09-05,600000`)
+  const { rows } = await testDb.owner.query(`select keluarga_id from pembayaran where periode = '2027-09'`)
+  assert.deepEqual(rows, [{ keluarga_id: lina.keluarga_id }])
+})
+
+test('an exit that the database’s owner deletes holds the list', async () => {
+  await testDb.owner.query(`delete from susulan_keluar where kode_kabkota = '3301'`)
+  await assert.rejects(takeAsBank('2027-06', '3301'), /log\.selisih/)
 })
 
 test('the database refuses to owe a month twice, and an arrear that its owner adds holds the list', async () => {

@@ -47,6 +47,27 @@ export function placesSql(cut: Cut, tempatIds?: readonly string[]): RawBuilder<E
   return sql<Entry>`select * from (${newestEntriesSql(cut, tempatIds)}) h where berjalan`
 }
 
+/** The lines that a month's list or its last correction has for these families or payees, each place once. */
+export async function findMonthsLines(
+  { tx }: Pick<Act, 'tx'>,
+  cut: Cut,
+  ids: readonly string[],
+): Promise<Entry[]> {
+  const isTheirs = sql`(keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`
+  const { rows: places } = await sql<Pick<Entry, 'tempat_id'>>`select distinct tempat_id from hak
+    where kode_kabkota = ${cut.kode_kabkota} and program = ${cut.program} and ${isTheirs}`.execute(tx)
+  if (places.length === 0) return []
+  const tempatIds = places.map(({ tempat_id }) => tempat_id)
+  const lines = new Map<string, Entry>()
+  for (const periode of [cut.periode, `${cut.periode}.999`]) {
+    const { rows } = await sql<Entry>`${placesSql({ ...cut, periode }, tempatIds)} and ${isTheirs}`.execute(
+      tx,
+    )
+    for (const line of rows) lines.set(line.tempat_id, line)
+  }
+  return [...lines.values()]
+}
+
 /** Every entry of every place that one of these families has held, oldest first. */
 export async function findEntries(
   { tx }: Pick<Act, 'tx'>,

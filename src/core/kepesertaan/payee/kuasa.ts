@@ -23,6 +23,8 @@ export interface Kuasa extends Pick<KuasaRow, 'cara_terima' | 'waktu'> {
   wakil: IndividuVersi | null
   /** The named person has died, left or is sealed or erased, or the child has come of age. */
   isLapsed: boolean
+  /** Nobody was named: an adult of the child's family stands in. `hidden`: she is sealed, and the child is not. */
+  byFamily?: 'plain' | 'hidden'
 }
 
 /** Under each record of the person. Without ids: of the whole regency. */

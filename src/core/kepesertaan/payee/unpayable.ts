@@ -1,23 +1,22 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findDead, findUnderAge, type People } from './dead-or-young.ts'
-import { findKuasa } from './kuasa.ts'
+import { findDead, type People } from './dead-or-young.ts'
+import type { Kuasa } from './kuasa.ts'
+import { findGuardians } from './guardians.ts'
 
 export type Unpayable = 'meninggal' | 'anak'
 
 export interface Payees extends People {
-  /** The programme pays into pupils' own accounts. */
-  paysPupils: boolean
+  /** Of those who need one, as `findGuardians` gives them. */
+  guardians: ReadonlyMap<string, Kuasa | null>
   /** When the list that names them was approved. */
   approved?: Date | undefined
 }
 
 /** Those of these payees whom no list may pay today, and why. A payee is a living adult, or has a guardian. */
 export async function findUnpayable(act: Act, payees: Payees): Promise<Map<string, Unpayable>> {
-  const children = payees.paysPupils ? [] : [...(await findUnderAge(act, payees))]
-  const kuasa = await findKuasa(act, { ...payees, individuIds: children })
   const found = new Map<string, Unpayable>()
-  for (const id of children) if (!kuasa.get(id)?.wakil) found.set(id, 'anak')
+  for (const [id, guardian] of payees.guardians) if (!guardian) found.set(id, 'anak')
   for (const id of await findDead(act, payees, payees.approved)) found.set(id, 'meninggal')
   return found
 }
@@ -46,7 +45,8 @@ export async function findUnresolved(act: Act, kode_kabkota: string): Promise<Pe
     order by p.tempat_id, p.program, p.sebab, p.hasil, p.waktu`.execute(act.tx)
   if (rows.length === 0) return []
   const individuIds = rows.map(({ individu_id }) => individu_id)
-  const causes = await findUnpayable(act, { kode_kabkota, individuIds, paysPupils: false })
+  const guardians = await findGuardians(act, { kode_kabkota, individuIds })
+  const causes = await findUnpayable(act, { kode_kabkota, individuIds, guardians })
   return rows
     .filter(({ individu_id, sebab }) => causes.get(individu_id) === sebab)
     .toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
