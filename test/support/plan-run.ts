@@ -33,6 +33,7 @@ export const LONGEST: readonly string[] = [
   'test/flow/office-doors.long.test.ts',
   'test/browser/office.long.test.ts',
   'test/browser/inclusion.long.test.ts',
+  'test/flow/years.long.test.ts',
   'test/flow/reachable.long.test.ts',
   'src/intake/impor/register/faults.long.test.ts',
   'src/main/server/server.long.test.ts',

@@ -1,0 +1,76 @@
+import { findHeirs, type Judged } from './judge-places.ts'
+import { priceOf, SEMBAKO } from './price.ts'
+import { type Debt, isAdult, membersOf, noteFault, type Story } from './story.ts'
+
+/** Each owed month is on one list of arrears, as soon as somebody can be paid, and nothing else is. */
+export function judgeArrears({ story, periode, arrears }: Judged): void {
+  for (const place of story.places) {
+    if (place.payee === null) story.debts.push({ place, periode })
+    else if (place.program === 'PKH')
+      story.quarters.push({ quarter: quarterOf(periode), members: place.members })
+  }
+  const open = new Set(story.debts.filter((debt) => !isPaidWithQuarter(story, debt)))
+  for (const row of arrears) {
+    const payee = story.people.find(({ nama }) => nama === row.nama)
+    const debts = [...open].filter(
+      (debt) =>
+        debt.periode === row.periode &&
+        debt.place.program === row.program &&
+        isWorth(story, debt, row.jumlah),
+    )
+    const debt =
+      debts.find(({ place }) => findHeirs(periode, place).some((family) => family === payee?.family)) ??
+      debts.find(({ place }) => place.members.some(({ family }) => family === payee?.family))
+    if (debt) open.delete(debt)
+    else
+      noteFault(
+        story,
+        `${row.nama} gets ${row.program} of ${row.periode} as an arrear (Rp${row.jumlah}), which is not owed`,
+      )
+  }
+  for (const debt of open) {
+    const heirs = findHeirs(periode, debt.place)
+    const isPayable =
+      heirs.length > 0 &&
+      heirs.every((family) => membersOf(story, family).some((one) => isAdult(periode, one)))
+    if (!isPayable || (debt.rise && story.verdict !== 'confirm')) continue
+    if (!isOvertaken(story, debt))
+      noteFault(story, `${debt.place.program} of ${debt.periode} is owed, and on no list`)
+    open.delete(debt)
+  }
+  story.debts = [...open]
+}
+
+/** What this month would have paid more, had the head confirmed in time. */
+export function oweRises(story: Story, periode: string): void {
+  for (const place of story.places.filter(({ program }) => program === 'PKH')) {
+    const rise = priceOf(periode, membersOf(story, place.family)) - (place.jumlah ?? Infinity)
+    if (rise > 0) story.debts.push({ place, periode, rise })
+  }
+}
+
+function quarterOf(periode: string): string {
+  return `${periode.slice(0, 4)} ${Math.ceil(Number(periode.slice(5)) / 3)}`
+}
+
+/** PKH pays a quarter once and whole, from any list of it. */
+function isPaidWithQuarter({ quarters }: Story, { place, periode, rise }: Debt): boolean {
+  if (place.program !== 'PKH' || rise) return false
+  return quarters.some(
+    ({ quarter, members }) =>
+      quarter === quarterOf(periode) && members.some((one) => place.members.includes(one)),
+  )
+}
+
+/** The family has changed again before the head saw the rise, so the head may have confirmed less. */
+function isOvertaken({ changedIn }: Story, { periode, rise }: Debt): boolean {
+  return rise !== undefined && changedIn > periode
+}
+
+function isWorth(story: Story, debt: Debt, jumlah: number | null): boolean {
+  if (debt.place.program === 'BPNT') return jumlah === SEMBAKO
+  const yearly = debt.rise ?? debt.place.jumlah
+  if (yearly === null || jumlah === null) return yearly === jumlah
+  if (debt.rise && story.verdict !== 'confirm') return false
+  return jumlah <= Math.ceil(yearly / 12) && (jumlah >= Math.floor(yearly / 12) || isOvertaken(story, debt))
+}

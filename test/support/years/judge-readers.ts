@@ -1,0 +1,121 @@
+import { openCase } from '../browser.ts'
+import { type Judged, listRanks } from './judge-places.ts'
+import { type Office, officersOf } from './office.ts'
+import {
+  familiesOf,
+  type Family,
+  formatFamily,
+  hasSealed,
+  isAdult,
+  membersOf,
+  noteFault,
+  type Person,
+  type Place,
+  PROGRAMS,
+  regencyOf,
+  type Story,
+} from './story.ts'
+
+/** BNBA and the partner's search say of each family what the payment lists say, and name nobody who is dead or sealed. */
+export function judgeLists({ story, bnba, partner }: Judged): void {
+  for (const [reader, named] of Object.entries({ BNBA: bnba, 'the partner': partner })) {
+    for (const { nama, isDead, isSealed } of story.people)
+      if ((isDead || isSealed) && named.some((one) => one.nama === nama))
+        noteFault(story, `${reader} names ${nama}`)
+    for (const family of familiesOf(story)) {
+      const members = membersOf(story, family)
+      const own = named.filter(({ nama }) => members.some((one) => one.nama === nama))
+      // outsiders read less of these families than the head does: the twin tests say what
+      if (hasSealed(story)) continue
+      compare(
+        story,
+        family,
+        reader,
+        own.flatMap(({ bantuan }) => bantuan),
+      )
+      for (const { desil } of own)
+        if (desil !== undefined && !listRanks(story, family).includes(Number(desil)))
+          noteFault(story, `${formatFamily(story, family)} has got decile ${desil}`)
+    }
+  }
+}
+
+/** While a change waits, a place is shown where its payee lives today. */
+function placesOf({ places }: Story, family: Family): Place[] {
+  return places.filter((one) => (one.payee ?? one).family === family)
+}
+
+function compare(story: Story, family: Family, reader: string, said: readonly string[]): void {
+  for (const program of PROGRAMS) {
+    const isPaid = placesOf(story, family).some((one) => one.program === program)
+    // its payee has left, and the head has not said yet who keeps it
+    const isOpen = story.places.some(
+      (one) =>
+        one.program === program &&
+        one.members.some((member) => member.family === family) &&
+        one.members.some((member) => member.family !== family),
+    )
+    if (said.includes(program) !== isPaid && !isOpen)
+      noteFault(
+        story,
+        `${reader} says that ${formatFamily(story, family)} gets ${isPaid ? 'no ' : ''}${program}`,
+      )
+  }
+}
+
+type Ticket = Parameters<typeof openCase>[1]
+
+/** Returns what compares a family's page at the counter, and its payee's own page, with the payment lists. */
+export function createPageJudge(office: Office): (story: Story, family: Family) => Promise<void> {
+  const tickets = new Map<string, Ticket>()
+
+  async function readOwnPage({ individu_id, family }: Person): Promise<string> {
+    const { verifier } = officersOf(regencyOf(family))
+    const known = { individu_id, dikenal: 'Warga desa ini.' }
+    const ticket =
+      tickets.get(individu_id) ??
+      (await office.post<Ticket>(verifier, `perkara/${office.newId()}/openAkses`, known)).hasil
+    tickets.set(individu_id, ticket)
+    return (await openCase(office.app, ticket)).body
+  }
+
+  return async (story, family) => {
+    const places = placesOf(story, family)
+    const reader = places[0]?.payee ?? membersOf(story, family).find((one) => isAdult(office.periode, one))
+    if (!reader) return
+    const url = `/petugas/keluarga/${reader.individu_id}?keperluan=dilayani`
+    const counter = plain(await office.get(officersOf(regencyOf(family)).verifier, url))
+    compare(
+      story,
+      family,
+      'the family’s page',
+      PROGRAMS.filter((one) => counter.includes(`(${one}) keluarganya menerima`)),
+    )
+    // sealing ends the PINs that others may know
+    if (hasSealed(story)) tickets.delete(reader.individu_id)
+    const page = await readOwnPage(reader)
+    const cardOf = (program: string): string =>
+      plain(new RegExp(`id="bantuan-${program}">(.*?)</p>`, 's').exec(page)?.[1] ?? '')
+    compare(
+      story,
+      family,
+      'the citizen’s page',
+      PROGRAMS.filter((one) => cardOf(one).includes(' Menerima ')),
+    )
+    for (const { program } of places) {
+      const shown = /Rp([\d.]+)/.exec(cardOf(program))?.[1]?.replaceAll('.', '')
+      // an amount is left out where it could tell of somebody who has gone
+      const mayHide = program === 'PKH' && (hasSealed(story) || story.hasMoved || story.verdict !== 'confirm')
+      const isRight = places.some(
+        (one) => one.program === program && one.jumlah === (shown ? Number(shown) : null),
+      )
+      if (!isRight && (shown || !mayHide))
+        noteFault(
+          story,
+          `the page of ${reader.nama} shows ${shown ? `Rp${shown}` : 'no amount'} for ${program}`,
+        )
+    }
+  }
+}
+
+const plain = (html: string): string => html.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')

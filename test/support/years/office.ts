@@ -1,0 +1,147 @@
+import assert from 'node:assert/strict'
+import type { FastifyInstance } from 'fastify'
+import { pino } from 'pino'
+import { addCaseRoutes } from '../../../src/channels/citizen/case/case-routes.tsx'
+import { createPenugasan, createPetugas } from '../../../src/core/petugas/petugas-store.ts'
+import { actorOf, type PeranPetugas } from '../../../src/core/petugas/petugas.ts'
+import { createJobs } from '../../../src/main/assembly/job-list.ts'
+import { readConfig } from '../../../src/main/settings/config.ts'
+import type { Actor } from '../../../src/platform/db/transaction.ts'
+import { createApp } from '../../../src/platform/http/app.ts'
+import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
+import { caseWeb } from '../case-web.ts'
+import { createTestDatabase } from '../database.ts'
+import { doorsOf } from '../office-client.ts'
+import { appointPenandatangan } from '../pengesahan.ts'
+import { act, actor, createRegency, type OfficerName, type Regency, runWithout } from '../regency.ts'
+import { AWAY, HOME } from './story.ts'
+
+type Role = { peran: PeranPetugas; kode_wilayah: string }
+
+/** The other regency's officers, and a head who has had no part in a contested case. */
+const MORE_OFFICERS = {
+  tarno: { peran: 'verifikator', kode_wilayah: AWAY },
+  wati: { peran: 'verifikator', kode_wilayah: AWAY },
+  kasim: { peran: 'kepala_opd', kode_wilayah: AWAY },
+  nurul: { peran: 'kepala_opd', kode_wilayah: HOME },
+} satisfies Record<string, Role>
+export type Officer = OfficerName | keyof typeof MORE_OFFICERS
+const TOKEN = 'token-petugas-'
+
+export function officersOf(kode_kabkota: string): Record<'verifier' | 'colleague' | 'head', Officer> {
+  return kode_kabkota === HOME
+    ? { verifier: 'budi', colleague: 'sri', head: 'hendra' }
+    : { verifier: 'tarno', colleague: 'wati', head: 'kasim' }
+}
+
+export function signIn(nama: Officer): Actor {
+  const role = (MORE_OFFICERS as Partial<Record<Officer, Role>>)[nama]
+  if (!role) return actor(nama as OfficerName)
+  return actorOf(uuidFrom('petugas', nama), role.peran, [{ ...role, kabkota: null }]) ?? assert.fail(nama)
+}
+
+/** One installation for two regencies: its API, its pages, its jobs and its clock. */
+export class Office {
+  readonly regency: Regency
+  readonly hasMinistry: boolean
+  readonly app: FastifyInstance
+  readonly #jobs: ReturnType<typeof createJobs>
+  #sent = 0
+  today = ''
+
+  static async open(hasMinistry: boolean): Promise<Office> {
+    const regency = await createRegency(await createTestDatabase())
+    await appointPenandatangan(regency)
+    await act(regency, 'sistem', async (sistem) => {
+      const term = { mulai: '2022-01-01', sampai: null, dasar: 'SK 1/2022' }
+      for (const [nama, role] of Object.entries(MORE_OFFICERS)) {
+        const petugas_id = uuidFrom('petugas', nama)
+        await createPetugas(sistem, { petugas_id, nama })
+        await createPenugasan(sistem, { petugas_id, ...role, ...term })
+      }
+    })
+    if (!hasMinistry) await runWithout(regency)
+    return new Office(regency, hasMinistry)
+  }
+
+  constructor(regency: Regency, hasMinistry: boolean) {
+    this.regency = regency
+    this.hasMinistry = hasMinistry
+    this.#jobs = createJobs({ ...regency.setara, purpose: 'nyata', config: readConfig({}) })
+    const cases = { ...caseWeb(regency.setara), now: () => new Date(this.today) }
+    this.app = createApp({
+      logger: pino({ level: 'error' }),
+      async findActor(token) {
+        const nama = token.replace(TOKEN, '') as Officer
+        const found = signIn(nama)
+        return { ...found, nama, roles: [found.peran] }
+      },
+      checkHealth: async () => ({ basis_data: true, migrasi: true, ruang: true }),
+      isDemo: false,
+      proxies: 0,
+      perMinute: 1e9,
+      routes: [doorsOf(regency), (app) => addCaseRoutes(app, cases)],
+    })
+  }
+
+  get periode(): string {
+    return this.today.slice(0, 7)
+  }
+
+  async setDay(day: number, periode = this.periode): Promise<void> {
+    this.today = `${periode}-${String(day).padStart(2, '0')}`
+    await this.regency.testDb.setJam(`${this.today}T09:00:00+07:00`)
+  }
+
+  newId(): string {
+    return uuidFrom('years', String((this.#sent += 1)))
+  }
+
+  /** Takes an act by the API. Returns its id, and what it hands out. */
+  async post<T>(nama: Officer, path: string, fields: object): Promise<{ id: string; hasil: T }> {
+    const payload = { peristiwa_id: this.newId(), ...fields }
+    const headers = { authorization: `Bearer ${TOKEN}${nama}` }
+    const answer = await this.app.inject({ method: 'POST', url: `/api/v1/${path}`, headers, payload })
+    assert.ok(answer.statusCode === 200, `${path}: ${answer.body}`)
+    return { id: payload.peristiwa_id, hasil: answer.json().hasil }
+  }
+
+  async get(nama: Officer, url: string): Promise<string> {
+    const answer = await this.app.inject({ url, headers: { authorization: `Bearer ${TOKEN}${nama}` } })
+    assert.ok(answer.statusCode === 200, `${url}: ${answer.body}`)
+    return answer.body
+  }
+
+  async query<T extends object>(text: string, ...values: unknown[]): Promise<T[]> {
+    return (await this.regency.testDb.owner.query<T>(text, values)).rows
+  }
+
+  /** Runs these scheduled jobs, and then whatever is enqueued, in its order. */
+  async work(...scheduled: string[]): Promise<void> {
+    for (const nama of scheduled) await this.#run({ nama, payload: {}, id: '0' })
+    for (;;) {
+      const [job] = await this.query<Queued>(
+        `delete from graphile_worker._private_jobs j using graphile_worker._private_tasks t
+         where t.id = j.task_id and j.id = (select min(id) from graphile_worker._private_jobs)
+         returning t.identifier as nama, j.payload, j.id::text`,
+      )
+      if (!job) return
+      await this.#run(job)
+    }
+  }
+
+  async #run({ nama, payload, id }: Queued): Promise<void> {
+    await (this.#jobs[nama] ?? assert.fail(`no job ${nama}`)).run(payload, id)
+  }
+
+  async close(): Promise<void> {
+    await this.app.close()
+    await this.regency.testDb.close()
+  }
+}
+
+interface Queued {
+  nama: string
+  payload: unknown
+  id: string
+}

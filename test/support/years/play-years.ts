@@ -1,0 +1,181 @@
+import { Random } from '../../../src/demo/simulasi/random.ts'
+import { admitPartners, decideMonth, decideNotes } from './authorities.ts'
+import { judgeArrears, oweRises } from './judge-arrears.ts'
+import { type Judged, judgePlaces } from './judge-places.ts'
+import { createPageJudge, judgeLists } from './judge-readers.ts'
+import { LIFE_EVENTS, sceneOf } from './life-events.ts'
+import { MISHAPS, signEndings } from './mishaps.ts'
+import { Office, officersOf } from './office.ts'
+import { createStory, populate } from './populate.ts'
+import { type Partner, partOf, readMonth } from './read-month.ts'
+import { listCasts, type Script } from './scripts.ts'
+import {
+  copyPeople,
+  familiesOf,
+  livingIn,
+  monthAt,
+  noteFault,
+  type Place,
+  PROGRAMS,
+  REGENCIES,
+  regencyOf,
+  resetPeople,
+  type Story,
+} from './story.ts'
+
+export interface Plan {
+  hasMinistry: boolean
+  months: number
+  scripts: readonly Script[]
+}
+
+interface Run {
+  office: Office
+  stories: readonly Story[]
+  /** By regency and programme. */
+  kuota: Map<string, number>
+  partners: readonly Partner[]
+  judgePages: ReturnType<typeof createPageJudge>
+}
+
+const EVENTS = { ...LIFE_EVENTS, ...MISHAPS }
+const UNDECIDED_MONTH = 4
+/** In these months the quotas have room for all, which shows who is ranked or excluded wrongly. In all others they are full. */
+const ROOMY_MONTHS: readonly number[] = [5, 15]
+const ROOM = 10_000
+/** Of the families to whom nothing has happened, this share opens its pages in a month. */
+const SAMPLE = 0.02
+
+/** Plays the scripts in one new register. Returns their stories, each with the invariants that broke in it. */
+export async function playYears({ hasMinistry, months, scripts }: Plan): Promise<Story[]> {
+  const cast = new Map(
+    scripts.map((script, at) => [createStory(script.title, listCasts(script), at), script]),
+  )
+  const stories = [...cast.keys()]
+  const office = await Office.open(hasMinistry)
+  const run: Run = { office, stories, kuota: new Map(), partners: [], judgePages: createPageJudge(office) }
+  try {
+    await populate(office, stories)
+    for (let at = 0; at < months; at += 1) {
+      await playEvents(office, cast, at)
+      await office.setDay(17, monthAt(at))
+      if (at % 12 === 0) run.partners = await admitPartners(office)
+      await decideNotes(office, stories)
+      if (hasMinistry && at === UNDECIDED_MONTH) {
+        for (const story of stories) skipMonth(story, office.periode)
+        continue
+      }
+      if (hasMinistry) {
+        await signEndings(office, stories)
+        await setKuota(run, at)
+        await decideMonth(office)
+      }
+      await office.setDay(21)
+      await judgeMonth(run)
+    }
+  } finally {
+    await office.close()
+  }
+  return stories
+}
+
+/** Every family's first event is on the first of the month, its second on the second. */
+async function playEvents(office: Office, cast: ReadonlyMap<Story, Script>, at: number): Promise<void> {
+  for (const [story, { verdicts }] of cast) story.verdict = verdicts?.[at] ?? 'confirm'
+  const days = Math.max(...cast.values().map(({ events }) => events[at]?.length ?? 0))
+  for (let day = 1; day <= days; day += 1) {
+    await office.setDay(day, monthAt(at))
+    for (const [story, { events }] of cast) {
+      const name = events[at]?.[day - 1]
+      const scene = sceneOf(office, story)
+      // after a fault the story and the register have parted
+      if (!name || story.faults.length > 0 || (scene.she.isDead && name in LIFE_EVENTS)) continue
+      const played = EVENTS[name](scene)
+      if (!played) continue
+      story.diary.push(`${office.today} ${name}`)
+      story.changedIn = office.periode
+      await played.catch((error: unknown) => noteFault(story, String(error)))
+    }
+    await office.work()
+  }
+}
+
+function skipMonth(story: Story, periode: string): void {
+  if (story.faults.length > 0) return
+  story.diary.push(`${periode} is not decided`)
+  story.debts.push(...story.places.map((place) => ({ place, periode })))
+}
+
+async function setKuota({ office, stories, kuota }: Run, at: number): Promise<void> {
+  if (at > 0 && !ROOMY_MONTHS.includes(at) && !ROOMY_MONTHS.includes(at - 1)) return
+  const places = stories.flatMap((story) => story.places)
+  for (const kode_kabkota of REGENCIES)
+    for (const program of PROGRAMS) {
+      const held = places.filter((one) => one.program === program && regencyOf(one.family) === kode_kabkota)
+      const jumlah = ROOMY_MONTHS.includes(at) ? ROOM : held.length
+      await office.post('ratna', 'kuota/recordKuota', {
+        program,
+        kode_kabkota,
+        periode: office.periode,
+        jumlah,
+        dasar: 'SK 9/2026',
+      })
+      kuota.set(kode_kabkota + program, jumlah)
+    }
+}
+
+async function judgeMonth({ office, stories, kuota, partners, judgePages }: Run): Promise<void> {
+  const { periode, hasMinistry } = office
+
+  const month = await readMonth(office, partners, stories)
+  const taken = Map.groupBy(month.ledger, (one) => one.kode_kabkota + one.program)
+  const countFree = (kode: string, program: string): number =>
+    (kuota.get(kode + program) ?? 0) - (taken.get(kode + program)?.length ?? 0)
+  for (const story of stories.filter(({ faults }) => faults.length === 0)) {
+    const before = story.places.map(formatPlace)
+    judgeStory({ ...partOf(month, story.surname), story, periode, hasMinistry, countFree })
+    const random = new Random(story.title, periode)
+    for (const family of familiesOf(story)) {
+      const hasEvent = story.changedIn === periode && family === livingIn(story)[0]?.family
+      const hasChanged =
+        periode > monthAt(0) &&
+        story.places.some((one) => one.family === family && !before.includes(formatPlace(one)))
+      if (hasEvent || hasChanged || random.chance(SAMPLE))
+        await judgePages(story, family).catch((error: unknown) => noteFault(story, String(error)))
+    }
+  }
+  for (const { perkara_id, kode_kabkota } of month.reviews)
+    await office.post(officersOf(kode_kabkota).verifier, `perkara/${perkara_id}/assessKelayakan`, {
+      ke: 'layak',
+    })
+}
+
+function formatPlace({ program, payee, jumlah }: Place): string {
+  return `${program} ${payee?.nama} ${jumlah}`
+}
+
+/** The lists are judged by the families as the head last confirmed them, the other readers by those of today. */
+function judgeStory(judged: Judged): void {
+  const { story, periode, rows, arrears, reviews } = judged
+  const said = [
+    ...rows.map(({ program, nama, jumlah }) => `${program} ${nama}${jumlah === null ? '' : ` Rp${jumlah}`}`),
+    ...arrears.map((one) => `arrear of ${one.periode} ${one.program} ${one.nama}`),
+    ...reviews.map(({ program, nama }) => `review of ${program} ${nama}`),
+  ]
+  const line = `lists: ${said.toSorted().join('; ') || 'nothing'}`
+  const isSame = story.diary.at(-1)?.endsWith(line)
+  story.diary.push(`${periode} ${line}`)
+  const today = copyPeople(story)
+  resetPeople(story, story.confirmed.people)
+  story.places = judgePlaces(judged)
+  judgeArrears(judged)
+  for (const family of familiesOf(story)) {
+    const held = story.places.flatMap((one) => (one.family === family ? one.program : []))
+    family.isNew = false
+    family.claims = new Set([...held, ...(story.verdict === 'confirm' ? [] : family.claims)])
+  }
+  resetPeople(story, today)
+  if (story.verdict !== 'confirm') oweRises(story, periode)
+  judgeLists(judged)
+  if (isSame && story.faults.length === 0) story.diary.pop()
+}
