@@ -60,8 +60,9 @@ export async function carryPlaces(act: Act, moved: Moved, { whole, keluarga_id }
       continue
     }
     const members = [place, ...belonging.filter((one) => one.keluarga_id === place.keluarga_id)]
+    // who moves with the whole family has stayed in it
     const heir = transferPlace(
-      place,
+      whole === place.keluarga_id ? { ...place, keluarga_id } : place,
       members.flatMap((one) => people.get(one.individu_id) ?? []),
     )
     if (heir === keluarga_id && (await takeAway(act, moved, place))) carried.push(row)
