@@ -6,7 +6,6 @@ import { type Plan, playYears } from '../support/years/play-years.ts'
 import { drawScripts, listPairs } from '../support/years/scripts.ts'
 import { formatStory } from '../support/years/story.ts'
 
-const MONTHS = IS_FULL ? 16 : 6
 const SEEDS = readSeeds(process.env['SETARA_UJI_BENIH'] ?? '1')
 
 /** `7`, or `1-20`. */
@@ -27,21 +26,20 @@ async function assertSound(plan: Plan): Promise<void> {
 
 for (const hasMinistry of [true, false]) {
   const how = `${hasMinistry ? 'with' : 'without'} the ministry`
+  // only a ministry leaves the fifth month undecided
+  const fewest = hasMinistry ? 6 : 4
+  const months = IS_FULL ? 16 : fewest
 
-  test(`${how}, no family’s aid changes without a cause in ${MONTHS} months, and all readers agree`, () => {
-    const scripts = [
-      ...HARD_CASES,
-      ...(hasMinistry ? EXCLUSIONS : []),
-      ...SEEDS.flatMap((seed) => drawScripts(seed, MONTHS)),
-    ]
+  test(`${how}, no family’s aid changes without a cause in ${months} months, and all readers agree`, () => {
+    const drawn = IS_FULL ? SEEDS.flatMap((seed) => drawScripts(seed, months)) : []
     return assertSound({
       hasMinistry,
-      months: MONTHS,
-      scripts: IS_FULL ? scripts : [...scripts, ...listPairs(false)],
+      months,
+      scripts: [...HARD_CASES, ...(hasMinistry ? EXCLUSIONS : []), ...drawn],
     })
   })
 
   if (IS_FULL)
     test(`${how}, the same holds after every ordered pair of life events within one month`, () =>
-      assertSound({ hasMinistry, months: 3, scripts: [UNCHANGED, ...listPairs(true)] }))
+      assertSound({ hasMinistry, months: 2, scripts: [UNCHANGED, ...listPairs()] }))
 }

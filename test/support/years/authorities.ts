@@ -1,5 +1,6 @@
 import { findBundles } from '../../../src/benefits/pembayaran/catatan/catatan-store.ts'
 import { addDays } from '../../../src/platform/lib/date.ts'
+import { PINDAH_JOB } from '../../../src/records/individu/move-regency.ts'
 import { IZIN } from '../mitra.ts'
 import { act } from '../regency.ts'
 import { type Office, officersOf, signIn } from './office.ts'
@@ -24,6 +25,9 @@ export async function decideNotes(office: Office, stories: readonly Story[]): Pr
         await office.post(head, `catatan_bantuan/${verdict}Catatan`, { catatan_dipilih })
     await office.work()
   }
+  // moves that have waited for the head
+  if (stories.some(({ hasMoved, changedIn }) => hasMoved && changedIn === office.periode))
+    await office.work(PINDAH_JOB)
   for (const story of stories.filter(({ verdict }) => verdict === 'confirm')) {
     const { changedIn, confirmed } = story
     const periode = changedIn === confirmed.changedIn ? confirmed.periode : office.periode
@@ -59,11 +63,7 @@ export async function admitPartners(office: Office): Promise<Partner[]> {
       hari_terakhir: addDays(office.today, 365),
     }
     await office.post(office.hasMinistry ? 'ratna' : verifier, 'mitra/recordMitra', izin)
-    const { hasil } = await office.post<{ kunci_mitra: string }>(
-      office.hasMinistry ? 'joko' : head,
-      'mitra/recordMitra',
-      izin,
-    )
+    const { hasil } = await office.post(office.hasMinistry ? 'joko' : head, 'mitra/recordMitra', izin)
     partners.push({ sender_id, kunci: hasil.kunci_mitra })
   }
   return partners

@@ -37,6 +37,11 @@ export const HARD_CASES: readonly Script[] = [
     family: COUPLE,
     events: { 1: ['they move to another regency'] },
   },
+  {
+    title: 'the payee leaves, and the others move',
+    family: COUPLE,
+    events: { 1: ['another adult leaves', 'they move to another regency'] },
+  },
   UNCHANGED,
   {
     title: 'a lone mother marries',

@@ -50,6 +50,8 @@ export function judgePlaces(judged: Judged): Place[] {
     if (heirs.length === 0) story.ended.push({ place, periode })
     else if (!places.some(({ family, program }) => program === place.program && heirs.includes(family)))
       noteFault(story, `the ${place.program} of ${place.payee?.nama} is lost`)
+    else if (place.tempat_id && !places.some((one) => continues(story, one, place)))
+      noteFault(story, `the ledger has lost the id of the ${place.program} of ${place.payee?.nama}`)
   }
   if (
     ledger.length !== places.length ||
@@ -60,6 +62,12 @@ export function judgePlaces(judged: Judged): Place[] {
       `the ledger does not have each place once: ${ledger.map((one) => `${one.program} ${one.nama}`)}`,
     )
   return places
+}
+
+/** One of its members has the place under its old id, or has joined another old place. */
+function continues({ places }: Story, now: Place, { program, members }: Place): boolean {
+  const isOld = places.some((one) => one.program === program && one.tempat_id === now.tempat_id)
+  return now.program === program && isOld && now.members.some((one) => members.includes(one))
 }
 
 /** A place stays where a member has stayed. Otherwise it follows its payee, or else an adult, or else a child. */
@@ -118,9 +126,6 @@ function judgeFamily(judged: Judged, family: Family, program: Program): Place | 
     fault(`${payee?.nama} is paid now, without a confirmed cause`)
   if (entry?.nama !== line.nama || (program === 'PKH' && entry.jumlah !== line.jumlah))
     fault('the ledger differs from the list')
-  const kept = inherited.filter((one) => one.tempat_id && findHeirs(periode, one).length === 1)
-  if (kept.length > 0 && sources.every(({ tempat_id }) => tempat_id !== entry?.tempat_id))
-    fault('the ledger has lost the id of its place')
   const toddlers = members.filter(
     (one) => ageIn(periode, one) <= 6 || sources.some((source) => source.toddlers.includes(one)),
   )

@@ -74,7 +74,7 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
     const known = { individu_id, dikenal: 'Warga desa ini.' }
     const ticket =
       tickets.get(individu_id) ??
-      (await office.post<Ticket>(verifier, `perkara/${office.newId()}/openAkses`, known)).hasil
+      (await office.post(verifier, `perkara/${office.newId()}/openAkses`, known)).hasil
     tickets.set(individu_id, ticket)
     return (await openCase(office.app, ticket)).body
   }
@@ -89,7 +89,7 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
       story,
       family,
       'the family’s page',
-      PROGRAMS.filter((one) => counter.includes(`(${one}) keluarganya menerima`)),
+      PROGRAMS.filter((one) => new RegExp(`${one}\\) (keluarganya|${reader.nama}) menerima`).test(counter)),
     )
     // sealing ends the PINs that others may know
     if (hasSealed(story)) tickets.delete(reader.individu_id)

@@ -98,7 +98,7 @@ export class Office {
   }
 
   /** Takes an act by the API. Returns its id, and what it hands out. */
-  async post<T>(nama: Officer, path: string, fields: object): Promise<{ id: string; hasil: T }> {
+  async post(nama: Officer, path: string, fields: object): Promise<{ id: string; hasil: Handed }> {
     const payload = { peristiwa_id: this.newId(), ...fields }
     const headers = { authorization: `Bearer ${TOKEN}${nama}` }
     const answer = await this.app.inject({ method: 'POST', url: `/api/v1/${path}`, headers, payload })
@@ -139,6 +139,9 @@ export class Office {
     await this.regency.testDb.close()
   }
 }
+
+/** Each act has only its own of these. */
+type Handed = Record<'tiket' | 'pin' | 'kunci_mitra', string>
 
 interface Queued {
   nama: string

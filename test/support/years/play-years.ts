@@ -82,7 +82,7 @@ export async function playYears({ hasMinistry, months, scripts }: Plan): Promise
 /** Every family's first event is on the first of the month, its second on the second. */
 async function playEvents(office: Office, cast: ReadonlyMap<Story, Script>, at: number): Promise<void> {
   for (const [story, { verdicts }] of cast) story.verdict = verdicts?.[at] ?? 'confirm'
-  const days = Math.max(...cast.values().map(({ events }) => events[at]?.length ?? 0))
+  const days = Math.max(...[...cast.values()].map(({ events }) => events[at]?.length ?? 0))
   for (let day = 1; day <= days; day += 1) {
     await office.setDay(day, monthAt(at))
     for (const [story, { events }] of cast) {

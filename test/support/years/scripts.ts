@@ -45,10 +45,10 @@ export function listCasts({ family, suitors, events }: Script): Cast[] {
 const EVENTS = Object.keys(LIFE_EVENTS) as EventName[]
 const LONE = Object.keys(LONE_EVENTS) as EventName[]
 
-/** A family for each ordered pair of life events. Unless `isWhole`, each event is the first of one pair, and the second of one. */
-export function listPairs(isWhole: boolean): Script[] {
-  return EVENTS.flatMap((first, at) =>
-    EVENTS.filter((_, next) => isWhole || next === (at + 11) % EVENTS.length).map((second) => ({
+/** A family for each ordered pair of life events. */
+export function listPairs(): Script[] {
+  return EVENTS.flatMap((first) =>
+    EVENTS.map((second) => ({
       title: `${first}, then ${second}`,
       family: aided(WIFE, HUSBAND, TODDLER, child('2017-04-20')),
       events: { 1: [first, second] },
@@ -68,9 +68,9 @@ export function drawScripts(seed: number, months: number): Script[] {
     for (let at = 1; at < months; at += 1) {
       if (!random.chance(0.13)) continue
       const isLate = random.chance(0.25)
-      events[at] = Array.from({ length: random.chance(0.3) ? 2 : 1 }, () =>
-        random.pick(isLate ? LONE : EVENTS),
-      )
+      // a move waits for the head while an earlier change does, so nothing can follow it in that month
+      const length = random.chance(0.3) && !verdicts[at - 1] ? 2 : 1
+      events[at] = Array.from({ length }, () => random.pick(isLate ? LONE : EVENTS))
       if (isLate) verdicts[at] = 'wait'
     }
     return { title: `seed ${seed}, family ${number}`, family, events, verdicts }
