@@ -42,6 +42,12 @@ export const HARD_CASES: readonly Script[] = [
     family: COUPLE,
     events: { 1: ['another adult leaves', 'they move to another regency'] },
   },
+  {
+    title: 'a rise waits while the amount is held',
+    family: aided(WIFE, child('2019-11-15')),
+    events: { 1: ['she is pregnant'] },
+    verdicts: { 1: 'wait' },
+  },
   UNCHANGED,
   {
     title: 'a lone mother marries',

@@ -1,6 +1,7 @@
+import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { findHeirs, type Judged } from './judge-places.ts'
 import { priceOf, SEMBAKO } from './price.ts'
-import { type Debt, isAdult, membersOf, noteFault, type Story } from './story.ts'
+import { type Debt, familiesOf, isAdult, membersOf, noteFault, type Place, type Story } from './story.ts'
 
 /** Each owed month is on one list of arrears, as soon as somebody can be paid, and nothing else is. */
 export function judgeArrears({ story, periode, arrears }: Judged): void {
@@ -45,7 +46,22 @@ export function judgeArrears({ story, periode, arrears }: Judged): void {
 export function oweRises(story: Story, periode: string): void {
   for (const place of story.places.filter(({ program }) => program === 'PKH')) {
     const rise = priceOf(periode, membersOf(story, place.family)) - (place.jumlah ?? Infinity)
-    if (rise > 0) story.debts.push({ place, periode, rise })
+    if (rise > 0) story.debts.push({ place, periode, rise, waitsSince: periode })
+  }
+  for (const family of familiesOf(story)) if (family.isNew) family.waitsSince ??= periode
+}
+
+/** A confirmed split is owed the Sembako for which it has waited. The PKH of its members went to the old family. */
+export function oweSplits(story: Story, before: readonly Place[]): void {
+  for (const place of story.places.filter(({ program }) => program === 'BPNT')) {
+    const { isNew, waitsSince } = place.family
+    const sources = before.filter(
+      ({ program, members }) => program === 'BPNT' && members.some((one) => place.members.includes(one)),
+    )
+    const isHeir = sources.some((one) => findHeirs(place.periode, one).includes(place.family))
+    if (!isNew || !waitsSince || sources.length === 0 || isHeir) continue
+    for (let periode = waitsSince; periode < place.periode; periode = addPeriode(periode, 1))
+      story.debts.push({ place, periode, waitsSince })
   }
 }
 
@@ -62,9 +78,9 @@ function isPaidWithQuarter({ quarters }: Story, { place, periode, rise }: Debt):
   )
 }
 
-/** The family has changed again before the head saw the rise, so the head may have confirmed less. */
-function isOvertaken({ changedIn }: Story, { periode, rise }: Debt): boolean {
-  return rise !== undefined && changedIn > periode
+/** The family has changed again before the head saw the change, so the head may have confirmed less. */
+function isOvertaken({ changedIn }: Story, { waitsSince }: Debt): boolean {
+  return waitsSince !== undefined && changedIn > waitsSince
 }
 
 function isWorth(story: Story, debt: Debt, jumlah: number | null): boolean {

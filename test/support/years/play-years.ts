@@ -1,6 +1,6 @@
 import { Random } from '../../../src/demo/simulasi/random.ts'
 import { admitPartners, decideMonth, decideNotes } from './authorities.ts'
-import { judgeArrears, oweRises } from './judge-arrears.ts'
+import { judgeArrears, oweRises, oweSplits } from './judge-arrears.ts'
 import { type Judged, judgePlaces } from './judge-places.ts'
 import { createPageJudge, judgeLists } from './judge-readers.ts'
 import { LIFE_EVENTS, sceneOf } from './life-events.ts'
@@ -167,7 +167,9 @@ function judgeStory(judged: Judged): void {
   story.diary.push(`${periode} ${line}`)
   const today = copyPeople(story)
   resetPeople(story, story.confirmed.people)
+  const before = story.places
   story.places = judgePlaces(judged)
+  oweSplits(story, before)
   judgeArrears(judged)
   for (const family of familiesOf(story)) {
     const held = story.places.flatMap((one) => (one.family === family ? one.program : []))
@@ -175,7 +177,7 @@ function judgeStory(judged: Judged): void {
     family.claims = new Set([...held, ...(story.verdict === 'confirm' ? [] : family.claims)])
   }
   resetPeople(story, today)
-  if (story.verdict !== 'confirm') oweRises(story, periode)
+  if (judged.hasMinistry && story.verdict !== 'confirm') oweRises(story, periode)
   judgeLists(judged)
   if (isSame && story.faults.length === 0) story.diary.pop()
 }

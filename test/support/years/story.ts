@@ -32,6 +32,8 @@ export interface Family {
   desil: number
   /** It has split off since the last list. */
   isNew: boolean
+  /** The first of the ministry's lists that its split has missed by waiting for the head. */
+  waitsSince?: string
   /** Places that its members' way since the last list may have brought, beside those that it must have. */
   claims: Set<Program>
   /** The facts on which an officer has found that it qualifies. */
@@ -60,6 +62,8 @@ export interface Debt {
   place: Place
   /** Rupiah a year that a confirmed change adds to a month which was paid. */
   rise?: number
+  /** Of a backdated change: the first list that it missed. */
+  waitsSince?: string
 }
 
 /** A family, and those into which it marries. No two stories share a person, so each is judged alone. */
