@@ -6,7 +6,6 @@ import { countedSql, insertCatatanBantuan, isUndecidedSql, isOneHand } from './c
 import type { IndividuVersi } from './individu.ts'
 import { findFaktaBulk, findVersionsBulk } from './open-individu.ts'
 import { findAided, findPenerima, lastPayeeBirth } from './penerima.ts'
-import { periodeOf } from '../periode/wib.ts'
 
 /** Somebody whose name or NIK is being replaced, with the version that still has the old ones. */
 interface Renamed {
@@ -62,7 +61,7 @@ async function findPaid(
     select a.individu_id, h.program from (select * from anggota_keluarga where ${whose} and sampai is null) a
     join hak h on h.keluarga_id = a.keluarga_id and h.kode_kabkota = a.kode_kabkota and h.program <> 'PIP'
     join individu i on i.individu_id = h.individu_id and i.kode_kabkota = h.kode_kabkota
-    where i.tanggal_lahir > ${lastPayeeBirth(periodeOf(act.now))}::date
+    where i.tanggal_lahir > ${lastPayeeBirth(act.now.toISOString())}::date
     union all
     select individu_id, 'PBI' from pbi_tempat where ${whose}
     union all
