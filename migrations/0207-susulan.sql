@@ -66,7 +66,7 @@ grant update (disusulkan) on kelayakan_utang to setara_petugas, setara_nasional,
 
 -- A report that a payment failed waits for the head, who says once whether it is owed again. Null: any other report, or
 -- one that an earlier release stored.
-alter table pembayaran add column putusan_susulan text;
+alter table pembayaran add column if not exists putusan_susulan text;
 alter table pembayaran add constraint pembayaran_putusan check (putusan_susulan in ('menunggu', 'terutang', 'dibayar')) not valid;
 create index if not exists pembayaran_menunggu on pembayaran (kode_kabkota) where putusan_susulan = 'menunggu';
 create policy putus on pembayaran for update to setara_petugas
