@@ -23,7 +23,7 @@ const REPETITIONS = 3
 /** What grows with the register, and why. */
 const GROWING: Readonly<Record<string, RegExp>> = {
   'jobs that check or count everything again':
-    /^job (log\.bandingkan|keluarga\.menunggu_desil|impor\.anomali|bnba\.hitung|keluarga\.pengasuhan)$/,
+    /^job (log\.bandingkan|keluarga\.menunggu_desil|impor\.anomali|bnba\.hitung|keluarga\.pengasuhan|penetapan\.ramalan)$/,
   'lists of people that are nearly empty, so no village fills their page':
     /\/indikator\/(padan|mutakhir|diperbarui)\?.*sisi/,
   'totals of everybody': / \/petugas\/bnba$/,

@@ -31,6 +31,7 @@ import { findHeld } from './held-places.ts'
 import type { Part } from './split-list.ts'
 import { SERVED } from '../program/load-programs.ts'
 import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
+import { isForPupils } from './pupils.ts'
 
 /** A place that a list does not pay. `isCarried`: an earlier download has, so it stops with the next month. */
 export interface Withheld {
@@ -104,11 +105,6 @@ export async function findResumed(act: Act, part: Part): Promise<string[]> {
     act.tx,
   )
   return (await findNewest(act, part, rows)).map((place) => holderIn(part, place))
-}
-
-/** Pupils have accounts of their own, so they need no guardian. */
-export function isForPupils(program: string): boolean {
-  return SERVED.some((one) => one.program === program && one.file.unit === 'pelajar')
 }
 
 function isPersonal({ program }: Part): boolean {

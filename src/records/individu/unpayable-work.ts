@@ -14,7 +14,7 @@ import { formatPeriode } from '../../core/periode/calendar.ts'
 
 const OWNERS: readonly string[] = ['verifikator', 'kepala_opd']
 const GUARDIAN_DAYS = 7
-const MOST_SHOWN = 100
+const MOST_SHOWN = 20
 
 export const unpayableWork: Work = defineWork('penahanan', {
   owners: OWNERS,
@@ -28,7 +28,10 @@ export const unpayableWork: Work = defineWork('penahanan', {
 export async function lookUnpayable(act: Act): Promise<Section[]> {
   const all = OWNERS.includes(act.actor.peran) ? await findOwn(act) : []
   if (all.length === 0) return []
-  const shown = all.toSorted((a, b) => a.hasil.localeCompare(b.hasil)).slice(0, MOST_SHOWN)
+  // children first: only for them can an officer act at once
+  const shown = all
+    .toSorted((a, b) => a.sebab.localeCompare(b.sebab) || a.hasil.localeCompare(b.hasil))
+    .slice(0, MOST_SHOWN)
   const open: Person[] = []
   for (const person of await findRecordBulk(
     act,
@@ -62,6 +65,8 @@ export async function lookUnpayable(act: Act): Promise<Section[]> {
       mayName ? { text, href: `/petugas/individu/recordKuasa?individu_id=${individu_id}` } : text,
     ]
   })
+  if (all.length > shown.length)
+    rows.push([say('catatan_bantuan.lainnya', { jumlah: all.length - shown.length }), '', '', ''])
   const columns = [say('nama'), say('label.program'), say('label.keadaan'), say('label.selanjutnya')]
   return [{ title: say('penahanan.judul'), columns, rows }]
 }

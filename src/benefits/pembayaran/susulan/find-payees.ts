@@ -5,11 +5,12 @@ import { type Member, type Belonging, transferPlace } from '../../../core/kepese
 import { isListableSql } from '../../../core/penduduk/awaited.ts'
 import type { ArrearsList, Payee, StoredArrear } from './susulan-store.ts'
 import { type Balance, findBalances } from './balance.ts'
-import { isForPupils } from '../withhold.ts'
 import { findUnpayable } from '../../../core/kepesertaan/payee/unpayable.ts'
 import type { People } from '../../../core/kepesertaan/payee/dead-or-young.ts'
 import { findGuardians } from '../../../core/kepesertaan/payee/guardians.ts'
 import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { isForPupils } from '../pupils.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
 
 /** A living person, with their family and village of today. */
 interface Person extends Payee, Member {
@@ -71,7 +72,7 @@ async function findLiving(
   ids: readonly string[],
 ): Promise<Map<string, Person>> {
   if (ids.length === 0) return new Map()
-  const { rows } = await sql<Person & { record_id: string }>`
+  const query = sql<Person & { record_id: string }>`
     select r.individu_id as record_id, i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_desa,
       date_part('year', age(${dateOf(act.now)}::date, i.tanggal_lahir))::int as umur,
       i.protection_level = 'tersegel' as "isSealed", i.pindah_id
@@ -79,7 +80,8 @@ async function findLiving(
     join individu i on i.individu_id = coalesce(r.digabung_ke, r.individu_id) and i.kode_kabkota = r.kode_kabkota
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where r.kode_kabkota = ${kode_kabkota} and r.individu_id = any (${ids}::uuid[]) and i.dihapus_pada is null
-      and (i.status_hidup = 'pindah' or ${isListableSql('i', { kode_kabkota })})`.execute(act.tx)
+      and (i.status_hidup = 'pindah' or ${isListableSql('i', { kode_kabkota })})`
+  const { rows } = await withPlan(act, 'byKeys', () => query.execute(act.tx))
   return new Map(rows.map(({ record_id, ...person }) => [record_id, person]))
 }
 

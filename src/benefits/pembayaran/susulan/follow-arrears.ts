@@ -8,7 +8,7 @@ import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/ar
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { NATIONAL_PROGRAMS } from '../../program/daerah.ts'
-import { findBatches, findBatch, recordExits } from './susulan-store.ts'
+import { findBatches, findBatch, recordExits, mayBePayableSql } from './susulan-store.ts'
 import { findBalances } from './balance.ts'
 import { type Payable, findPayees } from './find-payees.ts'
 
@@ -28,7 +28,8 @@ export async function runArrears(deps: ActDeps, sistem: Actor, isi: unknown): Pr
  */
 export async function followArrears(act: Act, kode_kabkota: string): Promise<void> {
   await holdLists(act, kode_kabkota)
-  for (const ids of await findBatches(act, kode_kabkota, sql`k.lewat is null`)) {
+  const which = sql`k.lewat is null and ${await mayBePayableSql(act, kode_kabkota)}`
+  for (const ids of await findBatches(act, kode_kabkota, which)) {
     const balances = await findBalances(act, await findBatch(act, kode_kabkota, ids))
     const settled = balances.filter(({ outstanding }) => outstanding === 0)
     await recordExits(act, { lewat: 'dibayar', periode: periodeOf(act.now) }, settled)

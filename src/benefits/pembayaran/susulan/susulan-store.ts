@@ -4,6 +4,9 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { createSign, insertGuarded } from '../../../platform/audit/ledger.ts'
 import { type Arrear, signArrear } from '../../../core/kepesertaan/hak/arrears.ts'
 import type { Terms } from '../../../core/kepesertaan/hak/entries.ts'
+import { isForPupils } from '../pupils.ts'
+import { SERVED } from '../../program/load-programs.ts'
+import { findLoneChildren } from '../../../core/kepesertaan/payee/lone-children.ts'
 
 /** The values of `isi_daftar` that ask for arrears: the bank's list, and the head's of sealed payees. */
 export const ARREARS_LISTS = ['susulan', 'susulan_dilindungi'] as const
@@ -32,6 +35,12 @@ export interface StoredArrear extends Arrear {
 
 /** Conditions are about the arrear `s` and its exit `k`. This one: no download has carried it, and it is still here. */
 export const IS_UNSENT: RawBuilder<unknown> = sql`(k.lewat is null or k.berkas_id is null and k.lewat like 'susulan%')`
+
+/** And this one: it does not surely wait for a guardian. */
+export async function mayBePayableSql(act: Act, kode_kabkota: string): Promise<RawBuilder<unknown>> {
+  const forPupils = SERVED.map(({ program }) => program).filter(isForPupils)
+  return sql`(s.program = any (${forPupils}::text[]) or s.individu_id <> all (${await findLoneChildren(act, kode_kabkota)}::uuid[]))`
+}
 
 /** Without those that were issued again. */
 function fromSql(kode_kabkota: string, which: RawBuilder<unknown>): RawBuilder<unknown> {

@@ -3,9 +3,10 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { monthOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { ListAsk } from '../recipients.ts'
-import { IS_UNSENT, findArrears } from './susulan-store.ts'
+import { IS_UNSENT, findArrears, mayBePayableSql } from './susulan-store.ts'
 import { type Payable, findPayable, listOf } from './find-payees.ts'
 import { findLastRound, isOpenList } from './arrears-list.ts'
+import { sql } from 'kysely'
 
 /** The newest so many tell which lists wait, however many rows those have. */
 const MOST = 500
@@ -21,7 +22,8 @@ interface Untaken {
 export async function findUntakenArrears(act: Act): Promise<Untaken[]> {
   const lists: Untaken[] = []
   for (const kode_kabkota of act.actor.peran === 'kepala_opd' ? act.actor.kabkota.split(',') : []) {
-    const found = await withPlan(act, 'bulk', () => findArrears(act, kode_kabkota, IS_UNSENT, MOST))
+    const which = sql`${IS_UNSENT} and ${await mayBePayableSql(act, kode_kabkota)}`
+    const found = await withPlan(act, 'bulk', () => findArrears(act, kode_kabkota, which, MOST))
     const payable = await findPayable(act, found)
     const byList = Map.groupBy(payable, (one) => `${one.program} ${listOf(one)} ${one.keluar?.periode}`)
     for (const oldest of [...byList.values()].flatMap((own) => own.slice(0, 1))) {

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { findDead, type People } from './dead-or-young.ts'
 import type { Kuasa } from './kuasa.ts'
 import { findGuardians } from './guardians.ts'
+import { findLoneChildren } from './lone-children.ts'
 
 export type Unpayable = 'meninggal' | 'anak'
 
@@ -44,10 +45,11 @@ export async function findUnresolved(act: Act, kode_kabkota: string): Promise<Pe
     where p.kode_kabkota = ${kode_kabkota}
     order by p.tempat_id, p.program, p.sebab, p.hasil, p.waktu`.execute(act.tx)
   if (rows.length === 0) return []
-  const individuIds = rows.map(({ individu_id }) => individu_id)
+  const alone = new Set(await findLoneChildren(act, kode_kabkota))
+  const individuIds = rows.map(({ individu_id }) => individu_id).filter((id) => !alone.has(id))
   const guardians = await findGuardians(act, { kode_kabkota, individuIds })
   const causes = await findUnpayable(act, { kode_kabkota, individuIds, guardians })
   return rows
-    .filter(({ individu_id, sebab }) => causes.get(individu_id) === sebab)
+    .filter(({ individu_id, sebab }) => (alone.has(individu_id) ? 'anak' : causes.get(individu_id)) === sebab)
     .toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
 }
