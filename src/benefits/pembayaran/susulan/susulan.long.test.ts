@@ -290,6 +290,10 @@ test('without the ministry, a withheld month of PKH is an arrear only if no list
     'Hana 2027-05 Bi Ida',
     'Hana 2027-06 Bi Ida',
   ])
+  const readPage = async ({ individu_id }: typeof gita) =>
+    (await ask('hendra', 'GET', `/petugas/keluarga/${individu_id}?keperluan=dilayani`)).body
+  assert.match(await readPage(hana), /Bantuan yang masih terutang/)
+  assert.doesNotMatch(await readPage(gita), /Bantuan yang masih terutang/)
 })
 
 test('a returned line of PKH is owed for its whole quarter', async () => {

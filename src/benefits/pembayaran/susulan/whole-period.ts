@@ -17,7 +17,10 @@ export async function findPeriodStates(
   const states = new Map<string, PeriodState>()
   const waiting = arrears.filter(
     ({ sebab, tambahan, keluar, periode }) =>
-      !['gagal', 'ulang'].includes(sebab) && !tambahan && !keluar && listPeriod(program, periode).length > 1,
+      !['gagal', 'ulang'].includes(sebab) &&
+      !tambahan &&
+      (!keluar || keluar.lewat === 'dibayar') &&
+      listPeriod(program, periode).length > 1,
   )
   if (waiting.length === 0) return states
   const isOwn = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
