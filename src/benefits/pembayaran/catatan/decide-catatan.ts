@@ -63,7 +63,7 @@ export const confirmCatatan = defineOfficeAct('catatan_bantuan', 'confirmCatatan
  * before the upgrade, which count already; catatan.perlu_dibetulkan for an act that only its correction ends.
  */
 export const refuseCatatan = defineOfficeAct('catatan_bantuan', 'refuseCatatan', {
-  correction: { final: 'ditolak' },
+  correction: { final: 'catatan_ditolak' },
   oleh: DECIDERS,
   fields: CHOSEN,
   preview: async (act, input) => previewRefuse(act, requireNew(await getWaiting(act, input, 'refuse'))),

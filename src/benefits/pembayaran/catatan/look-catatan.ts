@@ -46,7 +46,13 @@ function cardOf(bundle: Bundle): Card {
   return {
     title: bundle.title,
     by: bundle.by && `${say('catatan_bantuan.oleh')} ${bundle.by}`,
-    rows: [[say('catatan_bantuan.isi'), bundle.lines.join('\n')], ...bundle.effects],
+    rows: [
+      [say('catatan_bantuan.isi'), bundle.lines.join('\n')],
+      ...bundle.effects.map(([program, before, after]): [string, string] => [
+        program,
+        `${say('ubahan.tanpa')}: ${before}\n${say('ubahan.dengan')}: ${after}`,
+      ]),
+    ],
     page: bundle.href ? { href: bundle.href, text: say('lihat_dulu') } : undefined,
     confirm: { href: linkTo('confirmCatatan', [bundle]), text: say('catatan_bantuan.periksa') },
     end: bundle.mayRefuse

@@ -59,7 +59,7 @@ function lookActs(notes: readonly Catatan[], when: 'disetujui' | 'keliru'): Sect
 
 function lookEffects(bundles: readonly Bundle[]): Section[] {
   const rows = bundles.flatMap(({ effects }) => effects)
-  const columns = [say('label.program'), say('catatan_bantuan.semula'), say('catatan_bantuan.sesudahnya')]
+  const columns = [say('label.program'), say('ubahan.tanpa'), say('ubahan.dengan')]
   return rows.length === 0 ? [] : [{ title: say('ubahan.akibat'), columns, rows }]
 }
 

@@ -111,6 +111,7 @@ function formatStanding(
     ([kode, value]) =>
       `${sayCode(kode)} ${typeof value === 'boolean' ? say(value ? 'ubahan.ya' : 'ubahan.bukan') : value}`,
   )
-  if (ranks.length > 0) parts.push(say('ubahan.urutan', { rincian: ranks.join(', ') }))
+  // a holder keeps the place at any rank
+  if (place === 'antre' && ranks.length > 0) parts.push(say('ubahan.urutan', { rincian: ranks.join(', ') }))
   return parts.join('; ')
 }

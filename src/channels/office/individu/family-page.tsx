@@ -18,6 +18,8 @@ interface FamilyProps {
   personActs: readonly Startable[]
   /** Where they live, and the aid: they stand side by side. */
   answers: readonly Section[]
+  /** Who collects, how much, and what is still owed. */
+  payment: readonly Section[]
   /** What visits found about who belongs to it. */
   findings: readonly Section[]
   open: Section
@@ -49,7 +51,7 @@ export function FamilyPage(props: FamilyProps) {
       <div class="answers">
         <Sections sections={answers} />
       </div>
-      <Sections sections={[...findings, open, members]} />
+      <Sections sections={[...props.payment, ...findings, open, members]} />
       <Changes acts={personActs} individu_id={individu_id}>
         <a href={personHref(individu_id, keperluan)}>{say('keluarga.untuk', { nama: shownName(fakta) })}</a>
       </Changes>

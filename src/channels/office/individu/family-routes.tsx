@@ -72,10 +72,12 @@ async function showFamily(
       answers={[
         ...(await markSilenced(act, [await lookSummary(act, family, deps.wilayah)])),
         lookAid(family, aid),
+        ...(await lookCatatanBantuan(act, person, aid.withheld)),
+      ]}
+      payment={[
         ...(await lookKuasa(act, members)),
         ...(await lookAmounts(act, family, aid)),
         ...(await lookArrears(act, family)),
-        ...(await lookCatatanBantuan(act, person, aid.withheld)),
       ]}
       findings={await lookFamilyFindings(act, family)}
       open={bundles.open}
