@@ -12,6 +12,11 @@ const MEMBERS: readonly (readonly [string, string, string, string, string])[] = 
 
 let cards = 0
 
+/** For a file with new registers. Files share a process, so its names would otherwise depend on which ran before. */
+export function restartFamilies(): void {
+  cards = 0
+}
+
 /** Invented families of three that no other call has given, as rows of a clean file. */
 export function inventFamilies(count = 2) {
   return Array.from({ length: count }, () => {
