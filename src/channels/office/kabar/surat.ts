@@ -143,19 +143,37 @@ export const MOST_COUNTED = 1_000
 const COUNTED_NOTICES = [1.5 * MOST_COUNTED, 8 * MOST_COUNTED]
 
 /** How many letters wait for this officer, up to MOST_COUNTED. */
-export function countSurat(act: Act): Promise<number> {
-  return countLetters(act, waitsFor(act))
-}
-
-async function countLetters({ tx }: Act, waits: RawBuilder<unknown>): Promise<number> {
+export async function countSurat(act: Act): Promise<number> {
   let letters = 0
   for (const most of COUNTED_NOTICES) {
-    const { rows } = await sql<{ jumlah: number; kabar: number }>`
-      select count(distinct letter)::int as jumlah, count(*)::int as kabar from (
-        select case when ${IS_PRINTED} then k.surat_id::text else ${LETTER_KEY} end as letter from ${NOTICES}
-        where ${waits} limit ${most}) n`.execute(tx)
-    letters = rows[0]?.jumlah ?? 0
-    if (letters >= MOST_COUNTED || (rows[0]?.kabar ?? 0) < most) break
+    const { rows } = await sql<Counted>`
+      select k.individu_id, k.kode_desa, case when ${IS_PRINTED} then k.surat_id::text
+        when not ${IS_OPEN} or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
+      from ${NOTICES} where ${waitsFor(act)} limit ${most}`.execute(act.tx)
+    letters = await countLetters(act, rows)
+    if (letters >= MOST_COUNTED || rows.length < most) break
   }
   return Math.min(letters, MOST_COUNTED)
+}
+
+interface Counted {
+  individu_id: string
+  kode_desa: string
+  /** Null for the letter of a living person's household. */
+  letter: string | null
+}
+
+/** Reads the households together: `LETTER_KEY` looks each one up, which would be a third of a home page's reads. */
+async function countLetters({ tx, actor }: Act, notices: readonly Counted[]): Promise<number> {
+  if (notices.length === 0) return 0
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
+    select individu_id, keluarga_id from anggota_keluarga
+    where individu_id = any (${notices.map(({ individu_id }) => individu_id)}::uuid[]) and sampai is null
+      and kode_kabkota in (${sql.join(actor.kabkota.split(','))})`.execute(tx)
+  const families = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
+  const keys = notices.map(
+    ({ letter, kode_desa, individu_id }) =>
+      letter ?? `${kode_desa} ${families.get(individu_id) ?? individu_id}`,
+  )
+  return new Set(keys).size
 }
