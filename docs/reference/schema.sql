@@ -6397,6 +6397,8 @@ create table ubahan (
   pemutus_id uuid,
   diputus_pada timestamptz,
   kode_kabkota text not null,
+  anak boolean,
+  lepas boolean default false not null,
   primary key (ubahan_id, kode_kabkota),
   constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
   check ((hal = any (array['anggota', 'fakta', 'hunian', 'desil']))),
@@ -6407,10 +6409,13 @@ create table ubahan (
 );
 create index ubahan_dicatat on ubahan (catatan_id) where (catatan_id is not null);
 create index ubahan_kabkota on ubahan (kode_kabkota) where (pemutus_id is null);
+create index ubahan_keluarga on ubahan (keluarga_id) where (pemutus_id is null);
 create index ubahan_tentang on ubahan (tentang_id);
 create index ubahan_tujuan on ubahan (tujuan_id) where (tujuan_id is not null);
 create policy baca on ubahan for select using (dalam_lingkup(kode_kabkota, null)
     and likely((peran_sesi() = any (array['sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan']))));
+create policy baca_penerima on ubahan for select using (dalam_lingkup(kode_kabkota, null) and (pemutus_id is null)
+    and (not lepas) and ((hal = 'anggota') or (anak is not null)));
 create policy buat on ubahan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (pencatat_id = petugas_sesi()) and baru_saja(waktu) and (pemutus_id is null) and (catatan_id is null));
 create policy buka on ubahan for update to setara_nasional, setara_petugas using (dalam_lingkup(kode_kabkota, null)
@@ -6421,7 +6426,7 @@ create policy putus on ubahan for update to setara_nasional, setara_petugas usin
     and (pemutus_id is null)) with check ((pemutus_id = petugas_sesi()) and baru_saja(diputus_pada) and diakui_sesi());
 grant insert, select on ubahan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (pemutus_id, diputus_pada) on ubahan to setara_nasional, setara_petugas;
-grant update (catatan_id) on ubahan to setara_pekerja;
+grant update (catatan_id, lepas) on ubahan to setara_pekerja;
 
 create table ubahan_catatan (
   catatan_id uuid not null,

@@ -25,6 +25,8 @@ export async function storeEarlier(
 
 /** The head confirms all notes about aid that wait. */
 export async function confirmNotes(regency: Regency, nama: OfficerName | Actor = 'hendra'): Promise<void> {
+  const { luar, actor: head } = await act(regency, nama, (own) => Promise.resolve(own))
+  if (luar.includes('kementerian')) await noteChanges(regency, head.kabkota)
   await act(regency, nama, async (own) => {
     const sent = { peristiwa_id: randomUUID(), catatan_dipilih: await findBundles(own, 1000) }
     if (sent.catatan_dipilih.length > 0) await confirmCatatan.call(own, sent)

@@ -25,6 +25,7 @@ import { correctIndividu } from '../../records/individu/correct-individu.ts'
 import { findSplit, recordSplit } from './split-list.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
+import { storeEarlier, confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -259,6 +260,39 @@ test('a recorded list names the adult before a child who is head, and withholds 
   await createFamily(regency, 'Jaka', DESA, { ...CHILD, ...PKH })
   assert.deepEqual(Object.keys(await read('semua', PKH)), ['Nek Ijah'])
   assert.ok((await listOwed()).includes('Jaka 2027-01'))
+})
+
+test('one officer does not change which adult stands in for a child; his sealing does, and is reviewed', async (t) => {
+  await runWithout(regency)
+  t.after(() => runWithout(regency, []))
+  const kiki = await createFamily(regency, 'Kiki', DESA, {
+    ...CHILD,
+    others: ['Bi Lala', 'Bi Mimi', 'Bi Nunu'],
+  })
+  people.push(...kiki.others.map(({ nama, individu_id }) => ({ nama_lengkap: nama, individu_id })))
+  const { individu_id } = kiki
+  const said = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-10-01' } as const
+  await storeEarlier(regency, [
+    { ...said, kepesertaan_id: individu_id, individu_id, keluarga_id: null, kode_kabkota: '3201' },
+  ])
+  const standIn = async () =>
+    (await read('semua', { program: 'PKH' }))['Kiki']?.split('wali ')[1] ?? assert.fail()
+  const change = async (tindakan: string, nama: string, input: object): Promise<void> => {
+    const sent = { peristiwa_id: randomUUID(), individu_id: idOf(nama), ...input }
+    assert.equal((await ask('budi', 'POST', `/api/v1/individu/${tindakan}`, sent)).statusCode, 200)
+  }
+  const first = await standIn()
+  await correct(first, { tanggal_lahir: '2015-03-15' })
+  assert.equal(await standIn(), first)
+  await correct(first, { tanggal_lahir: '1980-03-15' })
+  await change('leaveKeluarga', first, { mulai: `${periode}-20`, bukti: 'Kartunya.' })
+  assert.equal(await standIn(), first)
+  await confirmNotes(regency)
+  const second = await standIn()
+  assert.notEqual(second, first)
+  await change('sealIndividu', second, { diminta_oleh: 'diri' })
+  assert.ok(![first, second].includes(await standIn()))
+  assert.match(await pageOf('hendra', '/petugas/catatan_bantuan'), /melindungi seorang penerima/)
 })
 
 test('a child whom a list named before the ledger is still paid, and needs a guardian', async () => {

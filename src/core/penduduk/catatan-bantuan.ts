@@ -20,7 +20,10 @@ export type JenisTindakan =
   | 'reaktivasi'
   | 'segel'
 
-/** Who or what said it. `penerima`, `identitas` and `ubahan` are changes in the register; `lama`: all facts from before the upgrade. */
+/**
+ * Who or what said it. `identitas` and `ubahan` are changes in the register, and so is `penerima`, which only earlier releases
+ * write. `lama`: all facts from before the upgrade.
+ */
 export type JenisCatatanBantuan =
   | 'petugas'
   | 'impor'

@@ -13,7 +13,7 @@ import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { keepIdentity } from './identitas-penerima.ts'
 import { markChanges } from './ubahan/mark-changes.ts'
 import { listChangedFacts } from './ubahan/ubahan.ts'
-import { keepPenerima, lastPayeeBirth } from './penerima.ts'
+import { lastPayeeBirth } from './penerima.ts'
 
 /** New facts that a source gives about a person. Facts that it does not mention stay as they are. */
 export type IndividuChange = Sumber & {
@@ -82,7 +82,7 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
     act,
     changes.map(({ row }) => row.individu_id),
   )
-  const redated: IndividuRow[] = []
+  const wasChild = new Map<IndividuRow, boolean>()
   const renamed: IndividuRow[] = []
   const altered: IndividuRow[] = []
   const sealed = changes.map(({ row, input, protection_level }) => {
@@ -90,7 +90,8 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
     const before = openVersi(act, row)
     const after = { ...before, ...fakta, individu_id, sumber, tanggal_sumber, versi: before.versi + 1 }
     if (after.kode_desa.slice(0, 4) !== row.kode_kabkota) throw new Problem('individu.pindah_kabkota')
-    if (changesMinority(act, [before.tanggal_lahir, after.tanggal_lahir])) redated.push(row)
+    if (changesMinority(act, [before.tanggal_lahir, after.tanggal_lahir]))
+      wasChild.set(row, (before.tanggal_lahir ?? '') > lastPayeeBirth(act.now.toISOString()))
     if (after.nik !== before.nik || after.nama_lengkap !== before.nama_lengkap) renamed.push(row)
     if (listChangedFacts(before, after).length > 0) altered.push(row)
     const nik_diragukan = row.nik_bi === null && !('nik' in fakta)
@@ -103,12 +104,10 @@ async function writeVersi(act: Act, changes: readonly Change[]): Promise<number[
   await keepIdentity(act, renamed)
   await markChanges(
     act,
-    altered.map((row) => ({ ...row, hal: 'fakta' })),
+    altered.map((row) => ({ ...row, hal: 'fakta', anak: wasChild.get(row) ?? null })),
   )
-  await keepIdentity(act, [...new Set(redated).difference(new Set(renamed))], true)
-  const whose = { keluargaIds: [], individuIds: redated.map(({ individu_id }) => individu_id) }
-  const update = () => updateIndividu(act, sealed)
-  await (redated.length === 0 ? update() : keepPenerima(act, whose, update))
+  await keepIdentity(act, [...new Set(wasChild.keys()).difference(new Set(renamed))], true)
+  await updateIndividu(act, sealed)
   await moveClaims(
     act,
     changes.flatMap(({ row, input }, n) =>

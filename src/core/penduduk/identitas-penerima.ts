@@ -5,7 +5,7 @@ import { uuid7 } from '../../platform/lib/uuid.ts'
 import { countedSql, insertCatatanBantuan, isUndecidedSql, isOneHand } from './catatan-bantuan.ts'
 import type { IndividuVersi } from './individu.ts'
 import { findFaktaBulk, findVersionsBulk } from './open-individu.ts'
-import { findAided, findPenerima, lastPayeeBirth } from './penerima.ts'
+import { findAided, findCandidacies, findCandidates, type Candidate } from './penerima.ts'
 
 /** Somebody whose name or NIK is being replaced, with the version that still has the old ones. */
 interface Renamed {
@@ -39,8 +39,8 @@ export async function keepIdentity(act: Act, renamed: readonly Renamed[], isAgeO
 }
 
 /**
- * Those of these people whom a list in force names or may name for a child, who are insured, or on their way to BPJS: each with
- * their family, or their own id.
+ * Those of these people whom a list in force names or may name next, who are insured, or on their way to BPJS: each with their
+ * family, or their own id.
  */
 async function findPaid(
   act: Act,
@@ -58,28 +58,33 @@ async function findPaid(
     union all
     select individu_id, program from ${countedSql()} b where ${whose} and status = 'ikut' and program <> 'PBI'
     union all
-    select a.individu_id, h.program from (select * from anggota_keluarga where ${whose} and sampai is null) a
-    join hak h on h.keluarga_id = a.keluarga_id and h.kode_kabkota = a.kode_kabkota and h.program <> 'PIP'
-    join individu i on i.individu_id = h.individu_id and i.kode_kabkota = h.kode_kabkota
-    where i.tanggal_lahir > ${lastPayeeBirth(act.now.toISOString())}::date
-    union all
     select individu_id, 'PBI' from pbi_tempat where ${whose}
     union all
     select individu_id, 'PBI' from perkara where ${whose} and jenis = 'pbi'
       and status in ('reaktivasi_diusulkan', 'menunggu_pengesahan', 'disahkan', 'ditetapkan', 'didaftarkan_bpjs', 'perlu_perbaikan')`.execute(
     act.tx,
   )
-  const isRecorded = act.luar.includes('kementerian')
-  const families = isRecorded ? await findAided(act, { keluargaIds: [], individuIds: ids }) : []
   const named = rows.filter(({ program }) => !isAgeOnly || !['PBI', 'PIP'].includes(program))
-  const paid = [...named, ...(await findPenerima(act, families)).values()].map(
-    ({ individu_id }) => individu_id,
-  )
+  const next = await findNextPaid(act, kode_kabkota, ids)
+  const paid = [...named, ...next].map(({ individu_id }) => individu_id)
   if (paid.length === 0) return new Map()
   const { rows: members } = await sql<{ individu_id: string; keluarga_id: string }>`
     select individu_id, keluarga_id from anggota_keluarga where ${whose} and sampai is null`.execute(act.tx)
   const familyOf = new Map(members.map((one) => [one.individu_id, one.keluarga_id]))
   return new Map(paid.map((id) => [id, familyOf.get(id) ?? id]))
+}
+
+/** A death or a sealing makes any adult of an aided family its payee, and no second officer reads the name then. */
+async function findNextPaid(act: Act, kode_kabkota: string, ids: readonly string[]): Promise<Candidate[]> {
+  const families = await findCandidacies(act, kode_kabkota, ids)
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select distinct keluarga_id from hak
+    where keluarga_id = any (${families}::uuid[]) and kode_kabkota = ${kode_kabkota} and program <> 'PIP'`.execute(
+    act.tx,
+  )
+  const aided = [...rows.map(({ keluarga_id }) => keluarga_id), ...(await findAided(act, families))]
+  const candidates = Map.groupBy(await findCandidates(act, aided), ({ keluarga_id }) => keluarga_id)
+  return [...candidates.values()].flatMap((own) => own.filter(({ isChild }, at) => !isChild || at === 0))
 }
 
 /** A condition on a row with `individu_id`: no second officer has confirmed a change of that person's name or NIK. */

@@ -7,7 +7,6 @@ import { createSubjectKeys, openedSubjectKey, openSubjectKeys } from '../../plat
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import type { NewAnggota, NewKeluarga } from './keluarga.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
-import { keepPenerima } from './penerima.ts'
 import { checkHomes } from './at-home.ts'
 import { noteNewFamilies, markAdded, markChanges } from './ubahan/mark-changes.ts'
 
@@ -50,8 +49,7 @@ export async function giveCards(act: Act, cards: readonly KeluargaOfCard[]): Pro
  */
 export async function addAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Promise<void> {
   await markAdded(act, rows)
-  const keluargaIds = rows.map(({ keluarga_id }) => keluarga_id)
-  await keepPenerima(act, { keluargaIds, individuIds: [] }, () => addFirstAnggota(act, rows))
+  await addFirstAnggota(act, rows)
 }
 
 /** The same for families that were made in this transaction: nobody is paid for them, so nothing is read. */
@@ -90,8 +88,7 @@ export async function moveAnggotaBulk(act: Act, rows: readonly NewAnggota[]): Pr
     const left = before.get(individu_id)
     if (left) noteAbout(act.tx, 'rumah', left.keluarga_id, kode_kabkota)
   }
-  const keluargaIds = [...open, ...moved].map(({ keluarga_id }) => keluarga_id)
-  await keepPenerima(act, { keluargaIds, individuIds: [] }, () => writeMoved(act, moved))
+  await writeMoved(act, moved)
   await markChanges(
     act,
     moved.map(({ individu_id, keluarga_id: tujuan_id, kode_kabkota }) => ({
@@ -127,18 +124,16 @@ async function writeMoved(act: Act, moved: readonly NewAnggota[]): Promise<void>
 
 /** Removes a person from their family. `sampai` is the first day on which they no longer belong to it. */
 export async function endAnggota(act: Act, individu_id: string, sampai: string): Promise<void> {
-  await keepPenerima(act, { keluargaIds: [], individuIds: [individu_id] }, async () => {
-    const { rows } = await sql<Omit<NewAnggota, 'dari'>>`
+  const { rows } = await sql<Omit<NewAnggota, 'dari'>>`
     update anggota_keluarga set sampai = greatest(dari, ${sampai}::date)
     where individu_id = ${individu_id} and sampai is null
     returning individu_id, keluarga_id, hubungan_keluarga, kode_kabkota`.execute(act.tx)
-    await markChanges(
-      act,
-      rows.map((left) => ({ ...left, hal: 'anggota' })),
-    )
-    for (const left of rows) noteAbout(act.tx, 'rumah', left.keluarga_id, left.kode_kabkota)
-    await checkHomes(act, rows)
-  })
+  await markChanges(
+    act,
+    rows.map((left) => ({ ...left, hal: 'anggota' })),
+  )
+  for (const left of rows) noteAbout(act.tx, 'rumah', left.keluarga_id, left.kode_kabkota)
+  await checkHomes(act, rows)
 }
 
 /** A family found by its card. If a card has people in two regencies, there is one family in each. */

@@ -2,15 +2,10 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import { uuid7 } from '../../platform/lib/uuid.ts'
-import {
-  countedSql,
-  insertCatatanBantuan,
-  isUndecidedSql,
-  isOneHand,
-  noteTindakan,
-} from './catatan-bantuan.ts'
+import { countedSql, isUndecidedSql } from './catatan-bantuan.ts'
 import { isListableSql } from './awaited.ts'
+import { isShownBySql } from './ubahan/ubahan.ts'
+import { HUBUNGAN } from './keluarga.ts'
 
 /** Who is paid for a family. */
 export interface Penerima {
@@ -33,124 +28,111 @@ export function isUnderAge(tanggal_lahir: string | null, hari: string): boolean 
   return (tanggal_lahir ?? '') > `${Number(hari.slice(0, 4)) - PAYEE_AGE}${hari.slice(4)}`
 }
 
-/**
- * Of a family's rows `a` of `candidatesSql`, with their people `i`, the first living one in this order is paid: an adult before a
- * child. A protected member comes last, so that the list is the same for those who see her and those who don't.
- */
-export const FIRST_PAID = sql`i.protection_level, a.ditahan nulls last,
-  (i.tanggal_lahir > date_trunc('month', jam() at time zone 'Asia/Jakarta') - ${sql.lit(`${PAYEE_AGE} years`)}::interval) is true,
-  a.hubungan_keluarga, a.individu_id`
+/** Notes that count as confirmed; or `changes`: every open row of `ubahan` does. */
+export type Assumed = readonly string[] | 'changes'
+
+const IS_CHILD = sql`coalesce(a.anak,
+  i.tanggal_lahir > date_trunc('month', jam() at time zone 'Asia/Jakarta') - ${sql.lit(`${PAYEE_AGE} years`)}::interval, false)`
 
 /**
- * Who may be paid for a family where no decided line names somebody: its members, the head before all; and before them whoever was
- * paid when one officer changed the family, until a second has confirmed that. `assumed`: notes that count as confirmed.
+ * Of a family's rows `a` of `candidatesSql`, with their people `i`, the first living one in this order is paid: what held before one
+ * officer's change comes first, then an adult before a child. A protected member comes last, so that the list is the same for those
+ * who see her and those who don't.
  */
-export function candidatesSql(assumed: readonly string[] = []): RawBuilder<unknown> {
+export const FIRST_PAID = sql`i.protection_level, a.dicatat nulls last, a.diubah nulls first, ${IS_CHILD}, a.hubungan_keluarga,
+  a.individu_id`
+
+/**
+ * Who may be paid for a family where no decided line names somebody: today's memberships, and those that an open change ended
+ * (`ditahan`). `diubah`: when an open change began it. `dicatat`: an earlier release's note keeps this payee.
+ */
+export function candidatesSql(assumed: Assumed = []): RawBuilder<unknown> {
+  const notes = assumed === 'changes' ? [] : assumed
+  const open = sql`(select * from ubahan u where u.pemutus_id is null and not u.lepas and (u.hal = 'anggota' or u.anak is not null)
+    and ${sql.lit(assumed !== 'changes')} and not ${isShownBySql(notes)})`
+  const today = sql`select keluarga_id, individu_id, hubungan_keluarga, null::timestamptz as ditahan, null::bigint as n, kode_kabkota
+    from anggota_keluarga where sampai is null`
+  // sealing those who stayed must not hand their aid to a member who has left; for outsiders, the hidden `keluarga` does the same
+  const ended = sql`select u.keluarga_id, u.tentang_id as individu_id, u.hubungan_keluarga, u.waktu as ditahan, u.n, u.kode_kabkota
+    from ${open} u join keluarga k on k.keluarga_id = u.keluarga_id and k.kode_kabkota = u.kode_kabkota
+    join individu p on p.individu_id = u.tentang_id and p.kode_kabkota = u.kode_kabkota
+    where p.dihapus_pada is null and not exists (select s.keluarga_id from anggota_keluarga s
+      join individu q on q.individu_id = s.individu_id and q.kode_kabkota = s.kode_kabkota
+      where s.keluarga_id = u.keluarga_id and s.kode_kabkota = u.kode_kabkota and s.sampai is null
+        and p.protection_level <> 'tersegel' and u.hubungan_keluarga is distinct from ${sql.lit(HUBUNGAN.kepala_keluarga)}
+      group by s.keluarga_id, s.kode_kabkota having bool_and(q.protection_level = 'tersegel'))`
+  const columns = sql`m.keluarga_id, m.individu_id, m.hubungan_keluarga, m.ditahan, m.kode_kabkota`
+  const isTheirs = sql`u.tentang_id = m.individu_id and u.kode_kabkota = m.kode_kabkota`
+  const changed = (memberships: RawBuilder<unknown>): RawBuilder<unknown> => sql`
+    select ${columns}, null::timestamptz, max(u.waktu) filter (where u.hal = 'anggota' and (m.n is null or u.n < m.n)),
+      (array_agg(u.anak order by u.n) filter (where u.anak is not null))[1]
+    from (${memberships}) m join ${open} u on ${isTheirs} group by ${columns}, m.n`
   return sql`(
-    select keluarga_id, individu_id, hubungan_keluarga, null::timestamptz as ditahan, kode_kabkota
-    from anggota_keluarga where sampai is null
+    select ${columns}, null::timestamptz as dicatat, null::timestamptz as diubah, null::boolean as anak
+    from (${today}) m where not exists (select u.n from ${open} u where ${isTheirs})
+    union all ${changed(today)}
+    union all ${changed(ended)}
     union all
-    select c.keluarga_id, c.individu_id, null::smallint, c.waktu, c.kode_kabkota from catatan_bantuan c
-    where c.keluarga_id is not null and ${isUndecidedSql('c', 'confirmed')}
-      ${assumed.length === 0 ? sql`` : sql`and c.catatan_id <> all (${assumed}::uuid[])`})`
+    select c.keluarga_id, c.individu_id, null::smallint, c.waktu, c.kode_kabkota, c.waktu, null::timestamptz, null::boolean
+    from catatan_bantuan c where c.keluarga_id is not null and ${isUndecidedSql('c', 'confirmed')}
+      ${notes.length === 0 ? sql`` : sql`and c.catatan_id <> all (${notes}::uuid[])`})`
+}
+
+export interface Candidate extends Penerima {
+  isSealed: boolean
+  /** On the first of this month. */
+  isChild: boolean
+  /** Before an open change of the birth date; null without one. */
+  wasChild: boolean | null
+  /** This membership rests on no open change. */
+  isSettled: boolean
+}
+
+/** The living ones, in the order in which they are paid. A person may stand more than once. */
+export async function findCandidates(
+  { tx }: Pick<Act, 'tx'>,
+  keluargaIds: readonly string[],
+  assumed: Assumed = [],
+): Promise<Candidate[]> {
+  if (keluargaIds.length === 0) return []
+  const { rows } = await sql<Candidate>`
+    select a.keluarga_id, a.individu_id, i.kode_desa, a.kode_kabkota, i.protection_level = 'tersegel' as "isSealed",
+      ${IS_CHILD} as "isChild", a.anak as "wasChild", a.diubah is null as "isSettled"
+    from ${candidatesSql(assumed)} a join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.keluarga_id = any (${keluargaIds}::uuid[]) and ${isListableSql('i', assumed === 'changes' ? {} : { assumed })}
+      and i.dihapus_pada is null and ${inRegency(tx, 'a')}
+    order by ${FIRST_PAID}`.execute(tx)
+  return rows
 }
 
 /** By family. One without a living member is missing. */
-export function findPenerima(
+export async function findPenerima(
   act: Pick<Act, 'tx'>,
   keluargaIds: readonly string[],
-  assumed: readonly string[] = [],
+  assumed: Assumed = [],
 ): Promise<Map<string, Penerima>> {
-  return findFirst(act, keluargaIds, assumed, sql`true`)
+  const candidates = await findCandidates(act, keluargaIds, assumed)
+  return new Map(candidates.toReversed().map((one) => [one.keluarga_id, one]))
 }
 
-async function findFirst(
+/** The families for which these people may be paid. */
+export async function findCandidacies(
   { tx }: Pick<Act, 'tx'>,
-  keluargaIds: readonly string[],
-  assumed: readonly string[],
-  condition: RawBuilder<unknown>,
-): Promise<Map<string, Penerima>> {
-  if (keluargaIds.length === 0) return new Map()
-  const { rows } = await sql<Penerima>`
-    select distinct on (a.keluarga_id) a.keluarga_id, a.individu_id, i.kode_desa, a.kode_kabkota from ${candidatesSql(assumed)} a
-    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-    where a.keluarga_id = any (${keluargaIds}::uuid[]) and ${isListableSql('i', { assumed })}
-      and i.dihapus_pada is null and ${condition} and ${inRegency(tx, 'a')}
-    order by a.keluarga_id, ${FIRST_PAID}`.execute(tx)
-  return new Map(rows.map((row) => [row.keluarga_id, row]))
-}
-
-/**
- * Makes a change of who is in these families, or in those of these people. Where that would pay somebody else or nobody, a note keeps
- * the one who is paid now. With the ministry on the installation, only its decided lines name who is paid.
- */
-export async function keepPenerima(
-  act: Act,
-  whose: { keluargaIds: readonly string[]; individuIds: readonly string[] },
-  change: () => Promise<void>,
-): Promise<void> {
-  if (!act.luar.includes('kementerian') || !isOneHand(act)) return change()
-  // who is paid may be somebody whom this officer does not see
-  const families = await withScope(act, SCOPE.protected, () => findAided(act, whose))
-  if (families.length === 0) return change()
-  const findInRegister = () =>
-    withScope(act, SCOPE.protected, () => findFirst(act, families, [], sql`a.ditahan is null`))
-  const paid = await withScope(act, SCOPE.protected, () => findPenerima(act, families))
-  const before = await findInRegister()
-  await change()
-  const after = await findInRegister()
-  const changed = [...paid.values()].filter(
-    ({ keluarga_id }) => before.get(keluarga_id)?.individu_id !== after.get(keluarga_id)?.individu_id,
-  )
-  await insertCatatanBantuan(
-    act,
-    changed.map(({ keluarga_id, individu_id, kode_kabkota }) => ({
-      catatan_id: uuid7(act.now),
-      jenis: 'penerima',
-      bundel_id: keluarga_id,
-      keluarga_id,
-      individu_id,
-      kode_kabkota,
-    })),
-  )
-}
-
-/** Seals people. Safety does not wait, so where that pays another member of a family, a second human reviews it afterwards. */
-export async function reviewPenerima(
-  act: Act,
+  kode_kabkota: string,
   individuIds: readonly string[],
-  seal: () => Promise<void>,
-): Promise<void> {
-  if (!act.luar.includes('kementerian') || !isOneHand(act)) return seal()
-  const families = await withScope(act, SCOPE.protected, () =>
-    findAided(act, { keluargaIds: [], individuIds }),
-  )
-  const findPaid = () => withScope(act, SCOPE.protected, () => findPenerima(act, families))
-  const before = await findPaid()
-  await seal()
-  const after = await findPaid()
-  for (const { keluarga_id, individu_id, kode_kabkota } of before.values())
-    if (after.get(keluarga_id)?.individu_id !== individu_id)
-      await withScope(act, SCOPE.protected, () => noteTindakan(act, 'segel', { individu_id, kode_kabkota }))
+): Promise<string[]> {
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select distinct keluarga_id from ${candidatesSql()} a
+    where individu_id = any (${individuIds}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx)
+  return rows.map(({ keluarga_id }) => keluarga_id)
 }
 
-/** Those of these families, and of these people's, that have had aid. */
-export async function findAided(
-  { tx }: Pick<Act, 'tx'>,
-  { keluargaIds, individuIds }: { keluargaIds: readonly string[]; individuIds: readonly string[] },
-): Promise<string[]> {
-  const families = new Set(keluargaIds)
-  if (individuIds.length > 0) {
-    const { rows } = await sql<{ keluarga_id: string }>`
-      select keluarga_id from ${candidatesSql()} a
-      where individu_id = any (${individuIds}::uuid[]) and ${inRegency(tx, 'a')}`.execute(tx)
-    for (const { keluarga_id } of rows) families.add(keluarga_id)
-  }
-  if (families.size === 0) return []
-  const { rows } = await sql<{ keluarga_id: string }>`
+/** Those of these families that have had recorded aid, also where this officer does not see who is paid. */
+export async function findAided(act: Act, keluargaIds: readonly string[]): Promise<string[]> {
+  if (!act.luar.includes('kementerian') || keluargaIds.length === 0) return []
+  const aided = sql<{ keluarga_id: string }>`
     select distinct keluarga_id from ${countedSql()} b
-    where keluarga_id = any (${[...families]}::uuid[]) and status = 'ikut' and ${inRegency(tx, 'b')}`.execute(
-    tx,
-  )
+    where keluarga_id = any (${keluargaIds}::uuid[]) and status = 'ikut' and ${inRegency(act.tx, 'b')}`
+  const { rows } = await withScope(act, SCOPE.protected, () => aided.execute(act.tx))
   return rows.map(({ keluarga_id }) => keluarga_id)
 }

@@ -82,7 +82,8 @@ async function followFamily(
   const effective = findEffective(earlier)
   if (effective) {
     if (!isByTwo) await noteTindakan(act, 'hidup', { individu_id, kode_kabkota })
-    await returnAlive(act, { individu_id, urutan: effective.urutan, kode_kabkota }, effective.hari, said)
+    const death = { individu_id, urutan: effective.urutan, kode_kabkota }
+    await returnAlive(isByTwo ? { ...act, isSeconded: true } : act, death, effective.hari, said)
     await enqueue(act.tx, { nama: ALIVE_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   } else {
     // perhaps only one of the two knows the day

@@ -6,7 +6,7 @@ import { type Bereaved, type Death, findLastMembership, type LastMembership } fr
 import { type Said, unmarkWidowed } from './mark-widowed.ts'
 import { type Relative, relationsTo } from './new-head.ts'
 import { findFaktaRiwayat } from './open-individu.ts'
-import { keepPenerima } from './penerima.ts'
+import { markChanges } from './ubahan/mark-changes.ts'
 
 const HEAD = HUBUNGAN.kepala_keluarga
 
@@ -25,15 +25,20 @@ export async function returnAlive(act: Act, death: Death, hari: string, said: Sa
   const relations = isHeadNew
     ? new Map([[individu_id, await findRelationTo(act, head.individu_id, death)]])
     : restoreRelations(individu_id, bereaved, members)
-  await keepPenerima(act, { keluargaIds: [own.keluarga_id], individuIds: [] }, async () => {
-    await sql`update anggota_keluarga set sampai = null
+  const changed = members.filter(
+    (one) => relations.has(one.individu_id) && relations.get(one.individu_id) !== one.hubungan_keluarga,
+  )
+  await markChanges(
+    act,
+    changed.map((one) => ({ ...one, hal: 'anggota', tujuan_id: own.keluarga_id, kode_kabkota })),
+  )
+  await sql`update anggota_keluarga set sampai = null
     where individu_id = ${individu_id} and dari = ${own.dari}::date and kode_kabkota = ${kode_kabkota}`.execute(
-      act.tx,
-    )
-    for (const [id, hubungan_keluarga] of relations)
-      await sql`update anggota_keluarga set hubungan_keluarga = ${hubungan_keluarga}
+    act.tx,
+  )
+  for (const [id, hubungan_keluarga] of relations)
+    await sql`update anggota_keluarga set hubungan_keluarga = ${hubungan_keluarga}
       where individu_id = ${id} and kode_kabkota = ${kode_kabkota} and sampai is null`.execute(act.tx)
-  })
   for (const { anggota_id, versi_cerai_mati } of bereaved)
     if (versi_cerai_mati !== null) await unmarkWidowed(act, anggota_id, versi_cerai_mati, said)
 }

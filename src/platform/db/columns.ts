@@ -2904,6 +2904,8 @@ export const COLUMNS = {
     pemutus_id: 'uuid',
     diputus_pada: 'timestamp with time zone',
     kode_kabkota: 'text',
+    anak: 'boolean',
+    lepas: 'boolean',
   },
   ubahan_catatan: {
     catatan_id: 'uuid',

@@ -3152,6 +3152,8 @@ export interface Ubahan {
   pemutus_id: string | null
   diputus_pada: Date | null
   kode_kabkota: string
+  anak: boolean | null
+  lepas: Generated<boolean>
 }
 
 export interface UbahanCatatan {

@@ -5,9 +5,12 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { sealIndividu, unsealIndividu } from '../../core/penduduk/change-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findRecord, mayOpen, type Person } from './open-person.ts'
-import { reviewPenerima } from '../../core/penduduk/penerima.ts'
+import { findCandidates, findCandidacies } from '../../core/penduduk/penerima.ts'
 import { stopWithheld } from '../../core/kabar/withheld.ts'
 import { endHandedPins } from './handed-pins.ts'
+import { isOneHand, noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
+import { withScope, SCOPE } from '../../platform/db/scopes.ts'
+import { findChosenPayees, type ChosenPayee } from '../../core/kepesertaan/payee/chosen-payees.ts'
 
 /** Who asked for a protection, or for its end. The id is that of the act. */
 export interface Asked {
@@ -21,8 +24,35 @@ export const SEALERS: readonly string[] = ['verifikator', 'kepala_opd']
  * Seals people under all their records; their other rows follow at the commit. The first is the one who asked, the
  * others are covered with her. A verifier or head who does it joins their case team. Problem individu.tidak_ada.
  */
-export function protectPeople(act: Act, individuIds: readonly string[], asked: Asked): Promise<void> {
-  return reviewPenerima(act, individuIds, () => sealAll(act, individuIds, asked))
+export async function protectPeople(act: Act, individuIds: readonly string[], asked: Asked): Promise<void> {
+  const [first] = individuIds
+  if (first === undefined || !isOneHand(act)) return sealAll(act, individuIds, asked)
+  const { kode_kabkota } = await findRecord(act, first)
+  const before = await findPayees(act, kode_kabkota, individuIds)
+  await sealAll(act, individuIds, asked)
+  if (before.size === 0) return
+  // safety does not wait, so where another member is paid now, a second human reviews that afterwards
+  const after = await findPayees(act, kode_kabkota, individuIds)
+  const replaced = [...before].filter(
+    ([place, one]) => after.has(place) && after.get(place)?.individu_id !== one.individu_id,
+  )
+  for (const individu_id of new Set(replaced.map(([, one]) => one.individu_id)))
+    await withScope(act, SCOPE.protected, () => noteTindakan(act, 'segel', { individu_id, kode_kabkota }))
+}
+
+function findPayees(
+  act: Act,
+  kode_kabkota: string,
+  individuIds: readonly string[],
+): Promise<Map<string, ChosenPayee>> {
+  return withScope(act, SCOPE.protected, async () => {
+    const members = await findCandidates(act, await findCandidacies(act, kode_kabkota, individuIds))
+    return findChosenPayees(
+      act,
+      kode_kabkota,
+      members.flatMap((one) => [one.keluarga_id, one.individu_id]),
+    )
+  })
 }
 
 async function sealAll(act: Act, individuIds: readonly string[], asked: Asked): Promise<void> {

@@ -7,6 +7,7 @@ import { ANSWER_JOB } from '../../pbi/record-jawaban.ts'
 import { followVoided } from '../../pbi/record-kelahiran.ts'
 import type { Catatan } from './catatan-store.ts'
 import type { After } from '../../../core/perkara/approval/approval.ts'
+import { settleAlong } from '../../../core/penduduk/ubahan/settle-changes.ts'
 
 type ActNote = After<Catatan>
 
@@ -31,8 +32,10 @@ const ACT_NOTES: Readonly<Record<JenisTindakan, ActNote>> = {
   hidup: {
     stands: person(sql`x.status_hidup = 'hidup'`),
     isCorrected: true,
-    follow: ({ tx }, { kode_kabkota }) =>
-      enqueue(tx, { nama: ALIVE_JOB, isi: { kode_kabkota }, key: kode_kabkota }),
+    follow: async (act, { catatan_id, kode_kabkota }) => {
+      await settleAlong(act, kode_kabkota, catatan_id)
+      await enqueue(act.tx, { nama: ALIVE_JOB, isi: { kode_kabkota }, key: kode_kabkota })
+    },
   },
   pisah: { stands: person(sql`x.digabung_ke is null`), isCorrected: true },
   pulih: {

@@ -2,7 +2,12 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { openCase } from '../../../../test/support/browser.ts'
-import { appointSecondAdmin, confirmNotes, secondTakeBack } from '../../../../test/support/catatan-bantuan.ts'
+import {
+  appointSecondAdmin,
+  confirmNotes,
+  secondTakeBack,
+  noteChanges,
+} from '../../../../test/support/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFamily, nextNik, type Relative } from '../../../../test/support/jawaban.ts'
 import { createMitra, createMitraApp, searchNames } from '../../../../test/support/mitra.ts'
@@ -14,6 +19,8 @@ import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { findSurat } from '../../../channels/office/kabar/surat.ts'
 import { handTiket } from '../../../core/perkara/tiket.ts'
 import { findInsured } from '../../pbi/tempat.ts'
+import { reportDeath } from '../../../../test/support/kematian.ts'
+import { insertCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 
 // A regency on its own, whose payment lists are made from what it has recorded.
 const testDb = await createTestDatabase()
@@ -239,15 +246,20 @@ test('a village clerk who puts a friend at the head of a family, or empties one,
   await post('rina', 'individu/leaveKeluarga', { individu_id: halimah.individu_id, ...SINCE })
   await join(ketut, halimah)
   assert.deepEqual([await paid(), await searchNames(partners, kunci)], before)
-  assert.match(await pageOf(halimah), /masih menyebut orang yang lama/)
+  await noteChanges(regency)
+  assert.match(await pageOf(ketut), /Daftar masih memakai yang lama/)
   assert.match(
     await preview(ketut.keluarga_id),
-    /ikut Ketut ke keluarga.*Barisnya berakhir.*Ketut.*Masuk daftar.*Halimah/,
+    /Barisnya berakhir.*Ketut.*berganti.*Halimah menjadi Teman Rina/,
   )
-  assert.match(await preview(halimah.keluarga_id), /berganti.*Halimah menjadi Teman Rina/)
   assert.equal((await decide('hendra', 'refuse', halimah.keluarga_id)).statusCode, 200)
+  assert.deepEqual(await paid(), before[0])
   assert.equal((await decide('hendra', 'confirm', ketut.keluarga_id)).statusCode, 200)
-  assert.deepEqual(await paid(), before[0], 'this month has gone out under his name')
+  assert.deepEqual(
+    await paid(),
+    before[0]?.map((line) => (line === lineOf(halimah) ? lineOf(teman) : line)).toSorted(),
+    'this month has gone out under Ketut’s name',
+  )
   assert.deepEqual(await casesOf(ketut), [])
 })
 
@@ -257,6 +269,7 @@ test('a wife who leaves a family with aid gets it too once the head agrees, and 
   const before = await paid()
   await post('rina', 'individu/leaveKeluarga', { individu_id: warsini.individu_id, ...SINCE })
   assert.deepEqual(await paid(), before)
+  await noteChanges(regency)
   assert.match(await pageOf(warsini), /belum berlaku.*keluarga asalnya.*Menunggu persetujuan/)
   assert.match(await preview(darto.keluarga_id), /Warsini berpisah dari keluarga.*Masuk daftar.*Warsini/)
   assert.equal((await decide('hendra', 'confirm', darto.keluarga_id)).statusCode, 200)
@@ -274,6 +287,7 @@ test('who is paid and moves out, alone or from a family, is on the list once, be
       ...SINCE,
     })
   assert.deepEqual(await paid(), before)
+  await noteChanges(regency)
   assert.equal((await decide('hendra', 'confirm', tukul.keluarga_id, wagiyem.keluarga_id)).statusCode, 200)
   assert.deepEqual(await paid(), [...before, ...tukul.others.map(lineOf)].toSorted())
   assert.deepEqual(await casesOf(wagiyem), [], 'nobody tells her that her aid has ended')
@@ -290,6 +304,60 @@ test('a recipient’s new NIK and name reach the lists only when the head has co
   assert.match(await preview(aminah.keluarga_id), new RegExp(`${lineOf(aminah)} ${lineOf(other)}`))
   await confirmNotes(regency)
   assert.ok((await paid()).includes(lineOf(other)))
+})
+
+test('a death pays neither the friend whom one officer has put next in line, nor the name that he gave the widow', async () => {
+  const [sarno, kawan] = [await family('Sarno', 'PKH', ['Sumi']), await family('Kawan Budi')]
+  const sumi = sarno.others[0] ?? assert.fail()
+  const others = (await paid()).filter((line) => line !== lineOf(sarno))
+  await post('budi', 'individu/joinKeluarga', {
+    individu_id: kawan.individu_id,
+    nomor_anggota: sarno.nik,
+    hubungan_keluarga: 2,
+    ...SINCE,
+  })
+  await post('budi', 'individu/correctIndividu', {
+    individu_id: sumi.individu_id,
+    nama_lengkap: 'Bukan Sumi',
+    menurut: 'dokumen',
+    ...SINCE,
+  })
+  await reportDeath(regency, sarno.individu_id)
+  assert.deepEqual(await paid(), [...others, lineOf(sumi)].toSorted())
+  await confirmNotes(regency)
+  assert.ok(!(await paid()).includes(lineOf(sumi)))
+})
+
+test('sealing a payee does not pay the member whom one officer has taken out of her family', async () => {
+  const yuli = await family('Yuli', 'PKH', ['Mantan Yuli'])
+  await post('budi', 'individu/leaveKeluarga', { individu_id: yuli.others[0]?.individu_id, ...SINCE })
+  await post('budi', 'individu/sealIndividu', { individu_id: yuli.individu_id, diminta_oleh: 'diri' })
+  assert.doesNotMatch(String(await paid()), /Yuli/)
+  await noteChanges(regency)
+  assert.doesNotMatch(await read('hendra', PAGE), /melindungi seorang penerima/)
+})
+
+test('aid that is recorded after the head has left goes to who stayed', async () => {
+  const pergi = await family('Pak Pergi', undefined, ['Bu Tinggal'])
+  const stayed = pergi.others[0] ?? assert.fail()
+  await post('rina', 'individu/leaveKeluarga', { individu_id: pergi.individu_id, ...SINCE })
+  await noteChanges(regency)
+  await note('budi', stayed, 'ikut')
+  assert.equal((await decide('hendra', 'confirm', pergi.keluarga_id)).statusCode, 200)
+  assert.ok((await paid()).includes(lineOf(stayed)))
+})
+
+test('an earlier release’s note keeps its payee until it is confirmed', async () => {
+  const [baru, lama] = [await family('Penerima Baru', 'PKH'), await family('Penerima Lama')]
+  const { keluarga_id } = baru
+  const kept = { bundel_id: keluarga_id, keluarga_id, individu_id: lama.individu_id, kode_kabkota: '3201' }
+  await act(regency, 'budi', (a) =>
+    insertCatatanBantuan(a, [{ ...kept, catatan_id: randomUUID(), jenis: 'penerima' }]),
+  )
+  const named = async () => (await paid()).filter((line) => line.startsWith('Penerima'))
+  assert.deepEqual(await named(), [lineOf(lama)])
+  assert.equal((await decide('hendra', 'confirm', keluarga_id)).statusCode, 200)
+  assert.deepEqual(await named(), [lineOf(baru)])
 })
 
 test('a register that two officers of the ministry stored counts at once', async () => {

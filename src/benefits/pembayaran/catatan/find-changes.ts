@@ -57,10 +57,17 @@ export async function findChanges(
   return { added, removed: removed.filter((place) => !covered.has(place)), joined, replaced }
 }
 
-async function findHolders({ tx }: Act, kode_kabkota: string, notes: readonly Catatan[]): Promise<Holder[]> {
+async function findHolders(
+  { tx, luar }: Act,
+  kode_kabkota: string,
+  notes: readonly Catatan[],
+): Promise<Holder[]> {
   const { rows } = await sql<Holder>`
     select distinct individu_id, keluarga_id from kepesertaan
     where kode_kabkota = ${kode_kabkota} and catatan_id = any (${notes.map((note) => note.catatan_id)}::uuid[])
+    union
+    select null::uuid, unnest(array_remove(array[keluarga_id, tujuan_id], null)) from ubahan
+    where kode_kabkota = ${kode_kabkota} and catatan_id = any (${luar.includes('kementerian') ? notes.map((note) => note.catatan_id) : []}::uuid[])
     order by 1, 2`.execute(tx)
   const families = notes.flatMap(({ keluarga_id }) => (keluarga_id ? { keluarga_id, individu_id: null } : []))
   const back = await findReturning({ tx }, kode_kabkota, notes)

@@ -22,6 +22,7 @@ import { findPrevious } from '../write-list.ts'
 import { isUndecidedSql, type NewCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
+import { comparePayees } from './compare-payees.ts'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String(), reach: Type.Optional(Type.String()) })
 
@@ -80,7 +81,8 @@ async function describeGroups(
 ): Promise<Map<Group, Shown>> {
   const described = new Map<Group, Shown>(groups.map((group) => [group, { changes: [], effects: [] }]))
   const lists = await findNextLists(act, kode_kabkota)
-  if (lists.length === 0) return described
+  const differences = await comparePayees(act, kode_kabkota, groups)
+  if (lists.length + differences.length === 0) return described
   const earlier = await findEarlier(
     act,
     kode_kabkota,
@@ -91,23 +93,24 @@ async function describeGroups(
   await replaceTable(act, 'fakta_orang')
   await replaceTable(act, 'fakta_keluarga')
   for (const { scope, rules } of lists)
-    for (const { group, effects } of await compareChanges(act, scope, rules, { groups, earlier })) {
-      const changes = group.marks.map((mark): ShownChange => {
-        const { ubahan_id, individu_id, pencatat_id } = mark
-        const person = people.get(individu_id ?? '')
-        return {
-          ubahan_id,
-          individu_id,
-          pencatat_id,
-          what: kindOf(mark),
-          facts: person?.changed ?? [],
-          hari: dateOf(mark.waktu),
-          isSealed: person?.isSealed ?? false,
-          isUrgent: urgent.has(individu_id ?? ''),
-        }
-      })
-      described.set(group, { changes, effects: [...(described.get(group)?.effects ?? []), ...effects] })
-    }
+    differences.push(...(await compareChanges(act, scope, rules, { groups, earlier })))
+  for (const { group, effects } of differences) {
+    const changes = group.marks.map((mark): ShownChange => {
+      const { ubahan_id, individu_id, pencatat_id } = mark
+      const person = people.get(individu_id ?? '')
+      return {
+        ubahan_id,
+        individu_id,
+        pencatat_id,
+        what: kindOf(mark),
+        facts: person?.changed ?? [],
+        hari: dateOf(mark.waktu),
+        isSealed: person?.isSealed ?? false,
+        isUrgent: urgent.has(individu_id ?? ''),
+      }
+    })
+    described.set(group, { changes, effects: [...(described.get(group)?.effects ?? []), ...effects] })
+  }
   return described
 }
 

@@ -353,6 +353,33 @@ test('an amount that only a sealed member explains is not told to those who stay
   assert.match(await summary(halim), /PKH[;.]/)
 })
 
+test('she reads who collects her aid, or that it is brought; no other member, no card, and no sealed name', async () => {
+  await createRecipient(regency, 'Mbah Uti')
+  await join('Mas Cucu', 'Mbah Uti', '1995-01-01')
+  await change('Mas Cucu', { nik: '3201015708610009' })
+  const [individu_id, wakil_id] = [individuOf('Mbah Uti'), individuOf('Mas Cucu')]
+  const arrange = async (input: object): Promise<void> => {
+    const [url, peristiwa_id] = ['/api/v1/individu/recordKuasa', randomUUID()]
+    await ask('budi', 'POST', url, { peristiwa_id, individu_id, ...input })
+    assert.equal((await ask('hendra', 'POST', url, { peristiwa_id })).statusCode, 200)
+  }
+  const own = await ticketOf('Mbah Uti')
+  await arrange({ cara_terima: 'diantar' })
+  assert.match(await summary(own), /diantar ke rumah/)
+  await arrange({ cara_terima: 'diambilkan', wakil_id })
+  assert.match(await summary(own), /Mas Cucu ditunjuk/)
+  const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id }
+  const [card] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
+  for (const other of [
+    { tiket: card?.hasil?.tiket ?? '', pin: card?.hasil?.pin ?? '' },
+    await ticketOf('Mas Cucu'),
+  ])
+    assert.match(await summary(other), /^(?!.*ditunjuk).*Bantuan keluarga/)
+  const sealing = { peristiwa_id: randomUUID(), individu_id: wakil_id, diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  assert.doesNotMatch(await summary(own), /Cucu|ditunjuk|diantar/)
+})
+
 test('a regency on its own tells the same of a recorded recipient', async () => {
   await runWithout(regency)
   assert.match(await summary(sariyem), /ada ASN.*Jaminan kesehatan.*Rp600\.000 untuk Juli 2026/)

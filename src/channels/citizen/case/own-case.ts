@@ -149,6 +149,8 @@ export interface MyAid {
   today: string
   /** Of all programmes, newest first. */
   payments: readonly Payment[]
+  /** Who collects the holder's aid; without a name, it is brought home. */
+  handover?: { nama: string | null } | undefined
   stops: readonly Stop[]
   turns: readonly Turn[]
 }

@@ -20,6 +20,8 @@ import { listOwnCases, readTie, type Tie, withTie } from './tie.ts'
 import { findAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
 import { findStillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
 import type { Payee } from '../../../benefits/pembayaran/susulan/susulan-store.ts'
+import { findKuasaOfRecords } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
 
 interface Read {
   saya: MyAid | null
@@ -64,8 +66,21 @@ export async function readMyAid(
     const roots = listOwnCases(tie, holder).map(({ akar_id }) => akar_id)
     const mayContest = bantuan !== null && shows.includes('contestAid')
     const contestable = mayContest ? await findContestable(act, roots, person.kode_kabkota, bantuan) : []
-    return { saya, bantuan: bantuan && (await addArrears(act, tie, bantuan)), contestable }
+    const handover = reach === 'person' ? await findHandover(act, tie) : undefined
+    return {
+      saya: { ...saya, handover },
+      bantuan: bantuan && (await addArrears(act, tie, bantuan)),
+      contestable,
+    }
   })
+}
+
+/** An arrangement may tell of an illness, so it is the recipient's own matter. One that has lapsed is not told, whatever the cause. */
+async function findHandover(act: Act, { person }: Tie): Promise<MyAid['handover']> {
+  if (person.status_hidup !== 'hidup') return undefined
+  const kuasa = (await findKuasaOfRecords(act, person.kode_kabkota, person.records)).get(person.individu_id)
+  if (kuasa?.wakil) return { nama: shownName(kuasa.wakil) }
+  return kuasa?.cara_terima === 'diantar' ? { nama: null } : undefined
 }
 
 async function addArrears(act: Act, { family, person }: Tie, aid: AidPart): Promise<AidPart> {

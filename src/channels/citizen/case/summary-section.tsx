@@ -47,6 +47,9 @@ export function SummarySection({ bahasa, own, saya }: Props) {
           {gets.length > 0 ? `${gets.map((one) => sayGets(bahasa, one)).join('; ')}.` : kata.belumAda}
         </p>
       )}
+      {saya.handover && (
+        <p>{saya.handover.nama === null ? kata.diantar : fill(kata.wakil, { nama: saya.handover.nama })}</p>
+      )}
       {paid && (
         <p>
           <strong>{kata.terakhir}</strong>{' '}

@@ -7,6 +7,7 @@ import { isOneHand } from '../catatan-bantuan.ts'
 import type { NewAnggota, NewDesil } from '../keluarga.ts'
 import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
 import type { Tx } from '../../../platform/db/transaction.ts'
+import { findAided } from '../penerima.ts'
 
 type NewMark = Pick<Mark, 'hal' | 'kode_kabkota'> & Partial<Mark>
 
@@ -26,6 +27,7 @@ export async function markChanges(act: Act, marks: readonly NewMark[]): Promise<
     tujuan_id: mark.tujuan_id ?? null,
     hubungan_keluarga: mark.hubungan_keluarga ?? null,
     versi: mark.versi ?? null,
+    anak: mark.anak ?? null,
     sumber_desil: mark.sumber_desil ?? null,
     versi_desil: mark.versi_desil ?? null,
     pencatat_id: act.actor.petugas_id,
@@ -127,7 +129,7 @@ function groupOlder<T extends OfFamily>(act: Act, rows: readonly T[]): Map<strin
   return Map.groupBy(older, ({ kode_kabkota }) => kode_kabkota)
 }
 
-/** The rows about families that are listed, verified, or in a decided list. The others are still being entered. */
+/** The rows about families that are listed, verified, aided, or in a decided list. The others are still being entered. */
 async function keepEstablished<T extends OfFamily>(act: Act, rows: readonly T[]): Promise<T[]> {
   const established = new Set<string>()
   for (const [kode_kabkota, own] of groupOlder(act, rows)) {
@@ -140,6 +142,8 @@ async function keepEstablished<T extends OfFamily>(act: Act, rows: readonly T[])
           where p.individu_id = a.individu_id and p.kode_kabkota = ${kode_kabkota} and v.hasil = 'layak' limit 1) is not null)
       union all ${linedSql(kode_kabkota, own)}`.execute(act.tx)
     for (const { keluarga_id } of known) established.add(keluarga_id)
+    const families = own.map((one) => one.keluarga_id)
+    for (const keluarga_id of await findAided(act, families)) established.add(keluarga_id)
   }
   return rows.filter(({ keluarga_id }) => established.has(keluarga_id))
 }

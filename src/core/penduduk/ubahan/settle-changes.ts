@@ -1,13 +1,14 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { isUndecidedSql } from '../catatan-bantuan.ts'
-import { enqueueComparison, type Mark } from './ubahan.ts'
+import { enqueueComparison, type Mark, isShownBySql } from './ubahan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
+import { findAided } from '../penerima.ts'
 
 /**
  * This officer has verified these families as they stand, which settles what others changed in them. Not what the head
- * has refused or this officer has changed again; nor a listed person's move between families, since the verification
+ * has refused or this officer has changed again; nor a listed or aided person's move between families, since the verification
  * did not look at the family that they left.
  */
 export async function settleVerified(
@@ -23,13 +24,17 @@ export async function settleVerified(
       open,
       ({ hal, individu_id, keluarga_id }) => `${hal} ${individu_id ?? keluarga_id}`,
     )
+    const aided = await findAided(
+      act,
+      open.flatMap(({ keluarga_id }) => keluarga_id ?? []),
+    )
     const seen = [...subjects.values()]
       .flatMap((marks) =>
         marks.slice(marks.findLastIndex(({ pencatat_id }) => pencatat_id === petugas_id) + 1),
       )
       .filter(
         ({ isListed, keluarga_id, tujuan_id }) =>
-          !isListed || keluarga_id === null || keluarga_id === tujuan_id,
+          keluarga_id === null || keluarga_id === tujuan_id || !(isListed || aided.includes(keluarga_id)),
       )
     if (seen.length === 0) continue
     await sql`update ubahan u set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
@@ -89,6 +94,14 @@ export async function settleNoted(
   if (new Set(rows.map(({ catatan_id }) => catatan_id)).size < catatanIds.length)
     throw new Problem('catatan.tidak_menunggu', { isian: 'catatan_dipilih' })
   await enqueueComparison(act, kode_kabkota, 'recent')
+}
+
+/** Settles what the act of this note changed along with it. */
+export async function settleAlong(act: Act, kode_kabkota: string, catatan_id: string): Promise<void> {
+  await sql`update ubahan u set pemutus_id = ${act.actor.petugas_id}, diputus_pada = ${act.now}
+    where u.kode_kabkota = ${kode_kabkota} and u.pemutus_id is null and ${isShownBySql([catatan_id])}`.execute(
+    act.tx,
+  )
 }
 
 /** A condition on the note `c`: it shows open changes `u` that meet `which`. */

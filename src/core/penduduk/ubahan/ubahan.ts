@@ -2,6 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { IndividuFakta } from '../individu.ts'
 import { isWellFormed } from '../../../platform/lib/nik.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
+import { sql, type RawBuilder } from 'kysely'
 
 /** Job: finds the differences that open changes make (src/benefits/penetapan/ubahan). */
 export const COMPARE_JOB = 'penetapan.ubahan'
@@ -32,6 +33,8 @@ export interface Mark {
   tujuan_id: string | null
   hubungan_keluarga: number | null
   versi: number | null
+  anak: boolean | null
+  lepas: boolean
   sumber_desil: string | null
   versi_desil: string | null
   pencatat_id: string
@@ -39,6 +42,15 @@ export interface Mark {
   waktu: Date
   catatan_id: string | null
   kode_kabkota: string
+}
+
+/** A condition on a change `u`: one of these notes shows it. That of an undone death covers the relations which it restored. */
+export function isShownBySql(catatanIds: readonly string[]): RawBuilder<unknown> {
+  if (catatanIds.length === 0) return sql`false`
+  return sql`exists (select c.catatan_id from catatan_bantuan c
+    left join anggota_keluarga r on r.individu_id = c.individu_id and r.kode_kabkota = c.kode_kabkota and c.jenis = 'hidup'
+    where c.catatan_id = any (${catatanIds}::uuid[]) and c.kode_kabkota = u.kode_kabkota and (c.catatan_id = u.catatan_id
+      or r.keluarga_id = u.keluarga_id and r.keluarga_id = u.tujuan_id and c.waktu = u.waktu and c.pencatat_id = u.pencatat_id))`
 }
 
 /** Of a NIK only whether there is one: `keepIdentity` holds the number. */

@@ -1,0 +1,71 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Act } from '../../../platform/audit/act.ts'
+import {
+  findChosenPayees,
+  type ChosenPayee,
+  findCollected,
+} from '../../../core/kepesertaan/payee/chosen-payees.ts'
+import type { Difference } from './compare-changes.ts'
+import type { Effect, Standing } from './effects.ts'
+import type { Group } from './groups.ts'
+import { sql } from 'kysely'
+
+/** The groups whose open changes alter who gets money that no signed line assigns, now or after the next death. */
+export async function comparePayees(
+  act: Act,
+  kode_kabkota: string,
+  groups: readonly Group[],
+): Promise<Difference[]> {
+  const changed = groups.filter(({ marks }) =>
+    marks.some(({ hal, anak, lepas }) => !lepas && (hal === 'anggota' || anak !== null)),
+  )
+  if (changed.length === 0) return []
+  if (act.luar.includes('kementerian')) await releaseUnaided(act, kode_kabkota, changed)
+  const groupOf = new Map(changed.flatMap((group) => group.ids.map((id) => [id, group] as const)))
+  const held = await findChosenPayees(act, kode_kabkota, [...groupOf.keys()])
+  const today = await findChosenPayees(act, kode_kabkota, [...groupOf.keys()], 'changes')
+  const effects = [...new Map([...held, ...today])].flatMap(
+    ([place, { program, keluarga_id: id }]): Effect[] => {
+      const [before, after] = [standingOf(held.get(place)), standingOf(today.get(place))]
+      return isDeepStrictEqual(before, after) ? [] : [{ program, per: undefined, id, before, after }]
+    },
+  )
+  return [...Map.groupBy(effects, ({ id }) => groupOf.get(id))].flatMap(([group, own]) => {
+    if (!group) return []
+    // the note joins the bundle of the first effect, and a split's aid waits in that of the family which was left
+    const lastLeft = ({ id }: Effect): number =>
+      group.marks.findLastIndex((mark) => mark.keluarga_id === id && mark.tujuan_id !== id)
+    return { group, effects: own.toSorted((a, b) => lastLeft(b) - lastLeft(a)) }
+  })
+}
+
+/** Aid that is recorded later is meant for the family as it stands then, and not for a member who left long before. */
+async function releaseUnaided(act: Act, kode_kabkota: string, groups: readonly Group[]): Promise<void> {
+  const words = await findCollected(
+    act,
+    kode_kabkota,
+    groups.flatMap(({ ids }) => ids),
+  )
+  const aided = new Set(words.map(({ keluarga_id, individu_id }) => keluarga_id ?? individu_id))
+  const released = groups.flatMap(({ ids, marks }) => (ids.some((id) => aided.has(id)) ? [] : marks))
+  if (released.length === 0) return
+  await sql`update ubahan set lepas = true
+    where ubahan_id = any (${released.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+}
+
+function standingOf(payee: ChosenPayee | undefined): Standing | null {
+  if (!payee) return null
+  const { keluarga_id, individu_id, kode_desa, adults: members } = payee
+  return {
+    place: 'dapat',
+    isEligible: true,
+    keluarga_id,
+    individu_id,
+    kode_desa,
+    nilai: 0,
+    rank: {},
+    members,
+  }
+}
