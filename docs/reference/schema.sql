@@ -1398,7 +1398,9 @@ create index kabar_surat on kabar (kode_desa, created_at) where ((status = 'antr
 create index kabar_tim on kabar (kode_kabkota, created_at) where ((status = 'antre') and (kanal = 'surat')
     and (pembawa = 'tim'));
 create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
-    or (peran_sesi() <> all (array['operator_desa', 'camat']))) and segel_tampak(segel));
+    or (peran_sesi() <> all (array['operator_desa', 'camat']))) and likely(((current_setting('app.susulan', true) = 'ya')
+      or ((kode !~ '^(kuasa|penahanan|nilai)[.]') and (not starts_with(coalesce(alasan, ''), 'nilai.')))))
+      and segel_tampak(segel));
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
     or (peran_sesi() <> all (array['operator_desa', 'camat']))));
@@ -3761,7 +3763,8 @@ create table kelayakan_utang (
       references peristiwa(perkara_id, urutan, ke, kode_kabkota)
 );
 create index kelayakan_utang_buka on kelayakan_utang (kode_kabkota) where (sampai is null);
-create policy lingkup on kelayakan_utang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
+create policy lingkup on kelayakan_utang using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id)
+    and likely(((current_setting('app.susulan', true) = 'ya') or (disusulkan is null) or (peran_sesi() = 'sistem'))));
 grant update (sampai, disusulkan) on kelayakan_utang to setara_nasional, setara_pekerja;
 grant insert, select on kelayakan_utang to setara_nasional, setara_pekerja, setara_petugas;
 grant update (disusulkan) on kelayakan_utang to setara_petugas;
@@ -4270,7 +4273,7 @@ create table pembayaran (
   jatuh_tempo date,
   jumlah_bulan smallint,
   segel smallint default 0 not null,
-  putusan_susulan text,
+  putusan_susulan text default 'menunggu',
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
   constraint pembayaran_jumlah check (((keadaan <> 'dibayar') or (jumlah is not null))),
@@ -4291,7 +4294,8 @@ create table pembayaran (
 );
 create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (individu_id is not null);
 create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (keluarga_id is not null);
-create index pembayaran_menunggu on pembayaran (kode_kabkota) where (putusan_susulan = 'menunggu');
+create index pembayaran_menunggu on pembayaran (kode_kabkota) where ((putusan_susulan = 'menunggu')
+    and (keadaan = any (array['gagal_omspan', 'dikembalikan'])));
 create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and segel_tampak(segel));
 create policy buat on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null)
@@ -4323,6 +4327,7 @@ create table penerima_berkas (
   kode_kabkota text not null,
   tercatat boolean default false not null,
   periode_daftar text generated always as (case when (not tercatat) then periode else null end) stored,
+  cermin boolean default false not null,
   putaran integer[],
   primary key (berkas_id, kode_kabkota),
   check ((bentuk = any (array['csv', 'xlsx', 'parquet']))),
@@ -4342,10 +4347,14 @@ create table penerima_berkas (
 create index penerima_berkas_program on penerima_berkas (program, periode, kode_kabkota);
 create policy baca on penerima_berkas for select using (dalam_lingkup(kode_kabkota, null)
     and ((peran_sesi() <> 'mitra') or (pengambil_id = mitra_sesi()))
-      and ((isi_daftar <> all (array['susulan', 'susulan_dilindungi'])) or (current_setting('app.susulan', true) = 'ya'))
-      and ((isi_daftar <> all (array['dilindungi', 'susulan_dilindungi'])) or segel_tampak((2)::smallint)));
+      and likely(case when (current_setting('app.susulan',
+      true) = 'ya') then (not cermin) else ((isi_daftar <> all (array['susulan', 'susulan_dilindungi'])) and ((not cermin)
+      or (peran_sesi() = 'sistem'))) end) and ((isi_daftar <> all (array['dilindungi', 'susulan_dilindungi']))
+      or segel_tampak((2)::smallint)));
 create policy buat on penerima_berkas for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())) and dalam_program(program));
+create policy buat_cermin on penerima_berkas for insert to setara_pekerja with check (cermin
+    and (peran_sesi() = 'sistem'));
 create policy dibukukan on penerima_berkas for update to setara_pekerja using (tercatat and (peran_sesi() = 'sistem'));
 create policy selesai on penerima_berkas for update using (dalam_lingkup(kode_kabkota, null)
     and (peran = peran_sesi()) and (pengambil_id = coalesce(petugas_sesi(), mitra_sesi())));
@@ -5924,6 +5933,7 @@ create table penerima_unduhan (
   pasti boolean not null,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  dilindungi uuid[],
   urutan integer,
   primary key (berkas_id, unduhan_id, kode_kabkota)
 );
@@ -6551,8 +6561,8 @@ create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null
 create policy buat on susulan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
 create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = 'kepala_opd') and ((sebab = 'ulang')
-      or ((sebab = any (array['hidup', 'dipulihkan', 'dikabulkan', 'gagal'])) and (not tambahan))));
+    and (peran_sesi() = 'kepala_opd') and ((sebab = 'gagal')
+      or ((sebab = any (array['hidup', 'dipulihkan', 'dikabulkan', 'ulang'])) and (not tambahan))));
 create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant insert, select on susulan to setara_nasional, setara_pekerja, setara_petugas;
 
@@ -6567,7 +6577,7 @@ create table susulan_keluar (
   kode_desa text not null,
   kode_kabkota text not null,
   primary key (susulan_id, kode_kabkota),
-  check ((lewat = any (array['susulan', 'susulan_dilindungi', 'pindah', 'dibayar']))),
+  check ((lewat = any (array['susulan', 'susulan_dilindungi', 'daftar', 'pindah', 'dibayar']))),
   check ((periode ~ '^[0-9]{4}-[0-9]{2}(\.[0-9]{1,3})?$'))
 );
 create index susulan_keluar_daftar on susulan_keluar (kode_kabkota, periode);
@@ -6576,7 +6586,7 @@ create index susulan_keluar_keluarga on susulan_keluar (keluarga_id);
 create policy baca on susulan_keluar for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on susulan_keluar for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 create policy kirim on susulan_keluar for update to setara_pekerja using ((peran_sesi() = 'sistem')
-    and (berkas_id is null)) with check (lewat = any (array['susulan', 'susulan_dilindungi']));
+    and (berkas_id is null)) with check (lewat = any (array['susulan', 'susulan_dilindungi', 'daftar']));
 grant select on susulan_keluar to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (berkas_id, lewat) on susulan_keluar to setara_pekerja;
 

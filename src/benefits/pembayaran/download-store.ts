@@ -32,7 +32,8 @@ export async function findDownloads(
   const { rows } = await sql<Download>`
     select b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota, coalesce(u.waktu, b.waktu) as waktu,
       case when b.mitra is null then '' else b.pengambil_id::text end as receiver, coalesce(b.mitra, g.nama, b.kode) as nama,
-      b.tercatat as "isRecorded", u.urutan, u.tempat, b.sidik is not null as "isWhole", coalesce(u.pasti, false) as "isExact"
+      b.tercatat as "isRecorded", u.urutan, coalesce(u.dilindungi, u.tempat) as tempat,
+      b.sidik is not null as "isWhole", coalesce(u.pasti, false) as "isExact"
     from penerima_berkas b
     left join penerima_unduhan u on u.berkas_id = b.berkas_id and u.kode_kabkota = b.kode_kabkota
     left join petugas g on g.petugas_id = b.pengambil_id
@@ -48,12 +49,14 @@ export async function recordDownload(
   download: {
     berkas_id: string
     kode_kabkota: string
+    /** For a release without arrears. */
     tempat: readonly string[]
+    dilindungi: readonly string[]
     pasti: boolean
     urutan: number | null
   },
 ): Promise<void> {
-  await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, kode_kabkota)
+  await sql`insert into penerima_unduhan (unduhan_id, berkas_id, tempat, pasti, waktu, urutan, dilindungi, kode_kabkota)
     values (${uuid7(act.now)}, ${download.berkas_id}, ${download.tempat}::uuid[], ${download.pasti}, ${act.now},
-      ${download.urutan}, ${download.kode_kabkota})`.execute(act.tx)
+      ${download.urutan}, ${download.dilindungi}::uuid[], ${download.kode_kabkota})`.execute(act.tx)
 }

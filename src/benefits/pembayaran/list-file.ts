@@ -30,7 +30,7 @@ const COLUMNS = {
   cara_terima: { ...TEXT, width: 12 },
 } as const satisfies Record<keyof Recipient, object>
 export type Column = keyof Recipient
-/** What the head's list of the protected has besides `ALL_COLUMNS`. */
+/** What the head's list of the protected, and a list of arrears, have besides `ALL_COLUMNS`. */
 export const HEADS_COLUMNS: readonly Column[] = ['sudah_keluar', 'jumlah_sudah_keluar']
 export const ALL_COLUMNS = (Object.keys(COLUMNS) as Column[]).filter((name) => !HEADS_COLUMNS.includes(name))
 

@@ -41,7 +41,7 @@ export interface Recipient extends HandoverCells {
   /** Rupiah, for the time that `per` names. */
   jumlah: number | null
   per: string
-  /** Only on the head's list, for a place that another list of the month had: which one, and the amount in place of `jumlah`. */
+  /** On the head's list and for arrears, where another list had the place's month: which one, and the amount in place of `jumlah`. */
   sudah_keluar: string | null
   jumlah_sudah_keluar: number | null
 }

@@ -68,7 +68,7 @@ async function arrearsFile(
 ): Promise<ListFile> {
   const columns = inFileOrder([
     ...sending.columns,
-    ...(taken.isi_daftar === 'susulan_dilindungi' ? HEADS_COLUMNS : []),
+    ...(sending.columns.includes('jumlah') ? HEADS_COLUMNS : ['sudah_keluar' as const]),
   ])
   const pieces = writeList({ ...taken, columns }, await readArrears(taken, sending), (sent) =>
     sending.run((act) => noteSent(act, taken.berkas_id, sent)),

@@ -7,6 +7,7 @@ import type { ListAsk, Split, Written } from './recipients.ts'
 import { findKuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { findRearranged } from './handover.ts'
 import { findResumed, requireNoneOwedSince, withhold, findDoubts } from './withhold.ts'
+import { findTempat } from './susulan/earlier-release.ts'
 
 /** One regency's part of a list that somebody took. */
 export type Part = Written & ListAsk & { berkas_id: string }
@@ -40,7 +41,8 @@ export async function recordSplit(act: Act, part: Part, { held, withheld }: Spli
   await recordDownload(act, {
     berkas_id,
     kode_kabkota,
-    tempat: held,
+    tempat: await findTempat(act, part, held),
+    dilindungi: held,
     urutan: part.urutan ?? null,
     pasti: places.every(({ id }) => known.has(id)),
   })

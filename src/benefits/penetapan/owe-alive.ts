@@ -24,10 +24,12 @@ export async function oweAlive(setara: ActDeps, sistem: Actor, isi: unknown): Pr
   if (!Value.Check(Region, isi)) throw new Error('a job without a regency')
   const { kode_kabkota } = isi
   await runAct(setara, { ...sistem, kabkota: kode_kabkota }, async (act) => {
-    const lost = [...(await findLost(act, kode_kabkota)), ...(await findLostDaerah(act, kode_kabkota))]
+    const lost = await findLost(act, kode_kabkota)
     // what ends by a correction ends with the next month
     const owed = lost.map(({ dari, ...row }) => ({
-      ...{ ...row, dari: isCorrection(dari) ? nextPeriode(dari) : dari, kode_kabkota },
+      ...row,
+      dari: isCorrection(dari) ? nextPeriode(dari) : dari,
+      kode_kabkota,
     }))
     await insertRows(act.tx, 'kelayakan_utang', owed, sql`do nothing`)
   })
@@ -41,70 +43,46 @@ interface Lost {
 }
 
 /**
- * Their line in the register, and the places that were theirs or their family's the month before and that it has lost since, but not
- * by a letter.
+ * Their line in the register, and the places, theirs or their family's, that a list ended while they counted as dead, but not by a
+ * letter. It reads the lists' lines: the ledger has no cause for what ended before it, or during a rollback.
  */
 async function findLost({ tx }: Act, kode_kabkota: string): Promise<Lost[]> {
-  const codes = PROGRAMS.map(({ program }) => program)
   const own = (table: string) => sql`${sql.ref(`${table}.kode_kabkota`)} = ${kode_kabkota}`
+  const isTheirs = (line: string) =>
+    sql`${own(line)} and (p.program <> all (${PERSONAL}::text[]) or ${sql.ref(line)}.individu_id = m.individu_id)`
   const { rows } = await sql<Lost>`
     with orang as (
-      select distinct on (k.individu_id) k.individu_id, k.kematian_id from kematian k
+      select k.individu_id, k.kematian_id, k.waktu, i.terdaftar_sejak, array[k.individu_id, a.keluarga_id] as rumah from kematian k
       join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
-      where ${own('k')} and ${isLivingSql('i')} and i.terdaftar_sejak is null
-      order by k.individu_id, k.waktu desc),
-    rumah as (
-      select individu_id, individu_id as keluarga_id from orang
-      union
-      select a.individu_id, a.keluarga_id from anggota_keluarga a join orang o on o.individu_id = a.individu_id
-      where ${own('a')} and a.sampai is null),
-    akhir as (
-      select distinct on (b.individu_id) b.individu_id, b.periode as dari, (
-        select max(l.periode) from penetapan_kabkota l where ${own('l')} and l.periode < b.periode) as lalu
+      left join anggota_keluarga a on a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
+      where ${own('k')} and ${isLivingSql('i')}),
+    mati as (
+      (select distinct on (o.individu_id) o.*, b.periode as dari, p.periode_lalu as lalu, ${DTKS}::text as daftar
       from penetapan_kabkota p join penetapan_butir b on b.periode = p.periode
-      join rumah r on r.keluarga_id = b.keluarga_id and r.individu_id = b.individu_id
+      join orang o on b.keluarga_id = any (o.rumah) and b.individu_id = o.individu_id and o.terdaftar_sejak is null
       where ${own('p')} and ${own('b')} and b.program = ${DTKS} and b.alasan = any (${DEAD}::text[])
-      order by b.individu_id, b.periode desc)
-    select o.individu_id, o.kematian_id, h.program, h.dari
-    from orang o join (
-      select individu_id, ${DTKS}::text as program, dari from akhir
-      union
-      -- what was due in that month, and could not be given to somebody who had died again
-      select a.individu_id, u.program, a.dari
-      from akhir a join kelayakan_utang u on u.individu_id = a.individu_id and ${own('u')}
-        and u.sampai = case when a.dari like '%.%' then to_char((left(a.dari, 7) || '-01')::date - 1, 'YYYY-MM') else left(a.lalu, 7) end
-      union
-      select a.individu_id, l.program, a.dari
-      from akhir a join rumah r on r.individu_id = a.individu_id
-      join penetapan_butir l on l.keluarga_id = r.keluarga_id and l.periode = a.lalu and ${own('l')} and l.nomor is not null
-        and l.program = any (${codes}::text[])
-        and not exists (select from daftar_daerah d where ${own('d')} and d.program = l.program and d.periode <= a.dari)
-      where case when l.program = any (${PERSONAL}::text[]) then l.individu_id = a.individu_id
-        else not exists (
-          select from penetapan_butir n where ${own('n')} and n.program = l.program and n.keluarga_id = l.keluarga_id
-            and n.periode = a.dari and (n.nomor is not null or n.alasan = 'program.dikecualikan')) end) h on h.individu_id = o.individu_id
-    order by o.individu_id, h.program`.execute(tx)
-  return rows
-}
-
-/** The places, theirs or their family's, that a list of the regency's own ended while they counted as dead, but not by a letter. */
-async function findLostDaerah({ tx }: Act, kode_kabkota: string): Promise<Lost[]> {
-  const isTheirs = (line: string) =>
-    sql`(d.program <> all (${PERSONAL}::text[]) or ${sql.ref(`${line}.individu_id`)} = k.individu_id)`
-  const { rows } = await sql<Lost>`
-    select distinct on (k.individu_id, d.program, d.periode) k.individu_id, k.kematian_id, d.program, d.periode as dari
-    from kematian k
-    join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota
-    left join anggota_keluarga a on a.individu_id = k.individu_id and a.kode_kabkota = k.kode_kabkota and a.sampai is null
-    join daftar_daerah d on d.kode_kabkota = k.kode_kabkota and d.waktu >= k.waktu
-    join penetapan_butir l on l.kode_kabkota = d.kode_kabkota and l.program = d.program and l.periode = d.periode_lalu
-      and l.keluarga_id = coalesce(a.keluarga_id, k.individu_id) and l.nomor is not null and ${isTheirs('l')}
-    where k.kode_kabkota = ${kode_kabkota} and ${isLivingSql('i')}
-      and exists (select from kematian_keterangan h
-        where h.individu_id = k.individu_id and h.kode_kabkota = k.kode_kabkota and h.arah = 'hidup' and h.waktu >= d.waktu)
-      and not exists (select from penetapan_butir n
-        where n.kode_kabkota = d.kode_kabkota and n.program = d.program and n.periode = d.periode
-          and n.keluarga_id = l.keluarga_id and ${isTheirs('n')} and (n.nomor is not null or n.alasan = 'program.dikecualikan'))
-    order by k.individu_id, d.program, d.periode, k.waktu desc`.execute(tx)
+      order by o.individu_id, b.periode desc, o.waktu desc)
+      union all
+      select o.*, d.periode, d.periode_lalu, d.program from orang o join daftar_daerah d on ${own('d')} and d.waktu >= o.waktu
+      where d.waktu <= any (
+        select waktu from kematian_keterangan h where ${own('h')} and h.individu_id = o.individu_id and h.arah = 'hidup'
+        union all
+        select s.waktu from catatan_bantuan c join catatan_putusan s on s.catatan_id = c.catatan_id and s.kode_kabkota = c.kode_kabkota
+        where ${own('c')} and c.individu_id = o.individu_id and c.jenis = 'hidup'))
+    select individu_id, kematian_id, daftar as program, dari from mati where daftar = ${DTKS}
+    union
+    -- what was due in that month, and could not be given to somebody who had died again
+    select m.individu_id, m.kematian_id, u.program, m.dari
+    from mati m join kelayakan_utang u on u.individu_id = m.individu_id and ${own('u')} and m.daftar = ${DTKS}
+      and u.sampai = case when m.dari like '%.%' then to_char((left(m.dari, 7) || '-01')::date - 1, 'YYYY-MM') else left(m.lalu, 7) end
+    union
+    select m.individu_id, m.kematian_id, p.program, m.dari
+    from mati m join penetapan_program p on ${own('p')} and p.periode = m.lalu and m.daftar = coalesce(
+      (select min(d.program) from daftar_daerah d where ${own('d')} and d.program = p.program and d.periode <= m.dari), ${DTKS})
+    join penetapan_butir l on l.keluarga_id = any (m.rumah) and l.program = p.program and l.periode = p.periode and ${isTheirs('l')}
+    where l.nomor is not null and not exists (select from penetapan_butir n
+      where n.keluarga_id = l.keluarga_id and n.program = p.program and n.periode = m.dari and ${isTheirs('n')}
+        and (n.nomor is not null or n.alasan = 'program.dikecualikan'))
+    order by 1, 3, 4, 2`.execute(tx)
   return rows
 }

@@ -19,10 +19,7 @@ export function sayKabar(bahasa: Bahasa, kode: KodeKabar, alasan: string | null 
   return findAmountText(bahasa, alasan) ?? formatText(bahasa, `kabar.${kode}`)
 }
 
-/**
- * A notice about an amount is `penetapan.hasil` with the reason `nilai.<kind>`. After a rollback the previous release sends that
- * code's general text; for a code that it does not know, it would print the key.
- */
+/** A notice about an amount is `penetapan.hasil` with the reason `nilai.<kind>`. */
 export type AmountNotice = keyof Words['kabarNilai']
 
 export function findAmountText(bahasa: Bahasa, alasan: string | null): string | undefined {

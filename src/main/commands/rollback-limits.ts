@@ -15,6 +15,8 @@ const LIMITS: Readonly<Record<string, string>> = {
     'Versi lama menghitung lansia PKH mulai umur 70, dan tidak mengenali surat terdaftar yang memuat desil.',
   '0195-simpul-mati.sql':
     'Hanya di klaster Citus: versi lama tidak bisa membuka beranda admin dan halaman Kantor.',
+  '0207-susulan.sql':
+    'Versi lama tidak mengenal susulan, wali, dan perubahan yang menunggu petugas kedua. Tunda penetapan sampai diperbarui lagi.',
 }
 
 /** What the operator must know before leaving the version in this folder; '' when going back to it costs nothing. */

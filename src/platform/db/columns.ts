@@ -1796,6 +1796,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     tercatat: 'boolean',
     periode_daftar: 'text',
+    cermin: 'boolean',
     putaran: 'integer[]',
   },
   penerima_unduhan: {
@@ -1805,6 +1806,7 @@ export const COLUMNS = {
     pasti: 'boolean',
     waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
+    dilindungi: 'uuid[]',
     urutan: 'integer',
   },
   penetapan: {

@@ -45,6 +45,8 @@ export const SCOPE = {
     (codes: Ids): Scope =>
     (held) =>
       widen(held, 'app.kabkota', codes),
+  /** Somebody who is owed aid has moved there. Only whether and how they can be paid may reach the answer. */
+  movedTo: (kode_kabkota: string): Scope => ({ 'app.kabkota': kode_kabkota }),
   /** The office answers cases from regencies that nobody serves. */
   outsideCases:
     (codes: Ids): Scope =>

@@ -1799,7 +1799,7 @@ export interface Pembayaran {
   jatuh_tempo: string | null
   jumlah_bulan: number | null
   segel: Generated<number>
-  putusan_susulan: string | null
+  putusan_susulan: Generated<string | null>
 }
 
 export interface PembayaranBerkas {
@@ -1952,6 +1952,7 @@ export interface PenerimaBerkas {
   kode_kabkota: string
   tercatat: Generated<boolean>
   periode_daftar: GeneratedAlways<string | null>
+  cermin: Generated<boolean>
   putaran: number[] | null
 }
 
@@ -1962,6 +1963,7 @@ export interface PenerimaUnduhan {
   pasti: boolean
   waktu: Generated<Date>
   kode_kabkota: string
+  dilindungi: string[] | null
   urutan: number | null
 }
 

@@ -145,7 +145,7 @@ export function sessionSettings(actor: Actor): Readonly<Record<`app.${string}`, 
     'app.perkara': perkara.join(),
     'app.individu': individu.join(),
     'app.pendamping': pendamping,
-    // downloads of arrears are hidden from a release that does not know them
+    // the policies hide from a release without the ledger what it would misread
     'app.susulan': 'ya',
     ...(actor.isUnconfirmed && { 'app.belum_diakui': 'ya' }),
     ...(actor.ditelaah && { 'app.ditelaah': actor.ditelaah.ids.join() }),

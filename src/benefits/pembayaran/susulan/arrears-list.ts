@@ -7,6 +7,7 @@ import type { ListAsk, Written } from '../recipients.ts'
 import { type ArrearsList, findBatches, findBatch, recordExits } from './susulan-store.ts'
 import { findPayable, listOf } from './find-payees.ts'
 import { followArrears } from './follow-arrears.ts'
+import { closeCarried } from './earlier-release.ts'
 
 /** One regency's arrears list. */
 type Part = Cut & { isi_daftar: ArrearsList }
@@ -59,7 +60,7 @@ export async function isOpenList(act: Act, part: Part): Promise<boolean> {
 export async function fillList(act: Act, part: Part): Promise<void> {
   const { kode_kabkota, program, periode, isi_daftar } = part
   await holdLists(act, kode_kabkota)
-  if (!(await isOpenList(act, part))) return
+  if (!(await isOpenList(act, part))) return closeCarried(act, kode_kabkota)
   await followArrears(act, kode_kabkota)
   for (const ids of await findBatches(act, kode_kabkota, sql`s.program = ${program} and k.lewat is null`)) {
     const payable = await findPayable(act, await findBatch(act, kode_kabkota, ids))

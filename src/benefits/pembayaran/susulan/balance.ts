@@ -1,169 +1,148 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { addPeriode, readPeriode } from '../../../core/periode/wib.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import { type Cut, holderOf, newestEntriesSql } from '../../../core/kepesertaan/hak/entries.ts'
-import type { Program } from '../../program/program.ts'
-import { SERVED } from '../../program/load-programs.ts'
-import { readPrograms } from '../../program/published-store.ts'
-import { listMonths, MONTHS_IN, listPeriod } from '../../penetapan/owed-months.ts'
-import { type KodeKeadaan, FAILED } from '../keadaan.ts'
-import type { Payee, StoredArrear } from './susulan-store.ts'
-import { findPeriodStates } from './whole-period.ts'
+import type { Entry } from '../../../core/kepesertaan/hak/entries.ts'
+import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
+import { listOwedMonths, listPeriod } from '../../penetapan/owed-months.ts'
+import { findLastRound } from './arrears-list.ts'
+import { type Claim, settleClaims } from './claims.ts'
+import type { Priced } from './settle.ts'
+import { type StoredArrear, findArrears } from './susulan-store.ts'
 
-/** One month of one place, in rupiah: owed = paid + outstanding. Null: nobody here knows the amount. */
-export interface Balance extends StoredArrear {
-  isPersonal: boolean
-  /** Its newest entry in the ledger. */
-  place: Payee & { berjalan: boolean }
+/**
+ * One place in one period of its programme, in rupiah: owed + excess = paid − returned + outstanding + cancelled.
+ * Null: nobody here knows the amount.
+ */
+export interface Balance {
+  program: string
+  months: string[]
+  /** Each month of its lists' line, and its arrears. */
+  claims: Claim[]
+  /** Another regency's list may have priced it. */
+  isBrought: boolean
   owed: number | null
-  /** False while a month's own list may still pay it. */
-  isDue: boolean
-  /** Reported as paid, and not returned since. */
+  excess: number
   paid: number
+  returned: number
+  /** Not reported as paid. That alone never makes it payable again. */
   outstanding: number | null
-  /** After it had left, the last report says that none of it arrived. */
-  hasFailed: boolean
-  /** The last report, if it says so, whenever it came. */
-  failure: Report | undefined
+  /** Owed by the regency to which the holder has moved. */
+  cancelled: number
 }
 
-/** One month's part of a payment report. */
-interface Report {
-  pemilik_id: string
-  keadaan: KodeKeadaan
-  jumlah: number | null
-  tanggal: string
-  waktu: Date
-  periode: string
-  /** It names no number of months, so about a month's own line it speaks of the whole quarter or year. */
-  isOpenEnded: boolean
-  /** Those of its rows that wait for the head. */
-  waiting: string[] | null
-  /** The head says that what failed was paid in another way. */
-  isMadeGood: boolean | null
-  /** What no other arrear has taken of it. */
-  left: number
+interface Asked {
+  kode_kabkota: string
+  /** Families and payees. */
+  ids: readonly string[]
+  months: readonly string[]
+  program?: string
 }
 
-/** The balances of arrears of one regency. A reported rupiah settles one arrear, of its own holder and month. */
-export async function findBalances(act: Act, arrears: readonly StoredArrear[]): Promise<Balance[]> {
-  const kode_kabkota = arrears[0]?.kode_kabkota
-  if (kode_kabkota === undefined) return []
-  const rules = new Map<string, Program[]>()
-  for (const periode of new Set(arrears.map((one) => one.periode)))
-    rules.set(periode, await readPrograms(act, periode))
-  const balances: Balance[] = []
-  for (const [program, own] of Map.groupBy(arrears, (one) => one.program)) {
-    const isPersonal = SERVED.some((one) => one.program === program && one.isPersonal)
-    const cut = { kode_kabkota, program, periode: '9999-12' }
-    const { rows } = await newestEntriesSql(
-      cut,
-      own.map((one) => one.tempat_id),
-    ).execute(act.tx)
-    const places = new Map(rows.map((row) => [row.tempat_id, row]))
-    const holdersOf = (one: StoredArrear): string[] => [
-      ...new Set(
-        [one, one.keluar ?? one].flatMap((terms) => [holderOf(isPersonal, terms), terms.individu_id]),
-      ),
-    ]
-    const reports = await findReports(act, cut, own.flatMap(holdersOf))
-    const states = await findPeriodStates(act, cut, own)
-    for (const arrear of own) {
-      const state = states.get(arrear.susulan_id)
-      const owed =
-        state === 'paid'
-          ? 0
-          : priceMonth(
-              act,
-              arrear,
-              rules.get(arrear.periode)?.find((one) => one.program === program),
-            )
-      const months = arrear.sebab === 'gagal' ? listPeriod(program, arrear.periode) : [arrear.periode]
-      const said = holdersOf(arrear).flatMap((id) =>
-        months.flatMap((month) => reports.get(`${id} ${month}`) ?? []),
+/** The balances of these holders' places: for the periods of these months, and for each period with an arrear. */
+export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
+  const { kode_kabkota, ids } = asked
+  const isTheirs = sql`kode_kabkota = ${kode_kabkota} and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`
+  const places = sql`array(select tempat_id from hak where ${isTheirs} union select tempat_id from susulan where ${isTheirs})`
+  const ofProgram = asked.program === undefined ? sql`true` : sql`program = ${asked.program}`
+  const arrears = await findArrears(
+    act,
+    kode_kabkota,
+    sql`${ofProgram} and (s.tempat_id = any (${places})
+      or s.susulan_id = any (array(select susulan_id from susulan_keluar where ${isTheirs})))`,
+  )
+  if (arrears.length + asked.months.length === 0) return []
+  const { rows: entries } = await sql<Entry>`
+    select * from hak where kode_kabkota = ${kode_kabkota} and ${ofProgram} and tempat_id = any (${places})
+    order by periode, urutan`.execute(act.tx)
+  const owed = Map.groupBy(arrears, placeOf)
+  const histories = Map.groupBy(entries, placeOf)
+  const lines: Line[][] = []
+  for (const [program, own] of Map.groupBy(entries, (one) => one.program)) {
+    const last = (await findLastRound(act, { kode_kabkota, program })) ?? ''
+    for (const [place, history] of Map.groupBy(own, placeOf)) {
+      const late = owed.get(place) ?? []
+      const months = listOwedMonths(program, [...asked.months, ...late.map((one) => one.periode)], [])
+      lines.push(
+        listLines(
+          act,
+          history,
+          late,
+          months.filter((month) => month <= last),
+        ),
       )
-      const place = places.get(arrear.tempat_id) ?? { ...arrear, berjalan: false }
-      balances.push({
-        ...arrear,
-        isPersonal,
-        place,
-        owed,
-        isDue: state !== 'open',
-        ...settle(arrear, owed, said),
-      })
     }
   }
-  return balances
+  const claims = await settleClaims(act, [...arrears, ...lines.flat()])
+  const periods = Map.groupBy(
+    claims,
+    (one) => `${placeOf(one)} ${listPeriod(one.program, one.periode)[0] ?? one.periode}`,
+  )
+  return [...periods.values()].flatMap(([first, ...more]) =>
+    first ? sumClaims([first, ...more], histories.get(placeOf(first)) ?? []) : [],
+  )
 }
 
-/** By holder and month. News that was sent again with its months is one. */
-async function findReports(
-  { tx }: Act,
-  { kode_kabkota, program }: Cut,
-  ids: readonly string[],
-): Promise<Map<string, Report[]>> {
-  const { rows } = await sql<Omit<Report, 'left'> & { months: number }>`
-    select coalesce(individu_id, keluarga_id) as pemilik_id, periode, keadaan, jumlah, tanggal, min(waktu) as waktu,
-      coalesce(max(jumlah_bulan), 1) as months, max(jumlah_bulan) is null as "isOpenEnded",
-      array_agg(pembayaran_id::text) filter (where putusan_susulan = 'menunggu') as waiting,
-      bool_or(putusan_susulan = 'dibayar') as "isMadeGood"
-    from pembayaran where kode_kabkota = ${kode_kabkota} and program = ${program}
-      and keadaan = any (${['dibayar', ...FAILED]}::text[])
-      and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
-    group by 1, 2, 3, 4, 5`.execute(tx)
-  const parts = rows.flatMap((row) => {
-    const months = Math.max(row.months, 1)
-    return listMonths(row.periode, addPeriode(row.periode, months)).map((periode) => {
-      const jumlah = row.jumlah === null ? null : shareOf(row.jumlah, months, periode)
-      return { ...row, periode, jumlah, left: jumlah ?? 0 }
-    })
-  })
-  return Map.groupBy(parts, ({ pemilik_id, periode }) => `${pemilik_id} ${periode}`)
+type Line = Omit<Priced, 'owed'>
+
+function placeOf({ program, tempat_id }: Pick<Entry, 'program' | 'tempat_id'>): string {
+  return `${program} ${tempat_id}`
 }
 
-function priceMonth(act: Act, arrear: StoredArrear, rule: Program | undefined): number | null {
-  const rate = rule?.komponen.length === 0 ? rule.file.jumlah : undefined
-  const nilai = worthOf(act, arrear) ?? rate?.nilai
-  return nilai === undefined ? null : shareOf(nilai, MONTHS_IN[rate?.per ?? 'tahun'], arrear.periode)
-}
-
-/** Rounded so that the months add up to the amount. */
-function shareOf(amount: number, months: number, periode: string): number {
-  const { tahun, bulan } = readPeriode(periode)
-  const before = (tahun * MONTHS_IN.tahun + bulan - 1) % months
-  return Math.round((amount * (before + 1)) / months) - Math.round((amount * before) / months)
-}
-
-function settle(
-  arrear: StoredArrear,
-  owed: number | null,
-  reports: readonly Report[],
-): Pick<Balance, 'paid' | 'outstanding' | 'hasFailed' | 'failure'> {
-  const { keluar, tambahan, keluarga_id, individu_id } = arrear
-  const isSince = ({ waktu }: Report): boolean => keluar !== null && waktu >= new Date(keluar.waktu)
-  // the month's own payment settles no top-up, nor the arrear of somebody who has joined that family since
-  const isAbout = (one: Report): boolean =>
-    tambahan
-      ? (isSince(one) || (arrear.sebab === 'ulang' && one.waktu >= arrear.waktu)) && one.jumlah === owed
-      : isSince(one) || [keluarga_id, individu_id].includes(one.pemilik_id)
-  const isFailure = ({ keadaan, jumlah }: Report): boolean =>
-    FAILED.includes(keadaan) && (jumlah === null || jumlah >= (owed ?? 0))
-  const own = reports
-    .filter(isAbout)
-    .filter((one) => one.periode === arrear.periode || (one.isOpenEnded && !isSince(one)))
-    .toSorted((a, b) => a.tanggal.localeCompare(b.tanggal) || a.waktu.getTime() - b.waktu.getTime())
-  let paid = 0
-  for (const report of own.slice(own.findLastIndex(isFailure) + 1)) {
-    const taken = report.keadaan === 'dibayar' ? Math.min(report.left, (owed ?? Infinity) - paid) : 0
-    if (owed !== null) report.left -= taken
-    paid += taken
+/** What a place's own lines pay, month by month. The first list of a quarter or year that has the place pays all of it. */
+function listLines(
+  act: Act,
+  history: readonly Entry[],
+  arrears: readonly StoredArrear[],
+  months: readonly string[],
+): Line[] {
+  const whole = arrears.filter((one) => !one.tambahan)
+  const missed = whole.filter(({ sebab }) => sebab !== 'gagal')
+  // any other arrear waits for its period's lists, and lapses if one of them pays it
+  const apart = whole.filter(
+    ({ sebab, keluar }) => ['gagal', 'ulang'].includes(sebab) || (keluar && keluar.lewat !== 'dibayar'),
+  )
+  const unstored = { susulan_id: '', dasar_id: '', tanda: '', tambahan: false, waktu: act.now, keluar: null }
+  const lines = new Map<string, Line>()
+  for (const month of months.filter((one) => missed.every(({ periode }) => periode !== one))) {
+    // a correction takes no month away that was decided
+    const entry = [`${month}.999`, month]
+      .map((list) => history.findLast(({ periode }) => periode <= list))
+      .find((one) => one?.berjalan)
+    if (!entry) continue
+    const nilai = worthOf(act, entry)
+    for (const periode of listPeriod(entry.program, month).filter((one) => !lines.has(one))) {
+      const nilai_enc = nilai === null ? null : sealAmount(act, { ...entry, periode }, nilai)
+      lines.set(periode, { ...entry, ...unstored, periode, nilai_enc, sebab: 'gagal', isLine: true })
+    }
   }
-  const last = own.at(-1)
-  const failure = last && isFailure(last) ? last : undefined
-  const hasFailed = failure !== undefined && isSince(failure)
-  if (hasFailed && failure.isMadeGood)
-    return { paid: owed ?? 0, outstanding: 0, hasFailed: false, failure: undefined }
-  const outstanding = owed === null && paid === 0 ? null : (owed ?? paid) - paid
-  return { paid, outstanding, hasFailed, failure }
+  return [...lines.values()].filter((line) => apart.every(({ periode }) => periode !== line.periode))
+}
+
+/** Within a place's period, what was paid too much for one claim makes up for another. Never between places or periods. */
+function sumClaims(claims: [Claim, ...Claim[]], history: readonly Entry[]): Balance {
+  const [{ program, periode }] = claims
+  const lined = claims.flatMap((one) => (one.isLine ? one.periode : []))
+  const due = claims.filter((one) => one.isLine || one.tambahan || !lined.includes(one.periode))
+  const isKnown = due.every((one) => one.owed !== null)
+  // a part that is issued again is no new debt
+  const owed = sumBy(due, (one) => (one.tambahan && one.sebab === 'gagal' ? 0 : (one.owed ?? 0)))
+  const paid = sumBy(claims, (one) => one.paid + one.surplus)
+  const returned = sumBy(claims, (one) => one.returned)
+  const cancelled = sumBy(due, (one) => (one.keluar?.lewat === 'pindah' && one.owed) || 0)
+  const rest = owed - paid + returned - cancelled
+  return {
+    program,
+    months: [...new Set(claims.map((one) => one.periode))].toSorted(),
+    claims,
+    isBrought:
+      claims.some(({ sebab }) => sebab === 'pindah' || sebab === 'dibawa') ||
+      history.some((one) => one.sebab === 'datang' && one.periode > periode),
+    owed: isKnown ? owed : null,
+    excess: isKnown ? Math.max(-rest, 0) : 0,
+    paid,
+    returned,
+    outstanding: isKnown ? Math.max(rest, 0) : null,
+    cancelled,
+  }
 }

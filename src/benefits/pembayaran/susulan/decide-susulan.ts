@@ -59,28 +59,35 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
     const { rows: homes } = await sql<{ keluarga_id: string }>`
       select keluarga_id from hak where individu_id = ${individu_id}
       union select keluarga_id from susulan_keluar where individu_id = ${individu_id}`.execute(act.tx)
-    const isReported = sql`p.program = ${program} and p.periode = ${periode}
+    const isReported = sql`p.program = ${program}
       and (p.individu_id = ${individu_id} or p.keluarga_id = any (${homes.map((one) => one.keluarga_id)}::uuid[]))`
     for (const [kode_kabkota, failures] of Map.groupBy(
       await findFailures(act, isReported),
       (one) => one.kode_kabkota,
     )) {
-      const ids = failures.flatMap((one) => (one.individu_id === individu_id ? one.reportIds : []))
+      const meant = failures.filter((one) => one.individu_id === individu_id && one.dari === periode)
+      const decided = withLinked(meant, failures)
+      const ids = decided.flatMap(({ reportIds }) => reportIds)
       const { numAffectedRows } = await sql`update pembayaran set putusan_susulan = ${putusan_susulan}
         where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${ids}::uuid[]) and putusan_susulan = 'menunggu'`.execute(
         act.tx,
       )
       if (!numAffectedRows) continue
-      const decided = failures.filter(({ reportIds }) => reportIds.some((id) => ids.includes(id)))
       if (disusulkan) await oweArrears(act, decided)
       await note(kode_kabkota)
     }
     const { rows } = await sql`
       select u.dari from kelayakan_utang u where ${isMeant} and u.disusulkan = ${disusulkan}
-      union all select p.periode from pembayaran p where ${isReported} and p.putusan_susulan = ${putusan_susulan}`.execute(
-      act.tx,
-    )
+      union all select p.periode from pembayaran p where ${isReported}
+        and p.periode = ${periode} and p.putusan_susulan = ${putusan_susulan}`.execute(act.tx)
     if (rows.length === 0)
       throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.tanpa_utang' })
   },
 })
+
+/** A report is decided once, so with all the months and places that it is about. */
+function withLinked<T extends { reportIds: string[] }>(meant: T[], all: readonly T[]): T[] {
+  const ids = meant.flatMap(({ reportIds }) => reportIds)
+  const linked = all.filter(({ reportIds }) => reportIds.some((id) => ids.includes(id)))
+  return linked.length > meant.length ? withLinked(linked, all) : linked
+}

@@ -1,45 +1,36 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import { type Member, type Belonging, transferPlace } from '../../../core/kepesertaan/hak/transfer.ts'
-import { isListableSql } from '../../../core/penduduk/awaited.ts'
-import type { ArrearsList, Payee, StoredArrear } from './susulan-store.ts'
-import { type Balance, findBalances } from './balance.ts'
-import { findUnpayable } from '../../../core/kepesertaan/payee/unpayable.ts'
-import type { People } from '../../../core/kepesertaan/payee/dead-or-young.ts'
+import { type Belonging, transferPlace } from '../../../core/kepesertaan/hak/transfer.ts'
+import type { ArrearsList, StoredArrear } from './susulan-store.ts'
+import { type Claim, settleClaims } from './claims.ts'
 import { findGuardians } from '../../../core/kepesertaan/payee/guardians.ts'
 import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { isForPupils } from '../pupils.ts'
-import { withPlan } from '../../../platform/db/plans.ts'
-
-/** A living person, with their family and village of today. */
-interface Person extends Payee, Member {
-  isSealed: boolean
-  /** The move by which they have left the regency. */
-  pindah_id: string | null
-}
+import { type Present, findPresent } from '../../../core/penduduk/present-records.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 
 /** An arrear with the person whom a list would name for it today. */
-export interface Payable extends Balance {
-  payee: Person
+export interface Payable extends Claim {
+  payee: Present
   /** Who is paid for a child. */
-  guardian?: Kuasa | null | undefined
+  guardian?: Kuasa | undefined
 }
 
 /**
  * Those of a regency's arrears for which somebody lives. That is the payee in the place's newest entry. If they are gone,
  * a running place waits for its next round, and otherwise the arrear goes where `transferPlace` would take the place.
  */
-export async function findPayees(act: Act, balances: readonly Balance[]): Promise<Payable[]> {
-  const kode_kabkota = balances[0]?.kode_kabkota
+export async function findPayees(act: Act, claims: readonly Claim[]): Promise<Payable[]> {
+  const kode_kabkota = claims[0]?.kode_kabkota
   if (kode_kabkota === undefined) return []
   const named = await findLiving(
     act,
     kode_kabkota,
-    balances.map(({ place }) => place.individu_id),
+    claims.map(({ place }) => place.individu_id),
   )
-  const isHere = ({ place }: Balance): boolean => named.get(place.individu_id)?.pindah_id === null
-  const families = balances.flatMap((one) => (one.isPersonal || isHere(one) ? [] : one.place.keluarga_id))
+  const isHere = ({ place }: Claim): boolean => named.get(place.individu_id)?.pindah_id === null
+  const families = claims.flatMap((one) => (one.isPersonal || isHere(one) ? [] : one.place.keluarga_id))
   const { rows } = await sql<Belonging & { dari: string; sampai: string | null }>`
     select keluarga_id, individu_id, dari, sampai from anggota_keluarga
     where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${families}::uuid[])`.execute(act.tx)
@@ -49,7 +40,7 @@ export async function findPayees(act: Act, balances: readonly Balance[]): Promis
     rows.map(({ individu_id }) => individu_id),
   )
   const byFamily = Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
-  return balances.flatMap((one): Payable[] => {
+  return claims.flatMap((one): Payable[] => {
     const { place } = one
     const first = named.get(place.individu_id)
     // not under a family that she has joined since, whose own payments would settle it
@@ -65,48 +56,33 @@ export async function findPayees(act: Act, balances: readonly Balance[]): Promis
   })
 }
 
-/** By record; a merged one stands for the record that remains. */
-async function findLiving(
-  act: Act,
-  kode_kabkota: string,
-  ids: readonly string[],
-): Promise<Map<string, Person>> {
-  if (ids.length === 0) return new Map()
-  const query = sql<Person & { record_id: string }>`
-    select r.individu_id as record_id, i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_desa,
-      date_part('year', age(${dateOf(act.now)}::date, i.tanggal_lahir))::int as umur,
-      i.protection_level = 'tersegel' as "isSealed", i.pindah_id
-    from individu r
-    join individu i on i.individu_id = coalesce(r.digabung_ke, r.individu_id) and i.kode_kabkota = r.kode_kabkota
-    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
-    where r.kode_kabkota = ${kode_kabkota} and r.individu_id = any (${ids}::uuid[]) and i.dihapus_pada is null
-      and (i.status_hidup = 'pindah' or ${isListableSql('i', { kode_kabkota })})`
-  const { rows } = await withPlan(act, 'byKeys', () => query.execute(act.tx))
-  return new Map(rows.map(({ record_id, ...person }) => [record_id, person]))
+async function findLiving(act: Act, kode_kabkota: string, ids: string[]): Promise<Map<string, Present>> {
+  return new Map([...(await findPresent(act, kode_kabkota, ids))].filter(([, one]) => one.isLiving))
 }
 
 /** Those of a regency's arrears that a list may carry today. */
 export async function findPayable(act: Act, arrears: readonly StoredArrear[]): Promise<Payable[]> {
-  const open = (await findBalances(act, arrears)).filter(
+  const open = (await settleClaims(act, arrears)).filter(
     ({ outstanding, isDue }) => isDue && outstanding !== 0,
   )
   const payable: Payable[][] = []
-  for (const [paysPupils, own] of Map.groupBy(await findPayees(act, open), (one) =>
-    isForPupils(one.program),
-  )) {
-    const guardians = await findGuardians(act, payeesOf(paysPupils ? [] : own))
-    const unpayable = await findUnpayable(act, { ...payeesOf(own), guardians })
-    const paid = own.filter(({ payee }) => !unpayable.has(payee.individu_id))
-    payable.push(paid.map((one) => ({ ...one, guardian: guardians.get(one.payee.individu_id) })))
+  const payees = await findPayees(act, open)
+  for (const [kode_kabkota, own] of Map.groupBy(payees, ({ payee }) => payee.today.kode_kabkota)) {
+    const find = (): Promise<Payable[]> => addGuardians(act, kode_kabkota, own)
+    const isHere = kode_kabkota === own[0]?.kode_kabkota
+    payable.push(await (isHere ? find() : withScope(act, SCOPE.movedTo(kode_kabkota), find)))
   }
   return payable.flat()
 }
 
-export function payeesOf(arrears: readonly Payable[]): People {
-  return {
-    kode_kabkota: arrears[0]?.kode_kabkota ?? '',
-    individuIds: arrears.map(({ payee }) => payee.individu_id),
-  }
+/** Where the payees live today. A child without a guardian is left out. */
+async function addGuardians(act: Act, kode_kabkota: string, arrears: readonly Payable[]): Promise<Payable[]> {
+  const individuIds = arrears.flatMap((one) => (isForPupils(one.program) ? [] : one.payee.today.individu_id))
+  const guardians = await findGuardians(act, { kode_kabkota, individuIds })
+  return arrears.flatMap((one) => {
+    const guardian = isForPupils(one.program) ? undefined : guardians.get(one.payee.today.individu_id)
+    return guardian === null ? [] : { ...one, guardian }
+  })
 }
 
 /** What has been the head's stays so, also when the seal is lifted. */

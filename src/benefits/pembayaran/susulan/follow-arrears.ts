@@ -9,8 +9,9 @@ import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { NATIONAL_PROGRAMS } from '../../program/daerah.ts'
 import { findBatches, findBatch, recordExits, mayBePayableSql } from './susulan-store.ts'
-import { findBalances } from './balance.ts'
+import { settleClaims } from './claims.ts'
 import { type Payable, findPayees } from './find-payees.ts'
+import { closeCarried } from './earlier-release.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 
@@ -28,13 +29,14 @@ export async function runArrears(deps: ActDeps, sistem: Actor, isi: unknown): Pr
  */
 export async function followArrears(act: Act, kode_kabkota: string): Promise<void> {
   await holdLists(act, kode_kabkota)
+  await closeCarried(act, kode_kabkota)
   const which = sql`k.lewat is null and ${await mayBePayableSql(act, kode_kabkota)}`
   for (const ids of await findBatches(act, kode_kabkota, which)) {
-    const balances = await findBalances(act, await findBatch(act, kode_kabkota, ids))
-    const settled = balances.filter(({ outstanding }) => outstanding === 0)
+    const claims = await settleClaims(act, await findBatch(act, kode_kabkota, ids))
+    const settled = claims.filter(({ outstanding }) => outstanding === 0)
     await recordExits(act, { lewat: 'dibayar', periode: periodeOf(act.now) }, settled)
-    const national = balances.filter(
-      (one) => one.paid === 0 && one.outstanding !== 0 && NATIONAL_PROGRAMS.includes(one.program),
+    const national = claims.filter(
+      (one) => one.outstanding === one.owed && one.owed !== 0 && NATIONAL_PROGRAMS.includes(one.program),
     )
     for (const one of await findPayees(act, national)) await carryOver(act, one)
   }

@@ -7,6 +7,7 @@ import { nameOfProgram } from '../../program/load-programs.ts'
 import { findUntakenArrears } from './untaken-arrears.ts'
 import { findOldDebts } from './decide-susulan.ts'
 import { findFailures } from './find-failures.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 
 const href = '/petugas/penerima'
 
@@ -62,12 +63,13 @@ type Undecided = Record<'individu_id' | 'program' | 'dari' | 'sampai' | 'why', s
 
 /** One for each decision, however many months it is about. */
 async function findUndecided(act: Act): Promise<Undecided[]> {
-  const failed = new Map<string, Undecided>()
-  const why = say('susulan.keadaan.gagal')
-  for (const one of (await findFailures(act)).toSorted((a, b) => a.periode.localeCompare(b.periode)))
-    failed.set(`${one.individu_id} ${one.program} ${one.dari}`, { ...one, sampai: one.periode, why })
-  return [
-    ...(await findOldDebts(act)).map((debt) => ({ ...debt, why: say('susulan.lama') })),
-    ...failed.values(),
-  ]
+  const months = (await findFailures(act)).toSorted((a, b) => b.periode.localeCompare(a.periode))
+  const decisions = Map.groupBy(months, (one) => `${one.individu_id} ${one.program} ${one.dari}`)
+  const failed = [...decisions.values()].flatMap((own) => {
+    const jumlah = sumBy(own, (one) => one.jumlah ?? NaN)
+    const why = jumlah > 0 ? say('susulan.gagal_sebesar', { jumlah }) : say('susulan.keadaan.gagal')
+    return own.slice(0, 1).map((last) => ({ ...last, sampai: last.periode, why }))
+  })
+  const debts = (await findOldDebts(act)).map((debt) => ({ ...debt, why: say('susulan.lama') }))
+  return [...debts, ...failed.toReversed()]
 }

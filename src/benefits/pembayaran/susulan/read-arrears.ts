@@ -9,16 +9,18 @@ import type { ListAsk, Written, Recipient } from '../recipients.ts'
 import type { Mark } from '../mark.ts'
 import type { Sending } from '../send-list.ts'
 import { ARREARS_LISTS, type ArrearsList, findBatches, findBatch, recordSent } from './susulan-store.ts'
-import { type Payable, findPayable, listOf, payeesOf } from './find-payees.ts'
+import { type Payable, findPayable, listOf } from './find-payees.ts'
 import { fillList } from './arrears-list.ts'
 import { findKuasa, type Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { handoverOf } from '../handover.ts'
+import { mirrorSent } from './earlier-release.ts'
 
 type Taken = ListAsk & { berkas_id: string; isi_daftar: ArrearsList }
 
 /**
  * An arrears list in batches: a row for each month owed, with what is outstanding and the payee of today. The ledger
- * names the payees, so it is compared with the log before and after. Problem log.selisih.
+ * names the payees, so it is compared with the log before and after. A row that another download has carried is marked,
+ * with its amount apart. Problem log.selisih.
  */
 export async function readArrears(taken: Taken, sending: Sending): Promise<AsyncGenerator<Recipient[]>> {
   const { deps, written } = sending
@@ -43,8 +45,11 @@ async function* readRegency(
   { kode_kabkota }: Written,
   { deps, run, mark }: Sending,
 ): AsyncGenerator<Recipient[]> {
+  // the same link gives the same file, so it takes no row that has become payable since
   const isListed = sql`s.program = ${taken.program} and k.periode = ${taken.periode}
-    and k.lewat = any (${ARREARS_LISTS}::text[]) and starts_with(k.kode_desa, ${taken.wilayah})`
+    and k.lewat = any (${ARREARS_LISTS}::text[]) and starts_with(k.kode_desa, ${taken.wilayah})
+    and (k.berkas_id is not null or not exists (select e.lewat from susulan_keluar e
+      where e.kode_kabkota = ${kode_kabkota} and e.periode = ${taken.periode} and e.berkas_id = ${taken.berkas_id}))`
   const sent: string[] = []
   for (const ids of await runAsSystem(deps, (act) => findBatches(act, kode_kabkota, isListed))) {
     const payable = await runAsSystem(deps, async (act) =>
@@ -52,15 +57,20 @@ async function* readRegency(
     )
     const own = payable.filter((one) => listOf(one) === taken.isi_daftar)
     if (own.length === 0) continue
-    const kuasa = await runAsSystem(deps, (act) => findKuasa(act, payeesOf(own)))
+    // who collected for somebody before their move does so no longer
+    const individuIds = own.flatMap(({ payee }) => (payee.pindah_id === null ? payee.individu_id : []))
+    const kuasa = await runAsSystem(deps, (act) => findKuasa(act, { kode_kabkota, individuIds }))
     const rows = await run((act) => nameRows(act, taken, own, { mark, kuasa }))
     yield [...rows.values()].toSorted(
       (a, b) => a.acuan.localeCompare(b.acuan) || a.periode.localeCompare(b.periode),
     )
-    for (const id of rows.keys()) sent.push(id)
+    for (const [id, row] of rows) if (row.sudah_keluar === null) sent.push(id)
   }
   await requireLogged(deps, [{ kode_kabkota, isLedger: true }])
-  await runAct(deps, SISTEM, (act) => recordSent(act, { ...taken, kode_kabkota }, sent))
+  await runAct(deps, SISTEM, async (act) => {
+    const download = { ...taken, kode_kabkota }
+    await mirrorSent(act, download, await recordSent(act, download, sent))
+  })
 }
 
 /** By arrear, in the session of who takes the list. */
@@ -77,12 +87,11 @@ async function nameRows(
   for (const { susulan_id, program, periode, isPersonal, outstanding, payee, guardian, keluar } of arrears) {
     const fakta = facts.get(payee.individu_id)
     if (!fakta || !keluar) continue
-    const isOut =
-      taken.isi_daftar === 'susulan_dilindungi' && ![null, taken.berkas_id].includes(keluar.berkas_id)
+    const isOut = ![null, taken.berkas_id].includes(keluar.berkas_id)
     const earlier = say(keluar.lewat === 'susulan' ? 'susulan.keluar.bank' : 'susulan.keluar.kepala')
     rows.set(susulan_id, {
       acuan: mark.acuanOf(isPersonal ? 'individu' : 'keluarga', holderOf(isPersonal, keluar)),
-      perubahan: 'baru',
+      perubahan: isOut ? 'tetap' : 'baru',
       program,
       periode,
       kode_desa: keluar.kode_desa,

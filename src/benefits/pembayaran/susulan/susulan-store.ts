@@ -7,6 +7,7 @@ import type { Terms } from '../../../core/kepesertaan/hak/entries.ts'
 import { isForPupils } from '../pupils.ts'
 import { SERVED } from '../../program/load-programs.ts'
 import { findLoneChildren } from '../../../core/kepesertaan/payee/lone-children.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 
 /** The values of `isi_daftar` that ask for arrears: the bank's list, and the head's of sealed payees. */
 export const ARREARS_LISTS = ['susulan', 'susulan_dilindungi'] as const
@@ -21,7 +22,7 @@ export type Payee = Omit<Terms, 'nilai_enc'>
 
 /** A row of `susulan_keluar`: how an arrear has left. */
 interface Exit extends Payee {
-  lewat: ArrearsList | 'pindah' | 'dibayar'
+  lewat: ArrearsList | 'daftar' | 'pindah' | 'dibayar'
   periode: string
   /** The first download that carried it. */
   berkas_id: string | null
@@ -107,14 +108,21 @@ export async function recordExits(
   await insertGuarded(act, 'susulan_keluar', rows)
 }
 
-/** These arrears have gone out, on the head's list also those whose payee was sealed before any bank got them. */
+/**
+ * These arrears have gone out, on the head's list also those whose payee was sealed before any bank got them. Returns those
+ * for which it is the first time. Problem perkara.berubah breaks the download off when another has carried one meanwhile.
+ */
 export async function recordSent(
   { tx }: Act,
   { berkas_id, isi_daftar, kode_kabkota }: Record<'berkas_id' | 'isi_daftar' | 'kode_kabkota', string>,
   ids: readonly string[],
-): Promise<void> {
-  await sql`update susulan_keluar set berkas_id = ${berkas_id}, lewat = ${isi_daftar}
-    where kode_kabkota = ${kode_kabkota} and susulan_id = any (${ids}::uuid[]) and berkas_id is null`.execute(
-    tx,
-  )
+): Promise<string[]> {
+  const isMeant = sql`kode_kabkota = ${kode_kabkota} and susulan_id = any (${ids}::uuid[])`
+  const { rows } = await sql<Pick<Arrear, 'susulan_id'>>`
+    update susulan_keluar set berkas_id = ${berkas_id}, lewat = ${isi_daftar}
+    where ${isMeant} and berkas_id is null returning susulan_id`.execute(tx)
+  const others = await sql`
+    select lewat from susulan_keluar where ${isMeant} and berkas_id <> ${berkas_id} limit 1`.execute(tx)
+  if (others.rows.length > 0) throw new Problem('perkara.berubah')
+  return rows.map(({ susulan_id }) => susulan_id)
 }

@@ -24,6 +24,8 @@ import { textOf } from '../../../../test/support/visitor.ts'
 import { sealIndividu } from '../../../records/individu/seal-individu.ts'
 import { createFamily } from '../../../../test/support/jawaban.ts'
 import { recordPembayaran } from '../record-pembayaran.ts'
+import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
+import { tellKematian } from '../../../records/padan/settle-kematian.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -107,9 +109,13 @@ async function decideOwed(
   return (await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode
 }
 
+/** Their records in the new regency. */
+const arrived = new Map<string, string>()
+
 async function move(nama: string, mulai: string): Promise<void> {
   await testDb.setJam(`${mulai}T09:00:00+07:00`)
   const pindah_id = randomUUID()
+  arrived.set(nama, arrivedIdOf(pindah_id, individuOf(nama)))
   const bukti = 'Surat pindah.'
   const who = { individu_id: individuOf(nama), sekeluarga: true }
   await sendOffice(regency, 'budi', sendPindah, {
@@ -161,9 +167,15 @@ test('each place’s month is on one list: the bank’s, the head’s, or that o
   await move('Fitri', '2027-01-21')
   await seal(individuOf('Dewi'))
   assert.deepEqual(await takeAsBank('2026-11'), [], 'an outdated list takes nothing')
-  for (let times = 0; times < 2; times += 1)
-    assert.deepEqual(toPay(await takeAsBank('2027-01')), december('Ani', 'Bunga', 'Citra'))
-  assert.deepEqual(toPay(await takeAsBank('2027-01', '3301')), december('Eka', 'Fitri'))
+  assert.deepEqual(toPay(await takeAsBank('2027-01')), december('Ani', 'Bunga', 'Citra'))
+  for (const again of [await takeAsBank('2027-01'), await takeAsHead('2027-01', 'susulan')])
+    assert.deepEqual(
+      again.map((row) => [row['jumlah'], row['jumlah_sudah_keluar'], row['sudah_keluar']?.split('.')[0]]),
+      [1, 2, 3].map(() => ['', '200000', 'JANGAN DIBAYAR DUA KALI']),
+    )
+  const atOnce = await Promise.allSettled([1, 2].map(() => takeAsBank('2027-01', '3301')))
+  const finished = atOnce.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
+  assert.deepEqual(toPay(finished), december('Eka', 'Fitri'))
   await seal(individuOf('Citra'))
   const heads = await takeAsHead('2027-01', 'susulan_dilindungi')
   assert.deepEqual(toPay(heads), december('Dewi'))
@@ -179,6 +191,23 @@ test('a programme that has ended still pays its last month, also to who has move
     toPay(rows),
     ['Ani', 'Bunga', 'Eka', 'Fitri'].map((nama) => `${nama} 2026-12 300000`),
   )
+})
+
+test('arrears that stayed behind see a sealing and a death in the new regency', async () => {
+  const sent = () => ({ peristiwa_id: randomUUID(), individu_id: arrived.get('Eka') })
+  await sendOffice(regency, tarno, sealIndividu, {
+    ...sent(),
+    individu_id: arrived.get('Fitri'),
+    diminta_oleh: 'diri',
+  })
+  const death = { arah: 'meninggal', bukti: 'Dilihat sendiri.' }
+  await sendOffice(regency, tarno, tellKematian, { ...sent(), ...death, sumber: 'desa' })
+  const warno = await appointElsewhere(regency, 'warno', '3301')
+  await sendOffice(regency, warno, tellKematian, { ...sent(), ...death, sumber: 'keluarga' })
+  const readNames = async (isi_daftar: string): Promise<string[]> =>
+    (await takeAsHead('2027-01', isi_daftar, 'BLT_DESA')).map((row) => row['nama_lengkap'] ?? '').toSorted()
+  assert.deepEqual(await readNames('susulan'), ['Ani', 'Bunga'])
+  assert.deepEqual(await readNames('susulan_dilindungi'), ['Citra', 'Dewi', 'Fitri'])
 })
 
 test('the month’s own lists carry no arrear, and count no arrears list as an earlier one', async () => {
@@ -203,7 +232,8 @@ test('after each reported failure the head decides whether an arrear is owed aga
   assert.match(await readAnis(), /Pembayarannya belum berhasil/)
   await testDb.setJam('2027-02-02T09:00:00+07:00')
   assert.deepEqual(await takeAsBank('2027-02'), [])
-  assert.equal(await decideOwed(kasus.warga.individu_id, '2026-12', 'terutang'), 200)
+  const atOnce = [1, 2].map(() => decideOwed(kasus.warga.individu_id, '2026-12', 'terutang'))
+  assert.deepEqual(await Promise.all(atOnce), [200, 200])
   assert.deepEqual(toPay(await takeAsBank('2027-02')), december('Ani'))
   assert.doesNotMatch(await readHeads(), /decideSusulan/)
   await report(row, 'dikembalikan', '2027-02-02')
@@ -296,6 +326,20 @@ test('without the ministry, a withheld month of PKH is an arrear only if no list
   assert.doesNotMatch(await readPage(gita), /Bantuan yang masih terutang/)
 })
 
+test('a release without arrears reads that a month has gone out as one, and no notice that it cannot word', async () => {
+  const asEarlier = (query: string) =>
+    direct(testDb, actor('sistem'), [[`set local app.susulan = ''`], [query]])
+  const hana = `(select keluarga_id from susulan where program = 'PKH' and periode = '2027-06')`
+  const downloads = `select 1 / count(*) from penerima_berkas b join penerima_unduhan u using (berkas_id, kode_kabkota)
+    where program = 'PKH' and periode = '2027-06' and ${hana} <> all (tempat)`
+  await asEarlier(`${downloads} and cermin`)
+  await assert.rejects(asEarlier(`${downloads} and not cermin`), /by zero/)
+  await assert.rejects(direct(testDb, actor('sistem'), [[downloads]]), /by zero/)
+  const notices = `select 1 / count(*) from kabar where kode ~ '^(kuasa|penahanan)'`
+  await direct(testDb, actor('sistem'), [[notices]])
+  await assert.rejects(asEarlier(notices), /by zero/)
+})
+
 test('a returned line of PKH is owed for its whole quarter', async () => {
   const row = (await takeAsHead('2027-06', 'semua', 'PKH')).find((one) => one['nama_lengkap'] === 'Bi Ida')
   await reportByNik(`${row?.['nik']},PKH,2027-04,dikembalikan,2027-06-05,`)
@@ -340,6 +384,18 @@ test('a payment reported by NIK is booked to the family that the list paid, not 
   await reportByNik(`${lina.nik},PKH,2027-09,dibayar,2027-09-05,600000`)
   const { rows } = await testDb.owner.query(`select keluarga_id from pembayaran where periode = '2027-09'`)
   assert.deepEqual(rows, [{ keluarga_id: lina.keluarga_id }])
+})
+
+test('a crash inside a recorded round leaves nothing, and the next download has the place once', async () => {
+  await createFamily(regency, 'Nunung', DESA, { program: 'PKH' })
+  const count = async () => (await testDb.owner.query('select from hak')).rowCount ?? 0
+  const before = await count()
+  await testDb.owner.query('alter table putaran add constraint crash check (false) not valid')
+  await assert.rejects(takeAsHead('2027-09', 'semua', 'PKH'))
+  assert.equal(await count(), before)
+  await testDb.owner.query('alter table putaran drop constraint crash')
+  const rows = await takeAsHead('2027-09', 'semua', 'PKH')
+  assert.equal(rows.filter((row) => row['nama_lengkap'] === 'Nunung').length, 1)
 })
 
 test('an exit that the database’s owner deletes holds the list', async () => {

@@ -18,7 +18,7 @@ import { readGranted } from './read-granted.ts'
 import { readTurns } from './read-turns.ts'
 import { listOwnCases, readTie, type Tie, withTie } from './tie.ts'
 import { findAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
-import { findStillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
+import { listStillOwed, findOwnBalances } from '../../../benefits/pembayaran/susulan/still-owed.ts'
 import type { Payee } from '../../../benefits/pembayaran/susulan/susulan-store.ts'
 import { findKuasaOfRecords } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
@@ -86,7 +86,7 @@ async function findHandover(act: Act, { person }: Tie): Promise<MyAid['handover'
 async function addArrears(act: Act, { family, person }: Tie, aid: AidPart): Promise<AidPart> {
   const isTheirs = ({ program }: Aid, { individu_id }: Payee): boolean =>
     program.unit !== 'individu' || person.records.includes(individu_id)
-  const owed = await findStillOwed(act, family, ({ program, place }) =>
+  const owed = listStillOwed(await findOwnBalances(act, family), ({ program, place }) =>
     aid.list.some((one) => one.program.program === program && isTheirs(one, place)),
   )
   const list = aid.list.map((one) => ({

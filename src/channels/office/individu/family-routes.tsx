@@ -24,7 +24,7 @@ import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantu
 import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
 import { lookKuasa } from '../../../records/individu/look-kuasa.ts'
 import { lookAmounts } from './family-amounts.ts'
-import { lookArrears } from './family-arrears.ts'
+import { lookBalance } from './family-balance.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -77,7 +77,7 @@ async function showFamily(
       payment={[
         ...(await lookKuasa(act, members)),
         ...(await lookAmounts(act, family, aid)),
-        ...(await lookArrears(act, family)),
+        ...(await lookBalance(act, family, aid)),
       ]}
       findings={await lookFamilyFindings(act, family)}
       open={bundles.open}

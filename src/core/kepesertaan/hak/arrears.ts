@@ -18,7 +18,7 @@ export type ArrearCause =
   | 'ditahan' // withheld at download; no later download of that month may carry the row
   | 'tertunda' // the place itself was approved late
   | 'disetujui' // a higher amount was approved late: only the difference
-  | 'gagal' // the payment of the month's own line was reported failed or returned
+  | 'gagal' // the month's own line was reported failed or returned; as a top-up, a part of any payment
   | 'ulang' // replaces an arrear whose payment was reported failed or returned
   | 'dibawa' // replaces an arrear of the regency that the holder has left
 

@@ -1,0 +1,156 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createFive } from '../../../../test/support/family-of-five.ts'
+import { NOVEMBER } from '../../../../test/support/kelayakan.ts'
+import { reportDeath } from '../../../../test/support/kematian.ts'
+import { playMonth, prepareMonth, send, writeLists } from '../../../../test/support/ministry.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { act, createRegency } from '../../../../test/support/regency.ts'
+import { textOf } from '../../../../test/support/visitor.ts'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { determineMonth } from '../../penetapan/determine-month.ts'
+import { recordKuota } from '../../penetapan/record-kuota.ts'
+import { recordPembayaran } from '../record-pembayaran.ts'
+import { findBalances } from './balance.ts'
+import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const family = await createFive(regency, 'Saldo', { desil: 1 })
+await testDb.owner.query('update individu set nik_bi = sha256(individu_id::text::bytea)')
+const quota = { program: 'PKH', kode_kabkota: '3201', periode: '2026-11', jumlah: 5, dasar: 'SK 9/2026' }
+await send(regency, 'ratna', recordKuota, quota)
+
+type Row = Record<'acuan' | 'periode' | 'jumlah', string>
+
+let now = Date.parse('2026-11-21T09:00:00+07:00')
+async function nextDay(): Promise<string> {
+  const day = new Date((now += DAY_MS)).toISOString()
+  await testDb.setJam(day)
+  return day.slice(0, 10)
+}
+
+async function take(program: string, periode: string, isi_daftar = 'susulan'): Promise<Row[]> {
+  await nextDay()
+  const sent = { peristiwa_id: randomUUID(), program, periode, isi_daftar, bentuk: 'csv' }
+  await ask('hendra', 'POST', '/api/v1/penerima/takePenerima', sent)
+  const { statusCode, body } = await ask('hendra', 'GET', `/petugas/penerima/${sent.peristiwa_id}/daftar.csv`)
+  assert.equal(statusCode, 200, body)
+  return parse<Row>(body, { bom: true, columns: true })
+}
+
+const toPay = async (program: string, periode: string): Promise<string[]> =>
+  (await take(program, periode)).map((row) => `${row.periode} ${row.jumlah}`)
+
+let acuan = ''
+async function report(program: string, keadaan: string, jumlah: number | ''): Promise<void> {
+  const table = `nik,program,periode,keadaan,tanggal,jumlah\n${acuan},${program},2026-11,${keadaan},${await nextDay()},${jumlah}\n`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await send(regency, 'agus', recordPembayaran, { berkas_pembayaran })
+}
+
+/** The head reads the amount that failed, and says that it is owed. */
+async function oweAgain(amount: string): Promise<void> {
+  await nextDay()
+  const { body } = await ask('hendra', 'GET', '/petugas/penerima')
+  assert.equal(/Rp([\d.]+) dilaporkan gagal/.exec(body)?.[1], amount)
+  const link = new URLSearchParams(/decideSusulan\?([^"]+)/.exec(body)?.[1]?.replaceAll('&amp;', '&'))
+  const sent = { ...Object.fromEntries(link), peristiwa_id: randomUUID(), putusan_susulan: 'terutang' }
+  assert.equal((await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode, 200)
+}
+
+const readPage = async (): Promise<string> =>
+  textOf(
+    (await ask('hendra', 'GET', `/petugas/keluarga/${family.keluarga_id}?keperluan=diperiksa`)).body,
+    ' ',
+  )
+
+/** Owed, excess, paid, returned and outstanding, in thousands. */
+async function readBalance(program: string, month = '2026-11'): Promise<number[]> {
+  const asked = { kode_kabkota: '3201', ids: [family.keluarga_id], months: [month], program }
+  const all = await act(regency, 'hendra', (own) => findBalances(own, asked))
+  return all
+    .filter(({ months }) => months.includes(month))
+    .flatMap((one) => [one.owed, one.excess, one.paid, one.returned, one.outstanding])
+    .map((jumlah) => (jumlah ?? NaN) / 1000)
+}
+
+test('two approvals of a month at once make one round, which is outstanding until it is reported', async () => {
+  await prepareMonth(regency, NOVEMBER)
+  const month = { periode: NOVEMBER.periode, dasar: NOVEMBER.dasar }
+  await send(regency, 'ratna', determineMonth, month)
+  const answers = await Promise.allSettled([1, 2].map(() => send(regency, 'lestari', determineMonth, month)))
+  for (const one of answers) assert.ok(one.status === 'fulfilled' || one.reason instanceof Problem)
+  await writeLists(regency)
+  assert.equal((await testDb.owner.query(`select from putaran where program = 'BPNT'`)).rowCount, 1)
+  acuan = (await take('BPNT', '2026-11', 'semua'))[0]?.acuan ?? ''
+  assert.deepEqual(await readBalance('BPNT'), [200, 0, 0, 0, 200])
+  assert.deepEqual(await toPay('BPNT', '2026-11'), [])
+})
+
+test('of a payment that comes back in parts only those are owed again, as often as they fail', async () => {
+  await report('BPNT', 'dibayar', 200_000)
+  await report('BPNT', 'dikembalikan', 50_000)
+  await report('BPNT', 'dikembalikan', 30_000)
+  assert.deepEqual(await readBalance('BPNT'), [200, 0, 200, 80, 80])
+  await oweAgain('80.000')
+  assert.deepEqual(await toPay('BPNT', '2026-11'), ['2026-11 80000'])
+  await report('BPNT', 'gagal_omspan', '')
+  await oweAgain('80.000')
+  assert.deepEqual(await toPay('BPNT', '2026-12'), ['2026-11 80000'])
+  assert.deepEqual(await readBalance('BPNT'), [200, 0, 200, 80, 80])
+  assert.match(await readPage(), /masih terutang.*November 2026 Rp80\.000 Ada di daftar/)
+  await report('BPNT', 'dibayar', 80_000)
+  assert.doesNotMatch(await readPage(), /masih terutang/)
+  await report('BPNT', 'dibayar', 200_000)
+  assert.deepEqual(await readBalance('BPNT'), [200, 200, 480, 80, 0])
+  assert.match(
+    await readPage(),
+    /Hak dan pembayarannya.* November 2026 Rp200\.000 Rp480\.000 Rp80\.000 Rp0 Rp200\.000/,
+  )
+})
+
+test('a part of a quarter that comes back is owed once, and nothing for the rest, of which nobody has spoken', async () => {
+  const [row] = await take('PKH', '2026-11', 'semua')
+  const quarter = Number(row?.jumlah) / 4000
+  await report('PKH', 'dikembalikan', 450_000)
+  await oweAgain('450.000')
+  assert.deepEqual(await toPay('PKH', '2026-11'), ['2026-10 150000', '2026-11 150000', '2026-12 150000'])
+  await report('PKH', 'dibayar', quarter * 1000 - 450_000)
+  assert.deepEqual(await readBalance('PKH'), [quarter, 0, quarter - 450, 0, 450])
+})
+
+test('the excess of one month settles no other', async () => {
+  await playMonth(regency, { ...NOVEMBER, periode: '2027-01', benih: 'padi baru', kuota: null })
+  now = Date.parse('2027-01-21T09:00:00+07:00')
+  assert.deepEqual(await readBalance('BPNT', '2026-12'), [200, 0, 0, 0, 200])
+})
+
+test('arrears of PKH show their amount, unless it counts a sealed member', async () => {
+  assert.match(await readPage(), /\(PKH\) Oktober 2026, November 2026, Desember 2026 Rp450\.000/)
+  await send(regency, 'budi', sealIndividu, { individu_id: family.of('Sulung'), diminta_oleh: 'diri' })
+  const page = await readPage()
+  assert.match(page, /\(PKH\) Oktober 2026, November 2026, Desember 2026 Ada di daftar/)
+  assert.doesNotMatch(page, /Hak dan pembayarannya/)
+})
+
+test('an arrear whose row an earlier release has handed out after a rollback goes on no list', async () => {
+  await reportDeath(regency, family.of('Bapak'))
+  await take('BPNT', '2027-01', 'semua')
+  await take('BPNT', '2027-01', 'dilindungi')
+  // as that release stores the head's download
+  await testDb.owner.query('update penerima_unduhan set dilindungi = null, tempat = $1 where waktu = $2', [
+    [family.keluarga_id],
+    new Date(now),
+  ])
+  await playMonth(regency, { ...NOVEMBER, periode: '2027-02', benih: 'padi muda', kuota: null })
+  now = Date.parse('2027-02-21T09:00:00+07:00')
+  assert.deepEqual(await toPay('BPNT', '2027-02'), ['2026-12 200000'])
+  assert.match(await readPage(), /Desember 2026, Januari 2027 Rp400\.000 Ada di daftar/)
+})

@@ -1,0 +1,141 @@
+import { sql, type RawBuilder } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { uuid7 } from '../../../platform/lib/uuid.ts'
+import type { Arrear } from '../../../core/kepesertaan/hak/arrears.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
+import { SERVED } from '../../program/load-programs.ts'
+import { type Download, recordDownload } from '../download-store.ts'
+import { findHeld } from '../held-places.ts'
+import { IS_UNSENT, findArrears, recordExits, recordSent } from './susulan-store.ts'
+
+// A release without arrears, which serves again after a rollback, reads who had a month only from `penerima_unduhan.tempat`.
+// It keeps a place that stands there off the bank's list, and marks it on the head's if a download has carried it.
+
+type Month = Pick<Arrear, 'kode_kabkota' | 'program' | 'periode'>
+
+/** That release's list of the month may have such an arrear `s` as an ordinary row. */
+const HAS_ROW = sql`not s.tambahan and s.sebab in ('ditahan', 'hidup', 'dikabulkan', 'tertunda', 'dibawa')`
+
+/** The `tempat` of a month's download: a bank's has carried all but these, the head's only these. Neither carries an arrear. */
+export async function findTempat(
+  act: Act,
+  list: Month & { isi_daftar: string },
+  held: readonly string[],
+): Promise<string[]> {
+  const owed = new Set((await findHolders(act, list)).map(({ id }) => id))
+  return list.isi_daftar === 'dilindungi'
+    ? held.filter((id) => !owed.has(id))
+    : [...owed.union(new Set(held))]
+}
+
+/** Under which ids the month's lists and their corrections have its arrears. */
+async function findHolders(
+  { tx }: Act,
+  { kode_kabkota, program, periode }: Month,
+): Promise<{ susulan_id: string; id: string }[]> {
+  const isPersonal = SERVED.some((one) => one.program === program && one.isPersonal)
+  const holder = sql.ref(isPersonal ? 'individu_id' : 'keluarga_id')
+  const isOwed = sql`s.kode_kabkota = ${kode_kabkota} and s.program = ${program} and s.periode = ${monthOf(periode)} and ${HAS_ROW}`
+  const { rows } = await sql<{ susulan_id: string; id: string }>`
+    select s.susulan_id, s.${holder} as id from susulan s where ${isOwed}
+    union select s.susulan_id, h.${holder} from susulan s
+    join hak h on h.tempat_id = s.tempat_id and h.program = s.program and h.kode_kabkota = s.kode_kabkota
+    where ${isOwed} and s.sebab = 'ditahan' and starts_with(h.periode, s.periode)`.execute(tx)
+  return rows
+}
+
+/** Files a download of arrears under each month that it pays, also in the regencies that they came from. Only that release reads it. */
+export async function mirrorSent(
+  act: Act,
+  download: Record<'berkas_id' | 'isi_daftar' | 'kode_kabkota', string>,
+  ids: readonly string[],
+  where: RawBuilder<unknown> = sql`s.kode_kabkota = ${download.kode_kabkota}`,
+): Promise<void> {
+  if (ids.length === 0) return
+  const { rows: months } = await sql<Month & { origins: string[] | null }>`
+    select kode_kabkota, program, periode, array_agg(dasar_id::text) filter (where sebab = 'dibawa') as origins
+    from susulan s where ${where} and susulan_id = any (${ids}::uuid[]) and ${HAS_ROW} group by 1, 2, 3`.execute(
+    act.tx,
+  )
+  const { rows: takers } = await sql<object>`
+    select kode, bentuk, pengambil_id, peran, mitra, tujuan, izin_id, sha256('') as sidik from penerima_berkas
+    where berkas_id = ${download.berkas_id} and kode_kabkota = ${download.kode_kabkota}`.execute(act.tx)
+  for (const { origins, ...month } of months) {
+    await mirrorMonth(
+      act,
+      month,
+      { ...takers[0], isi_daftar: download.isi_daftar === 'susulan' ? 'semua' : 'dilindungi' },
+      new Set(ids),
+    )
+    await mirrorSent(act, download, origins ?? [], sql`true`)
+  }
+}
+
+async function mirrorMonth(
+  act: Act,
+  month: Month,
+  taken: { isi_daftar: string },
+  sent: ReadonlySet<string>,
+): Promise<void> {
+  const { kode_kabkota } = month
+  const { rows: lists } = await sql<Month>`select periode from penetapan_program
+    where kode_kabkota = ${kode_kabkota} and program = ${month.program} and starts_with(periode, ${month.periode})
+    order by periode`.execute(act.tx)
+  const isRecorded = lists.length === 0
+  const holders = await findHolders(act, month)
+  const paid = holders.flatMap(({ susulan_id, id }) => (sent.has(susulan_id) ? id : []))
+  for (const { periode } of isRecorded ? [month] : lists) {
+    const { places } = await findHeld(act, { ...month, periode, isRecorded })
+    const all = [...places, ...holders].map(({ id }) => id)
+    // a bank's download can't both carry a place and keep it from the next one, so it is stored twice
+    const parts = taken.isi_daftar === 'semua' ? [all.filter((id) => !paid.includes(id)), all] : [paid]
+    const berkas_id = uuid7(act.now)
+    // a region that no real list has, or this would end a bank's standing list
+    const copy = {
+      berkas_id,
+      periode,
+      wilayah: kode_kabkota.slice(0, -1),
+      tercatat: isRecorded,
+      cermin: true,
+    }
+    await insertRows(act.tx, 'penerima_berkas', [{ ...taken, ...month, ...copy }])
+    for (const tempat of parts)
+      await recordDownload(act, {
+        berkas_id,
+        kode_kabkota,
+        tempat,
+        dilindungi: [],
+        pasti: true,
+        urutan: null,
+      })
+  }
+}
+
+/** An arrear that was on no list, and whose row that release has handed out since, has left by that download. */
+export async function closeCarried(act: Act, kode_kabkota: string): Promise<void> {
+  const { rows } = await sql<Download & { tempat: string[] }>`
+    select b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota, b.tercatat as "isRecorded", u.tempat, u.waktu
+    from penerima_unduhan u join penerima_berkas b on b.berkas_id = u.berkas_id and b.kode_kabkota = u.kode_kabkota
+    where u.kode_kabkota = ${kode_kabkota} and u.dilindungi is null and b.sidik is not null
+      and u.waktu >= (select min(waktu) from putaran where kode_kabkota = ${kode_kabkota})
+    order by u.waktu`.execute(act.tx)
+  for (const download of rows) {
+    const { isi_daftar, isRecorded, tempat, waktu } = download
+    const holders = await findHolders(act, download)
+    const held = holders.flatMap(({ susulan_id, id }) => (tempat.includes(id) ? susulan_id : []))
+    const isHeld = sql`s.susulan_id = any (${held}::uuid[])`
+    const hadRow = isRecorded ? sql`s.sebab not in ('ditahan', 'dibawa')` : sql`s.sebab = 'ditahan'`
+    const which = sql`s.susulan_id = any (${holders.map((one) => one.susulan_id)}::uuid[]) and ${IS_UNSENT}
+      and s.waktu <= ${waktu} and starts_with(s.kode_desa, ${download.wilayah})
+      and ${isi_daftar === 'dilindungi' ? isHeld : sql`not ${isHeld} and ${hadRow}`}`
+    const carried = await findArrears(act, kode_kabkota, which)
+    const unlisted = carried.filter(({ keluar }) => keluar === null)
+    await recordExits({ ...act, now: waktu }, { lewat: 'daftar', periode: download.periode }, unlisted)
+    await recordSent(
+      act,
+      { ...download, isi_daftar: 'daftar' },
+      carried.map((one) => one.susulan_id),
+    )
+  }
+}

@@ -1,0 +1,106 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { KodeKeadaan } from '../keadaan.ts'
+import type { StoredArrear } from './susulan-store.ts'
+
+/** One month's part of a payment report. */
+export interface Report {
+  pemilik_id: string
+  keadaan: KodeKeadaan
+  jumlah: number | null
+  tanggal: string
+  waktu: Date
+  periode: string
+  /** Its rows: news that was sent again with its months is one. */
+  ids: string[]
+  /** Of a failure: what the head has said. Null: it is older than the ledger. */
+  putusan: 'menunggu' | 'terutang' | 'dibayar' | null
+  /** What no claim has taken of it. A failure without an amount has no end. */
+  left: number
+}
+
+/** An arrear, or a month of a list's own line in the same shape. */
+export interface Priced extends StoredArrear {
+  isLine?: true
+  /** Rupiah. Null: nobody here knows the amount. */
+  owed: number | null
+}
+
+/** What the reports have made of a claim, in rupiah. */
+export interface Settled {
+  paid: number
+  returned: number
+  /** Without what has failed and is owed again as an arrear of its own. */
+  outstanding: number | null
+  /** What has failed since it went out, and is neither paid nor decided. `isWhole`: no report was about a part only. */
+  failure: { jumlah: number | null; isWhole: boolean; waiting: string[] } | undefined
+}
+
+/** Takes a claim's share of its holders' reports of that month, oldest first. Each reported rupiah counts for one claim. */
+export function settle(claim: Priced, reports: readonly Report[]): Settled {
+  const owed = claim.owed ?? Infinity
+  let [paid, returned] = [0, 0]
+  let failures: Report[] = []
+  for (const report of reports.filter((one) => one.left > 0 && isAbout(claim, one))) {
+    const isPayment = report.keadaan === 'dibayar'
+    const taken = Math.min(report.left, isPayment ? owed - paid + returned : owed)
+    const isOut = claim.isLine || isSince(claim, report)
+    if (report.jumlah !== null && (isPayment || isOut)) report.left -= taken
+    if (isPayment) {
+      paid += taken
+      if (claim.owed === null || paid - returned === owed) failures = []
+      continue
+    }
+    if (isOut) failures.push({ ...report, left: taken })
+    // what was never reported as paid comes back first
+    const lost = Math.max(taken, sumLost(failures))
+    returned = Math.min(paid, claim.owed === null ? returned + taken : Math.max(returned, paid - owed + lost))
+  }
+  const decided = Map.groupBy(failures, ({ putusan }) => putusan ?? 'menunggu')
+  const amountOf = (putusan: NonNullable<Report['putusan']>, most: number): number =>
+    Math.min(sumLost(decided.get(putusan) ?? []), most)
+  const open = owed - paid + returned
+  const reissued = claim.owed === null ? 0 : amountOf('terutang', open)
+  const madeGood = claim.owed === null ? 0 : amountOf('dibayar', open - reissued)
+  const rest = open - reissued - madeGood
+  const failed = amountOf('menunggu', rest)
+  const failure = {
+    jumlah: failed === Infinity ? null : failed,
+    isWhole: failures.every(({ left }) => left === owed),
+    waiting: failures.flatMap(({ putusan, ids }) => (putusan === 'menunggu' ? ids : [])),
+  }
+  const isClosed = failed === 0 && (paid > returned || failures.length > 0)
+  const unknown = isClosed ? 0 : null
+  return {
+    paid: paid + madeGood,
+    returned,
+    outstanding: claim.owed === null ? unknown : rest,
+    failure: failed > 0 ? failure : undefined,
+  }
+}
+
+/** The month's own payment settles no top-up, nor the arrear of somebody who has joined that family since. */
+export function isAbout(claim: Priced, report: Report): boolean {
+  const { tambahan, sebab, owed, waktu, keluarga_id, individu_id } = claim
+  const isOut = isSince(claim, report)
+  if (!tambahan) return isOut || [keluarga_id, individu_id].includes(report.pemilik_id)
+  if (sebab !== 'gagal') return isOut && report.jumlah === owed
+  const isLater = isOut || (report.waktu >= waktu && report.tanggal >= dateOf(waktu))
+  if (!isLater || owed === null) return isLater
+  return report.keadaan === 'dibayar' ? report.jumlah === owed : (report.jumlah ?? 0) <= owed
+}
+
+/** It came after the arrear had left, and is not the report for which that is owed. */
+export function isSince({ keluar, waktu }: Priced, report: Report): boolean {
+  const isCause = report.putusan === 'terutang' && report.waktu <= waktu
+  return keluar !== null && report.waktu >= new Date(keluar.waktu) && !isCause
+}
+
+/** Returns add up. A transfer that failed may fail again, or come back, and is still the same money. */
+function sumLost(failures: readonly Report[]): number {
+  const returns = failures.filter(({ keadaan }) => keadaan === 'dikembalikan')
+  return Math.max(
+    sumBy(returns, ({ left }) => left),
+    ...failures.map(({ left }) => left),
+  )
+}
