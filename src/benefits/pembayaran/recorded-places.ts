@@ -63,7 +63,7 @@ export function recordedSql(
     select distinct on (r.kode_kabkota, r.keluarga_id, r.individu_id) coalesce(r.keluarga_id, r.individu_id) as keluarga_id,
       i.individu_id, i.kode_desa, r.kode_kabkota, null::bytea as nilai_enc
     from (${receivesSql({ kode_kabkota, program, hari, ...whose })}) r
-    left join ${candidatesSql()} a on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota
+    left join ${candidatesSql([], kode_kabkota)} a on a.keluarga_id = r.keluarga_id and a.kode_kabkota = r.kode_kabkota
     join individu i on i.individu_id = coalesce(r.individu_id, a.individu_id) and i.kode_kabkota = r.kode_kabkota
     where r.status = 'ikut' and ${isListableSql('i')}
     order by r.kode_kabkota, r.keluarga_id, r.individu_id, ${FIRST_PAID}`
@@ -85,7 +85,7 @@ export async function findInhabitants(
   }
   const { rows } = await sql<{ individu_id: string; keluarga_id: string | null }>`
     select i.individu_id, a.keluarga_id from individu i
-    left join ${candidatesSql()} a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
+    left join ${candidatesSql([], kode_kabkota)} a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
     where i.kode_kabkota = ${kode_kabkota} and i.kode_desa = any (${villages}::text[])`.execute(tx)
   const keluargaIds = [...new Set(rows.flatMap(({ keluarga_id }) => keluarga_id ?? []))]
   return { individuIds: rows.map(({ individu_id }) => individu_id), keluargaIds }

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { candidatesSql, findPenerima } from '../penduduk/penerima.ts'
+import { findPenerima, HELD_HOMES } from '../penduduk/penerima.ts'
 import { isStillHereSql } from './hak/transfer.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from './program-bantuan.ts'
 import { type Asked, findReceives, type Receives } from './receives.ts'
@@ -15,7 +15,7 @@ export interface AskedFamily extends Pick<Asked, 'before'> {
 /** `isFollowed`: it stands under a family that its payee has left, or on the list of another regency. */
 export type Followed = Receives & { isFollowed?: true }
 
-/** A family under which somebody may be paid. `isHeld`: a note keeps them as its payee. */
+/** A family under which somebody may be paid. `isHeld`: a waiting change may keep them as its payee. */
 interface Home {
   individu_id: string
   keluarga_id: string
@@ -77,7 +77,7 @@ export function homesSql(kode_kabkota: string, individuIds: readonly string[]): 
   return sql<Home>`
     select individu_id, keluarga_id, false as "isHeld" from anggota_keluarga where ${whose}
     union all select individu_id, keluarga_id, false from (${bookedHomesSql(kode_kabkota, individuIds)}) b
-    union all select individu_id, keluarga_id, true from ${candidatesSql()} a where ${whose} and ditahan is not null`
+    union all select individu_id, keluarga_id, true from ${HELD_HOMES} a where ${whose}`
 }
 
 /** The families for which the ledger has named these people. The register forgets a membership that ends on its first day. */

@@ -45,22 +45,16 @@ export const FIRST_PAID = sql`i.protection_level, a.dicatat nulls last, a.diubah
 /**
  * Who may be paid for a family where no decided line names somebody: today's memberships, and those that an open change ended
  * (`ditahan`). `diubah`: when an open change began it. `dicatat`: an earlier release's note keeps this payee.
+ * Citus needs `kode_kabkota` to run a wider session's statement on a single shard.
  */
-export function candidatesSql(assumed: Assumed = []): RawBuilder<unknown> {
+export function candidatesSql(assumed: Assumed = [], kode_kabkota?: string): RawBuilder<unknown> {
   const notes = assumed === 'changes' ? [] : assumed
   const open = sql`(select * from ubahan u where u.pemutus_id is null and not u.lepas and (u.hal = 'anggota' or u.anak is not null)
     and ${sql.lit(assumed !== 'changes')} and not ${isShownBySql(notes)})`
   const today = sql`select keluarga_id, individu_id, hubungan_keluarga, null::timestamptz as ditahan, null::bigint as n, kode_kabkota
     from anggota_keluarga where sampai is null`
-  // sealing those who stayed must not hand their aid to a member who has left; for outsiders, the hidden `keluarga` does the same
   const ended = sql`select u.keluarga_id, u.tentang_id as individu_id, u.hubungan_keluarga, u.waktu as ditahan, u.n, u.kode_kabkota
-    from ${open} u join keluarga k on k.keluarga_id = u.keluarga_id and k.kode_kabkota = u.kode_kabkota
-    join individu p on p.individu_id = u.tentang_id and p.kode_kabkota = u.kode_kabkota
-    where p.dihapus_pada is null and not exists (select s.keluarga_id from anggota_keluarga s
-      join individu q on q.individu_id = s.individu_id and q.kode_kabkota = s.kode_kabkota
-      where s.keluarga_id = u.keluarga_id and s.kode_kabkota = u.kode_kabkota and s.sampai is null
-        and p.protection_level <> 'tersegel' and u.hubungan_keluarga is distinct from ${sql.lit(HUBUNGAN.kepala_keluarga)}
-      group by s.keluarga_id, s.kode_kabkota having bool_and(q.protection_level = 'tersegel'))`
+    from ${open} u where ${isStillCandidateSql(kode_kabkota)}`
   const columns = sql`m.keluarga_id, m.individu_id, m.hubungan_keluarga, m.ditahan, m.kode_kabkota`
   const isTheirs = sql`u.tentang_id = m.individu_id and u.kode_kabkota = m.kode_kabkota`
   const changed = (memberships: RawBuilder<unknown>): RawBuilder<unknown> => sql`
@@ -77,6 +71,30 @@ export function candidatesSql(assumed: Assumed = []): RawBuilder<unknown> {
     from catatan_bantuan c where c.keluarga_id is not null and ${isUndecidedSql('c', 'confirmed')}
       ${notes.length === 0 ? sql`` : sql`and c.catatan_id <> all (${notes}::uuid[])`})`
 }
+
+/**
+ * A condition on a change `u` that ended a membership. Sealing all who stayed must not hand their aid to a member who has left;
+ * outsiders then don't see the family. Subqueries, because a join may be planned as a pass over the regency.
+ */
+function isStillCandidateSql(kode_kabkota: string | undefined): RawBuilder<unknown> {
+  const here = sql`kode_kabkota = u.kode_kabkota ${kode_kabkota ? sql`and kode_kabkota = ${kode_kabkota}` : sql``}`
+  const isSealed = (
+    id: string,
+  ): RawBuilder<unknown> => sql`(select p.protection_level = 'tersegel' from individu p
+    where p.individu_id = ${sql.ref(id)} and p.dihapus_pada is null and ${here})`
+  return sql`(select true from keluarga k where k.keluarga_id = u.keluarga_id and ${here}) and ${isSealed('u.tentang_id')} is not null
+    and (u.hubungan_keluarga = ${sql.lit(HUBUNGAN.kepala_keluarga)} or ${isSealed('u.tentang_id')}
+      or (select bool_and(${isSealed('s.individu_id')}) from anggota_keluarga s
+        where s.keluarga_id = u.keluarga_id and s.sampai is null and ${here}) is not true)`
+}
+
+/** At least the rows of `candidatesSql` that are no membership of today, and cheaper to plan. */
+export const HELD_HOMES = sql`(
+  select tentang_id as individu_id, keluarga_id, kode_kabkota from ubahan
+  where pemutus_id is null and not lepas and hal = 'anggota' and keluarga_id is not null
+  union all
+  select individu_id, keluarga_id, kode_kabkota from catatan_bantuan c
+  where keluarga_id is not null and ${isUndecidedSql('c', 'confirmed')})`
 
 export interface Candidate extends Penerima {
   isSealed: boolean
@@ -121,9 +139,10 @@ export async function findCandidacies(
   kode_kabkota: string,
   individuIds: readonly string[],
 ): Promise<string[]> {
+  const whose = sql`individu_id = any (${individuIds}::uuid[]) and kode_kabkota = ${kode_kabkota}`
   const { rows } = await sql<{ keluarga_id: string }>`
-    select distinct keluarga_id from ${candidatesSql()} a
-    where individu_id = any (${individuIds}::uuid[]) and kode_kabkota = ${kode_kabkota}`.execute(tx)
+    select keluarga_id from anggota_keluarga where ${whose} and sampai is null
+    union select keluarga_id from ${HELD_HOMES} h where ${whose}`.execute(tx)
   return rows.map(({ keluarga_id }) => keluarga_id)
 }
 

@@ -10,7 +10,7 @@ import { type Circle, inCircle } from './circle.ts'
 import { listByUnit } from './programs.ts'
 import { findBarred } from '../../records/individu/barred.ts'
 import { bookedHomesSql, findFollowed } from '../../core/kepesertaan/follow-payees.ts'
-import { candidatesSql } from '../../core/penduduk/penerima.ts'
+import { HELD_HOMES } from '../../core/penduduk/penerima.ts'
 
 /**
  * The people or the families of whom something is true. Each kind is read by a statement of its own and goes into the list's
@@ -59,13 +59,11 @@ export async function findReceiving(
   ]
 }
 
-/** Recorded aid names no payee, but a note keeps the one whom a single officer took out of the family. */
+/** Recorded aid names no payee, but lists keep the one whom a single officer took out of the family. */
 async function findHeldPayees(act: Act, circle: Circle): Promise<Holders[]> {
   if (!act.luar.includes('kementerian')) return []
   const { rows } = await sql<{ individu_id: string }>`
-    select individu_id from ${candidatesSql()} a where ${inCircle(circle, 'a', 'individu_id')} and ditahan is not null`.execute(
-    act.tx,
-  )
+    select individu_id from ${HELD_HOMES} a where ${inCircle(circle, 'a', 'individu_id')}`.execute(act.tx)
   if (rows.length === 0) return []
   const individuIds = rows.map(({ individu_id }) => individu_id)
   const all = await findFollowed(act, { kode_kabkota: circle.kode_kabkota, individuIds, keluargaIds: [] })

@@ -52,7 +52,7 @@ export function heldSql(
       select distinct on (t.kode_kabkota, t.program, t.keluarga_id, t.individu_id) i.kode_desa,
         coalesce(t.keluarga_id, t.individu_id), i.individu_id, to_char(t.tanggal_sumber, 'YYYY-MM'), t.program, t.kode_kabkota
       from (${told}) t
-      left join ${candidatesSql()} a on a.keluarga_id = t.keluarga_id and a.kode_kabkota = t.kode_kabkota
+      left join ${candidatesSql([], kode_kabkota)} a on a.keluarga_id = t.keluarga_id and a.kode_kabkota = t.kode_kabkota
       join individu i on i.individu_id = coalesce(t.individu_id, a.individu_id) and i.kode_kabkota = t.kode_kabkota
       where t.status = 'ikut' and ${isLivingSql('i', { kode_kabkota })}
       order by t.kode_kabkota, t.program, t.keluarga_id, t.individu_id, ${FIRST_PAID})`
