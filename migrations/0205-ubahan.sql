@@ -8,11 +8,13 @@ create table ubahan (
   individu_id uuid,
   keluarga_id uuid,            -- `anggota`: the family before, if any
   tujuan_id uuid,              -- `anggota`: the family after, if any
-  tentang_id uuid not null generated always as (coalesce(individu_id, keluarga_id)) stored,
+  tentang_id uuid not null generated always as (coalesce(individu_id, keluarga_id, ubahan_id)) stored,
   hubungan_keluarga smallint,  -- `anggota`: the relation before
   versi integer,               -- `fakta`, `hunian`: the version before; 0: there was none
-  sumber_desil text,           -- `desil`: the row that was added
-  versi_desil text,
+  sumber_desil text,           -- `desil`: one row stands for all that were stored together
+  impor_id uuid,               -- `desil`: the file, with whose aid they are confirmed
+  keluarga_berubah uuid[],     -- `desil`: the families that get another decile, or their first; null once it is obsolete
+  jumlah integer generated always as (cardinality(keluarga_berubah)) stored,
   pencatat_id uuid not null,
   peran_pencatat text not null,
   waktu timestamptz not null default jam(),
@@ -24,7 +26,7 @@ create table ubahan (
   constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
   constraint ubahan_utuh check (
     (hal in ('anggota', 'fakta')) = (individu_id is not null)
-    and (hal in ('fakta', 'hunian')) = (versi is not null) and (hal = 'desil') = (sumber_desil || versi_desil is not null)
+    and (hal in ('fakta', 'hunian')) = (versi is not null) and (hal = 'desil') = (sumber_desil is not null)
     and (pemutus_id is null) = (diputus_pada is null))
 );
 select sebar('ubahan', 'kode_kabkota');
@@ -36,13 +38,18 @@ create index ubahan_dicatat on ubahan (catatan_id) where catatan_id is not null;
 alter table ubahan enable row level security;
 create policy baca on ubahan for select using (
   dalam_lingkup(kode_kabkota, null)
-  and likely(peran_sesi() in ('sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan')));
+  and likely(peran_sesi() in ('sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan')
+    or peran_sesi() = 'pusdatin' and hal = 'desil'));
 create policy buat on ubahan for insert with check (
   dalam_lingkup(kode_kabkota, null) and pencatat_id = petugas_sesi() and baru_saja(waktu)
   and pemutus_id is null and catatan_id is null);
+-- a decile that waits goes on waiting in the regency to which its family moves
+create policy bawa on ubahan for insert to setara_pekerja with check (
+  dalam_lingkup(kode_kabkota, null) and hal = 'desil' and pemutus_id is null and catatan_id is null);
 create policy putus on ubahan for update to setara_petugas, setara_nasional
   using (dalam_lingkup(kode_kabkota, null) and pemutus_id is null)
-  with check (pemutus_id = petugas_sesi() and baru_saja(diputus_pada) and diakui_sesi());
+  with check (pemutus_id = petugas_sesi() and baru_saja(diputus_pada) and diakui_sesi()
+    and (peran_sesi() in ('kepala_opd', 'verifikator') or peran_sesi() = 'menteri' and peran_pencatat = 'pusdatin'));
 -- a verification that is taken back opens again what it had settled
 create policy buka on ubahan for update to setara_petugas, setara_nasional
   using (dalam_lingkup(kode_kabkota, null) and (pemutus_id = petugas_sesi() or peran_sesi() = 'kepala_opd'))
@@ -50,7 +57,10 @@ create policy buka on ubahan for update to setara_petugas, setara_nasional
 create policy catat on ubahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null) and pemutus_id is null);
 grant select, insert on ubahan to setara_petugas, setara_nasional, setara_pekerja;
 grant update (pemutus_id, diputus_pada) on ubahan to setara_petugas, setara_nasional;
-grant update (catatan_id) on ubahan to setara_pekerja;
+grant update (catatan_id, keluarga_berubah) on ubahan to setara_pekerja;
+
+-- No list takes a decile while this change is open.
+alter table desil add column ubahan_id uuid;
 
 -- What a note of the kind `ubahan` shows: ids, places, amounts and ranks. Deleted once it is confirmed or obsolete.
 create table ubahan_catatan (
@@ -94,6 +104,11 @@ alter table catatan_bantuan drop constraint catatan_bantuan_jenis_check;
 alter table catatan_bantuan add constraint catatan_bantuan_jenis_check check (jenis in ('petugas', 'impor', 'pembayaran', 'bpjs',
   'penerima', 'identitas', 'lama', 'hidup', 'pisah', 'pulih', 'kelahiran', 'reaktivasi', 'batal_lahir', 'jawaban_aktif',
   'jawaban_nonaktif', 'segel', 'ubahan')) not valid;
+alter table catatan_bantuan drop constraint catatan_bantuan_utuh;
+alter table catatan_bantuan add constraint catatan_bantuan_utuh check (
+  (jenis = 'penerima') = (keluarga_id is not null) and (jenis = 'identitas') = (versi is not null)
+  and (jenis = 'pisah') = (tujuan_id is not null)
+  and (jenis = 'ubahan' or (jenis in ('impor', 'pembayaran', 'bpjs', 'lama')) = (individu_id is null))) not valid;
 create policy buat_ubahan on catatan_bantuan for insert to setara_pekerja with check (
   dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem' and jenis = 'ubahan');
 

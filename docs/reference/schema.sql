@@ -863,6 +863,7 @@ create table desil (
   desil_sampai smallint,
   impor_id uuid,
   segel smallint default 0 not null,
+  ubahan_id uuid,
   primary key (keluarga_id, sumber, versi, kode_kabkota),
   check (((desil >= 1) and (desil <= 10))),
   constraint desil_rentang check (((desil_sampai is null) or ((desil is not null) and (desil_sampai > desil)
@@ -5788,7 +5789,8 @@ create table catatan_bantuan (
       'ubahan']))) not valid,
   constraint catatan_bantuan_utuh check ((((jenis = 'penerima') = (keluarga_id is not null))
       and ((jenis = 'identitas') = (versi is not null)) and ((jenis = 'pisah') = (tujuan_id is not null))
-      and ((jenis = any (array['impor', 'pembayaran', 'bpjs', 'lama'])) = (individu_id is null)))) not valid
+      and ((jenis = 'ubahan') or ((jenis = any (array['impor', 'pembayaran', 'bpjs',
+      'lama'])) = (individu_id is null))))) not valid
 );
 create index catatan_bantuan_bundel on catatan_bantuan (bundel_id);
 create index catatan_bantuan_individu on catatan_bantuan (individu_id) where (individu_id is not null);
@@ -6395,11 +6397,13 @@ create table ubahan (
   individu_id uuid,
   keluarga_id uuid,
   tujuan_id uuid,
-  tentang_id uuid generated always as (coalesce(individu_id, keluarga_id)) stored not null,
+  tentang_id uuid generated always as (coalesce(individu_id, keluarga_id, ubahan_id)) stored not null,
   hubungan_keluarga smallint,
   versi integer,
   sumber_desil text,
-  versi_desil text,
+  impor_id uuid,
+  keluarga_berubah uuid[],
+  jumlah integer generated always as (cardinality(keluarga_berubah)) stored,
   pencatat_id uuid not null,
   peran_pencatat text not null,
   waktu timestamptz default jam() not null,
@@ -6413,8 +6417,7 @@ create table ubahan (
   constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
   check ((hal = any (array['anggota', 'fakta', 'hunian', 'desil']))),
   constraint ubahan_utuh check ((((hal = any (array['anggota', 'fakta'])) = (individu_id is not null))
-      and ((hal = any (array['fakta', 'hunian'])) = (versi is not null))
-      and ((hal = 'desil') = ((sumber_desil || versi_desil) is not null))
+      and ((hal = any (array['fakta', 'hunian'])) = (versi is not null)) and ((hal = 'desil') = (sumber_desil is not null))
       and ((pemutus_id is null) = (diputus_pada is null))))
 );
 create index ubahan_dicatat on ubahan (catatan_id) where (catatan_id is not null);
@@ -6423,9 +6426,12 @@ create index ubahan_keluarga on ubahan (keluarga_id) where (pemutus_id is null);
 create index ubahan_tentang on ubahan (tentang_id);
 create index ubahan_tujuan on ubahan (tujuan_id) where (tujuan_id is not null);
 create policy baca on ubahan for select using (dalam_lingkup(kode_kabkota, null)
-    and likely((peran_sesi() = any (array['sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan']))));
+    and likely(((peran_sesi() = any (array['sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan']))
+      or ((peran_sesi() = 'pusdatin') and (hal = 'desil')))));
 create policy baca_penerima on ubahan for select using (dalam_lingkup(kode_kabkota, null) and (pemutus_id is null)
     and (not lepas) and ((hal = 'anggota') or (anak is not null)));
+create policy bawa on ubahan for insert to setara_pekerja with check (dalam_lingkup(kode_kabkota, null)
+    and (hal = 'desil') and (pemutus_id is null) and (catatan_id is null));
 create policy buat on ubahan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (pencatat_id = petugas_sesi()) and baru_saja(waktu) and (pemutus_id is null) and (catatan_id is null));
 create policy buka on ubahan for update to setara_nasional, setara_petugas using (dalam_lingkup(kode_kabkota, null)
@@ -6433,10 +6439,12 @@ create policy buka on ubahan for update to setara_nasional, setara_petugas using
 create policy catat on ubahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
     and (pemutus_id is null));
 create policy putus on ubahan for update to setara_nasional, setara_petugas using (dalam_lingkup(kode_kabkota, null)
-    and (pemutus_id is null)) with check ((pemutus_id = petugas_sesi()) and baru_saja(diputus_pada) and diakui_sesi());
+    and (pemutus_id is null)) with check ((pemutus_id = petugas_sesi()) and baru_saja(diputus_pada) and diakui_sesi()
+      and ((peran_sesi() = any (array['kepala_opd', 'verifikator'])) or ((peran_sesi() = 'menteri')
+      and (peran_pencatat = 'pusdatin'))));
 grant insert, select on ubahan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (pemutus_id, diputus_pada) on ubahan to setara_nasional, setara_petugas;
-grant update (catatan_id, lepas) on ubahan to setara_pekerja;
+grant update (keluarga_berubah, catatan_id, lepas) on ubahan to setara_pekerja;
 
 create table ubahan_catatan (
   catatan_id uuid not null,

@@ -17,7 +17,6 @@ import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { findPlaces } from './find-places.ts'
 import { referPerson } from './open-kelayakan.ts'
-import { settleVerified } from '../../core/penduduk/ubahan/settle-changes.ts'
 
 const Answers = Type.Object(
   Object.fromEntries(KRITERIA_262.map((kode) => [kode, Type.Optional(Type.Boolean())])),
@@ -53,7 +52,6 @@ export const recordKunjungan = defineOfficeAct('kunjungan', 'recordKunjungan', {
       act.tx,
     )
     if (numAffectedRows === 0n) throw new Problem('kunjungan.sudah_dicatat')
-    if (hasil === 'ditemui' && keraguan === undefined) await settleVerified(act, [visit])
     const answers: Partial<Kriteria262> = kriteria ?? {}
     const seen = { ...tickedKriteria([]), ...answers, keluarga_id, kode_kabkota }
     if (hasil === 'ditemui' && Object.keys(answers).length > 0)

@@ -289,7 +289,8 @@ async function readVillages(
         },
         program: program.program,
         periode: monthFor(ask, isEnded, withheld),
-        kode_desa,
+        // a protected person is never called back to the village that she has fled
+        kode_desa: ask.isi_daftar === 'dilindungi' ? fakta.kode_desa : kode_desa,
         ...{ nik: fakta.nik, no_kk: cards.get(individu_id) ?? null },
         ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
         jumlah: sudah_keluar === null ? jumlah : null,

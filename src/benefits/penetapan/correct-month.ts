@@ -19,6 +19,7 @@ import { decideAlone, findOpened } from './determine-month.ts'
 import { LISTS_JOB } from './penetapan-jobs.ts'
 import { findOpenLists } from './penetapan-store.ts'
 import { previewRegency } from './preview-month.ts'
+import { confirmUploads } from './ubahan/upload-store.ts'
 
 /** A month has at most so many corrections: its lists are named by one digit. */
 const MOST = 9
@@ -73,6 +74,7 @@ export const correctMonth = defineOfficeAct('penetapan', 'correctMonth', {
       'penetapan',
       decided.map(({ row }) => row),
     )
+    await confirmUploads(act, peristiwa_id, input.kabkota_daftar)
     await recordAuditBulk(
       act,
       decided.map(({ entry }) => entry),

@@ -12,6 +12,7 @@ import { findSignatures } from '../../core/petugas/signatures.ts'
 import { PROGRAMS } from '../program/load-programs.ts'
 import { LISTS_JOB } from './penetapan-jobs.ts'
 import { enqueuePreview } from './preview-month.ts'
+import { confirmUploads } from './ubahan/upload-store.ts'
 
 /**
  * The ministry's decision of a month for the whole nation, by decree of the minister: pusdatin proposes it and the
@@ -40,6 +41,7 @@ export const determineMonth = defineOfficeAct('penetapan', 'determineMonth', {
     const benih = await requireReady(act, periode)
     const row = { penetapan_id, periode, dasar, benih, ...(await findSignatures(act, first)) }
     await insertRows(act.tx, 'penetapan', [row])
+    await confirmUploads(act, penetapan_id, NASIONAL)
     await enqueue(act.tx, { nama: LISTS_JOB, isi: {}, key: 'semua' })
     const isi = { benih, dasar, penetapan_id, periode }
     await recordAudit(act, {

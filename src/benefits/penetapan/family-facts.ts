@@ -7,6 +7,7 @@ import type { AskedFact } from '../program/facts-in.ts'
 import { peopleSql, type Scope } from './scope.ts'
 import type { View } from './read-register.ts'
 import { isEarlierSql } from './ubahan/earlier-facts.ts'
+import { findCountedSql } from '../../core/penduduk/ubahan/uploads.ts'
 
 const ANSWERS = sql.join(KRITERIA_262.map((kode) => sql.ref(kode)))
 
@@ -44,12 +45,12 @@ export async function insertKeluarga(
     left join (
       select distinct on (keluarga_id, kode_kabkota) keluarga_id, kode_kabkota, desil, desil_sampai from desil
       where kode_kabkota = ${kode_kabkota} and tanggal < ${`${nextPeriode(periode)}-01`}::date
-        and ${isRead} and ${isEarlierSql('desil', earlier)}
+        and ${isRead} and ${await findCountedSql({ tx }, kode_kabkota, scope.uploadedBy)}
       order by keluarga_id, kode_kabkota, tanggal desc, versi collate "C" desc, sumber collate "C") d
       on d.keluarga_id = k.keluarga_id and d.kode_kabkota = k.kode_kabkota
     left join (
       select distinct on (keluarga_id, kode_kabkota) * from hunian
-      where kode_kabkota = ${kode_kabkota} and ${isRead} and ${isEarlierSql('hunian', earlier)}
+      where kode_kabkota = ${kode_kabkota} and ${isRead} and ${isEarlierSql(earlier)}
       order by keluarga_id, kode_kabkota, versi desc) h
       on h.keluarga_id = k.keluarga_id and h.kode_kabkota = k.kode_kabkota`.execute(tx)
 }

@@ -12,11 +12,17 @@ import { dateOf, isCorrection } from '../../core/periode/wib.ts'
 import { formatProgram, lookPratinjau } from './look-pratinjau.ts'
 import { findOpenLists } from './penetapan-store.ts'
 import { lookRepeated } from './repeat-list.ts'
+import { lookReranked, lookUploads } from './ubahan/look-uploads.ts'
 
 const MOST = 100
 
 /** The progress of the lists for each decided month, the corrections, and the regencies whose list is missing. */
-export async function lookPenetapan(act: Act): Promise<Look> {
+export async function lookPenetapan(act: Act, find = ''): Promise<Look> {
+  const names = await lookReranked(act, 'menteri', find)
+  return names ?? { sections: [...(await lookUploads(act)), ...(await lookMonths(act)).sections] }
+}
+
+async function lookMonths(act: Act): Promise<Look> {
   const decided = (await findOpenLists(act)).toReversed()
   const months = decided.filter(({ periode }) => !isCorrection(periode))
   const { rows: written } = await sql<{ periode: string; jumlah: number; baris: number }>`

@@ -13,6 +13,8 @@ export interface Scope {
   keluar: readonly string[]
   /** The one programme of a list that the regency decides itself (write-daerah.ts). `lalu` is then the list of that programme. */
   daerah?: string
+  /** Only in a forecast: Pusdatin's deciles up to this time count, as they will with the minister's decision. */
+  uploadedBy?: Date
   /** Only when a list is computed again: the version of the rules that decided it. */
   aturan?: number
 }

@@ -12,6 +12,8 @@ import { findDissent } from './dissent.ts'
 import { createPositionCell, readPosition } from './position-cell.ts'
 import type { Kunjungan } from './verifikasi.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
+import { findRecordedBy } from '../../core/penduduk/ubahan/settle-changes.ts'
+import { findChangedValues } from '../../records/individu/changed-values.ts'
 
 const TONES: Readonly<Record<string, Tone>> = {
   ditemui: 'good',
@@ -70,5 +72,22 @@ export async function lookVerifikasi(
     title: say('lihat_verifikasi.beda_musyawarah'),
     rows: beda.map((one) => [one.siapa, one.pendapat]),
   }
-  return [...looks, ...(beda.length > 0 ? [meeting] : []), ...(await lookHunian(act, perkara))]
+  return [
+    ...looks,
+    ...(beda.length > 0 ? [meeting] : []),
+    ...(await lookHunian(act, perkara)),
+    ...(await lookRecorded(act, perkara)),
+  ]
+}
+
+/** What the case's steps changed in the dwelling, which a desk check settles. */
+async function lookRecorded(act: Act, perkara: PerkaraRow): Promise<Section[]> {
+  const marks = await findRecordedBy(act, perkara.kode_kabkota, [perkara])
+  const values = await findChangedValues(
+    act,
+    marks.filter(({ hal }) => hal === 'hunian'),
+  )
+  const rows = [...values.values()].flat()
+  const columns = [say('catatan_bantuan.tentang'), say('ubahan.tanpa'), say('ubahan.dengan')]
+  return rows.length === 0 ? [] : [{ title: say('ubahan.rumah_berubah'), columns, rows }]
 }

@@ -42,7 +42,7 @@ export const verifyUsulan = defineAct(usulan, 'verifyUsulan', {
     await insertVerifikasi(act, usulan, 'meja', cases)
     await settleVerified(
       act,
-      cases.flatMap(({ perkara, input }) => (input.ke === 'perlu_verifikasi_ulang' ? [] : perkara)),
+      cases.flatMap(({ perkara, input }) => (input.ke === 'layak' ? perkara : [])),
     )
     await enqueueHolds(act, cases)
     for (const { perkara } of cases) {

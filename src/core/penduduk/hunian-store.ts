@@ -2,7 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { NewDesil, NewHunian } from './keluarga.ts'
-import { markDwellings, markDeciles } from './ubahan/mark-changes.ts'
+import { markDwellings } from './ubahan/mark-changes.ts'
+import { markDeciles } from './ubahan/uploads.ts'
 
 /** Stores the first version of dwellings; later versions are written by `recordHunian262`. Writes no audit entry. */
 export async function createHunianBulk(act: Act, rows: readonly NewHunian[]): Promise<void> {
@@ -23,11 +24,11 @@ export async function insertHunian(
 
 /** Stores welfare tenths from outside. An existing version is not changed. Writes no audit entry. */
 export async function recordDesilBulk(act: Act, rows: readonly NewDesil[]): Promise<number> {
-  await markDeciles(act, rows)
+  const marked = await markDeciles(act, rows)
   return insertRows(
     act.tx,
     'desil',
-    rows.map((row) => ({ ...row, desil_sampai: row.desil_sampai ?? null })),
+    marked.map((row) => ({ ...row, desil_sampai: row.desil_sampai ?? null })),
     sql`do nothing`,
   )
 }

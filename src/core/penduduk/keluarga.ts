@@ -94,5 +94,8 @@ export interface NewDesil {
   desil: number | null
   /** The highest tenth of a range that begins at `desil`. */
   desil_sampai?: number | null
+  impor_id?: string | null
+  /** The upload of one officer that brought it. */
+  ubahan_id?: string | null
   kode_kabkota: string
 }

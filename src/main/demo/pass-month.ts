@@ -67,7 +67,7 @@ async function passMonth(scenery: Scenery, perkara_id: string): Promise<Receipt 
     if (step === undefined || round > MOST_ROUNDS) throw new MonthBroken(`usulan: ${perkara.status}`)
     await step(stage, perkara, nik)
   }
-  await decide(setara, stage, nik)
+  await decide(setara, stage, individu_id)
   await pay(setara, stage, await read(), nik)
   const akses = uuidFrom('tur', individu_id, stage.periode)
   const known = { individu_id, dikenal: 'Dikenal petugas desa.' }
@@ -157,10 +157,13 @@ async function hasDraft({ tx }: Act, periode: string): Promise<boolean> {
 }
 
 /** The family is ranked poorest, and the ministry gives the regency a place for every family. */
-async function decide(setara: Setara, stage: Stage, nik: string): Promise<void> {
-  const { team, kode_kabkota, periode, hari } = stage
-  const ranking = { tujuan: 'desil', asal: 'DTSEN', tanggal: hari }
-  await team.admin.importFile(`desil-${periode}.csv`, Buffer.from(`nik,desil\n${nik},1\n`), ranking)
+async function decide(setara: Setara, stage: Stage, individu_id: string): Promise<void> {
+  const { team, kode_kabkota, periode } = stage
+  await team.pusdatin.act('desil', 'rankKeluarga', `tur ${periode}`, {
+    individu_id,
+    desil: 1,
+    sumber_desil: 'DTSEN',
+  })
   const { rows } = await runAct(setara, SISTEM, ({ tx }) =>
     sql<{ jumlah: number }>`
       select count(*)::int as jumlah from keluarga where kode_kabkota = ${kode_kabkota}`.execute(tx),

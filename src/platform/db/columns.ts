@@ -330,6 +330,7 @@ export const COLUMNS = {
     desil_sampai: 'smallint',
     impor_id: 'uuid',
     segel: 'smallint',
+    ubahan_id: 'uuid',
   },
   diberitahu: {
     perkara_id: 'uuid',
@@ -2898,7 +2899,9 @@ export const COLUMNS = {
     hubungan_keluarga: 'smallint',
     versi: 'integer',
     sumber_desil: 'text',
-    versi_desil: 'text',
+    impor_id: 'uuid',
+    keluarga_berubah: 'uuid[]',
+    jumlah: 'integer',
     pencatat_id: 'uuid',
     peran_pencatat: 'text',
     waktu: 'timestamp with time zone',

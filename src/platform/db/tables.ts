@@ -363,6 +363,7 @@ export interface Desil {
   desil_sampai: number | null
   impor_id: string | null
   segel: Generated<number>
+  ubahan_id: string | null
 }
 
 export interface Diberitahu {
@@ -3146,7 +3147,9 @@ export interface Ubahan {
   hubungan_keluarga: number | null
   versi: number | null
   sumber_desil: string | null
-  versi_desil: string | null
+  impor_id: string | null
+  keluarga_berubah: string[] | null
+  jumlah: GeneratedAlways<number | null>
   pencatat_id: string
   peran_pencatat: string
   waktu: Generated<Date>

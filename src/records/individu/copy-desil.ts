@@ -10,6 +10,7 @@ import { findFamilyChanges, type FamilyChange } from './family-changes.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { enqueueComparison } from '../../core/penduduk/ubahan/ubahan.ts'
+import { carryUpload } from '../../core/penduduk/ubahan/uploads.ts'
 
 /** Job: a family that came out of another one gets its rank. Only the system may write ranks. */
 export const DESIL_JOB = 'keluarga.peringkat'
@@ -25,7 +26,7 @@ const Split = Type.Object({
 /** Who has lived in a family for so long shares its rank, though it was ranked without them. */
 const SETTLED_DAYS = 365
 
-type Rank = Pick<NewDesil, 'sumber' | 'versi' | 'tanggal' | 'desil' | 'desil_sampai'>
+type Rank = Pick<NewDesil, 'sumber' | 'versi' | 'tanggal' | 'desil' | 'desil_sampai' | 'ubahan_id'>
 
 /** A new family has its founder's welfare rank until it gets its own, so that no programme passes it by. */
 export function followDesil({ tx }: Pick<Act, 'tx'>, split: Static<typeof Split>): Promise<void> {
@@ -57,7 +58,7 @@ export async function copyDesil(
   const changes = await findFamilyChanges(act, [from.kode_kabkota], individuIds)
   const families = [from.keluarga_id, ...changes.map(({ asal_id }) => asal_id)]
   const { rows } = await sql<Rank & { keluarga_id: string }>`
-    select keluarga_id, sumber, versi, tanggal, desil, desil_sampai from desil
+    select keluarga_id, sumber, versi, tanggal, desil, desil_sampai, ubahan_id from desil
     where kode_kabkota = ${from.kode_kabkota} and keluarga_id = any (${families}::uuid[])`.execute(act.tx)
   const ranks = Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
   const sources = individuIds.map((id) => {
@@ -69,10 +70,10 @@ export async function copyDesil(
   const brought = (ranks.get(source.keluarga_id) ?? []).filter(
     ({ tanggal }) => source.keluarga_id === from.keluarga_id || tanggal <= dateOf(source.left),
   )
-  await recordDesilBulk(
-    act,
-    brought.map((row) => ({ ...row, ...to })),
-  )
+  const copies = brought.map((row) => ({ ...row, ...to }))
+  if (from.kode_kabkota !== to.kode_kabkota)
+    for (const copy of copies) copy.ubahan_id = await carryUpload(act, from.kode_kabkota, copy)
+  await recordDesilBulk(act, copies)
 }
 
 /** The last family whose rank was this person's own, and when they left it. */

@@ -161,8 +161,8 @@ async function findPoorer(
   const { rows } = await sql<{ keluarga_id: string; bulan: string; desil: number }>`
     select keluarga_id, to_char(tanggal, 'YYYY-MM') as bulan, desil from desil d
     where kode_kabkota = any (${regencies}::text[]) and keluarga_id = any (${wellOff.map(homeOf)}::uuid[]) and desil is not null
-      and not exists (select u.ubahan_id from ubahan u where u.tentang_id = d.keluarga_id and u.kode_kabkota = d.kode_kabkota
-        and u.sumber_desil = d.sumber and u.versi_desil = d.versi and u.pemutus_id is null)
+      and not exists (select u.ubahan_id from ubahan u where u.ubahan_id = d.ubahan_id and u.kode_kabkota = d.kode_kabkota
+        and u.pemutus_id is null)
     order by tanggal desc, versi collate "C" desc, sumber collate "C"`.execute(tx)
   const ranks = Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
   const desilIn = (one: Removal, month: string): number | undefined =>

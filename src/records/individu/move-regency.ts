@@ -16,6 +16,7 @@ import { tellChange } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
 import { Tersegel } from '../../core/perkara/protection-wish.ts'
 import { requireOffered, storeProtected } from './offer-protection.ts'
+import { enqueueComparison } from '../../core/penduduk/ubahan/ubahan.ts'
 
 /** Job: moves the people on whose move both regencies have agreed. */
 export const PINDAH_JOB = 'individu.pindah'
@@ -200,5 +201,7 @@ async function speak(act: Act, said: Pindah, bukti: string): Promise<void> {
   await createSubjectKeys(act, [{ subject_id: pindah_id, kode_kabkota }])
   const isi = { sisi, setuju, bukti }
   await recordAudit(act, { jenis: 'individu.pindah', kode_kabkota, subject_id: pindah_id, isi })
-  if (sisi === 'asal' && setuju) await tellChange(act, kode_kabkota, [individu_id])
+  if (sisi !== 'asal' || !setuju) return
+  await tellChange(act, kode_kabkota, [individu_id])
+  await enqueueComparison(act, kode_kabkota, 'recent')
 }

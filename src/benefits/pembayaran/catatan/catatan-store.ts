@@ -54,7 +54,7 @@ async function findMineSql(act: Act, whose = isMineSql(act)): Promise<RawBuilder
 
 /** A note that is about no act changes nothing while it waits, and a file takes longer to read. */
 const NOTE_DAYS = 7
-/** A difference may need a visit, and its confirmation is backdated. */
+/** A difference may need a visit, and its confirmation is backdated. A sealed person's is due like an act. */
 export const DIFFERENCE_DAYS = 14
 
 /** When each family or file is due: of those that wait for this officer, or of the notes `c` that `whose` selects. */
@@ -62,7 +62,7 @@ export async function findDue(act: Act, whose?: RawBuilder<unknown>): Promise<Wo
   const mine = await findMineSql(act, whose)
   if (!mine) return []
   const { rows } = await sql<{ waktu: Date; is_act: boolean; is_held: boolean }>`
-    select min(c.waktu) as waktu, bool_or(c.jenis = any (${ACT_KINDS}::text[])) as is_act, bool_and(c.jenis = 'ubahan') as is_held
+    select min(c.waktu) as waktu, bool_or(c.jenis = any (${ACT_KINDS}::text[]) or c.jenis = 'ubahan' and c.segel = 2) as is_act, bool_and(c.jenis = 'ubahan') as is_held
     from catatan_bantuan c where ${mine} group by c.bundel_id`.execute(act.tx)
   return rows.map(({ waktu, is_act, is_held }) => ({
     due: is_act ? answerDue(waktu) : answerDue(waktu, is_held ? DIFFERENCE_DAYS : NOTE_DAYS),

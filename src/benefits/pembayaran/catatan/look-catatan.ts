@@ -5,6 +5,7 @@ import type { OfficeSection } from '../../../core/petugas/home.ts'
 import { findBundles, findWaiting, findDue, findUnrepaired } from './catatan-store.ts'
 import { type Bundle, describeBundles } from './tell-catatan.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
+import { lookReranked } from '../../penetapan/ubahan/look-uploads.ts'
 
 const PAGE = '/petugas/catatan_bantuan'
 /** Families and files on one page. The next ones follow when these are decided. */
@@ -20,7 +21,9 @@ export const CATATAN_SECTION: OfficeSection = {
 }
 
 /** The notes that wait for this officer, a card for each family or file. */
-export async function lookCatatan(act: Act): Promise<Look> {
+export async function lookCatatan(act: Act, find = ''): Promise<Look> {
+  const names = await lookReranked(act, 'kepala_opd', find)
+  if (names) return names
   const bundles = await findShown(act)
   const refused = (await findRefused(act, bundles)).map(({ isMine, ...bundle }): Card => {
     const card = cardOf(bundle)

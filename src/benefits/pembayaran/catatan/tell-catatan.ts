@@ -13,6 +13,7 @@ import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { findNames } from './find-names.ts'
 import { describeDifferences, type ToldDifference } from './tell-ubahan.ts'
 import { FROM_SPLIT, PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
+import { rerankedHref } from '../../penetapan/ubahan/look-uploads.ts'
 
 /** The waiting notes of a family or a file, in words. */
 export interface Bundle {
@@ -52,12 +53,13 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
     if (!first) return []
     const { individu_id, jenis } = first
     const factsOf = ({ catatan_id }: Catatan) => said.get(catatan_id) ?? []
+    const changesOf = ({ catatan_id }: Catatan): string[] => differences.get(catatan_id)?.lines ?? []
     const lines =
       individu_id === null
-        ? formatCounts(own.flatMap(factsOf))
+        ? [...formatCounts(own.flatMap(factsOf)), ...own.flatMap(changesOf)]
         : own.flatMap((note) => [
             ...formatNote(note, nameOf(note.individu_id), factsOf(note)),
-            ...(differences.get(note.catatan_id)?.lines ?? []),
+            ...changesOf(note),
             ...formatEvidence(evidence.get(note.catatan_id)),
           ])
     const who = new Set(own.map((note) => senders.get(note.pencatat_id) ?? say('catatan_bantuan.mitra')))
@@ -68,7 +70,7 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
       ...formatHeading(
         first,
         nameOf(isHidden ? null : individu_id),
-        own.filter((note) => note.jenis === 'ubahan').length,
+        own.filter((note) => note.jenis === 'ubahan').map((note) => differences.get(note.catatan_id)),
       ),
       effects: own.flatMap(({ catatan_id }) => differences.get(catatan_id)?.rows ?? []),
       lines: [...new Set(lines)],
@@ -78,15 +80,18 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
   })
 }
 
+/** `changes` has an item for each note about a change of the register. */
 function formatHeading(
-  { jenis, bundel_id, individu_id }: Catatan,
+  { jenis, bundel_id, individu_id, kode_kabkota }: Catatan,
   nama: string,
-  families: number,
+  changes: readonly (ToldDifference | undefined)[],
 ): Pick<Bundle, 'title' | 'href'> {
-  if (families > 1) return { title: say('ubahan.berkas', { jumlah: families }), href: null }
+  const href = changes[0]?.reranked === undefined ? null : rerankedHref('kepala_opd', kode_kabkota)
+  if (individu_id === null ? jenis === 'ubahan' : changes.length > 1)
+    return { title: say('ubahan.berkas', { jumlah: sumBy(changes, (one) => one?.reranked ?? 1) }), href }
   if (jenis === 'jawaban_aktif' || jenis === 'jawaban_nonaktif')
     return { title: say('catatan_bantuan.jenis.jawaban'), href: null }
-  if (individu_id === null) return { title: say([`catatan_bantuan.jenis.${jenis}`]), href: null }
+  if (individu_id === null) return { title: say([`catatan_bantuan.jenis.${jenis}`]), href }
   // a child whose birth was undone has no family, and a sealed person's page is for her case team
   if (isAboutAct(jenis))
     return {

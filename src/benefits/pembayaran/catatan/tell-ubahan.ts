@@ -6,6 +6,7 @@ import { findNames, findVillages } from './find-names.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { formatProgram } from '../../penetapan/look-pratinjau.ts'
 import { say, sayCode } from '../../../platform/lib/language.ts'
+import { findChangedValues, type ChangedValue } from '../../../records/individu/changed-values.ts'
 
 /** A difference in words. */
 export interface ToldDifference {
@@ -15,6 +16,8 @@ export interface ToldDifference {
   hari: string | undefined
   /** It is about a sealed person, to whom any other name would lead. */
   isHidden: boolean
+  /** For an upload of deciles: how many families it changes. */
+  reranked: number | undefined
   /** The programme, and a holder's standing before and after. */
   rows: [string, string, string][]
 }
@@ -33,7 +36,9 @@ export async function describeDifferences(
     notes.filter(({ jenis }) => jenis === 'ubahan'),
     ({ bundel_id }) => bundel_id,
   )
-  const named = [...bundles.values()].flatMap((own) => own.slice(0, MOST_NAMED))
+  const named = [...bundles.values()].flatMap((own) =>
+    own.filter(({ individu_id }, at) => individu_id === null || at < MOST_NAMED),
+  )
   const shown = await findShown(
     act,
     named.map(({ catatan_id }) => catatan_id),
@@ -52,17 +57,32 @@ export async function describeDifferences(
     changes.map(({ pencatat_id }) => pencatat_id),
   )
   const villages = await findVillages(act, standings)
+  const isUnnamed = (id: string | null): boolean => id !== null && nameOf(id) === nameOf(null)
+  const values = await findChangedValues(
+    act,
+    changes.filter(({ individu_id }) => !isUnnamed(individu_id)),
+  )
   const tell = (one: Shown): ToldDifference => {
-    const isUrgent = one.changes.some((change) => change.isUrgent)
-    const isHidden = isUrgent || one.changes.some(({ individu_id: id }) => id && nameOf(id) === nameOf(null))
+    const isHidden = listConcerned(one).some(isUnnamed)
     const name: NameOf = (id) => nameOf(isHidden ? null : id)
-    const lines = one.changes.flatMap((change) =>
-      formatChange(change, officers.get(change.pencatat_id) ?? '', name),
+    const [first] = one.changes
+    const lines = one.changes.map((change) =>
+      formatChange(
+        change,
+        officers.get(change.pencatat_id) ?? '',
+        name,
+        isHidden ? [] : values.get(change.ubahan_id),
+      ),
     )
+    const reranked = first?.what === 'desil' ? first.jumlah : undefined
     return {
       isHidden,
-      hari: one.changes[0]?.hari,
-      lines: isUrgent ? [...lines, say('ubahan.segera')] : lines,
+      reranked,
+      hari: first?.hari,
+      lines:
+        one.effects.length === 0 && reranked === undefined
+          ? [...lines, say('ubahan.belum_berakibat')]
+          : lines,
       rows: one.effects.map(({ program, per, before, after }) => [
         formatProgram(program),
         formatStanding([before, after], per, name, villages),
@@ -73,18 +93,21 @@ export async function describeDifferences(
   return new Map([...shown].map(([catatan_id, one]) => [catatan_id, tell(one)]))
 }
 
-function formatChange({ what, individu_id, facts }: ShownChange, petugas: string, nameOf: NameOf): string[] {
-  const nama = nameOf(individu_id)
-  if (what !== 'fakta') return [say(`ubahan.${what}`, { petugas, nama })]
-  if (facts.length === 0) return []
-  if (nama === nameOf(null)) return [say('ubahan.tanpa_rincian', { petugas, nama })]
-  return [
-    say('ubahan.fakta', {
-      petugas,
-      nama,
-      rincian: facts.map((name) => say(`ubahan.kolom.${name}`)).join(', '),
-    }),
-  ]
+/** Whom the changes are about, and whom a move leaves behind. */
+function listConcerned({ changes, effects }: Shown): (string | null)[] {
+  const isMove = changes.some(({ what }) => what === 'pindah' || what === 'keluar')
+  const members = isMove ? effects.flatMap(({ before }) => before?.members ?? []) : []
+  return [...changes.map(({ individu_id }) => individu_id), ...members]
+}
+
+function formatChange(
+  { what, individu_id }: ShownChange,
+  petugas: string,
+  nameOf: NameOf,
+  values: readonly ChangedValue[] = [],
+): string {
+  const details = values.map(([kolom, semula, baru]) => say('ubahan.menjadi', { kolom, semula, baru }))
+  return [say(`ubahan.${what}`, { petugas, nama: nameOf(individu_id) }), ...details].join('; ')
 }
 
 /** Place, payee and amount always; the rest where it differs from the `other` side. */

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { type Group, findOpenMarks, findGroups } from './groups.ts'
 import { type Effect, listEffects } from './effects.ts'
-import { type Earlier, findEarlier, findUrgent } from './earlier-facts.ts'
+import { type Earlier, findEarlier } from './earlier-facts.ts'
 import type { Scope } from '../scope.ts'
 import type { MonthRules, Listed } from '../programs.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
@@ -36,14 +36,10 @@ export function findHeld(
     const marks = await findOpenMarks(act, kode_kabkota)
     if (marks.length === 0) return { differences: [], earlier: TODAY }
     const groups = await findGroups(act, kode_kabkota, marks)
-    const undone = await findEarlier(act, kode_kabkota, marks)
-    const urgent = await findUrgent(act, kode_kabkota, undone)
-    const earlier = { marks, people: undone.people.map((one) => urgent.get(one.individu_id) ?? one) }
+    const earlier = await findEarlier(act, kode_kabkota, marks)
     const differences = await compareChanges(act, scope, rules, { groups, earlier })
     const held = new Set(differences.flatMap(({ group }) => group.ids))
-    const people = earlier.people.filter(
-      ({ individu_id }) => held.has(individu_id) || urgent.has(individu_id),
-    )
+    const people = earlier.people.filter(({ individu_id }) => held.has(individu_id))
     return { differences, earlier: { people, marks: differences.flatMap(({ group }) => group.marks) } }
   })
 }

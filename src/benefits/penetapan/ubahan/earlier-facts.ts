@@ -1,11 +1,10 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { type Mark, type RuleFact, listChangedFacts, hasNik } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { type Mark, listChangedFacts, hasNik } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { sealRentan } from '../../../core/penduduk/rentan.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 
 /** A living person as they would stand without the open changes. */
 export interface EarlierPerson {
@@ -19,10 +18,6 @@ export interface EarlierPerson {
   rentan_enc: Buffer | null
   /** The change itself entered them into the register. */
   isAdded: boolean
-  /** The facts that are different today. */
-  changed: RuleFact[]
-  isSealed: boolean
-  today: Pick<EarlierPerson, 'keluarga_id' | 'hubungan_keluarga' | 'kode_desa'>
 }
 
 /** What a list takes in place of today's register. */
@@ -31,7 +26,7 @@ export interface Earlier {
   marks: readonly Mark[]
 }
 
-type Stored = Omit<EarlierPerson, 'isAdded' | 'changed' | 'today'> & {
+type Stored = Omit<EarlierPerson, 'isAdded'> & {
   terdaftar_sejak: string | null
   created_at: Date
 }
@@ -45,7 +40,7 @@ export async function findEarlier(
   const marksOf = Map.groupBy(marks, ({ individu_id }) => individu_id)
   const { rows } = await sql<Stored>`
     select i.individu_id, a.keluarga_id, a.hubungan_keluarga, i.tanggal_lahir, i.presisi_tanggal, i.kode_desa, i.nik_bi,
-      i.rentan_enc, i.terdaftar_sejak, i.created_at, i.protection_level = 'tersegel' as "isSealed"
+      i.rentan_enc, i.terdaftar_sejak, i.created_at
     from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where i.individu_id = any (${marks.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
@@ -62,41 +57,9 @@ export async function findEarlier(
   const people = rows.map((row): EarlierPerson => {
     const { anggota = [], fakta = [] } = Object.groupBy(marksOf.get(row.individu_id) ?? [], ({ hal }) => hal)
     const facts = undoFacts(act, row, fakta, versions.get(row.individu_id) ?? [])
-    return { ...row, today: row, isAdded: false, changed: [], ...undoMoves(row, anggota), ...facts }
+    return { ...row, isAdded: false, ...undoMoves(row, anggota), ...facts }
   })
   return { people, marks }
-}
-
-/**
- * Safety does not wait. By person, what lists take from today all the same: a sealed person's village, and the family of
- * those who part when she leaves others behind, or when her family's head or spouse leaves her.
- */
-export async function findUrgent(
-  { tx }: Pick<Act, 'tx'>,
-  kode_kabkota: string,
-  { people }: Earlier,
-): Promise<Map<string, EarlierPerson>> {
-  const moved = people.filter(({ keluarga_id, today }) => keluarga_id !== today.keluarga_id)
-  const { rows } = await sql<{ keluarga_id: string | null; hasSealed: boolean }>`
-    select a.keluarga_id, bool_or(i.protection_level = 'tersegel') as "hasSealed" from anggota_keluarga a
-    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
-    where a.keluarga_id = any (${moved.flatMap(({ keluarga_id }) => keluarga_id ?? [])}::uuid[])
-      and a.kode_kabkota = ${kode_kabkota} and a.sampai is null group by a.keluarga_id`.execute(tx)
-  const left = new Map(rows.map(({ keluarga_id, hasSealed }) => [keluarga_id, hasSealed]))
-  const isParting = ({ isSealed, keluarga_id, hubungan_keluarga }: EarlierPerson): boolean =>
-    isSealed
-      ? left.has(keluarga_id)
-      : left.get(keluarga_id) === true && Number(hubungan_keluarga) <= HUBUNGAN.istri
-  const wayOf = ({ keluarga_id, today }: EarlierPerson): string => `${keluarga_id} ${today.keluarga_id}`
-  const ways = new Set(moved.filter(isParting).map(wayOf))
-  const urgent = new Map<string, EarlierPerson>()
-  for (const one of people) {
-    const { keluarga_id, hubungan_keluarga, kode_desa } = one.today
-    if (ways.has(wayOf(one)))
-      urgent.set(one.individu_id, { ...one, keluarga_id, hubungan_keluarga, kode_desa })
-    else if (one.isSealed && one.kode_desa !== kode_desa) urgent.set(one.individu_id, { ...one, kode_desa })
-  }
-  return urgent
 }
 
 /** Walks back from today's family, as far as open changes lead without a gap: a move that two people decided stands. */
@@ -132,16 +95,14 @@ function undoFacts(
     marks.every(({ waktu }) => periodeOf(waktu) < (today.terdaftar_sejak ?? ''))
   )
     earlier.nik = newest.nik
-  const changed = listChangedFacts(earlier, newest)
   const { tanggal_lahir, presisi_tanggal, kode_desa } = earlier
   const facts = {
     tanggal_lahir,
     presisi_tanggal,
     kode_desa,
     rentan_enc: sealRentan(keystore, earlier),
-    changed,
   }
-  if (!changed.includes('nik')) return facts
+  if (hasNik(earlier) === hasNik(newest)) return facts
   return { ...facts, nik_bi: hasNik(earlier) ? keystore.blindIndex('nik', earlier.nik ?? '') : null }
 }
 
@@ -165,17 +126,11 @@ export function earlierPeopleSql(
   return { individu: relation, anggota: relation }
 }
 
-/** A condition on the rows of `desil` or `hunian`: no open change has added it. A later dwelling repeats an earlier one's facts. */
-export function isEarlierSql(table: 'desil' | 'hunian', { marks }: Earlier): RawBuilder<unknown> {
-  const own = marks.filter(({ hal }) => hal === table)
+/** A condition on the rows of `hunian`: no open change has added it. A later dwelling repeats an earlier one's facts. */
+export function isEarlierSql({ marks }: Earlier): RawBuilder<unknown> {
+  const own = marks.filter(({ hal }) => hal === 'hunian')
   if (own.length === 0) return sql`true`
-  const column = (name: keyof Mark): unknown[] => own.map((one) => one[name])
-  const isAdded =
-    table === 'desil'
-      ? sql`u.sumber_desil = desil.sumber and u.versi_desil = desil.versi`
-      : sql`u.versi < hunian.versi`
   return sql`not exists (select u.id
-    from unnest(${column('keluarga_id')}::uuid[], ${column('versi')}::int[], ${column('sumber_desil')}::text[],
-      ${column('versi_desil')}::text[]) u (id, versi, sumber_desil, versi_desil)
-    where u.id = ${sql.ref(`${table}.keluarga_id`)} and ${isAdded})`
+    from unnest(${own.map((one) => one.keluarga_id)}::uuid[], ${own.map((one) => one.versi)}::int[]) u (id, versi)
+    where u.id = hunian.keluarga_id and u.versi < hunian.versi)`
 }

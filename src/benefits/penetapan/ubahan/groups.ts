@@ -12,10 +12,17 @@ export interface Group {
 
 type Link = readonly (string | null)[]
 
-/** Oldest first. */
-export async function findOpenMarks({ tx }: Pick<Act, 'tx'>, kode_kabkota: string): Promise<Mark[]> {
+/** Oldest first, without uploads of deciles. `payees`: those that matter where no list is decided. */
+export async function findOpenMarks(
+  { tx }: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+  which: 'all' | 'payees' = 'all',
+): Promise<Mark[]> {
   const { rows } = await sql<Mark>`
-    select * from ubahan where kode_kabkota = ${kode_kabkota} and pemutus_id is null order by n`.execute(tx)
+    select * from ubahan where kode_kabkota = ${kode_kabkota} and pemutus_id is null and hal <> 'desil'
+      ${which === 'payees' ? sql`and (catatan_id is not null or not lepas and (hal = 'anggota' or anak is not null))` : sql``} order by n`.execute(
+    tx,
+  )
   return rows
 }
 

@@ -10,7 +10,7 @@ import { enqueueComparison, type Mark } from '../../../core/penduduk/ubahan/ubah
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { findShown, type Shown, type ShownChange, insertShown } from './shown-store.ts'
 import { oweHeldBack } from './held-back.ts'
-import { findEarlier, findUrgent } from './earlier-facts.ts'
+import { findEarlier } from './earlier-facts.ts'
 import { replaceTable } from '../facts.ts'
 import { compareChanges } from './compare-changes.ts'
 import type { Scope } from '../scope.ts'
@@ -22,9 +22,14 @@ import { findPrevious } from '../write-list.ts'
 import { isUndecidedSql, type NewCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
+import { sweepUploads } from './upload-store.ts'
+import { findDeparting, findGroupPeople, type GroupPerson } from './group-people.ts'
 import { comparePayees } from './compare-payees.ts'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String(), reach: Type.Optional(Type.String()) })
+
+/** A change without a difference may matter later. It is compared for so long, and then shown all the same. */
+const QUIET_DAYS = 90
 
 /** These roles change the register only by files. */
 const FILE_SENDERS: readonly string[] = ['admin_kabkota', 'pusdatin']
@@ -38,14 +43,12 @@ export async function runComparison(deps: ActDeps, sistem: Actor, isi: unknown):
   const { kode_kabkota, reach } = isi
   const compare = async (act: Act): Promise<void> => {
     await enterPlan(act, 'onePass')
+    const uploads = await sweepUploads(act, kode_kabkota, reach)
     await closeSettled(act, kode_kabkota)
-    const open = await findOpenMarks(act, kode_kabkota)
-    const wanted = open.filter(
-      ({ waktu }) => reach !== 'recent' || act.now.getTime() - waktu.getTime() < DAY_MS,
-    )
-    const groups = await findGroups(act, kode_kabkota, open, wanted)
-    if (groups.length > 0)
-      await renewNotes(act, kode_kabkota, await describeGroups(act, kode_kabkota, groups))
+    const described = await describeGroups(act, kode_kabkota, reach)
+    for (const mark of uploads)
+      described.set({ ids: [], marks: [mark] }, { changes: [changeOf(mark)], effects: [] })
+    await renewNotes(act, kode_kabkota, described)
   }
   await runAct(deps, { ...sistem, kabkota: kode_kabkota }, compare, 'repeatable read')
 }
@@ -73,45 +76,41 @@ async function deleteShown({ tx }: Act, kode_kabkota: string, ids: readonly stri
   )
 }
 
-/** What each group's changes do to the regency's next lists. */
+/** What each group's changes do to the regency's next lists. A group that needs no note has no `changes`. */
 async function describeGroups(
   act: Act,
   kode_kabkota: string,
-  groups: readonly Group[],
+  reach: string | undefined,
 ): Promise<Map<Group, Shown>> {
-  const described = new Map<Group, Shown>(groups.map((group) => [group, { changes: [], effects: [] }]))
   const lists = await findNextLists(act, kode_kabkota)
-  const differences = await comparePayees(act, kode_kabkota, groups)
-  if (lists.length + differences.length === 0) return described
+  const open = await findOpenMarks(act, kode_kabkota, lists.length > 0 ? 'all' : 'payees')
+  if (open.length === 0) return new Map()
+  // the next regency could not compare them
+  const departing = lists.length > 0 ? await findDeparting(act, kode_kabkota) : new Set()
+  const isDeparting = (mark: Mark): boolean => departing.has(mark.individu_id ?? mark.keluarga_id)
+  const daysOf = ({ waktu }: Mark): number => (act.now.getTime() - waktu.getTime()) / DAY_MS
+  const wanted = open.filter((mark) => reach !== 'recent' || daysOf(mark) < 1 || isDeparting(mark))
+  const groups = await findGroups(act, kode_kabkota, open, wanted)
+  if (groups.length === 0) return new Map()
   const earlier = await findEarlier(
     act,
     kode_kabkota,
     groups.flatMap(({ marks }) => marks),
   )
-  const people = new Map(earlier.people.map((one) => [one.individu_id, one]))
-  const urgent = await findUrgent(act, kode_kabkota, earlier)
   await replaceTable(act, 'fakta_orang')
   await replaceTable(act, 'fakta_keluarga')
+  const differences = [await comparePayees(act, kode_kabkota, groups)]
   for (const { scope, rules } of lists)
-    differences.push(...(await compareChanges(act, scope, rules, { groups, earlier })))
-  for (const { group, effects } of differences) {
-    const changes = group.marks.map((mark): ShownChange => {
-      const { ubahan_id, individu_id, pencatat_id } = mark
-      const person = people.get(individu_id ?? '')
-      return {
-        ubahan_id,
-        individu_id,
-        pencatat_id,
-        what: kindOf(mark),
-        facts: person?.changed ?? [],
-        hari: dateOf(mark.waktu),
-        isSealed: person?.isSealed ?? false,
-        isUrgent: urgent.has(individu_id ?? ''),
-      }
-    })
-    described.set(group, { changes, effects: [...(described.get(group)?.effects ?? []), ...effects] })
-  }
-  return described
+    differences.push(await compareChanges(act, scope, rules, { groups, earlier }))
+  const byGroup = Map.groupBy(differences.flat(), ({ group }) => group)
+  return new Map(
+    groups.map((group) => {
+      const effects = byGroup.get(group)?.flatMap((one) => one.effects) ?? []
+      const isDue =
+        effects.length > 0 || group.marks.some((mark) => daysOf(mark) >= QUIET_DAYS || isDeparting(mark))
+      return [group, { changes: isDue ? group.marks.map(changeOf) : [], effects }]
+    }),
+  )
 }
 
 /** The ministry's and each of the regency's own: this month's, or the next one's when it is decided. */
@@ -124,11 +123,19 @@ async function findNextLists(act: Act, kode_kabkota: string): Promise<{ scope: S
   const newest = await findNewest(act, kode_kabkota)
   const own = new Set(await findProgramsOf(act, kode_kabkota))
   const scopes = [...own].map((daerah): Scope => ({ ...after(newest.get(daerah) ?? null), daerah }))
-  if (!act.luar.includes('kementerian'))
-    scopes.unshift(after((await findPrevious(act, kode_kabkota, nextPeriode(month)))?.periode_lalu ?? null))
+  if (!act.luar.includes('kementerian')) {
+    const previous = await findPrevious(act, kode_kabkota, nextPeriode(month))
+    scopes.unshift({ ...after(previous?.periode_lalu ?? null), uploadedBy: act.now })
+  }
   const lists = []
   for (const scope of scopes) lists.push({ scope, rules: await findRules(act, scope) })
   return lists.filter(({ rules }) => rules.programs.length > 0)
+}
+
+function changeOf(mark: Mark): ShownChange {
+  const { ubahan_id, individu_id, keluarga_id, versi, pencatat_id } = mark
+  const told = { what: kindOf(mark), hari: dateOf(mark.waktu), jumlah: mark.keluarga_berubah?.length ?? 0 }
+  return { ubahan_id, individu_id, keluarga_id, versi, pencatat_id, ...told }
 }
 
 function kindOf({ hal, keluarga_id, tujuan_id }: Mark): ShownChange['what'] {
@@ -148,7 +155,7 @@ async function renewNotes(
   const known = await findShown(act, [...described.keys()].flatMap(notesOf))
   const stale = [...described].filter(([group, shown]) => {
     const [note] = notesOf(group)
-    return note ? JSON.stringify(known.get(note)) !== JSON.stringify(shown) : shown.effects.length > 0
+    return note ? JSON.stringify(known.get(note)) !== JSON.stringify(shown) : shown.changes.length > 0
   })
   if (stale.length === 0) return
   const replaced = stale.flatMap(([group]) => notesOf(group))
@@ -158,10 +165,16 @@ async function renewNotes(
     act.tx,
   )
   const waitsSince = new Map(rows.map(({ catatan_id, waktu }) => [catatan_id, waktu]))
+  const people = await findGroupPeople(
+    act,
+    kode_kabkota,
+    stale.flatMap(([{ ids }]) => ids),
+  )
   const renewed = stale.map(([group, shown]) => {
     // a further change does not put off the deadline
     const waktu = waitsSince.get(notesOf(group)[0] ?? '') ?? act.now
-    return { group, shown, note: noteOf(uuid7(act.now), group, shown, waktu) }
+    const note = noteOf(group, shown, people)
+    return { group, shown, note: note && { ...note, catatan_id: uuid7(act.now), waktu } }
   })
   const links = renewed.flatMap(({ group, note }) =>
     group.marks.map(({ ubahan_id }) => ({ ubahan_id, catatan_id: note?.catatan_id ?? null })),
@@ -181,31 +194,35 @@ async function renewNotes(
   )
 }
 
-type Note = NewCatatanBantuan & Pick<Mark, 'pencatat_id' | 'peran_pencatat' | 'waktu'>
+type Note = Pick<NewCatatanBantuan, 'jenis' | 'bundel_id'> &
+  Pick<Mark, 'individu_id' | 'pencatat_id' | 'peran_pencatat' | 'kode_kabkota'>
 
-/** Null without a difference. If a head is among its authors, it is the head's, so that a verifier may decide it. */
-function noteOf(catatan_id: string, { marks }: Group, { changes, effects }: Shown, waktu: Date): Note | null {
+/** If a head is among its authors, it is the head's, so that a verifier may decide it. */
+function noteOf(
+  { marks }: Group,
+  { changes, effects }: Shown,
+  people: ReadonlyMap<string | null, GroupPerson>,
+): Note | null {
+  const last = marks.findLast((mark) => mark.peran_pencatat === 'kepala_opd') ?? marks.at(-1)
+  if (changes.length === 0 || !last) return null
   const standings = [
     ...effects.flatMap(({ before }) => before ?? []),
     ...effects.flatMap(({ after }) => after ?? []),
   ]
-  const about = standings.find(({ place }) => place === 'dapat') ?? standings[0]
-  const last = marks.findLast((mark) => mark.peran_pencatat === 'kepala_opd') ?? marks.at(-1)
-  if (!about || !last) return null
-  const { pencatat_id, peran_pencatat, kode_kabkota } = last
-  const isFile = marks.every((mark) => FILE_SENDERS.includes(mark.peran_pencatat))
-  const file = last.hal === 'desil' ? `${last.sumber_desil} ${last.versi_desil}` : dateOf(last.waktu)
-  const bundel_id = isFile ? uuidFrom('ubahan', kode_kabkota, pencatat_id, file) : about.keluarga_id
+  const changed = marks.flatMap((mark) => people.get(mark.individu_id ?? mark.keluarga_id) ?? [])
+  const about = standings.find(({ place }) => place === 'dapat') ?? standings[0] ?? changed[0]
+  const { pencatat_id, peran_pencatat, sumber_desil, kode_kabkota } = last
+  const bundel_id = marks.every((mark) => FILE_SENDERS.includes(mark.peran_pencatat))
+    ? uuidFrom('ubahan', kode_kabkota, pencatat_id, dateOf(last.waktu), sumber_desil ?? '')
+    : (about?.keluarga_id ?? last.ubahan_id)
   // a change of a sealed person stands neither on another's page nor among a family's notes
-  const sealed = changes.find(({ isSealed }) => isSealed)?.individu_id
+  const sealed = changed.find(({ isSealed }) => isSealed)?.individu_id
   return {
-    catatan_id,
     jenis: 'ubahan',
-    bundel_id: sealed ? uuidFrom('ubahan', sealed) : bundel_id,
-    individu_id: sealed ?? about.individu_id,
+    bundel_id: sealed ? uuidFrom('ubahan', sealed) : (last.impor_id ?? bundel_id),
+    individu_id: sealed ?? about?.individu_id ?? null,
     pencatat_id,
     peran_pencatat,
-    waktu,
     kode_kabkota,
   }
 }

@@ -1,17 +1,16 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { Mark, RuleFact } from '../../../core/penduduk/ubahan/ubahan.ts'
+import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
 import type { Effect } from './effects.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 
 /** One open change, as a note tells it. */
-export interface ShownChange extends Pick<Mark, 'ubahan_id' | 'individu_id' | 'pencatat_id'> {
+export interface ShownChange
+  extends Pick<Mark, 'ubahan_id' | 'individu_id' | 'keluarga_id' | 'versi' | 'pencatat_id'> {
   what: 'masuk' | 'keluar' | 'pindah' | 'hubungan' | Exclude<Mark['hal'], 'anggota'>
-  facts: RuleFact[]
   hari: string
-  isSealed: boolean
-  /** Lists follow the person's move already: see `findUrgent`. */
-  isUrgent: boolean
+  /** `desil`: how many families it changes. */
+  jumlah: number
 }
 
 /** What a note shows. It never changes: another difference gets another note. */

@@ -8,7 +8,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createCitizen, listCitizen, act, actor } from '../../../../test/support/regency.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { moveAnggotaBulk, giveCards } from '../../../core/penduduk/keluarga-store.ts'
-import { send, playMonth } from '../../../../test/support/ministry.ts'
+import { send, playMonth, prepareMonth, writeLists } from '../../../../test/support/ministry.ts'
 import { recordKuota } from '../record-kuota.ts'
 import { NOVEMBER, individuOf } from '../../../../test/support/kelayakan.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
@@ -20,6 +20,8 @@ import { tellKematian } from '../../../records/padan/settle-kematian.ts'
 import { oweAlive } from '../owe-alive.ts'
 import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/pasangan.ts'
+import { determineMonth } from '../determine-month.ts'
+import { findBundles } from '../../pembayaran/catatan/catatan-store.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -27,7 +29,7 @@ const ask = createOfficeClient(regency)
 const PAGE = '/petugas/catatan_bantuan'
 const SAID = { mulai: '2026-11-25', bukti: 'Dilihat di loket.' }
 const familyOf = (nama: string): string => uuidFrom('keluarga', nama)
-const cardOf = (nama: string): string => `32010101010100${10 + Object.keys(DECILES).indexOf(nama)}`
+const cardOf = (nama: string): string => `32010101010100${11 + Object.keys(DECILES).indexOf(nama)}`
 
 const DECILES = {
   Wati: 1,
@@ -137,6 +139,28 @@ async function listOwed(nama: string): Promise<string[]> {
   return rows.map(({ periode }) => periode)
 }
 
+function upload(who: Signed, tanggal: string, deciles: Record<string, number>): Promise<void> {
+  const rows = Object.entries(deciles).map(([nama, desil]) => `${cardOf(nama)},${desil}`)
+  const tabel = ['no_kk,desil', ...rows].join('\n')
+  return post(who, 'desil/recordDesil', {
+    kode_kabkota: '3201',
+    sumber_desil: 'DTSEN',
+    versi: tanggal,
+    tanggal,
+    tabel,
+  })
+}
+
+/** Why the newest list gives this family Sembako, or not. */
+async function reasonOf(nama: string): Promise<string | undefined> {
+  const { rows } = await owner.query(
+    `select alasan from penetapan_butir
+    where program = 'BPNT' and keluarga_id = $1 and periode = (select max(periode) from penetapan)`,
+    [familyOf(nama)],
+  )
+  return rows[0]?.alasan
+}
+
 const joined = randomUUID()
 
 test('what one officer changed moves no place, payee or amount, also when no job has run', async () => {
@@ -219,23 +243,29 @@ test('a confirmation covers only the changes that its note showed', async () => 
   await confirmChanges(regency)
 })
 
-test('a regency’s file of deciles waits as one bundle, also when it is sent twice', async () => {
-  const tabel = `no_kk,desil\n${cardOf('Jauh')},1\n${cardOf('Induk')},9\n${cardOf('Wafat')},1\n`
-  for (const versi of ['2', '3'])
-    await post('agus', 'desil/recordDesil', {
-      kode_kabkota: '3201',
-      sumber_desil: 'DTSEN',
-      versi,
-      tanggal: '2027-01-05',
-      tabel,
-    })
+test('a regency’s deciles wait with names, also when sent twice; refused ones end when they are replaced', async () => {
+  for (const day of ['2027-01-05', '2027-01-06']) await upload('agus', day, { Jauh: 1, Induk: 9, Wafat: 1 })
   await noteChanges(regency)
-  assert.match(await readPage(), /1 keluarga atau berkas menunggu.*Berkas yang mengubah 2 keluarga/)
+  assert.match(await readPage(), /1 keluarga atau berkas menunggu.*Berkas dengan 4 perubahan/)
+  const names = await readPage('hendra', `${PAGE}?cari=3201-0`)
+  assert.match(names, /Jauh 8 1 /)
+  assert.doesNotMatch(names, /Wafat/)
+  const catatan_dipilih = await act(regency, 'hendra', (own) => findBundles(own, 1))
+  await post('hendra', 'catatan_bantuan/refuseCatatan', { catatan_dipilih })
+  await noteChanges(regency)
+  assert.match(await readPage('budi'), /Perubahan ini ditolak/)
+  await upload('agus', '2027-01-07', { Jauh: 8, Induk: 1 })
+  await confirmChanges(regency)
+  assert.doesNotMatch(await readPage(), /Berkas dengan/)
 })
 
-test('a visit’s answers about a listed family wait, until another officer has verified it', async () => {
+test('a visit’s answers about a listed family wait for the desk check, which shows them and settles nothing else', async () => {
   const open = async (): Promise<number | null> =>
-    (await owner.query("select from ubahan where hal = 'hunian' and pemutus_id is null")).rowCount
+    (
+      await owner.query(
+        "select from ubahan where hal in ('hunian', 'fakta') and waktu > '2027-01-01' and pemutus_id is null",
+      )
+    ).rowCount
   const { perkara_id, warga } = await createCase(regency, 'Pemohon', 'daftar_akhir')
   await listCitizen(regency, warga.individu_id, '2026-10')
   await testDb.setJam('2027-01-20T10:00:00+07:00')
@@ -245,15 +275,25 @@ test('a visit’s answers about a listed family wait, until another officer has 
     kunjungan,
     kriteria: { lantai_tanah: true },
   })
-  assert.equal(await open(), 1)
+  await post('rina', 'individu/correctIndividu', {
+    ...SAID,
+    individu_id: warga.individu_id,
+    menurut: 'dokumen',
+    pekerjaan: 9,
+  })
+  assert.equal(await open(), 2)
   await noteChanges(regency)
+  assert.match(
+    await readPage('budi', `/petugas/kasus/${perkara_id}`),
+    /rumah yang berubah.*plesteran belum diketahui ya/i,
+  )
   await post('budi', `perkara/${perkara_id}/verifyUsulan`, { ke: 'layak' })
-  assert.equal(await open(), 0)
+  assert.equal(await open(), 1)
   await post('budi', `perkara/${perkara_id}/takeBackStep`, {
     ke: 'terverifikasi_lapangan',
     sebab_ditarik: 'Salah memilih keluarga.',
   })
-  assert.equal(await open(), 1)
+  assert.equal(await open(), 2)
 })
 
 test('a birth that one officer reported raises no amount', async () => {
@@ -284,22 +324,31 @@ test('one officer’s word against a recorded death keeps no place, and the head
   assert.deepEqual(await listOwed('Wafat'), ['2027-03'])
 })
 
-test('a sealed woman parts from her family at once, and the head sees the new place without a name', async () => {
-  await change('budi', 'sealIndividu', 'Antre', { diminta_oleh: 'diri' })
+test('a sealed woman who flees keeps her place where she is now; a second place waits, and is backdated', async () => {
+  await change('budi', 'sealIndividu', 'Lama', { diminta_oleh: 'diri' })
   const moved = { ...SAID, mulai: '2027-04-10', kode_desa: '3201012002', sekeluarga: false }
-  await change('budi', 'moveIndividu', 'Antre', moved)
-  assert.ok((await decide('2027-05')).includes('Lama'))
-  const { rows } = await owner.query(
-    "select kode_desa from hak where individu_id = $1 and program = 'BPNT' and periode = '2027-05' and berjalan",
-    [individuOf('Antre')],
+  await change('budi', 'moveIndividu', 'Lama', moved)
+  const paid = await decide('2027-05')
+  assert.equal(paid.length, PLACES.length + 1)
+  const list = {
+    program: 'BPNT',
+    periode: '2027-05',
+    isi_daftar: 'dilindungi',
+    bentuk: 'csv',
+    peristiwa_id: randomUUID(),
+  }
+  await post('hendra', 'penerima/takePenerima', list)
+  assert.match(
+    await readPage('hendra', `/petugas/penerima/${list.peristiwa_id}/daftar.csv`),
+    /3201012002.*Lama/,
   )
-  assert.deepEqual(rows, [{ kode_desa: moved.kode_desa }])
   await noteChanges(regency)
   const page = await readPage()
-  assert.match(page, /langsung mengikuti.*Tempat baru untuk \(nama tidak/)
+  assert.match(page, /Tempat baru untuk \(nama tidak/)
   assert.doesNotMatch(page, /Antre|Lama/)
   await confirmChanges(regency)
-  assert.doesNotMatch(await readPage(), /Tempat baru/)
+  assert.equal((await decide('2027-06')).length, paid.length + 1)
+  assert.deepEqual([...(await listOwed('Lama')), ...(await listOwed('Antre'))], ['2027-05'])
 })
 
 test('an erasure leaves the page, the job and the decision working', async () => {
@@ -315,7 +364,7 @@ test('an erasure leaves the page, the job and the decision working', async () =>
   assert.match(await readPage(), /Cucu.*tidak pernah Rp0/)
   await act(regency, 'sistem', (own) => eraseIndividu(own, individuOf('Cucu')))
   assert.doesNotMatch(await readPage(), /Cucu/)
-  assert.ok((await decide('2027-06')).includes('Hamil'))
+  assert.ok((await decide('2027-07')).includes('Hamil'))
   await noteChanges(regency)
   assert.doesNotMatch(await readPage(), /Keluarga Hamil/)
 })
@@ -325,9 +374,66 @@ test('a place that was lost while an unmerge waited comes back with its month', 
   const pasangan_id = await createPasangan(regency, individuOf('Inang'), individuOf('Wafat'))
   await mergePasangan(regency, pasangan_id)
   await unmergePasangan(regency, pasangan_id)
-  const paid = await decide('2027-07')
+  const paid = await decide('2027-08')
   const lost = pair.find((nama) => !paid.includes(nama)) ?? assert.fail()
   await confirmChanges(regency)
-  assert.deepEqual(await decide('2027-08'), [...paid, lost].toSorted())
-  assert.equal((await listOwed(lost)).at(-1), '2027-07')
+  assert.deepEqual(await decide('2027-09'), [...paid, lost].toSorted())
+  assert.equal((await listOwed(lost)).at(-1), '2027-08')
+})
+
+test('the minister confirms Pusdatin’s deciles from before the proposal, and the head a regency’s first one', async () => {
+  const month = { ...NOVEMBER, periode: '2027-10', benih: 'ubi 2027-10', kuota: null }
+  const decree = { periode: month.periode, dasar: month.dasar }
+  await createMember('Baru', '1990-05-15')
+  await prepareMonth(regency, month)
+  await change('budi', 'correctIndividu', 'Tetap', {
+    ...SAID,
+    menurut: 'dokumen',
+    tanggal_lahir: '1975-05-15',
+  })
+  await upload('agus', '2027-10-01', { Baru: 1 })
+  await upload('ratna', '2027-10-01', { Jauh: 2 })
+  await send(regency, 'ratna', determineMonth, decree)
+  await testDb.setJam('2027-10-21T09:00:00+07:00')
+  await upload('ratna', '2027-10-02', { Kaya: 1 })
+  assert.match(
+    await readPage('lestari', '/petugas/penetapan'),
+    /ikut disetujui.*\(DTSEN\) 1 .*setelah pengajuan/,
+  )
+  assert.match(await readPage('lestari', '/petugas/penetapan?cari=3201-0'), /Jauh 8 2 /)
+  const settle =
+    "update ubahan set pemutus_id = petugas_sesi(), diputus_pada = jam() where peran_pencatat <> 'pusdatin'"
+  for (const who of ['ratna', 'lestari'] as const)
+    await assert.rejects(direct(testDb, actor(who), [[settle]]), /row-level/)
+  await send(regency, 'lestari', determineMonth, decree)
+  await writeLists(regency)
+  assert.equal(await reasonOf('Jauh'), 'program.di_luar_kuota')
+  assert.equal(await reasonOf('Kaya'), undefined)
+  assert.match((await reasonOf('Baru')) ?? '', /menunggu/)
+  await confirmChanges(regency)
+  await decide('2027-11')
+  for (const nama of ['Kaya', 'Baru']) assert.equal(await reasonOf(nama), 'program.di_luar_kuota')
+})
+
+test('a change without a difference is shown with its values after 90 days, or before a move', async () => {
+  await testDb.setJam('2028-01-17T10:00:00+07:00')
+  await change('budi', 'correctIndividu', 'Induk', { ...SAID, menurut: 'dokumen', pekerjaan: 9 })
+  await noteChanges(regency)
+  assert.doesNotMatch(await readPage(), /Keluarga (Tetap|Induk)/)
+  await change('budi', 'sendPindah', 'Induk', {
+    ...SAID,
+    mulai: '2028-01-17',
+    kode_kabkota_tujuan: '3301',
+    sekeluarga: true,
+  })
+  await testDb.setJam('2028-01-18T10:00:00+07:00')
+  await noteChanges(regency)
+  const page = await readPage()
+  assert.match(page, /dari 15 Mei 1990 menjadi 15 Mei 1975.*kelak bisa/)
+  assert.match(page, /Keluarga Induk/)
+  await confirmChanges(regency)
+  assert.equal(
+    (await owner.query("select from ubahan where pemutus_id is null and hal <> 'desil'")).rowCount,
+    0,
+  )
 })

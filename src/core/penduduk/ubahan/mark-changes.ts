@@ -4,8 +4,7 @@ import { type Mark, enqueueComparison } from './ubahan.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { isOneHand } from '../catatan-bantuan.ts'
-import type { NewAnggota, NewDesil } from '../keluarga.ts'
-import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
+import type { NewAnggota } from '../keluarga.ts'
 import type { Tx } from '../../../platform/db/transaction.ts'
 import { findAided } from '../penerima.ts'
 
@@ -20,7 +19,7 @@ interface OfFamily {
 export async function markChanges(act: Act, marks: readonly NewMark[]): Promise<void> {
   if (marks.length === 0 || !isAlone(act)) return
   const rows = marks.map((mark) => ({
-    ubahan_id: uuid7(act.now),
+    ubahan_id: mark.ubahan_id ?? uuid7(act.now),
     hal: mark.hal,
     individu_id: mark.individu_id ?? null,
     keluarga_id: mark.keluarga_id ?? null,
@@ -29,7 +28,8 @@ export async function markChanges(act: Act, marks: readonly NewMark[]): Promise<
     versi: mark.versi ?? null,
     anak: mark.anak ?? null,
     sumber_desil: mark.sumber_desil ?? null,
-    versi_desil: mark.versi_desil ?? null,
+    impor_id: mark.impor_id ?? null,
+    keluarga_berubah: mark.keluarga_berubah ?? null,
     pencatat_id: act.actor.petugas_id,
     peran_pencatat: act.actor.peran,
     waktu: act.now,
@@ -40,7 +40,7 @@ export async function markChanges(act: Act, marks: readonly NewMark[]): Promise<
     await enqueueComparison(act, kode_kabkota, 'recent')
 }
 
-function isAlone(act: Act): boolean {
+export function isAlone(act: Act): boolean {
   return isOneHand(act) && !act.isSeconded
 }
 
@@ -75,45 +75,6 @@ export async function markDwellings(
   )
 }
 
-/** Call it before deciles are stored. The ministry is their source, so only a regency's word on a family of a list waits. */
-export async function markDeciles(act: Act, rows: readonly NewDesil[]): Promise<void> {
-  if (act.actor.peran === 'pusdatin') return
-  for (const [kode_kabkota, own] of groupOlder(act, rows)) {
-    const changed = await withScope(act, SCOPE.allCases, () => keepReranked(act, kode_kabkota, own))
-    await markChanges(
-      act,
-      changed.map(({ keluarga_id, sumber, versi }) => ({
-        hal: 'desil',
-        keluarga_id,
-        sumber_desil: sumber,
-        versi_desil: versi,
-        kode_kabkota,
-      })),
-    )
-  }
-}
-
-async function keepReranked(act: Act, kode_kabkota: string, rows: readonly NewDesil[]): Promise<NewDesil[]> {
-  const lines = await linedSql(kode_kabkota, rows).execute(act.tx)
-  const lined = new Set(lines.rows.map(({ keluarga_id }) => keluarga_id))
-  if (lined.size === 0) return []
-  const { rows: stored } = await sql<NewDesil & { isOpen: boolean }>`
-    select d.*, exists (select u.ubahan_id from ubahan u
-      where u.tentang_id = d.keluarga_id and u.kode_kabkota = ${kode_kabkota}
-        and u.hal = 'desil' and u.pemutus_id is null) as "isOpen"
-    from desil d where d.keluarga_id = any (${[...lined]}::uuid[]) and d.kode_kabkota = ${kode_kabkota}
-    order by d.tanggal desc, d.versi collate "C" desc, d.sumber collate "C"`.execute(act.tx)
-  const earlier = Map.groupBy(stored, ({ keluarga_id }) => keluarga_id)
-  return rows.filter(({ keluarga_id, sumber, versi, desil, desil_sampai = null }) => {
-    const known = earlier.get(keluarga_id) ?? []
-    if (!lined.has(keluarga_id) || known.some((one) => one.sumber === sumber && one.versi === versi))
-      return false
-    const [newest] = known
-    // repeating a decile that waits must not let it pass
-    return !newest || newest.isOpen || newest.desil !== desil || newest.desil_sampai !== desil_sampai
-  })
-}
-
 const created = new WeakMap<Tx, Set<string>>()
 
 /** Nothing held before in these families, so proposals and first imports read and mark nothing for them. */
@@ -123,16 +84,11 @@ export function noteNewFamilies({ tx }: Act, families: readonly { keluarga_id: s
   created.set(tx, known)
 }
 
-/** By regency, the rows that one officer writes about families from before this transaction. */
-function groupOlder<T extends OfFamily>(act: Act, rows: readonly T[]): Map<string, T[]> {
-  const older = isAlone(act) ? rows.filter(({ keluarga_id }) => !created.get(act.tx)?.has(keluarga_id)) : []
-  return Map.groupBy(older, ({ kode_kabkota }) => kode_kabkota)
-}
-
 /** The rows about families that are listed, verified, aided, or in a decided list. The others are still being entered. */
 async function keepEstablished<T extends OfFamily>(act: Act, rows: readonly T[]): Promise<T[]> {
   const established = new Set<string>()
-  for (const [kode_kabkota, own] of groupOlder(act, rows)) {
+  const older = isAlone(act) ? rows.filter(({ keluarga_id }) => !created.get(act.tx)?.has(keluarga_id)) : []
+  for (const [kode_kabkota, own] of Map.groupBy(older, (one) => one.kode_kabkota)) {
     const { rows: known } = await sql<{ keluarga_id: string }>`
       select a.keluarga_id from anggota_keluarga a
       join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota

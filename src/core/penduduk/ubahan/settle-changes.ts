@@ -4,50 +4,51 @@ import { isUndecidedSql } from '../catatan-bantuan.ts'
 import { enqueueComparison, type Mark, isShownBySql } from './ubahan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
-import { findAided } from '../penerima.ts'
+
+type Verified = Record<'perkara_id' | 'kode_kabkota', string> & { keluarga_id: string | null }
 
 /**
- * This officer has verified these families as they stand, which settles what others changed in them. Not what the head
- * has refused or this officer has changed again; nor a listed or aided person's move between families, since the verification
- * did not look at the family that they left.
+ * A desk check settles only what others recorded by that case's own steps: the entry of people who are not listed yet, and
+ * a dwelling. Only the page of a single case shows the dwelling before and after. Not what the head has refused.
  */
-export async function settleVerified(
-  act: Act,
-  families: readonly { keluarga_id: string | null; kode_kabkota: string }[],
-): Promise<void> {
+export async function settleVerified(act: Act, cases: readonly Verified[]): Promise<void> {
   const { petugas_id, isUnconfirmed } = act.actor
   if (petugas_id === null || isUnconfirmed) return
-  for (const [kode_kabkota, own] of Map.groupBy(families, (one) => one.kode_kabkota)) {
-    const keluargaIds = own.flatMap(({ keluarga_id }) => keluarga_id ?? [])
-    const open = await findMarks(act, kode_kabkota, keluargaIds, sql`u.pemutus_id is null`)
-    const subjects = Map.groupBy(
-      open,
-      ({ hal, individu_id, keluarga_id }) => `${hal} ${individu_id ?? keluarga_id}`,
+  for (const [kode_kabkota, own] of Map.groupBy(cases, (one) => one.kode_kabkota)) {
+    const seen = (await findRecordedBy(act, kode_kabkota, own)).filter(({ hal, isListed, keluarga_id }) =>
+      hal === 'hunian' ? cases.length === 1 : hal === 'anggota' && !isListed && keluarga_id === null,
     )
-    const aided = await findAided(
-      act,
-      open.flatMap(({ keluarga_id }) => keluarga_id ?? []),
-    )
-    const seen = [...subjects.values()]
-      .flatMap((marks) =>
-        marks.slice(marks.findLastIndex(({ pencatat_id }) => pencatat_id === petugas_id) + 1),
-      )
-      .filter(
-        ({ isListed, keluarga_id, tujuan_id }) =>
-          keluarga_id === null || keluarga_id === tujuan_id || !(isListed || aided.includes(keluarga_id)),
-      )
     if (seen.length === 0) continue
     await sql`update ubahan u set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
       where u.ubahan_id = any (${seen.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and u.kode_kabkota = ${kode_kabkota}
-        and u.pemutus_id is null and ${isUndecidedSql('u', 'refused')}`.execute(act.tx)
+        and u.pemutus_id is null and u.pencatat_id <> ${petugas_id} and ${isUndecidedSql('u', 'refused')}`.execute(
+      act.tx,
+    )
     if (seen.some(({ catatan_id }) => catatan_id !== null)) await enqueueComparison(act, kode_kabkota, 'all')
   }
+}
+
+/** The open changes that the steps of these cases made in their families. */
+export function findRecordedBy(
+  act: Act,
+  kode_kabkota: string,
+  cases: readonly Verified[],
+): ReturnType<typeof findMarks> {
+  const bySteps = sql`u.pemutus_id is null and (u.pencatat_id, u.waktu) in (
+    select e.petugas_id, date_trunc('milliseconds', e.waktu) from peristiwa e
+    where e.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[]) and e.kode_kabkota = ${kode_kabkota})`
+  return findMarks(
+    act,
+    kode_kabkota,
+    cases.flatMap(({ keluarga_id }) => keluarga_id ?? []),
+    bySteps,
+  )
 }
 
 /** The last step of these cases, a verification, is taken back: what it settled waits again. */
 export async function reopenVerified(
   act: Act,
-  cases: readonly { perkara_id: string; urutan: number; keluarga_id: string | null; kode_kabkota: string }[],
+  cases: readonly (Verified & { urutan: number })[],
 ): Promise<void> {
   for (const { perkara_id, urutan, keluarga_id, kode_kabkota } of cases) {
     const byStep = sql`(u.pemutus_id, u.diputus_pada) in (select e.petugas_id, date_trunc('milliseconds', e.waktu) from peristiwa e
@@ -62,7 +63,7 @@ export async function reopenVerified(
   }
 }
 
-/** The changes `u` of these families' members and dwellings, oldest first. A visit can't tell a decile. */
+/** The changes `u` of these families' members and dwellings, oldest first. */
 async function findMarks(
   { tx }: Act,
   kode_kabkota: string,
@@ -73,7 +74,7 @@ async function findMarks(
     select u.*, (select i.terdaftar_sejak from individu i
       where i.individu_id = u.individu_id and i.kode_kabkota = ${kode_kabkota}) is not null as "isListed"
     from ubahan u
-    where u.kode_kabkota = ${kode_kabkota} and ${which} and u.hal <> 'desil'
+    where u.kode_kabkota = ${kode_kabkota} and ${which}
       and u.tentang_id = any (${keluargaIds}::uuid[] || array(select a.individu_id from anggota_keluarga a
         where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null))
     order by u.n`.execute(tx)

@@ -36,7 +36,8 @@ export interface Mark {
   anak: boolean | null
   lepas: boolean
   sumber_desil: string | null
-  versi_desil: string | null
+  impor_id: string | null
+  keluarga_berubah: string[] | null
   pencatat_id: string
   peran_pencatat: string
   waktu: Date
@@ -66,7 +67,7 @@ export function hasNik({ nik }: IndividuFakta): boolean {
   return nik !== null && isWellFormed(nik)
 }
 
-/** `recent` compares only the families that changed within a day. */
+/** `recent` compares only the families that changed within a day, or are about to leave the regency. */
 export function enqueueComparison(
   { tx }: Pick<Act, 'tx'>,
   kode_kabkota: string,

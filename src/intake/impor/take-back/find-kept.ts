@@ -23,11 +23,11 @@ const NO_HANDS: readonly string[] = ['sistem', 'mitra', 'admin_kabkota', 'pusdat
  * alone, with the family's own facts: a family that stayed for no visible reason would point at her.
  */
 export async function findKept(act: Act, reach: Reach): Promise<Kept> {
-  if (reach.impor.tujuan === 'desil') return { ids: new Set(), named: [] }
+  if (reach.impor.tujuan === 'desil') return { ids: await findConfirmedRanks(act, reach), named: [] }
   const { made, known, familyOf, formerOf } = reach
   const touched = made.union(known)
   const people = touched.union(new Set(familyOf.keys()))
-  const used = await findUsed(act, reach, people)
+  const used = (await findUsed(act, reach, people)).union(await findConfirmedRanks(act, reach))
   const hidden = await findProtected(act, reach.kode_kabkota, used)
   const familiesOf = (id: string): string[] => [familyOf.get(id) ?? [], formerOf.get(id) ?? []].flat()
   const held = new Set([...used.difference(hidden)].flatMap((id) => [id, ...familiesOf(id)]))
@@ -35,6 +35,15 @@ export async function findKept(act: Act, reach: Reach): Promise<Kept> {
   const ids = new Set([...held, ...[...kept, ...used].flatMap((id) => [id, ...familiesOf(id)])])
   const unnamed = await findProtected(act, reach.kode_kabkota, kept)
   return { ids, named: kept.filter((id) => !unnamed.has(id)) }
+}
+
+/** The families whose decile from this file a second person has confirmed, if one officer alone takes it back. */
+async function findConfirmedRanks(act: Act, { impor, kode_kabkota }: Reach): Promise<Set<string>> {
+  if (!(await isTakenAlone(act, impor))) return new Set()
+  const confirmed = sql`select d.keluarga_id as id from desil d
+    join ubahan u on u.ubahan_id = d.ubahan_id and u.kode_kabkota = d.kode_kabkota
+    where d.kode_kabkota = ${kode_kabkota} and d.impor_id = ${impor.impor_id} and u.pemutus_id is not null`
+  return findIds(act, [confirmed])
 }
 
 /** Those of these people who are sealed, or have a case on the special path, or are party to a complaint. */

@@ -11,7 +11,8 @@ export async function needsTwo(act: Act, impor: Impor): Promise<boolean> {
   const { impor_id, terdaftar_sejak, tujuan, kode_kabkota, created_at, selesai_at } = impor
   if (terdaftar_sejak !== null) return true
   if (tujuan === 'usulan' || isSendersAlone(impor)) return false
-  if (tujuan === 'desil') return withScope(act, SCOPE.allCases, () => isRelied(act, impor))
+  if (await withScope(act, SCOPE.allCases, () => isRelied(act, impor))) return true
+  if (tujuan === 'desil') return false
   const { rows: confirmed } = await sql`
     select p.catatan_id from catatan_putusan p where p.kode_kabkota = ${kode_kabkota} and p.bundel_id = ${impor_id} and p.diterima limit 1`.execute(
     tx,
@@ -24,14 +25,15 @@ export async function needsTwo(act: Act, impor: Impor): Promise<boolean> {
   return earlier.length > 0
 }
 
-/** A list was decided since these deciles came, or a second officer has confirmed one of them. */
-async function isRelied({ tx }: Act, { kode_kabkota, created_at, asal, tanggal }: Impor): Promise<boolean> {
-  const isSince = sql`kode_kabkota = ${kode_kabkota} and waktu >= ${created_at}`
+/** A list was decided since this file of deciles came, or a second officer has confirmed a decile of the file. */
+async function isRelied({ tx }: Act, impor: Impor): Promise<boolean> {
+  const { impor_id, tujuan, kode_kabkota, created_at } = impor
+  const isSince = sql`kode_kabkota = ${kode_kabkota} and waktu >= ${created_at} and ${sql.lit(tujuan === 'desil')}`
   const { rows } = await sql`
     select waktu from penetapan_kabkota where ${isSince}
     union all select waktu from daftar_daerah where ${isSince}
-    union all select waktu from ubahan
-    where ${isSince} and sumber_desil = ${asal} and versi_desil = ${tanggal} and pemutus_id is not null limit 1`.execute(
+    union all select u.waktu from ubahan u join desil d on d.ubahan_id = u.ubahan_id and d.kode_kabkota = u.kode_kabkota
+    where u.kode_kabkota = ${kode_kabkota} and d.impor_id = ${impor_id} and u.pemutus_id is not null limit 1`.execute(
     tx,
   )
   return rows.length > 0

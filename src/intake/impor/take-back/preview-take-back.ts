@@ -9,6 +9,7 @@ import { findReach, findRegencies, sharesLabel } from './find-reach.ts'
 import { KEPT_NEXT, KEPT_PROTECTED, namePage } from './list-kept.ts'
 import { findTarik, WAITS_DAYS } from './tarik-store.ts'
 import { needsTwo } from './needs-two.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
 
 /** For a larger file a page would wait too long for the names; the job finds them. */
 const MOST_PREVIEWED = 400_000
@@ -49,12 +50,17 @@ const AFTERWARDS: Row = ['Sesudahnya', 'Berkas yang benar boleh dikirim, juga be
 
 const count = (jumlah: number): string => formatAngka('id', jumlah)
 
-function desilRows({ jumlah_tersimpan }: Impor): Row[] {
+function desilRows({ jumlah_tersimpan, kode_kabkota }: Impor): Row[] {
+  const confirmed: Row = [
+    'Kecuali',
+    'Desil yang sudah disetujui Menteri tetap. Gantilah dengan berkas yang lebih baru.',
+  ]
   return [
     [
       `${count(jumlah_tersimpan)} keluarga`,
       'Desil dari berkas ini dihapus. Desil mereka yang sebelumnya berlaku lagi.',
     ],
+    ...(kode_kabkota === NASIONAL ? [confirmed] : []),
     ['Keputusan', 'Daftar yang sudah ditetapkan dengan desil ini tidak berubah.'],
   ]
 }

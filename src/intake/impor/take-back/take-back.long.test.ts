@@ -302,12 +302,9 @@ test('a file of deciles, and a file that took somebody out as dead, are undone t
   const ranks = await store([{ ...rows[0], desil: '9' }], { tujuan: 'desil', tanggal: '2026-11-01' })
   assert.notDeepEqual(await readFacts(), before)
   await read(
-    `insert into ubahan (ubahan_id, hal, keluarga_id, sumber_desil, versi_desil, pencatat_id, peran_pencatat,
-      pemutus_id, diputus_pada, kode_kabkota)
-    select impor_id, 'desil', keluarga_id, sumber, versi, $2, 'admin_kabkota', $3, jam(), kode_kabkota
-    from desil where impor_id = $1`,
+    `update ubahan set pemutus_id = $2, diputus_pada = jam()
+    where ubahan_id in (select ubahan_id from desil where impor_id = $1)`,
     ranks,
-    regency.petugas.agus,
     regency.petugas.hendra,
   )
   assert.match(await takeBack(ranks), /Petugas kedua/, 'since the head has confirmed it')

@@ -100,7 +100,7 @@ export const PEOPLE: Declarations = {
 
   kepesertaan: { stays: 'sumber' },
   catatan_bantuan: { nobody: 'peran_pencatat' },
-  ubahan: { nobody: 'peran_pencatat sumber_desil versi_desil' },
+  ubahan: { nobody: 'peran_pencatat sumber_desil' },
   // by id and without names; the nightly comparison replaces it
   ubahan_catatan: { stays: 'isi_enc' },
   ubahan_tahan: { stays: 'nilai_enc' },

@@ -1,0 +1,63 @@
+import { sql, type RawBuilder } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { isUndecidedSql } from '../../../core/penduduk/catatan-bantuan.ts'
+import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
+import { findUsul } from '../../../core/perkara/usul-store.ts'
+
+/** A condition on `ubahan`: deciles that wait for the minister, or for the head. */
+export function waitsForSql({ luar }: Act, second: 'menteri' | 'kepala_opd'): RawBuilder<unknown> {
+  const isMinistrys = luar.includes('kementerian') ? sql`false` : sql`peran_pencatat = 'pusdatin'`
+  return sql`hal = 'desil' and pemutus_id is null and ${second === 'menteri' ? isMinistrys : sql`not ${isMinistrys}`}`
+}
+
+/**
+ * A regency's own uploads that need a note; with `recent`, those without one. First ends those that were taken back, or
+ * refused and replaced by newer deciles: they stay open, and so never count.
+ */
+export async function sweepUploads(
+  act: Act,
+  kode_kabkota: string,
+  reach: string | undefined,
+): Promise<Mark[]> {
+  const { rows } = await sql<Mark & { isRefused: boolean }>`
+    select u.*, not ${isUndecidedSql('u', 'refused')} as "isRefused" from ubahan u
+    where u.kode_kabkota = ${kode_kabkota} and ${waitsForSql(act, 'kepala_opd')}
+      and u.jumlah is not null ${reach === 'recent' ? sql`and u.catatan_id is null` : sql``} order by u.n`.execute(
+    act.tx,
+  )
+  const uploads: Mark[] = []
+  for (const upload of rows) {
+    const families = (upload.keluarga_berubah ?? []).map((keluarga_id) => ({ keluarga_id }))
+    const stored = await findDeciles(act, kode_kabkota, families)
+    const standing = [...stored.values()].flatMap((own) => (upload.isRefused ? own.slice(0, 1) : own))
+    const isGone = standing.every(({ ubahan_id }) => ubahan_id !== upload.ubahan_id)
+    if (families.length === 0 ? upload.isRefused : isGone)
+      await sql`update ubahan set keluarga_berubah = null, catatan_id = null
+        where ubahan_id = ${upload.ubahan_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    else uploads.push(upload)
+  }
+  return uploads
+}
+
+/** When Pusdatin proposed the decision that waits for the minister; now, if none does. */
+export async function findProposalTime({ tx, now }: Act): Promise<Date> {
+  const { rows } = await sql<{ waktu: Date; diambil_pada: Date | null }>`
+    select waktu, diambil_pada from usul_tindakan
+    where kode_kabkota = ${NASIONAL} and tindakan in ('determineMonth', 'correctMonth')
+    order by waktu desc, diambil_pada desc limit 1`.execute(tx)
+  return rows[0]?.diambil_pada === null ? rows[0].waktu : now
+}
+
+/**
+ * The minister's decision confirms Pusdatin's deciles, in one regency or all (`NASIONAL`). Only those from before its
+ * proposal, so that none slips in while the minister reads.
+ */
+export async function confirmUploads(act: Act, usul_id: string, kode_kabkota: string): Promise<void> {
+  const { petugas_id } = act.actor
+  const proposal = await findUsul(act, usul_id)
+  await sql`update ubahan set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
+    where ${waitsForSql(act, 'menteri')} and waktu <= ${proposal?.waktu} and pencatat_id <> ${petugas_id}
+      ${kode_kabkota === NASIONAL ? sql`` : sql`and kode_kabkota = ${kode_kabkota}`}`.execute(act.tx)
+}
