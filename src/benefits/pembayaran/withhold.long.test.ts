@@ -18,6 +18,7 @@ import {
   listCitizen,
   type OfficerName,
   runWithout,
+  appointElsewhere,
 } from '../../../test/support/regency.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
 import { sealIndividu } from '../../records/individu/seal-individu.ts'
@@ -26,6 +27,10 @@ import { findSplit, recordSplit } from './split-list.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
 import { storeEarlier, confirmNotes } from '../../../test/support/catatan-bantuan.ts'
+import { sendPindah, answerPindah } from '../../records/individu/move-regency.ts'
+import { runPindah } from '../pbi/move-insured.ts'
+import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
+import { tellKematian } from '../../records/padan/settle-kematian.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -243,6 +248,28 @@ test('who disputes her death is paid, also after one officer has said that she l
   assert.equal((await read('semua'))['Bunga'], 'baru 2027-01 Rp')
   await reportAlive(regency, idOf('Bunga'))
   assert.equal((await read('semua'))['Bunga'], 'baru 2027-01 Rp')
+})
+
+test('a payee who moves after the approval and dies in her new regency is withheld too', async () => {
+  const [pindah_id, bukti] = [randomUUID(), 'Suratnya.']
+  const [tarno, tarmi] = [
+    await appointElsewhere(regency, 'tarno', '3301'),
+    await appointElsewhere(regency, 'tarmi', '3301'),
+  ]
+  const move = { sekeluarga: true, kode_kabkota_tujuan: '3301', mulai: `${periode}-26`, bukti }
+  await sendOffice(regency, 'budi', sendPindah, {
+    ...move,
+    peristiwa_id: pindah_id,
+    individu_id: idOf('Aminah'),
+  })
+  const agreed = { pindah_id, setuju: true, kode_desa: '3301012001', bukti }
+  await sendOffice(regency, tarno, answerPindah, { ...agreed, peristiwa_id: randomUUID() })
+  await runPindah(regency.setara, actor('sistem'))
+  assert.equal((await read('semua'))['Aminah'], 'baru 2027-01 Rp')
+  const said = { individu_id: arrivedIdOf(pindah_id, idOf('Aminah')), arah: 'meninggal', bukti }
+  await sendOffice(regency, tarno, tellKematian, { ...said, sumber: 'keluarga', peristiwa_id: randomUUID() })
+  await sendOffice(regency, tarmi, tellKematian, { ...said, sumber: 'kunjungan', peristiwa_id: randomUUID() })
+  assert.equal((await read('semua'))['Aminah'], 'berakhir 2027-02 ditahan')
 })
 
 test('a recorded list names the adult before a child who is head, and withholds an orphan’s row', async (t) => {

@@ -11,7 +11,7 @@ import {
 import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
 import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
-import { doubtedSql } from '../../core/kepesertaan/payee/dead-or-young.ts'
+import { doubtedSql, findDeadElsewhere } from '../../core/kepesertaan/payee/dead-or-young.ts'
 import {
   findUnpayable,
   type Penahanan,
@@ -29,7 +29,7 @@ import { openLedger } from '../penetapan/book-list.ts'
 import { findCarried } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
 import type { Part } from './split-list.ts'
-import { SERVED } from '../program/load-programs.ts'
+import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
 import { isForPupils } from './pupils.ts'
 
@@ -107,12 +107,8 @@ export async function findResumed(act: Act, part: Part): Promise<string[]> {
   return (await findNewest(act, part, rows)).map((place) => holderIn(part, place))
 }
 
-function isPersonal({ program }: Part): boolean {
-  return SERVED.some((one) => one.program === program && one.isPersonal)
-}
-
 function holderIn(part: Part, place: Entry): string {
-  return holderOf(isPersonal(part), place)
+  return holderOf(FOR_PEOPLE.includes(part.program), place)
 }
 
 async function lockWithholding({ tx }: Act, { kode_kabkota, program }: Part): Promise<void> {
@@ -147,10 +143,11 @@ async function findUnpayablePlaces(
   const { approved, isUnbooked } = await findApproval(act, part)
   const individuIds = doubted.map(({ individu_id }) => individu_id)
   const causes = await findUnpayable(act, { kode_kabkota, individuIds, guardians, approved })
+  for (const id of await findDeadElsewhere(act, { kode_kabkota, individuIds })) causes.set(id, 'meninggal')
   if (causes.size === 0) return { places: [], history: [] }
   if (isUnbooked) {
     await holdLists(act, kode_kabkota)
-    await openLedger(act, { kode_kabkota, program, periode, isPersonal: isPersonal(part) })
+    await openLedger(act, { kode_kabkota, program, periode, isPersonal: FOR_PEOPLE.includes(part.program) })
   }
   const families = doubted.filter((line) => causes.has(line.individu_id)).map((line) => line.keluarga_id)
   const history = (await findEntries(act, kode_kabkota, families)).filter((one) => one.program === program)
@@ -236,16 +233,18 @@ async function oweMonth(act: Act, { periode, berkas_id }: Part, places: readonly
   )
 }
 
-/** Tells the child, or who is left of the family. Nobody is told of a sealed person's death. */
+/** Tells the child, or who is left of the family. Nobody is told of the death of who is sealed, or may be so elsewhere. */
 async function notifyWithheld(act: Act, part: Part, places: readonly UnpayablePlace[]): Promise<void> {
   if (places.length === 0) return
   const records = await findRecordBulk(
     act,
     places.map(({ individu_id }) => individu_id),
   )
-  const sealed = new Set(records.flatMap((one) => (one.isSealed ? one.records : [])))
+  const untold = new Set(
+    records.flatMap((one) => (one.isSealed || one.status_hidup === 'pindah' ? one.records : [])),
+  )
   const bereaved = places.filter(
-    (one) => one.cause === 'meninggal' && !isPersonal(part) && !sealed.has(one.individu_id),
+    (one) => one.cause === 'meninggal' && !FOR_PEOPLE.includes(part.program) && !untold.has(one.individu_id),
   )
   const successors = await findPenerima(
     act,

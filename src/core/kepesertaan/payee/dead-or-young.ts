@@ -7,6 +7,8 @@ import { findAkarBulk } from '../../penduduk/merged-store.ts'
 import { isUnderAge, lastPayeeBirth } from '../../penduduk/penerima.ts'
 import { dateOf, periodeOf } from '../../periode/wib.ts'
 import { findFaktaBulk } from '../../penduduk/open-individu.ts'
+import { findPresent } from '../../penduduk/present-records.ts'
+import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
 
 /** Some people of one regency. */
 export interface People {
@@ -46,6 +48,18 @@ export async function findDead(
   return new Set(individuIds.filter((id) => dead.has(id) || dead.has(roots.get(id) ?? id)))
 }
 
+/** Those who have moved to another regency, and whom its lists take as dead. The system asks. */
+export async function findDeadElsewhere(act: Act, { kode_kabkota, individuIds }: People): Promise<string[]> {
+  const dead: string[] = []
+  for (const [id, { today, isLiving }] of await findPresent(act, kode_kabkota, individuIds)) {
+    if (isLiving || today.kode_kabkota === kode_kabkota) continue
+    const there = { kode_kabkota: today.kode_kabkota, individuIds: [today.individu_id] }
+    const found = await withScope(act, SCOPE.movedTo(there.kode_kabkota), () => findDead(act, there))
+    if (found.size > 0) dead.push(id)
+  }
+  return dead
+}
+
 /** Those who are too young to be paid today, by the birth date from before any change that waits for a second officer. */
 export async function findUnderAge(act: Act, { individuIds }: People): Promise<Set<string>> {
   if (individuIds.length === 0) return new Set()
@@ -58,11 +72,11 @@ export async function findUnderAge(act: Act, { individuIds }: People): Promise<S
   )
 }
 
-/** The ids of at least all the regency's people whom these two functions would find. */
+/** The ids of at least all the regency's people whom these functions would find. */
 export function doubtedSql({ now }: Act, kode_kabkota: string, withChildren: boolean): RawBuilder<unknown> {
   return sql`
     select individu_id, kode_kabkota from individu
-    where kode_kabkota = ${kode_kabkota} and (status_hidup = 'meninggal' or digabung_ke is not null
+    where kode_kabkota = ${kode_kabkota} and (status_hidup = 'meninggal' or digabung_ke is not null or pindah_id is not null
       ${withChildren ? sql`or tanggal_lahir > ${lastPayeeBirth(periodeOf(now))}::date` : sql``})
     union all
     select individu_id, kode_kabkota from catatan_bantuan c
