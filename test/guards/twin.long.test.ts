@@ -10,6 +10,7 @@ import { askBySms, fillForms, listPosts, pathsOf, postAll } from '../support/twi
 import { findIds, listRoutes, namesIn, type Params, readAll, VALUES } from '../support/twin/reads.ts'
 import { PUBLIC, Twins } from '../support/twin/twins.ts'
 import { usePhone } from '../support/twin/phone.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 
 // Two registers, of which one has protected people. The public, a partner and each role outside the case team ask both
 // for every route and send both every act; the answers must be equal. Routes and acts come from their declarations, so
@@ -130,6 +131,17 @@ test('the mother has a case of every kind that can be about a person; the protec
   assert.ok(rows[0].hasAll)
 })
 
+test('the protected have places, owed months, a handover and a change that waits', async () => {
+  const ids = twins.hidden.map(({ individu_id }) => individu_id)
+  for (const table of ['hak', 'susulan', 'kuasa', 'ubahan']) {
+    const { rows } = await twins.real.testDb.owner.query(
+      `select from ${table} where individu_id = any ($1)`,
+      [ids],
+    )
+    assert.notEqual(rows.length, 0, table)
+  }
+})
+
 test('the comparison sees a leak: for her case team the registers differ, in a page, an answer and a count', async () => {
   const urls = [`/petugas/individu/${MOTHER.individu_id}?keperluan=dilayani`, '/api/v1/pbi', '/petugas']
   for (const url of urls) await twins.ask('verifikator', { url })
@@ -145,6 +157,22 @@ for (const role of [PUBLIC, 'mitra', ...OFFICERS])
       [],
     )
   })
+
+test('the bank’s list of the month is the same, and so are its arrears', async () => {
+  for (const isi_daftar of ['semua', 'susulan']) {
+    const peristiwa_id = uuidFrom('daftar', isi_daftar)
+    const payload = { peristiwa_id, program: 'BPNT', periode: '2026-11', isi_daftar, bentuk: 'csv' }
+    const taken = await twins.ask('admin_kabkota', {
+      method: 'POST',
+      url: '/api/v1/penerima/takePenerima',
+      payload,
+    })
+    const list = await twins.ask('admin_kabkota', { url: `/petugas/penerima/${peristiwa_id}/daftar.csv` })
+    assert.ok(list.body.includes(NEIGHBOUR.nik), `${taken.body} ${list.statusCode}`)
+    await twins.tick()
+  }
+  assertSame()
+})
 
 test('the check by SMS finds the neighbour, and answers the same about the protected', async () => {
   const [neighbour, mother] = await askBySms(twins, [NEIGHBOUR, ...twins.hidden])

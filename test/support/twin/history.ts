@@ -41,6 +41,7 @@ import {
 } from './people.ts'
 import type { Register } from './registers.ts'
 import { workInField } from './field-work.ts'
+import { fillLedger, arrangeHandover } from './ledger.ts'
 
 /** Whom the register first meets through the special path, by three doors. */
 const BY_WEB = woman('Lestari Laman', 6)
@@ -67,6 +68,7 @@ export async function liveHistory(register: Register, hasProtected: boolean): Pr
   await register.testDb.setJam(`${TODAY}T09:00:00+07:00`)
   for (const one of [NEIGHBOUR, ...hidden.slice(0, 1)]) await openLaterCases(register, one)
   await pay(register, [NEIGHBOUR, HUSBAND, MOTHER, BY_WEB])
+  await fillLedger(register, [NEIGHBOUR, ...hidden.slice(0, 1)])
   await workInField(register, hasProtected)
   const kolom_mitra = [...IZIN.kolom_mitra, 'no_kk']
   register.tokens.set('mitra', await createMitra(register, { kolom_mitra }))
@@ -94,6 +96,12 @@ export async function liveAndVanish(register: Register, hides: boolean): Promise
   await register.work()
   await register.testDb.setJam(`${TODAY}T08:00:00+07:00`)
   await pay(register, [NEIGHBOUR, HUSBAND])
+  await fillLedger(register, [NEIGHBOUR, MOTHER])
+  await arrangeHandover(register, {
+    individu_id: HUSBAND.individu_id,
+    cara_terima: 'diambilkan',
+    wakil_id: individu_id,
+  })
   await workInField(register, false)
   await appointElsewhere(register, 'tarno', '3301')
   if (hides) await seal(register, MOTHER)
