@@ -32,17 +32,7 @@ export async function describeDifferences(
   act: Act,
   notes: readonly Catatan[],
 ): Promise<Map<string, ToldDifference>> {
-  const bundles = Map.groupBy(
-    notes.filter(({ jenis }) => jenis === 'ubahan'),
-    ({ bundel_id }) => bundel_id,
-  )
-  const named = [...bundles.values()].flatMap((own) =>
-    own.filter(({ individu_id }, at) => individu_id === null || at < MOST_NAMED),
-  )
-  const shown = await findShown(
-    act,
-    named.map(({ catatan_id }) => catatan_id),
-  )
+  const shown = await findNamed(act, notes)
   if (shown.size === 0) return new Map()
   const changes = [...shown.values()].flatMap((one) => one.changes)
   const standings = [...shown.values()]
@@ -91,6 +81,20 @@ export async function describeDifferences(
     }
   }
   return new Map([...shown].map(([catatan_id, one]) => [catatan_id, tell(one)]))
+}
+
+function findNamed(act: Act, notes: readonly Catatan[]): Promise<Map<string, Shown>> {
+  const bundles = Map.groupBy(
+    notes.filter(({ jenis }) => jenis === 'ubahan'),
+    ({ bundel_id }) => bundel_id,
+  )
+  const named = [...bundles.values()].flatMap((own) =>
+    own.filter(({ individu_id }, at) => individu_id === null || at < MOST_NAMED),
+  )
+  return findShown(
+    act,
+    named.map(({ catatan_id }) => catatan_id),
+  )
 }
 
 /** Whom the changes are about, and whom a move leaves behind. */

@@ -22,6 +22,8 @@ import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/pasangan.ts'
 import { determineMonth } from '../determine-month.ts'
 import { findBundles } from '../../pembayaran/catatan/catatan-store.ts'
+import { copyDesil } from '../../../records/individu/copy-desil.ts'
+import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -435,5 +437,18 @@ test('a change without a difference is shown with its values after 90 days, or b
   assert.equal(
     (await owner.query("select from ubahan where pemutus_id is null and hal <> 'desil'")).rowCount,
     0,
+  )
+})
+
+test('a decile that waits goes on waiting in the regency to which it is copied', async () => {
+  await upload('agus', '2028-01-18', { Kaya: 2 })
+  const there = { keluarga_id: randomUUID(), kode_kabkota: '3301' }
+  const copied = await act(regency, 'sistem', async (own) => {
+    await copyDesil(own, [individuOf('Kaya')], { keluarga_id: familyOf('Kaya'), kode_kabkota: '3201' }, there)
+    return (await findDeciles(own, '3301', [there])).get(there.keluarga_id)
+  })
+  assert.deepEqual(
+    copied?.map(({ desil, isOpen }) => `${desil} ${isOpen}`),
+    ['2 true', '1 false', '7 false'],
   )
 })

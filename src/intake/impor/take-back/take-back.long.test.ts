@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { fillForm } from '../../../../test/support/forms.ts'
-import { playMonth } from '../../../../test/support/ministry.ts'
+import { playMonth, send as sendOffice } from '../../../../test/support/ministry.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
 import { createPasangan, judge, modelOf, putModel } from '../../../../test/support/pasangan.ts'
 import {
@@ -22,9 +22,15 @@ import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { openRujukan } from '../../rujukan/open-rujukan.ts'
-import { appointSecondAdmin, confirmNotes, secondTakeBack } from '../../../../test/support/catatan-bantuan.ts'
+import {
+  appointSecondAdmin,
+  confirmNotes,
+  secondTakeBack,
+  noteChanges,
+} from '../../../../test/support/catatan-bantuan.ts'
 import { assertMatchesLog } from '../../../../test/support/public-log.ts'
 import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
+import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -301,12 +307,8 @@ test('a file of deciles, and a file that took somebody out as dead, are undone t
   const before = await readFacts()
   const ranks = await store([{ ...rows[0], desil: '9' }], { tujuan: 'desil', tanggal: '2026-11-01' })
   assert.notDeepEqual(await readFacts(), before)
-  await read(
-    `update ubahan set pemutus_id = $2, diputus_pada = jam()
-    where ubahan_id in (select ubahan_id from desil where impor_id = $1)`,
-    ranks,
-    regency.petugas.hendra,
-  )
+  await noteChanges(regency)
+  await sendOffice(regency, 'hendra', confirmCatatan, { catatan_dipilih: [ranks] })
   assert.match(await takeBack(ranks), /Petugas kedua/, 'since the head has confirmed it')
   const dead = await store([{ ...rows[1], status_dasar: 'mati' }])
   assert.equal(await personOf('Ibu Tuminah'), undefined)
