@@ -13,7 +13,7 @@ import { findRules, ofList } from './programs.ts'
 import { findPrevious } from './write-list.ts'
 import type { Difference } from './ubahan/compare-changes.ts'
 import { enqueueComparison } from '../../core/penduduk/ubahan/ubahan.ts'
-import { findProposalTime } from './ubahan/upload-store.ts'
+import { findUploadCutoff } from './ubahan/upload-store.ts'
 
 /**
  * Counts the effect of a month's decision in a regency, with the same SQL that writes its list. Nothing is decided:
@@ -26,7 +26,7 @@ export async function previewList(act: Act, periode: string, kode_kabkota: strin
   const lalu = (await findPrevious(act, kode_kabkota, periode))?.periode_lalu ?? null
   const leaving = await findLeaving(act, { kode_kabkota, periode, lalu })
   const keluar = leaving.map(({ perkara_id }) => perkara_id)
-  const uploadedBy = await findProposalTime(act)
+  const uploadedBy = await findUploadCutoff(act)
   const scope = { kode_kabkota, periode, benih: rows[0]?.benih ?? '', lalu, keluar, uploadedBy }
   const rules = await findRules(act, scope)
   const { programs } = rules

@@ -11,7 +11,7 @@ import { findListed } from '../../../core/penduduk/list-individu.ts'
 import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { findDeciles, findReplaced } from '../../../core/penduduk/ubahan/uploads.ts'
 import { findGroupPeople } from './group-people.ts'
-import { findProposalTime, waitsForSql } from './upload-store.ts'
+import { findUploadCutoff, waitsForSql } from './upload-store.ts'
 
 const PAGES = { menteri: '/petugas/penetapan', kepala_opd: '/petugas/catatan_bantuan' } as const
 type Second = keyof typeof PAGES
@@ -23,7 +23,7 @@ const PAGE_ROWS = 200
 export async function lookUploads(act: Act): Promise<Section[]> {
   if (!NATIONAL_ROLES.includes(act.actor.peran)) return []
   const { rows } = await sql<Upload & { isLate: boolean; jumlah: number }>`
-    select waktu > ${await findProposalTime(act)} as "isLate", kode_kabkota, pencatat_id, sumber_desil, sum(jumlah)::int as jumlah
+    select waktu > ${await findUploadCutoff(act)} as "isLate", kode_kabkota, pencatat_id, sumber_desil, sum(jumlah)::int as jumlah
     from ubahan where ${waitsForSql(act, 'menteri')} and ${inReach(act.tx)} group by 1, 2, 3, 4 order by 1, 2, 3, 4`.execute(
     act.tx,
   )

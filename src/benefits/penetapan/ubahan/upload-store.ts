@@ -13,8 +13,8 @@ export function waitsForSql({ luar }: Act, second: 'menteri' | 'kepala_opd'): Ra
 }
 
 /**
- * A regency's own uploads that need a note; with `recent`, those without one. First ends those that were taken back, or
- * refused and replaced by newer deciles: they stay open, and so never count.
+ * A regency's own uploads that need a note; with `recent`, those without one. First ends those that change nobody, were
+ * taken back, or were refused and replaced by newer deciles: they stay open, and so never count.
  */
 export async function sweepUploads(
   act: Act,
@@ -33,7 +33,7 @@ export async function sweepUploads(
     const stored = await findDeciles(act, kode_kabkota, families)
     const standing = [...stored.values()].flatMap((own) => (upload.isRefused ? own.slice(0, 1) : own))
     const isGone = standing.every(({ ubahan_id }) => ubahan_id !== upload.ubahan_id)
-    if (families.length === 0 ? upload.isRefused : isGone)
+    if (isGone)
       await sql`update ubahan set keluarga_berubah = null, catatan_id = null
         where ubahan_id = ${upload.ubahan_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
     else uploads.push(upload)
@@ -42,7 +42,7 @@ export async function sweepUploads(
 }
 
 /** When Pusdatin proposed the decision that waits for the minister; now, if none does. */
-export async function findProposalTime({ tx, now }: Act): Promise<Date> {
+export async function findUploadCutoff({ tx, now }: Act): Promise<Date> {
   const { rows } = await sql<{ waktu: Date; diambil_pada: Date | null }>`
     select waktu, diambil_pada from usul_tindakan
     where kode_kabkota = ${NASIONAL} and tindakan in ('determineMonth', 'correctMonth')
@@ -56,8 +56,8 @@ export async function findProposalTime({ tx, now }: Act): Promise<Date> {
  */
 export async function confirmUploads(act: Act, usul_id: string, kode_kabkota: string): Promise<void> {
   const { petugas_id } = act.actor
-  const proposal = await findUsul(act, usul_id)
+  const usul = await findUsul(act, usul_id)
   await sql`update ubahan set pemutus_id = ${petugas_id}, diputus_pada = ${act.now}
-    where ${waitsForSql(act, 'menteri')} and waktu <= ${proposal?.waktu} and pencatat_id <> ${petugas_id}
+    where ${waitsForSql(act, 'menteri')} and waktu <= ${usul?.waktu} and pencatat_id <> ${petugas_id}
       ${kode_kabkota === NASIONAL ? sql`` : sql`and kode_kabkota = ${kode_kabkota}`}`.execute(act.tx)
 }

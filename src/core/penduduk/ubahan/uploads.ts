@@ -77,14 +77,14 @@ export function findReplaced(row: NewDesil, known: readonly StoredDesil[]): Stor
 export async function carryUpload(act: Act, from: string, copy: NewDesil): Promise<string | null> {
   if (!copy.ubahan_id) return null
   const { rows } = await sql<Partial<Mark>>`
-    select hal, sumber_desil, pencatat_id, peran_pencatat, waktu from ubahan
+    select hal, sumber_desil, pencatat_id, peran_pencatat, waktu,
+      case when jumlah > 0 then array[${copy.keluarga_id}::uuid] else '{}' end as keluarga_berubah
+    from ubahan
     where ubahan_id = ${copy.ubahan_id} and kode_kabkota = ${from} and pemutus_id is null`.execute(act.tx)
   if (!rows[0]) return null
-  const { keluarga_id, kode_kabkota } = copy
+  const { kode_kabkota } = copy
   const ubahan_id = uuid7(act.now)
-  await insertRows(act.tx, 'ubahan', [
-    { ...rows[0], ubahan_id, keluarga_berubah: [keluarga_id], kode_kabkota },
-  ])
+  await insertRows(act.tx, 'ubahan', [{ ...rows[0], ubahan_id, kode_kabkota }])
   await enqueueComparison(act, kode_kabkota, 'recent')
   return ubahan_id
 }
