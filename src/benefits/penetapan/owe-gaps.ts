@@ -115,16 +115,18 @@ async function oweMoved(act: Act, scope: Scope, rule: Program): Promise<void> {
     act.tx,
   )
   const places = new Map(rows.map((place) => [holderOf(isPersonal, place), place]))
+  const byHolder = Map.groupBy(arrivals, ({ id }) => id)
   const owed = arrivals.flatMap(({ id, individu_id, tempat_id, terakhir, nilai_enc }) => {
     const place = places.get(id)
     if (!place) return []
     const brought = { keluarga_id: individu_id, individu_id, program, periode: terakhir, nilai_enc }
+    const isOnly = place.sebab === 'datang' && byHolder.get(id)?.length === 1
     const missed = listMonths(nextPeriode(terakhir), periode)
     return listOwedMonths(program, missed, [monthOf(terakhir), monthOf(periode)]).map(
       (month): Owed => ({
         ...place,
-        // she may have joined a family that has a place of its own
-        tempat_id: place.sebab === 'datang' ? place.tempat_id : (tempat_id ?? place.tempat_id),
+        // places that have become one are each owed their own months
+        tempat_id: isOnly ? place.tempat_id : (tempat_id ?? individu_id),
         periode: month,
         sebab: 'pindah',
         nilai: worthOf(act, brought) ?? worthOf(act, place),

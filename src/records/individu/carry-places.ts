@@ -50,13 +50,19 @@ export async function carryPlaces(act: Act, moved: Moved, { whole, keluarga_id }
   )
   const people = await findMembersNow(act, moved, [...places, ...belonging], keluarga_id)
   const isSplitOff = whole !== null && (await isNewSince(act, list, whole))
-  const carried: object[] = []
+  const carried: Pick<Place, 'individu_id' | 'program'>[] = []
   const shared: object[] = []
-  for (const place of places) {
-    const individu_id = newOf.get(place.individu_id) ?? moved.people[0]?.individu_id ?? ''
-    const row = { ...(await toArrival(act, moved, place, individu_id)), keluarga_id }
+  const isPayees = (place: Place): number => Number(newOf.has(place.individu_id))
+  for (const place of places.toSorted((a, b) => isPayees(b) - isPayees(a))) {
+    const { program } = place
+    // a person carries one place of a programme; one more ends here, where its missed months are then owed
+    const individu_id = [newOf.get(place.individu_id), ...newOf.values()].find(
+      (id) => id && !carried.some((one) => one.individu_id === id && one.program === program),
+    )
+    if (individu_id === undefined) continue
+    const row = { ...(await toArrival(act, moved, place, individu_id)), individu_id, program, keluarga_id }
     if (!isOfFamily(place)) {
-      if (newOf.has(place.individu_id)) carried.push(row)
+      if (newOf.get(place.individu_id) === individu_id) carried.push(row)
       continue
     }
     const members = [place, ...belonging.filter((one) => one.keluarga_id === place.keluarga_id)]
@@ -148,7 +154,7 @@ async function takeAway(
   return (await insertRows(tx, 'hak_pindah', [row], sql`do nothing`)) > 0
 }
 
-/** A row of `pindah_program` for the new record. */
+/** What `pindah_program` keeps of a place that this new record carries. */
 async function toArrival(act: Act, { from, to }: Moved, place: Place, individu_id: string): Promise<object> {
   const { program, sejak, terakhir, pecah, isArrival } = place
   const sealedFor = (id: string): Valued => ({ keluarga_id: id, individu_id: id, program, periode: terakhir })
@@ -160,5 +166,5 @@ async function toArrival(act: Act, { from, to }: Moved, place: Place, individu_i
     (one) => one.berjalan && one.program === program && one.individu_id === place.individu_id,
   )
   const tempat_id = entry?.tempat_id ?? place.tempat_id
-  return { individu_id, program, sejak, terakhir, tempat_id, nilai_enc, pecah, kode_kabkota: to }
+  return { sejak, terakhir, tempat_id, nilai_enc, pecah, kode_kabkota: to }
 }

@@ -24,8 +24,8 @@ const regency = await createRegency(testDb)
 const ask = createOfficeClient(regency)
 const family = await createFive(regency, 'Saldo', { desil: 1 })
 await testDb.owner.query('update individu set nik_bi = sha256(individu_id::text::bytea)')
-const quota = { program: 'PKH', kode_kabkota: '3201', periode: '2026-11', jumlah: 5, dasar: 'SK 9/2026' }
-await send(regency, 'ratna', recordKuota, quota)
+const kuota = { program: 'PKH', kode_kabkota: '3201', periode: '2026-11', jumlah: 5, dasar: 'SK 9/2026' }
+await send(regency, 'ratna', recordKuota, kuota)
 
 type Row = Record<'acuan' | 'periode' | 'jumlah', string>
 

@@ -8,6 +8,7 @@ import { SERVED } from '../../program/load-programs.ts'
 import { type Download, recordDownload } from '../download-store.ts'
 import { findHeld } from '../held-places.ts'
 import { IS_UNSENT, findArrears, recordExits, recordSent } from './susulan-store.ts'
+import type { Cut, Entry } from '../../../core/kepesertaan/hak/entries.ts'
 
 // A release without arrears, which serves again after a rollback, reads who had a month only from `penerima_unduhan.tempat`.
 // It keeps a place that stands there off the bank's list, and marks it on the head's if a download has carried it.
@@ -20,13 +21,23 @@ const HAS_ROW = sql`not s.tambahan and s.sebab in ('ditahan', 'hidup', 'dikabulk
 /** The `tempat` of a month's download: a bank's has carried all but these, the head's only these. Neither carries an arrear. */
 export async function findTempat(
   act: Act,
-  list: Month & { isi_daftar: string },
+  list: Cut & { isi_daftar: string; isRecorded?: boolean },
   held: readonly string[],
 ): Promise<string[]> {
   const owed = new Set((await findHolders(act, list)).map(({ id }) => id))
-  return list.isi_daftar === 'dilindungi'
-    ? held.filter((id) => !owed.has(id))
-    : [...owed.union(new Set(held))]
+  if (list.isi_daftar === 'dilindungi') return held.filter((id) => !owed.has(id))
+  return [...new Set([...held, ...owed, ...(list.isRecorded ? await findEndedByDeath(act, list) : [])])]
+}
+
+/** Should one of them prove to be alive, that release would take it that this recorded list had them. */
+async function findEndedByDeath({ tx }: Act, { kode_kabkota, program, periode }: Cut): Promise<string[]> {
+  const inCut = sql`kode_kabkota = ${kode_kabkota} and program = ${program} and periode <= ${periode}`
+  const { rows } = await sql<Pick<Entry, 'keluarga_id'>>`
+    select keluarga_id from hak h where ${inCut} and sebab = 'meninggal' and not exists (
+      select l.urutan from hak l where l.keluarga_id = h.keluarga_id and ${inCut} and l.berjalan and l.urutan >= h.urutan)`.execute(
+    tx,
+  )
+  return rows.map(({ keluarga_id }) => keluarga_id)
 }
 
 /** Under which ids the month's lists and their corrections have its arrears. */
@@ -86,8 +97,9 @@ async function mirrorMonth(
   const holders = await findHolders(act, month)
   const paid = holders.flatMap(({ susulan_id, id }) => (sent.has(susulan_id) ? id : []))
   for (const { periode } of isRecorded ? [month] : lists) {
-    const { places } = await findHeld(act, { ...month, periode, isRecorded })
-    const all = [...places, ...holders].map(({ id }) => id)
+    const list = { ...month, periode, isRecorded, isi_daftar: 'semua' }
+    const held = (await findHeld(act, list)).places.map(({ id }) => id)
+    const all = await findTempat(act, list, held)
     // a bank's download can't both carry a place and keep it from the next one, so it is stored twice
     const parts = taken.isi_daftar === 'semua' ? [all.filter((id) => !paid.includes(id)), all] : [paid]
     const berkas_id = uuid7(act.now)
@@ -123,12 +135,16 @@ export async function closeCarried(act: Act, kode_kabkota: string): Promise<void
   for (const download of rows) {
     const { isi_daftar, isRecorded, tempat, waktu } = download
     const holders = await findHolders(act, download)
+    const ids = holders.map((one) => one.susulan_id)
     const held = holders.flatMap(({ susulan_id, id }) => (tempat.includes(id) ? susulan_id : []))
     const isHeld = sql`s.susulan_id = any (${held}::uuid[])`
+    // it takes a copy for a list of the whole regency, so a row that was withheld only later had no amount
+    const wasMarked = sql`s.sebab = 'ditahan' and s.waktu > (select coalesce(min(k.waktu), 'infinity') from susulan_keluar k
+      where k.kode_kabkota = ${kode_kabkota} and k.susulan_id = any (${ids}::uuid[]) and k.lewat = 'susulan' and k.berkas_id is not null)`
     const hadRow = isRecorded ? sql`s.sebab not in ('ditahan', 'dibawa')` : sql`s.sebab = 'ditahan'`
-    const which = sql`s.susulan_id = any (${holders.map((one) => one.susulan_id)}::uuid[]) and ${IS_UNSENT}
+    const which = sql`s.susulan_id = any (${ids}::uuid[]) and ${IS_UNSENT}
       and s.waktu <= ${waktu} and starts_with(s.kode_desa, ${download.wilayah})
-      and ${isi_daftar === 'dilindungi' ? isHeld : sql`not ${isHeld} and ${hadRow}`}`
+      and ${isi_daftar === 'dilindungi' ? sql`${isHeld} and not (${wasMarked})` : sql`not ${isHeld} and ${hadRow}`}`
     const carried = await findArrears(act, kode_kabkota, which)
     const unlisted = carried.filter(({ keluar }) => keluar === null)
     await recordExits({ ...act, now: waktu }, { lewat: 'daftar', periode: download.periode }, unlisted)

@@ -7,7 +7,7 @@ import { type Claim, settleClaims } from './claims.ts'
 import { findGuardians } from '../../../core/kepesertaan/payee/guardians.ts'
 import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { isForPupils } from '../pupils.ts'
-import { type Present, findPresent } from '../../../core/penduduk/present-records.ts'
+import { type Present, findPresent } from '../../../core/kepesertaan/payee/present-records.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 
 /** An arrear with the person whom a list would name for it today. */

@@ -5,7 +5,7 @@ import { direct } from '../../../../test/guards/guard.ts'
 import { openCase } from '../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../test/support/case-web.ts'
 import { createCase, sendOffice } from '../../../../test/support/cases.ts'
-import { confirmNotes, storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes, storeEarlier, confirmChanges } from '../../../../test/support/catatan-bantuan.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createRecipients, individuOf, NOVEMBER } from '../../../../test/support/kelayakan.ts'
@@ -26,6 +26,9 @@ import { createFamily } from '../../../../test/support/jawaban.ts'
 import { recordPembayaran } from '../record-pembayaran.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { tellKematian } from '../../../records/padan/settle-kematian.ts'
+import { joinKeluarga } from '../../../records/individu/change-keluarga.ts'
+import { nomorSementara } from '../../../core/penduduk/individu.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -294,6 +297,26 @@ test('a debt that an earlier release settled waits for the head, and gives no mo
     'a list that has gone out does not grow',
   )
   assert.deepEqual(toPay(await takeAsBank('2027-05')), ['Bunga 2026-10 200000'])
+})
+
+test('two places that become one on their way to another regency are each owed a skipped month', async () => {
+  await sendOffice(regency, 'budi', joinKeluarga, {
+    peristiwa_id: randomUUID(),
+    individu_id: individuOf('Bunga'),
+    nomor_anggota: nomorSementara(individuOf('Ani')),
+    hubungan_keluarga: HUBUNGAN.lainnya,
+    mulai: '2027-05-01',
+    bukti: 'KK baru.',
+  })
+  await confirmChanges(regency)
+  await move('Ani', '2027-05-02')
+  await decide('2027-06')
+  const may = (await takeAsBank('2027-06', '3301')).filter((row) => row['periode'] === '2027-05')
+  assert.deepEqual(
+    may.map((row) => row['jumlah']),
+    ['200000', '200000'],
+  )
+  assert.deepEqual(await takeAsBank('2027-06'), [])
 })
 
 test('without the ministry, a withheld month of PKH is an arrear only if no list of its quarter paid the place', async () => {

@@ -7,7 +7,7 @@ import { findAkarBulk } from '../../penduduk/merged-store.ts'
 import { isUnderAge, lastPayeeBirth } from '../../penduduk/penerima.ts'
 import { dateOf, periodeOf } from '../../periode/wib.ts'
 import { findFaktaBulk } from '../../penduduk/open-individu.ts'
-import { findPresent } from '../../penduduk/present-records.ts'
+import { findPresent } from './present-records.ts'
 import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
 
 /** Some people of one regency. */

@@ -1,11 +1,11 @@
 import { sql } from 'kysely'
-import type { Act } from '../../platform/audit/act.ts'
-import { hasOutage } from '../../platform/db/outage.ts'
-import { withPlan } from '../../platform/db/plans.ts'
-import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import { dateOf } from '../periode/wib.ts'
-import { isListableSql } from './awaited.ts'
-import { arrivedIdOf } from './leavers.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { hasOutage } from '../../../platform/db/outage.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { dateOf } from '../../periode/wib.ts'
+import { isListableSql } from '../../penduduk/awaited.ts'
+import { arrivedIdOf } from '../../penduduk/leavers.ts'
 
 /** A person's record in one regency, with their family and village there. */
 export interface Present {
