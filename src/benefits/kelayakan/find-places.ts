@@ -4,12 +4,11 @@ import { findKeluarga } from '../../records/individu/enter-keluarga.ts'
 import type { Person } from '../../records/individu/open-person.ts'
 import { receivesSql, listsSql } from '../../core/kepesertaan/receives.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { SERVED } from '../program/load-programs.ts'
+import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { PROGRAM_KELAYAKAN } from './details.ts'
 import { homesSql } from '../../core/kepesertaan/follow-payees.ts'
 
 const REGISTER = 'DTKS'
-const PERSONAL = SERVED.filter(({ isPersonal }) => isPersonal).map(({ program }) => program)
 
 /**
  * What somebody can leave: the register (`DTKS`), and each programme in which they or their family have a place. A place that came
@@ -23,7 +22,7 @@ export async function findPlaces(act: Act, person: Person): Promise<string[]> {
     select ${REGISTER}::text as program from individu
     where individu_id = any (${records}::uuid[]) and kode_kabkota = ${kode_kabkota} and terdaftar_sejak is not null
     union select program from (${receivesSql({ kode_kabkota, individuIds: records, keluargaIds })}) r
-    where status = 'ikut' and (coalesce(individu_id, penerima_id) = any (${records}::uuid[]) or program <> all (${PERSONAL}::text[]))
+    where status = 'ikut' and (coalesce(individu_id, penerima_id) = any (${records}::uuid[]) or program <> all (${FOR_PEOPLE}::text[]))
     union select b.program from (${listsSql({ kode_kabkota })}) l
     join penetapan_butir b on b.periode = l.periode and b.program = l.program and b.kode_kabkota = l.kode_kabkota
     where b.kode_kabkota = ${kode_kabkota} and b.nomor is not null and b.individu_id = any (${records}::uuid[])
@@ -31,7 +30,9 @@ export async function findPlaces(act: Act, person: Person): Promise<string[]> {
       and b.keluarga_id <> all (${[...keluargaIds, ...records]}::uuid[])
     union select program from pindah_program
     where kode_kabkota = ${kode_kabkota} and dipakai is null and (individu_id = any (${records}::uuid[])
-      or keluarga_id = any (${keluargaIds}::uuid[]) and program <> all (${PERSONAL}::text[]))`.execute(act.tx)
+      or keluarga_id = any (${keluargaIds}::uuid[]) and program <> all (${FOR_PEOPLE}::text[]))`.execute(
+    act.tx,
+  )
   return PROGRAM_KELAYAKAN.filter((one) => rows.some(({ program }) => program === one))
 }
 

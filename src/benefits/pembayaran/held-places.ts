@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import { coveredIdOf } from '../../records/individu/protect-people.ts'
-import { SERVED } from '../program/load-programs.ts'
+import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { type Download, findDownloads } from './download-store.ts'
 import { type RecordedList, type Whose, findRecordedLines } from './recorded-places.ts'
 
@@ -54,7 +54,7 @@ export async function findPlaces({ tx }: Act, list: List, whose: Whose): Promise
   const { program, periode, kode_kabkota } = list
   const ids = [...(whose.keluargaIds ?? []), ...(whose.individuIds ?? [])]
   if (ids.length === 0) return []
-  const isPersonal = SERVED.some((one) => one.program === program && one.isPersonal)
+  const isPersonal = FOR_PEOPLE.includes(program)
   const lines = list.isRecorded
     ? await findRecordedLines({ tx }, list, whose)
     : sql`select keluarga_id, individu_id, kode_desa, kode_kabkota from penetapan_butir

@@ -5,7 +5,7 @@ import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { storeAlsoProtected } from '../../platform/db/protection.ts'
+import { storeAlsoProtected, seesProtected } from '../../platform/db/protection.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, TABLE_FILES } from '../../core/perkara/fields.ts'
 import { wrongTable } from '../../core/perkara/read-table.ts'
@@ -21,18 +21,15 @@ import {
   tellPlaces,
   wrongSections,
 } from '../../core/perkara/tell-table.ts'
-import { SERVED } from '../program/load-programs.ts'
+import { SERVED, FOR_PEOPLE } from '../program/load-programs.ts'
 import { tellKeadaan } from './keadaan.ts'
 import { recordPayments } from './payment-store.ts'
 import { FILE_FIELD, paymentTable, readPayments } from './read-payments.ts'
 import { answerWaiting, MENUNGGU } from '../../core/kepesertaan/note-kepesertaan.ts'
-import { seesProtected } from '../../platform/db/protection.ts'
 
 const BATCH = 5000
 const PROGRAMS = SERVED.map(({ program }) => program)
-const PERSONAL: ReadonlySet<string> = new Set(
-  SERVED.filter((one) => one.isPersonal).map(({ program }) => program),
-)
+const PERSONAL: ReadonlySet<string> = new Set(FOR_PEOPLE)
 
 /**
  * Stores what a programme says about its payments: a table with the columns of `COLUMNS`. Each error has its row and column; unless

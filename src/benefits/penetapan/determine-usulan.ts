@@ -6,7 +6,7 @@ import { nextPeriode } from '../../core/periode/periode.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { dueOf } from '../../core/perkara/due.ts'
 import { Kata } from '../../core/perkara/fields.ts'
-import { PROGRAMS } from '../program/load-programs.ts'
+import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { asksNow, type Scope } from './scope.ts'
 import { ofList } from './programs.ts'
@@ -78,7 +78,6 @@ interface PassedRow extends Passed {
  */
 async function findPassed({ tx }: Act, scope: Scope): Promise<PassedRow[]> {
   const { kode_kabkota, periode } = scope
-  const personal = PROGRAMS.filter(({ isPersonal }) => isPersonal).map(({ program }) => program)
   const { rows } = await sql<PassedRow>`
     select p.perkara_id, p.status, o.individu_id, u.jenis_usulan, u.program, d.alasan as alasan_dtks, ${TOLD} as alasan_program
     from perkara p
@@ -88,7 +87,7 @@ async function findPassed({ tx }: Act, scope: Scope): Promise<PassedRow[]> {
       and d.keluarga_id = o.keluarga_id and d.individu_id = case when o.lebur then o.digabung_ke else o.individu_id end
     left join penetapan_butir b on b.kode_kabkota = o.kode_kabkota and b.program = u.program and b.periode = ${periode}
       and b.program <> ${DTKS} and ${await ofList({ tx }, scope, 'b.program')} and b.keluarga_id = o.keluarga_id
-      and (b.program <> all (${personal}::text[]) or b.individu_id = case when o.lebur then o.digabung_ke else o.individu_id end)
+      and (b.program <> all (${FOR_PEOPLE}::text[]) or b.individu_id = case when o.lebur then o.digabung_ke else o.individu_id end)
     where p.kode_kabkota = ${kode_kabkota} and p.jenis = 'usulan' and ${asksNow(scope)} and p.periode <= ${periode}
     order by p.perkara_id`.execute(tx)
   return rows

@@ -9,7 +9,7 @@ import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import { findOwnFamily, type OwnFamily } from '../program/own-family.ts'
 import type { Known, Row } from '../program/judge.ts'
 import { findKnown, type KnownFamily } from '../program/known.ts'
-import { isDecidedMonthly, PROGRAMS, programsOf } from '../program/load-programs.ts'
+import { isDecidedMonthly, PROGRAMS, programsOf, FOR_PEOPLE } from '../program/load-programs.ts'
 import type { Family } from '../program/members.ts'
 import type { Program } from '../program/program.ts'
 import { findAwaited, readRules } from './aid-rules.ts'
@@ -152,7 +152,7 @@ async function findOwnPlaces(
     ...homes.flatMap((one) => (records.includes(one.individu_id) ? one.keluarga_id : [])),
   ]
   const mayKnow = ({ program, keluarga_id }: Pick<Receives, 'program' | 'keluarga_id'>): boolean =>
-    known.includes(keluarga_id ?? '') || PROGRAMS.some((one) => one.program === program && one.isPersonal)
+    known.includes(keluarga_id ?? '') || FOR_PEOPLE.includes(program)
   const isPaidHere = (line: Line): boolean =>
     RECEIVES.includes(line.alasan) && individuIds.includes(line.individu_id) && mayKnow(line)
   const lines = await findMonth(act, family, [...here, ...homes.map(({ keluarga_id }) => keluarga_id)], lists)

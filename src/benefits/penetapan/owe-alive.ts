@@ -5,14 +5,12 @@ import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { isCorrection, nextPeriode } from '../../core/periode/periode.ts'
-import { PROGRAMS } from '../program/load-programs.ts'
+import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { DTKS } from './rule.ts'
 import { isLivingSql } from '../../core/penduduk/awaited.ts'
 
 /** Why a decision keeps somebody out who is dead: they were in the register, or had asked for it. */
 const DEAD: readonly string[] = ['dtks.dikeluarkan_meninggal', 'meninggal']
-
-const PERSONAL = PROGRAMS.filter(({ isPersonal }) => isPersonal).map(({ program }) => program)
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
 
@@ -49,7 +47,7 @@ interface Lost {
 async function findLost({ tx }: Act, kode_kabkota: string): Promise<Lost[]> {
   const own = (table: string) => sql`${sql.ref(`${table}.kode_kabkota`)} = ${kode_kabkota}`
   const isTheirs = (line: string) =>
-    sql`${own(line)} and (p.program <> all (${PERSONAL}::text[]) or ${sql.ref(line)}.individu_id = m.individu_id)`
+    sql`${own(line)} and (p.program <> all (${FOR_PEOPLE}::text[]) or ${sql.ref(line)}.individu_id = m.individu_id)`
   const { rows } = await sql<Lost>`
     with orang as (
       select k.individu_id, k.kematian_id, k.waktu, i.terdaftar_sejak, array[k.individu_id, a.keluarga_id] as rumah from kematian k

@@ -4,7 +4,7 @@ import { monthOf, nextPeriode } from '../../core/periode/wib.ts'
 import { type Owed, oweArrears, worthOf } from '../../core/kepesertaan/hak/arrears.ts'
 import { holderOf, findEntries } from '../../core/kepesertaan/hak/entries.ts'
 import type { Valued } from '../../core/kepesertaan/hak/sealed-amount.ts'
-import { SERVED, isDecidedMonthly } from '../program/load-programs.ts'
+import { SERVED, isDecidedMonthly, FOR_PEOPLE } from '../program/load-programs.ts'
 import { listMonths, listOwedMonths } from './owed-months.ts'
 
 /** A row of `kelayakan_utang`: somebody was wrongly without a place, from the month `dari` to `sampai`. */
@@ -40,7 +40,7 @@ export async function findDebts(
  */
 export async function oweDebt(act: Act, debt: Debt): Promise<void> {
   const { program, dari, sampai, kode_kabkota } = debt
-  const isPersonal = SERVED.some((one) => one.program === program && one.isPersonal)
+  const isPersonal = FOR_PEOPLE.includes(program)
   const individu_id = debt.digabung_ke ?? debt.individu_id
   const records = [debt.individu_id, individu_id]
   const { rows: homes } = await sql<Home>`

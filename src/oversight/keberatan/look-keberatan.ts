@@ -13,7 +13,7 @@ import { subjectOf } from '../../core/perkara/write-steps.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findAlasan } from '../../benefits/program/alasan.ts'
-import { nameOfProgram, SERVED } from '../../benefits/program/load-programs.ts'
+import { nameOfProgram, FOR_PEOPLE } from '../../benefits/program/load-programs.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { lookVerifikasi } from '../../benefits/verifikasi/look-verifikasi.ts'
 import type { Keberatan } from './details.ts'
@@ -102,7 +102,7 @@ async function readMonth(
   { program, periode }: { program: string; periode: string },
 ): Promise<Section> {
   // otherwise it may be the line of a brother or sister
-  const isPersonal = SERVED.some((one) => one.program === program && one.isPersonal)
+  const isPersonal = FOR_PEOPLE.includes(program)
   const { rows } = await sql<{ alasan: string }>`
     select alasan from penetapan_butir
     where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { listsSql } from '../../../core/kepesertaan/receives.ts'
 import { DTKS } from '../../penetapan/rule.ts'
-import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
+import { isDecidedMonthly, SERVED, FOR_PEOPLE } from '../../program/load-programs.ts'
 import { heldSql, type List, type Sources } from './held-places.ts'
 import { isListableSql, isLivingSql, mergedIntoSql } from '../../../core/penduduk/awaited.ts'
 import { homesSql } from '../../../core/kepesertaan/follow-payees.ts'
@@ -251,7 +251,7 @@ function placesSql(
 
 /** Programmes whose aid is for the whole family. */
 export function sharedOf(program: readonly string[]): string[] {
-  return program.filter((kode) => !SERVED.some((one) => one.program === kode && one.isPersonal))
+  return program.filter((kode) => !FOR_PEOPLE.includes(kode))
 }
 
 /** Under which families these people's places may stand: those that they, or other records of theirs, have ever had. */

@@ -4,7 +4,7 @@ import { addPeriode, readPeriode } from '../../../core/periode/wib.ts'
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { type Cut, holderOf, newestEntriesSql } from '../../../core/kepesertaan/hak/entries.ts'
 import type { Program } from '../../program/program.ts'
-import { SERVED } from '../../program/load-programs.ts'
+import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { readPrograms } from '../../program/published-store.ts'
 import { listMonths, MONTHS_IN, listPeriod } from '../../penetapan/owed-months.ts'
 import { FAILED } from '../keadaan.ts'
@@ -35,7 +35,7 @@ export async function settleClaims(act: Act, asked: readonly Omit<Priced, 'owed'
     rules.set(periode, await readPrograms(act, periode))
   const claims: Claim[][] = []
   for (const [program, own] of Map.groupBy(asked, (one) => one.program)) {
-    const isPersonal = SERVED.some((one) => one.program === program && one.isPersonal)
+    const isPersonal = FOR_PEOPLE.includes(program)
     const cut = { kode_kabkota, program, periode: '9999-12' }
     const ids = own.map((one) => one.tempat_id)
     const { rows } = await newestEntriesSql(cut, ids).execute(act.tx)

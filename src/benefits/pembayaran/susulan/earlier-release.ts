@@ -4,7 +4,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import type { Arrear } from '../../../core/kepesertaan/hak/arrears.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
-import { SERVED } from '../../program/load-programs.ts'
+import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { type Download, recordDownload } from '../download-store.ts'
 import { findHeld } from '../held-places.ts'
 import { IS_UNSENT, findArrears, recordExits, recordSent } from './susulan-store.ts'
@@ -45,7 +45,7 @@ async function findHolders(
   { tx }: Act,
   { kode_kabkota, program, periode }: Month,
 ): Promise<{ susulan_id: string; id: string }[]> {
-  const isPersonal = SERVED.some((one) => one.program === program && one.isPersonal)
+  const isPersonal = FOR_PEOPLE.includes(program)
   const holder = sql.ref(isPersonal ? 'individu_id' : 'keluarga_id')
   const isOwed = sql`s.kode_kabkota = ${kode_kabkota} and s.program = ${program} and s.periode = ${monthOf(periode)} and ${HAS_ROW}`
   const { rows } = await sql<{ susulan_id: string; id: string }>`

@@ -11,7 +11,7 @@ import { AID_TONES } from '../../../records/individu/look-kepesertaan.ts'
 import { type Family, peopleOf } from '../../../records/individu/open-family.ts'
 import { tellKeadaan } from '../../../benefits/pembayaran/keadaan.ts'
 import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
-import { nameOfProgram, SERVED } from '../../../benefits/program/load-programs.ts'
+import { nameOfProgram, FOR_PEOPLE } from '../../../benefits/program/load-programs.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFollowed, type Followed } from '../../../core/kepesertaan/follow-payees.ts'
 
@@ -106,7 +106,7 @@ export function formatProgram(program: string): string {
 
 /** The person whose aid it is; null for that of a family. A local programme names its person as the recipient. */
 function holderOf({ program, individu_id, penerima_id }: Receives): string | null {
-  return individu_id ?? (SERVED.some((one) => one.program === program && one.isPersonal) ? penerima_id : null)
+  return individu_id ?? (FOR_PEOPLE.includes(program) ? penerima_id : null)
 }
 
 function formatHolders(family: Family, group: readonly Followed[]): string {
