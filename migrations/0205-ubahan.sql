@@ -62,6 +62,14 @@ grant update (catatan_id, keluarga_berubah) on ubahan to setara_pekerja;
 -- No list takes a decile while this change is open.
 alter table desil add column ubahan_id uuid;
 
+-- Where no signed line names who is paid, every reader takes the family as it stood before the open changes.
+alter table ubahan add column anak boolean;  -- `fakta`: they were a child before; null: the change does not touch that
+alter table ubahan add column lepas boolean not null default false;  -- its families had no aid, so it holds no payee
+grant update (lepas) on ubahan to setara_pekerja;
+create index ubahan_keluarga on ubahan (keluarga_id) where pemutus_id is null;
+create policy baca_penerima on ubahan for select using (
+  dalam_lingkup(kode_kabkota, null) and pemutus_id is null and not lepas and (hal = 'anggota' or anak is not null));
+
 -- What a note of the kind `ubahan` shows: ids, places, amounts and ranks. Deleted once it is confirmed or obsolete.
 create table ubahan_catatan (
   catatan_id uuid not null,

@@ -56,11 +56,3 @@ create policy buat on penahanan for insert to setara_pekerja with check (peran_s
 grant select on penahanan to setara_petugas, setara_nasional, setara_pekerja;
 grant insert on penahanan to setara_pekerja;
 select pasang_segel('penahanan');
-
--- Where no signed line names who is paid, every reader takes the family as it stood before the open changes.
-alter table ubahan add column anak boolean;  -- `fakta`: they were a child before; null: the change does not touch that
-alter table ubahan add column lepas boolean not null default false;  -- its families had no aid, so it holds no payee
-grant update (lepas) on ubahan to setara_pekerja;
-create index ubahan_keluarga on ubahan (keluarga_id) where pemutus_id is null;
-create policy baca_penerima on ubahan for select using (
-  dalam_lingkup(kode_kabkota, null) and pemutus_id is null and not lepas and (hal = 'anggota' or anak is not null));
