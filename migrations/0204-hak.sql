@@ -50,12 +50,13 @@ grant select on putaran, hak to setara_petugas, setara_nasional, setara_pekerja;
 grant insert on putaran, hak to setara_nasional, setara_pekerja;
 
 -- `beralih`: the place that `asal_id` held in the last list goes to `id`. `datang`: so does the row of `asal_id` in pindah_program.
+-- `pecah`: `id` has split from `asal_id`, and gets a new place. `pulih`: `id` gets back what a merge took, from `asal_id` if given.
 alter table fakta_program add column asal_id uuid;
 alter table fakta_program add column alasan text;  -- `beralih`: the reason of its last line
 -- squawk-ignore ban-drop-constraint
 alter table fakta_program drop constraint fakta_program_hal_check;
 alter table fakta_program add constraint fakta_program_hal_check
-  check (hal in ('kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih', 'datang')) not valid;
+  check (hal in ('kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih', 'datang', 'pecah', 'pulih')) not valid;
 
 -- A place keeps its id and its amount on its way to another regency.
 alter table pindah_program add column tempat_id uuid;

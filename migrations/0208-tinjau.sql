@@ -17,7 +17,7 @@ create policy buat on anggota_pindah for insert with check (dalam_lingkup(kode_k
 grant select, insert on anggota_pindah to setara_petugas, setara_nasional, setara_pekerja;
 select pasang_segel('anggota_pindah');
 
--- An exclusion from a programme that came along from another regency, where its case stays.
+-- An exclusion from a programme that came along from another regency, where its case stays. Removed when that is restored.
 create table kelayakan_pindah (
   individu_id uuid not null,
   asal_id uuid not null,             -- the case
@@ -33,8 +33,10 @@ select sebar('kelayakan_pindah', 'kode_kabkota');
 alter table kelayakan_pindah enable row level security;
 create policy baca on kelayakan_pindah for select using (dalam_lingkup(kode_kabkota, null));
 create policy buat on kelayakan_pindah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy hapus on kelayakan_pindah for delete to setara_pekerja using (
+  dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem');
 grant select on kelayakan_pindah to setara_petugas, setara_nasional, setara_pekerja;
-grant insert on kelayakan_pindah to setara_pekerja;
+grant insert, delete on kelayakan_pindah to setara_pekerja;
 select pasang_segel('kelayakan_pindah');
 
 -- What in the rule speaks against a place that is kept; null: nothing does.

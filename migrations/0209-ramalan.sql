@@ -15,6 +15,10 @@ create table nilai_sebab (
 select sebar('nilai_sebab', 'kode_kabkota');
 create index nilai_sebab_daftar on nilai_sebab (kode_kabkota, program, periode);
 
+-- A held amount stays held on its way to another regency: `ditahan` and `sejak` of its row above.
+alter table pindah_program add column ditahan text;
+alter table pindah_program add column ditahan_sejak text;
+
 -- An announced fall. The row is removed when the fall has happened, or no longer threatens.
 create table ramalan (
   keluarga_id uuid not null,
@@ -26,11 +30,13 @@ create table ramalan (
   nilai_enc bytea not null,  -- how far the amount may fall; as in penetapan_nilai, sealed for `mulai`
   ditanya uuid[] not null,   -- the members whose school or date of birth is missing
   tersegel_id uuid,          -- only sealed members explain it: this one was told, and the household is not
+  waktu timestamptz not null default jam(),  -- when it was last checked
   kode_kabkota text not null,
   primary key (keluarga_id, individu_id, program, mulai, kode_kabkota)
 );
 select sebar('ramalan', 'kode_kabkota');
 create index ramalan_daftar on ramalan (kode_kabkota, program);
+create index ramalan_ditanya on ramalan (kode_kabkota, mulai) where ditanya <> '{}';
 
 alter table nilai_sebab enable row level security;
 create policy baca on nilai_sebab for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));

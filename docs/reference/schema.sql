@@ -2299,7 +2299,8 @@ create unlogged table fakta_program (
   asal_id uuid,
   alasan text,
   keraguan text[],
-  check ((hal = any (array['kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih', 'datang']))) not valid
+  check ((hal = any (array['kembali', 'kehendak', 'ikut_individu', 'ikut_keluarga', 'beralih', 'datang', 'pecah',
+      'pulih']))) not valid
 );
 grant delete, insert, select on fakta_program to setara_nasional, setara_pekerja;
 
@@ -3249,6 +3250,8 @@ create table pindah_program (
   keluarga_id uuid,
   nilai_enc bytea,
   pecah boolean,
+  ditahan text,
+  ditahan_sejak text,
   primary key (individu_id, program, kode_kabkota),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint pindah_program_individu foreign key (individu_id, kode_kabkota)
@@ -6631,8 +6634,10 @@ create table kelayakan_pindah (
 );
 create policy baca on kelayakan_pindah for select using (dalam_lingkup(kode_kabkota, null) and segel_tampak(segel));
 create policy buat on kelayakan_pindah for insert to setara_pekerja with check (peran_sesi() = 'sistem');
+create policy hapus on kelayakan_pindah for delete to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
 grant select on kelayakan_pindah to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on kelayakan_pindah to setara_pekerja;
+grant delete, insert on kelayakan_pindah to setara_pekerja;
 
 create table nilai_sebab (
   keluarga_id uuid not null,
@@ -6671,6 +6676,7 @@ create table ramalan (
   nilai_enc bytea not null,
   ditanya uuid[] not null,
   tersegel_id uuid,
+  waktu timestamptz default jam() not null,
   kode_kabkota text not null,
   primary key (keluarga_id, individu_id, program, mulai, kode_kabkota),
   check (mulai ~ '^[0-9]{4}-[0-9]{2}$'),
@@ -6679,6 +6685,7 @@ create table ramalan (
   check ((sebab = any (array['waktu', 'aturan', 'berakhir'])))
 );
 create index ramalan_daftar on ramalan (kode_kabkota, program);
+create index ramalan_ditanya on ramalan (kode_kabkota, mulai) where (ditanya <> '{}'::uuid[]);
 create policy baca on ramalan for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
 create policy buat on ramalan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 create policy hapus on ramalan for delete to setara_pekerja using (dalam_lingkup(kode_kabkota, null)

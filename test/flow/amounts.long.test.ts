@@ -19,7 +19,7 @@ import type { AmountNotice } from '../../src/core/kabar/kabar.ts'
 import { openAkses } from '../../src/records/individu/akses.ts'
 import { findFamilies } from '../../src/records/individu/due-families.ts'
 import { findQuestions } from '../../src/records/individu/find-questions.ts'
-import { leaveKeluarga } from '../../src/records/individu/change-keluarga.ts'
+import { leaveKeluarga, joinKeluarga } from '../../src/records/individu/change-keluarga.ts'
 import { publishProgram } from '../../src/benefits/program/publish-program.ts'
 import { recordSekolah } from '../../src/records/individu/life-events.ts'
 import { sendPindah, answerPindah } from '../../src/records/individu/move-regency.ts'
@@ -42,6 +42,7 @@ import { send, playMonth, writeLists } from '../support/ministry.ts'
 import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
 import { confirmChanges } from '../support/catatan-bantuan.ts'
 import { correctIndividu } from '../../src/records/individu/correct-individu.ts'
+import { nomorSementara } from '../../src/core/penduduk/individu.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -72,6 +73,9 @@ const FAMILIES: readonly Record<string, object>[] = [
   { Lina: ADULT, Lutfi: SEVEN_IN_JANUARY, Lala: PUPIL },
   { Nur: ADULT },
   { Oki: ADULT, Omar: TODDLER, Opik: PUPIL },
+  { Puji: ADULT, Putra: TODDLER },
+  { Rara: ADULT, Rafi: PUPIL },
+  { Sari: ADULT, Soleh: ADULT, Santo: ELDER },
   { Mira: ADULT, Marto: ELDER },
 ]
 
@@ -196,11 +200,25 @@ test('a missing school puts the family on the list of visits, with the question'
   assert.match(JSON.stringify([...asked.values()]), /Adit: .*kelas berapa/)
 })
 
-test('a split pays no component twice, and a fall that was announced late waits', async () => {
-  for (const nama of ['Fatimah', 'Gunawan', 'Harjo'])
+test('a split or a joining pays no component twice, each part reads what it gets, and a fall that was announced late waits', async () => {
+  for (const nama of ['Fatimah', 'Gunawan', 'Harjo', 'Sari'])
     await record(leaveKeluarga, nama, { mulai: '2026-11-20' })
+  const nomor_anggota = nomorSementara(individuOf('Rara'))
+  await record(joinKeluarga, 'Putra', {
+    nomor_anggota,
+    hubungan_keluarga: HUBUNGAN.lainnya,
+    mulai: '2026-11-20',
+  })
+  assert.doesNotMatch(await readCard('Fatimah'), /tetap berhak/, 'one officer promises nothing')
   await confirmChanges(regency)
+  assert.match(await readCard('Fatimah'), /tetap berhak/)
+  assert.match(await readCard('Soleh'), /Belum menerima.*tidak ada penerima dari rumah tangga/s)
+  assert.match(await readCard('Sari'), /Rp2\.400\.000/)
+  const left = await ask('budi', 'GET', `/petugas/keluarga/${individuOf('Soleh')}?keperluan=dilayani`)
+  assert.match(left.body, /orang di luar rumah tangga ini/)
   await decide('2026-12')
+  assert.match(await readCard('Soleh'), /Rp2\.400\.000.*Bila tahap ini sudah dibayar/s)
+  await assertPaid('2026-12', { Puji: 900, Rara: 3900 })
   await assertPaid('2026-12', {
     Fitri: 3000,
     Fatimah: 2400,
@@ -210,7 +228,7 @@ test('a split pays no component twice, and a fall that was announced late waits'
     Harjo: 2400,
     Cici: 3000,
   })
-  assert.deepEqual(await listTold('2026-12', 'turun'), ['Fitri', 'Hana'])
+  assert.deepEqual(await listTold('2026-12', 'turun'), ['Fitri', 'Hana', 'Puji'])
   assert.match(await readCard('Fitri'), /Rp3\.000\.000.*anggota atau data yang dihitung berubah/s)
 })
 
@@ -237,7 +255,7 @@ test('an announced fall happens in its month, unless a fact is missing or no com
 })
 
 test('her page and the family’s page show a held amount, and the village’s does not', async () => {
-  const held = /Rp3\.000\.000.*tetap selama sekolah/s
+  const held = /Rp3\.000\.000.*tetap karena sekolah/s
   assert.match(await readCard('Ani'), held)
   assert.match(await readCard('Ani', 'BPNT'), /Rp200\.000/)
   const path = `/petugas/keluarga/${uuidFrom('keluarga', 'Ani')}?keperluan=dilayani`
@@ -249,7 +267,16 @@ test('after a missed job the next one announces, and the fall waits, whatever on
   await announce()
   assert.deepEqual(await listTold('2027-01', 'waktu'), ['Juju'])
   assert.ok((await listTold('2027-01', 'aturan')).includes('Ani'))
+  const isAsked = async () =>
+    (await ask('budi', 'GET', '/petugas/individu')).body.includes(`/individu/${individuOf('Adit')}`)
+  assert.match(
+    (await ask('hendra', 'GET', '/petugas')).body,
+    /Tanyakan sekolah/,
+    'the head hears of a late question',
+  )
+  assert.ok(await isAsked())
   await record(recordSekolah, 'Adit', { kelas_sekolah: 1, mulai: '2027-01-10' })
+  assert.equal(await isAsked(), false)
   const pindah_id = uuidFrom('pindah')
   await record(sendPindah, 'Lina', {
     peristiwa_id: pindah_id,

@@ -88,6 +88,7 @@ const CHANGEABLE = [
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
   'delete jumlah_daftar', // counted again, by setara_pekerja
   'delete jumlah_keluarga', // counted again, by setara_pekerja
+  'delete kelayakan_pindah', // the copy of an exclusion whose case was restored
   'delete kode_masuk', // when no limit counts it any more, by setara_pekerja
   'delete menunggu_desil', // a person who has a decile now or is no longer listed, by setara_pekerja
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more

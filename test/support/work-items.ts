@@ -29,6 +29,7 @@ import { usulan } from '../../src/intake/usulan/steps.ts'
 import { verifyUsulan } from '../../src/benefits/verifikasi/verify-usulan.ts'
 import { readPaymentList } from './payment-list.ts'
 import { oweArrears } from '../../src/core/kepesertaan/hak/arrears.ts'
+import { replaceRamalan } from '../../src/benefits/penetapan/nilai/ramalan-store.ts'
 
 type Ask = ReturnType<typeof clientOf>
 type Make = (at: Occasion, ask: Ask) => unknown
@@ -253,6 +254,19 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await post(ask, 'verifikator', 'individu/correctIndividu', { ...said, nik: '3201015708610077' })
     await noteChanges(regency)
     await post(ask, 'kepala_opd', 'catatan_bantuan/refuseCatatan', { catatan_dipilih: [keluarga_id] })
+  },
+  async ditanya({ regency, periode }) {
+    const { individu_id, keluarga_id } = await createCitizen(regency, 'Dik Adit')
+    const list = { ...BOGOR, program: 'PKH', periode }
+    const fall = {
+      keluarga_id,
+      individu_id,
+      mulai: periode,
+      jumlah: 0,
+      ditanya: [individu_id],
+      tersegel_id: null,
+    }
+    await act(regency, 'sistem', (own) => replaceRamalan(own, list, [], [{ ...fall, sebab: 'waktu' }]))
   },
   // last, because a difference from the log holds up other acts
   selisih: before('acceptSelisih'),

@@ -18,6 +18,8 @@ import { restoreAid } from './catatan-berhenti.ts'
 import { isUndecidedSql, noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import { enqueue } from '../../platform/db/enqueue.ts'
+import { PINDAH_JOB } from '../../records/individu/move-regency.ts'
 
 type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
 
@@ -210,5 +212,13 @@ async function oweMissed(act: Act, cases: readonly { perkara: Restored }[]): Pro
     )
     const owed = rows.map((row) => ({ ...row, perkara_id, urutan: urutan + 1, individu_id, kode_kabkota }))
     await insertRows(act.tx, 'kelayakan_utang', owed, sql`do nothing`)
+    if (individu_id === null) continue
+    // some of the household may have moved to another regency since
+    const isi = {
+      asal: kode_kabkota,
+      dipulihkan: individu_id,
+      keluarga_id: perkara.keluarga_id ?? individu_id,
+    }
+    await enqueue(act.tx, { nama: PINDAH_JOB, isi, key: perkara_id })
   }
 }

@@ -7,6 +7,8 @@ import { carryOutPindah, endWithdrawn, type Moved } from '../../records/individu
 import { followMove } from '../../records/perubahan/follow-perubahan.ts'
 import { insureBeside, type Insured, releasePlaces, takePlaces } from './tempat.ts'
 import { Forwarded, forwardAid } from '../../records/individu/forward-aid.ts'
+import { RestoredPerson, followRestored } from '../../records/individu/follow-restored.ts'
+import { liftExclusions } from '../../records/individu/carry-exclusions.ts'
 
 const Withdrawn = Type.Object({ ditarik: Type.String() })
 
@@ -14,6 +16,8 @@ const Withdrawn = Type.Object({ ditarik: Type.String() })
 export async function runPindah(setara: ActDeps, sistem: Actor, isi: unknown = {}): Promise<void> {
   if (Value.Check(Withdrawn, isi)) await runAct(setara, sistem, (act) => endWithdrawn(act, isi.ditarik))
   if (Value.Check(Forwarded, isi)) await runAct(setara, sistem, (act) => forwardAid(act, isi))
+  if (Value.Check(RestoredPerson, isi)) await runAct(setara, sistem, (act) => followRestored(act, isi))
+  await runAct(setara, sistem, liftExclusions)
   await carryOutPindah(setara, sistem, async (act, moved) => {
     await moveInsured(act, moved)
     await followMove(act, moved)

@@ -32,6 +32,7 @@ import type { Part } from './split-list.ts'
 import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
 import { isForPupils } from './pupils.ts'
+import { listPeriod } from '../penetapan/owed-months.ts'
 
 /** A place that a list does not pay. `isCarried`: an earlier download has, so it stops with the next month. */
 export interface Withheld {
@@ -72,10 +73,19 @@ export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Ma
       kode_kabkota,
     }
   })
+  const known = await findKnownIds(act, part, owed)
   await insertRows(act.tx, 'penahanan', rows, sql`do nothing`)
   const fresh = found.filter((place) => place.hasil === 'ditahan' && !isOwed(place))
   await oweMonth(act, part, fresh)
-  await notifyWithheld(act, part, fresh)
+  // no later list of the quarter can name a sealed adult either, so the head pays all of it now
+  const hidden = fresh.filter(({ individu_id, cause }) => cause === 'anak' && doubts.hidden.has(individu_id))
+  for (const periode of listPeriod(part.program, monthOf(part.periode)))
+    if (periode > part.periode) await oweMonth(act, { ...part, periode }, hidden)
+  await notifyWithheld(
+    act,
+    part,
+    found.filter((place) => place.hasil === 'ditahan' && !known.has(place.tempat_id)),
+  )
   for (const place of found.filter(({ hasil }) => hasil !== 'tetap'))
     withheld.set(holderIn(part, place), { isCarried: place.hasil === 'sudah_keluar' })
   return withheld
@@ -122,6 +132,16 @@ async function findOwed(act: Act, part: Part): Promise<Entry[]> {
   return findNewest(act, part, rows)
 }
 
+/** The owed places that an earlier download of this month has found. */
+async function findKnownIds({ tx }: Act, part: Part, owed: readonly Entry[]): Promise<Set<string>> {
+  const { rows } = await sql<Pick<Entry, 'tempat_id'>>`
+    select tempat_id from penahanan where kode_kabkota = ${part.kode_kabkota} and program = ${part.program}
+      and periode = ${monthOf(part.periode)} and tempat_id = any (${owed.map((one) => one.tempat_id)}::uuid[])`.execute(
+    tx,
+  )
+  return new Set(rows.map(({ tempat_id }) => tempat_id))
+}
+
 async function findNewest(
   { tx }: Act,
   part: Part,
@@ -162,6 +182,8 @@ type Line = Pick<Entry, 'keluarga_id' | 'individu_id'>
 
 interface Doubts extends Pick<Payees, 'guardians'> {
   doubted: Line[]
+  /** The children whose adult is sealed. */
+  hidden: ReadonlySet<string>
 }
 
 /**
@@ -173,8 +195,9 @@ export async function findDoubts(act: Act, part: Part): Promise<Doubts> {
   const doubted = await withPlan(act, 'hashJoins', () => findDoubted(act, part, !paysPupils))
   const individuIds = paysPupils ? [] : doubted.map(({ individu_id }) => individu_id)
   const guardians = await findGuardians(act, { ...part, individuIds })
-  for (const [id, guardian] of guardians) if (guardian?.byFamily === 'hidden') guardians.set(id, null)
-  return { doubted, guardians }
+  const hidden = new Set(individuIds.filter((id) => guardians.get(id)?.byFamily === 'hidden'))
+  for (const id of hidden) guardians.set(id, null)
+  return { doubted, guardians, hidden }
 }
 
 async function findDoubted(act: Act, part: Part, withChildren: boolean): Promise<Line[]> {

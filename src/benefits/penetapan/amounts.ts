@@ -106,7 +106,6 @@ async function pricePlaces({ tx }: Writer, rule: Program, counted: RawBuilder<un
   })
 }
 
-/** With them the split-off families, since what those take along is not kept by the one that they left. */
 async function findLowered(
   act: Writer,
   scope: Scope,
@@ -118,9 +117,7 @@ async function findLowered(
   const none: LastAmount = { jumlah: 0, ditahan: null, months: [monthOf(scope.periode)] }
   const lowered = places.flatMap((place) => {
     const last = amounts.get(place.id) ?? none
-    return place.sure === 0 || place.sure < last.jumlah || last.splitFrom
-      ? { ...place, last, members: [] }
-      : []
+    return place.sure === 0 || place.sure < last.jumlah ? { ...place, last, members: [] } : []
   })
   if (lowered.length === 0 || komponen.length === 0) return lowered
   const { rows } = await sql<MemberRow>`

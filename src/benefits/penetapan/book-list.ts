@@ -53,9 +53,10 @@ function listingOf(list: DecidedList): Listing & { tercatat: false } {
 async function findOrigins({ tx }: Act, scope: Scope, own: Listed): Promise<Map<string, Origin>> {
   const { kode_kabkota } = scope
   const { rows } = await sql<Origin & { id: string }>`
-    select id, case when hal = 'beralih' then hal else 'pecah' end as sebab, asal_id, null::uuid as tempat_id
+    select id, case when pecah then 'pecah' when hal = 'pulih' then 'kembali' else hal end as sebab, asal_id, null::uuid as tempat_id
     from fakta_program
-    where kode_kabkota = ${kode_kabkota} and program = ${own.rule.program} and (hal = 'beralih' or pecah)
+    where kode_kabkota = ${kode_kabkota} and program = ${own.rule.program}
+      and (hal in ('beralih', 'pulih') and asal_id is not null or pecah)
     union all
     select id, 'datang', null, tempat_id from (${arrivalsSql(scope, own)}) p
     order by sebab desc, asal_id, tempat_id`.execute(tx)

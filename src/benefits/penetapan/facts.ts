@@ -5,12 +5,11 @@ import type { Tx } from '../../platform/db/transaction.ts'
 import type { Scope } from './scope.ts'
 import { insertProgramFacts } from './program-facts.ts'
 import type { MonthRules } from './programs.ts'
-import { followFamilies, followNewFamilies } from './split-families.ts'
 import { transferPlaces } from './transfer-places.ts'
 import { findHeld, type Difference } from './ubahan/compare-changes.ts'
 import { readRegister } from './read-register.ts'
 
-/** They hold everything that decides a month, besides last month's lines. */
+/** They hold everything that decides a month, besides last month's lines. Only lists of rule version 5 have rows of `fakta_pecah`. */
 export const FACT_TABLES = ['fakta_orang', 'fakta_keluarga', 'fakta_pecah', 'fakta_program'] as const
 
 /**
@@ -28,11 +27,9 @@ export async function readFacts(
   for (const name of FACT_TABLES) await replaceTable(act, name)
   const { differences, earlier } = await findHeld(act, scope, rules)
   await readRegister(act, scope, rules, { earlier })
-  await (scope.daerah ? followNewFamilies(act, scope) : followFamilies(act, scope))
   await transferPlaces(act, scope, programs)
   await insertProgramFacts(act, scope, programs)
-  if (!(await isCitus(act.tx)))
-    await sql`analyze fakta_orang, fakta_keluarga, fakta_pecah, fakta_program`.execute(act.tx)
+  if (!(await isCitus(act.tx))) await sql`analyze fakta_orang, fakta_keluarga, fakta_program`.execute(act.tx)
   return differences
 }
 

@@ -23,6 +23,7 @@ import {
   followPayees,
 } from '../../core/kepesertaan/follow-payees.ts'
 import { hasUnseen } from './nilai/show-amounts.ts'
+import { findPayeesAway, findPromised } from './since-list.ts'
 
 /** What one programme means for a family: whether it receives, how much, and the reason. */
 export interface Aid {
@@ -85,11 +86,8 @@ export async function findAid(
   if (!known) return null
   const people = [...known.people.keys()]
   const own = person.records.find((id) => known.people.has(id)) ?? person.individu_id
-  const { lines, words, arrivals } = await findOwnPlaces(
-    act,
-    { family, people, records: person.records },
-    lists,
-  )
+  const places = await findOwnPlaces(act, { family, people, records: person.records }, lists)
+  const { lines, words, arrivals } = places
   const awaited = await findAwaited(act, person)
   const isPartial = await hasUnseen(act, kode_kabkota, lines, people)
   const list = (await readRules(act, kode_kabkota, periode, lists))
@@ -114,6 +112,8 @@ export async function findAid(
       const one = { known, asked, lines: mine, isListed: decided !== null, isPartial }
       const arrived = tellArrived(act, program, one, selectOwn(arrivals, program, holders))
       if (arrived) return { ...arrived, nasihat: [], decided: null, whose }
+      const changed = tellChanged(program, mine, places)
+      if (changed) return { program, ...AWAITED, alasan: changed, whose }
       if (one.lines.length === 0 && awaited.includes(program.program)) return { program, ...AWAITED, whose }
       const told = tellProgram(act, program, one)
       const nasihat = told.isReceiving ? [] : adviceFor(program, one)
@@ -137,12 +137,21 @@ interface Reader {
   records: readonly string[]
 }
 
+interface OwnPlaces {
+  lines: Line[]
+  words: Followed[]
+  arrivals: Arrival[]
+  /** Payees and programmes, as since-list.ts finds them. */
+  away: string[]
+  promised: string[]
+}
+
 /** A place under another family counts if its payee is in the household and the reader was in that family: not for a new husband. */
 async function findOwnPlaces(
   act: Act,
   { family, people, records }: Reader,
   lists: readonly Decided[],
-): Promise<{ lines: Line[]; words: Followed[]; arrivals: Arrival[] }> {
+): Promise<OwnPlaces> {
   const individuIds = [...new Set([...people, ...family.individuIds])]
   const asked = { kode_kabkota: family.kode_kabkota, individuIds, keluargaIds: [family.keluarga_id] }
   const { homes, arrivals } = await findTraces(act, asked)
@@ -157,7 +166,15 @@ async function findOwnPlaces(
     RECEIVES.includes(line.alasan) && individuIds.includes(line.individu_id) && mayKnow(line)
   const lines = await findMonth(act, family, [...here, ...homes.map(({ keluarga_id }) => keluarga_id)], lists)
   const theirs = lines.filter((line) => here.includes(line.keluarga_id) || isPaidHere(line))
+  const seen = { ...family, individuIds }
+  const isListed = lists.every(({ program }) => theirs.some((line) => line.program === program))
   return {
+    away: await findPayeesAway(
+      act,
+      seen,
+      theirs.map(({ individu_id }) => individu_id),
+    ),
+    promised: isListed ? [] : await findPromised(act, seen, lists),
     lines: await withReviewsEnded(act, family.kode_kabkota, theirs),
     words: (await followPayees(act, asked, homes)).filter((word) => !word.isFollowed || mayKnow(word)),
     arrivals: arrivals.filter((one) => records.includes(one.individu_id) || mayKnow(one)),
@@ -178,6 +195,18 @@ function selectOwn<T extends Pick<Line, 'program' | 'individu_id'> & { alasan?: 
   const rows = all.filter((one) => one.program === program)
   const named = rows.filter(({ individu_id }) => holders.includes(individu_id))
   return isPersonal || named.some(({ alasan = '' }) => RECEIVES.includes(alasan)) ? named : rows
+}
+
+/** The reason for a family that the list in force does not pay, because it has split since. */
+function tellChanged(
+  { program, isPersonal }: Program,
+  lines: readonly Line[],
+  { away, promised }: OwnPlaces,
+): string | null {
+  if (isPersonal) return null
+  const places = lines.filter(({ alasan }) => RECEIVES.includes(alasan))
+  if (places.length === 0) return promised.includes(program) ? 'program.menunggu_tempat' : null
+  return places.every(({ individu_id }) => away.includes(individu_id)) ? 'program.menunggu_penerima' : null
 }
 
 /** Between a move and the new regency's next list. A family that had just split off is on no list yet. */

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { sendOffice } from '../../../test/support/cases.ts'
 import { createRecipients, individuOf, NOVEMBER } from '../../../test/support/kelayakan.ts'
 import { decideMonth, playMonth, prepareMonth, send, writeLists } from '../../../test/support/ministry.ts'
-import { act, actor, appointElsewhere, createCitizen } from '../../../test/support/regency.ts'
+import { act, actor, appointElsewhere, createCitizen, listCitizen } from '../../../test/support/regency.ts'
 import { joinKeluarga, leaveKeluarga } from '../../records/individu/change-keluarga.ts'
 import { runDesil } from '../../records/individu/copy-desil.ts'
 import { recordPerceraian } from '../../records/individu/family-events.ts'
@@ -22,6 +22,7 @@ import { runLists } from './penetapan-jobs.ts'
 import { recordKuota } from './record-kuota.ts'
 import { referReviewed } from './refer-reviewed.ts'
 import { confirmNotes, confirmChanges } from '../../../test/support/catatan-bantuan.ts'
+import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 await createRecipients(regency, ['Bu Lastri', 'Pak Karto', 'Pak Arif', 'Bu Elsa', 'Bu Tuti', 'Bu Sri'])
@@ -205,4 +206,32 @@ test('a family that receives splits: both go on receiving, an officer examines t
   const lines = await act(regency, 'budi', (a) => findLines(a, whose))
   const own = lines.find(({ program }) => program === 'BPNT')
   assert.equal(own?.periode, '2027-06', 'what he receives since they parted is his')
+})
+
+test('an unmerge gives a place back from whom the merge gave it to, once', async () => {
+  const { individu_id: kembar } = await createCitizen(regency, 'Pak Kembar')
+  await listCitizen(regency, kembar, '2026-10')
+  // the record with a NIK remains
+  await testDb.owner.query(
+    'update individu set nik_bi = case when individu_id = $1 then uuid_send($1) end where individu_id in ($1, $2)',
+    [kembar, individuOf('Pak Arif')],
+  )
+  const pasangan_id = await createPasangan(regency, individuOf('Pak Arif'), kembar)
+  const decide = async (periode: string): Promise<string[]> => {
+    await confirmChanges(regency)
+    await playMonth(regency, { ...NOVEMBER, periode, benih: `ubi ${periode}`, kuota: null })
+    return Object.keys(await placesIn(periode)).filter((nama) => /Arif|Kembar/.test(nama))
+  }
+  await mergePasangan(regency, pasangan_id)
+  assert.deepEqual(await decide('2027-08'), ['Pak Kembar'])
+  await unmergePasangan(regency, pasangan_id)
+  for (const periode of ['2027-09', '2027-10']) assert.deepEqual(await decide(periode), ['Pak Arif'])
+  const { rows } = await testDb.owner.query(
+    `select sebab from hak where tempat_id = $1 and program = 'BPNT' order by urutan`,
+    [uuidFrom('keluarga', 'Pak Arif')],
+  )
+  assert.deepEqual(
+    rows.map(({ sebab }) => sebab),
+    ['ditetapkan', 'beralih', 'kembali'],
+  )
 })

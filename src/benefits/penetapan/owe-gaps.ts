@@ -14,7 +14,7 @@ import { openLedger } from './book-list.ts'
 import { listMonths, listOwedMonths } from './owed-months.ts'
 import { findDebts, oweDebt } from './owe-debt.ts'
 import { oweHeldSplits } from './ubahan/held-back.ts'
-import { findUnmerged } from './ubahan/keep-undone.ts'
+import { findUnmerged, findLostByMerge } from './unmerged.ts'
 
 /**
  * After a list was booked, owes the earlier months that a place has missed although they were its due: those that
@@ -38,7 +38,8 @@ export function oweGaps(act: Act, scope: Scope): Promise<void> {
       }
     }
     await oweHeldSplits(act, scope)
-    for (const debt of await findUnmerged(act, scope)) await oweDebt(act, debt)
+    for (const debt of await findLostByMerge(act, scope, await findUnmerged(act, scope)))
+      await oweDebt(act, debt)
     for (const debt of await findDebts(act, kode_kabkota, sql`u.sampai is null and ${isOwn}`)) {
       // the new regency owes what follows this one's last list
       const sampai = debt.hasMoved && lalu !== null ? monthOf(lalu) : previousPeriode(periode)

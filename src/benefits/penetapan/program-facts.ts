@@ -14,8 +14,6 @@ import { type ChangedLeavers, findChangedLeavers } from './changed-leavers.ts'
 import { findSettled, type Settled } from './doubts.ts'
 import { findKeptOut, type KeptOut, unlistedSince } from './kept-out.ts'
 import { findReviews } from './reviews.ts'
-import { findUnmerged } from './ubahan/keep-undone.ts'
-import type { Debt } from './owe-debt.ts'
 
 /**
  * Reads what is known about a programme and those whom it may serve, besides last month's lines: places that come from elsewhere
@@ -29,12 +27,11 @@ export async function insertProgramFacts(
 ): Promise<void> {
   const exclusions = await findExclusions({ tx }, { regencies: [scope.kode_kabkota], periode: scope.periode })
   const reviews = await findReviews({ tx }, scope.kode_kabkota)
-  const unmerged = await findUnmerged({ tx }, scope)
   for (const own of programs) {
     const { program } = own.rule
     await sql`
       insert into fakta_program (program, hal, id, dari, pecah, kode_kabkota)
-      select ${program}::text, 'kembali', id, dari, pecah, kode_kabkota from (${restored(scope, own, unmerged)}) r`.execute(
+      select ${program}::text, 'kembali', id, dari, pecah, kode_kabkota from (${restored(scope, own)}) r`.execute(
       tx,
     )
     const decided = {
@@ -74,41 +71,20 @@ export async function insertReceived(tx: Tx, scope: Scope, asker: Asker, program
  * left, to a family that came out of one with a place (`pecah`: nobody has examined it yet), and in a programme's first month to who
  * gets it by the lists of others.
  */
-function restored(scope: Scope, own: Listed, unmerged: readonly Debt[]): RawBuilder<unknown> {
+function restored(scope: Scope, own: Listed): RawBuilder<unknown> {
   const { kode_kabkota, periode } = scope
   const { rule, isFirst } = own
-  const lost = unmerged
-    .filter(({ program }) => program === rule.program)
-    .map(
-      ({ individu_id, dari }) =>
-        sql`union all select ${individu_id}::uuid, ${kode_kabkota}::text, ${dari}::text`,
-    )
   return sql`
     select id, kode_kabkota, min(dari) as dari, bool_and(pecah) as pecah
     from (
       select ${holderSql(own)} as id, o.kode_kabkota, x.dari, false as pecah
-      from (
-        select individu_id, kode_kabkota, dari from kelayakan_utang
-        where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and sampai is null
-        ${sql.join(lost, sql` `)}) x
-      join fakta_orang o on o.individu_id = x.individu_id and o.kode_kabkota = x.kode_kabkota
+      from kelayakan_utang x join fakta_orang o on o.individu_id = x.individu_id and o.kode_kabkota = x.kode_kabkota
+      where x.kode_kabkota = ${kode_kabkota} and x.program = ${rule.program} and x.sampai is null
       union all
       select id, kode_kabkota, dari, coalesce(pecah, false) from fakta_program
-      where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and hal = 'datang'
-      ${isFirst ? sql`union all select id, kode_kabkota, least(to_char(tanggal_sumber, 'YYYY-MM'), ${monthOf(periode)}), false from (${toldBy(scope, own)}) t where status = 'ikut'` : sql``}
-      ${rule.isPersonal ? sql`` : sql`union all ${splitPlaces(scope, own)}`}) r
+      where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and hal in ('datang', 'pecah', 'pulih')
+      ${isFirst ? sql`union all select id, kode_kabkota, least(to_char(tanggal_sumber, 'YYYY-MM'), ${monthOf(periode)}), false from (${toldBy(scope, own)}) t where status = 'ikut'` : sql``}) r
     group by id, kode_kabkota`
-}
-
-/** A new place for each family that came out of one with a place, unless it has inherited that one. */
-function splitPlaces({ kode_kabkota, lalu }: Scope, { rule }: Listed): RawBuilder<unknown> {
-  return sql`
-    select x.keluarga_id, x.kode_kabkota, l.sejak, true
-    from fakta_pecah x join penetapan_butir l on l.keluarga_id = x.asal_id and l.kode_kabkota = x.kode_kabkota
-    where x.kode_kabkota = ${kode_kabkota} and l.kode_kabkota = ${kode_kabkota} and l.program = ${rule.program}
-      and l.periode = ${lalu ?? ''} and l.nomor is not null
-      and not exists (select t.id from fakta_program t where t.id = x.keluarga_id and t.kode_kabkota = x.kode_kabkota
-        and t.program = ${rule.program} and t.hal = 'beralih')`
 }
 
 /** What the lists of others say about each holder. */
@@ -142,7 +118,7 @@ function decidedSql({ kode_kabkota }: Scope, { barred, settled, doubted }: Decid
     ...doubted.map((id) => ({ id, pecah: true })),
   ]
   return sql`
-    select id, ${kode_kabkota}::text, perkara_id, created_at, false, menolak, pecah, keraguan
+    select id, ${kode_kabkota}::text, perkara_id, created_at, false, menolak, pecah, keraguan, false
     from json_to_recordset(${JSON.stringify(rows)}::json)
       as d (id uuid, perkara_id uuid, created_at timestamptz, menolak boolean, pecah boolean, keraguan text[])`
 }
@@ -150,7 +126,7 @@ function decidedSql({ kode_kabkota }: Scope, { barred, settled, doubted }: Decid
 /**
  * What holders want of this programme: is there a request to answer this month (`minta`); does their latest case say that they have
  * to leave (`keluar`); was their last word, also to others, that they don't want it (`menolak`)? Also whether the place must be
- * examined (`pecah`), and the doubts that a review has settled (`keraguan`).
+ * examined (`pecah`), and the doubts that a review has settled (`keraguan`). Who gives a place back after an unmerge is ranked anew.
  */
 function wishes(scope: Scope, own: Pick<Listed, 'rule'>, decided: Decided): RawBuilder<unknown> {
   const { program } = own.rule
@@ -158,11 +134,11 @@ function wishes(scope: Scope, own: Pick<Listed, 'rule'>, decided: Decided): RawB
     sql`(array_agg(${sql.ref(column)} order by created_at desc nulls last, perkara_id desc)`
   return sql`
     select id, kode_kabkota, bool_or(minta) as minta, ${latest('menolak')})[1] as menolak,
-      ${latest('menolak')} filter (where perkara_id is not null))[1] as keluar, bool_or(pecah) as pecah,
-      max(keraguan) as keraguan
+      bool_or(lepas) or ${latest('menolak')} filter (where perkara_id is not null))[1] as keluar,
+      bool_or(pecah) as pecah, max(keraguan) as keraguan
     from (
       select ${holderSql(own)} as id, o.kode_kabkota, c.perkara_id, c.created_at, c.minta, c.menolak,
-        null::boolean as pecah, null::text[] as keraguan
+        null::boolean as pecah, null::text[] as keraguan, false as lepas
       from (
         select p.perkara_id, p.individu_id, p.created_at, p.status not in ('ditetapkan', 'ditetapkan_daerah') as minta, false as menolak, p.kode_kabkota
         from perkara p join usulan u on u.perkara_id = p.perkara_id and u.kode_kabkota = p.kode_kabkota
@@ -176,7 +152,10 @@ function wishes(scope: Scope, own: Pick<Listed, 'rule'>, decided: Decided): RawB
           and (p.periode >= ${unlistedSince(scope)} and ${isExcludedSql('p')} or p.perkara_id = any (${scope.keluar}::uuid[]))) c
       join fakta_orang o on o.individu_id = c.individu_id and o.kode_kabkota = c.kode_kabkota and o.hilang is null
       union all
-      select id, kode_kabkota, null, created_at, false, true, null, null from (${toldBy(scope, own, refusesSql)}) t
+      select id, kode_kabkota, null, created_at, false, true, null, null, false from (${toldBy(scope, own, refusesSql)}) t
+      union all
+      select asal_id, kode_kabkota, null, null, false, null, null, null, true from fakta_program
+      where kode_kabkota = ${scope.kode_kabkota} and program = ${program} and hal = 'pulih' and asal_id is not null
       union all ${decidedSql(scope, decided)}) w
     group by id, kode_kabkota`
 }

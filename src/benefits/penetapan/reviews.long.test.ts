@@ -43,6 +43,7 @@ await createRecipients(regency, [
   'Pak Joko',
   'Bu Wati',
   'Rudi',
+  'Pak Yanto',
 ])
 const tarno = await appointElsewhere(regency, 'tarno', '3301')
 const sistem = actor('sistem')
@@ -167,7 +168,7 @@ test('a review that found her eligible is over: on her page at once, and in the 
   assert.deepEqual(await read('Bu Tuti'), ['ditinjau'])
   assert.deepEqual(await clearReviews(), ['Bu Tuti'])
   assert.deepEqual(await read('Bu Tuti'), ['masuk_kuota'])
-  await remove(['Pak Umar', 'Pak Joko', 'Bu Wati'], '2027-01')
+  await remove(['Pak Umar', 'Pak Joko', 'Bu Wati', 'Pak Yanto'], '2027-01')
   await decide('2027-01')
   assert.deepEqual(await read('Bu Tuti', 'Pak Karto'), ['masuk_kuota', 'dikecualikan'])
   assert.deepEqual(await clearReviews(), [])
@@ -208,19 +209,38 @@ test('only the list that cuts a quota has those above it examined', async () => 
   assert.deepEqual(rows, [{ periode: '2027-05' }], 'and the list follows from its saved facts')
 })
 
-test('an exclusion goes along to another regency, and ends after twelve lists; a refusal does not end', async () => {
-  const move = { ...about('Rudi'), mulai: '2027-05-25', kode_kabkota_tujuan: '3301', sekeluarga: true }
+async function moveAway(nama: string): Promise<ReturnType<typeof personOf>> {
+  const move = { ...about(nama), mulai: '2027-05-25', kode_kabkota_tujuan: '3301', sekeluarga: true }
   const pindah_id = move.peristiwa_id
   await sendOffice(regency, 'budi', sendPindah, move)
   await sendOffice(regency, tarno, answerPindah, {
-    peristiwa_id: uuidFrom('jawab'),
+    peristiwa_id: uuidFrom('jawab', nama),
     pindah_id,
     setuju: true,
     kode_desa: '3301012001',
     bukti: SAID.bukti,
   })
   await runPindah(regency.setara, sistem)
-  const rudi = personOf(arrivedIdOf(pindah_id, individuOf('Rudi')), '3301')
+  return personOf(arrivedIdOf(pindah_id, individuOf(nama)), '3301')
+}
+
+test('who is restored after a move is no longer excluded there, and the place follows', async () => {
+  const yanto = await moveAway('Pak Yanto')
+  await take(regency, uuidFrom('kelayakan', 'Pak Yanto', 'BPNT'), 'budi', restoreKelayakan, {})
+  await runPindah(regency.setara, sistem)
+  assert.deepEqual(await factOf('menolak', yanto, '2027-06'), ['BPNT'], 'not by one officer')
+  await confirmChanges(regency)
+  const jobs = await owner.query(
+    `select payload from graphile_worker._private_jobs where payload::jsonb ? 'dipulihkan'`,
+  )
+  for (const { payload } of jobs.rows) await runPindah(regency.setara, sistem, payload)
+  assert.deepEqual(await factOf('menolak', yanto, '2027-06'), [])
+  const brought = await owner.query(`select individu_id, terakhir from pindah_program where program = 'BPNT'`)
+  assert.deepEqual(brought.rows, [{ individu_id: yanto.individu_id, terakhir: '2027-05' }])
+})
+
+test('an exclusion goes along to another regency, and ends after twelve lists; a refusal does not end', async () => {
+  const rudi = await moveAway('Rudi')
   assert.deepEqual(
     [await factOf('menolak', rudi, '2027-12'), await factOf('menolak', rudi, '2028-01')],
     [['BPNT'], []],

@@ -71,7 +71,7 @@ const ORDER: Readonly<Record<FactTable, readonly [string, ...string[]]>> = {
   fakta_orang: ['keluarga_id', 'individu_id'],
   fakta_keluarga: ['keluarga_id'],
   fakta_pecah: ['keluarga_id', 'asal_id'],
-  fakta_program: ['id', 'program', 'hal', 'asal_id'],
+  fakta_program: ['id', 'program', 'hal', 'asal_id', 'dari'],
 }
 /** Rows that are read at once, about. A large regency has millions. */
 const AT_ONCE = 500_000

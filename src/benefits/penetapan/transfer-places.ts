@@ -11,16 +11,30 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Listed } from './programs.ts'
 import type { Scope } from './scope.ts'
-import { findListedFamilies, listPayees } from './split-families.ts'
+import { findDepartures, type Departure } from './find-departures.ts'
+import { findUnmerged, findLostByMerge } from './unmerged.ts'
+import { DTKS } from './rule.ts'
 
-/** A place that needs a holder: its own is gone since the last list (`beralih`), or it came from another regency (`datang`). */
-interface Loose extends Belonging {
+/** A place of the last list, or one that came from another regency. */
+interface Place extends Belonging {
   program: string
-  hal: 'beralih' | 'datang'
+  /** Its holder there. */
   asal_id: string
   dari: string
+}
+
+/** A place that needs a holder: its own is gone (`beralih`), or it has arrived (`datang`). */
+interface Loose extends Place {
+  hal: 'beralih' | 'datang'
   pecah: boolean | null
   alasan: string | null
+}
+
+/** A row of `fakta_program`: the holder `id` gets a place. `pecah`: a new one, by a split; `pulih`: one that a merge took. */
+interface Transfer extends Pick<Loose, 'program' | 'dari'>, Partial<Pick<Loose, 'pecah' | 'alasan'>> {
+  id: string
+  hal: Loose['hal'] | 'pecah' | 'pulih'
+  asal_id: string | null
 }
 
 /** A living record, as the person that it stands for. */
@@ -29,31 +43,112 @@ interface Person extends Member {
   isLeaving: boolean
 }
 
-/** Finds who holds each loose place now, and keeps that among the list's facts. */
+/** Keeps among the list's facts where life events have taken each place. One without a row stays with its holder. */
 export async function transferPlaces(
   act: Pick<Act, 'tx'>,
   scope: Scope,
   programs: readonly Listed[],
 ): Promise<void> {
+  const { kode_kabkota } = scope
+  const departures = await findDepartures(act, scope)
+  const left = await findPlacesLeft(act, scope, departures)
+  if (!scope.daerah)
+    await listPayees(
+      act,
+      scope,
+      left.map(({ asal_id }) => asal_id),
+    )
+  const moved = await findHeirs(act, scope, programs)
+  const heirs = new Map(moved.map(({ program, asal_id, id }) => [`${program} ${asal_id}`, id]))
+  const unmerged = await findUnmerged(act, scope)
+  const returned = (await findLostByMerge(act, scope, unmerged)).map(
+    ({ program, id, dari, takenBy }): Transfer => {
+      return { program, id, dari, hal: 'pulih', asal_id: heirs.get(`${program} ${takenBy}`) ?? takenBy }
+    },
+  )
+  const known = await findListedFamilies(
+    act,
+    scope,
+    scope.daerah ? [] : departures.flatMap((one) => one.keluarga_id ?? []),
+  )
+  // who is without a family again after an unmerge has not split off
+  for (const { individu_id } of unmerged) known.add(individu_id)
+  const served = new Set(moved.map(({ program, id }) => `${program} ${id}`))
+  const parts = Map.groupBy(departures, ({ asal_id }) => asal_id)
+  const split = left
+    .filter(({ program }) => programs.some(({ rule }) => rule.program === program && !rule.isPersonal))
+    .flatMap(({ program, asal_id, dari }) =>
+      (parts.get(asal_id) ?? [])
+        .flatMap(({ keluarga_id }) => keluarga_id ?? [])
+        .filter((id) => !known.has(id) && !served.has(`${program} ${id}`))
+        .map((id): Transfer => ({ program, id, dari, hal: 'pecah', asal_id, pecah: true })),
+    )
+  const rows = [...moved, ...returned, ...split].map((one) => ({
+    pecah: null,
+    alasan: null,
+    ...one,
+    kode_kabkota,
+  }))
+  await insertRows(act.tx, 'fakta_program', rows)
+}
+
+async function findPlacesLeft(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, lalu }: Scope,
+  departures: readonly Departure[],
+): Promise<Place[]> {
+  if (departures.length === 0) return []
+  const { rows } = await sql<Place>`
+    select program, keluarga_id as asal_id, keluarga_id, individu_id, sejak as dari from penetapan_butir
+    where kode_kabkota = ${kode_kabkota} and periode = ${lalu} and nomor is not null
+      and keluarga_id = any (${departures.map(({ asal_id }) => asal_id)}::uuid[])`.execute(tx)
+  return rows
+}
+
+/** A family with a place and no listed member keeps it: whoever receives for it is listed. */
+async function listPayees(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota }: Scope,
+  families: readonly string[],
+): Promise<void> {
+  if (families.length === 0) return
+  const { rows } = await sql<{ individu_id: string }>`
+    update fakta_keluarga k set terdaftar = true, nik_sah = case when o.urutan < 4 then true end
+    from fakta_orang o
+    where k.kode_kabkota = ${kode_kabkota} and o.kode_kabkota = ${kode_kabkota} and o.individu_id = k.individu_id
+      and not k.terdaftar and o.keluar is null and k.keluarga_id = any (${families}::uuid[])
+    returning k.individu_id`.execute(tx)
+  if (rows.length > 0)
+    await sql`update fakta_orang set masuk = true
+      where kode_kabkota = ${kode_kabkota} and individu_id = any (${rows.map((row) => row.individu_id)}::uuid[])`.execute(
+      tx,
+    )
+}
+
+async function findHeirs(
+  act: Pick<Act, 'tx'>,
+  scope: Scope,
+  programs: readonly Listed[],
+): Promise<Transfer[]> {
   const { kode_kabkota, lalu } = scope
   const loose = new Map<Listed, Loose[]>()
   for (const own of programs) loose.set(own, await findLoose(act, scope, own))
   const all = [...loose.values()].flat()
-  if (all.length === 0) return
+  if (all.length === 0) return []
   const families = all.map(({ keluarga_id }) => keluarga_id)
   const belonging = await findBelonging(act, { kode_kabkota, periode: lalu ?? '' }, 'keluarga_id', families)
   const people = await findLiving(act, scope, [...all, ...belonging])
   const former = Map.groupBy(belonging, ({ keluarga_id }) => keluarga_id)
-  const known = await findListedFamilies(act.tx, scope, [
+  const known = await findListedFamilies(act, scope, [
     ...families,
     ...Array.from(people.values(), (one) => one.keluarga_id),
   ])
-  const rows: object[] = []
+  const rows: Transfer[] = []
   const toList = new Set<string>()
   for (const [{ rule, asksRegister }, places] of loose)
     for (const place of places) {
       const { program, hal, asal_id, dari, pecah, alasan } = place
-      const fact = { program, hal, asal_id, dari, pecah, alasan, kode_kabkota }
+      const fact = { program, hal, asal_id, dari, pecah, alasan }
       const payee = people.get(place.individu_id)
       const others = (former.get(place.keluarga_id) ?? [])
         .flatMap(({ individu_id }) => people.get(individu_id) ?? [])
@@ -69,12 +164,12 @@ export async function transferPlaces(
       if (asksRegister && !payee?.isLeaving && (hal === 'datang' || known.has(place.keluarga_id)))
         toList.add(id)
       if (hal === 'beralih') continue
-      // no list here has the family yet, so followFamilies cannot see it split
+      // no list here has the family yet, so findDepartures cannot see it split
       for (const part of new Set(members.map(({ keluarga_id }) => keluarga_id)))
         if (part !== id && !known.has(part)) rows.push({ id: part, ...fact, asal_id: null, pecah: true })
     }
-  await insertRows(act.tx, 'fakta_program', rows)
-  if (toList.size > 0) await listPayees(act.tx, scope, sql`k.keluarga_id = any (${[...toList]}::uuid[])`)
+  await listPayees(act, scope, [...toList])
+  return rows
 }
 
 async function findLoose(
@@ -114,4 +209,18 @@ async function findLiving(
     from fakta_orang where kode_kabkota = ${kode_kabkota} and hilang is null
       and individu_id = any (${asked.map(({ individu_id }) => individu_id)}::uuid[])`.execute(tx)
   return new Map(rows.map((row) => [row.record_id, row]))
+}
+
+/** Those of these families that last month's list had already: what they get, was decided by their own data. */
+async function findListedFamilies(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, lalu }: Scope,
+  families: readonly string[],
+): Promise<Set<string>> {
+  if (families.length === 0) return new Set()
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select distinct keluarga_id from penetapan_butir
+    where kode_kabkota = ${kode_kabkota} and program = ${DTKS} and keluarga_id = any (${families}::uuid[])
+      and periode = ${lalu ?? ''}`.execute(tx)
+  return new Set(rows.map((row) => row.keluarga_id))
 }

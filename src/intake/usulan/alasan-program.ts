@@ -105,6 +105,14 @@ export const ALASAN_PROGRAM = {
     dasar: OWN,
     bukti: 'Tempat di daftar terakhir daerah asal.',
   },
+  'program.menunggu_tempat': {
+    dasar: OWN,
+    bukti: 'Tempat keluarga asal di daftar terakhir.',
+  },
+  'program.menunggu_penerima': {
+    dasar: OWN,
+    bukti: 'Daftar terakhir dan anggota keluarga yang tercatat.',
+  },
   'program.menunggu_bpjs': {
     dasar: OWN,
     bukti: 'Tempat di PBI-JKN yang belum dinyatakan aktif oleh BPJS.',

@@ -2431,6 +2431,8 @@ export const COLUMNS = {
     keluarga_id: 'uuid',
     nilai_enc: 'bytea',
     pecah: 'boolean',
+    ditahan: 'text',
+    ditahan_sejak: 'text',
   },
   ponsel: {
     ponsel_id: 'uuid',
@@ -2495,6 +2497,7 @@ export const COLUMNS = {
     nilai_enc: 'bytea',
     ditanya: 'uuid[]',
     tersegel_id: 'uuid',
+    waktu: 'timestamp with time zone',
     kode_kabkota: 'text',
   },
   rancangan: {

@@ -2636,6 +2636,8 @@ export interface PindahProgram {
   keluarga_id: string | null
   nilai_enc: Buffer | null
   pecah: boolean | null
+  ditahan: string | null
+  ditahan_sejak: string | null
 }
 
 export interface Ponsel {
@@ -2705,6 +2707,7 @@ export interface Ramalan {
   nilai_enc: Buffer
   ditanya: string[]
   tersegel_id: string | null
+  waktu: Generated<Date>
   kode_kabkota: string
 }
 

@@ -6,6 +6,7 @@ import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/progra
 import { isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { findBarred } from './barred.ts'
 import type { Moved } from './carry-out-pindah.ts'
+import { isExcludedSql } from '../../core/penduduk/awaited.ts'
 
 /** Exclusions go along to the new family `tujuan_id`, and end when they would have. Call it before the people leave. */
 export async function carryExclusions(
@@ -40,4 +41,18 @@ export async function carryExclusions(
     ]
   })
   await insertRows(act.tx, 'kelayakan_pindah', rows, sql`do nothing`)
+}
+
+/** Lifts the exclusions that went along, and whose case no longer excludes in the regency where it stayed. */
+export async function liftExclusions({ tx }: Act): Promise<void> {
+  const carried = await sql<{ asal_id: string }>`select distinct asal_id from kelayakan_pindah`.execute(tx)
+  if (carried.rows.length === 0) return
+  const { rows } = await sql<{ perkara_id: string }>`
+    select p.perkara_id from perkara p
+    where p.perkara_id = any (${carried.rows.map(({ asal_id }) => asal_id)}::uuid[]) and not ${isExcludedSql('p')}`.execute(
+    tx,
+  )
+  await sql`delete from kelayakan_pindah where asal_id = any (${rows.map((one) => one.perkara_id)}::uuid[])`.execute(
+    tx,
+  )
 }

@@ -18,7 +18,7 @@ import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import { findMembers, passHead } from '../../core/penduduk/head-keluarga.ts'
 import { findBahasaBulk } from '../../core/penduduk/bahasa-store.ts'
 import { findKeluarga } from './enter-keluarga.ts'
-import { bringAid, leaveAid } from './bring-aid.ts'
+import { bringAid } from './bring-aid.ts'
 import { bringEvents } from './bring-events.ts'
 import { copyDesil } from './copy-desil.ts'
 import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
@@ -31,6 +31,7 @@ import { reviewOfficers } from '../../core/petugas/review-officers.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { carryExclusions } from './carry-exclusions.ts'
 import { enqueueArrears } from '../../core/kepesertaan/hak/arrears.ts'
+import { carryOwed } from './carry-places.ts'
 
 /** People who have moved together, with their old records and the new one. */
 export interface Moved {
@@ -137,7 +138,7 @@ async function carryOutRecorded(
     if (await hasOpenCase(act, records)) return
     await leave(act, pindah, movers, [...rows.values()])
     const moved: Moved = { ...movedOf(pindah, movers), isOutside: true }
-    await leaveAid(act, moved, movers.keluarga_id)
+    await carryOwed(act, moved, movers.keluarga_id)
     await follow(act, moved)
     // proposals from before, which nobody could answer
     for (const [one, answer] of await findOpenPindah(act))

@@ -12,6 +12,8 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Moved } from './carry-out-pindah.ts'
+import { findMembers } from '../../core/penduduk/head-keluarga.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
 
 /** A place of the last list, or one that came from elsewhere since. */
 interface Place extends Belonging {
@@ -22,6 +24,8 @@ interface Place extends Belonging {
   tempat_id: string | null
   pecah: boolean | null
   nilai_enc: Buffer | null
+  ditahan: string | null
+  ditahan_sejak: string | null
   isArrival: boolean
 }
 
@@ -78,12 +82,37 @@ export async function carryPlaces(act: Act, moved: Moved, { whole, keluarga_id }
   await insertRows(act.tx, 'pindah_program', [...carried, ...shared], sql`do nothing`)
 }
 
-export function isOfFamily({ program }: { program: string }): boolean {
+/** Places that the next list was to give back through these people go along. A family's go to its head, if somebody stays. */
+export async function carryOwed(
+  act: Act,
+  { from, to, people, isOutside }: Omit<Moved, 'pindah_id'>,
+  old: string | null,
+): Promise<void> {
+  const stays = old === null ? [] : await findMembers(act, old, from)
+  const head = stays.find((one) => one.hubungan_keluarga === HUBUNGAN.kepala_keluarga) ?? stays[0]
+  const terakhir = await findLastMonth(act, from)
+  for (const { records, individu_id } of people) {
+    const own = sql`kode_kabkota = ${from} and individu_id = any (${records}::uuid[])`
+    const { rows } = await sql<Pick<Place, 'program' | 'sejak' | 'terakhir'>>`
+      select program, min(sejak) as sejak, max(terakhir) as terakhir from (
+        select program, sejak, terakhir from pindah_program where ${own} and dipakai is null and keluarga_id is null
+        union all select program, dari, ${terakhir}::text from kelayakan_utang where ${own} and sampai is null) t
+      group by program`.execute(act.tx)
+    const carried = rows.flatMap((row) => {
+      if (head && isOfFamily(row)) return { ...row, individu_id: head.individu_id, kode_kabkota: from }
+      return isOutside ? [] : { ...row, individu_id, kode_kabkota: to }
+    })
+    await insertRows(act.tx, 'pindah_program', carried, sql`do nothing`)
+  }
+}
+
+function isOfFamily({ program }: { program: string }): boolean {
+  if (program === 'DTKS') return false
   return !isProgramBantuan(program) || PROGRAM_BANTUAN[program].unit === 'keluarga'
 }
 
 /** '' before the first list. */
-export async function findLastMonth({ tx }: Act, kode_kabkota: string): Promise<string> {
+async function findLastMonth({ tx }: Act, kode_kabkota: string): Promise<string> {
   const { rows } = await sql<{ periode: string | null }>`
     select max(periode) as periode from penetapan_kabkota where kode_kabkota = ${kode_kabkota}`.execute(tx)
   return rows[0]?.periode ?? ''
@@ -101,13 +130,16 @@ async function findPlaces(
     and (l.individu_id = any (${records}::uuid[]) or l.keluarga_id = any (${families}::uuid[]))`
   const { rows } = await sql<Place>`
     select l.program, l.keluarga_id, l.individu_id, l.sejak, l.periode as terakhir, null::uuid as tempat_id,
-      null::boolean as pecah, n.nilai_enc, false as "isArrival"
+      null::boolean as pecah, n.nilai_enc, s.ditahan, s.sejak as ditahan_sejak, false as "isArrival"
     from penetapan_butir l
     left join penetapan_nilai n on n.kode_kabkota = l.kode_kabkota and n.program = l.program
       and n.keluarga_id = l.keluarga_id and n.individu_id = l.individu_id and n.periode = l.periode
+    left join nilai_sebab s on s.kode_kabkota = l.kode_kabkota and s.program = l.program
+      and s.keluarga_id = l.keluarga_id and s.individu_id = l.individu_id and s.periode = l.periode
     where ${isTheirs} and l.periode = ${periode} and l.nomor is not null
     union all
-    select program, keluarga_id, individu_id, sejak, terakhir, tempat_id, pecah, nilai_enc, true from pindah_program l
+    select program, keluarga_id, individu_id, sejak, terakhir, tempat_id, pecah, nilai_enc, ditahan, ditahan_sejak, true
+    from pindah_program l
     where ${isTheirs} and dipakai is null and keluarga_id is not null
     order by sejak, keluarga_id`.execute(tx)
   return rows
@@ -156,7 +188,7 @@ async function takeAway(
 
 /** What `pindah_program` keeps of a place that this new record carries. */
 async function toArrival(act: Act, { from, to }: Moved, place: Place, individu_id: string): Promise<object> {
-  const { program, sejak, terakhir, pecah, isArrival } = place
+  const { program, sejak, terakhir, pecah, ditahan, ditahan_sejak, isArrival } = place
   const sealedFor = (id: string): Valued => ({ keluarga_id: id, individu_id: id, program, periode: terakhir })
   const before = isArrival ? sealedFor(place.individu_id) : { ...place, periode: terakhir }
   const nilai_enc =
@@ -166,5 +198,5 @@ async function toArrival(act: Act, { from, to }: Moved, place: Place, individu_i
     (one) => one.berjalan && one.program === program && one.individu_id === place.individu_id,
   )
   const tempat_id = entry?.tempat_id ?? place.tempat_id
-  return { sejak, terakhir, tempat_id, nilai_enc, pecah, kode_kabkota: to }
+  return { sejak, terakhir, tempat_id, nilai_enc, pecah, ditahan, ditahan_sejak, kode_kabkota: to }
 }

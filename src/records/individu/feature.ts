@@ -48,6 +48,7 @@ import { exposedWork } from './exposed-records.ts'
 import { rankingWork, askRankWork } from './look-unranked.ts'
 import { recordKuasa, chooseWakil } from './record-kuasa.ts'
 import { unpayableWork } from './unpayable-work.ts'
+import { unansweredWork } from './unanswered-work.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
   await deleteOldFoto(deps, sistem)
@@ -106,7 +107,16 @@ export const feature: Feature<unknown, { alamat: string }> = {
     pekerjaan: chooseCode('pekerjaan'),
     program_bantuan: chooseProgram,
   },
-  work: [visitsWork, movesWork, exposedWork, deathsWork, rankingWork, askRankWork, unpayableWork],
+  work: [
+    visitsWork,
+    movesWork,
+    exposedWork,
+    deathsWork,
+    rankingWork,
+    askRankWork,
+    unpayableWork,
+    unansweredWork,
+  ],
   menu: [
     KEMATIAN_SECTION,
     {

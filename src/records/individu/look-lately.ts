@@ -11,6 +11,7 @@ import { lookPindah } from './look-pindah.ts'
 import { lookExposed } from './exposed-records.ts'
 import { VILLAGE_NAME, joinVillage } from '../../core/wilayah/former-villages.ts'
 import { lookUnpayable } from './unpayable-work.ts'
+import { lookUnanswered } from './unanswered-work.ts'
 
 /** Neither list can be paged or filtered: nobody browses the register. */
 const MOST = 10
@@ -30,7 +31,12 @@ interface Listed {
 
 /** The people with whom this officer is likely to go on, and the moves between regencies that wait. */
 export async function lookIndividu(act: Act): Promise<Look> {
-  const moves = [...(await lookExposed(act)), ...(await lookUnpayable(act)), ...(await lookPindah(act))]
+  const moves = [
+    ...(await lookExposed(act)),
+    ...(await lookUnpayable(act)),
+    ...(await lookPindah(act)),
+    ...(await lookUnanswered(act)),
+  ]
   if (!PERAN_CARI.includes(act.actor.peran)) return { sections: moves }
   const opened: Section = {
     title: 'Yang Anda buka sejak kemarin',

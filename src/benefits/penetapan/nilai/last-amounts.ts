@@ -2,12 +2,12 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { sql, type RawBuilder } from 'kysely'
 import { withPlan } from '../../../platform/db/plans.ts'
 import type { HoldCause } from './settle-amount.ts'
-import { type Valued, openAmount, openAmounts } from '../../../core/kepesertaan/hak/sealed-amount.ts'
+import { type Valued, openAmounts } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import type { Scope } from '../scope.ts'
 import type { Listed } from '../programs.ts'
 import { readDecided } from '../../program/published-store.ts'
 import { lastLines, arrivalsSql } from '../places.ts'
-import { monthOf, addPeriode } from '../../../core/periode/wib.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
 import { holderOf } from '../../../core/kepesertaan/hak/entries.ts'
 
 /** A place of this month's list, with what its rule gives. */
@@ -25,10 +25,8 @@ export interface LastAmount {
   ditahan: HoldCause | null
   /** The months whose ages and rule may have given it, the likeliest first. */
   months: readonly string[]
-  /** The place is new, and the amount is that of this family, from which its own has split. */
-  splitFrom?: string
-  /** Who held the place in the last list, if another does now. */
-  transferredFrom?: string
+  /** The place is new, and the amount is that of the family from which its own has split. */
+  isSplitOff?: boolean
 }
 
 /** A place's stored amount in one list, and why it is held. */
@@ -39,9 +37,6 @@ export interface StoredAmount extends Valued {
 }
 
 type Reader = Pick<Act, 'tx' | 'keystore'>
-
-/** An amount may arrive from another regency held, without the month that gave it. */
-const ARRIVAL_MONTHS_BACK = [0, 3, 12]
 
 /** By holder of today: the amount follows a place through transfers, moves and interruptions. Of two places the higher counts. */
 export async function findLastAmounts(
@@ -59,12 +54,9 @@ export async function findLastAmounts(
   if (listed.size === 0 && own.isFirst) return found
   const links = await findLinks(act, scope, own)
   for (const { id, hal, asal_id } of links) {
-    const origin = hal === 'beralih' && listed.get(asal_id)
-    if (origin) offer(id, { ...origin, transferredFrom: asal_id })
-  }
-  for (const { id, hal, asal_id } of links) {
-    const origin = hal === 'pecah' && !found.has(id) && listed.get(asal_id)
-    if (origin) offer(id, { ...origin, splitFrom: asal_id })
+    const origin = listed.get(asal_id)
+    if (origin && hal === 'beralih') offer(id, origin)
+    if (origin && hal === 'pecah' && !found.has(id)) offer(id, { ...origin, isSplitOff: true })
   }
   const restored = new Set(links.flatMap(({ id, hal }) => (hal === 'kembali' ? id : [])))
   // earlier releases listed a place without a component at Rp0
@@ -119,23 +111,24 @@ export async function findListedAmounts(
   return found
 }
 
-function openStored(act: Reader, { rule }: Listed, rows: readonly StoredAmount[]): [string, LastAmount][] {
+function openStored(
+  act: Reader,
+  { rule }: Listed,
+  rows: readonly (StoredAmount & { id?: string })[],
+): [string, LastAmount][] {
   const amounts = openAmounts(act, rows)
   return rows.map((row, at) => {
     const { ditahan, sejak, periode } = row
     const months = ditahan && sejak ? [sejak, monthOf(periode)] : [monthOf(periode)]
-    return [holderOf(rule.isPersonal, row), { jumlah: amounts[at] ?? 0, ditahan, months }]
+    return [row.id ?? holderOf(rule.isPersonal, row), { jumlah: amounts[at] ?? 0, ditahan, months }]
   })
 }
 
 async function findArrived(act: Reader, scope: Scope, own: Listed): Promise<[string, LastAmount][]> {
-  const { rows } = await sql<Valued & { id: string; nilai_enc: Buffer }>`
-    select id, individu_id as keluarga_id, individu_id, program, terakhir as periode, nilai_enc
+  const { rows } = await sql<StoredAmount & { id: string }>`
+    select id, individu_id as keluarga_id, individu_id, program, terakhir as periode, nilai_enc, ditahan, ditahan_sejak as sejak
     from (${arrivalsSql(scope, own)}) a where nilai_enc is not null`.execute(act.tx)
-  return rows.map((row) => {
-    const months = ARRIVAL_MONTHS_BACK.map((back) => addPeriode(monthOf(row.periode), -back))
-    return [row.id, { jumlah: openAmount(act, row, row.nilai_enc), ditahan: null, months }]
-  })
+  return openStored(act, own, rows)
 }
 
 interface Link {
@@ -147,9 +140,7 @@ interface Link {
 async function findLinks({ tx }: Reader, { kode_kabkota }: Scope, { rule }: Listed): Promise<Link[]> {
   const { rows } = await sql<Link>`
     select id, hal, coalesce(asal_id, id) as asal_id from fakta_program
-    where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and hal in ('beralih', 'kembali')
-    union all
-    select keluarga_id, 'pecah', asal_id from fakta_pecah where kode_kabkota = ${kode_kabkota}
+    where kode_kabkota = ${kode_kabkota} and program = ${rule.program} and hal in ('beralih', 'kembali', 'pecah')
     order by asal_id`.execute(tx)
   return rows
 }

@@ -16,8 +16,6 @@ export interface Prices {
   carried: number
   /** The lowest amount that was announced in time. */
   announced: number | null
-  /** What families that have split from it get for their members. */
-  takenAlong: number
   /** The programme's cheapest component. */
   least: number
   isSplitOff: boolean
@@ -52,11 +50,11 @@ function payCounted({ sure, last, earlier, carried, announced }: Prices): Paid {
   return { jumlah, ditahan: carried > sure ? 'data_kurang' : 'tenggang' }
 }
 
-/** Only a review ends a place, and none is worth nothing. But no component is paid twice, or after its letter. */
-function payEmpty({ last, least, takenAlong, isSplitOff, hasEnded, heldBefore }: Prices): Paid {
+/** Only a review ends a place, and none is worth nothing. It keeps what its own members have outgrown, and nothing for who has left. */
+function payEmpty({ last, least, earlier, isSplitOff, heldBefore }: Prices): Paid {
   if (last === 0) return { jumlah: least, ditahan: 'terendah' }
   if (heldBefore === 'terendah' && !isSplitOff) return { jumlah: last, ditahan: 'terendah' }
   const lowest = Math.min(least, Math.ceil(last / 2))
-  const kept = isSplitOff || (hasEnded && heldBefore !== 'tanpa_komponen') ? 0 : last - takenAlong
+  const kept = isSplitOff ? 0 : earlier
   return kept > lowest ? { jumlah: kept, ditahan: 'tanpa_komponen' } : { jumlah: lowest, ditahan: 'terendah' }
 }

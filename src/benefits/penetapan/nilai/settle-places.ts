@@ -56,9 +56,7 @@ export async function settlePlaces(
   const least = Math.min(...rule.komponen.map(({ jumlah }) => jumlah).filter((jumlah) => jumlah > 0))
   // the regent signs the rate with the names, and what is signed is paid
   const isDecreed = scope.daerah !== undefined && rule.komponen.length === 0
-  const takenAlong = new Map<string, number>()
-  const splitFirst = places.toSorted((a, b) => Number(!a.last.splitFrom) - Number(!b.last.splitFrom))
-  return splitFirst.map(({ last, members, ...place }) => {
+  return places.map(({ last, members, ...place }) => {
     const basis = pickBasis(months, ended, { last, members })
     const floors = isDecreed ? [place.sure] : due.get(place.id)?.map(({ jumlah }) => jumlah)
     const settled = settleAmount({
@@ -67,15 +65,12 @@ export async function settlePlaces(
       earlier: basis.jumlah,
       carried: priceCarried(rule, ended, members, basis.members),
       announced: floors ? Math.min(...floors) : null,
-      takenAlong: takenAlong.get(last.transferredFrom ?? place.id) ?? 0,
       least: Number.isFinite(least) ? least : 0,
-      isSplitOff: last.splitFrom !== undefined,
+      isSplitOff: last.isSplitOff === true,
       hasEnded:
         priceMembers(basis.rule, new Map(), basis.members) > priceMembers(basis.rule, ended, basis.members),
       heldBefore: last.ditahan,
     })
-    if (last.splitFrom && settled.ditahan !== 'terendah')
-      takenAlong.set(last.splitFrom, (takenAlong.get(last.splitFrom) ?? 0) + settled.jumlah)
     const isSeen = basis.members.map((one) => !isSealed(one))
     const priceSeen = (by: Program, all: readonly MemberRow[]): number =>
       priceMembers(

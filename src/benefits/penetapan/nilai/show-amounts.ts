@@ -8,6 +8,7 @@ import { holderOf } from '../../../core/kepesertaan/hak/entries.ts'
 import { monthOf, periodeOf } from '../../../core/periode/wib.ts'
 import type { Program } from '../../program/program.ts'
 import { findFamily } from '../../program/known.ts'
+import { listPeriod } from '../owed-months.ts'
 
 /**
  * Could a family's amount tell its reader of somebody who hides? Also true for who has just left for another regency, so that the
@@ -75,11 +76,18 @@ export async function findAmountNotes(
     order by periode`.execute(tx)
   return ({ program, jumlah, decided, whose }) => {
     const list = decided?.periode ?? ''
-    return rows
+    const notes = rows
       .filter((row) => row.program === program.program && whose.includes(holderOf(program.isPersonal, row)))
       .filter(({ isComing, periode }) => (isComing ? periode > list : periode === list && jumlah !== null))
       .filter(({ kind }, at, all) => all.findIndex((one) => one.kind === kind) === at)
       .map(({ kind, periode }) => ({ kind, periode: monthOf(periode) }))
+    // an earlier list of the quarter may have paid all of it, at its own amount
+    const isWithin =
+      jumlah !== null &&
+      list !== '' &&
+      program.komponen.length > 0 &&
+      listPeriod(program.program, monthOf(list))[0] !== list
+    return isWithin ? [...notes, { kind: 'tahap', periode: monthOf(list) }] : notes
   }
 }
 

@@ -14,6 +14,7 @@ import { findPayments, type Payment } from '../../../benefits/pembayaran/payment
 import { nameOfProgram, FOR_PEOPLE } from '../../../benefits/program/load-programs.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFollowed, type Followed } from '../../../core/kepesertaan/follow-payees.ts'
+import { findPayeesAway } from '../../../benefits/penetapan/since-list.ts'
 
 /** What a family receives, as far as this officer may read it. */
 export interface Aid {
@@ -22,6 +23,8 @@ export interface Aid {
   payments: readonly Payment[]
   /** Programmes whose recipient for the family is protected: they count as that person's. */
   withheld: readonly string[]
+  /** Payees who have left the household. */
+  away: readonly string[]
 }
 
 /** The aid and payments of a family and of the people whom its page shows. */
@@ -51,7 +54,13 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
     // other news gives a reason, and an amount tells how many members count, and for what
     .filter(({ program, keadaan }) => !withheld.includes(program) && (!isNeighbour || keadaan === 'dibayar'))
     .map((one) => (isNeighbour || hasHidden || !isOwn(one) ? { ...one, jumlah: null } : one))
-  return { receives, payments, withheld }
+  const payees = receives.flatMap(({ penerima_id }) => penerima_id ?? [])
+  return {
+    receives,
+    payments,
+    withheld,
+    away: await findPayeesAway(act, { individuIds, kode_kabkota }, payees),
+  }
 }
 
 /** The people whom the page shows, and those of these payees who are not protected: they may have died or left since. */
@@ -72,7 +81,7 @@ export async function findPlainRecipients(
 }
 
 /** One row for each programme and state, with its last payment. */
-export function lookAid(family: Family, { receives, payments }: Aid): Section {
+export function lookAid(family: Family, { receives, payments, away }: Aid): Section {
   if (receives.length === 0) return { title: say('keluarga.tanpa_bantuan'), rows: [] }
   const groups = Map.groupBy(receives, ({ program, status, isFollowed }) =>
     [program, status, isFollowed].join(),
@@ -94,7 +103,9 @@ export function lookAid(family: Family, { receives, payments }: Aid): Section {
         program === first.program &&
         (individu_id === null || group.some((one) => [null, individu_id].includes(holderOf(one)))),
     )
-    return [[formatProgram(first.program), formatHolders(family, group), state, formatLastPayment(own)]]
+    const isAway = group.every(({ penerima_id }) => away.includes(penerima_id ?? ''))
+    const holders = isAway ? say('keluarga.orang_luar') : formatHolders(family, group)
+    return [[formatProgram(first.program), holders, state, formatLastPayment(own)]]
   })
   const columns = [say('label.program'), say('label.untuk'), say('label.keadaan'), say('keluarga.dibayar')]
   return { title: say('keluarga.bantuan'), columns, rows }

@@ -15,7 +15,7 @@ import { findRounds, insertRound, type Round } from './rounds.ts'
 
 /** Where a new holder's place comes from: a holder of the last round, another regency, or a split. */
 export type Origin =
-  | { sebab: 'beralih'; asal_id: string }
+  | { sebab: 'beralih' | 'kembali'; asal_id: string }
   | { sebab: 'datang'; tempat_id: string | null }
   | { sebab: 'pecah' }
 
@@ -110,7 +110,7 @@ function startPlaces(
   const taken = new Set(past.filter(({ berjalan }) => berjalan).map(({ tempat_id }) => tempat_id))
   for (const { tempat_id } of ended) taken.delete(tempat_id)
   const findKnown = (holder: string, origin: Origin | undefined): string | null | undefined => {
-    if (origin?.sebab === 'beralih') return left.get(origin.asal_id)
+    if (origin?.sebab === 'beralih' || origin?.sebab === 'kembali') return left.get(origin.asal_id)
     return origin?.sebab === 'datang' ? origin.tempat_id : interrupted.get(holder)
   }
   return begun.map((line) => {

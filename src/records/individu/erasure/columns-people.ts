@@ -63,7 +63,7 @@ export const PEOPLE: Declarations = {
       },
     },
   },
-  pindah_program: { stays: 'sejak terakhir dipakai nilai_enc' },
+  pindah_program: { stays: 'sejak terakhir dipakai nilai_enc ditahan ditahan_sejak' },
   kelompok: { mentions: { column: 'kontak_enc', id: 'kelompok_id', key: 'kelompok_id' }, nobody: 'nama' },
   anomali_individu: { stays: 'kode' },
 

@@ -1,0 +1,78 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import type { OwnFamily } from '../program/own-family.ts'
+import type { Decided } from './find-aid.ts'
+import { findFamilyChanges } from '../../records/individu/family-changes.ts'
+import { findTakenOver } from '../program/daerah.ts'
+import { DTKS } from './rule.ts'
+
+/**
+ * The payees of a family's places who live outside the reader's household. One who has left, moved or is sealed looks the
+ * same; only people who hide together count as one household. A dead payee's aid is still the family's.
+ */
+export async function findPayeesAway(
+  act: Act,
+  family: Omit<OwnFamily, 'keluarga_id'>,
+  payees: readonly string[],
+): Promise<string[]> {
+  const { individuIds, kode_kabkota } = family
+  const others = payees.filter((id) => !individuIds.includes(id))
+  if (others.length === 0) return []
+  const { rows } = await withScope(act, SCOPE.protected, () =>
+    sql<{ individu_id: string; isSealed: boolean; isAway: boolean }>`
+      select individu_id, protection_level = 'tersegel' as "isSealed", status_hidup in ('hidup', 'pindah')
+        and coalesce(digabung_ke, individu_id) <> all (${individuIds}::uuid[]) as "isAway"
+      from individu where kode_kabkota = ${kode_kabkota} and individu_id = any (${[...others, ...individuIds]}::uuid[])`.execute(
+      act.tx,
+    ),
+  )
+  const isHiding = rows.some((one) => one.isSealed && individuIds.includes(one.individu_id))
+  return rows.filter((one) => (one.isSealed ? !isHiding : one.isAway)).map(({ individu_id }) => individu_id)
+}
+
+/** The programmes whose next list gives a new family a place, because it came out of one that has it and no change waits. */
+export async function findPromised(
+  act: Act,
+  family: OwnFamily,
+  lists: readonly Decided[],
+): Promise<string[]> {
+  const { keluarga_id, individuIds, kode_kabkota } = family
+  const changes = lists.length === 0 ? [] : await findFamilyChanges(act, [kode_kabkota], individuIds)
+  const founding = changes.find(({ tujuan_id, pendiri }) => pendiri && tujuan_id === keluarga_id)
+  if (!founding) return []
+  const { rows } = await withScope(act, SCOPE.reviews, () =>
+    sql<Record<'program' | 'individu_id' | 'periode' | 'keluarga_id', string>>`
+      select program, periode, keluarga_id, individu_id from penetapan_butir
+      where kode_kabkota = ${kode_kabkota} and periode = any (${lists.map(({ periode }) => periode)}::text[])
+        and program = any (${[DTKS, ...lists.map(({ program }) => program)]}::text[])
+        and keluarga_id = any (${[keluarga_id, ...changes.map(({ asal_id }) => asal_id)]}::uuid[])
+        and (nomor is not null or alasan = 'dtks.ditetapkan')
+        and not exists (select u.ubahan_id from ubahan u where u.tentang_id = any (${individuIds}::uuid[])
+          and u.kode_kabkota = ${kode_kabkota} and u.hal = 'anggota' and u.pemutus_id is null)`.execute(
+      act.tx,
+    ),
+  )
+  const local = await findTakenOver(act, kode_kabkota)
+  const listOrigins = ({ program, periode, waktu }: Decided): (string | undefined)[] => {
+    if (local.includes(program))
+      return individuIds.map(
+        (id) =>
+          changes.find((one) => one.individu_id === id && one.waktu > waktu && founding.waktu > waktu)
+            ?.asal_id,
+      )
+    const listed = rows.filter((one) => one.program === DTKS && one.periode === periode)
+    if (listed.some((one) => one.keluarga_id === keluarga_id)) return []
+    return listed.filter((one) => individuIds.includes(one.individu_id)).map((one) => one.keluarga_id)
+  }
+  return lists
+    .filter((list) =>
+      rows.some(
+        (one) =>
+          one.program === list.program &&
+          one.periode === list.periode &&
+          listOrigins(list).includes(one.keluarga_id),
+      ),
+    )
+    .map(({ program }) => program)
+}

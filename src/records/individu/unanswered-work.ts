@@ -1,0 +1,60 @@
+import { sql, type RawBuilder } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { say } from '../../platform/lib/language.ts'
+import { type Work, defineWork } from '../../core/work/work.ts'
+import { MOST_COUNTED } from '../../core/petugas/home.ts'
+import type { Section, Cell } from '../../core/perkara/look.ts'
+import { findRecordBulk, mayOpen } from './open-person.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+
+const READERS: readonly string[] = ['verifikator', 'kepala_opd']
+const MOST_SHOWN = 20
+
+/** A missing school or date of birth holds an amount for as long as nobody asks. It is late once the amount is held. */
+export const unansweredWork: Work = defineWork('ditanya', {
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/individu',
+  waiting: questionsSql,
+})
+
+interface Question {
+  individu_id: string
+  due: Date
+}
+
+/** The oldest questions, each as a link to its person. */
+export async function lookUnanswered(act: Act): Promise<Section[]> {
+  if (!READERS.includes(act.actor.peran)) return []
+  const questions = (await questionsSql(act).execute(act.tx)).rows.slice(0, MOST_SHOWN)
+  if (questions.length === 0) return []
+  const open: string[] = []
+  for (const person of await findRecordBulk(
+    act,
+    questions.map(({ individu_id }) => individu_id),
+  ))
+    if (await mayOpen(act, person)) open.push(...person.records)
+  const rows = questions.map(({ individu_id, due }, at): Cell[] => [
+    open.includes(individu_id)
+      ? { text: say('ditanya.buka', { nomor: at + 1 }), href: `/petugas/individu/${individu_id}` }
+      : say('catatan_bantuan.tanpa_nama'),
+    formatPeriode(periodeOf(due)),
+  ])
+  return [{ title: say('tugas.ditanya'), columns: [say('label.selanjutnya'), say('ditanya.mulai')], rows }]
+}
+
+/** Whose facts have changed since the forecast counts as answered, until the next one says otherwise. */
+function questionsSql({ actor }: Act): RawBuilder<Question> {
+  const oldest = actor.kabkota.split(',').map(
+    (kode) => sql`
+      select individu_id, mulai from (
+        select unnest(ditanya) as individu_id, mulai, waktu from (
+          select * from ramalan where kode_kabkota = ${kode} and ditanya <> '{}' order by mulai limit ${sql.lit(MOST_COUNTED)}) r) r
+      where not exists (select u.ubahan_id from ubahan u
+        where u.tentang_id = r.individu_id and u.kode_kabkota = ${kode} and u.hal = 'fakta' and u.waktu >= r.waktu)`,
+  )
+  return sql<Question>`
+    select individu_id, (min(mulai) || '-01')::timestamp at time zone 'Asia/Jakarta' as due
+    from (${sql.join(oldest, sql` union all `)}) q group by individu_id order by due, individu_id`
+}
