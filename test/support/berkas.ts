@@ -156,7 +156,7 @@ const PLACED = `
   select i.individu_id, a.keluarga_id, a.hubungan_keluarga as hubungan, i.status_hidup,
     (select to_jsonb(h) from (select lantai, dinding, atap, air, penerangan, daya, jamban, luas_lantai
       from hunian where keluarga_id = a.keluarga_id and kode_kabkota = i.kode_kabkota order by versi desc limit 1) h) as hunian,
-    (select to_jsonb(d) - '{keluarga_id,sumber,versi,tanggal,impor_id,kode_kabkota,segel}'::text[] from desil d
+    (select to_jsonb(d) - '{keluarga_id,sumber,versi,tanggal,impor_id,ubahan_id,kode_kabkota,segel}'::text[] from desil d
       where keluarga_id = a.keluarga_id and kode_kabkota = i.kode_kabkota order by tanggal desc, versi desc limit 1) as desil,
     array(select status from perkara p where p.individu_id = i.individu_id and p.kode_kabkota = i.kode_kabkota
       order by 1) as usulan

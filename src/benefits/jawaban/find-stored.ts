@@ -8,6 +8,7 @@ import { mayLeave } from '../pengesahan/izin-store.ts'
 import { STATED } from './efek.ts'
 import type { Found } from './find-people.ts'
 import { isForFamily, type Jawaban } from './jawaban.ts'
+import { findCountedSql } from '../../core/penduduk/ubahan/uploads.ts'
 
 /** An endorsed case that waits for the ministry. */
 export interface Waiting {
@@ -184,7 +185,7 @@ async function findFamilies(act: Act, kode_kabkota: string, people: readonly str
   return rows.map(({ keluarga_id }) => keluarga_id)
 }
 
-/** The latest decile of each of these families that has one. */
+/** The latest decile that counts, of each of these families that has one. */
 export async function findDesil(
   act: Act,
   kode_kabkota: string,
@@ -194,6 +195,7 @@ export async function findDesil(
   const { rows } = await sql<Rank & { keluarga_id: string; tanggal: string }>`
     select distinct on (keluarga_id) keluarga_id, desil, desil_sampai, tanggal from desil
     where keluarga_id = any (${families}::uuid[]) and kode_kabkota = ${kode_kabkota}
+      and ${await findCountedSql(act, kode_kabkota)}
     order by keluarga_id, tanggal desc, versi collate "C" desc`.execute(act.tx)
   return new Map(rows.map((row) => [row.keluarga_id, row]))
 }

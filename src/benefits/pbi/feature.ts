@@ -14,6 +14,7 @@ import { recordPerawatan } from './record-perawatan.ts'
 import { recordPeserta } from './record-peserta.ts'
 import { chooseUnanswered, recordSuratBpjs } from './record-surat-bpjs.ts'
 import { takePassedOn } from './take-passed-on.ts'
+import { linePbi } from './line-pbi.ts'
 
 export const feature: Feature = {
   acts: [
@@ -25,6 +26,7 @@ export const feature: Feature = {
     recordPeserta,
     proposePbi,
   ],
+  lines: { pbi: linePbi },
   nouns: { peserta: lookPeserta },
   choices: {
     anggota_pbi: chooseUninsured,

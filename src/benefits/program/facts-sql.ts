@@ -57,7 +57,7 @@ function keluargaSql(periode: string): RawBuilder<unknown> {
     sql.raw(`(select distinct keluarga_id, kode_kabkota from siapa) s
       join ${table} ${alias} on ${alias}.keluarga_id = s.keluarga_id and ${alias}.kode_kabkota = s.kode_kabkota`)
   return sql`keluarga as materialized (
-      select f.*, d.desil, d.desil_sampai, d.sumber as desil_sumber, d.tanggal as desil_tanggal,
+      select f.*, d.desil, d.desil_sampai, d.sumber as desil_sumber, d.tanggal as desil_tanggal, d.ubahan_id,
         h.tanpa_tempat_tinggal, h.kepala_tidak_bekerja, h.khawatir_makan, h.pangan_lebih_separuh, h.tanpa_belanja_pakaian,
         h.lantai_tanah, h.dinding_bambu, h.tanpa_jamban, h.listrik_450, h.sumber as hunian_sumber,
         h.tanggal_sumber as hunian_tanggal, ${sql.join(dwellingColumns(Object.keys(DWELLING_FACTS)))},
@@ -100,7 +100,8 @@ export function waitedSql(periode: string): RawBuilder<unknown> {
 /** Each family's rank in a month. `from` gives rows of `desil` as `d`. */
 export function desilSql(from: RawBuilder<unknown>, periode: string): RawBuilder<unknown> {
   return sql`
-    select distinct on (d.keluarga_id) d.keluarga_id, d.desil::int, d.desil_sampai::int, d.sumber, d.tanggal from ${from}
+    select distinct on (d.keluarga_id) d.keluarga_id, d.desil::int, d.desil_sampai::int, d.sumber, d.tanggal, d.ubahan_id
+    from ${from}
     where d.tanggal < ${`${nextPeriode(periode)}-01`}::date
     order by d.keluarga_id, d.tanggal desc, d.versi collate "C" desc, d.sumber collate "C"`
 }

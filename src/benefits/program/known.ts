@@ -5,6 +5,7 @@ import { monthOf } from '../../core/periode/wib.ts'
 import { factsSql } from './facts-sql.ts'
 import type { Known, Row } from './judge.ts'
 import { findMembers, type Family } from './members.ts'
+import { findDeciles } from '../../core/penduduk/ubahan/uploads.ts'
 
 /** One family's facts in a month. */
 export interface KnownFamily extends Omit<Known, 'individu'> {
@@ -34,13 +35,24 @@ export async function findKnown(
     select (select json_agg(o order by o.individu_id) from orang o) as orang, (select to_json(k) from keluarga k) as keluarga`.execute(
     act.tx,
   )
-  const { orang, keluarga } = rows[0] ?? {}
-  if (!orang || !keluarga) return null
+  const { orang, keluarga: stored } = rows[0] ?? {}
+  if (!orang || !stored) return null
+  const keluarga = stored['ubahan_id']
+    ? { ...stored, ...(await findCountedRank(act, family, periode)) }
+    : stored
   return {
     ...{ keluarga, hunian: keluarga, anggota: orang.filter(({ hidup }) => hidup === true) },
     people: new Map(orang.map((row) => [row.individu_id, row])),
     kode_desa: String(keluarga['kode_desa']),
   }
+}
+
+/** As in a list, no rule is asked about a decile that waits for a second person. */
+async function findCountedRank(act: Pick<Act, 'tx'>, family: Family, periode: string): Promise<Row> {
+  const deciles = (await findDeciles(act, family.kode_kabkota, [family])).get(family.keluarga_id)
+  const counted = deciles?.find(({ isOpen, tanggal }) => !isOpen && tanggal.slice(0, 7) <= periode)
+  const { desil = null, desil_sampai = null, sumber = null, tanggal = null } = counted ?? {}
+  return { desil, desil_sampai, desil_sumber: sumber, desil_tanggal: tanggal }
 }
 
 /** The family of today, by any record of the person; somebody without one is a family of one. */

@@ -33,9 +33,14 @@ export const ANSWER_COLUMNS = ['Program', 'Jawaban', 'Artinya', 'Menurut data'] 
 
 /**
  * Asks every programme, or the `only` one, about somebody who lives; null for others. Writes no audit entry: who shows the answers
- * does.
+ * does. `assumed` replaces facts of the family.
  */
-export async function askPrograms(act: Act, person: Person, only?: string): Promise<Answers | null> {
+export async function askPrograms(
+  act: Act,
+  person: Person,
+  only?: string,
+  assumed?: Row,
+): Promise<Answers | null> {
   if (person.status_hidup !== 'hidup') return null
   const periode = periodeOf(act.now)
   const programs = (await readPrograms(act, periode)).filter(({ program }) => program === (only ?? program))
@@ -43,6 +48,7 @@ export async function askPrograms(act: Act, person: Person, only?: string): Prom
   const known = await findKnown(act, await findFamily(act, person), periode)
   const individu = known?.people.get(person.individu_id)
   if (!known || !individu) return null
+  known.keluarga = { ...known.keluarga, ...assumed }
   const proposed = await findProposed(act, person, [...known.people.keys()])
   const list = programs.map((program) => {
     const about = program.isPersonal ? { ...known, individu } : known

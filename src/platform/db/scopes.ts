@@ -22,6 +22,8 @@ export const SCOPE = {
   allCases: ALL_CASES,
   /** A review of one member holds for the household. Only its effect on that household may reach the answer. */
   reviews: { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' },
+  /** Whoever reads a decile may know whether it still waits for a second person. */
+  uploads: { 'app.peran': 'sistem' },
   /** Erasure rewrites rows that nothing else may change. */
   erasure: { 'app.menghapus': 'ya' },
   /** A file of any regency may name the person who is erased. */

@@ -114,7 +114,7 @@ async function findNext(act: Act, one: Waiting): Promise<Next | null> {
     return (await findObstacles(act, one)).length > 0 ? 'diperiksa' : 'dihapus'
   const now = await findFamilyRank(act, await getSubject(act, one))
   // a rank from before the visit can't have used it
-  const isNew = now.rank?.desil && now.rank.tanggal >= (one.dikunjungi_pada ?? '')
+  const isNew = !now.counted && now.rank?.desil && now.rank.tanggal >= (one.dikunjungi_pada ?? '')
   return isNew && versionOf(now) !== one.desil_semula ? 'diperingkat' : null
 }
 

@@ -21,7 +21,7 @@ import { chooseFamily } from '../individu/split-keluarga.ts'
 import { tellSource } from '../individu/tell-facts.ts'
 import type { Wish } from './details.ts'
 import { findObstacles } from './erase-perubahan.ts'
-import { findFamilyRank } from '../individu/family-rank.ts'
+import { findFamilyRank, formatWaiting } from '../individu/family-rank.ts'
 
 /** What an officer needs for a move, a rank or a report, beside the person's facts. */
 export async function lookMatter(act: Act, perkara: Perkara, person: Person): Promise<Look> {
@@ -69,7 +69,7 @@ async function lookErasure(act: Act, perkara: Perkara, { individu_id }: Person):
 
 /** All that whoever ranks needs to find the family. */
 async function lookRank(act: Act, person: Person): Promise<Section[]> {
-  const { rank } = await findFamilyRank(act, person)
+  const { rank, counted } = await findFamilyRank(act, person)
   const [no_kk = say('sebutan.belum_ada')] = (await findNoKkBulk(act, person.records)).values()
   const told = rank?.desil
     ? say('lihat_perubahan.desil', {
@@ -80,7 +80,7 @@ async function lookRank(act: Act, person: Person): Promise<Section[]> {
     : say('sebutan.belum_ada')
   const home = { keluarga_id: await findKeluarga(act, person), kode_kabkota: person.kode_kabkota }
   const rows = [
-    [say('label.desil'), told],
+    [say('label.desil'), formatWaiting(told, counted)],
     [say('label.no_kk'), no_kk],
   ]
   return [{ title: say('lihat_perubahan.peringkat_keluarganya'), rows }, ...(await lookHunian(act, home))]

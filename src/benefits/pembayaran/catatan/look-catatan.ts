@@ -6,6 +6,7 @@ import { findBundles, findWaiting, findDue, findUnrepaired } from './catatan-sto
 import { type Bundle, describeBundles } from './tell-catatan.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 import { lookReranked } from '../../penetapan/ubahan/look-uploads.ts'
+import { MOST_NAMED, namedHref } from './tell-ubahan.ts'
 
 const PAGE = '/petugas/catatan_bantuan'
 /** Families and files on one page. The next ones follow when these are decided. */
@@ -22,7 +23,7 @@ export const CATATAN_SECTION: OfficeSection = {
 
 /** The notes that wait for this officer, a card for each family or file. */
 export async function lookCatatan(act: Act, find = ''): Promise<Look> {
-  const names = await lookReranked(act, 'kepala_opd', find)
+  const names = (await lookReranked(act, 'kepala_opd', find)) ?? (await lookNamed(act, find))
   if (names) return names
   const bundles = await findShown(act)
   const refused = (await findRefused(act, bundles)).map(({ isMine, ...bundle }): Card => {
@@ -43,6 +44,22 @@ export async function lookCatatan(act: Act, find = ''): Promise<Look> {
     text: say('catatan_bantuan.semua', { jumlah: bundles.length }),
   }
   return { sections: [{ title, rows: [], next }], cards }
+}
+
+/** The page of `namedHref`: a file's changes, waiting or refused. Null for any other search. */
+async function lookNamed(act: Act, find: string): Promise<Look | null> {
+  const [, bundel_id, page] = /^([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})-(\d{1,5})$/.exec(find) ?? []
+  if (!bundel_id) return null
+  const waiting = await findWaiting(act, [bundel_id])
+  const notes = waiting.length > 0 ? waiting : await findUnrepaired(act)
+  const rest = notes.filter((note) => note.bundel_id === bundel_id).slice(Number(page) * MOST_NAMED)
+  if (rest.length === 0) return null
+  const bundles = await describeBundles(act, rest.slice(0, MOST_NAMED))
+  const rows = bundles.flatMap((bundle) => cardOf(bundle).rows)
+  const next = { text: say('ubahan.berikutnya'), href: namedHref(bundel_id, Number(page) + 1) }
+  return {
+    sections: [{ title: say('catatan_bantuan.isi'), rows, ...(rest.length > MOST_NAMED && { next }) }],
+  }
 }
 
 function cardOf(bundle: Bundle): Card {

@@ -11,7 +11,7 @@ import { findEvidence } from './find-evidence.ts'
 import { isAboutAct, findActNote } from './act-notes.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { findNames } from './find-names.ts'
-import { describeDifferences, type ToldDifference } from './tell-ubahan.ts'
+import { describeDifferences, namedHref, type ToldDifference } from './tell-ubahan.ts'
 import { FROM_SPLIT, PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import { rerankedHref } from '../../penetapan/ubahan/look-uploads.ts'
 
@@ -88,7 +88,10 @@ function formatHeading(
 ): Pick<Bundle, 'title' | 'href'> {
   const href = changes[0]?.reranked === undefined ? null : rerankedHref('kepala_opd', kode_kabkota)
   if (individu_id === null ? jenis === 'ubahan' : changes.length > 1)
-    return { title: say('ubahan.berkas', { jumlah: sumBy(changes, (one) => one?.reranked ?? 1) }), href }
+    return {
+      title: say('ubahan.berkas', { jumlah: sumBy(changes, (one) => one?.reranked ?? 1) }),
+      href: href ?? namedHref(bundel_id),
+    }
   if (jenis === 'jawaban_aktif' || jenis === 'jawaban_nonaktif')
     return { title: say('catatan_bantuan.jenis.jawaban'), href: null }
   if (individu_id === null) return { title: say([`catatan_bantuan.jenis.${jenis}`]), href }

@@ -24,8 +24,12 @@ export interface ToldDifference {
 
 type NameOf = (id: string | null) => string
 
-/** Families that are named for one file. Its count is complete. */
-const MOST_NAMED = 200
+/** Families that are named on a file's card, and on each of its pages. */
+export const MOST_NAMED = 200
+
+export function namedHref(bundel_id: string, page = 0): string {
+  return `/petugas/catatan_bantuan?cari=${bundel_id}-${page}`
+}
 
 /** By note, for those of the kind `ubahan`. Of somebody whose name is not shown, neither facts nor village are. */
 export async function describeDifferences(

@@ -9,7 +9,6 @@ import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
 import type { Shown } from './shown-store.ts'
 import { findEntries, type Entry } from '../../../core/kepesertaan/hak/entries.ts'
 import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import { SERVED } from '../../program/load-programs.ts'
 import { listOwedMonths, listMonths } from '../owed-months.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 
@@ -68,18 +67,17 @@ export async function oweHeldBack(
   await oweArrears(act, owed)
 }
 
-/** Backdates the places that this list gives to confirmed splits. Not by components: the old family was paid those. */
+/** Backdates the places that this list gives to confirmed splits. What the old family was paid meanwhile offsets nothing. */
 export async function oweHeldSplits(act: Act, { kode_kabkota, periode }: Scope): Promise<void> {
-  const flat = SERVED.flatMap(({ program, komponen }) => (komponen.length === 0 ? program : []))
   const { rows } = await sql<Entry & { dari: string; dasar_id: string }>`
     select h.*, t.periode as dari, t.ubahan_id as dasar_id from ubahan_tahan t
     join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota and u.pemutus_id is not null
     join hak h on h.keluarga_id = t.keluarga_id and h.program = t.program and h.kode_kabkota = t.kode_kabkota
-    where t.kode_kabkota = ${kode_kabkota} and t.asal_id is not null and t.program = any (${flat}::text[])
+    where t.kode_kabkota = ${kode_kabkota} and t.asal_id is not null
       and h.periode = ${periode} and h.sebab = 'pecah' order by t.periode`.execute(act.tx)
   const owed = rows.flatMap((place) =>
     listOwedMonths(place.program, listMonths(place.dari, periode), [monthOf(periode)]).map(
-      (month): Owed => ({ ...place, periode: month, sebab: 'tertunda', nilai: null }),
+      (month): Owed => ({ ...place, periode: month, sebab: 'tertunda', nilai: worthOf(act, place) }),
     ),
   )
   await oweArrears(act, owed)

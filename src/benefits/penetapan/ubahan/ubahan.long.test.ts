@@ -24,6 +24,7 @@ import { determineMonth } from '../determine-month.ts'
 import { findBundles } from '../../pembayaran/catatan/catatan-store.ts'
 import { copyDesil } from '../../../records/individu/copy-desil.ts'
 import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
+import { correctMonth } from '../correct-month.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -451,4 +452,60 @@ test('a decile that waits goes on waiting in the regency to which it is copied',
     copied?.map(({ desil, isOpen }) => `${desil} ${isOpen}`),
     ['2 true', '1 false', '7 false'],
   )
+})
+
+test('a waiting decile refuses nobody health insurance, and the verifier reads that it waits', async () => {
+  await upload('agus', '2028-01-17', { Tetap: 9 })
+  for (const [nama, waiting, counted] of [
+    ['Tetap', 9, 1],
+    ['Kaya', 2, 1],
+  ] as const) {
+    const peristiwa_id = randomUUID()
+    const id = individuOf(nama)
+    await change('rina', 'proposePbi', nama, {
+      peristiwa_id,
+      anggota_pbi: [id],
+      sumber_pbi: 'miskin_terdaftar',
+    })
+    const page = await readPage('budi', `/petugas/kasus/${uuidFrom(peristiwa_id, id)}`)
+    assert.match(
+      page,
+      new RegExp(`Desil ${waiting}. Belum disetujui petugas kedua. Desil yang berlaku: ${counted}`),
+    )
+  }
+  assert.match(await readPage('budi', '/petugas/pbi/verifyPbi'), /desil belum disetujui/)
+})
+
+test('a split that waited beyond its quarter is owed that quarter’s components', async () => {
+  await createMember('Ibu', '1950-01-01', 'Hamil')
+  await decide('2028-02')
+  await change('rina', 'leaveKeluarga', 'Ibu', { ...SAID, mulai: '2028-02-10' })
+  await decide('2028-03')
+  await noteChanges(regency)
+  assert.match(
+    await readPage('hendra', `${PAGE}?cari=${familyOf('Hamil')}-0`),
+    /^(?!.*berkas menunggu).*Tempat baru untuk Ibu/,
+  )
+  await post('hendra', 'catatan_bantuan/confirmCatatan', chosen('Hamil'))
+  await decide('2028-04')
+  assert.deepEqual(
+    (await listAmounts('susulan')).filter((one) => one.startsWith('2028') && one.endsWith(' 2400000')),
+    ['2028-01 2400000', '2028-02 2400000', '2028-03 2400000'],
+  )
+})
+
+test('a correction of the month confirms Pusdatin’s deciles', async () => {
+  await upload('ratna', '2028-04-01', { Jauh: 9 })
+  assert.equal(await reasonOf('Jauh'), 'program.di_luar_kuota')
+  const input = {
+    periode: '2028-04',
+    kabkota_daftar: '3201',
+    sebab_perbaikan: 'Desilnya keliru.',
+    dasar: 'SK 9/2028',
+  }
+  const peristiwa_id = randomUUID()
+  for (const who of ['ratna', 'lestari'] as const)
+    await send(regency, who, correctMonth, { ...input, peristiwa_id })
+  await writeLists(regency)
+  assert.notEqual(await reasonOf('Jauh'), 'program.di_luar_kuota')
 })

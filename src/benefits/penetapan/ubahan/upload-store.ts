@@ -9,7 +9,8 @@ import { findUsul } from '../../../core/perkara/usul-store.ts'
 /** A condition on `ubahan`: deciles that wait for the minister, or for the head. */
 export function waitsForSql({ luar }: Act, second: 'menteri' | 'kepala_opd'): RawBuilder<unknown> {
   const isMinistrys = luar.includes('kementerian') ? sql`false` : sql`peran_pencatat = 'pusdatin'`
-  return sql`hal = 'desil' and pemutus_id is null and ${second === 'menteri' ? isMinistrys : sql`not ${isMinistrys}`}`
+  return sql`hal = 'desil' and pemutus_id is null and jumlah is not null
+    and ${second === 'menteri' ? isMinistrys : sql`not ${isMinistrys}`}`
 }
 
 /**
@@ -24,9 +25,7 @@ export async function sweepUploads(
   const { rows } = await sql<Mark & { isRefused: boolean }>`
     select u.*, not ${isUndecidedSql('u', 'refused')} as "isRefused" from ubahan u
     where u.kode_kabkota = ${kode_kabkota} and ${waitsForSql(act, 'kepala_opd')}
-      and u.jumlah is not null ${reach === 'recent' ? sql`and u.catatan_id is null` : sql``} order by u.n`.execute(
-    act.tx,
-  )
+      ${reach === 'recent' ? sql`and u.catatan_id is null` : sql``} order by u.n`.execute(act.tx)
   const uploads: Mark[] = []
   for (const upload of rows) {
     const families = (upload.keluarga_berubah ?? []).map((keluarga_id) => ({ keluarga_id }))

@@ -132,7 +132,7 @@ export function RankSection(props: Props & { peringkat: FamilyRank }) {
     <section id="desil">
       <h2 class="govuk-heading-m">{kata.judul}</h2>
       <p class="govuk-body">
-        {told} {kata.kata}
+        {peringkat.counted ? `${told} ${kata.menunggu}` : told} {kata.kata}
       </p>
       {own.rankDue && (
         <>

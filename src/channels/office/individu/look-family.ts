@@ -1,8 +1,7 @@
-import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { KeperluanOrang } from '../../../platform/audit/keperluan.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { type Rank, tellDesil } from '../../../core/penduduk/desil.ts'
+import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
 import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
 import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
@@ -22,6 +21,7 @@ import type { Aid } from './family-aid.ts'
 import { personHref } from './person-page.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { lookLedger } from './family-ledger.ts'
+import { findRank, formatWaiting } from '../../../records/individu/family-rank.ts'
 
 /** Where the family lives, whether it is listed, and its decile. */
 export async function lookSummary(act: Act, family: Family, wilayah: WilayahList): Promise<Section> {
@@ -50,14 +50,12 @@ function formatListing(members: readonly Member[]): Cell {
   return { text: '', tag, tone: jumlah === members.length ? 'good' : 'info' }
 }
 
-async function lookRank({ tx }: Act, { keluarga_id, kode_kabkota }: Family): Promise<string> {
-  const { rows } = await sql<Rank & { sumber: string; tanggal: string }>`
-    select desil, desil_sampai, sumber, tanggal from desil
-    where keluarga_id = ${keluarga_id}::uuid and kode_kabkota = ${kode_kabkota}
-    order by tanggal desc, versi collate "C" desc limit 1`.execute(tx)
-  const [rank] = rows
-  if (!rank || rank.desil === null) return say('keluarga.tanpa_desil')
-  return `${tellDesil(rank)} (${tellSource(rank.sumber)}, ${formatTanggal(rank.tanggal)})`
+async function lookRank(act: Act, { keluarga_id, kode_kabkota }: Family): Promise<string> {
+  const { rank, counted } = await findRank(act, keluarga_id, kode_kabkota)
+  const told = rank?.desil
+    ? `${tellDesil(rank)} (${tellSource(rank.sumber)}, ${formatTanggal(rank.tanggal)})`
+    : say('keluarga.tanpa_desil')
+  return formatWaiting(told, counted)
 }
 
 /** Each member, with the way to their own page under the same purpose. */

@@ -42,8 +42,9 @@ export async function findDeciles(
   kode_kabkota: string,
   families: readonly { keluarga_id: string }[],
 ): Promise<Map<string, StoredDesil[]>> {
+  const isCounted = await withScope({ tx }, SCOPE.uploads, () => findCountedSql({ tx }, kode_kabkota))
   const { rows } = await sql<StoredDesil>`
-    select *, not ${await findCountedSql({ tx }, kode_kabkota)} as "isOpen" from desil
+    select *, not ${isCounted} as "isOpen" from desil
     where keluarga_id = any (${families.map(({ keluarga_id }) => keluarga_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}
     order by tanggal desc, versi collate "C" desc, sumber collate "C"`.execute(tx)
   return Map.groupBy(rows, ({ keluarga_id }) => keluarga_id)
@@ -57,7 +58,9 @@ export async function findCountedSql(
 ): Promise<RawBuilder<unknown>> {
   const { rows } = await sql<{ ubahan_id: string }>`
     select ubahan_id from ubahan where kode_kabkota = ${kode_kabkota} and hal = 'desil' and pemutus_id is null
-      and (peran_pencatat <> 'pusdatin' or waktu > ${assumed ?? '-infinity'}::timestamptz)`.execute(tx)
+      and (peran_pencatat <> 'pusdatin' or jumlah is null or waktu > ${assumed ?? '-infinity'}::timestamptz)`.execute(
+    tx,
+  )
   if (rows.length === 0) return sql`true`
   return sql`(ubahan_id is null or ubahan_id <> all (${rows.map(({ ubahan_id }) => ubahan_id)}::uuid[]))`
 }
@@ -78,7 +81,7 @@ export async function carryUpload(act: Act, from: string, copy: NewDesil): Promi
   if (!copy.ubahan_id) return null
   const { rows } = await sql<Partial<Mark>>`
     select hal, sumber_desil, pencatat_id, peran_pencatat, waktu,
-      case when jumlah > 0 then array[${copy.keluarga_id}::uuid] else '{}' end as keluarga_berubah
+      case when jumlah > 0 then array[${copy.keluarga_id}::uuid] when jumlah = 0 then '{}' end as keluarga_berubah
     from ubahan
     where ubahan_id = ${copy.ubahan_id} and kode_kabkota = ${from} and pemutus_id is null`.execute(act.tx)
   if (!rows[0]) return null
@@ -87,4 +90,11 @@ export async function carryUpload(act: Act, from: string, copy: NewDesil): Promi
   await insertRows(act.tx, 'ubahan', [{ ...rows[0], ubahan_id, kode_kabkota }])
   await enqueueComparison(act, kode_kabkota, 'recent')
   return ubahan_id
+}
+
+/** Pusdatin takes a file back: its deciles that still wait never count, and the minister is not asked about them. */
+export async function withdrawUploads({ tx }: Act, impor_id: string, kode_kabkota: string): Promise<void> {
+  await sql`update ubahan set keluarga_berubah = null, catatan_id = null
+    where kode_kabkota = ${kode_kabkota} and impor_id = ${impor_id} and pemutus_id is null
+      and peran_pencatat = 'pusdatin'`.execute(tx)
 }

@@ -23,6 +23,7 @@ import { findIds, findReach, findRegencies, type Reach, sharesLabel, uuids } fro
 import { findChanged, restoreFacts, restoreVoided } from './restore-people.ts'
 import { findTarik, isRunning, listTarik } from './tarik-store.ts'
 import { enqueueUnranked } from '../../../core/penduduk/unranked.ts'
+import { withdrawUploads } from '../../../core/penduduk/ubahan/uploads.ts'
 
 export const TAKE_BACK_JOB = 'impor.tarik'
 
@@ -65,6 +66,7 @@ async function enqueueRunning(act: Act): Promise<void> {
 }
 
 async function undoRegency(run: Run, impor: Impor, kode_kabkota: string): Promise<void> {
+  await run((act) => withdrawUploads(act, impor.impor_id, kode_kabkota))
   let undone: { reach: Reach; kept: Kept } | null = null
   while (!undone)
     undone = await run((act) => withPlan(act, 'hashJoins', () => removeRows(act, impor, kode_kabkota)))

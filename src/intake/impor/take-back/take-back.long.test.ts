@@ -358,6 +358,20 @@ test('only a stored register can be taken back, and none is stored meanwhile', a
   await drain()
 })
 
+test('Pusdatin takes its deciles back alone, and the minister is no longer asked about them', async () => {
+  await runWithout(regency, [])
+  const row = { no_kk: cardOf(551), nik: nikOf(551), nama_lengkap: 'Ibu Keliru' }
+  await store([row])
+  const before = await readFacts()
+  const impor_id = await send([{ ...row, desil: '9' }], { tujuan: 'desil', asal: 'Keliru' }, 'ratna')
+  assert.equal((await api('ratna', 'approveImpor', { impor_id })).statusCode, 200)
+  await drain()
+  assert.match(await open('lestari', '/petugas/penetapan'), /\(Keliru\)/)
+  await takeBack(impor_id, 'ratna')
+  assert.deepEqual(await readFacts(), before)
+  assert.doesNotMatch(await open('lestari', '/petugas/penetapan'), /\(Keliru\)/)
+})
+
 test('the next decision knows nobody of a file that was taken back, and whoever it has listed stays', async () => {
   await runWithout(regency, [])
   const listed = { terdaftar_sejak: '2026-09' }
