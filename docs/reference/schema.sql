@@ -3564,6 +3564,8 @@ create table kepesertaan (
   dasar_id uuid,
   dasar_urutan integer,
   dasar_ke text,
+  alih_id uuid,
+  pencatatan_asal uuid,
   primary key (kepesertaan_id, kode_kabkota),
   constraint kepesertaan_bukan_survei check ((not oleh_peneliti())) not valid,
   constraint kepesertaan_dasar check (((num_nonnulls(pencatatan_id, catatan_id, pindah_id, dasar_id) <= 1)
@@ -3585,12 +3587,17 @@ create table kepesertaan (
   constraint kepesertaan_pindah foreign key (pindah_id, kode_kabkota)
       references pindah(pindah_id, kode_kabkota) not valid
 );
+create index kepesertaan_alih on kepesertaan (alih_id) where (alih_id is not null);
 create index kepesertaan_catatan_id on kepesertaan (catatan_id) where (catatan_id is not null);
 create index kepesertaan_individu_id on kepesertaan (individu_id) where (individu_id is not null);
 create index kepesertaan_keluarga_id on kepesertaan (keluarga_id) where (keluarga_id is not null);
 create index kepesertaan_pbi on kepesertaan (kode_kabkota, created_at) where (program = 'PBI');
+create index kepesertaan_pencatatan_asal on kepesertaan (pencatatan_asal) where (pencatatan_asal is not null);
 create policy baca on kepesertaan for select using (dalam_lingkup(kode_kabkota, null) and ((not oleh_pendamping())
     or (individu_id = any (individu_sesi()))) and dalam_program(program) and segel_tampak(segel));
+create policy beralih on kepesertaan for insert to setara_pekerja with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem') and baru_saja(created_at) and warisan
+      and (sumber = any (array['beralih', 'jawaban_beralih'])));
 create policy buat on kepesertaan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (not (petugas_id is distinct from petugas_sesi())) and baru_saja(created_at) and dalam_program(program)
       and (not warisan) and ((num_nonnulls(pencatatan_id, pindah_id, dasar_id) = 0) or ((peran_sesi() = 'kepala_opd')

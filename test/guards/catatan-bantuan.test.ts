@@ -120,6 +120,8 @@ test('an officer of the ministry names a colleague as the second only when that 
 test('no officer passes a fact off as an earlier one, a move, or the step of a case', async () => {
   const earlier = await policyPart(testDb, 'kepesertaan', 'buat', '(NOT warisan)')
   await assertGuard(testDb, attempt(hendra, factOf(hendra, { warisan: true })), DENIED, earlier)
+  await assert.rejects(attempt(hendra, factOf(hendra, { warisan: true, sumber: 'beralih' })), DENIED)
+  await assert.rejects(attempt(actor('sistem'), factOf(actor('sistem'), { warisan: true })), DENIED)
   const move = { pindah_id: randomUUID() }
   const step = { dasar_id: randomUUID(), dasar_urutan: 2, dasar_ke: 'dicatat_lagi' }
   for (const ground of [move, step]) await assert.rejects(attempt(budi, factOf(budi, ground)), DENIED)

@@ -4,6 +4,7 @@ import type { TestDatabase } from './database.ts'
 import { ALONE_JOB } from '../../src/core/penduduk/at-home.ts'
 import { NAME_JOB } from '../../src/core/petugas/review-officers.ts'
 import { COMPARE_JOB } from '../../src/core/penduduk/ubahan/ubahan.ts'
+import { PASS_JOB } from '../../src/core/kepesertaan/passed-on.ts'
 
 const PATIENCE_MS = 60_000
 
@@ -20,6 +21,7 @@ export async function drainQueue(
     [ALONE_JOB]: () => {},
     [NAME_JOB]: () => {},
     [COMPARE_JOB]: () => {},
+    [PASS_JOB]: () => {},
     ...taskList,
   })
   try {

@@ -6,7 +6,6 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { carryOutPindah, endWithdrawn, type Moved } from '../../records/individu/carry-out-pindah.ts'
 import { followMove } from '../../records/perubahan/follow-perubahan.ts'
 import { insureBeside, type Insured, releasePlaces, takePlaces } from './tempat.ts'
-import { Forwarded, forwardAid } from '../../records/individu/forward-aid.ts'
 import { RestoredPerson, followRestored } from '../../records/individu/follow-restored.ts'
 import { liftExclusions } from '../../records/individu/carry-exclusions.ts'
 
@@ -15,7 +14,6 @@ const Withdrawn = Type.Object({ ditarik: Type.String() })
 /** Job individu.pindah: moves people between regencies, and their health insurance with them; or ends a move that was taken back. */
 export async function runPindah(setara: ActDeps, sistem: Actor, isi: unknown = {}): Promise<void> {
   if (Value.Check(Withdrawn, isi)) await runAct(setara, sistem, (act) => endWithdrawn(act, isi.ditarik))
-  if (Value.Check(Forwarded, isi)) await runAct(setara, sistem, (act) => forwardAid(act, isi))
   if (Value.Check(RestoredPerson, isi)) await runAct(setara, sistem, (act) => followRestored(act, isi))
   await runAct(setara, sistem, liftExclusions)
   await carryOutPindah(setara, sistem, async (act, moved) => {

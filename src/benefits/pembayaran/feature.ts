@@ -12,6 +12,8 @@ import { decideSusulan } from './susulan/decide-susulan.ts'
 import { ARREARS_WORK } from './susulan/look-susulan.ts'
 import { ARREARS_JOB } from '../../core/kepesertaan/hak/arrears.ts'
 import { runArrears } from './susulan/follow-arrears.ts'
+import { PASS_JOB } from '../../core/kepesertaan/passed-on.ts'
+import { runPassing } from './recorded/pass-aid.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   acts: [recordPembayaran, takePenerima, decideSusulan, traceDaftar, confirmCatatan, refuseCatatan],
@@ -20,6 +22,10 @@ export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   choices: { catatan_dipilih: chooseCatatan },
   menu: [CATATAN_SECTION],
   jobs: (deps, sistem) => ({
+    [PASS_JOB]: {
+      about: 'Passes recorded aid on when a family or record has nobody left, and gives it back.',
+      run: (isi) => runPassing(deps, sistem, isi),
+    },
     [ARREARS_JOB]: {
       about: 'Takes arrears along with who has moved, and closes those that were paid.',
       cron: '50 18 * * *',

@@ -1,11 +1,11 @@
-import { sql } from 'kysely'
+import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import { coveredIdOf } from '../../records/individu/protect-people.ts'
 import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { type Download, findDownloads } from './download-store.ts'
-import { type RecordedList, type Whose, findRecordedLines } from './recorded-places.ts'
+import { type RecordedList, type Whose, findRecordedLines, recordedSql } from './recorded-places.ts'
 
 /** One regency's list of a programme and month. */
 export interface List extends RecordedList {
@@ -55,8 +55,10 @@ export async function findPlaces({ tx }: Act, list: List, whose: Whose): Promise
   const ids = [...(whose.keluargaIds ?? []), ...(whose.individuIds ?? [])]
   if (ids.length === 0) return []
   const isPersonal = FOR_PEOPLE.includes(program)
+  const findRecorded = async (): Promise<RawBuilder<unknown>> =>
+    list.urutan ? findRecordedLines({ tx }, list, whose) : recordedSql(list, whose)
   const lines = list.isRecorded
-    ? await findRecordedLines({ tx }, list, whose)
+    ? await findRecorded()
     : sql`select keluarga_id, individu_id, kode_desa, kode_kabkota from penetapan_butir
       where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and nomor is not null
         and keluarga_id = any (${ids}::uuid[])`

@@ -20,6 +20,7 @@ import type { PaymentRow } from './read-payments.ts'
 import { tellPayments } from './tell-payments.ts'
 import { noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
 import { choosePayees } from './choose-payee.ts'
+import { SERVED, isDecidedMonthly } from '../program/load-programs.ts'
 
 /** What a programme said about somebody's aid. */
 export interface Payment extends Omit<PaymentRow, 'baris' | 'lembar' | 'nik' | 'jumlah_bulan'> {
@@ -161,6 +162,9 @@ type Found = Omit<Payment, 'jumlah' | 'lewat' | 'jatuh_tempo'> & {
   kode_kabkota: string
 }
 
+/** A report creates no place in these. It can only say that one on record has ended. */
+const IN_LEDGER = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
+
 /** Notes who takes part in a programme, as far as this news says it and no fact or waiting note does. */
 async function noteServed(act: Act, berkas_id: string, rows: readonly Found[]): Promise<void> {
   // such an account is not the first of two humans
@@ -172,16 +176,13 @@ async function noteServed(act: Act, berkas_id: string, rows: readonly Found[]): 
     telling.toSorted((a, b) => (a.tanggal < b.tanggal ? -1 : 1)).map((row) => [keyOf(row), row]),
   )
   for (const [kode_kabkota, own] of Map.groupBy(newest.values(), (row) => row.kode_kabkota)) {
-    const individuIds = own.flatMap(({ individu_id }) => individu_id ?? [])
-    const keluargaIds = own.flatMap(({ keluarga_id }) => keluarga_id ?? [])
-    const known = new Map(
-      (await findKepesertaan(act, { individuIds, keluargaIds, kode_kabkota, assumed: 'waiting' })).map(
-        (fact) => [keyOf(fact), fact],
-      ),
-    )
+    const ids = own.flatMap(({ individu_id, keluarga_id }) => individu_id ?? keluarga_id ?? [])
+    const told = await findKepesertaan(act, { kode_kabkota, assumed: 'waiting' }, ids)
+    const known = new Map(told.map((fact) => [keyOf(fact), fact]))
     const facts = own.flatMap((row): NewKepesertaan[] => {
       const status = KEADAAN[row.keadaan].isServed === true ? 'ikut' : 'berhenti'
       const before = known.get(keyOf(row))
+      if (IN_LEDGER.includes(row.program) && before?.status !== 'ikut') return []
       // who does not want the aid said so themselves
       if (
         before &&

@@ -155,7 +155,7 @@ test('the person reads how much, when, through whom, and what to do; the registe
     'select status from kepesertaan where keluarga_id = $1 order by tanggal_sumber',
     [kasusOf(pakMade).warga.keluarga_id],
   )
-  assert.deepEqual(rows, [{ status: 'ikut' }, { status: 'berhenti' }])
+  assert.deepEqual(rows, [], 'a report neither creates a place nor ends a decided one')
   const page = await ask(
     'budi',
     'GET',

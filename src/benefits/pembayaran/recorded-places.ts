@@ -17,18 +17,16 @@ export interface RecordedList {
 
 export type Whose = Pick<Asked, 'individuIds' | 'keluargaIds' | 'before'>
 
-/** The lines of these holders, with `tempat_id`: as the list's round froze them, or else as a round would. */
+/** The lines of these holders as the list's round froze them; without a round, as the ledger has them. */
 export async function findRecordedLines(
   act: Pick<Act, 'tx'>,
-  list: RecordedList,
+  { urutan, ...list }: RecordedList,
   whose?: Whose,
 ): Promise<RawBuilder<unknown>> {
-  const { urutan } = list
-  if (!urutan) return sql`select *, null::uuid as tempat_id from (${recordedSql(list, whose)}) b`
   const tempatIds =
     whose && (await findPlaceIds(act, list, [...(whose.keluargaIds ?? []), ...(whose.individuIds ?? [])]))
   return sql`select keluarga_id, individu_id, kode_desa, kode_kabkota, null::bytea as nilai_enc, tempat_id
-    from (${placesSql({ ...list, urutan }, tempatIds)}) b`
+    from (${placesSql(urutan ? { ...list, urutan } : list, tempatIds)}) b`
 }
 
 /** The places that these families, or people with aid of their own, have ever held. */
@@ -52,7 +50,8 @@ export function lastDayOf(periode: string): string {
 
 /**
  * Who receives it at the end of that month, in the shape of an own list's lines: `keluarga_id`, `individu_id`, `kode_desa`,
- * `kode_kabkota`, `nilai_enc`. No answer says who receives for a family, so `candidatesSql` does.
+ * `kode_kabkota`, `nilai_enc`. No answer says who receives for a family, so `candidatesSql` does. Rounds are booked
+ * from it. Only `findPlaces` reads it too, for a few holders and a list that has no round.
  */
 export function recordedSql(
   { program, periode, kode_kabkota }: RecordedList,
@@ -69,24 +68,16 @@ export function recordedSql(
     order by r.kode_kabkota, r.keluarga_id, r.individu_id, ${FIRST_PAID}`
 }
 
-/** The people of these villages and their families, so that a list is read in parts. */
+/** Who has ever held a place in these villages, so that a list is read in parts. */
 export async function findInhabitants(
   { tx }: Pick<Act, 'tx'>,
-  { kode_kabkota, program, urutan }: RecordedList,
+  { kode_kabkota, program }: RecordedList,
   villages: readonly string[],
 ): Promise<Whose> {
-  if (urutan) {
-    const { rows: holders } = await sql<{ keluarga_id: string }>`
-      select distinct keluarga_id from hak
-      where kode_kabkota = ${kode_kabkota} and program = ${program} and kode_desa = any (${villages}::text[])`.execute(
-      tx,
-    )
-    return { keluargaIds: holders.map(({ keluarga_id }) => keluarga_id) }
-  }
-  const { rows } = await sql<{ individu_id: string; keluarga_id: string | null }>`
-    select i.individu_id, a.keluarga_id from individu i
-    left join ${candidatesSql([], kode_kabkota)} a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
-    where i.kode_kabkota = ${kode_kabkota} and i.kode_desa = any (${villages}::text[])`.execute(tx)
-  const keluargaIds = [...new Set(rows.flatMap(({ keluarga_id }) => keluarga_id ?? []))]
-  return { individuIds: rows.map(({ individu_id }) => individu_id), keluargaIds }
+  const { rows } = await sql<{ keluarga_id: string }>`
+    select distinct keluarga_id from hak
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and kode_desa = any (${villages}::text[])`.execute(
+    tx,
+  )
+  return { keluargaIds: rows.map(({ keluarga_id }) => keluarga_id) }
 }

@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertGuarded } from '../../platform/audit/ledger.ts'
-import { type Asked, toldSql } from './receives.ts'
+import { type Asked, toldSql, findReceives } from './receives.ts'
+import { enqueuePassing } from './passed-on.ts'
 
 /** `ikut`: receives; `berhenti`: no longer receives; `menolak`: does not want it. */
 export type StatusKepesertaan = 'ikut' | 'berhenti' | 'menolak'
@@ -19,7 +20,20 @@ export interface Kepesertaan {
 
 export interface NewKepesertaan extends Kepesertaan {
   kepesertaan_id: string
+  /** After a life event, the other holder: where `ikut` came from, or where `berhenti` went. */
+  alih_id?: string | null
+  /** The answer with which it is taken back. */
+  pencatatan_asal?: string | null
   kode_kabkota: string
+}
+
+/** The fact that holds for a programme and the holder `id`. */
+export interface AidWord extends Required<NewKepesertaan> {
+  id: string
+  /** It ranks as the ministry's answer. */
+  tegas: boolean
+  pindah_id: string | null
+  created_at: Date
 }
 
 /** What two humans did, by which a fact counts at once: a record of the ministry's answer, a move, or a step of a case. */
@@ -53,15 +67,37 @@ export async function cancelPencatatan(
 ): Promise<void> {
   const row = { pencatatan_id, pembatal_id: act.pencatatan.pencatatan_id, kode_kabkota }
   await insertGuarded(act, 'pencatatan_batal', [row], sql`do nothing`)
+  await enqueuePassing(act, kode_kabkota)
 }
 
 /** What the sources say about these people and families, also where an own list overrules them: see `toldSql`. */
 export async function findKepesertaan(
   act: Pick<Act, 'tx'>,
-  whose: Asked & { individuIds: readonly string[]; keluargaIds: readonly string[] },
-): Promise<Kepesertaan[]> {
-  const { rows } = await sql<Kepesertaan>`
-    select program, status, individu_id, keluarga_id, sumber, tanggal_sumber from (${toldSql(whose)}) t
+  asked: Asked,
+  ids: readonly string[],
+): Promise<AidWord[]> {
+  if (ids.length === 0) return []
+  const { rows } = await sql<AidWord>`
+    select coalesce(keluarga_id, individu_id) as id, kepesertaan_id, program, status, individu_id, keluarga_id, sumber, tanggal_sumber,
+      alih_id, coalesce(pencatatan_id, pencatatan_asal) as pencatatan_asal, tegas, pindah_id, created_at, kode_kabkota
+    from (${toldSql({ ...asked, individuIds: ids, keluargaIds: ids })}) t
     order by program, individu_id, keluarga_id`.execute(act.tx)
   return rows
+}
+
+/** Of those, the recorded aid. Decided lists and health insurance follow life events by themselves. */
+export async function findAidWords(
+  act: Pick<Act, 'tx'>,
+  asked: Asked,
+  ids: readonly string[],
+): Promise<AidWord[]> {
+  const told = await findKepesertaan(act, asked, ids)
+  if (told.length === 0) return []
+  const all = await findReceives(act, { ...asked, individuIds: ids, keluargaIds: ids })
+  const recorded = new Set(
+    all.flatMap((one) =>
+      one.periode === null ? `${one.program} ${one.keluarga_id ?? one.individu_id}` : [],
+    ),
+  )
+  return told.filter(({ program, id }) => program !== 'PBI' && recorded.has(`${program} ${id}`))
 }

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { PROGRAM_BANTUAN } from './program-bantuan.ts'
 import { nextPeriode } from '../periode/wib.ts'
 import { countedSql, isUndecidedSql } from '../penduduk/catatan-bantuan.ts'
-import { PASSED_ANSWER } from './passed-on.ts'
+import { PASSED_ANSWER, FROM_SPLIT, PASSED_ON } from './passed-on.ts'
 
 /** Whom and which day a question is about. Without ids: everybody in the regency. */
 export interface Asked {
@@ -135,6 +135,10 @@ function nationalSql(asked: Asked, month: string | undefined): RawBuilder<unknow
     where ${within(asked, 'p')}`
 }
 
+/** The recorded answer on which the fact `b` rests: its own, or the one from which a life event has passed it on. */
+const ANSWER = sql`case when b.pindah_id is not null or b.sumber in (${sql.join([FROM_SPLIT, ...PASSED_ON].map((one) => sql.lit(one)))})
+  then b.pencatatan_asal else b.pencatatan_id end`
+
 /** The facts about aid that count, and whose record was not taken back. */
 function factsSql(asked: Asked): RawBuilder<unknown> {
   const { individuIds = [], keluargaIds = [] } = asked
@@ -149,7 +153,7 @@ function factsSql(asked: Asked): RawBuilder<unknown> {
     where ${within(asked, 'b')} and b.program <> 'DTKS' ${isAboutSome(asked) ? whose : sql``}
       ${trueThen(asked, 'b.tanggal_sumber')} ${knownThen(asked, 'b.created_at')}
       and not exists (select from pencatatan_batal x
-        where x.pencatatan_id = b.pencatatan_id and x.kode_kabkota = b.kode_kabkota ${knownThen(asked, 'x.waktu')})`
+        where x.pencatatan_id = ${ANSWER} and x.kode_kabkota = b.kode_kabkota ${knownThen(asked, 'x.waktu')})`
 }
 
 function assumedSql({ assumed }: Asked): RawBuilder<unknown> {
@@ -167,7 +171,7 @@ function wordsSql(asked: Asked): RawBuilder<unknown> {
     left join (${newestSql(asked)}) l on l.program = b.program and l.kode_kabkota = b.kode_kabkota
     left join pbi_tempat t on t.program = b.program and t.individu_id = b.individu_id and t.kode_kabkota = b.kode_kabkota
       ${trueThen(asked, 't.aktif_sejak')}
-    where case when b.pencatatan_id is null then l.program is null and (t.tempat_id is null
+    where case when b.pencatatan_id is null and b.sumber <> ${sql.lit(PASSED_ANSWER)} then l.program is null and (t.tempat_id is null
         -- a place has no time of day: BPJS's word says whether it came after a recorded stop of the same date
         or b.sumber = 'bpjs' and b.status = 'ikut' and b.tanggal_sumber = t.aktif_sejak)
       else l.program is null or b.tanggal_sumber >= l.hari end`

@@ -1078,6 +1078,8 @@ export const COLUMNS = {
     dasar_id: 'uuid',
     dasar_urutan: 'integer',
     dasar_ke: 'text',
+    alih_id: 'uuid',
+    pencatatan_asal: 'uuid',
   },
   kiriman: {
     terima_id: 'uuid',

@@ -1167,6 +1167,8 @@ export interface Kepesertaan {
   dasar_id: string | null
   dasar_urutan: number | null
   dasar_ke: string | null
+  alih_id: string | null
+  pencatatan_asal: string | null
 }
 
 export interface Kiriman {

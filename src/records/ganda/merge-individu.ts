@@ -17,7 +17,7 @@ import { protectPeople } from '../individu/protect-people.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 import { stopWithheld } from '../../core/kabar/withheld.ts'
-import { passMergedAid, returnAid } from '../../core/kepesertaan/pass-aid.ts'
+import { enqueuePassing } from '../../core/kepesertaan/passed-on.ts'
 
 /**
  * Merges two records that two officers have judged to be one person: one record gets a pointer to the other, and
@@ -44,7 +44,7 @@ export async function mergeIndividu(
   }
   await insertRows(act.tx, 'penggabungan', [row])
   await pointIndividu(act, lebur, { penggabungan_id, digabung_ke: individu_id_tujuan })
-  await passMergedAid(act, { individu_id: lebur.individu_id, tujuan_id: individu_id_tujuan, kode_kabkota })
+  await enqueuePassing(act, kode_kabkota)
   await hideFromVillage(act, [individu_id_tujuan])
   await recordBoth(act, pasangan, 'individu.merge', { penggabungan_id, individu_id_tujuan })
 }
@@ -86,11 +86,6 @@ export const unmergeIndividu = defineOfficeAct('pasangan', 'unmergeIndividu', {
     await pointIndividu(act, lebur, null)
     const { individu_id, individu_id_tujuan: tujuan_id } = merge
     await noteTindakan(act, 'pisah', { individu_id, tujuan_id, kode_kabkota: pasangan.kode_kabkota })
-    await returnAid(act, {
-      individu_id,
-      bundel_id: uuidFrom('pisah', individu_id),
-      kode_kabkota: pasangan.kode_kabkota,
-    })
     const said = { telaah_id, putusan: 'lepas' as const, petugas_pertama: null, catatan: '' }
     const last = await insertTelaah(act, pasangan, said)
     await sql`update penggabungan set urutan_lepas = ${last.urutan}

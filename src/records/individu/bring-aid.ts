@@ -31,18 +31,22 @@ async function copyKepesertaan(
   const newOf = new Map(
     people.flatMap(({ records, individu_id }) => records.map((old) => [old, individu_id])),
   )
-  const known = await findKepesertaan(act, {
-    individuIds: [...newOf.keys()],
-    keluargaIds,
-    kode_kabkota: from,
-  })
+  const known = await findKepesertaan(act, { kode_kabkota: from }, [...newOf.keys(), ...keluargaIds])
   await recordKepesertaanBulk(
     act,
-    known.map((fact) => {
+    known.map(({ id: alih_id, tegas: _tegas, ...fact }) => {
       const individu_id = fact.individu_id === null ? null : (newOf.get(fact.individu_id) ?? null)
       const keluarga_id = fact.keluarga_id === null ? null : newFamily
       const kepesertaan_id = uuidFrom('pindah', fact.program, fact.tanggal_sumber, individu_id ?? newFamily)
-      return { ...fact, kepesertaan_id, individu_id, keluarga_id, pindah_id, kode_kabkota }
+      return {
+        ...fact,
+        alih_id: fact.status === 'ikut' ? alih_id : null,
+        kepesertaan_id,
+        individu_id,
+        keluarga_id,
+        pindah_id,
+        kode_kabkota,
+      }
     }),
   )
 }

@@ -10,7 +10,6 @@ import { protectPeople } from './protect-people.ts'
 import { shareAid } from './share-aid.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { recordFamilyChange } from './family-changes.ts'
-import { passAid } from '../../core/kepesertaan/pass-aid.ts'
 
 /** The place of a person in a family, from a day on, and what shows it. */
 export interface Place {
@@ -48,10 +47,7 @@ export async function enterKeluarga(act: Act, person: Person, place: Place, pend
   await moveAnggotaBulk(act, [{ keluarga_id, individu_id, hubungan_keluarga, dari: mulai, kode_kabkota }])
   const change = { individu_id, asal_id: left ?? individu_id, tujuan_id: keluarga_id, pendiri, kode_kabkota }
   if (left !== keluarga_id) await recordFamilyChange(act, change)
-  if (left !== null && left !== keluarga_id) {
-    await passHead(act, left, kode_kabkota, mulai)
-    await passAid(act, { individu_id, asal_id: left, keluarga_id, kode_kabkota })
-  }
+  if (left !== null && left !== keluarga_id) await passHead(act, left, kode_kabkota, mulai)
   const isi = { keluarga_id, hubungan_keluarga, mulai, bukti }
   await recordAudit(act, { jenis: 'individu.enter_keluarga', kode_kabkota, subject_id: individu_id, isi })
 }

@@ -1,6 +1,11 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { FROM_SPLIT } from '../../core/kepesertaan/passed-on.ts'
-import { canNoteAid, findAidWords, noteEventAid } from '../../core/kepesertaan/note-event-aid.ts'
+import { sql } from 'kysely'
+import { candidatesSql } from '../../core/penduduk/penerima.ts'
+import { findAidWords } from '../../core/kepesertaan/kepesertaan-store.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
 
 interface Split {
   /** Who left, and is the head of the new family. */
@@ -17,11 +22,29 @@ interface Split {
  */
 export async function shareAid(act: Act, split: Split): Promise<void> {
   const { individu_id, asal_id, keluarga_id, kode_kabkota } = split
-  if (!canNoteAid(act)) return
-  const words = await findAidWords(act, kode_kabkota, { keluarga_id: asal_id, individu_id: null })
-  const holder = { keluarga_id, individu_id: null }
-  const facts = [...words.values()]
-    .filter(({ status }) => status === 'ikut')
-    .map((word) => ({ holder, word, status: word.status, sumber: FROM_SPLIT }))
-  await noteEventAid(act, { individu_id, bundel_id: asal_id, kode_kabkota }, facts)
+  // an unconfirmed account is not the first of two humans
+  if (!act.luar.includes('kementerian') || act.actor.petugas_id === null || act.actor.isUnconfirmed) return
+  // while an earlier change waits, the aid stands under the family before that
+  const { rows: held } = await sql<Pick<Split, 'keluarga_id'>>`
+    select keluarga_id from ${candidatesSql([], kode_kabkota)} a where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+  const words = await findAidWords(act, { kode_kabkota }, [asal_id, ...held.map((one) => one.keluarga_id)])
+  const received = new Map(
+    words.filter(({ status }) => status === 'ikut').map((word) => [word.program, word]),
+  )
+  for (const [bundel_id, own] of Map.groupBy(received.values(), ({ id }) => id)) {
+    const facts = own.map(({ program, status, pencatatan_asal }) => ({
+      kepesertaan_id: uuidFrom(FROM_SPLIT, keluarga_id, program),
+      program,
+      status,
+      individu_id: null,
+      keluarga_id,
+      sumber: FROM_SPLIT,
+      tanggal_sumber: dateOf(act.now),
+      pencatatan_asal,
+      kode_kabkota,
+    }))
+    await noteKepesertaan(act, { jenis: 'petugas', bundel_id, individu_id }, facts)
+  }
 }

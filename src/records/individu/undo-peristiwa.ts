@@ -22,7 +22,6 @@ import {
   type Standing,
 } from './peristiwa-penting.ts'
 import { voidKelahiran } from './void-kelahiran.ts'
-import { returnAid } from '../../core/kepesertaan/pass-aid.ts'
 
 /**
  * An event was recorded by mistake: everybody stands again where they stood before it, and their facts are as they were. The event
@@ -62,11 +61,6 @@ async function restore(act: Act, event: Peristiwa, kode_kabkota: string, bukti: 
     if (!before) await voidKelahiran(act, event, after.individu_id, kode_kabkota)
   }
   await requireOneHead(act, event, kode_kabkota)
-  for (const [home, [first]] of Map.groupBy(event.sebelum, (one) => one.keluarga_id)) {
-    const left = first && now.get(first.individu_id)?.keluarga_id
-    if (left && left !== home)
-      await returnAid(act, { individu_id: first.individu_id, bundel_id: left, kode_kabkota })
-  }
 }
 
 /** Somebody has joined a family since, a newborn for example, who would stay behind without its head; or it has another head by now. */

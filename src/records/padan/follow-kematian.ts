@@ -12,7 +12,7 @@ import {
 } from '../../core/penduduk/record-kematian.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { cancelReported, notifyReported } from './notify-reported.ts'
-import { renewAid } from '../../core/kepesertaan/pass-aid.ts'
+import { enqueuePassing } from '../../core/kepesertaan/passed-on.ts'
 
 interface Survivor {
   individu_id: string
@@ -29,7 +29,7 @@ export async function followKematian(act: Act, said: NewKeterangan): Promise<'hi
   const earlier = await findKematian(act, said.individu_id)
   const before = findEffective(earlier)
   const status = await recordKematian(act, said)
-  if (status === 'hidup' && before) await renewAid(act, person)
+  if (status !== (before ? 'meninggal' : 'hidup')) await enqueuePassing(act, person.kode_kabkota)
   const [was, is] = [findDeathState(earlier), findDeathState(await findKematian(act, said.individu_id))]
   if (is !== was && was !== null) await cancelReported(act, person)
   if (is !== was && said.arah === 'meninggal')

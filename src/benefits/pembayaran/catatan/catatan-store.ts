@@ -8,6 +8,7 @@ import { ACT_KINDS, actStandsSql } from './act-notes.ts'
 import { answerDue } from '../../../core/perkara/approval/approval.ts'
 import type { WorkItem } from '../../../core/work/work.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
+import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 
 /** A stored note about aid. */
 export interface Catatan {
@@ -169,6 +170,7 @@ export async function countSaid({ tx }: Act, notes: readonly Catatan[]): Promise
   for (const { catatan_id, kode_kabkota } of notes.filter(({ jenis }) => jenis === 'lama')) {
     const earlier = await sql<Omit<Said, 'catatan_id'>>`
       select ${counted} from kepesertaan where kode_kabkota = ${kode_kabkota} and warisan and pencatatan_id is null
+        and sumber <> all (${PASSED_ON}::text[])
       group by 1, 2, 3 order by 1, 2, 3`.execute(tx)
     rows.push(...earlier.rows.map((row) => ({ ...row, catatan_id })))
   }

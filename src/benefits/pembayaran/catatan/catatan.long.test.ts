@@ -212,10 +212,11 @@ test('one administrator takes back a file whose aid waits, and only with a secon
   assert.ok(!(await paid()).includes(lineOfRow(row)))
 })
 
-test('a bank’s report and BPJS’s list are notes too, and a verifikator confirms what the head has sent', async () => {
+test('a bank’s report can end a place but creates none, BPJS’s list is a note too, and a verifikator confirms the head’s', async () => {
+  const without = await paid()
+  const [lastri, mirah] = [await family('Lastri'), await family('Mirah', 'PKH')]
   const before = await paid()
-  const lastri = await family('Lastri')
-  const table = `nik;program;periode;keadaan;tanggal;jumlah;lewat\n${lastri.nik};PKH;2026-10;dibayar;2026-11-05;600000;pos`
+  const table = `nik;program;periode;keadaan;tanggal;jumlah;lewat\n${lastri.nik};PKH;2026-10;dibayar;2026-11-05;600000;pos\n${mirah.nik};PKH;2026-10;TIDAK LAYAK GIS;2026-11-05;;pos`
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
   assert.match(await post('hendra', 'pembayaran/recordPembayaran', { berkas_pembayaran }), /menunggu/)
   const members = { kode_kabkota: '3201', tanggal: '2026-11-01', peserta_bpjs: `nik\n${lastri.nik}\n` }
@@ -225,7 +226,7 @@ test('a bank’s report and BPJS’s list are notes too, and a verifikator confi
   await confirmNotes(regency, 'hendra')
   assert.deepEqual([await paid(), await insured()], [before, 0])
   await confirmNotes(regency, 'budi')
-  assert.deepEqual([await paid(), await insured()], [[...before, lineOf(lastri)].toSorted(), 1])
+  assert.deepEqual([await paid(), await insured()], [without, 1])
 })
 
 test('a village clerk who puts a friend at the head of a family, or empties one, changes nothing until confirmed', async () => {

@@ -11,12 +11,12 @@ import { openStops, resumeStops } from '../../kelayakan/catatan-berhenti.ts'
 import { BPJS_JOB } from '../../pbi/judge-pbi.ts'
 import { seatPeserta } from '../../pbi/record-peserta.ts'
 import { type Catatan, findDecided, findWaiting, insertPutusan, withRefused } from './catatan-store.ts'
-import { findChanges } from './find-changes.ts'
+import { findChanges, followsPeople } from './find-changes.ts'
 import { previewConfirm, previewRefuse } from './preview-catatan.ts'
 import { findActNote } from './act-notes.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { settleNoted } from '../../../core/penduduk/ubahan/settle-changes.ts'
-import { enqueueForwarding } from '../../../records/individu/forward-aid.ts'
+import { enqueuePassing } from '../../../core/kepesertaan/passed-on.ts'
 
 const DECIDERS = ['kepala_opd', 'verifikator'] as const
 /** Families and files, by their `bundel_id`. */
@@ -125,13 +125,7 @@ function requireNew(notes: Catatan[]): Catatan[] {
 
 /** What had to wait with the notes: places in the ledger, the listing of a file's recipients, rows for BPJS. */
 async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catatan[]): Promise<void> {
-  const {
-    bpjs = [],
-    impor = [],
-    petugas = [],
-    ubahan = [],
-    identitas,
-  } = Object.groupBy(notes, ({ jenis }) => jenis)
+  const { bpjs = [], impor = [], ubahan = [], identitas } = Object.groupBy(notes, ({ jenis }) => jenis)
   await settleNoted(
     act,
     kode_kabkota,
@@ -141,11 +135,7 @@ async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catat
   if (lists.length > 0) await seatPeserta(act, kode_kabkota, lists)
   for (const impor_id of new Set(impor.map(({ bundel_id }) => bundel_id)))
     await enqueueRecipients(act, impor_id, kode_kabkota)
-  await enqueueForwarding(
-    act,
-    kode_kabkota,
-    petugas.map(({ catatan_id }) => catatan_id),
-  )
+  if (followsPeople(act, notes)) await enqueuePassing(act, kode_kabkota)
   if (identitas) await enqueue(act.tx, { nama: BPJS_JOB, isi: { kode_kabkota }, key: kode_kabkota })
   for (const note of notes) await findActNote(note)?.follow?.(act, note)
 }

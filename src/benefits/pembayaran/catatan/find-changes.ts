@@ -1,9 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findReceives } from '../../../core/kepesertaan/receives.ts'
-import { findPenerima } from '../../../core/penduduk/penerima.ts'
+import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
 import type { Catatan } from './catatan-store.ts'
-import { isListableSql } from '../../../core/penduduk/awaited.ts'
+import { findPaid, findTransfers } from '../recorded/find-transfers.ts'
+import type { Register } from '../recorded/find-heirs.ts'
+import type { AidWord } from '../../../core/kepesertaan/kepesertaan-store.ts'
 
 /** A line of a list: who is paid, and for which family; null for a person's own aid. */
 export interface Place {
@@ -38,12 +39,15 @@ export async function findChanges(
   notes: readonly Catatan[],
 ): Promise<Changes> {
   const assumed = notes.map(({ catatan_id }) => catatan_id)
-  const holders = await findHolders(act, kode_kabkota, notes)
+  const register = { kode_kabkota, assumed }
+  const noted = await findHolders(act, kode_kabkota, notes)
+  const passed = followsPeople(act, notes) ? await findTransfers(act, register, noted.map(idOf)) : []
+  const holders = [...new Set([...noted, ...passed].map(idOf))]
   const changes: Changes = { added: [], removed: [], joined: [], replaced: [] }
   for (let at = 0; at < holders.length; at += AT_ONCE) {
     const some = holders.slice(at, at + AT_ONCE)
-    const before = await findPlaces(act, kode_kabkota, some, [])
-    const after = await findPlaces(act, kode_kabkota, some, assumed)
+    const before = await findPlaces(act, { kode_kabkota, assumed: [] }, some)
+    const after = await findPlaces(act, register, some, passed)
     for (const [key, place] of after) {
       const old = before.get(key)
       if (!old) changes.added.push(place)
@@ -52,9 +56,14 @@ export async function findChanges(
     for (const [key, place] of before) if (!after.has(key)) changes.removed.push(place)
   }
   const { added, removed, replaced } = withoutCarried(changes)
-  const covered = await findCovered(act, kode_kabkota, removed, assumed)
+  const covered = await findCovered(act, register, removed, passed)
   const joined = removed.filter((place) => covered.has(place))
   return { added, removed: removed.filter((place) => !covered.has(place)), joined, replaced }
+}
+
+/** Whether recorded aid may be passed on once these notes count. A file names no person. */
+export function followsPeople({ luar }: Act, notes: readonly Catatan[]): boolean {
+  return luar.includes('kementerian') && notes.some(({ individu_id }) => individu_id !== null)
 }
 
 async function findHolders(
@@ -99,15 +108,14 @@ export function idOf({ individu_id, keluarga_id }: Holder): string {
 /** By programme and holder. A decided line follows no note, so it is left out. */
 async function findPlaces(
   act: Act,
-  kode_kabkota: string,
-  holders: readonly Holder[],
-  assumed: readonly string[],
+  register: Register,
+  ids: readonly string[],
+  passed: readonly AidWord[] = [],
 ): Promise<Map<string, Place>> {
-  const individuIds = holders.flatMap(({ individu_id }) => individu_id ?? [])
-  const keluargaIds = holders.flatMap(({ keluarga_id }) => keluarga_id ?? [])
-  const words = await findReceives(act, { kode_kabkota, individuIds, keluargaIds, assumed })
-  const receiving = words.filter(({ status, periode }) => status === 'ikut' && periode === null)
-  const paid = await findPaid(act, kode_kabkota, receiving, assumed)
+  const receiving = (await findReceiving(act, register, ids, passed)).filter(
+    ({ periode }) => periode === null,
+  )
+  const paid = await findPaid(act, register.kode_kabkota, receiving, register.assumed)
   return new Map(
     receiving.flatMap((word) => {
       const { program, keluarga_id } = word
@@ -119,24 +127,19 @@ async function findPlaces(
   )
 }
 
-type Paid = Pick<Place, 'individu_id' | 'kode_desa'>
-
-/** The living person who is paid for each holder, by the holder's id. */
-export async function findPaid(
+/** What these holders receive once the facts `passed` are stored. */
+async function findReceiving(
   act: Act,
-  kode_kabkota: string,
-  holders: readonly Holder[],
-  assumed: readonly string[] = [],
-): Promise<Map<string, Paid>> {
-  const families = holders.flatMap(({ keluarga_id }) => keluarga_id ?? [])
-  const paid = new Map<string, Paid>(await findPenerima(act, families, assumed))
-  const { rows } = await sql<Paid>`
-    select individu_id, kode_desa from individu i
-    where individu_id = any (${holders.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
-      and kode_kabkota = ${kode_kabkota} and ${isListableSql('i', { assumed })}
-      and dihapus_pada is null`.execute(act.tx)
-  for (const row of rows) paid.set(row.individu_id, row)
-  return paid
+  register: Register,
+  ids: readonly string[],
+  passed: readonly AidWord[],
+): Promise<(Holder & Pick<Receives, 'program' | 'periode'>)[]> {
+  const words = [
+    ...(await findReceives(act, { ...register, individuIds: ids, keluargaIds: ids })),
+    ...passed.flatMap((fact) => (ids.includes(fact.id) ? { ...fact, periode: null } : [])),
+  ]
+  const newest = new Map(words.map((word) => [`${word.program} ${idOf(word)}`, word]))
+  return [...newest.values()].filter(({ status }) => status === 'ikut')
 }
 
 /** Whose aid only goes from one family's record to another's neither gets nor loses it. */
@@ -150,20 +153,18 @@ function withoutCarried({ added, removed, replaced }: Changes): Omit<Changes, 'j
 /** Those of these lines whose person is now in a family that will receive the same programme. */
 async function findCovered(
   act: Act,
-  kode_kabkota: string,
+  register: Register,
   places: readonly Place[],
-  assumed: readonly string[],
+  passed: readonly AidWord[],
 ): Promise<Set<Place>> {
   if (places.length === 0) return new Set()
   const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
     select individu_id, keluarga_id from anggota_keluarga
-    where individu_id = any (${places.map((one) => one.individu_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}
+    where individu_id = any (${places.map((one) => one.individu_id)}::uuid[]) and kode_kabkota = ${register.kode_kabkota}
       and sampai is null`.execute(act.tx)
   const familyOf = new Map(rows.map((row) => [row.individu_id, row.keluarga_id]))
-  const words = await findReceives(act, { kode_kabkota, keluargaIds: [...familyOf.values()], assumed })
-  const receiving = new Set(
-    words.flatMap((one) => (one.status === 'ikut' ? `${one.program} ${one.keluarga_id}` : [])),
-  )
+  const words = await findReceiving(act, register, [...familyOf.values()], passed)
+  const receiving = new Set(words.map(({ program, keluarga_id }) => `${program} ${keluarga_id}`))
   return new Set(
     places.filter(({ program, individu_id }) => receiving.has(`${program} ${familyOf.get(individu_id)}`)),
   )

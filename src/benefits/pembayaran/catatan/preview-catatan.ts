@@ -9,10 +9,11 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import type { Catatan, Said } from './catatan-store.ts'
-import { findChanges, findPaid, type Holder, idOf, type Place } from './find-changes.ts'
+import { findChanges, type Holder, idOf, type Place } from './find-changes.ts'
 import { describeBundles, type Bundle } from './tell-catatan.ts'
 import { isAboutAct } from './act-notes.ts'
 import { findNames, findVillages } from './find-names.ts'
+import { findPaid } from '../recorded/find-transfers.ts'
 
 /** Names in one table of a page. A larger change is told by its counts too. */
 const MOST_NAMED = 200

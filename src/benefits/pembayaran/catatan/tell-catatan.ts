@@ -12,7 +12,7 @@ import { isAboutAct, findActNote } from './act-notes.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { findNames } from './find-names.ts'
 import { describeDifferences, namedHref, type ToldDifference } from './tell-ubahan.ts'
-import { FROM_SPLIT, PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
+import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
 import { rerankedHref } from '../../penetapan/ubahan/look-uploads.ts'
 
 /** The waiting notes of a family or a file, in words. */
@@ -128,22 +128,13 @@ function formatNote({ jenis }: Catatan, nama: string, facts: readonly Said[]): s
   if (jenis === 'penerima' || jenis === 'identitas' || isAboutAct(jenis))
     return [say(`catatan_bantuan.${jenis}`, { nama })]
   return facts.map(({ program, status, sumber, tanggal_sumber }) =>
-    say(chooseSentence(sumber, status), {
+    say(sumber === FROM_SPLIT ? 'catatan_bantuan.berpisah' : 'catatan_bantuan.satu', {
       nama,
       bantuan: formatBantuan(program),
       keadaan: say(`keadaan_bantuan.${status}`),
       tanggal: formatTanggal(tanggal_sumber),
     }),
   )
-}
-
-function chooseSentence(
-  sumber: string,
-  status: Said['status'],
-): `catatan_bantuan.${'satu' | 'berpisah' | 'beralih' | 'dilepas'}` {
-  if (PASSED_ON.includes(sumber))
-    return status === 'ikut' ? 'catatan_bantuan.beralih' : 'catatan_bantuan.dilepas'
-  return sumber === FROM_SPLIT ? 'catatan_bantuan.berpisah' : 'catatan_bantuan.satu'
 }
 
 function formatEvidence(bukti: string | undefined): string[] {

@@ -69,6 +69,7 @@ export async function describeDifferences(
       ),
     )
     const reranked = first?.what === 'desil' ? first.jumlah : undefined
+    if (act.luar.includes('kementerian') && one.effects.some(isEmptied)) lines.push(say('ubahan.beralih'))
     return {
       isHidden,
       reranked,
@@ -116,6 +117,10 @@ function formatChange(
 ): string {
   const details = values.map(([kolom, semula, baru]) => say('ubahan.menjadi', { kolom, semula, baru }))
   return [say(`ubahan.${what}`, { petugas, nama: nameOf(individu_id) }), ...details].join('; ')
+}
+
+function isEmptied({ before, after }: Effect): boolean {
+  return before?.place === 'dapat' && after === null
 }
 
 /** Place, payee and amount always; the rest where it differs from the `other` side. */

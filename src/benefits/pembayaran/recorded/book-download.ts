@@ -7,6 +7,7 @@ import type { ListAsk, Written } from '../recipients.ts'
 import { type Sent, findSent, findReceiver, recordSent } from './sent-rounds.ts'
 import { bookMonth } from './book-month.ts'
 import { oweLate } from './owe-late.ts'
+import { passAid } from './pass-aid.ts'
 
 type Taken = ListAsk & { berkas_id: string }
 
@@ -19,6 +20,7 @@ export async function bookDownload(deps: ActDeps, taken: Taken, regency: Written
   // not in one snapshot: after the lock it must see what another download has booked
   return runBulkAct(deps, SISTEM, async (act) => {
     await holdLists(act, kode_kabkota)
+    await passAid(act, kode_kabkota)
     const sent = await findSent(act, list)
     const urutan_lalu = await openMonthBefore(act, { ...taken, kode_kabkota }, sent)
     const round = await bookMonth(act, list)

@@ -11,13 +11,15 @@ import {
 import { type Round, findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
 import { bookRound, type Causes, type Origin } from '../../../core/kepesertaan/hak/book-round.ts'
 import { compareLines } from '../../../core/kepesertaan/hak/compare-lines.ts'
-import { findReceives, toldSql } from '../../../core/kepesertaan/receives.ts'
+import { toldSql } from '../../../core/kepesertaan/receives.ts'
 import { recordedSql } from '../recorded-places.ts'
-import { PASSED_ON, FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
+import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
 import { findGoneOut } from './sent-rounds.ts'
 import { type Former, findFormerHolders, findFormerGoneOut, findPaidBeforeArrival } from './former-holders.ts'
 import { type Ending, findEndings } from './find-endings.ts'
 import { findOwedLate } from './owe-late.ts'
+import { findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { isPassedOn } from './find-transfers.ts'
 
 /**
  * Books what is recorded for a month. A place is on one month's lists under one holder only, whatever happens to its people
@@ -38,11 +40,9 @@ export async function bookMonth(act: Act, list: Cut): Promise<Round> {
   const endings = await findEndings(act, list, ended)
   const kept = await findKept(act, list, { ended, endings, passed })
   const left = ended.filter((place) => !kept.has(place))
-  // a payee who has died since cannot collect, so the heir takes the line over
-  const elsewhere = passed.difference(new Set(left.map(({ keluarga_id }) => keluarga_id)))
   const owed = await findOwedLate(act, list)
   const started = begun.filter(
-    ({ keluarga_id }) => !formers.get(keluarga_id)?.some(({ id }) => elsewhere.has(id) || owed.has(id)),
+    ({ keluarga_id }) => !formers.get(keluarga_id)?.some(({ id }) => passed.has(id) || owed.has(id)),
   )
   // these may run on from an earlier month
   const barred = [...owed, ...(await findPaidBeforeArrival(act, list))]
@@ -65,26 +65,21 @@ interface Ended {
   passed: ReadonlySet<string>
 }
 
-/** The places that keep this month: it went out before their people left, or ended before they joined another family. */
+/** The places that keep this month: it went out before their people died or left, or ended before they were passed on. */
 async function findKept(act: Act, list: Cut, { ended, endings, passed }: Ended): Promise<Set<Entry>> {
   const holders = ended.map(({ keluarga_id }) => keluarga_id)
   if (holders.length === 0) return new Set()
   const goneOut = await findGoneOut(act, list, holders)
   const { kode_kabkota, program } = list
-  const words = await findReceives(act, { kode_kabkota, program, keluargaIds: holders })
-  const dissolved = new Set(
-    words.flatMap((one) =>
-      one.status === 'berhenti' && PASSED_ON.includes(one.sumber) ? one.keluarga_id : [],
-    ),
-  )
+  const words = await findAidWords(act, { kode_kabkota, program }, holders)
+  const dissolved = new Set(words.filter(isPassedOn).map(({ id }) => id))
   return new Set(
-    ended.filter(({ tempat_id, keluarga_id }) => {
-      const { sebab, isVacant, status_hidup, isMerged } = endings.get(tempat_id) ?? {}
-      if (sebab === 'pindah') return status_hidup === 'pindah' && goneOut.has(keluarga_id)
-      return (
-        status_hidup === 'hidup' &&
-        (passed.has(keluarga_id) || (isVacant && !isMerged && dissolved.has(keluarga_id)))
-      )
+    ended.filter(({ tempat_id, keluarga_id: id }) => {
+      const { sebab, isVacant, isMerged } = endings.get(tempat_id) ?? {}
+      if (passed.has(id)) return true
+      // the second line of one person was never owed
+      if (isMerged) return false
+      return isVacant ? goneOut.has(id) || dissolved.has(id) : sebab === 'bergabung' && goneOut.has(id)
     }),
   )
 }

@@ -1,10 +1,10 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { sql, type RawBuilder } from 'kysely'
 import type { Cut, Entry, EndCause } from '../../../core/kepesertaan/hak/entries.ts'
-import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { isLivingSql, mergedIntoSql } from '../../../core/penduduk/awaited.ts'
 import { lastDayOf } from '../recorded-places.ts'
-import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
+import { type AidWord, findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { isPassedOn } from './find-transfers.ts'
 
 /** Why a place has no line in what is recorded for a month. */
 export interface Ending {
@@ -12,26 +12,19 @@ export interface Ending {
   /** The aid is still on record for that month, but its people are gone. */
   isVacant: boolean
   /** Of its payee. */
-  status_hidup: string | undefined
   isMerged: boolean
 }
 
 /** By `tempat_id`. */
 export async function findEndings(
   act: Act,
-  { kode_kabkota, program, periode }: Cut,
+  list: Cut,
   places: readonly Entry[],
 ): Promise<Map<string, Ending>> {
   if (places.length === 0) return new Map()
   const ids = places.map(({ keluarga_id }) => keluarga_id)
-  const words = await findReceives(act, {
-    kode_kabkota,
-    program,
-    hari: lastDayOf(periode),
-    individuIds: ids,
-    keluargaIds: ids,
-  })
-  const wordOf = new Map(words.map((word) => [word.keluarga_id ?? word.individu_id, word]))
+  const { kode_kabkota } = list
+  const wordOf = await findMonthsWords(act, list, ids)
   const { rows } = await sql<{ id: string; status_hidup: string; isMerged: boolean }>`
     select individu_id as id, ${stateSql(kode_kabkota)} from individu i
     where kode_kabkota = ${kode_kabkota} and individu_id = any (${places.map((one) => one.individu_id)}::uuid[])
@@ -47,14 +40,23 @@ export async function findEndings(
       const word = wordOf.get(keluarga_id)
       const payee = people.get(individu_id)
       const last = (people.get(keluarga_id) ?? payee)?.status_hidup
-      const isVacant = word?.status === 'ikut'
       const isMerged = payee?.isMerged === true
-      let sebab: EndCause = 'berhenti'
+      let sebab: EndCause = isPassedOn(word) ? 'bergabung' : 'berhenti'
+      const isVacant = word?.status === 'ikut'
       if (isVacant && (last === 'meninggal' || last === 'pindah')) sebab = last
-      else if (isVacant ? isMerged : PASSED_ON.includes(word?.sumber ?? '')) sebab = 'bergabung'
-      return [tempat_id, { sebab, isVacant, status_hidup: payee?.status_hidup, isMerged }]
+      return [tempat_id, { sebab, isMerged, isVacant }]
     }),
   )
+}
+
+/** What is on record about each of these holders at the end of the month. */
+export async function findMonthsWords(
+  act: Act,
+  { kode_kabkota, program, periode }: Cut,
+  ids: readonly string[],
+): Promise<Map<string, AidWord>> {
+  const words = await findAidWords(act, { kode_kabkota, program, hari: lastDayOf(periode) }, ids)
+  return new Map(words.map((word) => [word.id, word]))
 }
 
 /** A person `i` as lists take them: a death or a merge holds until a second human has undone it. */

@@ -2,8 +2,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { sql } from 'kysely'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
-import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
-import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import { findGoneOut } from './sent-rounds.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
 
@@ -45,61 +43,26 @@ export async function findFormerHolders(
   return chains
 }
 
-interface Link {
-  id: string
-  isPersonal: boolean
-  asal_id: string | null
-  pindah_id: string | null
-  kode_kabkota_asal: string | null
-}
-
-/** By the newest fact that gave each holder the aid. */
+/** By the newest fact that gave each holder the aid, or ended another's in its favour. */
 async function findLinks(
   act: Act,
   { program, kode_kabkota }: Ledger,
   ids: readonly string[],
 ): Promise<Map<string, Former>> {
-  const isPassed = sql`sumber = any (${PASSED_ON}::text[])`
-  const { rows } = await sql<Link>`
-    select coalesce(b.keluarga_id, b.individu_id) as id, b.keluarga_id is null as "isPersonal", b.pindah_id,
-      (select coalesce(s.keluarga_id, s.individu_id) from kepesertaan s
-        where s.catatan_id = b.catatan_id and s.kode_kabkota = b.kode_kabkota and s.kode_kabkota = ${kode_kabkota}
-          and s.program = b.program and s.status = 'berhenti' limit 1) as asal_id,
-      (select m.kode_kabkota_asal from pindah m
-        where m.pindah_id = b.pindah_id and m.kode_kabkota = b.kode_kabkota and m.kode_kabkota = ${kode_kabkota}) as kode_kabkota_asal
+  const facts = sql`${countedSql(sql`false`, null, sql`p.kode_kabkota = ${kode_kabkota}`)} b
+    where kode_kabkota = ${kode_kabkota} and program = ${program}`
+  const { rows } = await sql<Former & { holder: string }>`
+    select holder, id, coalesce((select m.kode_kabkota_asal from pindah m
+      where m.pindah_id = l.pindah_id and m.kode_kabkota = ${kode_kabkota}), ${kode_kabkota}) as kode_kabkota
     from (
-      select distinct on (keluarga_id, individu_id, kode_kabkota) *
-      from ${countedSql(sql`false`, null, sql`p.kode_kabkota = ${kode_kabkota}`)} b
-      where kode_kabkota = ${kode_kabkota} and program = ${program} and status = 'ikut'
-        and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))
-      order by keluarga_id, individu_id, kode_kabkota, created_at desc, ${isPassed} desc) b
-    where pindah_id is not null or ${isPassed}`.execute(act.tx)
-  const links = new Map<string, Former>()
-  for (const [asal, own] of Map.groupBy(rows, (row) => row.kode_kabkota_asal)) {
-    const findMover = asal === null ? undefined : await findMovers(act, asal, own)
-    for (const link of own) {
-      const id = findMover ? findMover(link) : link.asal_id
-      if (id) links.set(link.id, { id, kode_kabkota: asal ?? kode_kabkota })
-    }
-  }
-  return links
-}
-
-/** The old record of a person who has arrived, or the last family of a family's members. */
-async function findMovers(
-  { tx }: Act,
-  kode_kabkota: string,
-  links: readonly Link[],
-): Promise<(link: Link) => string | null | undefined> {
-  const { rows } = await sql<{ pindah_id: string; individu_id: string; keluarga_id: string | null }>`
-    select i.pindah_id, i.individu_id, a.keluarga_id from individu i
-    left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
-    where i.kode_kabkota = ${kode_kabkota} and i.status_hidup = 'pindah' and i.digabung_ke is null
-      and i.pindah_id = any (${links.map(({ pindah_id }) => pindah_id)}::uuid[])
-    order by a.dari nulls first`.execute(tx)
-  const people = new Map(rows.map((row) => [arrivedIdOf(row.pindah_id, row.individu_id), row.individu_id]))
-  const families = new Map(rows.map((row) => [row.pindah_id, row.keluarga_id]))
-  return (link) => (link.isPersonal ? people.get(link.id) : families.get(link.pindah_id ?? ''))
+      select distinct on (holder) * from (
+        select coalesce(keluarga_id, individu_id) as holder, alih_id as id, pindah_id, created_at from ${facts}
+          and status = 'ikut' and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))
+        union all select alih_id, coalesce(keluarga_id, individu_id), null, created_at from ${facts}
+          and status = 'berhenti' and alih_id = any (${ids}::uuid[])) l
+      order by holder, created_at desc, id) l
+    where id is not null`.execute(act.tx)
+  return new Map(rows.map((row) => [row.holder, row]))
 }
 
 /** Those of these former holders who have gone out on their own regency's list of the month. */

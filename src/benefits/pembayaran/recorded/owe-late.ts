@@ -3,13 +3,13 @@ import { sql } from 'kysely'
 import { type Cut, type Entry, placesSql } from '../../../core/kepesertaan/hak/entries.ts'
 import type { Round } from '../../../core/kepesertaan/hak/rounds.ts'
 import { type Owed, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
-import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { findDownloads } from '../download-store.ts'
-import { lastDayOf } from '../recorded-places.ts'
 import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import type { Sent } from './sent-rounds.ts'
 import { type Former, findFormerHolders, findFormerGoneOut } from './former-holders.ts'
+import { findMonthsWords } from './find-endings.ts'
+import { SERVED } from '../../program/load-programs.ts'
 
 /** A place that has started since the last list of an earlier month went out. */
 interface Late extends Entry {
@@ -59,47 +59,44 @@ async function findLate({ tx }: Act, round: Round, since: number): Promise<Late[
   return rows
 }
 
+/** `isSplit`: the family that it has left keeps a place of its own. */
+type Due = Owed & { isSplit: boolean }
+
 /** A file, a payment or an officer's note only tells of aid that was running, which was paid without these lists. */
-async function findDue(
-  act: Act,
-  { kode_kabkota, program, periode }: Cut,
-  late: readonly Late[],
-  dasar_id: string,
-): Promise<Owed[]> {
-  if (late.length === 0) return []
-  const ids = late.map(({ keluarga_id }) => keluarga_id)
-  const words = await findReceives(act, {
-    kode_kabkota,
-    program,
-    hari: lastDayOf(periode),
-    individuIds: ids,
-    keluargaIds: ids,
-  })
-  const wordOf = new Map(words.map((word) => [word.keluarga_id ?? word.individu_id, word]))
-  return late.flatMap((place): Owed | [] => {
+async function findDue(act: Act, list: Cut, late: readonly Late[], dasar_id: string): Promise<Due[]> {
+  const { program, periode } = list
+  const wordOf = await findMonthsWords(
+    act,
+    list,
+    late.map(({ keluarga_id }) => keluarga_id),
+  )
+  // components were paid to the old family
+  const isFlat = SERVED.some((one) => one.program === program && one.komponen.length === 0)
+  return late.flatMap((place): Due | [] => {
     const word = wordOf.get(place.keluarga_id)
     if (word?.status !== 'ikut') return []
-    const owed = { ...place, periode, dasar_id, nilai: null }
+    const isSplit = place.sebab === 'pecah'
+    const owed = { ...place, periode, dasar_id, nilai: null, isSplit }
     if (place.meninggal !== null && place.meninggal <= periode) return { ...owed, sebab: 'hidup' }
     if (word.sumber === 'keberatan') return { ...owed, sebab: 'dikabulkan' }
-    return word.pencatatan_id !== null || PASSED_ON.includes(word.sumber)
-      ? { ...owed, sebab: 'tertunda' }
-      : []
+    const isAnswer = word.tegas && !PASSED_ON.includes(word.sumber)
+    return (isSplit ? isFlat : isAnswer) ? { ...owed, sebab: 'tertunda' } : []
   })
 }
 
 /** Without those that may have had the month: themselves, under a former holder, or in a family that a member has left. */
-async function withoutPaid(act: Act, list: Cut, due: readonly Owed[]): Promise<Owed[]> {
+async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Owed[]> {
   const { kode_kabkota, program, periode } = list
   const downloads = await findDownloads(act, list, periode)
   // nobody knows what an earlier release has sent
   if (downloads.some(({ urutan }) => urutan === null)) return []
   const ids = due.map(({ keluarga_id }) => keluarga_id)
   const formers = await findFormerHolders(act, list, ids)
+  const unsplit = due.flatMap(({ keluarga_id, isSplit }) => (isSplit ? [] : keluarga_id))
   const { rows: left } = await sql<Former & { holder: string }>`
     select distinct a.keluarga_id as holder, b.keluarga_id as id, b.kode_kabkota from anggota_keluarga a
     join anggota_keluarga b on b.individu_id = a.individu_id and b.kode_kabkota = a.kode_kabkota
-    where a.kode_kabkota = ${kode_kabkota} and a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null
+    where a.kode_kabkota = ${kode_kabkota} and a.keluarga_id = any (${unsplit}::uuid[]) and a.sampai is null
       and b.sampai >= ${`${periode}-01`}::date`.execute(act.tx)
   const leftOf = Map.groupBy(left, ({ holder }) => holder)
   const relatedTo = (id: string): Former[] => [

@@ -19,14 +19,17 @@ import {
   type Family,
   type Relative,
 } from '../../../../test/support/jawaban.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
-import { nextPeriode } from '../../../core/periode/wib.ts'
+import { confirmNotes, noteChanges } from '../../../../test/support/catatan-bantuan.ts'
+import { nextPeriode, addPeriode } from '../../../core/periode/wib.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { answerPindah } from '../../../records/individu/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
 import { reportDeath, reportAlive } from '../../../../test/support/kematian.ts'
 import { findTaken } from '../../../channels/office/bukaan/openings-store.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/pasangan.ts'
+import { runPassing } from './pass-aid.ts'
+import { recordPerkawinan } from '../../../records/individu/family-events.ts'
+import { announceFalls } from '../../penetapan/nilai/announce-falls.ts'
 
 // Two regencies without the ministry. Each test takes further months of one register.
 const testDb = await createTestDatabase()
@@ -35,7 +38,7 @@ const regency = await createRegency(testDb)
 const tarno = await appointElsewhere(regency, 'tarno', '3301')
 const partners = createMitraApp(regency)
 const bank = await createMitra(regency, {
-  program_mitra: ['PKH'],
+  program_mitra: ['PKH', 'BPNT'],
   wilayah_mitra: '3201\n3301',
   hari_terakhir: '2027-10-31',
 })
@@ -52,6 +55,7 @@ const aided = (nama: string, ...others: string[]) =>
   createFamily(regency, nama, DESA, { others, program: 'PKH' })
 const unaided = (nama: string) => createFamily(regency, nama, DESA)
 const confirm = () => tick().then(() => confirmNotes(regency))
+const pass = () => runPassing(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
 const since = () => ({ mulai: `${periode}-02`, bukti: 'Suratnya.' })
 const wifeOf = ({ others }: Family) => others[0] ?? assert.fail()
 
@@ -76,9 +80,9 @@ async function post(
 const marry = (one: Relative, { nik }: Relative) =>
   post('rina', 'recordPerkawinan', one, { nomor_pasangan: nik, tinggal: 'keluarga_pasangan', ...since() })
 
-async function move(one: Relative): Promise<void> {
+async function move(one: Relative, sekeluarga = true): Promise<void> {
   const pindah_id = await post('budi', 'sendPindah', one, {
-    sekeluarga: true,
+    sekeluarga,
     kode_kabkota_tujuan: '3301',
     ...since(),
   })
@@ -143,6 +147,8 @@ test('downloads at once book one round, and a list of changes tells of deaths si
   )
   const taken = await act(regency, 'sistem', (a) => findTaken(a, [wifeOf(karto).individu_id], '3201'))
   assert.equal(taken.length, 1, 'she was on no list of November')
+  assert.deepEqual(await paid([ani], { periode: '2026-11' }), [], 'no download pays the dead')
+  assert.deepEqual(await causesOf(ani), ['dibuka', 'meninggal'], 'November stays hers')
 })
 
 test('a month lost by a wrong death or a late answer goes out once: on its own list, or as an arrear', async () => {
@@ -207,10 +213,8 @@ test('two events before the head decides lose no aid, and no month goes out in b
   for (const one of [wifeOf(joko), wifeOf(kasan), lilis]) await move(one)
   assert.deepEqual(await paid(all, there), [])
   await confirm()
-  for (const { payload } of await query(
-    `select payload from graphile_worker._private_jobs where payload::jsonb ? 'catatan'`,
-  ))
-    await runPindah(regency.setara, actor('sistem'), payload)
+  await runPindah(regency.setara, actor('sistem'))
+  await pass()
   assert.deepEqual(await paid(all, there), ['Kokom'])
   await nextMonth()
   assert.deepEqual(
@@ -236,10 +240,11 @@ test('the aid of a merged record goes to the one that stays, and back when they 
   const both = [stays, merged]
   const pasangan_id = await createPasangan(regency, stays.individu_id, merged.individu_id)
   await mergePasangan(regency, pasangan_id)
-  await confirm()
   assert.deepEqual(await paid(both), ['Ningsih'])
   await nextMonth()
   await unmergePasangan(regency, pasangan_id)
+  await pass()
+  assert.deepEqual(await desk.receive(...both), [true, false])
   await confirm()
   assert.deepEqual(await paid(both), ['Ningsi'])
 })
@@ -261,4 +266,115 @@ test('a month that is booked late gives nobody a second place', async () => {
   })
   await confirm()
   assert.deepEqual([await paid(both, first), await paid(both)], [['Oom', 'Parto'], ['Parto']])
+})
+
+test('a place outlasts its family, whoever recorded that and whichever event came last', async () => {
+  const [rukmi, sumi, tati] = [
+    await aided('Rukmi', 'Rasid'),
+    await aided('Sumi'),
+    await aided('Tati', 'Tarya'),
+  ]
+  const [udin, wawan] = [await unaided('Udin'), await unaided('Wawan')]
+  const all = [rukmi, sumi, tati, udin, wawan].flatMap((one) => [one, ...one.others])
+  await read(all)
+  await nextMonth()
+  await marry(rukmi, udin)
+  await move(tati, false)
+  const wedding = {
+    individu_id: sumi.individu_id,
+    nomor_pasangan: wawan.nik,
+    tinggal: 'keluarga_pasangan',
+    ...since(),
+  }
+  await sendOffice(regency, { ...actor('rina'), isUnconfirmed: true }, recordPerkawinan, {
+    ...wedding,
+    peristiwa_id: randomUUID(),
+  })
+  await pass()
+  assert.deepEqual(await desk.receive(sumi, wawan), [true, false])
+  await confirm()
+  for (const one of [rukmi, tati]) await reportDeath(regency, wifeOf(one).individu_id)
+  await pass()
+  assert.deepEqual(await desk.receive(udin, wawan), [true, true], 'pages need no download')
+  assert.deepEqual([await paid(all), await paid(all, { wilayah: '3301' })], [['Udin', 'Wawan'], ['Tati']])
+  assert.deepEqual(await causesOf(rukmi), ['ditetapkan', 'beralih'])
+  assert.deepEqual((await desk.about(sumi)).cases, [])
+})
+
+test('an answer that is taken back takes along what a marriage, a split or a move has passed on, and nothing else', async () => {
+  const [yati, yusuf, zainab, zaenal] = [
+    await unaided('Yati'),
+    await unaided('Yusuf'),
+    await unaided('Zainab'),
+    await unaided('Zaenal'),
+  ]
+  const [asep, bibah] = [
+    await createFamily(regency, 'Asep', DESA, { others: ['Atikah'] }),
+    await aided('Bibah'),
+  ]
+  const all = [yati, yusuf, zainab, zaenal, asep, wifeOf(asep), bibah]
+  const rows = [yati, zainab, zaenal, asep].map(({ nik, nama }) => `${nik},${nama},YA`)
+  const jawaban_id = await desk.apply(['NIK,Nama,PKH', ...rows].join('\n'), DESA, {
+    cakupan: 'sebagian',
+    tanggal_jawaban: `${periode}-01`,
+  })
+  await marry(yati, yusuf)
+  await marry(bibah, zaenal)
+  await post('rina', 'recordPerceraian', wifeOf(asep), since())
+  await move(zainab)
+  await confirm()
+  const both = async () => [...(await paid(all)), ...(await paid(all, { wilayah: '3301' }))]
+  assert.deepEqual(await both(), ['Asep', 'Atikah', 'Yusuf', 'Zaenal', 'Zainab'])
+  assert.equal(await desk.takeBack(jawaban_id), null)
+  await pass()
+  assert.deepEqual(await both(), ['Zaenal'], 'he keeps what Bibah brought')
+})
+
+test('one officer who undoes a marriage brings back no aid that the ministry has stopped since', async () => {
+  const [fatma, galih] = [await aided('Fatma'), await unaided('Galih')]
+  const peristiwa_penting_id = await marry(fatma, galih)
+  await confirm()
+  await pass()
+  await tick()
+  await desk.record(
+    await desk.type(galih.individu_id, 'PKH', 'berhenti', { tanggal_jawaban: `${periode}-12` }),
+  )
+  await post('rina', 'undoPeristiwa', fatma, { peristiwa_penting_id, bukti: 'Salah orang.' })
+  await noteChanges(regency)
+  assert.deepEqual(await paid([fatma, galih]), [])
+})
+
+test('a confirmed split is owed the Sembako for which it has waited, and no PKH', async () => {
+  const [cecep, dadang] = [
+    await createFamily(regency, 'Cecep', DESA, { others: ['Cucu'], program: 'BPNT' }),
+    await aided('Dadang', 'Dedeh'),
+  ]
+  const wives = [cecep, dadang].map(wifeOf)
+  const both = async () => [...(await paid(wives, { program: 'BPNT' })), ...(await paid(wives))]
+  for (const wife of wives) await post('rina', 'recordPerceraian', wife, since())
+  assert.deepEqual(await both(), [])
+  const waited = { periode }
+  await nextMonth()
+  await confirm()
+  assert.deepEqual(await both(), ['Cucu', 'Dedeh'])
+  assert.deepEqual(
+    await query(
+      'select program, periode from susulan where individu_id = any ($1)',
+      wives.map(({ individu_id }) => individu_id),
+    ),
+    [{ program: 'BPNT', ...waited }],
+  )
+  assert.deepEqual(await paid(wives, { program: 'BPNT', ...waited }), [])
+})
+
+test('a family is asked once about school before its child outgrows a part of PKH', async () => {
+  const enok = await aided('Enok', 'Entis')
+  const [child] = enok.others
+  const born = `${addPeriode(periode, 1 - 7 * 12)}-15`
+  await query('update individu set tanggal_lahir = $2 where individu_id = $1', child?.individu_id, born)
+  for (const _ of [1, 2]) await announceFalls(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  assert.deepEqual(await query(`select individu_id, alasan from kabar where alasan like 'nilai.%'`), [
+    { individu_id: enok.individu_id, alasan: 'nilai.waktu' },
+  ])
+  assert.deepEqual(await query('select unnest(ditanya) as id from ramalan'), [{ id: child?.individu_id }])
 })

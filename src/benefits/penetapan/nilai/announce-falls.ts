@@ -18,6 +18,7 @@ import { findEndedComponents } from './ended-components.ts'
 import { findRamalan, replaceRamalan, type Ramalan } from './ramalan-store.ts'
 import { notifyAmounts } from './notify-amounts.ts'
 import { referEmptied } from './refer-emptied.ts'
+import { listRecorded, findRecordedOutlook, findRecordedFamilies } from './recorded-outlook.ts'
 
 export const FORECAST_JOB = 'penetapan.ramalan'
 
@@ -47,16 +48,22 @@ export async function announceFalls(setara: ActDeps, sistem: Actor, isi: unknown
     ),
   )
   const watched: Cut[] = []
-  for (const list of lists) {
-    const outlook = await run((act) => findOutlook(act, list))
+  const recorded = await run(async (act) => listRecorded(act, kode_kabkota, lists))
+  for (const list of [...lists, ...recorded]) {
+    const isRecorded = recorded.includes(list)
+    const outlook = await run((act) =>
+      isRecorded ? findRecordedOutlook(act, list, NOTICE_MONTHS) : findOutlook(act, list),
+    )
     if (!outlook) continue
     watched.push(list)
-    const families = await run((act) => findFamilies(act, list))
+    const families = await run<Line[][]>((act) =>
+      (isRecorded ? findRecordedFamilies : findFamilies)(act, list),
+    )
     for (let from = 0; from < families.length; from += FAMILIES_AT_ONCE)
       await run((act) =>
         announceSome(act, list, outlook, families.slice(from, from + FAMILIES_AT_ONCE).flat()),
       )
-    await run((act) => referEmptied(act, list))
+    if (!isRecorded) await run((act) => referEmptied(act, list))
   }
   await run((act) => forgetOthers(act, kode_kabkota, watched))
 }
@@ -64,7 +71,10 @@ export async function announceFalls(setara: ActDeps, sistem: Actor, isi: unknown
 async function spread(act: Act): Promise<void> {
   const { rows } = await sql<{
     kode_kabkota: string
-  }>`select distinct kode_kabkota from penetapan_program`.execute(act.tx)
+  }>`select distinct kode_kabkota from penetapan_program
+    ${act.luar.includes('kementerian') ? sql`union select distinct kode_kabkota from kepesertaan` : sql``}`.execute(
+    act.tx,
+  )
   for (const { kode_kabkota } of rows) await enqueueForecast(act, kode_kabkota)
 }
 

@@ -9,7 +9,7 @@ import { findMembers } from '../../program/members.ts'
 import { factsSql } from '../../program/facts-sql.ts'
 import type { Watched, Outlook } from './foresee-fall.ts'
 import { storedAmountsSql } from './last-amounts.ts'
-import { readShift, type Shift, type MemberRow } from './members.ts'
+import { readShift, type Shift, type MemberRow, priceMembers } from './members.ts'
 
 type Line = Pick<Watched, 'keluarga_id' | 'individu_id'>
 
@@ -40,7 +40,8 @@ export async function readWatched(
     const keluarga = families.get(line.keluarga_id)
     const members = membersOf.get(line.keluarga_id) ?? []
     if (!keluarga) return []
-    const { paid = rule.file.jumlah?.nilai ?? 0, ditahan = null } = stored.get(line.individu_id) ?? {}
+    const { paid = priceMembers(rule, new Map(), members), ditahan = null } =
+      stored.get(line.individu_id) ?? {}
     const earlier = toEarlier.get(line.individu_id)?.(members) ?? members
     return { ...line, paid, ditahan, keluarga, members, later: toLater(members), earlier }
   })

@@ -61,7 +61,7 @@ export async function findAmountNotes(
   received: readonly Shown[],
 ): Promise<(aid: Shown) => AmountNote[]> {
   const lists = received.flatMap(({ decided }) => decided?.periode ?? [])
-  if (lists.length === 0) return () => []
+  if (lists.length === 0 && received.every(({ program }) => program.komponen.length === 0)) return () => []
   const { keluarga_id } = await findFamily({ tx }, { individu_id: records[0] ?? '', records, kode_kabkota })
   const isTheirs = sql`kode_kabkota = ${kode_kabkota} and keluarga_id = ${keluarga_id}
     and (tersegel_id is null or tersegel_id = any (${records}::uuid[]))`

@@ -4,12 +4,14 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { type AuditRow, findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { fileOf } from '../../../intake/impor/store/row-ids.ts'
-import { type RecordedList, recordedSql } from '../../../benefits/pembayaran/recorded-places.ts'
+import type { RecordedList } from '../../../benefits/pembayaran/recorded-places.ts'
 import { findFamily } from '../../../benefits/program/known.ts'
 import { previousPeriode } from '../../../core/periode/wib.ts'
 import type { PeranPetugas } from '../../../core/petugas/petugas.ts'
 import { type Entry, findEntries } from '../../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
+import { findPlaces, type Place } from '../../../benefits/pembayaran/held-places.ts'
+import { bookedHomesSql } from '../../../core/kepesertaan/follow-payees.ts'
 
 /** One opening of a person's data. */
 export interface Opened {
@@ -135,24 +137,23 @@ async function findTakenRecorded(
     // no round has frozen it: as it was while it could be downloaded, with those whose aid ended in its month
     const before = new Date(list.waktu.getTime() + DAY_MS)
     const asked = { individuIds: records, keluargaIds: [keluarga_id], before }
-    const last = { ...list, periode: previousPeriode(list.periode) }
-    const { rows: places } = await sql`
-      select individu_id from ((${recordedSql(list, asked)}) union all (${recordedSql(last, asked)})) b
-      where individu_id = any (${records}::uuid[]) and starts_with(kode_desa, ${list.wilayah})`.execute(
-      act.tx,
-    )
-    if (places.length > 0) found.push(list)
+    const places: Place[] = []
+    for (const periode of [list.periode, previousPeriode(list.periode)])
+      places.push(...(await findPlaces(act, { ...list, periode, isRecorded: true }, asked)))
+    if (places.some((one) => records.includes(one.individu_id) && one.kode_desa.startsWith(wilayah)))
+      found.push(list)
   }
   return found
 }
 
 /** The person's line in each round that names them. */
 async function findFrozenLines(act: Act, records: readonly string[], kode_kabkota: string): Promise<Entry[]> {
-  const own = sql`kode_kabkota = ${kode_kabkota} and individu_id = any (${records}::uuid[])`
-  const { rows } = await sql<{ keluarga_id: string }>`
-    select keluarga_id from anggota_keluarga where ${own}
-    union select keluarga_id from catatan_bantuan where ${own} and keluarga_id is not null`.execute(act.tx)
-  const entries = await findEntries(act, kode_kabkota, [...records, ...rows.map((row) => row.keluarga_id)])
+  const { rows } = await bookedHomesSql(kode_kabkota, records).execute(act.tx)
+  const entries = await findEntries(
+    act,
+    kode_kabkota,
+    rows.map(({ keluarga_id }) => keluarga_id),
+  )
   const lines: Entry[] = []
   for (const [program, all] of Map.groupBy(entries, (entry) => entry.program))
     for (const { periode, urutan } of await findRounds(act, { kode_kabkota, program })) {
