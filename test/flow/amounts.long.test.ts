@@ -43,6 +43,7 @@ import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
 import { confirmChanges } from '../support/catatan-bantuan.ts'
 import { correctIndividu } from '../../src/records/individu/correct-individu.ts'
 import { nomorSementara } from '../../src/core/penduduk/individu.ts'
+import { textOf } from '../support/visitor.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb
@@ -77,6 +78,9 @@ const FAMILIES: readonly Record<string, object>[] = [
   { Rara: ADULT, Rafi: PUPIL },
   { Sari: ADULT, Soleh: ADULT, Santo: ELDER },
   { Mira: ADULT, Marto: ELDER },
+  { Tini: ADULT, Tono: ELDER },
+  { Umi: ADULT, Udin: ELDER },
+  { Vina: ADULT, Vino: SEVEN_IN_JANUARY, Vera: PUPIL },
 ]
 
 for (const members of FAMILIES) {
@@ -111,6 +115,7 @@ for (const kode_kabkota of ['3201', '3301'])
     dasar: 'SK 9/2026',
   })
 
+const tarno = await appointElsewhere(regency, 'tarno', '3301')
 const announce = () => announceFalls(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
 const decide = (periode: string) => playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` })
 
@@ -121,7 +126,8 @@ async function assertPaid(
   program = 'PKH',
 ): Promise<void> {
   const { rows } = await owner.query<Valued & { nama: string; nilai_enc: Buffer }>(
-    `select n.*, i.nama_lengkap as nama from penetapan_nilai n join individu i using (individu_id, kode_kabkota)
+    `select n.*, coalesce(i.nama_lengkap, 'sealed') as nama
+     from penetapan_nilai n join individu i using (individu_id, kode_kabkota)
      where program = $1 and periode = $2`,
     [program, periode],
   )
@@ -174,6 +180,7 @@ test('a fall is announced once, two months ahead, in the same words whatever its
     'Dewi',
     'Endang',
     'Lina',
+    'Vina',
     'the case team',
   ])
   assert.match(await readCard('Ani'), /Rp3\.000\.000.*mulai Januari 2027\. Sudahkah/s)
@@ -217,7 +224,7 @@ test('a split or a joining pays no component twice, each part reads what it gets
   const left = await ask('budi', 'GET', `/petugas/keluarga/${individuOf('Soleh')}?keperluan=dilayani`)
   assert.match(left.body, /orang di luar rumah tangga ini/)
   await decide('2026-12')
-  assert.match(await readCard('Soleh'), /Rp2\.400\.000.*Bila tahap ini sudah dibayar/s)
+  assert.match(await readCard('Soleh'), /Rp2\.400\.000.*jumlah di bulan pertamanya/s)
   await assertPaid('2026-12', { Puji: 900, Rara: 3900 })
   await assertPaid('2026-12', {
     Fitri: 3000,
@@ -285,7 +292,7 @@ test('after a missed job the next one announces, and the fall waits, whatever on
     mulai: '2027-01-20',
   })
   const welcome = { peristiwa_id: uuidFrom('jawab'), pindah_id, setuju: true, kode_desa: '3301012001', bukti }
-  await sendOffice(regency, await appointElsewhere(regency, 'tarno', '3301'), answerPindah, welcome)
+  await sendOffice(regency, tarno, answerPindah, welcome)
   await runPindah(regency.setara, actor('sistem'))
   await record(correctIndividu, 'Omar', {
     kosongkan: ['tanggal_lahir'],
@@ -347,6 +354,52 @@ test('a letter ends the last component too: the place has the lowest amount, and
     individuOf('Mira'),
   ])
   assert.equal(open.rowCount, 1)
+})
+
+test('a sealed payee’s husband reads what a mover’s reads, and is paid like him once her parting is confirmed', async () => {
+  const assertAlike = async (): Promise<void> =>
+    assert.equal(textOf(await readCard('Tono'), ' '), textOf(await readCard('Udin'), ' '))
+  await send(regency, 'budi', sealIndividu, { individu_id: individuOf('Tini'), diminta_oleh: 'diri' })
+  const pindah_id = uuidFrom('pindah', 'Umi')
+  const move = { kode_kabkota_tujuan: '3301', sekeluarga: false, mulai: '2027-05-20' }
+  await record(sendPindah, 'Umi', { ...move, peristiwa_id: pindah_id })
+  const welcome = {
+    peristiwa_id: uuidFrom(pindah_id),
+    pindah_id,
+    setuju: true,
+    kode_desa: '3301012001',
+    bukti,
+  }
+  await sendOffice(regency, tarno, answerPindah, welcome)
+  await runPindah(regency.setara, actor('sistem'))
+  await assertAlike()
+  await record(leaveKeluarga, 'Tini', { mulai: '2027-05-20' })
+  // sealing has rewritten her row without the invented NIK
+  await owner.query('update individu set nik_bi = uuid_send($1) where individu_id = $1', [individuOf('Tini')])
+  await decide('2027-06')
+  await assertPaid('2027-06', { sealed: 2400, Tono: undefined, Udin: 2400 })
+  await assertAlike()
+  await confirmChanges(regency)
+  await decide('2027-07')
+  await assertPaid('2027-07', { sealed: 900, Tono: 2400, Udin: 2400 })
+  await assertAlike()
+})
+
+test('"not in school" answers the question, and lowers the amount after a second officer, with a notice', async () => {
+  const isAsked = async (): Promise<boolean> => {
+    await announce()
+    return (await ask('budi', 'GET', '/petugas/individu')).body.includes(`/individu/${individuOf('Vino')}`)
+  }
+  assert.ok(await isAsked())
+  for (const nama of ['Vino', 'Rafi'])
+    await record(recordSekolah, nama, { kelas_sekolah: 0, mulai: '2027-07-10' })
+  await decide('2027-08')
+  await assertPaid('2027-08', { Vina: 3900, Rara: 3900 })
+  await confirmChanges(regency)
+  assert.equal(await isAsked(), false)
+  await decide('2027-09')
+  await assertPaid('2027-09', { Vina: 900, Rara: 3000 })
+  assert.deepEqual(await listTold('2027-09', 'turun'), ['Rara', 'Vina'])
 })
 
 test('each notice fits in one SMS in every language', () => {

@@ -11,6 +11,7 @@ import { nextPeriode } from '../../core/periode/wib.ts'
 import type { Answer } from '../program/answer.ts'
 import { ANSWER_COLUMNS, askPrograms } from '../program/look-answers.ts'
 import type { Kelayakan } from './details.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 
 const PURPOSE: Keperluan = 'diperiksa'
 
@@ -20,7 +21,7 @@ const PURPOSE: Keperluan = 'diperiksa'
  */
 export async function lookRule(
   act: Act,
-  { individu_id, keluarga_id, kode_kabkota, periode }: Perkara & { individu_id: string },
+  { perkara_id, individu_id, keluarga_id, kode_kabkota, periode }: Perkara & { individu_id: string },
   { program, sumber_kelayakan }: Pick<Kelayakan, 'program' | 'sumber_kelayakan'>,
 ): Promise<{ why: string | null; sections: Section[] } | null> {
   const person = await findRecord(act, individu_id)
@@ -35,10 +36,16 @@ export async function lookRule(
     }),
   )
   const place = { program, periode, kode_kabkota, families: [keluarga_id, ...person.records] }
+  const why = sumber_kelayakan === 'aturan' ? tellWhy(own.answer, await findPlace(act, place)) : null
   return {
-    why: sumber_kelayakan === 'aturan' ? tellWhy(own.answer, await findPlace(act, place)) : null,
+    why: perkara_id === carriedOffIdOf(program, individu_id) ? say('lihat_kelayakan.sebab_gabung') : why,
     sections: [{ title: 'Menurut aturannya sekarang', columns: ANSWER_COLUMNS, rows: [own.line] }],
   }
+}
+
+/** The one review of a place that somebody got by a wrong merge, and brought from another regency. */
+export function carriedOffIdOf(program: string, individu_id: string): string {
+  return uuidFrom('kelayakan', program, individu_id, 'pisah')
 }
 
 interface Place {

@@ -24,6 +24,7 @@ const COLUMNS = {
   per: { ...TEXT, width: 9 },
   sudah_keluar: { ...TEXT, width: 80 },
   jumlah_sudah_keluar: { type: 'INT32', width: 20 },
+  jumlah_tahap: { type: 'INT32', width: 14 },
   nik_wakil: { ...TEXT, width: 18 },
   nama_wakil: { ...TEXT, width: 28 },
   // never empty: some readers of a sheet drop the empty cells at a row's end

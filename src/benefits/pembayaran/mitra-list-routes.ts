@@ -36,6 +36,7 @@ const NEEDS: Readonly<Record<string, readonly KolomMitra[]>> = {
   jumlah: ['bantuan'],
   per: ['bantuan'],
   cara_terima: ['bantuan'],
+  jumlah_tahap: ['bantuan'],
   nik_wakil: ['bantuan', 'nik'],
   nama_wakil: ['bantuan', 'nama_lengkap'],
 }

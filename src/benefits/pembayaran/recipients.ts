@@ -15,6 +15,7 @@ import { type HandoverCells, handoverOf } from './handover.ts'
 import type { Withheld } from './withhold.ts'
 import { type ArrearsList, isArrearsList } from './susulan/susulan-store.ts'
 import { findArrearsWritten, countArrears } from './susulan/arrears-list.ts'
+import { findInstalments } from './period-price.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {
@@ -41,6 +42,8 @@ export interface Recipient extends HandoverCells {
   /** Rupiah, for the time that `per` names. */
   jumlah: number | null
   per: string
+  /** Of a programme by components: rupiah to pay once for the whole quarter or year, the same on each of its lists. */
+  jumlah_tahap: number | null
   /** On the head's list and for arrears, where another list had the place's month: which one, and the amount in place of `jumlah`. */
   sudah_keluar: string | null
   jumlah_sudah_keluar: number | null
@@ -273,6 +276,12 @@ async function readVillages(
   const ids = lines.map(({ line }) => line.individu_id)
   const [facts, cards] = [await findFaktaPenerima(act, ids), await findNoKkBulk(act, ids)]
   const { file, komponen, isPersonal } = program
+  const instalmentOf = await findInstalments(
+    act,
+    { ...ask, ...wanted.regency },
+    program,
+    lines.map(({ line }) => line),
+  )
   return lines.flatMap(({ line, perubahan }) => {
     const { individu_id, keluarga_id, kode_desa, nilai_enc, isEnded } = line
     const fakta = facts.get(individu_id)
@@ -295,6 +304,7 @@ async function readVillages(
         ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
         jumlah: sudah_keluar === null ? jumlah : null,
         per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),
+        jumlah_tahap: jumlah === null || sudah_keluar !== null ? null : instalmentOf(line.id, jumlah),
         sudah_keluar,
         jumlah_sudah_keluar: sudah_keluar === null ? null : jumlah,
         ...handoverOf(isEnded ? undefined : wanted.split.kuasa.get(individu_id)),

@@ -23,6 +23,7 @@ import { recordKuota } from './record-kuota.ts'
 import { referReviewed } from './refer-reviewed.ts'
 import { confirmNotes, confirmChanges } from '../../../test/support/catatan-bantuan.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
+import { createFive } from '../../../test/support/family-of-five.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 await createRecipients(regency, ['Bu Lastri', 'Pak Karto', 'Pak Arif', 'Bu Elsa', 'Bu Tuti', 'Bu Sri'])
@@ -209,20 +210,11 @@ test('a family that receives splits: both go on receiving, an officer examines t
 })
 
 test('an unmerge gives a place back from whom the merge gave it to, once', async () => {
-  const { individu_id: kembar } = await createCitizen(regency, 'Pak Kembar')
-  await listCitizen(regency, kembar, '2026-10')
-  // the record with a NIK remains
-  await testDb.owner.query(
-    'update individu set nik_bi = case when individu_id = $1 then uuid_send($1) end where individu_id in ($1, $2)',
-    [kembar, individuOf('Pak Arif')],
-  )
-  const pasangan_id = await createPasangan(regency, individuOf('Pak Arif'), kembar)
+  const { pasangan_id } = await mergeInto('Pak Kembar', individuOf('Pak Arif'))
   const decide = async (periode: string): Promise<string[]> => {
-    await confirmChanges(regency)
-    await playMonth(regency, { ...NOVEMBER, periode, benih: `ubi ${periode}`, kuota: null })
+    await decideConfirmed(periode)
     return Object.keys(await placesIn(periode)).filter((nama) => /Arif|Kembar/.test(nama))
   }
-  await mergePasangan(regency, pasangan_id)
   assert.deepEqual(await decide('2027-08'), ['Pak Kembar'])
   await unmergePasangan(regency, pasangan_id)
   for (const periode of ['2027-09', '2027-10']) assert.deepEqual(await decide(periode), ['Pak Arif'])
@@ -235,3 +227,72 @@ test('an unmerge gives a place back from whom the merge gave it to, once', async
     ['ditetapkan', 'beralih', 'kembali'],
   )
 })
+
+test('a merge is no split: the family of the remaining record gets no new place', async () => {
+  const family = await createFive(regency, 'Ganda', { desil: 1 })
+  await testDb.owner.query('update individu set nik_bi = uuid_send($1) where individu_id = $1', [
+    family.of('Bapak'),
+  ])
+  await playMonth(regency, { ...NOVEMBER, periode: '2027-11', benih: 'ubi ungu', kuota: 20 })
+  const before = Object.keys(await placesIn('2027-11')).toSorted()
+  assert.ok(before.includes('Bapak Ganda'))
+  await mergeInto('Mas Ganda', family.of('Sulung'))
+  await decideConfirmed('2027-12')
+  assert.deepEqual(Object.keys(await placesIn('2027-12')).toSorted(), before)
+})
+
+test('who moves away with another’s place, before the unmerge or after it, is examined once in the new regency', async () => {
+  const early = await mergeInto('Pak Rantau', individuOf('Pak Arif'))
+  const late = await mergeInto('Pak Kelana', individuOf('Pak Karto'))
+  await decideConfirmed('2028-01')
+  await unmergePasangan(regency, late.pasangan_id)
+  await confirmChanges(regency)
+  const bukti = 'Surat pindah.'
+  for (const { individu_id } of [early, late]) {
+    const pindah_id = uuidFrom('pindah', individu_id)
+    const move = { individu_id, kode_kabkota_tujuan: '3301', sekeluarga: true, mulai: '2028-01-10', bukti }
+    await sendOffice(regency, 'budi', sendPindah, { ...move, peristiwa_id: pindah_id })
+    const welcome = { pindah_id, setuju: true, kode_desa: '3301012001', bukti }
+    await sendOffice(regency, tarno, answerPindah, { ...welcome, peristiwa_id: uuidFrom(pindah_id) })
+  }
+  await runPindah(regency.setara, actor('sistem'))
+  await unmergePasangan(regency, early.pasangan_id)
+  await decideConfirmed('2028-02')
+  assert.ok((await placesIn('2028-02'))['Pak Karto'])
+  for (let times = 0; times < 2; times += 1)
+    await referReviewed(regency.setara, actor('sistem'), { kode_kabkota: '3201', periode: '2028-02' })
+  const { rows } = await testDb.owner.query(
+    `select nama_lengkap, k.perkara_id from kelayakan k join individu using (individu_id, kode_kabkota)
+     where kode_kabkota = '3301' and program = 'BPNT' order by 1`,
+  )
+  assert.deepEqual(
+    rows.map((row) => row.nama_lengkap),
+    ['Pak Kelana', 'Pak Rantau'],
+  )
+  const look = await act(regency, tarno, async (a) => {
+    const [perkara] = await readPerkara(a, kelayakan, [rows[0].perkara_id])
+    return lookKelayakan(a, perkara ?? assert.fail())
+  })
+  assert.match(JSON.stringify(look), /keliru digabung/)
+})
+
+/** Merges a record into that of a new citizen, which remains because it has the NIK. */
+async function mergeInto(
+  nama: string,
+  merged: string,
+): Promise<Record<'individu_id' | 'pasangan_id', string>> {
+  const { individu_id } = await createCitizen(regency, nama)
+  await listCitizen(regency, individu_id, '2026-10')
+  await testDb.owner.query(
+    'update individu set nik_bi = case when individu_id = $1 then uuid_send($1) end where individu_id in ($1, $2)',
+    [individu_id, merged],
+  )
+  const pasangan_id = await createPasangan(regency, merged, individu_id)
+  await mergePasangan(regency, pasangan_id)
+  return { individu_id, pasangan_id }
+}
+
+async function decideConfirmed(periode: string): Promise<void> {
+  await confirmChanges(regency)
+  await playMonth(regency, { ...NOVEMBER, periode, benih: `ubi ${periode}`, kuota: null })
+}

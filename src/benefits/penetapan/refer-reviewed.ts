@@ -8,6 +8,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { ofList } from './programs.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { findReviewsOf } from './reviews.ts'
+import { referCarriedOff } from './refer-carried-off.ts'
 
 export const REVIEW_JOB = 'kelayakan.aturan'
 
@@ -28,6 +29,7 @@ export async function referReviewed(setara: ActDeps, sistem: Actor, isi: unknown
   const lines = await runAct(setara, own, (act) => withPlan(act, 'bulk', () => findReviewed(act, isi)))
   for (let from = 0; from < lines.length; from += AT_ONCE)
     await runAct(setara, own, (act) => referSome(act, isi, lines.slice(from, from + AT_ONCE)))
+  if (!isi.daerah) await runAct(setara, sistem, (act) => referCarriedOff(act, isi))
 }
 
 type Reviewed = Record<'individu_id' | 'keluarga_id' | 'program' | 'penetapan_id', string> & { waktu: Date }

@@ -8,8 +8,8 @@ import { findTakenOver } from '../program/daerah.ts'
 import { DTKS } from './rule.ts'
 
 /**
- * The payees of a family's places who live outside the reader's household. One who has left, moved or is sealed looks the
- * same; only people who hide together count as one household. A dead payee's aid is still the family's.
+ * The payees of a family's places who live in another household of the regency. Not one who is sealed or has moved away: the
+ * next list names a mover's husband, but a sealed payee again, so that he could tell the two apart.
  */
 export async function findPayeesAway(
   act: Act,
@@ -19,16 +19,11 @@ export async function findPayeesAway(
   const { individuIds, kode_kabkota } = family
   const others = payees.filter((id) => !individuIds.includes(id))
   if (others.length === 0) return []
-  const { rows } = await withScope(act, SCOPE.protected, () =>
-    sql<{ individu_id: string; isSealed: boolean; isAway: boolean }>`
-      select individu_id, protection_level = 'tersegel' as "isSealed", status_hidup in ('hidup', 'pindah')
-        and coalesce(digabung_ke, individu_id) <> all (${individuIds}::uuid[]) as "isAway"
-      from individu where kode_kabkota = ${kode_kabkota} and individu_id = any (${[...others, ...individuIds]}::uuid[])`.execute(
-      act.tx,
-    ),
-  )
-  const isHiding = rows.some((one) => one.isSealed && individuIds.includes(one.individu_id))
-  return rows.filter((one) => (one.isSealed ? !isHiding : one.isAway)).map(({ individu_id }) => individu_id)
+  const { rows } = await sql<{ individu_id: string }>`
+    select individu_id from individu where kode_kabkota = ${kode_kabkota} and individu_id = any (${others}::uuid[])
+      and protection_level = 'biasa' and status_hidup = 'hidup'
+      and coalesce(digabung_ke, individu_id) <> all (${individuIds}::uuid[])`.execute(act.tx)
+  return rows.map(({ individu_id }) => individu_id)
 }
 
 /** The programmes whose next list gives a new family a place, because it came out of one that has it and no change waits. */

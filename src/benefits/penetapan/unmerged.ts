@@ -10,17 +10,28 @@ import { findTakenOver } from '../program/daerah.ts'
 
 type Unmerged = Record<'individu_id' | 'keluarga_id' | 'kode_desa' | 'dasar_id', string>
 
-/** Both people of each unmerge that was confirmed lately. */
-export async function findUnmerged(
+type Unmerge = Record<'catatan_id' | 'individu_id' | 'tujuan_id', string>
+
+/** The notes of the unmerges that were confirmed lately. */
+export async function findUnmerges(
   { tx }: Pick<Act, 'tx'>,
-  { kode_kabkota, lalu }: Scope,
-): Promise<Unmerged[]> {
+  { kode_kabkota, lalu }: Pick<Scope, 'kode_kabkota' | 'lalu'>,
+): Promise<Unmerge[]> {
   if (lalu === null) return []
-  const { rows: notes } = await sql<Record<'catatan_id' | 'individu_id' | 'tujuan_id', string>>`
+  const { rows } = await sql<Unmerge>`
     select c.catatan_id, c.individu_id, c.tujuan_id from catatan_bantuan c
     join catatan_putusan p on p.catatan_id = c.catatan_id and p.kode_kabkota = c.kode_kabkota
     where c.kode_kabkota = ${kode_kabkota} and c.jenis = 'pisah' and p.waktu >= ${`${previousPeriode(lalu)}-01`}::date
     order by c.waktu`.execute(tx)
+  return rows
+}
+
+/** Both people of each. */
+export async function findUnmerged(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, lalu }: Scope,
+): Promise<Unmerged[]> {
+  const notes = await findUnmerges({ tx }, { kode_kabkota, lalu })
   if (notes.length === 0) return []
   const { rows } = await sql<Omit<Unmerged, 'dasar_id'>>`
     select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_desa from individu i

@@ -1,4 +1,4 @@
-import { LAST_CLASS, LEVELS, schoolYear } from '../../records/individu/sekolah.ts'
+import { LAST_CLASS, LEVELS, schoolYear, NO_SCHOOL } from '../../records/individu/sekolah.ts'
 
 /** The kind of school, as FACTS names it; null: not known. */
 type Level = 'sd' | 'smp' | 'sma' | 'lain' | 'tidak' | null
@@ -30,6 +30,7 @@ export function isEdgeClass(awal: string, { mulai_sekolah }: Pick<Said, 'mulai_s
 
 /** Which school somebody attends in a month: by the class that was told, or else by the family card. `awal`: its first day. */
 export function levelOn(awal: string, { umur, mulai_sekolah, pekerjaan, pendidikan }: Said): Level {
+  if (mulai_sekolah === NO_SCHOOL.mulai_sekolah) return 'tidak'
   const kelas = mulai_sekolah === null ? null : schoolYear(awal) - mulai_sekolah + 1
   const told = LEVELS.find(({ sampai }) => kelas !== null && kelas <= sampai)
   if (told) return told.level

@@ -16,7 +16,7 @@ import { findKeluarga } from './enter-keluarga.ts'
 import { findPerson, type Person } from './open-person.ts'
 import { findAway, findPeristiwa, type NewPeristiwa, recordPeristiwa } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
-import { LAST_CLASS, nextLevel, schoolYear } from './sekolah.ts'
+import { LAST_CLASS, nextLevel, schoolYear, NO_SCHOOL } from './sekolah.ts'
 
 const OFFICES = ['operator_desa', 'verifikator'] as const
 /** Who meets people may write down what they are told about their health. */
@@ -86,17 +86,18 @@ export const recordKepulangan = defineOfficeAct('individu', 'recordKepulangan', 
 
 const nothing = () => Promise.resolve()
 
-/** The class of a pupil. Each July it is one higher by itself; somebody asks again when the kind of school changes. */
+/** The class of a pupil, or 0 for none. Each July it is one higher by itself; somebody asks again when the kind of school changes. */
 export const recordSekolah = defineOfficeAct('individu', 'recordSekolah', {
   correction: { by: 'undoPeristiwa' },
   oleh: VISITORS,
-  fields: { ...CHANGE, kelas_sekolah: Type.Integer({ minimum: 1, maximum: LAST_CLASS }) },
+  fields: { ...CHANGE, kelas_sekolah: Type.Integer({ minimum: NO_SCHOOL.kelas, maximum: LAST_CLASS }) },
   async run(act, { peristiwa_id, individu_id, kelas_sekolah, mulai, bukti }) {
     requirePast(act, mulai)
     const person = await findPerson(act, individu_id)
     const tinjau_pada = nextLevel(kelas_sekolah, mulai)
     const said = { mulai, bukti, rincian: String(kelas_sekolah), tinjau_pada }
-    const mulai_sekolah = schoolYear(mulai) - kelas_sekolah + 1
+    const mulai_sekolah =
+      kelas_sekolah === NO_SCHOOL.kelas ? NO_SCHOOL.mulai_sekolah : schoolYear(mulai) - kelas_sekolah + 1
     await recordPeristiwa(act, [person], eventOf(peristiwa_id, 'sekolah', said), () =>
       changeFacts(act, person, { mulai_sekolah }, bukti),
     )

@@ -49,8 +49,13 @@ const toPay = async (program: string, periode: string): Promise<string[]> =>
   (await take(program, periode)).map((row) => `${row.periode} ${row.jumlah}`)
 
 let acuan = ''
-async function report(program: string, keadaan: string, jumlah: number | ''): Promise<void> {
-  const table = `nik,program,periode,keadaan,tanggal,jumlah\n${acuan},${program},2026-11,${keadaan},${await nextDay()},${jumlah}\n`
+async function report(
+  program: string,
+  keadaan: string,
+  jumlah: number | '',
+  periode = '2026-11',
+): Promise<void> {
+  const table = `nik,program,periode,keadaan,tanggal,jumlah\n${acuan},${program},${periode},${keadaan},${await nextDay()},${jumlah}\n`
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
   await send(regency, 'agus', recordPembayaran, { berkas_pembayaran })
 }
@@ -153,4 +158,17 @@ test('an arrear whose row an earlier release has handed out after a rollback goe
   now = Date.parse('2027-02-21T09:00:00+07:00')
   assert.deepEqual(await toPay('BPNT', '2027-02'), ['2026-12 200000'])
   assert.match(await readPage(), /Desember 2026, Januari 2027 Rp400\.000 Ada di daftar/)
+})
+
+test('a late report of the half that arrived does not settle the half that came back', async () => {
+  acuan = (await take('BPNT', '2027-02', 'semua'))[0]?.acuan ?? ''
+  await report('BPNT', 'dikembalikan', 100_000, '2027-02')
+  await oweAgain('100.000')
+  await report('BPNT', 'dibayar', 100_000, '2027-02')
+  now += 7 * DAY_MS
+  assert.deepEqual(await toPay('BPNT', '2027-03'), ['2027-02 100000'])
+  assert.match(await readPage(), /Februari 2027 Rp500\.000 Ada di daftar/)
+  await report('BPNT', 'dibayar', 100_000, '2027-02')
+  assert.match(await readPage(), /Januari 2027 Rp400\.000 Ada di daftar/)
+  assert.deepEqual(await readBalance('BPNT', '2027-02'), [200, 0, 200, 0, 0])
 })

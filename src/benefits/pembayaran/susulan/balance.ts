@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import type { Entry } from '../../../core/kepesertaan/hak/entries.ts'
 import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { listOwedMonths, listPeriod } from '../../penetapan/owed-months.ts'
@@ -9,6 +8,7 @@ import { findLastRound } from './arrears-list.ts'
 import { type Claim, settleClaims } from './claims.ts'
 import type { Priced } from './settle.ts'
 import { type StoredArrear, findArrears } from './susulan-store.ts'
+import { entryIn, pricePeriod } from '../period-price.ts'
 
 /**
  * One place in one period of its programme, in rupiah: owed + excess = paid − returned + outstanding + cancelled.
@@ -89,7 +89,7 @@ function placeOf({ program, tempat_id }: Pick<Entry, 'program' | 'tempat_id'>): 
   return `${program} ${tempat_id}`
 }
 
-/** What a place's own lines pay, month by month. The first list of a quarter or year that has the place pays all of it. */
+/** What a place's own lines pay, month by month. Any list of a quarter or year that has the place pays all of it. */
 function listLines(
   act: Act,
   history: readonly Entry[],
@@ -105,13 +105,11 @@ function listLines(
   const unstored = { susulan_id: '', dasar_id: '', tanda: '', tambahan: false, waktu: act.now, keluar: null }
   const lines = new Map<string, Line>()
   for (const month of months.filter((one) => missed.every(({ periode }) => periode !== one))) {
-    // a correction takes no month away that was decided
-    const entry = [`${month}.999`, month]
-      .map((list) => history.findLast(({ periode }) => periode <= list))
-      .find((one) => one?.berjalan)
+    const entry = entryIn(history, month)
     if (!entry) continue
-    const nilai = worthOf(act, entry)
-    for (const periode of listPeriod(entry.program, month).filter((one) => !lines.has(one))) {
+    const period = listPeriod(entry.program, month)
+    const nilai = entry.nilai_enc && (pricePeriod(act, history, period) ?? 0)
+    for (const periode of period.filter((one) => !lines.has(one))) {
       const nilai_enc = nilai === null ? null : sealAmount(act, { ...entry, periode }, nilai)
       lines.set(periode, { ...entry, ...unstored, periode, nilai_enc, sebab: 'gagal', isLine: true })
     }

@@ -11,6 +11,8 @@ import { FAILED } from '../keadaan.ts'
 import type { Payee } from './susulan-store.ts'
 import { findPeriodStates } from './whole-period.ts'
 import { type Priced, type Report, type Settled, settle, isAbout, isSince } from './settle.ts'
+import { findHistories, pricePeriod } from '../period-price.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 
 /** A month that a place is owed, with what was reported about its payment. */
 export interface Claim extends Priced, Settled {
@@ -21,6 +23,8 @@ export interface Claim extends Priced, Settled {
   isDue: boolean
   /** How many months the amounts of its programme's lists are for. */
   months: number
+  /** Of a part that is issued again: rupiah of the whole month, if known. */
+  whole: number | null
   /** Reported as paid to its holder for its month, and due to none of the claims that were asked for. */
   surplus: number
 }
@@ -41,6 +45,7 @@ export async function settleClaims(act: Act, asked: readonly Omit<Priced, 'owed'
     const { rows } = await newestEntriesSql(cut, ids).execute(act.tx)
     const places = new Map(rows.map((row) => [row.tempat_id, row]))
     const states = await findPeriodStates(act, cut, own)
+    const histories = await findHistories(act, cut, own.filter(isReissuedPart))
     const priced = own.map((one): Unsettled => {
       const rule = rules.get(one.periode)?.find((each) => each.program === program)
       const rate = rule?.komponen.length === 0 ? rule.file.jumlah : undefined
@@ -49,7 +54,11 @@ export async function settleClaims(act: Act, asked: readonly Omit<Priced, 'owed'
       const nilai = state === 'paid' ? 0 : (worthOf(act, one) ?? rate?.nilai)
       const owed = nilai === undefined ? null : shareOf(nilai, months, one.periode)
       const place = places.get(one.tempat_id) ?? { ...one, berjalan: false }
-      return { ...one, isPersonal, place, months, owed, isDue: state !== 'open' }
+      const history = histories.get(one.tempat_id) ?? []
+      const price =
+        isReissuedPart(one) && (pricePeriod(act, history, listPeriod(program, one.periode)) ?? rate?.nilai)
+      const whole = price ? shareOf(price, months, one.periode) : null
+      return { ...one, isPersonal, place, months, owed, whole, isDue: state !== 'open' }
     })
     claims.push(shareReports(priced, await findReports(act, cut, priced)))
   }
@@ -71,7 +80,9 @@ function shareReports(claims: readonly Unsettled[], reports: readonly Report[]):
   const lastOut = new Map<Report, string | undefined>()
   const settled = inTurn.map((claim) => {
     const { berkas_id } = claim.keluar ?? {}
-    const own = reportsOf(claim).filter((one) => !lastOut.has(one) || lastOut.get(one) === berkas_id)
+    const own = withoutRest(claim, reportsOf(claim)).filter(
+      (one) => !lastOut.has(one) || lastOut.get(one) === berkas_id,
+    )
     for (const one of own)
       if (berkas_id && one.jumlah === null && isSince(claim, one) && isAbout(claim, one))
         lastOut.set(one, berkas_id)
@@ -83,6 +94,22 @@ function shareReports(claims: readonly Unsettled[], reports: readonly Report[]):
       report.left = 0
     }
   return settled.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+}
+
+function isReissuedPart({ tambahan, sebab }: Omit<Priced, 'owed'>): boolean {
+  return tambahan && sebab === 'gagal'
+}
+
+/** A payment that completes what never failed is about that, also when the reissued part is just as large. */
+function withoutRest({ whole, owed }: Unsettled, reports: Report[]): Report[] {
+  if (whole === null || owed === null) return reports
+  return reports.filter((report, at) => {
+    const sumUntil = (keadaan: Report['keadaan']): number =>
+      sumBy(reports.slice(0, at + 1), (one) => (one.keadaan === keadaan && one.jumlah) || 0)
+    const unreported = whole - Math.max(owed, sumUntil('dikembalikan')) - sumUntil('dibayar')
+    // a month's share of a quarter is rounded
+    return report.keadaan !== 'dibayar' || Math.abs(unreported) > 1
+  })
 }
 
 function holdersOf(claim: Unsettled): string[] {

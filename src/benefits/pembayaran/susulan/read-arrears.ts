@@ -102,6 +102,7 @@ async function nameRows(
       jumlah: isOut ? null : outstanding,
       per: 'bulan',
       sudah_keluar: isOut ? earlier : null,
+      jumlah_tahap: null,
       jumlah_sudah_keluar: isOut ? outstanding : null,
       ...handoverOf(guardian ?? kuasa.get(payee.individu_id)),
     })

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createRegency, runWithout, DESA } from '../../../../test/support/regency.ts'
+import { createRegency, runWithout, DESA, act } from '../../../../test/support/regency.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { createFamily } from '../../../../test/support/jawaban.ts'
 import { send, playMonth } from '../../../../test/support/ministry.ts'
@@ -13,22 +13,23 @@ import { NOVEMBER } from '../../../../test/support/kelayakan.ts'
 import { recordSekolah } from '../../../records/individu/life-events.ts'
 import { confirmChanges } from '../../../../test/support/catatan-bantuan.ts'
 import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { findBalances } from './balance.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
 const ask = createOfficeClient(regency)
 
-/** Name and month of each row of PKH that is to be paid. */
-async function take(periode: string, isi_daftar: string): Promise<string[]> {
+/** The name and these columns of each row of PKH that is to be paid. */
+async function take(periode: string, isi_daftar: string, columns = ['periode']): Promise<string[]> {
   const sent = { peristiwa_id: randomUUID(), program: 'PKH', periode, isi_daftar, bentuk: 'csv' }
   const taken = await ask('hendra', 'POST', '/api/v1/penerima/takePenerima', sent)
   assert.equal(taken.statusCode, 200, taken.body)
   const { body } = await ask('hendra', 'GET', `/petugas/penerima/${sent.peristiwa_id}/daftar.csv`)
   const rows: Record<string, string>[] = parse(body, { bom: true, columns: true })
-  return rows.flatMap(({ perubahan, nama_lengkap, periode: month }) =>
-    perubahan === 'berakhir' ? [] : `${nama_lengkap} ${month}`,
-  )
+  return rows
+    .filter((row) => row['perubahan'] !== 'berakhir')
+    .map((row) => ['nama_lengkap', ...columns].map((name) => row[name]).join(' '))
 }
 
 test('a sealed mother gets her child’s quarter at once, and the child hears what an orphan hears', async (t) => {
@@ -54,7 +55,7 @@ test('a sealed mother gets her child’s quarter at once, and the child hears wh
   assert.deepEqual(rows, [{ n: 2 }, { n: 2 }])
 })
 
-test('a rise that waited is not paid on top of a quarter whose list has it', async () => {
+test('each list of a quarter pays the price of its first month, as the balance does; a rise that waited comes on top', async () => {
   const family = await createFive(regency, 'Naik', { desil: 1 })
   await testDb.owner.query(
     'update individu set nik_bi = sha256(individu_id::text::bytea) where nik_bi is null',
@@ -78,8 +79,14 @@ test('a rise that waited is not paid on top of a quarter whose list has it', asy
   await decide('2027-02')
   await confirmChanges(regency)
   await decide('2027-03')
-  assert.equal((await testDb.owner.query(`select periode from susulan where tambahan`)).rowCount, 1)
-  assert.deepEqual(await take('2027-03', 'susulan'), [], 'it waits for the list that pays the quarter')
-  assert.ok((await take('2027-03', 'semua')).includes('Bapak Naik 2027-03'))
-  assert.deepEqual(await take('2027-03', 'susulan'), [])
+  const readAmounts = async (periode: string): Promise<string | undefined> =>
+    (await take(periode, 'semua', ['jumlah', 'jumlah_tahap'])).find((row) => row.includes('Naik'))
+  assert.equal(await readAmounts('2027-03'), 'Bapak Naik 3900000 750000')
+  assert.equal(await readAmounts('2027-01'), 'Bapak Naik 3000000 750000')
+  assert.deepEqual(await take('2027-03', 'susulan', ['jumlah']), ['Bapak Naik 75000'])
+  const asked = { kode_kabkota: '3201', ids: [family.keluarga_id], months: ['2027-03'], program: 'PKH' }
+  const [balance] = await act(regency, 'hendra', (own) => findBalances(own, asked))
+  assert.equal(balance?.owed, 750_000 + 75_000)
+  await decide('2027-04')
+  assert.equal(await readAmounts('2027-04'), 'Bapak Naik 3900000 975000')
 })

@@ -18,7 +18,7 @@ export async function findPeriodStates(
   const waiting = arrears.filter(
     ({ sebab, tambahan, keluar, periode }) =>
       !['gagal', 'ulang'].includes(sebab) &&
-      (!tambahan || sebab === 'disetujui') &&
+      !tambahan &&
       (!keluar || keluar.lewat === 'dibayar') &&
       listPeriod(program, periode).length > 1,
   )
@@ -27,21 +27,18 @@ export async function findPeriodStates(
   const ofPlaces = sql`${isOwn} and tempat_id = any (${waiting.map((one) => one.tempat_id)}::uuid[])`
   const { rows: sent } = await sql<{ periode: string; wilayah: string }>`
     select distinct periode, wilayah from penerima_berkas
-    where ${isOwn} and sidik is not null and isi_daftar in ('semua', 'perubahan') order by periode`.execute(
-    act.tx,
-  )
+    where ${isOwn} and sidik is not null and isi_daftar in ('semua', 'perubahan')`.execute(act.tx)
   const { rows: entries } =
     await sql<Entry>`select * from hak where ${ofPlaces} order by periode, urutan`.execute(act.tx)
-  const { rows: owed } = await sql<Pick<StoredArrear, 'tempat_id' | 'periode' | 'tambahan'>>`
-    select tempat_id, periode, tambahan from susulan where ${ofPlaces}`.execute(act.tx)
+  const { rows: owed } = await sql<Pick<StoredArrear, 'tempat_id' | 'periode'>>`
+    select tempat_id, periode from susulan where ${ofPlaces} and not tambahan`.execute(act.tx)
   const owedOf = Map.groupBy(owed, ({ tempat_id, periode }) => `${tempat_id} ${periode}`)
   const histories = Map.groupBy(entries, ({ tempat_id }) => tempat_id)
-  for (const { susulan_id, tempat_id, periode: month, sebab, tambahan } of waiting) {
+  for (const { susulan_id, tempat_id, periode: month, sebab } of waiting) {
     const period = listPeriod(program, month)
     const history = histories.get(tempat_id) ?? []
-    const isOwed = (list: string, isTopUp = false): boolean =>
-      owedOf.get(`${tempat_id} ${monthOf(list)}`)?.some((one) => one.tambahan === isTopUp) === true
-    const paying = sent.find(({ periode, wilayah }) => {
+    const isOwed = (list: string): boolean => owedOf.has(`${tempat_id} ${monthOf(list)}`)
+    const isPaid = sent.some(({ periode, wilayah }) => {
       if (!period.includes(monthOf(periode)) || isOwed(periode)) return false
       const entry = history.findLast((one) => one.periode <= periode)
       return entry?.berjalan === true && entry.kode_desa.startsWith(wilayah)
@@ -50,11 +47,8 @@ export async function findPeriodStates(
     // a month's list may be decided and taken in the month after it
     const isOver = periodeOf(act.now) > nextPeriode(last) || sent.some(({ periode }) => periode >= last)
     const isWithheld = sebab === 'ditahan' && isOwed(last)
-    // a rise is paid only by a list that has it
-    if (paying && (!tambahan || (paying.periode > month && !isOwed(paying.periode, true))))
-      states.set(susulan_id, 'paid')
-    if (!paying && !isOver && !isWithheld && history.at(-1)?.berjalan !== false)
-      states.set(susulan_id, 'open')
+    if (isPaid) states.set(susulan_id, 'paid')
+    else if (!isOver && !isWithheld && history.at(-1)?.berjalan !== false) states.set(susulan_id, 'open')
   }
   return states
 }

@@ -81,7 +81,7 @@ export async function findAmountNotes(
       .filter(({ isComing, periode }) => (isComing ? periode > list : periode === list && jumlah !== null))
       .filter(({ kind }, at, all) => all.findIndex((one) => one.kind === kind) === at)
       .map(({ kind, periode }) => ({ kind, periode: monthOf(periode) }))
-    // an earlier list of the quarter may have paid all of it, at its own amount
+    // the quarter's own price is not named: it may count somebody who has been sealed since
     const isWithin =
       jumlah !== null &&
       list !== '' &&

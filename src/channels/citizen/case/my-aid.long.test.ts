@@ -344,16 +344,13 @@ test('after a decided month a card gives no reason, no sum of PKH and no appeal,
   assert.match(jawab, /^Desa tahu PIN kartu ini/)
 })
 
-test('who stays reads of a sealed payee’s aid only that the list names nobody of his household', async () => {
+test('an amount that only a sealed member explains is not told to those who stay', async () => {
   await join('Mas Halim', 'Bu Halimah', '1990-01-01')
   const halim = await ticketOf('Mas Halim')
   assert.match(await summary(halim), /PKH Rp2\.400\.000/)
   const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah'), diminta_oleh: 'diri' }
   await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
-  assert.match(
-    plain(mainOf((await openCase(app, halim)).body)),
-    /^(?!.*Rp2\.400\.000).*tidak ada penerima dari rumah tangga/,
-  )
+  assert.match(await summary(halim), /PKH[;.]/)
 })
 
 test('she reads who collects her aid, or that it is brought; no other member, no card, and no sealed name', async () => {

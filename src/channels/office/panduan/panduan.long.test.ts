@@ -35,7 +35,7 @@ test('officers read no file names of the program and no English, and find every 
 const COLUMNS = [
   'acuan', 'alamat', 'blok', 'jatah', 'jatuh_tempo', 'jumlah', 'jumlah_bulan', 'jumlah_keluarga', 'keadaan', 'keterangan',
   'kode_desa', 'kode_wilayah', 'lewat', 'nama_kepala', 'nik', 'nomor', 'periode', 'program', 'psu', 'status', 'strata',
-  'tanggal', 'sudah_keluar', 'jumlah_sudah_keluar',
+  'tanggal', 'sudah_keluar', 'jumlah_sudah_keluar', 'jumlah_tahap',
   'medan', 'kecamatan', 'desa', 'kota', 'datar', 'bukit', 'kepulauan', 'terpencil',
 ]
 
