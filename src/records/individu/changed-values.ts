@@ -10,6 +10,7 @@ import { DWELLING } from '../../core/penduduk/rumah.ts'
 import { findVersionsBulk } from '../../core/penduduk/open-individu.ts'
 import { type Mark, type RuleFact, hasNik, listChangedFacts } from '../../core/penduduk/ubahan/ubahan.ts'
 import { FACT_NAMES, tellFact } from './tell-facts.ts'
+import { NO_SCHOOL } from './sekolah.ts'
 
 type Change = Pick<Mark, 'ubahan_id' | 'individu_id' | 'keluarga_id' | 'versi'>
 type Value = string | number | boolean | string[] | null | undefined
@@ -61,6 +62,8 @@ function formatFact(name: RuleFact, fakta: IndividuFakta): string {
   if (name === 'nik') return formatValue(hasNik(fakta))
   if (name === 'hamil_sampai' && fakta.hamil_sampai)
     return say('ubahan.sampai', { tanggal: formatTanggal(fakta.hamil_sampai) })
+  if (name === 'mulai_sekolah' && fakta[name] === NO_SCHOOL.mulai_sekolah)
+    return say('bnba.nilai.sekolah.tidak')
   const told = FACT_NAMES.find((one) => one === name)
   return told ? tellFact(told, fakta, (kode) => loadWilayah().nama(kode)) : formatValue(fakta[name])
 }

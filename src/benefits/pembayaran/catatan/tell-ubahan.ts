@@ -70,6 +70,7 @@ export async function describeDifferences(
     )
     const reranked = first?.what === 'desil' ? first.jumlah : undefined
     if (act.luar.includes('kementerian') && one.effects.some(isEmptied)) lines.push(say('ubahan.beralih'))
+    if (!isHidden && one.effects.some(({ endsHold }) => endsHold)) lines.push(say('ubahan.terjawab'))
     return {
       isHidden,
       reranked,

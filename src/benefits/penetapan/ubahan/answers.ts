@@ -24,6 +24,8 @@ export interface Answer {
   members: string[]
   /** Those of them who are in the register. */
   listed: string[]
+  /** How many of them lack a school or a birth date, where that can hold an amount above `nilai`. */
+  unanswered: number
 }
 
 /** Asks the rule about everybody in the tables of facts. The time waited is left out: no officer can change it. */
@@ -56,10 +58,12 @@ export async function findAnswers(
   const constant = sql`'{}'::text[] as menolak, ${MAX_WAIT}::int as bulan_menunggu`
   const people = sql`(select p.*, ${programs('individu', ofPerson)} as program, ${constant}
     from ${peopleSql(scope)} p where p.hidup)`
+  const unanswered =
+    rule.komponen.length > 0 ? sql`(o.jenjang_sekolah is null or o.umur is null)::int` : sql`0`
   const own = rule.isPersonal
     ? sql`o.individu_id as id, o.individu_id, o.kode_desa, array[${sql.raw(tanda)}] as tanda,
-        array[o.individu_id::text] as members, array[o.individu_id::text] as listed`
-    : sql`k.keluarga_id as id, k.individu_id, k.kode_desa, m.tanda, m.members, m.listed`
+        array[o.individu_id::text] as members, array[o.individu_id::text] as listed, ${unanswered} as unanswered`
+    : sql`k.keluarga_id as id, k.individu_id, k.kode_desa, m.tanda, m.members, m.listed, m.unanswered`
   const { rows } = await sql<Omit<Answer, 'nilai'> & { tanda: number[] }>`
     select k.keluarga_id, ${own}, ${sql.raw(hambatan)} as hambatan, json_build_object(${sql.join(keys)}) as rank
     from (
@@ -71,16 +75,14 @@ export async function findAnswers(
         on r.keluarga_id = f.keluarga_id and r.kode_kabkota = f.kode_kabkota) k
     join (
       select o.keluarga_id, o.kode_kabkota, array_agg(${sql.raw(rule.isPersonal ? '0' : tanda)}) as tanda,
-        array_agg(o.individu_id::text order by o.individu_id) as members,
+        array_agg(o.individu_id::text order by o.individu_id) as members, sum(${unanswered})::int as unanswered,
         coalesce(array_agg(o.individu_id::text order by o.individu_id) filter (where o.terdaftar), '{}') as listed
         ${sql.raw(members.map((text, n) => `, ${text} as m${n}`).join(''))}
       from ${people} o group by o.keluarga_id, o.kode_kabkota) m on m.keluarga_id = k.keluarga_id and m.kode_kabkota = k.kode_kabkota
     ${rule.isPersonal ? sql`join ${people} o on o.keluarga_id = k.keluarga_id and o.kode_kabkota = k.kode_kabkota` : sql``}
     order by id`.execute(tx)
-  const prices = priceAnswers(
-    rule,
-    rows.map((row) => row.tanda),
-  )
+  const counted = rows.map((row) => row.tanda)
+  const prices = priceAnswers(rule, counted)
   return rows.map((row, at) => ({ ...row, nilai: prices[at] ?? 0 }))
 }
 

@@ -18,6 +18,8 @@ export interface Effect {
   id: string
   before: Standing | null
   after: Standing | null
+  /** The rule gives the same, but an amount that a missing fact has held may now fall. */
+  endsHold?: true
 }
 
 /** One programme's answers without and with the open changes. */
@@ -55,7 +57,8 @@ export function listEffects(trial: Trial): Effect[] {
       after: stand(is, hadPlace || inherits ? 'dapat' : origin && 'pecah'),
     }
     if (origin && effect.after?.place === 'pecah') effect.after.asal_id = origin.id
-    return termsOf(effect.before) === termsOf(effect.after) ? [] : effect
+    if (termsOf(effect.before) !== termsOf(effect.after)) return effect
+    return hadPlace && is && is.unanswered < was.unanswered ? { ...effect, endsHold: true as const } : []
   })
 }
 
