@@ -1,4 +1,25 @@
 -- squawk-ignore-file ban-drop-constraint
+-- Like a membership, a row of `ubahan` is hidden with its person, and not with the family that she left.
+create or replace function tulis_segel(kabkota text, kolom text, ids uuid[], taraf smallint) returns void language plpgsql as $$
+declare
+  tabel regclass;
+begin
+  if cardinality(ids) = 0 then return; end if;
+  -- A row follows its case where it must have one; otherwise its person or its family. A name that ends in a number is
+  -- a cluster's part of a table.
+  for tabel in select a.attrelid from pg_attribute a join pg_class c on c.oid = a.attrelid
+      where a.attname in ('segel', 'perkara_id', kolom) and c.relkind = 'r' and c.relnamespace = 'public'::regnamespace
+        and c.relname !~ '_[0-9]+$' and c.relname not in ('nik_indeks', 'perkara')
+        and (c.relname not in ('anggota_keluarga', 'ubahan') or kolom = 'individu_id')
+      group by a.attrelid
+      having array_agg(a.attname::text) @> array['segel', kolom]
+        and bool_or(a.attname = 'perkara_id' and a.attnotnull) = (kolom = 'perkara_id')
+      order by a.attrelid loop
+    execute format('update %s set segel = $3 where kode_kabkota = $1 and %I = any ($2) and segel <> $3', tabel, kolom)
+      using kabkota, ids, taraf;
+  end loop;
+end $$;
+
 -- What one officer changed of the facts that decide aid, with what held before. Where that makes a difference, a
 -- decided list takes the earlier facts until a second officer agrees.
 create table ubahan (
@@ -69,6 +90,8 @@ grant update (lepas) on ubahan to setara_pekerja;
 create index ubahan_keluarga on ubahan (keluarga_id) where pemutus_id is null;
 create policy baca_penerima on ubahan for select using (
   dalam_lingkup(kode_kabkota, null) and pemutus_id is null and not lepas and (hal = 'anggota' or anak is not null));
+create index ubahan_orang on ubahan (individu_id);
+select pasang_segel('ubahan');
 
 -- What a note of the kind `ubahan` shows: ids, places, amounts and ranks. Deleted once it is confirmed or obsolete.
 create table ubahan_catatan (

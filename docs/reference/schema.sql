@@ -6423,6 +6423,7 @@ create table ubahan (
   kode_kabkota text not null,
   anak boolean,
   lepas boolean default false not null,
+  segel smallint default 0 not null,
   primary key (ubahan_id, kode_kabkota),
   constraint ubahan_dua_orang check (pemutus_id <> pencatat_id),
   check ((hal = any (array['anggota', 'fakta', 'hunian', 'desil']))),
@@ -6433,13 +6434,14 @@ create table ubahan (
 create index ubahan_dicatat on ubahan (catatan_id) where (catatan_id is not null);
 create index ubahan_kabkota on ubahan (kode_kabkota) where (pemutus_id is null);
 create index ubahan_keluarga on ubahan (keluarga_id) where (pemutus_id is null);
+create index ubahan_orang on ubahan (individu_id);
 create index ubahan_tentang on ubahan (tentang_id);
 create index ubahan_tujuan on ubahan (tujuan_id) where (tujuan_id is not null);
 create policy baca on ubahan for select using (dalam_lingkup(kode_kabkota, null)
     and likely(((peran_sesi() = any (array['sistem', 'menteri', 'kepala_opd', 'verifikator', 'petugas_lapangan']))
-      or ((peran_sesi() = 'pusdatin') and (hal = 'desil')))));
+      or ((peran_sesi() = 'pusdatin') and (hal = 'desil')))) and segel_tampak(segel));
 create policy baca_penerima on ubahan for select using (dalam_lingkup(kode_kabkota, null) and (pemutus_id is null)
-    and (not lepas) and ((hal = 'anggota') or (anak is not null)));
+    and (not lepas) and ((hal = 'anggota') or (anak is not null)) and segel_tampak(segel));
 create policy bawa on ubahan for insert to setara_pekerja with check (dalam_lingkup(kode_kabkota, null)
     and (hal = 'desil') and (pemutus_id is null) and (catatan_id is null));
 create policy buat on ubahan for insert with check (dalam_lingkup(kode_kabkota, null)
@@ -7668,7 +7670,7 @@ begin
   for tabel in select a.attrelid from pg_attribute a join pg_class c on c.oid = a.attrelid
       where a.attname in ('segel', 'perkara_id', kolom) and c.relkind = 'r' and c.relnamespace = 'public'::regnamespace
         and c.relname !~ '_[0-9]+$' and c.relname not in ('nik_indeks', 'perkara')
-        and (c.relname <> 'anggota_keluarga' or kolom = 'individu_id')
+        and (c.relname not in ('anggota_keluarga', 'ubahan') or kolom = 'individu_id')
       group by a.attrelid
       having array_agg(a.attname::text) @> array['segel', kolom]
         and bool_or(a.attname = 'perkara_id' and a.attnotnull) = (kolom = 'perkara_id')

@@ -26,7 +26,7 @@ import { correctIndividu } from '../../records/individu/correct-individu.ts'
 import { findSplit, recordSplit } from './split-list.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
-import { storeEarlier, confirmNotes } from '../../../test/support/catatan-bantuan.ts'
+import { storeEarlier, confirmChanges, confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 import { sendPindah, answerPindah } from '../../records/individu/move-regency.ts'
 import { runPindah } from '../pbi/move-insured.ts'
 import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
@@ -270,6 +270,25 @@ test('a payee who moves after the approval and dies in her new regency is withhe
   await sendOffice(regency, tarno, tellKematian, { ...said, sumber: 'keluarga', peristiwa_id: randomUUID() })
   await sendOffice(regency, tarmi, tellKematian, { ...said, sumber: 'kunjungan', peristiwa_id: randomUUID() })
   assert.equal((await read('semua'))['Aminah'], 'berakhir 2027-02 ditahan')
+})
+
+test('on a decided list too, one officer does not change which adult stands in for a child', async () => {
+  const dini = await act(regency, 'sistem', (own) => findFakta(own, idOf('Dini')))
+  const { individu_id } = await createFamily(regency, 'Bi Oom', DESA)
+  const change = async (tindakan: string, input: object = {}): Promise<void> => {
+    const sent = { peristiwa_id: randomUUID(), individu_id, mulai: `${periode}-20`, bukti: 'Kartunya.' }
+    const answer = await ask('budi', 'POST', `/api/v1/individu/${tindakan}`, { ...sent, ...input })
+    assert.equal(answer.statusCode, 200, answer.body)
+  }
+  const line = async () => (await read('semua'))['Dini'] ?? ''
+  await change('joinKeluarga', { nomor_anggota: dini?.nik, hubungan_keluarga: 10 })
+  assert.match(await line(), /ditahan$/)
+  await confirmChanges(regency)
+  assert.match(await line(), /Rp wali Bi Oom$/)
+  await change('leaveKeluarga')
+  assert.match(await line(), /Rp wali Bi Oom$/)
+  await confirmChanges(regency)
+  assert.match(await line(), /ditahan$/)
 })
 
 test('a recorded list names the adult before a child who is head, and withholds an orphan’s row', async (t) => {

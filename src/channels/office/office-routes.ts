@@ -39,6 +39,7 @@ import { addUnduhanPages } from './bnba/unduhan-routes.tsx'
 import { addRepairPages } from './repair/repair-routes.tsx'
 import { addTeamPage } from './petugas/team-routes.ts'
 import { addMonthPage } from './bulan/bulan-routes.tsx'
+import { compareBeforeNotes } from './work/compare-first.ts'
 import { forgetWorkOnForms } from './work/recall-work.ts'
 
 /**
@@ -48,6 +49,7 @@ import { forgetWorkOnForms } from './work/recall-work.ts'
 export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
   return (app) => {
     addLanguageChoice(app)
+    compareBeforeNotes(app, deps)
     app.register(async (scope) => {
       acceptForms(scope)
       addGate(scope)

@@ -2916,6 +2916,7 @@ export const COLUMNS = {
     kode_kabkota: 'text',
     anak: 'boolean',
     lepas: 'boolean',
+    segel: 'smallint',
   },
   ubahan_catatan: {
     catatan_id: 'uuid',

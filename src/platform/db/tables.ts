@@ -3164,6 +3164,7 @@ export interface Ubahan {
   kode_kabkota: string
   anak: boolean | null
   lepas: Generated<boolean>
+  segel: Generated<number>
 }
 
 export interface UbahanCatatan {

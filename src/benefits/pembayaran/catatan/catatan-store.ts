@@ -130,7 +130,7 @@ export async function findDecided(
   const { rows } = await sql<{ catatan_id: string }>`
     select p.catatan_id from catatan_bantuan c
     join catatan_putusan p on p.catatan_id = c.catatan_id and p.kode_kabkota = c.kode_kabkota
-    where c.bundel_id = any (${bundles}::uuid[]) and ${inRegency(tx, 'c')}
+    where (c.bundel_id = any (${bundles}::uuid[]) or c.jenis = 'ubahan') and ${inRegency(tx, 'c')}
     group by p.catatan_id
     having bool_and(p.putusan_id = ${putusan_id}) or bool_or(p.putusan_id = ${putusan_id} and p.jenis = 'ubahan')`.execute(
     tx,

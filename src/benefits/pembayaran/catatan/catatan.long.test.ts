@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { sql } from 'kysely'
 import { openCase } from '../../../../test/support/browser.ts'
 import {
   appointSecondAdmin,
@@ -247,20 +248,12 @@ test('a village clerk who puts a friend at the head of a family, or empties one,
   await post('rina', 'individu/leaveKeluarga', { individu_id: halimah.individu_id, ...SINCE })
   await join(ketut, halimah)
   assert.deepEqual([await paid(), await searchNames(partners, kunci)], before)
-  await noteChanges(regency)
-  assert.match(await pageOf(ketut), /Daftar masih memakai yang lama/)
-  assert.match(
-    await preview(ketut.keluarga_id),
-    /Barisnya berakhir.*Ketut.*berganti.*Halimah menjadi Teman Rina/,
-  )
+  assert.match(await preview(ketut.keluarga_id), /Ketut/)
+  assert.match(await preview(halimah.keluarga_id), /berganti.*Halimah menjadi Teman Rina/)
+  assert.match(await pageOf(halimah), /Daftar masih memakai yang lama/)
   assert.equal((await decide('hendra', 'refuse', halimah.keluarga_id)).statusCode, 200)
-  assert.deepEqual(await paid(), before[0])
   assert.equal((await decide('hendra', 'confirm', ketut.keluarga_id)).statusCode, 200)
-  assert.deepEqual(
-    await paid(),
-    before[0]?.map((line) => (line === lineOf(halimah) ? lineOf(teman) : line)).toSorted(),
-    'this month has gone out under Ketut’s name',
-  )
+  assert.deepEqual(await paid(), before[0], 'Halimah stays, and Ketut’s aid follows him')
   assert.deepEqual(await casesOf(ketut), [])
 })
 
@@ -270,7 +263,6 @@ test('a wife who leaves a family with aid gets it too once the head agrees, and 
   const before = await paid()
   await post('rina', 'individu/leaveKeluarga', { individu_id: warsini.individu_id, ...SINCE })
   assert.deepEqual(await paid(), before)
-  await noteChanges(regency)
   assert.match(await pageOf(warsini), /belum berlaku.*keluarga asalnya.*Menunggu persetujuan/)
   assert.match(await preview(darto.keluarga_id), /Warsini berpisah dari keluarga.*Masuk daftar.*Warsini/)
   assert.equal((await decide('hendra', 'confirm', darto.keluarga_id)).statusCode, 200)
@@ -288,10 +280,26 @@ test('who is paid and moves out, alone or from a family, is on the list once, be
       ...SINCE,
     })
   assert.deepEqual(await paid(), before)
-  await noteChanges(regency)
   assert.equal((await decide('hendra', 'confirm', tukul.keluarga_id, wagiyem.keluarga_id)).statusCode, 200)
   assert.deepEqual(await paid(), [...before, ...tukul.others.map(lineOf)].toSorted())
   assert.deepEqual(await casesOf(wagiyem), [], 'nobody tells her that her aid has ended')
+})
+
+test('either aided family names a move between them, and the other does not confirm what was refused', async () => {
+  const [asal, tujuan] = [await family('Pak Asal', 'PKH', ['Bu Asal']), await family('Bu Tujuan', 'PKH')]
+  const before = await paid()
+  const move = { individu_id: asal.individu_id, nomor_anggota: tujuan.nik, hubungan_keluarga: 2 }
+  await post('rina', 'individu/joinKeluarga', { ...move, ...SINCE })
+  await Promise.all([noteChanges(regency), read('hendra', PAGE), read('hendra', PAGE)])
+  const query = `select catatan_id from catatan_bantuan where bundel_id = $1 and jenis = 'ubahan'`
+  const { rows } = await testDb.owner.query(query, [asal.keluarga_id])
+  assert.equal(rows.length, 1)
+  assert.equal((await decide('hendra', 'refuse', tujuan.keluarga_id)).statusCode, 200)
+  await decide('hendra', 'confirm', asal.keluarga_id)
+  assert.deepEqual(await paid(), before)
+  assert.ok((await ask('hendra', 'GET', PAGE)).body.includes(rows[0].catatan_id))
+  assert.equal((await decide('hendra', 'confirm', rows[0].catatan_id)).statusCode, 200)
+  assert.match(String(await paid()), /Bu Asal/)
 })
 
 test('a recipient’s new NIK and name reach the lists only when the head has compared them with the old ones', async () => {
@@ -338,11 +346,25 @@ test('sealing a payee does not pay the member whom one officer has taken out of 
   assert.doesNotMatch(await read('hendra', PAGE), /melindungi seorang penerima/)
 })
 
+test('the village reads no change of a sealed person, whether she left before or after the sealing', async () => {
+  const { keluarga_id, others } = await family('Pak Galak', 'PKH', ['Nining', 'Neneng'])
+  const [first, second] = others.map(({ individu_id }) => ({ individu_id }))
+  const count = async (who: 'rina' | 'hendra') => {
+    const query = sql`select n from ubahan where keluarga_id = ${keluarga_id}`
+    return (await act(regency, who, ({ tx }) => query.execute(tx))).rows.length
+  }
+  await post('budi', 'individu/leaveKeluarga', { ...first, ...SINCE })
+  assert.equal(await count('rina'), 1)
+  for (const one of [first, second])
+    await post('budi', 'individu/sealIndividu', { ...one, diminta_oleh: 'diri' })
+  await post('budi', 'individu/leaveKeluarga', { ...second, ...SINCE })
+  assert.deepEqual([await count('rina'), await count('hendra')], [0, 2])
+})
+
 test('aid that is recorded after the head has left goes to who stayed', async () => {
   const pergi = await family('Pak Pergi', undefined, ['Bu Tinggal'])
   const stayed = pergi.others[0] ?? assert.fail()
   await post('rina', 'individu/leaveKeluarga', { individu_id: pergi.individu_id, ...SINCE })
-  await noteChanges(regency)
   await note('budi', stayed, 'ikut')
   assert.equal((await decide('hendra', 'confirm', pergi.keluarga_id)).statusCode, 200)
   assert.ok((await paid()).includes(lineOf(stayed)))

@@ -10,8 +10,9 @@ import { enqueueRecipients } from '../../../intake/impor/register/list-recipient
 import { openStops, resumeStops } from '../../kelayakan/catatan-berhenti.ts'
 import { BPJS_JOB } from '../../pbi/judge-pbi.ts'
 import { seatPeserta } from '../../pbi/record-peserta.ts'
-import { type Catatan, findDecided, findWaiting, insertPutusan, withRefused } from './catatan-store.ts'
+import { type Catatan, findDecided, insertPutusan, withRefused } from './catatan-store.ts'
 import { findChanges, followsPeople } from './find-changes.ts'
+import { findChosen } from './find-chosen.ts'
 import { previewConfirm, previewRefuse } from './preview-catatan.ts'
 import { findActNote } from './act-notes.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
@@ -94,16 +95,14 @@ async function signNotes(act: Act, input: Decision): Promise<{ catatan: string[]
 
 async function getWaiting(act: Act, { catatan_dipilih }: Decision, to?: 'refuse'): Promise<Catatan[]> {
   requireConfirmed(act)
-  const notes = await findWaiting(act, catatan_dipilih, to)
-  const found = new Set(notes.map(({ bundel_id }) => bundel_id))
-  if (catatan_dipilih.some((id) => !found.has(id.toLowerCase())))
-    throw new Problem('catatan.tidak_menunggu', { isian: 'catatan_dipilih' })
+  const { notes, isWhole } = await findChosen(act, catatan_dipilih, to)
+  if (!isWhole) throw new Problem('catatan.tidak_menunggu', { isian: 'catatan_dipilih' })
   return notes
 }
 
 /** The notes to decide, once no list is being written and nobody else decides any. None when the decision was sent before. */
 async function lockWaiting(act: Act, input: Decision, to?: 'refuse'): Promise<Catatan[]> {
-  const first = await findWaiting(act, input.catatan_dipilih, to)
+  const { notes: first } = await findChosen(act, input.catatan_dipilih, to)
   for (const kode_kabkota of new Set(first.map((note) => note.kode_kabkota).toSorted())) {
     requireDuty(act, kode_kabkota)
     await holdLists(act, kode_kabkota)

@@ -4,6 +4,7 @@ import type { Choice, Look } from '../../../core/perkara/look.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import { findBundles, findWaiting, findDue, findUnrepaired } from './catatan-store.ts'
 import { type Bundle, describeBundles } from './tell-catatan.ts'
+import { findOtherFamilies } from './find-chosen.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 import { lookReranked } from '../../penetapan/ubahan/look-uploads.ts'
 import { MOST_NAMED, namedHref } from './tell-ubahan.ts'
@@ -103,7 +104,12 @@ async function findShown(act: Act): Promise<Bundle[]> {
 
 /** Refused differences, besides those that are `shown` with a waiting note. `isMine`: this officer may still confirm it. */
 async function findRefused(act: Act, shown: readonly Bundle[]): Promise<(Bundle & { isMine: boolean })[]> {
-  const refused = Map.groupBy(await findUnrepaired(act), ({ bundel_id }) => bundel_id)
+  const notes = await findUnrepaired(act)
+  const shared = await findOtherFamilies(act, notes)
+  const named = notes.map((note) =>
+    shared.has(note.catatan_id) ? { ...note, bundel_id: note.catatan_id } : note,
+  )
+  const refused = Map.groupBy(named, ({ bundel_id }) => bundel_id)
   for (const { bundel_id } of shown) refused.delete(bundel_id)
   if (refused.size === 0) return []
   const bundles = await describeBundles(act, [...refused.values()].slice(0, MOST_SHOWN).flat())

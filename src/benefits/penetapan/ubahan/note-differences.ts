@@ -6,7 +6,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { enterPlan } from '../../../platform/db/plans.ts'
 import { findOpenMarks, findGroups, type Group } from './groups.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
-import { enqueueComparison, type Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
+import { COMPARE_JOB, enqueueComparison, type Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { findShown, type Shown, type ShownChange, insertShown } from './shown-store.ts'
 import { oweHeldBack } from './held-back.ts'
@@ -24,6 +24,7 @@ import { uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { sweepUploads } from './upload-store.ts'
 import { findDeparting, findGroupPeople, type GroupPerson } from './group-people.ts'
+import { splitByFamily } from './split-group.ts'
 import { comparePayees } from './compare-payees.ts'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String(), reach: Type.Optional(Type.String()) })
@@ -51,6 +52,32 @@ export async function runComparison(deps: ActDeps, sistem: Actor, isi: unknown):
     await renewNotes(act, kode_kabkota, described)
   }
   await runAct(deps, { ...sistem, kabkota: kode_kabkota }, compare, 'repeatable read')
+}
+
+/**
+ * Without the ministry, does the job's work now for changes that may hold a payee and have no note. If the job runs too,
+ * both update the same changes, so the later one is retried and finds the notes written.
+ */
+export async function comparePending(deps: ActDeps, kode_kabkota: string): Promise<void> {
+  const compare = async (act: Act): Promise<void> => {
+    if (!act.luar.includes('kementerian')) return
+    if (!(await findOpenMarks(act, kode_kabkota, 'payees')).some(isPending)) return
+    await enterPlan(act, 'onePass')
+    await renewNotes(act, kode_kabkota, await describeGroups(act, kode_kabkota, 'pending'))
+  }
+  const sistem: Actor = {
+    petugas_id: null,
+    peran: 'sistem',
+    tugas: [],
+    kabkota: kode_kabkota,
+    desa: '',
+    dasar: COMPARE_JOB,
+  }
+  await runAct(deps, sistem, compare, 'repeatable read')
+}
+
+function isPending({ catatan_id, lepas, hal, anak }: Mark): boolean {
+  return catatan_id === null && !lepas && (hal === 'anggota' || anak !== null)
 }
 
 async function spread(act: Act): Promise<void> {
@@ -89,7 +116,9 @@ async function describeGroups(
   const departing = lists.length > 0 ? await findDeparting(act, kode_kabkota) : new Set()
   const isDeparting = (mark: Mark): boolean => departing.has(mark.individu_id ?? mark.keluarga_id)
   const daysOf = ({ waktu }: Mark): number => (act.now.getTime() - waktu.getTime()) / DAY_MS
-  const wanted = open.filter((mark) => reach !== 'recent' || daysOf(mark) < 1 || isDeparting(mark))
+  const wanted = open.filter((mark) =>
+    reach === 'pending' ? isPending(mark) : reach !== 'recent' || daysOf(mark) < 1 || isDeparting(mark),
+  )
   const groups = await findGroups(act, kode_kabkota, open, wanted)
   if (groups.length === 0) return new Map()
   const earlier = await findEarlier(
@@ -99,13 +128,19 @@ async function describeGroups(
   )
   await replaceTable(act, 'fakta_orang')
   await replaceTable(act, 'fakta_keluarga')
-  const differences = [await comparePayees(act, kode_kabkota, groups)]
+  const payees = await comparePayees(act, kode_kabkota, groups)
+  const differences = [payees]
   for (const { scope, rules } of lists)
     differences.push(await compareChanges(act, scope, rules, { groups, earlier }))
   const byGroup = Map.groupBy(differences.flat(), ({ group }) => group)
+  const parts = groups.flatMap((group) => {
+    const own = byGroup.get(group) ?? []
+    const whole = { group, effects: own.flatMap((one) => one.effects) }
+    // a decided list holds its group as a whole
+    return own.every((one) => payees.includes(one)) ? splitByFamily(whole) : whole
+  })
   return new Map(
-    groups.map((group) => {
-      const effects = byGroup.get(group)?.flatMap((one) => one.effects) ?? []
+    parts.map(({ group, effects }) => {
       const isDue =
         effects.length > 0 || group.marks.some((mark) => daysOf(mark) >= QUIET_DAYS || isDeparting(mark))
       return [group, { changes: isDue ? group.marks.map(changeOf) : [], effects }]
