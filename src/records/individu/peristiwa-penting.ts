@@ -175,16 +175,19 @@ export async function readStandings(
   ids: readonly string[],
   kode_kabkota: string,
 ): Promise<Map<string, Standing>> {
+  const { rows: housemates } = await sql<{ individu_id: string }>`
+    select b.individu_id from anggota_keluarga a
+    join anggota_keluarga b on b.keluarga_id = a.keluarga_id and b.kode_kabkota = a.kode_kabkota and b.sampai is null
+    where a.individu_id = any (${ids}::uuid[]) and a.kode_kabkota = ${kode_kabkota} and a.sampai is null`.execute(
+    tx,
+  )
+  const people = [...ids, ...housemates.map(({ individu_id }) => individu_id)]
   const { rows } = await sql<Standing>`
-    with keluarga_mereka as (
-      select keluarga_id from anggota_keluarga
-      where individu_id = any (${ids}::uuid[]) and kode_kabkota = ${kode_kabkota} and sampai is null)
     select i.individu_id, i.versi, a.keluarga_id, a.hubungan_keluarga, k.kode_desa
     from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     left join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
-    where i.kode_kabkota = ${kode_kabkota}
-      and (i.individu_id = any (${ids}::uuid[]) or a.keluarga_id in (select keluarga_id from keluarga_mereka))
+    where i.kode_kabkota = ${kode_kabkota} and i.individu_id = any (${people}::uuid[])
     order by i.individu_id`.execute(tx)
   return new Map(rows.map((row) => [row.individu_id, row]))
 }
