@@ -4,7 +4,7 @@ import { IS_FULL } from '../support/pairwise.ts'
 import { EXCLUSIONS, HARD_CASES, UNCHANGED } from '../support/years/hard-cases.ts'
 import { type Plan, playYears } from '../support/years/play-years.ts'
 import { drawScripts, listPairs } from '../support/years/scripts.ts'
-import { formatStory } from '../support/years/story.ts'
+import { formatReport } from '../support/years/report.ts'
 
 const SEEDS = readSeeds(process.env['SETARA_UJI_BENIH'] ?? '1')
 
@@ -16,12 +16,11 @@ function readSeeds(text: string): number[] {
 }
 
 async function assertSound(plan: Plan): Promise<void> {
-  const stories = await playYears(plan)
-  const broken = stories.filter(({ faults }) => faults.length > 0)
-  if (broken.length > 0)
-    assert.fail(
-      [`${broken.length} of ${stories.length} stories went wrong`, ...broken.map(formatStory)].join('\n\n'),
-    )
+  const stories = await playYears({ ...plan, ...(IS_FULL && { log: console.log }) })
+  assert.ok(
+    stories.every(({ faults }) => faults.length === 0),
+    formatReport(stories),
+  )
 }
 
 for (const hasMinistry of [true, false]) {
@@ -41,5 +40,5 @@ for (const hasMinistry of [true, false]) {
 
   if (IS_FULL)
     test(`${how}, the same holds after every ordered pair of life events within one month`, () =>
-      assertSound({ hasMinistry, months: 2, scripts: [UNCHANGED, ...listPairs()] }))
+      assertSound({ hasMinistry, months: 3, scripts: [UNCHANGED, ...listPairs()] }))
 }

@@ -1,10 +1,10 @@
 import { addPeriode } from '../../../src/core/periode/wib.ts'
 import type { Judged } from './judge-places.ts'
 import { priceOf, SEMBAKO } from './price.ts'
-import type { Place } from './story.ts'
+import type { Place, Story } from './story.ts'
 
-const NOTICE_MONTHS = 2
-/** The two of a notice, and one that may stay undecided. */
+/** The two of a notice, and one that may stay undecided. An older notice was about another fall. */
+const NOTICE_MONTHS = [2, 3]
 const HELD_MONTHS = [0, 1, 2, 3]
 const CHEAPEST_COMPONENT = 900_000
 
@@ -43,11 +43,33 @@ export function* judgeAmount(
     if (jumlah >= (last.jumlah ?? 0)) continue
     const fall = `it falls from Rp${last.jumlah} to Rp${jumlah}`
     const isAnnounced = judged.notices.some(
-      (one) => one.alasan !== 'nilai.turun' && addPeriode(one.periode, NOTICE_MONTHS) <= periode,
+      (one) =>
+        one.alasan !== 'nilai.turun' &&
+        NOTICE_MONTHS.some((ahead) => addPeriode(one.periode, ahead) === periode),
     )
     if (jumlah < priceOf(periode, carried)) yield `${fall} by a missing fact`
     if (jumlah < priceOf(last.periode, members) && !isAnnounced) yield `${fall} with no word two months ahead`
     if (!notices.some((one) => one.alasan === 'nilai.turun' && one.periode === periode))
       yield `${fall} without a notice`
+  }
+}
+
+/** A place without a component keeps its amount, but not the part that another place now gets for the same people. */
+export function* judgeLeavers(story: Story, places: readonly Place[]): Generator<string> {
+  const paid = places.filter(({ program }) => program === 'PKH')
+  for (const { periode, family, members, toddlers, jumlah, payee } of paid) {
+    const last = story.places.find((one) => one.program === 'PKH' && one.family === family)
+    if (
+      !last?.jumlah ||
+      toddlers.length > 0 ||
+      priceOf(last.periode, members) > 0 ||
+      priceOf(periode, members) > 0
+    )
+      continue
+    const gone = last.members.filter((one) =>
+      paid.some((other) => other.family !== family && other.members.includes(one)),
+    )
+    if ((jumlah ?? 0) > Math.max(CHEAPEST_COMPONENT, last.jumlah - priceOf(periode, gone)))
+      yield `${payee?.nama} still gets PKH for somebody who counts in another family`
   }
 }

@@ -78,9 +78,10 @@ function isPaidWithQuarter({ quarters }: Story, { place, periode, rise }: Debt):
   )
 }
 
-/** The family has changed again before the head saw the change, so the head may have confirmed less. */
-function isOvertaken({ changedIn }: Story, { waitsSince }: Debt): boolean {
-  return waitsSince !== undefined && changedIn > waitsSince
+/** Somebody has left or died before the head saw the change, so the head may have confirmed less. */
+function isOvertaken(story: Story, { place, waitsSince }: Debt): boolean {
+  if (waitsSince === undefined || story.changedIn <= waitsSince) return false
+  return place.members.some(({ isDead, family }) => isDead || family !== place.family)
 }
 
 function isWorth(story: Story, debt: Debt, jumlah: number | null): boolean {

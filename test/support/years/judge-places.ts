@@ -1,5 +1,5 @@
 import { addPeriode } from '../../../src/core/periode/wib.ts'
-import { judgeAmount } from './judge-amount.ts'
+import { judgeAmount, judgeLeavers } from './judge-amount.ts'
 import { priceOf } from './price.ts'
 import type { Month } from './read-month.ts'
 import {
@@ -42,6 +42,8 @@ export function judgePlaces(judged: Judged): Place[] {
     else if (payee.isSealed && isForBank) fault('who is sealed')
     else if (regencyOf(payee.family) !== kode_kabkota) fault('who has left that regency')
   }
+  for (const row of rows)
+    if (row.periode !== periode) noteFault(story, `the list of ${row.program} is that of ${row.periode}`)
   const places = PROGRAMS.flatMap((program) =>
     familiesOf(story).flatMap((family) => judgeFamily(judged, family, program) ?? []),
   )
@@ -53,6 +55,7 @@ export function judgePlaces(judged: Judged): Place[] {
     else if (place.tempat_id && !places.some((one) => continues(story, one, place)))
       noteFault(story, `the ledger has lost the id of the ${place.program} of ${place.payee?.nama}`)
   }
+  if (judged.hasMinistry) for (const text of judgeLeavers(story, places)) noteFault(story, text)
   if (
     ledger.length !== places.length ||
     new Set(ledger.map((one) => one.program + one.tempat_id)).size < ledger.length
@@ -122,7 +125,7 @@ function judgeFamily(judged: Judged, family: Family, program: Program): Place | 
   if (hasMinistry && isSplitOff && !judged.reviews.some(isTheirs))
     fault('nobody reviews the place of its split')
   const payee = members.find(({ nama }) => nama === row?.nama) ?? null
-  if (inherited.some((one) => one.payee && one.payee !== payee && story.confirmed.periode <= one.periode))
+  if (inherited.some((one) => one.payee && one.payee !== payee && !mayChangePayee(story, one, family)))
     fault(`${payee?.nama} is paid now, without a confirmed cause`)
   if (entry?.nama !== line.nama || (program === 'PKH' && entry.jumlah !== line.jumlah))
     fault('the ledger differs from the list')
@@ -148,9 +151,17 @@ function judgeFamily(judged: Judged, family: Family, program: Program): Place | 
   return place
 }
 
+/** Only a confirmed event that concerns the family's adults gives it another payee. */
+function mayChangePayee(story: Story, last: Place, family: Family): boolean {
+  if (story.confirmed.periode <= last.periode) return false
+  const changed = new Set(last.members).symmetricDifference(new Set(membersOf(story, family)))
+  return family !== last.family || [...changed].some((one) => isAdult(last.periode, one))
+}
+
 /** The deciles that a family may have: its own, or one that a member brings. After a year together people share theirs. */
 export function listRanks(story: Story, family: Family): number[] {
-  const people = story.changedIn > monthAt(12) ? story.people : membersOf(story, family)
+  const met = story.people.filter((one) => !story.suitors.some((suitor) => suitor.family === one.family))
+  const people = [...membersOf(story, family), ...(story.changedIn > monthAt(12) ? met : [])]
   return [...new Set([family, ...people].map(({ desil }) => desil))]
 }
 

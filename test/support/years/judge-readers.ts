@@ -26,7 +26,7 @@ export function judgeLists({ story, bnba, partner }: Judged): void {
       const members = membersOf(story, family)
       const own = named.filter(({ nama }) => members.some((one) => one.nama === nama))
       // outsiders read less of these families than the head does: the twin tests say what
-      if (hasSealed(story)) continue
+      if (isNearSealed(story, family)) continue
       compare(
         story,
         family,
@@ -38,6 +38,13 @@ export function judgeLists({ story, bnba, partner }: Judged): void {
           noteFault(story, `${formatFamily(story, family)} has got decile ${desil}`)
     }
   }
+}
+
+/** A sealed person lives in the family, or is on a list with one of its members. */
+function isNearSealed(story: Story, family: Family): boolean {
+  return [membersOf(story, family), ...story.places.map(({ members }) => members)].some(
+    (people) => people.some((one) => one.isSealed) && people.some((one) => one.family === family),
+  )
 }
 
 /** While a change waits, a place is shown where its payee lives today. */
@@ -104,8 +111,7 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
     )
     for (const { program } of places) {
       const shown = /Rp([\d.]+)/.exec(cardOf(program))?.[1]?.replaceAll('.', '')
-      // an amount is left out where it could tell of somebody who has gone
-      const mayHide = program === 'PKH' && (hasSealed(story) || story.hasMoved || story.verdict !== 'confirm')
+      const mayHide = program === 'PKH' && couldTell(story, family, office.periode)
       const isRight = places.some(
         (one) => one.program === program && one.jumlah === (shown ? Number(shown) : null),
       )
@@ -116,6 +122,13 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
         )
     }
   }
+}
+
+/** An amount is left out where it could tell of somebody who hides, who has just gone, or who lives elsewhere by now. */
+function couldTell(story: Story, family: Family, periode: string): boolean {
+  if (isNearSealed(story, family) || story.leftIn === periode) return true
+  if (hasSealed(story) && story.changedIn === periode) return true
+  return placesOf(story, family).some((place) => place.family !== family)
 }
 
 const plain = (html: string): string => html.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ')

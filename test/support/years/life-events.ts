@@ -216,6 +216,7 @@ async function moveRegency({ office, story }: Scene, person: Person, sekeluarga:
   if (sekeluarga) family.kode_desa = kode_desa
   else leaveAlone(story, person, kode_desa)
   story.hasMoved = true
+  story.leftIn = office.periode
   for (const one of membersOf(story, person.family)) {
     one.individu_id = arrivedIdOf(id, one.individu_id)
     story.records.set(one.individu_id, one.nama)

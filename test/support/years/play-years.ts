@@ -7,7 +7,7 @@ import { LIFE_EVENTS, sceneOf } from './life-events.ts'
 import { MISHAPS, signEndings } from './mishaps.ts'
 import { Office, officersOf } from './office.ts'
 import { createStory, populate } from './populate.ts'
-import { type Partner, partOf, readMonth } from './read-month.ts'
+import { type Partner, readMonth, splitMonth } from './read-month.ts'
 import { listCasts, type Script } from './scripts.ts'
 import {
   copyPeople,
@@ -22,11 +22,14 @@ import {
   resetPeople,
   type Story,
 } from './story.ts'
+import { formatReport } from './report.ts'
 
 export interface Plan {
   hasMinistry: boolean
   months: number
   scripts: readonly Script[]
+  /** Hears of each month as it ends, and of the stories that went wrong in it. */
+  log?: (text: string) => void
 }
 
 interface Run {
@@ -47,7 +50,7 @@ const ROOM = 10_000
 const SAMPLE = 0.02
 
 /** Plays the scripts in one new register. Returns their stories, each with the invariants that broke in it. */
-export async function playYears({ hasMinistry, months, scripts }: Plan): Promise<Story[]> {
+export async function playYears({ hasMinistry, months, scripts, log }: Plan): Promise<Story[]> {
   const cast = new Map(
     scripts.map((script, at) => [createStory(script.title, listCasts(script), at), script]),
   )
@@ -57,21 +60,10 @@ export async function playYears({ hasMinistry, months, scripts }: Plan): Promise
   try {
     await populate(office, stories)
     for (let at = 0; at < months; at += 1) {
+      const sound = stories.filter(({ faults }) => faults.length === 0)
       await playEvents(office, cast, at)
-      await office.setDay(17, monthAt(at))
-      if (at % 12 === 0) run.partners = await admitPartners(office)
-      await decideNotes(office, stories)
-      if (hasMinistry && at === UNDECIDED_MONTH) {
-        for (const story of stories) skipMonth(story, office.periode)
-        continue
-      }
-      if (hasMinistry) {
-        await signEndings(office, stories)
-        await setKuota(run, at)
-        await decideMonth(office)
-      }
-      await office.setDay(21)
-      await judgeMonth(run)
+      await closeMonth(run, at)
+      log?.(`${office.periode}: ${formatReport(sound)}`)
     }
   } finally {
     await office.close()
@@ -98,6 +90,24 @@ async function playEvents(office: Office, cast: ReadonlyMap<Story, Script>, at: 
     }
     await office.work()
   }
+}
+
+async function closeMonth(run: Run, at: number): Promise<void> {
+  const { office, stories } = run
+  await office.setDay(17, monthAt(at))
+  if (at % 12 === 0) run.partners = await admitPartners(office)
+  await decideNotes(office, stories)
+  if (office.hasMinistry && at === UNDECIDED_MONTH) {
+    for (const story of stories) skipMonth(story, office.periode)
+    return
+  }
+  if (office.hasMinistry) {
+    await signEndings(office, stories)
+    await setKuota(run, at)
+    await decideMonth(office)
+  }
+  await office.setDay(21)
+  await judgeMonth(run)
 }
 
 function skipMonth(story: Story, periode: string): void {
@@ -128,12 +138,13 @@ async function judgeMonth({ office, stories, kuota, partners, judgePages }: Run)
   const { periode, hasMinistry } = office
 
   const month = await readMonth(office, partners, stories)
+  const partOf = splitMonth(month)
   const taken = Map.groupBy(month.ledger, (one) => one.kode_kabkota + one.program)
   const countFree = (kode: string, program: string): number =>
     (kuota.get(kode + program) ?? 0) - (taken.get(kode + program)?.length ?? 0)
   for (const story of stories.filter(({ faults }) => faults.length === 0)) {
     const before = story.places.map(formatPlace)
-    judgeStory({ ...partOf(month, story.surname), story, periode, hasMinistry, countFree })
+    judgeStory({ ...partOf(story.surname), story, periode, hasMinistry, countFree })
     const random = new Random(story.title, periode)
     for (const family of familiesOf(story)) {
       const hasEvent = story.changedIn === periode && family === livingIn(story)[0]?.family

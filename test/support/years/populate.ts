@@ -89,7 +89,8 @@ export function addPerson(story: Story, family: Family, member: Member): Person 
 }
 
 /** Stores the families with their deciles and their aid, as an imported register has them. */
-export async function populate({ regency }: Office, stories: readonly Story[]): Promise<void> {
+export async function populate(office: Office, stories: readonly Story[]): Promise<void> {
+  const { regency } = office
   const families = stories.flatMap((story) =>
     familiesOf(story).map((family, at) => {
       const key = { keluarga_id: uuidFrom(story.surname, String(at)), kode_kabkota: regencyOf(family) }
@@ -131,6 +132,8 @@ export async function populate({ regency }: Office, stories: readonly Story[]): 
     })),
   )
   await storeEarlier(regency, aid)
+  // months pass faster than autovacuum comes, and without statistics each act reads the whole register
+  await office.query('analyze individu, keluarga, anggota_keluarga, desil, kepesertaan')
 }
 
 function toRecord(person: Person): ReturnType<typeof orang> {

@@ -38,18 +38,15 @@ export function schoolYearOf(periode: string): number {
 }
 
 /** What the recorded facts of these members are worth: the best of all ways to count each at most once. */
-export function priceOf(
-  periode: string,
-  members: readonly Person[],
-  taken: readonly Component[] = [],
-): number {
-  const [first, ...others] = members
+export function priceOf(periode: string, members: readonly Person[]): number {
+  return pickBest(
+    members.map((person) => COMPONENTS.filter((one) => one.counts(periode, person))),
+    [],
+  )
+}
+
+function pickBest([first, ...others]: readonly Component[][], taken: readonly Component[]): number {
   if (!first || taken.length === MOST_MEMBERS) return sum(taken.map(({ jumlah }) => jumlah))
-  const free = COMPONENTS.filter(
-    (one) => one.counts(periode, first) && taken.filter((other) => other === one).length < one.most,
-  )
-  return Math.max(
-    priceOf(periode, others, taken),
-    ...free.map((one) => priceOf(periode, others, [...taken, one])),
-  )
+  const free = first.filter((one) => taken.filter((other) => other === one).length < one.most)
+  return Math.max(pickBest(others, taken), ...free.map((one) => pickBest(others, [...taken, one])))
 }

@@ -57,6 +57,12 @@ export async function readMonth(
     for (const kode of REGENCIES)
       for (const isi_daftar of sealedIn.has(kode) ? [forBank, forHead] : [forBank])
         for (const program of PROGRAMS) rows.push(...(await readList(office, kode, program, isi_daftar)))
+    const known = new Set(names.values())
+    assert.deepEqual(
+      rows.filter(({ nama }) => !known.has(nama)),
+      [],
+      'a list names a stranger',
+    )
     await office.work()
     return rows
   }
@@ -72,19 +78,16 @@ export async function readMonth(
   }
 }
 
-/** The part of a month that names the people of one story. */
-export function partOf(month: Month, surname: string): Month {
-  const own = <T extends { nama: string }>(all: readonly T[]): T[] =>
-    all.filter(({ nama }) => nama.endsWith(surname))
-  return {
-    rows: own(month.rows),
-    arrears: own(month.arrears),
-    ledger: own(month.ledger),
-    bnba: own(month.bnba),
-    partner: own(month.partner),
-    notices: own(month.notices),
-    reviews: own(month.reviews),
-  }
+/** Returns what gives the part of a month that names the people of one story. */
+export function splitMonth(month: Month): (surname: string) => Month {
+  const parts = Object.entries(month).map(
+    ([name, all]: [string, Named[]]) =>
+      [name, Map.groupBy(all, ({ nama }) => nama.split(' ').at(-1))] as const,
+  )
+  return (surname) => ({
+    ...month,
+    ...Object.fromEntries(parts.map(([name, own]) => [name, own.get(surname) ?? []])),
+  })
 }
 
 async function readList(
@@ -149,32 +152,36 @@ async function readBnba(office: Office): Promise<Named[]> {
   return found
 }
 
+const PAGE_SIZE = 2000
+
 interface Found {
   demographic_info: { name: { given_name: string } }
   additional_attributes?: { value: string }[]
 }
 
 async function readPartners(office: Office, partners: readonly Partner[]): Promise<Named[]> {
-  const everybody = searchOf({
-    response_entity: 'Member',
-    query_type: 'predicate',
-    query: 'person.age >= 0',
-    pagination: { page_size: 2000, page_number: 1 },
-  })
   // a server remembers a search's total for some minutes of real time
   const app = createMitraApp(office.regency)
   const found: Found[] = []
-  for (const { sender_id, kunci } of partners) {
-    const answer = await app.inject({
-      method: 'POST',
-      url: '/registry/sync/search',
-      headers: { authorization: `Bearer ${kunci}` },
-      payload: messageOf('search', everybody, { sender_id }),
-    })
-    found.push(
-      ...(answer.json().message?.search_response?.[0]?.data?.reg_records ?? assert.fail(answer.body)),
-    )
-  }
+  for (const { sender_id, kunci } of partners)
+    for (let page_number = 1; ; page_number += 1) {
+      const everybody = searchOf({
+        response_entity: 'Member',
+        query_type: 'predicate',
+        query: 'person.age >= 0',
+        pagination: { page_size: PAGE_SIZE, page_number },
+      })
+      const answer = await app.inject({
+        method: 'POST',
+        url: '/registry/sync/search',
+        headers: { authorization: `Bearer ${kunci}` },
+        payload: messageOf('search', everybody, { sender_id }),
+      })
+      const page: Found[] =
+        answer.json().message?.search_response?.[0]?.data?.reg_records ?? assert.fail(answer.body)
+      found.push(...page)
+      if (page.length < PAGE_SIZE) break
+    }
   await app.close()
   return found.map(({ demographic_info, additional_attributes = [] }) => ({
     nama: demographic_info.name.given_name,

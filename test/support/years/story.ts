@@ -90,6 +90,8 @@ export interface Story {
   /** The month of the last event; '' before the first. */
   changedIn: string
   hasMoved?: true
+  /** The last month in which some of its people left their regency. */
+  leftIn?: string
   /** The case that ends a member's Sembako. */
   perkara_id?: string
   /** Takes the last event back. */
@@ -152,8 +154,4 @@ export function noteFault(story: Story, fault: string): void {
   if (story.faults.includes(fault)) return
   story.faults.push(fault)
   story.diary.push(`  WRONG: ${fault}`)
-}
-
-export function formatStory({ title, diary }: Story): string {
-  return [title, ...diary].join('\n  ')
 }
