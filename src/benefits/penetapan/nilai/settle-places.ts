@@ -21,6 +21,7 @@ import { findEarlier, earlierPeopleSql } from '../ubahan/earlier-facts.ts'
 import { sql } from 'kysely'
 import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
+import { findOutgrown } from './outgrown.ts'
 
 /** A place whose rule gives nothing, or less than it last had. */
 export interface Lowered extends Priced {
@@ -56,14 +57,22 @@ export async function settlePlaces(
   const least = Math.min(...rule.komponen.map(({ jumlah }) => jumlah).filter((jumlah) => jumlah > 0))
   // the regent signs the rate with the names, and what is signed is paid
   const isDecreed = scope.daerah !== undefined && rule.komponen.length === 0
-  return places.map(({ last, members, ...place }) => {
-    const basis = pickBasis(months, ended, { last, members })
+  const based = places.map((place) => ({ ...place, basis: pickBasis(months, ended, place) }))
+  const uncounted = based.flatMap(({ last, members, basis }) => {
+    const open = members.filter(
+      (one, at) => isUnanswered(rule, one) && priceMembers(rule, ended, [basis.members[at] ?? one]) === 0,
+    )
+    return open.length > 0 && priceCarried(rule, ended, members, basis.members) < last.jumlah ? open : []
+  })
+  const outgrown = await findOutgrown(act, scope, { rule, ended }, uncounted)
+  return based.map(({ last, members, basis, ...place }) => {
+    const counted = basis.members.map((one) => outgrown.get(one.individu_id) ?? one)
     const floors = isDecreed ? [place.sure] : due.get(place.id)?.map(({ jumlah }) => jumlah)
     const settled = settleAmount({
       sure: place.sure,
       last: last.jumlah,
       earlier: basis.jumlah,
-      carried: priceCarried(rule, ended, members, basis.members),
+      carried: priceCarried(rule, ended, members, counted),
       announced: floors ? Math.min(...floors) : null,
       least: Number.isFinite(least) ? least : 0,
       isSplitOff: last.isSplitOff === true,
