@@ -143,9 +143,12 @@ function passOn(words: Words, word: AidWord, leavers: readonly Traced[]): void {
   if (leavers.some(({ isOutside }) => isOutside)) return
   const recent = leavers.filter(({ isRecent }) => isRecent)
   const payee = recent.find(({ isPayee }) => isPayee)?.heir?.individu_id ?? ''
+  const living = recent.flatMap(({ heir }) => heir ?? [])
+  // who moved to another regency alone left the place with the others
+  const stayed = living.filter(({ pindah_id }) => pindah_id === null)
   const home = transferPlace(
     { keluarga_id: word.id, individu_id: payee },
-    recent.flatMap(({ heir }) => heir ?? []),
+    stayed.length > 0 ? stayed : living,
   )
   const { heir, isMerged } = recent.find((one) => one.heir?.keluarga_id === home) ?? {}
   if (!heir) return
