@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import { appendFileSync, mkdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { IS_FULL } from '../support/pairwise.ts'
 import { EXCLUSIONS, HARD_CASES, UNCHANGED } from '../support/years/hard-cases.ts'
@@ -6,6 +8,7 @@ import { type Plan, playYears } from '../support/years/play-years.ts'
 import { drawScripts, listPairs } from '../support/years/scripts.ts'
 import { formatReport } from '../support/years/report.ts'
 
+const LOG = join(import.meta.dirname, '../../.setara/years.log')
 const SEEDS = readSeeds(process.env['SETARA_UJI_BENIH'] ?? '1')
 
 /** `7`, or `1-20`. */
@@ -15,8 +18,14 @@ function readSeeds(text: string): number[] {
   return Array.from({ length: last - first + 1 }, (_, at) => first + at)
 }
 
+/** The runner shows a file's output only at its end. */
+function log(text: string): void {
+  mkdirSync(dirname(LOG), { recursive: true })
+  appendFileSync(LOG, `${new Date().toISOString()} ${text}\n`)
+}
+
 async function assertSound(plan: Plan): Promise<void> {
-  const stories = await playYears({ ...plan, ...(IS_FULL && { log: console.log }) })
+  const stories = await playYears({ ...plan, ...(IS_FULL && { log }) })
   assert.ok(
     stories.every(({ faults }) => faults.length === 0),
     formatReport(stories),

@@ -48,6 +48,16 @@ export const HARD_CASES: readonly Script[] = [
     events: { 1: ['she is pregnant'] },
     verdicts: { 1: 'wait' },
   },
+  {
+    title: 'a pregnancy covers a held amount, and is taken back',
+    family: aided(WIFE, PUPIL, child('2019-11-15')),
+    events: { 2: ['she is pregnant'], 3: ['the operator takes it back'] },
+  },
+  {
+    title: 'the payee moves away alone, and the others marry into another family',
+    family: COUPLE,
+    events: { 1: ['another adult moves to another regency', 'she marries into a family without aid'] },
+  },
   UNCHANGED,
   {
     title: 'a lone mother marries',

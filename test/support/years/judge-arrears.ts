@@ -51,15 +51,18 @@ export function oweRises(story: Story, periode: string): void {
   for (const family of familiesOf(story)) if (family.isNew) family.waitsSince ??= periode
 }
 
-/** A confirmed split is owed the Sembako for which it has waited. The PKH of its members went to the old family. */
-export function oweSplits(story: Story, before: readonly Place[]): void {
-  for (const place of story.places.filter(({ program }) => program === 'BPNT')) {
+/** A confirmed split is owed the months for which it has waited. Recorded PKH has no amount to owe. */
+export function oweSplits({ story, hasMinistry }: Judged, before: readonly Place[]): void {
+  for (const place of story.places.filter(({ jumlah }) => jumlah !== null)) {
     const { isNew, waitsSince } = place.family
     const sources = before.filter(
-      ({ program, members }) => program === 'BPNT' && members.some((one) => place.members.includes(one)),
+      ({ program, members }) =>
+        program === place.program && members.some((one) => place.members.includes(one)),
     )
     const isHeir = sources.some((one) => findHeirs(place.periode, one).includes(place.family))
-    if (!isNew || !waitsSince || sources.length === 0 || isHeir) continue
+    // the ministry's ranking admits new families too; without it only the head's confirmation of a split does
+    const isEntrant = hasMinistry && sources.length === 0
+    if (!isNew || !waitsSince || isEntrant || isHeir) continue
     for (let periode = waitsSince; periode < place.periode; periode = addPeriode(periode, 1))
       story.debts.push({ place, periode, waitsSince })
   }
@@ -70,8 +73,10 @@ function quarterOf(periode: string): string {
 }
 
 /** PKH pays a quarter once and whole, from any list of it. */
-function isPaidWithQuarter({ quarters }: Story, { place, periode, rise }: Debt): boolean {
+function isPaidWithQuarter({ quarters }: Story, { place, periode, rise, waitsSince }: Debt): boolean {
   if (place.program !== 'PKH' || rise) return false
+  // what the old family was paid offsets nothing of a split
+  if (waitsSince) return quarterOf(periode) === quarterOf(place.periode)
   return quarters.some(
     ({ quarter, members }) =>
       quarter === quarterOf(periode) && members.some((one) => place.members.includes(one)),

@@ -24,6 +24,7 @@ export interface Judged extends Month {
   story: Story
   periode: string
   hasMinistry: boolean
+  isQuotaCut: boolean
   /** Places that the month's list has left empty; below zero when it is overfull. */
   countFree(kode_kabkota: string, program: Program): number
 }
@@ -141,19 +142,29 @@ function judgeFamily(judged: Judged, family: Family, program: Program): Place | 
     tempat_id: entry?.tempat_id,
   }
   if (row) for (const text of judgeAmount(judged, place, { inherited, sources })) fault(text)
-  if (judged.reviews.some(isTheirs)) {
-    const facts = JSON.stringify([program, family.kode_desa, members.map(({ nama }) => nama), fits])
-    if (family.reviewed.has(facts)) fault('it is reviewed again on the same facts')
-    if (story.changedIn === '' && !fits.includes(false))
-      fault('it is reviewed though it qualifies and has not changed')
-    family.reviewed.add(facts)
-  }
+  if (judged.reviews.some(isTheirs)) for (const text of judgeReview(judged, place)) fault(text)
   return place
+}
+
+function* judgeReview(judged: Judged, { family, program, members }: Place): Generator<string> {
+  const { story } = judged
+  const fits = listFits(judged, family, program)
+  const facts = JSON.stringify([program, family.kode_desa, members.map(({ nama }) => nama), fits])
+  // a cut asks about the last of the ranking, who are the richest
+  const isAboveCut =
+    judged.isQuotaCut &&
+    judged.countFree(regencyOf(family), program) < 0 &&
+    listRanks(story, family).some((one) => one >= HIGHEST_DESIL)
+  if (family.reviewed.has(facts) && !isAboveCut) yield 'it is reviewed again on the same facts'
+  if (story.changedIn === '' && !fits.includes(false) && !isAboveCut)
+    yield 'it is reviewed though it qualifies and has not changed'
+  family.reviewed.add(facts)
 }
 
 /** Only a confirmed event that concerns the family's adults gives it another payee. */
 function mayChangePayee(story: Story, last: Place, family: Family): boolean {
   if (story.confirmed.periode <= last.periode) return false
+  if (last.payee?.isAbroad || last.payee?.isSealed || last.payee?.family !== family) return true
   const changed = new Set(last.members).symmetricDifference(new Set(membersOf(story, family)))
   return family !== last.family || [...changed].some((one) => isAdult(last.periode, one))
 }

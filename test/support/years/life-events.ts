@@ -50,8 +50,7 @@ export const LONE_EVENTS = {
   'she marries into a family with aid': (scene) => marry(scene, 'keluarga_pasangan'),
   'she marries, and he moves in': (scene) => marry(scene, 'keluarga_sendiri'),
   'she marries, and they start a family': (scene) => marry(scene, 'keluarga_baru'),
-  'the payee goes abroad': (scene) =>
-    record(scene, 'recordKepergian', payeeOf(scene), { kepergian: 'pekerja_migran' }),
+  'the payee goes abroad': goAbroad,
   'they move to another village': moveVillage,
 } satisfies Record<string, LifeEvent>
 
@@ -100,7 +99,9 @@ export async function record(scene: Scene, tindakan: string, person: Person, fie
   })
   const before = copyPeople(story)
   story.undo = async () => {
-    await office.post(clerk, 'individu/undoPeristiwa', { ...about, peristiwa_penting_id: id })
+    // the village's office cannot read a pregnancy again
+    const undoer = tindakan === 'recordKehamilan' ? officersOf(regencyOf(person.family)).verifier : clerk
+    await office.post(undoer, 'individu/undoPeristiwa', { ...about, peristiwa_penting_id: id })
     resetPeople(story, before)
   }
 }
@@ -186,6 +187,12 @@ function marry(scene: Scene, tinggal: string): ReturnType<LifeEvent> {
   return record(scene, 'recordPerkawinan', she, said).then(() =>
     rehouse(story, [she, ...children, ...membersOf(story, groom.family)], home),
   )
+}
+
+async function goAbroad(scene: Scene): Promise<void> {
+  const payee = payeeOf(scene)
+  await record(scene, 'recordKepergian', payee, { kepergian: 'pekerja_migran' })
+  payee.isAbroad = true
 }
 
 async function moveVillage(scene: Scene): Promise<void> {

@@ -21,6 +21,7 @@ export interface Person {
   isDisabled: boolean
   isDead: boolean
   isSealed: boolean
+  isAbroad?: true
   /** Of the family with which they were ranked. */
   desil: number
   family: Family
@@ -32,7 +33,7 @@ export interface Family {
   desil: number
   /** It has split off since the last list. */
   isNew: boolean
-  /** The first of the ministry's lists that its split has missed by waiting for the head. */
+  /** The first list that its split has missed by waiting for the head. */
   waitsSince?: string
   /** Places that its members' way since the last list may have brought, beside those that it must have. */
   claims: Set<Program>
