@@ -202,6 +202,8 @@ async function moveVillage(scene: Scene): Promise<void> {
   scene.story.hasMoved = true
   await record(scene, 'moveIndividu', scene.she, { kode_desa, sekeluarga: true })
   family.kode_desa = kode_desa
+  // they would lead to her new home
+  if (scene.she.isSealed) for (const one of membersOf(scene.story, family)) one.isSealed = true
 }
 
 async function die({ office }: Scene, person: Person): Promise<void> {
