@@ -76,9 +76,10 @@ export async function oweHeldSplits(act: Act, { kode_kabkota, periode }: Scope):
     where t.kode_kabkota = ${kode_kabkota} and t.asal_id is not null
       and h.periode = ${periode} and h.sebab = 'pecah' order by t.periode`.execute(act.tx)
   const owed = rows.flatMap((place) =>
-    listOwedMonths(place.program, listMonths(place.dari, periode), [monthOf(periode)]).map(
-      (month): Owed => ({ ...place, periode: month, sebab: 'tertunda', nilai: worthOf(act, place) }),
-    ),
+    listOwedMonths(place.program, listMonths(place.dari, periode), [monthOf(periode)])
+      // until it split off, it was paid with the old family
+      .filter((month) => month >= monthOf(place.dari))
+      .map((month): Owed => ({ ...place, periode: month, sebab: 'tertunda', nilai: worthOf(act, place) })),
   )
   await oweArrears(act, owed)
 }

@@ -476,7 +476,7 @@ test('a waiting decile refuses nobody health insurance, and the verifier reads t
   assert.match(await readPage('budi', '/petugas/pbi/verifyPbi'), /desil belum disetujui/)
 })
 
-test('a split that waited beyond its quarter is owed that quarter’s components', async () => {
+test('a split that waited beyond its quarter is owed the months whose lists held it back', async () => {
   await createMember('Ibu', '1950-01-01', 'Hamil')
   await decide('2028-02')
   await change('rina', 'leaveKeluarga', 'Ibu', { ...SAID, mulai: '2028-02-10' })
@@ -490,7 +490,7 @@ test('a split that waited beyond its quarter is owed that quarter’s components
   await decide('2028-04')
   assert.deepEqual(
     (await listAmounts('susulan')).filter((one) => one.startsWith('2028') && one.endsWith(' 2400000')),
-    ['2028-01 2400000', '2028-02 2400000', '2028-03 2400000'],
+    ['2028-03 2400000'],
   )
 })
 
