@@ -13,6 +13,7 @@ import { act, createCitizen, DESA, DESA_LAIN } from '../support/regency.ts'
 import { paymentsOf } from '../support/twin/history.ts'
 import { enterFamily, enterProtected, NEIGHBOUR, woman } from '../support/twin/people.ts'
 import { openRegister } from '../support/twin/registers.ts'
+import { confirmChanges } from '../support/catatan-bantuan.ts'
 
 // twin.long.test.ts shows that an outside role's answers tell nothing. This shows that what it sent is not lost.
 const register = await openRegister(createKeystoreForTest())
@@ -123,6 +124,7 @@ test('she gets her decile, her aid by the head’s own list, and the news of its
   await act(register, 'sistem', (a) =>
     recordDesilBulk(a, [{ ...rank, sumber: 'DTSEN', keluarga_id: NEIGHBOUR.keluarga_id, desil: 1 }]),
   )
+  await confirmChanges(register)
   await playMonth(register, NOVEMBER)
   const takeList = async (role: string, isi_daftar: string) => {
     const peristiwa_id = uuidFrom(role, isi_daftar)
