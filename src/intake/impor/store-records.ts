@@ -16,6 +16,7 @@ import { storePeople } from './register/store-people.ts'
 import { storeBatch } from './store/store-batch.ts'
 import { isNameless } from './read/row.ts'
 import { withWishes } from './read/wish.ts'
+import { deferJobs } from '../../platform/db/enqueue.ts'
 
 const LANES = 2
 const TRIES = 5
@@ -95,8 +96,11 @@ async function storeAfter(
         )
         const context = { impor, header, extra, taken, mended, earlier }
         const { free, taken: waiting } = splitTaken(due, keysOf, isTaken)
-        const stored = await store(act, await named(act, free), context)
-        await before
+        const stored = await deferJobs(act.tx, async () => {
+          const counts = await store(act, await named(act, free), context)
+          await before
+          return counts
+        })
         if (lanes.hasFailed || (await lockImpor(act, impor)).kursor !== first) throw new CursorMoved()
         // Only now are the records of earlier batches visible.
         const rest = await store(act, await named(act, waiting), context)

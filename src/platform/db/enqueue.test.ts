@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { enqueue } from './enqueue.ts'
+import { enqueue, deferJobs } from './enqueue.ts'
 import { installJobs } from './install-jobs.ts'
 import { type Actor, runTx } from './transaction.ts'
 
@@ -46,4 +46,19 @@ test('the officers’ role can add jobs but not see or remove them; the public r
 test('installing again changes nothing', async () => {
   await installJobs(testDb.owner, testDb.url('setara_migrasi'), 'setara')
   assert.equal(await waiting(), 1)
+})
+
+test('a transaction that defers a job can wait for another that adds the same, and loses no job', async () => {
+  const addMeanwhile = () =>
+    runTx(testDb.db, officer, async (tx) => {
+      await sql`set local lock_timeout = '5s'`.execute(tx)
+      await enqueue(tx, { ...job, key: '2' })
+    })
+  await runTx(testDb.db, officer, (tx) =>
+    deferJobs(tx, async () => {
+      for (const key of ['2', '3']) await enqueue(tx, { ...job, key })
+      await addMeanwhile()
+    }),
+  )
+  assert.equal(await waiting(), 3)
 })

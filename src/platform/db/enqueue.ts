@@ -11,14 +11,33 @@ export interface NewJob {
   key: string
 }
 
+const deferred = new WeakMap<Tx, NewJob[]>()
+
 /** Adds a job to the queue in the caller's transaction: if it rolls back, there is no job. */
 export async function enqueue(tx: Tx, { nama, isi, key }: NewJob): Promise<void> {
+  const waiting = deferred.get(tx)
+  if (waiting) {
+    waiting.push({ nama, isi, key })
+    return
+  }
   // On Citus a job about certain rows says where they lie, so that it need not wait for another regency's worker.
   const kabkota_sesi = Object.keys(isi).length > 0 ? findOnlyRegency(tx) : null
   const payload = kabkota_sesi === null ? isi : { ...isi, kabkota_sesi }
   await sql`select enqueue_job(${nama}, ${JSON.stringify(payload)}::jsonb, ${keyOf({ nama, key })})`.execute(
     tx,
   )
+}
+
+/**
+ * Adds the jobs of `run` only when it has ended. A job's key stays locked until the commit, so a transaction that then
+ * waits in the program for another with that key is in a deadlock which the database cannot see.
+ */
+export async function deferJobs<T>(tx: Tx, run: () => Promise<T>): Promise<T> {
+  const jobs: NewJob[] = []
+  deferred.set(tx, jobs)
+  const result = await run().finally(() => deferred.delete(tx))
+  for (const job of jobs) await enqueue(tx, job)
+  return result
 }
 
 /** True while such a job is waiting or running. Only setara_pekerja can see the queue. */
