@@ -24,7 +24,7 @@ export interface Judged extends Month {
   story: Story
   periode: string
   hasMinistry: boolean
-  isQuotaCut: boolean
+  isKuotaCut: boolean
   /** Places that the month's list has left empty; below zero when it is overfull. */
   countFree(kode_kabkota: string, program: Program): number
 }
@@ -152,7 +152,7 @@ function* judgeReview(judged: Judged, { family, program, members }: Place): Gene
   const facts = JSON.stringify([program, family.kode_desa, members.map(({ nama }) => nama), fits])
   // a cut asks about the last of the ranking, who are the richest
   const isAboveCut =
-    judged.isQuotaCut &&
+    judged.isKuotaCut &&
     judged.countFree(regencyOf(family), program) < 0 &&
     listRanks(story, family).some((one) => one >= HIGHEST_DESIL)
   if (family.reviewed.has(facts) && !isAboveCut) yield 'it is reviewed again on the same facts'

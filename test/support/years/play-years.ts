@@ -136,7 +136,7 @@ async function setKuota({ office, stories, kuota }: Run, at: number): Promise<vo
 
 async function judgeMonth({ office, stories, kuota, partners, judgePages }: Run): Promise<void> {
   const { periode, hasMinistry } = office
-  const isQuotaCut = ROOMY_MONTHS.some((at) => monthAt(at + 1) === periode)
+  const isKuotaCut = ROOMY_MONTHS.some((at) => monthAt(at + 1) === periode)
   const month = await readMonth(office, partners, stories)
   const partOf = splitMonth(month)
   const taken = Map.groupBy(month.ledger, (one) => one.kode_kabkota + one.program)
@@ -144,7 +144,7 @@ async function judgeMonth({ office, stories, kuota, partners, judgePages }: Run)
     (kuota.get(kode + program) ?? 0) - (taken.get(kode + program)?.length ?? 0)
   for (const story of stories.filter(({ faults }) => faults.length === 0)) {
     const before = story.places.map(formatPlace)
-    judgeStory({ ...partOf(story.surname), story, periode, hasMinistry, isQuotaCut, countFree })
+    judgeStory({ ...partOf(story.surname), story, periode, hasMinistry, isKuotaCut, countFree })
     const random = new Random(story.title, periode)
     for (const family of familiesOf(story)) {
       const hasEvent = story.changedIn === periode && family === livingIn(story)[0]?.family
