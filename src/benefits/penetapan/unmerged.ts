@@ -26,7 +26,7 @@ export async function findUnmerges(
   return rows
 }
 
-/** Both people of each. */
+/** The two people of each unmerge that was confirmed lately. */
 export async function findUnmerged(
   { tx }: Pick<Act, 'tx'>,
   { kode_kabkota, lalu }: Scope,

@@ -85,7 +85,7 @@ export async function findKepesertaan(
   return rows
 }
 
-/** Of those, the recorded aid. Decided lists and health insurance follow life events by themselves. */
+/** Like `findKepesertaan`, but only recorded aid. Decided lists and health insurance follow life events by themselves. */
 export async function findAidWords(
   act: Pick<Act, 'tx'>,
   asked: Asked,

@@ -9,6 +9,7 @@ import type { Difference } from './compare-changes.ts'
 import type { Effect, Standing } from './effects.ts'
 import type { Group } from './groups.ts'
 import { sql } from 'kysely'
+import { mayHoldPayee } from '../../../core/penduduk/ubahan/ubahan.ts'
 
 /** The groups whose open changes alter who gets money that no signed line assigns, now or after the next death. */
 export async function comparePayees(
@@ -16,9 +17,7 @@ export async function comparePayees(
   kode_kabkota: string,
   groups: readonly Group[],
 ): Promise<Difference[]> {
-  const changed = groups.filter(({ marks }) =>
-    marks.some(({ hal, anak, lepas }) => !lepas && (hal === 'anggota' || anak !== null)),
-  )
+  const changed = groups.filter(({ marks }) => marks.some(mayHoldPayee))
   if (changed.length === 0) return []
   if (act.luar.includes('kementerian')) await releaseUnaided(act, kode_kabkota, changed)
   const groupOf = new Map(changed.flatMap((group) => group.ids.map((id) => [id, group] as const)))

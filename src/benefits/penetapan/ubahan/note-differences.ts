@@ -6,7 +6,12 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { enterPlan } from '../../../platform/db/plans.ts'
 import { findOpenMarks, findGroups, type Group } from './groups.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
-import { COMPARE_JOB, enqueueComparison, type Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
+import {
+  COMPARE_JOB,
+  enqueueComparison,
+  type Mark,
+  mayHoldPayee,
+} from '../../../core/penduduk/ubahan/ubahan.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { findShown, type Shown, type ShownChange, insertShown } from './shown-store.ts'
 import { oweHeldBack } from './held-back.ts'
@@ -76,8 +81,8 @@ export async function comparePending(deps: ActDeps, kode_kabkota: string): Promi
   await runAct(deps, sistem, compare, 'repeatable read')
 }
 
-function isPending({ catatan_id, lepas, hal, anak }: Mark): boolean {
-  return catatan_id === null && !lepas && (hal === 'anggota' || anak !== null)
+function isPending(mark: Mark): boolean {
+  return mark.catatan_id === null && mayHoldPayee(mark)
 }
 
 async function spread(act: Act): Promise<void> {

@@ -45,6 +45,11 @@ export interface Mark {
   kode_kabkota: string
 }
 
+/** It changed a membership, or whether somebody is a child, and its families may have aid. */
+export function mayHoldPayee({ hal, anak, lepas }: Mark): boolean {
+  return !lepas && (hal === 'anggota' || anak !== null)
+}
+
 /** A condition on a change `u`: one of these notes shows it. That of an undone death covers the relations which it restored. */
 export function isShownBySql(catatanIds: readonly string[]): RawBuilder<unknown> {
   if (catatanIds.length === 0) return sql`false`
