@@ -53,15 +53,19 @@ async function nameInRegency(act: Act, kode_kabkota: string): Promise<void> {
   await sql`delete from penanggung where kode_kabkota = ${kode_kabkota}
     and individu_id <> all (${people.map((one) => one.individu_id)}::uuid[])`.execute(act.tx)
   const officers = await findOfficers(act, kode_kabkota)
-  const known = new Map<Officer, ReadonlySet<string>>()
-  for (const one of officers) known.set(one, await findKnownTo(act, one, kode_kabkota))
   const due = endOfDate(addWorkingDays(dateOf(act.now), ACCEPT_WORKING_DAYS))
-  const changed = people.flatMap(({ individu_id, kode_desa, ...before }) => {
+  const known = new Map<Officer, ReadonlySet<string>>()
+  const rename = ({ individu_id, kode_desa, ...before }: Sealed) => {
     const serving = officers.filter(({ places }) => places.some((kode) => kode_desa.startsWith(kode)))
     const team = serving.filter((one) => known.get(one)?.has(individu_id))
     const after = chooseOfficer(before, serving, team, due)
     return isDeepStrictEqual(before, after) ? [] : [{ individu_id, ...after, kode_kabkota }]
-  })
+  }
+  // Teams cost a query for each officer, and don't matter for somebody whose verifier has accepted and is at work.
+  const unsettled = people.filter((one) => one.tenggat !== null || rename(one).length > 0)
+  if (unsettled.length === 0) return
+  for (const one of officers) known.set(one, await findKnownTo(act, one, kode_kabkota))
+  const changed = unsettled.flatMap(rename)
   const replace = sql`(individu_id, kode_kabkota) do update
     set petugas_id = excluded.petugas_id, diwakili_id = excluded.diwakili_id, tenggat = excluded.tenggat`
   await insertRows(act.tx, 'penanggung', changed, replace)
