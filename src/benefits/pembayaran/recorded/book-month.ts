@@ -14,10 +14,10 @@ import { compareLines } from '../../../core/kepesertaan/hak/compare-lines.ts'
 import { toldSql } from '../../../core/kepesertaan/receives.ts'
 import { recordedSql } from '../recorded-places.ts'
 import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
-import { findGoneOut } from './sent-rounds.ts'
+import { findGoneOut, findOwedLate } from './sent-rounds.ts'
 import { type Former, findFormerHolders, findFormerGoneOut, findPaidBeforeArrival } from './former-holders.ts'
 import { type Ending, findEndings } from './find-endings.ts'
-import { findOwedLate } from './owe-late.ts'
+import { pinToVillages } from './village-lists.ts'
 import { findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { isPassedOn } from './find-transfers.ts'
 
@@ -28,15 +28,17 @@ import { isPassedOn } from './find-transfers.ts'
 export async function bookMonth(act: Act, list: Cut): Promise<Round> {
   // a person's own aid has their id as `keluarga_id`
   const listing = { ...list, isPersonal: false, tercatat: true }
-  const { begun, changed, ended } = await withPlan(act, 'hashJoins', () =>
+  const compared = await withPlan(act, 'hashJoins', () =>
     compareLines(act, { ...listing, lines: recordedSql(list) }),
   )
+  const { begun, ended } = compared
   const formers = await findFormerHolders(
     act,
     list,
     begun.map(({ keluarga_id }) => keluarga_id),
   )
-  const passed = await findFormerGoneOut(act, list, [...formers.values()].flat())
+  const { changed, holders } = await pinToVillages(act, list, compared, formers)
+  const passed = holders.union(await findFormerGoneOut(act, list, [...formers.values()].flat()))
   const endings = await findEndings(act, list, ended)
   const kept = await findKept(act, list, { ended, endings, passed })
   const left = ended.filter((place) => !kept.has(place))
@@ -61,7 +63,7 @@ export async function bookMonth(act: Act, list: Cut): Promise<Round> {
 interface Ended {
   ended: readonly Entry[]
   endings: ReadonlyMap<string, Ending>
-  /** Holders who have gone out, and whose place an heir has now. */
+  /** Holders whose place an heir has now, and who keep this month. */
   passed: ReadonlySet<string>
 }
 

@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { sql } from 'kysely'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
-import { findGoneOut } from './sent-rounds.ts'
+import { findGoneOut, findOwedLate } from './sent-rounds.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
 
 /** Who had a holder's recorded aid before a life event passed it on. */
@@ -83,7 +83,15 @@ export async function findFormerGoneOut(
   return goneOut
 }
 
-/** The holders who have arrived since the month began, after another regency's list of it had gone out with them. */
+/** Also those who get the month as an arrear. */
+export async function findFormerPaid(act: Act, list: Cut, formers: readonly Former[]): Promise<Set<string>> {
+  let paid = await findFormerGoneOut(act, list, formers)
+  for (const kode_kabkota of new Set(formers.map((one) => one.kode_kabkota)))
+    paid = paid.union(await findOwedLate(act, { ...list, kode_kabkota }))
+  return paid
+}
+
+/** The holders who have arrived since the month began, and get it from another regency. */
 export async function findPaidBeforeArrival(act: Act, list: Cut): Promise<string[]> {
   const { kode_kabkota, program, periode } = list
   const { rows } = await sql<{ id: string }>`
@@ -96,6 +104,6 @@ export async function findPaidBeforeArrival(act: Act, list: Cut): Promise<string
     rows.map(({ id }) => id),
   )
   const elsewhere = [...formers.values()].flat().filter((one) => one.kode_kabkota !== kode_kabkota)
-  const paid = await findFormerGoneOut(act, list, elsewhere)
+  const paid = await findFormerPaid(act, list, elsewhere)
   return [...formers].flatMap(([holder, chain]) => (chain.some(({ id }) => paid.has(id)) ? holder : []))
 }

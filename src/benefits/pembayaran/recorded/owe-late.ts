@@ -5,9 +5,10 @@ import type { Round } from '../../../core/kepesertaan/hak/rounds.ts'
 import { type Owed, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { findDownloads } from '../download-store.ts'
-import { PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
+import { FROM_SPLIT, PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import type { Sent } from './sent-rounds.ts'
-import { type Former, findFormerHolders, findFormerGoneOut } from './former-holders.ts'
+import { type Former, findFormerHolders, findFormerPaid } from './former-holders.ts'
+import { findListedBefore } from './listed-before.ts'
 import { findMonthsWords } from './find-endings.ts'
 import { SERVED } from '../../program/load-programs.ts'
 
@@ -15,6 +16,8 @@ import { SERVED } from '../../program/load-programs.ts'
 interface Late extends Entry {
   /** The first month that it lost by a recorded death. */
   meninggal: string | null
+  /** Of a place that has arrived: the month since which the lists of its old regency paid it. */
+  listedSince?: string | undefined
 }
 
 /**
@@ -42,12 +45,12 @@ export async function oweLate(act: Act, round: Round, sent: readonly Sent[]): Pr
   }
 }
 
-async function findLate({ tx }: Act, round: Round, since: number): Promise<Late[]> {
+async function findLate(act: Act, round: Round, since: number): Promise<Late[]> {
   const ledger = sql`kode_kabkota = ${round.kode_kabkota} and program = ${round.program}`
   const { rows: started } = await sql<Pick<Entry, 'tempat_id'>>`
     select distinct tempat_id from hak
     where ${ledger} and urutan > ${since} and sebab in ('ditetapkan', 'kembali', 'datang', 'pecah')`.execute(
-    tx,
+    act.tx,
   )
   if (started.length === 0) return []
   const { rows } = await sql<Late>`
@@ -55,8 +58,13 @@ async function findLate({ tx }: Act, round: Round, since: number): Promise<Late[
     from (${placesSql(
       round,
       started.map(({ tempat_id }) => tempat_id),
-    )}) h`.execute(tx)
-  return rows
+    )}) h`.execute(act.tx)
+  const listed = await findListedBefore(
+    act,
+    round,
+    rows.map(({ keluarga_id }) => keluarga_id),
+  )
+  return rows.map((place) => ({ ...place, listedSince: listed.get(place.keluarga_id) }))
 }
 
 /** `isSplit`: the family that it has left keeps a place of its own. */
@@ -79,6 +87,8 @@ async function findDue(act: Act, list: Cut, late: readonly Late[], dasar_id: str
     const owed = { ...place, periode, dasar_id, nilai: null, isSplit }
     if (place.meninggal !== null && place.meninggal <= periode) return { ...owed, sebab: 'hidup' }
     if (word.sumber === 'keberatan') return { ...owed, sebab: 'dikabulkan' }
+    if (place.listedSince !== undefined && place.listedSince <= periode)
+      return word.sumber === FROM_SPLIT && !isFlat ? [] : { ...owed, sebab: 'pindah' }
     const isAnswer = word.tegas && !PASSED_ON.includes(word.sumber)
     return (isSplit ? isFlat : isAnswer) ? { ...owed, sebab: 'tertunda' } : []
   })
@@ -104,25 +114,11 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Ow
     ...(formers.get(id) ?? []),
     ...(leftOf.get(id) ?? []),
   ]
-  const paid = await findFormerGoneOut(act, list, ids.flatMap(relatedTo))
-  for (const kode of new Set(ids.flatMap(relatedTo).map((one) => one.kode_kabkota)))
-    for (const id of await findOwedLate(act, { ...list, kode_kabkota: kode })) paid.add(id)
+  const paid = await findFormerPaid(act, list, ids.flatMap(relatedTo))
   const { rows: reported } = await sql<{ id: string; periode: string; jumlah_bulan: number | null }>`
     select coalesce(keluarga_id, individu_id) as id, periode, jumlah_bulan from pembayaran
     where kode_kabkota = ${kode_kabkota} and program = ${program} and keadaan = 'dibayar' and periode <= ${periode}
       and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`.execute(act.tx)
   for (const one of reported) if (addPeriode(one.periode, one.jumlah_bulan ?? 1) > periode) paid.add(one.id)
   return due.filter(({ keluarga_id }) => !relatedTo(keluarga_id).some(({ id }) => paid.has(id)))
-}
-
-/** The holders who get this month as an arrear, and so on none of its lists. */
-export async function findOwedLate(
-  { tx }: Act,
-  { kode_kabkota, program, periode }: Cut,
-): Promise<Set<string>> {
-  const { rows } = await sql<Pick<Entry, 'keluarga_id'>>`
-    select keluarga_id from susulan
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
-      and sebab in ('hidup', 'dikabulkan', 'tertunda', 'dibawa')`.execute(tx)
-  return new Set(rows.map(({ keluarga_id }) => keluarga_id))
 }

@@ -8,6 +8,7 @@ import {
   appointElsewhere,
   runWithout,
   DESA,
+  DESA_LAIN,
   act,
   actor,
   type OfficerName,
@@ -37,12 +38,21 @@ after(() => testDb.close())
 const regency = await createRegency(testDb)
 const tarno = await appointElsewhere(regency, 'tarno', '3301')
 const partners = createMitraApp(regency)
-const bank = await createMitra(regency, {
-  program_mitra: ['PKH', 'BPNT'],
-  wilayah_mitra: '3201\n3301',
-  hari_terakhir: '2027-10-31',
-})
-await runWithout(regency)
+
+/** A permit lasts a year at most. */
+async function admitBank(hari_terakhir: string): Promise<string> {
+  await runWithout(regency, [])
+  const key = await createMitra(regency, {
+    kode_mitra: `bank-${hari_terakhir}`,
+    program_mitra: ['PKH', 'BPNT'],
+    wilayah_mitra: '3201\n3301',
+    hari_terakhir,
+  })
+  await runWithout(regency)
+  return key
+}
+
+let bank = await admitBank('2027-10-31')
 const desk = createAnswerDesk(regency)
 
 type Row = Record<'nama_lengkap' | 'perubahan' | 'jumlah' | 'kode_desa', string>
@@ -62,6 +72,7 @@ const wifeOf = ({ others }: Family) => others[0] ?? assert.fail()
 async function nextMonth(): Promise<void> {
   periode = nextPeriode(periode)
   await tick()
+  if (periode === '2027-11') bank = await admitBank('2028-10-31')
 }
 
 async function post(
@@ -365,6 +376,60 @@ test('a confirmed split is owed the Sembako for which it has waited, and no PKH'
     [{ program: 'BPNT', ...waited }],
   )
   assert.deepEqual(await paid(wives, { program: 'BPNT', ...waited }), [])
+})
+
+for (const order of [
+  [DESA, DESA_LAIN],
+  [DESA_LAIN, DESA],
+])
+  test(`who changes village between two villages’ downloads is on one list, with ${order[0]} first`, async () => {
+    await nextMonth()
+    const named = (nama: string) => `${nama} ${order[0] === DESA ? 'Awal' : 'Akhir'}`
+    const [mover, bride] = [await aided(named('Gugun')), await aided(named('Halimah'))]
+    const groom = await createFamily(regency, named('Iwan'), DESA_LAIN)
+    const all = [mover, bride, groom]
+    await read(all)
+    await nextMonth()
+    const first = await paid(all, { wilayah: order[0] })
+    await post('budi', 'moveIndividu', mover, { kode_desa: DESA_LAIN, sekeluarga: true, ...since() })
+    await post('budi', 'recordPerkawinan', bride, {
+      nomor_pasangan: groom.nik,
+      tinggal: 'keluarga_pasangan',
+      ...since(),
+    })
+    await confirm()
+    for (const _ of [1, 2])
+      assert.deepEqual([...first, ...(await paid(all, { wilayah: order[1] }))], [mover.nama, bride.nama])
+    await nextMonth()
+    assert.deepEqual(
+      [await paid(all, { wilayah: DESA }), await paid(all, { wilayah: DESA_LAIN })],
+      [[], [mover.nama, groom.nama]],
+    )
+    assert.deepEqual(await paid(all, { isi_daftar: 'susulan' }), [])
+  })
+
+test('who leaves before one regency’s download and arrives after the other’s gets that month once', async () => {
+  const karsih = await unaided('Karsih')
+  await desk.record(
+    await desk.type(karsih.individu_id, 'BPNT', 'menerima', { tanggal_jawaban: `${periode}-01` }),
+  )
+  const lela = await createFamily(regency, 'Lela', DESA, { program: 'BPNT' })
+  const all = [karsih, lela]
+  const sembako = { program: 'BPNT' }
+  const there = { ...sembako, wilayah: '3301' }
+  await createFamily(regency, 'Mumun', '3301012001', { program: 'BPNT' })
+  await read(all, sembako)
+  await read(all, there)
+  await nextMonth()
+  assert.deepEqual(await paid(all, there), [])
+  for (const one of [karsih, lela]) await move(one)
+  await confirm()
+  const between = await paid(all, sembako)
+  await nextMonth()
+  assert.deepEqual([await paid(all, sembako), await paid(all, there)], [[], ['Karsih', 'Lela']])
+  const owed = await paid(all, { ...there, isi_daftar: 'susulan' })
+  assert.deepEqual([between, owed], [[], ['Karsih', 'Lela']])
+  assert.deepEqual(await paid(all, { ...there, periode: addPeriode(periode, -1) }), [])
 })
 
 test('a family is asked once about school before its child outgrows a part of PKH', async () => {

@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { sql } from 'kysely'
-import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
+import type { Cut, Entry } from '../../../core/kepesertaan/hak/entries.ts'
 import type { ListAsk } from '../recipients.ts'
 import { findDownloads } from '../download-store.ts'
 import { findPlaces } from '../held-places.ts'
@@ -66,4 +66,16 @@ export async function findGoneOut(act: Act, list: Cut, holders: readonly string[
     }
   }
   return goneOut
+}
+
+/** The holders who get this month as an arrear, and so on none of its lists. */
+export async function findOwedLate(
+  { tx }: Act,
+  { kode_kabkota, program, periode }: Cut,
+): Promise<Set<string>> {
+  const { rows } = await sql<Pick<Entry, 'keluarga_id'>>`
+    select keluarga_id from susulan
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
+      and sebab in ('hidup', 'dikabulkan', 'tertunda', 'pindah', 'dibawa')`.execute(tx)
+  return new Set(rows.map(({ keluarga_id }) => keluarga_id))
 }
