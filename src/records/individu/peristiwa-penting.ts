@@ -99,7 +99,10 @@ export async function recordPeristiwa(
   await insertPeristiwa(act, first, said, { sebelum, sesudah })
   const keluarga_id = after.get(first.individu_id)?.keluarga_id
   if (keluarga_id) await checkHomes(act, [{ keluarga_id, kode_kabkota }])
-  const heads = sesudah.filter((one) => isHead(one) && !isHead(before.get(one.individu_id)))
+  // a letter to the new head of the family that she has left would tell him and the village on which day
+  const heads = people.some(({ isSealed }) => isSealed)
+    ? []
+    : sesudah.filter((one) => isHead(one) && !isHead(before.get(one.individu_id)))
   await tellChange(act, kode_kabkota, [...ids, ...heads.map((one) => one.individu_id)])
 }
 
