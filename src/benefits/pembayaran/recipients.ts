@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findCards } from './place-cards.ts'
 import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
 import { findFaktaPenerima } from '../../core/penduduk/identitas-penerima.ts'
 import { isCorrection, monthOf, nextPeriode, periodeOf, previousPeriode } from '../../core/periode/wib.ts'
@@ -274,7 +274,11 @@ async function readVillages(
   const { ask, program } = wanted
   const lines = await findListed(act, wanted, villages)
   const ids = lines.map(({ line }) => line.individu_id)
-  const [facts, cards] = [await findFaktaPenerima(act, ids), await findNoKkBulk(act, ids)]
+  const facts = await findFaktaPenerima(act, ids)
+  const cardOf = await findCards(
+    act,
+    lines.map(({ line }) => line),
+  )
   const { file, komponen, isPersonal } = program
   const instalmentOf = await findInstalments(
     act,
@@ -300,7 +304,7 @@ async function readVillages(
         periode: monthFor(ask, isEnded, withheld),
         // a protected person is never called back to the village that she has fled
         kode_desa: ask.isi_daftar === 'dilindungi' ? fakta.kode_desa : kode_desa,
-        ...{ nik: fakta.nik, no_kk: cards.get(individu_id) ?? null },
+        ...{ nik: fakta.nik, no_kk: cardOf(line) },
         ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
         jumlah: sudah_keluar === null ? jumlah : null,
         per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),

@@ -178,19 +178,41 @@ export async function findNoKkBulk(
   act: Act,
   individuIds: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {
-  const { rows } = await sql<{ individu_id: string; keluarga_id: string; no_kk_enc: Buffer }>`
-    select a.individu_id, k.keluarga_id, k.no_kk_enc from anggota_keluarga a
+  const { rows } = await sql<Card>`
+    select a.individu_id as id, k.keluarga_id, k.no_kk_enc from anggota_keluarga a
     join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
     where a.individu_id = any(${individuIds}::uuid[]) and a.sampai is null and k.no_kk_enc is not null
       and ${inRegency(act.tx, 'a')}`.execute(act.tx)
+  return openCards(act, rows)
+}
+
+/** By family. One without a card is missing. */
+export async function findFamilyCards(
+  act: Act,
+  keluargaIds: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const { rows } = await sql<Card>`
+    select k.keluarga_id as id, k.keluarga_id, k.no_kk_enc from keluarga k
+    where k.keluarga_id = any(${keluargaIds}::uuid[]) and k.no_kk_enc is not null
+      and ${inRegency(act.tx, 'k')}`.execute(act.tx)
+  return openCards(act, rows)
+}
+
+interface Card {
+  id: string
+  keluarga_id: string
+  no_kk_enc: Buffer
+}
+
+async function openCards(act: Act, rows: readonly Card[]): Promise<ReadonlyMap<string, string>> {
   const keys = await openSubjectKeys(
     act,
     rows.map((row) => row.keluarga_id),
   )
   return new Map(
-    rows.flatMap(({ individu_id, keluarga_id, no_kk_enc }) => {
+    rows.flatMap(({ id, keluarga_id, no_kk_enc }) => {
       const key = keys.get(keluarga_id)
-      return key ? [[individu_id, act.keystore.decryptField(key, noKkCell(keluarga_id), no_kk_enc)]] : []
+      return key ? [[id, act.keystore.decryptField(key, noKkCell(keluarga_id), no_kk_enc)]] : []
     }),
   )
 }

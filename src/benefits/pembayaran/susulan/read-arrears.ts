@@ -3,7 +3,7 @@ import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { holderOf } from '../../../core/kepesertaan/hak/entries.ts'
 import { findFaktaPenerima } from '../../../core/penduduk/identitas-penerima.ts'
-import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { findCards } from '../place-cards.ts'
 import { runAsSystem, requireLogged, SISTEM } from '../../../oversight/log/require-logged.ts'
 import type { ListAsk, Written, Recipient } from '../recipients.ts'
 import type { Mark } from '../mark.ts'
@@ -82,7 +82,10 @@ async function nameRows(
 ): Promise<Map<string, Recipient>> {
   const ids = arrears.map(({ payee }) => payee.individu_id)
   const facts = await findFaktaPenerima(act, ids)
-  const cards = await findNoKkBulk(act, ids)
+  const cardOf = await findCards(
+    act,
+    arrears.map(({ payee }) => payee),
+  )
   const rows = new Map<string, Recipient>()
   for (const { susulan_id, program, periode, isPersonal, outstanding, payee, guardian, keluar } of arrears) {
     const fakta = facts.get(payee.individu_id)
@@ -96,7 +99,7 @@ async function nameRows(
       periode,
       kode_desa: keluar.kode_desa,
       nik: fakta.nik,
-      no_kk: cards.get(payee.individu_id) ?? null,
+      no_kk: cardOf(payee),
       nama_lengkap: fakta.nama_lengkap,
       alamat: fakta.alamat,
       jumlah: isOut ? null : outstanding,
