@@ -346,6 +346,40 @@ test('sealing a payee does not pay the member whom one officer has taken out of 
   assert.doesNotMatch(await read('hendra', PAGE), /melindungi seorang penerima/)
 })
 
+test('a divorce and a marriage into another aided family are one card, and give no second place', async () => {
+  const [joko, gunawan] = [await family('Joko', 'PKH', ['Mira']), await family('Gunawan', 'PKH')]
+  const { individu_id } = joko.others[0] ?? assert.fail()
+  const before = await paid()
+  await post('rina', 'individu/recordPerceraian', { individu_id, ...SINCE })
+  const wedding = { individu_id, nomor_pasangan: gunawan.nik, tinggal: 'keluarga_pasangan' }
+  await post('rina', 'individu/recordPerkawinan', { ...wedding, ...SINCE })
+  assert.match(await preview(joko.keluarga_id), /memasukkan Mira ke keluarga Gunawan/)
+  assert.equal((await decide('hendra', 'confirm', joko.keluarga_id)).statusCode, 200)
+  assert.deepEqual(await paid(), before)
+})
+
+test('a list keeps the card of the paid family, and the head reads that a child who is left alone is not paid', async () => {
+  const [wati, rahmat] = [await family('Wati', 'PKH', ['Dodi']), await family('Rahmat')]
+  await testDb.owner.query(`update individu set tanggal_lahir = '2016-05-01' where nama_lengkap = 'Dodi'`)
+  const move = { individu_id: wati.individu_id, nomor_anggota: rahmat.nik, hubungan_keluarga: 3 }
+  await post('rina', 'individu/joinKeluarga', { ...move, ...SINCE })
+  const taken = { peristiwa_id: randomUUID(), program: 'PKH', periode: '2026-11', isi_daftar: 'semua' }
+  await post('hendra', 'penerima/takePenerima', { ...taken, bentuk: 'csv' })
+  const file = await ask('hendra', 'GET', `/petugas/penerima/${taken.peristiwa_id}/daftar.csv`)
+  assert.match(file.body, new RegExp(`${wati.nik}\\D+${wati.no_kk}\\D+Wati`))
+  assert.match(await read('hendra', PAGE), /Bila disetujui: Atas nama Dodi, yang belum 17 tahun/)
+})
+
+test('a sealed woman’s move sends no letter to the family that she leaves, and no card leads to it', async () => {
+  const { individu_id, keluarga_id } = await family('Lastri Aman', 'PKH', ['Bambang'])
+  await post('budi', 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' })
+  const letters = await act(regency, 'rina', findSurat)
+  const move = { individu_id, kode_desa: DESA_LAIN, sekeluarga: false }
+  await post('budi', 'individu/moveIndividu', { ...move, ...SINCE })
+  assert.deepEqual(await act(regency, 'rina', findSurat), letters)
+  assert.ok(!(await ask('hendra', 'GET', PAGE)).body.includes(`/petugas/keluarga/${keluarga_id}`))
+})
+
 test('the village reads no change of a sealed person, whether she left before or after the sealing', async () => {
   const { keluarga_id, others } = await family('Pak Galak', 'PKH', ['Nining', 'Neneng'])
   const [first, second] = others.map(({ individu_id }) => ({ individu_id }))

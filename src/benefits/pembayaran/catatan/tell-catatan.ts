@@ -102,12 +102,9 @@ function formatHeading(
       href: jenis === 'batal_lahir' || jenis === 'segel' ? null : familyHref(individu_id, 'diperiksa'),
     }
   const title = say('catatan_bantuan.keluarga', { nama })
-  if (jenis !== 'ubahan') return { title, href: familyHref(bundel_id, 'diperiksa') }
-  // the change may have emptied the family
-  return {
-    title,
-    href: nama === say('catatan_bantuan.tanpa_nama') ? null : familyHref(individu_id, 'diperiksa'),
-  }
+  if (nama === say('catatan_bantuan.tanpa_nama')) return { title, href: null }
+  // a change may have emptied the family
+  return { title, href: familyHref(jenis === 'ubahan' ? individu_id : bundel_id, 'diperiksa') }
 }
 
 function formatCounts(facts: readonly Said[]): string[] {

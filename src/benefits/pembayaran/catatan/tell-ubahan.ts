@@ -1,8 +1,9 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Catatan } from './catatan-store.ts'
-import { findShown, type Shown, type ShownChange } from '../../penetapan/ubahan/shown-store.ts'
+import { findShown, type Shown } from '../../penetapan/ubahan/shown-store.ts'
 import type { Standing, Effect } from '../../penetapan/ubahan/effects.ts'
-import { findNames, findVillages } from './find-names.ts'
+import { findHosts, findNamed, findVillages, type Named } from './find-names.ts'
+import { isForPupils } from '../pupils.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import { formatProgram } from '../../penetapan/look-pratinjau.ts'
 import { say, sayCode } from '../../../platform/lib/language.ts'
@@ -22,7 +23,7 @@ export interface ToldDifference {
   rows: [string, string, string][]
 }
 
-type NameOf = (id: string | null) => string
+type NameOf = Named['nameOf']
 
 /** Families that are named on a file's card, and on each of its pages. */
 export const MOST_NAMED = 200
@@ -36,13 +37,18 @@ export async function describeDifferences(
   act: Act,
   notes: readonly Catatan[],
 ): Promise<Map<string, ToldDifference>> {
-  const shown = await findNamed(act, notes)
+  const shown = await findOnCards(act, notes)
   if (shown.size === 0) return new Map()
   const changes = [...shown.values()].flatMap((one) => one.changes)
   const standings = [...shown.values()]
     .flatMap(({ effects }) => effects.flatMap(({ before, after }) => [before, after]))
     .filter((one) => one !== null)
-  const nameOf = await findNames(act, [
+  const hosts = await findHosts(
+    act,
+    changes.flatMap(({ what, ubahan_id }) => (what === 'pindah' || what === 'masuk' ? ubahan_id : [])),
+  )
+  const { nameOf, isChild } = await findNamed(act, [
+    ...hosts.values(),
     ...changes.flatMap(({ individu_id }) => individu_id ?? []),
     ...standings.flatMap(({ individu_id, members }) => [individu_id, ...members]),
   ])
@@ -60,14 +66,13 @@ export async function describeDifferences(
     const isHidden = listConcerned(one).some(isUnnamed)
     const name: NameOf = (id) => nameOf(isHidden ? null : id)
     const [first] = one.changes
-    const lines = one.changes.map((change) =>
-      formatChange(
-        change,
-        officers.get(change.pencatat_id) ?? '',
-        name,
-        isHidden ? [] : values.get(change.ubahan_id),
-      ),
-    )
+    const lines = one.changes.map(({ what, ubahan_id, individu_id, pencatat_id }) => {
+      const who = { petugas: officers.get(pencatat_id) ?? '', nama: name(individu_id) }
+      const kepala = name(hosts.get(ubahan_id) ?? null)
+      const said =
+        kepala === name(null) ? say(`ubahan.${what}`, who) : say('ubahan.bergabung', { ...who, kepala })
+      return [said, ...(isHidden ? [] : formatValues(values.get(ubahan_id)))].join('; ')
+    })
     const reranked = first?.what === 'desil' ? first.jumlah : undefined
     if (act.luar.includes('kementerian') && one.effects.some(isEmptied)) lines.push(say('ubahan.beralih'))
     if (!isHidden && one.effects.some(({ endsHold }) => endsHold)) lines.push(say('ubahan.terjawab'))
@@ -79,17 +84,13 @@ export async function describeDifferences(
         one.effects.length === 0 && reranked === undefined
           ? [...lines, say('ubahan.belum_berakibat')]
           : lines,
-      rows: one.effects.map(({ program, per, before, after }) => [
-        formatProgram(program),
-        formatStanding([before, after], per, name, villages),
-        formatStanding([after, before], per, name, villages),
-      ]),
+      rows: one.effects.map((effect) => formatEffect(effect, { nameOf: name, isChild }, villages)),
     }
   }
   return new Map([...shown].map(([catatan_id, one]) => [catatan_id, tell(one)]))
 }
 
-function findNamed(act: Act, notes: readonly Catatan[]): Promise<Map<string, Shown>> {
+function findOnCards(act: Act, notes: readonly Catatan[]): Promise<Map<string, Shown>> {
   const bundles = Map.groupBy(
     notes.filter(({ jenis }) => jenis === 'ubahan'),
     ({ bundel_id }) => bundel_id,
@@ -110,14 +111,21 @@ function listConcerned({ changes, effects }: Shown): (string | null)[] {
   return [...changes.map(({ individu_id }) => individu_id), ...members]
 }
 
-function formatChange(
-  { what, individu_id }: ShownChange,
-  petugas: string,
-  nameOf: NameOf,
-  values: readonly ChangedValue[] = [],
-): string {
-  const details = values.map(([kolom, semula, baru]) => say('ubahan.menjadi', { kolom, semula, baru }))
-  return [say(`ubahan.${what}`, { petugas, nama: nameOf(individu_id) }), ...details].join('; ')
+function formatValues(values: readonly ChangedValue[] = []): string[] {
+  return values.map(([kolom, semula, baru]) => say('ubahan.menjadi', { kolom, semula, baru }))
+}
+
+function formatEffect(
+  { program, per, before, after }: Effect,
+  { nameOf, isChild }: Named,
+  villages: ReadonlyMap<string, string>,
+): [string, string, string] {
+  const named = { nameOf, isChild: (id: string) => !isForPupils(program) && isChild(id) }
+  return [
+    formatProgram(program),
+    formatStanding([before, after], per, named, villages),
+    formatStanding([after, before], per, named, villages),
+  ]
 }
 
 function isEmptied({ before, after }: Effect): boolean {
@@ -128,20 +136,21 @@ function isEmptied({ before, after }: Effect): boolean {
 function formatStanding(
   [own, other]: [Standing | null, Standing | null],
   per: Effect['per'],
-  nameOf: NameOf,
+  { nameOf, isChild }: Named,
   villages: ReadonlyMap<string, string>,
 ): string {
   if (own === null) return say('ubahan.tempat.tidak')
   const { place, isEligible, individu_id, kode_desa, nilai, rank, members } = own
   const nama = nameOf(individu_id)
-  const parts = [say(`ubahan.tempat.${place}`, { nama })]
+  const isUnpayable = place === 'dapat' && nama !== nameOf(null) && isChild(individu_id)
+  const parts = [say(`ubahan.tempat.${isUnpayable ? 'anak' : place}`, { nama })]
   if (per && nilai > 0) parts.push(say(`ubahan.nilai.${per}`, { jumlah: nilai }))
   const isLower = nilai === 0 || nilai < (other?.nilai ?? 0)
   if (per && isLower && (place === 'dapat' || place === 'pecah')) parts.push(say('ubahan.nilai.dijaga'))
   if (!isEligible && place !== 'menunggu') parts.push(say('ubahan.tidak_memenuhi'))
   if (nama === nameOf(null)) return parts.join('; ')
   if (other && other.kode_desa !== kode_desa) parts.push(villages.get(kode_desa) ?? kode_desa)
-  if (other && other.members.join() !== members.join())
+  if (other && members.length > 0 && other.members.join() !== members.join())
     parts.push(say('ubahan.anggota', { rincian: members.map(nameOf).join(', ') }))
   const keys = Object.entries(rank).filter(([kode, value]) => value !== null && value !== other?.rank[kode])
   const ranks = keys.map(

@@ -186,7 +186,7 @@ test('the head reads who did what, with before and after, and nothing that makes
   await noteChanges(regency)
   await noteChanges(regency)
   const page = await readPage()
-  assert.match(page, /memindahkan Wati ke keluarga lain/)
+  assert.match(page, /memasukkan Wati ke keluarga Kaya/)
   assert.match(page, /Dibayarkan kepada Kaya/)
   assert.match(page, /Tempat baru untuk Sulung, juga di atas kuota/)
   assert.match(page, /kehamilan.*Rp3.000.000.*Rp6.000.000/)
@@ -241,7 +241,7 @@ test('a confirmation covers only the changes that its note showed', async () => 
   await post('hendra', 'catatan_bantuan/confirmCatatan', chosen('Antre'))
   await noteChanges(regency)
   const page = await readPage()
-  assert.match(page, /memindahkan Antre/)
+  assert.match(page, /memasukkan Antre/)
   assert.doesNotMatch(page, /tanggal lahir/)
   await confirmChanges(regency)
 })
@@ -312,7 +312,7 @@ test('a birth that one officer reported raises no amount', async () => {
   ])
   assert.equal(rowCount, 0)
   await noteChanges(regency)
-  assert.match(await readPage(), /menambahkan Bayi ke keluarga/)
+  assert.match(await readPage(), /memasukkan Bayi ke keluarga/)
 })
 
 test('one officer’s word against a recorded death keeps no place, and the head’s gives it back with the lost month', async () => {
