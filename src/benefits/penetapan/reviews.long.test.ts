@@ -44,6 +44,7 @@ await createRecipients(regency, [
   'Bu Wati',
   'Rudi',
   'Pak Yanto',
+  'Pak Hadi',
 ])
 const tarno = await appointElsewhere(regency, 'tarno', '3301')
 const sistem = actor('sistem')
@@ -191,6 +192,9 @@ test('she marries a man who was removed, in her home or in his, and keeps her pl
 test('a new decile opens the review again, and a poorer one ends an exclusion', async () => {
   await rank('Bu Tuti', 9, '2027-02-25')
   await rank('Pak Joko', 2, '2027-02-25')
+  await createCitizen(regency, 'Bu Hadi')
+  await join('Bu Hadi', 'Pak Hadi')
+  await remove(['Pak Hadi'], '2027-03')
   await decide('2027-03')
   assert.deepEqual(await clearReviews(), ['Bu Tuti'])
   assert.deepEqual(await read('Pak Joko', 'Bu Marni', 'Bu Sri'), Array(3).fill('masuk_kuota'))
@@ -209,8 +213,8 @@ test('only the list that cuts a quota has those above it examined', async () => 
   assert.deepEqual(rows, [{ periode: '2027-05' }], 'and the list follows from its saved facts')
 })
 
-async function moveAway(nama: string): Promise<ReturnType<typeof personOf>> {
-  const move = { ...about(nama), mulai: '2027-05-25', kode_kabkota_tujuan: '3301', sekeluarga: true }
+async function moveAway(nama: string, sekeluarga = true): Promise<ReturnType<typeof personOf>> {
+  const move = { ...about(nama), mulai: '2027-05-25', kode_kabkota_tujuan: '3301', sekeluarga }
   const pindah_id = move.peristiwa_id
   await sendOffice(regency, 'budi', sendPindah, move)
   await sendOffice(regency, tarno, answerPindah, {
@@ -237,6 +241,12 @@ test('who is restored after a move is no longer excluded there, and the place fo
   assert.deepEqual(await factOf('menolak', yanto, '2027-06'), [])
   const brought = await owner.query(`select individu_id, terakhir from pindah_program where program = 'BPNT'`)
   assert.deepEqual(brought.rows, [{ individu_id: yanto.individu_id, terakhir: '2027-05' }])
+})
+
+test('a household stays excluded when the member whom the letter names moves away alone', async () => {
+  const hadi = await moveAway('Pak Hadi', false)
+  for (const one of [hadi, personOf(individuOf('Bu Hadi'))])
+    assert.deepEqual(await factOf('menolak', one, '2027-06'), ['BPNT'])
 })
 
 test('an exclusion goes along to another regency, and ends after twelve lists; a refusal does not end', async () => {

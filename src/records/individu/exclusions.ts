@@ -43,7 +43,7 @@ interface Subject {
 }
 
 /**
- * The exclusions whose time and cause last in a month: their person still lives here, and a family that was found well off
+ * The exclusions whose time and cause last in a month: their person is alive, here or elsewhere, and a family that was found well off
  * has not been ranked poorer since. A later proposal or a place also ends one, which the caller looks for (barred.ts).
  */
 export async function findExclusions(act: Pick<Act, 'tx'>, query: ExclusionQuery): Promise<Exclusion[]> {
@@ -135,7 +135,7 @@ async function findSubjects(
   const ids = [...recordsOf.values()].flat()
   const asked = sql`kode_kabkota = any (${regencies}::text[]) and individu_id = any (${ids}::uuid[])`
   const living = await sql<{ individu_id: string }>`
-    select individu_id from individu where ${asked} and status_hidup = 'hidup'`.execute(act.tx)
+    select individu_id from individu where ${asked} and status_hidup in ('hidup', 'pindah')`.execute(act.tx)
   const members = await sql<Subject>`
     select individu_id, keluarga_id, coalesce(hubungan_keluarga = 1, false) as "isHead" from anggota_keluarga
     where ${asked} and sampai is null`.execute(act.tx)
