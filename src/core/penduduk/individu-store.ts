@@ -11,6 +11,7 @@ import { hashIbu } from './mother-name.ts'
 import { claimNikBulk } from './nik-store.ts'
 import { sealRentan } from './rentan.ts'
 import { kunciOf } from './search-keys.ts'
+import { noteCreated } from './ubahan/mark-changes.ts'
 
 /**
  * Stores people with their keys and claims their NIKs; the number of statements does not depend on the number of
@@ -36,6 +37,10 @@ export async function createIndividuBulk(
     created_at: act.now,
   }))
   await insertRows(act.tx, 'individu', sealed)
+  noteCreated(
+    act,
+    rows.map(({ individu_id }) => individu_id),
+  )
   // an outside role sees the protected people whom it enters, to store the rest of their form
   const hidden = rows.flatMap((row) => (row.protection_level === 'tersegel' ? row.individu_id : []))
   if (!seesProtected(act.actor)) await enterScope(act, SCOPE.alsoPeople(hidden))

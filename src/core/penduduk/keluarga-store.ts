@@ -8,7 +8,7 @@ import { isWellFormed } from '../../platform/lib/nik.ts'
 import type { NewAnggota, NewKeluarga } from './keluarga.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { checkHomes } from './at-home.ts'
-import { noteNewFamilies, markAdded, markChanges } from './ubahan/mark-changes.ts'
+import { noteCreated, markAdded, markChanges } from './ubahan/mark-changes.ts'
 
 /** Stores families with their keys. Errors: an id that exists, a village out of scope. Writes no audit entry. */
 export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[]): Promise<void> {
@@ -26,7 +26,10 @@ export async function createKeluargaBulk(act: Act, rows: readonly NewKeluarga[])
     }
   })
   await insertRows(act.tx, 'keluarga', sealed)
-  noteNewFamilies(act, rows)
+  noteCreated(
+    act,
+    rows.map(({ keluarga_id }) => keluarga_id),
+  )
 }
 
 /** Gives families without a card theirs. Writes no audit entry. */

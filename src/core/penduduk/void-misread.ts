@@ -7,6 +7,8 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { hideRecords } from './hide-records.ts'
 import { type IndividuRow, lockIndividuBulk } from './open-individu.ts'
 import { peristiwaCell } from './at-home.ts'
+import type { NewAnggota } from './keluarga.ts'
+import { markRemoved } from './ubahan/mark-changes.ts'
 
 const BUKTI = 'Dicatat karena berkas impor salah terbaca.'
 
@@ -33,8 +35,10 @@ export async function voidMisread(
   for (const { individu_id, kode_kabkota } of rows)
     await sql`update individu set batal_id = ${eventOf(individu_id)}, nomor_sementara = null, rentan_enc = null
       where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
-  await sql`update anggota_keluarga set sampai = dari
-    where individu_id = any (${ids}::uuid[]) and sampai is null`.execute(act.tx)
+  const { rows: left } = await sql<Omit<NewAnggota, 'dari'>>`
+    update anggota_keluarga set sampai = dari where individu_id = any (${ids}::uuid[]) and sampai is null
+    returning individu_id, keluarga_id, hubungan_keluarga, kode_kabkota`.execute(act.tx)
+  await markRemoved(act, left)
   return new Set(ids)
 }
 

@@ -6,6 +6,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { isOneHand } from '../catatan-bantuan.ts'
 import type { NewAnggota } from '../keluarga.ts'
 import type { Tx } from '../../../platform/db/transaction.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { findAided } from '../penerima.ts'
 
 type NewMark = Pick<Mark, 'hal' | 'kode_kabkota'> & Partial<Mark>
@@ -46,7 +47,7 @@ export function isAlone(act: Act): boolean {
 
 /** Call it before people without a family are added to one. */
 export async function markAdded(act: Act, rows: readonly NewAnggota[]): Promise<void> {
-  const added = await keepEstablished(act, rows)
+  const added = [...new Set([...(await keepEstablished(act, rows)), ...(await keepListed(act, rows))])]
   await markChanges(
     act,
     added.map(({ individu_id, keluarga_id, kode_kabkota }) => ({
@@ -55,6 +56,15 @@ export async function markAdded(act: Act, rows: readonly NewAnggota[]): Promise<
       tujuan_id: keluarga_id,
       kode_kabkota,
     })),
+  )
+}
+
+/** For memberships that are ended in bulk. */
+export async function markRemoved(act: Act, rows: readonly Omit<NewAnggota, 'dari'>[]): Promise<void> {
+  const removed = await keepEstablished(act, rows)
+  await markChanges(
+    act,
+    removed.map((left) => ({ ...left, hal: 'anggota' })),
   )
 }
 
@@ -77,11 +87,22 @@ export async function markDwellings(
 
 const created = new WeakMap<Tx, Set<string>>()
 
-/** Nothing held before in these families, so proposals and first imports read and mark nothing for them. */
-export function noteNewFamilies({ tx }: Act, families: readonly { keluarga_id: string }[]): void {
+/** Nothing held before for these families or people, so proposals and first imports read and mark nothing for them. */
+export function noteCreated({ tx }: Act, ids: readonly string[]): void {
   const known = created.get(tx) ?? new Set()
-  for (const { keluarga_id } of families) known.add(keluarga_id)
+  for (const id of ids) known.add(id)
   created.set(tx, known)
+}
+
+/** Somebody who is listed without a family is a family of one, and brings its places into any other. */
+async function keepListed(act: Act, rows: readonly NewAnggota[]): Promise<NewAnggota[]> {
+  const older = isAlone(act) ? rows.filter(({ individu_id }) => !created.get(act.tx)?.has(individu_id)) : []
+  if (older.length === 0) return []
+  const { rows: found } = await sql<{ individu_id: string }>`
+    select individu_id from individu where individu_id = any (${older.map((one) => one.individu_id)}::uuid[])
+      and terdaftar_sejak is not null and ${inRegency(act.tx)}`.execute(act.tx)
+  const listed = new Set(found.map(({ individu_id }) => individu_id))
+  return older.filter(({ individu_id }) => listed.has(individu_id))
 }
 
 /** The rows about families that are listed, verified, aided, or in a decided list. The others are still being entered. */
