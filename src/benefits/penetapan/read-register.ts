@@ -16,6 +16,7 @@ import { findLastMembership } from '../../core/penduduk/leave-by-death.ts'
 import { lastPayeeBirth } from '../../core/penduduk/penerima.ts'
 import { type Earlier, earlierPeopleSql } from './ubahan/earlier-facts.ts'
 import { keepUndone } from './ubahan/keep-undone.ts'
+import { findKeptAnswers } from '../../core/penduduk/identitas-penerima.ts'
 
 /** Which part of the register is read, and in which state. */
 export interface View {
@@ -72,12 +73,18 @@ async function insertOrang(
   without: readonly string[],
 ): Promise<void> {
   const sealed = await openSealed(act, scope, from.individu)
+  const kept = await findKeptAnswers(act, scope.kode_kabkota)
+  const answers = JSON.stringify(Object.fromEntries(kept.map((one) => [one.individu_id, one.status])))
+  const status =
+    kept.length > 0
+      ? sql`coalesce(${answers}::jsonb ->> i.individu_id::text, i.status_padan)`
+      : sql`i.status_padan`
   await sql`
     insert into fakta_orang (keluarga_id, individu_id, digabung_ke, urutan, masuk, keluar, hilang, lebur, terdaftar_sejak,
       kepala_keluarga, umur, umur_tertua, hamil, disabilitas, disabilitas_berat, pekerjaan, jenjang_sekolah, kelas_ujung, kode_desa,
       kode_kabkota, sakit_menahun)
     select coalesce(a.keluarga_id, i.individu_id), i.individu_id, i.digabung_ke,
-      (case when i.nik_bi is null or i.status_padan = any (${ANSWERS_WITHOUT_NIK}::text[]) then 4 else 0 end
+      (case when i.nik_bi is null or ${status} = any (${ANSWERS_WITHOUT_NIK}::text[]) then 4 else 0 end
         + case when i.tanggal_lahir > ${lastPayeeBirth(scope.periode)}::date then 3
             when a.hubungan_keluarga = 1 then 0 when a.hubungan_keluarga in (2, 3) then 1 else 2 end)::smallint as urutan,
       coalesce(k.masuk, false), k.keluar,

@@ -95,6 +95,26 @@ export function hasKeptIdentitySql(table: string): RawBuilder<unknown> {
       and ${isUndecidedSql('c', 'confirmed')})`
 }
 
+/**
+ * The civil registry's answer from before such a change, for those about whom it has answered since: that was about a name or
+ * NIK which no list takes yet.
+ */
+export async function findKeptAnswers(
+  { tx }: Pick<Act, 'tx'>,
+  kode_kabkota: string,
+): Promise<{ individu_id: string; status: string }[]> {
+  const { rows } = await sql<{ individu_id: string; status: string }>`
+    select c.individu_id,
+      coalesce((array_agg(m.status order by m.waktu desc) filter (where m.waktu <= c.waktu))[1], 'belum_dicek') as status
+    from (
+      select n.individu_id, n.kode_kabkota, min(n.waktu) as waktu from catatan_bantuan n
+      where n.kode_kabkota = ${kode_kabkota} and n.jenis = 'identitas' and ${isUndecidedSql('n', 'confirmed')}
+      group by n.individu_id, n.kode_kabkota) c
+    join pemadanan m on m.individu_id = c.individu_id and m.kode_kabkota = c.kode_kabkota and m.kode_kabkota = ${kode_kabkota}
+    group by c.individu_id having bool_or(m.waktu > c.waktu)`.execute(tx)
+  return rows
+}
+
 export async function hasKeptIdentity({ tx }: Pick<Act, 'tx'>, individu_id: string): Promise<boolean> {
   const { rows } = await sql`
     select i.individu_id from individu i where i.individu_id = ${individu_id} and ${hasKeptIdentitySql('i')}`.execute(
