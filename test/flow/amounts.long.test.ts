@@ -40,9 +40,13 @@ import {
 import { act, actor, DESA, appointElsewhere } from '../support/regency.ts'
 import { send, playMonth, writeLists } from '../support/ministry.ts'
 import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
-import { confirmChanges } from '../support/catatan-bantuan.ts'
+import { confirmChanges, noteChanges } from '../support/catatan-bantuan.ts'
 import { correctIndividu } from '../../src/records/individu/correct-individu.ts'
 import { nomorSementara } from '../../src/core/penduduk/individu.ts'
+import { reportKelahiran } from '../../src/records/individu/family-events.ts'
+import { undoPeristiwa } from '../../src/records/individu/undo-peristiwa.ts'
+import { tellKematian } from '../../src/records/padan/settle-kematian.ts'
+import { voidMisread } from '../../src/core/penduduk/void-misread.ts'
 import { textOf } from '../support/visitor.ts'
 
 const { testDb, regency } = await createPengesahanTest()
@@ -83,26 +87,38 @@ const FAMILIES: readonly Record<string, object>[] = [
   { Vina: ADULT, Vino: SEVEN_IN_JANUARY, Vera: PUPIL },
 ]
 
-for (const members of FAMILIES) {
-  const keluarga_id = uuidFrom('keluarga', Object.keys(members)[0] ?? '')
-  const people = Object.entries(members).map(([nama, facts], at) => ({
-    ...orang(nama, { individu_id: individuOf(nama), kode_desa: DESA, ...facts }),
-    keluarga_id,
-    hubungan_keluarga: at === 0 ? HUBUNGAN.kepala_keluarga : HUBUNGAN.lainnya,
-    dari: '2026-07-01',
-    kode_kabkota: '3201',
-  }))
-  await act(regency, 'sistem', async (a) => {
-    await createIndividuBulk(a, people)
-    await createKeluargaBulk(a, [{ keluarga_id, kode_desa: DESA, no_kk: null, sumber: 'warga' }])
-    await addAnggotaBulk(a, people)
-  })
+async function createFamilies(families: typeof FAMILIES): Promise<void> {
+  for (const members of families) {
+    const keluarga_id = uuidFrom('keluarga', Object.keys(members)[0] ?? '')
+    const people = Object.entries(members).map(([nama, facts], at) => ({
+      ...orang(nama, {
+        individu_id: individuOf(nama),
+        kode_desa: DESA,
+        terdaftar_sejak: '2026-05',
+        ...facts,
+      }),
+      keluarga_id,
+      hubungan_keluarga: at === 0 ? HUBUNGAN.kepala_keluarga : HUBUNGAN.lainnya,
+      dari: '2026-07-01',
+      kode_kabkota: '3201',
+    }))
+    await act(regency, 'sistem', async (a) => {
+      await createIndividuBulk(a, people)
+      await createKeluargaBulk(a, [{ keluarga_id, kode_desa: DESA, no_kk: null, sumber: 'warga' }])
+      await addAnggotaBulk(a, people)
+    })
+    await rank(keluarga_id)
+  }
 }
-await owner.query(`insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)
-  select keluarga_id, 'DTSEN', '1', '2026-10-01', 1, kode_kabkota from keluarga`)
-await owner.query(
-  `update individu set nik_bi = sha256(individu_id::text::bytea), terdaftar_sejak = '2026-05'`,
-)
+
+const rank = (keluarga_id: string) =>
+  owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+    [keluarga_id],
+  )
+
+await createFamilies(FAMILIES)
+await owner.query('update individu set nik_bi = sha256(individu_id::text::bytea)')
 await giveAid(regency, 'Kiki', 'PKH')
 const record = (declared: AnyAct, nama: string, more: object) =>
   send(regency, 'budi', declared, { individu_id: individuOf(nama), bukti, ...more })
@@ -400,6 +416,93 @@ test('"not in school" answers the question, and lowers the amount after a second
   await decide('2027-09')
   await assertPaid('2027-09', { Vina: 900, Rara: 3000 })
   assert.deepEqual(await listTold('2027-09', 'turun'), ['Rara', 'Vina'])
+})
+
+const UNLISTED = { terdaftar_sejak: null }
+const nik = (n: number) => ({ nik: `32010155039000${n}` })
+
+test('no amount or payee changes by what one officer does in a roundabout way', async (t) => {
+  await createFamilies([
+    { Wulan: { ...ADULT, ...nik(11), jenis_kelamin: 'P' }, Wira: PUPIL },
+    { Citra: { ...ADULT, ...nik(12) }, Cahya: PUPIL, Cakra: { ...PUPIL, ...UNLISTED, sumber: 'impor' } },
+    { Yuni: { ...ADULT, ...nik(13), hamil_sampai: '2027-11-20' }, Yoga: PUPIL },
+    { Zaenab: { ...ELDER, ...nik(14) } },
+    { Zaki: { ...ADULT, ...nik(15), ...UNLISTED } },
+    { Bunga: { ...ADULT, ...nik(16) }, Bambang: { ...ADULT, ...nik(17) }, Beni: PUPIL },
+  ])
+  const create = (nama: string, facts: object) =>
+    orang(nama, { individu_id: individuOf(nama), kode_desa: DESA, ...facts })
+  await act(regency, 'sistem', (a) =>
+    createIndividuBulk(a, [create('Asih', { ...ELDER, ...nik(18), terdaftar_sejak: '2026-05' })]),
+  )
+  await rank(individuOf('Asih'))
+  const birth = uuidFrom('kelahiran')
+  await record(reportKelahiran, 'Wulan', {
+    peristiwa_id: birth,
+    nama_lengkap: 'Bayi',
+    jenis_kelamin: 'L',
+    mulai: '2027-09-10',
+  })
+  await confirmChanges(regency)
+  await decide('2027-10')
+  await announce()
+  await assertPaid('2027-10', { Wulan: 3900, Citra: 1800, Yuni: 3900, Zaenab: 2400, Bunga: 900, Asih: 2400 })
+
+  const mulai = '2027-10-20'
+  await record(undoPeristiwa, 'Wulan', { peristiwa_penting_id: birth })
+  await record(correctIndividu, 'Yuni', { kosongkan: ['tanggal_lahir'], menurut: 'dokumen', mulai })
+  await record(joinKeluarga, 'Zaki', {
+    nomor_anggota: nik(14).nik,
+    hubungan_keluarga: HUBUNGAN.lainnya,
+    mulai,
+  })
+  const death = { individu_id: individuOf('Zaenab'), arah: 'meninggal', bukti }
+  await send(regency, 'rina', tellKematian, { ...death, sumber: 'keluarga' })
+  await send(regency, 'asep', tellKematian, { ...death, sumber: 'desa' })
+  await record(correctIndividu, 'Bunga', { ...nik(99), menurut: 'dokumen', mulai })
+  const answer = {
+    pemadanan_id: uuidFrom('padan'),
+    individu_id: individuOf('Bunga'),
+    status: 'nik_tidak_ditemukan',
+  }
+  await owner.query(
+    `insert into pemadanan (pemadanan_id, individu_id, status, sumber, waktu, kode_kabkota)
+     values ($1, $2, $3, 'dukcapil', jam() + interval '1 minute', '3201')`,
+    Object.values(answer),
+  )
+  await owner.query('update individu set status_padan = $2 where individu_id = $1', [
+    answer.individu_id,
+    answer.status,
+  ])
+  // as a file does that lists nobody
+  await act(regency, 'agus', async (a) => {
+    await voidMisread(a, [individuOf('Cakra')], mulai)
+    const home = { keluarga_id: uuidFrom('keluarga', 'Asih'), kode_kabkota: '3201', dari: mulai }
+    await createIndividuBulk(a, [create('Asa', TODDLER)])
+    await createKeluargaBulk(a, [{ ...home, kode_desa: DESA, no_kk: null, sumber: 'impor' }])
+    await addAnggotaBulk(a, [
+      { ...home, individu_id: individuOf('Asih'), hubungan_keluarga: HUBUNGAN.kepala_keluarga },
+      { ...home, individu_id: individuOf('Asa'), hubungan_keluarga: HUBUNGAN.cucu },
+    ])
+  })
+  await decide('2027-12')
+  for (const [what, expected] of Object.entries({
+    'a confirmed birth is undone': { Wulan: 3900 },
+    'a file takes a child out as misread': { Citra: 1800 },
+    'a birth date is cleared before an announced fall': { Yuni: 900 },
+    'a friend joins a lone recipient, who then dies': { Zaki: undefined },
+    'the civil registry does not know a NIK that was typed in': { Bunga: 900, Bambang: undefined },
+    'a file gives a family to a recipient without one': { Asih: 2400 },
+  }))
+    await t.test(what, () => assertPaid('2027-12', expected))
+
+  await noteChanges(regency)
+  const page = textOf((await ask('hendra', 'GET', '/petugas/catatan_bantuan')).body, ' ')
+  for (const nama of ['Wulan', 'Yuni', 'Bunga']) assert.match(page, new RegExp(`Keluarga ${nama}`))
+  assert.match(page, /Cakra/)
+  await confirmChanges(regency)
+  await decide('2028-01')
+  await assertPaid('2028-01', { Wulan: 900, Citra: 900, Bambang: 900, Asih: 5400 })
 })
 
 test('each notice fits in one SMS in every language', () => {

@@ -27,7 +27,7 @@ export async function readFacts(
   for (const name of FACT_TABLES) await replaceTable(act, name)
   const { differences, earlier } = await findHeld(act, scope, rules)
   await readRegister(act, scope, rules, { earlier })
-  await transferPlaces(act, scope, programs)
+  await transferPlaces(act, scope, programs, earlier.marks)
   await insertProgramFacts(act, scope, programs)
   if (!(await isCitus(act.tx))) await sql`analyze fakta_orang, fakta_keluarga, fakta_program`.execute(act.tx)
   return differences

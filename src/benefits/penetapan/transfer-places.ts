@@ -14,6 +14,7 @@ import type { Scope } from './scope.ts'
 import { findDepartures, type Departure } from './find-departures.ts'
 import { findUnmerged, findLostByMerge } from './unmerged.ts'
 import { DTKS } from './rule.ts'
+import type { Mark } from '../../core/penduduk/ubahan/ubahan.ts'
 
 /** A place of the last list, or one that came from another regency. */
 interface Place extends Belonging {
@@ -48,6 +49,7 @@ export async function transferPlaces(
   act: Pick<Act, 'tx'>,
   scope: Scope,
   programs: readonly Listed[],
+  held: readonly Mark[],
 ): Promise<void> {
   const { kode_kabkota } = scope
   const departures = await findDepartures(act, scope)
@@ -58,7 +60,7 @@ export async function transferPlaces(
       scope,
       left.map(({ asal_id }) => asal_id),
     )
-  const moved = await findHeirs(act, scope, programs)
+  const moved = await findHeirs(act, scope, programs, held)
   const heirs = new Map(moved.map(({ program, asal_id, id }) => [`${program} ${asal_id}`, id]))
   const unmerged = await findUnmerged(act, scope)
   const returned = (await findLostByMerge(act, scope, unmerged)).map(
@@ -129,6 +131,7 @@ async function findHeirs(
   act: Pick<Act, 'tx'>,
   scope: Scope,
   programs: readonly Listed[],
+  held: readonly Mark[],
 ): Promise<Transfer[]> {
   const { kode_kabkota, lalu } = scope
   const loose = new Map<Listed, Loose[]>()
@@ -138,7 +141,7 @@ async function findHeirs(
   const families = all.map(({ keluarga_id }) => keluarga_id)
   const belonging = await findBelonging(act, { kode_kabkota, periode: lalu ?? '' }, 'keluarga_id', families)
   const people = await findLiving(act, scope, [...all, ...belonging])
-  const former = Map.groupBy(belonging, ({ keluarga_id }) => keluarga_id)
+  const former = Map.groupBy(withoutJoining(belonging, held, people), ({ keluarga_id }) => keluarga_id)
   const known = await findListedFamilies(act, scope, [
     ...families,
     ...Array.from(people.values(), (one) => one.keluarga_id),
@@ -209,6 +212,20 @@ async function findLiving(
     from fakta_orang where kode_kabkota = ${kode_kabkota} and hilang is null
       and individu_id = any (${asked.map(({ individu_id }) => individu_id)}::uuid[])`.execute(tx)
   return new Map(rows.map((row) => [row.record_id, row]))
+}
+
+/** Whose joining the list holds back has not belonged to that family yet, and inherits nothing of it. */
+function withoutJoining(
+  belonging: readonly Belonging[],
+  held: readonly Mark[],
+  people: ReadonlyMap<string, Person>,
+): Belonging[] {
+  const moves = held.filter(({ keluarga_id, tujuan_id }) => keluarga_id !== tujuan_id)
+  const joining = new Set(moves.map(({ individu_id, tujuan_id }) => `${individu_id} ${tujuan_id}`))
+  return belonging.filter(
+    ({ individu_id, keluarga_id }) =>
+      !joining.has(`${individu_id} ${keluarga_id}`) || people.get(individu_id)?.keluarga_id === keluarga_id,
+  )
 }
 
 /** Those of these families that last month's list had already: what they get, was decided by their own data. */

@@ -24,8 +24,8 @@ export interface Answer {
   members: string[]
   /** Those of them who are in the register. */
   listed: string[]
-  /** How many of them lack a school or a birth date, where that can hold an amount above `nilai`. */
-  unanswered: number
+  /** Those who lack a school or a birth date, and which, where that can hold an amount above `nilai`. */
+  unanswered: string[]
 }
 
 /** Asks the rule about everybody in the tables of facts. The time waited is left out: no officer can change it. */
@@ -58,11 +58,11 @@ export async function findAnswers(
   const constant = sql`'{}'::text[] as menolak, ${MAX_WAIT}::int as bulan_menunggu`
   const people = sql`(select p.*, ${programs('individu', ofPerson)} as program, ${constant}
     from ${peopleSql(scope)} p where p.hidup)`
-  const unanswered =
-    rule.komponen.length > 0 ? sql`(o.jenjang_sekolah is null or o.umur is null)::int` : sql`0`
+  const unanswered = sql`case when ${sql.lit(rule.komponen.length > 0)} and (o.jenjang_sekolah is null or o.umur is null)
+    then concat(o.individu_id, o.jenjang_sekolah is null, o.umur is null) end`
   const own = rule.isPersonal
     ? sql`o.individu_id as id, o.individu_id, o.kode_desa, array[${sql.raw(tanda)}] as tanda,
-        array[o.individu_id::text] as members, array[o.individu_id::text] as listed, ${unanswered} as unanswered`
+        array[o.individu_id::text] as members, array[o.individu_id::text] as listed, array_remove(array[${unanswered}], null) as unanswered`
     : sql`k.keluarga_id as id, k.individu_id, k.kode_desa, m.tanda, m.members, m.listed, m.unanswered`
   const { rows } = await sql<Omit<Answer, 'nilai'> & { tanda: number[] }>`
     select k.keluarga_id, ${own}, ${sql.raw(hambatan)} as hambatan, json_build_object(${sql.join(keys)}) as rank
@@ -75,7 +75,8 @@ export async function findAnswers(
         on r.keluarga_id = f.keluarga_id and r.kode_kabkota = f.kode_kabkota) k
     join (
       select o.keluarga_id, o.kode_kabkota, array_agg(${sql.raw(rule.isPersonal ? '0' : tanda)}) as tanda,
-        array_agg(o.individu_id::text order by o.individu_id) as members, sum(${unanswered})::int as unanswered,
+        array_agg(o.individu_id::text order by o.individu_id) as members,
+        array_remove(array_agg(${unanswered} order by o.individu_id), null) as unanswered,
         coalesce(array_agg(o.individu_id::text order by o.individu_id) filter (where o.terdaftar), '{}') as listed
         ${sql.raw(members.map((text, n) => `, ${text} as m${n}`).join(''))}
       from ${people} o group by o.keluarga_id, o.kode_kabkota) m on m.keluarga_id = k.keluarga_id and m.kode_kabkota = k.kode_kabkota

@@ -29,9 +29,10 @@ export interface Earlier {
 type Stored = Omit<EarlierPerson, 'isAdded'> & {
   terdaftar_sejak: string | null
   created_at: Date
+  isVoided: boolean
 }
 
-/** Whoever has died, left the regency or been erased since stays as they are today. */
+/** Whoever has died, left the regency or been erased since stays as they are today. A member whom one officer voided is back. */
 export async function findEarlier(
   act: Pick<Act, 'tx' | 'keystore'>,
   kode_kabkota: string,
@@ -40,24 +41,25 @@ export async function findEarlier(
   const marksOf = Map.groupBy(marks, ({ individu_id }) => individu_id)
   const { rows } = await sql<Stored>`
     select i.individu_id, a.keluarga_id, a.hubungan_keluarga, i.tanggal_lahir, i.presisi_tanggal, i.kode_desa, i.nik_bi,
-      i.rentan_enc, i.terdaftar_sejak, i.created_at
+      i.rentan_enc, i.terdaftar_sejak, i.created_at, i.status_hidup = 'batal' as "isVoided"
     from individu i
     left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota and a.sampai is null
     where i.individu_id = any (${marks.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
-      and i.kode_kabkota = ${kode_kabkota} and i.status_hidup = 'hidup' and i.dihapus_pada is null`.execute(
+      and i.kode_kabkota = ${kode_kabkota} and i.status_hidup in ('hidup', 'batal') and i.dihapus_pada is null`.execute(
     act.tx,
   )
-  const altered = rows.filter(({ individu_id }) =>
-    marksOf.get(individu_id)?.some(({ hal }) => hal === 'fakta'),
+  const altered = rows.filter(
+    ({ individu_id, isVoided }) => isVoided || marksOf.get(individu_id)?.some(({ hal }) => hal === 'fakta'),
   )
   const versions = await findVersionsBulk(
     act,
     altered.map(({ individu_id }) => individu_id),
   )
-  const people = rows.map((row): EarlierPerson => {
+  const people = rows.flatMap((row): EarlierPerson[] => {
     const { anggota = [], fakta = [] } = Object.groupBy(marksOf.get(row.individu_id) ?? [], ({ hal }) => hal)
     const facts = undoFacts(act, row, fakta, versions.get(row.individu_id) ?? [])
-    return { ...row, isAdded: false, ...undoMoves(row, anggota), ...facts }
+    const person = { ...row, isAdded: false, ...undoMoves(row, anggota), ...facts }
+    return row.isVoided && person.keluarga_id === null ? [] : [person]
   })
   return { people, marks }
 }
@@ -114,7 +116,7 @@ export function earlierPeopleSql(
   const column = (name: keyof EarlierPerson): unknown[] => people.map((one) => one[name])
   const ids = sql`${column('individu_id')}::uuid[]`
   const relation = sql`(
-    select e.*, t.digabung_ke, t.status_padan, t.status_hidup, t.terdaftar_sejak, t.protection_level, t.kode_kabkota,
+    select e.*, t.digabung_ke, t.status_padan, 'hidup'::text as status_hidup, t.terdaftar_sejak, t.protection_level, t.kode_kabkota,
       null::date as sampai
     from individu t
     join unnest(${ids}, ${column('keluarga_id')}::uuid[], ${column('hubungan_keluarga')}::smallint[],

@@ -43,7 +43,8 @@ export function listEffects(trial: Trial): Effect[] {
     answer ? standingOf({ ...answer, members: carriersOf(answer) }, place) : null
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((id) => {
     const [was, is] = [before.get(id), after.get(id)]
-    const hadPlace = was !== undefined && places.has(was)
+    // whom one officer has added may be all that is left of a family
+    const hadPlace = was ? places.has(was) : holders.has(id)
     const inherits = is?.members.some((member) => {
       const origin = origins.get(member)
       return origin?.individu_id === member && !after.has(origin.id)
@@ -58,7 +59,11 @@ export function listEffects(trial: Trial): Effect[] {
     }
     if (origin && effect.after?.place === 'pecah') effect.after.asal_id = origin.id
     if (termsOf(effect.before) !== termsOf(effect.after)) return effect
-    return hadPlace && is && is.unanswered < was.unanswered ? { ...effect, endsHold: true as const } : []
+    if (!hadPlace || !was || !is || was.unanswered.join() === is.unanswered.join()) return []
+    // a question that is opened holds an amount up, as one that is answered lets it fall
+    return was.unanswered.every((one) => is.unanswered.includes(one))
+      ? effect
+      : { ...effect, endsHold: true as const }
   })
 }
 
