@@ -47,6 +47,7 @@ import { reportKelahiran } from '../../src/records/individu/family-events.ts'
 import { undoPeristiwa } from '../../src/records/individu/undo-peristiwa.ts'
 import { tellKematian } from '../../src/records/padan/settle-kematian.ts'
 import { voidMisread } from '../../src/core/penduduk/void-misread.ts'
+import { oweAlive } from '../../src/benefits/penetapan/owe-alive.ts'
 import { textOf } from '../support/visitor.ts'
 
 const { testDb, regency } = await createPengesahanTest()
@@ -503,6 +504,56 @@ test('no amount or payee changes by what one officer does in a roundabout way', 
   await confirmChanges(regency)
   await decide('2028-01')
   await assertPaid('2028-01', { Wulan: 900, Citra: 900, Bambang: 900, Asih: 5400 })
+})
+
+test('a pupil’s own place outlasts a move, a wrong death and one officer’s word, and falls only as announced', async () => {
+  const inClass = (kelas: number) => ({ tanggal_lahir: '2018-05-01', mulai_sekolah: 2028 - kelas })
+  await createFamilies([
+    { Dina: { ...ADULT, ...nik(21) }, Dodi: inClass(3), Dara: inClass(5) },
+    { Erna: { ...ADULT, ...nik(22) }, Edo: inClass(3), Evi: inClass(5), Ega: inClass(2) },
+  ])
+  for (const [kode_kabkota, jumlah] of Object.entries({ 3201: 100, 3301: 0 }))
+    await send(regency, 'ratna', recordKuota, {
+      program: 'PIP',
+      kode_kabkota,
+      periode: '2028-02',
+      jumlah,
+      dasar: 'SK 9/2028',
+    })
+  await decide('2028-02')
+  await writeLists(regency, '3301')
+  const all = { Dodi: 450, Dara: 450, Edo: 450, Evi: 450, Ega: 450 }
+  await assertPaid('2028-02', all, 'PIP')
+  const pindah_id = uuidFrom('pindah', 'Dina')
+  await record(sendPindah, 'Dina', {
+    peristiwa_id: pindah_id,
+    kode_kabkota_tujuan: '3301',
+    sekeluarga: true,
+    mulai: '2028-02-20',
+  })
+  const welcome = { pindah_id, setuju: true, kode_desa: '3301012001', bukti }
+  await sendOffice(regency, tarno, answerPindah, { ...welcome, peristiwa_id: uuidFrom(pindah_id) })
+  await runPindah(regency.setara, actor('sistem'))
+  const said = { individu_id: individuOf('Edo'), bukti }
+  await send(regency, 'rina', tellKematian, { ...said, arah: 'meninggal', sumber: 'keluarga' })
+  await send(regency, 'asep', tellKematian, { ...said, arah: 'meninggal', sumber: 'desa' })
+  await record(recordSekolah, 'Ega', { kelas_sekolah: 7, mulai: '2028-02-20' })
+  await decide('2028-03')
+  await writeLists(regency, '3301')
+  await assertPaid('2028-03', { ...all, Edo: undefined }, 'PIP')
+  await send(regency, 'rina', tellKematian, { ...said, arah: 'hidup', sumber: 'keluarga' })
+  await confirmChanges(regency)
+  await oweAlive(regency.setara, actor('sistem'), { kode_kabkota: '3201' })
+  await decide('2028-05')
+  await writeLists(regency, '3301')
+  await assertPaid('2028-05', { ...all, Ega: 375 }, 'PIP')
+  assert.ok((await listTold('2028-05', 'turun')).includes('Ega'))
+  // only the old regency announces the half rate of the last class
+  await announce()
+  await decide('2028-07')
+  await writeLists(regency, '3301')
+  await assertPaid('2028-07', { Dodi: 450, Dara: 450, Edo: 450, Evi: 225 }, 'PIP')
+  assert.ok((await listTold('2028-07', 'turun')).includes('Evi'))
 })
 
 test('each notice fits in one SMS in every language', () => {

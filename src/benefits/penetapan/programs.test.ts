@@ -148,15 +148,15 @@ test('a programme knows who receives the ones before it: this month, or by the l
   assert.deepEqual(await linesOf([pip]), { 'PIP empat': 'masuk_kuota 1' })
 })
 
-/** Aid for everybody in the register, except with the other programme. */
-function exclusive(unit: 'individu' | 'keluarga', other: string): Listed {
+/** Aid for everybody in the register, except with one of the other programmes. */
+function exclusive(unit: 'individu' | 'keluarga', ...others: string[]): Listed {
   const { file } = listed('BPNT').rule
   const own = {
     ...file,
     program: 'TONGKAT',
     unit,
     syarat: file.syarat.slice(0, 1),
-    bersama: { boleh: [], tidak: [other] },
+    bersama: { boleh: [], tidak: others },
   }
   return listed('BPNT', { rule: withNumbers({ file: own }, {}) })
 }
@@ -177,6 +177,12 @@ test('a family’s aid excludes each member, and a member’s aid the family but
   )
   assert.deepEqual(await served([listed('PIP'), exclusive('individu', 'PIP')]), [1, 1, 1, 1])
   assert.deepEqual(await served([listed('PIP'), exclusive('keluarga', 'PIP')]), [1, 1, 1, 0])
+  assert.deepEqual(await served([listed('PKH'), exclusive('keluarga', 'PKH')]), [0, 1, 1, 1])
+  assert.deepEqual(
+    await served([listed('PIP'), listed('PKH'), exclusive('individu', 'PKH', 'PIP')]),
+    [0, 1, 1, 1],
+    'each of several excludes',
+  )
   const family = { keluarga_id: familyId('empat'), kode_kabkota: '3201' }
   const answers = await among(SOME, async (tx) => {
     const members = await findMembers({ tx, keystore: KEYSTORE }, [family], `${PERIODE}-01`)
