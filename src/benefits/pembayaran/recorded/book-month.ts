@@ -28,8 +28,11 @@ import { isPassedOn } from './find-transfers.ts'
 export async function bookMonth(act: Act, list: Cut): Promise<Round> {
   // a person's own aid has their id as `keluarga_id`
   const listing = { ...list, isPersonal: false, tercatat: true }
+  const rounds = await findRounds(act, list)
+  // an earlier month that was booked since has entries that would run on into this one
+  const base = rounds.findLast(({ periode }) => periode === list.periode) ?? list
   const compared = await withPlan(act, 'hashJoins', () =>
-    compareLines(act, { ...listing, lines: recordedSql(list) }),
+    compareLines(act, { ...listing, ...base, lines: recordedSql(list) }),
   )
   const { begun, ended } = compared
   const formers = await findFormerHolders(
@@ -37,7 +40,7 @@ export async function bookMonth(act: Act, list: Cut): Promise<Round> {
     list,
     begun.map(({ keluarga_id }) => keluarga_id),
   )
-  const { changed, holders } = await pinToVillages(act, list, compared, formers)
+  const { changed, holders } = await pinToVillages(act, base, compared, formers)
   const passed = holders.union(await findFormerGoneOut(act, list, [...formers.values()].flat()))
   const endings = await findEndings(act, list, ended)
   const kept = await findKept(act, list, { ended, endings, passed })
@@ -48,13 +51,11 @@ export async function bookMonth(act: Act, list: Cut): Promise<Round> {
   )
   // these may run on from an earlier month
   const barred = [...owed, ...(await findPaidBeforeArrival(act, list))]
-  const lines = sql`select * from (${patchedSql(list, [...left, ...changed], [...started, ...changed])}) l
+  const lines = sql`select * from (${patchedSql(base, [...left, ...changed], [...started, ...changed])}) l
     where keluarga_id <> all (${barred}::uuid[])`
   const causes: Causes = {
     origins: await findOrigins(act, list, { started, left, formers }),
-    start: (await findRounds(act, list)).some(({ periode }) => periode <= list.periode)
-      ? 'ditetapkan'
-      : 'dibuka',
+    start: rounds.some(({ periode }) => periode <= list.periode) ? 'ditetapkan' : 'dibuka',
     findEndings: () => Promise.resolve(({ tempat_id }) => endings.get(tempat_id)?.sebab ?? 'berhenti'),
   }
   return (await withPlan(act, 'hashJoins', () => bookRound(act, { ...listing, lines }, causes))).round
@@ -75,8 +76,15 @@ async function findKept(act: Act, list: Cut, { ended, endings, passed }: Ended):
   const { kode_kabkota, program } = list
   const words = await findAidWords(act, { kode_kabkota, program }, holders)
   const dissolved = new Set(words.filter(isPassedOn).map(({ id }) => id))
+  const { rows } = await placesSql(
+    list,
+    ended.map(({ tempat_id }) => tempat_id),
+  ).execute(act.tx)
+  const running = new Set(rows.map(({ tempat_id }) => tempat_id))
   return new Set(
     ended.filter(({ tempat_id, keluarga_id: id }) => {
+      // an earlier month has ended it since, and a new start would make that month owed
+      if (!running.has(tempat_id)) return false
       const { sebab, isVacant, isMerged } = endings.get(tempat_id) ?? {}
       if (passed.has(id)) return true
       // the second line of one person was never owed

@@ -1,7 +1,7 @@
 import { type Cut, findEntries } from '../../../core/kepesertaan/hak/entries.ts'
 import { findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findFormerHolders } from './former-holders.ts'
+import type { Former } from './former-holders.ts'
 import { findSent } from './sent-rounds.ts'
 
 /**
@@ -11,9 +11,8 @@ import { findSent } from './sent-rounds.ts'
 export async function findListedBefore(
   act: Act,
   { kode_kabkota, program }: Omit<Cut, 'periode'>,
-  holders: readonly string[],
+  chains: ReadonlyMap<string, readonly Former[]>,
 ): Promise<Map<string, string>> {
-  const chains = await findFormerHolders(act, { kode_kabkota, program }, holders)
   const formers = [...chains].flatMap(([holder, chain]) =>
     chain.filter((one) => one.kode_kabkota !== kode_kabkota).map((one) => ({ ...one, holder })),
   )

@@ -7,15 +7,18 @@ import { addPeriode } from '../../../core/periode/wib.ts'
 import { findDownloads } from '../download-store.ts'
 import { FROM_SPLIT, PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import type { Sent } from './sent-rounds.ts'
-import { type Former, findFormerHolders, findFormerPaid } from './former-holders.ts'
+import { type Former, findFormerGoneOut, findFormerHolders, findFormerPaid } from './former-holders.ts'
 import { findListedBefore } from './listed-before.ts'
 import { findMonthsWords } from './find-endings.ts'
+import { listPeriod } from '../../penetapan/owed-months.ts'
 import { SERVED } from '../../program/load-programs.ts'
 
 /** A place that has started since the last list of an earlier month went out. */
 interface Late extends Entry {
   /** The first month that it lost by a recorded death. */
   meninggal: string | null
+  /** Its holder, then those before it in this regency: a month is owed to whoever had it then. */
+  holders: string[]
   /** Of a place that has arrived: the month since which the lists of its old regency paid it. */
   listedSince?: string | undefined
 }
@@ -59,12 +62,16 @@ async function findLate(act: Act, round: Round, since: number): Promise<Late[]> 
       round,
       started.map(({ tempat_id }) => tempat_id),
     )}) h`.execute(act.tx)
-  const listed = await findListedBefore(
-    act,
-    round,
-    rows.map(({ keluarga_id }) => keluarga_id),
-  )
-  return rows.map((place) => ({ ...place, listedSince: listed.get(place.keluarga_id) }))
+  const ids = rows.map(({ keluarga_id }) => keluarga_id)
+  const formers = await findFormerHolders(act, round, ids)
+  const listed = await findListedBefore(act, round, formers)
+  return rows.map((place) => {
+    const before = (formers.get(place.keluarga_id) ?? []).filter(
+      (one) => one.kode_kabkota === round.kode_kabkota,
+    )
+    const holders = [place.keluarga_id, ...before.map(({ id }) => id)]
+    return { ...place, holders, listedSince: listed.get(place.keluarga_id) }
+  })
 }
 
 /** `isSplit`: the family that it has left keeps a place of its own. */
@@ -76,15 +83,15 @@ async function findDue(act: Act, list: Cut, late: readonly Late[], dasar_id: str
   const wordOf = await findMonthsWords(
     act,
     list,
-    late.map(({ keluarga_id }) => keluarga_id),
+    late.flatMap(({ holders }) => holders),
   )
   // components were paid to the old family
   const isFlat = SERVED.some((one) => one.program === program && one.komponen.length === 0)
   return late.flatMap((place): Due | [] => {
-    const word = wordOf.get(place.keluarga_id)
-    if (word?.status !== 'ikut') return []
+    const word = place.holders.map((id) => wordOf.get(id)).find((one) => one?.status === 'ikut')
+    if (!word) return []
     const isSplit = place.sebab === 'pecah'
-    const owed = { ...place, periode, dasar_id, nilai: null, isSplit }
+    const owed = { ...place, keluarga_id: word.id, periode, dasar_id, nilai: null, isSplit }
     if (place.meninggal !== null && place.meninggal <= periode) return { ...owed, sebab: 'hidup' }
     if (word.sumber === 'keberatan') return { ...owed, sebab: 'dikabulkan' }
     if (place.listedSince !== undefined && place.listedSince <= periode)
@@ -115,6 +122,10 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Ow
     ...(leftOf.get(id) ?? []),
   ]
   const paid = await findFormerPaid(act, list, ids.flatMap(relatedTo))
+  // any list of a quarter pays all of it, and `findPeriodStates` sees only this regency's
+  const elsewhere = [...formers.values()].flat().filter((one) => one.kode_kabkota !== kode_kabkota)
+  for (const other of listPeriod(program, periode).filter((month) => month !== periode))
+    for (const id of await findFormerGoneOut(act, { ...list, periode: other }, elsewhere)) paid.add(id)
   const { rows: reported } = await sql<{ id: string; periode: string; jumlah_bulan: number | null }>`
     select coalesce(keluarga_id, individu_id) as id, periode, jumlah_bulan from pembayaran
     where kode_kabkota = ${kode_kabkota} and program = ${program} and keadaan = 'dibayar' and periode <= ${periode}

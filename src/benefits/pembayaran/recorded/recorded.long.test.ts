@@ -21,7 +21,7 @@ import {
   type Relative,
 } from '../../../../test/support/jawaban.ts'
 import { confirmNotes, noteChanges } from '../../../../test/support/catatan-bantuan.ts'
-import { nextPeriode, addPeriode } from '../../../core/periode/wib.ts'
+import { nextPeriode, addPeriode, readPeriode } from '../../../core/periode/wib.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { answerPindah } from '../../../records/individu/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
@@ -55,7 +55,7 @@ async function admitBank(hari_terakhir: string): Promise<string> {
 let bank = await admitBank('2027-10-31')
 const desk = createAnswerDesk(regency)
 
-type Row = Record<'nama_lengkap' | 'perubahan' | 'jumlah' | 'kode_desa', string>
+type Row = Record<'nama_lengkap' | 'perubahan' | 'jumlah' | 'kode_desa' | 'periode', string>
 let periode = '2026-11'
 let minutes = 0
 const tick = () =>
@@ -72,7 +72,13 @@ const wifeOf = ({ others }: Family) => others[0] ?? assert.fail()
 async function nextMonth(): Promise<void> {
   periode = nextPeriode(periode)
   await tick()
-  if (periode === '2027-11') bank = await admitBank('2028-10-31')
+  if (periode.endsWith('-11')) bank = await admitBank(`${addPeriode(periode, 11)}-31`)
+}
+
+/** Goes on to the next month that is the first, second or third of its quarter. */
+async function nextMonthOfQuarter(nth: 1 | 2 | 3): Promise<void> {
+  do await nextMonth()
+  while ((readPeriode(periode).bulan - nth) % 3 !== 0)
 }
 
 async function post(
@@ -430,6 +436,81 @@ test('who leaves before one regency’s download and arrives after the other’s
   const owed = await paid(all, { ...there, isi_daftar: 'susulan' })
   assert.deepEqual([between, owed], [[], ['Karsih', 'Lela']])
   assert.deepEqual(await paid(all, { ...there, periode: addPeriode(periode, -1) }), [])
+})
+
+test('a month that is downloaded late moves nobody between two villages’ lists of the next', async () => {
+  const [nining, otong] = [
+    await aided('Nining'),
+    await createFamily(regency, 'Otong', DESA_LAIN, { program: 'PKH' }),
+  ]
+  const both = [nining, otong]
+  await read(both)
+  const before = { periode }
+  await nextMonth()
+  assert.deepEqual(await paid(both, { wilayah: DESA }), ['Nining'])
+  await post('budi', 'moveIndividu', nining, { kode_desa: DESA_LAIN, sekeluarga: true, ...since() })
+  await post('budi', 'moveIndividu', otong, { kode_desa: DESA, sekeluarga: true, ...since() })
+  await confirm()
+  await read(both, before)
+  assert.deepEqual(await paid(both, { wilayah: DESA_LAIN }), ['Otong'])
+})
+
+const owedTo = async (people: readonly Relative[], more = {}) =>
+  (await read(people, { ...more, isi_daftar: 'susulan' })).flatMap((row) =>
+    row.perubahan === 'baru' ? `${row.nama_lengkap} ${row.periode}` : [],
+  )
+
+test('a month of PKH between two regencies’ downloads is not owed when the old one has paid its quarter', async () => {
+  await nextMonthOfQuarter(2)
+  const popon = await aided('Popon')
+  const there = { wilayah: '3301' }
+  assert.deepEqual(await paid([popon]), ['Popon'])
+  await nextMonth()
+  await read([popon], there)
+  await move(popon)
+  await confirm()
+  await nextMonth()
+  assert.deepEqual(await paid([popon], there), ['Popon'])
+  assert.deepEqual(await owedTo([popon], there), [])
+})
+
+for (const isMissed of [true, false])
+  test(`a lost quarter of PKH goes out once when the own village’s last list comes ${isMissed ? 'before' : 'after'} another’s`, async () => {
+    const one = await aided(isMissed ? 'Rohman' : 'Saepul')
+    await nextMonthOfQuarter(3)
+    await read([one])
+    await reportDeath(regency, one.individu_id)
+    await nextMonth()
+    const quarter = [0, 1, 2].map((step) => `${one.nama} ${addPeriode(periode, step)}`)
+    for (const _ of [1, 2]) {
+      await read([one])
+      await nextMonth()
+    }
+    if (isMissed) await read([one], { wilayah: DESA })
+    await reportAlive(regency, one.individu_id)
+    await confirm()
+    await read([one], { wilayah: DESA_LAIN })
+    const first = await owedTo([one])
+    if (!isMissed) assert.deepEqual(await paid([one], { wilayah: DESA }), [one.nama])
+    await nextMonth()
+    await read([one])
+    assert.deepEqual([...first, ...(await owedTo([one]))], isMissed ? quarter : [])
+  })
+
+test('a month that a late answer has missed is owed also when its holder has married since', async () => {
+  const sembako = { program: 'BPNT' }
+  const [titin, ujang] = [await unaided('Titin'), await unaided('Ujang')]
+  const both = [titin, ujang]
+  await read(both, sembako)
+  const missed = { ...sembako, periode }
+  await desk.record(
+    await desk.type(titin.individu_id, 'BPNT', 'menerima', { tanggal_jawaban: `${periode}-01` }),
+  )
+  await nextMonth()
+  await marry(titin, ujang)
+  await confirm()
+  assert.deepEqual(await paid(both, sembako), ['Ujang'])
+  assert.deepEqual([await paid(both, missed), await owedTo(both, sembako)], [[], [`Ujang ${missed.periode}`]])
 })
 
 test('a family is asked once about school before its child outgrows a part of PKH', async () => {

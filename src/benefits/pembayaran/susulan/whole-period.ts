@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { monthOf, nextPeriode, periodeOf } from '../../../core/periode/wib.ts'
-import type { Entry, Cut } from '../../../core/kepesertaan/hak/entries.ts'
+import { type Entry, type Cut, lineIn } from '../../../core/kepesertaan/hak/entries.ts'
 import type { StoredArrear } from './susulan-store.ts'
 import { listPeriod } from '../../penetapan/owed-months.ts'
 
@@ -25,8 +25,8 @@ export async function findPeriodStates(
   if (waiting.length === 0) return states
   const isOwn = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
   const ofPlaces = sql`${isOwn} and tempat_id = any (${waiting.map((one) => one.tempat_id)}::uuid[])`
-  const { rows: sent } = await sql<{ periode: string; wilayah: string }>`
-    select distinct periode, wilayah from penerima_berkas
+  const { rows: sent } = await sql<{ periode: string; wilayah: string; urutan: number | null }>`
+    select distinct periode, wilayah, (select max(n) from unnest(putaran) n) as urutan from penerima_berkas
     where ${isOwn} and sidik is not null and isi_daftar in ('semua', 'perubahan')`.execute(act.tx)
   const { rows: entries } =
     await sql<Entry>`select * from hak where ${ofPlaces} order by periode, urutan`.execute(act.tx)
@@ -34,18 +34,19 @@ export async function findPeriodStates(
     select tempat_id, periode from susulan where ${ofPlaces} and not tambahan`.execute(act.tx)
   const owedOf = Map.groupBy(owed, ({ tempat_id, periode }) => `${tempat_id} ${periode}`)
   const histories = Map.groupBy(entries, ({ tempat_id }) => tempat_id)
-  for (const { susulan_id, tempat_id, periode: month, sebab } of waiting) {
+  for (const { susulan_id, tempat_id, periode: month, sebab, kode_desa } of waiting) {
     const period = listPeriod(program, month)
     const history = histories.get(tempat_id) ?? []
     const isOwed = (list: string): boolean => owedOf.has(`${tempat_id} ${monthOf(list)}`)
-    const isPaid = sent.some(({ periode, wilayah }) => {
-      if (!period.includes(monthOf(periode)) || isOwed(periode)) return false
-      const entry = history.findLast((one) => one.periode <= periode)
-      return entry?.berjalan === true && entry.kode_desa.startsWith(wilayah)
+    const isPaid = sent.some((list) => {
+      if (!period.includes(monthOf(list.periode)) || isOwed(list.periode)) return false
+      return lineIn(history, list)?.kode_desa.startsWith(list.wilayah)
     })
     const last = period.at(-1) ?? month
+    const village = lineIn(history, { periode: last })?.kode_desa ?? kode_desa
+    const isSent = sent.some(({ periode, wilayah }) => periode >= last && village.startsWith(wilayah))
     // a month's list may be decided and taken in the month after it
-    const isOver = periodeOf(act.now) > nextPeriode(last) || sent.some(({ periode }) => periode >= last)
+    const isOver = periodeOf(act.now) > nextPeriode(last) || isSent
     const isWithheld = sebab === 'ditahan' && isOwed(last)
     if (isPaid) states.set(susulan_id, 'paid')
     else if (!isOver && !isWithheld && history.at(-1)?.berjalan !== false) states.set(susulan_id, 'open')

@@ -36,7 +36,7 @@ type Draft = Terms & Pick<Entry, 'tempat_id' | 'sebab'>
  */
 export async function bookRound(
   act: Act,
-  listing: Listing & Pick<Round, 'tercatat'>,
+  listing: Omit<Listing, 'urutan'> & Pick<Round, 'tercatat'>,
   causes: Causes,
 ): Promise<{ round: Round; entries: Entry[] }> {
   const { kode_kabkota, program, periode, tercatat } = listing

@@ -3,8 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { type ChangeCause, type Cut, type Entry, placesSql, type Terms } from './entries.ts'
 import { openAmounts } from './sealed-amount.ts'
 
-/** What an authority says about one programme and month. */
-export interface Listing extends Omit<Cut, 'urutan'> {
+/** What an authority says about one programme and month. With `urutan` it is compared with that round. */
+export interface Listing extends Cut {
   isPersonal: boolean
   /** Recorded aid, whose months are booked in any order. */
   tercatat?: boolean

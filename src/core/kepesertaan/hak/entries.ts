@@ -47,6 +47,15 @@ export function placesSql(cut: Cut, tempatIds?: readonly string[]): RawBuilder<E
   return sql<Entry>`select * from (${newestEntriesSql(cut, tempatIds)}) h where berjalan`
 }
 
+/** `placesSql` for one place whose entries are at hand, oldest first. */
+export function lineIn(
+  history: readonly Entry[],
+  { periode, urutan }: { periode: string; urutan?: number | null },
+): Entry | undefined {
+  const entry = history.findLast((one) => one.periode <= periode && one.urutan <= (urutan ?? Infinity))
+  return entry?.berjalan ? entry : undefined
+}
+
 /** The lines that a month's list or its last correction has for these families or payees, each place once. */
 export async function findMonthsLines(
   { tx }: Pick<Act, 'tx'>,
