@@ -8,7 +8,8 @@ import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
 import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
 import type { Mark } from './mark.ts'
-import { findInhabitants, findRecordedLines } from './recorded-places.ts'
+import { findInhabitants, findRecordedLines, replaceLines } from './recorded-places.ts'
+import type { Entry } from '../../core/kepesertaan/hak/entries.ts'
 import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 import type { Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { type HandoverCells, handoverOf } from './handover.ts'
@@ -83,6 +84,8 @@ export interface Written {
   /** The rounds of a recorded list and of the month before, once its download has booked them. */
   urutan?: number
   urutan_lalu?: number
+  /** By holder: what the receiver of changes has in place of that month's line. */
+  stale?: ReadonlyMap<string, Entry | undefined>
 }
 
 /** The regencies of the region that have this list, in order. */
@@ -194,7 +197,7 @@ async function findRecordedMonths(
   const whose = villages && (await findInhabitants(act, list, villages))
   return new Map([
     [periode, await findRecordedLines(act, list, whose)],
-    [before.periode, await findRecordedLines(act, before, whose)],
+    [before.periode, replaceLines(await findRecordedLines(act, before, whose), regency.stale)],
   ])
 }
 

@@ -4,7 +4,7 @@ import { type Asked, receivesSql } from '../../core/kepesertaan/receives.ts'
 import { dateOf, lastOf, nextPeriode, startOfDate } from '../../core/periode/wib.ts'
 import { candidatesSql, FIRST_PAID } from '../../core/penduduk/penerima.ts'
 import { isListableSql } from '../../core/penduduk/awaited.ts'
-import { placesSql } from '../../core/kepesertaan/hak/entries.ts'
+import { type Entry, placesSql } from '../../core/kepesertaan/hak/entries.ts'
 
 /** A programme that the ministry decides elsewhere, in one regency and month. */
 export interface RecordedList {
@@ -27,6 +27,20 @@ export async function findRecordedLines(
     whose && (await findPlaceIds(act, list, [...(whose.keluargaIds ?? []), ...(whose.individuIds ?? [])]))
   return sql`select keluarga_id, individu_id, kode_desa, kode_kabkota, null::bytea as nilai_enc, tempat_id
     from (${placesSql(urutan ? { ...list, urutan } : list, tempatIds)}) b`
+}
+
+/** Lines of `findRecordedLines`, with another or none for these holders. */
+export function replaceLines(
+  lines: RawBuilder<unknown>,
+  others: ReadonlyMap<string, Entry | undefined> = new Map(),
+): RawBuilder<unknown> {
+  if (others.size === 0) return lines
+  const column = (name: keyof Entry): unknown[] =>
+    [...others.values()].flatMap((line) => (line ? [line[name]] : []))
+  return sql`select * from (${lines}) b where keluarga_id <> all (${[...others.keys()]}::uuid[])
+    union all select keluarga_id, individu_id, kode_desa, kode_kabkota, null::bytea, tempat_id
+    from unnest(${column('keluarga_id')}::uuid[], ${column('individu_id')}::uuid[], ${column('kode_desa')}::text[],
+      ${column('kode_kabkota')}::text[], ${column('tempat_id')}::uuid[]) o (keluarga_id, individu_id, kode_desa, kode_kabkota, tempat_id)`
 }
 
 /** The places that these families, or people with aid of their own, have ever held. */

@@ -8,6 +8,7 @@ import { type Sent, findSent, findReceiver, recordSent } from './sent-rounds.ts'
 import { bookMonth } from './book-month.ts'
 import { oweLate } from './owe-late.ts'
 import { passAid } from './pass-aid.ts'
+import { findStale } from './stale-copies.ts'
 
 type Taken = ListAsk & { berkas_id: string }
 
@@ -22,11 +23,19 @@ export async function bookDownload(deps: ActDeps, taken: Taken, regency: Written
     await holdLists(act, kode_kabkota)
     await passAid(act, kode_kabkota)
     const sent = await findSent(act, list)
-    const urutan_lalu = await openMonthBefore(act, { ...taken, kode_kabkota }, sent)
+    const receiver = await findReceiver(act, { berkas_id, kode_kabkota })
+    const own = sent.filter(
+      (one) =>
+        one.receiver === receiver &&
+        (one.isi_daftar === 'dilindungi') === (taken.isi_daftar === 'dilindungi'),
+    )
+    const urutan_lalu = await openMonthBefore(act, { ...taken, kode_kabkota }, own)
     const round = await bookMonth(act, list)
     await oweLate(act, round, sent)
     await recordSent(act, { berkas_id, kode_kabkota }, [urutan_lalu, round.urutan])
-    return { ...regency, urutan: round.urutan, urutan_lalu }
+    const booked = { ...regency, urutan: round.urutan, urutan_lalu }
+    if (taken.isi_daftar !== 'perubahan') return booked
+    return { ...booked, stale: await findStale(act, round, urutan_lalu, own) }
   })
 }
 
@@ -34,17 +43,12 @@ export async function bookDownload(deps: ActDeps, taken: Taken, regency: Written
 async function openMonthBefore(
   act: Act,
   taken: Taken & Pick<Written, 'kode_kabkota'>,
-  sent: readonly Sent[],
+  own: readonly Sent[],
 ): Promise<number> {
   const { kode_kabkota, program } = taken
   const before = { kode_kabkota, program, periode: previousPeriode(taken.periode) }
-  const receiver = await findReceiver(act, taken)
   const wilayah = taken.wilayah.startsWith(kode_kabkota) ? taken.wilayah : kode_kabkota
-  const isAlike = (one: Sent): boolean =>
-    one.receiver === receiver &&
-    wilayah.startsWith(one.wilayah) &&
-    (one.isi_daftar === 'dilindungi') === (taken.isi_daftar === 'dilindungi')
-  const known = [...(await findRounds(act, before)), ...sent.filter(isAlike)]
+  const known = [...(await findRounds(act, before)), ...own.filter((one) => wilayah.startsWith(one.wilayah))]
   return (known.findLast(({ periode }) => periode === before.periode) ?? (await bookMonth(act, before)))
     .urutan
 }

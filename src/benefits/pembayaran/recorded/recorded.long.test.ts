@@ -513,6 +513,39 @@ test('a month that a late answer has missed is owed also when its holder has mar
   assert.deepEqual([await paid(both, missed), await owedTo(both, sembako)], [[], [`Ujang ${missed.periode}`]])
 })
 
+const changesOf = async (people: readonly Relative[]) =>
+  (await read(people, { isi_daftar: 'perubahan' }))
+    .map((row) => `${row.nama_lengkap} ${row.perubahan}`)
+    .toSorted()
+
+test('a second list of changes takes back what the first has told', async () => {
+  const [wati, yayah] = [await aided('Wati'), await unaided('Yayah')]
+  const both = [wati, yayah]
+  await read(both)
+  await nextMonth()
+  await reportDeath(regency, wati.individu_id)
+  const jawaban_id = await desk.type(yayah.individu_id, 'PKH', 'menerima', {
+    tanggal_jawaban: `${periode}-01`,
+  })
+  await desk.record(jawaban_id)
+  assert.deepEqual(await changesOf(both), ['Wati berakhir', 'Yayah baru'])
+  await reportAlive(regency, wati.individu_id)
+  await confirm()
+  assert.equal(await desk.takeBack(jawaban_id), null)
+  for (const _ of [1, 2]) assert.deepEqual(await changesOf(both), ['Wati baru', 'Yayah berakhir'])
+})
+
+test('a regency’s list of changes tells of a death between two villages’ lists of the month before', async () => {
+  const adang = await aided('Adang', 'Amah')
+  const both = [adang, wifeOf(adang)]
+  await nextMonth()
+  assert.deepEqual(await paid(both, { wilayah: DESA }), ['Adang'])
+  await reportDeath(regency, adang.individu_id)
+  await read(both, { wilayah: DESA_LAIN })
+  await nextMonth()
+  assert.deepEqual(await changesOf(both), ['Amah berubah'])
+})
+
 test('a family is asked once about school before its child outgrows a part of PKH', async () => {
   const enok = await aided('Enok', 'Entis')
   const [child] = enok.others
