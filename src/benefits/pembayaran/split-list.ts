@@ -20,8 +20,11 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
   const kuasa = await findKuasa(act, part)
   const doubts = await findDoubts(act, part)
   for (const [id, guardian] of doubts.guardians) if (guardian) kuasa.set(id, guardian)
+  // also those on record whose month another list has, or the head would be asked for this list again and again
+  const onRecord = isHeads && part.isRecorded ? (await findHeld(act, { ...part, urutan: null })).places : []
+  const held = [...new Set([...found.places, ...onRecord].map(({ id }) => id))]
   return {
-    held: found.places.map(({ id }) => id),
+    held,
     returned: new Set(
       isHeads ? [] : [...before.flatMap(({ tempat }) => tempat), ...(await findResumed(act, part))],
     ),

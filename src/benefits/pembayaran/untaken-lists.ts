@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
 import { listsSql } from '../../core/kepesertaan/receives.ts'
 import { monthOf, periodeOf, endOfDate, nextPeriode } from '../../core/periode/wib.ts'
 import { NATIONAL_PROGRAMS } from '../program/daerah.ts'
@@ -55,6 +56,10 @@ async function compare(act: Act, list: List): Promise<Untaken[]> {
   if (!SERVED.filter(isDecidedMonthly).some((one) => one.program === list.program)) return []
   const { program, periode, kode_kabkota: wilayah } = list
   const { places, downloads } = await findHeld(act, list)
+  const round = list.isRecorded && (await findRounds(act, list)).findLast((one) => one.periode === periode)
+  // a month that has gone out stays with a holder who has moved or married since
+  for (const kept of round ? (await findHeld(act, { ...list, urutan: round.urutan })).places : [])
+    if (places.every(({ id }) => id !== kept.id)) places.push(kept)
   const taken = downloads.filter((one) => one.isi_daftar === 'dilindungi' && one.isWhole)
   const isTaken = ({ id, kode_desa }: Place) =>
     taken.some((one) => kode_desa.startsWith(one.wilayah) && one.tempat.includes(id))

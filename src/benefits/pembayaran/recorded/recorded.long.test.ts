@@ -23,13 +23,15 @@ import {
 import { confirmNotes, noteChanges } from '../../../../test/support/catatan-bantuan.ts'
 import { nextPeriode, addPeriode, readPeriode } from '../../../core/periode/wib.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
-import { answerPindah } from '../../../records/individu/move-regency.ts'
+import { answerPindah, sendPindah } from '../../../records/individu/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
 import { reportDeath, reportAlive } from '../../../../test/support/kematian.ts'
 import { findTaken } from '../../../channels/office/bukaan/openings-store.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/pasangan.ts'
 import { runPassing } from './pass-aid.ts'
 import { recordPerkawinan } from '../../../records/individu/family-events.ts'
+import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { findUntaken } from '../untaken-lists.ts'
 import { announceFalls } from '../../penetapan/nilai/announce-falls.ts'
 
 // Two regencies without the ministry. Each test takes further months of one register.
@@ -544,6 +546,30 @@ test('a regency’s list of changes tells of a death between two villages’ lis
   await read(both, { wilayah: DESA_LAIN })
   await nextMonth()
   assert.deepEqual(await changesOf(both), ['Amah berubah'])
+})
+
+test('the head is reminded of a sealed woman who has left with her month unpaid, and not of one who came with it paid', async () => {
+  await nextMonth()
+  const sembako = { program: 'BPNT' }
+  const leaver = await createFamily(regency, 'Cicih', DESA, sembako)
+  const comer = await createFamily(regency, 'Dewi', '3301012001', sembako)
+  const about = ({ individu_id }: Relative) => ({ peristiwa_id: randomUUID(), individu_id })
+  await sendOffice(regency, 'budi', sealIndividu, { ...about(leaver), diminta_oleh: 'diri' })
+  await sendOffice(regency, tarno, sealIndividu, { ...about(comer), diminta_oleh: 'diri' })
+  for (const wilayah of ['3201', '3301']) await read([], { ...sembako, wilayah })
+  await move(leaver)
+  const isReminded = async () => (await act(regency, 'hendra', findUntaken)).length > 0
+  assert.ok(await isReminded())
+  const sent = { ...about(comer), sekeluarga: true, kode_kabkota_tujuan: '3201', ...since() }
+  await sendOffice(regency, tarno, sendPindah, sent)
+  const agreed = { pindah_id: sent.peristiwa_id, setuju: true, bukti: 'Suratnya.', kode_desa: DESA }
+  await sendOffice(regency, 'budi', answerPindah, { ...agreed, peristiwa_id: randomUUID() })
+  await runPindah(regency.setara, actor('sistem'))
+  const taken = { ...sembako, peristiwa_id: randomUUID(), periode, isi_daftar: 'dilindungi', bentuk: 'csv' }
+  await desk.ask('hendra', 'POST', '/api/v1/penerima/takePenerima', taken)
+  const { body } = await desk.ask('hendra', 'GET', `/petugas/penerima/${taken.peristiwa_id}/daftar.csv`)
+  assert.deepEqual(body.match(/Cicih|Dewi/g), ['Cicih'])
+  assert.ok(!(await isReminded()))
 })
 
 test('a family is asked once about school before its child outgrows a part of PKH', async () => {
