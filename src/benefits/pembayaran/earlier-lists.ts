@@ -3,6 +3,7 @@ import { say } from '../../platform/lib/language.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, monthOf, previousPeriode } from '../../core/periode/wib.ts'
+import type { Download } from './download-store.ts'
 import { findPlaces, type Held, type KnownDownload, type List, type Place } from './held-places.ts'
 
 /**
@@ -29,7 +30,7 @@ export async function findEarlier(
   return earlier
 }
 
-function isSure({ isWhole, isExact, isi_daftar }: KnownDownload): boolean {
+function isSure({ isWhole, isExact, isi_daftar }: Download): boolean {
   return isWhole && isExact && isi_daftar !== 'perubahan'
 }
 
@@ -67,9 +68,16 @@ export async function findCarried(
 }
 
 function formatEarlier(download: KnownDownload, { periode }: List): string {
-  const values = { nama: download.nama, hari: formatTanggal(dateOf(download.waktu)) }
-  if (download.isi_daftar === 'perubahan' || monthOf(download.periode) !== monthOf(periode))
-    return say('sudah_keluar.perubahan', values)
+  const isStanding = download.isi_daftar === 'perubahan' || monthOf(download.periode) !== monthOf(periode)
+  return isStanding ? say('sudah_keluar.perubahan', describe(download)) : formatCarrier(download)
+}
+
+/** What `sudah_keluar` says of a row that this download had. */
+export function formatCarrier(download: Download): string {
   const whose = download.isi_daftar === 'dilindungi' ? 'dilindungi' : 'bank'
-  return say(`sudah_keluar.${whose}${isSure(download) ? '' : '.mungkin'}`, values)
+  return say(`sudah_keluar.${whose}${isSure(download) ? '' : '.mungkin'}`, describe(download))
+}
+
+function describe({ nama, waktu }: Download): Record<'nama' | 'hari', string> {
+  return { nama, hari: formatTanggal(dateOf(waktu)) }
 }

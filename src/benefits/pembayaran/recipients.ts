@@ -43,7 +43,7 @@ export interface Recipient extends HandoverCells {
   /** Rupiah, for the time that `per` names. */
   jumlah: number | null
   per: string
-  /** Of a programme by components: rupiah to pay once for the whole quarter or year, the same on each of its lists. */
+  /** Of a programme by components: rupiah to pay once for the whole quarter or year, the same on each of its lists. Null where `findPaidApart` has it. */
   jumlah_tahap: number | null
   /** On the head's list and for arrears, where another list had the place's month: which one, and the amount in place of `jumlah`. */
   sudah_keluar: string | null
@@ -57,6 +57,8 @@ export interface Split {
   returned: ReadonlySet<string>
   /** What `sudah_keluar` says. */
   earlier: ReadonlyMap<string, string>
+  /** The same, where only the quarter or year has gone out. */
+  apart: ReadonlyMap<string, string>
   /** Neither pays these. */
   withheld: ReadonlyMap<string, Withheld>
   /** By payee; and those whose handover has changed. */
@@ -68,6 +70,7 @@ const BY_SEALING: Split = {
   held: [],
   returned: new Set(),
   earlier: new Map(),
+  apart: new Map(),
   withheld: new Map(),
   kuasa: new Map(),
   rearranged: new Set(),
@@ -297,6 +300,7 @@ async function readVillages(
     const withheld = wanted.split.withheld.get(line.id)
     const jumlah = isEnded ? null : full
     const sudah_keluar = withheld?.isCarried === false ? null : (wanted.split.earlier.get(line.id) ?? null)
+    const warning = (isEnded ? null : wanted.split.apart.get(line.id)) ?? sudah_keluar
     return [
       {
         ...{
@@ -311,8 +315,8 @@ async function readVillages(
         ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
         jumlah: sudah_keluar === null ? jumlah : null,
         per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),
-        jumlah_tahap: jumlah === null || sudah_keluar !== null ? null : instalmentOf(line.id, jumlah),
-        sudah_keluar,
+        jumlah_tahap: jumlah === null || warning !== null ? null : instalmentOf(line.id, jumlah),
+        sudah_keluar: warning,
         jumlah_sudah_keluar: sudah_keluar === null ? null : jumlah,
         ...handoverOf(isEnded ? undefined : wanted.split.kuasa.get(individu_id)),
         ...(withheld && { cara_terima: 'ditahan' as const }),

@@ -1,8 +1,9 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import { recordDownload } from './download-store.ts'
-import { findEarlier } from './earlier-lists.ts'
+import { findEarlier, formatCarrier } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
+import { findPaidApart } from './paid-apart.ts'
 import type { ListAsk, Split, Written } from './recipients.ts'
 import { findKuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { findRearranged } from './handover.ts'
@@ -23,13 +24,15 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
   // also those on record whose month another list has, or the head would be asked for this list again and again
   const onRecord = isHeads && part.isRecorded ? (await findHeld(act, { ...part, urutan: null })).places : []
   const held = [...new Set([...found.places, ...onRecord].map(({ id }) => id))]
+  const apart = await findPaidApart(act, part, held)
   return {
     held,
     returned: new Set(
       isHeads ? [] : [...before.flatMap(({ tempat }) => tempat), ...(await findResumed(act, part))],
     ),
     earlier: isHeads ? await findEarlier(act, part, found) : new Map(),
-    withheld: await withhold(act, part, doubts),
+    apart: new Map([...apart].map(([id, download]) => [id, formatCarrier(download)])),
+    withheld: await withhold(act, part, doubts, apart),
     kuasa,
     rearranged: await findRearranged(act, part, kuasa),
   }

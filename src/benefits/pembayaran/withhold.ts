@@ -26,6 +26,7 @@ import { withPlan } from '../../platform/db/plans.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findRecordBulk } from '../../records/individu/open-person.ts'
 import { openLedger } from '../penetapan/book-list.ts'
+import type { Download } from './download-store.ts'
 import { findCarried } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
 import type { Part } from './split-list.ts'
@@ -46,7 +47,12 @@ type UnpayablePlace = Entry & { cause: Unpayable }
  * once: it becomes an arrear unless an earlier download carried it, and from then on no list of that month has the place.
  * The system asks, at read committed.
  */
-export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Map<string, Withheld>> {
+export async function withhold(
+  act: Act,
+  part: Part,
+  doubts: Doubts,
+  apart: ReadonlyMap<string, Download>,
+): Promise<Map<string, Withheld>> {
   await lockWithholding(act, part)
   const owed = await findOwed(act, part)
   const withheld = new Map(owed.map((place) => [holderIn(part, place), { isCarried: false }]))
@@ -59,20 +65,19 @@ export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Ma
   const resultOf = (place: UnpayablePlace): Penahanan['hasil'] => {
     if (isOwed(place)) return 'ditahan'
     if (place.cause === 'anak' && opened.has(place.individu_id)) return 'tetap'
-    return carried.has(place.tempat_id) ? 'sudah_keluar' : 'ditahan'
+    // an arrear lapses only by this regency's lists of its quarter
+    const paidIn = apart.get(holderIn(part, place))?.kode_kabkota ?? part.kode_kabkota
+    return carried.has(place.tempat_id) || paidIn !== part.kode_kabkota ? 'sudah_keluar' : 'ditahan'
   }
   const found = places.map((place) => ({ ...place, hasil: resultOf(place) }))
-  const rows = found.map(({ tempat_id, individu_id, program, cause, hasil, kode_kabkota }) => {
-    return {
-      tempat_id,
-      individu_id,
-      program,
-      periode: monthOf(part.periode),
-      sebab: cause,
-      hasil,
-      kode_kabkota,
-    }
-  })
+  const month = { program: part.program, periode: monthOf(part.periode), kode_kabkota: part.kode_kabkota }
+  const rows = found.map(({ tempat_id, individu_id, cause, hasil }) => ({
+    ...month,
+    tempat_id,
+    individu_id,
+    sebab: cause,
+    hasil,
+  }))
   const known = await findKnownIds(act, part, owed)
   await insertRows(act.tx, 'penahanan', rows, sql`do nothing`)
   const fresh = found.filter((place) => place.hasil === 'ditahan' && !isOwed(place))

@@ -5,6 +5,9 @@ import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import type { ListAsk, Written } from '../recipients.ts'
 import { type ArrearsList, findBatches, findBatch, recordExits } from './susulan-store.ts'
+import { oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { listPeriod } from '../../penetapan/owed-months.ts'
+import { entryIn, findHistories } from '../period-price.ts'
 import { findPayable, listOf } from './find-payees.ts'
 import { followArrears } from './follow-arrears.ts'
 import { closeCarried } from './earlier-release.ts'
@@ -62,10 +65,30 @@ export async function fillList(act: Act, part: Part): Promise<void> {
   await holdLists(act, kode_kabkota)
   if (!(await isOpenList(act, part))) return closeCarried(act, kode_kabkota)
   await followArrears(act, kode_kabkota)
+  await oweRestOfPeriods(act, part)
   for (const ids of await findBatches(act, kode_kabkota, sql`s.program = ${program} and k.lewat is null`)) {
     const payable = await findPayable(act, await findBatch(act, kode_kabkota, ids))
     const own = payable.filter((one) => listOf(one) === isi_daftar).map((one) => ({ ...one, ...one.payee }))
     await recordExits(act, { lewat: isi_daftar, periode }, own)
+  }
+}
+
+/**
+ * A withheld month of a decided quarter or year is payable only when no download has paid that period. Its other months
+ * go along: nobody may ever take their lists, and one that is taken late would pay the whole period.
+ */
+async function oweRestOfPeriods(act: Act, part: Part): Promise<void> {
+  const { kode_kabkota, program } = part
+  const which = sql`s.program = ${program} and k.lewat is null and s.sebab = 'ditahan' and s.nilai_enc is not null`
+  for (const ids of await findBatches(act, kode_kabkota, which)) {
+    const payable = await findPayable(act, await findBatch(act, kode_kabkota, ids))
+    const histories = await findHistories(act, part, payable)
+    const rest = payable.flatMap((one) =>
+      listPeriod(program, one.periode)
+        .filter((month) => entryIn(histories.get(one.tempat_id) ?? [], month))
+        .map((periode) => ({ ...one, periode, nilai: worthOf(act, one) })),
+    )
+    await oweArrears(act, rest)
   }
 }
 

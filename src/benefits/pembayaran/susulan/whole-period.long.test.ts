@@ -3,16 +3,32 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createRegency, runWithout, DESA, act } from '../../../../test/support/regency.ts'
+import {
+  createRegency,
+  runWithout,
+  DESA,
+  act,
+  actor,
+  appointElsewhere,
+  listCitizen,
+} from '../../../../test/support/regency.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { createFamily } from '../../../../test/support/jawaban.ts'
-import { send, playMonth } from '../../../../test/support/ministry.ts'
+import { createFamily, type Family } from '../../../../test/support/jawaban.ts'
+import { send, playMonth, writeLists } from '../../../../test/support/ministry.ts'
 import { createFive } from '../../../../test/support/family-of-five.ts'
 import { recordKuota } from '../../penetapan/record-kuota.ts'
 import { NOVEMBER } from '../../../../test/support/kelayakan.ts'
 import { recordSekolah } from '../../../records/individu/life-events.ts'
 import { confirmChanges } from '../../../../test/support/catatan-bantuan.ts'
-import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { sealIndividu, unsealIndividu } from '../../../records/individu/seal-individu.ts'
+import { sendOffice } from '../../../../test/support/cases.ts'
+import { recordPerkawinan } from '../../../records/individu/family-events.ts'
+import { answerPindah, sendPindah } from '../../../records/individu/move-regency.ts'
+import { runPindah } from '../../pbi/move-insured.ts'
+import { createMitra, createMitraApp } from '../../../../test/support/mitra.ts'
+import { reportDeath } from '../../../../test/support/kematian.ts'
+import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
+import { tellKematian } from '../../../records/padan/settle-kematian.ts'
 import { findBalances } from './balance.ts'
 
 const testDb = await createTestDatabase()
@@ -89,4 +105,132 @@ test('each list of a quarter pays the price of its first month, as the balance d
   assert.equal(balance?.owed, 750_000 + 75_000)
   await decide('2027-04')
   assert.equal(await readAmounts('2027-04'), 'Bapak Naik 3900000 975000')
+})
+
+/** Lives alone, in the poorest decile. */
+async function createListed(nama: string, tanggal_lahir = '1950-03-15'): Promise<Family> {
+  const family = await createFamily(regency, nama, DESA, { head: { tanggal_lahir } })
+  await listCitizen(regency, family.individu_id, '2026-10')
+  await testDb.owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+    [family.keluarga_id],
+  )
+  return family
+}
+
+test('a quarter has its amount under one reference and on one list, across a marriage, a move and a sealing', async () => {
+  const [bride, mover, sealed, unsealed] = [
+    await createListed('Nek Ani'),
+    await createListed('Nek Bibah'),
+    await createListed('Nek Cucu'),
+    await createListed('Nek Dedeh'),
+  ]
+  await createListed('Nek Euis')
+  const dying = await createListed('Uyut Fatimah')
+  const groom = await createListed('Nek Ani’s groom', '1980-03-15')
+  const tarno = await appointElsewhere(regency, 'tarno', '3301')
+  const key = await createMitra(regency, {
+    program_mitra: ['PKH'],
+    wilayah_mitra: '3301',
+    hari_terakhir: '2027-10-31',
+  })
+  const bank = createMitraApp(regency)
+  for (const kode_kabkota of ['3201', '3301'])
+    await send(regency, 'ratna', recordKuota, {
+      program: 'PKH',
+      kode_kabkota,
+      periode: '2027-05',
+      jumlah: 20,
+      dasar: 'SK 9/2026',
+    })
+  const readMonth = async (periode: string): Promise<string[]> => {
+    const columns = ['jumlah_tahap']
+    const rows = [...(await take(periode, 'semua', columns)), ...(await take(periode, 'dilindungi', columns))]
+    const { body } = await bank.inject({
+      url: `/mitra/penerima/daftar.csv?program=PKH&periode=${periode}&wilayah=3301`,
+      headers: { authorization: `Bearer ${key}` },
+    })
+    for (const row of parse<Record<string, string>>(body, { bom: true, columns: true }))
+      rows.push(`${row['nama_lengkap']} ${row['jumlah_tahap']}`)
+    return rows
+      .filter((row) => row.startsWith('Nek'))
+      .map((row) => row.trim())
+      .toSorted()
+  }
+  const decide = async (periode: string, meanwhile?: () => Promise<void>): Promise<string[]> => {
+    await playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` })
+    await writeLists(regency, '3301')
+    await meanwhile?.()
+    return readMonth(periode)
+  }
+  const about = ({ individu_id }: Family) => ({ peristiwa_id: randomUUID(), individu_id })
+  await sendOffice(regency, 'budi', sealIndividu, { ...about(unsealed), diminta_oleh: 'diri' })
+  const names = ['Ani', 'Bibah', 'Cucu', 'Dedeh', 'Euis'].map((nama) => `Nek ${nama}`)
+  const whole = names.map((nama) => `${nama} 600000`)
+  assert.deepEqual(await decide('2027-05'), whole)
+
+  await testDb.setJam('2027-06-02T09:00:00+07:00')
+  const since = { mulai: '2027-06-01', bukti: 'Suratnya.' }
+  const wedding = { ...about(bride), ...since, nomor_pasangan: groom.nik, tinggal: 'keluarga_pasangan' }
+  await sendOffice(regency, 'rina', recordPerkawinan, wedding)
+  const arrived: string[] = []
+  for (const one of [dying, mover]) {
+    const move = { ...about(one), ...since, sekeluarga: true, kode_kabkota_tujuan: '3301' }
+    await sendOffice(regency, 'budi', sendPindah, move)
+    const agreed = { pindah_id: move.peristiwa_id, setuju: true, kode_desa: '3301012001', bukti: since.bukti }
+    await sendOffice(regency, tarno, answerPindah, { ...agreed, peristiwa_id: randomUUID() })
+    arrived.push(arrivedIdOf(move.peristiwa_id, one.individu_id))
+  }
+  await runPindah(regency.setara, actor('sistem'))
+  await sendOffice(regency, 'budi', sealIndividu, { ...about(sealed), diminta_oleh: 'diri' })
+  const lifting = { ...about(unsealed), diminta_oleh: 'diri' }
+  await sendOffice(regency, 'budi', unsealIndividu, lifting)
+  await sendOffice(regency, 'hendra', unsealIndividu, { peristiwa_id: lifting.peristiwa_id })
+  await confirmChanges(regency)
+  const june = await decide('2027-06', async () => {
+    const said = { individu_id: arrived[0], arah: 'meninggal', bukti: since.bukti }
+    const tarmi = await appointElsewhere(regency, 'tarmi', '3301')
+    await sendOffice(regency, tarno, tellKematian, {
+      ...said,
+      sumber: 'keluarga',
+      peristiwa_id: randomUUID(),
+    })
+    await sendOffice(regency, tarmi, tellKematian, {
+      ...said,
+      sumber: 'kunjungan',
+      peristiwa_id: randomUUID(),
+    })
+  })
+  const owed = await testDb.owner.query(`select periode from susulan where kode_kabkota = '3301'`)
+  assert.deepEqual(owed.rows, [], 'the old regency has paid the quarter of her who is withheld')
+  assert.deepEqual([june.length, june.filter((row) => row.endsWith('000'))], [5, ['Nek Euis 600000']])
+  assert.match(
+    (await take('2027-06', 'dilindungi', ['sudah_keluar'])).join(),
+    /Nek Cucu JANGAN.*untuk bank.*Mei 2027/,
+  )
+  assert.deepEqual(
+    (await readMonth('2027-05')).filter((row) => row.endsWith('000')),
+    whole.filter((row) => !/Cucu|Dedeh/.test(row)),
+    'May’s list still pays; the head’s marks what she has had',
+  )
+  assert.deepEqual((await decide('2027-07')).filter((row) => row.endsWith('600000')).length, 5)
+})
+
+test('a quarter whose only download withheld the row is owed whole, and no late list pays it again', async () => {
+  const family = await createFive(regency, 'Duka', { desil: 1 })
+  await testDb.owner.query(
+    'update individu set nik_bi = sha256(individu_id::text::bytea) where nik_bi is null',
+  )
+  const decide = (periode: string) => playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` })
+  const read = async (periode: string, isi_daftar: string): Promise<string[]> =>
+    (await take(periode, isi_daftar, ['periode', 'jumlah'])).filter((row) => row.includes('Duka'))
+  await decide('2027-10')
+  await reportDeath(regency, family.of('Bapak'))
+  assert.deepEqual(await read('2027-10', 'semua'), [])
+  for (const periode of ['2027-11', '2028-01']) await decide(periode)
+  await read('2028-01', 'semua')
+  assert.deepEqual(
+    [await read('2028-01', 'susulan'), await read('2027-11', 'semua')],
+    [['10', '11', '12'].map((month) => `Ibu Duka 2027-${month} 250000`), []],
+  )
 })
