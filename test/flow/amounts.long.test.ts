@@ -377,6 +377,13 @@ test('a sealed payee’s husband reads what a mover’s reads, and is paid like 
   const assertAlike = async (): Promise<void> =>
     assert.equal(textOf(await readCard('Tono'), ' '), textOf(await readCard('Udin'), ' '))
   await send(regency, 'budi', sealIndividu, { individu_id: individuOf('Tini'), diminta_oleh: 'diri' })
+  const asked = await owner.query(`select individu_id from catatan_bantuan where jenis = 'segel'`)
+  assert.deepEqual(
+    asked.rows,
+    [{ individu_id: individuOf('Tini') }],
+    'the head must ask whether she has left',
+  )
+  assert.match((await ask('hendra', 'GET', '/petugas/catatan_bantuan')).body, /melindungi seorang penerima/)
   const pindah_id = uuidFrom('pindah', 'Umi')
   const move = { kode_kabkota_tujuan: '3301', sekeluarga: false, mulai: '2027-05-20' }
   await record(sendPindah, 'Umi', { ...move, peristiwa_id: pindah_id })

@@ -10,7 +10,11 @@ import { stopWithheld } from '../../core/kabar/withheld.ts'
 import { endHandedPins } from './handed-pins.ts'
 import { isOneHand, noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 import { withScope, SCOPE } from '../../platform/db/scopes.ts'
-import { findChosenPayees, type ChosenPayee } from '../../core/kepesertaan/payee/chosen-payees.ts'
+import {
+  findChosenPayees,
+  findCollected,
+  type ChosenPayee,
+} from '../../core/kepesertaan/payee/chosen-payees.ts'
 
 /** Who asked for a protection, or for its end. The id is that of the act. */
 export interface Asked {
@@ -29,14 +33,15 @@ export async function protectPeople(act: Act, individuIds: readonly string[], as
   if (first === undefined || !isOneHand(act)) return sealAll(act, individuIds, asked)
   const { kode_kabkota } = await findRecord(act, first)
   const before = await findPayees(act, kode_kabkota, individuIds)
+  const hidden = await findHiddenPayees(act, kode_kabkota, individuIds)
   await sealAll(act, individuIds, asked)
-  if (before.size === 0) return
   // safety does not wait, so where another member is paid now, a second human reviews that afterwards
-  const after = await findPayees(act, kode_kabkota, individuIds)
+  const after = before.size === 0 ? before : await findPayees(act, kode_kabkota, individuIds)
   const replaced = [...before].filter(
     ([place, one]) => after.has(place) && after.get(place)?.individu_id !== one.individu_id,
   )
-  for (const individu_id of new Set(replaced.map(([, one]) => one.individu_id)))
+  const unparted = (await findHiddenPayees(act, kode_kabkota, individuIds)).difference(hidden)
+  for (const individu_id of unparted.union(new Set(replaced.map(([, one]) => one.individu_id))))
     await withScope(act, SCOPE.protected, () => noteTindakan(act, 'segel', { individu_id, kode_kabkota }))
 }
 
@@ -51,6 +56,24 @@ function findPayees(
       act,
       kode_kabkota,
       members.flatMap((one) => [one.keluarga_id, one.individu_id]),
+    )
+  })
+}
+
+/** Sealed people whom a decided list pays for members who are not sealed. Only a human can ask whether she still lives with them. */
+function findHiddenPayees(
+  act: Act,
+  kode_kabkota: string,
+  individuIds: readonly string[],
+): Promise<Set<string>> {
+  return withScope(act, SCOPE.protected, async () => {
+    const members = await findCandidates(act, await findCandidacies(act, kode_kabkota, individuIds))
+    const open = members.flatMap((one) => (one.isSealed ? [] : one.keluarga_id))
+    const sealed = members.filter((one) => one.isSealed && open.includes(one.keluarga_id))
+    if (sealed.length === 0) return new Set<string>()
+    const paid = (await findCollected(act, kode_kabkota, open)).filter(({ periode }) => periode !== null)
+    return new Set(
+      sealed.map((one) => one.individu_id).filter((id) => paid.some((one) => one.penerima_id === id)),
     )
   })
 }
