@@ -374,8 +374,13 @@ test('a letter ends the last component too: the place has the lowest amount, and
 })
 
 test('a sealed payee’s husband reads what a mover’s reads, and is paid like him once her parting is confirmed', async () => {
-  const assertAlike = async (): Promise<void> =>
+  const assertAlike = async (): Promise<void> => {
     assert.equal(textOf(await readCard('Tono'), ' '), textOf(await readCard('Udin'), ' '))
+    for (const nama of ['Tono', 'Udin']) {
+      const { body } = await ask('rina', 'GET', `/petugas/keluarga/${individuOf(nama)}?keperluan=dilayani`)
+      assert.match(textOf(body, ' '), /\(PKH\)\s+keluarganya\s+menerima/, `the village, about ${nama}`)
+    }
+  }
   await send(regency, 'budi', sealIndividu, { individu_id: individuOf('Tini'), diminta_oleh: 'diri' })
   const asked = await owner.query(`select individu_id from catatan_bantuan where jenis = 'segel'`)
   assert.deepEqual(

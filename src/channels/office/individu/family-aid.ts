@@ -38,11 +38,13 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
     family,
     all.flatMap(({ penerima_id }) => penerima_id ?? []),
   )
-  const receives = all.filter(({ penerima_id }) => penerima_id === null || known.includes(penerima_id))
+  const plain = all.filter(({ penerima_id }) => penerima_id === null || known.includes(penerima_id))
   const withheld = all
     .map(({ program }) => program)
-    .filter((program) => !receives.some((one) => one.program === program))
+    .filter((program) => !plain.some((one) => one.program === program))
   const isNeighbour = NEIGHBOURS.includes(act.actor.peran)
+  // a mover's family keeps its place, so to the village a sealed payee's does too
+  const receives = all.filter((one) => plain.includes(one) || (isNeighbour && holderOf(one) === null))
   const own = [...individuIds, ...keluargaIds]
   const left = receives.filter(({ isFollowed }) => isFollowed && !isNeighbour)
   const ids = [...own, ...left.flatMap((one) => one.keluarga_id ?? [])]
