@@ -112,14 +112,14 @@ test('every parameter of a route and every file of an act is filled, or declared
 test('the mother has a case of every kind that can be about a person; the protected have aid, payments, notices, a disaster, a survey and a visit', async () => {
   const { rows } = await twins.real.testDb.owner.query(
     `select array(select distinct jenis from perkara where individu_id = $1) as kinds,
-       exists (select from kabar where individu_id = $1) and exists (select from bpjs_butir join perkara
+       exists (select 1 from kabar where individu_id = $1) and exists (select 1 from bpjs_butir join perkara
          using (perkara_id, kode_kabkota) where individu_id = $1)
-       and exists (select from penetapan_butir join individu using (individu_id, kode_kabkota)
+       and exists (select 1 from penetapan_butir join individu using (individu_id, kode_kabkota)
          where protection_level = 'tersegel' and nomor is not null)
-       and exists (select from kejadian_orang where segel = 2)
-       and exists (select from survei_jawaban where $1 = any (tautan))
-       and exists (select from temuan join keluarga k using (keluarga_id) where k.segel = 2)
-       and exists (select from pembayaran where segel = 2) as "hasAll"`,
+       and exists (select 1 from kejadian_orang where segel = 2)
+       and exists (select 1 from survei_jawaban where $1 = any (tautan))
+       and exists (select 1 from temuan join keluarga k using (keluarga_id) where k.segel = 2)
+       and exists (select 1 from pembayaran where segel = 2) as "hasAll"`,
     [MOTHER.individu_id],
   )
   const lacking = KINDS.map(({ kind }) => kind.jenis).filter((jenis) => !rows[0].kinds.includes(jenis))
