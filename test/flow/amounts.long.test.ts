@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
 import { createPengesahanTest } from '../support/pengesahan.ts'
 import { createSampleApp } from '../support/citizen-app.ts'
 import { caseWeb } from '../support/case-web.ts'
@@ -48,6 +50,8 @@ import { undoPeristiwa } from '../../src/records/individu/undo-peristiwa.ts'
 import { tellKematian } from '../../src/records/padan/settle-kematian.ts'
 import { voidMisread } from '../../src/core/penduduk/void-misread.ts'
 import { oweAlive } from '../../src/benefits/penetapan/owe-alive.ts'
+import { correctMonth } from '../../src/benefits/penetapan/correct-month.ts'
+import { findBalances } from '../../src/benefits/pembayaran/susulan/balance.ts'
 import { textOf } from '../support/visitor.ts'
 
 const { testDb, regency } = await createPengesahanTest()
@@ -432,6 +436,23 @@ test('"not in school" answers the question, and lowers the amount after a second
 })
 
 const UNLISTED = { terdaftar_sejak: null }
+/** These columns of a download's rows for these payees. */
+async function download(
+  list: Record<'program' | 'periode' | 'isi_daftar', string>,
+  names: readonly string[],
+  columns: readonly string[],
+): Promise<string[]> {
+  const sent = { ...list, peristiwa_id: randomUUID(), bentuk: 'csv' }
+  const taken = await ask('hendra', 'POST', '/api/v1/penerima/takePenerima', sent)
+  assert.equal(taken.statusCode, 200, taken.body)
+  const { body } = await ask('hendra', 'GET', `/petugas/penerima/${sent.peristiwa_id}/daftar.csv`)
+  const rows: Record<string, string>[] = parse(body, { bom: true, columns: true })
+  return rows
+    .filter((row) => names.includes(row['nama_lengkap'] ?? ''))
+    .map((row) => ['nama_lengkap', ...columns].map((name) => row[name]).join(' '))
+    .toSorted()
+}
+
 const nik = (n: number) => ({ nik: `32010155039000${n}` })
 
 test('no amount or payee changes by what one officer does in a roundabout way', async (t) => {
@@ -566,6 +587,63 @@ test('a pupil’s own place outlasts a move, a wrong death and one officer’s w
   await writeLists(regency, '3301')
   await assertPaid('2028-07', { Dodi: 450, Dara: 450, Edo: 450, Evi: 225 }, 'PIP')
   assert.ok((await listTold('2028-07', 'turun')).includes('Evi'))
+})
+
+async function correct(periode: string): Promise<void> {
+  const input = { periode, kabkota_daftar: '3201', sebab_perbaikan: 'Desilnya keliru.', dasar: 'SK 9/2028' }
+  const peristiwa_id = randomUUID()
+  for (const who of ['ratna', 'lestari'] as const)
+    await send(regency, who, correctMonth, { ...input, peristiwa_id })
+  await writeLists(regency)
+}
+
+const joinFamily = (nama: string, n: number, mulai: string) =>
+  record(joinKeluarga, nama, { nomor_anggota: nik(n).nik, hubungan_keluarga: HUBUNGAN.lainnya, mulai })
+
+test('a correction neither pays a rise twice nor takes a month away', async (t) => {
+  const unschooled = { tanggal_lahir: '2018-05-01' }
+  await createFamilies([
+    { Nani: { ...ADULT, ...nik(31) }, Nino: TODDLER, Nanda: unschooled },
+    { Lilis: { ...ADULT, ...nik(32) }, Leo: TODDLER, Lia: unschooled },
+    { Pipit: { ...ELDER, ...nik(33) } },
+    { Imas: { ...ELDER, ...nik(34) } },
+    { Hasan: { ...ELDER, ...nik(35) } },
+  ])
+  await decide('2028-09')
+  await record(recordSekolah, 'Nanda', { kelas_sekolah: 5, mulai: '2028-09-20' })
+  await decide('2028-10')
+  const mulai = '2028-10-15'
+  await joinFamily('Imas', 35, mulai)
+  await confirmChanges(regency)
+  await record(recordSekolah, 'Lia', { kelas_sekolah: 5, mulai })
+  const pindah_id = uuidFrom('pindah', 'Pipit')
+  const move = { peristiwa_id: pindah_id, kode_kabkota_tujuan: '3301', sekeluarga: true, mulai }
+  await record(sendPindah, 'Pipit', move)
+  const welcome = { pindah_id, setuju: true, kode_desa: '3301012001', bukti }
+  await sendOffice(regency, tarno, answerPindah, { ...welcome, peristiwa_id: uuidFrom(pindah_id) })
+  await runPindah(regency.setara, actor('sistem'))
+  await correct('2028-10')
+  const risen = ['Lilis', 'Nani']
+  const assertQuarter = async (periode: string): Promise<void> =>
+    assert.deepEqual(
+      await download({ program: 'PKH', periode, isi_daftar: 'semua' }, risen, ['jumlah_tahap']),
+      ['Lilis 750000', 'Nani 750000'],
+    )
+  await t.test('the quarter has not gone out', () => assertQuarter('2028-10.1'))
+  await confirmChanges(regency)
+  await correct('2028-10')
+  await t.test('the quarter has gone out', () => assertQuarter('2028-10.2'))
+  await t.test('the rise of the whole quarter comes on top, once', async () => {
+    const list = { program: 'PKH', periode: '2028-10.2', isi_daftar: 'susulan' }
+    assert.deepEqual(await download(list, risen, ['jumlah']), ['Lilis 225000', 'Nani 225000'])
+    const ids = risen.map((nama) => uuidFrom('keluarga', nama))
+    const asked = { kode_kabkota: '3201', ids, months: ['2028-10'], program: 'PKH' }
+    const balances = await act(regency, 'hendra', (own) => findBalances(own, asked))
+    assert.deepEqual(
+      balances.map(({ owed }) => owed),
+      [975_000, 975_000],
+    )
+  })
 })
 
 test('each notice fits in one SMS in every language', () => {

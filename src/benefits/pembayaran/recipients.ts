@@ -16,7 +16,7 @@ import { type HandoverCells, handoverOf } from './handover.ts'
 import type { Withheld } from './withhold.ts'
 import { type ArrearsList, isArrearsList } from './susulan/susulan-store.ts'
 import { findArrearsWritten, countArrears } from './susulan/arrears-list.ts'
-import { findInstalments } from './period-price.ts'
+import { findInstalments } from '../penetapan/period-price.ts'
 
 /** Which list: who gets a programme in a decided month, or by its correction, in a region. `perubahan`: only what differs from the list before. */
 export interface ListAsk {

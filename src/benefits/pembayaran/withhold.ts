@@ -9,7 +9,6 @@ import {
   placesSql,
 } from '../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
-import { openAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { doubtedSql, findDeadElsewhere } from '../../core/kepesertaan/payee/dead-or-young.ts'
 import {
@@ -26,6 +25,7 @@ import { withPlan } from '../../platform/db/plans.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findRecordBulk } from '../../records/individu/open-person.ts'
 import { openLedger } from '../penetapan/book-list.ts'
+import { markTopUps, pricePeriod } from '../penetapan/period-price.ts'
 import type { Download } from './download-store.ts'
 import { findCarried } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
@@ -251,12 +251,12 @@ async function findCarriedIds(act: Act, part: Part, history: readonly Entry[]): 
 async function oweMonth(act: Act, { periode, berkas_id }: Part, places: readonly Entry[]): Promise<void> {
   await oweArrears(
     act,
-    places.map((place) => ({
+    (await markTopUps(act, places)).map((place) => ({
       ...place,
       periode,
       sebab: 'ditahan',
       dasar_id: berkas_id,
-      nilai: place.nilai_enc && openAmount(act, place, place.nilai_enc),
+      nilai: place.nilai_enc && (pricePeriod(act, [place], listPeriod(place.program, monthOf(periode))) ?? 0),
     })),
   )
 }

@@ -3,6 +3,8 @@ import { findHeirs, type Judged } from './judge-places.ts'
 import { priceOf, SEMBAKO } from './price.ts'
 import { type Debt, familiesOf, isAdult, membersOf, noteFault, type Place, type Story } from './story.ts'
 
+const QUARTER_MONTHS = 3
+
 /** Each owed month is on one list of arrears, as soon as somebody can be paid, and nothing else is. */
 export function judgeArrears({ story, periode, arrears }: Judged): void {
   for (const place of story.places) {
@@ -42,11 +44,15 @@ export function judgeArrears({ story, periode, arrears }: Judged): void {
   story.debts = [...open]
 }
 
-/** What this month would have paid more, had the head confirmed in time. */
-export function oweRises(story: Story, periode: string): void {
+/** What the quarter would have paid more, had the head confirmed in time. Only a place's first month in it sets its price. */
+export function oweRises(story: Story, periode: string, before: readonly Place[]): void {
+  const priced = before.filter(
+    (one) => one.program === 'PKH' && quarterOf(one.periode) === quarterOf(periode),
+  )
   for (const place of story.places.filter(({ program }) => program === 'PKH')) {
+    if (priced.some(({ members }) => members.some((one) => place.members.includes(one)))) continue
     const rise = priceOf(periode, membersOf(story, place.family)) - (place.jumlah ?? Infinity)
-    if (rise > 0) story.debts.push({ place, periode, rise, waitsSince: periode })
+    if (rise > 0) story.debts.push({ place, periode, rise: rise * QUARTER_MONTHS, waitsSince: periode })
   }
   for (const family of familiesOf(story)) if (family.isNew) family.waitsSince ??= periode
 }
@@ -69,7 +75,7 @@ export function oweSplits({ story, hasMinistry }: Judged, before: readonly Place
 }
 
 function quarterOf(periode: string): string {
-  return `${periode.slice(0, 4)} ${Math.ceil(Number(periode.slice(5)) / 3)}`
+  return `${periode.slice(0, 4)} ${Math.ceil(Number(periode.slice(5)) / QUARTER_MONTHS)}`
 }
 
 /** PKH pays a quarter once and whole, from any list of it. */

@@ -188,7 +188,7 @@ function judgeStory(judged: Judged): void {
     family.claims = new Set([...held, ...(story.verdict === 'confirm' ? [] : family.claims)])
   }
   resetPeople(story, today)
-  if (story.verdict !== 'confirm') oweRises(story, periode)
+  if (story.verdict !== 'confirm') oweRises(story, periode, before)
   judgeLists(judged)
   if (isSame && story.faults.length === 0) story.diary.pop()
 }

@@ -8,7 +8,7 @@ import { findLastRound } from './arrears-list.ts'
 import { type Claim, settleClaims } from './claims.ts'
 import type { Priced } from './settle.ts'
 import { type StoredArrear, findArrears } from './susulan-store.ts'
-import { entryIn, pricePeriod } from '../period-price.ts'
+import { entryIn, markTopUps, pricePeriod } from '../../penetapan/period-price.ts'
 
 /**
  * One place in one period of its programme, in rupiah: owed + excess = paid − returned + outstanding + cancelled.
@@ -58,7 +58,7 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
   const owed = Map.groupBy(arrears, placeOf)
   const histories = Map.groupBy(entries, placeOf)
   const lines: Line[][] = []
-  for (const [program, own] of Map.groupBy(entries, (one) => one.program)) {
+  for (const [program, own] of Map.groupBy(await markTopUps(act, entries), (one) => one.program)) {
     const last = (await findLastRound(act, { kode_kabkota, program })) ?? ''
     for (const [place, history] of Map.groupBy(own, placeOf)) {
       const late = owed.get(place) ?? []

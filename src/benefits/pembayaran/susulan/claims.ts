@@ -11,7 +11,7 @@ import { FAILED } from '../keadaan.ts'
 import type { Payee } from './susulan-store.ts'
 import { findPeriodStates } from './whole-period.ts'
 import { type Priced, type Report, type Settled, settle, isAbout, isSince } from './settle.ts'
-import { findHistories, pricePeriod } from '../period-price.ts'
+import { findHistories, pricePeriod } from '../../penetapan/period-price.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 
 /** A month that a place is owed, with what was reported about its payment. */

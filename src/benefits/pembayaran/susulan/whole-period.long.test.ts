@@ -71,7 +71,7 @@ test('a sealed mother gets her child’s quarter at once, and the child hears wh
   assert.deepEqual(rows, [{ n: 2 }, { n: 2 }])
 })
 
-test('each list of a quarter pays the price of its first month, as the balance does; a rise that waited comes on top', async () => {
+test('each list of a quarter pays the price of its first month, as the balance does; a later rise counts from the next', async () => {
   const family = await createFive(regency, 'Naik', { desil: 1 })
   await testDb.owner.query(
     'update individu set nik_bi = sha256(individu_id::text::bytea) where nik_bi is null',
@@ -99,10 +99,10 @@ test('each list of a quarter pays the price of its first month, as the balance d
     (await take(periode, 'semua', ['jumlah', 'jumlah_tahap'])).find((row) => row.includes('Naik'))
   assert.equal(await readAmounts('2027-03'), 'Bapak Naik 3900000 750000')
   assert.equal(await readAmounts('2027-01'), 'Bapak Naik 3000000 750000')
-  assert.deepEqual(await take('2027-03', 'susulan', ['jumlah']), ['Bapak Naik 75000'])
+  assert.deepEqual(await take('2027-03', 'susulan', ['jumlah']), [])
   const asked = { kode_kabkota: '3201', ids: [family.keluarga_id], months: ['2027-03'], program: 'PKH' }
   const [balance] = await act(regency, 'hendra', (own) => findBalances(own, asked))
-  assert.equal(balance?.owed, 750_000 + 75_000)
+  assert.equal(balance?.owed, 750_000)
   await decide('2027-04')
   assert.equal(await readAmounts('2027-04'), 'Bapak Naik 3900000 975000')
 })

@@ -7,9 +7,12 @@ import { sealAmount, openAmount, type Valued } from '../../../core/kepesertaan/h
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { enqueueComparison } from '../../../core/penduduk/ubahan/ubahan.ts'
 import type { Shown } from './shown-store.ts'
-import { findEntries, type Entry } from '../../../core/kepesertaan/hak/entries.ts'
+import { type Cut, type Entry, lineIn } from '../../../core/kepesertaan/hak/entries.ts'
+import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { findHistories, findTopUps, isFirstMonth, pricePeriod } from '../period-price.ts'
 import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import { listOwedMonths, listMonths } from '../owed-months.ts'
+import { listOwedMonths, listMonths, listPeriod } from '../owed-months.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 
 /** Keeps what this list does not give because these differences wait, and has them shown to a second officer. */
@@ -22,7 +25,10 @@ export async function recordHeldBack(
   const rows = differences.flatMap(({ group, effects }) =>
     effects.flatMap((effect) => {
       const { program, before, after } = effect
-      const [asal_id, rise, holder] = [after?.asal_id ?? null, riseOf(effect), before ?? after]
+      // a family that only waiting members keep alive is its own origin (held-heirs.ts)
+      const isHeir = !before && after?.place === 'dapat' && effect.id === after.keluarga_id
+      const asal_id = isHeir ? effect.id : (after?.asal_id ?? null)
+      const [rise, holder] = [riseOf(effect), before ?? after]
       if (!holder || !after || (asal_id === null && rise === 0)) return []
       const place = { keluarga_id: holder.keluarga_id, individu_id: holder.individu_id, program, periode }
       const nilai_enc = asal_id === null ? sealAmount(act, place, after.nilai) : null
@@ -33,38 +39,56 @@ export async function recordHeldBack(
   await enqueueComparison(act, kode_kabkota, 'all')
 }
 
-/** Backdates a confirmed note: each month that held a higher amount back is owed it, up to the rise that was confirmed. */
+/**
+ * Backdates a confirmed note. A list that held a higher amount back in the month that prices a quarter or year owes the
+ * difference for all of it, up to the rise that was confirmed. In a later month the rise would have paid nothing.
+ */
 export async function oweHeldBack(
   act: Act,
   kode_kabkota: string,
   { changes, effects }: Shown,
 ): Promise<void> {
   const rises = effects.filter((effect) => riseOf(effect) > 0)
-  // not the note: changes that are opened again get another
-  const dasar_id = changes[0]?.ubahan_id
-  if (rises.length === 0 || !dasar_id) return
+  if (rises.length === 0) return
   const { rows } = await sql<Valued & { nilai_enc: Buffer }>`
     select program, periode, keluarga_id, individu_id, nilai_enc from ubahan_tahan
     where ubahan_id = any (${changes.map(({ ubahan_id }) => ubahan_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}
       and nilai_enc is not null order by periode desc`.execute(act.tx)
-  const entries = await findEntries(
-    act,
-    kode_kabkota,
-    rows.map(({ keluarga_id }) => keluarga_id),
-  )
-  const owed = rows.flatMap((row): Owed[] => {
+  const seen = new Set<string>()
+  for (const row of rows) {
     const { program, periode, keluarga_id, individu_id } = row
     const effect = rises.find((one) => one.program === program && [keluarga_id, individu_id].includes(one.id))
-    const cut = entries.filter((one) => one.program === program && one.periode <= periode)
-    const newest = new Map(cut.map((one) => [one.tempat_id, one]))
-    const place = [...newest.values()].find((one) => one.berjalan && one.individu_id === individu_id)
-    if (!effect || !place) return []
-    // the list may have paid more than the rule gave
-    const unpaid = openAmount(act, row, row.nilai_enc) - (worthOf(act, place) ?? 0)
-    const nilai = Math.min(unpaid, riseOf(effect))
-    return nilai > 0 ? [{ ...place, periode, sebab: 'disetujui', dasar_id, nilai }] : []
+    // a correction replaces what its month held back
+    const key = `${program} ${effect?.id} ${monthOf(periode)}`
+    if (!effect || seen.has(key)) continue
+    seen.add(key)
+    await oweRise(act, { ...row, kode_kabkota }, openAmount(act, row, row.nilai_enc), riseOf(effect))
+  }
+}
+
+/** `rate`: what the list would have given. */
+async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number): Promise<void> {
+  const history = [...(await findHistories(act, held, [held])).values()].find((own) => {
+    const line = lineIn(own, held)
+    return line?.individu_id === held.individu_id
   })
-  await oweArrears(act, owed)
+  const place = history?.at(-1)
+  const [round, next] = (await findRounds(act, held)).filter(({ periode }) => periode >= held.periode)
+  if (!history || !place || !round) return
+  const topUps = (await findTopUps(act, [place])).filter(({ program }) => program === held.program)
+  // a list also prices the months after it that nobody decided
+  const inForce = new Set([monthOf(held.periode), ...listMonths(held.periode, (next ?? round).periode)])
+  for (const periode of inForce) {
+    if (!(await isFirstMonth(act, history, periode))) continue
+    const period = listPeriod(held.program, periode)
+    // the list may have paid more than the rule gave, and changes that were opened again are confirmed again
+    const paid =
+      (pricePeriod(act, history, period) ?? 0) +
+      sumBy(topUps, (one) => (one.periode === periode ? one.rise : 0))
+    const nilai = Math.min(rate - paid, most) * period.length
+    if (nilai > 0)
+      await oweArrears(act, [{ ...place, periode, sebab: 'disetujui', dasar_id: round.tanda, nilai }])
+  }
 }
 
 /** Backdates the places that this list gives to confirmed splits. What the old family was paid meanwhile offsets nothing. */
@@ -73,7 +97,7 @@ export async function oweHeldSplits(act: Act, { kode_kabkota, periode }: Scope):
     select h.*, t.periode as dari, t.ubahan_id as dasar_id from ubahan_tahan t
     join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota and u.pemutus_id is not null
     join hak h on h.keluarga_id = t.keluarga_id and h.program = t.program and h.kode_kabkota = t.kode_kabkota
-    where t.kode_kabkota = ${kode_kabkota} and t.asal_id is not null
+    where t.kode_kabkota = ${kode_kabkota} and t.asal_id <> t.keluarga_id
       and h.periode = ${periode} and h.sebab = 'pecah' order by t.periode`.execute(act.tx)
   const owed = rows.flatMap((place) =>
     listOwedMonths(place.program, listMonths(place.dari, periode), [monthOf(periode)])
@@ -89,5 +113,5 @@ export function heldSplitsSql({ kode_kabkota, lalu, daerah }: Scope): RawBuilder
   return sql`
     select t.keluarga_id, t.asal_id, t.kode_kabkota from ubahan_tahan t
     join fakta_keluarga k on k.keluarga_id = t.keluarga_id and k.kode_kabkota = t.kode_kabkota
-    where t.kode_kabkota = ${kode_kabkota} and t.program = ${daerah} and t.periode = ${lalu} and t.asal_id is not null`
+    where t.kode_kabkota = ${kode_kabkota} and t.program = ${daerah} and t.periode = ${lalu} and t.asal_id <> t.keluarga_id`
 }

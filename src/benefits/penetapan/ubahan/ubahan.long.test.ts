@@ -212,14 +212,14 @@ test('no author confirms, in the act or in the database', async () => {
   await assert.rejects(direct(testDb, actor('budi'), [[settle]]), /ubahan_dua_orang/)
 })
 
-test('of two confirmations at once one counts, and the month that waited is owed the rise once', async () => {
+test('of two confirmations at once one counts, and a rise that waited late in its quarter is no arrear', async () => {
   const answers = await Promise.all(
     [1, 2].map(() => call('hendra', 'catatan_bantuan/confirmCatatan', chosen('Hamil'))),
   )
   assert.equal(answers.filter(({ statusCode }) => statusCode === 200).length, 1)
   await noteChanges(regency)
   await noteChanges(regency)
-  assert.deepEqual(await listAmounts('susulan'), ['2026-12 3000000'])
+  assert.deepEqual(await listAmounts('susulan'), [])
 })
 
 test('a refusal keeps the hold until the facts are repaired, and a mistaken one can be confirmed', async () => {
