@@ -630,6 +630,20 @@ test('a correction neither pays a rise twice nor takes a month away', async (t) 
       ['Lilis 750000', 'Nani 750000'],
     )
   await t.test('the quarter has not gone out', () => assertQuarter('2028-10.1'))
+  await t.test('only the correction is downloaded', async () => {
+    const ended = ['Imas', 'Pipit']
+    const sembako = (periode: string, isi_daftar: string) =>
+      download({ program: 'BPNT', periode, isi_daftar }, ended, ['jumlah'])
+    assert.deepEqual(await sembako('2028-10.1', 'semua'), ['Imas ', 'Pipit '])
+    const { rows } = await owner.query(
+      `select program, periode from susulan where individu_id = any ($1) order by 1`,
+      [ended.map(individuOf)],
+    )
+    const month = { program: 'BPNT', periode: '2028-10' }
+    assert.deepEqual(rows, [month, month], 'PKH is paid by the new regency, and with the new family')
+    assert.deepEqual(await sembako('2028-10', 'semua'), ['Imas ', 'Pipit '])
+    assert.deepEqual(await sembako('2028-10.1', 'susulan'), ['Imas 150000', 'Pipit 150000'])
+  })
   await confirmChanges(regency)
   await correct('2028-10')
   await t.test('the quarter has gone out', () => assertQuarter('2028-10.2'))

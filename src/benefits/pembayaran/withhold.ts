@@ -25,6 +25,7 @@ import { withPlan } from '../../platform/db/plans.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findRecordBulk } from '../../records/individu/open-person.ts'
 import { openLedger } from '../penetapan/book-list.ts'
+import { oweEnded } from '../penetapan/owe-ended.ts'
 import { markTopUps, pricePeriod } from '../penetapan/period-price.ts'
 import type { Download } from './download-store.ts'
 import { findCarried } from './earlier-lists.ts'
@@ -54,6 +55,7 @@ export async function withhold(
   apart: ReadonlyMap<string, Download>,
 ): Promise<Map<string, Withheld>> {
   await lockWithholding(act, part)
+  await oweEnded(act, part, (entries) => findCarriedIds(act, part, entries))
   const owed = await findOwed(act, part)
   const withheld = new Map(owed.map((place) => [holderIn(part, place), { isCarried: false }]))
   const { places, history } = await findUnpayablePlaces(act, part, doubts)
