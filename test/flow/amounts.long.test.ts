@@ -660,6 +660,29 @@ test('a correction neither pays a rise twice nor takes a month away', async (t) 
   })
 })
 
+test('an heir whose joining waited gets the place, and the months that it waited', async () => {
+  await createFamilies([
+    { Murni: { ...ELDER, ...nik(41) } },
+    { Mega: { ...ADULT, ...nik(42), ...UNLISTED }, Miko: { ...PUPIL, ...UNLISTED } },
+  ])
+  await decide('2028-11')
+  await joinFamily('Mega', 41, '2028-11-20')
+  const death = { individu_id: individuOf('Murni'), arah: 'meninggal', bukti }
+  await send(regency, 'rina', tellKematian, { ...death, sumber: 'keluarga' })
+  await send(regency, 'asep', tellKematian, { ...death, sumber: 'desa' })
+  await decide('2028-12')
+  await decide('2029-01')
+  await assertPaid('2029-01', { Murni: undefined, Mega: undefined })
+  await confirmChanges(regency)
+  await decide('2029-02')
+  await assertPaid('2029-02', { Mega: 900 })
+  await decide('2029-03')
+  const owed = (program: string) =>
+    download({ program, periode: '2029-03', isi_daftar: 'susulan' }, ['Mega'], ['periode', 'jumlah'])
+  assert.deepEqual(await owed('BPNT'), ['Mega 2028-12 150000', 'Mega 2029-01 150000'])
+  assert.deepEqual(await owed('PKH'), [], 'a list of each quarter has the place')
+})
+
 test('each notice fits in one SMS in every language', () => {
   for (const bahasa of BAHASA)
     for (const text of Object.values(wordsIn(bahasa).kabarNilai))

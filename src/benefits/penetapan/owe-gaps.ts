@@ -14,6 +14,7 @@ import { openLedger } from './book-list.ts'
 import { listMonths, listOwedMonths } from './owed-months.ts'
 import { findDebts, oweDebt } from './owe-debt.ts'
 import { oweHeldSplits } from './ubahan/held-back.ts'
+import { oweHeldHeirs } from './ubahan/held-heirs.ts'
 import { findUnmerged, findLostByMerge } from './unmerged.ts'
 
 /**
@@ -38,6 +39,7 @@ export function oweGaps(act: Act, scope: Scope): Promise<void> {
       }
     }
     await oweHeldSplits(act, scope)
+    await oweHeldHeirs(act, scope)
     for (const debt of await findLostByMerge(act, scope, await findUnmerged(act, scope)))
       await oweDebt(act, debt)
     for (const debt of await findDebts(act, kode_kabkota, sql`u.sampai is null and ${isOwn}`)) {

@@ -13,6 +13,7 @@ import type { Listed } from './programs.ts'
 import type { Scope } from './scope.ts'
 import { findDepartures, type Departure } from './find-departures.ts'
 import { findUnmerged, findLostByMerge } from './unmerged.ts'
+import { findConfirmedHeirs } from './ubahan/held-heirs.ts'
 import { DTKS } from './rule.ts'
 import type { Mark } from '../../core/penduduk/ubahan/ubahan.ts'
 
@@ -31,7 +32,7 @@ interface Loose extends Place {
   alasan: string | null
 }
 
-/** A row of `fakta_program`: the holder `id` gets a place. `pecah`: a new one, by a split; `pulih`: one that a merge took. */
+/** A row of `fakta_program`: the holder `id` gets a place. `pecah`: a new one, by a split; `pulih`: one that a merge took, or whose heir waited. */
 interface Transfer extends Pick<Loose, 'program' | 'dari'>, Partial<Pick<Loose, 'pecah' | 'alasan'>> {
   id: string
   hal: Loose['hal'] | 'pecah' | 'pulih'
@@ -68,6 +69,7 @@ export async function transferPlaces(
       return { program, id, dari, hal: 'pulih', asal_id: heirs.get(`${program} ${takenBy}`) ?? takenBy }
     },
   )
+  const inherited = await returnToHeirs(act, scope, programs)
   const known = await findListedFamilies(
     act,
     scope,
@@ -75,7 +77,7 @@ export async function transferPlaces(
   )
   // who is without a family again after an unmerge has not split off
   for (const { individu_id } of unmerged) known.add(individu_id)
-  const served = new Set(moved.map(({ program, id }) => `${program} ${id}`))
+  const served = new Set([...moved, ...inherited].map(({ program, id }) => `${program} ${id}`))
   const parts = Map.groupBy(departures, ({ asal_id }) => asal_id)
   const split = left
     .filter(({ program }) => programs.some(({ rule }) => rule.program === program && !rule.isPersonal))
@@ -85,13 +87,36 @@ export async function transferPlaces(
         .filter((id) => !known.has(id) && !served.has(`${program} ${id}`))
         .map((id): Transfer => ({ program, id, dari, hal: 'pecah', asal_id, pecah: true })),
     )
-  const rows = [...moved, ...returned, ...split].map((one) => ({
+  const rows = [...moved, ...returned, ...inherited, ...split].map((one) => ({
     pecah: null,
     alasan: null,
     ...one,
     kode_kabkota,
   }))
   await insertRows(act.tx, 'fakta_program', rows)
+}
+
+async function returnToHeirs(
+  act: Pick<Act, 'tx'>,
+  scope: Scope,
+  programs: readonly Listed[],
+): Promise<Transfer[]> {
+  const heirs = (await findConfirmedHeirs(act, scope)).filter(({ program }) =>
+    programs.some(({ rule }) => rule.program === program && !rule.isPersonal),
+  )
+  if (!scope.daerah)
+    await listPayees(
+      act,
+      scope,
+      heirs.map(({ keluarga_id }) => keluarga_id),
+    )
+  return heirs.map(({ program, keluarga_id, periode }) => ({
+    program,
+    id: keluarga_id,
+    dari: monthOf(periode),
+    hal: 'pulih',
+    asal_id: null,
+  }))
 }
 
 async function findPlacesLeft(

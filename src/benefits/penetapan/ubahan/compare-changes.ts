@@ -9,6 +9,7 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { type Answer, findAnswers } from './answers.ts'
 import { readRegister } from '../read-register.ts'
+import { findHeldHeirs } from './held-heirs.ts'
 import { DTKS } from '../rule.ts'
 
 /** A group whose open changes alter somebody's aid. */
@@ -70,11 +71,13 @@ export async function compareChanges(
   const added = new Set(earlier.people.flatMap(({ individu_id, isAdded }) => (isAdded ? individu_id : [])))
   const carriersOf = ({ members, listed }: Answer): string[] =>
     daerah ? members.filter((id) => !added.has(id)) : listed
+  const heirs = await findHeldHeirs(act, scope)
   const effects: Effect[][] = []
   for (const [n, own] of rules.programs.entries()) {
     const { program, komponen, file } = own.rule
     const per = komponen.length > 0 ? 'tahun' : file.jumlah?.per
     const holders = await findHolders(act, scope, own, ids)
+    for (const one of heirs) if (one.program === program) holders.add(one.keluarga_id)
     if (own.isFirst)
       for (const one of received)
         if (one.program === program) holders.add(one.individu_id ?? one.keluarga_id ?? '')
