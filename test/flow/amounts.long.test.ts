@@ -534,6 +534,9 @@ test('no amount or payee changes by what one officer does in a roundabout way', 
   const page = textOf((await ask('hendra', 'GET', '/petugas/catatan_bantuan')).body, ' ')
   for (const nama of ['Wulan', 'Yuni', 'Bunga']) assert.match(page, new RegExp(`Keluarga ${nama}`))
   assert.match(page, /Cakra/)
+  await t.test('the head reads why a cleared birth date matters', () =>
+    assert.match(page, /Yuni.*bisa tetap dibayar/),
+  )
   await confirmChanges(regency)
   await decide('2028-01')
   await assertPaid('2028-01', { Wulan: 900, Citra: 900, Bambang: 900, Asih: 5400 })

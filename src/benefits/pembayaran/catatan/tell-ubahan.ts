@@ -76,6 +76,7 @@ export async function describeDifferences(
     const reranked = first?.what === 'desil' ? first.jumlah : undefined
     if (act.luar.includes('kementerian') && one.effects.some(isEmptied)) lines.push(say('ubahan.beralih'))
     if (!isHidden && one.effects.some(({ endsHold }) => endsHold)) lines.push(say('ubahan.terjawab'))
+    if (!isHidden && one.effects.some(({ startsHold }) => startsHold)) lines.push(say('ubahan.tak_terjawab'))
     return {
       isHidden,
       reranked,

@@ -20,6 +20,8 @@ export interface Effect {
   after: Standing | null
   /** The rule gives the same, but an amount that a missing fact has held may now fall. */
   endsHold?: true
+  /** The rule gives the same, but a fact that goes missing may hold an amount up. */
+  startsHold?: true
 }
 
 /** One programme's answers without and with the open changes. */
@@ -62,7 +64,7 @@ export function listEffects(trial: Trial): Effect[] {
     if (!hadPlace || !was || !is || was.unanswered.join() === is.unanswered.join()) return []
     // a question that is opened holds an amount up, as one that is answered lets it fall
     return was.unanswered.every((one) => is.unanswered.includes(one))
-      ? effect
+      ? { ...effect, startsHold: true as const }
       : { ...effect, endsHold: true as const }
   })
 }
