@@ -6,7 +6,7 @@ import type { Section } from '../../core/perkara/look.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
-import { formatPenahanan } from '../../records/individu/unpayable-work.ts'
+import { unpayableWork } from '../../records/individu/unpayable-work.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 
 /** For who takes the lists: how many rows the downloads of this month and the last have not paid, and why. */
@@ -16,6 +16,7 @@ export async function lookWithheld(act: Act): Promise<Section[]> {
     where waktu >= ${startOfDate(`${previousPeriode(periodeOf(act.now))}-01`)}
     group by program, periode, sebab, hasil order by periode desc, program, sebab, hasil`.execute(act.tx)
   if (rows.length === 0) return []
+  const { owners, href } = unpayableWork
   return [
     {
       title: say('penahanan.judul'),
@@ -23,7 +24,15 @@ export async function lookWithheld(act: Act): Promise<Section[]> {
       rows: rows.map((row) => [
         `${nameOfProgram(row.program)}, ${formatPeriode(row.periode)}`,
         formatAngka('id', row.jumlah),
-        formatPenahanan(row),
+        `${say(`penahanan.singkat.${row.sebab}`)}, ${say(`penahanan.singkat.${row.hasil}`)}`,
+      ]),
+      ...(owners.includes(act.actor.peran) && { next: { href, text: say('tugas.penahanan') } }),
+    },
+    {
+      title: say('penahanan.arti'),
+      rows: [...new Set(rows.map(({ hasil }) => hasil))].map((hasil) => [
+        say(`penahanan.singkat.${hasil}`),
+        say(`penahanan.hasil.${hasil}`),
       ]),
     },
   ]

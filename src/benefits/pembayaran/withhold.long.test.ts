@@ -139,7 +139,7 @@ test('a child without a guardian is withheld; one officer’s birth date neither
     await pageOf('budi', '/petugas/individu'),
     /Dini .*belum punya wali.*tetap terutang.*Tunjuk wali/,
   )
-  assert.match(await pageOf('agus', '/petugas/penerima'), /November 2026 1 Penerimanya belum 17/)
+  assert.match(await pageOf('agus', '/petugas/penerima'), /November 2026 1 Tanpa wali, ditahan/)
 })
 
 test('who is named must be another living adult, and only a child has a guardian', async () => {
@@ -210,6 +210,10 @@ test('a death between approval and download: never paid twice, never lost', asyn
     await pageOf('hendra', '/petugas/individu'),
     /Ahmad .*tetap terutang.*Bakri .*tidak disusulkan/,
   )
+  const counts = await pageOf('hendra', '/petugas/penerima')
+  assert.equal(counts.match(/tetap terutang/g)?.length, 1)
+  assert.match(counts, /Urus bantuan yang penerimanya/)
+  assert.doesNotMatch(await pageOf('agus', '/petugas/penerima'), /Urus bantuan yang penerimanya/)
 
   await decide('2027-01')
   const { Aminah, Bunga, Dini } = await read('perubahan')
