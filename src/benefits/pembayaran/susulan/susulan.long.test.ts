@@ -14,7 +14,14 @@ import { playMonth, send, writeLists } from '../../../../test/support/ministry.t
 import { createMitra, createMitraApp } from '../../../../test/support/mitra.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { giveOwnTicket } from '../../../../test/support/pelayanan.ts'
-import { actor, appointElsewhere, createRegency, runWithout, DESA } from '../../../../test/support/regency.ts'
+import {
+  act,
+  actor,
+  appointElsewhere,
+  createRegency,
+  runWithout,
+  DESA,
+} from '../../../../test/support/regency.ts'
 import { answerPindah, sendPindah } from '../../../records/individu/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
 import { oweAlive } from '../../penetapan/owe-alive.ts'
@@ -27,6 +34,8 @@ import { recordPembayaran } from '../record-pembayaran.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { tellKematian } from '../../../records/padan/settle-kematian.ts'
 import { joinKeluarga } from '../../../records/individu/change-keluarga.ts'
+import { openAkses } from '../../../records/individu/akses.ts'
+import { issueKartu } from '../../../records/individu/kartu.ts'
 import { nomorSementara } from '../../../core/penduduk/individu.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
 
@@ -389,7 +398,48 @@ test('the family’s adult stands in for a child, and a sealed one only on the h
       .filter((row) => /Joni|Kiki/.test(row))
   assert.deepEqual(await read('semua'), ['Joni, Bu Joni'])
   assert.deepEqual(await read('susulan'), [])
-  assert.deepEqual(await read('susulan_dilindungi'), ['Kiki, Bu Kiki'])
+  assert.deepEqual(
+    await read('susulan_dilindungi'),
+    ['Kiki, Bu Kiki', 'Kiki, Bu Kiki'],
+    'August and September',
+  )
+})
+
+test('a child reads that his aid waits for a guardian, alone or with a sealed adult; a card and a child with an adult do not', async () => {
+  const child = { head: { tanggal_lahir: '2014-04-01' }, program: 'PKH' }
+  const alone = await createFamily(regency, 'Opik', DESA, child)
+  const hidden = await createFamily(regency, 'Pipit', DESA, { ...child, others: ['Bu Pipit'] })
+  const joined = await createFamily(regency, 'Qori', DESA, child)
+  await seal(hidden.others[0]?.individu_id ?? '')
+  await takeAsHead('2027-09', 'semua', 'PKH')
+  const readTop = async ({ individu_id }: typeof alone, isCard = false): Promise<string> => {
+    const asked = {
+      perkara_id: randomUUID(),
+      peristiwa_id: randomUUID(),
+      individu_id,
+      ke: 'diserahkan',
+    } as const
+    const [made] = isCard
+      ? await act(regency, 'rina', (own) => issueKartu.take(own, [asked]))
+      : await act(regency, 'budi', (own) => openAkses.take(own, [{ ...asked, dikenal: 'KTP-nya dilihat.' }]))
+    const { body } = await openCase(app, { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' })
+    return textOf(/<section id="saya".*?<\/section>/s.exec(body)?.[0] ?? assert.fail(), ' ')
+  }
+  const top = await readTop(alone)
+  assert.match(top, /Berikutnya: .*menunggu sampai Dinas Sosial menunjuk wali/)
+  assert.equal(await readTop(hidden), top)
+  assert.doesNotMatch(await readTop(alone, true), /wali/)
+  const aunt = await createFamily(regency, 'Bi Rum', DESA)
+  const { individu_id } = aunt
+  const joining = {
+    nomor_anggota: joined.nik,
+    hubungan_keluarga: 10,
+    mulai: '2027-09-02',
+    bukti: 'Kartunya.',
+  }
+  await send(regency, 'budi', joinKeluarga, { individu_id, ...joining })
+  await confirmNotes(regency)
+  assert.doesNotMatch(await readTop(joined), /wali/)
 })
 
 test('a payment reported by NIK is booked to the family that the list paid, not to her new husband’s', async () => {

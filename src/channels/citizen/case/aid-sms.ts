@@ -48,6 +48,7 @@ export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
   const { next, paid, held, stops } = summary
   const isExplained = held.length + stops.length > 0
   if ('party' in next) said.push(isExplained ? sayOwed(bahasa, next) : sayNext(bahasa, summary))
+  else if (next.about === 'guardian') said.push(sayNext(bahasa, summary))
   else if (!isExplained && paid !== null && paid !== 'unknown') said.push(wordsIn(bahasa).sms.cairBerikut)
   return said.length === 0 ? null : toGsm7([...said, wordsIn(bahasa).sms.cairLagi].join(' '))
 }

@@ -151,6 +151,8 @@ export interface MyAid {
   payments: readonly Payment[]
   /** Who collects the holder's aid; without a name, it is brought home. */
   handover?: { nama: string | null } | undefined
+  /** The holder is a child whose aid is withheld. */
+  isAwaitingGuardian?: boolean
   stops: readonly Stop[]
   turns: readonly Turn[]
 }

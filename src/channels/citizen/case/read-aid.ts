@@ -21,6 +21,7 @@ import { findAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.
 import { listStillOwed, findOwnBalances } from '../../../benefits/pembayaran/susulan/still-owed.ts'
 import type { Payee } from '../../../benefits/pembayaran/susulan/susulan-store.ts'
 import { findKuasaOfRecords } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { isAwaitingGuardian } from '../../../core/kepesertaan/payee/unpayable.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 
 interface Read {
@@ -67,8 +68,10 @@ export async function readMyAid(
     const mayContest = bantuan !== null && shows.includes('contestAid')
     const contestable = mayContest ? await findContestable(act, roots, person.kode_kabkota, bantuan) : []
     const handover = reach === 'person' ? await findHandover(act, tie) : undefined
+    const child = { kode_kabkota: person.kode_kabkota, individuIds: person.records }
+    const isWaiting = reach === 'person' && (await isAwaitingGuardian(act, child))
     return {
-      saya: { ...saya, handover },
+      saya: { ...saya, handover, isAwaitingGuardian: isWaiting },
       bantuan: bantuan && (await addArrears(act, tie, bantuan)),
       contestable,
     }

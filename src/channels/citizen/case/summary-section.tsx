@@ -50,6 +50,7 @@ export function SummarySection({ bahasa, own, saya }: Props) {
       {saya.handover && (
         <p>{saya.handover.nama === null ? kata.diantar : fill(kata.wakil, { nama: saya.handover.nama })}</p>
       )}
+      {saya.isAwaitingGuardian && summary.next.about !== 'guardian' && <p>{kata.tungguWali}</p>}
       {paid && (
         <p>
           <strong>{kata.terakhir}</strong>{' '}
@@ -115,6 +116,8 @@ export function sayNext(bahasa: Bahasa, { next, gets, paid }: Summary): string {
       return fill(kata.keberatan, { tanggal: formatTanggal(bahasa, next.until) })
     case 'reason':
       return kata.tanyaSebab
+    case 'guardian':
+      return kata.tungguWali
     case 'nothing':
       if (!gets?.length) return kata.bolehUsul
       return paid === null ? kata.tanpaTugas : kata.bayarBerikut

@@ -22,6 +22,7 @@ export type Next =
   | ({ about: 'payment'; payment: Payment; party: Party } & Due)
   | { about: 'appeal'; until: string }
   | { about: 'reason' }
+  | { about: 'guardian' }
   | { about: 'nothing' }
 
 export function summarise(saya: MyAid, own: Pick<OwnCase, 'bantuan' | 'forms' | 'contestUntil'>): Summary {
@@ -46,6 +47,7 @@ export function summarise(saya: MyAid, own: Pick<OwnCase, 'bantuan' | 'forms' | 
     ...cases.filter(({ isOwn }) => isOwn),
     ...held.map((one) => awaitPayment(one, 'anda', saya.today)),
     ...(saya.isCard && saya.stops.length > 0 ? [{ about: 'reason' } as const] : []),
+    ...(saya.isAwaitingGuardian ? [{ about: 'guardian' } as const] : []),
     ...cases,
     ...moving.flatMap((one) => {
       const party = KEADAAN[one.keadaan].next

@@ -34,14 +34,16 @@ export interface Penahanan {
   kode_kabkota: string
 }
 
+/** Keeps the rows `p` of `penahanan` whose place runs, and names that payee. */
+const STILL_NAMED = sql`join lateral (
+  select h.individu_id, h.berjalan from hak h
+  where h.tempat_id = p.tempat_id and h.program = p.program and h.kode_kabkota = p.kode_kabkota
+  order by h.periode desc, h.urutan desc limit 1) n on n.berjalan and n.individu_id = p.individu_id`
+
 /** What downloads have found and is still so: the place names that payee, who can't be paid. Each once, oldest first. */
 export async function findUnresolved(act: Act, kode_kabkota: string): Promise<Penahanan[]> {
   const { rows } = await sql<Penahanan>`
-    select distinct on (p.tempat_id, p.program, p.sebab) p.* from penahanan p
-    join lateral (
-      select h.individu_id, h.berjalan from hak h
-      where h.tempat_id = p.tempat_id and h.program = p.program and h.kode_kabkota = p.kode_kabkota
-      order by h.periode desc, h.urutan desc limit 1) n on n.berjalan and n.individu_id = p.individu_id
+    select distinct on (p.tempat_id, p.program, p.sebab) p.* from penahanan p ${STILL_NAMED}
     where p.kode_kabkota = ${kode_kabkota}
     order by p.tempat_id, p.program, p.sebab, p.hasil, p.waktu`.execute(act.tx)
   if (rows.length === 0) return []
@@ -52,4 +54,20 @@ export async function findUnresolved(act: Act, kode_kabkota: string): Promise<Pe
   return rows
     .filter(({ individu_id, sebab }) => (alone.has(individu_id) ? 'anak' : causes.get(individu_id)) === sebab)
     .toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+}
+
+/**
+ * A download has withheld a place that still names this child, and a list could name nobody for him today. A sealed adult
+ * counts as none, so the answer tells nothing of her.
+ */
+export async function isAwaitingGuardian(act: Act, { kode_kabkota, individuIds }: People): Promise<boolean> {
+  const { rows } = await sql<Pick<Penahanan, 'individu_id'>>`
+    select distinct p.individu_id from penahanan p ${STILL_NAMED}
+    where p.kode_kabkota = ${kode_kabkota} and p.individu_id = any (${individuIds}::uuid[])
+      and p.sebab = 'anak' and p.hasil <> 'tetap'`.execute(act.tx)
+  const guardians = await findGuardians(act, {
+    kode_kabkota,
+    individuIds: rows.map((one) => one.individu_id),
+  })
+  return [...guardians.values()].some((one) => one === null || one.byFamily === 'hidden')
 }
