@@ -8,7 +8,14 @@ import { runAsSystem, requireLogged, SISTEM } from '../../../oversight/log/requi
 import type { ListAsk, Written, Recipient } from '../recipients.ts'
 import type { Mark } from '../mark.ts'
 import type { Sending } from '../send-list.ts'
-import { ARREARS_LISTS, type ArrearsList, findBatches, findBatch, recordSent } from './susulan-store.ts'
+import {
+  ARREARS_LISTS,
+  type ArrearsList,
+  findBatches,
+  findBatch,
+  findUnfinished,
+  recordSent,
+} from './susulan-store.ts'
 import { type Payable, findPayable, listOf } from './find-payees.ts'
 import { fillList } from './arrears-list.ts'
 import { findKuasa, type Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
@@ -51,6 +58,9 @@ async function* readRegency(
     and (k.berkas_id is not null or not exists (select e.lewat from susulan_keluar e
       where e.kode_kabkota = ${kode_kabkota} and e.periode = ${taken.periode} and e.berkas_id = ${taken.berkas_id}))`
   const sent: string[] = []
+  const unfinished = (await runAsSystem(deps, (act) => findUnfinished(act, kode_kabkota))).map(
+    (one) => one.berkas_id,
+  )
   for (const ids of await runAsSystem(deps, (act) => findBatches(act, kode_kabkota, isListed))) {
     const payable = await runAsSystem(deps, async (act) =>
       findPayable(act, await findBatch(act, kode_kabkota, ids)),
@@ -60,7 +70,7 @@ async function* readRegency(
     // who collected for somebody before their move does so no longer
     const individuIds = own.flatMap(({ payee }) => (payee.pindah_id === null ? payee.individu_id : []))
     const kuasa = await runAsSystem(deps, (act) => findKuasa(act, { kode_kabkota, individuIds }))
-    const rows = await run((act) => nameRows(act, taken, own, { mark, kuasa }))
+    const rows = await run((act) => nameRows(act, taken, own, { mark, kuasa, unfinished }))
     yield [...rows.values()].toSorted(
       (a, b) => a.acuan.localeCompare(b.acuan) || a.periode.localeCompare(b.periode),
     )
@@ -78,7 +88,11 @@ async function nameRows(
   act: Act,
   taken: Taken,
   arrears: readonly Payable[],
-  { mark, kuasa }: { mark: Mark; kuasa: ReadonlyMap<string, Kuasa> },
+  {
+    mark,
+    kuasa,
+    unfinished,
+  }: { mark: Mark; kuasa: ReadonlyMap<string, Kuasa>; unfinished: readonly string[] },
 ): Promise<Map<string, Recipient>> {
   const ids = arrears.map(({ payee }) => payee.individu_id)
   const facts = await findFaktaPenerima(act, ids)
@@ -91,7 +105,8 @@ async function nameRows(
     const fakta = facts.get(payee.individu_id)
     if (!fakta || !keluar) continue
     const isOut = ![null, taken.berkas_id].includes(keluar.berkas_id)
-    const earlier = say(keluar.lewat === 'susulan' ? 'susulan.keluar.bank' : 'susulan.keluar.kepala')
+    const whose = keluar.lewat === 'susulan' ? 'bank' : 'kepala'
+    const earlier = say(`susulan.keluar.${unfinished.includes(keluar.berkas_id ?? '') ? 'terputus' : whose}`)
     rows.set(susulan_id, {
       acuan: mark.acuanOf(isPersonal ? 'individu' : 'keluarga', holderOf(isPersonal, keluar)),
       perubahan: isOut ? 'tetap' : 'baru',

@@ -126,3 +126,21 @@ export async function recordSent(
   if (others.rows.length > 0) throw new Problem('perkara.berubah')
   return rows.map(({ susulan_id }) => susulan_id)
 }
+
+/**
+ * The downloads of a regency's arrears that have not ended. One that breaks off in a later regency has marked this one's
+ * rows. `isRepeated`: the same list has been sent whole since.
+ */
+export async function findUnfinished(
+  { tx }: Act,
+  kode_kabkota: string,
+): Promise<{ berkas_id: string; isRepeated: boolean }[]> {
+  const { rows } = await sql<{ berkas_id: string; isRepeated: boolean }>`
+    select b.berkas_id, count(w.berkas_id) > 0 as "isRepeated" from penerima_berkas b
+    left join penerima_berkas w on w.kode_kabkota = b.kode_kabkota and w.program = b.program and w.periode = b.periode
+      and w.isi_daftar = b.isi_daftar and w.sidik is not null and w.waktu >= b.waktu
+      and (starts_with(b.wilayah, w.wilayah) or starts_with(b.kode_kabkota, w.wilayah))
+    where b.kode_kabkota = ${kode_kabkota} and b.isi_daftar = any (${ARREARS_LISTS}::text[]) and b.sidik is null
+    group by b.berkas_id`.execute(tx)
+  return rows
+}

@@ -372,14 +372,34 @@ test('a release without arrears reads that a month has gone out as one, and no n
   await assert.rejects(asEarlier(notices), /by zero/)
 })
 
+const UNTAKEN_PKH = /program=PKH&amp;periode=2027-07[^"]*isi_daftar=susulan"/
+
 test('a returned line of PKH is owed for its whole quarter', async () => {
   const row = (await takeAsHead('2027-06', 'semua', 'PKH')).find((one) => one['nama_lengkap'] === 'Bi Ida')
   await reportByNik(`${row?.['nik']},PKH,2027-04,dikembalikan,2027-06-05,`)
   const [, individu_id = ''] = /decideSusulan\?individu_id=([^&]+)/.exec(await readHeads()) ?? []
   assert.equal(await decideOwed(individu_id, '2027-04', 'terutang', 'PKH'), 200)
   await testDb.setJam('2027-07-01T09:00:00+07:00')
-  const months = (await takeAsHead('2027-07', 'susulan', 'PKH')).map((one) => one['periode'])
-  assert.deepEqual(months, ['2027-04', '2027-05', '2027-06'])
+  const { rows } = await testDb.owner.query(`select periode from susulan where individu_id = $1 order by 1`, [
+    individu_id,
+  ])
+  assert.deepEqual(
+    rows.map(({ periode }) => periode),
+    ['2027-04', '2027-05', '2027-06'],
+  )
+})
+
+test('arrears whose download broke off after their regency stay the head’s work, and the next one says so', async () => {
+  await testDb.owner.query('alter table penerima_berkas add constraint crash check (sidik is null) not valid')
+  await assert.rejects(takeAsHead('2027-07', 'susulan', 'PKH'))
+  await testDb.owner.query('alter table penerima_berkas drop constraint crash')
+  const before = await readHeads()
+  const rows = await takeAsHead('2027-07', 'susulan', 'PKH')
+  assert.deepEqual(
+    rows.map((one) => `${one['periode']} ${one['sudah_keluar']?.split('.')[0]}`),
+    ['04', '05', '06'].map((month) => `2027-${month} PERIKSA DAHULU`),
+  )
+  assert.deepEqual([UNTAKEN_PKH.test(before), UNTAKEN_PKH.test(await readHeads())], [true, false])
 })
 
 test('the family’s adult stands in for a child, and a sealed one only on the head’s list', async () => {

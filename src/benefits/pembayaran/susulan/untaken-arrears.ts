@@ -3,7 +3,7 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { monthOf, periodeOf, startOfDate } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { ListAsk } from '../recipients.ts'
-import { IS_UNSENT, findArrears, mayBePayableSql } from './susulan-store.ts'
+import { IS_UNSENT, findArrears, findUnfinished, mayBePayableSql } from './susulan-store.ts'
 import { type Payable, findPayable, listOf } from './find-payees.ts'
 import { findLastRound, isOpenList } from './arrears-list.ts'
 import { sql } from 'kysely'
@@ -12,7 +12,7 @@ import { sql } from 'kysely'
 const MOST = 500
 const DUE_DAYS = 14
 
-/** An arrears list with a row that nobody has downloaded. */
+/** An arrears list with a row that nobody has downloaded to its end. */
 interface Untaken {
   ask: ListAsk
   due: Date
@@ -22,9 +22,14 @@ interface Untaken {
 export async function findUntakenArrears(act: Act): Promise<Untaken[]> {
   const lists: Untaken[] = []
   for (const kode_kabkota of act.actor.peran === 'kepala_opd' ? act.actor.kabkota.split(',') : []) {
-    const which = sql`${IS_UNSENT} and ${await mayBePayableSql(act, kode_kabkota)}`
+    const broken = (await findUnfinished(act, kode_kabkota)).flatMap((one) =>
+      one.isRepeated ? [] : one.berkas_id,
+    )
+    const which = sql`(${IS_UNSENT} or k.berkas_id = any (${broken}::uuid[])) and ${await mayBePayableSql(act, kode_kabkota)}`
     const found = await withPlan(act, 'bulk', () => findArrears(act, kode_kabkota, which, MOST))
-    const payable = await findPayable(act, found)
+    const payable = (await findPayable(act, found)).filter(
+      (one) => !one.keluar?.berkas_id || one.keluar.lewat === listOf(one),
+    )
     const byList = Map.groupBy(payable, (one) => `${one.program} ${listOf(one)} ${one.keluar?.periode}`)
     for (const oldest of [...byList.values()].flatMap((own) => own.slice(0, 1))) {
       const periode = oldest.keluar?.periode ?? (await findOpenName(act, oldest))
