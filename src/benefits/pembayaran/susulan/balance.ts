@@ -78,9 +78,29 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
     claims,
     (one) => `${placeOf(one)} ${listPeriod(one.program, one.periode)[0] ?? one.periode}`,
   )
+  const arrivals = await findArrivals(act, kode_kabkota, entries)
   return [...periods.values()].flatMap(([first, ...more]) =>
-    first ? sumClaims([first, ...more], histories.get(placeOf(first)) ?? []) : [],
+    first
+      ? sumClaims([first, ...more], histories.get(placeOf(first)) ?? [], arrivals.get(placeOf(first)))
+      : [],
   )
+}
+
+/** `terakhir`: the last month that the old regency's list gave the place. */
+type Arrival = Pick<Entry, 'program' | 'tempat_id'> & { terakhir: string }
+
+/** By place. An officer's session can't read the old regency's ledger. */
+async function findArrivals(
+  { tx }: Act,
+  kode_kabkota: string,
+  entries: readonly Entry[],
+): Promise<Map<string, Arrival[]>> {
+  const ids = entries.flatMap(({ sebab, tempat_id }) => (sebab === 'datang' ? tempat_id : []))
+  if (ids.length === 0) return new Map()
+  const { rows } = await sql<Arrival>`
+    select program, tempat_id, left(terakhir, 7) as terakhir from pindah_program
+    where kode_kabkota = ${kode_kabkota} and tempat_id = any (${ids}::uuid[])`.execute(tx)
+  return Map.groupBy(rows, placeOf)
 }
 
 type Line = Omit<Priced, 'owed'>
@@ -118,10 +138,15 @@ function listLines(
 }
 
 /** Within a place's period, what was paid too much for one claim makes up for another. Never between places or periods. */
-function sumClaims(claims: [Claim, ...Claim[]], history: readonly Entry[]): Balance {
+function sumClaims(
+  claims: [Claim, ...Claim[]],
+  history: readonly Entry[],
+  arrivals: readonly Arrival[] = [],
+): Balance {
   const [{ program, periode }] = claims
   const lined = claims.flatMap((one) => (one.isLine ? one.periode : []))
-  const due = claims.filter((one) => one.isLine || one.tambahan || !lined.includes(one.periode))
+  const isDueHere = !isOldRegencys(claims, history, arrivals)
+  const due = claims.filter((one) => (one.isLine ? isDueHere : one.tambahan || !lined.includes(one.periode)))
   const isKnown = due.every((one) => one.owed !== null)
   // a part that is issued again is no new debt
   const owed = sumBy(due, (one) => (one.tambahan && one.sebab === 'gagal' ? 0 : (one.owed ?? 0)))
@@ -143,4 +168,16 @@ function sumClaims(claims: [Claim, ...Claim[]], history: readonly Entry[]): Bala
     outstanding: isKnown ? Math.max(rest, 0) : null,
     cancelled,
   }
+}
+
+/** A period belongs to the regency whose list had it first. A report here shows that this one's list has paid it after all. */
+function isOldRegencys(
+  claims: [Claim, ...Claim[]],
+  history: readonly Entry[],
+  arrivals: readonly Arrival[],
+): boolean {
+  if (claims.some((one) => !one.tambahan && (one.paid > 0 || one.surplus > 0 || one.failure))) return false
+  const period = listPeriod(claims[0].program, claims[0].periode)
+  const first = period.find((month) => entryIn(history, month)) ?? ''
+  return arrivals.some(({ terakhir }) => period.includes(terakhir) && terakhir < first)
 }

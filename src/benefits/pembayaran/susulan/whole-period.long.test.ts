@@ -203,6 +203,12 @@ test('a quarter has its amount under one reference and on one list, across a mar
   })
   const owed = await testDb.owner.query(`select periode from susulan where kode_kabkota = '3301'`)
   assert.deepEqual(owed.rows, [], 'the old regency has paid the quarter of her who is withheld')
+  const there = { kode_kabkota: '3301', ids: arrived.slice(1), program: 'PKH' }
+  const readOwed = async (month: string): Promise<unknown[]> =>
+    (await act(regency, tarno, (own) => findBalances(own, { ...there, months: [month] }))).map(
+      (one) => one.outstanding,
+    )
+  assert.deepEqual(await readOwed('2027-06'), [0], 'nor does the new one owe that of her who lives')
   assert.deepEqual([june.length, june.filter((row) => row.endsWith('000'))], [5, ['Nek Euis 600000']])
   assert.match(
     (await take('2027-06', 'dilindungi', ['sudah_keluar'])).join(),
@@ -214,6 +220,7 @@ test('a quarter has its amount under one reference and on one list, across a mar
     'May’s list still pays; the head’s marks what she has had',
   )
   assert.deepEqual((await decide('2027-07')).filter((row) => row.endsWith('600000')).length, 5)
+  assert.deepEqual(await readOwed('2027-07'), [600_000])
 })
 
 test('a quarter whose only download withheld the row is owed whole, and no late list pays it again', async () => {
