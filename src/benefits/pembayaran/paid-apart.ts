@@ -16,12 +16,26 @@ export async function findPaidApart(
   act: Act,
   part: Part,
   held: readonly string[],
-): Promise<Map<string, Download>> {
+): Promise<Map<string, Carrier>> {
+  return new Map([...(await findCarriers(act, part, held))].filter(([, { isApart }]) => isApart))
+}
+
+/** The first download that had a place's quarter or year. */
+interface Carrier extends Download {
+  isApart: boolean
+}
+
+/** By holder on this list, at least of those asked for. Empty for a programme that pays by the month. */
+export async function findCarriers(
+  act: Act,
+  part: Part,
+  held: readonly string[],
+): Promise<Map<string, Carrier>> {
   const { kode_kabkota, program } = part
-  const apart = new Map<string, Download>()
+  const carriers = new Map<string, Carrier>()
   const [first, ...later] = listPeriod(program, monthOf(part.periode))
   const periode = later.at(-1)
-  if (!first || !periode) return apart
+  if (!first || !periode) return carriers
   const isPersonal = FOR_PEOPLE.includes(program)
   const downloads = await findDownloads(act, { kode_kabkota, program, periode }, first)
   const heads = new Set([...held, ...downloads.flatMap(({ tempat }) => tempat ?? [])])
@@ -42,10 +56,20 @@ export async function findPaidApart(
       return isHeads(one) === (one.tempat ?? []).includes(id)
     })
     const holder = holderIn(part)
-    if (holder && carrier && (holderIn(carrier) !== holder || isHeads(carrier) !== isHeads(part)))
-      apart.set(holder, carrier)
+    if (!holder || !carrier) continue
+    const isApart = holderIn(carrier) !== holder || isHeads(carrier) !== isHeads(part)
+    carriers.set(holder, { ...carrier, isApart })
   }
-  return apart
+  return carriers
+}
+
+/** At the start of a quarter or year: the holders whom the bank's recorded list of the month before has left out. */
+export async function findLeftOut(act: Act, part: Part): Promise<string[]> {
+  const { program, periode, periode_lalu, urutan_lalu } = part
+  if (!periode_lalu || !urutan_lalu || listPeriod(program, periode)[0] !== periode) return []
+  // she may have changed village since
+  const before = { ...part, periode: periode_lalu, urutan: urutan_lalu, wilayah: '' }
+  return [...(await findPaidApart(act, before, [])).keys()]
 }
 
 function isHeads({ isi_daftar }: Part | Download): boolean {

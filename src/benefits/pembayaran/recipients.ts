@@ -53,7 +53,7 @@ export interface Recipient extends HandoverCells {
 /** How a month is divided between the bank and the head, by the ids of places. A sealed payee's place is the head's in any case. */
 export interface Split {
   held: readonly string[]
-  /** The head's or withheld in the month before, and so new to a bank. */
+  /** The head's, withheld or left out in the month before, and so new to a bank. */
   returned: ReadonlySet<string>
   /** What `sudah_keluar` says. */
   earlier: ReadonlyMap<string, string>
@@ -260,6 +260,7 @@ async function findListed(act: Act, wanted: Wanted, villages: readonly string[])
   const recorded = regency.isRecorded && (await findRecordedMonths(act, ask, regency, villages))
   return (await findLines(act, wanted, sql`and b.kode_desa = any (${villages}::text[])`, recorded))
     .flatMap((line) => endWithheld(wanted.split, line))
+    .filter((line) => !isLeftOut(wanted, line))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
     .filter(({ perubahan }) => wanted.ask.isi_daftar !== 'perubahan' || perubahan !== 'tetap')
 }
@@ -269,6 +270,11 @@ function endWithheld({ withheld }: Split, line: Line): Line[] {
   const one = withheld.get(line.id)
   if (!one) return [line]
   return line.individu_lalu === null && !one.isCarried ? [] : [{ ...line, isEnded: true }]
+}
+
+/** A bank's recorded list has no amount to leave empty, so a row whose period has gone out apart waits for the next. */
+function isLeftOut({ ask, regency, split }: Wanted, { id, isEnded }: Line): boolean {
+  return regency.isRecorded === true && ask.isi_daftar !== 'dilindungi' && !isEnded && split.apart.has(id)
 }
 
 async function readVillages(

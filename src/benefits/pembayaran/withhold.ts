@@ -27,9 +27,9 @@ import { findRecordBulk } from '../../records/individu/open-person.ts'
 import { openLedger } from '../penetapan/book-list.ts'
 import { oweEnded } from '../penetapan/owe-ended.ts'
 import { markTopUps, pricePeriod } from '../penetapan/period-price.ts'
-import type { Download } from './download-store.ts'
 import { findCarried } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
+import { findCarriers } from './paid-apart.ts'
 import type { Part } from './split-list.ts'
 import { FOR_PEOPLE } from '../program/load-programs.ts'
 import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
@@ -45,15 +45,10 @@ type UnpayablePlace = Entry & { cause: Unpayable }
 
 /**
  * Takes the places whose payee can't be paid off a list that is about to be read, and returns them by holder. A month goes out
- * once: it becomes an arrear unless an earlier download carried it, and from then on no list of that month has the place.
+ * once: it becomes an arrear unless an earlier download carried it or its period, and from then on no list of that month has the place.
  * The system asks, at read committed.
  */
-export async function withhold(
-  act: Act,
-  part: Part,
-  doubts: Doubts,
-  apart: ReadonlyMap<string, Download>,
-): Promise<Map<string, Withheld>> {
+export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Map<string, Withheld>> {
   await lockWithholding(act, part)
   await oweEnded(act, part, (entries) => findCarriedIds(act, part, entries))
   const owed = await findOwed(act, part)
@@ -67,9 +62,7 @@ export async function withhold(
   const resultOf = (place: UnpayablePlace): Penahanan['hasil'] => {
     if (isOwed(place)) return 'ditahan'
     if (place.cause === 'anak' && opened.has(place.individu_id)) return 'tetap'
-    // an arrear lapses only by this regency's lists of its quarter
-    const paidIn = apart.get(holderIn(part, place))?.kode_kabkota ?? part.kode_kabkota
-    return carried.has(place.tempat_id) || paidIn !== part.kode_kabkota ? 'sudah_keluar' : 'ditahan'
+    return carried.has(place.tempat_id) ? 'sudah_keluar' : 'ditahan'
   }
   const found = places.map((place) => ({ ...place, hasil: resultOf(place) }))
   const month = { program: part.program, periode: monthOf(part.periode), kode_kabkota: part.kode_kabkota }
@@ -240,11 +233,12 @@ async function findApproval(
   }
 }
 
-/** The places that a download of this month had, for the bank or the head, under any of their holders. */
+/** The places that a download of this month had, or of its quarter or year, for the bank or the head, under any of their holders. */
 async function findCarriedIds(act: Act, part: Part, history: readonly Entry[]): Promise<Set<string>> {
   if (history.length === 0) return new Set()
   const places = history.map((entry) => ({ ...entry, id: holderIn(part, entry), isSealed: false }))
-  const holders = new Set<string>()
+  const ids = places.map(({ id }) => id)
+  const holders = new Set((await findCarriers(act, part, ids)).keys())
   for (const download of (await findHeld(act, part)).downloads)
     for (const { id } of await findCarried(act, download, places)) holders.add(id)
   return new Set(places.filter(({ id }) => holders.has(id)).map(({ tempat_id }) => tempat_id))

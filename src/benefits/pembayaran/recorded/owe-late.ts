@@ -19,9 +19,12 @@ interface Late extends Entry {
   meninggal: string | null
   /** Its holder, then those before it in this regency: a month is owed to whoever had it then. */
   holders: string[]
-  /** Of a place that has arrived: the month since which the lists of its old regency paid it. */
-  listedSince?: string | undefined
+  /** Of a place that has arrived: the months that only a list could pay it. */
+  listed?: string[] | undefined
 }
+
+/** For so many months an arrival is looked at again: its old regency may take a list late, and without it. */
+const ARRIVAL_MONTHS = 3
 
 /**
  * Owes the earlier months whose lists went out without a place that had a right to them. Such a month is paid one way: by
@@ -52,9 +55,8 @@ async function findLate(act: Act, round: Round, since: number): Promise<Late[]> 
   const ledger = sql`kode_kabkota = ${round.kode_kabkota} and program = ${round.program}`
   const { rows: started } = await sql<Pick<Entry, 'tempat_id'>>`
     select distinct tempat_id from hak
-    where ${ledger} and urutan > ${since} and sebab in ('ditetapkan', 'kembali', 'datang', 'pecah')`.execute(
-    act.tx,
-  )
+    where ${ledger} and (urutan > ${since} and sebab in ('ditetapkan', 'kembali', 'datang', 'pecah')
+      or sebab = 'datang' and periode >= ${addPeriode(round.periode, -ARRIVAL_MONTHS)})`.execute(act.tx)
   if (started.length === 0) return []
   const { rows } = await sql<Late>`
     select h.*, (select min(periode) from hak e where ${ledger} and e.tempat_id = h.tempat_id and sebab = 'meninggal') as meninggal
@@ -70,7 +72,7 @@ async function findLate(act: Act, round: Round, since: number): Promise<Late[]> 
       (one) => one.kode_kabkota === round.kode_kabkota,
     )
     const holders = [place.keluarga_id, ...before.map(({ id }) => id)]
-    return { ...place, holders, listedSince: listed.get(place.keluarga_id) }
+    return { ...place, holders, listed: listed.get(place.keluarga_id) }
   })
 }
 
@@ -94,7 +96,7 @@ async function findDue(act: Act, list: Cut, late: readonly Late[], dasar_id: str
     const owed = { ...place, keluarga_id: word.id, periode, dasar_id, nilai: null, isSplit }
     if (place.meninggal !== null && place.meninggal <= periode) return { ...owed, sebab: 'hidup' }
     if (word.sumber === 'keberatan') return { ...owed, sebab: 'dikabulkan' }
-    if (place.listedSince !== undefined && place.listedSince <= periode)
+    if (place.listed?.includes(periode))
       return word.sumber === FROM_SPLIT && !isFlat ? [] : { ...owed, sebab: 'pindah' }
     const isAnswer = word.tegas && !PASSED_ON.includes(word.sumber)
     return (isSplit ? isFlat : isAnswer) ? { ...owed, sebab: 'tertunda' } : []
@@ -126,10 +128,26 @@ async function withoutPaid(act: Act, list: Cut, due: readonly Due[]): Promise<Ow
   const elsewhere = [...formers.values()].flat().filter((one) => one.kode_kabkota !== kode_kabkota)
   for (const other of listPeriod(program, periode).filter((month) => month !== periode))
     for (const id of await findFormerGoneOut(act, { ...list, periode: other }, elsewhere)) paid.add(id)
-  const { rows: reported } = await sql<{ id: string; periode: string; jumlah_bulan: number | null }>`
-    select coalesce(keluarga_id, individu_id) as id, periode, jumlah_bulan from pembayaran
-    where kode_kabkota = ${kode_kabkota} and program = ${program} and keadaan = 'dibayar' and periode <= ${periode}
-      and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`.execute(act.tx)
-  for (const one of reported) if (addPeriode(one.periode, one.jumlah_bulan ?? 1) > periode) paid.add(one.id)
+  const holders = [...ids.map((id) => ({ id, kode_kabkota })), ...elsewhere]
+  for (const id of await findReported(act, list, holders)) paid.add(id)
   return due.filter(({ keluarga_id }) => !relatedTo(keluarga_id).some(({ id }) => paid.has(id)))
+}
+
+/** Those whose own regency has a report that this month was paid; in another regency, any month of its quarter or year. */
+async function findReported({ tx }: Act, list: Cut, holders: readonly Former[]): Promise<string[]> {
+  const { program, periode } = list
+  const paid: string[] = []
+  for (const [kode, own] of Map.groupBy(holders, (one) => one.kode_kabkota)) {
+    const ids = own.map(({ id }) => id)
+    const months = kode === list.kode_kabkota ? [periode] : listPeriod(program, periode)
+    const { rows } = await sql<{ id: string; periode: string; jumlah_bulan: number | null }>`
+      select coalesce(keluarga_id, individu_id) as id, periode, jumlah_bulan from pembayaran
+      where kode_kabkota = ${kode} and program = ${program} and keadaan = 'dibayar'
+        and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`.execute(tx)
+    for (const one of rows) {
+      const end = addPeriode(one.periode, one.jumlah_bulan ?? 1)
+      if (months.some((month) => one.periode <= month && month < end)) paid.push(one.id)
+    }
+  }
+  return paid
 }

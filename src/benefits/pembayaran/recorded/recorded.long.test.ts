@@ -31,6 +31,7 @@ import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test
 import { runPassing } from './pass-aid.ts'
 import { recordPerkawinan } from '../../../records/individu/family-events.ts'
 import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { recordPembayaran } from '../record-pembayaran.ts'
 import { findUntaken } from '../untaken-lists.ts'
 import { announceFalls } from '../../penetapan/nilai/announce-falls.ts'
 
@@ -204,13 +205,13 @@ test('aid follows a marriage once the head agrees, also to a man whom the minist
   await confirm()
   assert.deepEqual(await paid(both), ['Gita'], 'this month has gone out')
   const wedding = { periode }
-  await nextMonth()
+  await nextMonthOfQuarter(1)
   assert.deepEqual([await paid(both), await paid(both, wedding)], [['Hadi'], ['Gita']])
   assert.deepEqual((await desk.about(gita)).cases, [])
   await post('rina', 'undoPeristiwa', gita, { peristiwa_penting_id, bukti: 'Salah orang.' })
   assert.deepEqual(await paid(both), ['Hadi'])
   await confirm()
-  await nextMonth()
+  await nextMonthOfQuarter(1)
   assert.deepEqual(await paid(both), ['Gita'])
   assert.deepEqual(await causesOf(gita), ['ditetapkan', 'beralih', 'beralih'])
 })
@@ -235,7 +236,7 @@ test('two events before the head decides lose no aid, and no month goes out in b
   await runPindah(regency.setara, actor('sistem'))
   await pass()
   assert.deepEqual(await paid(all, there), ['Kokom'])
-  await nextMonth()
+  await nextMonthOfQuarter(1)
   assert.deepEqual(
     [await paid(all), await paid(all, there)],
     [
@@ -260,7 +261,7 @@ test('the aid of a merged record goes to the one that stays, and back when they 
   const pasangan_id = await createPasangan(regency, stays.individu_id, merged.individu_id)
   await mergePasangan(regency, pasangan_id)
   assert.deepEqual(await paid(both), ['Ningsih'])
-  await nextMonth()
+  await nextMonthOfQuarter(1)
   await unmergePasangan(regency, pasangan_id)
   await pass()
   assert.deepEqual(await desk.receive(...both), [true, false])
@@ -269,6 +270,7 @@ test('the aid of a merged record goes to the one that stays, and back when they 
 })
 
 test('a month that is booked late gives nobody a second place', async () => {
+  await nextMonthOfQuarter(3)
   const [oom, parto] = [await aided('Oom'), await unaided('Parto')]
   const both = [oom, parto]
   await read(both)
@@ -296,7 +298,7 @@ test('a place outlasts its family, whoever recorded that and whichever event cam
   const [udin, wawan] = [await unaided('Udin'), await unaided('Wawan')]
   const all = [rukmi, sumi, tati, udin, wawan].flatMap((one) => [one, ...one.others])
   await read(all)
-  await nextMonth()
+  await nextMonthOfQuarter(1)
   await marry(rukmi, udin)
   await move(tati, false)
   const wedding = {
@@ -408,7 +410,7 @@ for (const order of [
     await confirm()
     for (const _ of [1, 2])
       assert.deepEqual([...first, ...(await paid(all, { wilayah: order[1] }))], [mover.nama, bride.nama])
-    await nextMonth()
+    await nextMonthOfQuarter(1)
     assert.deepEqual(
       [await paid(all, { wilayah: DESA }), await paid(all, { wilayah: DESA_LAIN })],
       [[], [mover.nama, groom.nama]],
@@ -519,6 +521,73 @@ const changesOf = async (people: readonly Relative[]) =>
   (await read(people, { isi_daftar: 'perubahan' }))
     .map((row) => `${row.nama_lengkap} ${row.perubahan}`)
     .toSorted()
+
+test('a quarter that has gone out is on no bank’s list under an heir or in a new regency, and the next has them as new', async () => {
+  await nextMonthOfQuarter(1)
+  const [bride, groom, mover] = [await aided('Uun'), await unaided('Usep'), await aided('Uum')]
+  const all = [bride, groom, mover]
+  const readBoth = async (isi_daftar: string) =>
+    [...(await read(all, { isi_daftar })), ...(await read(all, { isi_daftar, wilayah: '3301' }))]
+      .filter((row) => row.perubahan !== 'berakhir')
+      .map((row) => `${row.nama_lengkap} ${row.perubahan}`)
+      .toSorted()
+  assert.deepEqual(await paid(all), ['Uum', 'Uun'])
+  await nextMonth()
+  await marry(bride, groom)
+  await move(mover)
+  await confirm()
+  for (const isi_daftar of ['perubahan', 'semua']) {
+    assert.deepEqual(await readBoth(isi_daftar), [])
+    await nextMonth()
+  }
+  assert.deepEqual(await readBoth('perubahan'), ['Usep baru', 'Uum baru'])
+})
+
+test('a quarter of which one list was taken is owed whole, and no late list pays it again', async () => {
+  await nextMonthOfQuarter(3)
+  const revived = await aided('Tatang')
+  await read([revived])
+  await reportDeath(regency, revived.individu_id)
+  await nextMonth()
+  const quarter = [0, 1, 2].map((step) => addPeriode(periode, step))
+  assert.deepEqual(await paid([revived]), [])
+  await nextMonthOfQuarter(1)
+  await reportAlive(regency, revived.individu_id)
+  await confirm()
+  await read([revived])
+  assert.deepEqual(
+    [await owedTo([revived]), await paid([revived], { periode: quarter[1] })],
+    [quarter.map((month) => `Tatang ${month}`), []],
+  )
+})
+
+test('a mover is owed no month that her old regency has paid without a list, until a list of it lacks her', async () => {
+  const sembako = { program: 'BPNT' }
+  const there = { ...sembako, wilayah: '3301' }
+  await nextMonth()
+  const [unlisted, reported] = [
+    await createFamily(regency, 'Wiwin', DESA, sembako),
+    await createFamily(regency, 'Wida', DESA, sembako),
+  ]
+  const both = [unlisted, reported]
+  await read(both, sembako)
+  await nextMonth()
+  const skipped = periode
+  await read(both, there)
+  const table = `nik,program,periode,keadaan,tanggal,jumlah\n${reported.nik},BPNT,${periode},dibayar,${periode}-10,200000\n`
+  await sendOffice(regency, 'agus', recordPembayaran, {
+    peristiwa_id: randomUUID(),
+    berkas_pembayaran: await regency.setara.berkas.put(Buffer.from(table), 'expires'),
+  })
+  await nextMonth()
+  for (const one of both) await move(one)
+  await confirm()
+  assert.deepEqual([await paid(both, there), await owedTo(both, there)], [['Wida', 'Wiwin'], []])
+  assert.deepEqual(await paid(both, { ...sembako, periode: skipped }), [])
+  await nextMonth()
+  await read(both, there)
+  assert.deepEqual(await owedTo(both, there), [`Wiwin ${skipped}`])
+})
 
 test('a second list of changes takes back what the first has told', async () => {
   const [wati, yayah] = [await aided('Wati'), await unaided('Yayah')]

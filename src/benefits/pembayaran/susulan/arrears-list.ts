@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { periodeOf, isCorrection } from '../../../core/periode/wib.ts'
+import { monthOf, periodeOf, isCorrection } from '../../../core/periode/wib.ts'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import type { ListAsk, Written } from '../recipients.ts'
@@ -74,18 +74,20 @@ export async function fillList(act: Act, part: Part): Promise<void> {
 }
 
 /**
- * A withheld month of a decided quarter or year is payable only when no download has paid that period. Its other months
+ * A withheld month of a quarter or year, or one that a recorded list has missed, is payable only when no download has paid that period. Its other months
  * go along: nobody may ever take their lists, and one that is taken late would pay the whole period.
  */
 async function oweRestOfPeriods(act: Act, part: Part): Promise<void> {
   const { kode_kabkota, program } = part
-  const which = sql`s.program = ${program} and k.lewat is null and s.sebab = 'ditahan' and s.nilai_enc is not null`
+  if (listPeriod(program, monthOf(part.periode)).length === 1) return
+  const which = sql`s.program = ${program} and k.lewat is null and not s.tambahan
+    and (s.sebab = 'ditahan' or s.nilai_enc is null and s.sebab in ('hidup', 'dikabulkan', 'tertunda', 'pindah'))`
   for (const ids of await findBatches(act, kode_kabkota, which)) {
     const payable = await findPayable(act, await findBatch(act, kode_kabkota, ids))
     const histories = await findHistories(act, part, payable)
     const rest = payable.flatMap((one) =>
       listPeriod(program, one.periode)
-        .filter((month) => entryIn(histories.get(one.tempat_id) ?? [], month))
+        .filter((month) => one.sebab !== 'ditahan' || entryIn(histories.get(one.tempat_id) ?? [], month))
         .map((periode) => ({ ...one, periode, nilai: worthOf(act, one) })),
     )
     await oweArrears(act, rest)

@@ -13,7 +13,7 @@ import {
   listCitizen,
 } from '../../../../test/support/regency.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { createFamily, type Family } from '../../../../test/support/jawaban.ts'
+import { createAnswerDesk, createFamily, type Family } from '../../../../test/support/jawaban.ts'
 import { send, playMonth, writeLists } from '../../../../test/support/ministry.ts'
 import { createFive } from '../../../../test/support/family-of-five.ts'
 import { recordKuota } from '../../penetapan/record-kuota.ts'
@@ -240,4 +240,33 @@ test('a quarter whose only download withheld the row is owed whole, and no late 
     [await read('2028-01', 'susulan'), await read('2027-11', 'semua')],
     [['10', '11', '12'].map((month) => `Ibu Duka 2027-${month} 250000`), []],
   )
+})
+
+test('a withheld month of a quarter that has gone out is not announced as owed', async () => {
+  const { individu_id } = await createListed('Uyut Gandi')
+  const decide = (periode: string) => playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` })
+  await decide('2028-02')
+  assert.ok((await take('2028-02', 'semua')).includes('Uyut Gandi 2028-02'))
+  await decide('2028-03')
+  await reportDeath(regency, individu_id)
+  await take('2028-03', 'semua')
+  const { rows } = await testDb.owner.query(
+    'select hasil from penahanan where individu_id = $1 union all select sebab from susulan where individu_id = $1',
+    [individu_id],
+  )
+  assert.deepEqual(rows, [{ hasil: 'sudah_keluar' }])
+})
+
+test('the head’s decided list marks a quarter that a recorded list has given to the bank', async () => {
+  await testDb.setJam('2028-04-05T09:00:00+07:00')
+  await runWithout(regency)
+  const { individu_id } = await createListed('Uyut Hindun')
+  const desk = createAnswerDesk(regency)
+  await desk.record(await desk.type(individu_id, 'PKH', 'menerima', { tanggal_jawaban: '2028-04-02' }))
+  assert.ok((await take('2028-04', 'semua')).includes('Uyut Hindun 2028-04'))
+  await runWithout(regency, [])
+  await send(regency, 'budi', sealIndividu, { individu_id, diminta_oleh: 'diri' })
+  await playMonth(regency, { ...NOVEMBER, periode: '2028-05', benih: 'padi 2028-05' })
+  const rows = await take('2028-05', 'dilindungi', ['jumlah_tahap', 'sudah_keluar'])
+  assert.match(rows.join(), /Uyut Hindun {2}JANGAN[^,]*untuk bank[^,]*April 2028/)
 })
