@@ -155,7 +155,7 @@ function answersOf(her: Sought): FormAnswers {
 /** The cases that the village and the administrator read, without their ids, which follow from a draft's. */
 async function listCases(register: Regency, offices: readonly ('rina' | 'agus')[]): Promise<string> {
   const cases = sql`select p.jenis, p.jalur, p.status, i.nama_lengkap, count(*) as cases, count(a.kode) as marks
-    from perkara p left join individu i using (individu_id) left join anomali a using (perkara_id)
+    from perkara p left join individu i using (individu_id, kode_kabkota) left join anomali a using (perkara_id, kode_kabkota)
     group by 1, 2, 3, 4 order by 1, 2, 3, 4`
   const read = (who: 'rina' | 'agus') => act(register, who, async ({ tx }) => (await cases.execute(tx)).rows)
   return JSON.stringify(await Promise.all(offices.map(read)))
