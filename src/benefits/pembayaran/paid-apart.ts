@@ -63,15 +63,6 @@ export async function findCarriers(
   return carriers
 }
 
-/** At the start of a quarter or year: the holders whom the bank's recorded list of the month before has left out. */
-export async function findLeftOut(act: Act, part: Part): Promise<string[]> {
-  const { program, periode, periode_lalu, urutan_lalu } = part
-  if (!periode_lalu || !urutan_lalu || listPeriod(program, periode)[0] !== periode) return []
-  // she may have changed village since
-  const before = { ...part, periode: periode_lalu, urutan: urutan_lalu, wilayah: '' }
-  return [...(await findPaidApart(act, before, [])).keys()]
-}
-
 function isHeads({ isi_daftar }: Part | Download): boolean {
   return isi_daftar === 'dilindungi'
 }

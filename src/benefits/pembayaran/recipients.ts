@@ -43,7 +43,7 @@ export interface Recipient extends HandoverCells {
   /** Rupiah, for the time that `per` names. */
   jumlah: number | null
   per: string
-  /** Of a programme by components: rupiah to pay once for the whole quarter or year, the same on each of its lists. Null where `findPaidApart` has it. */
+  /** Of a programme by components: rupiah to pay once for the whole quarter or year, the same on each of its lists. 0 where `findPaidApart` has it. */
   jumlah_tahap: number | null
   /** On the head's list and for arrears, where another list had the place's month: which one, and the amount in place of `jumlah`. */
   sudah_keluar: string | null
@@ -53,7 +53,7 @@ export interface Recipient extends HandoverCells {
 /** How a month is divided between the bank and the head, by the ids of places. A sealed payee's place is the head's in any case. */
 export interface Split {
   held: readonly string[]
-  /** The head's, withheld or left out in the month before, and so new to a bank. */
+  /** The head's or withheld in the month before, and so new to a bank. */
   returned: ReadonlySet<string>
   /** What `sudah_keluar` says. */
   earlier: ReadonlyMap<string, string>
@@ -260,7 +260,6 @@ async function findListed(act: Act, wanted: Wanted, villages: readonly string[])
   const recorded = regency.isRecorded && (await findRecordedMonths(act, ask, regency, villages))
   return (await findLines(act, wanted, sql`and b.kode_desa = any (${villages}::text[])`, recorded))
     .flatMap((line) => endWithheld(wanted.split, line))
-    .filter((line) => !isLeftOut(wanted, line))
     .map((line) => ({ line, perubahan: changeOf(act, wanted, line) }))
     .filter(({ perubahan }) => wanted.ask.isi_daftar !== 'perubahan' || perubahan !== 'tetap')
 }
@@ -270,11 +269,6 @@ function endWithheld({ withheld }: Split, line: Line): Line[] {
   const one = withheld.get(line.id)
   if (!one) return [line]
   return line.individu_lalu === null && !one.isCarried ? [] : [{ ...line, isEnded: true }]
-}
-
-/** A bank's recorded list has no amount to leave empty, so a row whose period has gone out apart waits for the next. */
-function isLeftOut({ ask, regency, split }: Wanted, { id, isEnded }: Line): boolean {
-  return regency.isRecorded === true && ask.isi_daftar !== 'dilindungi' && !isEnded && split.apart.has(id)
 }
 
 async function readVillages(
@@ -306,7 +300,8 @@ async function readVillages(
     const withheld = wanted.split.withheld.get(line.id)
     const jumlah = isEnded ? null : full
     const sudah_keluar = withheld?.isCarried === false ? null : (wanted.split.earlier.get(line.id) ?? null)
-    const warning = (isEnded ? null : wanted.split.apart.get(line.id)) ?? sudah_keluar
+    const apart = isEnded ? undefined : wanted.split.apart.get(line.id)
+    const instalment = jumlah === null || sudah_keluar !== null ? null : instalmentOf(line.id, jumlah)
     return [
       {
         ...{
@@ -321,8 +316,8 @@ async function readVillages(
         ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
         jumlah: sudah_keluar === null ? jumlah : null,
         per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),
-        jumlah_tahap: jumlah === null || warning !== null ? null : instalmentOf(line.id, jumlah),
-        sudah_keluar: warning,
+        jumlah_tahap: apart === undefined ? instalment : 0,
+        sudah_keluar: apart ?? sudah_keluar,
         jumlah_sudah_keluar: sudah_keluar === null ? null : jumlah,
         ...handoverOf(isEnded ? undefined : wanted.split.kuasa.get(individu_id)),
         ...(withheld && { cara_terima: 'ditahan' as const }),

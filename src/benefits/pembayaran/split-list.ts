@@ -3,7 +3,7 @@ import { monthOf } from '../../core/periode/wib.ts'
 import { recordDownload } from './download-store.ts'
 import { findEarlier, formatCarrier } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
-import { findLeftOut, findPaidApart } from './paid-apart.ts'
+import { findPaidApart } from './paid-apart.ts'
 import type { ListAsk, Split, Written } from './recipients.ts'
 import { findKuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { findRearranged } from './handover.ts'
@@ -28,13 +28,7 @@ export async function findSplit(act: Act, part: Part): Promise<Split> {
   return {
     held,
     returned: new Set(
-      isHeads
-        ? []
-        : [
-            ...before.flatMap(({ tempat }) => tempat),
-            ...(await findResumed(act, part)),
-            ...(await findLeftOut(act, part)),
-          ],
+      isHeads ? [] : [...before.flatMap(({ tempat }) => tempat), ...(await findResumed(act, part))],
     ),
     earlier: isHeads ? await findEarlier(act, part, found) : new Map(),
     apart: new Map([...apart].map(([id, download]) => [id, formatCarrier(download)])),

@@ -58,7 +58,7 @@ async function admitBank(hari_terakhir: string): Promise<string> {
 let bank = await admitBank('2027-10-31')
 const desk = createAnswerDesk(regency)
 
-type Row = Record<'nama_lengkap' | 'perubahan' | 'jumlah' | 'kode_desa' | 'periode', string>
+type Row = Record<'nama_lengkap' | 'perubahan' | 'jumlah' | 'jumlah_tahap' | 'kode_desa' | 'periode', string>
 let periode = '2026-11'
 let minutes = 0
 const tick = () =>
@@ -522,14 +522,14 @@ const changesOf = async (people: readonly Relative[]) =>
     .map((row) => `${row.nama_lengkap} ${row.perubahan}`)
     .toSorted()
 
-test('a quarter that has gone out is on no bank’s list under an heir or in a new regency, and the next has them as new', async () => {
+test('a quarter that has gone out is worth nothing more under an heir or in a new regency, and the next is paid again', async () => {
   await nextMonthOfQuarter(1)
   const [bride, groom, mover] = [await aided('Uun'), await unaided('Usep'), await aided('Uum')]
   const all = [bride, groom, mover]
   const readBoth = async (isi_daftar: string) =>
     [...(await read(all, { isi_daftar })), ...(await read(all, { isi_daftar, wilayah: '3301' }))]
       .filter((row) => row.perubahan !== 'berakhir')
-      .map((row) => `${row.nama_lengkap} ${row.perubahan}`)
+      .map((row) => `${row.nama_lengkap} ${row.jumlah_tahap}`)
       .toSorted()
   assert.deepEqual(await paid(all), ['Uum', 'Uun'])
   await nextMonth()
@@ -537,10 +537,10 @@ test('a quarter that has gone out is on no bank’s list under an heir or in a n
   await move(mover)
   await confirm()
   for (const isi_daftar of ['perubahan', 'semua']) {
-    assert.deepEqual(await readBoth(isi_daftar), [])
+    assert.deepEqual(await readBoth(isi_daftar), ['Usep 0', 'Uum 0'])
     await nextMonth()
   }
-  assert.deepEqual(await readBoth('perubahan'), ['Usep baru', 'Uum baru'])
+  assert.deepEqual(await readBoth('semua'), ['Usep ', 'Uum '])
 })
 
 test('a quarter of which one list was taken is owed whole, and no late list pays it again', async () => {

@@ -210,6 +210,7 @@ test('a quarter has its amount under one reference and on one list, across a mar
     )
   assert.deepEqual(await readOwed('2027-06'), [0], 'nor does the new one owe that of her who lives')
   assert.deepEqual([june.length, june.filter((row) => row.endsWith('000'))], [5, ['Nek Euis 600000']])
+  assert.ok(june.includes('Nek Cucu 0'))
   assert.match(
     (await take('2027-06', 'dilindungi', ['sudah_keluar'])).join(),
     /Nek Cucu JANGAN.*untuk bank.*Mei 2027/,
@@ -268,5 +269,5 @@ test('the head’s decided list marks a quarter that a recorded list has given t
   await send(regency, 'budi', sealIndividu, { individu_id, diminta_oleh: 'diri' })
   await playMonth(regency, { ...NOVEMBER, periode: '2028-05', benih: 'padi 2028-05' })
   const rows = await take('2028-05', 'dilindungi', ['jumlah_tahap', 'sudah_keluar'])
-  assert.match(rows.join(), /Uyut Hindun {2}JANGAN[^,]*untuk bank[^,]*April 2028/)
+  assert.match(rows.join(), /Uyut Hindun 0 JANGAN[^,]*untuk bank[^,]*April 2028/)
 })
