@@ -686,6 +686,50 @@ test('an heir whose joining waited gets the place, and the months that it waited
   assert.deepEqual(await owed('PKH'), [], 'a list of each quarter has the place')
 })
 
+/** Each has a toddler, and a child whose school is not known yet. */
+const createRising = (nama: string, n: number) =>
+  createFamilies([
+    {
+      [nama]: { ...ADULT, ...nik(n) },
+      [`Suami ${nama}`]: { ...ADULT, ...nik(n + 1) },
+      [`Balita ${nama}`]: { tanggal_lahir: '2027-05-01' },
+      [`Anak ${nama}`]: { tanggal_lahir: '2019-05-01' },
+    },
+  ])
+const recordClass = (nama: string, kelas_sekolah: number, mulai: string) =>
+  record(recordSekolah, `Anak ${nama}`, { kelas_sekolah, mulai })
+const readInstalment = (periode: string, nama: string) =>
+  download({ program: 'PKH', periode, isi_daftar: 'semua' }, [nama], ['jumlah_tahap'])
+const readArrears = (periode: string, nama: string) =>
+  download({ program: 'PKH', periode, isi_daftar: 'susulan' }, [nama], ['periode', 'jumlah'])
+
+async function moveAway(nama: string, mulai: string): Promise<void> {
+  const pindah_id = uuidFrom('pindah', nama)
+  const move = { peristiwa_id: pindah_id, kode_kabkota_tujuan: '3301', sekeluarga: true, mulai }
+  await record(sendPindah, nama, move)
+  const welcome = { pindah_id, setuju: true, kode_desa: '3301012001', bukti }
+  await sendOffice(regency, tarno, answerPindah, { ...welcome, peristiwa_id: uuidFrom(pindah_id) })
+  await runPindah(regency.setara, actor('sistem'))
+}
+
+test('a correction whose fall cancels a confirmed rise leaves the quarter at the corrected price', async () => {
+  await createRising('Ratih', 51)
+  await createFamilies([{ Yanti: { ...ELDER, ...nik(53) } }])
+  await decide('2029-06')
+  await recordClass('Ratih', 4, '2029-06-20')
+  await decide('2029-07')
+  await writeLists(regency, '3301')
+  await confirmChanges(regency)
+  await recordClass('Ratih', 0, '2029-07-20')
+  await confirmChanges(regency)
+  await moveAway('Yanti', '2029-07-20')
+  await correct('2029-07')
+  assert.deepEqual(
+    [await readInstalment('2029-07.1', 'Ratih'), await readArrears('2029-07.1', 'Ratih')],
+    [['Ratih 525000'], ['Ratih 2029-07 225000']],
+  )
+})
+
 test('each notice fits in one SMS in every language', () => {
   for (const bahasa of BAHASA)
     for (const text of Object.values(wordsIn(bahasa).kabarNilai))

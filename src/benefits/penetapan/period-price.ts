@@ -3,14 +3,15 @@ import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { type Arrear, worthOf } from '../../core/kepesertaan/hak/arrears.ts'
-import { type Entry, type Cut, findEntries, holderOf } from '../../core/kepesertaan/hak/entries.ts'
+import { type Entry, type Cut, findEntries, holderOf, lineIn } from '../../core/kepesertaan/hak/entries.ts'
+import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
 import { isCorrection, monthOf } from '../../core/periode/wib.ts'
 import type { Program } from '../program/program.ts'
 import { listPeriod, MONTHS_IN } from './owed-months.ts'
 
 export interface PricedEntry extends Entry {
-  /** Of a correction: the part of its rate that a top-up of its month pays already. */
-  toppedUp?: number
+  /** The top-ups that pay a part of its rate already. */
+  toppedUp?: readonly TopUp[]
 }
 
 /**
@@ -26,7 +27,8 @@ export function pricePeriod(
     const entry = entryIn(history, month)
     // earlier releases listed a place without a component at Rp0
     const nilai = entry && worthOf(act, entry)
-    if (nilai) return Math.max(0, nilai - ((monthOf(entry.periode) === month && entry.toppedUp) || 0))
+    if (!nilai) continue
+    return Math.max(0, nilai - sumBy(entry.toppedUp ?? [], (one) => (one.periode === month ? one.rise : 0)))
   }
   return null
 }
@@ -61,24 +63,40 @@ export async function findTopUps(act: Act, places: readonly Entry[]): Promise<To
     select s.*, r.periode as daftar from susulan s
     join putaran r on r.tanda = s.dasar_id and r.program = s.program and r.kode_kabkota = s.kode_kabkota
     where s.kode_kabkota = ${places[0].kode_kabkota} and s.sebab = 'disetujui'
-      and s.tempat_id = any (${places.map(({ tempat_id }) => tempat_id)}::uuid[])`.execute(act.tx)
+      and s.tempat_id = any (${[...new Set(places.map(({ tempat_id }) => tempat_id))]}::uuid[])`.execute(
+    act.tx,
+  )
   return rows.map((row) => ({
     ...row,
     rise: (worthOf(act, row) ?? 0) / listPeriod(row.program, row.periode).length,
   }))
 }
 
-/** A correction after the approval has the rise in its rate. The top-up stays, because the period may have gone out without it. */
-export async function markTopUps(act: Act, entries: readonly Entry[]): Promise<PricedEntry[]> {
-  const corrected = entries.filter(({ periode }) => isCorrection(periode))
-  const topUps = Map.groupBy(await findTopUps(act, corrected), ({ tempat_id }) => tempat_id)
+/**
+ * A correction after the approval has the rise in its rate, also where a fall cancels it and no entry is added. The top-up stays,
+ * because the period may have gone out without it. `entries`: whole histories, oldest first, up to the list `until`.
+ */
+export async function markTopUps(
+  act: Act,
+  entries: readonly Entry[],
+  until = '9999-12',
+): Promise<PricedEntry[]> {
+  const histories = Map.groupBy(entries, ({ program, tempat_id }) => `${program} ${tempat_id}`)
+  const included = new Map<Entry, TopUp[]>()
+  for (const [program, topUps] of Map.groupBy(await findTopUps(act, entries), (one) => one.program)) {
+    const rounds = await findRounds(act, { kode_kabkota: entries[0]?.kode_kabkota ?? '', program })
+    const corrections = rounds.filter(({ periode }) => isCorrection(periode) && periode <= until)
+    for (const topUp of topUps) {
+      const history = histories.get(`${program} ${topUp.tempat_id}`) ?? []
+      const lines = corrections
+        .filter(({ periode }) => monthOf(periode) === topUp.periode && periode > topUp.daftar)
+        .flatMap((round) => lineIn(history, round) ?? [])
+      for (const line of new Set(lines)) included.set(line, [...(included.get(line) ?? []), topUp])
+    }
+  }
   return entries.map((entry) => {
-    const own = topUps
-      .get(entry.tempat_id)
-      ?.filter((one) => one.program === entry.program && one.periode === monthOf(entry.periode))
-    return own
-      ? { ...entry, toppedUp: sumBy(own, (one) => (one.daftar < entry.periode ? one.rise : 0)) }
-      : entry
+    const toppedUp = included.get(entry)
+    return toppedUp ? { ...entry, toppedUp } : entry
   })
 }
 
@@ -99,7 +117,7 @@ export async function findHistories(
   const families = holders.map(({ keluarga_id }) => keluarga_id)
   const entries = await withPlan(act, 'byKeys', () => findEntries(act, kode_kabkota, families))
   const own = entries.filter((one) => one.program === program && one.periode <= periode)
-  return Map.groupBy(await markTopUps(act, own), ({ tempat_id }) => tempat_id)
+  return Map.groupBy(await markTopUps(act, own, periode), ({ tempat_id }) => tempat_id)
 }
 
 /** Returns the rupiah that a holder on this list is paid for its whole quarter or year. `listed`: the list's own yearly rate. */
