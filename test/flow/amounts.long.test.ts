@@ -730,6 +730,30 @@ test('a correction whose fall cancels a confirmed rise leaves the quarter at the
   )
 })
 
+test('a mover whom a correction ended is owed the quarter in which the new regency had no list for her', async () => {
+  const listOwed = async (): Promise<string[]> => {
+    await readInstalment('2029-10', 'Yanti')
+    await readArrears('2029-10', 'Yanti')
+    const { rows } = await owner.query<Valued & { nilai_enc: Buffer }>(
+      `select s.* from susulan s join individu i using (individu_id, kode_kabkota)
+       where nama_lengkap = 'Yanti' and program = 'PKH' and kode_kabkota = '3301' order by periode`,
+    )
+    return rows.map((row) => `${row.periode} ${openAmount(regency.setara, row, row.nilai_enc)}`)
+  }
+  await decide('2029-10')
+  assert.deepEqual(await listOwed(), [], 'the new regency may still write a list of that quarter')
+  await writeLists(regency, '3301')
+  await listOwed()
+  assert.deepEqual(await listOwed(), ['2029-07 2400000', '2029-08 2400000', '2029-09 2400000'])
+  assert.deepEqual(await readInstalment('2029-07', 'Yanti'), ['Yanti '])
+  await readInstalment('2029-03', 'Pipit')
+  const { rows } = await owner.query(
+    `select periode from susulan where program = 'PKH' and individu_id = $1`,
+    [individuOf('Pipit')],
+  )
+  assert.deepEqual(rows, [], 'a mover whom the new regency listed in time')
+})
+
 test('each notice fits in one SMS in every language', () => {
   for (const bahasa of BAHASA)
     for (const text of Object.values(wordsIn(bahasa).kabarNilai))

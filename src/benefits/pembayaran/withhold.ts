@@ -50,7 +50,7 @@ type UnpayablePlace = Entry & { cause: Unpayable }
  */
 export async function withhold(act: Act, part: Part, doubts: Doubts): Promise<Map<string, Withheld>> {
   await lockWithholding(act, part)
-  await oweEnded(act, part, (entries) => findCarriedIds(act, part, entries))
+  await oweEnded(act, part, (periode, entries) => findCarriedIds(act, { ...part, periode }, entries))
   const owed = await findOwed(act, part)
   const withheld = new Map(owed.map((place) => [holderIn(part, place), { isCarried: false }]))
   const { places, history } = await findUnpayablePlaces(act, part, doubts)

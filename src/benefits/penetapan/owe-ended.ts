@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { type Owed, oweArrears } from '../../core/kepesertaan/hak/arrears.ts'
 import { type Cut, type Entry, holderOf } from '../../core/kepesertaan/hak/entries.ts'
+import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { isCorrection, monthOf } from '../../core/periode/wib.ts'
 import { findHistories, isFirstMonth, pricePeriod } from './period-price.ts'
 import { FOR_PEOPLE } from '../program/load-programs.ts'
@@ -11,20 +13,46 @@ interface Ending extends Entry {
   isMerged: boolean
 }
 
+type List = Cut & Record<'wilayah' | 'berkas_id', string>
+
+/** Which of these entries' places a download of that list's month had. */
+type FindCarried = (periode: string, entries: readonly Entry[]) => Promise<ReadonlySet<string>>
+
 /**
  * A correction takes no month away, but has no payable row for a place that it ends. So its download withholds that month,
- * unless an earlier one carried it. `findCarried`: which of these entries' places a download of the month had.
+ * unless an earlier one carried it. Whether a mover's new regency pays a quarter or year is known only after it, so the downloads
+ * of the next one look again.
  */
-export async function oweEnded(
+export async function oweEnded(act: Act, list: List, findCarried: FindCarried): Promise<void> {
+  for (const periode of await findLastCorrections(act, list)) {
+    const earlier = { ...list, periode }
+    const movers = (await findEndings(act, earlier)).filter(({ sebab }) => sebab === 'pindah')
+    await oweEndings(act, earlier, movers, findCarried)
+  }
+  if (isCorrection(list.periode)) await oweEndings(act, list, await findEndings(act, list), findCarried)
+}
+
+/** Each month's last correction, in the last quarter or year before this list's that had a list. */
+async function findLastCorrections(act: Act, list: Cut): Promise<string[]> {
+  const [first, second] = listPeriod(list.program, monthOf(list.periode))
+  if (!first || !second) return []
+  const lists = (await findRounds(act, list)).flatMap(({ periode }) => (periode < first ? periode : []))
+  const last = lists.at(-1)
+  if (!last) return []
+  return listPeriod(list.program, monthOf(last)).flatMap(
+    (month) => lists.findLast((one) => isCorrection(one) && monthOf(one) === month) ?? [],
+  )
+}
+
+async function oweEndings(
   act: Act,
-  list: Cut & Record<'wilayah' | 'berkas_id', string>,
-  findCarried: (entries: readonly Entry[]) => Promise<ReadonlySet<string>>,
+  list: List,
+  endings: readonly Ending[],
+  findCarried: FindCarried,
 ): Promise<void> {
-  if (!isCorrection(list.periode)) return
   const month = monthOf(list.periode)
-  const endings = await findEndings(act, list)
   const histories = await findHistories(act, list, endings)
-  const carried = await findCarried([...histories.values()].flat())
+  const carried = await findCarried(list.periode, [...histories.values()].flat())
   const period = listPeriod(list.program, month)
   const owed: Owed[] = []
   for (const ending of endings.filter(({ tempat_id }) => !carried.has(tempat_id))) {
@@ -35,8 +63,10 @@ export async function oweEnded(
     // the place that it went into pays the same person, or counts its members
     if (ending.sebab === 'bergabung' && (ending.isMerged || nilai !== null)) continue
     if (!(await isFirstMonth(act, history, month))) continue
-    // the new regency's next list pays the whole quarter or year
-    if (period.at(-1) !== month && (await isHandedOn(act, ending))) continue
+    // the new regency's next list pays the whole quarter or year, if it is one of that period
+    const last = period.at(-1) ?? month
+    if (last !== month && (await isHandedOn(act, ending)) && !(await isTakenAfter(act, ending, last)))
+      continue
     for (const periode of period)
       owed.push({ ...ending, periode, sebab: 'ditahan', dasar_id: list.berkas_id, nilai })
   }
@@ -64,4 +94,25 @@ async function isHandedOn({ tx }: Act, ending: Entry): Promise<boolean> {
     tx,
   )
   return rows.length > 0
+}
+
+/** Did the new regency first list this place after the month `last`? */
+async function isTakenAfter(act: Act, ending: Entry, last: string): Promise<boolean> {
+  const { kode_kabkota, program, tempat_id, keluarga_id, individu_id, periode } = ending
+  const { rows: moves } = await sql<{ kode: string }>`
+    select distinct p.kode_kabkota_tujuan as kode from individu i
+    join pindah p on p.pindah_id = i.pindah_id and p.kode_kabkota = i.kode_kabkota
+    where i.kode_kabkota = ${kode_kabkota} and i.individu_id = any (${individu_id}::uuid || array(
+      select individu_id from anggota_keluarga where kode_kabkota = ${kode_kabkota} and keluarga_id = ${keluarga_id}))`.execute(
+    act.tx,
+  )
+  for (const { kode } of moves) {
+    const taken = sql`
+      select dipakai from pindah_program
+      where kode_kabkota = ${kode} and program = ${program} and tempat_id = ${tempat_id}
+        and starts_with(terakhir, ${monthOf(periode)}) and left(dipakai, 7) > ${last}`
+    const { rows } = await withScope(act, SCOPE.movedTo(kode), () => taken.execute(act.tx))
+    if (rows.length > 0) return true
+  }
+  return false
 }
