@@ -754,6 +754,19 @@ test('a mover whom a correction ended is owed the quarter in which the new regen
   assert.deepEqual(rows, [], 'a mover whom the new regency listed in time')
 })
 
+test('a rise that December held is owed for the first quarter if nobody decides January', async () => {
+  await createRising('Tuti', 56)
+  await decide('2029-11')
+  await recordClass('Tuti', 5, '2029-11-20')
+  await decide('2029-12')
+  await confirmChanges(regency)
+  await decide('2030-02')
+  assert.deepEqual(
+    [await readInstalment('2030-02', 'Tuti'), await readArrears('2030-02', 'Tuti')],
+    [['Tuti 750000'], ['Tuti 2030-01 225000']],
+  )
+})
+
 test('each notice fits in one SMS in every language', () => {
   for (const bahasa of BAHASA)
     for (const text of Object.values(wordsIn(bahasa).kabarNilai))

@@ -10,10 +10,11 @@ import type { Shown } from './shown-store.ts'
 import { type Cut, type Entry, lineIn } from '../../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { findHistories, findTopUps, isFirstMonth, pricePeriod } from '../period-price.ts'
+import { findHistories, findTopUps, isFirstMonth, type PricedEntry, pricePeriod } from '../period-price.ts'
 import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { listOwedMonths, listMonths, listPeriod } from '../owed-months.ts'
-import { monthOf } from '../../../core/periode/wib.ts'
+import { monthOf, nextPeriode } from '../../../core/periode/wib.ts'
+import { ofList } from '../programs.ts'
 
 /** Keeps what this list does not give because these differences wait, and has them shown to a second officer. */
 export async function recordHeldBack(
@@ -66,12 +67,32 @@ export async function oweHeldBack(
   }
 }
 
-/** `rate`: what the list would have given. */
-async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number): Promise<void> {
-  const history = [...(await findHistories(act, held, [held])).values()].find((own) => {
-    const line = lineIn(own, held)
-    return line?.individu_id === held.individu_id
-  })
+/**
+ * A rise that was confirmed before this list could not know that the months between would stay undecided. Its note is gone, so
+ * it counts as far as this list has it.
+ */
+export async function oweSkippedRises(act: Act, scope: Scope): Promise<void> {
+  const { kode_kabkota, periode, lalu } = scope
+  if (lalu === null || nextPeriode(lalu) >= monthOf(periode)) return
+  const { rows } = await sql<Valued & Cut & { nilai_enc: Buffer }>`
+    select t.* from ubahan_tahan t
+    join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota and u.pemutus_id is not null
+    where t.kode_kabkota = ${kode_kabkota} and t.periode = ${lalu} and t.nilai_enc is not null
+      and ${await ofList(act, scope, 't.program')}`.execute(act.tx)
+  for (const held of rows) {
+    const history = (await findHistory(act, held, periode)) ?? []
+    const [before, after] = [lalu, periode].map((list) => {
+      const line = lineIn(history, { periode: list })
+      return line && worthOf(act, line)
+    })
+    if (before && after)
+      await oweRise(act, held, openAmount(act, held, held.nilai_enc), after - before, nextPeriode(lalu))
+  }
+}
+
+/** `rate`: what the list would have given. `since`: the first month that may be owed. */
+async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number, since = ''): Promise<void> {
+  const history = await findHistory(act, held, held.periode)
   const place = history?.at(-1)
   const [round, next] = (await findRounds(act, held)).filter(({ periode }) => periode >= held.periode)
   if (!history || !place || !round) return
@@ -79,7 +100,7 @@ async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number)
   // a list also prices the months after it that nobody decided
   const inForce = new Set([monthOf(held.periode), ...listMonths(held.periode, (next ?? round).periode)])
   for (const periode of inForce) {
-    if (!(await isFirstMonth(act, history, periode))) continue
+    if (periode < since || !(await isFirstMonth(act, history, periode))) continue
     const period = listPeriod(held.program, periode)
     // the list may have paid more than the rule gave, and changes that were opened again are confirmed again
     const paid =
@@ -89,6 +110,16 @@ async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number)
     if (nilai > 0)
       await oweArrears(act, [{ ...place, periode, sebab: 'disetujui', dasar_id: round.tanda, nilai }])
   }
+}
+
+/** Of the place that this line had, up to the list `periode`. */
+async function findHistory(
+  act: Act,
+  held: Valued & Cut,
+  periode: string,
+): Promise<PricedEntry[] | undefined> {
+  const histories = await findHistories(act, { ...held, periode }, [held])
+  return [...histories.values()].find((own) => lineIn(own, held)?.individu_id === held.individu_id)
 }
 
 /** Backdates the places that this list gives to confirmed splits. What the old family was paid meanwhile offsets nothing. */
