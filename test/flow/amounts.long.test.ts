@@ -767,6 +767,24 @@ test('a rise that December held is owed for the first quarter if nobody decides 
   )
 })
 
+test('a row that is withheld later in a quarter is owed at the price of the first month', async () => {
+  await createRising('Wati', 54)
+  await decide('2030-04')
+  await recordClass('Wati', 5, '2030-04-20')
+  await confirmChanges(regency)
+  await decide('2030-06')
+  await assertPaid('2030-06', { Wati: 3900 })
+  const death = { individu_id: individuOf('Wati'), arah: 'meninggal', bukti }
+  await send(regency, 'rina', tellKematian, { ...death, sumber: 'keluarga' })
+  await send(regency, 'asep', tellKematian, { ...death, sumber: 'desa' })
+  await readInstalment('2030-06', 'Wati')
+  await decide('2030-07')
+  assert.deepEqual(
+    await readArrears('2030-07', 'Suami Wati'),
+    ['04', '05', '06'].map((month) => `Suami Wati 2030-${month} 250000`),
+  )
+})
+
 test('each notice fits in one SMS in every language', () => {
   for (const bahasa of BAHASA)
     for (const text of Object.values(wordsIn(bahasa).kabarNilai))

@@ -26,7 +26,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { findRecordBulk } from '../../records/individu/open-person.ts'
 import { openLedger } from '../penetapan/book-list.ts'
 import { oweEnded } from '../penetapan/owe-ended.ts'
-import { markTopUps, pricePeriod } from '../penetapan/period-price.ts'
+import { findHistories, pricePeriod } from '../penetapan/period-price.ts'
 import { findCarried } from './earlier-lists.ts'
 import { findHeld } from './held-places.ts'
 import { findCarriers } from './paid-apart.ts'
@@ -244,15 +244,17 @@ async function findCarriedIds(act: Act, part: Part, history: readonly Entry[]): 
   return new Set(places.filter(({ id }) => holders.has(id)).map(({ tempat_id }) => tempat_id))
 }
 
-async function oweMonth(act: Act, { periode, berkas_id }: Part, places: readonly Entry[]): Promise<void> {
+async function oweMonth(act: Act, part: Part, places: readonly Entry[]): Promise<void> {
+  const histories = await findHistories(act, part, places)
+  const period = listPeriod(part.program, monthOf(part.periode))
   await oweArrears(
     act,
-    (await markTopUps(act, places)).map((place) => ({
+    places.map((place) => ({
       ...place,
-      periode,
+      periode: part.periode,
       sebab: 'ditahan',
-      dasar_id: berkas_id,
-      nilai: place.nilai_enc && (pricePeriod(act, [place], listPeriod(place.program, monthOf(periode))) ?? 0),
+      dasar_id: part.berkas_id,
+      nilai: place.nilai_enc && (pricePeriod(act, histories.get(place.tempat_id) ?? [], period) ?? 0),
     })),
   )
 }
