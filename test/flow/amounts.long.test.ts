@@ -52,6 +52,7 @@ import { voidMisread } from '../../src/core/penduduk/void-misread.ts'
 import { oweAlive } from '../../src/benefits/penetapan/owe-alive.ts'
 import { correctMonth } from '../../src/benefits/penetapan/correct-month.ts'
 import { findBalances } from '../../src/benefits/pembayaran/susulan/balance.ts'
+import { arrivedIdOf } from '../../src/core/penduduk/leavers.ts'
 import { textOf } from '../support/visitor.ts'
 
 const { testDb, regency } = await createPengesahanTest()
@@ -703,12 +704,17 @@ const readInstalment = (periode: string, nama: string) =>
 const readArrears = (periode: string, nama: string) =>
   download({ program: 'PKH', periode, isi_daftar: 'susulan' }, [nama], ['periode', 'jumlah'])
 
-async function moveAway(nama: string, mulai: string): Promise<void> {
+async function moveAway(nama: string, mulai: string, kode_desa = '3301012001', host = tarno): Promise<void> {
   const pindah_id = uuidFrom('pindah', nama)
-  const move = { peristiwa_id: pindah_id, kode_kabkota_tujuan: '3301', sekeluarga: true, mulai }
+  const move = {
+    peristiwa_id: pindah_id,
+    kode_kabkota_tujuan: kode_desa.slice(0, 4),
+    sekeluarga: true,
+    mulai,
+  }
   await record(sendPindah, nama, move)
-  const welcome = { pindah_id, setuju: true, kode_desa: '3301012001', bukti }
-  await sendOffice(regency, tarno, answerPindah, { ...welcome, peristiwa_id: uuidFrom(pindah_id) })
+  const welcome = { pindah_id, setuju: true, kode_desa, bukti }
+  await sendOffice(regency, host, answerPindah, { ...welcome, peristiwa_id: uuidFrom(pindah_id) })
   await runPindah(regency.setara, actor('sistem'))
 }
 
@@ -761,6 +767,7 @@ test('a rise that December held is owed for the first quarter if nobody decides 
   await decide('2029-12')
   await confirmChanges(regency)
   await decide('2030-02')
+  await noteChanges(regency)
   assert.deepEqual(
     [await readInstalment('2030-02', 'Tuti'), await readArrears('2030-02', 'Tuti')],
     [['Tuti 750000'], ['Tuti 2030-01 225000']],
@@ -783,6 +790,44 @@ test('a row that is withheld later in a quarter is owed at the price of the firs
     await readArrears('2030-07', 'Suami Wati'),
     ['04', '05', '06'].map((month) => `Suami Wati 2030-${month} 250000`),
   )
+})
+
+test('a mover whom a correction ended is owed the quarter that no regency lists, however late the next download is', async (t) => {
+  await createFamilies([{ Odah: { ...ELDER, ...nik(61) } }, { Onah: { ...ELDER, ...nik(62) } }])
+  await decide('2030-10')
+  await writeLists(regency, '3301')
+  // this regency has no quota of PKH
+  await moveAway('Odah', '2030-10-20', '3202012001', await appointElsewhere(regency, 'tarmi', '3202'))
+  await moveAway('Onah', '2030-10-20')
+  await correct('2030-10')
+  assert.deepEqual(await readInstalment('2030-10.1', 'Odah'), ['Odah '])
+  await testDb.setJam('2031-01-05T09:00:00+07:00')
+  const back = { peristiwa_id: randomUUID(), kode_kabkota_tujuan: '3201', sekeluarga: true, bukti }
+  const individu_id = arrivedIdOf(uuidFrom('pindah', 'Onah'), individuOf('Onah'))
+  await sendOffice(regency, tarno, sendPindah, { ...back, individu_id, mulai: '2031-01-04' })
+  await send(regency, 'budi', answerPindah, {
+    pindah_id: back.peristiwa_id,
+    setuju: true,
+    kode_desa: DESA,
+    bukti,
+  })
+  await runPindah(regency.setara, actor('sistem'))
+  for (const periode of ['2031-01', '2031-04']) await decide(periode)
+  for (const kode of ['3202', '3301']) await writeLists(regency, kode)
+  await readInstalment('2031-04', 'Odah')
+  const list = { program: 'PKH', periode: '2031-04', isi_daftar: 'susulan' }
+  const owed = await download(list, ['Odah', 'Onah'], ['periode', 'jumlah'])
+  for (const [what, nama] of Object.entries({
+    'the new one never lists her': 'Odah',
+    'she moves again': 'Onah',
+  }))
+    await t.test(what, async () => {
+      assert.deepEqual(
+        owed.filter((row) => row.startsWith(nama)),
+        ['10', '11', '12'].map((month) => `${nama} 2030-${month} 200000`),
+      )
+      assert.deepEqual(await readInstalment('2030-10', nama), [], 'the first list pays no more')
+    })
 })
 
 test('each notice fits in one SMS in every language', () => {
