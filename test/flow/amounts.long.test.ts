@@ -830,6 +830,68 @@ test('a mover whom a correction ended is owed the quarter that no regency lists,
     })
 })
 
+/** Ends these places from the month after `periode`, and returns the cases. */
+async function endByLetter(names: readonly string[], program: string, periode: string): Promise<string[]> {
+  const ids = names.map((nama) => uuidFrom('kelayakan', nama))
+  for (const nama of names) {
+    const id = uuidFrom('kelayakan', nama)
+    const about = { individu_id: individuOf(nama), program, sumber_kelayakan: 'lapangan', bukti }
+    await take(regency, id, 'rina', openKelayakan, about)
+    await propose(regency, id)
+    await handLetter(regency, id)
+  }
+  await testDb.setJam(`${periode}-06T09:00:00+07:00`)
+  for (const id of ids) await confirm(regency, id)
+  await testDb.setJam(`${periode}-15T09:00:00+07:00`)
+  await signLetter(regency, periode, `${periode}-15`)
+  return ids
+}
+
+test('over an undecided January, a held rise is owed as it was confirmed, whatever follows', async (t) => {
+  const names = ['Eem', 'Eni', 'Eti', 'Ela', 'Eva', 'Ema']
+  for (const [at, nama] of names.entries()) await createRising(nama, 83 + 2 * at)
+  await decide('2031-11')
+  await recordClass('Ema', 6, '2031-11-20')
+  await confirmChanges(regency)
+  for (const nama of names.slice(0, -1)) await recordClass(nama, 6, '2031-11-20')
+  await decide('2031-12')
+  const makeElder = (nama: string, mulai: string) =>
+    record(correctIndividu, `Suami ${nama}`, { tanggal_lahir: '1950-03-15', menurut: 'dokumen', mulai })
+  for (const nama of ['Eni', 'Ela']) await recordClass(nama, 0, '2031-12-20')
+  await makeElder('Ela', '2031-12-20')
+  await confirmChanges(regency)
+  await endByLetter(['Eva', 'Ema'], 'PKH', '2032-01')
+  await recordClass('Eem', 0, '2032-01-15')
+  await makeElder('Eni', '2032-01-15')
+  await confirmChanges(regency)
+  await moveAway('Eti', '2032-01-15')
+  await decide('2032-02')
+  await writeLists(regency, '3301')
+  await assertPaid('2032-02', { Eem: 3000, Eni: 5400, Eti: 3900, Ela: 5400, Eva: undefined })
+  await noteChanges(regency)
+  const list = { program: 'PKH', periode: '2032-02', isi_daftar: 'susulan' }
+  const owed = await download(list, names, ['periode', 'jumlah'])
+  const owedTo = (nama: string) => owed.filter((row) => row.startsWith(nama))
+  await t.test('the amount falls again', () => assert.deepEqual(owedTo('Eem'), ['Eem 2032-01 225000']))
+  await t.test('it was withdrawn, and another is confirmed later', () => assert.deepEqual(owedTo('Eni'), []))
+  await t.test('one note has the withdrawal and another rise: at most what the list held back', () =>
+    assert.deepEqual(owedTo('Ela'), ['Ela 2032-01 225000']),
+  )
+  await t.test('her place ends: she is owed what a rise that was approved in time gives', () =>
+    assert.deepEqual(
+      owedTo('Eva'),
+      owedTo('Ema').map((row) => row.replace('Ema', 'Eva')),
+    ),
+  )
+  await t.test('she moves, and the new regency’s quarter has the rise', async () => {
+    const { rowCount } = await owner.query('select from susulan where individu_id = $1 and tambahan', [
+      individuOf('Eti'),
+    ])
+    assert.equal(rowCount, 0)
+  })
+  assert.equal((await owner.query('select from ubahan_catatan')).rowCount, 0, 'no note outlasts that list')
+})
+
 test('each notice fits in one SMS in every language', () => {
   for (const bahasa of BAHASA)
     for (const text of Object.values(wordsIn(bahasa).kabarNilai))

@@ -13,7 +13,7 @@ import { arrivalsSql } from './places.ts'
 import { openLedger } from './book-list.ts'
 import { listMonths, listOwedMonths } from './owed-months.ts'
 import { findDebts, oweDebt } from './owe-debt.ts'
-import { oweHeldSplits, oweSkippedRises } from './ubahan/held-back.ts'
+import { enqueueHeldRises, oweHeldSplits } from './ubahan/held-back.ts'
 import { oweHeldHeirs } from './ubahan/held-heirs.ts'
 import { findUnmerged, findLostByMerge } from './unmerged.ts'
 
@@ -38,7 +38,7 @@ export function oweGaps(act: Act, scope: Scope): Promise<void> {
         await oweMoved(act, scope, rule)
       }
     }
-    await oweSkippedRises(act, scope)
+    await enqueueHeldRises(act, scope)
     await oweHeldSplits(act, scope)
     await oweHeldHeirs(act, scope)
     for (const debt of await findLostByMerge(act, scope, await findUnmerged(act, scope)))

@@ -13,8 +13,7 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import { findHistories, findTopUps, isFirstMonth, type PricedEntry, pricePeriod } from '../period-price.ts'
 import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { listOwedMonths, listMonths, listPeriod } from '../owed-months.ts'
-import { monthOf, nextPeriode } from '../../../core/periode/wib.ts'
-import { ofList } from '../programs.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
 
 /** Keeps what this list does not give because these differences wait, and has them shown to a second officer. */
 export async function recordHeldBack(
@@ -67,31 +66,28 @@ export async function oweHeldBack(
   }
 }
 
-/**
- * A rise that was confirmed before this list could not know that the months between would stay undecided. Its note is gone, so
- * it counts as far as this list has it.
- */
-export async function oweSkippedRises(act: Act, scope: Scope): Promise<void> {
-  const { kode_kabkota, periode, lalu } = scope
-  if (lalu === null || nextPeriode(lalu) >= monthOf(periode)) return
-  const { rows } = await sql<Valued & Cut & { nilai_enc: Buffer }>`
-    select t.* from ubahan_tahan t
-    join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota and u.pemutus_id is not null
-    where t.kode_kabkota = ${kode_kabkota} and t.periode = ${lalu} and t.nilai_enc is not null
-      and ${await ofList(act, scope, 't.program')}`.execute(act.tx)
-  for (const held of rows) {
-    const history = (await findHistory(act, held, periode)) ?? []
-    const [before, after] = [lalu, periode].map((list) => {
-      const line = lineIn(history, { periode: list })
-      return line && worthOf(act, line)
-    })
-    if (before && after)
-      await oweRise(act, held, openAmount(act, held, held.nilai_enc), after - before, nextPeriode(lalu))
-  }
+/** The notes of the rises that the last list held back are kept for this one, and the job backdates them once more. */
+export async function enqueueHeldRises(act: Act, { kode_kabkota, lalu }: Scope): Promise<void> {
+  const { rows } = await sql`
+    select periode from ubahan_tahan
+    where kode_kabkota = ${kode_kabkota} and periode = ${lalu ?? ''} and nilai_enc is not null limit 1`.execute(
+    act.tx,
+  )
+  if (rows.length > 0) await enqueueComparison(act, kode_kabkota, 'all')
 }
 
-/** `rate`: what the list would have given. `since`: the first month that may be owed. */
-async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number, since = ''): Promise<void> {
+/** The notes whose rise a programme's newest list held back. Only the next list tells which months that one priced. */
+export async function findStillPricing({ tx }: Act, kode_kabkota: string): Promise<Set<string | null>> {
+  const { rows } = await sql<{ catatan_id: string | null }>`
+    select u.catatan_id from ubahan_tahan t
+    join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota
+    where t.kode_kabkota = ${kode_kabkota} and t.nilai_enc is not null and not exists (select r.urutan from putaran r
+      where r.kode_kabkota = t.kode_kabkota and r.program = t.program and r.periode > t.periode)`.execute(tx)
+  return new Set(rows.map(({ catatan_id }) => catatan_id))
+}
+
+/** `rate`: what the list would have given. */
+async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number): Promise<void> {
   const history = await findHistory(act, held, held.periode)
   const place = history?.at(-1)
   const [round, next] = (await findRounds(act, held)).filter(({ periode }) => periode >= held.periode)
@@ -100,8 +96,11 @@ async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number,
   // a list also prices the months after it that nobody decided
   const inForce = new Set([monthOf(held.periode), ...listMonths(held.periode, (next ?? round).periode)])
   for (const periode of inForce) {
-    if (periode < since || !(await isFirstMonth(act, history, periode))) continue
+    if (!(await isFirstMonth(act, history, periode))) continue
     const period = listPeriod(held.program, periode)
+    // no list here pays that period, and a new regency's has the rise in its price
+    const isNextLists = next && periode > held.periode && period.includes(monthOf(next.periode))
+    if (isNextLists && !lineIn((await findHistory(act, held, next.periode)) ?? [], next)) continue
     // the list may have paid more than the rule gave, and changes that were opened again are confirmed again
     const paid =
       (pricePeriod(act, history, period) ?? 0) +

@@ -14,7 +14,7 @@ import {
 } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { findShown, type Shown, type ShownChange, insertShown } from './shown-store.ts'
-import { oweHeldBack } from './held-back.ts'
+import { findStillPricing, oweHeldBack } from './held-back.ts'
 import { findEarlier } from './earlier-facts.ts'
 import { replaceTable } from '../facts.ts'
 import { compareChanges } from './compare-changes.ts'
@@ -98,7 +98,12 @@ async function closeSettled(act: Act, kode_kabkota: string): Promise<void> {
   )
   const ids = rows.map(({ catatan_id }) => catatan_id)
   for (const shown of (await findShown(act, ids)).values()) await oweHeldBack(act, kode_kabkota, shown)
-  await deleteShown(act, kode_kabkota, ids)
+  const kept = await findStillPricing(act, kode_kabkota)
+  await deleteShown(
+    act,
+    kode_kabkota,
+    ids.filter((id) => !kept.has(id)),
+  )
 }
 
 async function deleteShown({ tx }: Act, kode_kabkota: string, ids: readonly string[]): Promise<void> {
