@@ -892,6 +892,46 @@ test('over an undecided January, a held rise is owed as it was confirmed, whatev
   assert.equal((await owner.query('select from ubahan_catatan')).rowCount, 0, 'no note outlasts that list')
 })
 
+test('an heir who marries or leaves before the next list keeps the place and the months that it waited', async (t) => {
+  const heirs = { Ida: 'Nek Ida', Ila: 'Nek Ila', Ira: 'Nek Ira' }
+  await createFamilies([
+    ...Object.entries(heirs).flatMap(([heir, elder], at) => [
+      { [elder]: { ...ELDER, ...nik(71 + at) } },
+      { [heir]: { ...ADULT, ...nik(74 + at), ...UNLISTED } },
+    ]),
+    { Ujang: { ...ADULT, ...nik(77), ...UNLISTED } },
+    { Usman: { ...ELDER, ...nik(78) } },
+  ])
+  await decide('2032-03')
+  for (const [at, [heir, elder]] of Object.entries(heirs).entries()) {
+    await joinFamily(heir, 71 + at, '2032-03-20')
+    const death = { individu_id: individuOf(elder), arah: 'meninggal', bukti }
+    await send(regency, 'rina', tellKematian, { ...death, sumber: 'keluarga' })
+    await send(regency, 'asep', tellKematian, { ...death, sumber: 'desa' })
+  }
+  await decide('2032-04')
+  await confirmChanges(regency)
+  await testDb.setJam('2032-05-05T09:00:00+07:00')
+  await joinFamily('Ida', 77, '2032-05-05')
+  await joinFamily('Ila', 78, '2032-05-05')
+  await record(leaveKeluarga, 'Ira', { mulai: '2032-05-05' })
+  await confirmChanges(regency)
+  await decide('2032-05')
+  const read = (isi_daftar: string) =>
+    download(
+      { program: 'BPNT', periode: '2032-05', isi_daftar },
+      [...Object.keys(heirs), 'Ujang', 'Usman'],
+      ['periode', 'jumlah'],
+    )
+  const rowsOf = (periode: string, names: string[]) => names.map((nama) => `${nama} ${periode} 150000`)
+  await t.test('each family has one place', async () =>
+    assert.deepEqual(await read('semua'), rowsOf('2032-05', ['Ira', 'Ujang', 'Usman'])),
+  )
+  await t.test('April is owed, also where her new family had its own', async () =>
+    assert.deepEqual(await read('susulan'), rowsOf('2032-04', ['Ila', 'Ira', 'Ujang'])),
+  )
+})
+
 test('each notice fits in one SMS in every language', () => {
   for (const bahasa of BAHASA)
     for (const text of Object.values(wordsIn(bahasa).kabarNilai))

@@ -108,11 +108,13 @@ async function returnToHeirs(
     await listPayees(
       act,
       scope,
-      heirs.map(({ keluarga_id }) => keluarga_id),
+      heirs.map(({ holder }) => holder),
     )
-  return heirs.map(({ program, keluarga_id, periode }) => ({
+  // two places that meet in one family become one
+  const places = new Map(heirs.map((one) => [`${one.program} ${one.holder}`, one]))
+  return [...places.values()].map(({ program, holder, periode }) => ({
     program,
-    id: keluarga_id,
+    id: holder,
     dari: monthOf(periode),
     hal: 'pulih',
     asal_id: null,
