@@ -52,6 +52,7 @@ import { voidMisread } from '../../src/core/penduduk/void-misread.ts'
 import { oweAlive } from '../../src/benefits/penetapan/owe-alive.ts'
 import { correctMonth } from '../../src/benefits/penetapan/correct-month.ts'
 import { findBalances } from '../../src/benefits/pembayaran/susulan/balance.ts'
+import { decideKeberatan } from '../../src/oversight/keberatan/decide-keberatan.ts'
 import { arrivedIdOf } from '../../src/core/penduduk/leavers.ts'
 import { textOf } from '../support/visitor.ts'
 
@@ -930,6 +931,39 @@ test('an heir who marries or leaves before the next list keeps the place and the
   await t.test('April is owed, also where her new family had its own', async () =>
     assert.deepEqual(await read('susulan'), rowsOf('2032-04', ['Ila', 'Ira', 'Ujang'])),
   )
+})
+
+test('the months that a won appeal owes are on her page, and once on the list of arrears', async () => {
+  await createFamilies([{ Karni: { ...ELDER, ...nik(81) } }])
+  await decide('2032-06')
+  const [akar_id] = await endByLetter(['Karni'], 'BPNT', '2032-07')
+  await decide('2032-07')
+  await decide('2032-08')
+  const read = (periode: string, isi_daftar: string) =>
+    download({ program: 'BPNT', periode, isi_daftar }, ['Karni'], ['periode', 'jumlah'])
+  assert.deepEqual(await read('2032-08', 'semua'), ['Karni 2032-08 '])
+  const keberatan_id = randomUUID()
+  for (const [who, tindakan, said] of [
+    ['rina', 'submitKeberatan', { akar_id, kanal: 'loket', isi: 'Itu mobil majikan saya.' }],
+    ['sri', 'reviewKeberatan', { alasan: 'kabul' }],
+  ] as const) {
+    const answer = await ask(who, 'POST', `/api/v1/perkara/${keberatan_id}/${tindakan}`, {
+      ...said,
+      peristiwa_id: randomUUID(),
+    })
+    assert.equal(answer.statusCode, 200, answer.body)
+  }
+  const head = await appointElsewhere(regency, 'nurul', '3201', 'kepala_opd')
+  await take(regency, keberatan_id, head, decideKeberatan, {
+    ke: 'dikabulkan',
+    kata: 'Mobil itu milik majikannya.',
+  })
+  await decide('2032-10')
+  const { body } = await ask('budi', 'GET', `/petugas/keluarga/${individuOf('Karni')}?keperluan=dilayani`)
+  assert.match(textOf(body, ' '), /Agustus 2032, September 2032.{0,40}Rp300\.000/s)
+  assert.deepEqual(await read('2032-10', 'semua'), ['Karni 2032-10 150000'])
+  assert.deepEqual(await read('2032-10', 'susulan'), ['Karni 2032-08 150000', 'Karni 2032-09 150000'])
+  assert.deepEqual(await read('2032-10', 'susulan'), ['Karni 2032-08 ', 'Karni 2032-09 '])
 })
 
 test('each notice fits in one SMS in every language', () => {

@@ -147,9 +147,14 @@ export function actor(nama: OfficerName | 'warga' | 'sistem', peran?: PeranPetug
 }
 
 /** A verifikator of another regency. The name makes the id. */
-export async function appointElsewhere(regency: Regency, nama: string, kode_wilayah: string): Promise<Actor> {
+export async function appointElsewhere(
+  regency: Regency,
+  nama: string,
+  kode_wilayah: string,
+  peran: 'verifikator' | 'kepala_opd' = 'verifikator',
+): Promise<Actor> {
   const petugas_id = uuidFrom('petugas', nama, kode_wilayah)
-  const role = { peran: 'verifikator', kode_wilayah } as const
+  const role = { peran, kode_wilayah }
   await act(regency, 'sistem', async (sistem) => {
     await createPetugas(sistem, { petugas_id, nama })
     await createPenugasan(sistem, {
