@@ -641,6 +641,29 @@ test('the head is reminded of a sealed woman who has left with her month unpaid,
   assert.ok(!(await isReminded()))
 })
 
+for (const isBooked of [false, true])
+  test(`a quarter that the new regency has paid as arrears is on no late list of the old one, ${isBooked ? 'though its month was booked with her' : 'which books its month then'}`, async () => {
+    const there = { wilayah: '3301' }
+    await nextMonthOfQuarter(3)
+    const mover = await aided(isBooked ? 'Warsih' : 'Warni')
+    await read([mover])
+    await nextMonth()
+    const quarter = [0, 1, 2].map((step) => addPeriode(periode, step))
+    if (isBooked) await read([mover], { wilayah: DESA_LAIN })
+    await nextMonth()
+    await read([mover], there)
+    await move(mover)
+    await confirm()
+    assert.deepEqual(await paid([mover]), [])
+    await nextMonthOfQuarter(1)
+    await read([mover], there)
+    assert.deepEqual(
+      await owedTo([mover], there),
+      quarter.map((month) => `${mover.nama} ${month}`),
+    )
+    for (const month of quarter) assert.deepEqual(await paid([mover], { periode: month }), [], month)
+  })
+
 test('a family is asked once about school before its child outgrows a part of PKH', async () => {
   const enok = await aided('Enok', 'Entis')
   const [child] = enok.others
