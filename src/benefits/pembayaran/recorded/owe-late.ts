@@ -3,7 +3,8 @@ import { sql } from 'kysely'
 import { type Cut, type Entry, placesSql } from '../../../core/kepesertaan/hak/entries.ts'
 import type { Round } from '../../../core/kepesertaan/hak/rounds.ts'
 import { type Owed, oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
-import { addPeriode } from '../../../core/periode/wib.ts'
+import { addPeriode, startOfDate } from '../../../core/periode/wib.ts'
+import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { findDownloads } from '../download-store.ts'
 import { FROM_SPLIT, PASSED_ON } from '../../../core/kepesertaan/passed-on.ts'
 import type { Sent } from './sent-rounds.ts'
@@ -23,9 +24,6 @@ interface Late extends Entry {
   listed?: string[] | undefined
 }
 
-/** For so many months an arrival is looked at again: its old regency may take a list late, and without it. */
-const ARRIVAL_MONTHS = 3
-
 /**
  * Owes the earlier months whose lists went out without a place that had a right to them. Such a month is paid one way: by
  * its own list if that is downloaded again first, or else as an arrear. The caller holds the regency's lock.
@@ -37,8 +35,8 @@ export async function oweLate(act: Act, round: Round, sent: readonly Sent[]): Pr
   const months = [...Map.groupBy(earlier, ({ periode }) => periode)].toSorted(([a], [b]) =>
     b.localeCompare(a),
   )
-  const since = months[0]?.[1][0]?.urutan
-  if (since === undefined) return
+  const since = months[0]?.[1][0]
+  if (!since) return
   const { kode_kabkota, program } = round
   const late = await findLate(act, round, since)
   for (const [periode, downloads] of months) {
@@ -51,12 +49,12 @@ export async function oweLate(act: Act, round: Round, sent: readonly Sent[]): Pr
   }
 }
 
-async function findLate(act: Act, round: Round, since: number): Promise<Late[]> {
+async function findLate(act: Act, round: Round, since: Sent): Promise<Late[]> {
   const ledger = sql`kode_kabkota = ${round.kode_kabkota} and program = ${round.program}`
   const { rows: started } = await sql<Pick<Entry, 'tempat_id'>>`
     select distinct tempat_id from hak
-    where ${ledger} and (urutan > ${since} and sebab in ('ditetapkan', 'kembali', 'datang', 'pecah')
-      or sebab = 'datang' and periode >= ${addPeriode(round.periode, -ARRIVAL_MONTHS)})`.execute(act.tx)
+    where ${ledger} and (urutan > ${since.urutan} and sebab in ('ditetapkan', 'kembali', 'datang', 'pecah')
+      or sebab = 'datang' and periode >= ${await findReopenedMonth(act, since)})`.execute(act.tx)
   if (started.length === 0) return []
   const { rows } = await sql<Late>`
     select h.*, (select min(periode) from hak e where ${ledger} and e.tempat_id = h.tempat_id and sebab = 'meninggal') as meninggal
@@ -74,6 +72,27 @@ async function findLate(act: Act, round: Round, since: number): Promise<Late[]> 
     const holders = [place.keluarga_id, ...before.map(({ id }) => id)]
     return { ...place, holders, listed: listed.get(place.keluarga_id) }
   })
+}
+
+/** An old regency may take a list late, and without a mover. Returns the earliest month that one has taken since this list's began. */
+async function findReopenedMonth(act: Act, list: Cut): Promise<string> {
+  const { kode_kabkota, program, periode } = list
+  const { rows: arrived } = await sql<Pick<Entry, 'keluarga_id'>>`
+    select distinct keluarga_id from hak
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and sebab = 'datang'`.execute(act.tx)
+  const formers = await findFormerHolders(
+    act,
+    list,
+    arrived.map(({ keluarga_id }) => keluarga_id),
+  )
+  const regencies = new Set([...formers.values()].flat().map((one) => one.kode_kabkota))
+  // a link is good for a day
+  const since = new Date(startOfDate(`${periode}-01`).getTime() - DAY_MS)
+  const { rows } = await sql<{ periode: string | null }>`
+    select min(periode) as periode from penerima_berkas
+    where kode_kabkota = any (${[...regencies]}::text[]) and program = ${program} and tercatat
+      and periode < ${periode} and waktu >= ${since}`.execute(act.tx)
+  return rows[0]?.periode ?? periode
 }
 
 /** `isSplit`: the family that it has left keeps a place of its own. */

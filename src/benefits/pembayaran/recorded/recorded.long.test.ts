@@ -664,6 +664,26 @@ for (const isBooked of [false, true])
     for (const month of quarter) assert.deepEqual(await paid([mover], { periode: month }), [], month)
   })
 
+test('a mover is owed a month whose list her old regency takes without her, however late', async () => {
+  const sembako = { program: 'BPNT' }
+  const there = { ...sembako, wilayah: '3301' }
+  const mover = await createFamily(regency, 'Wulan', DESA, sembako)
+  await read([mover], sembako)
+  await nextMonth()
+  const skipped = periode
+  await read([mover], there)
+  await nextMonth()
+  await move(mover)
+  await confirm()
+  assert.deepEqual(await paid([mover], there), ['Wulan'])
+  for (const _ of [1, 2, 3, 4]) await nextMonth()
+  await read([mover], there)
+  assert.deepEqual(await paid([mover], { ...sembako, periode: skipped }), [])
+  await nextMonth()
+  await read([mover], there)
+  assert.deepEqual(await owedTo([mover], there), [`Wulan ${skipped}`])
+})
+
 test('a family is asked once about school before its child outgrows a part of PKH', async () => {
   const enok = await aided('Enok', 'Entis')
   const [child] = enok.others
