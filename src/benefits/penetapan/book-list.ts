@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { bookRound, type Origin } from '../../core/kepesertaan/hak/book-round.ts'
 import type { Listing } from '../../core/kepesertaan/hak/compare-lines.ts'
-import { type EndCause, type Entry, holderOf } from '../../core/kepesertaan/hak/entries.ts'
+import { type EndCause, type Entry, holderOf, placesSql } from '../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
 import { arrivalsSql } from './places.ts'
 import type { Listed } from './programs.ts'
@@ -23,7 +23,7 @@ export async function bookList(
   const list = { kode_kabkota, program, periode, isPersonal }
   if (lalu !== null && !own.isFirst) await openLedger(act, { ...list, periode: lalu })
   await bookRound(act, listingOf({ ...list, repriced }), {
-    origins: await findOrigins(act, scope, own),
+    origins: new Map([...(await findOwnAid(act, list)), ...(await findOrigins(act, scope, own))]),
     start: 'ditetapkan',
     findEndings: (ended) => findEndings(act, scope, own, ended),
   })
@@ -48,6 +48,16 @@ function listingOf(list: DecidedList): Listing & { tercatat: false } {
     where b.kode_kabkota = ${list.kode_kabkota} and b.program = ${list.program} and b.periode = ${list.periode}
       and b.nomor is not null`
   return { ...list, lines, tercatat: false }
+}
+
+/** Aid that was recorded for a person goes on as her family's place, so that its quarter is known to have gone out. */
+async function findOwnAid(act: Act, list: DecidedList): Promise<Map<string, Origin>> {
+  if (list.isPersonal || !(await findRounds(act, list)).at(-1)?.tercatat) return new Map()
+  const { rows } = await sql<{ id: string; asal_id: string }>`
+    select o.keluarga_id as id, o.individu_id as asal_id from (${placesSql(list)}) h
+    join fakta_orang o on o.individu_id = h.keluarga_id and o.kode_kabkota = h.kode_kabkota
+    where o.kode_kabkota = ${list.kode_kabkota} and o.keluarga_id <> o.individu_id order by 2`.execute(act.tx)
+  return new Map(rows.map(({ id, asal_id }) => [id, { sebab: 'beralih', asal_id }]))
 }
 
 async function findOrigins({ tx }: Act, scope: Scope, own: Listed): Promise<Map<string, Origin>> {

@@ -19,7 +19,7 @@ import { createFive } from '../../../../test/support/family-of-five.ts'
 import { recordKuota } from '../../penetapan/record-kuota.ts'
 import { NOVEMBER } from '../../../../test/support/kelayakan.ts'
 import { recordSekolah } from '../../../records/individu/life-events.ts'
-import { confirmChanges } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmChanges, storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
 import { sealIndividu, unsealIndividu } from '../../../records/individu/seal-individu.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { recordPerkawinan } from '../../../records/individu/family-events.ts'
@@ -111,12 +111,15 @@ test('each list of a quarter pays the price of its first month, as the balance d
 async function createListed(nama: string, tanggal_lahir = '1950-03-15'): Promise<Family> {
   const family = await createFamily(regency, nama, DESA, { head: { tanggal_lahir } })
   await listCitizen(regency, family.individu_id, '2026-10')
-  await testDb.owner.query(
-    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
-    [family.keluarga_id],
-  )
+  await rankPoorest(family.keluarga_id)
   return family
 }
+
+const rankPoorest = (keluarga_id: string, kode_kabkota = '3201') =>
+  testDb.owner.query(
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, $2)`,
+    [keluarga_id, kode_kabkota],
+  )
 
 test('a quarter has its amount under one reference and on one list, across a marriage, a move and a sealing', async () => {
   const [bride, mover, sealed, unsealed] = [
@@ -270,4 +273,44 @@ test('the head’s decided list marks a quarter that a recorded list has given t
   await playMonth(regency, { ...NOVEMBER, periode: '2028-05', benih: 'padi 2028-05' })
   const rows = await take('2028-05', 'dilindungi', ['jumlah_tahap', 'sudah_keluar'])
   assert.match(rows.join(), /Uyut Hindun 0 JANGAN[^,]*untuk bank[^,]*April 2028/)
+})
+
+let laterKey: string | undefined
+
+/** `jumlah_tahap` on another regency's list. */
+async function readInstalment(
+  { nama }: Pick<Family, 'nama'>,
+  wilayah: string,
+  periode: string,
+): Promise<string | undefined> {
+  const { body } = await createMitraApp(regency).inject({
+    url: `/mitra/penerima/daftar.csv?program=PKH&periode=${periode}&wilayah=${wilayah}`,
+    headers: { authorization: `Bearer ${laterKey}` },
+  })
+  const rows = parse<Record<string, string>>(body, { bom: true, columns: true })
+  return rows.find((row) => row['nama_lengkap'] === nama)?.['jumlah_tahap']
+}
+
+test('a quarter that went out as a person’s recorded aid is worth nothing more as her family’s decided place', async () => {
+  await testDb.setJam('2028-07-05T09:00:00+07:00')
+  const permit = { program_mitra: ['PKH'], wilayah_mitra: '3202\n3301', hari_terakhir: '2029-06-30' }
+  laterKey = await createMitra(regency, { ...permit, kode_mitra: 'bank-2028' })
+  // a file's word counts only in a regency that has had no list yet
+  const kode_kabkota = '3202'
+  const head = { tanggal_lahir: '1950-03-15', terdaftar_sejak: '2026-10' }
+  const iyah = await createFamily(regency, 'Uyut Iyah', '3202012001', { head })
+  await rankPoorest(iyah.keluarga_id, kode_kabkota)
+  const fact = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2028-07-01', kode_kabkota }
+  await storeEarlier(regency, [{ ...fact, kepesertaan_id: randomUUID(), individu_id: iyah.individu_id }])
+  await runWithout(regency)
+  const recorded = await readInstalment(iyah, kode_kabkota, '2028-07')
+  await runWithout(regency, [])
+  const kuota = { program: 'PKH', kode_kabkota, periode: '2028-08', jumlah: 5, dasar: 'SK 9/2028' }
+  await send(regency, 'ratna', recordKuota, kuota)
+  const decide = async (periode: string): Promise<string | undefined> => {
+    await playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` })
+    await writeLists(regency, kode_kabkota)
+    return readInstalment(iyah, kode_kabkota, periode)
+  }
+  assert.deepEqual([recorded, await decide('2028-08'), await decide('2028-10')], ['', '0', '600000'])
 })
