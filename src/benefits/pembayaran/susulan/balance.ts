@@ -147,7 +147,7 @@ function sumClaims(
   const lined = claims.flatMap((one) => (one.isLine ? one.periode : []))
   const isDueHere = !isOldRegencys(claims, history, arrivals)
   const due = claims.filter((one) => (one.isLine ? isDueHere : one.tambahan || !lined.includes(one.periode)))
-  const isKnown = due.every((one) => one.owed !== null)
+  const isKnown = due.every((one) => one.owed !== null) && !mayBeNewRegencys(claims, history)
   // a part that is issued again is no new debt
   const owed = sumBy(due, (one) => (one.tambahan && one.sebab === 'gagal' ? 0 : (one.owed ?? 0)))
   const paid = sumBy(claims, (one) => one.paid + one.surplus)
@@ -176,8 +176,22 @@ function isOldRegencys(
   history: readonly Entry[],
   arrivals: readonly Arrival[],
 ): boolean {
-  if (claims.some((one) => !one.tambahan && (one.paid > 0 || one.surplus > 0 || one.failure))) return false
+  if (claims.some(isReported)) return false
   const period = listPeriod(claims[0].program, claims[0].periode)
   const first = period.find((month) => entryIn(history, month)) ?? ''
   return arrivals.some(({ terakhir }) => period.includes(terakhir) && terakhir < first)
+}
+
+/** A mover's new regency pays her quarter or year if no download here had it, and this session can read neither's downloads. */
+function mayBeNewRegencys(claims: [Claim, ...Claim[]], history: readonly Entry[]): boolean {
+  if (claims.some((one) => isReported(one) || (!one.isLine && !one.tambahan))) return false
+  const period = listPeriod(claims[0].program, claims[0].periode)
+  const last = period.at(-1) ?? ''
+  return history.some(
+    ({ sebab, periode }) => sebab === 'pindah' && periode > (period[0] ?? '') && periode <= last,
+  )
+}
+
+function isReported({ tambahan, paid, surplus, failure }: Claim): boolean {
+  return !tambahan && (paid > 0 || surplus > 0 || failure !== undefined)
 }

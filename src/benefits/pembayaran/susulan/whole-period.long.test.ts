@@ -29,6 +29,10 @@ import { createMitra, createMitraApp } from '../../../../test/support/mitra.ts'
 import { reportDeath } from '../../../../test/support/kematian.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { tellKematian } from '../../../records/padan/settle-kematian.ts'
+import { orang } from '../../../../test/support/people.ts'
+import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
+import { textOf } from '../../../../test/support/visitor.ts'
+import { recordPembayaran } from '../record-pembayaran.ts'
 import { findBalances } from './balance.ts'
 
 const testDb = await createTestDatabase()
@@ -313,4 +317,51 @@ test('a quarter that went out as a person’s recorded aid is worth nothing more
     return readInstalment(iyah, kode_kabkota, periode)
   }
   assert.deepEqual([recorded, await decide('2028-08'), await decide('2028-10')], ['', '0', '600000'])
+})
+
+test('the old regency’s page does not call a quarter outstanding that a mover’s new regency may have paid', async (t) => {
+  const facts = { nik: '3201015503500099', kode_desa: DESA, tanggal_lahir: '1950-03-15' }
+  const person = orang('Uyut Kartini', { ...facts, terdaftar_sejak: '2026-10' })
+  await act(regency, 'sistem', (own) => createIndividuBulk(own, [person]))
+  await rankPoorest(person.individu_id)
+  const movers = {
+    'with a family': await createListed('Uyut Jamilah'),
+    'without one': { ...person, ...facts, nama: person.nama_lengkap },
+  }
+  const decide = async (periode: string): Promise<void> => {
+    await playMonth(regency, { ...NOVEMBER, periode, benih: `padi ${periode}` })
+    await writeLists(regency, '3301')
+  }
+  await decide('2028-12')
+  await take('2028-12', 'semua')
+  const reports = Object.values(movers).map(({ nik }) => `${nik},PKH,2028-12,dibayar,2028-12-20,600000`)
+  const table = ['nik,program,periode,keadaan,tanggal,jumlah', ...reports].join('\n')
+  await sendOffice(regency, 'agus', recordPembayaran, {
+    peristiwa_id: randomUUID(),
+    berkas_pembayaran: await regency.setara.berkas.put(Buffer.from(table), 'expires'),
+  })
+  await decide('2029-01')
+  const readPage = async (id: string): Promise<string> =>
+    textOf((await ask('budi', 'GET', `/petugas/keluarga/${id}?keperluan=dilayani`)).body, ' ')
+  const quarter = /Januari 2029 – Maret 2029/
+  const tarjo = await appointElsewhere(regency, 'tarjo', '3301')
+  for (const { individu_id } of Object.values(movers)) {
+    assert.match(await readPage(individu_id), quarter)
+    const said = { peristiwa_id: randomUUID(), mulai: '2029-01-20', bukti: 'Suratnya.' }
+    await sendOffice(regency, 'budi', sendPindah, {
+      ...said,
+      individu_id,
+      sekeluarga: true,
+      kode_kabkota_tujuan: '3301',
+    })
+    const agreed = { pindah_id: said.peristiwa_id, setuju: true, kode_desa: '3301012001', bukti: said.bukti }
+    await sendOffice(regency, tarjo, answerPindah, { ...agreed, peristiwa_id: randomUUID() })
+  }
+  await runPindah(regency.setara, actor('sistem'))
+  await decide('2029-02')
+  for (const [what, mover] of Object.entries(movers))
+    await t.test(what, async () => {
+      assert.equal(await readInstalment(mover, '3301', '2029-02'), '600000')
+      assert.doesNotMatch(await readPage(mover.individu_id), quarter)
+    })
 })
