@@ -94,14 +94,15 @@ function toldBy(
   words = toldSql,
 ): RawBuilder<unknown> {
   const { program, isPersonal } = own.rule
-  const whose = isPersonal ? sql`b.individu_id` : sql`b.keluarga_id`
-  const newest = sql`
-    select ${whose} as id, b.kode_kabkota, b.status, b.tanggal_sumber, b.created_at
-    from (${words({ kode_kabkota, program })}) b where ${whose} is not null`
-  if (!isPersonal) return newest
-  return sql`
-    select ${holderSql(own)} as id, b.kode_kabkota, b.status, b.tanggal_sumber, b.created_at from (${newest}) b
+  const about = (whose: string): RawBuilder<unknown> => sql`
+    select ${sql.ref(whose)} as id, b.kode_kabkota, b.status, b.tanggal_sumber, b.created_at
+    from (${words({ kode_kabkota, program })}) b where ${sql.ref(whose)} is not null`
+  const people = sql`
+    select ${holderSql(own)} as id, b.kode_kabkota, b.status, b.tanggal_sumber, b.created_at from (${about('b.individu_id')}) b
     join fakta_orang o on o.individu_id = b.id and o.kode_kabkota = b.kode_kabkota`
+  if (isPersonal) return people
+  // a family's aid may be on record under one of its members
+  return sql`${about('b.keluarga_id')} union all ${people} where b.status = 'ikut' and o.hilang is null`
 }
 
 /** What earlier reviews mean for this list. */

@@ -119,10 +119,10 @@ async function createListed(nama: string, tanggal_lahir = '1950-03-15'): Promise
   return family
 }
 
-const rankPoorest = (keluarga_id: string, kode_kabkota = '3201') =>
+const rankPoorest = (keluarga_id: string) =>
   testDb.owner.query(
-    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, $2)`,
-    [keluarga_id, kode_kabkota],
+    `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+    [keluarga_id],
   )
 
 test('a quarter has its amount under one reference and on one list, across a marriage, a move and a sealing', async () => {
@@ -303,7 +303,6 @@ test('a quarter that went out as a person’s recorded aid is worth nothing more
   const kode_kabkota = '3202'
   const head = { tanggal_lahir: '1950-03-15', terdaftar_sejak: '2026-10' }
   const iyah = await createFamily(regency, 'Uyut Iyah', '3202012001', { head })
-  await rankPoorest(iyah.keluarga_id, kode_kabkota)
   const fact = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2028-07-01', kode_kabkota }
   await storeEarlier(regency, [{ ...fact, kepesertaan_id: randomUUID(), individu_id: iyah.individu_id }])
   await runWithout(regency)
