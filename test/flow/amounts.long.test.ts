@@ -878,12 +878,9 @@ test('over an undecided January, a held rise is owed as it was confirmed, whatev
   await t.test('one note has the withdrawal and another rise: at most what the list held back', () =>
     assert.deepEqual(owedTo('Ela'), ['Ela 2032-01 225000']),
   )
-  await t.test('her place ends: she is owed what a rise that was approved in time gives', () =>
-    assert.deepEqual(
-      owedTo('Eva'),
-      owedTo('Ema').map((row) => row.replace('Ema', 'Eva')),
-    ),
-  )
+  await t.test('her place ends: its quarter waits for the last list, and the rise does not', () => {
+    assert.deepEqual([owedTo('Ema'), owedTo('Eva')], [[], ['Eva 2032-01 225000']])
+  })
   await t.test('she moves, and the new regency’s quarter has the rise', async () => {
     const { rowCount } = await owner.query('select from susulan where individu_id = $1 and tambahan', [
       individuOf('Eti'),
@@ -931,6 +928,15 @@ test('an heir who marries or leaves before the next list keeps the place and the
   await t.test('April is owed, also where her new family had its own', async () =>
     assert.deepEqual(await read('susulan'), rowsOf('2032-04', ['Ila', 'Ira', 'Ujang'])),
   )
+})
+
+test('a quarter whose first month nobody decided is owed to a place that its next list ended', async () => {
+  const list = { program: 'PKH', periode: '2032-05', isi_daftar: 'susulan' }
+  const owed = await download(list, ['Ema', 'Eva'], ['jumlah'])
+  assert.deepEqual(owed.filter((row) => row.endsWith('000')).toSorted(), [
+    ...Array(3).fill('Ema 325000'),
+    ...Array(3).fill('Eva 250000'),
+  ])
 })
 
 test('the months that a won appeal owes are on her page, and once on the list of arrears', async () => {

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { monthOf, nextPeriode, previousPeriode } from '../../core/periode/wib.ts'
 import { type Owed, oweArrears, worthOf, enqueueArrears } from '../../core/kepesertaan/hak/arrears.ts'
 import { type Entry, type Cut, holderOf, placesSql } from '../../core/kepesertaan/hak/entries.ts'
@@ -11,7 +12,7 @@ import type { Scope } from './scope.ts'
 import { ofList } from './programs.ts'
 import { arrivalsSql } from './places.ts'
 import { openLedger } from './book-list.ts'
-import { listMonths, listOwedMonths } from './owed-months.ts'
+import { listMonths, listOwedMonths, listPeriod } from './owed-months.ts'
 import { findDebts, oweDebt } from './owe-debt.ts'
 import { enqueueHeldRises, oweHeldSplits } from './ubahan/held-back.ts'
 import { oweHeldHeirs } from './ubahan/held-heirs.ts'
@@ -65,23 +66,36 @@ async function oweSkipped(
   if (missed.length === 0) return
   const cut = { kode_kabkota, program, periode: lalu }
   const recorded = await findLastRecorded(act, cut)
-  const had = [monthOf(lalu), monthOf(last), ...missed.filter((month) => month <= recorded)]
+  const had = [monthOf(lalu), ...missed.filter((month) => month <= recorded)]
   const months = listOwedMonths(program, missed, had)
   if (months.length === 0) return
   // a programme that has ended meanwhile was not booked with this list
   if (last === lalu) await openLedger(act, { ...cut, isPersonal })
   const round = (await findRounds(act, cut)).findLast((one) => one.periode === lalu)
   if (!round) return
-  const { rows: places } = await sql<Entry>`
-    select p.* from (${placesSql(round)}) p
-    where not exists (select e.urutan from hak e
-      where e.tempat_id = p.tempat_id and e.program = p.program and e.kode_kabkota = p.kode_kabkota
-        and e.periode = ${periode} and e.sebab = 'pindah')`.execute(act.tx)
-  const owed = places.map((place) => ({ ...place, nilai: worthOf(act, place), dasar_id: round.tanda }))
+  const { rows: endings } = await sql<Pick<Entry, 'tempat_id' | 'sebab'>>`
+    select tempat_id, sebab from hak
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode} and not berjalan`.execute(
+    act.tx,
+  )
+  const endingOf = new Map(endings.map(({ tempat_id, sebab }) => [tempat_id, sebab]))
+  const { rows: places } = await placesSql(round).execute(act.tx)
+  const stayed = places.filter(({ tempat_id }) => endingOf.get(tempat_id) !== 'pindah')
+  // this list pays its own quarter or year, also through a place that another has joined
+  const unlisted = stayed.filter(({ tempat_id }) => (endingOf.get(tempat_id) ?? 'bergabung') !== 'bergabung')
+  const listed = listPeriod(program, monthOf(last))
+  // a month is owed once for each authority, and a rise that this round held back has its signature
+  const dasar_id = uuidFrom('terlewat', round.tanda)
   for (const month of months)
     await oweArrears(
       act,
-      owed.map((one) => ({ ...one, periode: month, sebab: 'terlewat' })),
+      (listed.includes(month) ? unlisted : stayed).map((place) => ({
+        ...place,
+        periode: month,
+        sebab: 'terlewat',
+        nilai: worthOf(act, place),
+        dasar_id,
+      })),
     )
 }
 

@@ -31,7 +31,9 @@ export async function findPeriodStates(
   const { rows: entries } =
     await sql<Entry>`select * from hak where ${ofPlaces} order by periode, urutan`.execute(act.tx)
   const { rows: owed } = await sql<Pick<StoredArrear, 'tempat_id' | 'periode'>>`
-    select tempat_id, periode from susulan where ${ofPlaces} and not tambahan`.execute(act.tx)
+    select tempat_id, periode from susulan where ${ofPlaces} and not tambahan and sebab <> 'terlewat'`.execute(
+    act.tx,
+  )
   const owedOf = Map.groupBy(owed, ({ tempat_id, periode }) => `${tempat_id} ${periode}`)
   const histories = Map.groupBy(entries, ({ tempat_id }) => tempat_id)
   for (const { susulan_id, tempat_id, periode: month, sebab, kode_desa } of waiting) {
@@ -48,8 +50,10 @@ export async function findPeriodStates(
     // a month's list may be decided and taken in the month after it
     const isOver = periodeOf(act.now) > nextPeriode(last) || isSent
     const isWithheld = sebab === 'ditahan' && isOwed(last)
+    // a place that ended after an undecided month may be restored within its period
+    const mayBeListed = sebab === 'terlewat' || history.at(-1)?.berjalan !== false
     if (isPaid) states.set(susulan_id, 'paid')
-    else if (!isOver && !isWithheld && history.at(-1)?.berjalan !== false) states.set(susulan_id, 'open')
+    else if (!isOver && !isWithheld && mayBeListed) states.set(susulan_id, 'open')
   }
   return states
 }

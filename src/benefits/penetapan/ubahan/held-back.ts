@@ -98,9 +98,10 @@ async function oweRise(act: Act, held: Valued & Cut, rate: number, most: number)
   for (const periode of inForce) {
     if (!(await isFirstMonth(act, history, periode))) continue
     const period = listPeriod(held.program, periode)
-    // no list here pays that period, and a new regency's has the rise in its price
+    // the new regency's list, or the place that it has joined, has the rise in that period's price
     const isNextLists = next && periode > held.periode && period.includes(monthOf(next.periode))
-    if (isNextLists && !lineIn((await findHistory(act, held, next.periode)) ?? [], next)) continue
+    const later = isNextLists ? (await findHistory(act, held, next.periode))?.at(-1) : undefined
+    if (later?.sebab === 'pindah' || later?.sebab === 'bergabung') continue
     // the list may have paid more than the rule gave, and changes that were opened again are confirmed again
     const paid =
       (pricePeriod(act, history, period) ?? 0) +
