@@ -312,7 +312,8 @@ async function readVillages(
         periode: monthFor(ask, isEnded, withheld),
         // a protected person is never called back to the village that she has fled
         kode_desa: ask.isi_daftar === 'dilindungi' ? fakta.kode_desa : kode_desa,
-        ...{ nik: fakta.nik, no_kk: cardOf(line) },
+        nik: fakta.nik,
+        no_kk: cardOf(line),
         ...{ nama_lengkap: fakta.nama_lengkap, alamat: fakta.alamat },
         jumlah: sudah_keluar === null ? jumlah : null,
         per: komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun'),
