@@ -85,12 +85,12 @@ async function findEndings(
   return rows
 }
 
-/** Who carries a place, in one regency. */
-type Carrier = Pick<Entry, 'kode_kabkota' | 'keluarga_id' | 'individu_id'>
+/** Who holds a place, in one regency. */
+type Holding = Pick<Entry, 'kode_kabkota' | 'keluarga_id' | 'individu_id'>
 
 /** Has a regency on the place's way listed it up to the month `last`, or may one still? */
 async function mayBePaidElsewhere(act: Act, { isOver }: List, ending: Entry, last: string): Promise<boolean> {
-  const way: Carrier[] = [ending]
+  const way: Holding[] = [ending]
   const seen = new Set<string>()
   for (const from of way)
     for (const kode of await withScope(act, SCOPE.movedTo(from.kode_kabkota), () => findMoves(act, from))) {
@@ -112,7 +112,7 @@ async function mayBePaidElsewhere(act: Act, { isOver }: List, ending: Entry, las
 /** The regencies to which this family's people have gone. */
 async function findMoves(
   { tx }: Act,
-  { kode_kabkota, keluarga_id, individu_id }: Carrier,
+  { kode_kabkota, keluarga_id, individu_id }: Holding,
 ): Promise<string[]> {
   const { rows } = await sql<{ kode: string }>`
     select distinct p.kode_kabkota_tujuan as kode from individu i
@@ -125,7 +125,7 @@ async function findMoves(
 }
 
 /** `dipakai`: the list that took it over. `isListed`: that is one up to `last`, and has it, or a place that it went into. */
-type Arrival = Carrier & { dipakai: string | null; isListed: boolean }
+type Arrival = Holding & { dipakai: string | null; isListed: boolean }
 
 async function findArrivals({ tx }: Act, kode: string, ending: Entry, last: string): Promise<Arrival[]> {
   const { program, tempat_id, periode } = ending

@@ -81,10 +81,10 @@ async function oweSkipped(
   const endingOf = new Map(endings.map(({ tempat_id, sebab }) => [tempat_id, sebab]))
   const { rows: places } = await placesSql(round).execute(act.tx)
   const stayed = places.filter(({ tempat_id }) => endingOf.get(tempat_id) !== 'pindah')
-  // this list pays its own quarter or year, also through a place that another has joined
+  // this list pays its quarter or year to every place that goes on or has joined another
   const unlisted = stayed.filter(({ tempat_id }) => (endingOf.get(tempat_id) ?? 'bergabung') !== 'bergabung')
   const listed = listPeriod(program, monthOf(last))
-  // a month is owed once for each authority, and a rise that this round held back has its signature
+  // a top-up of the same month has the round's signature as its `dasar_id`, and the two must not collide
   const dasar_id = uuidFrom('terlewat', round.tanda)
   for (const month of months)
     await oweArrears(

@@ -241,7 +241,7 @@ async function findLiving(
   return new Map(rows.map((row) => [row.record_id, row]))
 }
 
-/** Whose joining the list holds back has not belonged to that family yet, and inherits nothing of it. */
+/** Somebody whose joining still waits for approval is no member yet, and inherits nothing. */
 function withoutJoining(
   belonging: readonly Belonging[],
   held: readonly Mark[],

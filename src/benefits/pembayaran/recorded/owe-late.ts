@@ -74,7 +74,7 @@ async function findLate(act: Act, round: Round, since: Sent): Promise<Late[]> {
   })
 }
 
-/** An old regency may take a list late, and without a mover. Returns the earliest month that one has taken since this list's began. */
+/** An old regency may take a list late, and without a mover. Returns the earliest month that any of them has downloaded since this list's month began. */
 async function findReopenedMonth(act: Act, list: Cut): Promise<string> {
   const { kode_kabkota, program, periode } = list
   const { rows: arrived } = await sql<Pick<Entry, 'keluarga_id'>>`

@@ -45,7 +45,7 @@ export function listEffects(trial: Trial): Effect[] {
     answer ? standingOf({ ...answer, members: carriersOf(answer) }, place) : null
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((id) => {
     const [was, is] = [before.get(id), after.get(id)]
-    // whom one officer has added may be all that is left of a family
+    // a family may now consist only of people whom one officer has added
     const hadPlace = was ? places.has(was) : holders.has(id)
     const inherits = is?.members.some((member) => {
       const origin = origins.get(member)

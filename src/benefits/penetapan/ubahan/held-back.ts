@@ -77,7 +77,7 @@ export async function enqueueHeldRises(act: Act, { kode_kabkota, lalu }: Scope):
 }
 
 /** The notes whose rise a programme's newest list held back. Only the next list tells which months that one priced. */
-export async function findStillPricing({ tx }: Act, kode_kabkota: string): Promise<Set<string | null>> {
+export async function findNotesToKeep({ tx }: Act, kode_kabkota: string): Promise<Set<string | null>> {
   const { rows } = await sql<{ catatan_id: string | null }>`
     select u.catatan_id from ubahan_tahan t
     join ubahan u on u.ubahan_id = t.ubahan_id and u.kode_kabkota = t.kode_kabkota

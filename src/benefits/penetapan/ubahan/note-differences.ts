@@ -14,7 +14,7 @@ import {
 } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { hasOpenChangesSql } from '../../../core/penduduk/ubahan/settle-changes.ts'
 import { findShown, type Shown, type ShownChange, insertShown } from './shown-store.ts'
-import { findStillPricing, oweHeldBack } from './held-back.ts'
+import { findNotesToKeep, oweHeldBack } from './held-back.ts'
 import { findEarlier } from './earlier-facts.ts'
 import { replaceTable } from '../facts.ts'
 import { compareChanges } from './compare-changes.ts'
@@ -98,7 +98,7 @@ async function closeSettled(act: Act, kode_kabkota: string): Promise<void> {
   )
   const ids = rows.map(({ catatan_id }) => catatan_id)
   for (const shown of (await findShown(act, ids)).values()) await oweHeldBack(act, kode_kabkota, shown)
-  const kept = await findStillPricing(act, kode_kabkota)
+  const kept = await findNotesToKeep(act, kode_kabkota)
   await deleteShown(
     act,
     kode_kabkota,
