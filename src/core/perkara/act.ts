@@ -1,6 +1,6 @@
 import type { RawBuilder } from 'kysely'
 import { type Static, type TObject, type TProperties, type TSchema, Type } from 'typebox'
-import type { Act } from '../../platform/audit/act.ts'
+import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { isInReach, WorkerDown } from '../../platform/db/outage.ts'
 import type { Pihak } from '../../platform/db/pihak.ts'
@@ -206,8 +206,10 @@ interface Takers {
   readonly kedua?: Peran
 }
 
-/** How an office act depends on who is on the installation. */
+/** How an office act depends on who is on the installation, and on who begins it. */
 interface Parties {
+  /** Further pairs of officers who may take it, each with a first role of its own. The second serves the first one's region. */
+  readonly pairs?: readonly Required<Takers>[]
   /** It stands in for this party, and exists only while the party is not on the installation. */
   readonly pihak?: Pihak
   /** It exists only while this party is on the installation. */
@@ -219,8 +221,10 @@ interface Parties {
 /** What the ministry decides, a head decides without it, proposed by a verifikator. */
 export const BY_HEAD = { tanpa: 'kementerian', oleh: ['kepala_opd'], kedua: 'verifikator' } as const
 
-/** Who takes an office act on an installation that does without these parties. */
-export function takersOf(declared: Takers & Parties, luar: readonly Pihak[]): Takers {
+/** Who takes an office act on an installation that does without these parties. `first`: when this role begins it. */
+export function takersOf(declared: Takers & Parties, luar: readonly Pihak[], first?: string): Takers {
+  const pair = declared.pairs?.find(({ kedua }) => kedua === first)
+  if (pair) return pair
   return declared.instead && luar.includes(declared.instead.tanpa) ? declared.instead : declared
 }
 
@@ -301,9 +305,12 @@ async function callOffice<F extends TProperties, R extends TSchema>(
     if (spec.tanda) await requireTanda(act, { ...input, tindakan, ...(await spec.tanda(act, input)) })
   }
   const { peran } = act.actor
-  const { oleh, kedua } = takersOf(spec, act.luar)
+  const first = (spec.pairs && (await findProposed(act, tindakan, sent))?.peran) ?? peran
+  const { oleh, kedua } = takersOf(spec, act.luar, first)
   const mayTake = oleh.some((one) => one === peran)
-  if (!mayTake && kedua !== peran) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
+  const isSecondOnly = first === peran && spec.pairs?.some((pair) => pair.oleh.some((one) => one === peran))
+  if (!mayTake && kedua !== peran && !isSecondOnly)
+    throw new Problem('perkara.peran_lain', { peran: oleh[0] })
   const absence = findAbsence(spec, act.luar)
   if (absence) throw new Problem(absence)
   const proposed = kedua || spec.approval ? await lockProposed(act, { tindakan, kedua }, sent) : null
@@ -321,6 +328,7 @@ async function callOffice<F extends TProperties, R extends TSchema>(
   if (proposed?.petugas_id === act.actor.petugas_id && kedua === peran)
     return [{ perkara_id: '', status: 'diusulkan' }]
   if (proposed) requireSecond(act, proposed.petugas_id)
+  if (proposed && spec.pairs) requireTugas(act, proposed.tugas)
   if (!mayTake) throw new Problem('perkara.peran_lain', { peran: oleh[0] })
   // an approval is used once; an act that hands something over finds its own result again
   if (proposed?.diambil_pada && !spec.hands) return []

@@ -29,6 +29,7 @@ export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly Office
   const refused = (await findRefusedUsul(act)).flatMap((usul) =>
     approvals
       .filter(({ declared }) => declared.tindakan === usul.tindakan)
+      .slice(0, 1)
       .map((one) => ({ ...usul, ...one })),
   )
   const requests: OpenRequest[] = [...(await findRequests(act, approvals)), ...refused]

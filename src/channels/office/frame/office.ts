@@ -108,7 +108,7 @@ function listRoles(act: AnyAct, luar?: Act['luar']): string[] {
   if (isOfficeAct(act)) {
     if (luar && findAbsence(act, luar)) return []
     const takers = luar ? [takersOf(act, luar)] : [act, act.instead ?? act]
-    return takers.flatMap(({ oleh, kedua }) => (kedua ? [kedua, ...oleh] : oleh))
+    return [...takers, ...(act.pairs ?? [])].flatMap(({ oleh, kedua }) => (kedua ? [kedua, ...oleh] : oleh))
   }
   if (!isCaseAct(act)) return []
   return stepsOfAct(act)

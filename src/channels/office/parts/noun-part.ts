@@ -41,7 +41,9 @@ async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string):
   const bahasa = TRANSLATED.includes(noun) ? bahasaShown() : 'id'
   const look: Look = (await showIn(bahasa, () => deps.nouns[noun]?.(act, cari))) ?? { sections: [] }
   // the second of two officers confirms what the first one sent, and starts nothing
-  const begun = acts.filter((one) => [undefined, act.actor.peran].includes(takersOf(one, act.luar).kedua))
+  const begun = acts.filter((one) =>
+    [undefined, act.actor.peran].includes(takersOf(one, act.luar, act.actor.peran).kedua),
+  )
   const typable = begun.filter((one) => !one.isFromRow && isTypable(one, deps))
   const startable = await findStartable(act, deps, typable)
   // a link to one thing searches for its id, which nobody should read

@@ -81,7 +81,7 @@ function officeTasks(act: Act, deps: OfficeDeps, pages: readonly MenuLink[]): Ta
     const { noun, tindakan } = one
     const about = say(`noun.${noun}`)
     const task = { key: tindakan, text: say(tindakan), about }
-    const isFirst = [undefined, act.actor.peran].includes(takersOf(one, act.luar).kedua)
+    const isFirst = [undefined, act.actor.peran].includes(takersOf(one, act.luar, act.actor.peran).kedua)
     if (isFirst && isFromNothing(one, deps))
       return [{ ...task, href: `/petugas/${noun}/${tindakan}`, hint: about }]
     const href = pageOfNoun(noun, pages)

@@ -27,7 +27,7 @@ export function refuseUsulOf(acts: readonly AnyAct[]) {
       const proposed = approvals.find(({ declared }) => declared.tindakan === usul?.tindakan)?.declared
       const oleh = usul?.perkara_id
         ? (['kepala_opd'] as const)
-        : proposed && (proposed.approval?.second ?? takersOf(proposed, act.luar).oleh)
+        : proposed && (proposed.approval?.second ?? takersOf(proposed, act.luar, usul?.peran).oleh)
       if (!usul || !oleh) throw new Problem('perkara.tidak_ada')
       if (usul.petugas_id !== petugas_id && oleh.every((one) => one !== peran))
         throw new Problem('perkara.peran_lain', { peran: oleh[0] })

@@ -26,7 +26,9 @@ export function listApprovals(acts: readonly AnyAct[], luar?: Act['luar']): Appr
     .flatMap((declared): Approval[] => {
       if (declared.approval) return [{ declared, first: declared.oleh, second: declared.approval.second }]
       const ways = luar ? [takersOf(declared, luar)] : [declared, declared.instead ?? []].flat()
-      return ways.flatMap(({ oleh, kedua }) => (kedua ? { declared, first: [kedua], second: oleh } : []))
+      return [...ways, ...(declared.pairs ?? [])].flatMap(({ oleh, kedua }) =>
+        kedua ? { declared, first: [kedua], second: oleh } : [],
+      )
     })
 }
 
@@ -39,8 +41,11 @@ export async function findRequests(act: Act, approvals: readonly Approval[]): Pr
   const requests: OpenRequest[] = []
   for (const approval of approvals) {
     const { declared, first } = approval
-    for (const one of stored.filter(({ tindakan }) => tindakan === declared.tindakan))
-      requests.push({ ...one, ...approval, isOutdated: first[0] !== one.peran })
+    for (const one of stored.filter(({ tindakan }) => tindakan === declared.tindakan)) {
+      const isOutdated = first[0] !== one.peran
+      // with several pairs, it is another pair's
+      if (!isOutdated || !declared.pairs) requests.push({ ...one, ...approval, isOutdated })
+    }
     for (const one of (await declared.approval?.find(act)) ?? []) requests.push({ ...one, ...approval })
   }
   return requests.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
