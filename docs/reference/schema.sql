@@ -1332,7 +1332,9 @@ create policy ambil on usul_tindakan for update using ((diambil_pada is null) an
       or (sebab_penolakan is not null)));
 create policy baca on usul_tindakan for select using likely(((dalam_lingkup(kode_kabkota, null)
     or (kode_kabkota = '0000')) and ((perkara_id is null)
-      or (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem'])))));
+      or (peran_sesi() = any (array['verifikator', 'kepala_opd', 'sistem'])))
+      and ((peran_sesi() <> all (array['operator_desa', 'camat'])) or (petugas_id = petugas_sesi())
+      or ((peran = 'operator_desa') and dalam_lingkup(kode_kabkota, tugas)))));
 create policy buat on usul_tindakan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(waktu) and (diambil_pada is null));
 create policy hapus_orang on usul_tindakan for update to setara_pekerja using menghapus();
@@ -4285,8 +4287,13 @@ create table pembayaran (
   jumlah_bulan smallint,
   segel smallint default 0 not null,
   putusan_susulan text default 'menunggu',
+  baris integer,
+  disebut_id uuid,
+  ulangan smallint default 0 not null,
+  ditandai text,
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
+  constraint pembayaran_ditandai check ((ditandai = any (array['pengambil_lain', 'pengganti', 'ralat']))) not valid,
   constraint pembayaran_jumlah check (((keadaan <> 'dibayar') or (jumlah is not null))),
   check (jumlah > 0),
   constraint pembayaran_kata check ((((keadaan = 'lain') = (kata_pengirim is not null))
@@ -4307,6 +4314,7 @@ create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (
 create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (keluarga_id is not null);
 create index pembayaran_menunggu on pembayaran (kode_kabkota) where ((putusan_susulan = 'menunggu')
     and (keadaan = any (array['gagal_omspan', 'dikembalikan'])));
+create index pembayaran_periode on pembayaran (kode_kabkota, program, periode);
 create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and segel_tampak(segel));
 create policy buat on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null)
@@ -6701,6 +6709,135 @@ create policy hapus on ramalan for delete to setara_pekerja using (dalam_lingkup
     and (peran_sesi() = 'sistem'));
 grant select on ramalan to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on ramalan to setara_pekerja;
+
+create table pembayaran_lepas (
+  lepas_id uuid not null,
+  berkas_id uuid not null,
+  individu_id uuid,
+  waktu timestamptz default jam() not null,
+  tanggal date not null,
+  baris integer not null,
+  jumlah integer not null,
+  program text not null,
+  periode text not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (lepas_id, kode_kabkota),
+  check (jumlah > 0),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create index pembayaran_lepas_orang on pembayaran_lepas (individu_id) where (individu_id is not null);
+create index pembayaran_lepas_periode on pembayaran_lepas (kode_kabkota, program, periode);
+create policy baca on pembayaran_lepas for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
+    and ((individu_id is not null) or segel_tampak((2)::smallint)) and segel_tampak(segel));
+create policy buat on pembayaran_lepas for insert with check (dalam_lingkup(kode_kabkota, null)
+    and dalam_program(program) and baru_saja(waktu));
+grant insert, select on pembayaran_lepas to setara_nasional, setara_pekerja, setara_petugas;
+
+create table anggaran (
+  anggaran_id uuid not null,
+  program text not null,
+  nama text not null,
+  kode_desa text,
+  unit text not null,
+  nilai integer not null,
+  pagu bigint not null,
+  mulai text not null,
+  bulan_tahap smallint not null,
+  jumlah_tahap smallint not null,
+  kode_kabkota text not null,
+  primary key (anggaran_id, kode_kabkota),
+  constraint anggaran_kode unique (program, kode_kabkota),
+  check (((bulan_tahap >= 1) and (bulan_tahap <= 12))),
+  check (((jumlah_tahap >= 1) and (jumlah_tahap <= 12))),
+  check (kode_desa ~ '^[0-9]{10}$'),
+  check ((mulai ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check (nilai > 0),
+  check (pagu > 0),
+  check ((program ~ '^D[0-9]{4}([0-9]{6})?_[0-9]{4}_[0-9]{1,3}$')),
+  check ((unit = any (array['individu', 'keluarga'])))
+);
+create policy baca on anggaran for select using dalam_lingkup(kode_kabkota, kode_desa);
+create policy buat on anggaran for insert with check dalam_lingkup(kode_kabkota, kode_desa);
+grant select on anggaran to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on anggaran to setara_petugas;
+
+create table anggaran_tahap (
+  program text not null,
+  periode text not null,
+  jatuh_tempo date not null,
+  waktu timestamptz default jam() not null,
+  kode_kabkota text not null,
+  primary key (program, periode, kode_kabkota),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$'))
+);
+create policy baca on anggaran_tahap for select using dalam_lingkup(kode_kabkota, null);
+create policy buat on anggaran_tahap for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu));
+grant select on anggaran_tahap to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on anggaran_tahap to setara_petugas;
+
+create table pembayaran_putusan (
+  putusan_id uuid not null,
+  temuan_id uuid,
+  petugas_pertama uuid,
+  petugas_id uuid not null,
+  sampai timestamptz not null,
+  waktu timestamptz default jam() not null,
+  jumlah_bulan smallint not null,
+  program text not null,
+  periode text not null,
+  jenis text,
+  hasil text not null,
+  keterangan text,
+  kode_kabkota text not null,
+  primary key (putusan_id, kode_kabkota),
+  constraint pembayaran_putusan_dua_orang check (petugas_pertama <> petugas_id),
+  check ((hasil = any (array['sesuai', 'dibawa', 'gugur', 'dibuka', 'ditutup']))),
+  check (jenis ~ '^[a-z_]{1,20}$'),
+  check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint pembayaran_putusan_utuh check (((num_nonnulls(jenis, keterangan,
+      petugas_pertama) = case when (hasil = 'ditutup') then 0 else 3 end) and ((hasil <> 'gugur')
+      or (temuan_id is not null))))
+);
+create index pembayaran_putusan_program on pembayaran_putusan (kode_kabkota, program);
+create policy baca on pembayaran_putusan for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy buat on pembayaran_putusan for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (petugas_id = petugas_sesi()) and baru_saja(waktu) and diakui_sesi()
+      and ((peran_sesi() = any (array['kepala_opd', 'verifikator', 'camat'])) or ((peran_sesi() = 'operator_desa')
+      and (hasil = 'ditutup'))));
+create policy hapus_orang on pembayaran_putusan for update to setara_pekerja using menghapus();
+grant select on pembayaran_putusan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (keterangan) on pembayaran_putusan to setara_pekerja;
+grant insert on pembayaran_putusan to setara_petugas;
+
+create table rekonsiliasi (
+  program text not null,
+  periode text not null,
+  lengkap boolean not null,
+  tenggat timestamptz,
+  berlaku_sampai date,
+  sumber uuid,
+  waktu timestamptz not null,
+  isi jsonb not null,
+  kode_desa text,
+  kode_kabkota text not null,
+  primary key (program, periode, lengkap, kode_kabkota),
+  check (kode_desa ~ '^[0-9]{10}$'),
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+);
+create index rekonsiliasi_terbuka on rekonsiliasi (kode_kabkota, tenggat);
+create policy baca on rekonsiliasi for select using (dalam_lingkup(kode_kabkota, kode_desa) and dalam_program(program)
+    and likely((((not lengkap) or segel_tampak((2)::smallint)) and ((kode_desa is not null)
+      or (peran_sesi() <> all (array['operator_desa', 'camat']))))));
+create policy buat on rekonsiliasi for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem'));
+create policy hapus on rekonsiliasi for delete using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));
+grant delete, insert, select on rekonsiliasi to setara_nasional, setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

@@ -14,10 +14,23 @@ import { ARREARS_JOB } from '../../core/kepesertaan/hak/arrears.ts'
 import { runArrears } from './susulan/follow-arrears.ts'
 import { PASS_JOB } from '../../core/kepesertaan/passed-on.ts'
 import { runPassing } from './recorded/pass-aid.ts'
+import { RECOUNT_JOB } from '../../core/kepesertaan/enqueue-recount.ts'
+import { closeTahap, resolveTemuan } from './reconcile/decide-findings.ts'
+import { FINDINGS_WORK } from './reconcile/findings-work.ts'
+import { runRecount } from './reconcile/recount.ts'
 
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
-  acts: [recordPembayaran, takePenerima, decideSusulan, traceDaftar, confirmCatatan, refuseCatatan],
-  work: [untakenWork, ...ARREARS_WORK, ...CATATAN_WORK, repairWork],
+  acts: [
+    recordPembayaran,
+    takePenerima,
+    decideSusulan,
+    traceDaftar,
+    confirmCatatan,
+    refuseCatatan,
+    resolveTemuan,
+    closeTahap,
+  ],
+  work: [untakenWork, ...ARREARS_WORK, ...CATATAN_WORK, repairWork, ...FINDINGS_WORK],
   nouns: { pembayaran: lookPembayaran, penerima: lookPenerima, catatan_bantuan: lookCatatan },
   choices: { catatan_dipilih: chooseCatatan },
   menu: [CATATAN_SECTION],
@@ -25,6 +38,11 @@ export const feature: Feature<unknown, { findMitra: FindMitra }> = {
     [PASS_JOB]: {
       about: 'Passes recorded aid on when a family or record has nobody left, and gives it back.',
       run: (isi) => runPassing(deps, sistem, isi),
+    },
+    [RECOUNT_JOB]: {
+      about: 'Reconciles each period whose lists, payment reports or people have changed.',
+      cron: '20 19 * * *',
+      run: (isi) => runRecount(deps, sistem, isi),
     },
     [ARREARS_JOB]: {
       about: 'Takes arrears along with who has moved, and closes those that were paid.',

@@ -58,6 +58,15 @@ export function saysPaid(text: string): boolean {
   return PAID.test(flat(text))
 }
 
+const CARD = /(^|_)(kks|kartu|butab|buku_tabungan|atm)(_|$)|distribusi/
+const NOT_HANDED =
+  /(^|_)(belum|blm|tidak|tdk|gagal)_(\w+_)?(di|ter)?(distribusi|serah|ambil|terima|salur|bagi)/
+
+/** Does a status in the sender's own words say that the card has not reached its holder? */
+export function saysCardKept(text: string): boolean {
+  return CARD.test(flat(text)) && NOT_HANDED.test(flat(text))
+}
+
 /** Other names that lists use for the same. */
 const OTHERS: Readonly<Record<string, KodeKeadaan>> = {
   sk: 'calon_penerima',

@@ -48,22 +48,26 @@ export async function recordPayments(
 ): Promise<{ dicatat: number; unknown: PaymentRow[] }> {
   const about = await attribute(act, rows, personal, mitra_id)
   const unknown = about.filter(({ isTold }) => !isTold).map(({ row }) => row)
-  const shared = await findShared(
-    act,
-    about.flatMap(({ one }) => one ?? []),
-  )
+  const people = about.flatMap(({ one }) => one ?? [])
+  const shared = await findShared(act, people)
   const families = about.flatMap(({ whose }) => whose?.keluarga_id ?? [])
   const payeeOf = await findHiddenPayees(act, families)
   const stored = about.flatMap(({ row: sent, one, whose: meant, apparent, isTold }) => {
     if (!one || !meant) return []
-    const { nik: _nik, baris: _baris, lembar: _lembar, ...said } = sent
+    const { nik: _nik, baris, lembar: _lembar, ...said } = sent
     // on the page of the family that she has left behind, news under her NIK would tell of her
     const isApart = one.isSealed && shared.has(meant.keluarga_id ?? '')
     const whose = isApart ? { individu_id: one.individu_id, keluarga_id: null } : meant
     // the id that the row would have without her, so that the sender's counts tell nothing
-    const { individu_id, keluarga_id } = apparent ?? whose
-    const pembayaran_id = idOf(individu_id ?? keluarga_id, said)
-    const row = { ...said, ...whose, pembayaran_id, kode_kabkota: one.kode_kabkota }
+    const pembayaran_id = idOf((apparent ?? whose).individu_id ?? (apparent ?? whose).keluarga_id, said)
+    const row = {
+      ...said,
+      ...whose,
+      pembayaran_id,
+      baris,
+      disebut_id: one.individu_id,
+      kode_kabkota: one.kode_kabkota,
+    }
     return [{ row, one, isApart, isTold, payee: payeeOf(row), keluarga_id: familyOn(one, said.tanggal) }]
   })
   // others first: whether a member of the family is protected changes no count

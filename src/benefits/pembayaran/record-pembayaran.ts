@@ -22,6 +22,10 @@ import {
   wrongSections,
 } from '../../core/perkara/tell-table.ts'
 import { SERVED, FOR_PEOPLE } from '../program/load-programs.ts'
+import { ownKabkota } from '../../core/perkara/usul-store.ts'
+import { listMonthsFrom } from '../penetapan/owed-months.ts'
+import { refreshTotals } from './reconcile/recount.ts'
+import { findScheme } from './reconcile/scheme.ts'
 import { tellKeadaan } from './keadaan.ts'
 import { recordPayments } from './payment-store.ts'
 import { FILE_FIELD, paymentTable, readPayments } from './read-payments.ts'
@@ -139,6 +143,11 @@ async function storeNews(act: Act, file: SentFile, sender: Sender): Promise<Read
     const done = await storeAlsoProtected(act, () => recordPayments(act, rows.slice(at, at + BATCH), source))
     dicatat += done.dicatat
     unknown.push(...done.unknown)
+  }
+  for (const [program, own] of Map.groupBy(rows, (row) => row.program)) {
+    const scheme = await findScheme(act, ownKabkota(act), program)
+    const months = new Set(own.flatMap((row) => listMonthsFrom(row.periode, row.jumlah_bulan ?? 1)))
+    if (scheme) await refreshTotals(act, scheme, months)
   }
   const tanpa_orang = unknown.map(({ baris }) => baris)
   const { petugas_id, peran, kabkota } = act.actor

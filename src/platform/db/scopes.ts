@@ -22,6 +22,8 @@ export const SCOPE = {
   allCases: ALL_CASES,
   /** A review of one member holds for the household. Only its effect on that household may reach the answer. */
   reviews: { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' },
+  /** A programme's account holds every place. Each line says who may be shown it. */
+  reconciliation: ALL_CASES,
   /** Whoever reads a decile may know whether it still waits for a second person. */
   uploads: { 'app.peran': 'sistem' },
   /** Erasure rewrites rows that nothing else may change. */

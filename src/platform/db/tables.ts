@@ -20,6 +20,28 @@ export interface Alur {
   syarat: string
 }
 
+export interface Anggaran {
+  anggaran_id: string
+  program: string
+  nama: string
+  kode_desa: string | null
+  unit: string
+  nilai: number
+  pagu: string
+  mulai: string
+  bulan_tahap: number
+  jumlah_tahap: number
+  kode_kabkota: string
+}
+
+export interface AnggaranTahap {
+  program: string
+  periode: string
+  jatuh_tempo: string
+  waktu: Generated<Date>
+  kode_kabkota: string
+}
+
 export interface AnggotaKelompok {
   kelompok_id: string
   individu_id: string
@@ -1803,6 +1825,10 @@ export interface Pembayaran {
   jumlah_bulan: number | null
   segel: Generated<number>
   putusan_susulan: Generated<string | null>
+  baris: number | null
+  disebut_id: string | null
+  ulangan: Generated<number>
+  ditandai: string | null
 }
 
 export interface PembayaranBerkas {
@@ -1814,6 +1840,36 @@ export interface PembayaranBerkas {
   pengirim_id: string
   peran: string
   waktu: Generated<Date>
+  kode_kabkota: string
+}
+
+export interface PembayaranLepas {
+  lepas_id: string
+  berkas_id: string
+  individu_id: string | null
+  waktu: Generated<Date>
+  tanggal: string
+  baris: number
+  jumlah: number
+  program: string
+  periode: string
+  kode_kabkota: string
+  segel: Generated<number>
+}
+
+export interface PembayaranPutusan {
+  putusan_id: string
+  temuan_id: string | null
+  petugas_pertama: string | null
+  petugas_id: string
+  sampai: Date
+  waktu: Generated<Date>
+  jumlah_bulan: number
+  program: string
+  periode: string
+  jenis: string | null
+  hasil: string
+  keterangan: string | null
   kode_kabkota: string
 }
 
@@ -2735,6 +2791,19 @@ export interface RateCount {
   changed: Date | null
 }
 
+export interface Rekonsiliasi {
+  program: string
+  periode: string
+  lengkap: boolean
+  tenggat: Date | null
+  berlaku_sampai: string | null
+  sumber: string | null
+  waktu: Date
+  isi: Json
+  kode_desa: string | null
+  kode_kabkota: string
+}
+
 export interface Rencana {
   rencana_id: string
   n: GeneratedAlways<string>
@@ -3299,6 +3368,8 @@ export interface KeysSubjectKey {
 
 export interface DB {
   alur: Alur
+  anggaran: Anggaran
+  anggaran_tahap: AnggaranTahap
   anggota_kelompok: AnggotaKelompok
   anggota_keluarga: AnggotaKeluarga
   anggota_pindah: AnggotaPindah
@@ -3440,6 +3511,8 @@ export interface DB {
   pembagian_kunjungan: PembagianKunjungan
   pembayaran: Pembayaran
   pembayaran_berkas: PembayaranBerkas
+  pembayaran_lepas: PembayaranLepas
+  pembayaran_putusan: PembayaranPutusan
   penahanan: Penahanan
   penandatangan: Penandatangan
   penanggung: Penanggung
@@ -3508,6 +3581,7 @@ export interface DB {
   ramalan: Ramalan
   rancangan: Rancangan
   rate_count: RateCount
+  rekonsiliasi: Rekonsiliasi
   rencana: Rencana
   rujukan: Rujukan
   salinan: Salinan

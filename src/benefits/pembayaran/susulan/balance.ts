@@ -37,6 +37,8 @@ interface Asked {
   ids: readonly string[]
   months: readonly string[]
   program?: string
+  /** Only the arrears of these months. */
+  arrearsOf?: readonly string[]
 }
 
 /** The balances of these holders' places: for the periods of these months, and for each period with an arrear. */
@@ -45,10 +47,11 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
   const isTheirs = sql`kode_kabkota = ${kode_kabkota} and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`
   const places = sql`array(select tempat_id from hak where ${isTheirs} union select tempat_id from susulan where ${isTheirs})`
   const ofProgram = asked.program === undefined ? sql`true` : sql`program = ${asked.program}`
+  const ofMonths = asked.arrearsOf ? sql`s.periode = any (${asked.arrearsOf}::text[])` : sql`true`
   const arrears = await findArrears(
     act,
     kode_kabkota,
-    sql`${ofProgram} and (s.tempat_id = any (${places})
+    sql`${ofProgram} and ${ofMonths} and (s.tempat_id = any (${places})
       or s.susulan_id = any (array(select susulan_id from susulan_keluar where ${isTheirs})))`,
   )
   if (arrears.length + asked.months.length === 0) return []
@@ -73,7 +76,7 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
       )
     }
   }
-  const claims = await settleClaims(act, [...arrears, ...lines.flat()])
+  const claims = await settleClaims(act, [...arrears, ...lines.flat()], true)
   const periods = Map.groupBy(
     claims,
     (one) => `${placeOf(one)} ${listPeriod(one.program, one.periode)[0] ?? one.periode}`,
@@ -150,8 +153,8 @@ function sumClaims(
   const isKnown = due.every((one) => one.owed !== null) && !mayBeNewRegencys(claims, history)
   // a part that is issued again is no new debt
   const owed = sumBy(due, (one) => (one.tambahan && one.sebab === 'gagal' ? 0 : (one.owed ?? 0)))
-  const paid = sumBy(claims, (one) => one.paid + one.surplus)
-  const returned = sumBy(claims, (one) => one.returned)
+  const paid = sumBy(claims, (one) => one.paid + one.surplus + one.refunded)
+  const returned = sumBy(claims, (one) => one.returned + one.refunded)
   const cancelled = sumBy(due, (one) => (one.keluar?.lewat === 'pindah' && one.owed) || 0)
   const rest = owed - paid + returned - cancelled
   return {

@@ -1,16 +1,24 @@
-import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { addPeriode, readPeriode } from '../../../core/periode/wib.ts'
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import { type Cut, holderOf, newestEntriesSql } from '../../../core/kepesertaan/hak/entries.ts'
+import { holderOf, newestEntriesSql } from '../../../core/kepesertaan/hak/entries.ts'
 import type { Program } from '../../program/program.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { readPrograms } from '../../program/published-store.ts'
-import { listMonths, MONTHS_IN, listPeriod } from '../../penetapan/owed-months.ts'
-import { FAILED } from '../keadaan.ts'
+import { listMonthsFrom, MONTHS_IN, listPeriod } from '../../penetapan/owed-months.ts'
+import { byTime, readReports, shareOf, type StoredReport } from '../stored-reports.ts'
 import type { Payee } from './susulan-store.ts'
 import { findPeriodStates } from './whole-period.ts'
-import { type Priced, type Report, type Settled, settle, isAbout, isSince } from './settle.ts'
+import {
+  type Priced,
+  type Report,
+  type Settled,
+  settle,
+  isAbout,
+  isSince,
+  movesMoney,
+  partOf,
+  takeRefunds,
+} from './settle.ts'
 import { findHistories, pricePeriod } from '../../penetapan/period-price.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 
@@ -27,12 +35,25 @@ export interface Claim extends Priced, Settled {
   whole: number | null
   /** Reported as paid to its holder for its month, and due to none of the claims that were asked for. */
   surplus: number
+  /** Paid on top of that, and given back. */
+  refunded: number
+  /** Its holders' payments and failures of its month, with what no claim has taken. */
+  shares: readonly Report[]
+  /** All that was reported about its holders, also for other months. */
+  reports: readonly StoredReport[]
 }
 
-type Unsettled = Omit<Claim, keyof Settled | 'surplus'>
+type Unsettled = Omit<Claim, keyof Settled | 'surplus' | 'refunded' | 'shares' | 'reports'>
 
-/** Of one regency. Top-ups take their reports first, and the lists' own lines last. */
-export async function settleClaims(act: Act, asked: readonly Omit<Priced, 'owed'>[]): Promise<Claim[]> {
+/**
+ * Of one regency. Top-ups take their reports first, and the lists' own lines last. `isWhole`: these are all claims of their
+ * places and months, so that a refund can be told from a failure.
+ */
+export async function settleClaims(
+  act: Act,
+  asked: readonly Omit<Priced, 'owed'>[],
+  isWhole = false,
+): Promise<Claim[]> {
   const kode_kabkota = asked[0]?.kode_kabkota ?? ''
   const rules = new Map<string, Program[]>()
   for (const periode of new Set(asked.map((one) => one.periode)))
@@ -41,7 +62,7 @@ export async function settleClaims(act: Act, asked: readonly Omit<Priced, 'owed'
   for (const [program, own] of Map.groupBy(asked, (one) => one.program)) {
     const isPersonal = FOR_PEOPLE.includes(program)
     const cut = { kode_kabkota, program, periode: '9999-12' }
-    const ids = own.map((one) => one.tempat_id)
+    const ids = [...new Set(own.map((one) => one.tempat_id))]
     const { rows } = await newestEntriesSql(cut, ids).execute(act.tx)
     const places = new Map(rows.map((row) => [row.tempat_id, row]))
     const states = await findPeriodStates(act, cut, own)
@@ -60,17 +81,26 @@ export async function settleClaims(act: Act, asked: readonly Omit<Priced, 'owed'
       const whole = price ? shareOf(price, months, one.periode) : null
       return { ...one, isPersonal, place, months, owed, whole, isDue: state !== 'open' }
     })
-    claims.push(shareReports(priced, await findReports(act, cut, priced)))
+    const months = [...rules.keys()].flatMap((month) => [month, ...listPeriod(program, month)])
+    const stored = await readReports(act, cut, [...new Set(priced.flatMap(holdersOf))], months)
+    claims.push(shareReports(priced, { stored, reports: spreadReports(program, priced, stored), isWhole }))
   }
   return claims.flat()
 }
 
-function shareReports(claims: readonly Unsettled[], reports: readonly Report[]): Claim[] {
+interface Reported {
+  stored: ReadonlyMap<string, readonly StoredReport[]>
+  reports: readonly Report[]
+  isWhole: boolean
+}
+
+function shareReports(claims: readonly Unsettled[], { stored, reports, isWhole }: Reported): Claim[] {
   const byKey = Map.groupBy(reports, ({ pemilik_id, periode }) => `${pemilik_id} ${periode}`)
   const reportsOf = (claim: Unsettled): Report[] =>
     holdersOf(claim)
       .flatMap((id) => byKey.get(`${id} ${claim.periode}`) ?? [])
-      .toSorted((a, b) => a.tanggal.localeCompare(b.tanggal) || a.waktu.getTime() - b.waktu.getTime())
+      .toSorted(byTime)
+  const refunds = isWhole ? findRefunds(claims, reports, reportsOf) : new Map<Unsettled, number>()
   const inTurn = [
     ...claims.filter((one) => one.tambahan).toReversed(),
     ...claims.filter((one) => !one.tambahan && !one.isLine),
@@ -80,20 +110,45 @@ function shareReports(claims: readonly Unsettled[], reports: readonly Report[]):
   const lastOut = new Map<Report, string | undefined>()
   const settled = inTurn.map((claim) => {
     const { berkas_id } = claim.keluar ?? {}
-    const own = withoutRest(claim, reportsOf(claim)).filter(
+    const shares = reportsOf(claim)
+    const own = withoutRest(claim, shares).filter(
       (one) => !lastOut.has(one) || lastOut.get(one) === berkas_id,
     )
     for (const one of own)
       if (berkas_id && one.jumlah === null && isSince(claim, one) && isAbout(claim, one))
         lastOut.set(one, berkas_id)
-    return { ...claim, ...settle(claim, own), surplus: 0 }
+    const all = holdersOf(claim).flatMap((id) => stored.get(id) ?? [])
+    const refunded = refunds.get(claim) ?? 0
+    return { ...claim, ...settle(claim, own), surplus: 0, refunded, shares, reports: all }
   })
   for (const claim of settled.toReversed())
-    for (const report of reportsOf(claim).filter((one) => one.keadaan === 'dibayar' && isAbout(claim, one))) {
+    for (const report of claim.shares.filter((one) => one.keadaan === 'dibayar' && isAbout(claim, one))) {
       claim.surplus += report.left
       report.left = 0
     }
   return settled.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+}
+
+/** Takes out of the reports what came back of a month that had been paid too much: that is no failure. */
+function findRefunds(
+  claims: readonly Unsettled[],
+  reports: readonly Report[],
+  reportsOf: (claim: Unsettled) => Report[],
+): Map<Unsettled, number> {
+  const refunds = new Map<Unsettled, number>()
+  if (reports.every(({ keadaan }) => keadaan !== 'dikembalikan')) return refunds
+  const sharing = Map.groupBy(
+    claims.flatMap((claim) => reportsOf(claim).map((report) => ({ report, claim }))),
+    ({ report }) => report,
+  )
+  for (const [report, own] of sharing) {
+    const due = own.map(({ claim }) => claim).filter((one) => !isReissuedPart(one))
+    const [claim] = due
+    if (!claim || report.keadaan !== 'dikembalikan' || refunds.has(claim)) continue
+    const owed = sumBy(due, (one) => one.owed ?? Infinity)
+    refunds.set(claim, takeRefunds(owed, reportsOf(claim)))
+  }
+  return refunds
 }
 
 function isReissuedPart({ tambahan, sebab }: Omit<Priced, 'owed'>): boolean {
@@ -112,48 +167,40 @@ function withoutRest({ whole, owed }: Unsettled, reports: Report[]): Report[] {
   })
 }
 
-function holdersOf(claim: Unsettled): string[] {
-  const terms = [claim, claim.keluar ?? claim]
-  return [...new Set(terms.flatMap((one) => [holderOf(claim.isPersonal, one), one.individu_id]))]
+/** The families and people under whom a claim's payment may be reported. */
+export function holdersOf(claim: Unsettled): string[] {
+  const { isPersonal, individu_id, keluar } = claim
+  const holder = holderOf(isPersonal, claim)
+  const own = holder === individu_id ? [holder] : [holder, individu_id]
+  return keluar ? [...new Set([...own, holderOf(isPersonal, keluar), keluar.individu_id])] : own
 }
 
 /** Month by month. One that names no number of months speaks of the whole quarter or year, unless it is about an arrear. */
-async function findReports(
-  { tx }: Act,
-  { kode_kabkota, program }: Cut,
+function spreadReports(
+  program: string,
   claims: readonly Unsettled[],
-): Promise<Report[]> {
+  stored: ReadonlyMap<string, readonly StoredReport[]>,
+): Report[] {
   const held = Map.groupBy(
     claims.flatMap((claim) => holdersOf(claim).map((id) => ({ id, claim }))),
     ({ id }) => id,
   )
-  const ids = [...held.keys()]
-  const { rows } = await sql<Report & { months: number | null }>`
-    select coalesce(individu_id, keluarga_id) as pemilik_id, periode, keadaan, jumlah, tanggal, min(waktu) as waktu,
-      max(jumlah_bulan) as months, array_agg(pembayaran_id::text order by pembayaran_id) as ids,
-      coalesce(max(nullif(putusan_susulan, 'menunggu')), max(putusan_susulan)) as putusan
-    from pembayaran where kode_kabkota = ${kode_kabkota} and program = ${program}
-      and keadaan = any (${['dibayar', ...FAILED]}::text[])
-      and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
-    group by 1, 2, 3, 4, 5 order by 3`.execute(tx)
-  return rows.flatMap((row) => {
-    const period = row.months === null ? listPeriod(program, row.periode) : []
+  const monthsOf = (row: StoredReport): readonly string[] => {
+    if (row.months !== null) return listMonthsFrom(row.periode, row.months)
+    const period = listPeriod(program, row.periode)
     const near = (held.get(row.pemilik_id) ?? [])
       .map(({ claim }) => claim)
       .filter((one) => period.includes(one.periode) && one.owed !== 0 && isAbout(one, row))
     const isOfLine = (one: Priced): boolean => one.sebab === 'gagal' && !one.tambahan && !isSince(one, row)
     const isSpread = near.some(isOfLine) && near.every((one) => one.periode !== row.periode || isOfLine(one))
-    const months = isSpread ? period : listMonths(row.periode, addPeriode(row.periode, row.months ?? 1))
-    return months.map((periode) => {
-      const jumlah = row.jumlah === null ? null : shareOf(row.jumlah, months.length, periode)
-      return { ...row, periode, jumlah, left: jumlah ?? Infinity }
-    })
-  })
-}
-
-/** Rounded so that the months add up to the amount. */
-function shareOf(amount: number, months: number, periode: string): number {
-  const { tahun, bulan } = readPeriode(periode)
-  const before = (tahun * MONTHS_IN.tahun + bulan - 1) % months
-  return Math.round((amount * (before + 1)) / months) - Math.round((amount * before) / months)
+    return isSpread ? period : [row.periode]
+  }
+  return [...stored.values()]
+    .flat()
+    .filter(movesMoney)
+    .flatMap((row) =>
+      monthsOf(row).map((periode, _at, months) =>
+        partOf(row, periode, row.jumlah && shareOf(row.jumlah, months.length, periode)),
+      ),
+    )
 }

@@ -1,22 +1,31 @@
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import type { KodeKeadaan } from '../keadaan.ts'
+import { FAILED } from '../keadaan.ts'
+import type { StoredReport } from '../stored-reports.ts'
 import type { StoredArrear } from './susulan-store.ts'
 
 /** One month's part of a payment report. */
-export interface Report {
-  pemilik_id: string
-  keadaan: KodeKeadaan
-  jumlah: number | null
-  tanggal: string
-  waktu: Date
-  periode: string
-  /** Its rows: news that was sent again with its months is one. */
-  ids: string[]
-  /** Of a failure: what the head has said. Null: it is older than the ledger. */
-  putusan: 'menunggu' | 'terutang' | 'dibayar' | null
+export interface Report extends Said, Pick<StoredReport, 'periode' | 'ids'> {
+  of: StoredReport
   /** What no claim has taken of it. A failure without an amount has no end. */
   left: number
+}
+
+type Said = Pick<StoredReport, 'pemilik_id' | 'keadaan' | 'jumlah' | 'tanggal' | 'waktu' | 'putusan'>
+
+/** What `settle` needs to know of a claim. */
+type Due = Pick<
+  Priced,
+  'isLine' | 'owed' | 'tambahan' | 'sebab' | 'keluar' | 'waktu' | 'keluarga_id' | 'individu_id'
+>
+
+export function movesMoney({ keadaan }: Pick<StoredReport, 'keadaan'>): boolean {
+  return keadaan === 'dibayar' || FAILED.includes(keadaan)
+}
+
+export function partOf(of: StoredReport, periode: string, jumlah: number | null): Report {
+  const { pemilik_id, keadaan, tanggal, waktu, ids, putusan } = of
+  return { of, pemilik_id, keadaan, tanggal, waktu, ids, putusan, periode, jumlah, left: jumlah ?? Infinity }
 }
 
 /** An arrear, or a month of a list's own line in the same shape. */
@@ -37,7 +46,7 @@ export interface Settled {
 }
 
 /** Takes a claim's share of its holders' reports of that month, oldest first. Each reported rupiah counts for one claim. */
-export function settle(claim: Priced, reports: readonly Report[]): Settled {
+export function settle(claim: Due, reports: readonly Report[]): Settled {
   const owed = claim.owed ?? Infinity
   let [paid, returned] = [0, 0]
   let failures: Report[] = []
@@ -79,8 +88,28 @@ export function settle(claim: Priced, reports: readonly Report[]): Settled {
   }
 }
 
+/** Cancels each return against what had been paid above `owed` before it. Returns the rupiah that came back so. */
+export function takeRefunds(owed: number, reports: readonly Report[]): number {
+  let [net, refunded] = [0, 0]
+  for (const [at, report] of reports.entries()) {
+    if (report.keadaan === 'dibayar') net += report.left
+    if (report.keadaan !== 'dikembalikan') continue
+    let refund = Math.min(report.left, Math.max(net - owed, 0))
+    net = Math.max(net - (report.jumlah ?? (refund || net)), 0)
+    // a return without an amount is one of the excess, if there is any
+    report.left = report.jumlah === null && refund > 0 ? 0 : report.left - refund
+    refunded += refund
+    for (const payment of reports.slice(0, at).toReversed()) {
+      const taken = payment.keadaan === 'dibayar' ? Math.min(payment.left, refund) : 0
+      payment.left -= taken
+      refund -= taken
+    }
+  }
+  return refunded
+}
+
 /** The month's own payment settles no top-up, nor the arrear of somebody who has joined that family since. */
-export function isAbout(claim: Priced, report: Report): boolean {
+export function isAbout(claim: Due, report: Said): boolean {
   const { tambahan, sebab, owed, waktu, keluarga_id, individu_id } = claim
   const isOut = isSince(claim, report)
   if (!tambahan) return isOut || [keluarga_id, individu_id].includes(report.pemilik_id)
@@ -91,7 +120,7 @@ export function isAbout(claim: Priced, report: Report): boolean {
 }
 
 /** It came after the arrear had left, and is not the report for which that is owed. */
-export function isSince({ keluar, waktu }: Priced, report: Report): boolean {
+export function isSince({ keluar, waktu }: Due, report: Said): boolean {
   const isCause = report.putusan === 'terutang' && report.waktu <= waktu
   return keluar !== null && report.waktu >= new Date(keluar.waktu) && !isCause
 }

@@ -3,6 +3,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { createSign } from '../../../platform/audit/ledger.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { enqueueRecount } from '../enqueue-recount.ts'
 import type { Cut } from './entries.ts'
 
 /** A row of `putaran`. */
@@ -31,6 +32,7 @@ export async function insertRound(act: Act, opened: Omit<Round, 'sidik' | 'tanda
   const unsigned = { ...opened, sidik: digests.get(opened.urutan) ?? NO_ENTRIES }
   const round = { ...unsigned, tanda: signRound(act, unsigned) }
   await insertRows(act.tx, 'putaran', [round])
+  await enqueueRecount(act, round.kode_kabkota)
   return round
 }
 

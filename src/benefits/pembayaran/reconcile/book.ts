@@ -1,0 +1,171 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { createSign, type Sign } from '../../../platform/audit/ledger.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { findTahap } from '../../../core/kepesertaan/anggaran.ts'
+import { addPeriode, dateOf, endOfDate, monthOf, startOfDate } from '../../../core/periode/wib.ts'
+import { MONTHS_IN } from '../../penetapan/owed-months.ts'
+import { type Complaint, findComplaints } from './complaints.ts'
+import type { Resolution } from './line.ts'
+import { listPeriods, periodOf, type Scheme } from './scheme.ts'
+
+/** What holds for all lines of some periods of a programme. It is read once, and then serves any number of batches. */
+export interface Book {
+  scheme: Scheme
+  periods: readonly Period[]
+  today: string
+  /** The level of each person and family that some role does not see. */
+  hidden: ReadonlyMap<string, number>
+  /** By `temuan_id`, or for all of a kind by `${periode} ${jenis}`; oldest first. */
+  resolutions: ReadonlyMap<string, readonly Resolution[]>
+  /** By holder. */
+  complaints: ReadonlyMap<string, readonly Complaint[]>
+  sign: Sign
+}
+
+export interface Period {
+  periode: string
+  months: readonly string[]
+  /** Who says what is owed: the ledger; the ledger of recorded aid, which a later answer may outdate; or no round. */
+  ledger: 'decided' | 'recorded' | null
+  opened: Date
+  /** By then its payments should be reported. */
+  due: Date
+  /** Some payment of it is reported, or a list went out and `due` has passed: a line without a report is a finding. */
+  isAwaited: boolean
+  /** A list went out, so `isAwaited` comes with `due`. */
+  isSent: boolean
+  /** It is older than the ledger, and so are its reports. */
+  isOld: boolean
+  closed: Date | null
+}
+
+/** A bank has until the end of the month after a period. */
+const REPORTED_WITHIN_MONTHS = 1
+
+/** For the periods that these months touch. */
+export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Promise<Book> {
+  return withScope(act, SCOPE.reconciliation, async () => {
+    const hidden = await findHidden(act, scheme.kode_kabkota)
+    const { rows: resolutions } = await sql<Resolution>`
+      select temuan_id, periode, jumlah_bulan, jenis, hasil, keterangan, sampai, waktu from pembayaran_putusan
+      where kode_kabkota = ${scheme.kode_kabkota} and program = ${scheme.program} order by waktu, putusan_id`.execute(
+      act.tx,
+    )
+    const history = { rounds: await findRounds(act, scheme), sent: await findSent(act, scheme), resolutions }
+    const periods: Period[] = []
+    for (const periode of listPeriods(scheme, months)) {
+      const reported = await findReported(act, scheme, periodOf(scheme, periode), hidden)
+      periods.push(describePeriod(act, scheme, periode, { ...history, ...reported }))
+    }
+    const complaints = await findComplaints(act, scheme.kode_kabkota, scheme.program)
+    return {
+      scheme,
+      periods,
+      today: dateOf(act.now),
+      hidden,
+      resolutions: Map.groupBy(resolutions, (one) => one.temuan_id ?? `${one.periode} ${one.jenis}`),
+      complaints: Map.groupBy(complaints, ({ holder_id }) => holder_id),
+      sign: createSign(act.keystore),
+    }
+  })
+}
+
+/** Rows that this transaction has written get their level only at its end, so the people's own is read. */
+async function findHidden({ tx }: Act, kode_kabkota: string): Promise<Map<string, number>> {
+  const { rows: people } = await sql<{ id: string; segel: number }>`
+    select individu_id as id, 1 as segel from individu where kode_kabkota = ${kode_kabkota} and pindah_id is not null
+    union all select individu_id, 2 from individu where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'
+    order by segel`.execute(tx)
+  if (people.length === 0) return new Map()
+  const { rows: families } = await sql<{ id: string; segel: number }>`
+    select k.keluarga_id as id, k.segel from anggota_keluarga a
+    join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
+    where a.kode_kabkota = ${kode_kabkota} and a.individu_id = any (${people.map(({ id }) => id)}::uuid[]) and k.segel > 0`.execute(
+    tx,
+  )
+  return new Map([...people, ...families].map(({ id, segel }) => [id, segel]))
+}
+
+interface Round {
+  periode: string
+  tercatat: boolean
+  waktu: Date
+  jatuh_tempo?: string
+}
+
+async function findRounds(act: Act, { kode_kabkota, program, anggaran }: Scheme): Promise<Round[]> {
+  if (anggaran) return (await findTahap(act, anggaran)).map((one) => ({ ...one, tercatat: false }))
+  const { rows } = await sql<Round>`select periode, tercatat, waktu from putaran
+    where kode_kabkota = ${kode_kabkota} and program = ${program} order by urutan`.execute(act.tx)
+  return rows.map((row) => ({ ...row, periode: monthOf(row.periode) }))
+}
+
+/** The months whose list somebody has downloaded whole. */
+async function findSent({ tx }: Act, { kode_kabkota, program, anggaran }: Scheme): Promise<string[]> {
+  if (anggaran) return []
+  const { rows } = await sql<{ periode: string }>`select distinct periode from penerima_berkas
+    where kode_kabkota = ${kode_kabkota} and program = ${program} and sidik is not null`.execute(tx)
+  return rows.map(({ periode }) => monthOf(periode))
+}
+
+interface Reported {
+  hasPayment: boolean
+  hasNewReport: boolean
+}
+
+/** A report about a hidden person alone makes nobody else unreported, which would tell of her. */
+async function findReported(
+  { tx }: Act,
+  { kode_kabkota, program, anggaran }: Scheme,
+  months: readonly string[],
+  hidden: Book['hidden'],
+): Promise<Reported> {
+  const [first = '', last = first] = [months[0], months.at(-1)]
+  const sealed = anggaran?.kode_desa ? [] : [...hidden].flatMap(([id, segel]) => (segel > 1 ? id : []))
+  const spans = Array.from({ length: MONTHS_IN.tahun - 1 }, (_, back) => addPeriode(first, -back - 1))
+  const touching = sql`select from pembayaran where kode_kabkota = ${kode_kabkota} and program = ${program}
+    and periode between ${spans.at(-1)} and ${last}
+    and (periode >= ${first} or jumlah_bulan > array_position(${spans}::text[], periode))`
+  const isSeen = sql`coalesce(individu_id, keluarga_id) <> all (${sealed}::uuid[])`
+  const has = async (which: unknown): Promise<boolean> =>
+    (await sql`${touching} and ${which} order by periode desc limit 1`.execute(tx)).rows.length > 0
+  return {
+    hasPayment: await has(sql`keadaan = 'dibayar' and ${isSeen}`),
+    hasNewReport: await has(sql`baris is not null and ${isSeen}`),
+  }
+}
+
+interface History extends Reported {
+  rounds: readonly Round[]
+  sent: readonly string[]
+  resolutions: readonly Resolution[]
+}
+
+function describePeriod({ now }: Act, scheme: Scheme, periode: string, history: History): Period {
+  const { rounds, sent, resolutions, hasPayment, hasNewReport } = history
+  const months = periodOf(scheme, periode)
+  const own = rounds.filter((one) => months.includes(one.periode))
+  const decided = scheme.anggaran ? [] : rounds.filter(({ tercatat }) => !tercatat)
+  // a month that nobody decided is owed by the arrears of the next list
+  const isSkipped =
+    decided.some((one) => one.periode < periode) && decided.some((one) => one.periode > periode)
+  const isRecorded = own.some(({ tercatat }) => tercatat)
+  const ledger = own.length > 0 || isSkipped ? (isRecorded ? 'recorded' : 'decided') : null
+  const due = own[0]?.jatuh_tempo
+    ? endOfDate(own[0].jatuh_tempo)
+    : startOfDate(`${addPeriode(months.at(-1) ?? periode, REPORTED_WITHIN_MONTHS + 1)}-01`)
+  const begins = startOfDate(`${periode}-01`)
+  const isSent = own.length > 0 && (scheme.anggaran !== null || sent.some((month) => months.includes(month)))
+  return {
+    periode,
+    months,
+    ledger,
+    opened: own[0]?.waktu ?? begins,
+    due,
+    isAwaited: (hasPayment && (ledger !== null || begins <= now)) || (isSent && due <= now),
+    isSent,
+    isOld: ledger === null && !hasNewReport,
+    closed: resolutions.find((one) => one.hasil === 'ditutup' && one.periode === periode)?.waktu ?? null,
+  }
+}

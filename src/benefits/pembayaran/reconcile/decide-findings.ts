@@ -1,0 +1,140 @@
+import { Type } from 'typebox'
+import { type Act, requireTugas } from '../../../platform/audit/act.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
+import { Periode, Uuid } from '../../../core/perkara/fields.ts'
+import { findUsul, ownKabkota } from '../../../core/perkara/usul-store.ts'
+import { listMonthsFrom } from '../../penetapan/owed-months.ts'
+import { openBook } from './book.ts'
+import { COMPLAINTS, FINDING_KINDS, type Finding, type FindingKind, isAmong, SHORTFALLS } from './line.ts'
+import { recount, refreshTotals } from './recount.ts'
+import { findScheme, periodOf, type Scheme } from './scheme.ts'
+import { selectVisible, walkLines } from './walk-lines.ts'
+
+export const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
+
+/** Who acts for a village's own programme, and who confirms it. */
+export const VILLAGE_PAIR = { kedua: 'operator_desa', oleh: ['camat', 'verifikator'] } as const
+
+interface Asked {
+  program: string
+  periode: string
+  jenis_temuan: FindingKind
+  temuan_id?: string
+  jawaban_temuan: string
+}
+
+/**
+ * Two officers answer a finding, or without `temuan_id` all of one kind in a period. The answer covers what was known when the
+ * first of them sent it. Only a local programme's debt can be written off (`gugur`). Problem masukan.tidak_sah.
+ */
+export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
+  isFromRow: true,
+  correction: 'again',
+  kedua: 'verifikator',
+  oleh: ['kepala_opd'],
+  pairs: [{ kedua: 'kepala_opd', oleh: ['verifikator'] }, VILLAGE_PAIR],
+  fields: {
+    program: KodeProgram,
+    periode: Periode,
+    jenis_temuan: Type.Enum([...FINDING_KINDS]),
+    temuan_id: Type.Optional(Uuid),
+    jawaban_temuan: Type.Enum(['sesuai', 'dibawa', 'gugur', 'dibuka']),
+    keterangan_temuan: Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' }),
+  },
+  async check(act, input) {
+    const scheme = await getOwnScheme(act, input.program)
+    if (isAmong(COMPLAINTS, input.jenis_temuan) && act.actor.peran !== 'kepala_opd')
+      throw refuse('jenis_temuan', 'galat.temuan_warga')
+    // the village's answer for all of a kind would also cover people whom it can't see
+    if (act.actor.peran === 'operator_desa' && input.temuan_id === undefined)
+      throw refuse('temuan_id', 'galat.required')
+    await getSpan(act, scheme, input, act.actor)
+  },
+  async run(act, input, first) {
+    const { peristiwa_id: putusan_id, temuan_id = null, jenis_temuan: jenis, jawaban_temuan: hasil } = input
+    const scheme = await getOwnScheme(act, input.program)
+    const { program, kode_kabkota } = scheme
+    const span = await getSpan(act, scheme, input, { ...act.actor, peran: 'sistem' })
+    const isi = { ...span, putusan_id, program, temuan_id, jenis, hasil }
+    const sampai = (await findUsul(act, putusan_id))?.waktu ?? act.now
+    const by = { petugas_pertama: first?.petugas_id, petugas_id: act.actor.petugas_id }
+    await insertRows(act.tx, 'pembayaran_putusan', [
+      { ...isi, ...by, sampai, keterangan: input.keterangan_temuan, kode_kabkota },
+    ])
+    await recordAudit(act, { jenis: 'pembayaran.resolve_temuan', kode_kabkota, subject_id: null, isi })
+    await refreshTotals(act, scheme, listMonthsFrom(span.periode, span.jumlah_bulan))
+  },
+})
+
+/** The months of the finding that the reader means. */
+async function getSpan(
+  act: Act,
+  scheme: Scheme,
+  asked: Asked,
+  reader: Act['actor'],
+): Promise<Finding['span']> {
+  const { temuan_id, jenis_temuan, jawaban_temuan } = asked
+  const mayWriteOff = scheme.anggaran && temuan_id !== undefined && isAmong(SHORTFALLS, jenis_temuan)
+  if (jawaban_temuan === 'gugur' && !mayWriteOff) throw refuse('jawaban_temuan', 'galat.tidak_gugur')
+  const book = await openBook(act, scheme, [asked.periode])
+  for await (const lines of walkLines((step) => step(act), book)) {
+    const found = selectVisible(reader, scheme, lines)
+      .flatMap(({ findings }) => findings)
+      .find((one) => one.jenis === jenis_temuan && (temuan_id ?? one.temuan_id) === one.temuan_id)
+    if (temuan_id && found?.owner === 'susulan') throw refuse('jenis_temuan', 'galat.temuan_susulan')
+    const months = periodOf(scheme, asked.periode)
+    if (found)
+      return temuan_id ? found.span : { periode: months[0] ?? asked.periode, jumlah_bulan: months.length }
+  }
+  throw refuse('jenis_temuan', 'galat.tanpa_temuan')
+}
+
+/**
+ * Closes a period in which every line is paid or answered for. What is reported later shows as an adjustment. Problems:
+ * pembayaran.temuan_terbuka, pembayaran.belum_dilaporkan, masukan.tidak_sah.
+ */
+export const closeTahap = defineOfficeAct('pembayaran', 'closeTahap', {
+  isFromRow: true,
+  correction: { final: 'tahap_ditutup' },
+  oleh: ['kepala_opd', 'verifikator', 'operator_desa'],
+  fields: { program: KodeProgram, periode: Periode },
+  async run(act, { peristiwa_id: putusan_id, program, periode: month }) {
+    requireConfirmed(act)
+    const scheme = await getOwnScheme(act, program)
+    const [counted] = await recount(act, scheme, [month])
+    if (!counted || (counted.period.ledger === null && counted.inside.places === 0))
+      throw refuse('periode', 'galat.tanpa_tahap')
+    const { period, inside } = counted
+    if (period.closed) return
+    // a recipient's complaint is not the village's to know of, so it holds up nothing there
+    const isHeard = (jenis: FindingKind): boolean =>
+      !scheme.anggaran?.kode_desa || !isAmong(COMPLAINTS, jenis)
+    if (inside.open.some(({ jenis }) => isHeard(jenis))) throw new Problem('pembayaran.temuan_terbuka')
+    if (!period.isAwaited && inside.states.belum) throw new Problem('pembayaran.belum_dilaporkan')
+    const { kode_kabkota } = scheme
+    const isi = { putusan_id, program, periode: period.periode, hasil: 'ditutup' }
+    const row = { ...isi, jumlah_bulan: period.months.length, sampai: act.now, kode_kabkota }
+    await insertRows(act.tx, 'pembayaran_putusan', [{ ...row, petugas_id: act.actor.petugas_id }])
+    await recordAudit(act, { jenis: 'pembayaran.close_tahap', kode_kabkota, subject_id: null, isi })
+    await refreshTotals(act, scheme, period.months)
+  },
+})
+
+/** A programme for which this officer answers: the village's offices only for a village's own. Problem masukan.tidak_sah. */
+export async function getOwnScheme(act: Act, program: string): Promise<Scheme> {
+  const scheme = await findScheme(act, regencyOfCode(program) ?? ownKabkota(act), program)
+  const region = scheme?.anggaran?.kode_desa ?? scheme?.kode_kabkota
+  if (!scheme || !region || !act.actor.tugas.some((kode) => region.startsWith(kode)))
+    throw refuse('program', 'galat.program_lain')
+  requireTugas(act, region)
+  return scheme
+}
+
+function refuse(field: string, fault: string): Problem {
+  return new Problem('masukan.tidak_sah', {}, undefined, { [field]: fault })
+}

@@ -1,0 +1,130 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { openAmounts, type Valued } from '../../../core/kepesertaan/hak/sealed-amount.ts'
+import { type Asked, type Receives, receivesSql } from '../../../core/kepesertaan/receives.ts'
+import { MONTHS_IN } from '../../penetapan/owed-months.ts'
+import { readDecided } from '../../program/published-store.ts'
+import { lastDayOf } from '../recorded-places.ts'
+import type { Book, Period } from './book.ts'
+import type { Place } from './find-places.ts'
+
+type Receiver = Pick<Receives, 'individu_id' | 'keluarga_id' | 'penerima_id' | 'kode_desa' | 'periode'>
+
+/**
+ * The places of these holders in periods that no round covers: a month before the ledger, one that is not decided yet, or one
+ * whose recorded list nobody took. Whoever receives the programme then is expected to be paid.
+ */
+export async function findExpected(
+  act: Act,
+  book: Book,
+  asked: ReadonlyMap<Period, readonly string[]>,
+): Promise<Place[]> {
+  const all = [...new Set([...asked.values()].flat())]
+  if (all.length === 0 || book.scheme.anggaran) return []
+  const whose = { individuIds: all, keluargaIds: [...all, ...(await findFamilies(act, book, all))] }
+  const byDay = new Map<string, Receiver[]>()
+  const places: Place[] = []
+  for (const [period, own] of asked) {
+    const receivers: Receiver[][] = []
+    for (const hari of own.length > 0 ? listDays(book, period) : []) {
+      const found = byDay.get(hari) ?? (await receiversSql(book, hari, whose).execute(act.tx)).rows
+      byDay.set(hari, found)
+      receivers.push(found)
+    }
+    const wanted = new Set(own)
+    // the first month in which it had the place prices the period
+    const first = new Map(
+      receivers
+        .toReversed()
+        .flat()
+        .map((one) => [holderOf(book, one), one]),
+    )
+    const theirs = [...first].filter(([id, one]) => wanted.has(id) || wanted.has(one.penerima_id ?? ''))
+    const priceOf = await findPrices(
+      act,
+      book,
+      period,
+      theirs.map(([, one]) => one),
+    )
+    for (const [holder_id, one] of theirs) {
+      const individu_id = one.penerima_id ?? one.individu_id
+      const ids = individu_id === null || individu_id === holder_id ? [holder_id] : [holder_id, individu_id]
+      const { keluarga_id, kode_desa } = one
+      places.push({
+        period,
+        holder_id,
+        keluarga_id,
+        individu_id,
+        kode_desa,
+        source: 'tercatat',
+        ids,
+        owed: priceOf(one),
+      })
+    }
+  }
+  return places
+}
+
+/** The days on which a period's recipients are read: the end of each month, and no later than today. */
+export function listDays({ today }: Book, { months }: Period): string[] {
+  return [...new Set(months.map(lastDayOf).map((day) => (day < today ? day : today)))]
+}
+
+export function receiversSql(
+  { scheme: { kode_kabkota, program } }: Book,
+  hari: string,
+  whose: Pick<Asked, 'individuIds' | 'keluargaIds'> = {},
+): RawBuilder<Receiver> {
+  return sql`select individu_id, keluarga_id, penerima_id, kode_desa, periode
+    from (${receivesSql({ kode_kabkota, program, hari, ...whose })}) r where status = 'ikut'`
+}
+
+function holderOf({ scheme }: Book, { individu_id, keluarga_id, penerima_id }: Receiver): string {
+  return (scheme.isPersonal ? (individu_id ?? penerima_id) : null) ?? keluarga_id ?? individu_id ?? ''
+}
+
+/** A list's lines are found by family. */
+async function findFamilies(
+  { tx }: Act,
+  { scheme, hidden }: Book,
+  ids: readonly string[],
+): Promise<string[]> {
+  // only a hidden payee's report stands under her own id in a programme for families
+  const people = scheme.isPersonal ? ids : ids.filter((id) => hidden.has(id))
+  if (people.length === 0) return []
+  const { rows } = await sql<{ keluarga_id: string }>`select distinct keluarga_id from anggota_keluarga
+    where kode_kabkota = ${scheme.kode_kabkota} and individu_id = any (${people}::uuid[])`.execute(tx)
+  return rows.map(({ keluarga_id }) => keluarga_id)
+}
+
+/** An amount that depends on the members is known only from an own list. */
+async function findPrices(
+  act: Act,
+  { scheme: { kode_kabkota, program } }: Book,
+  { periode, months }: Period,
+  receivers: readonly Receiver[],
+): Promise<(one: Receiver) => number | null> {
+  if (receivers.length === 0) return () => null
+  const rule = (await readDecided(act, { kode_kabkota, periode })).find((one) => one.program === program)
+  if (!rule) return () => 0
+  const rate = rule.komponen.length === 0 ? rule.file.jumlah : undefined
+  const listed = receivers.filter((one) => one.periode !== null)
+  const { rows } =
+    listed.length === 0
+      ? { rows: [] }
+      : await sql<Valued & { nilai_enc: Buffer }>`
+        select program, periode, keluarga_id, individu_id, nilai_enc from penetapan_nilai
+        where kode_kabkota = ${kode_kabkota} and program = ${program}
+          and periode = any (${[...new Set(listed.map((one) => one.periode))]}::text[])
+          and ${
+            listed.every(({ keluarga_id }) => keluarga_id)
+              ? sql`keluarga_id = any (${listed.map((one) => one.keluarga_id)}::uuid[])`
+              : sql`individu_id = any (${listed.map((one) => one.penerima_id)}::uuid[])`
+          }`.execute(act.tx)
+  const amounts = rows.length > 0 ? openAmounts(act, rows) : []
+  const own = new Map(rows.map((row, at) => [`${row.periode} ${row.individu_id}`, amounts[at]]))
+  return (one) => {
+    const nilai = own.get(`${one.periode} ${one.penerima_id}`) ?? rate?.nilai
+    return nilai === undefined ? null : Math.round((nilai * months.length) / MONTHS_IN[rate?.per ?? 'tahun'])
+  }
+}

@@ -1,0 +1,174 @@
+import { addDays } from '../../../platform/lib/date.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { dueAfter } from '../../../core/work/work.ts'
+import { FAILED, KEADAAN, saysCardKept } from '../keadaan.ts'
+import type { Claim } from '../susulan/claims.ts'
+import type { Book } from './book.ts'
+import type { Place } from './find-places.ts'
+import type { Amounts, FindingKind, LineState, PeriodReport } from './line.ts'
+
+/** A finding is answered within so many days. */
+export const ANSWER_DAYS = 14
+/** National aid that lies untouched returns to the treasury after about 105 days, so somebody must ask long before. */
+const UNUSED_DAYS = 30
+/** A bank has so long to report a list of arrears. */
+const ARREARS_DAYS = 30
+
+/** A place with its reports, and the deaths of the people whom they name. */
+export interface Evidence {
+  book: Book
+  place: Place
+  amounts: Amounts
+  reports: readonly PeriodReport[]
+  deaths: ReadonlyMap<string, Death>
+}
+
+export interface Death {
+  /** The day of the death, or else of its record. */
+  tanggal: string
+  waktu: Date
+}
+
+/** A finding before its owner and resolution are known. */
+export interface Found {
+  jenis: FindingKind
+  jumlah: number | null
+  sejak: Date
+  /** The newest report that shows it. */
+  report?: PeriodReport | undefined
+  due?: Date
+  /** It is none before this day. */
+  from?: string
+  /** The head has it as a failure to decide. */
+  isForArrears?: boolean
+}
+
+/** What is wrong with the payments that were reported. */
+export function judgePayments({ place, amounts, reports, deaths }: Evidence): Found[] {
+  const payments = reports.filter(({ of }) => of.keadaan === 'dibayar')
+  const found: Found[] = []
+  const add = (jenis: FindingKind, shown: readonly PeriodReport[], jumlah?: number, since?: Date): void => {
+    const report = shown.at(-1)
+    const times = [...shown.map(({ of }) => of.waktu.getTime()), since?.getTime() ?? 0]
+    const rupiah =
+      jumlah ??
+      Math.min(
+        amounts.paid,
+        sumBy(shown, (one) => one.jumlah ?? 0),
+      )
+    if (report) found.push({ jenis, jumlah: rupiah, sejak: new Date(Math.max(...times)), report })
+  }
+  add(
+    'diralat',
+    reports.filter(({ of }) => of.ditandai === 'ralat'),
+  )
+  if (amounts.paid === 0) return found
+  const deathOf = ({ of }: PeriodReport): Death | undefined =>
+    deaths.get(of.disebut_id ?? place.individu_id ?? '')
+  const afterDeath = payments.filter((one) => (deathOf(one)?.tanggal ?? one.of.tanggal) < one.of.tanggal)
+  add('meninggal', afterDeath, undefined, afterDeath[0] && deathOf(afterDeath[0])?.waktu)
+  add(
+    'pengambil_lain',
+    payments.filter(({ of }) => of.ditandai === 'pengambil_lain' || of.ditandai === 'pengganti'),
+  )
+  const standing = payments.length - reports.filter(({ of }) => FAILED.includes(of.keadaan)).length
+  if (place.owed === 0) {
+    if (afterDeath.length === 0) add('tanpa_hak', payments, amounts.paid)
+  } else if (place.owed === null) {
+    if (standing > 1) add('dua_kali', payments, payments.at(-1)?.jumlah ?? 0)
+  } else if (amounts.excess > 0) {
+    const isTwice = standing > 1 && payments.every(({ jumlah }) => (jumlah ?? 0) <= amounts.owed)
+    add(isTwice ? 'dua_kali' : 'lebih', payments, amounts.excess)
+  }
+  return found
+}
+
+/** Where a place's money is, and why it has not arrived if somebody has to look into that. */
+export function judgeShortfall(evidence: Evidence): { state: LineState; found?: Found } {
+  const { book, place, amounts, reports, deaths } = evidence
+  if (place.source === 'laporan') return { state: 'tanpa_hak' }
+  const claims = place.balance?.claims ?? []
+  const isOpen =
+    place.owed === null ? amounts.paid === 0 || claims.some((one) => one.failure) : amounts.outstanding > 0
+  if (!isOpen) return { state: amounts.paid === 0 && amounts.cancelled > 0 ? 'gugur' : 'dibayar' }
+  const jumlah = place.owed === null ? null : amounts.outstanding
+  const death = book.scheme.anggaran && amounts.paid === 0 ? deaths.get(place.individu_id ?? '') : undefined
+  if (death) return { state: 'ditahan', found: { jenis: 'ditahan', jumlah, sejak: death.waktu } }
+  // what is owed as an arrear has its own work until a list has carried it
+  const open = claims.filter(({ outstanding }) => outstanding !== 0)
+  const isWaiting =
+    claims.length > 0 && open.every((one) => !one.isLine && !one.keluar?.berkas_id && !one.failure)
+  const reason = judgeLastReport(evidence, jumlah)
+  if (isWaiting) return { state: reason?.state ?? 'ditahan' }
+  const left = findLastExit(open)
+  const last = reports.at(-1)?.of
+  if (reason && (!left || !last || last.waktu >= left || claims.some((one) => one.failure))) return reason
+  const whole = claims.filter(({ tambahan }) => !tambahan)
+  const isPartial =
+    claims.length === 0 || (whole.some((one) => one.paid > 0) && open.some((one) => !one.tambahan))
+  const report = reports.findLast(({ of }) => of.keadaan === 'dibayar')
+  if (amounts.paid > 0 && isPartial && report && (!left || report.of.waktu >= left))
+    return { state: 'sebagian', found: { jenis: 'kurang', jumlah, sejak: report.of.waktu, report } }
+  const state = amounts.paid > 0 ? 'sebagian' : 'belum'
+  if (left) {
+    const from = addDays(dateOf(left), ARREARS_DAYS)
+    return {
+      state,
+      found: { jenis: 'tanpa_kabar', jumlah, sejak: left, from, due: dueAfter(from, ANSWER_DAYS) },
+    }
+  }
+  const { isAwaited, opened, due } = place.period
+  return isAwaited ? { state, found: { jenis: 'tanpa_kabar', jumlah, sejak: opened, due } } : { state }
+}
+
+/** When the last of these went out as an arrear. */
+function findLastExit(claims: readonly Claim[]): Date | null {
+  const times = claims.flatMap(({ keluar }) => (keluar?.berkas_id ? Date.parse(keluar.waktu) : []))
+  return times.length > 0 ? new Date(Math.max(...times)) : null
+}
+
+/** Undefined unless the newest report says why the money has not arrived. */
+function judgeLastReport(
+  { book, place, reports }: Evidence,
+  jumlah: number | null,
+): { state: LineState; found: Found } | undefined {
+  const report = reports.at(-1)
+  if (!report) return undefined
+  const { keadaan, kata_pengirim, waktu: sejak } = report.of
+  if (kata_pengirim !== null && saysCardKept(kata_pengirim))
+    return { state: 'tidak_diambil', found: { jenis: 'kartu', jumlah, sejak, report } }
+  if (keadaan === 'tidak_transaksi') {
+    const run = reports.slice(reports.findLastIndex(({ of }) => of.keadaan !== keadaan) + 1)
+    const { tanggal, waktu } = run[0]?.of ?? report.of
+    const from = book.scheme.anggaran ? tanggal : addDays(tanggal, UNUSED_DAYS)
+    const due = dueAfter(from > dateOf(waktu) ? from : waktu, ANSWER_DAYS)
+    return {
+      state: 'tidak_diambil',
+      found: { jenis: 'tidak_dipakai', jumlah, sejak: waktu, report, from, due },
+    }
+  }
+  if (keadaan !== 'lain' && KEADAAN[keadaan].next !== 'orangnya') return undefined
+  const isForArrears = place.balance?.claims.some(({ failure }) => failure?.waiting.length) ?? false
+  const state = keadaan === 'dikembalikan' ? keadaan : 'gagal'
+  return { state, found: { jenis: 'gagal', jumlah, sejak, report, isForArrears } }
+}
+
+/** That aid did not arrive is a finding only where a report had called it paid. */
+export function judgeComplaints({ book, place, reports, amounts }: Evidence): Found[] {
+  if (book.complaints.size === 0) return []
+  const own = place.ids
+    .flatMap((id) => book.complaints.get(id) ?? [])
+    .filter(({ periode }) => place.period.months.includes(periode))
+    .filter(
+      ({ jenis, waktu }) =>
+        jenis === 'dipotong' ||
+        (amounts.paid > 0 &&
+          reports.some(({ of }) => of.keadaan === 'dibayar' && of.tanggal <= dateOf(waktu))),
+    )
+  return [...new Map(own.map((one) => [one.jenis, one])).values()].map(({ jenis, waktu }) => ({
+    jenis,
+    jumlah: jenis === 'dipotong' ? null : amounts.paid,
+    sejak: waktu,
+  }))
+}

@@ -1,0 +1,174 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { dateOf, monthOf } from '../../../core/periode/wib.ts'
+import { listMonthsFrom } from '../../penetapan/owed-months.ts'
+import { lastDayOf } from '../recorded-places.ts'
+import { findComplaints } from './complaints.ts'
+import { listPeriods, listSchemes, periodOf, type Scheme } from './scheme.ts'
+
+/** Raise it when the rules of reconciliation change, so that every period is counted again. */
+const RULES = 1
+
+/** A programme's periods that must be counted, each with the digest of its sources. */
+export interface Stale {
+  scheme: Scheme
+  sources: Map<string, string>
+}
+
+/** The state of one table's rows about some months of a programme. */
+interface Source {
+  program: string
+  periode: string
+  months: number | null
+  state: string
+  /** Of payments: the day of the last. */
+  hari?: string | null
+}
+
+/** The regencies that have anything to reconcile. */
+export async function listRegencies({ tx }: Act): Promise<{ kode_kabkota: string }[]> {
+  const { rows } = await sql<{ kode_kabkota: string }>`
+    select kode_kabkota from putaran union select kode_kabkota from penetapan_program
+    union select kode_kabkota from pembayaran_berkas union select kode_kabkota from rekonsiliasi order by 1`.execute(
+    tx,
+  )
+  return rows
+}
+
+/**
+ * Finds what has changed by a digest of each period's sources, so that no act has to say so, and an earlier release's work is
+ * found too. The system asks.
+ */
+export async function findStale(act: Act, kode_kabkota: string): Promise<Stale[]> {
+  const sources = Map.groupBy(
+    await withPlan(act, 'onePass', () => readSources(act, kode_kabkota)),
+    (one) => one.program,
+  )
+  if (sources.size === 0) return []
+  const people = await withPlan(act, 'onePass', () => readPeople(act, kode_kabkota))
+  const { rows } = await sql<{ program: string; periode: string; sumber: string | null }>`
+    select program, periode, case when berlaku_sampai is null or berlaku_sampai > ${dateOf(act.now)} then sumber end as sumber
+    from rekonsiliasi where kode_kabkota = ${kode_kabkota} and lengkap`.execute(act.tx)
+  const stored = Map.groupBy(rows, ({ program }) => program)
+  return (await listSchemes(act, kode_kabkota)).flatMap((scheme) => {
+    const own = sources.get(scheme.program) ?? []
+    const known = new Map(stored.get(scheme.program)?.map(({ periode, sumber }) => [periode, sumber]))
+    const digests = listPeriods(scheme, [...own.flatMap(monthsOf), ...known.keys()])
+      .map((periode) => [periode, digestPeriod(scheme, periodOf(scheme, periode), own, people)] as const)
+      .filter(([periode, digest]) => known.get(periode) !== digest)
+    return digests.length > 0 ? { scheme, sources: new Map(digests) } : []
+  })
+}
+
+function monthsOf({ periode, months }: Source): readonly string[] {
+  return listMonthsFrom(monthOf(periode), months ?? 1)
+}
+
+const ROUND = 'putaran'
+
+async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
+  const here = sql`kode_kabkota = ${kode_kabkota}`
+  const rowsOf = (table: string, months: string, state: string, which = 'true'): RawBuilder<unknown> =>
+    sql`select program, periode, ${sql.raw(months)}::int as months, concat_ws(' ', ${sql.lit(table)}, count(*), ${sql.raw(state)}) as state,
+        ${sql.raw(table === 'pembayaran' ? 'max(tanggal)' : 'null::date')} as hari
+      from ${sql.table(table)} where ${here} and ${sql.raw(which)} group by 1, 2, 3`
+  const queries = [
+    rowsOf(
+      'pembayaran',
+      'jumlah_bulan',
+      `bit_xor(uuid_hash(pembayaran_id)), count(*) filter (where putusan_susulan <> 'menunggu')`,
+    ),
+    rowsOf('pembayaran_lepas', '1', 'bit_xor(uuid_hash(lepas_id))'),
+    rowsOf('pembayaran_putusan', 'jumlah_bulan', `''`),
+    rowsOf(ROUND, '1', 'max(urutan)'),
+    rowsOf('penetapan_program', '1', `''`),
+    rowsOf('anggaran_tahap', '1', 'max(jatuh_tempo)'),
+    sql`select distinct program, periode, 1 as months, 'penerima_berkas' as state from penerima_berkas where ${here} and sidik is not null`,
+    sql`select s.program, s.periode, 1 as months, concat_ws(' ', 'susulan', count(*), count(k.lewat), count(k.berkas_id)) as state
+      from susulan s left join susulan_keluar k on k.susulan_id = s.susulan_id and k.kode_kabkota = s.kode_kabkota
+      where s.${here} group by 1, 2`,
+  ]
+  const sources: Source[][] = []
+  for (const query of queries) sources.push((await sql<Source>`${query}`.execute(act.tx)).rows)
+  const complaints = await findComplaints(act, kode_kabkota)
+  return [
+    ...sources.flat(),
+    ...complaints.map((one) => ({ ...one, months: 1, state: `${one.jenis} ${one.waktu.getTime()}` })),
+  ]
+}
+
+interface People {
+  /** Who is sealed. */
+  sealed: string
+  /** By the day of the death, how many, and how many disputes. */
+  deaths: readonly { hari: string; state: string }[]
+  /** The same by the day from which a fact about aid holds. */
+  facts: readonly { hari: string; program: string; state: string }[]
+  /** By local programme: its payees who are dead or gone. */
+  lost: ReadonlyMap<string, string>
+}
+
+async function readPeople({ tx }: Act, kode_kabkota: string): Promise<People> {
+  const { rows: sealed } = await sql<{ state: string }>`
+    select concat(bit_xor(uuid_hash(individu_id))) as state from individu
+    where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'`.execute(tx)
+  const { rows: deaths } = await sql<People['deaths'][number]>`
+    select hari, concat_ws(' ', count(*), sum(words)) as state from (
+      select min(coalesce(tanggal_meninggal, hari)) as hari, count(*) as words from kematian_keterangan
+      where kode_kabkota = ${kode_kabkota} group by individu_id, kode_kabkota) k
+    group by hari order by hari`.execute(tx)
+  const { rows: facts } = await sql<People['facts'][number]>`
+    select f.program, f.tanggal_sumber as hari, concat_ws(' ', count(*), count(p.catatan_id), count(x.pencatatan_id)) as state
+    from kepesertaan f
+    left join catatan_putusan p on p.catatan_id = f.catatan_id and p.kode_kabkota = f.kode_kabkota
+    left join pencatatan_batal x on x.pencatatan_id = f.pencatatan_id and x.kode_kabkota = f.kode_kabkota
+    where f.kode_kabkota = ${kode_kabkota} group by 1, 2 order by 1, 2`.execute(tx)
+  const { rows: lost } = await sql<{ program: string; state: string }>`
+    select h.program, concat_ws(' ', count(*), count(i.kematian_id), sum(uuid_hash(i.individu_id))) as state from anggaran a
+    join hak h on h.program = a.program and h.kode_kabkota = a.kode_kabkota
+    join individu i on i.individu_id = h.individu_id and i.kode_kabkota = h.kode_kabkota
+    where a.kode_kabkota = ${kode_kabkota} and (i.status_hidup <> 'hidup' or i.digabung_ke is not null) group by 1`.execute(
+    tx,
+  )
+  return {
+    sealed: sealed[0]?.state ?? '',
+    deaths,
+    facts,
+    lost: new Map(lost.map((row) => [row.program, row.state])),
+  }
+}
+
+function digestPeriod(
+  scheme: Scheme,
+  months: readonly string[],
+  sources: readonly Source[],
+  people: People,
+): string {
+  const last = months.at(-1) ?? ''
+  const own = sources.filter((one) => monthsOf(one).some((month) => months.includes(month)))
+  const rounds = sources.filter(({ state }) => state.startsWith(`${ROUND} `))
+  // an earlier month's entries hold on, and a later round turns a month without a list into arrears
+  const before = rounds.filter(({ periode }) => monthOf(periode) <= last)
+  const isFollowed = own.every((one) => !rounds.includes(one)) && before.length < rounds.length
+  const paid =
+    own
+      .flatMap(({ hari }) => hari ?? [])
+      .toSorted()
+      .at(-1) ?? ''
+  const states = [
+    ...[...own, ...before].map(({ periode, state }) => `${periode} ${state}`).toSorted(),
+    ...people.deaths.filter(({ hari }) => hari < paid).map(({ state }) => state),
+    ...people.facts
+      .filter((one) => one.program === scheme.program && one.hari <= lastDayOf(last))
+      .map(({ state }) => state),
+  ]
+  return uuidFrom(
+    String(RULES),
+    String(isFollowed),
+    people.sealed,
+    people.lost.get(scheme.program) ?? '',
+    states.join(),
+  )
+}

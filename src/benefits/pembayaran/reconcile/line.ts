@@ -1,0 +1,107 @@
+import type { StoredReport } from '../stored-reports.ts'
+
+/** In rupiah, for a line or a sum of lines: owed + excess = paid + outstanding + cancelled. */
+export interface Amounts {
+  owed: number
+  /** Reported as paid, less what came back. It includes the excess. */
+  paid: number
+  excess: number
+  /** Not reported as paid. That alone never makes it payable again. */
+  outstanding: number
+  /** Owed by the regency to which the holder has moved, or written off by two officers. */
+  cancelled: number
+  /** What was reported as sent back. It stands outside the equation, because `paid` is net of it. */
+  returned: number
+}
+
+export type LineState =
+  | 'dibayar'
+  | 'sebagian'
+  | 'belum' // no report says what became of it
+  | 'tidak_diambil'
+  | 'gagal'
+  | 'dikembalikan'
+  | 'ditahan' // it waits for a payee or for a list of arrears
+  | 'gugur'
+  | 'tanpa_hak' // only a report names it
+
+/** One place in one period of its programme, or payments for which there is no place. */
+export interface Line extends Amounts {
+  /** The period's first month. */
+  periode: string
+  /** The family or person; of a row that counts for nobody, that row. */
+  holder_id: string
+  keluarga_id: string | null
+  /** The payee, where a list or a report names one. */
+  individu_id: string | null
+  /** Where a list pays it. */
+  kode_desa: string | null
+  /** `tercatat`: no round has the place, so it is only expected. `lepas`: a row of `pembayaran_lepas`. */
+  source: 'ledger' | 'tercatat' | 'laporan' | 'lepas'
+  /** Nobody here knows the amount. `owed` is then what was paid. */
+  isUnknown: boolean
+  state: LineState
+  /** As the column `segel`: 1 is hidden from the village's offices, 2 from every outside role. */
+  segel: number
+  /** Oldest first, each with its rupiah in this period. */
+  reports: readonly PeriodReport[]
+  findings: Finding[]
+}
+
+export interface PeriodReport {
+  of: StoredReport
+  jumlah: number | null
+}
+
+/** Money went where it should not, or a report needs a second look. */
+const ABOUT_PAYMENT = [
+  'tanpa_hak',
+  'meninggal',
+  'dua_kali',
+  'lebih',
+  'nama_lain',
+  'pengambil_lain',
+  'diralat',
+] as const
+/** Money has not arrived. A line has at most one of these. */
+export const SHORTFALLS = ['kurang', 'tanpa_kabar', 'kartu', 'tidak_dipakai', 'gagal', 'ditahan'] as const
+/** What a recipient answered on the scorecard. Of the office only the head may know who. */
+export const COMPLAINTS = ['dipotong', 'tidak_sampai'] as const
+export const FINDING_KINDS = [...ABOUT_PAYMENT, ...SHORTFALLS, ...COMPLAINTS] as const
+export type FindingKind = (typeof FINDING_KINDS)[number]
+
+/** `susulan`: the head decides it with `decideSusulan`, which has its own work. */
+export type Owner = 'verifikator' | 'kepala_opd' | 'operator_desa' | 'susulan'
+
+export interface Finding {
+  /** The same for all periods that one report spans. */
+  temuan_id: string
+  jenis: FindingKind
+  /** Rupiah at stake, if known. */
+  jumlah: number | null
+  /** When its newest evidence was stored. */
+  sejak: Date
+  /** The months of that evidence. */
+  span: Pick<Resolution, 'periode' | 'jumlah_bulan'>
+  owner: Owner
+  /** Null: it is older than the ledger, and raises no work. */
+  due: Date | null
+  putusan: Resolution | null
+}
+
+/** A row of `pembayaran_putusan`. */
+export interface Resolution {
+  temuan_id: string | null
+  periode: string
+  jumlah_bulan: number
+  jenis: FindingKind | null
+  /** In order; carried forward, so that it stays in the account; written off; opened again; the period is closed. */
+  hasil: 'sesuai' | 'dibawa' | 'gugur' | 'dibuka' | 'ditutup'
+  keterangan: string | null
+  sampai: Date
+  waktu: Date
+}
+
+export function isAmong(kinds: readonly FindingKind[], jenis: FindingKind | null): boolean {
+  return kinds.some((one) => one === jenis)
+}

@@ -1,0 +1,211 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { findDead } from '../../../core/kepesertaan/payee/dead-or-young.ts'
+import { readReports, type StoredReport } from '../stored-reports.ts'
+import type { Report } from '../susulan/settle.ts'
+import type { Book, Period } from './book.ts'
+import { findExpected } from './find-expected.ts'
+import type { Death, Evidence } from './find-findings.ts'
+import { findPlaces, type Place } from './find-places.ts'
+import type { PeriodReport } from './line.ts'
+import { selectReports, settlePlace } from './settle-place.ts'
+import { findUnmatched } from './unmatched.ts'
+import { writeLine, type Written } from './write-line.ts'
+
+type Reports = Map<string, readonly StoredReport[]>
+type Reported = Pick<Evidence, 'place' | 'reports'>
+
+/**
+ * Compares what these families and people are owed in the book's periods with what was reported about them. `ids` may also name
+ * rows of `pembayaran_lepas`. It returns protected people's lines too: show only what `selectVisible` leaves.
+ */
+export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise<Written[]> {
+  if (ids.length === 0 || book.periods.length === 0) return Promise.resolve([])
+  return withScope(act, SCOPE.reconciliation, () =>
+    withPlan(act, 'byKeys', async () => {
+      const booked = await findPlaces(act, book, ids)
+      const reports = await addReports(act, book, listKnown(booked), [
+        ...ids,
+        ...booked.flatMap((one) => one.ids),
+      ])
+      const expected = await findExpected(act, book, listUnbooked(book, booked, ids, reports))
+      await addReports(
+        act,
+        book,
+        reports,
+        expected.flatMap((one) => one.ids),
+      )
+      const placed = shareReports([...booked, ...expected], reports)
+      const all = [...(await dropEmptied(act, book, placed)), ...findStrays(book, placed, ids, reports)]
+      const deaths = await findDeaths(act, book, all)
+      const lines = all.map(({ place, reports: own }) =>
+        writeLine({ book, place, reports: own, deaths, amounts: settlePlace(place, own) }),
+      )
+      return [...lines, ...(await findUnmatched(act, book, ids))]
+    }),
+  )
+}
+
+/** The reports that the balances have read already. */
+function listKnown(places: readonly Place[]): Reports {
+  const known: Reports = new Map()
+  for (const { ids, balance } of places) {
+    if (!balance || ids.every((id) => known.has(id))) continue
+    const reports = [...new Set(balance.claims.flatMap((claim) => claim.reports))]
+    for (const id of ids)
+      known.set(
+        id,
+        reports.filter(({ pemilik_id }) => pemilik_id === id),
+      )
+  }
+  return known
+}
+
+async function addReports(
+  act: Act,
+  { scheme, periods }: Book,
+  known: Reports,
+  ids: readonly string[],
+): Promise<Reports> {
+  const missing = [...new Set(ids)].filter((id) => !known.has(id))
+  const found = await readReports(
+    act,
+    scheme,
+    missing,
+    periods.flatMap(({ months }) => months),
+  )
+  for (const id of missing) known.set(id, found.get(id) ?? [])
+  return known
+}
+
+/** By period, who may be expected. The ministry may have named somebody since a recorded list was taken. */
+function listUnbooked(
+  { periods }: Book,
+  booked: readonly Place[],
+  ids: readonly string[],
+  reports: Reports,
+): Map<Period, string[]> {
+  const byPeriod = Map.groupBy(booked, ({ period }) => period)
+  return new Map(
+    periods
+      .filter(({ ledger }) => ledger !== 'decided')
+      .map((period) => {
+        const held = new Set(byPeriod.get(period)?.flatMap((place) => place.ids))
+        const isReported = (id: string): boolean => selectReports(period, reports.get(id) ?? []).length > 0
+        return [period, ids.filter((id) => !held.has(id) && (period.ledger === null || isReported(id)))]
+      }),
+  )
+}
+
+/** Balances have divided their reports already. Otherwise a holder's report counts for one place only. */
+function shareReports(places: readonly Place[], reports: Reports): Reported[] {
+  const taken = new Map<Period, Set<string>>()
+  return places.map((place) => {
+    const others = taken.get(place.period) ?? new Set()
+    const ids = place.balance ? place.ids : place.ids.filter((id) => !others.has(id))
+    for (const id of ids) others.add(id)
+    taken.set(place.period, others)
+    return {
+      place,
+      reports: selectReports(
+        place.period,
+        ids.flatMap((id) => reports.get(id) ?? []),
+      ),
+    }
+  })
+}
+
+/** Recorded aid has no end of its own when a family's last member dies or leaves. */
+async function dropEmptied({ tx }: Act, { scheme }: Book, placed: readonly Reported[]): Promise<Reported[]> {
+  const isUnseen = ({ place, reports }: Reported): boolean =>
+    place.source === 'tercatat' && place.kode_desa === null && reports.length === 0
+  const ids = [...new Set(placed.filter(isUnseen).map(({ place }) => place.holder_id))]
+  if (ids.length === 0) return [...placed]
+  const isLiving = sql`i.kode_kabkota = ${scheme.kode_kabkota} and i.status_hidup = 'hidup' and i.digabung_ke is null`
+  const { rows } = await sql<{ id: string }>`
+    select a.keluarga_id as id from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null and ${isLiving}
+    union select i.individu_id from individu i where i.individu_id = any (${ids}::uuid[]) and ${isLiving}`.execute(
+    tx,
+  )
+  const living = new Set(rows.map(({ id }) => id))
+  return placed.filter((one) => !isUnseen(one) || living.has(one.place.holder_id))
+}
+
+/** What was paid to these holders and counts for none of their places. */
+function findStrays(
+  book: Book,
+  placed: readonly Reported[],
+  ids: readonly string[],
+  reports: Reports,
+): Reported[] {
+  const byPeriod = Map.groupBy(placed, ({ place }) => place.period)
+  return book.periods.flatMap((period) => {
+    const held = new Map<string, Place[]>()
+    for (const { place } of byPeriod.get(period) ?? [])
+      for (const id of place.ids) held.set(id, [...(held.get(id) ?? []), place])
+    return ids.flatMap((holder_id): Reported[] => {
+      const own = reports.get(holder_id) ?? []
+      const places = held.get(holder_id) ?? []
+      if (own.length === 0 || places.some(({ balance }) => !balance)) return []
+      const left = selectReports(period, own).flatMap((report) => withoutTaken(report, places))
+      if (left.every(({ of }) => of.keadaan !== 'dibayar')) return []
+      const individu_id = left.findLast(({ of }) => of.disebut_id)?.of.disebut_id ?? null
+      const keluarga_id = book.scheme.isPersonal || individu_id === holder_id ? null : holder_id
+      const whose = {
+        holder_id,
+        keluarga_id,
+        individu_id: keluarga_id ? individu_id : holder_id,
+        kode_desa: null,
+      }
+      return [{ place: { ...whose, period, source: 'laporan', ids: [holder_id], owed: 0 }, reports: left }]
+    })
+  })
+}
+
+function withoutTaken(report: PeriodReport, places: readonly Place[]): PeriodReport[] {
+  if (places.length === 0) return [report]
+  if (report.of.keadaan !== 'dibayar') return []
+  const shares = new Set<Report>()
+  for (const { balance } of places)
+    for (const claim of balance?.claims ?? [])
+      for (const share of claim.shares) if (share.of === report.of) shares.add(share)
+  let jumlah = report.jumlah ?? 0
+  for (const share of shares) jumlah -= (share.jumlah ?? 0) - share.left
+  return jumlah > 0 ? [{ of: report.of, jumlah }] : []
+}
+
+/** Of the people who were paid, and in a local programme of all payees: no download withholds their lines. */
+async function findDeaths(act: Act, { scheme }: Book, all: readonly Reported[]): Promise<Map<string, Death>> {
+  const { kode_kabkota, anggaran } = scheme
+  const named = new Set<string | null>()
+  for (const { place, reports } of all) {
+    if (anggaran) named.add(place.individu_id)
+    for (const { of } of reports) if (of.keadaan === 'dibayar') named.add(of.disebut_id ?? place.individu_id)
+  }
+  named.delete(null)
+  if (named.size === 0) return new Map()
+  const { rows: doubted } = await sql<{ individu_id: string; akar_id: string }>`
+    select individu_id, coalesce(digabung_ke, individu_id) as akar_id from individu
+    where kode_kabkota = ${kode_kabkota} and individu_id = any (${[...named]}::uuid[])
+      and (kematian_id is not null or digabung_ke is not null)`.execute(act.tx)
+  const dead = await findDead(act, { kode_kabkota, individuIds: doubted.map((one) => one.individu_id) })
+  if (dead.size === 0) return new Map()
+  const { rows } = await sql<Death & { individu_id: string }>`
+    select i.individu_id, k.waktu, coalesce(max(w.tanggal_meninggal), min(w.hari)) as tanggal from individu i
+    join kematian k on k.kematian_id = i.kematian_id and k.kode_kabkota = i.kode_kabkota
+    join kematian_keterangan w on w.individu_id = k.individu_id and w.urutan in (k.urutan, k.urutan_kedua)
+      and w.kode_kabkota = k.kode_kabkota
+    where i.kode_kabkota = ${kode_kabkota} and i.individu_id = any (${doubted.map((one) => one.akar_id)}::uuid[])
+    group by 1, 2`.execute(act.tx)
+  const byRoot = new Map(rows.map((row) => [row.individu_id, row]))
+  return new Map(
+    doubted.flatMap(({ individu_id, akar_id }) => {
+      const death = byRoot.get(akar_id)
+      return death && dead.has(individu_id) ? [[individu_id, death] as const] : []
+    }),
+  )
+}

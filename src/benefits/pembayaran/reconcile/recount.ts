@@ -1,0 +1,140 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { Value } from 'typebox/value'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { type Book, openBook, type Period } from './book.ts'
+import { findStale, listRegencies } from './find-stale.ts'
+import type { Scheme } from './scheme.ts'
+import { addAmounts, addFindings, createTotals, type Totals } from './totals.ts'
+import { walkLines, withoutComplaints } from './walk-lines.ts'
+import type { Written } from './write-line.ts'
+
+const Region = Type.Object({ kode_kabkota: Type.String() })
+/** Up to so many families or entries, an act waits for the count. */
+const SMALL = 1000
+/** A report for three months is read once for all of them. */
+const PERIODS_AT_ONCE = 3
+
+/** A period as the roles inside and outside the case team may see it. */
+export interface Counted {
+  period: Period
+  inside: Totals
+  outside: Totals
+  /** The first day on which time alone changes it. */
+  changesOn: string | null
+}
+
+/** Job pembayaran.rekonsiliasi, for one regency or for all. */
+export async function runRecount(deps: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
+  for (const { kode_kabkota } of Value.Check(Region, isi) ? [isi] : await runAct(deps, sistem, listRegencies))
+    for (const { scheme, sources } of await runAct(deps, sistem, (act) => findStale(act, kode_kabkota))) {
+      const periods = [...sources.keys()].toSorted()
+      for (let at = 0; at < periods.length; at += PERIODS_AT_ONCE)
+        await runAct(deps, sistem, (act) =>
+          recount(act, scheme, periods.slice(at, at + PERIODS_AT_ONCE), sources),
+        )
+    }
+}
+
+/** Call it after changing what a programme owes or has paid in these months. A large one is left to the job. */
+export async function refreshTotals(act: Act, scheme: Scheme, months: Iterable<string>): Promise<void> {
+  const { kode_kabkota, program, anggaran } = scheme
+  const counted = anggaran ? sql`hak where program = ${program} and` : sql`keluarga where`
+  const { rows } = await withScope(act, SCOPE.reconciliation, () =>
+    sql`select kode_kabkota from ${counted} kode_kabkota = ${kode_kabkota} limit ${sql.lit(SMALL + 1)}`.execute(
+      act.tx,
+    ),
+  )
+  if (rows.length > SMALL) await enqueueRecount(act, kode_kabkota)
+  else await recount(act, scheme, months)
+}
+
+/** Counts the periods of these months, and stores their totals. `sources`: by period, the digest of `findStale`. */
+export async function recount(
+  act: Act,
+  scheme: Scheme,
+  months: Iterable<string>,
+  sources: ReadonlyMap<string, string> = new Map(),
+): Promise<Counted[]> {
+  const { kode_kabkota, program, anggaran } = scheme
+  // who comes second must count what the first has stored
+  await sql`select pg_advisory_xact_lock(hashtextextended(${`rekonsiliasi ${kode_kabkota} ${program}`}, 0))`.execute(
+    act.tx,
+  )
+  const counted = await countPeriods(act, await openBook(act, scheme, months))
+  const rows = counted.flatMap(({ period: { periode }, inside, outside, changesOn }) =>
+    [inside, outside].map((isi) => ({
+      program,
+      periode,
+      lengkap: isi === inside,
+      tenggat: isi.open.flatMap(({ due }) => due ?? []).toSorted()[0] ?? null,
+      berlaku_sampai: changesOn,
+      sumber: sources.get(periode) ?? null,
+      waktu: act.now,
+      isi,
+      kode_desa: anggaran?.kode_desa ?? null,
+      kode_kabkota,
+    })),
+  )
+  await withScope(act, SCOPE.reconciliation, async () => {
+    await sql`delete from rekonsiliasi where kode_kabkota = ${kode_kabkota} and program = ${program}
+      and periode = any (${counted.map(({ period }) => period.periode)}::text[])`.execute(act.tx)
+    // a period that only protected people have is none for an outside role
+    await insertRows(
+      act.tx,
+      'rekonsiliasi',
+      rows.filter(({ lengkap, isi }) => lengkap || anggaran || hasLines(isi)),
+    )
+  })
+  return counted
+}
+
+function hasLines({ states }: Totals): boolean {
+  return Object.keys(states).length > 0
+}
+
+/** Sums every line of the book's periods, and stores nothing. `visit` gets each batch. */
+export async function countPeriods(
+  act: Act,
+  book: Book,
+  visit?: (lines: readonly Written[]) => void,
+): Promise<Counted[]> {
+  const counted = new Map(
+    book.periods.map((period): [string, Counted] => [
+      period.periode,
+      {
+        period,
+        inside: createTotals(period),
+        outside: createTotals(period),
+        changesOn: findChange(book, period),
+      },
+    ]),
+  )
+  // a village has chosen every name of its programme, so its sums stay whole whoever leaves
+  const isVillage = Boolean(book.scheme.anggaran?.kode_desa)
+  for await (const lines of walkLines((step) => step(act), book)) {
+    visit?.(lines)
+    for (const line of lines) {
+      const sums = counted.get(line.periode)
+      if (!sums) continue
+      addAmounts(sums.inside, line)
+      addFindings(sums.inside, line)
+      if (line.segel < 2 || (isVillage && line.source === 'ledger')) addAmounts(sums.outside, line)
+      if (line.segel < (isVillage ? 1 : 2) && line.findings.length > 0)
+        addFindings(sums.outside, withoutComplaints(line))
+      if (line.changesOn !== null && line.changesOn < (sums.changesOn ?? '9')) sums.changesOn = line.changesOn
+    }
+  }
+  return [...counted.values()]
+}
+
+/** Silence becomes a finding when a period that was paid ahead begins, or when its reports are due. */
+function findChange({ today }: Book, { periode, isAwaited, isSent, due }: Period): string | null {
+  const days = [`${periode}-01`, ...(isSent && !isAwaited ? [dateOf(due)] : [])]
+  return days.find((day) => day > today) ?? null
+}

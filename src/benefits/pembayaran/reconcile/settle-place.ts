@@ -1,0 +1,69 @@
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { listMonthsFrom } from '../../penetapan/owed-months.ts'
+import { byTime, shareOf, type StoredReport } from '../stored-reports.ts'
+import { movesMoney, partOf, settle, takeRefunds } from '../susulan/settle.ts'
+import type { Period } from './book.ts'
+import type { Place } from './find-places.ts'
+import type { Amounts, PeriodReport } from './line.ts'
+
+/** Each of these reports that touches the period, with its rupiah there. */
+export function selectReports({ months }: Period, reports: readonly StoredReport[]): PeriodReport[] {
+  const selected: PeriodReport[] = []
+  for (const of of reports.length > 1 ? [...new Set(reports)].toSorted(byTime) : reports) {
+    const spanned = listMonthsFrom(of.periode, of.months ?? 1)
+    const inside = spanned.filter((month) => months.includes(month))
+    const { jumlah } = of
+    if (inside.length > 0)
+      selected.push({
+        of,
+        jumlah: jumlah && sumBy(inside, (month) => shareOf(jumlah, spanned.length, month)),
+      })
+  }
+  return selected
+}
+
+/** Sets a place against its reports. Of an unknown amount, what was paid counts as owed. */
+export function settlePlace(place: Place, reports: readonly PeriodReport[]): Amounts {
+  const { paid, returned, cancelled } = place.balance ?? settleAlone(place, reports)
+  const net = paid - returned
+  const owed = place.owed ?? net + cancelled
+  const rest = owed - net - cancelled
+  const sentBack = sumBy(reports, ({ of, jumlah }) => (of.keadaan === 'dikembalikan' ? (jumlah ?? owed) : 0))
+  return {
+    owed,
+    paid: net,
+    excess: Math.max(-rest, 0),
+    outstanding: Math.max(rest, 0),
+    cancelled,
+    returned: Math.max(returned, sentBack),
+  }
+}
+
+/** A place without arrears is one claim. */
+function settleAlone(
+  { period, holder_id, owed }: Place,
+  reports: readonly PeriodReport[],
+): Pick<Amounts, 'paid' | 'returned' | 'cancelled'> {
+  const shares = reports
+    .filter(({ of }) => movesMoney(of))
+    .map(({ of, jumlah }) =>
+      Object.assign(partOf(of, period.periode, jumlah), { pemilik_id: holder_id, putusan: null }),
+    )
+  if (shares.length === 0) return { paid: 0, returned: 0, cancelled: 0 }
+  const refunded = takeRefunds(owed ?? Infinity, shares)
+  const { paid, returned } = settle(
+    {
+      owed,
+      isLine: true,
+      tambahan: false,
+      sebab: 'gagal',
+      keluar: null,
+      waktu: period.opened,
+      keluarga_id: holder_id,
+      individu_id: holder_id,
+    },
+    shares,
+  )
+  const surplus = sumBy(shares, ({ keadaan, left }) => (keadaan === 'dibayar' ? left : 0))
+  return { paid: paid + surplus + refunded, returned: returned + refunded, cancelled: 0 }
+}

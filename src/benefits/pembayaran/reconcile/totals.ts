@@ -1,0 +1,109 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { seesProtected } from '../../../platform/db/protection.ts'
+import type { Period } from './book.ts'
+import type { Amounts, FindingKind, Line, LineState, Owner } from './line.ts'
+
+/** The sum of a period's lines. */
+export interface Totals extends Amounts {
+  /** Lines that are owed something. */
+  places: number
+  /** Of those, how many have an unknown amount, and how many no round has. */
+  unknown: number
+  expected: number
+  states: Partial<Record<LineState, number>>
+  /** The part of `paid` that was reported after the period had been closed. It may be negative. */
+  adjusted: number
+  /** Findings that wait. */
+  open: OpenFindings[]
+  /** How many two officers have decided. */
+  resolved: number
+  closed: string | null
+}
+
+/** Those of one kind and owner. */
+export interface OpenFindings {
+  jenis: FindingKind
+  owner: Owner
+  count: number
+  /** Of those whose amount is known. */
+  rupiah: number
+  /** The earliest, as an ISO time. Null: they raise no work. */
+  due: string | null
+  /** The first few, by which their lines are found again. */
+  holders: string[]
+}
+
+/** A row of `rekonsiliasi`. */
+export interface StoredTotals extends Totals {
+  program: string
+  periode: string
+  kode_desa: string | null
+  kode_kabkota: string
+  /** When it was counted. */
+  waktu: Date
+}
+
+/** A page lists so many of a kind. The year's account has all. */
+const HOLDERS_KEPT = 200
+
+export const AMOUNTS = ['owed', 'paid', 'excess', 'outstanding', 'cancelled', 'returned'] as const
+
+export function createTotals({ closed }: Pick<Period, 'closed'>): Totals {
+  return {
+    owed: 0,
+    paid: 0,
+    excess: 0,
+    outstanding: 0,
+    cancelled: 0,
+    returned: 0,
+    places: 0,
+    unknown: 0,
+    expected: 0,
+    states: {},
+    adjusted: 0,
+    open: [],
+    resolved: 0,
+    closed: closed?.toISOString() ?? null,
+  }
+}
+
+export function addAmounts(totals: Totals, line: Line): void {
+  for (const name of AMOUNTS) totals[name] += line[name]
+  totals.states[line.state] = (totals.states[line.state] ?? 0) + 1
+  if (line.state !== 'tanpa_hak') totals.places += 1
+  if (line.isUnknown) totals.unknown += 1
+  if (line.source === 'tercatat') totals.expected += 1
+  if (totals.closed === null) return
+  const closed = new Date(totals.closed)
+  const later = line.reports.filter(({ of }) => of.waktu > closed)
+  if (later.length === 0) return
+  let before = 0
+  for (const { of, jumlah } of line.reports.filter((one) => !later.includes(one)))
+    if (of.keadaan === 'dibayar') before += jumlah ?? 0
+    else if (of.keadaan === 'dikembalikan') before = Math.max(before - (jumlah ?? before), 0)
+  totals.adjusted += line.paid - before
+}
+
+export function addFindings(totals: Totals, { findings, holder_id }: Line): void {
+  for (const { jenis, owner, jumlah, due, putusan } of findings) {
+    if (putusan) {
+      totals.resolved += 1
+      continue
+    }
+    let same = totals.open.find((one) => one.jenis === jenis && one.owner === owner)
+    if (!same) totals.open.push((same = { jenis, owner, count: 0, rupiah: 0, due: null, holders: [] }))
+    same.count += 1
+    same.rupiah += jumlah ?? 0
+    if (due && (same.due === null || due.getTime() < Date.parse(same.due))) same.due = due.toISOString()
+    if (same.holders.length < HOLDERS_KEPT) same.holders.push(holder_id)
+  }
+}
+
+/** The stored totals that this session may read, by programme and period. `which`: a condition on `rekonsiliasi`. */
+export async function readTotals({ tx, actor }: Act, which: RawBuilder<unknown>): Promise<StoredTotals[]> {
+  const { rows } = await sql<Omit<StoredTotals, keyof Totals> & { isi: Totals }>`
+    select program, periode, kode_desa, kode_kabkota, waktu, isi from rekonsiliasi
+    where lengkap = ${seesProtected(actor)} and ${which} order by program, periode, kode_kabkota`.execute(tx)
+  return rows.map(({ isi, ...row }) => ({ ...row, ...isi }))
+}

@@ -1,0 +1,49 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { StoredReport } from '../stored-reports.ts'
+import type { Book } from './book.ts'
+import type { Place } from './find-places.ts'
+import { settlePlace } from './settle-place.ts'
+import { writeLine, type Written } from './write-line.ts'
+
+type Row = Pick<StoredReport, 'berkas_id' | 'baris' | 'jumlah' | 'tanggal' | 'waktu' | 'periode'> & {
+  lepas_id: string
+  individu_id: string | null
+}
+
+/** A line for each of these rows of `pembayaran_lepas`, whole in its first period. */
+export async function findUnmatched({ tx }: Act, book: Book, ids: readonly string[]): Promise<Written[]> {
+  const { kode_kabkota, program } = book.scheme
+  const { rows } = await sql<Row>`
+    select lepas_id, individu_id, berkas_id, baris, jumlah, tanggal, waktu, periode from pembayaran_lepas
+    where kode_kabkota = ${kode_kabkota} and program || '' = ${program} and lepas_id = any (${ids}::uuid[])`.execute(
+    tx,
+  )
+  return rows.flatMap(({ lepas_id, individu_id, ...said }) => {
+    const period = book.periods.find(({ months }) => months.includes(said.periode))
+    if (!period) return []
+    const of: StoredReport = {
+      ...said,
+      ids: [lepas_id],
+      pemilik_id: lepas_id,
+      disebut_id: individu_id,
+      months: null,
+      keadaan: 'dibayar',
+      kata_pengirim: null,
+      ditandai: null,
+      putusan: null,
+    }
+    const report = { of, jumlah: said.jumlah }
+    const whose = { holder_id: lepas_id, keluarga_id: null, individu_id, kode_desa: null }
+    const place: Place = { ...whose, period, source: 'lepas', ids: [lepas_id], owed: 0 }
+    const jenis = individu_id === null ? 'tanpa_hak' : 'nama_lain'
+    const evidence = {
+      book,
+      place,
+      reports: [report],
+      deaths: new Map(),
+      amounts: settlePlace(place, [report]),
+    }
+    return writeLine(evidence, [{ jenis, jumlah: said.jumlah, sejak: said.waktu, report }])
+  })
+}

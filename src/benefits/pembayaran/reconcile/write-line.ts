@@ -1,0 +1,123 @@
+import { dueAfter } from '../../../core/work/work.ts'
+import type { Book } from './book.ts'
+import {
+  ANSWER_DAYS,
+  type Evidence,
+  type Found,
+  judgeComplaints,
+  judgePayments,
+  judgeShortfall,
+} from './find-findings.ts'
+import {
+  COMPLAINTS,
+  type Finding,
+  isAmong,
+  type Line,
+  type Owner,
+  type Resolution,
+  SHORTFALLS,
+} from './line.ts'
+
+/** A line, and the first day on which time alone gives it another finding. */
+export interface Written extends Line {
+  changesOn: string | null
+}
+
+/** Judges a place, and gives each finding its owner, date and resolution. `more`: what its caller has found. */
+export function writeLine(evidence: Evidence, more: readonly Found[] = []): Written {
+  const { book, place, amounts, reports } = evidence
+  const { holder_id, keluarga_id, individu_id, kode_desa, source, period } = place
+  const { state, found: shortfall } =
+    source === 'lepas' ? { state: 'tanpa_hak' as const } : judgeShortfall(evidence)
+  const isEarly = shortfall?.from !== undefined && shortfall.from > book.today
+  const line: Written = {
+    periode: period.periode,
+    holder_id,
+    keluarga_id,
+    individu_id,
+    kode_desa,
+    source,
+    owed: amounts.owed,
+    paid: amounts.paid,
+    excess: amounts.excess,
+    outstanding: amounts.outstanding,
+    cancelled: amounts.cancelled,
+    returned: amounts.returned,
+    isUnknown: place.owed === null,
+    state,
+    segel: levelOf(evidence),
+    reports,
+    findings: [],
+    changesOn: isEarly ? (shortfall.from ?? null) : null,
+  }
+  const found = source === 'lepas' ? [...more] : [...judgePayments(evidence), ...judgeComplaints(evidence)]
+  if (shortfall && !isEarly) found.push(shortfall)
+  line.findings = found.map((one) => describeFinding(evidence, line, one))
+  return writeOff(line)
+}
+
+/** A line is as hidden as its payee. An outside role was told that her row is about nobody, so such rows are hidden too. */
+function levelOf({ book: { hidden }, place, reports }: Evidence): number {
+  if (place.source === 'lepas' && place.individu_id === null) return 2
+  if (hidden.size === 0) return 0
+  const named = place.source === 'ledger' ? [] : reports.map(({ of }) => of.disebut_id)
+  const ids = [place.holder_id, place.individu_id, ...(place.individu_id === null ? named : [])]
+  return Math.max(...ids.map((id) => hidden.get(id ?? '') ?? 0))
+}
+
+function describeFinding({ book, place }: Evidence, line: Line, found: Found): Finding {
+  const { jenis, jumlah, sejak, report } = found
+  const { periode, months, isOld } = place.period
+  const isShortfall = isAmong(SHORTFALLS, jenis)
+  const span =
+    report?.of.months && !(isShortfall && book.scheme.anggaran)
+      ? { periode: report.of.periode, jumlah_bulan: report.of.months }
+      : { periode, jumlah_bulan: months.length }
+  // a place keeps one id for whatever keeps its money away, so that a write-off outlasts later reports
+  const temuan_id = book.sign(
+    'temuan',
+    book.scheme.program,
+    span.periode,
+    isShortfall ? '' : jenis,
+    line.holder_id,
+  )
+  const said = [
+    ...(book.resolutions.get(temuan_id) ?? []),
+    ...(book.resolutions.get(`${periode} ${jenis}`) ?? []),
+  ]
+  const last = said.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime()).at(-1)
+  return {
+    temuan_id,
+    jenis,
+    jumlah,
+    sejak,
+    span,
+    owner: ownerOf(book, line, found),
+    due: isOld ? null : (found.due ?? dueAfter(sejak, ANSWER_DAYS)),
+    putusan: [findWriteOff(said), last].find((one) => one && covers(one, found)) ?? null,
+  }
+}
+
+/** It stands until that very finding is decided anew. */
+function findWriteOff(said: readonly Resolution[]): Resolution | undefined {
+  const last = said.findLast(({ temuan_id }) => temuan_id !== null)
+  return last?.hasil === 'gugur' ? last : undefined
+}
+
+function covers({ hasil, jenis, sampai }: Resolution, found: Found): boolean {
+  if (found.isForArrears) return false
+  return hasil === 'gugur' || (hasil !== 'dibuka' && jenis === found.jenis && sampai >= found.sejak)
+}
+
+/** A village answers for its own programme, except about people whom it can't see, and for what is said of it. */
+function ownerOf({ scheme }: Book, { segel }: Line, { jenis, isForArrears }: Found): Owner {
+  if (isForArrears) return 'susulan'
+  if (isAmong(COMPLAINTS, jenis)) return 'kepala_opd'
+  return scheme.anggaran?.kode_desa && segel === 0 ? 'operator_desa' : 'verifikator'
+}
+
+function writeOff(line: Written): Written {
+  if (line.findings.every(({ putusan }) => putusan?.hasil !== 'gugur')) return line
+  const state = line.paid > 0 ? line.state : 'gugur'
+  return { ...line, state, cancelled: line.cancelled + line.outstanding, outstanding: 0 }
+}

@@ -1,0 +1,91 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Cut } from '../../core/kepesertaan/hak/entries.ts'
+import { addPeriode, readPeriode } from '../../core/periode/wib.ts'
+import { MONTHS_IN } from '../penetapan/owed-months.ts'
+import type { KodeKeadaan } from './keadaan.ts'
+
+/** One thing that a programme said about a family or person. News that was sent again with more columns is one. */
+export interface StoredReport {
+  /** Its rows in `pembayaran`. */
+  ids: string[]
+  pemilik_id: string
+  /** The person whom the row named. */
+  disebut_id: string | null
+  periode: string
+  /** How many months it is for, if it says so. */
+  months: number | null
+  keadaan: KodeKeadaan
+  kata_pengirim: string | null
+  jumlah: number | null
+  tanggal: string
+  waktu: Date
+  berkas_id: string
+  /** Null: an earlier release stored it. */
+  baris: number | null
+  ditandai: 'pengambil_lain' | 'pengganti' | 'ralat' | null
+  /** Of a failure: what the head has said. Null: it is older than the ledger. */
+  putusan: 'menunggu' | 'terutang' | 'dibayar' | null
+}
+
+type Row = Omit<StoredReport, 'ids'> & { pembayaran_id: string; ulangan: number }
+
+/** By holder: at least the reports that touch these months, in the order of the events. */
+export async function readReports(
+  { tx }: Pick<Act, 'tx'>,
+  { kode_kabkota, program }: Omit<Cut, 'periode'>,
+  ids: readonly string[],
+  months: readonly string[],
+): Promise<Map<string, StoredReport[]>> {
+  const sorted = months.toSorted()
+  const [first, last] = [sorted[0], sorted.at(-1)]
+  if (ids.length === 0 || first === undefined) return new Map()
+  // `|| ''` keeps the planner from the index of periods, by which each batch would read the whole regency
+  const { rows } = await sql<Row>`
+    select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
+      keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, ditandai, putusan_susulan as putusan
+    from pembayaran where kode_kabkota = ${kode_kabkota} and program || '' = ${program}
+      and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
+      and periode || '' between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
+      and (periode >= ${first} or jumlah_bulan > 1 or keadaan <> 'dibayar')`.execute(tx)
+  const reports = new Map<string, StoredReport[]>()
+  for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
+    reports.set(id, [...Map.groupBy(own, keyOf).values()].flatMap(joinRows).toSorted(byTime))
+  return reports
+}
+
+function keyOf({ periode, keadaan, kata_pengirim, jumlah, tanggal, ulangan }: Row): string {
+  return `${periode} ${keadaan} ${jumlah} ${tanggal} ${ulangan} ${kata_pengirim}`
+}
+
+function joinRows(same: readonly Row[]): StoredReport[] {
+  const [first] = same.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+  if (!first) return []
+  const said = same.flatMap(({ putusan }) => putusan ?? []).toSorted()
+  return [
+    {
+      ...first,
+      ids: same.map(({ pembayaran_id }) => pembayaran_id).toSorted(),
+      months: Math.max(...same.map(({ months }) => months ?? 0)) || null,
+      putusan: said.findLast((one) => one !== 'menunggu') ?? said[0] ?? null,
+    },
+  ]
+}
+
+type Timed = Pick<StoredReport, 'tanggal' | 'waktu' | 'keadaan'>
+
+/** On one day and in one file, money goes out before it comes back, and after it was announced. */
+export function byTime(a: Timed, b: Timed): number {
+  if (a.tanggal !== b.tanggal) return a.tanggal < b.tanggal ? -1 : 1
+  return a.waktu.getTime() - b.waktu.getTime() || IN_TURN.indexOf(a.keadaan) - IN_TURN.indexOf(b.keadaan)
+}
+
+const IN_TURN: readonly KodeKeadaan[] = ['dibayar', 'dikembalikan', 'gagal_omspan']
+
+/** One month's part of an amount for so many months, rounded so that the months add up to it. */
+export function shareOf(amount: number, months: number, periode: string): number {
+  if (amount % months === 0) return amount / months
+  const { tahun, bulan } = readPeriode(periode)
+  const before = (tahun * MONTHS_IN.tahun + bulan - 1) % months
+  return Math.round((amount * (before + 1)) / months) - Math.round((amount * before) / months)
+}
