@@ -15,7 +15,8 @@ import { mendProtection } from '../../src/records/individu/mend-protection.ts'
 import { answerPindah, sendPindah } from '../../src/records/individu/move-regency.ts'
 import { sealIndividu, unsealIndividu } from '../../src/records/individu/seal-individu.ts'
 import { runPassOn } from '../../src/records/perubahan/pass-on.ts'
-import { exportVillage } from '../../src/intake/impor/register/export-register.ts'
+import { formatPeople } from '../../src/intake/impor/register/export-register.ts'
+import { readPeople } from '../../src/intake/impor/register/read-people.ts'
 import { openCase } from '../support/browser.ts'
 import { caseWeb } from '../support/case-web.ts'
 import { createSampleApp } from '../support/citizen-app.ts'
@@ -199,7 +200,9 @@ test('to the village, a sealed head of a family and one who has moved away look 
   const page = await pageOf('rina', hiding.keluarga_id)
   assert.match(page, /Ibu Nusa kepala keluarga/)
   assert.equal(page, (await pageOf('rina', moved.keluarga_id)).replaceAll('Nusax', 'Nusa'))
-  const lines = (await act(regency, 'agus', (a) => exportVillage(a, DESA, 'dtks'))).split('\n')
+  const lines = (
+    await act(regency, 'agus', async (a) => formatPeople(await readPeople(a, { kode_desa: DESA }), 'dtks'))
+  ).split('\n')
   const exported = (nama: string) =>
     lines.filter((line) => line.includes(` ${nama}"`)).map((line) => line.replace(nama, ''))
   assert.match(exported('Nusa')[0] ?? '', /"Ibu ".*"kepala keluarga"/)

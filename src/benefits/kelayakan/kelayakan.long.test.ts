@@ -16,7 +16,8 @@ import {
 } from '../../../test/support/kelayakan.ts'
 import { playMonth } from '../../../test/support/ministry.ts'
 import { act, createCitizen, DESA, listCitizen, type OfficerName } from '../../../test/support/regency.ts'
-import { exportVillage } from '../../intake/impor/register/export-register.ts'
+import { formatPeople } from '../../intake/impor/register/export-register.ts'
+import { readPeople } from '../../intake/impor/register/read-people.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findLeaving } from '../penetapan/determine-kelayakan.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
@@ -91,7 +92,9 @@ test('restored in one step: the next list gives the place back, and the missed m
   // a list of somebody else from before, which the decision has overtaken
   await giveAid(regency, 'Bu Sariyem', 'BPNT')
   assert.doesNotMatch(await look(id, 'budi'), /Sekarang menerima/)
-  const file = await act(regency, 'agus', (a) => exportVillage(a, DESA, 'siks'))
+  const file = await act(regency, 'agus', async (a) =>
+    formatPeople(await readPeople(a, { kode_desa: DESA }), 'siks'),
+  )
   assert.deepEqual([/Bu Sariyem.*"ya"/.test(file), /Pak Karto.*"ya"/.test(file)], [false, true])
   await take(regency, id, 'budi', restoreKelayakan, {})
   assert.match(await look(id, 'budi'), /Menunggu persetujuan/)

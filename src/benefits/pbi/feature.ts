@@ -15,8 +15,10 @@ import { recordPeserta } from './record-peserta.ts'
 import { chooseUnanswered, recordSuratBpjs } from './record-surat-bpjs.ts'
 import { takePassedOn } from './take-passed-on.ts'
 import { linePbi } from './line-pbi.ts'
+import { exportBpjs } from './export-bpjs.ts'
 
 export const feature: Feature = {
+  exports: [exportBpjs],
   acts: [
     recordPerawatan,
     recordBerkasBpjs,

@@ -22,8 +22,10 @@ import { DECISION_WORK } from './decision-work.ts'
 import { COMPARE_JOB } from '../../core/penduduk/ubahan/ubahan.ts'
 import { runComparison } from './ubahan/note-differences.ts'
 import { FORECAST_JOB, announceFalls } from './nilai/announce-falls.ts'
+import { exportLampiranDaerah } from './export-lampiran.ts'
 
 export const feature: Feature<{ sampel_per_10000: number }> = {
+  exports: [exportLampiranDaerah],
   acts: [
     proposeDaerah,
     previewDaerah,

@@ -14,8 +14,10 @@ import { printSurat } from './print-surat.ts'
 import { endPenandatangan, recordPenandatangan } from './record-penandatangan.ts'
 import { recordPengesahan } from './record-pengesahan.ts'
 import { LETTER_WORK } from './letter-work.ts'
+import { exportLampiran } from './export-lampiran.ts'
 
 export const feature: Feature = {
+  exports: [exportLampiran],
   acts: [
     extendWindow,
     recordWindowDecree,

@@ -10,9 +10,7 @@ import { Uuid } from '../../core/perkara/fields.ts'
 import { getPengesahan } from './pengesahan-store.ts'
 import { getSurat } from './print-surat.ts'
 import { findSentLetter } from './read-batch.ts'
-
-/** The two officers who compare a letter with its batch, and who signs it. */
-export const LETTER_READERS: readonly string[] = ['verifikator', 'kepala_opd', 'penandatangan']
+import { LETTER_READERS } from './pengesahan.ts'
 
 /**
  * GET /petugas/pengesahan/:pengesahan_id/surat.pdf: the last printed letter, to be signed; .../bertanda-tangan: the

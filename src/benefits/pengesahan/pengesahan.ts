@@ -132,3 +132,6 @@ export function qrOf(surat: {
     `kode ${surat.kode_cek}`,
   ].join('\n')
 }
+
+/** The two officers who compare a letter with its batch, and who signs it. */
+export const LETTER_READERS: readonly string[] = ['verifikator', 'kepala_opd', 'penandatangan']

@@ -16,7 +16,6 @@ import {
   formatOthers,
   groupFamilies,
   type Member,
-  recordShown,
   sortFamilies,
 } from '../verifikasi/families.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
@@ -55,11 +54,10 @@ export async function printLampiran<M extends Member>(
   wilayah: Pick<WilayahList, 'nama'>,
   lampiran: Lampiran<M>,
   kecamatan = '',
-): Promise<Buffer> {
+): Promise<{ bytes: Buffer; people: M[] }> {
   if (kecamatan === '' && findAnnexParts(lampiran.members).length > 0)
     throw new Problem('masukan.tidak_sah', { isian: 'wilayah' })
   const members = lampiran.members.filter(({ kode_desa }) => kode_desa.startsWith(kecamatan))
-  await recordShown(act, members, 'pengesahan')
   const villages = Map.groupBy(sortFamilies(groupFamilies(members)), ([first]) => first.kode_desa)
   const desa = [...villages.keys()].toSorted().map((kode) => {
     const families = villages.get(kode) ?? []
@@ -83,7 +81,8 @@ export async function printLampiran<M extends Member>(
     diambil: printable(`Diambil ${await findOwnName(act)}, ${formatTanggal(today)}`),
     desa,
   }
-  return renderPdf(TEMPLATE, { isi: JSON.stringify(isi) }, startOfDate(today))
+  const bytes = renderPdf(TEMPLATE, { isi: JSON.stringify(isi) }, startOfDate(today))
+  return { bytes, people: members.filter(({ nama }) => nama !== null) }
 }
 
 /** The annex of a batch's letter. Problem pengesahan.tidak_beku: it was dissolved. */

@@ -11,8 +11,10 @@ import { PENYERAHAN_SECTIONS } from './sections.ts'
 import { mapTemplat, uploadTemplat } from './templat.ts'
 import { HAND_OVER_WORK } from './hand-over-work.ts'
 import { deliveryWork } from '../pbi/deliver-bpjs.ts'
+import { exportPenyerahan } from './export-penyerahan.ts'
 
 export const feature: Feature = {
+  exports: [exportPenyerahan],
   acts: [recordIzin, preparePenyerahan, recordPenyerahan, assignPenyerahan, uploadTemplat, mapTemplat],
   nouns: { penyerahan: lookPenyerahan, izin: lookIzin },
   choices: { penyerahan_id: choosePenyerahan, penyerah_id: choosePenyerah },

@@ -6,7 +6,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { printable } from '../../platform/lib/formats/printable.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { scanType } from '../../platform/lib/formats/scan.ts'
-import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
+import { writeXlsx } from '../../platform/lib/formats/xlsx-write.ts'
 import { markEntries } from '../../platform/lib/formats/demo-mark.ts'
 import { writeZip } from '../../platform/lib/formats/zip-write.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
@@ -27,13 +27,6 @@ const ANNEX = readFileSync(new URL('./lampiran.typ', import.meta.url), 'utf8')
 
 /** So many photos go into one archive, which then stays below 60 MB. */
 const PHOTOS_AT_ONCE = 150
-
-const TYPES: Readonly<Record<string, string>> = {
-  zip: 'application/zip',
-  pdf: 'application/pdf',
-  csv: 'text/csv; charset=utf-8',
-  xlsx: XLSX_TYPE,
-}
 
 /** The names of a hand-over's files. `berkas.zip` holds everything but the photos that did not fit. */
 export async function listFiles(act: Act, penyerahan: Penyerahan): Promise<string[]> {
@@ -60,20 +53,18 @@ interface Source {
 }
 
 /** One file of `listFiles`. The same data give the same bytes, so an officer can sign for them. Problem penyerahan.tidak_ada. */
-export async function writeFile(source: Source, nama: string): Promise<{ isi: Buffer; type: string }> {
+export async function writeFile(source: Source, nama: string): Promise<Buffer> {
   const { act, wilayah, penyerahan } = source
   if (!(await listFiles(act, penyerahan)).includes(nama)) throw new Problem('penyerahan.tidak_ada')
-  const type = TYPES[nama.split('.')[1] ?? ''] ?? 'application/octet-stream'
   const part = /^foto-(\d+)\.zip$/.exec(nama)?.[1]
-  if (part !== undefined)
-    return { type, isi: await zip(await readPhotos(act, await listPhotos(act, penyerahan), Number(part))) }
+  if (part !== undefined) return zip(await readPhotos(act, await listPhotos(act, penyerahan), Number(part)))
   const rows = await readRows(act, wilayah, penyerahan)
-  if (nama !== 'berkas.zip') return { type, isi: await writeTable(source, nama, rows) }
+  if (nama !== 'berkas.zip') return writeTable(source, nama, rows)
   const files = await readLetters(act, penyerahan)
   for (const name of await listTables(act, penyerahan))
     files.push([name, await writeTable(source, name, rows)])
   const photos = rows.flatMap((row) => row.photos)
-  return { type, isi: await zip([...files, ...(await readPhotos(act, photos, 1))]) }
+  return zip([...files, ...(await readPhotos(act, photos, 1))])
 }
 
 type Packed = [name: string, bytes: Buffer]

@@ -26,8 +26,6 @@ import { addFotoRoutes } from './case/foto-routes.ts'
 import { addHomePage } from './home/home-routes.tsx'
 import { addPartPages } from './parts/part-routes.tsx'
 import { addJoinedRedirect, addMovedPages } from './moved-routes.ts'
-import { addLampiranRoutes } from './lists/lampiran-routes.ts'
-import { addPadanPages } from './lists/padan-routes.tsx'
 import { addPenerimaRoutes } from './lists/penerima-routes.ts'
 import { addPenyerahanPages } from './penyerahan/penyerahan-routes.tsx'
 import { addProgramPages } from './program/program-routes.tsx'
@@ -60,7 +58,6 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addQueuePages(scope, deps)
       addCasePage(scope, deps)
       addIndikatorPage(scope, deps)
-      addPadanPages(scope, deps)
       addFotoRoutes(scope, deps)
       addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)
@@ -72,7 +69,6 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addUnduhanPages(scope, deps)
       addMonthPage(scope, deps)
       addBatchPage(scope, deps)
-      addLampiranRoutes(scope, deps)
       addPenyerahanPages(scope, deps)
       addJawabanPage(scope, deps)
       addDesaPages(scope, deps)

@@ -2,6 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import type { ActDeps } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import type { FileStore } from '../../platform/keys/file-store.ts'
+import type { Export } from '../export/define-export.ts'
 import type { OfficeSection } from '../petugas/home.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
 import type { Work } from '../work/work.ts'
@@ -27,6 +28,8 @@ export interface Feature<ForJobs = unknown, ForRoutes = unknown> {
   lines?: Readonly<Record<string, LookLines>>
   /** Officers' pages other than those of cases. */
   menu?: readonly OfficeSection[]
+  /** Files that officers download. */
+  exports?: readonly Export[]
   /** What waits for officers, other than cases. */
   work?: readonly Work[]
   /** By their name in the queue. `sistem` is the actor of jobs. */

@@ -12,8 +12,10 @@ import { runTakeBack, TAKE_BACK_JOB } from './take-back/run-take-back.ts'
 import { takeBackRegister } from './take-back/take-back-register.ts'
 import { takeBackImpor } from './take-back-impor.ts'
 import { leftImporWork, readImporWork } from './work.ts'
+import { exportRegister } from './register/export-register.ts'
 
 export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
+  exports: [exportRegister],
   acts: [
     approveImpor,
     takeBackImpor,

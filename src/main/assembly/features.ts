@@ -94,6 +94,7 @@ export const {
   choices: CHOICES,
   lines: LINES,
   menu: OFFICE_SECTIONS,
+  exports: EXPORTS,
 } = joined
 
 /** Every act: those on cases, then the others. */

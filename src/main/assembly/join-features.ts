@@ -5,7 +5,7 @@ import { ACT_ORDER, JOB_ORDER, KIND_ORDER } from './order.ts'
 
 type Declared = Omit<Feature, 'jobs' | 'routes' | 'officePages'>
 
-interface Joined extends Required<Pick<Feature, 'nouns' | 'choices' | 'lines' | 'work'>> {
+interface Joined extends Required<Pick<Feature, 'nouns' | 'choices' | 'lines' | 'work' | 'exports'>> {
   kinds: readonly KindWithActs[]
   /** Those that are not about a case. */
   acts: readonly AnyAct[]
@@ -31,12 +31,18 @@ export function joinFeatures(features: readonly Declared[]): Joined {
     'work',
     work.map(({ name }) => name),
   )
+  const exports = features.flatMap((one) => one.exports ?? [])
+  requireOnce(
+    'export',
+    exports.map(({ name }) => name),
+  )
   requireOnce('menu entry', menu.flatMap(keysOfSection))
   return {
     kinds,
     acts,
     menu,
     work,
+    exports,
     nouns: joinRecords(
       'noun',
       features.map((one) => one.nouns ?? {}),

@@ -11,7 +11,7 @@ import { PERAN_PETUGAS } from '../../core/petugas/petugas.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { withTypedJawaban } from '../../benefits/jawaban/look-jawaban.ts'
 import { lineOrang } from '../../benefits/verifikasi/line-orang.ts'
-import { ACTS, CHOICES, KINDS, LINES, NOUN_LOOKS, OFFICE_SECTIONS, WORK } from './features.ts'
+import { ACTS, CHOICES, EXPORTS, KINDS, LINES, NOUN_LOOKS, OFFICE_SECTIONS, WORK } from './features.ts'
 import { openModelIndividu } from './model-individu.ts'
 
 interface PracticeLinks {
@@ -37,6 +37,7 @@ export function createOfficeDeps(
     ...deps,
     acts: ACTS,
     work: WORK,
+    exports: EXPORTS,
     cases: Object.fromEntries(KINDS.map(({ kind, look }) => [kind.jenis, withTypedJawaban(look)])),
     lines: {
       ...Object.fromEntries(KINDS.map(({ kind }) => [kind.jenis, lineOrang])),

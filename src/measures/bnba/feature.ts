@@ -6,8 +6,10 @@ import { takeBnba } from './unduhan/take-bnba.ts'
 import { EXPIRY_JOB, TAKERS, UNDUHAN_JOB, UNDUHAN_PAGE } from './unduhan/unduhan.ts'
 import { deleteExpired } from './unduhan/unduhan-store.ts'
 import { TOTALS_JOB, storeTotals } from './stored-totals.ts'
+import { exportUnduhan } from './unduhan/write-unduhan.ts'
 
 export const feature: Feature = {
+  exports: [exportUnduhan],
   acts: [takeBnba],
   choices: UNDUHAN_CHOICES,
   menu: [

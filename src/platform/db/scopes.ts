@@ -24,6 +24,8 @@ export const SCOPE = {
   reviews: { 'app.peran': 'sistem', 'app.desa': '', 'app.pendamping': '' },
   /** A programme's account holds every place. Each line says who may be shown it. */
   reconciliation: ALL_CASES,
+  /** Everybody in a file gets an audit entry, whatever the role. Nothing that is read for it reaches the answer. */
+  namedInFile: ALL_CASES,
   /** Whoever reads a decile may know whether it still waits for a second person. */
   uploads: { 'app.peran': 'sistem' },
   /** Erasure rewrites rows that nothing else may change. */

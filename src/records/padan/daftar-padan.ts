@@ -73,10 +73,8 @@ async function findDue(act: Act, kode_kabkota: string, isEverybody: boolean): Pr
   return rows
 }
 
-const HEADINGS = ['NIK', 'No KK', 'Nama', 'Tanggal Lahir', 'Jenis Kelamin', 'Nama Ibu', 'Hasil', 'Keterangan']
-
 /**
- * The rows of a list that this officer took within the last day, after the headings: only what the registry compares, and
+ * The rows of a list that this officer took within the last day: only what the registry compares, and
  * nothing about aid. Each opening is an entry of the audit. Problem halaman.tidak_ada.
  */
 export async function openDaftarPadan(act: Act, daftar_id: string): Promise<string[][]> {
@@ -85,7 +83,7 @@ export async function openDaftarPadan(act: Act, daftar_id: string): Promise<stri
   if (kode_kabkota === undefined) throw new Problem('halaman.tidak_ada')
   const isi = { daftar_id, jumlah: people.length }
   await recordAudit(act, { jenis: 'pemadanan.export', kode_kabkota, subject_id: null, isi })
-  const rows = people.map(({ orang }) => {
+  return people.map(({ orang }) => {
     // the day and month of a vague date are made up, and would not agree
     const lahir = orang.presisi_tanggal === 'hari' ? orang.tanggal_lahir : null
     const cells = [
@@ -98,7 +96,6 @@ export async function openDaftarPadan(act: Act, daftar_id: string): Promise<stri
     ]
     return [...cells.map((cell) => cell ?? ''), '', '']
   })
-  return [HEADINGS, ...rows]
 }
 
 /** Somebody who was sealed after the list was taken is not in its file. */

@@ -11,6 +11,7 @@ import { recordBerkasPadan } from './record-berkas-padan.ts'
 import { recordJawabanDukcapil, repairIndividu } from './repair-individu.ts'
 import { settleKematian, tellKematian } from './settle-kematian.ts'
 import { perbaikan } from './steps.ts'
+import { exportDaftarPadan } from './export-padan.ts'
 
 /** The acts on a difference between the register and the civil registry. */
 const PERBAIKAN = {
@@ -23,6 +24,7 @@ const PERBAIKAN = {
 }
 
 export const feature: Feature = {
+  exports: [exportDaftarPadan],
   kinds: [withActs(perbaikan, PERBAIKAN, lookPerbaikan)],
   acts: [tellKematian, referDesa, takeDaftarPadan, recordBerkasPadan],
   nouns: { pemadanan: lookBerkasPadan },

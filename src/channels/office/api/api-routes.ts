@@ -8,7 +8,7 @@ import { requireActor } from '../../../platform/http/session.ts'
 import { ApiPage } from './api-page.tsx'
 import { describeMatch } from '../bnba/match/match-api.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { describeApi } from './openapi.ts'
+import { describeApi, describeExports } from './openapi.ts'
 import { type Call, operationsOf } from './operations.ts'
 import { mostBytes } from '../forms/take-form.ts'
 
@@ -21,7 +21,11 @@ const JSON_BYTES = LIMITS.jsonBytes
  */
 export function addApiRoutes(app: FastifyInstance, deps: OfficeDeps): void {
   const operations = operationsOf(deps)
-  const described = describeApi(operations, { ...describeMatch(), ...deps.others })
+  const described = describeApi(operations, {
+    ...describeMatch(),
+    ...describeExports(deps.exports),
+    ...deps.others,
+  })
   app.get('/api/openapi.json', async (_request, reply) => sendAnswer(reply, jsonAnswer(described)))
   addIndonesianOnly(app, '/api')
   app.get('/api', async (request, reply) =>

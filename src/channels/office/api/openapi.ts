@@ -1,5 +1,7 @@
 import { type TProperties, Type } from 'typebox'
 import { say } from '../../../platform/lib/language.ts'
+import type { Export } from '../../../core/export/define-export.ts'
+import { purposeOf } from '../../../core/export/take-export.ts'
 import { ProblemBody, type Operation } from './operations.ts'
 
 /**
@@ -70,8 +72,34 @@ function describe({
   }
 }
 
-function describeQuery(query: TProperties) {
+/** An export answers a token at the address of its link. */
+export function describeExports(exports: readonly Export[]): Record<string, object> {
+  const paths = exports.map((one) => {
+    const get = {
+      operationId: `get_ekspor_${one.name}`,
+      summary: say(purposeOf(one) ? 'api.ekspor_nama' : 'api.ekspor'),
+      description: `${say('api.oleh')}: ${one.roles.map((role) => say(`peran.${role}`)).join(', ')}`,
+      tags: ['ekspor'],
+      parameters: [
+        ...describeQuery(one.params.properties, 'path'),
+        ...describeQuery(one.query.properties),
+        ROLE,
+      ],
+      responses: {
+        200: { description: say('ekspor.berkas'), content: { '*/*': {} } },
+        default: { $ref: '#/components/responses/masalah' },
+      },
+    }
+    return [one.path.replaceAll(/:(\w+)/g, '{$1}'), { get }]
+  })
+  return Object.fromEntries(paths)
+}
+
+function describeQuery(query: TProperties, place = 'query') {
   return Object.entries(query).map(([name, schema]) => ({
-    ...{ name, in: 'query', required: !Type.IsOptional(schema), schema },
+    name,
+    in: place,
+    required: !Type.IsOptional(schema),
+    schema,
   }))
 }

@@ -1,49 +1,23 @@
-import { Readable } from 'node:stream'
-import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import type { VNode } from 'preact'
-import { Type } from 'typebox'
-import { type Act, runAct } from '../../../platform/audit/act.ts'
-import { sendDownload } from '../../../platform/http/download.ts'
-import { requireRole } from '../../../platform/http/session.ts'
+import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Filter } from '../../../measures/bnba/filter.ts'
 import { filterOf, TAKERS, UNDUHAN_PAGE } from '../../../measures/bnba/unduhan/unduhan.ts'
 import { listUnduhan, type Unduhan } from '../../../measures/bnba/unduhan/unduhan-store.ts'
-import { writeUnduhan } from '../../../measures/bnba/unduhan/write-unduhan.ts'
 import { sayFilter } from '../../../measures/bnba/words.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
 import { Marked } from '../frame/in-language.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 
-const schema = { params: Type.Object({ unduhan_id: Uuid }) }
-
-/**
- * GET /petugas/unduhan: the lists that this officer took within the last day, with their progress.
- * GET /petugas/unduhan/:unduhan_id/berkas: one of them, written while it is sent.
- */
+/** GET /petugas/unduhan: the lists that this officer took within the last day, with their progress. */
 export function addUnduhanPages(scope: FastifyInstance, deps: OfficeDeps): void {
   addPage(scope, deps, {
     path: UNDUHAN_PAGE,
     peran: TAKERS,
     show: async (act) => ({ title: say('noun.unduhan'), body: <Files files={await readFiles(act)} /> }),
-  })
-  const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
-  routes.get(`${UNDUHAN_PAGE}/:unduhan_id/berkas`, { schema }, async (request, reply) => {
-    const actor = requireRole(request, TAKERS)
-    const { name, type, pieces } = await writeUnduhan(
-      (fn) => runAct(deps, actor, fn),
-      request.params.unduhan_id,
-    )
-    return sendDownload(reply, {
-      name,
-      type,
-      body: Readable.from(pieces, { objectMode: false }),
-      isReport: true,
-    })
   })
 }
 

@@ -20,6 +20,7 @@ import type { Coach } from './frame.tsx'
 import { MOVED } from './moved.ts'
 import type { Operation } from '../api/operations.ts'
 import { createMemo } from '../../../platform/lib/memoize.ts'
+import type { Export } from '../../../core/export/define-export.ts'
 import type { Work } from '../../../core/work/work.ts'
 
 /** Everything that the officers' pages and API are derived from, put together by src/main. */
@@ -33,6 +34,7 @@ export interface OfficeDeps extends ActDeps {
   /** Pages other than the derived ones. */
   sections: readonly OfficeSection[]
   work: readonly Work[]
+  exports: readonly Export[]
   wilayah: WilayahList
   /** The linkage model. */
   padan: () => OpenModel

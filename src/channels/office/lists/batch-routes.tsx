@@ -7,7 +7,7 @@ import { warnKuota } from '../../../benefits/pbi/kuota-state.ts'
 import { formatDissolved } from '../../../benefits/pengesahan/dissolved.ts'
 import { findHandOver } from '../../../benefits/pengesahan/hand-over-state.ts'
 import { lookRefusedSince } from '../../../benefits/pengesahan/look-held.ts'
-import { LETTER_READERS } from '../../../benefits/pengesahan/pengesahan-routes.ts'
+import { LETTER_READERS } from '../../../benefits/pengesahan/pengesahan.ts'
 import { getPengesahan, type PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import {
   findBatchPeople,

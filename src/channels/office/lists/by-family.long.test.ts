@@ -151,11 +151,11 @@ test('the hand-over names each family once, and its file asks for BPNT in the he
         nama,
       ),
     )
-  const rows = parse<Record<string, string>>((await read('daftar.csv')).isi, { columns: true })
+  const rows = parse<Record<string, string>>(await read('daftar.csv'), { columns: true })
   assert.equal(rows.length, 6)
   assert.deepEqual(
     rows.filter((row) => row['program'] !== '').map((row) => [row['nama_lengkap'], row['program']]),
     [['Pak Karto', 'BPNT']],
   )
-  assert.match(readBoldText((await read('lampiran.pdf')).isi).join(), /2 keluarga \(6 orang\)/)
+  assert.match(readBoldText(await read('lampiran.pdf')).join(), /2 keluarga \(6 orang\)/)
 })

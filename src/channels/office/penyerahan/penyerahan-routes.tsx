@@ -1,13 +1,14 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
-import { type Static, Type } from 'typebox'
+import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { isPenyerah, requirePenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
+import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'
+import { takePenyerahan } from '../../../benefits/penyerahan/export-penyerahan.ts'
 import { formatPenyerahan, PENYERAHAN } from '../../../benefits/penyerahan/look-penyerahan.ts'
 import { asLeavingRow, readMutasiRows } from '../../../benefits/penyerahan/mutasi-rows.ts'
 import {
@@ -20,28 +21,24 @@ import {
   tickFamily,
 } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { readRows } from '../../../benefits/penyerahan/read-rows.ts'
-import { listFiles, writeFile } from '../../../benefits/penyerahan/write-files.ts'
+import { listFiles } from '../../../benefits/penyerahan/write-files.ts'
 import { groupFamilies, linkFamily, readMembers, recordShown } from '../../../benefits/verifikasi/families.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { RECORDERS } from '../../../core/perkara/steps.ts'
-import { dateOf } from '../../../core/periode/wib.ts'
-import { sendExport, Signature } from '../lists/export-routes.tsx'
 import { addPage } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 import { FamilyPage, PenyerahanPage } from './penyerahan-pages.tsx'
 
 const ONE = `${PENYERAHAN}/:penyerahan_id`
 const One = Type.Object({ penyerahan_id: Uuid })
-const OneFile = Type.Object({ penyerahan_id: Uuid, nama: Type.String({ maxLength: 40 }) })
 const OneFamily = Type.Object({ penyerahan_id: Uuid, nomor: Type.String({ pattern: '^[0-9]{1,7}$' }) })
 
 /**
- * GET /petugas/penyerahan/:penyerahan_id: a hand-over and how far it is. .../berkas/:nama: one of its files, for the officer's signature.
+ * GET /petugas/penyerahan/:penyerahan_id: a hand-over and how far it is.
  * .../keluarga/:nomor: one family, to type into the ministry's system.
  */
 export function addPenyerahanPages(scope: FastifyInstance, deps: OfficeDeps): void {
-  const routes = scope.withTypeProvider<TypeBoxTypeProvider>()
   addPage(scope, deps, {
     path: ONE,
     peran: RECORDERS,
@@ -66,21 +63,6 @@ export function addPenyerahanPages(scope: FastifyInstance, deps: OfficeDeps): vo
       return { title, body }
     },
   })
-  const read = (params: Static<typeof OneFile>) => async (act: Act) => {
-    const penyerahan = await takePenyerahan(act, params.penyerahan_id)
-    const { penyerahan_id, kode_kabkota, kegiatan, waktu } = penyerahan
-    const file = await writeFile({ act, wilayah: deps.wilayah, penyerahan }, params.nama)
-    const isi = { nama: params.nama, penyerahan_id }
-    await recordAudit(act, { jenis: 'penyerahan.take', kode_kabkota, subject_id: null, isi })
-    const nama = `${kegiatan}-${dateOf(waktu)}-${params.nama}`
-    return { ...file, nama, kode_kabkota, from: `${PENYERAHAN}/${penyerahan_id}` }
-  }
-  routes.get(`${ONE}/berkas/:nama`, { schema: { params: OneFile } }, (request, reply) =>
-    sendExport(request, reply, deps, read(request.params)),
-  )
-  routes.post(`${ONE}/berkas/:nama`, { schema: { params: OneFile, body: Signature } }, (request, reply) =>
-    sendExport(request, reply, deps, read(request.params), request.body),
-  )
   addFamilyPage(scope, deps)
 }
 
@@ -153,11 +135,4 @@ function addFamilyPage(scope: FastifyInstance, deps: OfficeDeps): void {
     const page = `${PENYERAHAN}/${request.params.penyerahan_id}`
     return sendAnswer(reply, redirectAnswer(next ? `${page}/keluarga/${next.nomor_keluarga}` : page))
   })
-}
-
-/** The hand-over, for somebody who may see its people. Problems: penyerahan.tidak_ada, penyerahan.bukan_penyerah. */
-async function takePenyerahan(act: Act, penyerahan_id: string): Promise<Penyerahan> {
-  const penyerahan = await getPenyerahan(act, penyerahan_id)
-  await requirePenyerah(act, penyerahan.kode_kabkota)
-  return penyerahan
 }

@@ -7,7 +7,8 @@ import { act, createRegency, DESA } from '../../../../test/support/regency.ts'
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { approveImpor } from './approve-impor.ts'
-import { EXPORTS, exportVillage } from './export-register.ts'
+import { EXPORTS, formatPeople } from './export-register.ts'
+import { readPeople } from './read-people.ts'
 import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
 
 const ends: (() => Promise<void>)[] = []
@@ -42,7 +43,8 @@ async function openRegency() {
     await client.drain()
     await confirmNotes(regency)
   }
-  const copy = (bentuk: keyof typeof EXPORTS) => act(regency, 'agus', (a) => exportVillage(a, DESA, bentuk))
+  const copy = (bentuk: keyof typeof EXPORTS) =>
+    act(regency, 'agus', async (a) => formatPeople(await readPeople(a, { kode_desa: DESA }), bentuk))
   return { bring, copy }
 }
 

@@ -1,9 +1,15 @@
-import type { Act } from '../../../platform/audit/act.ts'
-import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
+import { buffer } from 'node:stream/consumers'
+import { Type } from 'typebox'
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
+import { defineExport } from '../../../core/export/define-export.ts'
 import { birthOf } from '../../../core/penduduk/individu.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
-import { OPENSID } from './opensid.ts'
+import { KodeDesa } from '../../../core/perkara/fields.ts'
+import { findOwnName } from '../../../core/petugas/petugas-store.ts'
+import { REGISTER_ROLES } from '../run-impor.ts'
+import { OPENSID, writeOpensid } from './opensid.ts'
 import { type Columns, type Person, readPeople } from './read-people.ts'
 
 const gets = (program: string) => (person: Person) => (person.programs.has(program) ? 'ya' : '')
@@ -49,29 +55,30 @@ export const EXPORTS = {
   },
 } as const satisfies Record<string, Columns>
 
-/** The people of a village as CSV. */
-export async function exportVillage(
-  act: Act,
-  kode_desa: string,
-  format: keyof typeof EXPORTS,
-): Promise<string> {
-  const people = await openVillage(act, kode_desa)
+const PAGE = '/petugas/impor/register'
+
+/** The people of a village, as SIKS-NG, OpenSID, older lists of the DTKS and this program read them. */
+export const exportRegister = defineExport('register_desa', {
+  path: `${PAGE}/ekspor.csv`,
+  roles: REGISTER_ROLES,
+  people: { purpose: 'ekspor' },
+  // OpenSID takes only the workbook
+  query: { kode_desa: KodeDesa, bentuk: Type.Enum(['siks', 'opensid', 'opensid_xlsx', 'dtks']) },
+  async open(act, { kode_desa, bentuk }) {
+    const people = await readPeople(act, { kode_desa })
+    const file = { people, kode_kabkota: kode_desa.slice(0, 4), from: PAGE }
+    if (bentuk !== 'opensid_xlsx')
+      return { ...file, name: `${bentuk}-${kode_desa}.csv`, bytes: formatPeople(people, bentuk) }
+    // the day and not the hour: the file must stay the same until it is signed
+    const taken = `${await findOwnName(act)}, ${formatTanggalOf('id', act.now)}`
+    const bytes = await buffer(writeOpensid([people], [[say('unduhan.diambil'), taken]]))
+    return { ...file, name: `opensid-${kode_desa}.xlsx`, bytes }
+  },
+})
+
+/** As CSV. */
+export function formatPeople(people: readonly Person[], format: keyof typeof EXPORTS): string {
   const columns: Columns = EXPORTS[format]
   const lines = people.map((one) => csvLine(Object.values(columns).map((read) => String(read(one) ?? ''))))
   return `\ufeff${csvLine(Object.keys(columns))}${lines.join('')}`
-}
-
-/** The people of a village, for a file. Every person gets an entry that they can read. */
-export async function openVillage(act: Act, kode_desa: string): Promise<Person[]> {
-  const people = await readPeople(act, { kode_desa })
-  await recordAuditBulk(
-    act,
-    people.map(({ individu_id, kode_kabkota }) => ({
-      jenis: 'individu.open',
-      kode_kabkota,
-      subject_id: individu_id,
-      isi: { keperluan: 'ekspor' },
-    })),
-  )
-  return people
 }

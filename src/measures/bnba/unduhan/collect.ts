@@ -1,10 +1,10 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { enqueue } from '../../../platform/db/enqueue.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { type Named, recordNamed } from '../../../core/export/record-named.ts'
 import { findActor } from '../../../core/petugas/petugas-store.ts'
 import { readPeople } from '../../../intake/impor/register/read-people.ts'
 import type { BnbaRow } from '../describe.ts'
@@ -20,12 +20,6 @@ import {
   type Unduhan,
   type Unfinished,
 } from './unduhan-store.ts'
-
-/** Somebody whose name is in a file. */
-export interface Named {
-  individu_id: string
-  kode_kabkota: string
-}
 
 /** A piece that is read and not yet stored. `jumlah`: the rows of the list that it stands for. */
 interface Batch {
@@ -108,19 +102,5 @@ export async function storeBatches(
 ): Promise<void> {
   for (const [n, { piece, named, jumlah }] of batches.entries())
     if (await addPiece(act, unduhan, { urutan: unduhan.pieces + n + 1, jumlah }, piece))
-      await recordOpenings(act, unduhan, named)
-}
-
-/** An entry for each of these people, which they can read. */
-export function recordOpenings(act: Act, { keperluan }: Asked, named: readonly Named[]): Promise<void> {
-  const distinct = new Map(named.map((one) => [one.individu_id, one.kode_kabkota]))
-  return recordAuditBulk(
-    act,
-    [...distinct].map(([subject_id, kode_kabkota]) => ({
-      jenis: 'individu.open',
-      kode_kabkota,
-      subject_id,
-      isi: { keperluan },
-    })),
-  )
+      await recordNamed(act, unduhan, named)
 }

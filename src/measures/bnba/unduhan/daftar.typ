@@ -1,9 +1,14 @@
 // A list by name and address. All changing text comes in as data (print-daftar.ts), never as markup.
 #let isi = json(bytes(sys.inputs.isi))
 
-#let isWide = isi.kolom.len() > 5
+// A word does not break, so the longest one of a heading must fit its column.
+#let fit((nama, lebar)) = (nama, calc.max(lebar, ..nama.split(" ").map(word => word.clusters().len() + 2)))
+#let kolom = (("No.", 7), ..isi.tabel.first().kolom.map(fit))
+#let baris = isi.tabel.first().baris.enumerate(start: 1).map(((n, cells)) => (str(n), ..cells))
+
+#let isWide = kolom.len() > 5
 // Many columns get smaller letters, so that a NIK stays whole. A digit is half as wide as the letters' size.
-#let ukuran = calc.min(9pt, 2 * (if isWide { 26.7cm } else { 18cm }) / isi.kolom.map(((_, lebar)) => lebar).sum())
+#let ukuran = calc.min(9pt, 2 * (if isWide { 26.7cm } else { 18cm }) / kolom.map(((_, lebar)) => lebar).sum())
 
 #set document(title: isi.judul, author: isi.kop.last(), date: none)
 #set page(paper: "a4", flipped: isWide, margin: (x: 1.5cm, top: 1.6cm, bottom: 1.9cm), footer: context align(right, text(size: 8.5pt)[
@@ -27,9 +32,9 @@
   table(
     stroke: 0.5pt,
     inset: 4pt,
-    columns: isi.kolom.map(((_, lebar)) => lebar * 1fr),
-    table.header(..isi.kolom.map(((nama, _)) => strong(nama))),
-    ..isi.baris.flatten().map(sel => table.cell(breakable: false, sel)),
+    columns: kolom.map(((_, lebar)) => lebar * 1fr),
+    table.header(..kolom.map(((nama, _)) => strong(nama))),
+    ..baris.flatten().map(sel => table.cell(breakable: false, sel)),
   )
 }
 

@@ -1,121 +1,24 @@
 import { readFileSync } from 'node:fs'
-import type { Act } from '../../../platform/audit/act.ts'
-import { printable } from '../../../platform/lib/formats/printable.ts'
-import { formatTanggal } from '../../../core/periode/calendar.ts'
-import { todayOf } from '../../../core/periode/local-day.ts'
-import { ownKabkota } from '../../../core/perkara/usul-store.ts'
-import { currentKantor } from '../../../core/petugas/kantor-store.ts'
-import { findOwnName } from '../../../core/petugas/petugas-store.ts'
-import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { type Filter, VILLAGE_DIGITS } from '../filter.ts'
-import { renderLongPdf } from './render-long-pdf.ts'
+import { readLetterhead } from '../../../core/export/letterhead.ts'
+import type { Content } from '../../../core/export/write-file.ts'
+import type { Filter } from '../filter.ts'
 import type { About } from './unduhan.ts'
 
 const TEMPLATE = readFileSync(new URL('daftar.typ', import.meta.url), 'utf8')
-/** The name of who signs by hand: the register does not know a village's head. */
-const BLANK = '(........................................)'
-const NUMBER_WIDTH = 7
-
-interface Signer {
-  atas: string
-  jabatan: string
-  nama: string
-}
-
-/** The office on top of a list, and who signs under it: on the left its head, on the right the officer. */
-interface Letterhead {
-  kop: readonly string[]
-  alamat: string
-  tanda: readonly [Signer | null, Signer]
-}
-
-interface Table {
-  about: About
-  diambil: string
-  /** Headings, and widths in characters. */
-  columns: readonly (readonly [string, number])[]
-  rows: readonly (readonly (string | number)[])[]
-}
 
 /** A list as a tagged PDF. It is in Indonesian, because an office in Indonesia files it. */
-export function printDaftar(
-  letterhead: Letterhead,
-  { about, diambil, columns, rows }: Table,
-): Promise<Buffer> {
-  const isi = {
-    ...letterhead,
-    judul: 'Daftar Nama dan Alamat (BNBA)',
-    tentang: about,
-    diambil: `Memuat data pribadi. Diambil ${diambil}.`,
-    kolom: [['No.', NUMBER_WIDTH], ...columns.map(fitHeading)],
-    baris: rows.map((cells, n) => [n + 1, ...cells].map(String)),
-  }
-  const text = JSON.stringify(isi, (_, value) => (typeof value === 'string' ? printable(value) : value))
-  return renderLongPdf(TEMPLATE, { isi: text })
-}
-
-/** A word does not break, so the longest one of a heading must fit its column. */
-function fitHeading([heading, width]: readonly [string, number]): [string, number] {
-  return [heading, Math.max(width, ...heading.split(' ').map((word) => word.length + 2))]
-}
-
-/** The officer's own office: the village's, the regency's social office, or the ministry's. */
-export async function readLetterhead(act: Act, filter: Filter): Promise<Letterhead> {
-  const { peran } = act.actor
-  const { kop, alamat, kepala, petugas } = peran === 'pusdatin' ? MINISTRY : await readOffice(act, filter)
-  const own = { atas: formatTanggal(todayOf(act)), nama: await findOwnName(act) }
-  if (peran === 'kepala_opd') return { kop, alamat, tanda: [null, { ...own, jabatan: kepala }] }
+export function describePrint(
+  filter: Filter,
+  diambil: string,
+  about: () => About,
+): Required<Content>['print'] {
   return {
-    kop,
-    alamat,
-    tanda: [
-      { atas: 'Mengetahui', jabatan: kepala, nama: BLANK },
-      { ...own, jabatan: petugas },
-    ],
-  }
-}
-
-interface Office extends Pick<Letterhead, 'kop' | 'alamat'> {
-  kepala: string
-  petugas: string
-}
-
-const MINISTRY: Office = {
-  kop: ['Kementerian Sosial Republik Indonesia', 'Pusat Data dan Informasi Kesejahteraan Sosial'],
-  alamat: '',
-  kepala: 'Kepala Pusdatin',
-  petugas: 'Petugas Pusdatin',
-}
-
-async function readOffice(act: Act, { wilayah }: Filter): Promise<Office> {
-  const { peran, tugas } = act.actor
-  const place = wilayah.length >= 4 ? wilayah : ownKabkota(act)
-  const isOperator = peran === 'operator_desa'
-  const kode_desa = isOperator
-    ? [wilayah, ...(tugas.length === 1 ? tugas : [])].find((kode) => kode.length === VILLAGE_DIGITS)
-    : undefined
-  const [kantor] = (await currentKantor(place.slice(0, 4), kode_desa).execute(act.tx)).rows
-  const alamat = [kantor?.alamat_kantor, kantor?.nomor_telepon && `Telepon ${kantor.nomor_telepon}`]
-    .filter(Boolean)
-    .join(' · ')
-  const places = loadWilayah()
-  const daerah = `Pemerintah ${places.nama(place.slice(0, 4))}`
-  if (kode_desa === undefined) {
-    const dinas = kantor?.nama ?? 'Dinas Sosial'
-    return {
-      kop: [daerah, dinas],
-      alamat,
-      kepala: `Kepala ${dinas}`,
-      petugas: isOperator ? 'Operator desa' : 'Verifikator',
-    }
-  }
-  // the seventh digit of a kelurahan's code is 1
-  const [jenis, kepala] = kode_desa[6] === '1' ? ['Kelurahan', 'Lurah'] : ['Desa', 'Kepala Desa']
-  const nama = places.nama(kode_desa)
-  return {
-    kop: [daerah, `Kecamatan ${places.nama(kode_desa.slice(0, 6))}`, `${jenis} ${nama}`],
-    alamat,
-    kepala: `${kepala} ${nama}`,
-    petugas: `Operator ${jenis.toLowerCase()}`,
+    template: TEMPLATE,
+    data: async (run) => ({
+      ...(await run((act) => readLetterhead(act, filter.wilayah))),
+      judul: 'Daftar Nama dan Alamat (BNBA)',
+      tentang: about(),
+      diambil: `Memuat data pribadi. Diambil ${diambil}.`,
+    }),
   }
 }

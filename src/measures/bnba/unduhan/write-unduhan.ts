@@ -1,33 +1,29 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
-import { writeXlsx, XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { formatAngka, formatPukul } from '../../../platform/lib/words/format.ts'
+import { defineExport, type Run } from '../../../core/export/define-export.ts'
+import { type Named, recordNamed } from '../../../core/export/record-named.ts'
+import { type Content, plainRows, type Row } from '../../../core/export/write-file.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
 import { findOwnName } from '../../../core/petugas/petugas-store.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { writeOpensid } from '../../../intake/impor/register/opensid.ts'
 import { readPeople } from '../../../intake/impor/register/read-people.ts'
-import type { RunAct } from '../../../benefits/pembayaran/recipients.ts'
 import { COLUMNS, type ColumnKey } from '../columns.ts'
 import { type BnbaRow, describeBnba } from '../describe.ts'
 import type { Filter } from '../filter.ts'
 import { sayCell, sayColumn, sayFilter } from '../words.ts'
-import { listHeads, type Named, recordOpenings } from './collect.ts'
-import { printDaftar, readLetterhead } from './print-daftar.ts'
-import { type About, filterOf, widthOf } from './unduhan.ts'
+import { listHeads } from './collect.ts'
+import { describePrint } from './print-daftar.ts'
+import { takeBnba } from './take-bnba.ts'
+import { type About, filterOf, TAKERS, UNDUHAN_PAGE, widthOf } from './unduhan.ts'
 import { getPiece, listUnduhan, type Unduhan } from './unduhan-store.ts'
-
-interface Written {
-  name: string
-  type: string
-  pieces: Iterable<Buffer> | AsyncIterable<string | Buffer>
-}
 
 /** A file that is being downloaded. */
 interface Opened {
-  run: RunAct
+  run: Run
   unduhan: Unduhan
   filter: Filter
   /** Who took it, and when. */
@@ -39,25 +35,22 @@ interface Opened {
  * The officer's own file, read from the register while it is sent: whoever has been sealed or erased since it was taken is not
  * in it. Each download is an entry of the audit. Problems: unduhan.tidak_ada, unduhan.belum_siap; those of `readFilter`.
  */
-export async function writeUnduhan(run: RunAct, unduhan_id: string): Promise<Written> {
-  const opened = { ...(await run((act) => openUnduhan(act, unduhan_id))), run }
-  const { unduhan, filter, about } = opened
-  const name = [filter.unit, filter.wilayah || 'semua', dateOf(unduhan.waktu)].join('-')
-  switch (unduhan.bentuk) {
-    case 'csv':
-      return { name: `${name}.csv`, type: 'text/csv; charset=utf-8', pieces: writeCsv(opened) }
-    case 'xlsx':
-      return { name: `${name}.xlsx`, type: XLSX_TYPE, pieces: writeSheets(opened) }
-    case 'pdf':
-      return { name: `${name}.pdf`, type: 'application/pdf', pieces: [await print(opened)] }
-    case 'opensid':
-      return {
-        name: `opensid-${name}.xlsx`,
-        type: XLSX_TYPE,
-        pieces: writeOpensid(readResidents(opened), about),
-      }
-  }
-}
+export const exportUnduhan = defineExport('bnba', {
+  path: `${UNDUHAN_PAGE}/:unduhan_id/berkas`,
+  roles: TAKERS,
+  people: { takenBy: takeBnba },
+  params: { unduhan_id: Uuid },
+  async open(act, { unduhan_id }) {
+    const opened = await openUnduhan(act, unduhan_id)
+    const { unduhan, filter, about } = opened
+    const { bentuk, kode_kabkota } = unduhan
+    const name = [filter.unit, filter.wilayah || 'semua', dateOf(unduhan.waktu)].join('-')
+    const file = { kode_kabkota, from: UNDUHAN_PAGE }
+    if (bentuk !== 'opensid') return { ...file, name, bentuk, ...describeContent(opened) }
+    const stream = (run: Run) => writeOpensid(readResidents({ ...opened, run }), about)
+    return { ...file, name: `opensid-${name}.xlsx`, stream }
+  },
+})
 
 async function openUnduhan(act: Act, unduhan_id: string): Promise<Omit<Opened, 'run'>> {
   const [unduhan] = await listUnduhan(act, unduhan_id)
@@ -92,7 +85,7 @@ async function* readPieces<T>(
       if (ids.length === 0) return []
       const { rows, named } = await read(act, ids)
       const known = new Set([...ids, ...others])
-      await recordOpenings(
+      await recordNamed(
         act,
         unduhan,
         named.filter(({ individu_id }) => !known.has(individu_id)),
@@ -136,50 +129,32 @@ function cellsOf({ values }: BnbaRow, columns: readonly ColumnKey[]): (string | 
   })
 }
 
-function headingsOf({ unduhan, filter }: Opened): string[] {
-  return unduhan.kolom.map((key) => sayColumn(key, filter.unit))
-}
-
-/** A CSV has no place for a note that programs would skip, so each row says who took it. */
-async function* writeCsv(opened: Opened): AsyncGenerator<string> {
-  yield `\ufeff${csvLine([...headingsOf(opened), say('unduhan.diambil')])}`
-  for await (const rows of readCells(opened))
-    yield rows.map((cells) => csvLine([...cells.map(String), opened.diambil])).join('')
-}
-
-function writeSheets(opened: Opened): AsyncGenerator<Buffer> {
-  const headings = headingsOf(opened)
+function describeContent(opened: Omit<Opened, 'run'>): Content {
+  const { unduhan, filter, diambil } = opened
+  const columns = unduhan.kolom.map((key) => [sayColumn(key, filter.unit), widthOf(key)] as const)
+  // a CSV has no place for a note that programs would skip, so each row says who took it
+  const note = unduhan.bentuk === 'csv' ? [diambil] : []
   let jumlah = 0
-  async function* list() {
-    yield headings
-    for await (const rows of readCells(opened)) {
-      jumlah += rows.length
-      yield* rows
+  async function* rows(run: Run): AsyncGenerator<Row[]> {
+    for await (const batch of readCells({ ...opened, run })) {
+      jumlah += batch.length
+      yield plainRows(batch.map((cells) => [...cells, ...note]))
     }
   }
-  function* about() {
-    yield [say('unduhan.tentang')]
-    yield* withCount(opened.about, jumlah)
+  const about = (): About => opened.about.toSpliced(1, 0, [say('opensid.jumlah'), formatAngka('id', jumlah)])
+  const list = { name: 'Daftar', columns, rows }
+  if (unduhan.bentuk === 'csv')
+    return { tables: [{ ...list, columns: [...columns, [say('unduhan.diambil'), 0]] }] }
+  if (unduhan.bentuk === 'pdf') return { tables: [list], print: describePrint(filter, diambil, about) }
+  const fitted = columns.map(([heading, width]) => [heading, Math.max(width, heading.length) + 2] as const)
+  const notes = [
+    [say('unduhan.tentang'), 18],
+    ['', 120],
+  ] as const
+  return {
+    tables: [
+      { ...list, columns: fitted },
+      { name: 'Keterangan', columns: notes, rows: () => [plainRows(about())] },
+    ],
   }
-  const widths = opened.unduhan.kolom.map((key, n) => Math.max(widthOf(key), headings[n]?.length ?? 0) + 2)
-  return writeXlsx(
-    { nama: 'Daftar', widths, rows: list() },
-    { nama: 'Keterangan', widths: [18, 120], rows: about() },
-  )
-}
-
-function withCount(about: About, jumlah: number): About {
-  return about.toSpliced(1, 0, [say('opensid.jumlah'), formatAngka('id', jumlah)])
-}
-
-async function print(opened: Opened): Promise<Buffer> {
-  const { run, unduhan, filter, diambil, about } = opened
-  const rows = (await Array.fromAsync(readCells(opened))).flat()
-  const headings = headingsOf(opened)
-  return printDaftar(await run((act) => readLetterhead(act, filter)), {
-    about: withCount(about, rows.length),
-    diambil,
-    columns: unduhan.kolom.map((key, n) => [headings[n] ?? '', widthOf(key)]),
-    rows,
-  })
 }

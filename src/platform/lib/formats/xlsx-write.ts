@@ -10,6 +10,8 @@ export interface Sheet {
   rows: Iterable<SheetRow> | AsyncIterable<SheetRow>
   /** How many rows a stream will give at least, the first included. */
   count?: number
+  /** Its tab keeps its place, but its rows are asked for after those of the other sheets. */
+  isWrittenLast?: boolean
 }
 /** Texts stay texts, so that no formula runs and no digit of a NIK is lost. */
 type SheetRow = readonly (string | number | null | Formula)[]
@@ -80,7 +82,9 @@ export function writeXlsx(sheet: Sheet, ...further: readonly Sheet[]): AsyncGene
     ),
     file('xl/styles.xml', XML + STYLES),
     // some readers look for a sheet at this path only
-    ...all.map(({ one, part }) => ({ name: `xl/${part}.xml`, pieces: sheetXml(one) })),
+    ...all
+      .toSorted((a, b) => Number(a.one.isWrittenLast ?? false) - Number(b.one.isWrittenLast ?? false))
+      .map(({ one, part }) => ({ name: `xl/${part}.xml`, pieces: sheetXml(one) })),
   ])
 }
 

@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import type { FastifyReply } from 'fastify'
 import { type Act, runAct } from '../../../../platform/audit/act.ts'
@@ -5,12 +6,11 @@ import { recordAudit } from '../../../../platform/audit/audit-store.ts'
 import { type Download, sendDownload } from '../../../../platform/http/download.ts'
 import { requireRole } from '../../../../platform/http/session.ts'
 import { sidikOf } from '../../../../platform/keys/file-store.ts'
-import { csvLine } from '../../../../platform/lib/formats/csv-write.ts'
-import { writeXlsx, XLSX_TYPE } from '../../../../platform/lib/formats/xlsx-write.ts'
 import { say } from '../../../../platform/lib/language.ts'
 import { Problem } from '../../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../../platform/lib/uuid.ts'
 import { formatPukul, formatTanggalOf } from '../../../../platform/lib/words/format.ts'
+import { plainRows, typeOf, writeFile } from '../../../../core/export/write-file.ts'
 import { dateOf } from '../../../../core/periode/wib.ts'
 import { isUuidText } from '../../../../core/perkara/read-input.ts'
 import { askTanda, recordTanda, requireTanda } from '../../../../core/petugas/tanda-kunci.ts'
@@ -82,13 +82,12 @@ async function takeFile(
     say('cocok.diambil', { nama: taker, peran: act.actor.peran, waktu }),
     ...sayNotes(upload),
   ]
-  const rows = [
-    headings,
+  const rows = plainRows([
     ...checked.map((one) => [...one.sel, ...formatAnswer(one)]),
     ...notes.map((text) => headings.map((_, n) => (n === 0 ? text : ''))),
-  ]
-  if (bentuk === 'csv')
-    return { name: nama, type: 'text/csv; charset=utf-8', body: `\ufeff${rows.map(csvLine).join('')}` }
-  const sheet = { nama: 'Hasil', widths: headings.map(() => COLUMN_WIDTH), rows }
-  return { name: nama, type: XLSX_TYPE, body: await buffer(writeXlsx(sheet)) }
+  ])
+  const columns = headings.map((heading) => [heading, COLUMN_WIDTH] as const)
+  const file = { tables: [{ name: 'Hasil', columns, rows }] }
+  const pieces = await writeFile(bentuk === 'csv' ? 'csv' : 'xlsx', file, (step) => step(act))
+  return { name: nama, type: typeOf(nama), body: await buffer(Readable.from(pieces)) }
 }

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { markTemplate } from '../../../platform/lib/formats/demo-mark.ts'
+import { markTemplate } from '../../platform/lib/formats/demo-mark.ts'
 
 const CHILD = join(import.meta.dirname, 'render-pdf-child.ts')
 const LONGEST_MS = 120_000

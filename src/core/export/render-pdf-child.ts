@@ -1,5 +1,5 @@
 import { json } from 'node:stream/consumers'
-import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
+import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 
 /** The process of `renderLongPdf`: reads a template and its inputs, and prints the PDF. */
 const [template, inputs] = (await json(process.stdin)) as Parameters<typeof renderPdf>

@@ -1,0 +1,79 @@
+import { Readable } from 'node:stream'
+import type { Act } from '../../platform/audit/act.ts'
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import { sidikOf } from '../../platform/keys/file-store.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { UuidMap } from '../../platform/lib/uuid-map.ts'
+import { dateOf } from '../periode/wib.ts'
+import { requireTanda } from '../petugas/tanda-kunci.ts'
+import type { Export, ExportFile, Run } from './define-export.ts'
+import { recordNamed } from './record-named.ts'
+import { type Row, typeOf, writeFile } from './write-file.ts'
+
+export function purposeOf({ people }: Export): Keperluan | null {
+  return people !== 'none' && 'purpose' in people ? people.purpose : null
+}
+
+function nameOf(file: ExportFile): string {
+  return 'tables' in file ? `${file.name}.${file.bentuk}` : file.name
+}
+
+/**
+ * Lets a file with names leave only for the officer's signature, and records that. Of a file that is made while it is sent, the
+ * officer signs the address and the day. Problem petugas.perlu_tanda, with `nama` and `from`.
+ */
+export async function takeExport(
+  act: Act,
+  declared: Export,
+  file: ExportFile,
+  { peristiwa_id, alamat }: { peristiwa_id: string; alamat: string },
+): Promise<void> {
+  const keperluan = purposeOf(declared)
+  if (keperluan === null) return
+  if ('stream' in file) throw new Error(`The export "${declared.name}" must say whom it names.`)
+  const { kode_kabkota, from } = file
+  const nama = nameOf(file)
+  const sidik = sidikOf(Buffer.from('bytes' in file ? file.bytes : `${dateOf(act.now)} ${alamat}`))
+  const content = { peristiwa_id, tindakan: 'export', nama, sidik }
+  await requireTanda(act, content).catch((problem) => {
+    throw problem instanceof Problem ? new Problem(problem.code, { ...problem.data, nama, from }) : problem
+  })
+  await recordAudit(act, { jenis: 'berkas.export', kode_kabkota, subject_id: null, isi: content })
+  if ('bytes' in file) await recordNamed(act, { keperluan, kode_kabkota }, file.people)
+}
+
+interface Written {
+  name: string
+  type: string
+  body: string | Buffer | Readable
+  isReport: boolean
+}
+
+/** Call it after `takeExport` has been committed. Each person is on record, once, before their name is written. */
+export async function writeExport(declared: Export, file: ExportFile, run: Run): Promise<Written> {
+  const name = nameOf(file)
+  const about = { name, type: typeOf(name), isReport: 'tables' in file && !file.isFixedLayout }
+  if ('bytes' in file) return { ...about, body: file.bytes }
+  const pieces =
+    'stream' in file
+      ? file.stream(run)
+      : await writeFile(file.bentuk ?? 'csv', file, run, createRecorder(declared, file, run))
+  return { ...about, body: Buffer.isBuffer(pieces) ? pieces : Readable.from(pieces, { objectMode: false }) }
+}
+
+function createRecorder(
+  declared: Export,
+  { kode_kabkota }: ExportFile,
+  run: Run,
+): (rows: readonly Row[]) => Promise<void> {
+  const keperluan = purposeOf(declared)
+  const recorded = new UuidMap()
+  return async (rows) => {
+    const named = rows.flatMap(({ people }) => people).filter(({ individu_id }) => !recorded.has(individu_id))
+    if (named.length === 0) return
+    if (keperluan === null) throw new Error(`The export "${declared.name}" names people without a purpose.`)
+    await run((act) => recordNamed(act, { keperluan, kode_kabkota }, named))
+    for (const { individu_id } of named) recorded.set(individu_id, 1)
+  }
+}

@@ -1,0 +1,126 @@
+import { extname } from 'node:path'
+import { csvLine } from '../../platform/lib/formats/csv-write.ts'
+import { printable } from '../../platform/lib/formats/printable.ts'
+import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
+import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import type { Run } from './define-export.ts'
+import type { Named } from './record-named.ts'
+import { renderLongPdf } from './render-long-pdf.ts'
+
+export type Format = 'csv' | 'xlsx' | 'pdf'
+
+/** A number stays one in a sheet. Null is an empty cell. */
+export type Cell = string | number | null
+
+export interface Row {
+  cells: readonly Cell[]
+  /** Everybody whom the cells name. */
+  people: readonly Named[]
+}
+
+export interface Table {
+  /** Of its sheet: at most 31 characters. */
+  name: string
+  /** Widths are in characters. */
+  columns: readonly (readonly [heading: string, width: number])[]
+  /** A long table gives batches, and reads each with `run` while the file is sent. */
+  rows: readonly Row[] | ((run: Run) => AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>)
+  /** In a workbook its rows are asked for after those of the other tables, so it can sum them. */
+  isSummary?: true
+}
+
+/** A workbook has a sheet for each table, and a CSV holds the first. */
+export interface Content {
+  tables: readonly Table[]
+  /**
+   * For a PDF: a Typst template. Its input `isi` is JSON with the members of `data`, and `tabel`: for each table `nama`, `kolom`
+   * (heading and width) and `baris` (texts). `data` is asked for after the rows.
+   */
+  print?: { template: string; data(run: Run): object | Promise<object> }
+  /** Another program reads the CSV, so a demo adds no column to it. */
+  isFixedLayout?: true
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.csv': 'text/csv; charset=utf-8',
+  '.xlsx': XLSX_TYPE,
+  '.pdf': 'application/pdf',
+  '.zip': 'application/zip',
+}
+
+export function typeOf(name: string): string {
+  return TYPES[extname(name)] ?? 'application/octet-stream'
+}
+
+/** A longer PDF is set in a process of its own. */
+const SHORT_PDF_ROWS = 200
+
+type Pieces = AsyncIterable<string | Buffer> | Buffer
+
+/** The file, piece by piece except for a PDF. `see` gets each batch before it is written. */
+export async function writeFile(
+  bentuk: Format,
+  { tables, print }: Content,
+  run: Run,
+  see: (rows: readonly Row[]) => Promise<void> = async () => {},
+): Promise<Pieces> {
+  async function* read({ rows }: Table): AsyncGenerator<readonly Cell[]> {
+    for await (const batch of typeof rows === 'function' ? rows(run) : [rows]) {
+      await see(batch)
+      for (const { cells } of batch) yield cells
+    }
+  }
+  const sheets = tables.map((table) => ({
+    nama: table.name,
+    widths: table.columns.map(([, width]) => width),
+    rows: withHeadings(table, read(table)),
+    isWrittenLast: table.isSummary === true,
+  }))
+  if (bentuk === 'pdf') {
+    if (!print) throw new Error('an export that offers a PDF must return `print`')
+    const tabel = []
+    for (const table of tables) {
+      const baris = await Array.fromAsync(read(table), (cells) => cells.map(textOf))
+      tabel.push({ nama: table.name, kolom: table.columns, baris })
+    }
+    const all = { ...(await print.data(run)), tabel }
+    const isi = JSON.stringify(all, (_, value) => (typeof value === 'string' ? printable(value) : value))
+    const isShort = sumBy(tabel, ({ baris }) => baris.length) <= SHORT_PDF_ROWS
+    return isShort ? renderPdf(print.template, { isi }) : renderLongPdf(print.template, { isi })
+  }
+  const [first, ...further] = sheets
+  if (!first) throw new Error('an export must return a table')
+  return bentuk === 'csv' ? writeCsv(first.rows) : writeXlsx(first, ...further)
+}
+
+async function* withHeadings(
+  { columns }: Table,
+  rows: AsyncIterable<readonly Cell[]>,
+): AsyncGenerator<readonly Cell[]> {
+  const headings = columns.map(([heading]) => heading)
+  yield headings.slice(0, headings.findLastIndex(Boolean) + 1)
+  yield* rows
+}
+
+const PIECE_CHARACTERS = 64_000
+
+async function* writeCsv(rows: AsyncIterable<readonly Cell[]>): AsyncGenerator<string> {
+  let piece = '\ufeff'
+  for await (const cells of rows) {
+    piece += csvLine(cells.map(textOf))
+    if (piece.length < PIECE_CHARACTERS) continue
+    yield piece
+    piece = ''
+  }
+  yield piece
+}
+
+function textOf(cell: Cell): string {
+  return String(cell ?? '')
+}
+
+/** Rows that name nobody, or whose people are on record already. */
+export function plainRows(rows: readonly (readonly Cell[])[]): Row[] {
+  return rows.map((cells) => ({ cells, people: [] }))
+}
