@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
@@ -82,8 +83,15 @@ export async function recount(
     })),
   )
   await withScope(act, SCOPE.reconciliation, async () => {
-    await sql`delete from rekonsiliasi where kode_kabkota = ${kode_kabkota} and program = ${program}
-      and periode = any (${counted.map(({ period }) => period.periode)}::text[])`.execute(act.tx)
+    const { rows: before } = await sql<(typeof rows)[number]>`
+      delete from rekonsiliasi where kode_kabkota = ${kode_kabkota} and program = ${program}
+        and periode = any (${counted.map(({ period }) => period.periode)}::text[])
+      returning periode, lengkap, isi, waktu`.execute(act.tx)
+    // a new time alone would tell outside roles and the public that something happened to a protected person
+    for (const row of rows.filter(({ lengkap }) => !lengkap)) {
+      const old = before.find(({ periode, lengkap }) => periode === row.periode && !lengkap)
+      if (old && isDeepStrictEqual(old.isi, row.isi)) row.waktu = old.waktu
+    }
     // a period that only protected people have is none for an outside role
     await insertRows(
       act.tx,
