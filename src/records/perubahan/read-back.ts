@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
+import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { findFakta, findFaktaBulk, findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
 import { findKematian } from '../../core/penduduk/record-kematian.ts'
@@ -143,14 +144,17 @@ async function readAlive(act: Act, { individu_id, status_hidup }: Person, since:
 async function readPayment(act: Act, person: Person, since: Date): Promise<string[]> {
   const keluarga_id = await findKeluarga(act, person)
   const { rows } = await sql<{ program: string; periode: string; jumlah: number | null }>`
-    select distinct program, periode, jumlah from pembayaran
+    select distinct program, periode, jumlah, tanggal, ulangan from pembayaran
     where kode_kabkota = ${person.kode_kabkota} and keadaan = 'dibayar' and waktu >= ${since}
       and (individu_id = any (${person.records}::uuid[]) or keluarga_id = ${keluarga_id}::uuid)
     order by periode, program, jumlah`.execute(act.tx)
-  return rows.map(({ program, periode, jumlah }) => {
+  const said: string[] = []
+  for (const { program, periode, jumlah } of rows) {
+    const nama = (await findAnggaran(act, program))?.nama ?? program
     const amount = jumlah === null ? '' : ` Rp${formatAngka('id', jumlah)}`
-    return `${program} ${formatPeriode(periode)}: menurut programnya dibayar${amount}`
-  })
+    said.push(`${nama} ${formatPeriode(periode)}: menurut programnya dibayar${amount}`)
+  }
+  return said
 }
 
 /** A doubt about somebody's aid has ended in their favour. */
