@@ -4941,6 +4941,7 @@ create table indikator (
   dari integer not null,
   dihitung timestamptz not null,
   kode_kabkota text not null,
+  definisi smallint default 1 not null,
   primary key (periode, kode_wilayah, kode, program, kelompok, kode_kabkota),
   constraint indikator_kelompok check (((kelompok = '') or (periode ~~ '%T%'))),
   check ((kode_wilayah ~ '^([0-9]{2}){0,2}$')),
@@ -8015,3 +8016,50 @@ create or replace function mewarisi(tugas text, desa text, lama text, penerus te
       and case when (desa = lama) then (strpos((' ' || array_to_string(penerus, ' ')), (' ' || tugas)) > 0) else (pasti
       and (tugas = lama)) end);
 -- may call it: everybody
+
+create or replace function indikator_definisi()
+    returns table(periode text,
+      definisi smallint) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+begin
+  return query
+    select a.periode, a.definisi from public.indikator a
+    where a.kode_kabkota = '0000' and a.kode_wilayah = '' and a.kode = '';
+end $$;
+-- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik
+
+create or replace function bantuan_umum(wilayah text)
+    returns table(program text, tahun integer, kode_desa text, nama text, pagu double precision, nilai integer, isi jsonb,
+      waktu timestamptz) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+#variable_conflict use_column
+declare
+  kabkota constant text := left(wilayah, 4);
+begin
+  return query
+    with dibuka as (
+      select a.program, a.kode_desa, a.nama, a.pagu, a.nilai from public.anggaran a
+      where a.kode_kabkota = kabkota and (wilayah = kabkota or a.kode_desa = wilayah)
+        -- a smaller budget is what a few people get; unplanned aid has no rate
+        and a.pagu >= 10::bigint * coalesce(nullif(a.nilai, 0), 1000000)
+        and exists (select from public.anggaran_tahap t
+          where t.kode_kabkota = kabkota and t.kode_kabkota = a.kode_kabkota and t.program = a.program)
+    ), jumlah as (
+      select r.program, coalesce(substring(r.program from '^D[0-9]+_([0-9]{4})_'), left(r.periode, 4))::integer as tahun,
+        max(r.waktu) as waktu, max((r.isi ->> 'places')::integer) as penerima,
+        jsonb_build_object(
+          'recipients', max((r.isi ->> 'places')::integer) / 10 * 10,
+          'isUnknown', max((r.isi ->> 'unknown')::integer) >= 10,
+          'isExpected', max((r.isi ->> 'expected')::integer) >= 10,
+          'mean', sum((r.isi ->> 'owed')::bigint) / nullif(sum((r.isi ->> 'places')::integer), 0),
+          'owed', sum((r.isi ->> 'owed')::bigint), 'excess', sum((r.isi ->> 'excess')::bigint),
+          'paid', sum((r.isi ->> 'paid')::bigint), 'outstanding', sum((r.isi ->> 'outstanding')::bigint),
+          'cancelled', sum((r.isi ->> 'cancelled')::bigint), 'returned', sum((r.isi ->> 'returned')::bigint)) as isi
+      from public.rekonsiliasi r
+      where r.kode_kabkota = kabkota and not r.lengkap and (wilayah = kabkota or r.kode_desa = wilayah)
+      group by 1, 2)
+    select coalesce(d.program, j.program), coalesce(j.tahun, split_part(d.program, '_', 2)::integer), d.kode_desa, d.nama,
+      d.pagu::float8, d.nilai, case when j.penerima >= 10 then j.isi when j.penerima < 10 then '{}' end,
+      case when j.penerima >= 10 then j.waktu end
+    from dibuka d full join jumlah j on j.program = d.program
+    where d.program is not null or j.penerima >= 10 and j.program !~ '^D[0-9]+_[0-9]{4}_';
+end $$;
+-- may call it: setara_publik

@@ -56,6 +56,7 @@ const UNFILLED: Readonly<Record<string, readonly string[]>> = {
 /** Routes that refuse what they are asked with here, with the reason. */
 const UNASKED: Readonly<Record<string, readonly string[]>> = {
   'published figures': [
+    '/angka/bantuan/:kode/:jenis',
     '/angka/cari',
     '/angka/indikator/:kode/:jenis',
     '/angka/kebutuhan/:kode/:jenis',

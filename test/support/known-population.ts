@@ -171,10 +171,11 @@ function createPlace(head: Person, program: Place['program']): Place[] {
 }
 
 function createPayments(place: Place): Payment[] {
+  const usual = place.program === 'PKH' ? 3 : 1
   return [7, 10, 12].flatMap((month) => {
     if (month < place.first || month > place.last || chance(0.4)) return []
     const months = pick(1, 2, 3, null)
-    const rupiah = Math.floor((place.worth * (months ?? 1)) / 12) - pick(0, 0, 1, 20_000)
+    const rupiah = Math.floor((place.worth * (months ?? usual)) / 12) + pick(0, 0, -1, 20_000)
     const day = dayFrom(`${monthIn2026(month)}-01`, 20)
     const two = [
       { day, rupiah: 1000 },

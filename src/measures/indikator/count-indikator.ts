@@ -5,6 +5,7 @@ import { FIGURES, KELOMPOK } from './indikator.ts'
 import type { Counted, Split } from './publish.ts'
 import { corongRows } from './rows/corong-rows.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
+import { PUBLISHED_PROGRAM } from './rows/local-programs.ts'
 import type { Month } from './rows/month.ts'
 
 /** The exact counts of a regency's month, by village. Indicators that read the same rows share one pass over them. */
@@ -21,8 +22,8 @@ export async function countMonth(act: Act, month: Month): Promise<Counted[]> {
       ),
     )
     const { rows } = await sql<{ program: string; kode_desa: string; jumlah: number[] }>`
-      select program, kode_desa, array[${sql.join(counts)}]::int[] as jumlah from (${await source(act, month)}) r
-      group by program, kode_desa`.execute(act.tx)
+      select ${PUBLISHED_PROGRAM} as program, kode_desa, array[${sql.join(counts)}]::int[] as jumlah
+      from (${await source(act, month)}) r group by 1, 2`.execute(act.tx)
     for (const { program, kode_desa, jumlah } of rows)
       for (const [at, { kode }] of own.entries()) {
         const [bagian = 0, dari = 0, diketahui = 0] = jumlah.slice(3 * at)

@@ -3,9 +3,13 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { previousPeriode } from '../../core/periode/wib.ts'
+import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
+import { nameOfProgram } from '../../benefits/program/load-programs.ts'
+import { areFormer } from './definisi.ts'
 import { findCounted } from './indikator-store.ts'
 import { findIndikator, KELOMPOK, type Key, type Query } from './indikator.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
+import { PUBLISHED_PROGRAM } from './rows/local-programs.ts'
 import { type Month } from './rows/month.ts'
 import { isTriwulan, lastMonthIn } from './triwulan.ts'
 import { peopleRows } from './rows/people-rows.ts'
@@ -40,7 +44,7 @@ export async function findCases(
   act: Act,
   key: Key,
   { side, page }: { side: Side; page: number },
-): Promise<{ rows: Behind[]; hasMore: boolean } | null> {
+): Promise<{ rows: Named[]; hasMore: boolean } | null> {
   const query = findIndikator(key.kode)?.query
   const month = await findMonth(act, key)
   if (!query || !month) return null
@@ -54,8 +58,8 @@ export async function findCases(
       const source = await rowsOf(act, key, query, { ...month, ...narrowed })
       const found = await sql<Row>`
       select distinct kode_desa, program, individu_id, keluarga_id, perkara_id from (${source}) r
-      where (${sql.raw(dari)}) and (${sql.raw(bagian)}) = ${side === 'bagian'} and ${key.program} in ('', program)
-        and ${last === null ? sql`true` : sql`kode_desa <= ${last}`}
+      where (${sql.raw(dari)}) and (${sql.raw(bagian)}) = ${side === 'bagian'} and ${key.program} in ('', ${PUBLISHED_PROGRAM})
+        and ${last === null ? sql`kode_desa is not null` : sql`kode_desa <= ${last}`}
       order by 1, 2, 3, 4, 5 offset ${(page - 1) * PAGE_ROWS} limit ${PAGE_ROWS + 1}`.execute(act.tx)
       rows = found.rows
       if (rows.length > PAGE_ROWS) break
@@ -72,9 +76,10 @@ export async function findCases(
       isi: { keperluan: 'diperiksa' },
     })),
   )
-  return { rows: named, hasMore: rows.length > PAGE_ROWS }
+  return { rows: await namePrograms(act, named), hasMore: rows.length > PAGE_ROWS }
 }
 
+type Named = Behind & { nama_program: string }
 type Row = Omit<Behind, 'nama_lengkap'> & { keluarga_id: string | null }
 
 async function findMonth(act: Act, { periode, kode_wilayah }: Key): Promise<Month | null> {
@@ -83,7 +88,8 @@ async function findMonth(act: Act, { periode, kode_wilayah }: Key): Promise<Mont
   const dihitung = counted.get(last)
   if (!dihitung) return null
   const dihitung_lalu = counted.get(previousPeriode(last)) ?? null
-  return { kode_kabkota: kode_wilayah, periode: last, dihitung, dihitung_lalu }
+  const isFormer = await areFormer(act, [last])
+  return { kode_kabkota: kode_wilayah, periode: last, dihitung, dihitung_lalu, isFormer }
 }
 
 async function rowsOf(
@@ -124,4 +130,11 @@ async function namePeople({ tx }: Act, kode_kabkota: string, rows: readonly Row[
     if (one?.protection_level !== 'biasa' || one.nama_lengkap === null) return []
     return [{ ...row, individu_id: one.individu_id, nama_lengkap: one.nama_lengkap }]
   })
+}
+
+async function namePrograms(act: Act, rows: readonly Behind[]): Promise<Named[]> {
+  const names = new Map<string, string>()
+  for (const program of new Set(rows.map((row) => row.program)))
+    names.set(program, (await findAnggaran(act, program))?.nama ?? nameOfProgram(program))
+  return rows.map((row) => ({ ...row, nama_program: names.get(row.program) ?? '' }))
 }

@@ -136,7 +136,7 @@ export async function findPenolakan(
   return rows
 }
 
-function executorOf(from: Reader): QueryExecutorProvider {
+export function executorOf(from: Reader): QueryExecutorProvider {
   return 'tx' in from ? from.tx : new Kysely({ dialect: new PostgresDialect({ pool: from }) })
 }
 

@@ -4,6 +4,7 @@ import { csvLine } from '../../platform/lib/formats/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { cohortCells, describeRunning } from './berjalan/berjalan-files.ts'
+import { areFormer } from './definisi.ts'
 import { findNilai, findNilaiInside, type Nilai, pickNilai, type Reader } from './find-indikator.ts'
 import { FIGURES, findIndikator, INDIKATOR, REACHED } from './indikator.ts'
 import { sayAturan, sayIndikator, sayLabel } from './indikator-words.ts'
@@ -28,6 +29,8 @@ export interface Lines {
   lines: Line[]
   /** All its months were published before shares had bounds, so it keeps the form that it had then. */
   isEarlier: boolean
+  /** All its months were counted by the first definitions, so it keeps their words. */
+  isFormer: boolean
   /** Some of its lines have a correction. */
   isCorrected: boolean
 }
@@ -46,7 +49,12 @@ export async function findLines(
   const all = periode === undefined ? await findNilai(from, kode) : await findNilaiInside(from, periode, kode)
   const names = { place: (one: string) => (one === '' ? 'Semua daerah' : wilayah.nama(one)) }
   const corrected = all.filter(({ terbit }) => terbit?.isCorrected)
-  if (ralat !== undefined) return { lines: linesOf(corrected, names), isEarlier: false, isCorrected: false }
+  const periods = (ralat === undefined ? all : corrected).flatMap(({ periode: one, batas }) =>
+    batas ? one : [],
+  )
+  const isFormer = await areFormer(from, periods)
+  if (ralat !== undefined)
+    return { lines: linesOf(corrected, names), isEarlier: false, isFormer, isCorrected: false }
   const finished = all.filter((one) => one.diusulkan_pada === undefined)
   const counted = finished.filter(({ batas }) => batas !== null)
   const isEarlier = counted.length > 0 && counted.every(({ terbit }) => terbit)
@@ -54,7 +62,12 @@ export async function findLines(
     one.terbit ? { ...one, ...one.terbit, batas: null } : one,
   )
   const places = [...Map.groupBy(first, ({ kode_wilayah }) => kode_wilayah).values()]
-  return { lines: linesOf(places.flatMap(withUnknown), names), isEarlier, isCorrected: corrected.length > 0 }
+  return {
+    lines: linesOf(places.flatMap(withUnknown), names),
+    isEarlier,
+    isFormer,
+    isCorrected: corrected.length > 0,
+  }
 }
 
 /** One line for each figure. An empty cell is not zero: `keadaan` says why it is empty. */
@@ -106,14 +119,14 @@ export function withUnknown(all: readonly Nilai[]): Nilai[] {
 }
 
 /** What each figure means, for those who read a file or the API. */
-export function describeAll(isEarlier = false): object[] {
+export function describeAll(isEarlier = false, isFormer = isEarlier): object[] {
   const described = FIGURES.map((one) => ({
     nomor: one.nomor,
     indikator: one.kode,
     bidang: one.bidang,
     kala: one.kala,
     baik: one.baik,
-    ...sayIndikator('id', one.kode),
+    ...sayIndikator('id', one.kode, isFormer),
     pembulatan: sayAturan('id', one, isEarlier),
   }))
   return isEarlier ? described : [...described, ...describeRunning()]
@@ -129,7 +142,7 @@ const WIDTHS = [10, 14, 28, 8, 22, 36, 12, 18, 28, 12, 12, 8, 8, 8, 16, 16]
 
 export function writeIndikator(
   jenis: keyof typeof FILE_TYPES,
-  { lines, isEarlier }: Lines,
+  { lines, isEarlier, isFormer }: Lines,
 ): string | Readable {
   const header = HEADER.filter((name) => !isEarlier || name !== 'diusulkan_pada')
   const rows = [header, ...lines.map((line) => header.map((name) => line[name]))]
@@ -140,7 +153,7 @@ export function writeIndikator(
       return Readable.from(writeXlsx({ nama: 'Indikator', widths: WIDTHS.slice(0, header.length), rows }))
     case 'json':
       return JSON.stringify({
-        indikator: describeAll(isEarlier),
+        indikator: describeAll(isEarlier, isFormer),
         nilai: lines.map((line) => Object.fromEntries(header.map((name) => [name, line[name]]))),
       })
   }

@@ -4,7 +4,7 @@ import { SERVED_SQL } from '../../platform/db/layanan.ts'
 import { type Bounds, boundsOf } from '../../platform/lib/disclosure/share.ts'
 import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import type { Key } from './indikator.ts'
+import { DEFINISI, type Key } from './indikator.ts'
 import type { Stored } from './publish.ts'
 import { isTriwulan } from './triwulan.ts'
 import { periodeOf, startOfDate } from '../../core/periode/wib.ts'
@@ -22,9 +22,10 @@ export async function insertIndikator(
   rows: readonly Stored[],
   dihitung = act.now,
 ): Promise<void> {
-  const mark = { ...markOf(periode), bagian: 0, dari: 0, dihitung }
+  const counted = { dihitung, definisi: DEFINISI }
+  const mark = { ...markOf(periode), bagian: 0, dari: 0, ...counted }
   if ((await insertRows(act.tx, 'indikator', [mark], sql`do nothing`)) === 0) return
-  const counts = rows.map((row) => ({ ...keyOf(row), bagian: row.bagian, dari: row.dari, dihitung }))
+  const counts = rows.map((row) => ({ ...keyOf(row), bagian: row.bagian, dari: row.dari, ...counted }))
   await insertRows(act.tx, 'indikator', counts)
   for (const one of new Set([periode, ...rows.map((row) => row.periode)]))
     await insertBatas(act, one, rows, false)

@@ -12,8 +12,12 @@ interface Texts {
   cara: string
 }
 
-export function sayIndikator(bahasa: Bahasa, kode: KodeIndikator): Texts {
-  const { nama, arti } = wordsIn(bahasa).indikator[kode]
+/** `isFormer`: of a month that was counted by the first definitions. */
+export function sayIndikator(bahasa: Bahasa, kode: KodeIndikator, isFormer = false): Texts {
+  const { indikator } = wordsIn(bahasa)
+  const { nama, arti } = indikator[kode]
+  if (isFormer && (kode === 'dibayar_penuh' || kode === 'dibayar_tepat'))
+    return { nama, arti, ...indikator.semula[kode] }
   // a figure that only explains an indicator has that one's method
   const main = INDIKATOR.find(({ nomor }) => nomor === findIndikator(kode)?.nomor)
   return { nama, arti, cara: findText(bahasa, `indikator.${main?.kode ?? kode}.cara`) ?? '' }

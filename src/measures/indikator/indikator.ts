@@ -11,12 +11,18 @@ import {
 } from './rows/case-rows.ts'
 import { corongRows } from './rows/corong-rows.ts'
 import type { Rows } from './rows/month.ts'
-import { paymentRows } from './rows/payment-rows.ts'
+import { amountRows, timeRows } from './rows/payment-rows.ts'
 import { peopleRows } from './rows/people-rows.ts'
 import { kuotaRows, placeRows, removalRows } from './rows/place-rows.ts'
 
 export { KELOMPOK } from './rows/kelompok-rows.ts'
 export { monthsOf, triwulanOf } from './triwulan.ts'
+
+/**
+ * The definitions by which months are counted now; each is stored with its number. By the first, "paid in full" meant at least a
+ * place's worth, and only a report gave a due date.
+ */
+export const DEFINISI = 2
 
 /** The five T: aid is right in its target, amount, time, quality and administration. */
 export type Tepat = 'sasaran' | 'jumlah' | 'waktu' | 'kualitas' | 'administrasi'
@@ -99,11 +105,11 @@ const DECLARED = [
   { ...BY_PROGRAM, nomor: 6, kode: 'dilaporkan', bidang: 'jumlah', baik: 'tinggi',
     query: { rows: placeRows, dari: 'is_disalurkan', bagian: 'is_dilaporkan', listed: 'sisa' } },
   { ...BY_PROGRAM, ...EXACTLY, nomor: 7, kode: 'dibayar_penuh', bidang: 'jumlah', baik: 'tinggi',
-    query: { rows: paymentRows, dari: 'is_penuh is not null', bagian: 'is_penuh', listed: 'sisa' } },
+    query: { rows: amountRows, bagian: 'is_penuh', listed: 'sisa' } },
   { ...PLAIN, nomor: 8, kode: 'potongan', bidang: 'jumlah', baik: 'rendah', aturan: 'per_penerima',
     query: { rows: deductionRows, bagian: 'true', listed: null } },
   { ...BY_PROGRAM, ...EXACTLY, nomor: 9, kode: 'dibayar_tepat', bidang: 'waktu', baik: 'tinggi',
-    query: { rows: paymentRows, dari: 'is_tepat is not null', bagian: 'is_tepat', listed: 'sisa' } },
+    query: { rows: timeRows, bagian: 'is_tepat', listed: 'sisa' } },
   { ...PLAIN, ...EXACTLY, nomor: 10, kode: 'tanpa_putusan', bidang: 'waktu', baik: 'rendah',
     query: { rows: usulanRows, bagian: 'not is_selesai', listed: 'bagian' } },
   { ...PLAIN, ...EXACTLY, nomor: 11, kode: 'nik_terbit', bidang: 'waktu', baik: 'tinggi',

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Query } from './indikator.ts'
 import { type Candidates, type Month, type Rows, within } from './rows/month.ts'
-import { paymentRows } from './rows/payment-rows.ts'
+import { amountRows, timeRows } from './rows/payment-rows.ts'
 import { peopleRows } from './rows/people-rows.ts'
 import { kuotaRows, placeRows, removalCandidates, removalRows, reviewCandidates } from './rows/place-rows.ts'
 
@@ -22,7 +22,7 @@ interface Wanted {
 export const EVERYBODY: Scope = { last: null }
 
 /** Their village is derived last, so a condition on it alone would spare nothing. */
-const BY_HOLDER: readonly Rows[] = [placeRows, removalRows, paymentRows]
+const BY_HOLDER: readonly Rows[] = [placeRows, removalRows, amountRows, timeRows]
 const BY_VILLAGE: readonly Rows[] = [peopleRows, kuotaRows]
 /** A number: the first villages, with so many people for each wanted row. */
 type Try = number | Candidates

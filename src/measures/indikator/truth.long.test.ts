@@ -7,6 +7,7 @@ import {
   type Case,
   createPopulation,
   monthIn2026,
+  type Payment,
   type Person,
   type Place,
 } from '../../../test/support/known-population.ts'
@@ -30,11 +31,29 @@ const holds = ({ isWaiting, first, last }: Place, month: number) =>
   !isWaiting && first <= month && month <= last
 const standing = ({ steps }: Case) => steps.filter((_, at) => steps[at + 1]?.tindakan !== 'takeBackDecision')
 
+/** A report without months is about its quarter in PKH, and else about its month. */
+function coveredBy({ place, month, months }: Payment): number[] {
+  const isQuarter = months === null && place.program === 'PKH'
+  const first = isQuarter ? month - ((month - 1) % 3) : month
+  return Array.from({ length: isQuarter ? 3 : (months ?? 1) }, (_, n) => first + n)
+}
+
+/** All that was paid for its months, also by another payment, is what the place is worth in them. */
+function isRight(payment: Payment): boolean {
+  const months = coveredBy(payment)
+  let paid = 0
+  for (const other of payments.filter(({ place }) => place === payment.place)) {
+    const [part = 0, whole = 1] = share(coveredBy(other), (month) => months.includes(month))
+    for (const { rupiah } of other.instalments) paid += (rupiah * part) / whole
+  }
+  return Math.abs(paid - (payment.place.worth * months.length) / 12) < 1
+}
+
 function countPlaces(program: string, isRecorded: boolean): Record<string, number[]> {
   const own = places.filter((one) => one.program === program)
   const recipients = own.filter((one) => holds(one, 12))
   const news = payments.filter(({ place }) => place.program === program)
-  const paid = news.filter(({ instalments, months }) => inDecember(instalments[0]?.day) && months !== null)
+  const paid = news.filter(({ instalments }) => inDecember(instalments[0]?.day))
   const open = casesOf('kelayakan').filter(({ day, steps }) => inDecember(day) && !inDecember(steps[1]?.day))
   const newest = new Map(
     known.ratings
@@ -62,12 +81,7 @@ function countPlaces(program: string, isRecorded: boolean): Record<string, numbe
       ),
     ),
     // what a PKH family is owed stands only in an own list
-    dibayar_penuh: share(
-      isRecorded && program === 'PKH' ? [] : paid,
-      ({ instalments, months, place }) =>
-        instalments.reduce((sum, { rupiah }) => sum + rupiah, 0) >=
-        Math.floor((place.worth * (months ?? 0)) / 12),
-    ),
+    dibayar_penuh: share(isRecorded && program === 'PKH' ? [] : paid, isRight),
     dibayar_tepat: share(
       news.filter(({ due }) => inDecember(due)),
       ({ instalments }) => instalments.some(({ day }) => day <= '2026-12-12'),

@@ -664,6 +664,7 @@ export const COLUMNS = {
     dari: 'integer',
     dihitung: 'timestamp with time zone',
     kode_kabkota: 'text',
+    definisi: 'smallint',
   },
   indikator_batas: {
     periode: 'text',

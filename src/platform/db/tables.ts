@@ -721,6 +721,7 @@ export interface Indikator {
   dari: number
   dihitung: Date
   kode_kabkota: string
+  definisi: Generated<number>
 }
 
 export interface IndikatorBatas {

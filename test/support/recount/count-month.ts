@@ -154,34 +154,88 @@ function listPlaces({ rows, periode }: Month): Thing[] {
   ]
 }
 
-function listPayments({ rows, periode, keystore }: Month): Thing[] {
+type Report = Rows['pembayaran'][number]
+
+const holderIn = ({ individu_id, keluarga_id }: Report) => individu_id ?? keluarga_id
+const publishedAs = (program: string) => (/^D\d/.test(program) ? 'BANTUAN_LOKAL' : program)
+
+/** Rupiah that a holder is owed for a report's months. In the demo they lie in one quarter, and each is decided. */
+function createOwed({ rows, keystore }: Month): (report: Report) => number {
   const sealed = rows.penetapan_nilai.map((one) => ({ ...one, nilai_enc: bytesOf(one.nilai_enc) }))
   const yearly = openAmounts({ keystore }, sealed)
+  // a quarter or year is priced at the place's first month in it
   const worth = new Map(
-    sealed.map((one, at) => [
-      `${one.program} ${one.periode} ${one.program === 'PIP' ? one.individu_id : one.keluarga_id}`,
-      yearly[at],
-    ]),
+    sealed
+      .map((one, at) => ({ ...one, rupiah: yearly[at] ?? 0 }))
+      .toSorted((a, b) => b.periode.localeCompare(a.periode))
+      .map((one) => [
+        `${one.program} ${one.program === 'PIP' ? one.individu_id : one.keluarga_id}`,
+        one.rupiah,
+      ]),
   )
-  const payments = Map.groupBy(
-    rows.pembayaran,
-    (one) => `${one.program} ${one.periode} ${one.individu_id ?? one.keluarga_id}`,
+  const listed = new Set(
+    rows.penetapan_butir.flatMap((one) =>
+      one.program === 'BPNT' && one.nomor !== null ? `${one.periode.slice(0, 7)} ${one.keluarga_id}` : [],
+    ),
   )
-  return [...payments].flatMap(([key, news]): Thing[] => {
-    const { program = '', jatuh_tempo = null } = news[0] ?? {}
-    // a family can be paid more than once for a month, and the amounts add up
-    const instalments = news.filter(({ keadaan }) => keadaan === 'dibayar')
-    const [paid] = instalments.toSorted((a, b) => a.tanggal.localeCompare(b.tanggal))
-    const total = instalments.reduce((sum, { jumlah }) => sum + (jumlah ?? 0), 0)
-    const due = program === 'BPNT' ? BPNT_A_MONTH : Math.floor((worth.get(key) ?? Infinity) / 12)
-    const isPunctual = paid !== undefined && paid.tanggal <= (jatuh_tempo ?? '')
+  return (report) => {
+    const { program, periode, jumlah_bulan } = report
+    const local = rows.anggaran.find((one) => one.program === program)
+    if (local) return holdersOfRound(rows, program, periode).includes(holderIn(report)) ? local.nilai : 0
+    const months = jumlah_bulan ?? { PKH: 3, PIP: 12 }[program] ?? 1
+    if (program === 'BPNT') return listed.has(`${periode} ${holderIn(report)}`) ? BPNT_A_MONTH * months : 0
+    return ((worth.get(`${program} ${holderIn(report)}`) ?? 0) * months) / 12
+  }
+}
+
+/** Who stands on a round of a programme that was made by form. */
+function holdersOfRound(rows: Rows, program: string, periode: string): (string | null)[] {
+  const isPersonal = rows.anggaran.some((one) => one.program === program && one.unit === 'individu')
+  const entries = rows.hak
+    .filter((one) => one.program === program && one.periode.slice(0, 7) <= periode)
+    .toSorted((a, b) => a.periode.localeCompare(b.periode) || a.urutan - b.urutan)
+  return [...new Map(entries.map((one) => [one.tempat_id, one])).values()]
+    .filter(({ berjalan }) => berjalan)
+    .map((one) => (isPersonal ? one.individu_id : one.keluarga_id))
+}
+
+function listPayments(month: Month): Thing[] {
+  const { rows, periode } = month
+  const owedFor = createOwed(month)
+  const payments = Map.groupBy(rows.pembayaran, (one) => `${one.program} ${one.periode} ${holderIn(one)}`)
+  const isPaidBy = (news: readonly Report[], day: string) =>
+    news.some(({ keadaan, tanggal }) => keadaan === 'dibayar' && tanggal <= day)
+  const reported = [...payments.values()].flatMap((news): Thing[] => {
+    const [due] = news.flatMap(({ jatuh_tempo }) => jatuh_tempo ?? []).toSorted()
+    const once = new Map(
+      news.map((one) => [`${one.keadaan} ${one.tanggal} ${one.jumlah} ${one.ulangan}`, one]),
+    )
+    const sumOf = (keadaan: string) =>
+      [...once.values()].reduce((sum, one) => sum + (one.keadaan === keadaan ? (one.jumlah ?? 0) : 0), 0)
+    const paid = news.find(({ keadaan, tanggal }) => keadaan === 'dibayar' && tanggal.startsWith(periode))
+    const owed = paid ? owedFor(paid) : 0
+    const isRight = owed > 0 && Math.abs(sumOf('dibayar') - sumOf('dikembalikan') - owed) < 1
+    const program = publishedAs(news[0]?.program ?? '')
+    const isDue = due?.startsWith(periode) && program === news[0]?.program
     return [
-      ...(jatuh_tempo?.startsWith(periode) ? [{ kode: 'dibayar_tepat', program, isPart: isPunctual }] : []),
-      ...(paid?.tanggal.startsWith(periode)
-        ? [{ kode: 'dibayar_penuh', program, isPart: total >= due }]
-        : []),
+      ...(due && isDue ? [{ kode: 'dibayar_tepat', program, isPart: isPaidBy(news, due) }] : []),
+      ...(paid ? [{ kode: 'dibayar_penuh', program, isPart: isRight }] : []),
     ]
   })
+  const rounds = rows.anggaran_tahap.filter(({ jatuh_tempo }) => jatuh_tempo.startsWith(periode))
+  return [
+    ...reported,
+    ...rows.pembayaran_lepas
+      .filter(({ tanggal }) => tanggal.startsWith(periode))
+      .map(({ program }) => ({ kode: 'dibayar_penuh', program: publishedAs(program), isPart: false })),
+    ...rounds.flatMap(({ program, periode: first, jatuh_tempo }) =>
+      holdersOfRound(rows, program, first).map((holder) => ({
+        kode: 'dibayar_tepat',
+        program: publishedAs(program),
+        isPart: isPaidBy(payments.get(`${program} ${first} ${holder}`) ?? [], jatuh_tempo),
+      })),
+    ),
+  ]
 }
 
 /** For each person the days on which a human checked or changed something. */

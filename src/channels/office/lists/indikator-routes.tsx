@@ -10,6 +10,7 @@ import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import { nameOfProgram } from '../../../benefits/program/load-programs.ts'
+import { areFormer } from '../../../measures/indikator/definisi.ts'
 import { type Behind, findCases, isListed, type Side } from '../../../measures/indikator/find-cases.ts'
 import {
   findNilai,
@@ -50,7 +51,8 @@ export function addIndikatorPage(scope: FastifyInstance, deps: OfficeDeps): void
     query: Asked,
     async show(act, { params, query }) {
       const nilai = await readNilai(act, params.indikator, query)
-      const { nama, arti, cara } = sayIndikator(bahasaShown(), nilai.kode)
+      const isFormer = await areFormer(act, [nilai.periode])
+      const { nama, arti, cara } = sayIndikator(bahasaShown(), nilai.kode, isFormer)
       const behind =
         nilai.kode_wilayah.length < KABKOTA
           ? [await lookInside(act, deps, nilai)]
@@ -155,7 +157,7 @@ async function lookCases(
   const cells = rows.map((row) => [
     personOf(act, row),
     wilayah.nama(row.kode_desa),
-    row.program && nameOfProgram(row.program),
+    row.nama_program,
     caseOf(row),
   ])
   const columns = ['nama', 'desa', 'program', 'kasus'].map((name) => say(`indikator.${name}`))

@@ -10,6 +10,7 @@ import { CorongSection } from '../../office/figures/corong-section.tsx'
 import { Figures, LimaT } from '../../office/figures/lima-t.tsx'
 import { Regions } from '../../office/figures/regions.tsx'
 import { sayCount, sayTriwulan } from '../../office/figures/say-nilai.ts'
+import { pathOfBantuan } from '../bantuan/bantuan-page.tsx'
 import { above, type AngkaProps, NATION, pathOf, sayHal } from './angka-words.ts'
 import { TrendSection } from './chart-sections.tsx'
 import { AllIndicators, hrefOfNilai, IndikatorFiles, Methods } from './indikator-pages.tsx'
@@ -82,6 +83,9 @@ export function AngkaPage(props: AngkaProps) {
             {angka.puluhan}
           </p>
           <PendudukLine {...props} />
+          {kode.length === KABKOTA && (
+            <LinkList context={context} links={[[pathOfBantuan(kode), angka.uang.judul]]} />
+          )}
           {kode.length === DESA && <VillageLinks context={context} kode={kode} />}
           <PetaLink {...props} />
           <CompareSection {...props} />
@@ -168,6 +172,7 @@ function VillageLinks({ context, kode }: { context: PageContext; kode: string })
   const links = [
     [`${KANTOR_DESA}?wilayah=${kode}`, bantuan.kantorDesa.judul],
     [`/daftar?wilayah=${kode}`, daftar.judul],
+    [pathOfBantuan(kode), angka.uang.judul],
     ['/kunjungi', kunjungi.judul],
   ] as const
   return (

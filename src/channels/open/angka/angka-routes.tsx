@@ -9,7 +9,9 @@ import { renderPage } from '../../../platform/web/page.tsx'
 import { addressOf, BAHASA, type Bahasa } from '../../../platform/lib/words/words.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
+import { areFormer } from '../../../measures/indikator/definisi.ts'
 import { findIndikator } from '../../../measures/indikator/indikator.ts'
+import { addBantuanRoutes } from '../bantuan/bantuan-routes.tsx'
 import { JENIS_BERKAS, writeAngka } from './angka-files.ts'
 import { AngkaPage, HowPage, NoAngkaPage, SearchPage, UncountedPage } from './angka-pages.tsx'
 import { findInside, findMonths, findPenduduk } from './angka-store.ts'
@@ -36,6 +38,7 @@ const Search = Type.Object({ periode: Periode, nama: Type.Optional(Type.String({
 export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
   addPetaRoutes(app, deps)
   addKebutuhanRoutes(app, deps)
+  addBantuanRoutes(app, deps)
   for (const bahasa of BAHASA) {
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     const path = addressOf(bahasa, '/angka')
@@ -118,7 +121,10 @@ function addIndikatorRoute(app: FastifyInstance, deps: AngkaDeps, bahasa: Bahasa
       const wilayah = kode === NATION ? '' : kode
       if (!indikator || wilayah.length > KABKOTA) throw new Problem('halaman.tidak_ada')
       const props = await readPlace(deps, periode, wilayah, bahasa, [indikator.kode, 'mutakhir'])
-      const page = <IndikatorPage context={pageContext(request)} {...props} indikator={indikator} />
+      const isFormer = await areFormer(deps.publik, [periode])
+      const page = (
+        <IndikatorPage context={pageContext(request)} {...props} indikator={indikator} isFormer={isFormer} />
+      )
       return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
     })
 }

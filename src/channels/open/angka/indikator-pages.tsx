@@ -79,11 +79,11 @@ function cellsOf(bahasa: Bahasa, nilai: Nilai) {
 }
 
 /** One indicator of a place: its figure, its months, its parts, and how it is counted. */
-export function IndikatorPage(props: IndikatorProps) {
+export function IndikatorPage(props: IndikatorProps & { isFormer: boolean }) {
   const { context, periode, kode, all, names, indikator } = props
   const { bahasa } = context
   const { t } = wordsIn(bahasa).angka
-  const { nama, arti, cara } = sayIndikator(bahasa, indikator.kode)
+  const { nama, arti, cara } = sayIndikator(bahasa, indikator.kode, props.isFormer)
   const place = `${names.counted(kode)}, ${formatPeriode(bahasa, periode)}`
   const nilai = pickNilai(all, { kode: indikator.kode, periode })
   return (

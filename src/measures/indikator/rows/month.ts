@@ -12,6 +12,8 @@ export interface Month {
   dihitung_lalu: Date | null
   /** Only the places and payments of these people and families are needed. */
   holders?: readonly string[]
+  /** It was published by the first definitions, and its cases are wanted. */
+  isFormer?: boolean
 }
 
 /**

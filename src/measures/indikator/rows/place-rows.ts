@@ -8,6 +8,7 @@ import {
   receivesSql,
 } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode, previousPeriode } from '../../../core/periode/wib.ts'
+import { listPeriod } from '../../../benefits/penetapan/owed-months.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { type Candidates, endOf, holdersSql, lastDayOf, type Month, ofHolders, type Rows } from './month.ts'
 
@@ -109,12 +110,12 @@ function reviewsSql(month: Month): RawBuilder<unknown> {
     where k.kode_kabkota = ${month.kode_kabkota} and p.created_at < ${endOf(month)} and (k.terbuka or e.waktu >= ${endOf(month)})`
 }
 
-/** News that does not name its months is about as many as the programme pays at once. */
+/** News that does not name its months is about the period of its programme in which its month lies. */
 function newsSql(month: Month) {
   const { kode_kabkota, periode, dihitung } = month
   const usual = SERVED.map(
-    ({ program, file }) =>
-      sql`when b.program = ${program} then ${MONTHS_IN[file.penyaluran?.irama ?? 'bulan']}::int`,
+    ({ program }) =>
+      sql`when b.program = ${program} then ${Math.max(listPeriod(program, periode).indexOf(periode), 0) + 1}::int`,
   )
   const months = Array.from({ length: MONTHS_IN.tahun }, (_, back) => addPeriode(periode, -back))
   return sql`

@@ -1,0 +1,62 @@
+import { Readable } from 'node:stream'
+import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
+import { wordsIn } from '../../../platform/lib/words/words.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
+import type { FILE_TYPES } from '../../../measures/indikator/indikator-files.ts'
+import type { PublicProgram } from './bantuan-store.ts'
+
+// biome-ignore format: a list of names
+const HEADER = [
+  'tahun', 'kode_wilayah', 'wilayah', 'program', 'nama_program', 'pagu', 'keadaan', 'penerima', 'hak', 'dibayar', 'belum_dibayar',
+  'gugur', 'dikembalikan', 'kelipatan', 'dihitung',
+] as const
+type Line = Readonly<Record<(typeof HEADER)[number], string | number | null>>
+
+/** A line for each programme and year of the place `kode`. An empty cell is not zero: `keadaan` says why it is empty. */
+export function writeBantuan(
+  jenis: keyof typeof FILE_TYPES,
+  wilayah: WilayahList,
+  kode: string,
+  programs: readonly PublicProgram[],
+): string | Readable {
+  const lines = programs.map((one) => lineOf(wilayah, one.kode_desa ?? kode, one))
+  const rows = [HEADER, ...lines.map((line) => HEADER.map((name) => line[name]))]
+  switch (jenis) {
+    case 'csv':
+      return rows.map((row) => csvLine(row.map((cell) => String(cell ?? '')))).join('')
+    case 'xlsx':
+      return Readable.from(writeXlsx({ nama: 'Bantuan', widths: HEADER.map(() => 20), rows }))
+    case 'json': {
+      const { uang, lisensi } = wordsIn('id').angka
+      return JSON.stringify({ keterangan: uang.arti, lisensi, bantuan: lines })
+    }
+  }
+}
+
+function lineOf(wilayah: WilayahList, kode_wilayah: string, one: PublicProgram): Line {
+  const { tahun, program, nama, pagu, totals } = one
+  return {
+    tahun,
+    kode_wilayah,
+    wilayah: wilayah.nama(kode_wilayah),
+    program,
+    nama_program: nama ?? sayProgram('id', program),
+    pagu,
+    keadaan: stateOf(one),
+    penerima: totals?.recipients ?? null,
+    hak: totals?.owed ?? null,
+    dibayar: totals?.paid ?? null,
+    belum_dibayar: totals?.outstanding ?? null,
+    gugur: totals?.cancelled ?? null,
+    dikembalikan: totals?.returned ?? null,
+    kelipatan: totals?.step ?? null,
+    dihitung: totals?.dihitung ?? null,
+  }
+}
+
+function stateOf({ keadaan, totals }: PublicProgram): string {
+  if (totals?.owed === null) return 'hak_tidak_diketahui'
+  return totals?.isExpected ? 'perkiraan' : keadaan
+}

@@ -1,0 +1,123 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { withPlan } from '../../../platform/db/plans.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { type Book, openBook, type Period } from '../../../benefits/pembayaran/reconcile/book.ts'
+import type { Line } from '../../../benefits/pembayaran/reconcile/line.ts'
+import { reconcile } from '../../../benefits/pembayaran/reconcile/reconcile.ts'
+import {
+  findScheme,
+  listPeriods,
+  periodOf,
+  type Scheme,
+} from '../../../benefits/pembayaran/reconcile/scheme.ts'
+import { selectReports, settlePlace } from '../../../benefits/pembayaran/reconcile/settle-place.ts'
+import { BATCH } from '../../../benefits/pembayaran/reconcile/walk-lines.ts'
+import { listMonthsFrom } from '../../../benefits/penetapan/owed-months.ts'
+import { SERVED } from '../../../benefits/program/load-programs.ts'
+import type { Month } from './month.ts'
+
+/** All that was paid to one holder from one first month on. */
+export interface Payment {
+  program: string
+  periode: string
+  /** Null: no report says so, and it is about its programme's period. */
+  months: number | null
+  pemilik_id: string
+}
+
+/** Rupiah for some months. `paid` is net of returns. */
+interface Sums {
+  owed: number
+  paid: number
+}
+
+/** For each payment whose due amount is known: was exactly that paid? Only their holders are reconciled, in batches. */
+export async function judgeAmounts(
+  act: Act,
+  month: Month,
+  payments: readonly Payment[],
+): Promise<Map<Payment, boolean>> {
+  const verdicts = new Map<Payment, boolean>()
+  for (const [program, own] of Map.groupBy(payments, (one) => one.program)) {
+    // the caller's plan would read a whole table for each of these small questions
+    const book = await withPlan(act, 'bulk', () => findBook(act, month, program, own))
+    if (!book) continue
+    // a few late payments must not make every holder's earlier periods be read
+    const spans = Map.groupBy(own, (one) => listPeriods(book.scheme, monthsOf(book.scheme, one)).join())
+    for (const [span, same] of spans) {
+      const cut = { ...book, periods: book.periods.filter(({ periode }) => span.includes(periode)) }
+      for (let at = 0; at < same.length; at += BATCH)
+        for (const [payment, isRight] of await judgeBatch(act, month, cut, same.slice(at, at + BATCH)))
+          verdicts.set(payment, isRight)
+    }
+  }
+  return verdicts
+}
+
+async function findBook(
+  act: Act,
+  { kode_kabkota }: Month,
+  program: string,
+  payments: readonly Payment[],
+): Promise<Book | null> {
+  const scheme = await findScheme(act, kode_kabkota, program)
+  return scheme && openBook(act, scheme, new Set(payments.flatMap((one) => monthsOf(scheme, one))))
+}
+
+function monthsOf(scheme: Scheme, { periode, months }: Payment): readonly string[] {
+  return months === null ? periodOf(scheme, periode) : listMonthsFrom(periode, months)
+}
+
+async function judgeBatch(
+  act: Act,
+  month: Month,
+  book: Book,
+  payments: readonly Payment[],
+): Promise<[Payment, boolean][]> {
+  const lines = new Map<string, Line[]>()
+  for (const line of await reconcile(act, book, [...new Set(payments.map((one) => one.pemilik_id))]))
+    for (const id of new Set(line.reports.map(({ of }) => of.pemilik_id)))
+      lines.set(id, [...(lines.get(id) ?? []), line])
+  return payments.flatMap((payment): [Payment, boolean][] => {
+    const own = lines.get(payment.pemilik_id) ?? []
+    if (!isKnown(book, own)) return []
+    const months = monthsOf(book.scheme, payment)
+    const sums = book.periods.map((period) =>
+      sumMonths(
+        period,
+        period.months.filter((one) => months.includes(one)),
+        own.filter(({ periode }) => periode === period.periode),
+        month.dihitung,
+      ),
+    )
+    const owed = sumBy(sums, (one) => one.owed)
+    const over = sumBy(sums, (one) => one.paid) - owed
+    // a month of a quarter may be owed a fraction of a rupiah
+    return [[payment, month.isFormer ? over > -1 : owed > 0 && Math.abs(over) < 1]]
+  })
+}
+
+/** Where no recipient's amount is known, the payments that are not owed would be the whole figure. */
+function isKnown({ scheme, periods }: Book, lines: readonly Line[]): boolean {
+  if (lines.length === 0 || lines.some(({ isUnknown }) => isUnknown)) return false
+  if (lines.some(({ owed }) => owed > 0) || periods.some(({ ledger }) => ledger === 'decided')) return true
+  return !SERVED.some(({ program, komponen }) => program === scheme.program && komponen.length > 0)
+}
+
+/** A holder's lines of one period, cut to some of its months, and to the reports that were known when the month was counted. */
+function sumMonths(period: Period, months: readonly string[], lines: readonly Line[], dihitung: Date): Sums {
+  const [first] = lines
+  const paid = sumBy(lines, (line) => line.paid)
+  // what has moved to another regency is paid too much here
+  const whole = sumBy(lines, (line) => (line.excess > 0 ? line.paid - line.excess : line.owed))
+  const reports = lines.flatMap((line) => line.reports.map(({ of }) => of))
+  const known = reports.filter(({ waktu }) => waktu <= dihitung)
+  const isWhole = months.length === period.months.length || paid === whole
+  if (!first || (isWhole && known.length === reports.length)) return { owed: whole, paid }
+  const owed = (whole * months.length) / period.months.length
+  const spanned = [...new Map(known.map((of) => [of.ids[0], of])).values()].map((of) =>
+    of.months === null ? { ...of, periode: period.periode, months: period.months.length } : of,
+  )
+  const place = { ...first, period: { ...period, months }, ids: [first.holder_id], owed: Math.round(owed) }
+  return { owed, paid: settlePlace(place, selectReports(place.period, spanned)).paid }
+}
