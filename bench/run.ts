@@ -16,6 +16,7 @@ const BENCHES: Readonly<Record<string, () => Promise<{ bench: Bench }>>> = {
   impor: () => import('./impor.ts'),
   register: () => import('./register.ts'),
   jawaban: () => import('./jawaban.ts'),
+  pembayaran: () => import('./pembayaran.ts'),
   log: () => import('./log.ts'),
   penetapan: () => import('./penetapan.ts'),
   bnba: () => import('./bnba.ts'),

@@ -6,7 +6,7 @@ alter table pembayaran add column ulangan smallint not null default 0;
 -- somebody collected it who was not named to; it went to a replacement; it replaces an earlier row
 alter table pembayaran add column ditandai text;
 alter table pembayaran add constraint pembayaran_ditandai check (ditandai in ('pengambil_lain', 'pengganti', 'ralat')) not valid;
-create index if not exists pembayaran_periode on pembayaran (kode_kabkota, program, periode);
+create index if not exists pembayaran_periode on pembayaran (program, periode, kode_kabkota);
 
 -- A reported payment that counts for nobody: its person is unknown, or has another name than the row.
 create table pembayaran_lepas (

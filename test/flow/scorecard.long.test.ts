@@ -276,8 +276,8 @@ test('payment news that comes after its month was counted is in the next, and ev
   )
   await testDb.setJam('2027-01-01T00:25:00+07:00')
   await runIndikator(regency.setara, actor('sistem'))
-  // no list owed them October
-  assert.equal((await csvLines('dibayar_penuh', '2026-12'))[0], ',,Semua orang,0,10,,0,100,sedikit')
+  // the register knows nothing of October, so their amounts are neither right nor wrong
+  assert.doesNotMatch((await csvLines('dibayar_penuh', '2026-12'))[0] ?? '', /,10,/)
   assert.equal((await csvLines('dibayar_tepat', '2026-12'))[0], ',,Semua orang,0,10,,0,100,sedikit')
   const groups = [
     'corong?kelompok=tunawisma',

@@ -3,6 +3,7 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { nextPeriode } from '../../src/core/periode/wib.ts'
 import { proposeAct } from '../../src/core/perkara/usul-store.ts'
 import { DAERAH_INPUTS } from './daerah.ts'
+import { FINDING_INPUTS } from './finding-inputs.ts'
 import { prepareMonth } from './ministry.ts'
 import { idOfMitra, IZIN } from './mitra.ts'
 import type { Occasion, Prepare } from './occasion.ts'
@@ -52,6 +53,7 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
   confirmCatatan: (at) => noteOf(at, 'disetujui'),
   refuseCatatan: (at) => noteOf(at, 'ditolak'),
   ...DAERAH_INPUTS,
+  ...FINDING_INPUTS,
   ...SALINAN_INPUTS,
   traceDaftar: () => ({ potongan: `K7QF93MX-${'0'.repeat(32)}` }),
   recordKuota: ({ periode }) => ({ ...BOGOR, periode }),

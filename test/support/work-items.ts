@@ -20,6 +20,7 @@ import { insertRows } from '../../src/platform/db/insert-rows.ts'
 import { anomaliOf } from '../../src/intake/usulan/record-nik-elsewhere.ts'
 import { nextPeriode } from '../../src/core/periode/wib.ts'
 import { createFamily } from './jawaban.ts'
+import { payStranger, sayCut } from './finding-inputs.ts'
 import { askFor, offer } from './pelayanan.ts'
 import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
 import { DOKUMEN_SAMPLE } from './without.ts'
@@ -184,6 +185,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     } as const
     await act(regency, 'sistem', (own) => oweArrears(own, [{ ...place, ...month }]))
   },
+  temuan_bayar: payStranger,
+  temuan_warga: sayCut,
   catatan_kepala_opd: before('confirmCatatan'),
   catatan_verifikator: after('kepala_opd', 'recordPeserta'),
   catat_jawaban: before('recordJawaban'),

@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { type Entry, holderOf, lineIn } from '../../core/kepesertaan/hak/entries.ts'
+import { type Cut, type Entry, holderOf, lineIn } from '../../core/kepesertaan/hak/entries.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { listPeriod } from '../penetapan/owed-months.ts'
@@ -31,22 +31,60 @@ export async function findCarriers(
   part: Part,
   held: readonly string[],
 ): Promise<Map<string, Carrier>> {
-  const { kode_kabkota, program } = part
   const carriers = new Map<string, Carrier>()
-  const [first, ...later] = listPeriod(program, monthOf(part.periode))
+  for (const { holderIn, carrier } of await traceDownloads(act, part, held)) {
+    const holder = holderIn(part)
+    if (!holder || !carrier) continue
+    const isApart = holderIn(carrier) !== holder || isHeads(carrier) !== isHeads(part)
+    carriers.set(holder, { ...carrier, isApart })
+  }
+  return carriers
+}
+
+/**
+ * By place that has changed its regency in this month's quarter or year: whether that period is this regency's to pay. Until a download
+ * has it, it is owed where the place is.
+ */
+export async function findMoversDue(act: Act, cut: Cut): Promise<Map<string, boolean>> {
+  const last = { ...cut, periode: `${listPeriod(cut.program, cut.periode).at(-1)}.999`, wilayah: '' }
+  const moved = (await traceDownloads(act, cut, [])).filter(({ hasMoved }) => hasMoved)
+  return new Map(
+    moved.map(({ tempat_id, carrier, holderIn }) => [
+      tempat_id,
+      carrier ? carrier.kode_kabkota === cut.kode_kabkota : holderIn(last) !== undefined,
+    ]),
+  )
+}
+
+interface Traced {
+  tempat_id: string
+  hasMoved: boolean
+  carrier: Download | undefined
+  holderIn: (
+    list: Pick<Download, 'kode_kabkota' | 'periode' | 'wilayah'> & Partial<Pick<Download, 'urutan'>>,
+  ) => string | undefined
+}
+
+async function traceDownloads(
+  act: Act,
+  cut: Omit<Cut, 'urutan'>,
+  held: readonly string[],
+): Promise<Traced[]> {
+  const { kode_kabkota, program } = cut
+  const [first, ...later] = listPeriod(program, monthOf(cut.periode))
   const periode = later.at(-1)
-  if (!first || !periode) return carriers
+  if (!first || !periode) return []
   const isPersonal = FOR_PEOPLE.includes(program)
   const downloads = await findDownloads(act, { kode_kabkota, program, periode }, first)
   const heads = new Set([...held, ...downloads.flatMap(({ tempat }) => tempat ?? [])])
-  const { entries, owed } = await findUnsteady(act, part, first, [...heads])
+  const { entries, owed } = await findUnsteady(act, cut, first, [...heads])
   for (const kode of new Set(entries.map((one) => one.kode_kabkota)))
     if (kode !== kode_kabkota)
       downloads.push(...(await findDownloads(act, { kode_kabkota: kode, program, periode }, first)))
   const inTurn = downloads.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
-  for (const [tempat_id, history] of Map.groupBy(entries, (one) => one.tempat_id)) {
+  return [...Map.groupBy(entries, (one) => one.tempat_id)].map(([tempat_id, history]) => {
     const ledgers = Map.groupBy(history, (one) => one.kode_kabkota)
-    const holderIn = (list: Part | Download): string | undefined => {
+    const holderIn: Traced['holderIn'] = (list) => {
       const line = lineIn(ledgers.get(list.kode_kabkota) ?? [], list)
       return line?.kode_desa.startsWith(list.wilayah) ? holderOf(isPersonal, line) : undefined
     }
@@ -55,12 +93,12 @@ export async function findCarriers(
       if (id === undefined || owed.has(`${tempat_id} ${monthOf(one.periode)}`)) return false
       return isHeads(one) === (one.tempat ?? []).includes(id)
     })
-    const holder = holderIn(part)
-    if (!holder || !carrier) continue
-    const isApart = holderIn(carrier) !== holder || isHeads(carrier) !== isHeads(part)
-    carriers.set(holder, { ...carrier, isApart })
-  }
-  return carriers
+    const hasMoved = history.some(
+      (one) =>
+        ['datang', 'pindah'].includes(one.sebab) && one.periode >= first && monthOf(one.periode) <= periode,
+    )
+    return { tempat_id, hasMoved, carrier, holderIn }
+  })
 }
 
 function isHeads({ isi_daftar }: Part | Download): boolean {
@@ -70,7 +108,7 @@ function isHeads({ isi_daftar }: Part | Download): boolean {
 /** Of these holders' places, and of those that have changed holder or regency: all entries, and the months that are arrears. */
 async function findUnsteady(
   { tx }: Act,
-  { kode_kabkota, program }: Part,
+  { kode_kabkota, program }: Omit<Cut, 'urutan'>,
   since: string,
   holders: readonly string[],
 ): Promise<{ entries: Entry[]; owed: Set<string> }> {

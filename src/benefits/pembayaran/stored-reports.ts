@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { byIdsSql, uuidArray } from '../../platform/db/by-ids.ts'
 import type { Cut } from '../../core/kepesertaan/hak/entries.ts'
 import { addPeriode, readPeriode } from '../../core/periode/wib.ts'
 import { MONTHS_IN } from '../penetapan/owed-months.ts'
@@ -28,7 +29,7 @@ export interface StoredReport {
   putusan: 'menunggu' | 'terutang' | 'dibayar' | null
 }
 
-type Row = Omit<StoredReport, 'ids'> & { pembayaran_id: string; ulangan: number }
+type Row = StoredReport & { pembayaran_id: string; ulangan: number }
 
 /** By holder: at least the reports that touch these months, in the order of the events. */
 export async function readReports(
@@ -40,17 +41,20 @@ export async function readReports(
   const sorted = months.toSorted()
   const [first, last] = [sorted[0], sorted.at(-1)]
   if (ids.length === 0 || first === undefined) return new Map()
-  // `|| ''` keeps the planner from the index of periods, by which each batch would read the whole regency
+  const of = (column: string): unknown => byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
   const { rows } = await sql<Row>`
     select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
       keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, ditandai, putusan_susulan as putusan
-    from pembayaran where kode_kabkota = ${kode_kabkota} and program || '' = ${program}
-      and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))
-      and periode || '' between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
+    from (${of('keluarga_id')} union all ${of('individu_id')}) b
+    where program = ${program} and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
       and (periode >= ${first} or jumlah_bulan > 1 or keadaan <> 'dibayar')`.execute(tx)
+  for (const row of rows) row.ids = [row.pembayaran_id]
   const reports = new Map<string, StoredReport[]>()
   for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
-    reports.set(id, [...Map.groupBy(own, keyOf).values()].flatMap(joinRows).toSorted(byTime))
+    reports.set(
+      id,
+      own.length === 1 ? own : [...Map.groupBy(own, keyOf).values()].flatMap(joinRows).toSorted(byTime),
+    )
   return reports
 }
 
@@ -65,7 +69,7 @@ function joinRows(same: readonly Row[]): StoredReport[] {
   return [
     {
       ...first,
-      ids: same.map(({ pembayaran_id }) => pembayaran_id).toSorted(),
+      ids: same.flatMap(({ ids }) => ids).toSorted(),
       months: Math.max(...same.map(({ months }) => months ?? 0)) || null,
       putusan: said.findLast((one) => one !== 'menunggu') ?? said[0] ?? null,
     },

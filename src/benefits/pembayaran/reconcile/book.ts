@@ -5,6 +5,9 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { findTahap } from '../../../core/kepesertaan/anggaran.ts'
 import { addPeriode, dateOf, endOfDate, monthOf, startOfDate } from '../../../core/periode/wib.ts'
 import { MONTHS_IN } from '../../penetapan/owed-months.ts'
+import { countedSql } from '../../../core/penduduk/catatan-bantuan.ts'
+import { lastDayOf } from '../recorded-places.ts'
+import { findMoversDue } from '../paid-apart.ts'
 import { type Complaint, findComplaints } from './complaints.ts'
 import type { Resolution } from './line.ts'
 import { listPeriods, periodOf, type Scheme } from './scheme.ts'
@@ -20,6 +23,13 @@ export interface Book {
   resolutions: ReadonlyMap<string, readonly Resolution[]>
   /** By holder. */
   complaints: ReadonlyMap<string, readonly Complaint[]>
+  /** At least all who are dead. */
+  doubted: ReadonlySet<string>
+  /** Which of the periods' months have arrears, and whether any row counts for nobody: most have neither. */
+  arrearsOf: readonly string[]
+  hasUnmatched: boolean
+  /** By period: `findMoversDue`. */
+  moversDue: ReadonlyMap<string, ReadonlyMap<string, boolean>>
   sign: Sign
 }
 
@@ -35,6 +45,8 @@ export interface Period {
   isAwaited: boolean
   /** A list went out, so `isAwaited` comes with `due`. */
   isSent: boolean
+  /** False for a time of which the register has no list and no word about who receives: nobody can be called not owed. */
+  isKnown: boolean
   /** It is older than the ledger, and so are its reports. */
   isOld: boolean
   closed: Date | null
@@ -66,6 +78,8 @@ export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Pr
       hidden,
       resolutions: Map.groupBy(resolutions, (one) => one.temuan_id ?? `${one.periode} ${one.jenis}`),
       complaints: Map.groupBy(complaints, ({ holder_id }) => holder_id),
+      ...(await findRare(act, scheme, periods)),
+      moversDue: await findMovers(act, scheme, periods),
       sign: createSign(act.keystore),
     }
   })
@@ -85,6 +99,47 @@ async function findHidden({ tx }: Act, kode_kabkota: string): Promise<Map<string
     tx,
   )
   return new Map([...people, ...families].map(({ id, segel }) => [id, segel]))
+}
+
+/** What few lines have, so that a batch need not ask for it. */
+async function findRare(
+  { tx }: Act,
+  { kode_kabkota, program }: Scheme,
+  periods: readonly Period[],
+): Promise<Pick<Book, 'doubted' | 'arrearsOf' | 'hasUnmatched'>> {
+  const here = sql`kode_kabkota = ${kode_kabkota}`
+  const own = sql`${here} and program = ${program} and periode = any (${periods.flatMap(({ months }) => months)}::text[])`
+  const { rows: doubted } = await sql<{ individu_id: string }>`
+    select individu_id from kematian where ${here}
+    union all select individu_id from individu where ${here} and digabung_ke is not null`.execute(tx)
+  const arrears = await sql<{ periode: string }>`select distinct periode from susulan where ${own}`.execute(
+    tx,
+  )
+  const unmatched = await sql`select lepas_id from pembayaran_lepas where ${own} limit 1`.execute(tx)
+  return {
+    doubted: new Set(doubted.map(({ individu_id }) => individu_id)),
+    arrearsOf: arrears.rows.map(({ periode }) => periode),
+    hasUnmatched: unmatched.rows.length > 0,
+  }
+}
+
+/** A quarter or year is paid by the regency whose list went out first. */
+async function findMovers(
+  act: Act,
+  { kode_kabkota, program, anggaran }: Scheme,
+  periods: readonly Period[],
+): Promise<Book['moversDue']> {
+  const due = new Map<string, Map<string, boolean>>()
+  const long = anggaran ? [] : periods.filter(({ months, ledger }) => months.length > 1 && ledger)
+  if (long.length === 0) return due
+  const { rows } = await sql<{ kode: string }>`
+    select distinct unnest(array[kode_kabkota_asal, kode_kabkota_tujuan]) as kode from pindah
+    where kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  await withScope(act, SCOPE.alsoRegencies(rows.map(({ kode }) => kode)), async () => {
+    for (const { periode } of rows.length > 0 ? long : [])
+      due.set(periode, await findMoversDue(act, { kode_kabkota, program, periode }))
+  })
+  return due
 }
 
 interface Round {
@@ -112,6 +167,7 @@ async function findSent({ tx }: Act, { kode_kabkota, program, anggaran }: Scheme
 interface Reported {
   hasPayment: boolean
   hasNewReport: boolean
+  hasWord: boolean
 }
 
 /** A report about a hidden person alone makes nobody else unreported, which would tell of her. */
@@ -130,7 +186,14 @@ async function findReported(
   const isSeen = sql`coalesce(individu_id, keluarga_id) <> all (${sealed}::uuid[])`
   const has = async (which: unknown): Promise<boolean> =>
     (await sql`${touching} and ${which} order by periode desc limit 1`.execute(tx)).rows.length > 0
+  const own = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
+  const { rows: words } = anggaran
+    ? { rows: [true] }
+    : await sql`select program from penetapan_program where ${own} and left(periode, 7) <= ${last}
+    union all select program from ${countedSql()} b where ${own} and tanggal_sumber <= ${lastDayOf(last)}::date and ${isSeen}
+    limit 1`.execute(tx)
   return {
+    hasWord: words.length > 0,
     hasPayment: await has(sql`keadaan = 'dibayar' and ${isSeen}`),
     hasNewReport: await has(sql`baris is not null and ${isSeen}`),
   }
@@ -143,7 +206,7 @@ interface History extends Reported {
 }
 
 function describePeriod({ now }: Act, scheme: Scheme, periode: string, history: History): Period {
-  const { rounds, sent, resolutions, hasPayment, hasNewReport } = history
+  const { rounds, sent, resolutions, hasPayment, hasNewReport, hasWord } = history
   const months = periodOf(scheme, periode)
   const own = rounds.filter((one) => months.includes(one.periode))
   const decided = scheme.anggaran ? [] : rounds.filter(({ tercatat }) => !tercatat)
@@ -165,6 +228,7 @@ function describePeriod({ now }: Act, scheme: Scheme, periode: string, history: 
     due,
     isAwaited: (hasPayment && (ledger !== null || begins <= now)) || (isSent && due <= now),
     isSent,
+    isKnown: ledger !== null || hasWord,
     isOld: ledger === null && !hasNewReport,
     closed: resolutions.find((one) => one.hasil === 'ditutup' && one.periode === periode)?.waktu ?? null,
   }

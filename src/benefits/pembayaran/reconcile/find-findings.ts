@@ -87,7 +87,7 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
 /** Where a place's money is, and why it has not arrived if somebody has to look into that. */
 export function judgeShortfall(evidence: Evidence): { state: LineState; found?: Found } {
   const { book, place, amounts, reports, deaths } = evidence
-  if (place.source === 'laporan') return { state: 'tanpa_hak' }
+  if (place.source === 'laporan' && place.owed === 0) return { state: 'tanpa_hak' }
   const claims = place.balance?.claims ?? []
   const isOpen =
     place.owed === null ? amounts.paid === 0 || claims.some((one) => one.failure) : amounts.outstanding > 0

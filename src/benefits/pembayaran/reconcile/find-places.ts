@@ -31,7 +31,9 @@ export async function findPlaces(act: Act, book: Book, ids: readonly string[]): 
     program,
     ids,
     months,
-    arrearsOf: [...periods.keys()],
+    arrearsOf: book.arrearsOf,
+    reportsOf: [...periods.keys()],
+    moversDue: book.moversDue,
   })
   return balances.flatMap((balance) => {
     const [first] = balance.claims

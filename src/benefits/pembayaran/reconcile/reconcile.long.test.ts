@@ -218,3 +218,9 @@ test('without a round, whoever receives the programme is expected, and a payment
     'one answer for all months of the report',
   )
 })
+
+test('a payment for a time of which the register knows nothing is not called wrong', async () => {
+  await report('2026-12-17', [['Asing', 'dibayar', 200_000]], '2026-03')
+  const { isUnknown, paid, findings } = await findLine('Asing', '2026-03')
+  assert.deepEqual([isUnknown, paid, findings], [true, 200_000, []])
+})

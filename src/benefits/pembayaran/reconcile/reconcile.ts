@@ -43,7 +43,11 @@ export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise
       const lines = all.map(({ place, reports: own }) =>
         writeLine({ book, place, reports: own, deaths, amounts: settlePlace(place, own) }),
       )
-      return [...lines, ...(await findUnmatched(act, book, ids))]
+      // another regency pays a mover's period
+      const own = lines.filter(
+        ({ owed, isUnknown, reports: said }) => owed > 0 || isUnknown || said.length > 0,
+      )
+      return [...own, ...(await findUnmatched(act, book, ids))]
     }),
   )
 }
@@ -52,13 +56,8 @@ export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise
 function listKnown(places: readonly Place[]): Reports {
   const known: Reports = new Map()
   for (const { ids, balance } of places) {
-    if (!balance || ids.every((id) => known.has(id))) continue
-    const reports = [...new Set(balance.claims.flatMap((claim) => claim.reports))]
-    for (const id of ids)
-      known.set(
-        id,
-        reports.filter(({ pemilik_id }) => pemilik_id === id),
-      )
+    const reports = balance?.claims[0]?.reports
+    for (const id of reports ? ids : []) known.set(id, reports?.get(id) ?? [])
   }
   return known
 }
@@ -143,14 +142,15 @@ function findStrays(
   reports: Reports,
 ): Reported[] {
   const byPeriod = Map.groupBy(placed, ({ place }) => place.period)
+  const reported = ids.filter((id) => reports.get(id)?.length)
   return book.periods.flatMap((period) => {
     const held = new Map<string, Place[]>()
-    for (const { place } of byPeriod.get(period) ?? [])
+    for (const { place } of reported.length > 0 ? (byPeriod.get(period) ?? []) : [])
       for (const id of place.ids) held.set(id, [...(held.get(id) ?? []), place])
-    return ids.flatMap((holder_id): Reported[] => {
+    return reported.flatMap((holder_id): Reported[] => {
       const own = reports.get(holder_id) ?? []
       const places = held.get(holder_id) ?? []
-      if (own.length === 0 || places.some(({ balance }) => !balance)) return []
+      if (places.some(({ balance }) => !balance)) return []
       const left = selectReports(period, own).flatMap((report) => withoutTaken(report, places))
       if (left.every(({ of }) => of.keadaan !== 'dibayar')) return []
       const individu_id = left.findLast(({ of }) => of.disebut_id)?.of.disebut_id ?? null
@@ -161,7 +161,12 @@ function findStrays(
         individu_id: keluarga_id ? individu_id : holder_id,
         kode_desa: null,
       }
-      return [{ place: { ...whose, period, source: 'laporan', ids: [holder_id], owed: 0 }, reports: left }]
+      return [
+        {
+          place: { ...whose, period, source: 'laporan', ids: [holder_id], owed: period.isKnown ? 0 : null },
+          reports: left,
+        },
+      ]
     })
   })
 }
@@ -179,19 +184,22 @@ function withoutTaken(report: PeriodReport, places: readonly Place[]): PeriodRep
 }
 
 /** Of the people who were paid, and in a local programme of all payees: no download withholds their lines. */
-async function findDeaths(act: Act, { scheme }: Book, all: readonly Reported[]): Promise<Map<string, Death>> {
+async function findDeaths(
+  act: Act,
+  { scheme, doubted: known }: Book,
+  all: readonly Reported[],
+): Promise<Map<string, Death>> {
   const { kode_kabkota, anggaran } = scheme
-  const named = new Set<string | null>()
+  const named = new Set<string>()
+  const add = (id: string | null): unknown => id !== null && known.has(id) && named.add(id)
   for (const { place, reports } of all) {
-    if (anggaran) named.add(place.individu_id)
-    for (const { of } of reports) if (of.keadaan === 'dibayar') named.add(of.disebut_id ?? place.individu_id)
+    if (anggaran) add(place.individu_id)
+    for (const { of } of reports) if (of.keadaan === 'dibayar') add(of.disebut_id ?? place.individu_id)
   }
-  named.delete(null)
   if (named.size === 0) return new Map()
   const { rows: doubted } = await sql<{ individu_id: string; akar_id: string }>`
     select individu_id, coalesce(digabung_ke, individu_id) as akar_id from individu
-    where kode_kabkota = ${kode_kabkota} and individu_id = any (${[...named]}::uuid[])
-      and (kematian_id is not null or digabung_ke is not null)`.execute(act.tx)
+    where kode_kabkota = ${kode_kabkota} and individu_id = any (${[...named]}::uuid[])`.execute(act.tx)
   const dead = await findDead(act, { kode_kabkota, individuIds: doubted.map((one) => one.individu_id) })
   if (dead.size === 0) return new Map()
   const { rows } = await sql<Death & { individu_id: string }>`

@@ -13,6 +13,7 @@ type Row = Pick<StoredReport, 'berkas_id' | 'baris' | 'jumlah' | 'tanggal' | 'wa
 
 /** A line for each of these rows of `pembayaran_lepas`, whole in its first period. */
 export async function findUnmatched({ tx }: Act, book: Book, ids: readonly string[]): Promise<Written[]> {
+  if (!book.hasUnmatched) return []
   const { kode_kabkota, program } = book.scheme
   const { rows } = await sql<Row>`
     select lepas_id, individu_id, berkas_id, baris, jumlah, tanggal, waktu, periode from pembayaran_lepas

@@ -1,5 +1,6 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import type { Entry } from '../../../core/kepesertaan/hak/entries.ts'
 import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
@@ -39,54 +40,77 @@ interface Asked {
   program?: string
   /** Only the arrears of these months. */
   arrearsOf?: readonly string[]
+  /** The claims also carry the reports of these months. */
+  reportsOf?: readonly string[]
+  /** By a period's first month, what `findMoversDue` says. Only the system can ask that. */
+  moversDue?: ReadonlyMap<string, ReadonlyMap<string, boolean>>
 }
 
 /** The balances of these holders' places: for the periods of these months, and for each period with an arrear. */
 export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
-  const { kode_kabkota, ids } = asked
-  const isTheirs = sql`kode_kabkota = ${kode_kabkota} and (keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`
-  const places = sql`array(select tempat_id from hak where ${isTheirs} union select tempat_id from susulan where ${isTheirs})`
+  const { kode_kabkota } = asked
+  const hasArrears = asked.arrearsOf?.length !== 0
   const ofProgram = asked.program === undefined ? sql`true` : sql`program = ${asked.program}`
   const ofMonths = asked.arrearsOf ? sql`s.periode = any (${asked.arrearsOf}::text[])` : sql`true`
-  const arrears = await findArrears(
-    act,
-    kode_kabkota,
-    sql`${ofProgram} and ${ofMonths} and (s.tempat_id = any (${places})
-      or s.susulan_id = any (array(select susulan_id from susulan_keluar where ${isTheirs})))`,
-  )
+  const places = heldSql(asked, 'tempat_id', hasArrears ? ['hak', 'susulan'] : ['hak'], ofProgram)
+  const isAsked = sql`${ofProgram} and ${ofMonths}
+    and (s.tempat_id = any (${places}) or s.susulan_id = any (${heldSql(asked, 'susulan_id', ['susulan_keluar'])}))`
+  const arrears = hasArrears ? await findArrears(act, kode_kabkota, isAsked) : []
   if (arrears.length + asked.months.length === 0) return []
   const { rows: entries } = await sql<Entry>`
-    select * from hak where kode_kabkota = ${kode_kabkota} and ${ofProgram} and tempat_id = any (${places})
+    select * from ${byIdsSql('hak', 'tempat_id', places, kode_kabkota)} h where ${ofProgram}
     order by periode, urutan`.execute(act.tx)
   const owed = Map.groupBy(arrears, placeOf)
   const histories = Map.groupBy(entries, placeOf)
   const lines: Line[][] = []
-  for (const [program, own] of Map.groupBy(await markTopUps(act, entries), (one) => one.program)) {
+  const priced = hasArrears ? await markTopUps(act, entries) : entries
+  for (const [program, own] of Map.groupBy(priced, (one) => one.program)) {
     const last = (await findLastRound(act, { kode_kabkota, program })) ?? ''
+    const monthsOf = (late: readonly StoredArrear[]): string[] =>
+      listOwedMonths(program, [...asked.months, ...late.map((one) => one.periode)], []).filter(
+        (month) => month <= last,
+      )
+    const usual = monthsOf([])
     for (const [place, history] of Map.groupBy(own, placeOf)) {
       const late = owed.get(place) ?? []
-      const months = listOwedMonths(program, [...asked.months, ...late.map((one) => one.periode)], [])
-      lines.push(
-        listLines(
-          act,
-          history,
-          late,
-          months.filter((month) => month <= last),
-        ),
-      )
+      lines.push(listLines(act, history, late, late.length > 0 ? monthsOf(late) : usual))
     }
   }
-  const claims = await settleClaims(act, [...arrears, ...lines.flat()], true)
+  const claims = await settleClaims(act, [...arrears, ...lines.flat()], {
+    entries,
+    months: asked.reportsOf ?? [],
+  })
   const periods = Map.groupBy(
     claims,
     (one) => `${placeOf(one)} ${listPeriod(one.program, one.periode)[0] ?? one.periode}`,
   )
   const arrivals = await findArrivals(act, kode_kabkota, entries)
-  return [...periods.values()].flatMap(([first, ...more]) =>
-    first
-      ? sumClaims([first, ...more], histories.get(placeOf(first)) ?? [], arrivals.get(placeOf(first)))
-      : [],
+  return [...periods.values()].flatMap(([first, ...more]) => {
+    if (!first) return []
+    const own: [Claim, ...Claim[]] = [first, ...more]
+    const history = histories.get(placeOf(first)) ?? []
+    const isDue = asked.moversDue
+      ?.get(listPeriod(first.program, first.periode)[0] ?? '')
+      ?.get(first.tempat_id)
+    return sumClaims(own, history, isDue ?? guessDue(own, history, arrivals.get(placeOf(first))))
+  })
+}
+
+/** An array of this column's values in the rows that name these families or payees. */
+function heldSql(
+  { ids, kode_kabkota }: Pick<Asked, 'ids' | 'kode_kabkota'>,
+  column: string,
+  tables: readonly string[],
+  which: RawBuilder<unknown> = sql`true`,
+): RawBuilder<unknown> {
+  const holders = uuidArray(ids)
+  const rows = tables.flatMap((table) =>
+    ['keluarga_id', 'individu_id'].map(
+      (holder) =>
+        sql`select ${sql.ref(column)} from ${byIdsSql(table, holder, holders, kode_kabkota)} t where ${which}`,
+    ),
   )
+  return sql`array(${sql.join(rows, sql` union `)})`
 }
 
 /** `terakhir`: the last month that the old regency's list gave the place. */
@@ -144,13 +168,14 @@ function listLines(
 function sumClaims(
   claims: [Claim, ...Claim[]],
   history: readonly Entry[],
-  arrivals: readonly Arrival[] = [],
+  isDueHere: boolean | null,
 ): Balance {
   const [{ program, periode }] = claims
   const lined = claims.flatMap((one) => (one.isLine ? one.periode : []))
-  const isDueHere = !isOldRegencys(claims, history, arrivals)
-  const due = claims.filter((one) => (one.isLine ? isDueHere : one.tambahan || !lined.includes(one.periode)))
-  const isKnown = due.every((one) => one.owed !== null) && !mayBeNewRegencys(claims, history)
+  const due = claims.filter((one) =>
+    one.isLine ? isDueHere !== false : one.tambahan || !lined.includes(one.periode),
+  )
+  const isKnown = due.every((one) => one.owed !== null) && isDueHere !== null
   // a part that is issued again is no new debt
   const owed = sumBy(due, (one) => (one.tambahan && one.sebab === 'gagal' ? 0 : (one.owed ?? 0)))
   const paid = sumBy(claims, (one) => one.paid + one.surplus + one.refunded)
@@ -171,6 +196,15 @@ function sumClaims(
     outstanding: isKnown ? Math.max(rest, 0) : null,
     cancelled,
   }
+}
+
+/** Are a period's own lines this regency's to pay, as far as its ledger tells? Null: it can't tell. */
+function guessDue(
+  claims: [Claim, ...Claim[]],
+  history: readonly Entry[],
+  arrivals: readonly Arrival[] = [],
+): boolean | null {
+  return mayBeNewRegencys(claims, history) ? null : !isOldRegencys(claims, history, arrivals)
 }
 
 /** A period belongs to the regency whose list had it first. A report here shows that this one's list has paid it after all. */

@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import { holderOf, newestEntriesSql } from '../../../core/kepesertaan/hak/entries.ts'
+import { type Cut, type Entry, holderOf, newestEntriesSql } from '../../../core/kepesertaan/hak/entries.ts'
 import type { Program } from '../../program/program.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { readPrograms } from '../../program/published-store.ts'
@@ -39,20 +39,25 @@ export interface Claim extends Priced, Settled {
   refunded: number
   /** Its holders' payments and failures of its month, with what no claim has taken. */
   shares: readonly Report[]
-  /** All that was reported about its holders, also for other months. */
-  reports: readonly StoredReport[]
+  /** By holder, all that was read to settle it and the claims beside it. */
+  reports: Reported['stored']
 }
 
 type Unsettled = Omit<Claim, keyof Settled | 'surplus' | 'refunded' | 'shares' | 'reports'>
 
-/**
- * Of one regency. Top-ups take their reports first, and the lists' own lines last. `isWhole`: these are all claims of their
- * places and months, so that a refund can be told from a failure.
- */
+/** Given by who asks for all claims of some places and months. Only then can a refund be told from a failure. */
+interface AllClaims {
+  /** Of those places, oldest first. */
+  entries: readonly Entry[]
+  /** Further months whose reports are to be read. */
+  months: readonly string[]
+}
+
+/** Of one regency. Top-ups take their reports first, and the lists' own lines last. */
 export async function settleClaims(
   act: Act,
   asked: readonly Omit<Priced, 'owed'>[],
-  isWhole = false,
+  all?: AllClaims,
 ): Promise<Claim[]> {
   const kode_kabkota = asked[0]?.kode_kabkota ?? ''
   const rules = new Map<string, Program[]>()
@@ -62,9 +67,7 @@ export async function settleClaims(
   for (const [program, own] of Map.groupBy(asked, (one) => one.program)) {
     const isPersonal = FOR_PEOPLE.includes(program)
     const cut = { kode_kabkota, program, periode: '9999-12' }
-    const ids = [...new Set(own.map((one) => one.tempat_id))]
-    const { rows } = await newestEntriesSql(cut, ids).execute(act.tx)
-    const places = new Map(rows.map((row) => [row.tempat_id, row]))
+    const places = await findNewest(act, cut, own, all?.entries ?? [])
     const states = await findPeriodStates(act, cut, own)
     const histories = await findHistories(act, cut, own.filter(isReissuedPart))
     const priced = own.map((one): Unsettled => {
@@ -81,11 +84,32 @@ export async function settleClaims(
       const whole = price ? shareOf(price, months, one.periode) : null
       return { ...one, isPersonal, place, months, owed, whole, isDue: state !== 'open' }
     })
-    const months = [...rules.keys()].flatMap((month) => [month, ...listPeriod(program, month)])
+    const months = [...rules.keys(), ...(all?.months ?? [])].flatMap((month) => [
+      month,
+      ...listPeriod(program, month),
+    ])
     const stored = await readReports(act, cut, [...new Set(priced.flatMap(holdersOf))], months)
-    claims.push(shareReports(priced, { stored, reports: spreadReports(program, priced, stored), isWhole }))
+    const reports = spreadReports(program, priced, stored)
+    claims.push(shareReports(priced, { stored, reports, isWhole: all !== undefined }))
   }
   return claims.flat()
+}
+
+/** The newest entry of each claim's place. */
+async function findNewest(
+  act: Act,
+  cut: Cut,
+  claims: readonly Pick<Entry, 'tempat_id'>[],
+  known: readonly Entry[],
+): Promise<Map<string, Entry>> {
+  const places = new Map(
+    known.filter(({ program }) => program === cut.program).map((one) => [one.tempat_id, one]),
+  )
+  const missing = new Set(claims.flatMap(({ tempat_id }) => (places.has(tempat_id) ? [] : tempat_id)))
+  if (missing.size === 0) return places
+  for (const row of (await newestEntriesSql(cut, [...missing]).execute(act.tx)).rows)
+    places.set(row.tempat_id, row)
+  return places
 }
 
 interface Reported {
@@ -117,9 +141,8 @@ function shareReports(claims: readonly Unsettled[], { stored, reports, isWhole }
     for (const one of own)
       if (berkas_id && one.jumlah === null && isSince(claim, one) && isAbout(claim, one))
         lastOut.set(one, berkas_id)
-    const all = holdersOf(claim).flatMap((id) => stored.get(id) ?? [])
     const refunded = refunds.get(claim) ?? 0
-    return { ...claim, ...settle(claim, own), surplus: 0, refunded, shares, reports: all }
+    return { ...claim, ...settle(claim, own), surplus: 0, refunded, shares, reports: stored }
   })
   for (const claim of settled.toReversed())
     for (const report of claim.shares.filter((one) => one.keadaan === 'dibayar' && isAbout(claim, one))) {
@@ -181,13 +204,15 @@ function spreadReports(
   claims: readonly Unsettled[],
   stored: ReadonlyMap<string, readonly StoredReport[]>,
 ): Report[] {
-  const held = Map.groupBy(
-    claims.flatMap((claim) => holdersOf(claim).map((id) => ({ id, claim }))),
-    ({ id }) => id,
-  )
+  let held: Map<string, { claim: Unsettled }[]> | undefined
   const monthsOf = (row: StoredReport): readonly string[] => {
     if (row.months !== null) return listMonthsFrom(row.periode, row.months)
     const period = listPeriod(program, row.periode)
+    if (period.length < 2) return [row.periode]
+    held ??= Map.groupBy(
+      claims.flatMap((claim) => holdersOf(claim).map((id) => ({ id, claim }))),
+      ({ id }) => id,
+    )
     const near = (held.get(row.pemilik_id) ?? [])
       .map(({ claim }) => claim)
       .filter((one) => period.includes(one.periode) && one.owed !== 0 && isAbout(one, row))

@@ -1,0 +1,45 @@
+import { randomUUID } from 'node:crypto'
+import { recordPembayaran } from '../../src/benefits/pembayaran/record-pembayaran.ts'
+import { runRecount } from '../../src/benefits/pembayaran/reconcile/recount.ts'
+import { sendOffice } from './cases.ts'
+import { createFamily, type Family } from './jawaban.ts'
+import type { Occasion, Prepare } from './occasion.ts'
+import { actor, DESA } from './regency.ts'
+
+/** A family without aid, and a bank's report that it was paid Sembako. */
+export async function payStranger({ regency, periode, hari }: Occasion): Promise<Family> {
+  await createFamily(regency, `Berhak ${periode}`, DESA, { program: 'BPNT' })
+  const family = await createFamily(regency, `Tanpa hak ${periode}`, DESA)
+  const table = `nik,program,periode,keadaan,tanggal,jumlah\n${family.nik},BPNT,${periode},dibayar,${hari},200000\n`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await sendOffice(regency, 'agus', recordPembayaran, { peristiwa_id: randomUUID(), berkas_pembayaran })
+  return family
+}
+
+/** That family says on its scorecard that the money was cut. */
+export async function sayCut(at: Occasion): Promise<void> {
+  const { keluarga_id } = await payStranger(at)
+  await at.regency.testDb.owner.query(
+    `insert into penilaian (penilaian_id, program, keluarga_id, perkara_id, urutan, sampai, utuh, kanal, kode_desa, kode_kabkota)
+     values ($1, 'BPNT', $1, $1, 1, true, false, 'web', $2, '3201')`,
+    [keluarga_id, DESA],
+  )
+  await runRecount(at.regency.setara, actor('sistem'), {})
+}
+
+/** What the acts about findings need (office-inputs.ts). */
+export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {
+  async resolveTemuan(at) {
+    await payStranger(at)
+    const answer = { jawaban_temuan: 'dibawa', keterangan_temuan: 'Bank sudah disurati.' }
+    return { program: 'BPNT', periode: at.periode, jenis_temuan: 'tanpa_hak', ...answer }
+  },
+  async closeTahap({ regency, periode }) {
+    await regency.testDb.owner.query(
+      `insert into putaran (program, urutan, periode, tercatat, sidik, tanda, kode_kabkota)
+       select 'PIP', count(*) + 1, $1, false, $2, $2, '3201' from putaran where program = 'PIP'`,
+      [periode, randomUUID()],
+    )
+    return { program: 'PIP', periode }
+  },
+}
