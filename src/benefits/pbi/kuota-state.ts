@@ -19,6 +19,6 @@ export async function warnKuota(act: Act, kode_kabkota: string): Promise<Section
     ['Daftarnya', 'Tetap bisa dibekukan, dengan semua yang siap.'],
     ['Tempatnya', 'Tidak ada yang dipesan. Kementerian bisa menolak yang melebihi kuota.'],
   ]
-  const next = { href: '/petugas/kuota', text: 'Sudah punya SK kuotanya? Catat di halaman Kuota' }
+  const next = { href: '/petugas/program/PBI', text: 'Sudah punya SK kuotanya? Catat di halaman programnya' }
   return [{ title: 'Kuota PBI-JKN belum diketahui', rows, next }]
 }

@@ -10,10 +10,11 @@ import { unpayableWork } from '../../records/individu/unpayable-work.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 
 /** For who takes the lists: how many rows the downloads of this month and the last have not paid, and why. */
-export async function lookWithheld(act: Act): Promise<Section[]> {
+export async function lookWithheld(act: Act, program?: string): Promise<Section[]> {
   const { rows } = await sql<Pick<Penahanan, 'program' | 'periode' | 'sebab' | 'hasil'> & { jumlah: number }>`
     select program, periode, sebab, hasil, count(*)::int as jumlah from penahanan
     where waktu >= ${startOfDate(`${previousPeriode(periodeOf(act.now))}-01`)}
+      ${program ? sql`and program = ${program}` : sql``}
     group by program, periode, sebab, hasil order by periode desc, program, sebab, hasil`.execute(act.tx)
   if (rows.length === 0) return []
   const { owners, href } = unpayableWork

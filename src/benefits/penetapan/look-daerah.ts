@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.ts'
+import { say } from '../../platform/lib/language.ts'
+import type { Cell, FindChoices, Link, Look, Section } from '../../core/perkara/look.ts'
 import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import type { OfficeSection } from '../../core/petugas/home.ts'
@@ -9,11 +10,13 @@ import { findAnnexParts } from '../pengesahan/print-lampiran.ts'
 import { countNamed } from '../pengesahan/read-listed.ts'
 import { findProgramsOf, isOfVillage, programsIn } from '../program/daerah.ts'
 import { nameOfProgram, programsOf } from '../program/load-programs.ts'
-import { PROGRAM_PAGE } from '../program/look-program.ts'
+import { programAddress } from '../program/look-program.ts'
+import { keepOffered } from '../program/offered.ts'
 import {
   countWaiting,
   type Daerah,
   DAERAH_PAGE,
+  findDaerahMonth,
   findNewest,
   listDaerah,
   listUndecided,
@@ -34,13 +37,48 @@ export const DAERAH_SECTION: OfficeSection = {
 /** The regency's own programmes, the lists that wait for the regent with what they would change, and the decided ones. */
 export async function lookDaerah(act: Act): Promise<Look> {
   const sections: Section[] = []
-  for (const kode_kabkota of regenciesOf(act)) {
-    const undecided = await listUndecided(act, kode_kabkota)
-    sections.push(await lookPrograms(act, kode_kabkota))
-    for (const list of undecided) sections.push(...lookProposed(act, list, await linkLampiran(act, list)))
-    sections.push(...(await lookDecided(act, kode_kabkota)))
-  }
+  for (const kode_kabkota of regenciesOf(act)) sections.push(...(await lookRegency(act, kode_kabkota)))
   return { sections }
+}
+
+/** The same for one programme, if it is the regency's own and this officer has a part in its lists. */
+export async function lookOwnProgram(act: Act, program: string): Promise<Section[]> {
+  const kode_kabkota = findOwner(act, program)
+  return kode_kabkota ? lookRegency(act, kode_kabkota, program) : []
+}
+
+/** This officer's next step towards this month's list of such a programme. */
+export async function linkOwnMonth(act: Act, program: string): Promise<Link[]> {
+  const kode_kabkota = findOwner(act, program)
+  if (!kode_kabkota) return []
+  const periode = periodeOf(act.now)
+  const { peran } = act.actor
+  const { keadaan } =
+    (await findDaerahMonth(act, kode_kabkota, periode)).find((one) => one.program === program) ?? {}
+  if (keadaan === 'belum_diusulkan' && peran === 'kepala_opd') {
+    const text = say('buku.usulkan', { bulan: formatPeriode(periode) })
+    return [{ href: `${DAERAH_PAGE}/proposeDaerah?kode_program=${program}`, text }]
+  }
+  if (keadaan === 'menunggu_kepala' || peran !== 'verifikator' || !act.luar.includes('bupati')) return []
+  return (await listUndecided(act, kode_kabkota))
+    .filter((list) => list.program === program)
+    .map((list) => ({
+      href: `${DAERAH_PAGE}/recordDaerah?usul_daerah_id=${list.usul_daerah_id}`,
+      text: say('buku.catat_sk', { bulan: formatPeriode(list.periode) }),
+    }))
+}
+
+function findOwner(act: Act, program: string): string | undefined {
+  if (!DAERAH_SECTION.peran.includes(act.actor.peran)) return undefined
+  return regenciesOf(act).find((kode) => programsIn(kode).some((one) => one.program === program))
+}
+
+async function lookRegency(act: Act, kode_kabkota: string, only?: string): Promise<Section[]> {
+  const sections = [await lookPrograms(act, kode_kabkota, only)]
+  for (const list of await listUndecided(act, kode_kabkota))
+    if (list.program === (only ?? list.program))
+      sections.push(...lookProposed(act, list, await linkLampiran(act, list)))
+  return [...sections, ...(await lookDecided(act, kode_kabkota, only))]
 }
 
 function regenciesOf({ actor }: Act): string[] {
@@ -51,7 +89,7 @@ function titleOf({ program, periode }: Daerah): string {
   return `${nameOfProgram(program)}, ${formatPeriode(periode)}`
 }
 
-async function lookPrograms(act: Act, kode_kabkota: string): Promise<Section> {
+async function lookPrograms(act: Act, kode_kabkota: string, only?: string): Promise<Section> {
   const title = 'Program daerah ini'
   const periode = periodeOf(act.now)
   const own = await findProgramsOf(act, kode_kabkota)
@@ -61,11 +99,12 @@ async function lookPrograms(act: Act, kode_kabkota: string): Promise<Section> {
   const files = programsIn(kode_kabkota)
     .toSorted((a, b) => Number(isOfVillage(a)) - Number(isOfVillage(b)))
     .map(({ program }) => program)
-  const codes = [...new Set([...files, ...lists.map(({ program }) => program)])]
+  const all = [...new Set([...files, ...lists.map(({ program }) => program)])]
+  const codes = only ? [only] : await keepOffered(act, all, (program) => program)
   if (codes.length === 0)
     return {
       title,
-      rows: [['Belum ada', 'Satu program adalah satu berkas. Minta pengelola server memasangnya.']],
+      rows: [['Belum ada', 'Daerah ini tidak punya program yang ditulis dalam berkas.']],
     }
   const stateOf = (program: string): Cell => {
     if (!files.includes(program))
@@ -84,7 +123,7 @@ async function lookPrograms(act: Act, kode_kabkota: string): Promise<Section> {
     title,
     columns: ['Program', 'Yang menetapkan', 'Usulan yang menunggu', formatPeriode(periode)],
     rows: codes.map((program) => [
-      { text: nameOfProgram(program), href: `${PROGRAM_PAGE}/${program}` },
+      { text: nameOfProgram(program), href: programAddress(program) },
       own.includes(program) ? 'Bupati atau wali kota' : 'Menteri, sampai daerah menetapkannya pertama kali',
       formatAngka('id', waiting.get(program) ?? 0),
       stateOf(program),
@@ -166,8 +205,10 @@ interface Written {
   isRepeated: boolean
 }
 
-async function lookDecided(act: Act, kode_kabkota: string): Promise<Section[]> {
-  const lists = (await listDaerah(act, kode_kabkota)).filter(({ penetapan_id }) => penetapan_id !== null)
+async function lookDecided(act: Act, kode_kabkota: string, only?: string): Promise<Section[]> {
+  const lists = (await listDaerah(act, kode_kabkota)).filter(
+    ({ penetapan_id, program }) => penetapan_id !== null && program === (only ?? program),
+  )
   if (lists.length === 0) return []
   const { rows: written } = await sql<Written>`
     select distinct on (d.program, d.periode) d.program, d.periode, p.penerima, u.akar = d.akar as sama,

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { bahasaShown, noteEnglish, say } from '../../platform/lib/language.ts'
 import { findText } from '../../platform/lib/words/words.ts'
@@ -152,19 +152,9 @@ function progress(written: number, waiting: number): Cell {
 }
 
 /** The newest quotas first. */
-export async function lookKuota({ tx }: Act): Promise<Look> {
-  const { rows } = await sql<{
-    program: string
-    tempat: string
-    periode: string
-    jumlah: number
-    dasar: string
-  }>`
-    select k.program, w.nama as tempat, k.periode, k.jumlah, k.dasar
-    from kuota k join wilayah w on w.kode = k.kode_kabkota
-    order by k.periode desc, k.kode_kabkota, k.waktu desc limit ${MOST}`.execute(tx)
+export async function lookKuota(act: Act): Promise<Look> {
   const { rows: places } = await sql<{ program: string; jumlah: number }>`
-    select program, count(distinct kode_kabkota)::int as jumlah from kuota group by program`.execute(tx)
+    select program, count(distinct kode_kabkota)::int as jumlah from kuota group by program`.execute(act.tx)
   return {
     sections: [
       {
@@ -181,14 +171,28 @@ export async function lookKuota({ tx }: Act): Promise<Look> {
           return [nameOfProgram(program), jumlah === 0 ? missing : formatAngka('id', jumlah)]
         }),
       },
-      {
-        title: 'Kuota terbaru',
-        columns: ['Program', 'Kabupaten atau kota', 'Mulai', 'Jumlah', 'Dasar'],
-        rows: rows.map(({ program, tempat, periode, jumlah, dasar }) => [
-          ...[nameOfProgram(program), tempat, formatPeriode(periode), formatAngka('id', jumlah), dasar],
-        ]),
-      },
+      await lookNewestKuota(act, sql`true`),
     ],
+  }
+}
+
+export async function lookNewestKuota({ tx }: Act, which: RawBuilder<unknown>): Promise<Section> {
+  const { rows } = await sql<{
+    program: string
+    tempat: string
+    periode: string
+    jumlah: number
+    dasar: string
+  }>`
+    select k.program, w.nama as tempat, k.periode, k.jumlah, k.dasar
+    from kuota k join wilayah w on w.kode = k.kode_kabkota where ${which}
+    order by k.periode desc, k.kode_kabkota, k.waktu desc limit ${MOST}`.execute(tx)
+  return {
+    title: 'Kuota terbaru',
+    columns: ['Program', 'Kabupaten atau kota', 'Mulai', 'Jumlah', 'Dasar'],
+    rows: rows.map(({ program, tempat, periode, jumlah, dasar }) => [
+      ...[nameOfProgram(program), tempat, formatPeriode(periode), formatAngka('id', jumlah), dasar],
+    ]),
   }
 }
 

@@ -2,7 +2,7 @@ import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { openRancangan } from './open-rancangan.ts'
 import { publishDaerah, recordAngkaDaerah } from './publish-daerah.ts'
 import { chooseKodeProgram, publishProgram } from './publish-program.ts'
-import { PROGRAM_PAGE } from './look-program.ts'
+import { PROGRAM_PAGE, SUM_READERS } from './look-program.ts'
 
 export const feature: Feature = {
   acts: [publishDaerah, recordAngkaDaerah, openRancangan, publishProgram],
@@ -12,16 +12,7 @@ export const feature: Feature = {
       path: PROGRAM_PAGE,
       nama: 'menu.program',
       keterangan: 'menu.program.petunjuk',
-      peran: [
-        'pusdatin',
-        'menteri',
-        'provinsi',
-        'pemilik_program',
-        'admin_kabkota',
-        'kepala_opd',
-        'verifikator',
-        'operator_desa',
-      ],
+      peran: SUM_READERS,
     },
   ],
 }

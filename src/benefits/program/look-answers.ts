@@ -12,7 +12,8 @@ import { type Answer, answerOf } from './answer.ts'
 import { WAITING } from './facts.ts'
 import type { Reason, Row } from './judge.ts'
 import { findFamily, findKnown, type KnownFamily } from './known.ts'
-import { PROGRAM_PAGE, rupiah } from './look-program.ts'
+import { rulesAddress, rupiah } from './look-program.ts'
+import { keepOffered } from './offered.ts'
 import type { Program } from './program.ts'
 import { readPrograms } from './published-store.ts'
 import { sayReason } from './say-rule.ts'
@@ -84,7 +85,8 @@ async function findProposed({ tx }: Act, person: Person, people: readonly string
 export async function lookAnswers(act: Act, person: Person): Promise<Section[]> {
   const answers = NEIGHBOURS.includes(act.actor.peran) ? null : await askPrograms(act, person)
   if (!answers) return []
-  const rows = [...answers.list.values()].map(({ line }) => line)
+  const offered = await keepOffered(act, [...answers.list], ([program]) => program)
+  const rows = offered.map(([, { line }]) => line)
   return [{ title: 'Program mana yang cocok, dan mengapa', columns: ANSWER_COLUMNS, rows, isFolded: true }]
 }
 
@@ -102,7 +104,7 @@ function tellAnswer(
   known: KnownFamily,
   { individu_id, hasNik }: Person,
 ): Cell[] {
-  const name = { text: program.nama, href: `${PROGRAM_PAGE}/${program.program}` }
+  const name = { text: program.nama, href: rulesAddress(program.program) }
   const isOpen = ![...known.people].some(([id, row]) => id !== individu_id && row['dilindungi'] === true)
   const because = answer.because.filter(
     ({ ref, row }) =>

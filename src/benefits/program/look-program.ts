@@ -8,8 +8,37 @@ import type { ProgramFile } from './program-file.ts'
 import type { Published } from './published-store.ts'
 import { sayOrder, sayRule } from './say-rule.ts'
 
-/** The page of one programme. */
+/** The list of programmes. Each has its page below it. */
 export const PROGRAM_PAGE = '/petugas/program'
+
+/** Who reads what programmes owe and have paid. Every officer reads their rules. */
+export const SUM_READERS: readonly string[] = [
+  'pusdatin',
+  'menteri',
+  'provinsi',
+  'pemilik_program',
+  'admin_kabkota',
+  'kepala_opd',
+  'verifikator',
+  'penandatangan',
+  'auditor',
+  'pengawas',
+  'camat',
+  'operator_desa',
+]
+
+/** The page of one programme. A month chooses its period and year. */
+export function programAddress(
+  program: string,
+  query: Partial<Record<'periode' | 'tahun' | 'kode_kabkota', string | undefined>> = {},
+): string {
+  const said = Object.entries(query).flatMap(([name, value]) => (value ? [[name, value]] : []))
+  return `${PROGRAM_PAGE}/${program}${said.length > 0 ? `?${new URLSearchParams(said)}` : ''}`
+}
+
+export function rulesAddress(program: string): string {
+  return `${PROGRAM_PAGE}/${program}/aturan`
+}
 
 const UNITS = { individu: 'orang', keluarga: 'keluarga', pelajar: 'siswa' } as const satisfies Record<
   ProgramFile['unit'],
@@ -39,12 +68,12 @@ const PLACES = {
 } as const
 
 /** Every programme in a few words. `periode`: the month of today. */
-export function lookPrograms(programs: readonly Program[], periode: string): Section {
+export function lookPrograms(programs: readonly Program[], periode: string, title: string): Section {
   return {
-    title: 'Semua program',
+    title,
     columns: ['Program', 'Untuk', 'Yang diterima', 'Berlaku'],
     rows: programs.map((one) => [
-      { text: one.nama, href: `${PROGRAM_PAGE}/${one.program}` },
+      { text: one.nama, href: programAddress(one.program) },
       UNITS[one.unit],
       tellAid(one),
       tellTime(one, periode),

@@ -30,6 +30,8 @@ import { todayOf } from '../../core/periode/local-day.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 import { findRequests, listApprovals } from '../../core/perkara/approval/requests.ts'
 import { WAITING_PAGE } from '../../core/perkara/approval/approval-work.ts'
+import { OF_PROGRAM } from './frame/moved.ts'
+import { findLanding } from './program/find-landing.ts'
 import { formatMinute } from './frame/clock.ts'
 
 /**
@@ -100,7 +102,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const asked = { ...declared, fields }
       const sections = await lookBefore(act, declared)
       const peristiwa_id = uuid7(act.now)
-      if (about) return showAbout({ about, again, form, act: asked, peristiwa_id })
+      if (about) return showAbout({ about, again, form, act: asked, isProposed, peristiwa_id })
       return showAct({ again, form, sections, act: asked, isProposed, peristiwa_id })
     },
     async take(act, body, { query }) {
@@ -112,13 +114,15 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
         return { verdicts, next: async () => `/petugas/bukaan/orang/${idOf(body)}` }
       if (declared.tindakan === 'recordMusyawarah')
         return { verdicts, next: (own) => findAfterMeeting(own, idOf(body)) }
+      // a record is not saved before the head has confirmed it
+      const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
+      if (isWaiting) return { verdicts, next: async () => WAITING_PAGE }
+      if (OF_PROGRAM.includes(declared.noun))
+        return { verdicts, next: async (own) => (await findLanding(own, { ...query, ...body })) ?? next }
       const thing = pageOfThing(declared.noun, { ...body, ...made })
       // back to the page that the form was opened from
       const isOfPerson = declared.noun === 'individu' || ('individu_id' in query && !begun)
       const person = isOfPerson ? pageOfThing('individu', body) : undefined
-      // a record is not saved before the head has confirmed it
-      const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
-      if (isWaiting) return { verdicts, next: async () => WAITING_PAGE }
       return { verdicts, next: async () => (person ? person + SAVED : (thing ?? next)) }
     },
   }

@@ -96,6 +96,12 @@ export interface About {
   /** To the same form with other initial values. */
   presets: readonly Link[]
   values: Readonly<Record<string, string>>
+  /** To the thing's own page, if that is not its noun's. */
+  back?: Link
+  /** The fields that name the thing, if not its id. `sections` say them in words, so the form asks none and the second officer reads those. */
+  chosen?: Readonly<Record<string, string>>
+  /** The only options that apply to it, by field. */
+  choices?: Readonly<Record<string, readonly Choice[]>>
 }
 
 export interface Link {

@@ -3,16 +3,16 @@ import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { Periode, Uuid } from '../../../core/perkara/fields.ts'
-import { findUsul, ownKabkota } from '../../../core/perkara/usul-store.ts'
+import { findUsul } from '../../../core/perkara/usul-store.ts'
 import { listMonthsFrom } from '../../penetapan/owed-months.ts'
+import { aboutFinding, aboutPeriod } from './about-findings.ts'
 import { openBook } from './book.ts'
 import { COMPLAINTS, FINDING_KINDS, type Finding, type FindingKind, isAmong, SHORTFALLS } from './line.ts'
 import { recount, refreshTotals } from './recount.ts'
-import { findScheme, periodOf, type Scheme } from './scheme.ts'
+import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
 
 export const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
@@ -34,6 +34,7 @@ interface Asked {
  */
 export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
   isFromRow: true,
+  about: aboutFinding,
   correction: 'again',
   kedua: 'verifikator',
   oleh: ['kepala_opd'],
@@ -100,6 +101,7 @@ async function getSpan(
  */
 export const closeTahap = defineOfficeAct('pembayaran', 'closeTahap', {
   isFromRow: true,
+  about: aboutPeriod,
   correction: { final: 'tahap_ditutup' },
   oleh: ['kepala_opd', 'verifikator', 'operator_desa'],
   fields: { program: KodeProgram, periode: Periode },
@@ -125,13 +127,11 @@ export const closeTahap = defineOfficeAct('pembayaran', 'closeTahap', {
   },
 })
 
-/** A programme for which this officer answers: the village's offices only for a village's own. Problem masukan.tidak_sah. */
+/** `findOwnScheme` for an act. Problem masukan.tidak_sah. */
 export async function getOwnScheme(act: Act, program: string): Promise<Scheme> {
-  const scheme = await findScheme(act, regencyOfCode(program) ?? ownKabkota(act), program)
-  const region = scheme?.anggaran?.kode_desa ?? scheme?.kode_kabkota
-  if (!scheme || !region || !act.actor.tugas.some((kode) => region.startsWith(kode)))
-    throw refuse('program', 'galat.program_lain')
-  requireTugas(act, region)
+  const scheme = await findOwnScheme(act, program)
+  if (!scheme) throw refuse('program', 'galat.program_lain')
+  requireTugas(act, scheme.anggaran?.kode_desa ?? scheme.kode_kabkota)
   return scheme
 }
 

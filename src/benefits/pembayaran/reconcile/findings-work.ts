@@ -5,9 +5,19 @@ import { PROGRAM_PAGE } from '../../program/look-program.ts'
 import type { FindingKind, Owner } from './line.ts'
 import { readTotals } from './totals.ts'
 
-/** The page that lists a period's findings of one kind. */
-export function findingsAddress(program: string, periode: string, jenis: FindingKind): string {
-  return `${PROGRAM_PAGE}/${program}/temuan?${new URLSearchParams({ periode, jenis })}`
+/** The page that lists a period's open findings of one kind. An officer of one regency needs no `kode_kabkota`. */
+export function findingsAddress(
+  program: string,
+  periode: string,
+  jenis: FindingKind,
+  kode_kabkota = '',
+): string {
+  return `${answeredAddress(program, periode, kode_kabkota)}&jenis=${jenis}`
+}
+
+/** The page that lists a period's answered findings. */
+export function answeredAddress(program: string, periode: string, kode_kabkota = ''): string {
+  return `${PROGRAM_PAGE}/${program}/temuan?${new URLSearchParams({ periode, ...(kode_kabkota && { kode_kabkota }) })}`
 }
 
 export const FINDINGS_WORK: readonly Work[] = [
@@ -34,10 +44,15 @@ export const FINDINGS_WORK: readonly Work[] = [
 async function findWaiting(act: Act, owner: Owner): Promise<WorkItem[]> {
   const isOwn = sql`kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and tenggat is not null
     and isi -> 'open' @> ${JSON.stringify([{ owner }])}::jsonb`
-  return (await readTotals(act, isOwn)).flatMap(({ program, periode, open }) =>
+  const hasSeveral = act.actor.kabkota.includes(',')
+  return (await readTotals(act, isOwn)).flatMap(({ program, periode, open, kode_kabkota }) =>
     open.flatMap(({ jenis, count: jumlah, due, ...one }) =>
       one.owner === owner && due !== null
-        ? { due: new Date(due), jumlah, href: findingsAddress(program, periode, jenis) }
+        ? {
+            due: new Date(due),
+            jumlah,
+            href: findingsAddress(program, periode, jenis, hasSeveral ? kode_kabkota : ''),
+          }
         : [],
     ),
   )

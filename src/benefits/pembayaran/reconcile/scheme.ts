@@ -1,5 +1,12 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { type Anggaran, findAnggaran, listAnggaran, listRounds } from '../../../core/kepesertaan/anggaran.ts'
+import {
+  type Anggaran,
+  findAnggaran,
+  listAnggaran,
+  listRounds,
+  regencyOfCode,
+} from '../../../core/kepesertaan/anggaran.ts'
+import { ownKabkota } from '../../../core/perkara/usul-store.ts'
 import { listPeriod } from '../../penetapan/owed-months.ts'
 import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
 
@@ -19,6 +26,13 @@ export async function findScheme(act: Act, kode_kabkota: string, program: string
   if (inFile) return inFile
   const anggaran = await findAnggaran(act, program)
   return anggaran?.kode_kabkota === kode_kabkota ? schemeOf(anggaran) : null
+}
+
+/** A programme for which this officer answers: the village's offices only for a village's own. */
+export async function findOwnScheme(act: Act, program: string): Promise<Scheme | null> {
+  const scheme = await findScheme(act, regencyOfCode(program) ?? ownKabkota(act), program)
+  const region = scheme?.anggaran?.kode_desa ?? scheme?.kode_kabkota
+  return region && act.actor.tugas.some((kode) => region.startsWith(kode)) ? scheme : null
 }
 
 /** All programmes in files, and the regency's and its villages' own that the session sees. */

@@ -1,75 +1,113 @@
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
-import type { Section, Cell } from '../../../core/perkara/look.ts'
+import type { Section, Cell, Link } from '../../../core/perkara/look.ts'
 import { type Work, defineWork } from '../../../core/work/work.ts'
 import { nameOfProgram } from '../../program/load-programs.ts'
+import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
+import type { ListAsk } from '../recipients.ts'
 import { findUntakenArrears } from './untaken-arrears.ts'
 import { findOldDebts } from './decide-susulan.ts'
 import { findFailures } from './find-failures.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 
-const href = '/petugas/penerima'
+const FORMS = '/petugas/penerima'
 
 export const ARREARS_WORK: readonly Work[] = [
   defineWork('susulan', {
     owners: ['kepala_opd'],
     whenLate: [],
-    href,
-    waiting: async (act) => (await findUntakenArrears(act)).map(({ due }) => ({ due })),
+    href: PROGRAM_PAGE,
+    waiting: async (act) =>
+      (await findUntakenArrears(act)).map(({ due, ask }) => ({ due, href: programAddress(ask.program) })),
   }),
   defineWork('susulan_lama', {
     owners: ['kepala_opd'],
     whenLate: [],
-    href,
+    href: PROGRAM_PAGE,
     undated: 'The bank may still pay a failed one, and an earlier release stored no day for its debts.',
-    waiting: async (act) => (await findUndecided(act)).map(() => ({ due: null })),
+    waiting: async (act) =>
+      (await findUndecided(act)).map(({ program }) => ({ due: null, href: programAddress(program) })),
   }),
 ]
 
-/** What the head has to do about arrears: lists to take, and debts to decide. */
-export async function lookSusulan(act: Act): Promise<Section[]> {
-  const lists = await findUntakenArrears(act)
-  const untaken = lists.map(({ ask }): Cell[] => [
+/** The form that takes this list. */
+export function takeAddress({ program, periode, wilayah, isi_daftar }: ListAsk): string {
+  return `${FORMS}/takePenerima?${new URLSearchParams({ program, periode, wilayah, isi_daftar })}`
+}
+
+/** The form in which the head decides a failure or an old debt. */
+export function decideAddress({
+  individu_id,
+  program,
+  dari,
+}: Pick<Undecided, 'individu_id' | 'program' | 'dari'>): string {
+  return `${FORMS}/decideSusulan?${new URLSearchParams({ individu_id, program, periode: dari })}`
+}
+
+/** The lists of arrears that the head has to take. */
+export async function lookUntakenArrears(act: Act): Promise<Section[]> {
+  const rows = (await findUntakenArrears(act)).map(({ ask }): Cell[] => [
     `${nameOfProgram(ask.program)}, ${formatPeriode(ask.periode)}`,
-    {
-      text: say(ask.isi_daftar === 'susulan' ? 'susulan.ambil.bank' : 'susulan.ambil.kepala'),
-      href: `${href}/takePenerima?${new URLSearchParams({ ...ask })}`,
-    },
+    linkList(ask),
   ])
-  const debts = (await findUndecided(act)).map(({ individu_id, program, dari, sampai, why }): Cell[] => [
-    nameOfProgram(program),
-    say('lihat_kelayakan.rentang', { dari: formatPeriode(dari), until: formatPeriode(sampai) }),
-    why,
-    { text: say('susulan.lama.orang'), href: `/petugas/individu/${individu_id}` },
-    {
-      text: say('decideSusulan'),
-      href: `${href}/decideSusulan?${new URLSearchParams({ individu_id, program, periode: dari })}`,
-    },
-  ])
-  const next = say('label.selanjutnya')
-  const sections: Section[] = [
-    { title: say('susulan.belum_diambil'), columns: [say('belum_diambil.daftar'), next], rows: untaken },
-    {
-      title: say('susulan.belum_diputus'),
-      columns: [say('label.program'), say('periode'), say('label.keadaan'), say('label.untuk'), next],
-      rows: debts,
-    },
+  const columns = [say('belum_diambil.daftar'), say('label.selanjutnya')]
+  return rows.length > 0 ? [{ title: say('susulan.belum_diambil'), columns, rows }] : []
+}
+
+/** The same for one programme, and the first of its debts to decide. */
+export async function linkArrears(act: Act, program: string): Promise<Link[]> {
+  const lists = (await findUntakenArrears(act)).filter(({ ask }) => ask.program === program)
+  const debts = await findUndecided(act, program)
+  const text = say('buku.putuskan', { jumlah: debts.length })
+  return [
+    ...lists.map(({ ask }) => linkList(ask)),
+    ...debts.slice(0, 1).map((one) => ({ href: decideAddress(one), text })),
   ]
-  return sections.filter(({ rows }) => rows.length > 0)
+}
+
+function linkList(ask: ListAsk): Link {
+  return {
+    text: say(ask.isi_daftar === 'susulan' ? 'susulan.ambil.bank' : 'susulan.ambil.kepala'),
+    href: takeAddress(ask),
+  }
+}
+
+/** The debts that the head has to decide, of one programme or of all. */
+export async function lookUndecided(act: Act, program?: string): Promise<Section[]> {
+  const rows = (await findUndecided(act, program)).map((one): Cell[] => [
+    nameOfProgram(one.program),
+    say('lihat_kelayakan.rentang', { dari: formatPeriode(one.dari), until: formatPeriode(one.sampai) }),
+    one.why,
+    { text: say('susulan.lama.orang'), href: `/petugas/individu/${one.individu_id}` },
+    { text: say('decideSusulan'), href: decideAddress(one) },
+  ])
+  const columns = [
+    say('label.program'),
+    say('periode'),
+    say('label.keadaan'),
+    say('label.untuk'),
+    say('label.selanjutnya'),
+  ]
+  return rows.length > 0 ? [{ title: say('susulan.belum_diputus'), columns, rows }] : []
 }
 
 type Undecided = Record<'individu_id' | 'program' | 'dari' | 'sampai' | 'why', string>
 
 /** One for each decision, however many months it is about. */
-async function findUndecided(act: Act): Promise<Undecided[]> {
-  const months = (await findFailures(act)).toSorted((a, b) => b.periode.localeCompare(a.periode))
+async function findUndecided(act: Act, program?: string): Promise<Undecided[]> {
+  const isMeant = (table: string): RawBuilder<unknown> =>
+    program ? sql`${sql.ref(`${table}.program`)} = ${program}` : sql`true`
+  const months = (await findFailures(act, isMeant('p'))).toSorted((a, b) =>
+    b.periode.localeCompare(a.periode),
+  )
   const decisions = Map.groupBy(months, (one) => `${one.individu_id} ${one.program} ${one.dari}`)
   const failed = [...decisions.values()].flatMap((own) => {
     const jumlah = sumBy(own, (one) => one.jumlah ?? NaN)
     const why = jumlah > 0 ? say('susulan.gagal_sebesar', { jumlah }) : say('susulan.keadaan.gagal')
     return own.slice(0, 1).map((last) => ({ ...last, sampai: last.periode, why }))
   })
-  const debts = (await findOldDebts(act)).map((debt) => ({ ...debt, why: say('susulan.lama') }))
+  const debts = (await findOldDebts(act, isMeant('u'))).map((debt) => ({ ...debt, why: say('susulan.lama') }))
   return [...debts, ...failed.toReversed()]
 }

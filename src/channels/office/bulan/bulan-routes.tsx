@@ -25,7 +25,7 @@ const Query = Type.Object({
 })
 
 /** Pages under other entries of the menu, in the order in which the month needs them. */
-const PAGES: readonly string[] = ['kunjungan', 'daerah', 'pemadanan', 'kabar', 'pembayaran', 'kemajuan']
+const PAGES: readonly string[] = ['kunjungan', 'pemadanan', 'kabar', 'program', 'kemajuan']
 
 /** GET /petugas/bulan: the steps of a month, with one of them open. */
 export function addMonthPage(scope: FastifyInstance, deps: OfficeDeps): void {

@@ -2,6 +2,7 @@ import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { About } from '../../../core/perkara/look.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Shown } from '../frame/add-page.tsx'
+import { Marked } from '../frame/in-language.tsx'
 import { Sections } from '../frame/sections.tsx'
 import { ActForm, type ActFormProps } from './act-form.tsx'
 import { Again, type Sent } from './again.tsx'
@@ -10,17 +11,22 @@ interface AboutProps extends Pick<ActFormProps, 'form' | 'peristiwa_id'> {
   about: About
   act: AnyAct
   again: Sent | undefined
+  isProposed: boolean
 }
 
 /** The page of an act on one thing: the thing, the form below it, and its facts and other acts beside them. */
-export function showAbout({ about, act, again, form, peristiwa_id }: AboutProps): Shown {
+export function showAbout({ about, act, again, form, isProposed, peristiwa_id }: AboutProps): Shown {
   const id = `${act.noun}_id`
-  const { [id]: _chosen, ...fields } = act.fields
+  const { chosen = { [id]: String(form.body[id]) } } = about
+  const { back = { href: `/petugas/${act.noun}`, text: say(`noun.${act.noun}`) } } = about
+  const fields = Object.fromEntries(Object.entries(act.fields).filter(([name]) => !(name in chosen)))
   const body = (
     <>
-      <a href={`/petugas/${act.noun}`}>{`‹ ${say(`noun.${act.noun}`)}`}</a>
+      <a href={back.href}>
+        ‹ <Marked text={back.text} />
+      </a>
       <div class="row">
-        <h1>{about.title}</h1>
+        <h1>{about.back ? <Marked text={about.title} /> : about.title}</h1>
       </div>
       {again && again.verdicts.length > 0 && <Again sent={again} errors={form.errors} />}
       <div class="two about">
@@ -50,8 +56,9 @@ export function showAbout({ about, act, again, form, peristiwa_id }: AboutProps)
           <ActForm
             cases={[]}
             once={{ ...act, fields }}
-            hidden={{ [id]: String(form.body[id]) }}
-            form={form}
+            hidden={chosen}
+            isProposed={isProposed}
+            form={{ ...form, choices: { ...form.choices, ...about.choices } }}
             peristiwa_id={peristiwa_id}
           />
         </div>

@@ -1,12 +1,14 @@
-import type { TProperties } from 'typebox'
+import { type TProperties, type TSchema, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { addPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { keepOffered } from '../../../benefits/program/offered.ts'
 import type { FormState } from './fields.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
+import { sayValue } from '../frame/words.ts'
 
 /** The options for these fields from lists that don't depend on a case. Without options the field is typed. */
 export async function readChoices(
@@ -20,9 +22,21 @@ export async function readChoices(
     const list =
       (await choices[name]?.(act, textOf(typed[name]), typed)) ??
       COMMON[name]?.(act, wilayah, textOf(typed[name]))
-    if (list) found[name] = list
+    const all = list ?? listOptions(name, fields.find((one) => name in one)?.[name])
+    // what was sent stays readable
+    const offered = await keepOffered(act, all, ({ value }) =>
+      [typed[name]].flat().includes(value) ? '' : value,
+    )
+    if (list || offered.length < all.length) found[name] = offered
   }
   return found
+}
+
+/** The programmes that a field's own schema allows. */
+function listOptions(name: string, schema: TSchema | undefined): Choice[] {
+  const one = Type.IsArray(schema) ? schema.items : schema
+  if (!name.includes('program') || !Type.IsEnum(one)) return []
+  return one.enum.map(String).map((value) => ({ value, text: sayValue(name, value) }))
 }
 
 /** Acts that carry a list onward. The same fields end something in other acts, where nothing is chosen beforehand. */

@@ -1,8 +1,10 @@
-import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
+import { PROGRAM_PAGE, programAddress } from '../../../benefits/program/look-program.ts'
+import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import type { OfficeAct } from '../../../core/perkara/act.ts'
 import type { ApprovalRequest } from '../../../core/perkara/approval/approval.ts'
+import { supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 import {
   findRequests,
@@ -22,8 +24,13 @@ import { formatProposer, offerAnswers, tellBody } from './card-words.ts'
 import { readChoices } from './choices.ts'
 import { formatActCorrections } from './correction-words.ts'
 
-/** The cards of these acts: the requests that wait for a second officer, and one's own that were ended. */
-export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly OfficeAct[]): Promise<Card[]> {
+/** The cards of these acts: the requests that wait for a second officer, and one's own that were ended. `isMeant` gets each one's input. */
+export async function readUsul(
+  act: Act,
+  deps: OfficeDeps,
+  acts: readonly OfficeAct[],
+  isMeant?: (isi: object) => Promise<boolean>,
+): Promise<Card[]> {
   const approvals = listApprovals(acts, act.luar)
   if (approvals.length === 0) return []
   const refused = (await findRefusedUsul(act)).flatMap((usul) =>
@@ -40,21 +47,17 @@ export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly Office
   const cards: Card[] = []
   for (const one of requests) {
     const { declared, usul_id, isi, petugas_id, waktu } = one
+    if (isMeant && !(await isMeant(isi))) continue
     const isMine = mayConfirm(act, one)
     if (!isMine && (await isClosedTo(act, one))) continue
     const isOwn = petugas_id === act.actor.petugas_id
     const href = pageOfRequest(one)
     const file = { text: say('pencatatan.unduh'), href: `/petugas/dokumen/${usul_id}` }
-    const choices = await readChoices(act, deps, [declared.fields], { ...isi })
     cards.push({
       title: say(declared.tindakan),
       by: formatProposer({ nama: names.get(petugas_id) ?? '', waktu }),
       rows: [
-        ...((isMine || isOwn) && !one.sebab_penolakan ? await readWhom(act, isi) : []),
-        ...tellBody({ ...isi }, choices, {
-          ...declared,
-          fields: { ...declared.fields, ...declared.formerly },
-        }),
+        ...(await tellRequest(act, deps, one, (isMine || isOwn) && !one.sebab_penolakan)),
         ...('berkas_dokumen' in isi ? [[say('berkas_dokumen'), file]] : []),
       ],
       effect: say(`akibat.${declared.tindakan}`),
@@ -63,6 +66,34 @@ export async function readUsul(act: Act, deps: OfficeDeps, acts: readonly Office
     })
   }
   return cards
+}
+
+/** `isNamed`: the reader is one of its two officers, and learns whom it is about. */
+async function tellRequest(
+  act: Act,
+  deps: OfficeDeps,
+  { declared, isi }: OpenRequest,
+  isNamed: boolean,
+): Promise<Card['rows']> {
+  const about = isNamed ? await declared.about?.(act, { ...isi }, declared.tindakan) : null
+  const all = Object.entries({ ...declared.fields, ...declared.formerly })
+  const fields = Object.fromEntries(all.filter(([name]) => !(name in (about?.chosen ?? {}))))
+  const choices = await readChoices(act, deps, [declared.fields], { ...isi })
+  const anggaran = 'program' in isi ? await findAnggaran(act, String(isi.program)) : null
+  if (anggaran) choices['program'] = [{ value: anggaran.program, text: anggaran.nama }]
+  return [
+    ...(isNamed ? await readWhom(act, isi) : []),
+    ...(about?.chosen ? about.sections.flatMap(({ rows }) => rows) : []),
+    ...tellBody({ ...isi }, choices, { ...declared, fields }),
+  ]
+}
+
+/** The acts whose requests this officer begins, confirms or supervises. */
+export function listFollowed({ actor, luar }: Act, deps: OfficeDeps): OfficeAct[] {
+  const followed = listApprovals(deps.acts, luar).filter(({ first, second }) =>
+    [...first, ...second, ...second.map(supervisorOf)].includes(actor.peran),
+  )
+  return [...new Set(followed.map(({ declared }) => declared))]
 }
 
 function hasPart({ actor }: Act, { first, second }: OpenRequest): boolean {
@@ -107,6 +138,8 @@ async function readWhom(act: Act, isi: object): Promise<Cell[][]> {
 function pageOfRequest({ declared: { noun }, isi }: OpenRequest): string | undefined {
   // their pages count what a decision would change
   if (noun === 'daerah' || noun === 'penetapan') return `/petugas/${noun}`
+  if (noun === 'pembayaran' && 'program' in isi && 'periode' in isi)
+    return programAddress(String(isi.program), { periode: String(isi.periode) })
   return noun === 'program' ? draftHref(isi) : pageOfThing(noun, isi)
 }
 

@@ -10,6 +10,7 @@ import { DemoBar } from './demo-bar.tsx'
 import { findGuide } from './guides.ts'
 import { contentIn, Marked } from './in-language.tsx'
 import { MOST_COUNTED } from '../../../core/petugas/home.ts'
+import { isOfProgram } from './moved.ts'
 
 export interface MenuLink {
   href: string
@@ -275,9 +276,10 @@ function Menu({ menu, path }: Frame) {
 
 /** The page at this path, or the nearest one above it. */
 function findPage(menu: readonly MenuEntry[], path: string): MenuLink | undefined {
+  const own = isOfProgram(path) ? '/petugas/program' : path
   return menu
     .flatMap(({ pages }) => pages)
-    .filter(({ href }) => `${path}/`.startsWith(`${href}/`))
+    .filter(({ href }) => `${own}/`.startsWith(`${href}/`))
     .toSorted((a, b) => b.href.length - a.href.length)[0]
 }
 

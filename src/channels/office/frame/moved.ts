@@ -14,6 +14,13 @@ export const MOVED: Readonly<Record<string, readonly string[]>> = {
   sambungan: ['/petugas/kantor#sambungan'],
 }
 
+/** Nouns whose things stand on each programme's page. Their own pages show all programmes together, and are in no menu. */
+export const OF_PROGRAM: readonly string[] = ['daerah', 'penerima', 'pembayaran', 'kuota']
+
+export function isOfProgram(path: string): boolean {
+  return OF_PROGRAM.includes(path.split('/')[2] ?? '')
+}
+
 /** Where the things of a noun are, for a role with these pages. */
 export function pageOfNoun(noun: string, pages: readonly { href: string }[]): string {
   const places = MOVED[noun] ?? []

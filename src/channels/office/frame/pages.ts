@@ -12,6 +12,7 @@ import {
   officeActsOf,
   sectionsOf,
 } from './office.ts'
+import { isOfProgram } from './moved.ts'
 import { findTurns } from './queue-store.ts'
 import { createMemo } from '../../../platform/lib/memoize.ts'
 
@@ -35,6 +36,11 @@ export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {
     ...sections.map(({ path, nama }) => ({ href: path.replace(/#.*/, ''), text: say(nama) })),
   ]
   return pages.filter(({ href }, n) => pages.findIndex((page) => page.href === href) === n)
+}
+
+/** Those of them that show all programmes together. The list of programmes leads to them. */
+export function listAcross(act: Act, deps: OfficeDeps): MenuLink[] {
+  return listPages(act, deps).filter(({ href }) => isOfProgram(href))
 }
 
 const knownNouns = createMemo<readonly string[]>()

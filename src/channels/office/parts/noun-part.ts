@@ -5,11 +5,10 @@ import { bahasaShown, findWords, say, showIn } from '../../../platform/lib/langu
 import { type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { readChoices } from '../forms/choices.ts'
-import { readUsul } from '../forms/read-usul.ts'
+import { listFollowed, readUsul } from '../forms/read-usul.ts'
 import { isOffered, isReader, isTypable, isUuid, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import type { Part, PartView } from './part.ts'
-import { listApprovals } from '../../../core/perkara/approval/requests.ts'
-import { WAITING_NOUN, supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
+import { WAITING_NOUN } from '../../../core/perkara/approval/approval-work.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 
 /** What exists of something that is not a case, derived from its look and its acts. */
@@ -28,11 +27,7 @@ const TRANSLATED: readonly string[] = ['penetapan']
 
 async function showNoun(act: Act, deps: OfficeDeps, noun: string, cari: string): Promise<PartView> {
   const acts = officeActsOf(deps.acts).filter((one) => one.noun === noun && isOffered(one, act))
-  const followed = listApprovals(deps.acts, act.luar)
-    .filter(({ first, second }) =>
-      [...first, ...second, ...second.map(supervisorOf)].includes(act.actor.peran),
-    )
-    .map(({ declared }) => declared)
+  const followed = listFollowed(act, deps)
   const usulList = await readUsul(
     act,
     deps,

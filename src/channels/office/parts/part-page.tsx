@@ -6,7 +6,7 @@ import { ApprovalCard } from '../forms/approval-card.tsx'
 
 /** What exists of one subject, with the acts that can be begun and those that wait for a second officer. */
 export function PartPage({ name, view }: { name: string; view: PartView }): VNode {
-  const { title, acts = [], hint, body, find, sections = [], usulList = [] } = view
+  const { title, acts = [], hint, body, find, kept = {}, sections = [], usulList = [], footer } = view
   return (
     <>
       <div class="row">
@@ -21,6 +21,9 @@ export function PartPage({ name, view }: { name: string; view: PartView }): VNod
       {body}
       {find !== undefined && (
         <form class="row" role="search" action={`/petugas/${name}`} aria-label={`${say('cari')}: ${title}`}>
+          {Object.entries(kept).map(
+            ([field, value]) => value && <input type="hidden" name={field} value={value} />,
+          )}
           <label for={`cari-${name}`}>{say('cari')}</label>
           <div>
             <input name="cari" id={`cari-${name}`} value={find} />
@@ -38,6 +41,7 @@ export function PartPage({ name, view }: { name: string; view: PartView }): VNod
           ))}
         </div>
       </div>
+      {footer}
     </>
   )
 }

@@ -29,4 +29,8 @@ export interface PartView {
   usulList?: readonly Card[]
   /** The search text; undefined when the part has no search. */
   find?: string | undefined
+  /** The parameters of the address that a search keeps. */
+  kept?: Readonly<Record<string, string | undefined>>
+  /** It stands below the tables. */
+  footer?: ComponentChildren
 }

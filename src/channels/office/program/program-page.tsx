@@ -2,36 +2,54 @@ import { say } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { DAERAH_PAGE } from '../../../benefits/penetapan/daerah-store.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
-import type { Section } from '../../../core/perkara/look.ts'
-import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
+import type { Link, Section } from '../../../core/perkara/look.ts'
+import { PROGRAM_PAGE, rulesAddress } from '../../../benefits/program/look-program.ts'
 import type { Numbers, ProgramNumber } from '../../../benefits/program/numbers.ts'
 import type { Program } from '../../../benefits/program/program.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
+import { Marked } from '../frame/in-language.tsx'
 import { Sections } from '../frame/sections.tsx'
+import { DetailsPart, Links } from './overview-page.tsx'
+import type { Details } from './read-details.ts'
 
 /** One programme: who gets it, how much, and by which law. */
-export function showProgram(props: {
+export function showRules(props: {
   program: Program
   sections: readonly Section[]
   /** This officer can try other numbers. */
   canDraft: boolean
+  back: Link
+  /** For a programme that has no other page: its own pages, quota and requests. */
+  more?: Details & { links: readonly Link[] }
 }): Shown {
-  const { program, sections, canDraft } = props
+  const { program, sections, canDraft, back, more } = props
   const body = (
     <>
       <p>
-        <a href={PROGRAM_PAGE}>{`‹ ${say('program.judul')}`}</a>
+        <a href={back.href}>
+          ‹ <Marked text={back.text} />
+        </a>
       </p>
       <div class="row">
-        <h1>{program.nama}</h1>
+        <h1>
+          <Marked text={program.nama} />
+        </h1>
         {canDraft && (
           <a class="button" href={`${PROGRAM_PAGE}/${program.program}/coba`}>
             {say('program.coba')}
           </a>
         )}
+        {more && (
+          <span class="last links">
+            <Links links={more.links} />
+          </span>
+        )}
       </div>
-      <p>{program.kata}</p>
+      <p>
+        <Marked text={program.kata} />
+      </p>
+      {more && <DetailsPart {...more} />}
       <p class="dim">{say('program.belum')}</p>
       <Sections sections={sections} />
     </>
@@ -67,7 +85,7 @@ export function showDraft(props: DraftPageProps): Shown {
   const body = (
     <>
       <p>
-        <a href={`${PROGRAM_PAGE}/${program.program}`}>{`‹ ${program.nama}`}</a>
+        <a href={rulesAddress(program.program)}>{`‹ ${program.nama}`}</a>
       </p>
       <h1>{title}</h1>
       <p>{say('program.coba_kata')}</p>

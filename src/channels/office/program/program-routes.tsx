@@ -2,11 +2,23 @@ import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { requireAllWorkers } from '../../../platform/db/outage.ts'
+import { NEIGHBOURS } from '../../../platform/db/protection.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { nextPeriode, periodeOf } from '../../../core/periode/wib.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import { FINDING_KINDS } from '../../../benefits/pembayaran/reconcile/line.ts'
+import { mayList } from '../../../benefits/pembayaran/reconcile/list-findings.ts'
+import { INSURANCE } from '../../../measures/bnba/programs.ts'
 import { isOwnProgram } from '../../../benefits/program/daerah.ts'
 import { PROGRAMS, programsOf } from '../../../benefits/program/load-programs.ts'
-import { lookProgram, lookPublished, PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
+import {
+  lookProgram,
+  lookPublished,
+  PROGRAM_PAGE,
+  programAddress,
+  SUM_READERS,
+} from '../../../benefits/program/look-program.ts'
 import { lookSimulation } from '../../../benefits/program/look-simulation.ts'
 import { numbersOf, readNumbers, withNumbers, writeNumbers } from '../../../benefits/program/numbers.ts'
 import type { Program } from '../../../benefits/program/program.ts'
@@ -17,7 +29,14 @@ import { simulate } from '../../../benefits/program/simulate.ts'
 import { lookTanggapan } from '../../../benefits/program/tanggapan-store.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
-import { showDraft, showProgram } from './program-page.tsx'
+import { listPages } from '../frame/pages.ts'
+import { showFindings } from './findings-page.tsx'
+import { showOverview } from './overview-page.tsx'
+import { showDraft, showRules } from './program-page.tsx'
+import { Kabkota, Tahun } from './program-part.tsx'
+import { readDetails } from './read-details.ts'
+import { readOverview } from './read-overview.ts'
+import { findReadable, NAME_READERS, readRegion } from './readers.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 
 const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
@@ -25,25 +44,67 @@ const ofProgram = Type.Object({ program: KodeProgram })
 /** The new numbers by name, or as the text that was proposed. */
 const Draft = Type.Record(Type.String(), Type.String({ maxLength: 2000 }))
 
-/**
- * /petugas/program/:program: who gets it, how much and by
- * which law; .../coba: other numbers, and whom they would change. Rules are no secret: every officer reads them.
- */
+const Month = Type.String({ pattern: '^2[0-9]{3}-(0[1-9]|1[0-2])$' })
+const OverviewQuery = Type.Object({
+  tahun: Type.Optional(Tahun),
+  periode: Type.Optional(Month),
+  kode_kabkota: Type.Optional(Kabkota),
+})
+const FindingsQuery = Type.Object({
+  periode: Type.Optional(Month),
+  jenis: Type.Optional(Type.Enum([...FINDING_KINDS])),
+  kode_kabkota: Type.Optional(Kabkota),
+})
+
+/** /petugas/program/:program: a programme's year, or its rules for who reads no sums; .../temuan: its findings by name. */
 export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void {
   addPage(scope, deps, {
     path: `${PROGRAM_PAGE}/:program`,
     peran: PERAN_PETUGAS,
     params: ofProgram,
-    isIndonesian: true,
+    query: OverviewQuery,
+    async show(act, { params, query }) {
+      const region = await readRegion(act, deps, query.kode_kabkota)
+      const scheme = await findReadable(act, region, params.program)
+      if (scheme) return showOverview(act, await readOverview(act, deps, scheme, { ...query, region }))
+      const rules = await readRules(act, deps, params.program)
+      const back = { href: PROGRAM_PAGE, text: say('program.judul') }
+      if (
+        params.program !== INSURANCE ||
+        !SUM_READERS.includes(act.actor.peran) ||
+        NEIGHBOURS.includes(act.actor.peran)
+      )
+        return showRules({ ...rules, back })
+      const details = await readDetails(act, deps, { ...region, program: INSURANCE }, false)
+      const links = listPages(act, deps).filter(({ href }) => href === '/petugas/peserta')
+      return showRules({ ...rules, back, more: { ...details, links } })
+    },
+  })
+  addPage(scope, deps, {
+    path: `${PROGRAM_PAGE}/:program/temuan`,
+    peran: NAME_READERS,
+    params: ofProgram,
+    query: FindingsQuery,
+    async show(act, { params, query: { periode = periodeOf(act.now), jenis, kode_kabkota } }) {
+      const region = await readRegion(act, deps, kode_kabkota)
+      const scheme = await findReadable(act, region, params.program)
+      if (!scheme) throw new Problem('halaman.tidak_ada')
+      if (jenis && !mayList(act, jenis)) throw new Problem('sesi.peran_salah')
+      return showFindings(act, deps, { scheme, region, periode, jenis })
+    },
+  })
+  addRulePages(scope, deps)
+}
+
+/** .../aturan: who gets it, how much and by which law; .../coba: other numbers, and whom they would change. Rules are no secret. */
+function addRulePages(scope: FastifyInstance, deps: OfficeDeps): void {
+  addPage(scope, deps, {
+    path: `${PROGRAM_PAGE}/:program/aturan`,
+    peran: PERAN_PETUGAS,
+    params: ofProgram,
     async show(act, { params }) {
-      const program = await findProgram(act, params.program)
-      const sections = [
-        ...lookProgram(program, periodeOf(act.now), (kode) => deps.wilayah.nama(kode)),
-        ...lookPublished(program, await findPublished(act, program.program)),
-        ...(mayDraft(act, program) ? await lookTanggapan(act, program.program) : []),
-      ]
-      const canDraft = mayDraft(act, program) && isOpen(program, act)
-      return showProgram({ program, sections, canDraft })
+      const rules = await readRules(act, deps, params.program)
+      return showRules({ ...rules, back: { href: programAddress(params.program), text: rules.program.nama } })
     },
   })
   addPage(scope, deps, {
@@ -75,6 +136,21 @@ export function addProgramPages(scope: FastifyInstance, deps: OfficeDeps): void 
       return showDraft({ ...shown, isFirst: text === '', isRecorded: act.luar.includes('bupati') })
     },
   })
+}
+
+/** The sentences that are written from a rule have no English. */
+async function readRules(
+  act: Act,
+  deps: OfficeDeps,
+  kode: string,
+): Promise<{ program: Program; sections: Section[]; canDraft: boolean }> {
+  const program = await findProgram(act, kode)
+  const sections = await showIn('id', async () => [
+    ...lookProgram(program, periodeOf(act.now), (place) => deps.wilayah.nama(place)),
+    ...lookPublished(program, await findPublished(act, kode)),
+    ...(mayDraft(act, program) ? await lookTanggapan(act, kode) : []),
+  ])
+  return { program, sections, canDraft: mayDraft(act, program) && isOpen(program, act) }
 }
 
 /** The version that is in force, with its published numbers; of a programme that has ended, the last one. */

@@ -1,0 +1,111 @@
+import { Value } from 'typebox/value'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { Periode, Uuid } from '../../../core/perkara/fields.ts'
+import type { About, Cell, LookAbout } from '../../../core/perkara/look.ts'
+import { programAddress } from '../../program/look-program.ts'
+import { COMPLAINTS, FINDING_KINDS, type FindingKind, isAmong, SHORTFALLS } from './line.ts'
+import { countOpen, findTotals, listAnswered, type Listed, listOpen, mayList } from './list-findings.ts'
+import { findOwnScheme, type Scheme } from './scheme.ts'
+import { formatPeriod, formatRupiah, tellFindings } from './tell-findings.ts'
+import type { StoredTotals } from './totals.ts'
+
+/** The period that a form names. */
+interface Meant {
+  scheme: Scheme
+  periode: string
+  totals: StoredTotals | undefined
+}
+
+/** For the form of `resolveTemuan` and its second officer: which finding is meant, and the answers that it can have. */
+export const aboutFinding: LookAbout = async (act, typed) => {
+  const meant = await findMeant(act, typed)
+  const jenis = FINDING_KINDS.find((one) => one === typed['jenis_temuan'])
+  if (!meant || !jenis) return null
+  const temuan_id = Value.Check(Uuid, typed['temuan_id']) ? typed['temuan_id'] : ''
+  const found = temuan_id ? await findMeantFinding(act, meant, jenis, temuan_id) : undefined
+  const isReopened = temuan_id ? Boolean(found?.finding.putusan) : typed['jawaban_temuan'] === 'dibuka'
+  const mayWriteOff = temuan_id && meant.scheme.anggaran && isAmong(SHORTFALLS, jenis)
+  const answers = isReopened ? ['dibuka'] : ['sesuai', 'dibawa', ...(mayWriteOff ? ['gugur'] : [])]
+  const whom = temuan_id ? await tellOne(act, jenis, found) : tellAll(meant, jenis, isReopened)
+  const about = describe(meant, [[say('jenis_temuan'), say(`jenis_temuan.${jenis}`)], ...whom])
+  return {
+    ...about,
+    chosen: { ...about.chosen, jenis_temuan: jenis, temuan_id },
+    choices: { jawaban_temuan: answers.map((value) => ({ value, text: say(`jawaban_temuan.${value}`) })) },
+  }
+}
+
+/** For the form of `closeTahap`: the sums with which the period would be closed. */
+export const aboutPeriod: LookAbout = async (act, typed) => {
+  const meant = await findMeant(act, typed)
+  if (!meant) return null
+  if (!meant.totals) return describe(meant, [])
+  const { places, paid, excess, outstanding, unknown } = meant.totals
+  return describe(meant, [
+    [say('buku.penerima'), say('buku.angka', { jumlah: places })],
+    [say('buku.tersalur'), formatRupiah(paid - excess)],
+    [say('buku.belum'), unknown > 0 ? say('buku.tidak_diketahui') : formatRupiah(outstanding)],
+    ...(excess > 0 ? [[say('buku.kelebihan'), formatRupiah(excess)]] : []),
+  ])
+}
+
+async function findMeant(act: Act, typed: Readonly<Record<string, unknown>>): Promise<Meant | null> {
+  const { program, periode } = typed
+  if (typeof program !== 'string' || !Value.Check(Periode, periode)) return null
+  const scheme = await findOwnScheme(act, program)
+  return scheme && { scheme, periode, totals: await findTotals(act, scheme, periode) }
+}
+
+async function findMeantFinding(
+  act: Act,
+  { scheme, totals }: Meant,
+  jenis: FindingKind,
+  temuan_id: string,
+): Promise<Listed | undefined> {
+  if (!totals || !mayList(act, jenis)) return undefined
+  const isMeant = ({ finding }: Listed): boolean => finding.temuan_id === temuan_id && finding.jenis === jenis
+  const open = (await listOpen(act, scheme, totals, jenis)).find(isMeant)
+  return open ?? (await listAnswered(act, scheme, totals))?.find(isMeant)
+}
+
+async function tellOne(act: Act, jenis: FindingKind, found: Listed | undefined): Promise<Cell[][]> {
+  const [told] = found ? await tellFindings(act, [found]) : []
+  if (!told) return [[say('nama'), say(mayList(act, jenis) ? 'buku.tak_terdaftar' : 'buku.dirahasiakan')]]
+  const { jumlah, putusan } = told.finding
+  const rows = [
+    [say('nama'), told.nama],
+    [say('desa'), told.desa],
+    [say('buku.hak'), told.owed],
+    [say('buku.dibayar'), told.paid],
+    [say('buku.nilai_temuan'), jumlah === null ? say('buku.tidak_diketahui') : formatRupiah(jumlah)],
+    [say('buku.laporan'), told.reports],
+    [say('buku.jawaban_lalu'), putusan ? say([`jawaban_temuan.${putusan.hasil}`]) : ''],
+    [say('buku.perhatian'), isAmong(COMPLAINTS, jenis) ? say('buku.jangan_sebut') : ''],
+  ]
+  return rows.filter(([, value]) => value !== '')
+}
+
+function tellAll({ totals }: Meant, jenis: FindingKind, isReopened: boolean): Cell[][] {
+  if (isReopened) return [[say('label.untuk'), say('buku.semua_dijawab')]]
+  const { count, rupiah } = countOpen(totals, jenis)
+  return [
+    [say('label.untuk'), say('buku.semua_jenis', { jumlah: count })],
+    [say('buku.nilai_temuan'), rupiah > 0 ? formatRupiah(rupiah) : say('buku.tidak_diketahui')],
+  ]
+}
+
+function describe({ scheme, periode }: Meant, more: readonly Cell[][]): About {
+  const { program, nama } = scheme
+  const rows = [[say('program'), nama], [say('buku.tahap'), formatPeriod(scheme, periode)], ...more]
+  return {
+    title: nama,
+    sections: [{ title: say('buku.tentang'), rows }],
+    beside: [],
+    links: [],
+    presets: [],
+    values: {},
+    back: { href: programAddress(program, { periode }), text: nama },
+    chosen: { program, periode },
+  }
+}

@@ -1,0 +1,124 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
+import { findListed } from '../../../core/penduduk/list-individu.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { findRecordBulk, mayOpen } from '../../../records/individu/open-person.ts'
+import { findVillages } from '../catatan/find-names.ts'
+import { tellKeadaan } from '../keadaan.ts'
+import type { Line, PeriodReport } from './line.ts'
+import type { Listed } from './list-findings.ts'
+import { periodOf, type Scheme } from './scheme.ts'
+
+/** A finding's line in words. */
+export interface Told extends Listed {
+  nama: string
+  /** Null where the reader gets no name. */
+  individu_id: string | null
+  desa: string
+  owed: string
+  paid: string
+  reports: string
+}
+
+const PURPOSE = 'penyaluran'
+
+/** Each person can read that their name was shown. A sealed one has a name and a village only for her case team. */
+export async function tellFindings(act: Act, listed: readonly Listed[]): Promise<Told[]> {
+  const lines = listed.map(({ line }) => line)
+  const members = await findMembers(act, lines)
+  const idOf = (line: Line): string => line.individu_id ?? members.get(line.keluarga_id ?? '') ?? ''
+  const people = await openPeople(act, [...new Set(lines.map(idOf))].filter(Boolean))
+  const placeOf = (line: Line): string => line.kode_desa ?? people.get(idOf(line))?.kode_desa ?? ''
+  const villages = await findVillages(
+    act,
+    lines.map((line) => ({ kode_desa: placeOf(line) })),
+  )
+  return listed.map(({ line, finding }) => {
+    const person = people.get(idOf(line))
+    return {
+      line,
+      finding,
+      nama: tellWho(line, person?.nama),
+      individu_id: person ? idOf(line) : null,
+      desa: (person && villages.get(placeOf(line))) ?? '',
+      owed: tellOwed(line),
+      paid: line.reports.length === 0 ? say('buku.tanpa_laporan') : formatRupiah(line.paid),
+      reports: line.reports.map(tellReport).join('; '),
+    }
+  })
+}
+
+/** For each line that names only a family: its head, or else another member. */
+async function findMembers({ tx }: Act, lines: readonly Line[]): Promise<Map<string, string>> {
+  const ids = lines.flatMap(({ individu_id, keluarga_id }) => (individu_id ? [] : (keluarga_id ?? [])))
+  if (ids.length === 0) return new Map()
+  const { rows } = await sql<{ keluarga_id: string; individu_id: string }>`
+    select a.keluarga_id, a.individu_id from anggota_keluarga a
+    join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    where a.keluarga_id = any (${ids}::uuid[]) and a.sampai is null and ${inRegency(tx, 'a')}
+    order by i.protection_level = 'biasa', a.hubungan_keluarga desc, a.individu_id`.execute(tx)
+  return new Map(rows.map(({ keluarga_id, individu_id }) => [keluarga_id, individu_id]))
+}
+
+async function openPeople(
+  act: Act,
+  ids: readonly string[],
+): Promise<Map<string, { nama: string; kode_desa: string }>> {
+  if (ids.length === 0) return new Map()
+  const asked = ids.map((individu_id) => ({ individu_id, perkara_id: null }))
+  const listed = await findListed(act, asked, PURPOSE)
+  const people = new Map<string, { nama: string; kode_desa: string }>()
+  for (const person of await findRecordBulk(act, ids)) {
+    const { individu_id, kode_desa, kode_kabkota } = person
+    let nama = person.records.map((id) => listed.get(id)?.nama_lengkap).find(Boolean)
+    if (!nama && (await mayOpen(act, person))) {
+      const fakta = (await findFaktaBulk(act, [individu_id])).get(individu_id)
+      const entry = { jenis: 'individu.open', kode_kabkota, subject_id: individu_id }
+      if (fakta) await recordAuditBulk(act, [{ ...entry, isi: { keperluan: PURPOSE } }])
+      nama = fakta && shownName(fakta)
+    }
+    if (nama) for (const id of person.records) people.set(id, { nama, kode_desa })
+  }
+  return people
+}
+
+function tellWho({ source, individu_id, reports: [first] }: Line, nama: string | undefined): string {
+  if (source === 'lepas' && first) {
+    const row = { baris: first.of.baris ?? '', tanggal: formatTanggal(dateOf(first.of.waktu)) }
+    return say(nama ? 'buku.baris_nama' : 'buku.baris', { ...row, nama: nama ?? '' })
+  }
+  if (!nama) return say('catatan_bantuan.tanpa_nama')
+  return individu_id ? nama : say('buku.keluarga', { nama })
+}
+
+function tellOwed({ state, isUnknown, source, owed }: Line): string {
+  if (state === 'tanpa_hak') return say('buku.tanpa_hak')
+  if (isUnknown) return say('buku.tidak_diketahui')
+  return source === 'tercatat' ? say('buku.kira', { jumlah: formatRupiah(owed) }) : formatRupiah(owed)
+}
+
+function tellReport({ of, jumlah }: PeriodReport): string {
+  const said = [tellKeadaan(of.keadaan), ...(jumlah === null ? [] : [formatRupiah(jumlah)])].join(' ')
+  return `${formatTanggal(of.tanggal)}: ${said}`
+}
+
+export function formatRupiah(jumlah: number): string {
+  return say('buku.rupiah', { jumlah })
+}
+
+/** "November 2026", "Oktober 2026 sampai Desember 2026"; in a programme made by form, after the round's number. */
+export function formatPeriod(scheme: Scheme, month: string): string {
+  const [first = month, ...others] = periodOf(scheme, month)
+  const last = others.at(-1)
+  const dari = formatPeriode(first)
+  const bulan = last ? say('buku.rentang', { dari, until: formatPeriode(last) }) : dari
+  const nomor = scheme.anggaran ? listRounds(scheme.anggaran).findIndex(([one]) => one === first) + 1 : 0
+  return nomor > 0 ? say('buku.tahap_bulan', { nomor, bulan }) : bulan
+}

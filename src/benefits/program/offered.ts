@@ -1,0 +1,42 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { inReach } from '../../platform/db/outage.ts'
+import { periodeOf, previousPeriode } from '../../core/periode/wib.ts'
+import { PROGRAMS } from './load-programs.ts'
+
+/** The village's programme that is shipped to show how a file is written. */
+const EXAMPLE = 'BLT_DESA'
+/** Small tables, one of which has a row as soon as a programme is used. */
+const USED_IN = ['penetapan_program', 'usul_daerah', 'kuota', 'rekonsiliasi']
+
+/**
+ * Without the things whose code is that of the shipped example or of an ended programme, in a real register that has no data
+ * for it. Only offers are left out: acts still accept these codes.
+ */
+export async function keepOffered<T>(
+  { tx, now }: Pick<Act, 'tx' | 'now'>,
+  all: readonly T[],
+  codeOf: (one: T) => string,
+): Promise<T[]> {
+  const doubted = all.map(codeOf).filter((kode) => isExampleOrEnded(kode, now))
+  if (doubted.length === 0) return [...all]
+  const real = await sql`select from installation where jenis = 'nyata'`.execute(tx)
+  if (real.rows.length === 0) return [...all]
+  const unused = new Set(doubted)
+  for (const table of USED_IN) {
+    const { rows } = await sql<{ program: string }>`select distinct program from ${sql.table(table)}
+      where program = any (${doubted}::text[]) and ${inReach(tx)}`.execute(tx)
+    for (const { program } of rows) unused.delete(program)
+  }
+  return all.filter((one) => !unused.has(codeOf(one)))
+}
+
+/** An office that has written its own version of the example has made it a real programme. A last month is decided in the next. */
+function isExampleOrEnded(kode: string, now: Date): boolean {
+  const versions = PROGRAMS.filter(({ program }) => program === kode)
+  if (kode === EXAMPLE && versions.length === 1) return true
+  const oldest = previousPeriode(periodeOf(now))
+  return (
+    versions.length > 0 && versions.every(({ berlaku: { sampai } }) => sampai !== null && sampai < oldest)
+  )
+}

@@ -1,0 +1,23 @@
+import { Value } from 'typebox/value'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
+import { PeriodeDaftar } from '../../../core/perkara/fields.ts'
+import { findUsul } from '../../../core/perkara/usul-store.ts'
+import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
+import { programAddress } from '../../../benefits/program/look-program.ts'
+import { findProgramOf } from './read-details.ts'
+
+/** The page of the programme that a form was about, or was opened from. A second officer sends only the request's id. */
+export async function findLanding(
+  act: Act,
+  form: Readonly<Record<string, unknown>>,
+): Promise<string | undefined> {
+  const sent: typeof form = { ...form, ...(await findUsul(act, String(form['peristiwa_id'])))?.isi }
+  const program = await findProgramOf(act, sent)
+  if (!program) return undefined
+  if (PROGRAMS.every((one) => one.program !== program) && !(await findAnggaran(act, program)))
+    return undefined
+  const periode = Value.Check(PeriodeDaftar, sent['periode']) ? monthOf(sent['periode']) : undefined
+  return programAddress(program, { periode })
+}

@@ -1,0 +1,91 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+import type { Link } from '../../../core/perkara/look.ts'
+import { linkDownloads, linkUntaken } from '../../../benefits/pembayaran/look-penerima.ts'
+import { findingsAddress } from '../../../benefits/pembayaran/reconcile/findings-work.ts'
+import { mayList } from '../../../benefits/pembayaran/reconcile/list-findings.ts'
+import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
+import { linkArrears, takeAddress } from '../../../benefits/pembayaran/susulan/look-susulan.ts'
+import { linkOwnMonth } from '../../../benefits/penetapan/look-daerah.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { withQuery } from '../queue/queue-address.ts'
+import type { ShownPeriod, Stage } from './read-periods.ts'
+import { mayBegin, NAME_READERS } from './readers.ts'
+
+/** What this officer can do about a programme. */
+export interface NextSteps {
+  /** Their own next step for the chosen period. */
+  main: Link | undefined
+  /** What waits for them, whatever its month. */
+  waiting: Link[]
+  others: Link[]
+  upload: Link | undefined
+}
+
+type Step = 'take' | 'upload' | 'findings' | 'close'
+
+const MAIN: Readonly<Partial<Record<Stage, Step>>> = {
+  daftar: 'take',
+  keluar: 'upload',
+  sebagian: 'upload',
+  temuan: 'findings',
+  siap: 'close',
+}
+
+export async function readNextSteps(
+  act: Act,
+  deps: OfficeDeps,
+  scheme: Scheme,
+  period: ShownPeriod,
+): Promise<NextSteps> {
+  const { program, anggaran } = scheme
+  const steps = listSteps(act, deps, scheme, period)
+  const name = MAIN[period.stage]
+  const step = name && steps[name]
+  const mayTake = !anggaran && mayBegin(act, deps, 'takePenerima')
+  const downloads = mayTake ? await linkDownloads(act, program) : []
+  const due = anggaran
+    ? []
+    : [
+        ...(await linkOwnMonth(act, program)),
+        ...(await linkUntaken(act, program)),
+        ...(await linkArrears(act, program)),
+      ]
+  // a list that was just taken has still to be downloaded
+  const [main, ...waiting] = [...downloads, ...(step && downloads.length === 0 ? [step] : []), ...due]
+  const others = steps.take && steps.take !== main ? [steps.take] : []
+  return { main, waiting, others, upload: steps.upload === main ? undefined : steps.upload }
+}
+
+function listSteps(
+  act: Act,
+  deps: OfficeDeps,
+  { program, kode_kabkota, anggaran }: Scheme,
+  { periode, months, list, stage, sums }: ShownPeriod,
+): Partial<Record<Step, Link>> {
+  const steps: Partial<Record<Step, Link>> = {}
+  const month = list ?? months.findLast((one) => one <= periodeOf(act.now))
+  // recorded aid has a list before anything is counted
+  const hasList = stage !== 'kosong' || act.luar.includes('kementerian')
+  if (!anggaran && month && hasList && mayBegin(act, deps, 'takePenerima'))
+    steps.take = {
+      href: takeAddress({ program, periode: month, wilayah: kode_kabkota, isi_daftar: 'semua' }),
+      text: say('buku.ambil', { bulan: formatPeriode(month) }),
+    }
+  const formOf = (tindakan: string): Link => ({
+    href: withQuery(`/petugas/pembayaran/${tindakan}`, { program, periode }),
+    text: say(tindakan),
+  })
+  if (stage !== 'rencana' && mayBegin(act, deps, 'recordPembayaran'))
+    steps.upload = formOf('recordPembayaran')
+  if (mayBegin(act, deps, 'closeTahap')) steps.close = formOf('closeTahap')
+  const first = sums?.open.find(({ jenis }) => mayList(act, jenis))
+  if (first && NAME_READERS.includes(act.actor.peran))
+    steps.findings = {
+      href: findingsAddress(program, periode, first.jenis, kode_kabkota),
+      text: say('buku.periksa'),
+    }
+  return steps
+}

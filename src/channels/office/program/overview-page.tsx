@@ -1,0 +1,296 @@
+import type { VNode } from 'preact'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findWords, say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import type { Link } from '../../../core/perkara/look.ts'
+import { answeredAddress, findingsAddress } from '../../../benefits/pembayaran/reconcile/findings-work.ts'
+import { mayList } from '../../../benefits/pembayaran/reconcile/list-findings.ts'
+import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
+import { hasReport, type PeriodSums } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
+import { formatPeriod, formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
+import { programAddress } from '../../../benefits/program/look-program.ts'
+import { ApprovalCard } from '../forms/approval-card.tsx'
+import type { Shown } from '../frame/add-page.tsx'
+import { formatMinute } from '../frame/clock.ts'
+import { Marked } from '../frame/in-language.tsx'
+import { Sections } from '../frame/sections.tsx'
+import type { Details } from './read-details.ts'
+import type { Overview } from './read-overview.ts'
+import type { ShownPeriod } from './read-periods.ts'
+import { NAME_READERS, type Region } from './readers.ts'
+import { tellOutstanding, tellPaid, type Tile } from './tell-sums.ts'
+
+type Chosen = NonNullable<Overview['chosen']>
+
+/** A programme's year: its sums, its periods, and what to do next. */
+export function showOverview(reader: Pick<Act, 'actor'>, view: Overview): Shown {
+  const { scheme, tahun, tiles, chosen, details } = view
+  const title = scheme.nama.includes(tahun) ? scheme.nama : `${scheme.nama} ${tahun}`
+  const next = chosen ? <NextCard scheme={scheme} chosen={chosen} /> : <p>{say('buku.tahun_kosong')}</p>
+  const body = (
+    <div class="month program">
+      <Heading {...view} title={title} />
+      <div class="tiles">
+        {tiles.map((tile) => (
+          <TileCard {...tile} />
+        ))}
+      </div>
+      {chosen && <Periods {...view} />}
+      <div class="two">
+        <div>{view.card ?? next}</div>
+        <div>{chosen && <FindingsCard reader={reader} scheme={scheme} chosen={chosen} />}</div>
+      </div>
+      <DetailsPart {...details} />
+    </div>
+  )
+  return { title, body }
+}
+
+function Heading({
+  title,
+  subtitle,
+  links,
+  scheme,
+  region,
+  tahun,
+  years,
+}: Overview & { title: string }): VNode {
+  const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
+  return (
+    <>
+      <div class="row">
+        <h1>
+          <Marked text={title} />
+        </h1>
+        <span class="dim">
+          <Marked text={subtitle} />
+        </span>
+        <span class="last links">
+          <Links links={links} />
+        </span>
+      </div>
+      <Years
+        years={years}
+        tahun={tahun}
+        hrefOf={(year) => programAddress(scheme.program, { tahun: year, kode_kabkota })}
+      />
+      <RegionForm region={region} kept={{ tahun }} />
+    </>
+  )
+}
+
+export function Links({ links }: { links: readonly Link[] }): VNode[] {
+  return links.map(({ href, text }) => <a href={href}>{text}</a>)
+}
+
+export function Years(props: {
+  years: readonly string[]
+  tahun: string
+  hrefOf: (tahun: string) => string
+}): VNode | null {
+  if (props.years.length < 2) return null
+  return (
+    <ul class="chips">
+      {props.years.map((year) => (
+        <li>
+          <a href={props.hrefOf(year)} aria-current={year === props.tahun || undefined}>
+            {year}
+          </a>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** For an officer above the regency. `kept`: what else the address says. */
+export function RegionForm(props: { region: Region; kept: Readonly<Record<string, string>> }): VNode | null {
+  const { choices, kode_kabkota } = props.region
+  if (choices.length === 0) return null
+  return (
+    <form class="row">
+      {Object.entries(props.kept).map(([name, value]) => (
+        <input type="hidden" name={name} value={value} />
+      ))}
+      <label for="kode_kabkota">{say('kode_kabkota')}</label>
+      <div>
+        <select name="kode_kabkota" id="kode_kabkota">
+          <option value="">{say('buku.semua_daerah')}</option>
+          {choices.map(({ value, text }) => (
+            <option value={value} selected={value === kode_kabkota} lang="id">
+              {text}
+            </option>
+          ))}
+        </select>
+      </div>
+      <button class="button quiet">{say('tampilkan')}</button>
+    </form>
+  )
+}
+
+function TileCard({ title, value, hints }: Tile): VNode {
+  return (
+    <div class="card">
+      {title} <b>{value}</b> <span class="hint">{hints.join(' · ')}</span>
+    </div>
+  )
+}
+
+function Periods({ scheme, region, periods, chosen }: Overview): VNode {
+  const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
+  return (
+    <ol class="month-steps">
+      {periods.map((period) => (
+        <li class={period.stage === 'ditutup' ? 'done' : undefined}>
+          <a
+            href={programAddress(scheme.program, { periode: period.periode, kode_kabkota })}
+            aria-current={period.periode === chosen?.periode ? 'step' : undefined}
+          >
+            <b>
+              {period.stage === 'ditutup' && '✓ '}
+              {nameShort(scheme, period)}
+            </b>{' '}
+            {tellStage(period)}
+          </a>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** "Tahap 2", "Nov", "Okt–Des". */
+function nameShort({ anggaran }: Scheme, { periode, months }: ShownPeriod): string {
+  const nomor = anggaran ? listRounds(anggaran).findIndex(([first]) => first === periode) + 1 : 0
+  if (nomor > 0) return say('buku.tahap_ke', { nomor })
+  const ends = new Set([periode, months.at(-1) ?? periode])
+  return [...ends].map((month) => formatPeriode(month).slice(0, 3)).join('–')
+}
+
+function tellStage({ stage, sums }: ShownPeriod): string {
+  if (stage === 'temuan' || !sums || !hasReport(sums))
+    return say(`buku.langkah.${stage}`, { jumlah: sumBy(sums?.open ?? [], ({ count }) => count) })
+  return say('buku.dibayar_dari', { jumlah: sums.dibayar, semua: sums.places })
+}
+
+function NextCard({ scheme, chosen }: { scheme: Scheme; chosen: Chosen }): VNode {
+  const { periode, stage, sums, steps } = chosen
+  const jumlah = sumBy(sums?.open ?? [], ({ count }) => count)
+  const keadaan = say(`buku.langkah.${stage}`, { jumlah })
+  return (
+    <section class="card next">
+      <h2>{say('buku.judul_tahap', { tahap: formatPeriod(scheme, periode), keadaan })}</h2>
+      {sums && <Facts sums={sums} />}
+      <p class="dim">{findWords(`buku.langkah.${stage}.petunjuk`)}</p>
+      <div class="row">
+        {steps.main && (
+          <a class="button" href={steps.main.href}>
+            {steps.main.text}
+          </a>
+        )}
+        <Links links={steps.others} />
+      </div>
+      {steps.waiting.length > 0 && (
+        <>
+          <h3>{say('buku.juga_menunggu')}</h3>
+          <ul>
+            {steps.waiting.map(({ href, text }) => (
+              <li>
+                <a href={href}>{text}</a>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </section>
+  )
+}
+
+/** The period's own sums, to the rupiah. */
+function Facts({ sums }: { sums: PeriodSums }): VNode {
+  const rows: Tile[] = [
+    { title: say('buku.penerima'), value: say('buku.angka', { jumlah: sums.places }), hints: [] },
+    tellPaid(sums, undefined, formatRupiah),
+    tellOutstanding(sums, formatRupiah),
+  ]
+  for (const name of ['cancelled', 'adjusted'] as const)
+    if (sums[name] !== 0)
+      rows.push({ title: say(`buku.${name}`), value: formatRupiah(sums[name]), hints: [] })
+  return (
+    <table>
+      <tbody>
+        {rows.map(({ title, value, hints }) => (
+          <tr>
+            <th scope="row">{title}</th>
+            <td>
+              {value} <span class="hint">{hints.join(' · ')}</span>
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function FindingsCard(props: { reader: Pick<Act, 'actor'>; scheme: Scheme; chosen: Chosen }): VNode {
+  const { reader, scheme, chosen } = props
+  const { periode, sums, steps } = chosen
+  const { program, kode_kabkota } = scheme
+  const readsNames = NAME_READERS.includes(reader.actor.peran)
+  const rows = sums?.open.map(({ jenis, count, rupiah }) => (
+    <tr>
+      <td>
+        {readsNames && mayList(reader, jenis) ? (
+          <a href={findingsAddress(program, periode, jenis, kode_kabkota)}>{say(`jenis_temuan.${jenis}`)}</a>
+        ) : (
+          say(`jenis_temuan.${jenis}`)
+        )}
+      </td>
+      <td class="n">{say('buku.angka', { jumlah: count })}</td>
+      <td class="n">{rupiah > 0 ? formatRupiah(rupiah) : '–'}</td>
+    </tr>
+  ))
+  return (
+    <section class="card">
+      <h2>{say('buku.temuan_tahap', { tahap: nameShort(scheme, chosen) })}</h2>
+      {rows?.length ? (
+        <table>
+          <tbody>{rows}</tbody>
+        </table>
+      ) : (
+        <p class="dim">{say(sums ? 'buku.tanpa_temuan' : 'buku.tanpa_hitungan')}</p>
+      )}
+      {sums && sums.resolved > 0 && readsNames && (
+        <p>
+          <a href={answeredAddress(program, periode, kode_kabkota)}>
+            {say('buku.sudah_dijawab', { jumlah: sums.resolved })}
+          </a>
+        </p>
+      )}
+      {steps.upload && (
+        <p>
+          <a class="button quiet" href={steps.upload.href}>
+            {steps.upload.text}
+          </a>
+        </p>
+      )}
+      {sums && <span class="hint">{say('buku.dihitung', { kapan: formatMinute(sums.waktu) })}</span>}
+    </section>
+  )
+}
+
+export function DetailsPart({ cards, sections, acts }: Details): VNode {
+  return (
+    <>
+      {cards.map((card) => (
+        <ApprovalCard {...card} />
+      ))}
+      <Sections sections={sections} />
+      {acts.length > 0 && (
+        <p class="links">
+          <Links links={acts} />
+        </p>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,171 @@
+import { sql } from 'kysely'
+import type { VNode } from 'preact'
+import { Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+import type { Cell, Link, Section } from '../../../core/perkara/look.ts'
+import { listSchemes, type Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
+import { addSums, sumTotals } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
+import { pickNewest, PROGRAMS } from '../../../benefits/program/load-programs.ts'
+import { lookPrograms, PROGRAM_PAGE, programAddress } from '../../../benefits/program/look-program.ts'
+import { keepOffered } from '../../../benefits/program/offered.ts'
+import type { Program } from '../../../benefits/program/program.ts'
+import { publishProgram } from '../../../benefits/program/publish-program.ts'
+import { keepReadable, readPrograms } from '../../../benefits/program/published-store.ts'
+import { readUsul } from '../forms/read-usul.ts'
+import { hasPart, type OfficeDeps } from '../frame/office.ts'
+import { listAcross } from '../frame/pages.ts'
+import type { Part, PartQuery, PartView } from '../parts/part.ts'
+import { withQuery } from '../queue/queue-address.ts'
+import { countItems, readWork } from '../work/read-work.ts'
+import { Links, RegionForm, Years } from './overview-page.tsx'
+import { readRegion, readsSums, type Region } from './readers.ts'
+import { tellOutstanding, tellPaid } from './tell-sums.ts'
+
+export const Tahun = Type.String({ pattern: '^2[0-9]{3}$' })
+/** Empty for all. */
+export const Kabkota = Type.String({ pattern: '^([0-9]{4})?$' })
+
+/** More programmes of villages are found by a search. */
+const MOST_VILLAGES = 12
+
+/** The programmes that concern an officer, with a year's sums and what waits. Rules are no secret. */
+export function programPart(deps: OfficeDeps): Part {
+  return {
+    name: 'program',
+    mayOpen: () => true,
+    takes: { tahun: Type.Optional(Tahun), kode_kabkota: Type.Optional(Kabkota) },
+    show: (act, query) => showPrograms(act, deps, query),
+  }
+}
+
+async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promise<PartView> {
+  const periode = periodeOf(act.now)
+  const { tahun = periode.slice(0, 4), cari = '' } = query
+  const region = await readRegion(act, deps, query['kode_kabkota'])
+  const files = await listFiles(act, region)
+  const waiting = await readWaiting(act, deps)
+  const readable = (await listSchemes(act, region.kode_kabkota)).filter((one) => readsSums(act, one))
+  const schemes = readable.filter(({ program, anggaran }) =>
+    anggaran
+      ? waiting.has(program) || listRounds(anggaran).some(([first]) => first?.startsWith(tahun))
+      : files.some((one) => one.program === program),
+  )
+  const ofVillages = schemes.filter(({ anggaran }) => anggaran?.kode_desa)
+  const found = chooseVillages(deps, ofVillages, cari, waiting)
+  const shown = [...schemes.filter((one) => !ofVillages.includes(one)), ...found]
+  const others = files.filter(({ program }) => schemes.every((one) => one.program !== program))
+  const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
+  const begun = readable.flatMap(({ anggaran }) => anggaran?.mulai.slice(0, 4) ?? [])
+  const years = [...new Set([...begun, periode.slice(0, 4), tahun])].toSorted()
+  const hasMore = found.length < ofVillages.length
+  return {
+    title: say('program.judul'),
+    body: (
+      <>
+        <Years
+          years={years}
+          tahun={tahun}
+          hrefOf={(year) => withQuery(PROGRAM_PAGE, { tahun: year, kode_kabkota })}
+        />
+        {shown.length > 0 && <RegionForm region={region} kept={{ tahun }} />}
+        {hasMore && <p class="dim">{say('buku.cari_desa', { jumlah: ofVillages.length })}</p>}
+      </>
+    ),
+    find: hasMore || cari !== '' ? cari : undefined,
+    kept: { tahun, kode_kabkota },
+    sections: [
+      await lookSums(act, deps, shown, { tahun, region, waiting }),
+      showIn('id', () =>
+        lookPrograms(others, periode, shown.length > 0 ? 'Program lainnya' : 'Semua program'),
+      ),
+    ],
+    usulList: hasPart(publishProgram, act.actor.peran) ? await readUsul(act, deps, [publishProgram]) : [],
+    footer: <Across links={listAcross(act, deps)} />,
+  }
+}
+
+/** The programmes in files that reach into the officer's region, each once. */
+async function listFiles(act: Act, { kode_kabkota }: Region): Promise<Program[]> {
+  const inForce = await readPrograms(act, periodeOf(act.now))
+  const others = pickNewest(keepReadable(act, PROGRAMS)).filter(
+    (one) => !inForce.some(({ program }) => program === one.program),
+  )
+  const isNear = (kode: string): boolean =>
+    kode.startsWith(kode_kabkota.slice(0, kode.length)) &&
+    act.actor.tugas.some((own) => own.startsWith(kode) || kode.startsWith(own))
+  const near = [...inForce, ...others].filter(({ file }) => file.wilayah?.some(isNear) ?? true)
+  return keepOffered(act, near, ({ program }) => program)
+}
+
+/** By programme: how many things wait for this officer on its pages. */
+async function readWaiting(act: Act, deps: OfficeDeps): Promise<Map<string, number>> {
+  const sources = deps.work.filter(({ href }) => href === PROGRAM_PAGE)
+  const items = (await readWork(act, sources, 'owner')).flatMap((one) => one.items)
+  const byProgram = Map.groupBy(items, ({ href = '' }) => href.split(/[/?]/)[3] ?? '')
+  return new Map([...byProgram].map(([program, own]) => [program, countItems(own)]))
+}
+
+/** Those that a search finds; all, if they are few; else those in which something waits. */
+function chooseVillages(
+  deps: OfficeDeps,
+  all: readonly Scheme[],
+  cari: string,
+  waiting: ReadonlyMap<string, number>,
+): Scheme[] {
+  const words = cari.toLowerCase().split(/\s+/).filter(Boolean)
+  const isMeant = (one: Scheme): boolean =>
+    words.length > 0
+      ? words.every((word) => nameOf(deps, one).toLowerCase().includes(word))
+      : all.length <= MOST_VILLAGES || waiting.has(one.program)
+  return all.filter(isMeant).slice(0, MOST_VILLAGES)
+}
+
+/** Many villages give their programme the same name, and several villages have one name. */
+function nameOf({ wilayah }: OfficeDeps, { nama, anggaran }: Scheme): string {
+  return [nama, ...(anggaran?.kode_desa ? wilayah.path(anggaran.kode_desa).slice(-2).toReversed() : [])].join(
+    ', ',
+  )
+}
+
+async function lookSums(
+  act: Act,
+  deps: OfficeDeps,
+  schemes: readonly Scheme[],
+  { tahun, region, waiting }: { tahun: string; region: Region; waiting: ReadonlyMap<string, number> },
+): Promise<Section> {
+  const which = sql`program = any (${schemes.map(({ program }) => program)}::text[]) and starts_with(periode, ${tahun})
+    and ${region.kode_kabkota ? sql`kode_kabkota = ${region.kode_kabkota}` : sql`true`}`
+  const all = schemes.length > 0 ? await sumTotals(act, which) : []
+  const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
+  const isThisYear = periodeOf(act.now).startsWith(tahun)
+  const rows = schemes.map((scheme): Cell[] => {
+    const periods = all.filter(({ program }) => program === scheme.program)
+    const sums = addSums(periods)
+    const findings = sumBy(periods, ({ open }) => sumBy(open, ({ count }) => count))
+    const text = findings > 0 ? `${say('buku.langkah.temuan', { jumlah: findings })} ` : ''
+    const jumlah = waiting.get(scheme.program)
+    const href = programAddress(scheme.program, { tahun: isThisYear ? undefined : tahun, kode_kabkota })
+    return [
+      { text: nameOf(deps, scheme), href },
+      tellPaid(sums).value,
+      tellOutstanding(sums).value,
+      jumlah ? { text, tag: say('buku.untuk_anda', { jumlah }), tone: 'warn' } : text,
+    ]
+  })
+  const columns = [say('program'), say('buku.tersalur'), say('buku.belum_keduanya'), say('buku.menunggu')]
+  return { title: say('buku.tahun', { tahun }), columns, rows }
+}
+
+function Across({ links }: { links: readonly Link[] }): VNode | null {
+  if (links.length === 0) return null
+  return (
+    <p class="links">
+      <span class="dim">{say('buku.semua_program')}</span>
+      <Links links={links} />
+    </p>
+  )
+}

@@ -1,0 +1,89 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say, showIn } from '../../../platform/lib/language.ts'
+import type { Card } from '../../../core/perkara/approval/card.ts'
+import type { Link, Section } from '../../../core/perkara/look.ts'
+import { lookPembayaran } from '../../../benefits/pembayaran/look-pembayaran.ts'
+import { lookTaken } from '../../../benefits/pembayaran/look-penerima.ts'
+import { lookWithheld } from '../../../benefits/pembayaran/look-withheld.ts'
+import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
+import { lookUndecided } from '../../../benefits/pembayaran/susulan/look-susulan.ts'
+import { findDaerah } from '../../../benefits/penetapan/daerah-store.ts'
+import { lookOwnProgram } from '../../../benefits/penetapan/look-daerah.ts'
+import { lookNewestKuota } from '../../../benefits/penetapan/look-penetapan.ts'
+import { isOwnProgram } from '../../../benefits/program/daerah.ts'
+import { BY_DECREE, SERVED } from '../../../benefits/program/load-programs.ts'
+import { listFollowed, readUsul } from '../forms/read-usul.ts'
+import { OF_PROGRAM } from '../frame/moved.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { withQuery } from '../queue/queue-address.ts'
+import { rowsOf } from './read-periods.ts'
+import { mayBegin } from './readers.ts'
+
+type Meant = Pick<Scheme, 'program' | 'kode_kabkota'>
+
+/** What stands below a programme's sums. */
+export interface Details {
+  /** The requests about it that wait for a second officer. */
+  cards: readonly Card[]
+  sections: readonly Section[]
+  /** Its rarer acts. */
+  acts: readonly Link[]
+}
+
+/** Each part is shown to those who work with it. `hasLists`: lists of recipients are taken of this programme. */
+export async function readDetails(
+  act: Act,
+  deps: OfficeDeps,
+  meant: Meant,
+  hasLists: boolean,
+): Promise<Details> {
+  const { program, kode_kabkota } = meant
+  const may = (tindakan: string): boolean => mayBegin(act, deps, tindakan)
+  const hasQuota = BY_DECREE.includes(program)
+  const takes = hasLists && may('takePenerima')
+  const isOwn = SERVED.some((one) => one.program === program && isOwnProgram(act, one))
+  const sections = [
+    ...(takes ? [...(await lookUndecided(act, program)), ...(await lookWithheld(act, program))] : []),
+    ...(await showIn('id', async () => [
+      ...(await lookOwnProgram(act, program)),
+      ...(takes ? await lookTaken(act, rowsOf(act, meant)) : []),
+      ...(may('recordPembayaran') ? (await lookPembayaran(act)).sections : []),
+      ...(hasQuota ? [await lookNewestKuota(act, rowsOf(act, meant))] : []),
+    ])),
+  ]
+  const acts = [
+    ...(hasQuota ? ['kuota/recordKuota', 'kuota/recordKuotaDecree'] : []),
+    ...(isOwn ? ['daerah/proposeDaerah'] : []),
+    ...(hasLists ? ['penerima/traceDaftar'] : []),
+  ].flatMap((path) => {
+    const [noun, tindakan = ''] = path.split('/')
+    const query = noun === 'daerah' ? { kode_program: program } : { program, kode_kabkota }
+    return may(tindakan) ? { href: withQuery(`/petugas/${path}`, query), text: say(tindakan) } : []
+  })
+  const followed = listFollowed(act, deps).filter(({ noun }) => [...OF_PROGRAM, 'program'].includes(noun))
+  const cards = await readUsul(
+    act,
+    deps,
+    followed,
+    async (isi) => (await findProgramOf(act, isi)) === program,
+  )
+  return { cards, sections, acts }
+}
+
+/** The code of the programme that a sent form is about. */
+export async function findProgramOf(act: Act, sent: object): Promise<string | undefined> {
+  const { program, kode_program, usul_daerah_id }: Readonly<Record<string, unknown>> = { ...sent }
+  const named = program ?? kode_program
+  if (typeof named === 'string') return named
+  return typeof usul_daerah_id === 'string' ? (await findDaerah(act, usul_daerah_id))?.program : undefined
+}
+
+/** The places that decrees give the programme in a month. Null: none is recorded. */
+export async function findKuota(act: Act, meant: Meant, periode: string): Promise<number | null> {
+  const { rows } = await sql<{ jumlah: number | null }>`
+    select sum(jumlah)::int as jumlah from (
+      select distinct on (kode_kabkota) jumlah from kuota where ${rowsOf(act, meant)} and periode <= ${periode}
+      order by kode_kabkota, periode desc, waktu desc) k`.execute(act.tx)
+  return rows[0]?.jumlah ?? null
+}

@@ -1,0 +1,101 @@
+import type { ComponentChildren } from 'preact'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+import type { Link } from '../../../core/perkara/look.ts'
+import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
+import { addSums } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
+import { formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
+import { NATIONAL_PROGRAMS } from '../../../benefits/program/daerah.ts'
+import { SERVED } from '../../../benefits/program/load-programs.ts'
+import { PROGRAM_PAGE, rulesAddress } from '../../../benefits/program/look-program.ts'
+import { READERS } from '../../../measures/bnba/conditions.ts'
+import { listRuled } from '../../../measures/bnba/programs.ts'
+import { BNBA } from '../bnba/address.ts'
+import type { OfficeDeps } from '../frame/office.ts'
+import { withQuery } from '../queue/queue-address.ts'
+import { type NextSteps, readNextSteps } from './next-steps.ts'
+import { type Details, findKuota, readDetails } from './read-details.ts'
+import { choosePeriod, readPeriods, type ShownPeriod } from './read-periods.ts'
+import type { Region } from './readers.ts'
+import { tellBudget, tellOutstanding, tellOwed, tellPaid, tellReturned, type Tile } from './tell-sums.ts'
+
+/** All that a programme's page shows. */
+export interface Overview {
+  scheme: Scheme
+  region: Region
+  tahun: string
+  years: readonly string[]
+  subtitle: string
+  links: readonly Link[]
+  /** The first is the budget, or what is owed. */
+  tiles: readonly Tile[]
+  periods: readonly ShownPeriod[]
+  /** Undefined in a year without periods. */
+  chosen: (ShownPeriod & { steps: NextSteps }) | undefined
+  /** Stands in place of the chosen period's card. */
+  card?: ComponentChildren
+  details: Details
+}
+
+export async function readOverview(
+  act: Act,
+  deps: OfficeDeps,
+  scheme: Scheme,
+  asked: { region: Region; tahun?: string | undefined; periode?: string | undefined },
+): Promise<Overview> {
+  const { program, anggaran } = scheme
+  const month = periodeOf(act.now)
+  const tahun = (anggaran?.mulai ?? asked.periode ?? asked.tahun ?? month).slice(0, 4)
+  const { periods, years } = await readPeriods(act, scheme, tahun)
+  const period =
+    periods.find(({ months }) => months.includes(asked.periode ?? '')) ?? choosePeriod(periods, act.now)
+  const sums = addSums(periods.flatMap((one) => one.sums ?? []))
+  const isExpected = act.luar.includes('kementerian') && NATIONAL_PROGRAMS.includes(program)
+  const first = anggaran
+    ? tellBudget(anggaran)
+    : tellOwed(sums, await readKuota(act, scheme, period?.periode ?? `${tahun}-12`), isExpected)
+  return {
+    scheme,
+    region: anggaran ? { kode_kabkota: scheme.kode_kabkota, choices: [] } : asked.region,
+    tahun,
+    years: [...new Set([...years, tahun])].toSorted(),
+    subtitle: tellSubtitle(deps, scheme),
+    links: listLinks(act, scheme, tahun),
+    tiles: [first, tellPaid(sums, anggaran?.pagu), tellOutstanding(sums), tellReturned(sums)],
+    periods,
+    chosen: period && { ...period, steps: await readNextSteps(act, deps, scheme, period) },
+    details: await readDetails(act, deps, scheme, anggaran === null),
+  }
+}
+
+/** A regency's own programme may have its number of places in its file. */
+async function readKuota(act: Act, scheme: Scheme, periode: string): Promise<number | null> {
+  const kuota = SERVED.find(({ program }) => program === scheme.program)?.file.kuota
+  const inFile = kuota?.tingkat === 'nasional' ? undefined : kuota?.jumlah
+  return (await findKuota(act, scheme, periode)) ?? inFile ?? null
+}
+
+function tellSubtitle({ wilayah }: OfficeDeps, { anggaran, kode_kabkota }: Scheme): string {
+  const place = anggaran?.kode_desa ?? kode_kabkota
+  const parts = [
+    ...(place ? [wilayah.nama(place)] : []),
+    ...(anggaran ? [say('buku.per_tahap', { jumlah: formatRupiah(anggaran.nilai) })] : []),
+  ]
+  return parts.join(' · ')
+}
+
+function listLinks({ actor }: Act, { program, anggaran, kode_kabkota }: Scheme, tahun: string): Link[] {
+  const yearly = {
+    href: withQuery(`${PROGRAM_PAGE}/${program}/laporan`, { tahun }),
+    text: say('buku.tahunan'),
+  }
+  if (anggaran) return [yearly]
+  const isListed = READERS.includes(actor.peran) && listRuled(actor).includes(program)
+  const recipients = withQuery(BNBA, { wilayah: kode_kabkota, menerima: program })
+  return [
+    ...(isListed ? [{ href: recipients, text: say('buku.penerima') }] : []),
+    { href: rulesAddress(program), text: say('buku.aturan') },
+    yearly,
+  ]
+}
