@@ -62,3 +62,6 @@ create policy baca on rekonsiliasi for select using (
 create policy buat on rekonsiliasi for insert with check (dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem');
 create policy hapus on rekonsiliasi for delete using (dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem');
 grant select, insert, delete on rekonsiliasi to setara_petugas, setara_nasional, setara_pekerja;
+
+-- A real register offers these two programmes only if somebody is recorded with them.
+create index if not exists kepesertaan_jarang on kepesertaan (program, kode_kabkota) where program in ('BLT_DESA', 'BST');

@@ -3592,6 +3592,8 @@ create table kepesertaan (
 create index kepesertaan_alih on kepesertaan (alih_id) where (alih_id is not null);
 create index kepesertaan_catatan_id on kepesertaan (catatan_id) where (catatan_id is not null);
 create index kepesertaan_individu_id on kepesertaan (individu_id) where (individu_id is not null);
+create index kepesertaan_jarang on kepesertaan (program, kode_kabkota)
+    where (program = any (array['BLT_DESA', 'BST']));
 create index kepesertaan_keluarga_id on kepesertaan (keluarga_id) where (keluarga_id is not null);
 create index kepesertaan_pbi on kepesertaan (kode_kabkota, created_at) where (program = 'PBI');
 create index kepesertaan_pencatatan_asal on kepesertaan (pencatatan_asal) where (pencatatan_asal is not null);

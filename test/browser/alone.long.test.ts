@@ -263,12 +263,12 @@ test('Karto’s time to answer ends, and Hendra agrees that he leaves; he still 
 })
 
 test('the regent decides the rice by a decree, and Inah receives it', async () => {
-  const hendra = await openStep(site, 'Program daerah')
-  await hendra.goBeside('Beras untuk lansia', 'Usulkan daftarnya')
+  const hendra = await openStep(site, 'Program bantuan')
+  await hendra.go('Beras untuk lansia', 'Usulkan daftar November 2026')
   await hendra.send()
   await site.work()
   const sri = await at(site, 'Sri', 'verifikator')
-  await sri.go('Program', 'Program daerah', 'Catat keputusannya')
+  await sri.go('Program', 'Beras untuk lansia', 'Catat SK daftar November 2026')
   await sri.send({ nomor_dokumen: '400/7/2026', tanggal_dokumen: '2026-11-24' })
   await agree(site, 'Catat keputusan bupati')
   await reads(site, inah, 'Status sekarang Disetujui bupati atau wali kota', 'Beras untuk lansia Menerima')

@@ -109,7 +109,7 @@ test('Ratna tries another limit and another quota, the minister publishes, and t
   await testDb.owner.query(
     'update individu set nik_bi = sha256(individu_id::text::bytea) where nik_bi is null',
   )
-  const ratna = await at('ratna', '/petugas/program/BPNT')
+  const ratna = await at('ratna', '/petugas/program/BPNT/aturan')
   await ratna.press('Coba angka lain')
   await ratna.type(/^Peringkat tertinggi/, '5')
   await ratna.press('Hitung dampaknya')

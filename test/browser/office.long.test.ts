@@ -146,6 +146,7 @@ async function findStates(): Promise<State[]> {
     ['gita', '/petugas/kemajuan'],
     ['ratna', '/petugas/program'],
     ['budi', '/petugas/program/PKH'],
+    ['budi', '/petugas/program/PKH/aturan'],
     ['ratna', '/petugas/program/BPNT/coba?desil_maks=5'],
     ['budi', API],
     ['rina', '/petugas/desa'],

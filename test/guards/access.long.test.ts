@@ -164,6 +164,11 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/pendataan/:kejadian_id.pdf': { open: [] },
   'GET /petugas/program': { open: ALL },
   'GET /petugas/program/:program': { open: ALL },
+  'GET /petugas/program/:program/aturan': { open: ALL },
+  // the village's offices read only a village's own programme
+  'GET /petugas/program/:program/temuan': {
+    open: ['verifikator', 'kepala_opd', 'pusdatin', 'pengawas'],
+  },
   'GET /petugas/program/:program/coba': { open: ['pusdatin', 'menteri'] },
   'GET /api/v1/indikator': { open: ALL },
   'GET /petugas/indikator/:indikator': { open: ['kepala_opd', 'provinsi', 'pusdatin', 'menteri'] },

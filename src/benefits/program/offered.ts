@@ -8,6 +8,8 @@ import { PROGRAMS } from './load-programs.ts'
 const EXAMPLE = 'BLT_DESA'
 /** Small tables, one of which has a row as soon as a programme is used. */
 const USED_IN = ['penetapan_program', 'usul_daerah', 'kuota', 'rekonsiliasi']
+/** A file of people may also record these as their aid. The index `kepesertaan_jarang` has the same codes. */
+const RECORDED = [EXAMPLE, 'BST']
 
 /**
  * Without the things whose code is that of the shipped example or of an ended programme, in a real register that has no data
@@ -28,6 +30,11 @@ export async function keepOffered<T>(
       where program = any (${doubted}::text[]) and ${inReach(tx)}`.execute(tx)
     for (const { program } of rows) unused.delete(program)
   }
+  for (const kode of RECORDED.filter((one) => unused.has(one))) {
+    const { rows } = await sql`select kode_kabkota from kepesertaan
+      where program = ${sql.lit(kode)} and ${inReach(tx)} order by kode_kabkota limit 1`.execute(tx)
+    if (rows.length > 0) unused.delete(kode)
+  }
   return all.filter((one) => !unused.has(codeOf(one)))
 }
 
@@ -39,4 +46,11 @@ function isExampleOrEnded(kode: string, now: Date): boolean {
   return (
     versions.length > 0 && versions.every(({ berlaku: { sampai } }) => sampai !== null && sampai < oldest)
   )
+}
+
+/** The codes that `keepOffered` leaves out. */
+export async function findUnoffered(act: Pick<Act, 'tx' | 'now'>): Promise<string[]> {
+  const all = [...new Set(PROGRAMS.map(({ program }) => program))]
+  const offered = await keepOffered(act, all, (kode) => kode)
+  return all.filter((kode) => !offered.includes(kode))
 }

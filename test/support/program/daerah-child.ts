@@ -190,7 +190,7 @@ test('a proposal for it never enters the list for the ministry, and waits for th
 test('the head proposes the month and sees what it would do; nothing is decided by that', async () => {
   assert.deepEqual(await stateOf('2026-11'), ['belum_diusulkan'])
   const { body: month } = await ask('hendra', 'GET', '/petugas/bulan')
-  assert.match(month, /Lihat juga.*href="\/petugas\/daerah"/)
+  assert.match(month, /Lihat juga.*href="\/petugas\/program"/)
   const page = await follow('hendra', await follow('hendra', '/petugas', 'Program'), 'Program daerah')
   const form = await follow('hendra', page, 'Usulkan daftarnya')
   await fillForm(office, 'hendra', form, Object.entries({ ...BERAS, periode: '2026-11' }))
@@ -273,7 +273,10 @@ test('a draft changes a number; the decided list stays as it was, and computing 
   const change = Object.entries({ ...BERAS, periode: '2026-11', angka_baru: 'jumlah: 200000' })
   await fillForm(office, 'budi', form, [...change, ...DECREE])
   await fillForm(office, 'hendra', '/petugas/daerah', [], '/petugas/daerah/recordAngkaDaerah')
-  assert.match(plain((await ask('hendra', 'GET', '/petugas/program/BERAS')).body), /Rp200\.000 per bulan/)
+  assert.match(
+    plain((await ask('hendra', 'GET', '/petugas/program/BERAS/aturan')).body),
+    /Rp200\.000 per bulan/,
+  )
   const { body } = await ask('hendra', 'GET', `/petugas/penerima/${uuidFrom('penerima')}/daftar.csv`)
   assert.doesNotMatch(body, /,200000,/)
   await follow('hendra', '/petugas/daerah', 'Hitung ulang')
@@ -293,7 +296,7 @@ test('the head opens a draft to comments, and reads them', async () => {
   await act(regency, { ...actor('warga'), kabkota: '0000' }, (a) =>
     addTanggapan(a, rancangan_id, { nama: '', isi: 'Kami setuju sekali.' }),
   )
-  assert.match((await ask('hendra', 'GET', '/petugas/program/BERAS')).body, /Kami setuju sekali/)
+  assert.match((await ask('hendra', 'GET', '/petugas/program/BERAS/aturan')).body, /Kami setuju sekali/)
 })
 
 test('a correction answers a refusal again, and takes no place away', async () => {

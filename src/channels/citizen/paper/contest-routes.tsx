@@ -14,6 +14,7 @@ import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { addressOf, BAHASA, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { lastOf } from '../../../core/periode/wib.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { keepOffered } from '../../../benefits/program/offered.ts'
 import { programsToContest } from '../../../oversight/keberatan/submit-keberatan.ts'
 import {
   NO_SANGGAHAN,
@@ -70,7 +71,7 @@ export function addContestRoutes(app: FastifyInstance, deps: EntryDeps): void {
       takeSanggahan(deps, request, reply, { ...NO_SANGGAHAN, nomor: '', ...request.body }),
     )
     routes.get(addressOf(bahasa, KEBERATAN_PATH), async (request, reply) =>
-      sendPage(reply, showKeberatan(request, NO_KEBERATAN, {})),
+      sendPage(reply, await showKeberatan(deps, request, NO_KEBERATAN, {})),
     )
     routes.post(addressOf(bahasa, KEBERATAN_PATH), { schema: { body: KeberatanBody } }, (request, reply) =>
       takeKeberatan(deps, request, reply, { ...NO_KEBERATAN, ...request.body }),
@@ -140,12 +141,17 @@ async function takeSanggahan(
   return sendAnswer(reply, await receiptAnswer(deps, request, receipt))
 }
 
-function showKeberatan(
+async function showKeberatan(
+  deps: EntryDeps,
   request: FastifyRequest,
   typed: Required<Static<typeof KeberatanBody>>,
   faults: Faults,
-): VNode {
-  const choices = [DECISION, ...programsToContest(requireRole(request, CLERKS).kabkota)]
+): Promise<VNode> {
+  const actor = requireRole(request, CLERKS)
+  const programs = await runAct(deps, actor, (act) =>
+    keepOffered(act, programsToContest(actor.kabkota), (kode) => kode),
+  )
+  const choices = [DECISION, ...programs]
   const shown = { context: pageContext(request), faults }
   const { formulir, kertas } = wordsIn(shown.context.bahasa)
   return (
@@ -171,7 +177,8 @@ async function takeKeberatan(
   const actor = requireRole(request, CLERKS)
   const context = pageContext(request)
   const { formulir, kasus, usul } = wordsIn(context.bahasa)
-  const refuse = (faults: Faults) => sendPage(reply, showKeberatan(request, typed, faults), 422)
+  const refuse = async (faults: Faults) =>
+    sendPage(reply, await showKeberatan(deps, request, typed, faults), 422)
   const [nomor, tiket] = [readNomorFormulir(typed.nomor), readTiket(typed.tiket)]
   const program = programsToContest(actor.kabkota).find((one) => one === typed.tentang)
   const isi = typed.isi.trim()

@@ -19,6 +19,7 @@ import { type Lacking, Unknowns } from './unknowns.tsx'
 
 interface AnswerProps {
   act: Act
+  unoffered: readonly string[]
   title: string
   filter: Filter
   view: View
@@ -45,7 +46,7 @@ export function AnswerPage(props: AnswerProps) {
         </details>
         <details open={isStart}>
           <summary>{say(isStart ? 'bnba.saring' : 'bnba.ubah')}</summary>
-          <FilterForm reader={act.actor} query={query} />
+          <FilterForm reader={act.actor} query={query} unoffered={props.unoffered} />
         </details>
       </div>
       {children}
@@ -111,12 +112,20 @@ function Protected({ reader, filter }: { reader: Reader; filter: Filter }) {
 }
 
 /** The form without an answer: nothing was asked yet, or the filter was refused. What was chosen stays in it. */
-export function UnansweredPage({ act, query, problem }: { act: Act; query: Query; problem?: Problem }) {
+export function UnansweredPage(
+  props: Pick<AnswerProps, 'act' | 'unoffered'> & { query: Query; problem?: Problem },
+) {
+  const { act, unoffered, query, problem } = props
   return (
     <div class="bnba">
       <Heading title={say('menu.bnba')} />
       {problem ? <Refusal problem={problem} /> : <ReadyLinks lists={listReady(act)} />}
-      <FilterForm reader={act.actor} query={query} faulty={Object.keys(problem?.fields ?? {})} />
+      <FilterForm
+        reader={act.actor}
+        query={query}
+        unoffered={unoffered}
+        faulty={Object.keys(problem?.fields ?? {})}
+      />
       <p class="hint">{say('bnba.tanpa_dilindungi')}</p>
     </div>
   )

@@ -13,6 +13,7 @@ import { findBatasBulk } from '../../../measures/peta/batas-store.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 import { BNBA, findShortHref, readAddress, type View } from './address.ts'
+import { findUnoffered } from '../../../benefits/program/offered.ts'
 import { AnswerPage, RoundedPage, UnansweredPage } from './bnba-page.tsx'
 import { AskPurpose, NamesTable } from './names-table.tsx'
 import { listOwnLevels, listRegions } from './places.ts'
@@ -33,11 +34,12 @@ export function addBnbaPage(scope: FastifyInstance, deps: OfficeDeps): void {
     movedTo: (_act, query) => findShortHref(query),
     async show(act, { query }) {
       if (FIGURES_ONLY.includes(act.actor.peran)) return { title: say('menu.bnba'), body: <RoundedPage /> }
+      const unoffered = await findUnoffered(act)
       try {
-        return await showAnswer(act, query)
+        return await showAnswer(act, query, unoffered)
       } catch (problem) {
         if (!isOfFilter(problem)) throw problem
-        const body = <UnansweredPage act={act} query={query} problem={problem} />
+        const body = <UnansweredPage act={act} query={query} unoffered={unoffered} problem={problem} />
         return { title: say('menu.bnba'), body, status: problem.status }
       }
     },
@@ -48,19 +50,20 @@ function isOfFilter(error: unknown): error is Problem {
   return error instanceof Problem && (error.code.startsWith('bnba.') || error.code === 'sesi.di_luar_wilayah')
 }
 
-async function showAnswer(act: Act, query: Query): Promise<Shown> {
+async function showAnswer(act: Act, query: Query, unoffered: readonly string[]): Promise<Shown> {
   const { filter, view } = readAddress(query, act.actor)
   const ready = findReady(act, filter)
   const title = ready ? say(`bnba.siap.${ready.key}`) : say('menu.bnba')
   const isStart = Object.keys(query).length === 0
   // a click in the menu must not count the nation
   if (isStart && act.actor.tugas.includes(''))
-    return { title, body: <UnansweredPage act={act} query={query} /> }
+    return { title, body: <UnansweredPage act={act} query={query} unoffered={unoffered} /> }
   const isNames = view.lihat !== undefined || view.keperluan !== undefined
   const { total, content } = await (isNames ? readNames : readTotals)(act, filter, view)
   const body = (
     <AnswerPage
       act={act}
+      unoffered={unoffered}
       title={title}
       filter={filter}
       view={view}

@@ -16,6 +16,8 @@ import { isOwnPlace, listPlaceChoices, sayPlace } from './places.ts'
 
 interface FormProps {
   reader: Reader
+  /** Programmes that this register does not offer. */
+  unoffered: readonly string[]
   /** What is chosen. It may be a filter that was refused. */
   query: Query
   /** The keys that a refusal names. */
@@ -95,7 +97,11 @@ function Field(props: FormProps & { name: ConditionKey }) {
   if (isNumbered && placeIn(props).length === VILLAGE_DIGITS) return <Typed {...field} max={HIGHEST_RT} />
   // these come from a click on a total
   if (chosen === '' && (kind === 'text' || name === 'umur')) return null
-  const all = new Set([...(name === 'desil' ? POOREST : []), ...offered, chosen])
+  const all = new Set([
+    ...(name === 'desil' ? POOREST : []),
+    ...offered.filter((one) => !props.unoffered.includes(one)),
+    chosen,
+  ])
   const options = [...all].flatMap((value) => (value === '' ? [] : { value, text: sayValues(name, value) }))
   return <Select {...field} choices={[{ value: '', text: '–' }, ...options]} />
 }

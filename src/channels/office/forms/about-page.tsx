@@ -29,7 +29,7 @@ export function showAbout({ about, act, again, form, isProposed, peristiwa_id }:
         <h1>{about.back ? <Marked text={about.title} /> : about.title}</h1>
       </div>
       {again && again.verdicts.length > 0 && <Again sent={again} errors={form.errors} />}
-      <div class="two about">
+      <div class={about.chosen ? undefined : 'two about'}>
         <div>
           <Sections sections={about.sections} />
         </div>

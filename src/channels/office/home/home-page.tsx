@@ -9,6 +9,7 @@ import type { WorkRow } from '../work/own-work.ts'
 import type { LateRow } from '../work/late-work.ts'
 import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatDay } from '../frame/clock.ts'
+import type { PaidTile } from './read-paid.ts'
 import { Tiles, LeftBehind } from './totals-cards.tsx'
 import { OwnWork, LateWork } from './work-cards.tsx'
 import { SetupCard } from '../kantor/setup-card.tsx'
@@ -23,6 +24,7 @@ interface HomePageProps {
   late: readonly LateRow[]
   month: MonthCardProps | null
   totals: StoredTotals | null
+  paid: PaidTile | null
   /** What this officer often begins. */
   starts: readonly MenuLink[]
   /** For those who answer for a place and read no lists: its five T. */
@@ -53,7 +55,7 @@ export function HomePage(props: HomePageProps): VNode {
       </div>
       {setup && <SetupCard {...setup} />}
       <MachineCard lines={machine} isFaults />
-      {totals && <Tiles {...totals} />}
+      {totals && <Tiles {...totals} paid={props.paid} />}
       <div class="two">
         <div>
           <OwnWork rows={work} now={now} peran={peran} />

@@ -4,6 +4,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { findOwnFigures, HomeFigures } from '../figures/home-figures.tsx'
 import { addPage, type Shown } from '../frame/add-page.tsx'
 import type { OfficeFrame } from '../frame/frame-store.ts'
+import { readPaid } from './read-paid.ts'
 import { HomePage } from './home-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 import { showWaiting } from '../pengakuan/waiting-page.tsx'
@@ -42,6 +43,7 @@ export function addHomePage(scope: FastifyInstance, deps: OfficeDeps): void {
 
 async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise<Shown> {
   const { peran } = act.actor
+  const totals = await readStoredTotals(act)
   const body = (
     <HomePage
       frame={frame}
@@ -49,7 +51,8 @@ async function showHome(act: Act, deps: OfficeDeps, frame: OfficeFrame): Promise
       work={await listOwnWork(act, deps, frame)}
       late={await listLateWork(act, deps)}
       month={await readMonthCard(act, frame.waiting)}
-      totals={await readStoredTotals(act)}
+      totals={totals}
+      paid={totals && (await readPaid(act))}
       starts={listStarts(act, deps)}
       figures={READERS.includes(peran) ? null : await findOwnFigures(act, deps.wilayah)}
       machine={peran === 'admin_kabkota' && deps.lookMachine ? await deps.lookMachine() : []}

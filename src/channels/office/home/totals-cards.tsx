@@ -2,6 +2,8 @@ import type { VNode } from 'preact'
 import { say, bahasaShown } from '../../../platform/lib/language.ts'
 import type { StoredTotals } from '../../../measures/bnba/stored-totals.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { PROGRAM_PAGE } from '../../../benefits/program/look-program.ts'
+import type { PaidTile } from './read-paid.ts'
 import { hrefOf } from '../bnba/address.ts'
 import { formatMinute } from '../frame/clock.ts'
 
@@ -9,7 +11,7 @@ const TILES: readonly string[] = ['terdaftar', 'penerima', 'gagal_bayar', 'termi
 const PEOPLE: readonly string[] = ['orang', 'penduduk']
 
 /** How many families are listed, helped, and not helped. Each number leads to its list. */
-export function Tiles({ totals }: StoredTotals): VNode {
+export function Tiles({ totals, paid }: StoredTotals & { paid: PaidTile | null }): VNode {
   const people = Object.fromEntries(
     PEOPLE.map((key) => [key, formatAngka(bahasaShown(), totals.get(key)?.total ?? 0)]),
   )
@@ -27,6 +29,13 @@ export function Tiles({ totals }: StoredTotals): VNode {
           )
         )
       })}
+      {paid && (
+        <div class="card">
+          <a href={PROGRAM_PAGE}>{paid.title}</a>
+          <b>{paid.value}</b>
+          <span class="hint">{say('buku.menurut_laporan')}</span>
+        </div>
+      )}
     </div>
   )
 }

@@ -132,7 +132,7 @@ export function RegionForm(props: { region: Region; kept: Readonly<Record<string
 function TileCard({ title, value, hints }: Tile): VNode {
   return (
     <div class="card">
-      {title} <b>{value}</b> <span class="hint">{hints.join(' · ')}</span>
+      {title} <b class={/\d/.test(value) ? undefined : 'words'}>{value}</b> <span class="hint">{hints.join(' · ')}</span>
     </div>
   )
 }

@@ -9,6 +9,7 @@ import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Cell, Link, Section } from '../../../core/perkara/look.ts'
 import { listSchemes, type Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
 import { addSums, sumTotals } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
+import { formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import { pickNewest, PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { lookPrograms, PROGRAM_PAGE, programAddress } from '../../../benefits/program/look-program.ts'
 import { keepOffered } from '../../../benefits/program/offered.ts'
@@ -151,8 +152,8 @@ async function lookSums(
     const href = programAddress(scheme.program, { tahun: isThisYear ? undefined : tahun, kode_kabkota })
     return [
       { text: nameOf(deps, scheme), href },
-      tellPaid(sums).value,
-      tellOutstanding(sums).value,
+      tellPaid(sums, undefined, formatRupiah).value,
+      tellOutstanding(sums, formatRupiah).value,
       jumlah ? { text, tag: say('buku.untuk_anda', { jumlah }), tone: 'warn' } : text,
     ]
   })

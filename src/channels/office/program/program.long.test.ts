@@ -54,7 +54,7 @@ async function read(who: OfficerName, path: string): Promise<string> {
 const ujang = await createListed('Pak Ujang', 5)
 
 test('an official reads who gets a programme, how much, and how sure its source is', async () => {
-  const list = await read('budi', '/petugas/program')
+  const list = await read('rina', '/petugas/program')
   assert.match(list, /Program Sembako \(BPNT\) keluarga Rp200\.000 per bulan/)
   assert.match(list, /Bantuan Sosial Tunai \(BST\) .* berakhir Desember 2021/)
   const pkh = await read('rina', '/petugas/program/PKH')
@@ -172,8 +172,8 @@ test('anybody says what they think of a draft until its last day, and the minist
   }
   assert.deepEqual([await say(' '), await say('Ingat lansia.'), await say('Ingat lansia.')], [422, 303, 303])
   const told = /Yayasan Contoh Ingat lansia\./g
-  assert.equal((await read('lestari', '/petugas/program/BPNT')).match(told)?.length, 1)
-  assert.doesNotMatch(await read('budi', '/petugas/program/BPNT'), told)
+  assert.equal((await read('lestari', '/petugas/program/BPNT/aturan')).match(told)?.length, 1)
+  assert.doesNotMatch(await read('budi', '/petugas/program/BPNT/aturan'), told)
   const afraid = { rancangan_id, nama: '', isi: 'Kalau bantuan dicabut saya mau bunuh diri' }
   assert.match((await page.inject({ method: 'POST', url: '/rancangan', payload: afraid })).body, /tel:119/)
   assert.ok((await findRequest(regency, afraid.isi))?.mendesak)
@@ -213,10 +213,13 @@ test('what the minister publishes counts from its month on, in the decision and 
   const [, first = ''] = /href="([^"]+)">Lihat dulu/.exec(body) ?? []
   assert.match(await read('lestari', first.replaceAll('&amp;', '&')), /Dampaknya, dari semua/)
   await send(regency, 'lestari', publishProgram, { ...change, periode: '2026-12' })
-  assert.match(await read('budi', '/petugas/program/BPNT'), /Peringkat kesejahteraan keluarga 1 sampai 4\./)
+  assert.match(
+    await read('budi', '/petugas/program/BPNT/aturan'),
+    /Peringkat kesejahteraan keluarga 1 sampai 4\./,
+  )
   await playMonth(regency, { ...month, periode: '2026-12', kuota: null })
   assert.deepEqual([await lineOf('2026-11'), await lineOf('2026-12')], [undefined, 'program.masuk_kuota'])
-  const page = await read('budi', '/petugas/program/BPNT')
+  const page = await read('budi', '/petugas/program/BPNT/aturan')
   assert.match(page, /Peringkat kesejahteraan keluarga 1 sampai 5\./)
   assert.match(page, /Desember 2026 peringkat tertinggi yang masih dilayani 5 SK 12\/2026/)
 })

@@ -10,13 +10,12 @@ import { readChoices } from '../forms/choices.ts'
 import { isOffered, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { KodeKabkota } from '../../../core/perkara/fields.ts'
 
-/** Who reads findings by name. The others read how many there are. */
+/** Who reads findings by name. The others read how many there are, and an auditor the names in the year's account. */
 export const NAME_READERS: readonly string[] = [
   ...NEIGHBOURS,
   'verifikator',
   'kepala_opd',
   'pusdatin',
-  'auditor',
   'pengawas',
 ]
 

@@ -11,11 +11,11 @@ export interface Tile {
 }
 
 /** A longer amount does not fit a tile on a telephone. */
-const EXACT_BELOW = 1e9
+const EXACT_BELOW = 1e7
 const ROUNDED = { notation: 'compact', compactDisplay: 'long', maximumFractionDigits: 2 } as const
 const UNSETTLED = ['belum', 'sebagian', 'tidak_diambil', 'gagal', 'dikembalikan', 'ditahan'] as const
 
-/** "Rp600.000", "Rp1,2 miliar". */
+/** "Rp600.000", "Rp892,8 juta". */
 export function formatShort(jumlah: number): string {
   if (jumlah < EXACT_BELOW) return formatRupiah(jumlah)
   return say('buku.rupiah_bulat', { jumlah: formatAngka(bahasaShown(), jumlah, ROUNDED) })

@@ -1,0 +1,237 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { assertHtmlFits } from '../support/axe.ts'
+import { openChromium } from '../support/chromium.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { fillForm } from '../support/forms.ts'
+import { findHtmlFaults } from '../support/html.ts'
+import { createFamily, type Family } from '../support/jawaban.ts'
+import { linksOf } from '../support/menu.ts'
+import { send } from '../support/ministry.ts'
+import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
+import { actor, createRegency, DESA, DESA_LAIN, type OfficerName, runWithout } from '../support/regency.ts'
+import { mainOf, textOf } from '../support/visitor.ts'
+import { runRecount } from '../../src/benefits/pembayaran/reconcile/recount.ts'
+import { recordPembayaran } from '../../src/benefits/pembayaran/record-pembayaran.ts'
+import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
+
+// A regency without the ministry, in November 2026. Its recorded recipients are expected from October on.
+const testDb = await createTestDatabase()
+const browser = await openChromium()
+const regency = await createRegency(testDb)
+await runWithout(regency)
+const app = createOfficeApp(doorsOf(regency))
+const ask = clientOf(app)
+after(async () => {
+  await browser.close()
+  await app.close()
+  await testDb.close()
+})
+const tab = await browser.newPage()
+await tab.goto(`${await app.listen({ host: '127.0.0.1', port: 0 })}/axe`)
+const { owner } = testDb
+
+const INDEX = '/petugas/program'
+const BPNT = `${INDEX}/BPNT`
+const BLT = `D${DESA}_2026_1`
+const families = new Map<string, Family>()
+const familyOf = (nama: string) => families.get(nama) ?? assert.fail(nama)
+const recount = () => runRecount(regency.setara, actor('sistem'), {})
+
+async function open(who: OfficerName, url: string, bahasa = 'id'): Promise<string> {
+  const headers = { cookie: `petugas=${tokenOf(who)}; bahasa=${bahasa}` }
+  const { statusCode, body } = await app.inject({ url, headers })
+  assert.equal(statusCode, 200, `${who}: ${url}`)
+  assert.deepEqual(findHtmlFaults(body), [])
+  return body
+}
+
+const read = async (who: OfficerName, url: string, bahasa?: string) =>
+  textOf(mainOf(await open(who, url, bahasa)), ' ')
+const statusOf = async (who: OfficerName, url: string) => (await ask(who, 'GET', url)).statusCode
+
+async function follow(who: OfficerName, url: string, text: string): Promise<string> {
+  const link = linksOf(mainOf(await open(who, url))).find((one) => one.text === text)
+  return link?.href ?? assert.fail(`${url} has no link "${text}"`)
+}
+
+let shots = 0 // SHOT
+async function assertFits(who: OfficerName, url: string): Promise<void> {
+  const html = await open(who, url)
+  const desk = await assertHtmlFits(tab, html, url, 'main', { width: 360, height: 740 })
+  shots += 1
+  for (const width of [360, 1366]) {
+    await desk.setViewportSize({ width, height: 768 })
+    await desk.screenshot({ path: `/tmp/page-${shots}-${width}.png`, fullPage: true })
+  } // SHOT
+}
+
+/** Sends the card of the one request that waits on a page. */
+const confirm = (who: OfficerName, url: string) =>
+  fillForm(app, who, url, [], '/petugas/pembayaran/resolveTemuan')
+
+test('an empty register shows no amount, and a real one offers neither the example nor an ended programme', async () => {
+  assert.match(await read('hendra', BPNT), /November 2026: belum ada daftar/)
+  assert.doesNotMatch(await read('hendra', BPNT), /Rp0/)
+  await assertFits('hendra', BPNT)
+  const pages = [INDEX, '/petugas/daerah', '/petugas/penerima/takePenerima', '/petugas/bnba']
+  const offers = () => Promise.all(pages.map(async (url) => /BLT_DESA|BST\b/.test(await open('hendra', url))))
+  assert.deepEqual(await offers(), [true, true, true, true])
+  await owner.query(`update installation set jenis = 'nyata'`)
+  assert.deepEqual(await offers(), [false, false, false, false])
+  await owner.query(`update installation set jenis = 'contoh'`)
+  await createFamily(regency, 'Bu Lama', DESA, { program: 'BLT_DESA' })
+  await owner.query(`update installation set jenis = 'nyata'`)
+  assert.deepEqual(await offers(), [true, true, true, true])
+  await owner.query(`update installation set jenis = 'contoh'`)
+})
+
+test('a list is taken from the page, and its download stands there afterwards', async () => {
+  for (const nama of ['Lunas', 'Lipat', 'Sepi', 'Retur', 'Sembunyi'])
+    families.set(nama, await createFamily(regency, `Bu ${nama}`, DESA, { program: 'BPNT' }))
+  families.set('Asing', await createFamily(regency, 'Bu Asing', DESA))
+  const form = await follow('hendra', BPNT, 'Ambil daftar November 2026')
+  assert.match(await open('hendra', form), /value="BPNT" selected/)
+  const typed = Object.entries({ program: 'BPNT', periode: '2026-11', isi_daftar: 'semua', bentuk: 'csv' })
+  const landed = String((await fillForm(app, 'hendra', form, typed)).headers.location)
+  assert.equal(landed, `${BPNT}?periode=2026-11`)
+  assert.equal(await statusOf('hendra', await follow('hendra', landed, 'Unduh daftar November 2026')), 200)
+  await recount()
+  const page = await read('hendra', BPNT)
+  assert.match(page, /Rp2\.000\.000 Perkiraan .* Tersalur Belum ada laporan Belum dilaporkan Rp2\.000\.000/)
+  assert.match(
+    page,
+    /November 2026: menunggu laporan .* Unggah kabar pembayaran .* Daftar yang sudah diambil/,
+  )
+})
+
+test('an amount that only the ministry knows is unknown, never zero', async () => {
+  await createFamily(regency, 'Bu Harapan', DESA, { program: 'PKH' })
+  const taken = { peristiwa_id: randomUUID(), program: 'PKH', periode: '2026-11' }
+  await ask('hendra', 'POST', '/api/v1/penerima/takePenerima', {
+    ...taken,
+    isi_daftar: 'semua',
+    bentuk: 'csv',
+  })
+  await ask('hendra', 'GET', `/petugas/penerima/${taken.peristiwa_id}/daftar.csv`)
+  await recount()
+  const page = await read('hendra', `${INDEX}/PKH`)
+  assert.match(page, /Hak penerima Tidak diketahui .* Belum dilaporkan Tidak diketahui .* Okt–Des/)
+  assert.doesNotMatch(page, /Rp0/)
+})
+
+test('a report shows what reached those who are owed, the excess apart, and its findings by kind', async () => {
+  const rows = [
+    ['Lunas', 'dibayar', 200_000],
+    ['Lipat', 'dibayar', 2_000_000],
+    ['Asing', 'dibayar', 200_000],
+    ['Retur', 'dikembalikan', 200_000],
+  ].map(([nama, ...said]) => [familyOf(String(nama)).nik, 'BPNT', '2026-11', '2026-11-10', ...said].join())
+  const table = ['nik,program,periode,tanggal,keadaan,jumlah', ...rows].join('\n')
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await send(regency, 'agus', recordPembayaran, { berkas_pembayaran })
+  await recount()
+  const page = await read('hendra', BPNT)
+  assert.match(
+    page,
+    /Tersalur Rp400\.000 Di luar itu, kelebihan bayar Rp2\.000\.000 Belum tersalur Rp600\.000/,
+  )
+  assert.match(
+    page,
+    /Dibayar tanpa hak 1 Rp200\.000 Dibayar lebih 1 Rp1\.800\.000 Belum dilaporkan 2 Rp400\.000/,
+  )
+  assert.match(await read('budi', INDEX), /\(BPNT\) Rp400\.000 Rp1\.600\.000 5 temuan 4 tugas Anda/)
+  assert.match(await read('gita', BPNT), /Tersalur Rp400\.000/)
+  assert.match(await read('hendra', BPNT, 'en'), /Paid Rp400,000 .* Check the findings/)
+  const failed = await follow('hendra', BPNT, 'Gagal atau dikembalikan')
+  const decide = linksOf(await open('hendra', failed)).find(({ href }) => href.includes('decideSusulan'))
+  assert.match(await read('hendra', decide?.href ?? ''), /Bu Retur/)
+  for (const url of [INDEX, BPNT, failed]) await assertFits('hendra', url)
+})
+
+test('a sealed person is named only to her case team, and an outside role does not count her', async () => {
+  await send(regency, 'budi', sealIndividu, {
+    individu_id: familyOf('Sembunyi').individu_id,
+    diminta_oleh: 'diri',
+  })
+  await recount()
+  const url = await follow('budi', BPNT, 'Belum dilaporkan')
+  assert.match(await read('budi', url), /Bu Sembunyi Pondok Rajeg/)
+  assert.match(await read('sri', url), /\(nama tidak ditampilkan\) Rp200\.000/)
+  assert.match(await read('tuti', url), /Bu Sepi Pondok Rajeg Rp200\.000 Belum ada laporan/)
+  assert.doesNotMatch(await read('tuti', url), /Sembunyi|Jawab/)
+  assert.match(await read('melati', BPNT), /Penerima 4 .* Belum dilaporkan 1 Rp200\.000/)
+  const opened = `select from audit where subject_id = $1 and petugas_id = $2 and isi ->> 'keperluan' = 'penyaluran'`
+  assert.equal(
+    (await owner.query(opened, [familyOf('Sepi').individu_id, regency.petugas.tuti])).rowCount,
+    1,
+  )
+  assert.deepEqual([await statusOf('gita', url), await statusOf('rina', url)], [403, 404])
+  assert.equal(await statusOf('budi', url.replace('tanpa_kabar', 'dipotong')), 403)
+})
+
+test('both officers read whom and how much an answer is about, and a wrong answer is reopened', async () => {
+  const form = await follow('budi', await follow('budi', BPNT, 'Dibayar lebih'), 'Jawab')
+  const about =
+    /\(BPNT\) Tahap November 2026 Temuan Dibayar lebih Nama Bu Lipat .* Nilai temuan Rp1\.800\.000/
+  assert.match(await read('budi', form), about)
+  assert.doesNotMatch(await open('budi', form), /type="text"|value="gugur"|value="dibuka"/)
+  await assertFits('budi', form)
+  const keterangan_temuan = 'Bank sudah disurati.'
+  await fillForm(app, 'budi', form, Object.entries({ jawaban_temuan: 'dibawa', keterangan_temuan }))
+  assert.match(await read('hendra', BPNT), about)
+  assert.doesNotMatch(await read('hendra', `${INDEX}/PKH`), /Bu Lipat/)
+  assert.equal((await confirm('hendra', BPNT)).headers.location, `${BPNT}?periode=2026-11`)
+  assert.doesNotMatch(await read('budi', BPNT), /Dibayar lebih/)
+  await testDb.setJam('2026-11-10T10:00:00+07:00')
+  const again = await follow('budi', await follow('budi', BPNT, '1 sudah dijawab'), 'Buka lagi')
+  assert.doesNotMatch(await open('budi', again), /value="sesuai"/)
+  await fillForm(app, 'budi', again, Object.entries({ jawaban_temuan: 'dibuka', keterangan_temuan }))
+  await confirm('hendra', BPNT)
+  const all = await follow('budi', await follow('budi', BPNT, 'Belum dilaporkan'), 'Jawab semuanya sekaligus')
+  assert.match(await read('budi', all), /2 yang menunggu Nilai temuan Rp400\.000/)
+  assert.match(await read('budi', BPNT), /Dibayar lebih 1/)
+})
+
+test('a village reads its own programme and only the rules of others, and a district finds one among many', async () => {
+  await owner.query(
+    `insert into anggaran (anggaran_id, program, nama, kode_desa, unit, nilai, pagu, mulai, bulan_tahap, jumlah_tahap, kode_kabkota)
+     select gen_random_uuid(), 'D' || kode || '_2026_1', 'BLT Dana Desa', kode, 'keluarga', 300000, 36000000, '2026-01', 1, 12, '3201'
+     from wilayah where kode like '3201______' order by kode limit 30`,
+  )
+  await owner.query(
+    `insert into anggaran_tahap (program, periode, jatuh_tempo, kode_kabkota) values ($1, '2026-10', '2026-10-31', '3201')`,
+    [BLT],
+  )
+  const { keluarga_id, individu_id } = familyOf('Asing')
+  await owner.query(
+    `insert into hak (tempat_id, keluarga_id, individu_id, urutan, berjalan, program, periode, sebab, kode_desa, kode_kabkota)
+     values ($1, $1, $2, 1, true, $3, '2026-10', 'dibuka', $4, '3201')`,
+    [keluarga_id, individu_id, BLT, DESA],
+  )
+  await recount()
+  const page = await follow('rina', INDEX, 'BLT Dana Desa, Pondok Rajeg, Cibinong')
+  assert.match(
+    await read('rina', page),
+    /Anggaran Rp36 juta 12 tahap .* Tahap 10 \(Oktober 2026\): 1 temuan/,
+  )
+  await assertFits('rina', page)
+  const form = await follow('rina', await follow('rina', page, 'Periksa temuan'), 'Jawab')
+  await fillForm(
+    app,
+    'rina',
+    form,
+    Object.entries({ jawaban_temuan: 'gugur', keterangan_temuan: 'Ia menolak bantuannya.' }),
+  )
+  assert.match(await read('darma', page), /BLT Dana Desa Tahap Tahap 10 .* Bu Asing .* Rp300\.000/)
+  await confirm('darma', page)
+  await fillForm(app, 'rina', await follow('rina', page, 'Tutup tahap'), [])
+  assert.match(await read('rina', page), /✓ Tahap 10/)
+  assert.equal(await statusOf('rina', `${INDEX}/D${DESA_LAIN}_2026_1`), 404)
+  assert.match(await read('rina', BPNT), /Syaratnya/)
+  assert.doesNotMatch(await read('rina', BPNT), /Tersalur/)
+  assert.match(await read('budi', INDEX), /Ada 30 program desa/)
+  assert.doesNotMatch(await read('budi', INDEX), /BLT Dana Desa/)
+  assert.equal((await read('budi', `${INDEX}?cari=karadenan`)).match(/BLT Dana Desa/g)?.length, 1)
+})
