@@ -49,7 +49,7 @@ const DUTIES = [
   ['perbaiki-orang', 'operator_desa', '/petugas/perbaiki', 'td a[href*="/perbaiki/"]'],
   ['perbaiki-papan', 'operator_desa', '/petugas/perbaiki', ''],
   ['perubahan-1366', 'verifikator', '/petugas/tugas?jenis=perubahan', 'td a'],
-  ['program-1366', 'verifikator', '/petugas/program', 'td a'],
+  ['program-1366', 'verifikator', '/petugas/program/PKH/aturan', ''],
   ['rujukan', 'operator_desa', '/petugas/tugas?jenis=rujukan', 'td a'],
   ['sanggahan-1366', 'verifikator', '/petugas/tugas?jenis=sanggahan', 'td a'],
   ['telaah-1366', 'verifikator', '/petugas/telaah', 'table a'],

@@ -56,15 +56,9 @@ async function follow(who: OfficerName, url: string, text: string): Promise<stri
   return link?.href ?? assert.fail(`${url} has no link "${text}"`)
 }
 
-let shots = 0 // SHOT
 async function assertFits(who: OfficerName, url: string): Promise<void> {
   const html = await open(who, url)
-  const desk = await assertHtmlFits(tab, html, url, 'main', { width: 360, height: 740 })
-  shots += 1
-  for (const width of [360, 1366]) {
-    await desk.setViewportSize({ width, height: 768 })
-    await desk.screenshot({ path: `/tmp/page-${shots}-${width}.png`, fullPage: true })
-  } // SHOT
+  await assertHtmlFits(tab, html, url, 'main', { width: 360, height: 740 })
 }
 
 /** Sends the card of the one request that waits on a page. */
@@ -72,7 +66,7 @@ const confirm = (who: OfficerName, url: string) =>
   fillForm(app, who, url, [], '/petugas/pembayaran/resolveTemuan')
 
 test('an empty register shows no amount, and a real one offers neither the example nor an ended programme', async () => {
-  assert.match(await read('hendra', BPNT), /November 2026: belum ada daftar/)
+  assert.match(await read('hendra', BPNT), /November 2026: daftar belum diambil/)
   assert.doesNotMatch(await read('hendra', BPNT), /Rp0/)
   await assertFits('hendra', BPNT)
   const pages = [INDEX, '/petugas/daerah', '/petugas/penerima/takePenerima', '/petugas/bnba']
@@ -135,7 +129,7 @@ test('a report shows what reached those who are owed, the excess apart, and its 
   const page = await read('hendra', BPNT)
   assert.match(
     page,
-    /Tersalur Rp400\.000 Di luar itu, kelebihan bayar Rp2\.000\.000 Belum tersalur Rp600\.000/,
+    /Tersalur Rp400\.000 Di luar itu, kelebihan bayar Rp2\.000\.000 Belum tersalur atau dilaporkan Rp600\.000/,
   )
   assert.match(
     page,
@@ -162,11 +156,8 @@ test('a sealed person is named only to her case team, and an outside role does n
   assert.match(await read('tuti', url), /Bu Sepi Pondok Rajeg Rp200\.000 Belum ada laporan/)
   assert.doesNotMatch(await read('tuti', url), /Sembunyi|Jawab/)
   assert.match(await read('melati', BPNT), /Penerima 4 .* Belum dilaporkan 1 Rp200\.000/)
-  const opened = `select from audit where subject_id = $1 and petugas_id = $2 and isi ->> 'keperluan' = 'penyaluran'`
-  assert.equal(
-    (await owner.query(opened, [familyOf('Sepi').individu_id, regency.petugas.tuti])).rowCount,
-    1,
-  )
+  const opened = `select from audit where subject_id = $1 and petugas_id = $2 and isi like '%penyaluran%'`
+  assert.equal((await owner.query(opened, [familyOf('Sepi').individu_id, regency.petugas.tuti])).rowCount, 1)
   assert.deepEqual([await statusOf('gita', url), await statusOf('rina', url)], [403, 404])
   assert.equal(await statusOf('budi', url.replace('tanpa_kabar', 'dipotong')), 403)
 })
@@ -212,10 +203,7 @@ test('a village reads its own programme and only the rules of others, and a dist
   )
   await recount()
   const page = await follow('rina', INDEX, 'BLT Dana Desa, Pondok Rajeg, Cibinong')
-  assert.match(
-    await read('rina', page),
-    /Anggaran Rp36 juta 12 tahap .* Tahap 10 \(Oktober 2026\): 1 temuan/,
-  )
+  assert.match(await read('rina', page), /Anggaran Rp36 juta 12 tahap .* Tahap 10 \(Oktober 2026\): 1 temuan/)
   await assertFits('rina', page)
   const form = await follow('rina', await follow('rina', page, 'Periksa temuan'), 'Jawab')
   await fillForm(

@@ -11,7 +11,7 @@ import { linkArrears, takeAddress } from '../../../benefits/pembayaran/susulan/l
 import { linkOwnMonth } from '../../../benefits/penetapan/look-daerah.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { withQuery } from '../queue/queue-address.ts'
-import type { ShownPeriod, Stage } from './read-periods.ts'
+import { isRecorded, type ShownPeriod, type Stage } from './read-periods.ts'
 import { mayBegin, NAME_READERS } from './readers.ts'
 
 /** What this officer can do about a programme. */
@@ -27,6 +27,7 @@ export interface NextSteps {
 type Step = 'take' | 'upload' | 'findings' | 'close'
 
 const MAIN: Readonly<Partial<Record<Stage, Step>>> = {
+  tercatat: 'take',
   daftar: 'take',
   keluar: 'upload',
   sebagian: 'upload',
@@ -67,8 +68,7 @@ function listSteps(
 ): Partial<Record<Step, Link>> {
   const steps: Partial<Record<Step, Link>> = {}
   const month = list ?? months.findLast((one) => one <= periodeOf(act.now))
-  // recorded aid has a list before anything is counted
-  const hasList = stage !== 'kosong' || act.luar.includes('kementerian')
+  const hasList = list !== undefined || isRecorded(act, program)
   if (!anggaran && month && hasList && mayBegin(act, deps, 'takePenerima'))
     steps.take = {
       href: takeAddress({ program, periode: month, wilayah: kode_kabkota, isi_daftar: 'semua' }),

@@ -40,7 +40,7 @@ export function showOverview(reader: Pick<Act, 'actor'>, view: Overview): Shown 
       {chosen && <Periods {...view} />}
       <div class="two">
         <div>{view.card ?? next}</div>
-        <div>{chosen && <FindingsCard reader={reader} scheme={scheme} chosen={chosen} />}</div>
+        <div class="counts">{chosen && <FindingsCard reader={reader} scheme={scheme} chosen={chosen} />}</div>
       </div>
       <DetailsPart {...details} />
     </div>
@@ -132,7 +132,8 @@ export function RegionForm(props: { region: Region; kept: Readonly<Record<string
 function TileCard({ title, value, hints }: Tile): VNode {
   return (
     <div class="card">
-      {title} <b class={/\d/.test(value) ? undefined : 'words'}>{value}</b> <span class="hint">{hints.join(' · ')}</span>
+      {title} <b class={/\d/.test(value) ? undefined : 'words'}>{value}</b>{' '}
+      <span class="hint">{hints.join(' · ')}</span>
     </div>
   )
 }
@@ -239,13 +240,13 @@ function FindingsCard(props: { reader: Pick<Act, 'actor'>; scheme: Scheme; chose
   const readsNames = NAME_READERS.includes(reader.actor.peran)
   const rows = sums?.open.map(({ jenis, count, rupiah }) => (
     <tr>
-      <td>
+      <th scope="row">
         {readsNames && mayList(reader, jenis) ? (
           <a href={findingsAddress(program, periode, jenis, kode_kabkota)}>{say(`jenis_temuan.${jenis}`)}</a>
         ) : (
           say(`jenis_temuan.${jenis}`)
         )}
-      </td>
+      </th>
       <td class="n">{say('buku.angka', { jumlah: count })}</td>
       <td class="n">{rupiah > 0 ? formatRupiah(rupiah) : '–'}</td>
     </tr>

@@ -40,7 +40,7 @@ export async function readDetails(
 ): Promise<Details> {
   const { program, kode_kabkota } = meant
   const may = (tindakan: string): boolean => mayBegin(act, deps, tindakan)
-  const hasQuota = BY_DECREE.includes(program)
+  const hasKuota = BY_DECREE.includes(program)
   const takes = hasLists && may('takePenerima')
   const isOwn = SERVED.some((one) => one.program === program && isOwnProgram(act, one))
   const sections = [
@@ -49,11 +49,11 @@ export async function readDetails(
       ...(await lookOwnProgram(act, program)),
       ...(takes ? await lookTaken(act, rowsOf(act, meant)) : []),
       ...(may('recordPembayaran') ? (await lookPembayaran(act)).sections : []),
-      ...(hasQuota ? [await lookNewestKuota(act, rowsOf(act, meant))] : []),
+      ...(hasKuota ? [await lookNewestKuota(act, rowsOf(act, meant))] : []),
     ])),
   ]
   const acts = [
-    ...(hasQuota ? ['kuota/recordKuota', 'kuota/recordKuotaDecree'] : []),
+    ...(hasKuota ? ['kuota/recordKuota', 'kuota/recordKuotaDecree'] : []),
     ...(isOwn ? ['daerah/proposeDaerah'] : []),
     ...(hasLists ? ['penerima/traceDaftar'] : []),
   ].flatMap((path) => {

@@ -6,7 +6,6 @@ import type { Link } from '../../../core/perkara/look.ts'
 import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
 import { addSums } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
 import { formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
-import { NATIONAL_PROGRAMS } from '../../../benefits/program/daerah.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { PROGRAM_PAGE, rulesAddress } from '../../../benefits/program/look-program.ts'
 import { READERS } from '../../../measures/bnba/conditions.ts'
@@ -16,7 +15,7 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { withQuery } from '../queue/queue-address.ts'
 import { type NextSteps, readNextSteps } from './next-steps.ts'
 import { type Details, findKuota, readDetails } from './read-details.ts'
-import { choosePeriod, readPeriods, type ShownPeriod } from './read-periods.ts'
+import { choosePeriod, isRecorded, readPeriods, type ShownPeriod } from './read-periods.ts'
 import type { Region } from './readers.ts'
 import { tellBudget, tellOutstanding, tellOwed, tellPaid, tellReturned, type Tile } from './tell-sums.ts'
 
@@ -51,7 +50,7 @@ export async function readOverview(
   const period =
     periods.find(({ months }) => months.includes(asked.periode ?? '')) ?? choosePeriod(periods, act.now)
   const sums = addSums(periods.flatMap((one) => one.sums ?? []))
-  const isExpected = act.luar.includes('kementerian') && NATIONAL_PROGRAMS.includes(program)
+  const isExpected = isRecorded(act, program)
   const first = anggaran
     ? tellBudget(anggaran)
     : tellOwed(sums, await readKuota(act, scheme, period?.periode ?? `${tahun}-12`), isExpected)

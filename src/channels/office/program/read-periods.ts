@@ -5,10 +5,19 @@ import { findTahap, listRounds } from '../../../core/kepesertaan/anggaran.ts'
 import { monthOf, periodeOf } from '../../../core/periode/wib.ts'
 import { listPeriods, periodOf, type Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
 import { hasReport, type PeriodSums, sumTotals } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
+import { NATIONAL_PROGRAMS } from '../../../benefits/program/daerah.ts'
 import { programsOf } from '../../../benefits/program/load-programs.ts'
 
-/** Planned; without a list; its list is ready; gone out; partly reported; with findings; ready to close; closed. */
-export type Stage = 'rencana' | 'kosong' | 'daftar' | 'keluar' | 'sebagian' | 'temuan' | 'siap' | 'ditutup'
+export type Stage =
+  | 'rencana' // a round that is not opened
+  | 'kosong' // no list is decided
+  | 'tercatat' // its list is made from recorded aid when it is downloaded
+  | 'daftar' // its list is ready
+  | 'keluar' // it has gone out, and nothing is reported
+  | 'sebagian'
+  | 'temuan'
+  | 'siap' // it can be closed
+  | 'ditutup'
 
 export interface ShownPeriod {
   /** Its first month. */
@@ -40,6 +49,7 @@ export async function readPeriods(
     ? [...listRounds(anggaran).flat(), ...all.map(({ periode }) => periode)]
     : [...(await findMonths(act, 'rekonsiliasi', own)), ...lists, ...sent, ...current]
   const firsts = listPeriods(scheme, known.map(monthOf))
+  const undecided: Stage = isRecorded(act, program) ? 'tercatat' : 'kosong'
   const periods = firsts
     .filter((periode) => anggaran !== null || periode.startsWith(tahun))
     .map((periode) => {
@@ -47,10 +57,15 @@ export async function readPeriods(
       const isOwn = (one: string): boolean => months.includes(monthOf(one))
       const sums = all.find((one) => one.periode === periode)
       const list = lists.findLast(isOwn)
-      const unsent = anggaran ? 'rencana' : list || sums?.places ? 'daftar' : 'kosong'
+      const unsent = anggaran ? 'rencana' : list ? 'daftar' : undecided
       return { periode, months, sums, list, stage: stageOf(sums) ?? (sent.some(isOwn) ? 'keluar' : unsent) }
     })
   return { periods, years: anggaran ? [] : [...new Set(firsts.map((periode) => periode.slice(0, 4)))] }
+}
+
+/** A ministry elsewhere decides it, so what is owed is only expected. */
+export function isRecorded({ luar }: Act, program: string): boolean {
+  return luar.includes('kementerian') && NATIONAL_PROGRAMS.includes(program)
 }
 
 /** The condition for a programme's rows in any regional table. */

@@ -56,7 +56,8 @@ export function tellPaid(sums: Sums, pagu?: number, format = formatShort): Tile 
 /** What no report mentions may have been paid, so it is called unreported. */
 export function tellOutstanding(sums: Sums, format = formatShort): Tile {
   const unsettled = countUnsettled(sums)
-  const title = say(unsettled > 0 && unsettled === sums.belum ? 'buku.belum_lapor' : 'buku.belum')
+  const unreported = unsettled === sums.belum ? 'buku.belum_lapor' : 'buku.belum_keduanya'
+  const title = say(sums.belum > 0 ? unreported : 'buku.belum')
   if (sums.places === 0) return { title, value: say('buku.tanpa_hitungan'), hints: [] }
   const isUnknown = sums.unknown > 0 && unsettled > 0
   const states = UNSETTLED.filter((state) => sums[state] > 0)
