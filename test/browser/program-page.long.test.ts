@@ -156,7 +156,7 @@ test('a sealed person is named only to her case team, and an outside role does n
   assert.match(await read('tuti', url), /Bu Sepi Pondok Rajeg Rp200\.000 Belum ada laporan/)
   assert.doesNotMatch(await read('tuti', url), /Sembunyi|Jawab/)
   assert.match(await read('melati', BPNT), /Penerima 4 .* Belum dilaporkan 1 Rp200\.000/)
-  const opened = `select from audit where subject_id = $1 and petugas_id = $2 and isi like '%penyaluran%'`
+  const opened = `select from audit where subject_id = $1 and petugas_id = $2 and jenis = 'individu.find_listed'`
   assert.equal((await owner.query(opened, [familyOf('Sepi').individu_id, regency.petugas.tuti])).rowCount, 1)
   assert.deepEqual([await statusOf('gita', url), await statusOf('rina', url)], [403, 404])
   assert.equal(await statusOf('budi', url.replace('tanpa_kabar', 'dipotong')), 403)
