@@ -185,6 +185,40 @@ test('both officers read whom and how much an answer is about, and a wrong answe
   assert.match(await read('budi', BPNT), /Dibayar lebih 1/)
 })
 
+test('who has complained is named to the head, and not to the officer who confirms the answer', async () => {
+  await owner.query(
+    `insert into penilaian (penilaian_id, program, keluarga_id, perkara_id, urutan, sampai, utuh, kanal, kode_desa, kode_kabkota)
+     values (gen_random_uuid(), 'BPNT', $1, gen_random_uuid(), 1, true, false, 'web', $2, '3201')`,
+    [familyOf('Lunas').keluarga_id, DESA],
+  )
+  await recount()
+  const form = await follow('hendra', await follow('hendra', BPNT, 'Kata warga: dipotong'), 'Jawab')
+  assert.match(await read('hendra', form), /Bu Lunas/)
+  await fillForm(
+    app,
+    'hendra',
+    form,
+    Object.entries({ jawaban_temuan: 'dibawa', keterangan_temuan: 'Agen sudah dipanggil.' }),
+  )
+  for (const url of [BPNT, form, '/petugas/usul_tindakan']) {
+    assert.match(await read('budi', url), /dipotong Nama Hanya kepala dinas yang tahu/)
+    assert.doesNotMatch(await read('budi', url), /Bu Lunas|Pondok Rajeg/)
+  }
+})
+
+test('health insurance leads to its own pages and quota, and the ministry chooses a regency', async () => {
+  const insurance = await read('budi', `${INDEX}/PBI`)
+  assert.match(insurance, /Peserta PBI-JKN .* Catat kuota dari SK kementerian .* Syaratnya/)
+  assert.match(await read('ratna', `${BPNT}?kode_kabkota=3201`), /Tersalur Rp400\.000/)
+  assert.match(await read('ratna', `${BPNT}?kode_kabkota=3202`), /Tersalur Belum ada laporan/)
+  assert.equal(await statusOf('gita', `${BPNT}?kode_kabkota=3302`), 404)
+  assert.match(await read('ratna', INDEX), /\(BPNT\) Rp400\.000/)
+  assert.doesNotMatch(await read('galih', BPNT), /Tersalur/)
+  assert.match(await read('hendra', `${BPNT}?tahun=2024`), /tidak punya daftar atau laporan/)
+  assert.equal(await statusOf('budi', await follow('budi', BPNT, 'Penerima')), 200)
+  await assertFits('ratna', BPNT)
+})
+
 test('a village reads its own programme and only the rules of others, and a district finds one among many', async () => {
   await owner.query(
     `insert into anggaran (anggaran_id, program, nama, kode_desa, unit, nilai, pagu, mulai, bulan_tahap, jumlah_tahap, kode_kabkota)

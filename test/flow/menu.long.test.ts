@@ -18,7 +18,7 @@ const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]
   operator_desa: [21, 21],
   camat: [3, 2],
   petugas_lapangan: [11, 11],
-  verifikator: [21, 32],
+  verifikator: [22, 33],
   kepala_opd: [23, 34],
   penandatangan: [3, 3],
   admin_kabkota: [12, 11],

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { redirectAnswer, sendAnswer } from '../../platform/http/answer.ts'
 import { addOfficerRoute } from '../../platform/http/officer-route.ts'
-import { MOVED, OF_PROGRAM, pageOfNoun } from './frame/moved.ts'
+import { MOVED, pageOfNoun } from './frame/moved.ts'
 import { isOffered, type OfficeDeps, officeActsOf } from './frame/office.ts'
 import { listPages } from './frame/pages.ts'
 import { PLACES } from './frame/menu.ts'
@@ -21,13 +21,9 @@ export function addMovedPages(scope: FastifyInstance, deps: OfficeDeps): void {
 export function addJoinedRedirect(scope: FastifyInstance): void {
   scope.addHook('onRequest', async ({ method, url }, reply) => {
     const [path = '', search] = url.split('?')
-    if (method !== 'GET' || !search || path === INBOX || !isPage(path)) return
+    if (method !== 'GET' || !search || path === INBOX || !PLACES.has(path)) return
     const { bagian, ...query } = Object.fromEntries(new URLSearchParams(search))
     const page = `/petugas/${bagian}`
-    if (isPage(page)) return sendAnswer(reply, redirectAnswer(withQuery(page, query)))
+    if (PLACES.has(page)) return sendAnswer(reply, redirectAnswer(withQuery(page, query)))
   })
-}
-
-function isPage(path: string): boolean {
-  return PLACES.has(path) || OF_PROGRAM.some((noun) => path === `/petugas/${noun}`)
 }

@@ -276,10 +276,11 @@ function Menu({ menu, path }: Frame) {
 
 /** The page at this path, or the nearest one above it. */
 function findPage(menu: readonly MenuEntry[], path: string): MenuLink | undefined {
-  const own = isOfProgram(path) ? '/petugas/program' : path
   return menu
     .flatMap(({ pages }) => pages)
-    .filter(({ href }) => `${own}/`.startsWith(`${href}/`))
+    .filter(
+      ({ href }) => `${path}/`.startsWith(`${href}/`) || (href === '/petugas/program' && isOfProgram(path)),
+    )
     .toSorted((a, b) => b.href.length - a.href.length)[0]
 }
 

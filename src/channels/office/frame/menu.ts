@@ -1,7 +1,7 @@
 import type { MenuEntry, MenuLink } from './frame.tsx'
 import { say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { isOfProgram } from './moved.ts'
+import { isOfProgram, OF_PROGRAM } from './moved.ts'
 import { INBOX } from '../queue/queue-address.ts'
 
 /**
@@ -15,7 +15,7 @@ const ENTRIES = {
   warga: ['cari', 'individu', 'desa', 'formulir', 'kelompok', 'kartu', 'pendataan', 'penjangkauan', 'impor',
     'impor/register', 'pemadanan', 'desil'],
   bulan: ['bulan', 'penetapan', 'benih', 'musyawarah', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'perpanjangan'],
-  bantuan: ['program', 'peserta', 'daftar'],
+  bantuan: ['program', 'peserta', 'daftar', ...OF_PROGRAM],
   pantau: ['bnba', 'angka', 'kemajuan', 'papan', 'rencana', 'survei', 'jumlah_penduduk', 'bukaan', 'mutu', 'salinan',
     'selisih'],
   kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'hari_libur'],
@@ -40,8 +40,9 @@ type Count = Required<Omit<MenuLink, 'text'>>
  * or for a role without one beside the home page.
  */
 export function arrangeMenu(pages: readonly MenuLink[], counts: readonly Count[]): MenuEntry[] {
+  const hasPrograms = pages.some(({ href }) => href === '/petugas/program')
   const sorted = pages
-    .filter(({ href }) => !isOfProgram(href))
+    .filter(({ href }) => !hasPrograms || !isOfProgram(href))
     .toSorted((a, b) => placeOf(a).order - placeOf(b).order)
   const menu: MenuEntry[] = [{ href: '/petugas', text: say('menu.beranda'), pages: [] }]
   for (const [entry, own] of Map.groupBy(sorted, (page) => placeOf(page).entry)) {

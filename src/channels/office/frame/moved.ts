@@ -14,7 +14,7 @@ export const MOVED: Readonly<Record<string, readonly string[]>> = {
   sambungan: ['/petugas/kantor#sambungan'],
 }
 
-/** Nouns whose things stand on each programme's page. Their own pages show all programmes together, and are in no menu. */
+/** Nouns whose things stand on each programme's page. Their own pages show all programmes together, and are in a menu only for who has no programmes. */
 export const OF_PROGRAM: readonly string[] = ['daerah', 'penerima', 'pembayaran', 'kuota']
 
 export function isOfProgram(path: string): boolean {

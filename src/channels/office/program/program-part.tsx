@@ -23,7 +23,7 @@ import type { Part, PartQuery, PartView } from '../parts/part.ts'
 import { withQuery } from '../queue/queue-address.ts'
 import { countItems, readWork } from '../work/read-work.ts'
 import { Links, RegionForm, Years } from './overview-page.tsx'
-import { readRegion, readsSums, type Region } from './readers.ts'
+import { reachesInto, readRegion, readsSums, type Region } from './readers.ts'
 import { tellOutstanding, tellPaid } from './tell-sums.ts'
 
 export const Tahun = Type.String({ pattern: '^2[0-9]{3}$' })
@@ -90,15 +90,12 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
 }
 
 /** The programmes in files that reach into the officer's region, each once. */
-async function listFiles(act: Act, { kode_kabkota }: Region): Promise<Program[]> {
+async function listFiles(act: Act, region: Region): Promise<Program[]> {
   const inForce = await readPrograms(act, periodeOf(act.now))
   const others = pickNewest(keepReadable(act, PROGRAMS)).filter(
     (one) => !inForce.some(({ program }) => program === one.program),
   )
-  const isNear = (kode: string): boolean =>
-    kode.startsWith(kode_kabkota.slice(0, kode.length)) &&
-    act.actor.tugas.some((own) => own.startsWith(kode) || kode.startsWith(own))
-  const near = [...inForce, ...others].filter(({ file }) => file.wilayah?.some(isNear) ?? true)
+  const near = [...inForce, ...others].filter((one) => reachesInto(act, region, one))
   return keepOffered(act, near, ({ program }) => program)
 }
 

@@ -86,7 +86,10 @@ function tellSubtitle({ wilayah }: OfficeDeps, { anggaran, kode_kabkota }: Schem
 
 function listLinks({ actor }: Act, { program, anggaran, kode_kabkota }: Scheme, tahun: string): Link[] {
   const yearly = {
-    href: withQuery(`${PROGRAM_PAGE}/${program}/laporan`, { tahun }),
+    href: withQuery(`${PROGRAM_PAGE}/${program}/laporan`, {
+      tahun,
+      kode_kabkota: actor.kabkota === kode_kabkota ? undefined : kode_kabkota,
+    }),
     text: say('buku.tahunan'),
   }
   if (anggaran) return [yearly]

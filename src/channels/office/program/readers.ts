@@ -5,7 +5,9 @@ import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { takersOf } from '../../../core/perkara/act.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { findScheme, type Scheme, schemeOf } from '../../../benefits/pembayaran/reconcile/scheme.ts'
+import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { SUM_READERS } from '../../../benefits/program/look-program.ts'
+import type { Program } from '../../../benefits/program/program.ts'
 import { readChoices } from '../forms/choices.ts'
 import { isOffered, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { KodeKabkota } from '../../../core/perkara/fields.ts'
@@ -41,7 +43,16 @@ export async function readRegion(act: Act, deps: OfficeDeps, asked = ''): Promis
 export async function findReadable(act: Act, region: Region, program: string): Promise<Scheme | null> {
   const anggaran = await findAnggaran(act, program)
   const scheme = anggaran ? schemeOf(anggaran) : await findScheme(act, region.kode_kabkota, program)
-  return scheme && readsSums(act, scheme) ? scheme : null
+  const isHere = SERVED.every((one) => one.program !== program || reachesInto(act, region, one))
+  return scheme && isHere && readsSums(act, scheme) ? scheme : null
+}
+
+/** Whether a programme in a file serves some part of the officer's region, and of the chosen regency. */
+export function reachesInto({ actor }: Act, { kode_kabkota }: Region, { file }: Program): boolean {
+  const overlaps = (a: string, b: string): boolean => a.startsWith(b) || b.startsWith(a)
+  const isNear = (kode: string): boolean =>
+    overlaps(kode, kode_kabkota) && actor.tugas.some((own) => overlaps(own, kode))
+  return file.wilayah?.some(isNear) ?? true
 }
 
 /** The village's offices read only a village's own programme, and who answers for one programme only that. */
