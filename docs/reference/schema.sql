@@ -6366,11 +6366,13 @@ create table putaran (
 );
 create unique index putaran_sekali on putaran (program, periode, kode_kabkota) where (not tercatat);
 create policy baca on putaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
-create policy buat on putaran for insert with check ((kode_kabkota = current_setting('app.tetap', true))
-    and (peran_sesi() = 'menteri'));
+create policy buat on putaran for insert to setara_nasional, setara_pekerja
+    with check ((kode_kabkota = current_setting('app.tetap', true)) and (peran_sesi() = 'menteri'));
+create policy buat_anggaran on putaran for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
+    and (program = current_setting('app.anggaran', true)) and (program ~ '^D[0-9]{4}([0-9]{6})?_[0-9]{4}_')
+      and diakui_sesi());
 create policy buat_sistem on putaran for insert to setara_pekerja with check (peran_sesi() = 'sistem');
-grant insert on putaran to setara_nasional, setara_pekerja;
-grant select on putaran to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, select on putaran to setara_nasional, setara_pekerja, setara_petugas;
 
 create table hak (
   tempat_id uuid not null,
@@ -6393,11 +6395,13 @@ create index hak_keluarga on hak (keluarga_id);
 create index hak_penerima on hak (individu_id);
 create index hak_putaran on hak (kode_kabkota, program, urutan);
 create policy baca on hak for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program));
-create policy buat on hak for insert with check ((kode_kabkota = current_setting('app.tetap', true))
-    and (peran_sesi() = 'menteri'));
+create policy buat on hak for insert to setara_nasional, setara_pekerja
+    with check ((kode_kabkota = current_setting('app.tetap', true)) and (peran_sesi() = 'menteri'));
+create policy buat_anggaran on hak for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
+    and (program = current_setting('app.anggaran', true)) and (program ~ '^D[0-9]{4}([0-9]{6})?_[0-9]{4}_')
+      and diakui_sesi());
 create policy buat_sistem on hak for insert to setara_pekerja with check (peran_sesi() = 'sistem');
-grant insert on hak to setara_nasional, setara_pekerja;
-grant select on hak to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, select on hak to setara_nasional, setara_pekerja, setara_petugas;
 
 create table hak_pindah (
   keluarga_id uuid not null,
@@ -6749,34 +6753,144 @@ create table anggaran (
   mulai text not null,
   bulan_tahap smallint not null,
   jumlah_tahap smallint not null,
+  mendadak boolean default false not null,
+  barang text,
+  lewat text default 'tunai' not null,
+  sumber_dana text default '' not null,
+  aturan text,
+  ditetapkan boolean default false not null,
+  dibuang boolean default false not null,
   kode_kabkota text not null,
   primary key (anggaran_id, kode_kabkota),
   constraint anggaran_kode unique (program, kode_kabkota),
+  check (aturan ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   check (((bulan_tahap >= 1) and (bulan_tahap <= 12))),
   check (((jumlah_tahap >= 1) and (jumlah_tahap <= 12))),
   check (kode_desa ~ '^[0-9]{10}$'),
+  check ((lewat = any (array['tunai', 'bank']))),
   check ((mulai ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
-  check (nilai > 0),
   check (pagu > 0),
   check ((program ~ '^D[0-9]{4}([0-9]{6})?_[0-9]{4}_[0-9]{1,3}$')),
-  check ((unit = any (array['individu', 'keluarga'])))
+  check ((unit = any (array['individu', 'keluarga']))),
+  constraint anggaran_utuh check ((((nilai > 0) or mendadak) and (not (ditetapkan and dibuang))
+      and ((("right"(mulai, 2)) + (bulan_tahap * jumlah_tahap)) <= 13)))
 );
 create policy baca on anggaran for select using dalam_lingkup(kode_kabkota, kode_desa);
-create policy buat on anggaran for insert with check dalam_lingkup(kode_kabkota, kode_desa);
+create policy buat on anggaran for insert with check (dalam_lingkup(kode_kabkota, kode_desa) and (not ditetapkan)
+    and (((peran_sesi() = any (array['kepala_opd', 'verifikator'])) and (kode_desa is null))
+      or ((peran_sesi() = 'operator_desa') and (kode_desa is not null))));
+create policy ubah on anggaran for update using (dalam_lingkup(kode_kabkota, kode_desa)
+    and ((program = current_setting('app.anggaran', true)) or ((not ditetapkan)
+      and (((peran_sesi() = any (array['kepala_opd', 'verifikator'])) and (kode_desa is null))
+      or ((peran_sesi() = 'operator_desa') and (kode_desa is not null))))));
 grant select on anggaran to setara_nasional, setara_pekerja, setara_petugas;
-grant insert on anggaran to setara_petugas;
+grant insert, update (nama, nilai, pagu, mulai, bulan_tahap, jumlah_tahap, barang, lewat, sumber_dana, aturan,
+    ditetapkan, dibuang) on anggaran to setara_petugas;
+
+create table anggaran_sk (
+  sk_id uuid not null,
+  anggaran_id uuid not null,
+  sidik uuid not null,
+  penyusun_id uuid not null,
+  usul_id uuid,
+  petugas_pertama uuid,
+  petugas_id uuid,
+  tanda uuid,
+  waktu timestamptz default jam() not null,
+  disahkan timestamptz,
+  pagu bigint not null,
+  terikat bigint not null,
+  tanggal date,
+  tanggal_musyawarah date,
+  nilai integer not null,
+  urutan integer not null,
+  mulai_tahap smallint not null,
+  batal boolean default false not null,
+  sah boolean default false not null,
+  nomor text,
+  keperluan text,
+  kode_kabkota text not null,
+  primary key (sk_id, kode_kabkota),
+  unique (sk_id, sah, kode_kabkota),
+  constraint anggaran_sk_dua_orang check (((petugas_id <> petugas_pertama) and (petugas_id <> penyusun_id))),
+  check ((keperluan = any (array['kebakaran', 'bencana', 'pemakaman', 'berobat', 'terlantar', 'lain']))),
+  check (((mulai_tahap >= 1) and (mulai_tahap <= 13))),
+  constraint anggaran_sk_pagu check (((terikat >= 0) and (terikat <= pagu))),
+  check (urutan >= 1),
+  constraint anggaran_sk_utuh check (((not (sah and batal))
+      and (num_nonnulls(usul_id, petugas_pertama, petugas_id, tanda, disahkan, tanggal,
+      nomor) = case when sah then 7 else 0 end))),
+  foreign key (anggaran_id, kode_kabkota) references anggaran(anggaran_id, kode_kabkota),
+  constraint anggaran_sk_usul foreign key (usul_id, petugas_pertama, anggaran_id, kode_kabkota)
+      references usul_tindakan(usul_id, petugas_id, tentang_id, kode_kabkota)
+);
+create unique index anggaran_sk_urutan on anggaran_sk (anggaran_id, urutan, kode_kabkota) where (not batal);
+create policy baca on anggaran_sk for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy buat on anggaran_sk for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem') and (not sah) and baru_saja(waktu));
+create policy ubah on anggaran_sk for update using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem')
+    and (not sah) and (not batal)) with check (batal or ((petugas_id = petugas_sesi()) and diakui_sesi()
+      and baru_saja(disahkan)));
+grant select on anggaran_sk to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (usul_id, petugas_pertama, petugas_id, tanda, disahkan, tanggal, tanggal_musyawarah, batal, sah,
+    nomor) on anggaran_sk to setara_petugas;
+
+create table anggaran_nama (
+  nama_id uuid not null,
+  anggaran_id uuid not null,
+  sk_id uuid,
+  keluarga_id uuid not null,
+  individu_id uuid not null,
+  ganti_id uuid,
+  petugas_id uuid not null,
+  versi integer not null,
+  nilai integer,
+  mulai_tahap smallint not null,
+  sampai_tahap smallint not null,
+  berjalan boolean not null,
+  rekening_enc bytea,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  primary key (nama_id, kode_kabkota),
+  check (kode_desa ~ '^[0-9]{10}$'),
+  check (nilai > 0),
+  constraint anggaran_nama_utuh check ((((mulai_tahap >= 1) and (mulai_tahap <= sampai_tahap)) and (sampai_tahap <= 12)
+      and (berjalan or (ganti_id is not null)))),
+  foreign key (anggaran_id, kode_kabkota) references anggaran(anggaran_id, kode_kabkota),
+  foreign key (sk_id, kode_kabkota) references anggaran_sk(sk_id, kode_kabkota)
+);
+create index anggaran_nama_keluarga on anggaran_nama (keluarga_id);
+create index anggaran_nama_orang on anggaran_nama (individu_id);
+create index anggaran_nama_program on anggaran_nama (anggaran_id, ganti_id);
+create policy baca on anggaran_nama for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy bekukan on anggaran_nama for update using (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem') and (sk_id is null)) with check (sk_id is not null);
+create policy buat on anggaran_nama for insert with check (dalam_lingkup(kode_kabkota, null)
+    and (peran_sesi() = 'sistem') and (sk_id is null) and (petugas_id is not null));
+create policy hapus on anggaran_nama for delete using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem')
+    and (sk_id is null));
+grant select on anggaran_nama to setara_nasional, setara_pekerja, setara_petugas;
+grant delete, insert, update (sk_id) on anggaran_nama to setara_petugas;
 
 create table anggaran_tahap (
   program text not null,
   periode text not null,
   jatuh_tempo date not null,
   waktu timestamptz default jam() not null,
+  sk_id uuid,
+  sah boolean default true not null,
   kode_kabkota text not null,
   primary key (program, periode, kode_kabkota),
-  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$'))
+  check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
+  check (sah),
+  foreign key (program, kode_kabkota) references anggaran(program, kode_kabkota),
+  constraint anggaran_tahap_sah foreign key (sk_id, sah, kode_kabkota) references anggaran_sk(sk_id, sah, kode_kabkota)
 );
 create policy baca on anggaran_tahap for select using dalam_lingkup(kode_kabkota, null);
-create policy buat on anggaran_tahap for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu));
+create policy buat on anggaran_tahap for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (program = current_setting('app.anggaran', true)) and diakui_sesi() and (sk_id is not null));
 grant select on anggaran_tahap to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on anggaran_tahap to setara_petugas;
 

@@ -170,6 +170,13 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
     open: ['verifikator', 'kepala_opd', 'pusdatin', 'pengawas'],
   },
   'GET /petugas/program/:program/coba': { open: ['pusdatin', 'menteri'] },
+  // only for a programme made by form: src/benefits/anggaran/anggaran.long.test.ts
+  'GET /petugas/program/:program/penerima': { open: [] },
+  'GET /petugas/program/:program/calon': { open: [] },
+  'GET /petugas/program/:program/sk/:sk_id': { open: [] },
+  'POST /petugas/program/:program/sk/:sk_id': {
+    open: ['operator_desa', 'camat', 'verifikator', 'kepala_opd'],
+  },
   'GET /api/v1/indikator': { open: ALL },
   'GET /petugas/indikator/:indikator': { open: ['kepala_opd', 'provinsi', 'pusdatin', 'menteri'] },
   'GET /petugas/mutu': { open: ['kepala_opd', 'perguruan_tinggi', 'auditor', 'pusdatin'] },

@@ -18,6 +18,7 @@ import { beginCase } from './first-case.ts'
 import { mergePasangan } from './pasangan.ts'
 import { askAgain } from './pbi.ts'
 import { orang } from './people.ts'
+import { ANGGARAN_INPUTS } from './anggaran.ts'
 import { PROGRAM_INPUTS } from './program-inputs.ts'
 import { PENYERAHAN_INPUTS } from './penyerahan.ts'
 import { JAWABAN_INPUTS } from './jawaban-inputs.ts'
@@ -65,6 +66,7 @@ export const usualInputs: Prepare = async ({ regency, periode, hari }) => {
  */
 export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...PROGRAM_INPUTS,
+  ...ANGGARAN_INPUTS,
   ...PENYERAHAN_INPUTS,
   ...BOARD_INPUTS,
   ...CARE_INPUTS,

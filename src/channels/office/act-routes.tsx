@@ -59,6 +59,8 @@ const BEGINS: Readonly<Record<string, string>> = {
   preparePenyerahan: 'penyerahan_id',
   checkJawaban: 'jawaban_id',
   typeJawaban: 'jawaban_id',
+  createAnggaran: 'anggaran_id',
+  createMendadak: 'anggaran_id',
   createKelompok: 'kelompok_id',
   announceSurvei: 'survei_id',
 }

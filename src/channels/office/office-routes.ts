@@ -29,6 +29,7 @@ import { addJoinedRedirect, addMovedPages } from './moved-routes.ts'
 import { addPenerimaRoutes } from './lists/penerima-routes.ts'
 import { addPenyerahanPages } from './penyerahan/penyerahan-routes.tsx'
 import { addProgramPages } from './program/program-routes.tsx'
+import { addLocalPages } from './program/local/local-routes.ts'
 import { addProgressPages } from './progress/progress-routes.tsx'
 import { addQueuePages } from './queue/queue-routes.tsx'
 import { addBoardPages } from './rencana/board-routes.tsx'
@@ -86,6 +87,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addBoardPages(scope, deps)
       addProgressPages(scope, deps)
       addProgramPages(scope, deps)
+      addLocalPages(scope, deps)
     })
     addApiRoutes(app, deps)
   }

@@ -17,6 +17,16 @@ export interface Anggaran {
   mulai: string
   bulan_tahap: number
   jumlah_tahap: number
+  /** Unplanned: it has no rate, and each aid is owed once, in its month. */
+  mendadak: boolean
+  /** What is handed over in place of money. */
+  barang: string | null
+  lewat: 'tunai' | 'bank'
+  sumber_dana: string
+  /** The programme file whose rules suggest names. */
+  aturan: string | null
+  /** A decree counts. */
+  ditetapkan: boolean
   kode_kabkota: string
 }
 
@@ -45,9 +55,8 @@ export async function listAnggaran(
   which: RawBuilder<unknown> = sql`true`,
 ): Promise<Anggaran[]> {
   const { rows } = await sql<Anggaran>`
-    select *, pagu::float8 as pagu from anggaran where kode_kabkota = ${kode_kabkota} and ${which} order by program`.execute(
-    tx,
-  )
+    select *, pagu::float8 as pagu from anggaran where kode_kabkota = ${kode_kabkota} and not dibuang and ${which}
+    order by program`.execute(tx)
   return rows
 }
 

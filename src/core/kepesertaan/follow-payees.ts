@@ -4,6 +4,7 @@ import { findPenerima, HELD_HOMES } from '../penduduk/penerima.ts'
 import { isStillHereSql } from './hak/transfer.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from './program-bantuan.ts'
 import { type Asked, findReceives, type Receives } from './receives.ts'
+import { IS_IN_FILE } from './hak/entries.ts'
 
 /** People, with their families of today. */
 export interface AskedFamily extends Pick<Asked, 'before'> {
@@ -86,7 +87,7 @@ export function bookedHomesSql(
   individuIds: readonly string[],
 ): RawBuilder<Omit<Home, 'isHeld'>> {
   return sql`select individu_id, keluarga_id from hak
-    where kode_kabkota = ${kode_kabkota} and individu_id = any (${individuIds}::uuid[])`
+    where kode_kabkota = ${kode_kabkota} and individu_id = any (${individuIds}::uuid[]) and ${IS_IN_FILE}`
 }
 
 /** What the household receives, and of these other families only what is paid to one of its people. */

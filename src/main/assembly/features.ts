@@ -18,6 +18,7 @@ import { feature as pbi } from '../../benefits/pbi/feature.ts'
 import { feature as pengesahan } from '../../benefits/pengesahan/feature.ts'
 import { feature as penyerahan } from '../../benefits/penyerahan/feature.ts'
 import { feature as penetapan } from '../../benefits/penetapan/feature.ts'
+import { feature as anggaran } from '../../benefits/anggaran/feature.ts'
 import { feature as mitra } from '../../benefits/mitra/feature.ts'
 import { feature as pembayaran } from '../../benefits/pembayaran/feature.ts'
 import { feature as jawaban } from '../../benefits/jawaban/feature.ts'
@@ -65,6 +66,7 @@ export const FEATURES = [
   penetapan,
   mitra,
   pembayaran,
+  anggaran,
   jawaban,
   pelayanan,
   pengaduan,

@@ -26,6 +26,10 @@ export const SCOPE = {
   reconciliation: ALL_CASES,
   /** Everybody in a file gets an audit entry, whatever the role. Nothing that is read for it reaches the answer. */
   namedInFile: ALL_CASES,
+  /** A decree holds every name. Only those that the session may know may reach the answer. */
+  decrees: ALL_CASES,
+  /** Allows confirming a decree of a programme made by form, and booking its rounds. */
+  localLedger: (program: string): Scope => ({ ...ALL_CASES, 'app.anggaran': program }),
   /** Whoever reads a decile may know whether it still waits for a second person. */
   uploads: { 'app.peran': 'sistem' },
   /** Erasure rewrites rows that nothing else may change. */

@@ -31,6 +31,56 @@ export interface Anggaran {
   mulai: string
   bulan_tahap: number
   jumlah_tahap: number
+  mendadak: Generated<boolean>
+  barang: string | null
+  lewat: Generated<string>
+  sumber_dana: Generated<string>
+  aturan: string | null
+  ditetapkan: Generated<boolean>
+  dibuang: Generated<boolean>
+  kode_kabkota: string
+}
+
+export interface AnggaranNama {
+  nama_id: string
+  anggaran_id: string
+  sk_id: string | null
+  keluarga_id: string
+  individu_id: string
+  ganti_id: string | null
+  petugas_id: string
+  versi: number
+  nilai: number | null
+  mulai_tahap: number
+  sampai_tahap: number
+  berjalan: boolean
+  rekening_enc: Buffer | null
+  kode_desa: string
+  kode_kabkota: string
+}
+
+export interface AnggaranSk {
+  sk_id: string
+  anggaran_id: string
+  sidik: string
+  penyusun_id: string
+  usul_id: string | null
+  petugas_pertama: string | null
+  petugas_id: string | null
+  tanda: string | null
+  waktu: Generated<Date>
+  disahkan: Date | null
+  pagu: string
+  terikat: string
+  tanggal: string | null
+  tanggal_musyawarah: string | null
+  nilai: number
+  urutan: number
+  mulai_tahap: number
+  batal: Generated<boolean>
+  sah: Generated<boolean>
+  nomor: string | null
+  keperluan: string | null
   kode_kabkota: string
 }
 
@@ -39,6 +89,8 @@ export interface AnggaranTahap {
   periode: string
   jatuh_tempo: string
   waktu: Generated<Date>
+  sk_id: string | null
+  sah: Generated<boolean>
   kode_kabkota: string
 }
 
@@ -3370,6 +3422,8 @@ export interface KeysSubjectKey {
 export interface DB {
   alur: Alur
   anggaran: Anggaran
+  anggaran_nama: AnggaranNama
+  anggaran_sk: AnggaranSk
   anggaran_tahap: AnggaranTahap
   anggota_kelompok: AnggotaKelompok
   anggota_keluarga: AnggotaKeluarga

@@ -6,6 +6,7 @@ import { findAkarBulk } from '../../../core/penduduk/merged-store.ts'
 import { isListableSql } from '../../../core/penduduk/awaited.ts'
 import { candidatesSql } from '../../../core/penduduk/penerima.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
+import { IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 
 /** A regency, and the notes that count as confirmed. */
 export interface Register {
@@ -89,7 +90,7 @@ async function findLeavers(
         from (${mergedSql(kode_kabkota)}) g where ${among('id')}
       union all (
         select distinct on (keluarga_id) keluarga_id, individu_id, null::date, 'penerima' from hak
-        where ${among('keluarga_id')} order by keluarga_id, periode desc, urutan desc)) l
+        where ${among('keluarga_id')} and ${IS_IN_FILE} order by keluarga_id, periode desc, urutan desc)) l
     group by id, individu_id order by id, individu_id`.execute(tx)
   return rows
 }

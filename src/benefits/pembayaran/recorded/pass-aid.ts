@@ -10,6 +10,7 @@ import { startOfDate } from '../../../core/periode/wib.ts'
 import { findLastListDay, mergedSql } from './find-heirs.ts'
 import { type AidWord, findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
+import { IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 
 const JobInput = Type.Object({ kode_kabkota: Type.String() })
 
@@ -35,7 +36,7 @@ async function findLoose(act: Act, kode_kabkota: string): Promise<string[]> {
   const since = startOfDate(await findLastListDay(act, { kode_kabkota }))
   const { rows } = await sql<{ id: string }>`
     select id from (
-      select keluarga_id as id, kode_kabkota from hak where ${here}
+      select keluarga_id as id, kode_kabkota from hak where ${here} and ${IS_IN_FILE}
       union all select unnest(array[asal_id, tujuan_id]), kode_kabkota from anggota_pindah where ${here}
       union all select id, kode_kabkota from (${mergedSql(kode_kabkota)}) g where waktu >= ${since} and id is not null) h
     where not exists (select a.individu_id from anggota_keluarga a

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import type { Entry } from '../../../core/kepesertaan/hak/entries.ts'
+import { type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { listOwedMonths, listPeriod } from '../../penetapan/owed-months.ts'
 import { findLastRound } from './arrears-list.ts'
@@ -58,7 +58,7 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
   const arrears = hasArrears ? await findArrears(act, kode_kabkota, isAsked) : []
   if (arrears.length + asked.months.length === 0) return []
   const { rows: entries } = await sql<Entry>`
-    select * from ${byIdsSql('hak', 'tempat_id', places, kode_kabkota)} h where ${ofProgram}
+    select * from ${byIdsSql('hak', 'tempat_id', places, kode_kabkota)} h where ${ofProgram} and ${IS_IN_FILE}
     order by periode, urutan`.execute(act.tx)
   const owed = Map.groupBy(arrears, placeOf)
   const histories = Map.groupBy(entries, placeOf)

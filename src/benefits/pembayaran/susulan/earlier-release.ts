@@ -8,7 +8,7 @@ import { FOR_PEOPLE } from '../../program/load-programs.ts'
 import { type Download, recordDownload } from '../download-store.ts'
 import { findHeld } from '../held-places.ts'
 import { IS_UNSENT, findArrears, recordExits, recordSent } from './susulan-store.ts'
-import type { Cut, Entry } from '../../../core/kepesertaan/hak/entries.ts'
+import { type Cut, type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 
 // A release without arrears, which serves again after a rollback, reads who had a month only from `penerima_unduhan.tempat`.
 // It keeps a place that stands there off the bank's list, and marks it on the head's if a download has carried it.
@@ -130,7 +130,7 @@ export async function closeCarried(act: Act, kode_kabkota: string): Promise<void
     select b.berkas_id, b.program, b.periode, b.wilayah, b.isi_daftar, b.kode_kabkota, b.tercatat as "isRecorded", u.tempat, u.waktu
     from penerima_unduhan u join penerima_berkas b on b.berkas_id = u.berkas_id and b.kode_kabkota = u.kode_kabkota
     where u.kode_kabkota = ${kode_kabkota} and u.dilindungi is null and b.sidik is not null
-      and u.waktu >= (select min(waktu) from putaran where kode_kabkota = ${kode_kabkota})
+      and u.waktu >= (select min(waktu) from putaran where kode_kabkota = ${kode_kabkota} and ${IS_IN_FILE})
     order by u.waktu`.execute(act.tx)
   for (const download of rows) {
     const { isi_daftar, isRecorded, tempat, waktu } = download

@@ -14,6 +14,7 @@ import { subjectOf } from '../../../core/perkara/write-steps.ts'
 import { readCase } from './case-store.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { isClosedTo } from '../forms/read-usul.ts'
+import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 
 interface Asked {
   Params: { perkara_id: string; pencatatan_id: string }
@@ -64,8 +65,10 @@ async function openOfCase(
 }
 
 async function openOfAct(act: Act, { pencatatan_id }: Asked['Params']): Promise<string> {
-  if (!RECORDERS.includes(act.actor.peran)) throw new Problem('sesi.peran_salah')
   const usul = await findUsul(act, pencatatan_id)
+  // the village's two officers read its decree while they confirm it
+  const isVillages = usul?.noun === 'anggaran' && !usul.diambil_pada && NEIGHBOURS.includes(act.actor.peran)
+  if (!RECORDERS.includes(act.actor.peran) && !isVillages) throw new Problem('sesi.peran_salah')
   if (!usul || !('berkas_dokumen' in usul.isi) || (await isClosedTo(act, usul)))
     throw new Problem('perkara.tidak_ada')
   const { kode_kabkota } = usul

@@ -1,3 +1,4 @@
+import { namesAddress } from '../../../benefits/anggaran/say-anggaran.ts'
 import { PROGRAM_PAGE, programAddress } from '../../../benefits/program/look-program.ts'
 import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
@@ -157,6 +158,7 @@ const PAGES: Readonly<Record<string, string>> = {
 /** The page of the thing that an act was about, found by the id in the sent form. */
 export function pageOfThing(noun: string, sent: object): string | undefined {
   const id = Object.entries(sent).find(([name]) => name === `${noun}_id`)?.[1]
+  if (id && noun === 'anggaran') return namesAddress(String(id))
   const start = PAGES[noun]
   return id && start ? start + String(id) : undefined
 }

@@ -13,6 +13,7 @@ export const GUIDES: readonly string[] = readdirSync(ALUR)
 /** Pages whose procedure has another name than the page. */
 const OF_PAGE: Readonly<Record<string, string>> = {
   admin: 'kantor',
+  anggaran: 'program-sendiri',
   anomali: 'perbaiki',
   batas_wilayah: 'peta',
   benih: 'penetapan',

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { listOwn } from '../../../benefits/anggaran/own-anggaran.ts'
 import { findPlaces } from '../../../benefits/kelayakan/find-places.ts'
 import { findInsured } from '../../../benefits/pbi/tempat.ts'
 import { mayBeMother } from '../../../core/penduduk/kehamilan.ts'
@@ -43,6 +44,7 @@ async function findIdleActs(act: Act, person: Person): Promise<string[]> {
     act.luar.includes('kementerian') && (await findAnswering(act)).every((kode) => kode === kode_kabkota)
   return [
     ...(isAlone ? ['sendPindah'] : []),
+    ...((await listOwn(act)).some(({ mendadak }) => mendadak) ? [] : ['grantBantuan']),
     // the head confirms these, and starts none
     ...(act.actor.peran === 'kepala_opd' ? ['recordPindahKeluar', 'recordPindahMasuk', 'recordKuasa'] : []),
     ...(person.terdaftar_sejak !== null || (await findPlaces(act, person)).length > 0
@@ -110,7 +112,8 @@ function mayChange(declared: AnyAct, person: Person, today: string): boolean {
   if (!('individu_id' in fields) || GONE.includes(status_hidup)) return false
   if (status_hidup === 'meninggal') return ABOUT_DEAD.includes(tindakan)
   if (LINKED_ELSEWHERE.includes(tindakan)) return false
-  if ('begin' in declared || ['recordPerawatan', 'typeJawaban'].includes(tindakan)) return true
+  if ('begin' in declared || ['recordPerawatan', 'typeJawaban', 'grantBantuan'].includes(tindakan))
+    return true
   // one begins at the event that was a mistake, the other at a page that stays closed
   if (noun !== 'individu' || ['undoPeristiwa', 'openDarurat'].includes(tindakan)) return false
   if (MOTHERS.includes(tindakan)) return mayBeMother(person, today)

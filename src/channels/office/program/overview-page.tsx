@@ -39,7 +39,10 @@ export function showOverview(reader: Pick<Act, 'actor'>, view: Overview): Shown 
       </div>
       {chosen && <Periods {...view} />}
       <div class="two">
-        <div>{view.card ?? next}</div>
+        <div>
+          {!(view.card && chosen?.stage === 'rencana') && next}
+          {view.card}
+        </div>
         <div class="counts">{chosen && <FindingsCard reader={reader} scheme={scheme} chosen={chosen} />}</div>
       </div>
       <DetailsPart {...details} />

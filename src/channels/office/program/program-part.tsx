@@ -22,6 +22,7 @@ import { listAcross } from '../frame/pages.ts'
 import type { Part, PartQuery, PartView } from '../parts/part.ts'
 import { withQuery } from '../queue/queue-address.ts'
 import { countItems, readWork } from '../work/read-work.ts'
+import { listLocalActs } from './local/local-part.tsx'
 import { Links, RegionForm, Years } from './overview-page.tsx'
 import { reachesInto, readRegion, readsSums, type Region } from './readers.ts'
 import { tellOutstanding, tellPaid } from './tell-sums.ts'
@@ -65,6 +66,7 @@ async function showPrograms(act: Act, deps: OfficeDeps, query: PartQuery): Promi
   const hasMore = found.length < ofVillages.length
   return {
     title: say('program.judul'),
+    acts: listLocalActs(act),
     body: (
       <>
         <Years

@@ -5,7 +5,6 @@ import { periodeOf } from '../../../core/periode/wib.ts'
 import type { Link } from '../../../core/perkara/look.ts'
 import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
 import { addSums } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
-import { formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { PROGRAM_PAGE, rulesAddress } from '../../../benefits/program/look-program.ts'
 import { READERS } from '../../../measures/bnba/conditions.ts'
@@ -13,6 +12,7 @@ import { listRuled } from '../../../measures/bnba/programs.ts'
 import { BNBA } from '../bnba/address.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { withQuery } from '../queue/queue-address.ts'
+import { showLocalPart } from './local/local-part.tsx'
 import { type NextSteps, readNextSteps } from './next-steps.ts'
 import { type Details, findKuota, readDetails } from './read-details.ts'
 import { choosePeriod, isRecorded, readPeriods, type ShownPeriod } from './read-periods.ts'
@@ -32,7 +32,7 @@ export interface Overview {
   periods: readonly ShownPeriod[]
   /** Undefined in a year without periods. */
   chosen: (ShownPeriod & { steps: NextSteps }) | undefined
-  /** Stands in place of the chosen period's card. */
+  /** What a programme made by form needs next. It stands in place of a planned round's card. */
   card?: ComponentChildren
   details: Details
 }
@@ -51,16 +51,18 @@ export async function readOverview(
     periods.find(({ months }) => months.includes(asked.periode ?? '')) ?? choosePeriod(periods, act.now)
   const sums = addSums(periods.flatMap((one) => one.sums ?? []))
   const isExpected = isRecorded(act, program)
+  const local = anggaran && (await showLocalPart(act, anggaran, deps))
   const first = anggaran
-    ? tellBudget(anggaran)
+    ? tellBudget(anggaran, local?.committed ?? 0)
     : tellOwed(sums, await readKuota(act, scheme, period?.periode ?? `${tahun}-12`), isExpected)
   return {
     scheme,
     region: anggaran ? { kode_kabkota: scheme.kode_kabkota, choices: [] } : asked.region,
     tahun,
     years: [...new Set([...years, tahun])].toSorted(),
-    subtitle: tellSubtitle(deps, scheme),
-    links: listLinks(act, scheme, tahun),
+    subtitle: local?.subtitle ?? (scheme.kode_kabkota && deps.wilayah.nama(scheme.kode_kabkota)),
+    links: [...(local?.links ?? []), ...listLinks(act, scheme, tahun)],
+    card: local?.card,
     tiles: [first, tellPaid(sums, anggaran?.pagu), tellOutstanding(sums), tellReturned(sums)],
     periods,
     chosen: period && { ...period, steps: await readNextSteps(act, deps, scheme, period) },
@@ -73,15 +75,6 @@ async function readKuota(act: Act, scheme: Scheme, periode: string): Promise<num
   const kuota = SERVED.find(({ program }) => program === scheme.program)?.file.kuota
   const inFile = kuota?.tingkat === 'nasional' ? undefined : kuota?.jumlah
   return (await findKuota(act, scheme, periode)) ?? inFile ?? null
-}
-
-function tellSubtitle({ wilayah }: OfficeDeps, { anggaran, kode_kabkota }: Scheme): string {
-  const place = anggaran?.kode_desa ?? kode_kabkota
-  const parts = [
-    ...(place ? [wilayah.nama(place)] : []),
-    ...(anggaran ? [say('buku.per_tahap', { jumlah: formatRupiah(anggaran.nilai) })] : []),
-  ]
-  return parts.join(' · ')
 }
 
 function listLinks({ actor }: Act, { program, anggaran, kode_kabkota }: Scheme, tahun: string): Link[] {

@@ -21,8 +21,11 @@ export function formatShort(jumlah: number): string {
   return say('buku.rupiah_bulat', { jumlah: formatAngka(bahasaShown(), jumlah, ROUNDED) })
 }
 
-export function tellBudget({ pagu, jumlah_tahap }: Anggaran): Tile {
-  const hints = [say('buku.jumlah_tahap', { jumlah: jumlah_tahap })]
+export function tellBudget({ pagu, jumlah_tahap, mendadak }: Anggaran, committed: number): Tile {
+  const hints = [
+    ...(mendadak ? [] : [say('buku.jumlah_tahap', { jumlah: jumlah_tahap })]),
+    ...(committed > 0 ? [say('anggaran.terikat_sk', { rupiah: formatShort(committed) })] : []),
+  ]
   return { title: say('buku.anggaran'), value: formatShort(pagu), hints }
 }
 

@@ -32,6 +32,9 @@ export interface Cut {
   urutan?: number
 }
 
+/** A condition on `program`: it is no programme made by form, whose places follow its decrees and no life event. */
+export const IS_IN_FILE = sql`program !~ '^D[0-9]{4}([0-9]{6})?_[0-9]{4}_[0-9]{1,3}$'`
+
 /** The newest entry of each place in a cut, also of those that have ended. `tempatIds`: only of these places. */
 export function newestEntriesSql(cut: Cut, tempatIds?: readonly string[]): RawBuilder<Entry> {
   return sql<Entry>`
@@ -77,7 +80,7 @@ export async function findMonthsLines(
   return [...lines.values()]
 }
 
-/** Every entry of every place that one of these families has held, oldest first. */
+/** Every entry of every place that one of these families has held in a file's programme, oldest first. */
 export async function findEntries(
   { tx }: Pick<Act, 'tx'>,
   kode_kabkota: string,
@@ -86,7 +89,7 @@ export async function findEntries(
   const { rows } = await sql<Entry>`
     select h.* from (
       select distinct tempat_id, program, kode_kabkota from hak
-      where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${keluargaIds}::uuid[])) t
+      where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${keluargaIds}::uuid[]) and ${IS_IN_FILE}) t
     join hak h on h.tempat_id = t.tempat_id and h.program = t.program and h.kode_kabkota = t.kode_kabkota
     where h.kode_kabkota = ${kode_kabkota}
     order by h.periode, h.urutan, h.program, h.tempat_id`.execute(tx)

@@ -1,5 +1,6 @@
 import type { Act } from '../../../../platform/audit/act.ts'
 import { isOffered } from '../../frame/office.ts'
+import { addToLocal } from './add-to-local.ts'
 import type { ListAct } from './list-act.ts'
 import { proposeFamilies, putOnAgenda } from './propose-families.ts'
 import { proposeInsurance } from './propose-insurance.ts'
@@ -15,6 +16,7 @@ export const LIST_ACTS: Readonly<Record<string, ListAct>> = {
   musyawarah: putOnAgenda,
   program: proposeFamilies,
   program_orang: proposePersonal,
+  sendiri: addToLocal,
   pbi: proposeInsurance,
   pelayanan: referToService,
   nik: referForNik,

@@ -1,0 +1,85 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { listRounds } from '../../core/kepesertaan/anggaran.ts'
+import {
+  holderOfNama,
+  listAllLines,
+  type Ruling,
+  type SignedLine,
+  sumLines,
+} from '../../core/kepesertaan/keputusan.ts'
+import { openBook } from '../pembayaran/reconcile/book.ts'
+import type { Line } from '../pembayaran/reconcile/line.ts'
+import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
+import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
+import type { State } from './own-anggaran.ts'
+import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
+import { FAILED } from '../pembayaran/keadaan.ts'
+
+/** All that the programme would owe with this decree, in opened and planned rounds. Problem anggaran.lewat_pagu. */
+export function getCommitted({ anggaran, signed }: State, ruling: Ruling): number {
+  const terikat = sumBy(listAllLines(anggaran, [...signed, ruling]), sumLines)
+  if (terikat > ruling.pagu)
+    throw new Problem('anggaran.lewat_pagu', { jumlah: formatRupiah(terikat - ruling.pagu) })
+  return terikat
+}
+
+/** No row may take the place of somebody whom the decree leaves on the list. Problem anggaran.dua_tempat. */
+export function requireSingle({ anggaran, signed }: State, { names }: Ruling): void {
+  for (const [at, lines] of listAllLines(anggaran, signed).entries()) {
+    const held = names.filter(
+      (one) =>
+        one.mulai_tahap <= at + 1 &&
+        at < one.sampai_tahap &&
+        (one.ganti_id === null || lines.has(one.ganti_id)),
+    )
+    const holders = new Set(lines.keys()).difference(new Set(held.map(({ ganti_id }) => ganti_id)))
+    for (const nama of held.filter(({ berjalan }) => berjalan)) {
+      if (holders.has(holderOfNama(anggaran, nama)))
+        throw new Problem('anggaran.dua_tempat', { nomor: at + 1 })
+      holders.add(holderOfNama(anggaran, nama))
+    }
+  }
+}
+
+/**
+ * A line of an open round changes only while its money is surely with the office. For a bank that takes a reported failure or return.
+ * Returns whether it changes cash of which nothing is reported: the two officers must then state that it was not handed over.
+ * Problems: anggaran.sudah_dibayar, anggaran.belum_kembali.
+ */
+export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): Promise<boolean> {
+  const { anggaran, signed, opened } = state
+  const [before, after] = [listAllLines(anggaran, signed), listAllLines(anggaran, [...signed, ruling])]
+  let isUnreported = false
+  for (const [at, [periode = '']] of listRounds(anggaran).entries()) {
+    const changed = [...(before[at] ?? [])].filter(
+      ([holder, line]) => !isSameLine(line, after[at]?.get(holder)),
+    )
+    if (changed.length === 0 || opened.every((one) => one.periode !== periode)) continue
+    const lines = await reconcile(
+      act,
+      await openBook(act, schemeOf(anggaran), [periode]),
+      changed.map(([holder]) => holder),
+    )
+    const byHolder = new Map(lines.map((line) => [line.holder_id, line]))
+    for (const [holder, { sk_id }] of changed) {
+      const line = byHolder.get(holder)
+      if (line && line.paid > 0) throw new Problem('anggaran.sudah_dibayar', { nomor: at + 1 })
+      if (isBack(line, signed.find((sk) => sk.sk_id === sk_id)?.disahkan ?? act.now)) continue
+      if (anggaran.lewat === 'bank') throw new Problem('anggaran.belum_kembali', { nomor: at + 1 })
+      isUnreported = true
+    }
+  }
+  return isUnreported
+}
+
+export function isSameLine(line: SignedLine, other: SignedLine | undefined): boolean {
+  return line.nama_id === other?.nama_id && line.jumlah === other.jumlah
+}
+
+/** A failure from before the line's decree was about its former payee or account. */
+function isBack(line: Line | undefined, since: Date): boolean {
+  const last = line?.reports.at(-1)?.of
+  return last !== undefined && last.waktu >= since && FAILED.some((keadaan) => keadaan === last.keadaan)
+}

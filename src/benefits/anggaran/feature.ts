@@ -1,0 +1,36 @@
+import type { Feature } from '../../core/perkara/declare-feature.ts'
+import { addPenerima } from './add-penerima.ts'
+import { changePenerima, dropPenerima, endPenerima } from './change-penerima.ts'
+import { createAnggaran, createMendadak, discardAnggaran, updateAnggaran } from './create-anggaran.ts'
+import { freezeKeputusan, reopenKeputusan } from './freeze-keputusan.ts'
+import { grantBantuan } from './grant-bantuan.ts'
+import { CHOICES, lookAnggaran } from './look-anggaran.ts'
+import { ANGGARAN_WORK } from './lost-work.ts'
+import { openTahap, openTahapDesa } from './open-tahap.ts'
+import { recordKeputusan } from './record-keputusan.ts'
+import { uploadPenerima } from './upload-penerima.ts'
+import { exportKeputusan } from './export-keputusan.ts'
+
+export const feature: Feature = {
+  acts: [
+    createAnggaran,
+    createMendadak,
+    updateAnggaran,
+    discardAnggaran,
+    addPenerima,
+    uploadPenerima,
+    changePenerima,
+    endPenerima,
+    dropPenerima,
+    freezeKeputusan,
+    reopenKeputusan,
+    recordKeputusan,
+    openTahap,
+    openTahapDesa,
+    grantBantuan,
+  ],
+  nouns: { anggaran: lookAnggaran },
+  choices: CHOICES,
+  exports: [exportKeputusan],
+  work: ANGGARAN_WORK,
+}

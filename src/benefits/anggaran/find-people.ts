@@ -1,0 +1,86 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { findRecordBulk, mayOpen } from '../../records/individu/open-person.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+
+/** Somebody in the register today. */
+export interface Resident {
+  individu_id: string
+  /** Their own id when no family is known. */
+  keluarga_id: string
+  kode_desa: string
+  versi: number
+  status_hidup: string
+  tanggal_lahir: string | null
+  isSealed: boolean
+  hasNik: boolean
+}
+
+/** The people of the programme's region that this session sees, heads of families first. `which`: a condition on `i` and `a`. */
+export async function findResidents(
+  { tx }: Act,
+  anggaran: Anggaran,
+  which: RawBuilder<unknown>,
+  most?: number,
+): Promise<Resident[]> {
+  const { kode_kabkota, kode_desa } = anggaran
+  const { rows } = await sql<Resident>`
+    select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_desa, i.versi, i.status_hidup,
+      i.tanggal_lahir, i.protection_level = 'tersegel' as "isSealed", i.nik_bi is not null as "hasNik"
+    from individu i
+    left join (select * from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null) a
+      on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
+    where i.kode_kabkota = ${kode_kabkota} and ${kode_desa === null ? sql`true` : sql`i.kode_desa = ${kode_desa}`} and ${which}
+    order by a.hubungan_keluarga, i.tanggal_lahir, i.individu_id ${most === undefined ? sql`` : sql`limit ${most}`}`.execute(
+    tx,
+  )
+  return rows
+}
+
+/** A condition for `findResidents`: who may be offered in a list. */
+export const IS_OFFERED = sql`i.status_hidup = 'hidup' and i.digabung_ke is null and i.protection_level = 'biasa'`
+
+/** By the id that was asked, each under the record that their others point to. A sealed person only for her case team, or `withSealed`. */
+export async function findNameable(
+  act: Act,
+  anggaran: Anggaran,
+  ids: readonly string[],
+  withSealed = false,
+): Promise<Map<string, Resident>> {
+  const roots = await findAkarBulk(act, ids)
+  const rootOf = (id: string): string => roots.get(id) ?? id
+  const found = await findResidents(act, anggaran, sql`i.individu_id = any (${ids.map(rootOf)}::uuid[])`)
+  const open = await findOpenable(
+    act,
+    found.flatMap((one) => (one.isSealed ? one.individu_id : [])),
+  )
+  const byId = new Map(
+    found
+      .filter((one) => !one.isSealed || withSealed || open.includes(one.individu_id))
+      .map((one) => [one.individu_id, one]),
+  )
+  const people = new Map<string, Resident>()
+  for (const id of ids) {
+    const person = byId.get(rootOf(id))
+    if (person) people.set(id, person)
+  }
+  return people
+}
+
+async function findOpenable(act: Act, sealedIds: readonly string[]): Promise<string[]> {
+  const open: string[] = []
+  for (const person of sealedIds.length > 0 ? await findRecordBulk(act, sealedIds) : [])
+    if (await mayOpen(act, person)) open.push(person.individu_id)
+  return open
+}
+
+/** The regency's sealed people, for sums that must leave them out. Nothing else of them may reach the answer. */
+export async function findSealed(act: Act, { kode_kabkota }: Anggaran): Promise<Set<string>> {
+  const { rows } = await withScope(act, SCOPE.decrees, () =>
+    sql<{ individu_id: string }>`select individu_id from individu
+      where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'`.execute(act.tx),
+  )
+  return new Set(rows.map(({ individu_id }) => individu_id))
+}

@@ -1,0 +1,199 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { say } from '../../platform/lib/language.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { kodeOf } from '../../platform/lib/uuid.ts'
+import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
+import { listAllLines, listLines, sumLines } from '../../core/kepesertaan/keputusan.ts'
+import { findListed } from '../../core/penduduk/list-individu.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
+import type { Choice, FindChoices, LookAbout, LookNoun } from '../../core/perkara/look.ts'
+import { isUuidText } from '../../core/perkara/read-input.ts'
+import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
+import { isSameLine } from './check-ruling.ts'
+import { findNameable, findResidents, IS_OFFERED } from './find-people.ts'
+import { findServed, getState, isOwner, listOwn, type State } from './own-anggaran.ts'
+import { formatTahap, namesAddress, sayUnnamed } from './say-anggaran.ts'
+import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { addPeriode } from '../../core/periode/wib.ts'
+
+/** BLT Dana Desa may be paid for so many months at once (Permendesa 16/2025, as villages quote it). */
+const VILLAGE_ROUNDS = 3
+const MOST_CHOSEN = 100
+
+/** The numbers of the rounds that can be opened now. */
+export function listOpenable({ anggaran, signed, opened }: State): number[] {
+  if (anggaran.mendadak || signed.length === 0) return []
+  const length = Math.min(anggaran.kode_desa ? VILLAGE_ROUNDS : 1, anggaran.jumlah_tahap - opened.length)
+  return Array.from({ length }, (_, at) => opened.length + at + 1)
+}
+
+/** A round's recipients and total, and how it differs from the one before. */
+export function formatRound({ anggaran, signed }: State, nomor: number): string {
+  const [before, lines] = [listLines(anggaran, signed, nomor - 1), listLines(anggaran, signed, nomor)]
+  const told = say('anggaran.isi_tahap', {
+    tahap: formatTahap(anggaran, nomor),
+    jumlah: lines.size,
+    rupiah: formatRupiah(sumLines(lines)),
+  })
+  if (nomor === 1) return told
+  const baru = [...lines.keys()].filter((holder) => !before.has(holder)).length
+  const keluar = [...before.keys()].filter((holder) => !lines.has(holder)).length
+  const diubah = [...before].filter(
+    ([holder, line]) => lines.has(holder) && !isSameLine(line, lines.get(holder)),
+  ).length
+  return `${told} ${baru + keluar + diubah > 0 ? say('anggaran.beda_tahap', { baru, keluar, diubah }) : say('anggaran.sama_tahap')}`
+}
+
+/** What the programme would owe with its frozen decree or its draft. */
+export function sumDrafted({ anggaran, signed, frozen, draft, opened }: State): number {
+  const ruling = frozen ?? { ...anggaran, mulai_tahap: opened.length + 1, keperluan: null, names: draft }
+  return sumBy(listAllLines(anggaran, [...signed, ruling]), sumLines)
+}
+
+export const lookAnggaran: LookNoun = async (act) => {
+  const rows = (await listOwn(act)).map(({ nama, program, mulai, pagu }) => [
+    { text: nama, href: namesAddress(program) },
+    mulai.slice(0, 4),
+    formatRupiah(pagu),
+  ])
+  return {
+    sections: [
+      {
+        title: say('noun.anggaran'),
+        columns: [say('nama_program'), say('tahun_anggaran'), say('pagu_program')],
+        rows,
+      },
+    ],
+  }
+}
+
+export const aboutAnggaran: LookAbout = async (act, typed, tindakan) => {
+  const anggaran = await findServed(act, typed['anggaran_id'])
+  if (!anggaran) return null
+  const { frozen, opened } = await getState(act, anggaran)
+  const next = String(Math.min(opened.length + 1, anggaran.jumlah_tahap))
+  const values = {
+    ...(tindakan === 'updateAnggaran' && valuesOf(anggaran)),
+    ...(frozen && { draf_id: frozen.sidik }),
+    tanggal_sk: todayOf(act),
+    nomor_tahap: next,
+  }
+  const back = { href: namesAddress(anggaran.program), text: say('anggaran.penerima_sk') }
+  return { title: anggaran.nama, sections: [], beside: [], links: [], presets: [], values, back }
+}
+
+function valuesOf(anggaran: Anggaran): Record<string, string> {
+  return {
+    nama_program: anggaran.nama,
+    nilai_tahap: String(anggaran.nilai),
+    bulan_pertama: String(Number(anggaran.mulai.slice(5))),
+    bulan_tahap: String(anggaran.bulan_tahap),
+    jumlah_tahap: String(anggaran.jumlah_tahap),
+    pagu_program: String(anggaran.pagu),
+    disalurkan: anggaran.lewat,
+    barang: anggaran.barang ?? '',
+    sumber_dana: anggaran.sumber_dana,
+    aturan_saran: anggaran.aturan ?? '',
+  }
+}
+
+/** Options that depend on the form's programme. */
+function ofProgram(
+  list: (
+    state: State,
+    act: Act,
+    chosen: string,
+    typed: Readonly<Record<string, unknown>>,
+  ) => Choice[] | Promise<Choice[]>,
+): FindChoices {
+  return async (act, chosen = '', typed = {}) => {
+    const anggaran = await findServed(act, typed['anggaran_id'])
+    return anggaran ? list(await getState(act, anggaran), act, chosen, typed) : []
+  }
+}
+
+const chooseRound = ofProgram(({ anggaran }) =>
+  Array.from({ length: anggaran.jumlah_tahap }, (_, at) => ({
+    value: String(at + 1),
+    text: formatTahap(anggaran, at + 1),
+  })),
+)
+
+export const CHOICES: Readonly<Record<string, FindChoices>> = {
+  async anggaran_id(act, chosen, typed = {}) {
+    const known = await findServed(act, chosen)
+    const offered = known
+      ? [known]
+      : (await listOwn(act)).filter(({ mendadak }) => mendadak === 'individu_id' in typed)
+    return offered.map(({ anggaran_id, nama, mulai }) => ({
+      value: anggaran_id,
+      text: `${nama} (${mulai.slice(0, 4)})`,
+    }))
+  },
+  bulan_pertama: async () =>
+    Array.from({ length: 12 }, (_, at) => ({
+      value: String(at + 1),
+      text: formatPeriode(addPeriode('2000-01', at)).replace(' 2000', ''),
+    })),
+  desa_pemilik: async ({ actor: { peran, tugas }, tx }) => {
+    if (peran !== 'operator_desa' || (tugas.length === 1 && tugas[0]?.length === 10)) return []
+    const { rows } = await sql<Choice>`select kode as value, nama as text from wilayah
+      where length(kode) = 10 and kode ^@ any (${tugas}::text[]) order by nama`.execute(tx)
+    return rows
+  },
+  aturan_saran: async () =>
+    SERVED.filter(isDecidedMonthly).map(({ program, nama }) => ({ value: program, text: nama })),
+  /** Those who were chosen on the page before. */
+  async calon_dipilih(act, _one, typed = {}) {
+    const ids = [typed['calon_dipilih'] ?? []].flat().map(String).filter(isUuidText).slice(0, MOST_CHOSEN)
+    const named = await nameChoices(act, ids)
+    return ids.map(
+      (id) => named.find(({ value }) => value === id) ?? { value: id, text: say('anggaran.tanpa_nama') },
+    )
+  },
+  mulai_tahap: chooseRound,
+  sampai_tahap: chooseRound,
+  nomor_tahap: ofProgram((state) =>
+    listOpenable(state).map((nomor) => ({ value: String(nomor), text: formatRound(state, nomor) })),
+  ),
+  draf_id: ofProgram(({ frozen }) =>
+    (frozen ? [frozen] : []).map(({ sidik, terikat }) => ({
+      value: sidik,
+      text: say('anggaran.draf', { kode: kodeOf(sidik), rupiah: formatRupiah(terikat) }),
+    })),
+  ),
+  tercantum_id: ofProgram(async (state, act, chosen) => {
+    if (!isOwner(act, state.anggaran) || !listNames(state).some(({ individu_id }) => individu_id === chosen))
+      return []
+    const [named] = await nameChoices(act, [...(await findNameable(act, state.anggaran, [chosen])).keys()])
+    return [named ?? { value: chosen, text: sayUnnamed(state.anggaran) }]
+  }),
+  /** The family's other members, and whoever was chosen on the page before. */
+  calon_id: ofProgram(async (state, act, chosen, typed) => {
+    const old = listNames(state).findLast(({ individu_id }) => individu_id === typed['tercantum_id'])
+    if (!old || !isOwner(act, state.anggaran)) return []
+    const { anggaran } = state
+    const isOpen = (await findNameable(act, anggaran, [old.individu_id])).size > 0
+    const isRelative = sql`${IS_OFFERED} and a.keluarga_id = ${old.keluarga_id} and i.individu_id <> ${old.individu_id}`
+    // a sealed person's relatives would say who she is, unless the village knows her as a mover
+    const relatives =
+      isOpen || act.actor.peran === 'operator_desa' ? await findResidents(act, anggaran, isRelative) : []
+    const other = await findNameable(act, anggaran, isUuidText(chosen) ? [chosen] : [])
+    return nameChoices(act, [...new Set([...other.keys(), ...relatives.map((one) => one.individu_id)])])
+  }),
+}
+
+function listNames({ signed, draft }: State): State['draft'] {
+  return [...signed.flatMap(({ names }) => names), ...draft]
+}
+
+async function nameChoices(act: Act, ids: readonly string[]): Promise<Choice[]> {
+  const listed = await findListed(
+    act,
+    ids.map((individu_id) => ({ individu_id, perkara_id: null })),
+    'penyaluran',
+  )
+  return [...listed].map(([value, { nama_lengkap }]) => ({ value, text: nama_lengkap }))
+}

@@ -1,0 +1,46 @@
+import { say } from '../../platform/lib/language.ts'
+import { type Anggaran, listRounds } from '../../core/kepesertaan/anggaran.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
+import { PROGRAM_PAGE } from '../program/look-program.ts'
+import type { Nama } from '../../core/kepesertaan/keputusan.ts'
+
+/** BLT Dana Desa: its rules' file, and its usual limit in rupiah a month (Permendesa 16/2025, as villages quote it). */
+export const BLT = { rules: 'BLT_DESA', monthly: 300_000 } as const
+
+/** "Tahap 2 (April 2026–Juni 2026)". */
+export function formatTahap(anggaran: Anggaran, nomor: number): string {
+  const months = listRounds(anggaran)[nomor - 1] ?? []
+  const bulan = [...new Set([months[0], months.at(-1)])].map((one = '') => formatPeriode(one)).join('–')
+  return say('anggaran.tahap', { nomor, bulan })
+}
+
+/** The page of a programme's names and decrees. Its id leads there too. */
+export function namesAddress(program: string): string {
+  return `${PROGRAM_PAGE}/${program}/penerima`
+}
+
+export function candidatesAddress(program: string): string {
+  return `${PROGRAM_PAGE}/${program}/calon`
+}
+
+export function decreeAddress({ program }: Anggaran, { sk_id }: { sk_id: string }): string {
+  return `${PROGRAM_PAGE}/${program}/sk/${sk_id}`
+}
+
+export function actAddress(tindakan: string, values: Readonly<Record<string, string>>): string {
+  return `/petugas/anggaran/${tindakan}?${new URLSearchParams(values)}`
+}
+
+/** "Tahap 3–12". */
+export function formatRounds(
+  { jumlah_tahap }: Anggaran,
+  rounds: Pick<Nama, 'mulai_tahap' | 'sampai_tahap'>,
+): string {
+  const ends = new Set([rounds.mulai_tahap, Math.min(rounds.sampai_tahap, jumlah_tahap)])
+  return say('anggaran.rentang', { nomor: [...ends].join('–') })
+}
+
+/** In place of a name that the reader may not know. */
+export function sayUnnamed({ kode_desa }: Anggaran): string {
+  return say(kode_desa ? 'anggaran.tidak_di_desa' : 'anggaran.tanpa_nama')
+}

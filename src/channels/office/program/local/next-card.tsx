@@ -1,0 +1,166 @@
+import type { VNode } from 'preact'
+import type { Act } from '../../../../platform/audit/act.ts'
+import { type OfficeKey, say } from '../../../../platform/lib/language.ts'
+import { kodeOf, uuid7 } from '../../../../platform/lib/uuid.ts'
+import type { Card } from '../../../../core/perkara/approval/card.ts'
+import type { Link } from '../../../../core/perkara/look.ts'
+import { grantBantuan } from '../../../../benefits/anggaran/grant-bantuan.ts'
+import { formatRound, listOpenable, sumDrafted } from '../../../../benefits/anggaran/look-anggaran.ts'
+import { findLost } from '../../../../benefits/anggaran/lost-work.ts'
+import { openTahap } from '../../../../benefits/anggaran/open-tahap.ts'
+import { isOwner, type State } from '../../../../benefits/anggaran/own-anggaran.ts'
+import { recordKeputusan } from '../../../../benefits/anggaran/record-keputusan.ts'
+import {
+  actAddress,
+  BLT,
+  candidatesAddress,
+  decreeAddress,
+} from '../../../../benefits/anggaran/say-anggaran.ts'
+import { formatRupiah } from '../../../../benefits/pembayaran/reconcile/tell-findings.ts'
+import { ApprovalCard } from '../../forms/approval-card.tsx'
+import { readUsul } from '../../forms/read-usul.ts'
+import type { OfficeDeps } from '../../frame/office.ts'
+
+interface Step {
+  title: string
+  lines: readonly string[]
+  /** With `fields` it takes the act at once. */
+  main?: Link & { fields?: Readonly<Record<string, string>> }
+  others: readonly Link[]
+}
+
+export interface Next extends Step {
+  warnings: readonly string[]
+  requests: readonly Card[]
+}
+
+/** The next step of a programme, for an officer who serves it. Null when there is none. */
+export async function readNext(act: Act, deps: OfficeDeps, state: State): Promise<Next | null> {
+  const { anggaran, frozen } = state
+  const isMeant = async (isi: object): Promise<boolean> =>
+    'anggaran_id' in isi && isi.anggaran_id === anggaran.anggaran_id
+  const cards = await readUsul(act, deps, [recordKeputusan, openTahap, grantBantuan], isMeant)
+  const requests = cards.map((card) => withReturn(card, state))
+  const warnings = await listWarnings(act, state)
+  if (requests.some(({ ended }) => !ended) && (frozen || !anggaran.mendadak)) {
+    const lines = frozen ? [say('anggaran.langkah.cocokkan', { kode: kodeOf(frozen.sidik) })] : []
+    const others = frozen ? [{ href: decreeAddress(anggaran, frozen), text: say('anggaran.cetak') }] : []
+    return { title: say('anggaran.langkah.menunggu'), lines, others, warnings, requests }
+  }
+  const step = isOwner(act, anggaran) ? chooseStep(act, state) : null
+  if (step) return { ...step, warnings, requests }
+  return requests.length > 0
+    ? { title: say('anggaran.langkah.menunggu'), lines: [], others: [], warnings, requests }
+    : null
+}
+
+/** The confirmation leads back to the programme. */
+function withReturn(card: Card, { anggaran: { anggaran_id } }: State): Card {
+  return card.confirm
+    ? { ...card, confirm: { ...card.confirm, fields: { ...card.confirm.fields, anggaran_id } } }
+    : card
+}
+
+async function listWarnings(act: Act, state: State): Promise<string[]> {
+  const { anggaran, opened, frozen, draft } = state
+  const { aturan, kode_desa, nilai, bulan_tahap, jumlah_tahap, pagu, mendadak } = anggaran
+  const over = frozen ? 0 : sumDrafted(state) - pagu
+  const highest = Math.max(
+    frozen?.nilai ?? nilai,
+    ...new Set((frozen?.names ?? draft).map((one) => one.nilai ?? 0)),
+  )
+  const isHigh = kode_desa !== null && aturan === BLT.rules && highest > BLT.monthly * bulan_tahap
+  const lost =
+    mendadak || opened.length === jumlah_tahap ? [] : await findLost(act, anggaran, opened.length + 1)
+  return [
+    over > 0 ? say('anggaran.awas.pagu', { rupiah: formatRupiah(over) }) : [],
+    isHigh ? say('anggaran.awas.blt', { rupiah: formatRupiah(BLT.monthly) }) : [],
+    lost.length > 0 ? say('anggaran.awas.pergi', { jumlah: lost.length }) : [],
+  ].flat()
+}
+
+function chooseStep(act: Act, state: State): Step | null {
+  const { anggaran, frozen, draft } = state
+  const { anggaran_id, program, mendadak } = anggaran
+  const linkTo = (tindakan: OfficeKey): Link => ({
+    href: actAddress(tindakan, { anggaran_id }),
+    text: say(tindakan),
+  })
+  const pick = { href: candidatesAddress(program), text: say(mendadak ? 'grantBantuan' : 'addPenerima') }
+  if (frozen)
+    return {
+      title: say('anggaran.langkah.sk'),
+      lines: [say('anggaran.langkah.sk.petunjuk', { kode: kodeOf(frozen.sidik) })],
+      main: { href: decreeAddress(anggaran, frozen), text: say('anggaran.cetak') },
+      others: [linkTo('recordKeputusan'), linkTo('reopenKeputusan')],
+    }
+  if (draft.length > 0) {
+    const sums = {
+      jumlah: draft.length,
+      rupiah: formatRupiah(sumDrafted(state)),
+      pagu: formatRupiah(anggaran.pagu),
+    }
+    const fields = { anggaran_id, peristiwa_id: uuid7(act.now) }
+    return {
+      title: say('anggaran.langkah.draf'),
+      lines: [say('anggaran.langkah.draf.petunjuk', sums)],
+      main: { href: '/petugas/anggaran/freezeKeputusan', text: say('freezeKeputusan'), fields },
+      others: [pick],
+    }
+  }
+  if (mendadak)
+    return {
+      title: say('anggaran.mendadak'),
+      lines: [say('grantBantuan.petunjuk')],
+      main: pick,
+      others: [],
+    }
+  if (!anggaran.ditetapkan)
+    return { title: say('anggaran.langkah.nama'), lines: [], main: pick, others: [linkTo('uploadPenerima')] }
+  const [nomor] = listOpenable(state)
+  if (nomor === undefined) return null
+  const step = {
+    title: say('anggaran.langkah.tahap', { nomor }),
+    lines: [formatRound(state, nomor)],
+    others: [],
+  }
+  if (act.actor.peran === 'kepala_opd')
+    return { ...step, lines: [...step.lines, say('anggaran.langkah.verifikator')] }
+  const main = linkTo(anggaran.kode_desa ? 'openTahapDesa' : 'openTahap')
+  return { ...step, main }
+}
+
+export function NextCard({ title, lines, warnings, main, others, requests }: Next): VNode {
+  return (
+    <>
+      <section class="card next">
+        <h2>{title}</h2>
+        {lines.map((line) => (
+          <p>{line}</p>
+        ))}
+        {warnings.map((line) => (
+          <p class="note warn">{line}</p>
+        ))}
+        <form class="row" method="post" action={main?.fields && main.href} enctype="multipart/form-data">
+          {Object.entries(main?.fields ?? {}).map(([name, value]) => (
+            <input type="hidden" name={name} value={value} />
+          ))}
+          {main?.fields && <button class="send">{main.text}</button>}
+          {main && !main.fields && (
+            <a class="button" href={main.href}>
+              {main.text}
+            </a>
+          )}
+          {others.map(({ href, text }) => (
+            <a class="button quiet" href={href}>
+              {text}
+            </a>
+          ))}
+        </form>
+      </section>
+      {requests.map((card) => (
+        <ApprovalCard {...card} />
+      ))}
+    </>
+  )
+}

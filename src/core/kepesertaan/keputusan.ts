@@ -1,0 +1,177 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { createSign } from '../../platform/audit/ledger.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { type Anggaran, listAnggaran } from './anggaran.ts'
+import { holderOf } from './hak/entries.ts'
+
+/** A row of `anggaran_nama`. Rounds are counted from 1. */
+export interface Nama {
+  nama_id: string
+  anggaran_id: string
+  sk_id: string | null
+  keluarga_id: string
+  individu_id: string
+  /** The holder whose place it changes or ends. Null: a new place. */
+  ganti_id: string | null
+  petugas_id: string
+  versi: number
+  nilai: number | null
+  mulai_tahap: number
+  sampai_tahap: number
+  berjalan: boolean
+  rekening_enc: Buffer | null
+  kode_desa: string
+  kode_kabkota: string
+}
+
+/** What a decree says. `nilai` is the rate from the round `mulai_tahap` on. */
+export interface Ruling {
+  nilai: number
+  pagu: number
+  mulai_tahap: number
+  keperluan: string | null
+  names: readonly Nama[]
+}
+
+/** A row of `anggaran_sk`, with its names. Number, dates and officers are null until it is confirmed. */
+export interface Keputusan extends Ruling {
+  sk_id: string
+  urutan: number
+  sidik: string
+  penyusun_id: string
+  terikat: number
+  waktu: Date
+  sah: boolean
+  nomor: string | null
+  tanggal: string | null
+  tanggal_musyawarah: string | null
+  usul_id: string | null
+  petugas_pertama: string | null
+  petugas_id: string | null
+  disahkan: Date | null
+  tanda: string | null
+}
+
+/** All of a programme's names, protected people's too: show only what `openPayees` gives. */
+export interface Decrees {
+  /** Oldest first. */
+  signed: readonly Keputusan[]
+  frozen: Keputusan | null
+  draft: readonly Nama[]
+}
+
+/** A place in one round: the row that names its payee and account, and its rupiah. */
+export interface SignedLine extends Nama {
+  jumlah: number
+}
+
+/** Problem log.selisih: a decree is not as its two officers left it. */
+export async function getDecrees(act: Act, anggaran: Anggaran): Promise<Decrees> {
+  const decrees = await readDecrees(act, anggaran)
+  if (listAltered(act, anggaran, decrees).length > 0) throw new Problem('log.selisih')
+  return decrees
+}
+
+function readDecrees(act: Act, { anggaran_id, kode_kabkota }: Anggaran): Promise<Decrees> {
+  const own = sql`kode_kabkota = ${kode_kabkota} and anggaran_id = ${anggaran_id}`
+  return withScope(act, SCOPE.decrees, async () => {
+    const { rows } = await sql<Omit<Keputusan, 'names'>>`
+      select *, pagu::float8 as pagu, terikat::float8 as terikat from anggaran_sk
+      where ${own} and not batal order by urutan`.execute(act.tx)
+    const { rows: names } =
+      await sql<Nama>`select * from anggaran_nama where ${own} order by nama_id`.execute(act.tx)
+    const namesOf = Map.groupBy(names, ({ sk_id }) => sk_id)
+    const all = rows.map((row) => ({ ...row, names: namesOf.get(row.sk_id) ?? [] }))
+    return {
+      signed: all.filter(({ sah }) => sah),
+      frozen: all.find(({ sah }) => !sah) ?? null,
+      draft: namesOf.get(null) ?? [],
+    }
+  })
+}
+
+export function holderOfNama({ unit }: Anggaran, nama: Pick<Nama, 'keluarga_id' | 'individu_id'>): string {
+  return holderOf(unit === 'individu', nama)
+}
+
+/** The lines of a round under these decrees, by holder. Unplanned aid to one person in one month is one line. */
+export function listLines(
+  anggaran: Anggaran,
+  rulings: readonly Ruling[],
+  tahap: number,
+): Map<string, SignedLine> {
+  const rate = rulings.findLast((one, at) => at === 0 || one.mulai_tahap <= tahap)?.nilai ?? anggaran.nilai
+  const lines = new Map<string, SignedLine>()
+  for (const { names } of rulings) {
+    const held = names.filter(({ mulai_tahap, sampai_tahap, ganti_id }) => {
+      return mulai_tahap <= tahap && tahap <= sampai_tahap && (ganti_id === null || lines.has(ganti_id))
+    })
+    for (const { ganti_id } of held) if (ganti_id) lines.delete(ganti_id)
+    for (const nama of held.filter(({ berjalan }) => berjalan)) {
+      const holder = holderOfNama(anggaran, nama)
+      const earlier = anggaran.mendadak ? (lines.get(holder)?.jumlah ?? 0) : 0
+      lines.set(holder, { ...nama, jumlah: earlier + (nama.nilai ?? rate) })
+    }
+  }
+  return lines
+}
+
+/** The lines of every planned round, in order. */
+export function listAllLines(anggaran: Anggaran, rulings: readonly Ruling[]): Map<string, SignedLine>[] {
+  return Array.from({ length: anggaran.jumlah_tahap }, (_, at) => listLines(anggaran, rulings, at + 1))
+}
+
+export function sumLines(lines: ReadonlyMap<string, SignedLine>): number {
+  return sumBy([...lines.values()], ({ jumlah }) => jumlah)
+}
+
+/** Covers the programme's terms, each name with identity version, amount and account, and the decree before it. */
+export function digestRuling(act: Act, anggaran: Anggaran, ruling: Ruling, before?: Keputusan): string {
+  const { program, nama, unit, mulai, bulan_tahap, jumlah_tahap, mendadak, barang, lewat, kode_desa } =
+    anggaran
+  const terms = [nama, unit, mulai, bulan_tahap, jumlah_tahap, mendadak, barang, lewat, kode_desa]
+  const own = [ruling.nilai, ruling.pagu, ruling.mulai_tahap, ruling.keperluan, anggaran.sumber_dana]
+  const names = ruling.names.map((one) => {
+    const who = [one.nama_id, one.keluarga_id, one.individu_id, one.ganti_id, one.versi, one.kode_desa]
+    const what = [
+      one.nilai,
+      one.mulai_tahap,
+      one.sampai_tahap,
+      one.berjalan,
+      one.rekening_enc?.toString('hex'),
+    ]
+    return [...who, ...what, one.petugas_id].join()
+  })
+  const said = JSON.stringify([terms, own, names.toSorted()])
+  return createSign(act.keystore)('draf', program, before?.sidik ?? '', said)
+}
+
+/** The key is not in the database, so its owner can't confirm a decree. */
+export function signKeputusan({ keystore }: Act, sk: Keputusan): string {
+  const paper = [sk.nomor, sk.tanggal, sk.tanggal_musyawarah, sk.petugas_pertama, sk.petugas_id]
+  return createSign(keystore)('keputusan', sk.sk_id, sk.urutan, sk.sidik, JSON.stringify(paper))
+}
+
+/** For the public log: each decree of a regency's programmes that is not as it was frozen and signed. */
+export async function findAlteredDecrees(act: Act, kode_kabkota: string): Promise<string[]> {
+  const found: string[] = []
+  for (const anggaran of await listAnggaran(act, kode_kabkota))
+    found.push(...listAltered(act, anggaran, await readDecrees(act, anggaran)))
+  return found
+}
+
+function listAltered(act: Act, anggaran: Anggaran, { signed, frozen }: Decrees): string[] {
+  const found = [...signed, ...(frozen ? [frozen] : [])].flatMap((sk, at) => {
+    const sidik = digestRuling(act, anggaran, sk, signed[at - 1])
+    const isSound = sidik === sk.sidik && (!sk.sah || sk.tanda === signKeputusan(act, sk))
+    return isSound
+      ? []
+      : `keputusan ${sk.urutan} ${anggaran.program} tidak sama dengan yang ditandai, sidik sekarang ${sidik}`
+  })
+  const last = signed.at(-1)
+  const isInForce = last ? last.nilai === anggaran.nilai && last.pagu === anggaran.pagu : !anggaran.ditetapkan
+  return isInForce ? found : [...found, `anggaran ${anggaran.program} tidak sama dengan keputusannya`]
+}

@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict'
+import { addPenerima } from '../../src/benefits/anggaran/add-penerima.ts'
+import { createAnggaran, createMendadak } from '../../src/benefits/anggaran/create-anggaran.ts'
+import { freezeKeputusan } from '../../src/benefits/anggaran/freeze-keputusan.ts'
+import { findServed, getState } from '../../src/benefits/anggaran/own-anggaran.ts'
+import { recordKeputusan } from '../../src/benefits/anggaran/record-keputusan.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { sendOffice } from './cases.ts'
+import { createFamily } from './jawaban.ts'
+import type { Occasion, Prepare } from './occasion.ts'
+import { act, DESA, type OfficerName } from './regency.ts'
+
+/** The form of a programme that pays each family Rp300,000 a month. */
+export function termsOf(tahun_anggaran: number) {
+  return {
+    nama_program: 'Bantuan Uji',
+    tahun_anggaran,
+    untuk_siapa: 'keluarga',
+    nilai_tahap: 300_000,
+    bulan_pertama: 1,
+    bulan_tahap: 1,
+    jumlah_tahap: 12,
+    pagu_program: 36_000_000,
+    disalurkan: 'tunai',
+    sumber_dana: 'Anggaran sendiri',
+  }
+}
+
+const STAGES = ['kosong', 'draf', 'beku', 'sah'] as const
+
+const yearOf = ({ periode }: Occasion): number => Number(periode.slice(0, 4))
+
+/** A programme with one family, at a stage. Rina's is her village's. */
+export async function prepareAnggaran(
+  at: Occasion,
+  stage: (typeof STAGES)[number],
+  owner: OfficerName = 'budi',
+) {
+  const { regency, periode, hari } = at
+  const anggaran_id = uuidFrom('anggaran', owner, periode)
+  const idOf = (step: string) => ({ anggaran_id, peristiwa_id: uuidFrom(anggaran_id, step) })
+  const { individu_id, nik } = await createFamily(regency, `Penerima ${owner} ${periode}`, DESA)
+  const reached = STAGES.indexOf(stage)
+  await sendOffice(regency, owner, createAnggaran, { ...termsOf(yearOf(at)), peristiwa_id: anggaran_id })
+  if (reached >= 1)
+    await sendOffice(regency, owner, addPenerima, { ...idOf('nama'), calon_dipilih: [individu_id] })
+  if (reached >= 2) await sendOffice(regency, owner, freezeKeputusan, idOf('beku'))
+  const { frozen, anggaran } = await act(regency, owner, async (own) =>
+    getState(own, (await findServed(own, anggaran_id)) ?? assert.fail()),
+  )
+  const paper = { draf_id: frozen?.sidik, nomor_sk: 'SK 1/uji', tanggal_sk: hari, tanggal_musdes: hari }
+  if (reached >= 3)
+    for (const officer of [owner, owner === 'rina' ? 'darma' : 'hendra'] as const)
+      await sendOffice(regency, officer, recordKeputusan, { ...idOf('sah'), ...paper })
+  return { anggaran_id, program: anggaran.program, sk_id: frozen?.sk_id, individu_id, nik, paper }
+}
+
+type Prepared = Awaited<ReturnType<typeof prepareAnggaran>>
+
+function inputAt(
+  stage: (typeof STAGES)[number],
+  more: (made: Prepared, at: Occasion) => object = () => ({}),
+  owner?: OfficerName,
+): Prepare {
+  return async (at) => {
+    const made = await prepareAnggaran(at, stage, owner)
+    return { anggaran_id: made.anggaran_id, tercantum_id: made.individu_id, ...more(made, at) }
+  }
+}
+
+/** What the acts of programmes made by form need (office-inputs.ts). */
+export const ANGGARAN_INPUTS: Readonly<Record<string, Prepare>> = {
+  createAnggaran: async (at) => termsOf(yearOf(at)),
+  createMendadak: async (at) => termsOf(yearOf(at)),
+  updateAnggaran: inputAt('kosong', (_, at) => termsOf(yearOf(at))),
+  discardAnggaran: inputAt('draf'),
+  addPenerima: inputAt('kosong', ({ individu_id }) => ({ calon_dipilih: [individu_id] })),
+  uploadPenerima: inputAt('kosong', ({ nik }) => ({ tabel: `nik\n${nik}\n` })),
+  changePenerima: inputAt('sah', () => ({ nilai_penerima: 200_000 })),
+  endPenerima: inputAt('sah'),
+  dropPenerima: inputAt('draf'),
+  freezeKeputusan: inputAt('draf'),
+  reopenKeputusan: inputAt('beku'),
+  recordKeputusan: inputAt('beku', ({ paper }) => paper),
+  openTahap: inputAt('sah', () => ({ nomor_tahap: 1 })),
+  openTahapDesa: inputAt('sah', () => ({ nomor_tahap: 1 }), 'rina'),
+  async grantBantuan(at) {
+    const anggaran_id = uuidFrom('mendadak', at.periode)
+    const { nama_program, tahun_anggaran, pagu_program, sumber_dana } = termsOf(yearOf(at))
+    const form = { nama_program, tahun_anggaran, pagu_program, sumber_dana }
+    await sendOffice(at.regency, 'budi', createMendadak, { ...form, peristiwa_id: anggaran_id })
+    const { individu_id } = await createFamily(at.regency, `Terbakar ${at.periode}`, DESA)
+    return { anggaran_id, individu_id, nilai_bantuan: 500_000, nomor_permohonan: '470/1' }
+  },
+}
