@@ -4258,15 +4258,19 @@ create table pembayaran_berkas (
   peran text not null,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
+  program text[],
+  rupiah_tanpa_orang bigint,
   primary key (berkas_id, kode_kabkota),
   constraint pembayaran_berkas_hitung check (((dicatat >= 0) and (dicatat <= (jumlah - cardinality(tanpa_orang))))),
   check (jumlah > 0),
   check (nama_berkas ~ '^[0-9a-f]{64}$'),
   check ((peran = any (array['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra'])))
 );
+create index pembayaran_berkas_nama on pembayaran_berkas (nama_berkas);
 create index pembayaran_berkas_waktu on pembayaran_berkas (waktu);
 create policy baca on pembayaran_berkas for select using likely((dalam_lingkup(kode_kabkota, null)
-    and ((peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'pusdatin'])) or (pengirim_id = petugas_sesi()))));
+    and ((peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'verifikator', 'pusdatin', 'sistem']))
+      or (pengirim_id = petugas_sesi()))));
 create policy buat on pembayaran_berkas for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
     and (peran = peran_sesi()) and (pengirim_id = coalesce(petugas_sesi(), mitra_sesi())));
 grant insert, select on pembayaran_berkas to setara_nasional, setara_pekerja, setara_petugas;
@@ -4289,13 +4293,22 @@ create table pembayaran (
   jumlah_bulan smallint,
   segel smallint default 0 not null,
   putusan_susulan text default 'menunggu',
+  kiriman_id uuid,
+  mitra_id uuid,
   baris integer,
   disebut_id uuid,
   ulangan smallint default 0 not null,
   ditandai text,
+  pengambil_id uuid,
+  pengambil_enc bytea,
+  meralat uuid[],
+  batal_id uuid,
+  berlaku boolean default true not null,
   primary key (pembayaran_id, kode_kabkota),
+  constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
-  constraint pembayaran_ditandai check ((ditandai = any (array['pengambil_lain', 'pengganti', 'ralat']))) not valid,
+  constraint pembayaran_ditandai check ((ditandai = any (array['pengambil_lain', 'pengganti', 'ralat',
+      'nama_lain']))) not valid,
   constraint pembayaran_jumlah check (((keadaan <> 'dibayar') or (jumlah is not null))),
   check (jumlah > 0),
   constraint pembayaran_kata check ((((keadaan = 'lain') = (kata_pengirim is not null))
@@ -4309,25 +4322,38 @@ create table pembayaran (
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint pembayaran_putusan check ((putusan_susulan = any (array['menunggu', 'terutang', 'dibayar']))) not valid,
   constraint pembayaran_siapa check ((num_nonnulls(individu_id, keluarga_id) = 1)),
+  constraint pembayaran_dibatalkan foreign key (batal_id, kode_kabkota)
+      references pembayaran_batal(batal_id, kode_kabkota) not valid,
   constraint pembayaran_individu foreign key (individu_id, kode_kabkota) references individu(individu_id, kode_kabkota),
   constraint pembayaran_keluarga foreign key (keluarga_id, kode_kabkota) references keluarga(keluarga_id, kode_kabkota)
 );
+create index pembayaran_berkas_id on pembayaran (berkas_id);
+create index pembayaran_diubah on pembayaran (kode_kabkota) where ((not berlaku) or (meralat is not null));
 create index pembayaran_individu_id on pembayaran (individu_id, tanggal) where (individu_id is not null);
 create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (keluarga_id is not null);
 create index pembayaran_menunggu on pembayaran (kode_kabkota) where ((putusan_susulan = 'menunggu')
     and (keadaan = any (array['gagal_omspan', 'dikembalikan'])));
-create index pembayaran_periode on pembayaran (program, periode, kode_kabkota);
+create index pembayaran_periode on pembayaran (kode_kabkota, program, periode);
 create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
-    and segel_tampak(segel));
+    and likely((berlaku or dengan_batal())) and segel_tampak(segel));
 create policy buat on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra']))
       and dalam_program(program) and baru_saja(waktu));
+create policy buat_tunai on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (((peran_sesi() = 'verifikator') and (program ~ '^D[0-9]{4,10}_')) or ((peran_sesi() = 'operator_desa')
+      and program_desa_sesi(program, kode_kabkota))));
 create policy hapus_orang on pembayaran for update to setara_pekerja using menghapus();
 create policy putus on pembayaran for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'kepala_opd') and (putusan_susulan = 'menunggu')) with check (putusan_susulan <> 'menunggu');
+create policy ralat on pembayaran for update to setara_nasional, setara_petugas
+    using (dalam_lingkup(kode_kabkota, null) and dalam_program(program) and dengan_batal() and diakui_sesi()
+      and ((peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'verifikator', 'pusdatin', 'pemilik_program']))
+      or ((peran_sesi() = 'mitra') and (mitra_id = mitra_sesi())) or ((peran_sesi() = any (array['operator_desa', 'camat']))
+      and program_desa_sesi(program, kode_kabkota))));
+grant update (berlaku) on pembayaran to setara_nasional;
 grant insert, select on pembayaran to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kata_pengirim) on pembayaran to setara_pekerja;
-grant update (putusan_susulan) on pembayaran to setara_petugas;
+grant update (putusan_susulan, batal_id, berlaku) on pembayaran to setara_petugas;
 
 create table penerima_berkas (
   berkas_id uuid not null,
@@ -6717,9 +6743,56 @@ create policy hapus on ramalan for delete to setara_pekerja using (dalam_lingkup
 grant select on ramalan to setara_nasional, setara_pekerja, setara_petugas;
 grant delete, insert on ramalan to setara_pekerja;
 
+create table pembayaran_batal (
+  batal_id uuid not null,
+  berkas_id uuid,
+  pulih_id uuid,
+  petugas_pertama uuid,
+  petugas_id uuid,
+  sidik uuid not null,
+  waktu timestamptz default jam() not null,
+  jenis text not null,
+  program text,
+  keterangan text,
+  kode_kabkota text not null,
+  primary key (batal_id, kode_kabkota),
+  constraint pembayaran_batal_sekali unique (pulih_id, kode_kabkota),
+  constraint pembayaran_batal_dua_orang check (petugas_pertama <> petugas_id),
+  check ((jenis = any (array['batal', 'pulih', 'cocok']))),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint pembayaran_batal_utuh check ((((jenis = 'pulih') = (pulih_id is not null))
+      and (num_nonnulls(petugas_pertama, petugas_id, keterangan) = case when (jenis = 'cocok') then 0 else 3 end)))
+);
+create policy baca on pembayaran_batal for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy buat on pembayaran_batal for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and ((jenis = 'cocok') or ((petugas_id = petugas_sesi()) and diakui_sesi()
+      and ((peran_sesi() = any (array['kepala_opd', 'verifikator', 'admin_kabkota'])) or ((peran_sesi() = 'camat')
+      and program_desa_sesi(program, kode_kabkota))))));
+create policy hapus_orang on pembayaran_batal for update to setara_pekerja using menghapus();
+grant insert, select on pembayaran_batal to setara_nasional, setara_pekerja, setara_petugas;
+grant update (keterangan) on pembayaran_batal to setara_pekerja;
+
+create table pembayaran_kiriman (
+  kiriman_id uuid not null,
+  berkas_id uuid not null,
+  sidik uuid not null,
+  jumlah integer not null,
+  kode_kabkota text not null,
+  primary key (kiriman_id, kode_kabkota),
+  check (jumlah > 0)
+);
+create policy baca on pembayaran_kiriman for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy buat on pembayaran_kiriman for insert with check dalam_lingkup(kode_kabkota, null);
+grant insert, select on pembayaran_kiriman to setara_nasional, setara_pekerja, setara_petugas;
+
 create table pembayaran_lepas (
   lepas_id uuid not null,
   berkas_id uuid not null,
+  kiriman_id uuid,
+  kunci uuid,
+  batal_id uuid,
   individu_id uuid,
   waktu timestamptz default jam() not null,
   tanggal date not null,
@@ -6732,15 +6805,23 @@ create table pembayaran_lepas (
   primary key (lepas_id, kode_kabkota),
   check (jumlah > 0),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
-  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$')
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint pembayaran_lepas_dibatalkan foreign key (batal_id, kode_kabkota)
+      references pembayaran_batal(batal_id, kode_kabkota) not valid
 );
+create index pembayaran_lepas_berkas on pembayaran_lepas (berkas_id);
+create index pembayaran_lepas_kunci on pembayaran_lepas (kunci);
 create index pembayaran_lepas_orang on pembayaran_lepas (individu_id) where (individu_id is not null);
 create index pembayaran_lepas_periode on pembayaran_lepas (kode_kabkota, program, periode);
 create policy baca on pembayaran_lepas for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
-    and ((individu_id is not null) or segel_tampak((2)::smallint)) and segel_tampak(segel));
+    and likely(((batal_id is null) or dengan_batal())) and ((individu_id is not null) or segel_tampak((2)::smallint))
+      and segel_tampak(segel));
 create policy buat on pembayaran_lepas for insert with check (dalam_lingkup(kode_kabkota, null)
     and dalam_program(program) and baru_saja(waktu));
+create policy ralat on pembayaran_lepas for update to setara_nasional, setara_petugas
+    using (dalam_lingkup(kode_kabkota, null) and dalam_program(program) and dengan_batal());
 grant insert, select on pembayaran_lepas to setara_nasional, setara_pekerja, setara_petugas;
+grant update (batal_id) on pembayaran_lepas to setara_nasional, setara_petugas;
 
 create table anggaran (
   anggaran_id uuid not null,
@@ -8131,6 +8212,16 @@ create or replace function mewarisi(tugas text, desa text, lama text, penerus te
     returns boolean language sql immutable parallel safe return ((not starts_with(desa, tugas))
       and case when (desa = lama) then (strpos((' ' || array_to_string(penerus, ' ')), (' ' || tugas)) > 0) else (pasti
       and (tugas = lama)) end);
+-- may call it: everybody
+
+create or replace function dengan_batal() returns boolean language sql stable parallel safe
+    return ((coalesce(current_setting('app.dibatalkan', true), '') = 'ya')
+      or (coalesce(current_setting('app.segel', true), '') = '3') or menghapus());
+-- may call it: everybody
+
+create or replace function program_desa_sesi(program text, kabkota text)
+    returns boolean language sql stable parallel safe
+      return case when (program ~ '^D[0-9]{10}_') then dalam_lingkup(kabkota, substr(program, 2, 10)) else false end;
 -- may call it: everybody
 
 create or replace function indikator_definisi()

@@ -173,7 +173,9 @@ const CHANGEABLE = [
   'update pbi_tempat', // who has the place
   'update pelayanan', // whom it is about, once
   'update pemadanan_putaran', // its cursor
-  'update pembayaran', // a text about somebody who is erased; the head's decision on a failure, once
+  'update pembayaran', // a text about somebody who is erased; the head's decision on a failure, once; whether it counts
+  'update pembayaran_batal', // a text about somebody who is erased
+  'update pembayaran_lepas', // why it no longer counts
   'update penandatangan', // the last day in office
   'update penanggung', // another officer; their acceptance
   'update pencatatan', // a text about somebody who is erased, by setara_pekerja

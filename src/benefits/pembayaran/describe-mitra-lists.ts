@@ -1,7 +1,7 @@
 import { type TProperties, Type } from 'typebox'
 import { PeriodeDaftar, Uuid } from '../../core/perkara/fields.ts'
-import { WRONG_ROWS, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { BENTUK } from './list-file.ts'
+import { FILE_RESULT } from './record-pembayaran.ts'
 
 const Wilayah = Type.String({ pattern: '^([0-9]{2}){0,3}$|^[0-9]{10}$' })
 const Which = Type.Enum(['semua', 'perubahan', 'susulan'])
@@ -30,8 +30,8 @@ const Lists = Type.Object({
 const Taken = Type.Object({
   ...{ dicatat: Type.Integer(), sudah_tercatat: Type.Integer() },
   tanpa_orang: Type.Array(Type.Integer()),
-  ...WRONG_ROWS,
-  ...RINCIAN,
+  nama_lain: Type.Optional(Type.Array(Type.Integer())),
+  ...FILE_RESULT,
 })
 const answer = (description: string) => Type.Optional(Type.String({ description }))
 /** The answers that every file can have; a refusal's `pertanyaan` names those about its own columns, words and sheets. */
@@ -40,6 +40,13 @@ const ANSWERS = {
   'semua.periode': answer('The same for the month or period.'),
   'semua.keadaan': answer('The same for the status.'),
   'semua.tanggal': answer('The same for the day.'),
+  'semua.ralat': answer(
+    '`ya`: a row that differs from one of your earlier rows replaces it. Otherwise it is an addition.',
+  ),
+  'semua.pengganti': answer('`tidak`: a replacement only collected the money for the first recipient.'),
+  'semua.keterangan': answer(
+    '`tidak`: a paid row counts as paid, though another of its cells says that it failed.',
+  ),
   keliru: answer('`lewati`: store the sound rows, and name the others in `isian_keliru`.'),
   tersembunyi: answer('`tidak`: leave out hidden rows.'),
   dicoret: answer('`ya`: read rows that are struck through.'),

@@ -1,5 +1,6 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { FindMitra } from '../mitra/find-mitra.ts'
+import { restoreLaporan, reverseLaporan } from './laporan/reverse-laporan.ts'
 import { lookPembayaran } from './look-pembayaran.ts'
 import { lookPenerima, untakenWork } from './look-penerima.ts'
 import { recordPembayaran } from './record-pembayaran.ts'
@@ -22,6 +23,8 @@ import { runRecount } from './reconcile/recount.ts'
 export const feature: Feature<unknown, { findMitra: FindMitra }> = {
   acts: [
     recordPembayaran,
+    reverseLaporan,
+    restoreLaporan,
     takePenerima,
     decideSusulan,
     traceDaftar,

@@ -9,6 +9,8 @@ import { findMonthsLines, type Terms } from '../../core/kepesertaan/hak/entries.
 /** Whom a row is about. A reference to a family names no person. */
 export interface Recipient {
   individu_id: string | null
+  /** Null for a sealed person. */
+  nama_lengkap: string | null
   /** The families of the person, the latest first. */
   families: readonly { keluarga_id: string; dari: string; sampai: string | null }[]
   kode_kabkota: string
@@ -73,7 +75,7 @@ export function whoseOf(
 }
 
 /** A `Recipient` from the row `i` of `individu`. */
-const PERSON = sql`i.individu_id, i.kode_kabkota, i.protection_level = 'tersegel' as "isSealed",
+const PERSON = sql`i.individu_id, i.nama_lengkap, i.kode_kabkota, i.protection_level = 'tersegel' as "isSealed",
   coalesce((select json_agg(json_build_object('keluarga_id', a.keluarga_id, 'dari', a.dari, 'sampai', a.sampai) order by a.dari desc)
     from anggota_keluarga a where a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota), '[]') as families`
 
@@ -86,9 +88,9 @@ export async function findRecipients(
   named: readonly string[],
   mitra_id: string | null,
 ): Promise<ReadonlyMap<string, readonly Recipient[]>> {
-  const owners = await findByNikBulk(
+  const owners = await findOwners(
     act,
-    named.filter((one) => !isAcuan(one)),
+    named.filter((one) => one !== '' && !isAcuan(one)),
   )
   const others = await findOtherHolders(act, owners)
   const idsOf = new Map<string, readonly string[]>([
@@ -102,7 +104,7 @@ export async function findRecipients(
     select i.individu_id as id, ${PERSON} from individu i where i.individu_id = any (${ids}::uuid[])
     ${mitra_id === null ? sql`` : sql`union all ${sealedMembers(ids)}`}
     union all
-    select keluarga_id, null, kode_kabkota, false,
+    select keluarga_id, null, null, kode_kabkota, false,
       json_build_array(json_build_object('keluarga_id', keluarga_id, 'dari', '0001-01-01', 'sampai', null))
     from keluarga where keluarga_id = any (${ids}::uuid[])`.execute(act.tx)
   const known = new Map(rows.map(({ id, ...row }) => [id, row]))
@@ -113,6 +115,37 @@ export async function findRecipients(
       return [name, first ? [first, ...(others.get(name) ?? [])] : []]
     }),
   )
+}
+
+/** Those of these people whom the session sees. */
+export async function findPeople({ tx }: Act, ids: readonly string[]): Promise<Map<string, Recipient>> {
+  const { rows } = await sql<Recipient & { individu_id: string }>`
+    select ${PERSON} from individu i where i.individu_id = any (${ids}::uuid[])`.execute(tx)
+  return new Map(rows.map((row) => [row.individu_id, row]))
+}
+
+/** Who has left the session's regions has taken the NIK along, and may still have been paid here. */
+async function findOwners(
+  act: Act,
+  nikList: readonly string[],
+): Promise<Map<string, { individu_id: string }>> {
+  const owners = new Map<string, { individu_id: string }>(await findByNikBulk(act, nikList))
+  const { rows: here } = await sql<{ individu_id: string }>`select individu_id from individu
+    where individu_id = any (${[...owners.values()].map(({ individu_id }) => individu_id)}::uuid[])`.execute(
+    act.tx,
+  )
+  const seen = new Set(here.map(({ individu_id }) => individu_id))
+  const hashes = nikList
+    .filter((nik) => !seen.has(owners.get(nik)?.individu_id ?? ''))
+    .flatMap((nik) => act.keystore.blindIndexes('nik', nik).map((hash) => ({ hash, nik })))
+  if (hashes.length === 0) return owners
+  const { rows } = await sql<{ individu_id: string; hash: string }>`
+    select individu_id, encode(nik_bi, 'hex') as hash from individu
+    where nik_bi = any (${hashes.map(({ hash }) => hash)}::bytea[]) and status_hidup = 'pindah' and digabung_ke is null
+    order by created_at, individu_id`.execute(act.tx)
+  const nikOf = new Map(hashes.map(({ hash, nik }) => [hash.toString('hex'), nik]))
+  for (const row of rows) owners.set(nikOf.get(row.hash) ?? '', row)
+  return owners
 }
 
 /** By NIK, the records that have it besides its owner, oldest first. */
@@ -136,9 +169,9 @@ async function findOtherHolders(
   return Map.groupBy(rows, ({ hash }) => nikOf.get(hash) ?? '')
 }
 
-/** A partner's session never reads a sealed person's own row, but what it reports about her is stored (storeAlsoProtected). */
+/** A partner's session never reads a sealed person's own row, but what it reports about her is stored. */
 function sealedMembers(ids: readonly string[]) {
-  return sql`select individu_id, individu_id, kode_kabkota, true,
+  return sql`select individu_id, individu_id, null, kode_kabkota, true,
       json_agg(json_build_object('keluarga_id', keluarga_id, 'dari', dari, 'sampai', sampai) order by dari desc)
     from anggota_keluarga where individu_id = any (${ids}::uuid[]) and segel = 2 group by individu_id, kode_kabkota`
 }
@@ -165,7 +198,7 @@ const SPEAKERS: readonly string[] = ['mitra', 'pemilik_program']
 
 /**
  * May the sender know whom a row is about? Officers of a region know everybody there. Another system and who answers for a programme
- * name only people whom a month gave a place: neither can find out who is registered, or make anybody a recipient.
+ * name only people whom a month or a round gave a place: neither can find out who is registered, or make anybody a recipient.
  */
 export async function findServed(
   { tx, actor }: Act,
@@ -185,6 +218,10 @@ export async function findServed(
       select distinct program, individu_id, keluarga_id from penetapan_butir
       where kode_kabkota = ${kode_kabkota} and program = any (${programs}::text[])
         and keluarga_id = any (${[...new Set(ids)]}::uuid[]) and nomor is not null
+      union
+      select program, individu_id, keluarga_id from hak
+      where kode_kabkota = ${kode_kabkota} and program || '' = any (${programs}::text[]) and berjalan
+        and keluarga_id = any (${[...new Set(ids)]}::uuid[])
       union
       select s.program, k.individu_id, k.keluarga_id from susulan_keluar k
       join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota

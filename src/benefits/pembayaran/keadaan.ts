@@ -58,6 +58,9 @@ export function saysPaid(text: string): boolean {
   return PAID.test(flat(text))
 }
 
+/** What an unknown status can be said to mean. It is stored as `lain`, with these words. */
+export const CARD_KEPT = 'KKS belum diserahkan'
+
 const CARD = /(^|_)(kks|kartu|butab|buku_tabungan|atm)(_|$)|distribusi/
 const NOT_HANDED =
   /(^|_)(belum|blm|tidak|tdk|gagal)_(\w+_)?(di|ter)?(distribusi|serah|ambil|terima|salur|bagi)/

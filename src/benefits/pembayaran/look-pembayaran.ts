@@ -1,41 +1,128 @@
 import { sql } from 'kysely'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import type { Cell, Look, Section } from '../../core/perkara/look.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { say } from '../../platform/lib/language.ts'
+import { regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
+import type { Cell, Link, Look, Section } from '../../core/perkara/look.ts'
 import { tellPlaces } from '../../core/perkara/tell-table.ts'
+import { ownKabkota } from '../../core/perkara/usul-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { CODES, tellKeadaan } from './keadaan.ts'
+import { type Batal, findStanding } from './laporan/batal-store.ts'
 import { COLUMNS } from './read-payments.ts'
+import type { StoredReport } from './stored-reports.ts'
 
 const MOST = 24
+/** Who may begin a reversal. */
+const REVERSERS: readonly string[] = ['admin_kabkota', 'verifikator', 'kepala_opd', 'operator_desa']
 
 interface SentFile {
+  /** Each time that it was sent. */
+  ids: string[]
   waktu: Date
   jumlah: number
   dicatat: number
   tanpa_orang: number[]
 }
 
-/** The files that programmes sent, with the rows that still wait for a person. */
 export async function lookPembayaran(act: Act): Promise<Look> {
+  return { sections: await lookFiles(act) }
+}
+
+/** The files that were sent, with the rows that still wait for a person, and what is reversed. `program`: only about that one. */
+export async function lookFiles(act: Act, program?: string): Promise<Section[]> {
+  // an earlier release did not note a file's programmes, and knew none that a form made
+  const isAbout = program
+    ? sql`coalesce(${program} = any (program), ${regencyOfCode(program) === null})`
+    : sql`true`
   const { rows } = await sql<SentFile>`
-    select waktu, jumlah, dicatat, tanpa_orang from (
+    select ids, waktu, jumlah, dicatat, tanpa_orang from (
       select distinct on (nama_berkas) waktu, jumlah, tanpa_orang,
+        array_agg(berkas_id::text) over (partition by nama_berkas) as ids,
         (sum(dicatat) over (partition by nama_berkas))::int as dicatat
-      from pembayaran_berkas order by nama_berkas, waktu desc) f
+      from pembayaran_berkas where ${isAbout} order by nama_berkas, waktu desc) f
     order by waktu desc limit ${MOST}`.execute(act.tx)
+  const mayReverse = REVERSERS.includes(act.actor.peran)
+  const reversals = mayReverse ? await findReversals(act, program) : []
+  const formatState = ({ ids }: SentFile): Cell => {
+    const own = reversals.filter(({ berkas_id }) => berkas_id !== null && ids.includes(berkas_id))
+    if (own.some((one) => one.program === null || one.program === program))
+      return say('lihat_laporan.dibatalkan')
+    const href = reverseHref({ ...(program && { program }), berkas_laporan_id: ids.toSorted()[0] ?? '' })
+    return { text: say('lihat_laporan.batalkan_berkas'), href }
+  }
   const files: Section = {
     title: 'Berkas yang sudah dibaca',
-    columns: ['Tanggal', 'Baris', 'Dicatat dari berkas ini', 'Orangnya belum dikenal'],
-    rows: rows.map(({ waktu, jumlah, dicatat, tanpa_orang }): Cell[] => [
-      dateOf(waktu),
-      ...[jumlah, dicatat].map((count) => formatAngka('id', count)),
-      tanpa_orang.length > 0
-        ? `baris ${tellPlaces(tanpa_orang.map((baris) => ({ baris, lembar: '' })))}`
+    columns: [
+      'Tanggal',
+      'Baris',
+      'Dicatat dari berkas ini',
+      'Orangnya belum dikenal',
+      ...(mayReverse ? [say('lihat_laporan.pembatalan')] : []),
+    ],
+    rows: rows.map((file): Cell[] => [
+      dateOf(file.waktu),
+      ...[file.jumlah, file.dicatat].map((count) => formatAngka('id', count)),
+      file.tanpa_orang.length > 0
+        ? `baris ${tellPlaces(file.tanpa_orang.map((baris) => ({ baris, lembar: '' })))}`
         : 'tidak ada',
+      ...(mayReverse ? [formatState(file)] : []),
     ]),
   }
-  return { sections: [files] }
+  return reversals.length > 0 ? [files, formatReversals(reversals)] : [files]
+}
+
+/** That of a single report is shown only to who sees the report. A village reads only those about its own programme. */
+async function findReversals(act: Act, program: string | undefined): Promise<Batal[]> {
+  const kode_kabkota = ownKabkota(act)
+  const isVillage = act.actor.peran === 'operator_desa'
+  if (isVillage && !act.actor.tugas.some((kode) => program?.startsWith(`D${kode}_`))) return []
+  const isOwn = sql`kode_kabkota = ${kode_kabkota} and batal_id is not null and ${program ? sql`program = ${program}` : sql`true`}`
+  const { rows } = await withScope(act, SCOPE.reversedReports, () =>
+    sql<{ batal_id: string }>`select batal_id from pembayaran where ${isOwn} and not berlaku
+      union select batal_id from pembayaran_lepas where ${isOwn}`.execute(act.tx),
+  )
+  const seen = new Set(rows.map(({ batal_id }) => batal_id))
+  const all = await findStanding(act, kode_kabkota, sql`b.jenis = 'batal'`)
+  return all.filter((one) => {
+    const isMeant = program === undefined || one.program === program
+    return (seen.has(one.batal_id) && (isMeant || !isVillage)) || (one.berkas_id !== null && isMeant)
+  })
+}
+
+function formatReversals(reversals: readonly Batal[]): Section {
+  return {
+    title: say('lihat_laporan.yang_batal'),
+    columns: [
+      say('label.pada'),
+      say('lihat_laporan.pembatalan'),
+      say('sebab_batal_laporan'),
+      say('lihat_laporan.keliru'),
+    ],
+    rows: reversals
+      .slice(0, MOST)
+      .map(({ batal_id, berkas_id, keterangan, waktu }) => [
+        dateOf(waktu),
+        say(berkas_id ? 'lihat_laporan.satu_berkas' : 'lihat_laporan.satu_baris'),
+        keterangan ?? '',
+        { text: say('restoreLaporan'), href: `/petugas/pembayaran/restoreLaporan?batal_id=${batal_id}` },
+      ]),
+  }
+}
+
+function reverseHref(asked: Record<string, string>): string {
+  return `/petugas/pembayaran/reverseLaporan?${new URLSearchParams(asked)}`
+}
+
+/** The link that reverses one report. Null for who may not begin that, and for a failure that the head has decided. */
+export function linkReversal(
+  { actor }: Pick<Act, 'actor'>,
+  program: string,
+  { ids: [laporan_id], putusan }: Pick<StoredReport, 'ids' | 'putusan'>,
+): Link | null {
+  if (!laporan_id || !REVERSERS.includes(actor.peran) || (putusan ?? 'menunggu') !== 'menunggu') return null
+  return { text: say('reverseLaporan'), href: reverseHref({ program, laporan_id }) }
 }
 
 /** What each column holds, beside the form that asks for the file. */
@@ -45,7 +132,7 @@ export const PAYMENT_COLUMNS: Section = {
   columns: ['Kolom', 'Isi'],
   rows: [
     [COLUMNS[0], 'NIK penerima, 16 angka; atau acuan dari Daftar penerima'],
-    [COLUMNS[1], 'Kode program, misalnya PKH atau BPNT'],
+    [COLUMNS[1], 'Kode atau nama program, misalnya PKH atau BPNT'],
     [COLUMNS[2], 'Bulan bantuannya, misalnya 2026-10, Okt-Des 2026, atau Triwulan IV'],
     [COLUMNS[3], `Salah satu: ${CODES.map(tellKeadaan).join(', ')}. Keadaan lain disimpan seperti tertulis`],
     [COLUMNS[4], 'Hari kejadiannya, misalnya 21/10/2026 atau 2026-10-21'],
@@ -53,5 +140,6 @@ export const PAYMENT_COLUMNS: Section = {
     [COLUMNS[6], 'bank, pos, desa, atau bpjs; boleh kosong'],
     [COLUMNS[7], 'Hari terakhir yang masih tepat waktu; bila kosong, ketepatan waktunya tidak diketahui'],
     [COLUMNS[8], 'Untuk berapa bulan, 1 sampai 12; bila kosong, tidak diketahui apakah dibayar penuh'],
+    ['nama, pengganti, pengambil', 'Boleh tidak ada; bila ada, dicocokkan dengan register'],
   ],
 }

@@ -96,8 +96,7 @@ export function addMitraListRoutes(app: FastifyInstance, deps: ActDeps & { findM
       if (!Buffer.isBuffer(request.body)) throw new Problem('masukan.tidak_sah')
       const nama_berkas = await getFileStore(deps).receive(request.body, 'rewritten')
       const file = describeFile(mitra, nama_berkas, request.query)
-      const sender = { ...mitra, byNik: maySee(mitra, { kolom: 'nik' }) }
-      return sendAnswer(reply, jsonAnswer(await run((act) => readNews(act, file, sender))))
+      return sendAnswer(reply, jsonAnswer(await run((act) => readNews(act, file))))
     })
   })
 }

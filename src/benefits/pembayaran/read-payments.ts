@@ -3,6 +3,7 @@ import { isDate } from '../../platform/lib/date.ts'
 import { readMonthCell } from '../../platform/lib/formats/cell-values.ts'
 import type { Account } from '../../platform/lib/formats/table-account.ts'
 import { headingKey } from '../../platform/lib/formats/table-head.ts'
+import type { TableAnswers, TableQuestion } from '../../platform/lib/formats/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import {
@@ -14,10 +15,11 @@ import {
 } from '../../core/perkara/read-table.ts'
 import type { RowPlace } from '../../core/perkara/table-gather.ts'
 import type { Reading } from '../../core/perkara/table-reading.ts'
-import { programFinder } from '../program/find-program.ts'
-import { nameOfProgram } from '../program/load-programs.ts'
 import { doubtStatus } from './doubt-status.ts'
-import { CODES, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from './keadaan.ts'
+import { CARD_KEPT, CODES, FAILED, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from './keadaan.ts'
+import { applyRemarks } from './laporan/apply-remarks.ts'
+import { chooseProgram, namesRound, type Programs, readRound } from './laporan/programs.ts'
+import { type Named, readNamed, readRemarks } from './laporan/read-remarks.ts'
 import { isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from './receivers.ts'
 
@@ -34,8 +36,10 @@ export const COLUMNS = [
   'jatuh_tempo',
   'jumlah_bulan',
 ] as const
+/** Who was paid, who instead, and who collected it. They are read only under a whole known heading. */
+const PEOPLE = ['nama_lengkap', 'nik_pengganti', 'nama_pengganti', 'nik_pengambil', 'nama_pengambil'] as const
 /** `tahap`: the number of a stage, in a file without the month. `tahun`: the year of a period that names none. */
-export type Column = (typeof COLUMNS)[number] | 'tahap' | 'tahun'
+export type Column = (typeof COLUMNS)[number] | (typeof PEOPLE)[number] | 'tahap' | 'tahun'
 export const WAYS = ['bank', 'pos', 'desa', 'bpjs'] as const
 const MOST_RUPIAH = 100_000_000
 const LONGEST_STATUS = 100
@@ -58,6 +62,22 @@ const HEADINGS = {
   jumlah_bulan: 'jmlbulan jmlbln banyakbulan lamabulan months',
   tahap: 'tahapsalur tahappenyaluran tahapke',
   tahun: 'tahunanggaran tahunsalur',
+  nama_lengkap:
+    'nama namapenerima namapenerimamanfaat namapenerimabantuan namakpm namapm namapeserta namasiswa namanasabah namapengurus namasesuaiktp namaktp namawarga atasnama',
+}
+
+const OF_PERSON = /^(nama|(?:no|nomor)?(?:nik|ktp))?(?:lengkap)?(?:kpm|penerima|yang|yg)?(.*?)(nama|nik)?$/
+const REPLACES = /^(pengganti(kpm|penerima)?|diganti(kan)?(oleh|dengan)?|dialihkan(ke|kepada)?|baru)$/
+const COLLECTS =
+  /^(pengambil(dana|bantuan)?|mengambil|mewakili|kuasa|perwakilan|ahliwaris|(diambil|diterima|dicairkan)oleh|(diwakilkan|diwakili|dikuasakan)(oleh|ke|kepada)?)$/
+
+function findPersonColumn(heading: string): Column | '' {
+  const key = headingKey(heading)
+  const [, before, role = '', after] = OF_PERSON.exec(key) ?? []
+  const part = /nik|ktp/.test(before ?? after ?? '') ? 'nik' : 'nama'
+  // a new NIK or name alone may be the same person's
+  if (REPLACES.test(role) && (role !== 'baru' || /kpm|penerima/.test(key))) return `${part}_pengganti`
+  return COLLECTS.test(role) ? `${part}_pengambil` : ''
 }
 
 /** The banks and the post that pay aid, by the names that their own lists use. */
@@ -84,37 +104,53 @@ export interface PaymentRow extends RowPlace {
   jatuh_tempo: string | null
   /** How many months it is for, from `periode` on. */
   jumlah_bulan: number | null
+  nama?: string
+  pengambil?: Named
+  /** Of a row that names a replacement: whom it was meant for. `nik` and `nama` are then the replacement's, or ''. */
+  asal?: string
 }
 
-/** Who sends the file. `own`: the programmes that they may speak about. `byNik`: may they name people by NIK? */
+/** Who sends the file. `byNik`: may they name people by NIK? */
 interface Speaker {
-  own: readonly string[]
-  all: readonly string[]
+  programs: Programs
   byNik: boolean
+  answers: TableAnswers
 }
 
-export function paymentTable({ own, all }: Omit<Speaker, 'byNik'>): TableKind<Column> {
-  const findProgram = programFinder(all)
-  const programs = own.map((nilai) => ({ nilai, label: nameOfProgram(nilai) }))
-  const states = CODES.map((nilai) => ({ nilai, label: tellKeadaan(nilai) }))
+export function paymentTable({ choices: programs, find, local }: Programs): TableKind<Column> {
+  const states = [
+    ...CODES.map((nilai) => ({ nilai, label: tellKeadaan(nilai) })),
+    { nilai: CARD_KEPT, label: CARD_KEPT },
+  ]
   const ways = WAYS.map((nilai) => ({ nilai, label: nilai }))
+  const isStatusKnown = (word: string): boolean =>
+    findKeadaan(word) !== undefined || saysPaid(word) || word === CARD_KEPT
   return {
     field: FILE_FIELD,
     door: 'pembayaran',
     columns: ['nik', 'program', 'periode', 'keadaan', 'tanggal'],
-    others: ['jumlah', 'lewat', 'jatuh_tempo', 'jumlah_bulan', 'tahap', 'tahun'],
+    others: ['jumlah', 'lewat', 'jatuh_tempo', 'jumlah_bulan', 'tahap', 'tahun', ...PEOPLE],
     headings: HEADINGS,
+    nameOf: findPersonColumn,
+    takesFirst: 'nama_lengkap',
     instead: { periode: ['tahap'] },
     forAll: { program: programs, periode: [], keadaan: states, tanggal: [] },
     words: {
-      program: { choices: programs, isKnown: (word) => findProgram(word) !== '' },
-      periode: { choices: [], isKnown: isPeriod },
-      keadaan: { choices: states, isKnown: (word) => findKeadaan(word) !== undefined || saysPaid(word) },
+      program: { choices: programs, isKnown: (word) => find(word).length > 0 },
+      periode: { choices: [], isKnown: (word) => isPeriod(word) || (local.size > 0 && namesRound(word)) },
+      keadaan: { choices: states, isKnown: isStatusKnown },
       lewat: { choices: ways, isKnown: (word) => headingKey(word) === '' || findWay(word) !== null },
     },
-    verdict: doubtStatus<Column>('keadaan'),
+    verdict: { ...doubtStatus<Column>('keadaan'), others: PEOPLE },
     missing: 'galat.kolom_pembayaran',
   }
+}
+
+export interface ReadPayments {
+  rows: PaymentRow[]
+  wrong: WrongRow[]
+  account: Account
+  questions: TableQuestion[]
 }
 
 /** Reads the file. Each error has its row and column; unless wrong rows are to be skipped, it is Problem masukan.tidak_sah. */
@@ -122,43 +158,73 @@ export async function readPayments(
   { now }: Pick<Act, 'now'>,
   reading: Reading<Column>,
   speaker: Speaker,
-): Promise<{ rows: PaymentRow[]; wrong: WrongRow[]; account: Account }> {
-  const findProgram = programFinder(speaker.all)
-  const known = { ...speaker, findProgram, today: dateOf(now), month: periodeOf(now) }
-  const { rows, wrong, account } = await readRows(reading, paymentTable(speaker), {
-    kinds: { nik: 'code', tanggal: 'date', jumlah: 'number', jatuh_tempo: 'date' },
+): Promise<ReadPayments> {
+  const known: Known = { ...speaker, today: dateOf(now), month: periodeOf(now), periods: new Map() }
+  const { rows, wrong, account } = await readRows(reading, paymentTable(speaker.programs), {
+    kinds: {
+      nik: 'code',
+      nik_pengganti: 'code',
+      nik_pengambil: 'code',
+      tanggal: 'date',
+      jumlah: 'number',
+      jatuh_tempo: 'date',
+    },
     skips: 'onRequest',
     check: (row, fault) => checkRow(row, fault, known),
   })
-  const read = rows.map((row) => readRow(row, findProgram(row.program)))
-  for (const [kata, same] of Map.groupBy(read, ({ kata_pengirim }) => kata_pengirim))
+  let listDay = ''
+  for (const { tanggal } of rows) if (tanggal > listDay && !isBlank(tanggal)) listDay = tanggal
+  const read = rows.map((row) => readRow(row, known, listDay || known.today))
+  const undated = rows.filter(({ tanggal }) => isBlank(tanggal)).length
+  if (undated > 0)
+    account.notes.push(
+      say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated, hari: listDay || known.today }),
+    )
+  const words = Map.groupBy(read, ({ kata_pengirim }) => (kata_pengirim === CARD_KEPT ? null : kata_pengirim))
+  for (const [kata, same] of words)
     if (kata !== null) account.words.push({ kolom: 'keadaan', kata, rows: same.length })
   if (account.words.length > 0) account.notes.push(KEPT)
   if (account.words.some(({ kata }) => saysPaid(kata))) account.notes.push(NO_AMOUNT)
   account.notes.push(...tellPeriods(rows, read))
-  return { rows: read, wrong, account }
+  const remarkOf = await readRemarks(reading)
+  const questions = applyRemarks(read, { ...speaker, notes: account.notes }, (row, n) => {
+    const [cells, remark] = [rows[n], remarkOf(row)]
+    return {
+      failure: remark?.failure,
+      replacement: readNamed(cells?.nik_pengganti, cells?.nama_pengganti) ?? readNamed(remark?.replacement),
+      collector: readNamed(cells?.nik_pengambil, cells?.nama_pengambil) ?? readNamed(remark?.collector),
+    }
+  })
+  return { rows: read, wrong, account, questions }
 }
 
 interface Known extends Speaker {
-  findProgram(text: string): string
   today: string
   month: string
+  /** A file has few ways to write its programmes and periods. */
+  periods: Map<string, { program: string; period: Period | null }>
+}
+
+function isBlank(cell: string): boolean {
+  return /^[-–\s]*$/.test(cell)
 }
 
 function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): void {
   const { nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
   const kode = findKeadaan(keadaan)
-  const program = known.findProgram(row.program)
-  const period = periodOf(row, program)
+  const { program, period } = periodOf(row, known)
   if (!/^[0-9]{16}$/.test(nik) && !isAcuan(nik)) fault('nik', 'galat.nik_acuan')
   else if (!known.byNik && !isAcuan(nik)) fault('nik', 'galat.tanpa_nik')
   if (program === '') fault('program', 'galat.kode_program')
-  else if (!known.own.includes(program)) fault('program', 'galat.program_lain')
+  else if (!known.programs.own.includes(program)) fault('program', 'galat.program_lain')
   if (!period) fault('periode', 'galat.bulan')
   else if (period.periode > known.month) fault('periode', 'galat.belum_terjadi')
   if (!kode && !isStatus(keadaan)) fault('keadaan', 'galat.keadaan')
-  if (!isDate(tanggal)) fault('tanggal', 'galat.hari')
-  else if (tanggal > known.today) fault('tanggal', 'galat.belum_terjadi')
+  // who has not been paid has no day of payment
+  const mayLackDay = kode !== 'dibayar' && !saysPaid(keadaan)
+  if (!isDate(tanggal)) {
+    if (!(mayLackDay && isBlank(tanggal))) fault('tanggal', 'galat.hari')
+  } else if (tanggal > known.today) fault('tanggal', 'galat.belum_terjadi')
   const isAmount = /^\d+$/.test(jumlah) && Number(jumlah) <= MOST_RUPIAH
   if ((jumlah !== '' && !isAmount) || (kode === 'dibayar' && !Number(jumlah))) fault('jumlah', 'galat.rupiah')
   if (headingKey(lewat) !== '' && findWay(lewat) === null) fault('lewat', 'galat.lewat')
@@ -171,12 +237,25 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): vo
 
 /** The period as the row writes it, with the stage and the year of their own columns. */
 function writtenPeriod({ periode, tahap, tahun }: TableRow<Column>): string {
-  const text = periode || (/^(\d|[iv]+)$/i.test(tahap) ? `Tahap ${tahap}` : tahap)
+  const text = periode || (/^(\d\d?|[ivx]+)$/i.test(tahap) ? `Tahap ${tahap}` : tahap)
   return /\d{4}|\p{L}\W*[2-9]\d$/u.test(text) ? text : `${text} ${tahun}`.trim()
 }
 
-function periodOf(row: TableRow<Column>, program: string): Period | null {
-  return readPeriod(writtenPeriod(row), { program, tanggal: isDate(row.tanggal) ? row.tanggal : '' })
+function periodOf(row: TableRow<Column>, known: Known): { program: string; period: Period | null } {
+  const { programs, periods, today } = known
+  const hasMonths = readMonths(row.jumlah_bulan) !== null
+  const key = [row.program, row.periode, row.tahap, row.tahun, row.tanggal, hasMonths].join('\n')
+  const found = periods.get(key)
+  if (found) return found
+  const text = writtenPeriod(row)
+  const tanggal = isDate(row.tanggal) ? row.tanggal : isBlank(row.tanggal) ? today : ''
+  const program = chooseProgram(programs, row.program, /20\d\d/.exec(text)?.[0] ?? tanggal.slice(0, 4))
+  const anggaran = programs.local.get(program)
+  const period = anggaran
+    ? readRound(anggaran, text, { tanggal, hasMonths })
+    : readPeriod(text, { program, tanggal })
+  periods.set(key, { program, period })
+  return { program, period }
 }
 
 const PERIODS_TOLD = 5
@@ -193,21 +272,25 @@ function tellPeriods(rows: readonly TableRow<Column>[], read: readonly PaymentRo
   return [...told.values()]
 }
 
-function readRow(row: RowPlace & TableRow<Column>, program: string): PaymentRow {
+function readRow(row: RowPlace & TableRow<Column>, known: Known, listDay: string): PaymentRow {
   const { baris, lembar, nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
   const kode = findKeadaan(keadaan) ?? (saysPaid(keadaan) && Number(jumlah) ? 'dibayar' : undefined)
-  const period = periodOf(row, program)
+  const { program, period } = periodOf(row, known)
+  const isUndated = isBlank(tanggal)
+  // beside no day, the amount is what was due
+  const hasAmount = !isUndated || (kode !== undefined && FAILED.includes(kode))
   return {
     baris,
     lembar,
     nik,
     periode: period?.periode ?? '',
-    tanggal,
+    nama: row.nama_lengkap,
+    tanggal: isUndated ? listDay : tanggal,
     program,
     keadaan: kode ?? 'lain',
     kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),
     // a bank writes 0 where nothing was paid
-    jumlah: Number(jumlah) || null,
+    jumlah: (hasAmount && Number(jumlah)) || null,
     lewat: findWay(lewat),
     jatuh_tempo: isDate(jatuh_tempo) ? jatuh_tempo : null,
     jumlah_bulan: readMonths(jumlah_bulan) ?? period?.months ?? null,

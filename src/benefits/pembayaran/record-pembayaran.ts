@@ -1,39 +1,47 @@
-import { sql } from 'kysely'
-import { Type } from 'typebox'
+import { type Static, type TObject, Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
+import { withSavepoint } from '../../platform/db/session.ts'
+import { TableProblem } from '../../platform/lib/formats/table-problem.ts'
+import { isOpenQuestion } from '../../platform/lib/formats/table-question.ts'
+import { say } from '../../platform/lib/language.ts'
+import { Problem } from '../../platform/lib/problem.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
-import { type Act, getFileStore } from '../../platform/audit/act.ts'
-import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { NASIONAL } from '../../platform/audit/entry.ts'
-import { insertRows } from '../../platform/db/insert-rows.ts'
-import { storeAlsoProtected, seesProtected } from '../../platform/db/protection.ts'
+import { answerWaiting, MENUNGGU } from '../../core/kepesertaan/note-kepesertaan.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, TABLE_FILES } from '../../core/perkara/fields.ts'
-import { wrongTable } from '../../core/perkara/read-table.ts'
-import { type Answered, openReading } from '../../core/perkara/table-act.ts'
-import type { RowPlace } from '../../core/perkara/table-gather.ts'
+import type { Section } from '../../core/perkara/look.ts'
+import type { Answered } from '../../core/perkara/table-act.ts'
+import type { Reading } from '../../core/perkara/table-reading.ts'
 import {
   accountSection,
   firstRowsSection,
   handAccount,
   handWrong,
-  WRONG_ROWS,
   RINCIAN,
   tellPlaces,
+  WRONG_ROWS,
   wrongSections,
 } from '../../core/perkara/tell-table.ts'
-import { SERVED, FOR_PEOPLE } from '../program/load-programs.ts'
-import { ownKabkota } from '../../core/perkara/usul-store.ts'
-import { listMonthsFrom } from '../penetapan/owed-months.ts'
-import { refreshTotals } from './reconcile/recount.ts'
-import { findScheme } from './reconcile/scheme.ts'
 import { tellKeadaan } from './keadaan.ts'
-import { recordPayments } from './payment-store.ts'
-import { FILE_FIELD, paymentTable, readPayments } from './read-payments.ts'
-import { answerWaiting, MENUNGGU } from '../../core/kepesertaan/note-kepesertaan.ts'
+import { openFile, type SentFile, type StoredFile, storeFile, sumPaid } from './laporan/store-file.ts'
+import { FileFindings } from './laporan/sum-findings.ts'
+import { FILE_FIELD } from './read-payments.ts'
 
-const BATCH = 5000
-const PROGRAMS = SERVED.map(({ program }) => program)
-const PERSONAL: ReadonlySet<string> = new Set(FOR_PEOPLE)
+/** What every sender's answer may have besides its counts. */
+export const FILE_RESULT = {
+  baris_diralat: Type.Optional(Type.Integer({ description: 'New rows that replaced a stored one.' })),
+  sudah_dibatalkan: Type.Optional(
+    Type.Integer({
+      description: 'Known rows of this very file that were reversed or corrected, and stay so.',
+    }),
+  ),
+  daftar_temuan: Type.Optional(FileFindings),
+  ...WRONG_ROWS,
+  ...RINCIAN,
+}
+
+type Input = Answered & { peristiwa_id: string; [FILE_FIELD]: string }
 
 /**
  * Stores what a programme says about its payments: a table with the columns of `COLUMNS`. Each error has its row and column; unless
@@ -41,150 +49,169 @@ const PERSONAL: ReadonlySet<string> = new Set(FOR_PEOPLE)
  * when the file is sent again. Problem masukan.tidak_sah.
  */
 export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran', {
-  correction: { final: 'keterangan' },
+  correction: { by: 'reverseLaporan', text: 'laporan' },
   oleh: ['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program'],
   fields: { [FILE_FIELD]: FileField(TABLE_FILES, 'rewritten') },
   hands: Type.Object({
     pembayaran_dicatat: Type.Integer(),
     sudah_tercatat: Type.Integer(),
     tanpa_orang: Type.Optional(Type.String()),
+    baris_nama_lain: Type.Optional(Type.String()),
+    temuan_berkas: Type.Optional(Type.String()),
     ...MENUNGGU,
-    ...WRONG_ROWS,
-    ...RINCIAN,
+    ...FILE_RESULT,
   }),
-  table: {
-    field: FILE_FIELD,
-    open: (act, input) =>
-      openFile(act, { ...input, nama_berkas: input[FILE_FIELD] }, act.actor.program ?? PROGRAMS),
-  },
+  table: { field: FILE_FIELD, open: openAsking },
   async preview(act, input) {
-    const { program = PROGRAMS } = act.actor
-    const { rows, wrong, account } = await readFile(
-      act,
-      { ...input, nama_berkas: input[FILE_FIELD] },
-      { program, byNik: true },
-    )
-    const columns = [
-      'NIK atau acuan',
-      'Program',
-      'Bulan',
-      'Keadaan',
-      'Tanggal',
-      'Jumlah',
-      'Lewat',
-      'Jatuh tempo',
-    ]
-    return [
-      ...wrongSections(wrong),
-      accountSection(account, ['Baris yang orangnya belum dikenal disebut sesudah disimpan.']),
-      firstRowsSection(columns, rows, (row) => [
-        row.nik,
-        row.program,
-        row.jumlah_bulan === null ? row.periode : `${row.periode}, ${row.jumlah_bulan} bulan`,
-        row.kata_pengirim ?? tellKeadaan(row.keadaan),
-        row.tanggal,
-        row.jumlah === null ? '' : `Rp${formatAngka('id', row.jumlah)}`,
-        row.lewat ?? '',
-        row.jatuh_tempo ?? '',
-      ]),
-    ]
+    const tried = await tryFile(act, input)
+    // only a page asks: a program that does not answer has sent an addition
+    if (tried.questions.some(isOpenQuestion))
+      throw new TableProblem({ [FILE_FIELD]: 'galat.tabel_bertanya' }, tried.questions)
+    return formatTrial(tried)
   },
   async run(act, input) {
-    const { peristiwa_id: berkas_id, [FILE_FIELD]: nama_berkas } = input
-    const { program = PROGRAMS } = act.actor
-    const done = await storeNews(
-      act,
-      { ...input, berkas_id, nama_berkas },
-      { mitra_id: null, program, byNik: true },
-    )
-    const { dicatat, sudah_tercatat, tanpa_orang: unknown, ...more } = done
-    const tanpa_orang = tellPlaces(unknown)
+    const stored = await storeFile(act, fileOf(input))
+    results.set(act.tx, { key: JSON.stringify(input), stored })
+    const { dicatat, unknown, misnamed, findings } = stored
     // the only note may be about a protected person
-    const waiting = seesProtected(act.actor) ? await answerWaiting(act, berkas_id) : {}
-    const counted = { pembayaran_dicatat: dicatat, sudah_tercatat, ...waiting }
-    return { ...counted, ...(tanpa_orang && { tanpa_orang }), ...more }
+    const waiting = seesProtected(act.actor) ? await answerWaiting(act, input.peristiwa_id) : {}
+    return {
+      pembayaran_dicatat: dicatat,
+      sudah_tercatat: countKnown(stored),
+      ...waiting,
+      ...(unknown.length > 0 && { tanpa_orang: tellPlaces(unknown) }),
+      ...(misnamed.length > 0 && { baris_nama_lain: tellPlaces(misnamed) }),
+      ...(findings.length > 0 && { temuan_berkas: findings.map(formatFinding).join('; ') }),
+      ...handResult(stored),
+    }
   },
 })
 
-/** What came of a file: new rows, known ones, the rows about unknown people, and the account. */
-interface ReadNews<Place> extends ReturnType<typeof handWrong> {
+interface ReadNews extends Static<TObject<typeof FILE_RESULT>> {
   dicatat: number
   sudah_tercatat: number
-  tanpa_orang: readonly Place[]
-  rincian?: string
+  tanpa_orang: number[]
+  nama_lain?: number[]
 }
 
-/** Who sends a file: an officer, or another system (`mitra_id`). Both speak about these programmes only. */
-interface Sender {
-  mitra_id: string | null
-  program: readonly string[]
-  byNik: boolean
-}
-
-/** Reads a stored file and stores its news. Problem masukan.tidak_sah. */
-export async function readNews(act: Act, file: SentFile, sender: Sender): Promise<ReadNews<number>> {
-  const done = await storeNews(act, file, sender)
-  return { ...done, tanpa_orang: done.tanpa_orang.map(({ baris }) => baris) }
-}
-
-interface SentFile extends Answered {
-  berkas_id: string
-  nama_berkas: string
-}
-
-async function storeNews(act: Act, file: SentFile, sender: Sender): Promise<ReadNews<RowPlace>> {
-  const { berkas_id, nama_berkas } = file
-  const { mitra_id } = sender
-  const { rows, wrong, account } = await readFile(act, file, sender)
-  const source = { berkas_id, personal: PERSONAL, mitra_id }
-  let dicatat = 0
-  const unknown: RowPlace[] = []
-  for (let at = 0; at < rows.length; at += BATCH) {
-    const done = await storeAlsoProtected(act, () => recordPayments(act, rows.slice(at, at + BATCH), source))
-    dicatat += done.dicatat
-    unknown.push(...done.unknown)
+/** Reads a partner's stored file and stores its news. Problem masukan.tidak_sah. */
+export async function readNews(act: Act, file: SentFile): Promise<ReadNews> {
+  const stored = await storeFile(act, file)
+  const { dicatat, unknown, misnamed } = stored
+  return {
+    dicatat,
+    sudah_tercatat: countKnown(stored),
+    tanpa_orang: unknown.map(({ baris }) => baris),
+    ...(misnamed.length > 0 && { nama_lain: misnamed.map(({ baris }) => baris) }),
+    ...handResult(stored),
   }
-  for (const [program, own] of Map.groupBy(rows, (row) => row.program)) {
-    const scheme = await findScheme(act, ownKabkota(act), program)
-    const months = new Set(own.flatMap((row) => listMonthsFrom(row.periode, row.jumlah_bulan ?? 1)))
-    if (scheme) await refreshTotals(act, scheme, months)
-  }
-  const tanpa_orang = unknown.map(({ baris }) => baris)
-  const { petugas_id, peran, kabkota } = act.actor
-  const kode_kabkota = kabkota === '*' ? NASIONAL : kabkota.slice(0, 4)
-  const sent = { berkas_id, jumlah: rows.length, dicatat }
-  const by = { pengirim_id: mitra_id ?? petugas_id, peran, kode_kabkota }
-  if (
-    (await insertRows(
-      act.tx,
-      'pembayaran_berkas',
-      [{ ...sent, nama_berkas, tanpa_orang, ...by }],
-      sql`do nothing`,
-    )) > 0
-  ) {
-    const isi = { ...sent, tanpa_orang: tanpa_orang.length }
-    await recordAudit(act, { jenis: 'pembayaran.record_pembayaran', kode_kabkota, subject_id: null, isi })
-  }
-  const sudah_tercatat = rows.length - dicatat - unknown.length
-  return { dicatat, sudah_tercatat, tanpa_orang: unknown, ...handWrong(wrong), ...handAccount(account) }
 }
 
-async function openFile(act: Act, sent: Omit<SentFile, 'berkas_id'>, own: readonly string[]) {
-  const bytes = await getFileStore(act).get(sent.nama_berkas)
-  if (!bytes) throw wrongTable(FILE_FIELD, [[FILE_FIELD, 'galat.required']])
-  return openReading(act, bytes, paymentTable({ own, all: PROGRAMS }), sent)
+function countKnown({ rows, dicatat, unknown, misnamed }: StoredFile): number {
+  return rows.length - dicatat - unknown.length - misnamed.length
 }
 
-async function readFile(
-  act: Act,
-  sent: Omit<SentFile, 'berkas_id'>,
-  { program, byNik }: Omit<Sender, 'mitra_id'>,
-) {
-  const read = await readPayments(act, await openFile(act, sent, program), {
-    own: program,
-    all: PROGRAMS,
-    byNik,
+function handResult(stored: StoredFile): Static<TObject<typeof FILE_RESULT>> {
+  const { diralat, dibatalkan, findings, wrong, account } = stored
+  return {
+    ...(diralat > 0 && { baris_diralat: diralat }),
+    ...(dibatalkan > 0 && { sudah_dibatalkan: dibatalkan }),
+    ...(findings.length > 0 && { daftar_temuan: findings }),
+    ...handWrong(wrong),
+    ...handAccount(account),
+  }
+}
+
+function fileOf(input: Input): SentFile {
+  return { ...input, berkas_id: input.peristiwa_id, nama_berkas: input[FILE_FIELD] }
+}
+
+/** One act asks about its file and shows it, or stores it and keeps its reading: the rows are gone through once. */
+const results = new WeakMap<Act['tx'], { key: string; stored: StoredFile }>()
+
+/** Stores the file, and takes that back. */
+async function tryFile(act: Act, input: Input): Promise<StoredFile> {
+  const key = JSON.stringify(input)
+  const known = results.get(act.tx)
+  if (known?.key === key) return known.stored
+  const undo = new Error('a trial is rolled back')
+  await withSavepoint(act.tx, async () => {
+    results.set(act.tx, { key, stored: await storeFile(act, fileOf(input), true) })
+    throw undo
+  }).catch((error: unknown) => {
+    if (error !== undo) throw error
   })
-  if (read.rows.length === 0) throw wrongTable(FILE_FIELD, [[FILE_FIELD, 'galat.minItems']])
-  return read
+  return tryFile(act, input)
+}
+
+/** How the table is read, with the questions that its rows raise once they can be read. */
+async function openAsking(act: Act, input: Input): Promise<Reading> {
+  const reading = await openFile(act, fileOf(input))
+  const asked = await tryFile(act, input).then(
+    ({ questions }) => questions,
+    (error: unknown) => {
+      if (error instanceof Problem) return []
+      throw error
+    },
+  )
+  const held = asked.flatMap(({ parameter, jawaban, bawaan }) => {
+    const value = jawaban ?? bawaan
+    return value === null ? [] : [[parameter, value] as const]
+  })
+  const answers = { ...reading.answers, ...Object.fromEntries(held) }
+  return { ...reading, answers, questions: [...reading.questions, ...asked] }
+}
+
+function formatRupiah(rupiah: number | null | undefined): string {
+  return rupiah ? `Rp${formatAngka('id', rupiah)}` : ''
+}
+
+function listCells({ jenis, jumlah, rupiah, baris }: FileFindings[number]): string[] {
+  const places = tellPlaces(baris.map((one) => ({ baris: one, lembar: '' })))
+  return [say(`jenis_temuan.${jenis}`), formatAngka('id', jumlah), formatRupiah(rupiah), places]
+}
+
+function formatFinding(finding: FileFindings[number]): string {
+  const [kind, count, rupiah, places] = listCells(finding)
+  return `${kind}: ${[count, rupiah, places && `baris ${places}`].filter(Boolean).join(', ')}`
+}
+
+const READ_AS = ['NIK atau acuan', 'Program', 'Bulan', 'Keadaan', 'Tanggal', 'Jumlah', 'Lewat', 'Jatuh tempo']
+
+function formatTrial(tried: StoredFile): Section[] {
+  const { rows, wrong, account, findings, unknown, misnamed, dicatat, diralat, dibatalkan } = tried
+  const sentences = [
+    say('lihat_laporan.akan_dicatat', { baru: dicatat, lama: countKnown(tried) }),
+    diralat > 0 && say('lihat_laporan.akan_diralat', { jumlah: diralat }),
+    dibatalkan > 0 && say('lihat_laporan.tetap_batal', { jumlah: dibatalkan }),
+    unknown.length > 0 &&
+      say('lihat_laporan.tanpa_orang', {
+        baris: tellPlaces(unknown),
+        rupiah: formatAngka('id', sumPaid(unknown)),
+      }),
+    misnamed.length > 0 && say('lihat_laporan.nama_lain', { baris: tellPlaces(misnamed) }),
+  ]
+  const found: Section = {
+    title: say('lihat_laporan.temuan'),
+    columns: [say('jenis_temuan'), say('lihat_laporan.banyaknya'), say('lihat_laporan.rupiah'), say('baris')],
+    rows: findings.map(listCells),
+  }
+  return [
+    ...wrongSections(wrong),
+    ...(findings.length > 0 ? [found] : []),
+    accountSection(
+      account,
+      sentences.filter((one) => one !== false),
+    ),
+    firstRowsSection(READ_AS, rows, (row) => [
+      row.nik,
+      row.program,
+      row.jumlah_bulan === null ? row.periode : `${row.periode}, ${row.jumlah_bulan} bulan`,
+      row.kata_pengirim ?? tellKeadaan(row.keadaan),
+      row.tanggal,
+      formatRupiah(row.jumlah),
+      row.lewat ?? '',
+      row.jatuh_tempo ?? '',
+    ]),
+  ]
 }

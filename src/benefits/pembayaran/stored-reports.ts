@@ -24,12 +24,12 @@ export interface StoredReport {
   berkas_id: string
   /** Null: an earlier release stored it. */
   baris: number | null
-  ditandai: 'pengambil_lain' | 'pengganti' | 'ralat' | null
+  ditandai: 'pengambil_lain' | 'pengganti' | 'ralat' | 'nama_lain' | null
   /** Of a failure: what the head has said. Null: it is older than the ledger. */
   putusan: 'menunggu' | 'terutang' | 'dibayar' | null
 }
 
-type Row = StoredReport & { pembayaran_id: string; ulangan: number }
+type Row = StoredReport & { pembayaran_id: string; ulangan: number; lewat: string | null }
 
 /** By holder: at least the reports that touch these months, in the order of the events. */
 export async function readReports(
@@ -44,22 +44,33 @@ export async function readReports(
   const of = (column: string): unknown => byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
   const { rows } = await sql<Row>`
     select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
-      keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, ditandai, putusan_susulan as putusan
+      keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan
     from (${of('keluarga_id')} union all ${of('individu_id')}) b
     where program = ${program} and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
       and (periode >= ${first} or jumlah_bulan > 1 or keadaan <> 'dibayar')`.execute(tx)
   for (const row of rows) row.ids = [row.pembayaran_id]
   const reports = new Map<string, StoredReport[]>()
   for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
-    reports.set(
-      id,
-      own.length === 1 ? own : [...Map.groupBy(own, keyOf).values()].flatMap(joinRows).toSorted(byTime),
-    )
+    reports.set(id, own.length === 1 ? own : groupSame(own).flatMap(joinRows).toSorted(byTime))
   return reports
 }
 
-function keyOf({ periode, keadaan, kata_pengirim, jumlah, tanggal, ulangan }: Row): string {
-  return `${periode} ${keadaan} ${jumlah} ${tanggal} ${ulangan} ${kata_pengirim}`
+type News = Pick<
+  Row,
+  'pemilik_id' | 'periode' | 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal' | 'ulangan' | 'lewat'
+>
+
+/** The rows of each report of a programme. An earlier release kept two payments apart only by their payers. */
+export function groupSame<T extends News>(rows: readonly T[]): T[][] {
+  if (rows.length === 1) return [[...rows]]
+  return [...Map.groupBy(rows, keyOf).values()].flatMap((same) => {
+    const [first] = same.flatMap(({ lewat }) => lewat ?? []).toSorted()
+    return [...Map.groupBy(same, ({ lewat }) => lewat ?? first).values()]
+  })
+}
+
+function keyOf({ pemilik_id, periode, keadaan, kata_pengirim, jumlah, tanggal, ulangan }: News): string {
+  return `${pemilik_id} ${periode} ${keadaan} ${jumlah} ${tanggal} ${ulangan} ${kata_pengirim}`
 }
 
 function joinRows(same: readonly Row[]): StoredReport[] {
@@ -70,6 +81,7 @@ function joinRows(same: readonly Row[]): StoredReport[] {
     {
       ...first,
       ids: same.flatMap(({ ids }) => ids).toSorted(),
+      ditandai: same.find(({ ditandai }) => ditandai !== null)?.ditandai ?? null,
       months: Math.max(...same.map(({ months }) => months ?? 0)) || null,
       putusan: said.findLast((one) => one !== 'menunggu') ?? said[0] ?? null,
     },

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { insertKabar, type NewKabar } from '../../core/kabar/kabar-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
@@ -38,17 +39,90 @@ export async function tellPayments(act: Act, news: readonly News[]): Promise<voi
     .toSorted((a, b) => (a.tanggal > b.tanggal ? -1 : 1))
   if (recent.length === 0) return
   const readers = await findReaders(act, recent)
+  if (readers.size === 0) return
   const periode = periodeOf(act.now)
-  const notices = recent.flatMap((one): NewKabar[] => {
+  const notices = recent.flatMap((one): Notice[] => {
     const kode = kodeOf(one)
     if (kode === null) return []
-    const kabar_id = uuidFrom('pembayaran', one.pemilik_id, one.program, periode)
+    const kabar_id = idOf(one, periode)
     // one notice, offered to each of them: the first who asked for SMS gets it
     return [one.individu_id, one.isSealed ? null : one.keluarga_id]
       .flatMap((id) => readers.get(id ?? '') ?? [])
       .map(({ id: _id, ...reader }) => ({ ...reader, kabar_id, kode, periode, pembawa: 'desa' }))
   })
-  await insertKabar(act, notices)
+  const { rows } = await sql<{ kabar_id: string }>`select kabar_id from kabar
+    where kabar_id = any (${notices.map(({ kabar_id }) => kabar_id)}::uuid[]) and status = 'batal'`.execute(
+    act.tx,
+  )
+  // one that was cancelled with its report does not use up the month
+  const cancelled = new Set(rows.map(({ kabar_id }) => kabar_id))
+  await insertKabar(
+    act,
+    notices.map((one) =>
+      cancelled.has(one.kabar_id) ? { ...one, kabar_id: secondIdOf(one.kabar_id) } : one,
+    ),
+  )
+}
+
+type Notice = NewKabar & { kabar_id: string }
+
+function idOf({ pemilik_id, program }: Pick<News, 'pemilik_id' | 'program'>, periode: string): string {
+  return uuidFrom('pembayaran', pemilik_id, program, periode)
+}
+
+function secondIdOf(kabar_id: string): string {
+  return uuidFrom(kabar_id, 'ulang')
+}
+
+type Reported = Pick<News, 'pemilik_id' | 'program' | 'keadaan'> & { waktu: Date; berlaku: boolean }
+
+/**
+ * Takes back the messages about those of these reports that no longer count, unless another report of that month says the same.
+ * One that waits is cancelled. Who got one, and nothing since, is told that it was wrong.
+ */
+export async function retractPayments(act: Act, kode_kabkota: string, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return
+  const here = sql`kode_kabkota = ${kode_kabkota}`
+  await withScope(act, SCOPE.allReports, async () => {
+    const columns = sql`coalesce(individu_id, keluarga_id) as pemilik_id, program, keadaan, waktu, berlaku`
+    const { rows: undone } = await sql<Reported>`select ${columns} from pembayaran
+      where ${here} and pembayaran_id = any (${ids}::uuid[]) and not berlaku`.execute(act.tx)
+    const causes = new Map(
+      undone.flatMap((one) => {
+        const id = idOf(one, periodeOf(one.waktu))
+        return [id, secondIdOf(id)].map((kabar_id) => [kabar_id, one] as const)
+      }),
+    )
+    const { rows: sent } = await sql<Notice & { status: string; isLast: boolean }>`
+      select k.kabar_id, k.individu_id, k.kode, k.pembawa, k.periode, k.kode_desa, k.kode_kabkota, k.status,
+        not exists (select n.kabar_id from kabar n
+          where n.${here} and n.individu_id = k.individu_id and n.created_at > k.created_at) as "isLast"
+      from kabar k where k.${here} and k.kabar_id = any (${[...causes.keys()]}::uuid[])`.execute(act.tx)
+    const holders = sent.flatMap(({ kabar_id }) => causes.get(kabar_id)?.pemilik_id ?? [])
+    const { rows: standing } = await sql<Reported>`select ${columns} from pembayaran
+      where ${here} and berlaku and (individu_id = any (${holders}::uuid[]) or keluarga_id = any (${holders}::uuid[]))`.execute(
+      act.tx,
+    )
+    const stillTrue = new Set(standing.map((one) => `${idOf(one, periodeOf(one.waktu))} ${kodeOf(one)}`))
+    const wrong = sent.filter(({ kabar_id, kode, periode }) => {
+      const cause = causes.get(kabar_id)
+      return cause && !stillTrue.has(`${idOf(cause, periode)} ${kode}`)
+    })
+    await sql`update kabar set status = 'batal'
+      where ${here} and kabar_id = any (${wrong.map(({ kabar_id }) => kabar_id)}::uuid[]) and status = 'antre'`.execute(
+      act.tx,
+    )
+    const arrived = wrong.filter(({ status, isLast }) => isLast && ['terkirim', 'sampai'].includes(status))
+    await insertKabar(
+      act,
+      arrived.map((one) => ({
+        ...one,
+        kabar_id: uuidFrom('ralat', one.kabar_id),
+        kode: 'kabar.ditarik',
+        corrects: 'news',
+      })),
+    )
+  })
 }
 
 function kodeOf({ keadaan, program }: Pick<News, 'keadaan' | 'program'>): KodeKabar | null {
@@ -64,15 +138,16 @@ interface Reader {
   kode_kabkota: string
 }
 
-/** The people and, head first, the members of the families. A sealed member takes nobody's notice away. */
+/** Of the people and, head first, the members of the families, those who asked for SMS. A sealed member takes nobody's notice away. */
 async function findReaders({ tx }: Act, news: readonly News[]): Promise<ReadonlyMap<string, Reader[]>> {
+  const asked = sql`join sms_tujuan t on t.individu_id = i.individu_id and t.kode_kabkota = i.kode_kabkota and t.berhenti is null`
   const { rows } = await sql<Reader>`
-    select individu_id as id, individu_id, kode_desa, kode_kabkota, 0 as urutan from individu
-    where individu_id = any (${news.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
+    select i.individu_id as id, i.individu_id, i.kode_desa, i.kode_kabkota, 0 as urutan from individu i ${asked}
+    where i.individu_id = any (${news.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
     union all
     select a.keluarga_id, i.individu_id, i.kode_desa, i.kode_kabkota,
       case when i.protection_level = 'biasa' then coalesce(a.hubungan_keluarga, 99) else 100 end
-    from anggota_keluarga a join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota
+    from anggota_keluarga a join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota ${asked}
     where a.keluarga_id = any (${news.flatMap(({ keluarga_id }) => keluarga_id ?? [])}::uuid[]) and a.sampai is null
     order by urutan, individu_id`.execute(tx)
   return Map.groupBy(rows, ({ id }) => id)

@@ -34,7 +34,7 @@ export const WRONG_ROWS = {
 }
 
 /** What pages don't show of a result, because their preview has said it. */
-export const FOR_PROGRAMS: readonly string[] = ['rincian', 'isian_keliru']
+export const FOR_PROGRAMS: readonly string[] = ['rincian', 'isian_keliru', 'daftar_temuan']
 
 export function handWrong(wrong: readonly WrongRow[]): Static<TObject<typeof WRONG_ROWS>> {
   if (wrong.length === 0) return {}

@@ -19,6 +19,7 @@ import {
   runAsSystem,
   ledgerOf,
   kuasaOf,
+  reportsOf,
 } from './require-logged.ts'
 import { type Compared, listOpen } from './selisih-store.ts'
 
@@ -78,7 +79,7 @@ function compareOne(deps: ActDeps, compared: Compared): Promise<Result> {
   })
 }
 
-/** Of each regency its ledger, recorded aid and health insurance, the newest lists of each programme, and one older list. */
+/** Of each regency its ledger, reports, recorded aid and health insurance, the newest lists of each programme, and one older list. */
 async function chooseAid(act: Act, isAll: boolean, night: number): Promise<Compared[]> {
   const tables = ['penetapan_kabkota', 'daftar_daerah', 'log_daftar', ...SIGNED]
   const { rows } = await sql<{ kode_kabkota: string }>`${sql.join(
@@ -97,6 +98,7 @@ async function chooseAid(act: Act, isAll: boolean, night: number): Promise<Compa
       insuredOf(kode_kabkota),
       kuasaOf(kode_kabkota),
       ledgerOf(kode_kabkota),
+      reportsOf(kode_kabkota),
       ...[...byProgram.flatMap((keys) => keys.slice(0, NEWEST)), ...due].map(comparedOf),
     )
   }

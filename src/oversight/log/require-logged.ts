@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
+import { REPORTED } from '../../platform/audit/ledger.ts'
 import { isCitus } from '../../platform/db/citus.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -11,6 +12,7 @@ import { areFactsSigned, compareRecorded, type Differences, compareSigned } from
 import { isBeginning, readLedgerState } from './ledger-state.ts'
 import { lockSequencer } from './log-store.ts'
 import { type Compared, listOpen, recordResult } from './selisih-store.ts'
+import { compareReports } from './compare-reports.ts'
 import { compareLedger } from './compare-ledger.ts'
 
 /** What a door is about to read in one regency. */
@@ -33,6 +35,9 @@ const LEDGER = 'hak'
 
 /** And that of guardians and collectors. */
 export const KUASA = 'kuasa'
+
+/** And that of payment reports. No door waits for it. */
+export const REPORTS = 'laporan'
 
 export const SISTEM: Actor = { petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '' }
 
@@ -112,6 +117,10 @@ export function kuasaOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: KUASA }
 }
 
+export function reportsOf(kode_wilayah: string): Compared {
+  return { hal: 'catatan', kode_wilayah, bagian: REPORTS }
+}
+
 export function insuredOf(kode_wilayah: string): Compared {
   return { hal: 'catatan', kode_wilayah, bagian: INSURED }
 }
@@ -130,6 +139,11 @@ export function compareWhole(deps: Deps, compared: Compared): Promise<Result> {
       return [
         ...(await compareLedger(act, kode_kabkota)),
         ...(await compareSigned(act, state, kode_kabkota, ['susulan_keluar'])),
+      ]
+    if (bagian === REPORTS)
+      return [
+        ...(await compareSigned(act, state, kode_kabkota, REPORTED)),
+        ...(await compareReports(act, kode_kabkota)),
       ]
     if (bagian === KUASA) return compareSigned(act, state, kode_kabkota, ['kuasa'])
     return (bagian === INSURED ? compareInsured : compareRecorded)(act, state, kode_kabkota)

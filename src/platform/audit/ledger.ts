@@ -20,6 +20,10 @@ const GUARDED = {
   pencatatan_batal: 'pencatatan_id pembatal_id',
   kuasa: 'kuasa_id individu_id urutan cara_terima wakil_id versi_wakil petugas_pertama petugas_id waktu',
   susulan_keluar: 'susulan_id keluarga_id individu_id periode kode_desa waktu',
+  pembayaran_kiriman: 'kiriman_id berkas_id sidik jumlah',
+  pembayaran_batal: 'batal_id jenis berkas_id pulih_id program sidik petugas_pertama petugas_id waktu',
+  pembayaran_putusan:
+    'putusan_id program periode jumlah_bulan temuan_id jenis hasil sampai petugas_pertama petugas_id waktu',
   pbi_jejak: 'jejak_id perkara_id individu_id dari ke',
 } as const
 
@@ -33,9 +37,17 @@ export const RECORDED = [
   'pencatatan_batal',
 ] as const satisfies readonly Guarded[]
 
+/** Payment reports, their reversals, and the answers to findings. */
+export const REPORTED = [
+  'pembayaran_kiriman',
+  'pembayaran_batal',
+  'pembayaran_putusan',
+] as const satisfies readonly Guarded[]
+
 /** The writer of these signs each row, so that none can be added. */
 export const SIGNED = [
   ...RECORDED,
+  ...REPORTED,
   'pbi_jejak',
   'kuasa',
   'susulan_keluar',

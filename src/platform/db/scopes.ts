@@ -30,6 +30,12 @@ export const SCOPE = {
   decrees: ALL_CASES,
   /** Allows confirming a decree of a programme made by form, and booking its rounds. */
   localLedger: (program: string): Scope => ({ ...ALL_CASES, 'app.anggaran': program }),
+  /** Payment reports that were reversed or corrected, beside those that count. */
+  reversedReports: { 'app.dibatalkan': 'ya' },
+  /** A correction or reversal reaches protected people's reports too. The role stays, because it says whose may be changed. */
+  correctReports: { 'app.dibatalkan': 'ya', 'app.segel': '2' },
+  /** Every report and reversal, to tell new from known and to sign it. Only what the sender may know may reach the answer. */
+  allReports: { ...ALL_CASES, 'app.dibatalkan': 'ya' },
   /** Whoever reads a decile may know whether it still waits for a second person. */
   uploads: { 'app.peran': 'sistem' },
   /** Erasure rewrites rows that nothing else may change. */

@@ -1878,10 +1878,31 @@ export interface Pembayaran {
   jumlah_bulan: number | null
   segel: Generated<number>
   putusan_susulan: Generated<string | null>
+  kiriman_id: string | null
+  mitra_id: string | null
   baris: number | null
   disebut_id: string | null
   ulangan: Generated<number>
   ditandai: string | null
+  pengambil_id: string | null
+  pengambil_enc: Buffer | null
+  meralat: string[] | null
+  batal_id: string | null
+  berlaku: Generated<boolean>
+}
+
+export interface PembayaranBatal {
+  batal_id: string
+  berkas_id: string | null
+  pulih_id: string | null
+  petugas_pertama: string | null
+  petugas_id: string | null
+  sidik: string
+  waktu: Generated<Date>
+  jenis: string
+  program: string | null
+  keterangan: string | null
+  kode_kabkota: string
 }
 
 export interface PembayaranBerkas {
@@ -1894,11 +1915,24 @@ export interface PembayaranBerkas {
   peran: string
   waktu: Generated<Date>
   kode_kabkota: string
+  program: string[] | null
+  rupiah_tanpa_orang: string | null
+}
+
+export interface PembayaranKiriman {
+  kiriman_id: string
+  berkas_id: string
+  sidik: string
+  jumlah: number
+  kode_kabkota: string
 }
 
 export interface PembayaranLepas {
   lepas_id: string
   berkas_id: string
+  kiriman_id: string | null
+  kunci: string | null
+  batal_id: string | null
   individu_id: string | null
   waktu: Generated<Date>
   tanggal: string
@@ -3565,7 +3599,9 @@ export interface DB {
   pemadanan_putaran: PemadananPutaran
   pembagian_kunjungan: PembagianKunjungan
   pembayaran: Pembayaran
+  pembayaran_batal: PembayaranBatal
   pembayaran_berkas: PembayaranBerkas
+  pembayaran_kiriman: PembayaranKiriman
   pembayaran_lepas: PembayaranLepas
   pembayaran_putusan: PembayaranPutusan
   penahanan: Penahanan

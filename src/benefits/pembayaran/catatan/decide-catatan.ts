@@ -14,6 +14,7 @@ import { type Catatan, findDecided, insertPutusan, withRefused } from './catatan
 import { findChanges, followsPeople } from './find-changes.ts'
 import { findChosen } from './find-chosen.ts'
 import { previewConfirm, previewRefuse } from './preview-catatan.ts'
+import { requireReportsStand } from '../laporan/note-served.ts'
 import { findActNote } from './act-notes.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { settleNoted } from '../../../core/penduduk/ubahan/settle-changes.ts'
@@ -97,6 +98,7 @@ async function getWaiting(act: Act, { catatan_dipilih }: Decision, to?: 'refuse'
   requireConfirmed(act)
   const { notes, isWhole } = await findChosen(act, catatan_dipilih, to)
   if (!isWhole) throw new Problem('catatan.tidak_menunggu', { isian: 'catatan_dipilih' })
+  if (to !== 'refuse') await requireReportsStand(act, notes)
   return notes
 }
 

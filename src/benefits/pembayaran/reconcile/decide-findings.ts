@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
-import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
@@ -64,9 +64,8 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     const isi = { ...span, putusan_id, program, temuan_id, jenis, hasil }
     const sampai = (await findUsul(act, putusan_id))?.waktu ?? act.now
     const by = { petugas_pertama: first?.petugas_id, petugas_id: act.actor.petugas_id }
-    await insertRows(act.tx, 'pembayaran_putusan', [
-      { ...isi, ...by, sampai, keterangan: input.keterangan_temuan, kode_kabkota },
-    ])
+    const row = { ...isi, ...by, sampai, waktu: act.now, keterangan: input.keterangan_temuan, kode_kabkota }
+    await insertGuarded(act, 'pembayaran_putusan', [row])
     await recordAudit(act, { jenis: 'pembayaran.resolve_temuan', kode_kabkota, subject_id: null, isi })
     await refreshTotals(act, scheme, listMonthsFrom(span.periode, span.jumlah_bulan))
   },
@@ -121,7 +120,8 @@ export const closeTahap = defineOfficeAct('pembayaran', 'closeTahap', {
     const { kode_kabkota } = scheme
     const isi = { putusan_id, program, periode: period.periode, hasil: 'ditutup' }
     const row = { ...isi, jumlah_bulan: period.months.length, sampai: act.now, kode_kabkota }
-    await insertRows(act.tx, 'pembayaran_putusan', [{ ...row, petugas_id: act.actor.petugas_id }])
+    const signed = { ...row, petugas_id: act.actor.petugas_id, waktu: act.now }
+    await insertGuarded(act, 'pembayaran_putusan', [signed])
     await recordAudit(act, { jenis: 'pembayaran.close_tahap', kode_kabkota, subject_id: null, isi })
     await refreshTotals(act, scheme, period.months)
   },

@@ -72,6 +72,10 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     'pengambil_lain',
     payments.filter(({ of }) => of.ditandai === 'pengambil_lain' || of.ditandai === 'pengganti'),
   )
+  add(
+    'nama_lain',
+    payments.filter(({ of }) => of.ditandai === 'nama_lain'),
+  )
   const standing = payments.length - reports.filter(({ of }) => FAILED.includes(of.keadaan)).length
   if (place.owed === 0) {
     if (afterDeath.length === 0) add('tanpa_hak', payments, amounts.paid)

@@ -21,6 +21,8 @@ const SMALL = 1000
 /** A report for three months is read once for all of them. */
 const PERIODS_AT_ONCE = 3
 
+type Visit = (lines: readonly Written[]) => void
+
 /** A period as the roles inside and outside the case team may see it. */
 export interface Counted {
   period: Period
@@ -42,8 +44,13 @@ export async function runRecount(deps: ActDeps, sistem: Actor, isi: unknown): Pr
     }
 }
 
-/** Call it after changing what a programme owes or has paid in these months. A large one is left to the job. */
-export async function refreshTotals(act: Act, scheme: Scheme, months: Iterable<string>): Promise<void> {
+/** Call it after changing what a programme owes or has paid in these months. A large one is left to the job: false. */
+export async function refreshTotals(
+  act: Act,
+  scheme: Scheme,
+  months: Iterable<string>,
+  visit?: Visit,
+): Promise<boolean> {
   const { kode_kabkota, program, anggaran } = scheme
   const counted = anggaran ? sql`hak where program = ${program} and` : sql`keluarga where`
   const { rows } = await withScope(act, SCOPE.reconciliation, () =>
@@ -52,7 +59,8 @@ export async function refreshTotals(act: Act, scheme: Scheme, months: Iterable<s
     ),
   )
   if (rows.length > SMALL) await enqueueRecount(act, kode_kabkota)
-  else await recount(act, scheme, months)
+  else await recount(act, scheme, months, new Map(), visit)
+  return rows.length <= SMALL
 }
 
 /** Counts the periods of these months, and stores their totals. `sources`: by period, the digest of `findStale`. */
@@ -61,13 +69,14 @@ export async function recount(
   scheme: Scheme,
   months: Iterable<string>,
   sources: ReadonlyMap<string, string> = new Map(),
+  visit?: Visit,
 ): Promise<Counted[]> {
   const { kode_kabkota, program, anggaran } = scheme
   // who comes second must count what the first has stored
   await sql`select pg_advisory_xact_lock(hashtextextended(${`rekonsiliasi ${kode_kabkota} ${program}`}, 0))`.execute(
     act.tx,
   )
-  const counted = await countPeriods(act, await openBook(act, scheme, months))
+  const counted = await countPeriods(act, await openBook(act, scheme, months), visit)
   const rows = counted.flatMap(({ period: { periode }, inside, outside, changesOn }) =>
     [inside, outside].map((isi) => ({
       program,
@@ -107,11 +116,7 @@ function hasLines({ states }: Totals): boolean {
 }
 
 /** Sums every line of the book's periods, and stores nothing. `visit` gets each batch. */
-export async function countPeriods(
-  act: Act,
-  book: Book,
-  visit?: (lines: readonly Written[]) => void,
-): Promise<Counted[]> {
+export async function countPeriods(act: Act, book: Book, visit?: Visit): Promise<Counted[]> {
   const counted = new Map(
     book.periods.map((period): [string, Counted] => [
       period.periode,

@@ -5,6 +5,7 @@ import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { NATIONAL_PROGRAMS } from '../../program/daerah.ts'
@@ -30,6 +31,7 @@ export async function runArrears(deps: ActDeps, sistem: Actor, isi: unknown): Pr
 export async function followArrears(act: Act, kode_kabkota: string): Promise<void> {
   await holdLists(act, kode_kabkota)
   await closeCarried(act, kode_kabkota)
+  await reopenUnpaid(act, kode_kabkota)
   const which = sql`k.lewat is null and ${await mayBePayableSql(act, kode_kabkota)}`
   for (const ids of await findBatches(act, kode_kabkota, which)) {
     const claims = await settleClaims(act, await findBatch(act, kode_kabkota, ids))
@@ -39,6 +41,26 @@ export async function followArrears(act: Act, kode_kabkota: string): Promise<voi
       (one) => one.outstanding === one.owed && one.owed !== 0 && NATIONAL_PROGRAMS.includes(one.program),
     )
     for (const one of await findPayees(act, national)) await carryOver(act, one)
+  }
+}
+
+/** A month that was closed as paid is owed again once that report is reversed or corrected. It has never been on a list. */
+async function reopenUnpaid(act: Act, kode_kabkota: string): Promise<void> {
+  const { rows } = await withScope(act, SCOPE.reversedReports, () =>
+    sql<{ id: string }>`select distinct coalesce(individu_id, keluarga_id) as id from pembayaran
+      where kode_kabkota = ${kode_kabkota} and not berlaku and keadaan = 'dibayar'`.execute(act.tx),
+  )
+  if (rows.length === 0) return
+  const holders = sql`any (${rows.map(({ id }) => id)}::uuid[])`
+  const which = sql`k.lewat = 'dibayar' and not s.tambahan and (k.keluarga_id = ${holders} or k.individu_id = ${holders})`
+  for (const ids of await findBatches(act, kode_kabkota, which)) {
+    const claims = await settleClaims(act, await findBatch(act, kode_kabkota, ids))
+    // a failure is the head's to decide
+    const open = claims.filter(({ outstanding, failure }) => outstanding !== 0 && !failure)
+    await oweArrears(
+      act,
+      open.map((one) => ({ ...one, nilai: worthOf(act, one), sebab: 'ulang', dasar_id: one.susulan_id })),
+    )
   }
 }
 

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 import { berkasOf, berkasOfFile, idRange, MOST_ROWS } from '../store/row-ids.ts'
 import { findIds, type Reach, uuids } from './find-reach.ts'
@@ -73,7 +74,9 @@ async function findUsed(act: Act, reach: Reach, people: ReadonlySet<string>): Pr
   const gained = await findIds(act, [aidSql(reach, asked)])
   for (const id of [...made, ...reach.listed, ...gained]) gained.add(id).add(familyOf.get(id) ?? id)
   // a month is decided for everybody on the list, so it holds only those who owe their place to the file
-  for (const id of await findIds(act, decisionsSql(act, reach, asked)))
+  for (const id of await withScope(act, SCOPE.reversedReports, () =>
+    findIds(act, decisionsSql(act, reach, asked)),
+  ))
     if (gained.has(familyOf.get(id) ?? id)) used.add(id)
   const later = new Set(laterFiles(reach))
   for (const id of people) {

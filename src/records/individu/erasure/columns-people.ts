@@ -108,12 +108,15 @@ export const PEOPLE: Declarations = {
   kelayakan_pindah: { stays: 'alasan' },
   kelayakan_utang: { stays: 'dari sampai' },
   pembayaran: {
+    keyed: { records: 'pengambil_enc' },
     rewritten: {
       rows: (traces) => sql`kata_pengirim is not null and ${inRegencies(traces)}
         and (${isAmong('individu_id', traces.records)} or ${isAmong('keluarga_id', traces.families)})`,
       to: { kata_pengirim: ERASED },
     },
   },
+  pembayaran_batal: { mentions: { column: 'keterangan', id: 'batal_id' } },
+  pembayaran_berkas: { nobody: 'program' },
   pembayaran_putusan: { mentions: { column: 'keterangan', id: 'putusan_id' } },
   rekonsiliasi: { stays: 'isi' },
   anggaran: { nobody: 'nama barang sumber_dana' },

@@ -1,0 +1,59 @@
+import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import type { RowPlace } from '../../../core/perkara/table-gather.ts'
+import { tellPlaces } from '../../../core/perkara/tell-table.ts'
+import { FAILED } from '../keadaan.ts'
+import type { PaymentRow } from '../read-payments.ts'
+import { askAboutCells, CONTRADICTION, REPLACEMENT } from './ask-rows.ts'
+import type { Named } from './read-remarks.ts'
+
+interface Said {
+  failure: string | undefined
+  replacement: Named | null
+  collector: Named | null
+}
+
+type Quoted = RowPlace & { text: string }
+
+const LONGEST_QUOTE = 80
+
+/**
+ * Changes the rows whose other cells say that the money did not arrive, or went to somebody else, unless the sender has answered
+ * otherwise. Returns the questions about them, and adds to `notes` what was done.
+ */
+export function applyRemarks(
+  rows: readonly PaymentRow[],
+  { answers, byNik, notes }: { answers: TableAnswers; byNik: boolean; notes: string[] },
+  saidOf: (row: PaymentRow, n: number) => Said,
+): TableQuestion[] {
+  const [failed, replaced]: [Quoted[], Quoted[]] = [[], []]
+  const isFailed = answers[CONTRADICTION] !== 'tidak'
+  const isReplaced = answers[REPLACEMENT] !== 'tidak'
+  for (const [n, row] of rows.entries()) {
+    if (row.keadaan !== 'dibayar' && !FAILED.includes(row.keadaan)) continue
+    const { failure, replacement, collector } = saidOf(row, n)
+    const { baris, lembar } = row
+    if (collector) row.pengambil = collector
+    if (replacement && !isSame(row, replacement)) {
+      replaced.push({ baris, lembar, text: `${replacement.nama} ${replacement.nik}`.trim() })
+      if (isReplaced)
+        Object.assign(row, { asal: row.nik, nik: byNik ? replacement.nik : '', nama: replacement.nama })
+      else row.pengambil = replacement
+    }
+    if (failure === undefined || row.keadaan !== 'dibayar') continue
+    failed.push({ baris, lembar, text: failure.slice(0, LONGEST_QUOTE) })
+    // a remark is no report of a failure, on which the head could pay again
+    if (isFailed) Object.assign(row, { keadaan: 'tidak_transaksi', jumlah: null })
+  }
+  if (isReplaced && replaced.length > 0)
+    notes.push(say('tabel.pembayaran.pengganti.dicatat', { baris: tellPlaces(replaced) }))
+  if (isFailed && failed.length > 0)
+    notes.push(say('tabel.pembayaran.keterangan.dicatat', { baris: tellPlaces(failed) }))
+  return [...askAboutCells(REPLACEMENT, replaced, answers), ...askAboutCells(CONTRADICTION, failed, answers)]
+}
+
+/** Some lists repeat the recipient where nobody replaced them. */
+function isSame(row: PaymentRow, { nik, nama }: Named): boolean {
+  return nik === '' ? isLikeNama(row.nama ?? '', nama) : nik === row.nik
+}

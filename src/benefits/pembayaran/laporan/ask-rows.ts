@@ -1,0 +1,110 @@
+import {
+  askQuestion,
+  type TableAnswers,
+  type TableQuestion,
+} from '../../../platform/lib/formats/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { UNREAD } from '../../../core/perkara/table-columns.ts'
+import type { RowPlace } from '../../../core/perkara/table-gather.ts'
+import { tellPlaces } from '../../../core/perkara/tell-table.ts'
+import { type KodeKeadaan, tellKeadaan } from '../keadaan.ts'
+
+/** The parameters of the questions about a file's rows. Each takes `ya` or `tidak`. */
+export const CORRECTION = 'semua.ralat'
+export const REPLACEMENT = 'semua.pengganti'
+export const CONTRADICTION = 'semua.keterangan'
+/** Rows that one question shows. */
+export const SHOWN = 10
+const NAMES_ASKED = 20
+const SAME = 'sama'
+
+interface Said {
+  keadaan: KodeKeadaan
+  kata_pengirim: string | null
+  jumlah: number | null
+  tanggal: string
+}
+
+export interface Differing {
+  row: Said & RowPlace
+  old: Said
+}
+
+export function formatReport({ keadaan, kata_pengirim, jumlah, tanggal }: Said): string {
+  const rupiah = jumlah === null ? [] : [`Rp${formatAngka('id', jumlah)}`]
+  return [kata_pengirim ?? tellKeadaan(keadaan), ...rupiah, tanggal].join(', ')
+}
+
+export function askCorrection(
+  { count, first }: { count: number; first: readonly Differing[] },
+  answers: TableAnswers,
+): TableQuestion[] {
+  const contoh = first.map(({ row, old }) =>
+    say('tabel.pembayaran.ralat.baris', {
+      baris: tellPlaces([row]),
+      lama: formatReport(old),
+      baru: formatReport(row),
+    }),
+  )
+  return askYesOrNo(CORRECTION, { count, contoh, bawaan: null }, answers)
+}
+
+/** For rows whose cells say more than their status. Without an answer the cells are believed. */
+export function askAboutCells(
+  parameter: typeof REPLACEMENT | typeof CONTRADICTION,
+  found: readonly (RowPlace & { text: string })[],
+  answers: TableAnswers,
+): TableQuestion[] {
+  const contoh = found
+    .slice(0, SHOWN)
+    .map((row) => say('tabel.pembayaran.baris', { baris: tellPlaces([row]), isi: row.text }))
+  return askYesOrNo(parameter, { count: found.length, contoh, bawaan: 'ya' }, answers)
+}
+
+function askYesOrNo(
+  parameter: string,
+  { count, contoh, bawaan }: { count: number; contoh: string[]; bawaan: string | null },
+  answers: TableAnswers,
+): TableQuestion[] {
+  if (count === 0) return []
+  const key = parameter.replace('semua', 'tabel.pembayaran')
+  const pilihan = ['ya', 'tidak'].map((nilai) => ({
+    nilai,
+    label: say(`${key}.${nilai}`),
+    akibat: say(`${key}.${nilai}.akibat`),
+  }))
+  const teks = say(`${key}.tanya`, { jumlah: count })
+  return [askQuestion({ tentang: 'baris', parameter, teks, contoh, pilihan, bawaan }, answers)]
+}
+
+function nameParameter({ baris, lembar }: RowPlace): string {
+  return `kata.nama.${baris}${lembar && `_${uuidFrom(lembar).slice(0, 8)}`}`
+}
+
+export function isSamePerson(row: RowPlace, answers: TableAnswers): boolean {
+  return answers[nameParameter(row)] === SAME
+}
+
+/** One question for each row with another name. `names`: the register's, of the rows that are not answered yet. */
+export function askNames<R extends RowPlace & { nama?: string }>(
+  rows: readonly R[],
+  names: ReadonlyMap<R, string>,
+  answers: TableAnswers,
+): TableQuestion[] {
+  const open = new Set(rows.filter((row) => names.has(row)).slice(0, NAMES_ASKED))
+  const pilihan = [
+    { nilai: UNREAD, label: say('tabel.pembayaran.nama.lain') },
+    { nilai: SAME, label: say('tabel.pembayaran.nama.sama') },
+  ]
+  return rows
+    .filter((row) => open.has(row) || !names.has(row))
+    .map((row) => {
+      const teks = say('tabel.pembayaran.nama.tanya', { baris: tellPlaces([row]), nama: row.nama ?? '' })
+      const nama = names.get(row)
+      const contoh = nama === undefined ? [] : [say('tabel.pembayaran.nama.register', { nama })]
+      const parameter = nameParameter(row)
+      return askQuestion({ tentang: 'baris', parameter, teks, contoh, pilihan, bawaan: UNREAD }, answers)
+    })
+}

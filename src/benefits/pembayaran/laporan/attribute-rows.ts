@@ -1,0 +1,97 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
+import { choosePayees } from '../choose-payee.ts'
+import { findListedHomes, findRecipients, findServed, type Recipient, whoseOf } from '../find-recipients.ts'
+import type { PaymentRow } from '../read-payments.ts'
+import { findStrangers } from './find-strangers.ts'
+import type { Report } from './match-stored.ts'
+
+/** What the sender may know, and has answered. */
+export interface Sender {
+  personal: ReadonlySet<string>
+  mitra_id: string | null
+  /** Without it, nothing that they are told depends on a name. */
+  seesNames: boolean
+  /** An officer has said that the row's name is that of the NIK's owner. */
+  isSamePerson(row: PaymentRow): boolean
+}
+
+export interface Attributed {
+  row: PaymentRow
+  /** Null: it is about nobody whom the session sees. */
+  report: Report | null
+  /** The sender learns that the row is about somebody known. */
+  isTold: boolean
+  /** The register's name for the row's NIK, where the sender is told that they differ. */
+  otherName: string | null
+}
+
+/**
+ * Finds whom each row is about. The sender is told of no protected person, so that no list can be used to find them. The head, who
+ * takes their list, is told of them as of anybody.
+ */
+export async function attributeRows(
+  act: Act,
+  rows: readonly PaymentRow[],
+  sender: Sender,
+): Promise<Attributed[]> {
+  const { personal, mitra_id, seesNames } = sender
+  const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
+  const payeeOf = await choosePayees(act, rows, recipients)
+  const forFamilies = rows.filter(({ program }) => !personal.has(program))
+  const asListed = await findListedHomes(act, forFamilies, recipients)
+  const named = rows.map((row) => {
+    const name = (found: Recipient | undefined) => {
+      const isHere = found && (regencyOfCode(row.program) ?? found.kode_kabkota) === found.kode_kabkota
+      const one = isHere ? asListed(found, row) : undefined
+      return { row, one, whose: whoseOf(one, row, personal) }
+    }
+    const payee = payeeOf(row)
+    const meant = name(payee.meant)
+    return { meant, apparent: payee.apparent === payee.meant ? meant : name(payee.apparent) }
+  })
+  const isServed = await findServed(
+    act,
+    named.flatMap(({ meant, apparent }) => (meant === apparent ? meant : [meant, apparent])),
+  )
+  const isStranger = await findStrangers(
+    act,
+    named.map(({ meant }) => meant),
+  )
+  return named.map(({ meant, apparent }): Attributed => {
+    const { row, one, whose } = meant
+    if (!one || !whose) return { row, report: null, isTold: false, otherName: null }
+    const isKnown = apparent.whose !== null && isServed(apparent)
+    const isKept = isKnown || isServed(meant)
+    const isTold = isKept && (isKnown || act.actor.peran === 'kepala_opd')
+    const isOther = (who: Recipient | undefined): boolean =>
+      hasOtherName(row, who) && !sender.isSamePerson(row)
+    const isMisnamed = isOther(one)
+    const report: Report = {
+      row,
+      one,
+      whose,
+      apparent: apparent.whose,
+      doubt: isKept ? (isMisnamed && seesNames ? 'nama' : null) : 'asing',
+      ditandai: markOf(row, isMisnamed, isStranger(meant)),
+    }
+    const shown = act.actor.peran === 'kepala_opd' ? one : apparent.one
+    const isNamed = isTold && seesNames && (shown === one ? isMisnamed : isOther(shown))
+    return { row, report, isTold, otherName: isNamed ? (shown?.nama_lengkap ?? null) : null }
+  })
+}
+
+/** A masked name says nothing, and a sealed person has none to compare. */
+function hasOtherName({ nama }: PaymentRow, one: Recipient | undefined): boolean {
+  const own = one?.nama_lengkap
+  if (!nama || !own || nama === own || nama.includes('*') || !/\p{L}{2}/u.test(nama)) return false
+  return own.toUpperCase() !== nama.toUpperCase() && !isLikeNama(own, nama)
+}
+
+function markOf(row: PaymentRow, isMisnamed: boolean, isStranger: boolean): Report['ditandai'] {
+  if (row.keadaan !== 'dibayar') return null
+  if (row.asal !== undefined) return 'pengganti'
+  if (isMisnamed) return 'nama_lain'
+  return isStranger ? 'pengambil_lain' : null
+}

@@ -1,0 +1,80 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import type { Recipient } from '../find-recipients.ts'
+import type { PaymentRow } from '../read-payments.ts'
+
+interface Collected {
+  row: Pick<PaymentRow, 'pengambil' | 'tanggal'>
+  one: Recipient | undefined
+}
+
+/** Somebody who may collect for a family or person, until a day. */
+interface Allowed {
+  id: string
+  individu_id: string
+  sampai: string | null
+}
+
+interface Person {
+  individu_id: string
+  nama_lengkap: string | null
+  nik_bi: Buffer | null
+}
+
+const RELATIVE = /^(istri|isteri|suami|anak|anakkandung|ibu|ayah|orangtua|keluarga|anggotakeluarga)(nya)?$/
+
+/** Returns a function that says whether a row's collector is neither its person, a member of the family, nor appointed for one. */
+export async function findStrangers(
+  act: Act,
+  all: readonly Collected[],
+): Promise<(collected: Collected) => boolean> {
+  const people = all.flatMap(({ row, one }) => (row.pengambil && one) || [])
+  if (people.length === 0) return () => false
+  const allowed = await findAllowed(act, people)
+  const { rows } = await sql<Person>`select individu_id, nama_lengkap, nik_bi from individu
+    where individu_id = any (${allowed.map(({ individu_id }) => individu_id)}::uuid[])`.execute(act.tx)
+  const known = new Map(rows.map((row) => [row.individu_id, row]))
+  const byHolder = Map.groupBy(allowed, ({ id }) => id)
+  return ({ row: { pengambil, tanggal }, one }) => {
+    if (!pengambil || !one) return false
+    const { nik, nama } = pengambil
+    if (nik === '' && (nama === '' || RELATIVE.test(headingKey(nama)))) return false
+    const hashes = nik === '' ? [] : act.keystore.blindIndexes('nik', nik)
+    const fits = ({ nik_bi, nama_lengkap }: Person): boolean =>
+      nik !== '' && nik_bi ? hashes.some((hash) => hash.equals(nik_bi)) : isLikeNama(nama_lengkap ?? '', nama)
+    const homes = one.families.filter(({ sampai }) => sampai === null || tanggal <= sampai)
+    return ![one.individu_id, ...homes.map(({ keluarga_id }) => keluarga_id)]
+      .flatMap((id) => byHolder.get(id ?? '') ?? [])
+      .flatMap(({ individu_id, sampai }) => (tanggal <= (sampai ?? tanggal) && known.get(individu_id)) || [])
+      .some(fits)
+  }
+}
+
+async function findAllowed({ tx }: Act, people: readonly Recipient[]): Promise<Allowed[]> {
+  const families = people.flatMap((one) => one.families.map(({ keluarga_id }) => keluarga_id))
+  const { rows: members } =
+    await sql<Allowed>`select keluarga_id as id, individu_id, sampai from anggota_keluarga
+    where keluarga_id = any (${families}::uuid[])`.execute(tx)
+  const own = [
+    ...people.flatMap(({ individu_id }) =>
+      individu_id ? { id: individu_id, individu_id, sampai: null } : [],
+    ),
+    ...members,
+  ]
+  const { rows: appointed } = await sql<{
+    individu_id: string
+    wakil_id: string | null
+    sampai: string | null
+  }>`
+    select individu_id, wakil_id, lead(hari) over (partition by individu_id, kode_kabkota order by urutan) as sampai
+    from kuasa where individu_id = any (${own.map(({ individu_id }) => individu_id)}::uuid[])`.execute(tx)
+  const byPerson = Map.groupBy(appointed, ({ individu_id }) => individu_id)
+  const agents = own.flatMap(({ id, individu_id, sampai: left }) =>
+    (byPerson.get(individu_id) ?? []).flatMap(({ wakil_id, sampai }) =>
+      wakil_id ? { id, individu_id: wakil_id, sampai: sampai ?? left } : [],
+    ),
+  )
+  return [...own, ...agents]
+}

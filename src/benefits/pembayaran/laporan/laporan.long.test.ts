@@ -1,0 +1,302 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { buffer } from 'node:stream/consumers'
+import { after, test } from 'node:test'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createFamily, type Relative } from '../../../../test/support/jawaban.ts'
+import { reportDeath } from '../../../../test/support/kematian.ts'
+import { send } from '../../../../test/support/ministry.ts'
+import { createMitra, createMitraApp } from '../../../../test/support/mitra.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
+import { act, createRegency, DESA, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
+import { sendTable } from '../../../../test/support/table-form.ts'
+import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
+import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
+import { compareWhole, reportsOf } from '../../../oversight/log/require-logged.ts'
+import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { findPayments, findReplaced } from '../payment-store.ts'
+import { getOwnScheme } from '../reconcile/decide-findings.ts'
+import { idOf } from './match-stored.ts'
+import { findCollectors, recordCash, type Tick } from './record-cash.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+await runWithout(regency)
+const app = createOfficeApp(doorsOf(regency))
+const partner = createMitraApp(regency)
+const ask = clientOf(app)
+const { owner } = testDb
+after(async () => {
+  await Promise.all([app.close(), partner.close()])
+  await testDb.close()
+})
+
+const file = (name: string) => readFileSync(`data/berkas-3/${name}.csv`)
+const giveNik = ({ individu_id }: Relative, nik: string) =>
+  act(regency, 'sistem', (own) =>
+    changeIndividu(own, { individu_id, fakta: { nik }, sumber: 'dukcapil', tanggal_sumber: '2026-11-01' }),
+  )
+const families = new Map<string, Awaited<ReturnType<typeof createFamily>>>()
+async function addFamily(nama: string, wanted: Parameters<typeof createFamily>[3] = {}) {
+  const family = await createFamily(regency, nama, DESA, { program: 'BPNT', ...wanted })
+  families.set(nama, family)
+  return family
+}
+// the heads of each register's first three families, named by file and place
+for (const number of [17, 18, 19, 20, 21, 22]) {
+  const rows = String(file(`awal/${number}`)).split(/\r?\n/)
+  for (const [n, line] of rows.filter((one) => one.includes('kepala keluarga')).entries()) {
+    const [, nik = '', nama_lengkap = ''] = line.split(',')
+    await addFamily(`${number}${'abc'[n]}`, { head: { nik, nama_lengkap } })
+  }
+}
+const familyOf = (nama: string) => families.get(nama) ?? assert.fail(nama)
+const wife = await addFamily('Aulia', { program: '', head: { nik: '3302176412809236', nama_lengkap: 'AULIA REKAWIJAYA' } })
+await owner.query('update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = 3 where individu_id = $2', [
+  familyOf('21b').keluarga_id,
+  wife.individu_id,
+])
+
+const PAGE = '/petugas/pembayaran/recordPembayaran'
+const HEAD = 'nik,program,periode,keadaan,tanggal,jumlah'
+const paid = (nik: string, jumlah = 200_000, day = 12) => `${nik},BPNT,2026-11,dibayar,2026-11-${day},${jumlah}`
+
+async function upload(table: string | Buffer, bacaan: object = {}, who: OfficerName = 'agus') {
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  const peristiwa_id = randomUUID()
+  const sent = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', { peristiwa_id, berkas_pembayaran, bacaan })
+  assert.equal(sent.statusCode, 200, sent.body)
+  return { ...sent.json().hasil, berkas_id: peristiwa_id }
+}
+
+/** What the family's page has, as the head reads it. */
+async function said(nama: string): Promise<string[]> {
+  const { keluarga_id, individu_id } = familyOf(nama)
+  const found = await act(regency, 'hendra', (own) =>
+    findPayments(own, { ids: [keluarga_id, individu_id], kode_kabkota: '3201' }),
+  )
+  return found.map(({ keadaan, tanggal, jumlah }) => `${keadaan} ${tanggal.slice(5)} ${jumlah}`).toSorted()
+}
+
+async function byTwo(tindakan: string, input: object, officers: OfficerName[] = ['agus', 'hendra']) {
+  const peristiwa_id = randomUUID()
+  const reason = { [tindakan === 'reverseLaporan' ? 'sebab_batal_laporan' : 'sebab_pulih_laporan']: 'Berkas dari bank keliru.' }
+  for (const nama of officers) {
+    const done = await ask(nama, 'POST', `/api/v1/pembayaran/${tindakan}`, { peristiwa_id, ...reason, ...input })
+    assert.ok(done.statusCode < 300, done.body)
+  }
+  return peristiwa_id
+}
+
+const findRow = async (where: string, ...values: unknown[]) =>
+  (await owner.query(`select * from pembayaran where ${where}`, values)).rows[0]
+const countLoose = async () => (await owner.query('select from pembayaran_lepas where batal_id is null')).rowCount
+const findingOf = (hasil: { daftar_temuan?: { jenis: string }[] }, jenis: string) =>
+  hasil.daftar_temuan?.find((one) => one.jenis === jenis)
+
+test('the page asks whether a differing row corrects or adds, and shows the findings before it stores anything', async () => {
+  const first = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('awal/17-bayar') })
+  assert.match(first.words, /Dibayar lebih 1 Rp5\.400\.000 2 .*Belum dilaporkan 16 /)
+  assert.deepEqual(await said('17a'), [])
+  assert.match(await first.confirm(), /Dibayar lebih: 1, Rp5\.400\.000, baris 2/)
+  const asked = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('17-bayar-ralat') })
+  assert.match(asked.words, /Ralat atau tambahan\?.*Dulu: dibayar, Rp6\.000\.000.*Sekarang: dibayar, Rp600\.000/)
+  assert.doesNotMatch(asked.html, /name="dilihat"/)
+  assert.match(await (await asked.answer({ 'semua.ralat': 'ya', baca_lagi: 'ya' })).confirm(), /Laporan diralat: 1/)
+  assert.deepEqual([await said('17a'), await said('17b')], [['dibayar 10-21 600000'], ['dibayar 10-21 600000']])
+  const { pembayaran_id } = await findRow(`ditandai = 'ralat'`)
+  const [old] = await act(regency, 'budi', (own) => findReplaced(own, '3201', { ids: [pembayaran_id] }))
+  assert.equal(old?.jumlah, 6_000_000)
+  assert.equal((await upload(file('awal/17-bayar'))).sudah_dibatalkan, 1, 'the wrong file again brings nothing back')
+
+  const batal_id = await byTwo('reverseLaporan', { laporan_id: pembayaran_id }, ['hendra', 'budi'])
+  assert.deepEqual(await said('17a'), ['dibayar 10-21 6000000'])
+  await byTwo('restoreLaporan', { batal_id })
+  assert.deepEqual(await said('17a'), ['dibayar 10-21 600000'])
+})
+
+test('without an answer a differing row is an addition, and a later status is never a correction', async () => {
+  const { nik } = await addFamily('Tambah')
+  await upload(`${HEAD}\n${paid(nik)}`)
+  const more = await upload(`${HEAD}\n${paid(nik, 200_000, 13)}`)
+  assert.deepEqual(findingOf(more, 'dua_kali'), { jenis: 'dua_kali', jumlah: 1, rupiah: 200_000, baris: [2] })
+  const later = [`${nik},BPNT,2026-11,retur,2026-11-14,400000`, paid(nik, 200_000, 16)]
+  assert.equal((await upload([HEAD, ...later].join('\n'), { 'semua.ralat': 'ya' })).baris_diralat, undefined)
+})
+
+test('a replacement, a remark that contradicts, a row without a day and two payments to a couple are stored as they are', async () => {
+  const page = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('18-bayar-pengganti') })
+  assert.match(page.words, /1 baris menyebut pengganti/)
+  assert.match(await page.confirm(), /Diambil orang lain: 1, Rp600\.000, baris 3/)
+  for (const name of ['19-bayar-keterangan-gagal', '20-belum-bayar-tanpa-tanggal']) await upload(file(name))
+  assert.ok(findingOf(await upload(file('21-bayar-dua-kali')), 'dua_kali'))
+  assert.equal((await upload(file('21-bayar-dua-kali'))).sudah_tercatat, 3)
+  const [once, unpaid] = ['dibayar 10-21 600000', 'tidak_transaksi 10-21 null']
+  const all = []
+  for (const nama of ['18a', '18b', '18c', '19a', '19b', '20b', '21a', '21b']) all.push(await said(nama))
+  assert.deepEqual(all, [[once], [], [once], [once], [unpaid], [unpaid], [once], [once, once]])
+})
+
+test('other headings and wordings in a workbook say the same', async () => {
+  const [a, b, c, d] = [
+    await addFamily('Karto', { others: ['Sumini'] }),
+    await addFamily('Wiryo'),
+    await addFamily('Darmo'),
+    await addFamily('Parjo'),
+  ]
+  const row = (nik: string, ...more: string[]) => [...paid(nik).split(','), 'Bank Jateng', ...more]
+  const rows = [
+    [...HEAD.split(','), 'Nama Bank', 'Diambil Oleh', 'Catatan Petugas'],
+    row(a.nik, 'SUMINI (istri)', 'tidak ada kendala'),
+    row(b.nik, 'Ketua RT Bejo', ''),
+    row(c.nik, 'sendiri', 'REKENING TERBLOKIR'),
+    row(d.nik, '-', 'Dialihkan kepada Slamet'),
+  ]
+  const hasil = await upload(await buffer(writeXlsx({ nama: 'Salur', widths: [], rows })))
+  assert.deepEqual(findingOf(hasil, 'pengambil_lain'), { jenis: 'pengambil_lain', jumlah: 1, rupiah: 200_000, baris: [3] })
+  assert.deepEqual([await said('Darmo'), await said('Parjo'), hasil.tanpa_orang], [['tidak_transaksi 11-12 null'], [], '5'])
+})
+
+test('another name or an unknown NIK counts for nobody, once, until the row is matched', async () => {
+  const before = (await countLoose()) ?? 0
+  const nik = '3201015708619999'
+  for (const _time of [1, 2]) {
+    assert.equal((await upload(file('22-bayar-nama-lain'))).baris_nama_lain, '3')
+    assert.equal((await upload(`${HEAD}\n${paid(nik)}`)).tanpa_orang, '2')
+  }
+  assert.deepEqual([await said('22b'), await countLoose()], [[], before + 2])
+  const page = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('22-bayar-nama-lain') })
+  assert.match(page.words, /"PARTINAH CONTOHSARI" pemilik NIK itu\?.*TARKIM REKAHARJA/)
+  await (await page.answer({ 'kata.nama.3': 'sama', baca_lagi: 'ya' })).confirm()
+  await giveNik(await addFamily('Baru'), nik)
+  await upload(`${HEAD}\n${paid(nik)}`)
+  assert.deepEqual([await said('22b'), await countLoose()], [['dibayar 10-21 600000'], before])
+})
+
+test("a sealed person's row is hers, and an outside sender is told what he is told of nobody", async () => {
+  const { nik, individu_id } = await addFamily('Sembunyi')
+  await send(regency, 'budi', sealIndividu, { individu_id, diminta_oleh: 'diri' })
+  const before = await countLoose()
+  const { berkas_id, ...hers } = await upload(`${HEAD}\n${paid(nik, 900_000)}`)
+  assert.deepEqual([await said('Sembunyi'), await countLoose()], [['dibayar 11-12 900000'], before])
+  const { berkas_id: _other, ...nobodys } = await upload(`${HEAD}\n${paid('3201015708619998', 900_000)}`)
+  assert.deepEqual(hers, nobodys)
+  await byTwo('reverseLaporan', { berkas_laporan_id: berkas_id })
+  assert.deepEqual(await said('Sembunyi'), [])
+})
+
+test('news that an earlier release stored stays one, also with more columns; another payer is another payment', async () => {
+  const { nik, keluarga_id } = await addFamily('Lama')
+  const news = { program: 'BPNT', periode: '2026-11', keadaan: 'dibayar', tanggal: '2026-11-12', jumlah: 200_000 } as const
+  const id = idOf(keluarga_id, { ...news, lewat: null, kata_pengirim: null, jatuh_tempo: null, jumlah_bulan: null })
+  await owner.query(
+    `with f as (insert into pembayaran_berkas values ($1, repeat('a', 64), 1, 1, '{}', $1, 'pusdatin', default, '0000'))
+     insert into pembayaran (pembayaran_id, berkas_id, keluarga_id, program, periode, keadaan, tanggal, jumlah, kode_kabkota)
+     values ($1, $1, $2, 'BPNT', '2026-11', 'dibayar', '2026-11-12', 200000, '3201')`,
+    [id, keluarga_id],
+  )
+  assert.equal((await upload(`${HEAD}\n${paid(nik)}`)).sudah_tercatat, 1)
+  await upload(`${HEAD},lewat\n${paid(nik)},BRI`)
+  assert.equal((await said('Lama')).length, 1)
+  await upload(`${HEAD},lewat\n${paid(nik)},pos`, {}, 'ratna')
+  assert.equal((await said('Lama')).length, 2)
+})
+
+test('a bank reports its own list, also the dead and who left; the same bytes do not undo a reversal', async () => {
+  const [dead, gone, other] = [await addFamily('Wafat'), await addFamily('Pergi'), await addFamily('Tetap')]
+  const key = await createMitra(regency, { kolom_mitra: ['nik'] }, true)
+  const headers = { authorization: `Bearer ${key}`, 'content-type': 'text/csv' }
+  const list = await partner.inject({ url: '/mitra/penerima/daftar.csv?program=BPNT&periode=2026-11&wilayah=3201', headers })
+  const acuan = list.body.split('\n').find((line) => line.includes(other.nik))?.split('"')[1] ?? assert.fail(list.body)
+  await reportDeath(regency, dead.individu_id, '2026-11-08')
+  await owner.query(`update individu set status_hidup = 'pindah', pindah_id = $1 where individu_id = $1`, [gone.individu_id])
+  await owner.query('delete from nik_indeks where individu_id = $1', [gone.individu_id])
+  const report = async (rows: string[], query = '') =>
+    (await partner.inject({ method: 'POST', url: `/mitra/pembayaran${query}`, headers, payload: [`${HEAD},nama`, ...rows].join('\n') })).json()
+  const rows = [`${paid(dead.nik)},Wafat`, `${paid(gone.nik)},Orang Lain`, `${paid(acuan, 900_000)},`]
+  assert.deepEqual(await report(rows), { dicatat: 3, sudah_tercatat: 0, tanpa_orang: [] })
+  assert.equal((await findRow('keluarga_id = $1', gone.keluarga_id)).ditandai, 'nama_lain')
+  const others = await report([`${paid(familyOf('Baru').nik, 1000)},`], '?semua.ralat=ya')
+  assert.deepEqual([others.baris_diralat, (await said('Baru')).length], [undefined, 2], "an officer's row is not its to correct")
+  assert.equal((await report([`${paid(acuan)},`], '?semua.ralat=ya')).baris_diralat, 1)
+
+  await owner.query(`insert into sms_tujuan (individu_id, pengirim_bi, nomor_enc, kode_kabkota) values ($1, 'x', 'x', '3201')`, [
+    familyOf('22c').individu_id,
+  ])
+  const wrong = [`${paid(familyOf('22c').nik)},`]
+  await report(wrong)
+  const { berkas_id } = await findRow('keluarga_id = $1', familyOf('22c').keluarga_id)
+  await byTwo('reverseLaporan', { berkas_laporan_id: berkas_id }, ['budi', 'hendra'])
+  assert.deepEqual([(await report(wrong)).sudah_dibatalkan, await said('22c')], [1, []])
+  assert.equal((await report([...wrong, `${paid(acuan)},`])).dicatat, 1)
+  const { rows: messages } = await owner.query(`select status from kabar where kode = 'pembayaran.dibayar' order by 1`)
+  assert.deepEqual(messages, [{ status: 'antre' }, { status: 'batal' }])
+})
+
+test('a note that aid has ended cannot be confirmed once its report is reversed', async () => {
+  const { berkas_id } = await upload(`${HEAD}\n${familyOf('20c').nik},BPNT,2026-11,EXCLUDE MENINGGAL,2026-11-12,`)
+  await byTwo('reverseLaporan', { berkas_laporan_id: berkas_id })
+  const decide = (tindakan: string) =>
+    ask('hendra', 'POST', `/api/v1/catatan_bantuan/${tindakan}`, { peristiwa_id: randomUUID(), catatan_dipilih: [berkas_id] })
+  assert.match((await decide('confirmCatatan')).body, /galat\.laporan_ditarik/)
+  assert.equal((await decide('refuseCatatan')).statusCode, 200)
+})
+
+async function addProgram(program: string, nama: string, kode_desa: string | null) {
+  await owner.query(
+    `insert into anggaran (anggaran_id, program, nama, kode_desa, unit, nilai, pagu, mulai, bulan_tahap, jumlah_tahap, kode_kabkota)
+     values ($1, $2, $3, $4, $5, 300000, 9000000, '2026-07', 2, 3, '3201')`,
+    [randomUUID(), program, nama, kode_desa, kode_desa ? 'keluarga' : 'individu'],
+  )
+}
+
+test("a regency's own programme is named by its name, and its rounds by their number or month", async () => {
+  await addProgram('D3201_2026_1', 'Santunan Lansia', null)
+  const { nik, individu_id } = familyOf('Karto')
+  const rows = ['Tahap 2', 'Agustus 2026'].map((periode) => `${nik},Santunan Lansia,${periode},cair,2026-11-12,300000`)
+  assert.equal((await upload([HEAD, ...rows].join('\n'), {}, 'hendra')).keadaan_catatan, undefined)
+  const stored = await owner.query('select periode, jumlah_bulan from pembayaran where individu_id = $1 order by 1', [individu_id])
+  assert.deepEqual(stored.rows, [
+    { periode: '2026-07', jumlah_bulan: 2 },
+    { periode: '2026-09', jumlah_bulan: 2 },
+  ])
+})
+
+test('a village ticks off its cash, corrects a tick, and reverses with its district head', async () => {
+  const program = `D${DESA}_2026_1`
+  await addProgram(program, 'BLT Dana Desa', DESA)
+  const { individu_id, keluarga_id } = await addFamily('Tunai', { program: '' })
+  const tick = (change: Partial<Tick>) =>
+    act(regency, 'rina', async (own) => {
+      const ticks = [{ individu_id, keluarga_id, jumlah: 300_000, tanggal: '2026-11-12', ...change }]
+      return recordCash(own, await getOwnScheme(own, program), { berkas_id: randomUUID(), periode: '2026-11', ticks })
+    })
+  assert.deepEqual([await tick({}), await tick({}), await tick({ jumlah: null })], [
+    { dicatat: 1, diralat: 0 },
+    { dicatat: 0, diralat: 0 },
+    { dicatat: 1, diralat: 1 },
+  ])
+  await tick({ collector: { nama: 'Tetangga Bejo' } })
+  const { pembayaran_id } = await findRow(`program = $1 and ditandai = 'pengambil_lain'`, program)
+  const names = await act(regency, 'rina', (own) => findCollectors(own, '3201', [pembayaran_id]))
+  assert.deepEqual([...names.values()], ['Tetangga Bejo'])
+  await byTwo('reverseLaporan', { program, laporan_id: pembayaran_id }, ['rina', 'darma'])
+  assert.deepEqual(await said('Tunai'), ['tidak_transaksi 11-12 null'])
+  const national = { laporan_id: (await findRow(`program = 'BPNT' and berlaku`)).pembayaran_id, program: 'BPNT' }
+  await assert.rejects(byTwo('reverseLaporan', national, ['rina']), /galat\.program_lain/)
+})
+
+test("the comparison with the log names what the database's owner changed, added, deleted or let count again", async () => {
+  const compare = async () => (await compareWhole(regency.setara, reportsOf('3201'))).differences.join('\n')
+  assert.equal(await compare(), '')
+  const theirs = (nama: string) => `keluarga_id = '${familyOf(nama).keluarga_id}'`
+  await owner.query(`update pembayaran set jumlah = 1 where ${theirs('19a')}`)
+  await owner.query(`delete from pembayaran where ${theirs('20a')}`)
+  await owner.query(`update pembayaran set batal_id = null, berlaku = true where ${theirs('20c')} or ${theirs('17a')}`)
+  await owner.query(`insert into pembayaran (pembayaran_id, berkas_id, keluarga_id, program, periode, keadaan, tanggal, kode_kabkota)
+    select gen_random_uuid(), berkas_id, keluarga_id, program, periode, 'si', tanggal, '3201' from pembayaran where ${theirs('18a')}`)
+  const found = await compare()
+  for (const told of [/berkas \S+ diubah/, /berkas \S+ dihapus/, /pembatalan \S+ diubah/, /dihitung lagi/, /\S{36} ditambah/])
+    assert.match(found, told)
+})

@@ -1,0 +1,82 @@
+import { createAccount } from '../../../platform/lib/formats/table-account.ts'
+import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { type RowPlace, walkSheets } from '../../../core/perkara/table-gather.ts'
+import type { Reading } from '../../../core/perkara/table-reading.ts'
+
+/** What the cells of a row say that no column reads. */
+export interface Remark {
+  /** The cell by which the money did not arrive. */
+  failure?: string
+  /** Whom it went to instead, and who collected it. */
+  replacement?: string
+  collector?: string
+}
+
+const FAILED =
+  /(?<!(?:tidak|tdk|bukan|tanpa|tidak ada|sempat|sebelumnya) )\b(?:gagal|(?:di)?batal(?:kan)?|(?:di)?retur|ditolak|reject(?:ed)?|failed|returned|reversal|pending|(?:ter|di)tunda|(?:ter|di)?blokir|dormant|dikembalikan|kembali ke (?:kas|rkun|rkud)|setor (?:balik|kembali)|rek(?:ening)? (?:tutup|ditutup|pasif|tidak aktif)|(?:tidak|tdk|belum|blm) ?(?:dapat |bisa |jadi )?(?:di|ter|ber)?(?:cair|salur|bayar|ambil|transaksi|transfer|hasil|sukses|terima)(?:kan)?)\b(?! (?:sendiri|langsung))/i
+const REPLACED =
+  /\b(?:diganti(?:kan)?|dialihkan|pengganti(?:nya)?)(?: (?:oleh|ke|kepada|dengan)\b|\s*:)\s*(?!rek|kartu|kks|pos\b|bank\b|tahap|bulan)(\S.*)/i
+const COLLECTED =
+  /\b(?:diambil(?:kan)?|diwakil(?:kan|i)|dikuasakan|diterima)(?: (?:oleh|ke|kepada)\b|\s*:)\s*(\S.*)/i
+/** Places and names may sound like a failure, and an earlier round may have been one. */
+const NO_REMARK = /alamat|dusun|desa|kelurahan|kecamatan|kampung|^nama|sebelum|lalu$/
+const ASKS_FAILED = /gagal|retur|batal|tolak|kembali|blokir/
+const ASKS_PAID = /cair|salur|bayar|transaksi|transfer|realisasi|berhasil|sukses/
+const YES = /^(ya|y|yes|true|v|✓)$/i
+const NO = /^(tidak|tdk|belum|blm|t|n|no|false)$/i
+
+/** Returns a function that gives the remark of a row. A list without a status is asked about such a column instead. */
+export async function readRemarks(reading: Reading): Promise<(row: RowPlace) => Remark | undefined> {
+  const remarks = new Map<string, Remark>()
+  const hasText = reading.columns.some(
+    ({ sebagai, judul, words }) =>
+      sebagai === '' && !NO_REMARK.test(headingKey(judul)) && words.some(({ text }) => /\D/.test(text)),
+  )
+  if (!hasText) return () => undefined
+  for await (const { one, head, batches } of walkSheets(reading, createAccount(reading.survey.file.format))) {
+    const lembar = reading.sheets.length > 1 ? one.sheet.nama : ''
+    const keys = head?.headings.map(headingKey) ?? []
+    const isUnread = (n: number): boolean => !head?.names[n] && !NO_REMARK.test(keys[n] ?? '')
+    for await (const batch of batches)
+      for (const { baris, cells } of head ? batch : [])
+        for (const [n, cell] of cells.entries()) {
+          const said = cell !== '' && isUnread(n) ? readCell(cell.trim(), keys[n] ?? '') : null
+          if (!said || (said.failure && !head?.names.includes('keadaan'))) continue
+          remarks.set(`${baris} ${lembar}`, { ...said, ...remarks.get(`${baris} ${lembar}`) })
+        }
+  }
+  return ({ baris, lembar }) => remarks.get(`${baris} ${lembar}`)
+}
+
+function readCell(cell: string, heading: string): Remark | null {
+  const text = cell.replaceAll(/[_\s]+/g, ' ')
+  const [, replacement] = REPLACED.exec(text) ?? []
+  if (replacement) return { replacement }
+  const isFlagged = ASKS_FAILED.test(heading) ? YES.test(text) : ASKS_PAID.test(heading) && NO.test(text)
+  if (isFlagged || FAILED.test(text)) return { failure: cell }
+  const [, collector] = COLLECTED.exec(text) ?? []
+  return collector ? { collector } : null
+}
+
+/** Somebody whom cells name: by a NIK, a name, or both. */
+export interface Named {
+  nik: string
+  nama: string
+}
+
+const NOBODY =
+  /^(|tidak|tidakada|tdk|tdkada|nihil|kosong|na|null|none|no|ya|sendiri|dirisendiri|diambilsendiri|langsung|ybs|yangbersangkutan|penerima|kpm|kpmsendiri|tetap|sama)$/
+
+/** Null where the cells are empty, or say that there is no such person. */
+export function readNamed(...cells: readonly (string | undefined)[]): Named | null {
+  if (!cells.some(Boolean)) return null
+  const text = cells.join(' ')
+  const [nik = ''] = /(?<!\d)(?!0{16})\d{16}(?!\d)/.exec(text) ?? []
+  const words = text
+    .replaceAll(/\(.*?\)|\bnik\b|[^\p{L}\s.,']/giu, ' ')
+    .replaceAll(/\s+/g, ' ')
+    .trim()
+  const nama = NOBODY.test(headingKey(words)) ? '' : words
+  // a number that is no NIK, such as a masked one, still says that there is somebody
+  return nik || nama || /[1-9]\d{5}/.test(text) ? { nik, nama } : null
+}

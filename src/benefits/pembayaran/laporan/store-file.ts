@@ -1,0 +1,199 @@
+import { sql } from 'kysely'
+import { type Act, getFileStore } from '../../../platform/audit/act.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { seesProtected } from '../../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { wrongTable } from '../../../core/perkara/read-table.ts'
+import { type Answered, openReading } from '../../../core/perkara/table-act.ts'
+import type { Reading } from '../../../core/perkara/table-reading.ts'
+import {
+  type Column,
+  FILE_FIELD,
+  type PaymentRow,
+  paymentTable,
+  readPayments,
+  type ReadPayments,
+} from '../read-payments.ts'
+import { askCorrection, askNames, CORRECTION, type Differing, isSamePerson, SHOWN } from './ask-rows.ts'
+import { type Attributed, attributeRows, type Sender } from './attribute-rows.ts'
+import { findSameFiles } from './batal-store.ts'
+import { keepUnmatched } from './keep-unmatched.ts'
+import { openPrograms } from './programs.ts'
+import { addTouched, createSending, type Sending, signSending } from './sending.ts'
+import { type Outcome, storeReports } from './store-reports.ts'
+import { type FileFindings, sumFindings } from './sum-findings.ts'
+
+const BATCH = 5000
+
+export interface SentFile extends Answered {
+  berkas_id: string
+  nama_berkas: string
+}
+
+/** What came of a file's rows, as its sender may know it. */
+interface Tally {
+  dicatat: number
+  /** Rows that replaced a stored one, and rows of this very file that had been reversed or replaced. */
+  diralat: number
+  dibatalkan: number
+  unknown: Set<PaymentRow>
+  /** With the register's name. */
+  misnamed: Map<PaymentRow, string>
+  /** How many rows may be corrections, and the first of them. */
+  differing: { count: number; first: Differing[] }
+}
+
+export interface StoredFile
+  extends Omit<ReadPayments, 'questions'>,
+    Pick<Tally, 'dicatat' | 'diralat' | 'dibatalkan'> {
+  unknown: PaymentRow[]
+  misnamed: PaymentRow[]
+  findings: FileFindings
+  /** What only the rows and the register could ask. */
+  questions: TableQuestion[]
+}
+
+/** Problem masukan.tidak_sah for a file that was never uploaded, or can't be opened. */
+export async function openFile(act: Act, sent: Omit<SentFile, 'berkas_id'>): Promise<Reading<Column>> {
+  const bytes = await getFileStore(act).get(sent.nama_berkas)
+  if (!bytes) throw wrongTable(FILE_FIELD, [[FILE_FIELD, 'galat.required']])
+  return openReading(act, bytes, paymentTable(await openPrograms(act)), sent)
+}
+
+/** Reads a file, stores its news and reconciles it. `isTrial`: the caller rolls it back. Problem masukan.tidak_sah. */
+export async function storeFile(act: Act, file: SentFile, isTrial = false): Promise<StoredFile> {
+  const { berkas_id, nama_berkas, bacaan: answers = {} } = file
+  const maySee = (kolom: string): boolean => act.actor.mitra?.kolom.includes(kolom) ?? true
+  const programs = await openPrograms(act)
+  const read = await readPayments(act, await openFile(act, file), { programs, byNik: maySee('nik'), answers })
+  const { rows } = read
+  if (rows.length === 0) throw wrongTable(FILE_FIELD, [[FILE_FIELD, 'galat.minItems']])
+  const sending = createSending(act, {
+    berkas_id,
+    sameFiles: new Set([berkas_id, ...(await findSameFiles(act, { nama_berkas }))]),
+    isCorrection: answers[CORRECTION] === 'ya',
+    isTrial,
+  })
+  const sender: Sender = {
+    personal: programs.personal,
+    mitra_id: sending.mitra_id,
+    seesNames: maySee('nama_lengkap'),
+    isSamePerson: (row) => sending.mitra_id === null && isSamePerson(row, answers),
+  }
+  const tally = createTally()
+  for (const batch of cutBatches(rows)) await storeBatch(act, batch, { sender, sending, tally })
+  const unknown = rows.filter((row) => tally.unknown.has(row))
+  const misnamed = rows.filter((row) => tally.misnamed.has(row))
+  const { dicatat, diralat, dibatalkan } = tally
+  if (!isTrial) {
+    await signSending(act, sending)
+    await recordFile(act, file, { rows, unknown, dicatat, diralat })
+  }
+  const findings = await sumFindings(act, sending, rows.length)
+  const questions = [...read.questions, ...askAboutRows(rows, tally, sender, answers)]
+  return { ...read, dicatat, diralat, dibatalkan, unknown, misnamed, findings, questions }
+}
+
+function createTally(): Tally {
+  const counts = { dicatat: 0, diralat: 0, dibatalkan: 0 }
+  return { ...counts, unknown: new Set(), misnamed: new Map(), differing: { count: 0, first: [] } }
+}
+
+function askAboutRows(
+  rows: readonly PaymentRow[],
+  tally: Tally,
+  sender: Sender,
+  answers: TableAnswers,
+): TableQuestion[] {
+  const named = rows.filter((row) => tally.misnamed.has(row) || sender.isSamePerson(row))
+  return [...askCorrection(tally.differing, answers), ...askNames(named, tally.misnamed, answers)]
+}
+
+/** The rows about one NIK stay together: whether one corrects a stored row depends on the others. */
+function* cutBatches(rows: readonly PaymentRow[]): Generator<PaymentRow[]> {
+  const sorted =
+    rows.length > BATCH ? rows.toSorted((a, b) => (a.nik < b.nik ? -1 : Number(a.nik > b.nik))) : rows
+  for (let at = 0, end = BATCH; at < sorted.length; at = end, end += BATCH) {
+    while (end < sorted.length && sorted[end]?.nik === sorted[end - 1]?.nik) end += 1
+    yield sorted.slice(at, end)
+  }
+}
+
+interface Storing {
+  sender: Sender
+  sending: Sending
+  tally: Tally
+}
+
+/** The sender's own view of the register gives the answer. The rows that are left are tried again with protected people in sight. */
+async function storeBatch(act: Act, rows: readonly PaymentRow[], storing: Storing): Promise<void> {
+  const { sender, sending } = storing
+  const outcomes = new Map<PaymentRow, Outcome>()
+  const store = async (some: readonly PaymentRow[]): Promise<Attributed[]> => {
+    const about = await attributeRows(act, some, sender)
+    const reports = about.flatMap(({ report }) => report ?? [])
+    for (const outcome of await storeReports(act, reports, sending))
+      outcomes.set(outcome.placed.report.row, outcome)
+    return about
+  }
+  const seen = await store(rows)
+  const left = seen.filter(({ report }) => !report || report.doubt === 'asing').map(({ row }) => row)
+  if (left.length > 0 && !seesProtected(act.actor)) {
+    const known = left.filter((row) => outcomes.get(row)?.fate !== 'known')
+    await withScope(act, SCOPE.protected, () => store(known))
+  }
+  await keepUnmatched(act, rows, outcomes, sending)
+  for (const one of seen) countRow(one, outcomes.get(one.row), storing)
+}
+
+function countRow(
+  { row, isTold, otherName }: Attributed,
+  outcome: Outcome | undefined,
+  storing: Storing,
+): void {
+  const { sending, tally } = storing
+  if (outcome) addTouched(sending.touched, outcome.placed.report.one.kode_kabkota, row, isTold)
+  if (!isTold || !outcome) return void tally.unknown.add(row)
+  const { fate, rival, placed } = outcome
+  const isSettled = placed.report.doubt !== null && fate !== 'doubted'
+  if (otherName !== null && !isSettled) return void tally.misnamed.set(row, otherName)
+  if (fate === 'new' || fate === 'detail') tally.dicatat += 1
+  if (fate === 'reversed') tally.dibatalkan += 1
+  const [old] = rival
+  if (!old) return
+  if (sending.isCorrection) tally.diralat += 1
+  tally.differing.count += 1
+  if (tally.differing.first.length < SHOWN) tally.differing.first.push({ row, old })
+}
+
+/** Rupiah that these rows report as paid. */
+export function sumPaid(rows: readonly PaymentRow[]): number {
+  return sumBy(rows, ({ keadaan, jumlah }) => (keadaan === 'dibayar' && jumlah) || 0)
+}
+
+async function recordFile(
+  act: Act,
+  { berkas_id, nama_berkas }: SentFile,
+  { rows, unknown, dicatat, diralat }: Pick<StoredFile, 'rows' | 'unknown' | 'dicatat' | 'diralat'>,
+): Promise<void> {
+  const { petugas_id, mitra, peran, kabkota } = act.actor
+  const kode_kabkota = kabkota === '*' ? NASIONAL : kabkota.slice(0, 4)
+  const sent = { berkas_id, jumlah: rows.length, dicatat }
+  const row = {
+    ...sent,
+    nama_berkas,
+    program: [...new Set(rows.map(({ program }) => program))],
+    tanpa_orang: unknown.map(({ baris }) => baris),
+    rupiah_tanpa_orang: sumPaid(unknown),
+    pengirim_id: mitra?.mitra_id ?? petugas_id,
+    peran,
+    kode_kabkota,
+  }
+  if ((await insertRows(act.tx, 'pembayaran_berkas', [row], sql`do nothing`)) === 0) return
+  const isi = { ...sent, tanpa_orang: unknown.length, ...(diralat > 0 && { diralat }) }
+  await recordAudit(act, { jenis: 'pembayaran.record_pembayaran', kode_kabkota, subject_id: null, isi })
+}

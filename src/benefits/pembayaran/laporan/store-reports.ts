@@ -1,0 +1,163 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { insertReturning } from '../../../platform/db/insert-rows.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { openedSubjectKey } from '../../../platform/keys/keys-store.ts'
+import type { Cell } from '../../../platform/keys/keys.ts'
+import { findHiddenPayees, type HiddenPayee } from '../find-hidden-payees.ts'
+import { familyOn, findShared } from '../find-recipients.ts'
+import { FAILED } from '../keadaan.ts'
+import { retractPayments, tellPayments } from '../tell-payments.ts'
+import { idOf, type Match, matchStored, type Placed, type Report } from './match-stored.ts'
+import { noteServed } from './note-served.ts'
+import { lockReports, type Sending } from './sending.ts'
+
+interface Held extends Placed {
+  /** It is stored under a sealed person, and not under her family. */
+  isApart: boolean
+  payee: HiddenPayee | undefined
+}
+
+export type Outcome = Match<Held>
+
+/** Stores reports, each once, and what follows from them: corrections, notes about who takes part, and messages. */
+export async function storeReports(
+  act: Act,
+  reports: readonly Report[],
+  sending: Sending,
+): Promise<Outcome[]> {
+  const outcomes: Outcome[][] = []
+  const byRegency = Map.groupBy(await placeReports(act, reports), ({ report }) => report.one.kode_kabkota)
+  for (const kode_kabkota of [...byRegency.keys()].toSorted()) {
+    await lockReports(act, kode_kabkota)
+    const matches = await matchStored(act, kode_kabkota, byRegency.get(kode_kabkota) ?? [], sending)
+    const own = await insertMatches(act, matches, sending)
+    const replaced = own.flatMap((one) => listReplaced(one, sending))
+    if (replaced.length > 0)
+      await withScope(act, SCOPE.correctReports, () =>
+        sql`update pembayaran set berlaku = false
+          where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${replaced}::uuid[])`.execute(act.tx),
+      )
+    if (!sending.isTrial) {
+      await retractPayments(act, kode_kabkota, replaced)
+      await followReports(act, own, sending)
+    }
+    outcomes.push(own)
+  }
+  return outcomes.flat()
+}
+
+async function placeReports(act: Act, reports: readonly Report[]): Promise<Held[]> {
+  if (reports.length === 0) return []
+  const shared = await findShared(
+    act,
+    reports.map(({ one }) => one),
+  )
+  const payeeOf = await findHiddenPayees(
+    act,
+    reports.flatMap(({ whose }) => whose.keluarga_id ?? []),
+  )
+  const held = reports.map((report): Held => {
+    const { row, one, whose, apparent } = report
+    // on the page of the family that she has left behind, news under her NIK would tell of her
+    const isApart = one.isSealed && shared.has(whose.keluarga_id ?? '')
+    const own = (isApart ? one.individu_id : (whose.individu_id ?? whose.keluarga_id)) ?? ''
+    const payee = isApart ? undefined : payeeOf({ ...whose, program: row.program, periode: row.periode })
+    // the id that the row would have without her, so that the sender's counts tell nothing
+    const plainId = idOf(apparent?.individu_id ?? apparent?.keluarga_id ?? own, row)
+    return { report, isApart, payee, plainId, holder_id: payee?.isShared ? payee.individu_id : own }
+  })
+  // others first: whether a member of the family is protected changes no count
+  const rankOf = ({ report }: Held): number => 2 * Number(report.one.isSealed) + Number(report.doubt !== null)
+  return held.toSorted((a, b) => rankOf(a) - rankOf(b))
+}
+
+function listReplaced({ fate, rival }: Outcome, { isCorrection }: Sending): string[] {
+  return isCorrection && fate === 'new' ? rival.map(({ pembayaran_id }) => pembayaran_id) : []
+}
+
+const WRITTEN: readonly Outcome['fate'][] = ['new', 'detail', 'mark']
+
+/** A row whose id turns out to be stored under another holder is known. */
+async function insertMatches(act: Act, matches: readonly Outcome[], sending: Sending): Promise<Outcome[]> {
+  const written = await insertReturning<{ pembayaran_id: string }>(
+    act.tx,
+    'pembayaran',
+    matches.filter(({ fate }) => WRITTEN.includes(fate)).map((one) => formatRow(act, one, sending)),
+    'pembayaran_id',
+    sql`do nothing`,
+  )
+  const ids = new Set(written.map(({ pembayaran_id }) => pembayaran_id))
+  return matches.map((one) =>
+    WRITTEN.includes(one.fate) && !ids.has(one.pembayaran_id) ? { ...one, fate: 'known', rival: [] } : one,
+  )
+}
+
+export function collectorCell(pembayaran_id: string): Cell {
+  return { table: 'pembayaran', column: 'pengambil_enc', id: pembayaran_id }
+}
+
+function formatRow(act: Act, match: Outcome, sending: Sending): object {
+  const { pembayaran_id, ulangan, placed } = match
+  const { row, one, whose, ditandai, collector } = placed.report
+  const isFamily = placed.holder_id === whose.keluarga_id
+  const replaced = listReplaced(match, sending)
+  const encrypt = (nama: string): Buffer =>
+    act.keystore.encryptField(
+      openedSubjectKey(act, one.individu_id ?? ''),
+      collectorCell(pembayaran_id),
+      nama,
+    )
+  return {
+    pembayaran_id,
+    program: row.program,
+    periode: row.periode,
+    keadaan: row.keadaan,
+    kata_pengirim: row.kata_pengirim,
+    tanggal: row.tanggal,
+    jumlah: row.jumlah,
+    lewat: row.lewat,
+    jatuh_tempo: row.jatuh_tempo,
+    jumlah_bulan: row.jumlah_bulan,
+    baris: row.baris,
+    individu_id: isFamily ? null : placed.holder_id,
+    keluarga_id: isFamily ? placed.holder_id : null,
+    disebut_id: one.individu_id,
+    ulangan,
+    ditandai: replaced.length > 0 ? 'ralat' : ditandai,
+    meralat: replaced.length > 0 ? replaced : null,
+    pengambil_id: collector && 'individu_id' in collector ? collector.individu_id : null,
+    pengambil_enc: collector && 'nama' in collector ? encrypt(collector.nama) : null,
+    putusan_susulan: FAILED.includes(row.keadaan) ? 'menunggu' : null,
+    berkas_id: sending.berkas_id,
+    kiriman_id: sending.kiriman_id,
+    mitra_id: sending.mitra_id,
+    kode_kabkota: one.kode_kabkota,
+  }
+}
+
+async function followReports(act: Act, outcomes: readonly Outcome[], { berkas_id }: Sending): Promise<void> {
+  const counted = outcomes.filter(
+    ({ fate, placed }) => fate !== 'reversed' && !placed.report.doubt && !placed.isApart,
+  )
+  const sealed = Map.groupBy(counted, ({ placed }) => placed.report.one.isSealed)
+  await noteServed(act, berkas_id, sealed.get(false) ?? [])
+  const news = outcomes
+    .filter(({ fate }) => fate === 'new' || fate === 'detail')
+    .map(({ placed: { report, payee, isApart } }) => {
+      const { row, one, whose } = report
+      return {
+        program: row.program,
+        keadaan: row.keadaan,
+        tanggal: row.tanggal,
+        pemilik_id: (isApart ? one.individu_id : (whose.individu_id ?? whose.keluarga_id)) ?? '',
+        individu_id: (payee ?? one).individu_id,
+        keluarga_id: familyOn(one, row.tanggal),
+        isSealed: one.isSealed || payee !== undefined,
+      }
+    })
+  await withScope(act, SCOPE.protected, async () => {
+    await noteServed(act, berkas_id, sealed.get(true) ?? [])
+    await tellPayments(act, news)
+  })
+}
