@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { reverseLaporan } from '../../src/benefits/pembayaran/laporan/reverse-laporan.ts'
 import { recordPembayaran } from '../../src/benefits/pembayaran/record-pembayaran.ts'
 import { runRecount } from '../../src/benefits/pembayaran/reconcile/recount.ts'
 import { sendOffice } from './cases.ts'
@@ -27,12 +28,34 @@ export async function sayCut(at: Occasion): Promise<void> {
   await runRecount(at.regency.setara, actor('sistem'), {})
 }
 
+/** The id of a stored report. */
+async function reportOf({ regency, periode, hari }: Occasion, nama: string): Promise<string> {
+  const { nik, keluarga_id } = await createFamily(regency, `${nama} ${periode}`, DESA)
+  const table = `nik,program,periode,keadaan,tanggal\n${nik},BPNT,${periode},SI,${hari}\n`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await sendOffice(regency, 'agus', recordPembayaran, { peristiwa_id: randomUUID(), berkas_pembayaran })
+  const { rows } = await regency.testDb.owner.query<{ pembayaran_id: string }>(
+    'select pembayaran_id from pembayaran where keluarga_id = $1',
+    [keluarga_id],
+  )
+  return rows[0]?.pembayaran_id ?? ''
+}
+
 /** What the acts about findings need (office-inputs.ts). */
 export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {
   async resolveTemuan(at) {
     await payStranger(at)
     const answer = { jawaban_temuan: 'dibawa', keterangan_temuan: 'Bank sudah disurati.' }
     return { program: 'BPNT', periode: at.periode, jenis_temuan: 'tanpa_hak', ...answer }
+  },
+  async reverseLaporan(at) {
+    return { laporan_id: await reportOf(at, 'Keliru'), sebab_batal_laporan: 'Baris dari bank keliru.' }
+  },
+  async restoreLaporan(at) {
+    const [laporan_id, peristiwa_id] = [await reportOf(at, 'Dipulihkan'), randomUUID()]
+    const sent = { peristiwa_id, laporan_id, sebab_batal_laporan: 'Baris dari bank keliru.' }
+    for (const nama of ['budi', 'hendra'] as const) await sendOffice(at.regency, nama, reverseLaporan, sent)
+    return { batal_id: peristiwa_id, sebab_pulih_laporan: 'Barisnya ternyata benar.' }
   },
   async closeTahap({ regency, periode }) {
     await regency.testDb.owner.query(

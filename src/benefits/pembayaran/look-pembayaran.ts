@@ -9,7 +9,7 @@ import { tellPlaces } from '../../core/perkara/tell-table.ts'
 import { ownKabkota } from '../../core/perkara/usul-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { CODES, tellKeadaan } from './keadaan.ts'
-import { type Batal, findStanding } from './laporan/batal-store.ts'
+import { type Batal, findStanding } from '../../core/kepesertaan/laporan-batal.ts'
 import { COLUMNS } from './read-payments.ts'
 import type { StoredReport } from './stored-reports.ts'
 
@@ -70,7 +70,9 @@ export async function lookFiles(act: Act, program?: string): Promise<Section[]> 
       ...(mayReverse ? [formatState(file)] : []),
     ]),
   }
-  return reversals.length > 0 ? [files, formatReversals(reversals)] : [files]
+  // a village sends no files
+  const sent = act.actor.peran === 'operator_desa' ? [] : [files]
+  return reversals.length > 0 ? [...sent, formatReversals(reversals)] : sent
 }
 
 /** That of a single report is shown only to who sees the report. A village reads only those about its own programme. */

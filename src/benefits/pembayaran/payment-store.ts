@@ -1,8 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { PaymentRow } from './read-payments.ts'
-import type { StoredReport } from './stored-reports.ts'
 
 type Said =
   | 'program'
@@ -40,19 +40,20 @@ export async function findPayments(
   return rows
 }
 
-/** What a correction has replaced, as far as the session may see it. */
-export function findReplaced(
+export type Replaced = Pick<Payment, 'keadaan' | 'jumlah' | 'tanggal'>
+
+/** By the id of each of these corrections, what it has replaced. */
+export async function findReplaced(
   act: Pick<Act, 'tx'>,
-  kode_kabkota: string,
-  { ids }: Pick<StoredReport, 'ids'>,
-): Promise<Payment[]> {
-  return withScope(act, SCOPE.reversedReports, async () => {
-    const { rows } = await sql<Payment>`
-      select distinct on (o.keadaan, o.tanggal, o.jumlah) o.program, o.periode, o.keadaan, o.kata_pengirim, o.tanggal, o.jumlah,
-        o.lewat, o.jatuh_tempo, o.individu_id, o.keluarga_id
-      from pembayaran n join pembayaran o on o.pembayaran_id = any (n.meralat) and o.kode_kabkota = n.kode_kabkota
-      where n.kode_kabkota = ${kode_kabkota} and n.pembayaran_id = any (${ids}::uuid[])
-      order by o.keadaan, o.tanggal, o.jumlah, o.waktu desc`.execute(act.tx)
-    return rows
-  })
+  ids: readonly string[],
+): Promise<Map<string, Replaced>> {
+  if (ids.length === 0) return new Map()
+  const { rows } = await withScope(act, SCOPE.reversedReports, () =>
+    sql<
+      Replaced & { id: string }
+    >`select n.pembayaran_id as id, o.keadaan, o.jumlah, o.tanggal from pembayaran n
+      join pembayaran o on o.pembayaran_id = n.meralat[1] and o.kode_kabkota = n.kode_kabkota
+      where n.pembayaran_id = any (${ids}::uuid[]) and ${inRegency(act.tx, 'n')}`.execute(act.tx),
+  )
+  return new Map(rows.map((row) => [row.id, row]))
 }

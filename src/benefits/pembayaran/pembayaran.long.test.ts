@@ -85,7 +85,12 @@ async function upload(table: string | Buffer, who: OfficerName = 'agus') {
   const berkas_pembayaran = await berkas.put(Buffer.from(table), 'expires')
   const sent = { peristiwa_id: uuidFrom('berkas', String((files += 1))), berkas_pembayaran }
   const { statusCode, body } = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
-  return { statusCode, body: JSON.parse(body) }
+  // laporan.long.test.ts is about the findings
+  const isFinding = (name: string) => ['daftar_temuan', 'temuan_berkas'].includes(name)
+  return {
+    statusCode,
+    body: JSON.parse(body, (name, value: unknown) => (isFinding(name) ? undefined : value)),
+  }
 }
 const countRows = async () =>
   (await testDb.owner.query<{ n: number }>('select count(*)::int as n from pembayaran')).rows[0]?.n

@@ -202,5 +202,5 @@ test('a sealed record’s place counts too where it is on no list of ours', asyn
 test('a row under another member of the open family does not reveal the sealed record', async () => {
   await join('Hana', 'Ani')
   const { counts } = await report('agus', [nikOf('Ani Sealed Placed'), nikOf('Hana')])
-  assert.deepEqual(counts, [1, 1, 0])
+  assert.deepEqual(counts, [2, 0, 0], 'as for any two members of one family')
 })

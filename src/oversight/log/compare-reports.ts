@@ -3,8 +3,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import { digestIds, findMiscounted, findStanding } from '../../benefits/pembayaran/laporan/batal-store.ts'
-import { type Digest, digestsSql } from '../../benefits/pembayaran/laporan/sending.ts'
+import { digestIds, findMiscounted, findStanding } from '../../core/kepesertaan/laporan-batal.ts'
+import { type Digest, digestsSql } from '../../core/kepesertaan/laporan-sidik.ts'
 import type { Differences } from './compare-rows.ts'
 
 const NAMED = 20

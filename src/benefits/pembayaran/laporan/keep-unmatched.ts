@@ -7,7 +7,7 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuid7, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import type { PaymentRow } from '../read-payments.ts'
-import { insertBatal } from './batal-store.ts'
+import { insertBatal } from '../../../core/kepesertaan/laporan-batal.ts'
 import { addTouched, type Sending } from './sending.ts'
 import type { Outcome } from './store-reports.ts'
 

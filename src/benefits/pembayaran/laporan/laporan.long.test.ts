@@ -9,8 +9,16 @@ import { reportDeath } from '../../../../test/support/kematian.ts'
 import { send } from '../../../../test/support/ministry.ts'
 import { createMitra, createMitraApp } from '../../../../test/support/mitra.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
-import { act, createRegency, DESA, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
+import {
+  act,
+  appointElsewhere,
+  createRegency,
+  DESA,
+  type OfficerName,
+  runWithout,
+} from '../../../../test/support/regency.ts'
 import { sendTable } from '../../../../test/support/table-form.ts'
+import { moveAway } from '../../../../test/support/twin/people.ts'
 import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { compareWhole, reportsOf } from '../../../oversight/log/require-logged.ts'
@@ -23,6 +31,7 @@ import { findCollectors, recordCash, type Tick } from './record-cash.ts'
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 await runWithout(regency)
+await testDb.setJam('2026-11-21T09:00:00+07:00')
 const app = createOfficeApp(doorsOf(regency))
 const partner = createMitraApp(regency)
 const ask = clientOf(app)
@@ -52,20 +61,28 @@ for (const number of [17, 18, 19, 20, 21, 22]) {
   }
 }
 const familyOf = (nama: string) => families.get(nama) ?? assert.fail(nama)
-const wife = await addFamily('Aulia', { program: '', head: { nik: '3302176412809236', nama_lengkap: 'AULIA REKAWIJAYA' } })
-await owner.query('update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = 3 where individu_id = $2', [
-  familyOf('21b').keluarga_id,
-  wife.individu_id,
-])
+const wife = await addFamily('Aulia', {
+  program: '',
+  head: { nik: '3302176412809236', nama_lengkap: 'AULIA REKAWIJAYA' },
+})
+await owner.query(
+  'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = 3 where individu_id = $2',
+  [familyOf('21b').keluarga_id, wife.individu_id],
+)
 
 const PAGE = '/petugas/pembayaran/recordPembayaran'
 const HEAD = 'nik,program,periode,keadaan,tanggal,jumlah'
-const paid = (nik: string, jumlah = 200_000, day = 12) => `${nik},BPNT,2026-11,dibayar,2026-11-${day},${jumlah}`
+const paid = (nik: string, jumlah = 200_000, day = 12) =>
+  `${nik},BPNT,2026-11,dibayar,2026-11-${day},${jumlah}`
 
 async function upload(table: string | Buffer, bacaan: object = {}, who: OfficerName = 'agus') {
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
   const peristiwa_id = randomUUID()
-  const sent = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', { peristiwa_id, berkas_pembayaran, bacaan })
+  const sent = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', {
+    peristiwa_id,
+    berkas_pembayaran,
+    bacaan,
+  })
   assert.equal(sent.statusCode, 200, sent.body)
   return { ...sent.json().hasil, berkas_id: peristiwa_id }
 }
@@ -81,9 +98,16 @@ async function said(nama: string): Promise<string[]> {
 
 async function byTwo(tindakan: string, input: object, officers: OfficerName[] = ['agus', 'hendra']) {
   const peristiwa_id = randomUUID()
-  const reason = { [tindakan === 'reverseLaporan' ? 'sebab_batal_laporan' : 'sebab_pulih_laporan']: 'Berkas dari bank keliru.' }
+  const reason = {
+    [tindakan === 'reverseLaporan' ? 'sebab_batal_laporan' : 'sebab_pulih_laporan']:
+      'Berkas dari bank keliru.',
+  }
   for (const nama of officers) {
-    const done = await ask(nama, 'POST', `/api/v1/pembayaran/${tindakan}`, { peristiwa_id, ...reason, ...input })
+    const done = await ask(nama, 'POST', `/api/v1/pembayaran/${tindakan}`, {
+      peristiwa_id,
+      ...reason,
+      ...input,
+    })
     assert.ok(done.statusCode < 300, done.body)
   }
   return peristiwa_id
@@ -91,7 +115,8 @@ async function byTwo(tindakan: string, input: object, officers: OfficerName[] = 
 
 const findRow = async (where: string, ...values: unknown[]) =>
   (await owner.query(`select * from pembayaran where ${where}`, values)).rows[0]
-const countLoose = async () => (await owner.query('select from pembayaran_lepas where batal_id is null')).rowCount
+const countLoose = async () =>
+  (await owner.query('select from pembayaran_lepas where batal_id is null')).rowCount
 const findingOf = (hasil: { daftar_temuan?: { jenis: string }[] }, jenis: string) =>
   hasil.daftar_temuan?.find((one) => one.jenis === jenis)
 
@@ -101,14 +126,27 @@ test('the page asks whether a differing row corrects or adds, and shows the find
   assert.deepEqual(await said('17a'), [])
   assert.match(await first.confirm(), /Dibayar lebih: 1, Rp5\.400\.000, baris 2/)
   const asked = await sendTable(app, 'agus', PAGE, { berkas_pembayaran: file('17-bayar-ralat') })
-  assert.match(asked.words, /Ralat atau tambahan\?.*Dulu: dibayar, Rp6\.000\.000.*Sekarang: dibayar, Rp600\.000/)
+  assert.match(
+    asked.words,
+    /Ralat atau tambahan\?.*Dulu: dibayar, Rp6\.000\.000.*Sekarang: dibayar, Rp600\.000/,
+  )
   assert.doesNotMatch(asked.html, /name="dilihat"/)
-  assert.match(await (await asked.answer({ 'semua.ralat': 'ya', baca_lagi: 'ya' })).confirm(), /Laporan diralat: 1/)
-  assert.deepEqual([await said('17a'), await said('17b')], [['dibayar 10-21 600000'], ['dibayar 10-21 600000']])
+  assert.match(
+    await (await asked.answer({ 'semua.ralat': 'ya', baca_lagi: 'ya' })).confirm(),
+    /Laporan diralat: 1/,
+  )
+  assert.deepEqual(
+    [await said('17a'), await said('17b')],
+    [['dibayar 10-21 600000'], ['dibayar 10-21 600000']],
+  )
   const { pembayaran_id } = await findRow(`ditandai = 'ralat'`)
-  const [old] = await act(regency, 'budi', (own) => findReplaced(own, '3201', { ids: [pembayaran_id] }))
-  assert.equal(old?.jumlah, 6_000_000)
-  assert.equal((await upload(file('awal/17-bayar'))).sudah_dibatalkan, 1, 'the wrong file again brings nothing back')
+  const replaced = await act(regency, 'budi', (own) => findReplaced(own, [pembayaran_id]))
+  assert.equal(replaced.get(pembayaran_id)?.jumlah, 6_000_000)
+  assert.equal(
+    (await upload(file('awal/17-bayar'))).sudah_dibatalkan,
+    1,
+    'the wrong file again brings nothing back',
+  )
 
   const batal_id = await byTwo('reverseLaporan', { laporan_id: pembayaran_id }, ['hendra', 'budi'])
   assert.deepEqual(await said('17a'), ['dibayar 10-21 6000000'])
@@ -154,8 +192,16 @@ test('other headings and wordings in a workbook say the same', async () => {
     row(d.nik, '-', 'Dialihkan kepada Slamet'),
   ]
   const hasil = await upload(await buffer(writeXlsx({ nama: 'Salur', widths: [], rows })))
-  assert.deepEqual(findingOf(hasil, 'pengambil_lain'), { jenis: 'pengambil_lain', jumlah: 1, rupiah: 200_000, baris: [3] })
-  assert.deepEqual([await said('Darmo'), await said('Parjo'), hasil.tanpa_orang], [['tidak_transaksi 11-12 null'], [], '5'])
+  assert.deepEqual(findingOf(hasil, 'pengambil_lain'), {
+    jenis: 'pengambil_lain',
+    jumlah: 1,
+    rupiah: 200_000,
+    baris: [3],
+  })
+  assert.deepEqual(
+    [await said('Darmo'), await said('Parjo'), hasil.tanpa_orang],
+    [['tidak_transaksi 11-12 null'], [], '5'],
+  )
 })
 
 test('another name or an unknown NIK counts for nobody, once, until the row is matched', async () => {
@@ -188,8 +234,20 @@ test("a sealed person's row is hers, and an outside sender is told what he is to
 
 test('news that an earlier release stored stays one, also with more columns; another payer is another payment', async () => {
   const { nik, keluarga_id } = await addFamily('Lama')
-  const news = { program: 'BPNT', periode: '2026-11', keadaan: 'dibayar', tanggal: '2026-11-12', jumlah: 200_000 } as const
-  const id = idOf(keluarga_id, { ...news, lewat: null, kata_pengirim: null, jatuh_tempo: null, jumlah_bulan: null })
+  const news = {
+    program: 'BPNT',
+    periode: '2026-11',
+    keadaan: 'dibayar',
+    tanggal: '2026-11-12',
+    jumlah: 200_000,
+  } as const
+  const id = idOf(keluarga_id, {
+    ...news,
+    lewat: null,
+    kata_pengirim: null,
+    jatuh_tempo: null,
+    jumlah_bulan: null,
+  })
   await owner.query(
     `with f as (insert into pembayaran_berkas values ($1, repeat('a', 64), 1, 1, '{}', $1, 'pusdatin', default, '0000'))
      insert into pembayaran (pembayaran_id, berkas_id, keluarga_id, program, periode, keadaan, tanggal, jumlah, kode_kabkota)
@@ -207,38 +265,65 @@ test('a bank reports its own list, also the dead and who left; the same bytes do
   const [dead, gone, other] = [await addFamily('Wafat'), await addFamily('Pergi'), await addFamily('Tetap')]
   const key = await createMitra(regency, { kolom_mitra: ['nik'] }, true)
   const headers = { authorization: `Bearer ${key}`, 'content-type': 'text/csv' }
-  const list = await partner.inject({ url: '/mitra/penerima/daftar.csv?program=BPNT&periode=2026-11&wilayah=3201', headers })
-  const acuan = list.body.split('\n').find((line) => line.includes(other.nik))?.split('"')[1] ?? assert.fail(list.body)
+  const list = await partner.inject({
+    url: '/mitra/penerima/daftar.csv?program=BPNT&periode=2026-11&wilayah=3201',
+    headers,
+  })
+  const acuan =
+    list.body
+      .split('\n')
+      .find((line) => line.includes(other.nik))
+      ?.split('"')[1] ?? assert.fail(list.body)
   await reportDeath(regency, dead.individu_id, '2026-11-08')
-  await owner.query(`update individu set status_hidup = 'pindah', pindah_id = $1 where individu_id = $1`, [gone.individu_id])
-  await owner.query('delete from nik_indeks where individu_id = $1', [gone.individu_id])
+  await testDb.setJam('2026-12-02T09:00:00+07:00')
+  await appointElsewhere(regency, 'tarno', '3301')
+  await moveAway(regency, gone)
   const report = async (rows: string[], query = '') =>
-    (await partner.inject({ method: 'POST', url: `/mitra/pembayaran${query}`, headers, payload: [`${HEAD},nama`, ...rows].join('\n') })).json()
+    (
+      await partner.inject({
+        method: 'POST',
+        url: `/mitra/pembayaran${query}`,
+        headers,
+        payload: [`${HEAD},nama`, ...rows].join('\n'),
+      })
+    ).json()
   const rows = [`${paid(dead.nik)},Wafat`, `${paid(gone.nik)},Orang Lain`, `${paid(acuan, 900_000)},`]
   assert.deepEqual(await report(rows), { dicatat: 3, sudah_tercatat: 0, tanpa_orang: [] })
   assert.equal((await findRow('keluarga_id = $1', gone.keluarga_id)).ditandai, 'nama_lain')
   const others = await report([`${paid(familyOf('Baru').nik, 1000)},`], '?semua.ralat=ya')
-  assert.deepEqual([others.baris_diralat, (await said('Baru')).length], [undefined, 2], "an officer's row is not its to correct")
+  assert.deepEqual(
+    [others.baris_diralat, (await said('Baru')).length],
+    [undefined, 2],
+    "an officer's row is not its to correct",
+  )
   assert.equal((await report([`${paid(acuan)},`], '?semua.ralat=ya')).baris_diralat, 1)
 
-  await owner.query(`insert into sms_tujuan (individu_id, pengirim_bi, nomor_enc, kode_kabkota) values ($1, 'x', 'x', '3201')`, [
-    familyOf('22c').individu_id,
-  ])
+  await owner.query(
+    `insert into sms_tujuan (individu_id, pengirim_bi, nomor_enc, kode_kabkota) values ($1, 'x', 'x', '3201')`,
+    [familyOf('22c').individu_id],
+  )
   const wrong = [`${paid(familyOf('22c').nik)},`]
   await report(wrong)
   const { berkas_id } = await findRow('keluarga_id = $1', familyOf('22c').keluarga_id)
   await byTwo('reverseLaporan', { berkas_laporan_id: berkas_id }, ['budi', 'hendra'])
   assert.deepEqual([(await report(wrong)).sudah_dibatalkan, await said('22c')], [1, []])
   assert.equal((await report([...wrong, `${paid(acuan)},`])).dicatat, 1)
-  const { rows: messages } = await owner.query(`select status from kabar where kode = 'pembayaran.dibayar' order by 1`)
+  const { rows: messages } = await owner.query(
+    `select status from kabar where kode = 'pembayaran.dibayar' order by 1`,
+  )
   assert.deepEqual(messages, [{ status: 'antre' }, { status: 'batal' }])
 })
 
 test('a note that aid has ended cannot be confirmed once its report is reversed', async () => {
-  const { berkas_id } = await upload(`${HEAD}\n${familyOf('20c').nik},BPNT,2026-11,EXCLUDE MENINGGAL,2026-11-12,`)
+  const { berkas_id } = await upload(
+    `${HEAD}\n${familyOf('20c').nik},BPNT,2026-11,EXCLUDE MENINGGAL,2026-11-12,`,
+  )
   await byTwo('reverseLaporan', { berkas_laporan_id: berkas_id })
   const decide = (tindakan: string) =>
-    ask('hendra', 'POST', `/api/v1/catatan_bantuan/${tindakan}`, { peristiwa_id: randomUUID(), catatan_dipilih: [berkas_id] })
+    ask('hendra', 'POST', `/api/v1/catatan_bantuan/${tindakan}`, {
+      peristiwa_id: randomUUID(),
+      catatan_dipilih: [berkas_id],
+    })
   assert.match((await decide('confirmCatatan')).body, /galat\.laporan_ditarik/)
   assert.equal((await decide('refuseCatatan')).statusCode, 200)
 })
@@ -254,9 +339,14 @@ async function addProgram(program: string, nama: string, kode_desa: string | nul
 test("a regency's own programme is named by its name, and its rounds by their number or month", async () => {
   await addProgram('D3201_2026_1', 'Santunan Lansia', null)
   const { nik, individu_id } = familyOf('Karto')
-  const rows = ['Tahap 2', 'Agustus 2026'].map((periode) => `${nik},Santunan Lansia,${periode},cair,2026-11-12,300000`)
+  const rows = ['Tahap 2', 'Agustus 2026'].map(
+    (periode) => `${nik},Santunan Lansia,${periode},cair,2026-11-12,300000`,
+  )
   assert.equal((await upload([HEAD, ...rows].join('\n'), {}, 'hendra')).keadaan_catatan, undefined)
-  const stored = await owner.query('select periode, jumlah_bulan from pembayaran where individu_id = $1 order by 1', [individu_id])
+  const stored = await owner.query(
+    'select periode, jumlah_bulan from pembayaran where individu_id = $1 order by 1',
+    [individu_id],
+  )
   assert.deepEqual(stored.rows, [
     { periode: '2026-07', jumlah_bulan: 2 },
     { periode: '2026-09', jumlah_bulan: 2 },
@@ -270,20 +360,30 @@ test('a village ticks off its cash, corrects a tick, and reverses with its distr
   const tick = (change: Partial<Tick>) =>
     act(regency, 'rina', async (own) => {
       const ticks = [{ individu_id, keluarga_id, jumlah: 300_000, tanggal: '2026-11-12', ...change }]
-      return recordCash(own, await getOwnScheme(own, program), { berkas_id: randomUUID(), periode: '2026-11', ticks })
+      return recordCash(own, await getOwnScheme(own, program), {
+        berkas_id: randomUUID(),
+        periode: '2026-11',
+        ticks,
+      })
     })
-  assert.deepEqual([await tick({}), await tick({}), await tick({ jumlah: null })], [
-    { dicatat: 1, diralat: 0 },
-    { dicatat: 0, diralat: 0 },
-    { dicatat: 1, diralat: 1 },
-  ])
+  assert.deepEqual(
+    [await tick({}), await tick({}), await tick({ jumlah: null })],
+    [
+      { dicatat: 1, diralat: 0 },
+      { dicatat: 0, diralat: 0 },
+      { dicatat: 1, diralat: 1 },
+    ],
+  )
   await tick({ collector: { nama: 'Tetangga Bejo' } })
   const { pembayaran_id } = await findRow(`program = $1 and ditandai = 'pengambil_lain'`, program)
   const names = await act(regency, 'rina', (own) => findCollectors(own, '3201', [pembayaran_id]))
   assert.deepEqual([...names.values()], ['Tetangga Bejo'])
   await byTwo('reverseLaporan', { program, laporan_id: pembayaran_id }, ['rina', 'darma'])
   assert.deepEqual(await said('Tunai'), ['tidak_transaksi 11-12 null'])
-  const national = { laporan_id: (await findRow(`program = 'BPNT' and berlaku`)).pembayaran_id, program: 'BPNT' }
+  const national = {
+    laporan_id: (await findRow(`program = 'BPNT' and berlaku`)).pembayaran_id,
+    program: 'BPNT',
+  }
   await assert.rejects(byTwo('reverseLaporan', national, ['rina']), /galat\.program_lain/)
 })
 
@@ -293,10 +393,18 @@ test("the comparison with the log names what the database's owner changed, added
   const theirs = (nama: string) => `keluarga_id = '${familyOf(nama).keluarga_id}'`
   await owner.query(`update pembayaran set jumlah = 1 where ${theirs('19a')}`)
   await owner.query(`delete from pembayaran where ${theirs('20a')}`)
-  await owner.query(`update pembayaran set batal_id = null, berlaku = true where ${theirs('20c')} or ${theirs('17a')}`)
+  await owner.query(
+    `update pembayaran set batal_id = null, berlaku = true where ${theirs('20c')} or ${theirs('17a')}`,
+  )
   await owner.query(`insert into pembayaran (pembayaran_id, berkas_id, keluarga_id, program, periode, keadaan, tanggal, kode_kabkota)
     select gen_random_uuid(), berkas_id, keluarga_id, program, periode, 'si', tanggal, '3201' from pembayaran where ${theirs('18a')}`)
   const found = await compare()
-  for (const told of [/berkas \S+ diubah/, /berkas \S+ dihapus/, /pembatalan \S+ diubah/, /dihitung lagi/, /\S{36} ditambah/])
+  for (const told of [
+    /berkas \S+ diubah/,
+    /berkas \S+ dihapus/,
+    /pembatalan \S+ diubah/,
+    /dihitung lagi/,
+    /\S{36} ditambah/,
+  ])
     assert.match(found, told)
 })

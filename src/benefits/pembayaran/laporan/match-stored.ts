@@ -45,7 +45,7 @@ type Said = Omit<PaymentRow, 'nik' | 'baris' | 'lembar' | 'nama' | 'pengambil' |
 
 export interface Stored
   extends Said,
-    Pick<StoredReport, 'pemilik_id' | 'disebut_id' | 'berkas_id' | 'ditandai'> {
+    Pick<StoredReport, 'pemilik_id' | 'disebut_id' | 'berkas_id' | 'baris' | 'ditandai'> {
   pembayaran_id: string
   kiriman_id: string | null
   mitra_id: string | null
@@ -116,7 +116,7 @@ async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]
   const query = sql<Stored>`
     select p.pembayaran_id, coalesce(p.individu_id, p.keluarga_id) as pemilik_id, coalesce(d.digabung_ke, p.disebut_id) as disebut_id,
       p.program, p.periode, p.keadaan, p.kata_pengirim, p.tanggal, p.jumlah, p.lewat, p.jatuh_tempo, p.jumlah_bulan, p.berkas_id,
-      p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku, coalesce(p.putusan_susulan <> 'menunggu', false) as "isDecided"
+      p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku, coalesce(p.putusan_susulan <> 'menunggu', false) as "isDecided"
     from pembayaran p left join individu d on d.individu_id = p.disebut_id and d.kode_kabkota = p.kode_kabkota
     where p.kode_kabkota = ${kode_kabkota} and (p.individu_id = any (${people}::uuid[]) or p.keluarga_id = any (${families}::uuid[]))
       and p.program || '' = any (${distinct(({ report }) => report.row.program)}::text[])
@@ -138,24 +138,27 @@ function keyOf(holder_id: string, { program, periode }: Said): string {
   return `${holder_id} ${program} ${periode}`
 }
 
-/** What is stored about a report's holder. What named a sealed member is hers alone, so that no count tells of her. */
+/**
+ * What is stored about a report's holder. Where the sender seems to speak of somebody else, a sealed person's rows count only if they
+ * came the same way, so that no count or question tells of her.
+ */
 function listStored({ rows }: Pool, { report, holder_id }: Placed): Stored[] {
   if (rows.size === 0) return []
   const { row, one, whose, apparent } = report
-  const family = (apparent ?? whose).keluarga_id
-  const isHers = (stored: Stored): boolean =>
-    stored.kiriman_id ? stored.disebut_id === holder_id : stored.pembayaran_id !== idOf(family ?? '', stored)
-  const isPayee = family !== null && holder_id !== whose.keluarga_id && holder_id !== one.individu_id
-  const holders = [
-    holder_id,
-    one.individu_id,
-    whose.keluarga_id,
-    apparent?.keluarga_id,
-    apparent?.individu_id,
-  ]
-  return [...new Set(holders)]
+  const seeming = apparent?.individu_id ?? apparent?.keluarga_id ?? holder_id
+  const cameSo = (stored: Stored): boolean => {
+    const id = idOf(seeming, stored)
+    return [id, otherIdOf(id, stored)].includes(stored.pembayaran_id)
+  }
+  const isOpen = (id: string): boolean =>
+    seeming === holder_id || id === seeming || (id === one.individu_id && !one.isSealed)
+  return [...new Set([holder_id, one.individu_id, whose.keluarga_id, seeming])]
     .flatMap((id) => (id && rows.get(keyOf(id, row))) || [])
-    .filter((stored) => !(isPayee && stored.pemilik_id === holder_id && isHers(stored)))
+    .filter((stored) => isOpen(stored.pemilik_id) || cameSo(stored))
+}
+
+function otherIdOf(id: string, { kiriman_id, baris }: Pick<Stored, 'kiriman_id' | 'baris'>): string {
+  return uuidFrom(id, kiriman_id ?? '', String(baris))
 }
 
 function matchKnown<P extends Placed>(pool: Pool, placed: P, isExact: boolean): Match<P> | null {
@@ -238,8 +241,12 @@ function matchNew<P extends Placed>(pool: Pool, placed: P): Match<P> {
       stored.filter(({ berlaku }) => berlaku),
     ) ?? []
   take(pool, rival)
-  const alike = (pool.rows.get(keyOf(placed.holder_id, placed.report.row)) ?? []).filter(
-    (one) => one.berlaku && saysSame(one, placed),
+  const { row, one: named } = placed.report
+  // what was hidden from the match is the same payment if it names the same person
+  const isApart = (one: Stored): boolean =>
+    stored.includes(one) || (one.disebut_id ?? named.individu_id) !== named.individu_id
+  const alike = (pool.rows.get(keyOf(placed.holder_id, row)) ?? []).filter(
+    (one) => one.berlaku && saysSame(one, placed) && isApart(one),
   )
   let ulangan = 0
   while (alike.some((one) => one.ulangan === ulangan)) ulangan += 1
@@ -291,9 +298,8 @@ function add<P extends Placed>(
   const { report, holder_id, plainId } = placed
   const { row, one, ditandai } = report
   const { kiriman_id, berkas_id, mitra_id } = sending
-  const pembayaran_id = ids.has(plainId)
-    ? uuidFrom(plainId, kiriman_id, row.lembar, String(row.baris))
-    : plainId
+  let pembayaran_id = plainId
+  while (ids.has(pembayaran_id)) pembayaran_id = otherIdOf(pembayaran_id, { kiriman_id, baris: row.baris })
   ids.add(pembayaran_id)
   const stored: Stored = {
     ...row,

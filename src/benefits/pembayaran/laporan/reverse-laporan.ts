@@ -16,7 +16,13 @@ import { getOwnScheme, KodeProgram, VILLAGE_PAIR } from '../reconcile/decide-fin
 import { groupSame, type StoredReport } from '../stored-reports.ts'
 import { retractPayments } from '../tell-payments.ts'
 import { formatReport, SHOWN } from './ask-rows.ts'
-import { type Batal, findMiscounted, findSameFiles, findStanding, insertBatal } from './batal-store.ts'
+import {
+  type Batal,
+  findMiscounted,
+  findSameFiles,
+  findStanding,
+  insertBatal,
+} from '../../../core/kepesertaan/laporan-batal.ts'
 import { addTouched, lockReports, type Touched } from './sending.ts'
 import { refreshTouched } from './sum-findings.ts'
 

@@ -20,7 +20,7 @@ import {
 } from '../read-payments.ts'
 import { askCorrection, askNames, CORRECTION, type Differing, isSamePerson, SHOWN } from './ask-rows.ts'
 import { type Attributed, attributeRows, type Sender } from './attribute-rows.ts'
-import { findSameFiles } from './batal-store.ts'
+import { findSameFiles } from '../../../core/kepesertaan/laporan-batal.ts'
 import { keepUnmatched } from './keep-unmatched.ts'
 import { openPrograms } from './programs.ts'
 import { addTouched, createSending, type Sending, signSending } from './sending.ts'

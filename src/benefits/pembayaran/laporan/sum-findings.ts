@@ -4,7 +4,14 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { openBook } from '../reconcile/book.ts'
-import { COMPLAINTS, FINDING_KINDS, type FindingKind, isAmong, type Line } from '../reconcile/line.ts'
+import {
+  COMPLAINTS,
+  FINDING_KINDS,
+  type FindingKind,
+  isAmong,
+  type Line,
+  SHORTFALLS,
+} from '../reconcile/line.ts'
 import { reconcile } from '../reconcile/reconcile.ts'
 import { countPeriods, recount, refreshTotals } from '../reconcile/recount.ts'
 import { findScheme, listPeriods, type Scheme } from '../reconcile/scheme.ts'
@@ -103,6 +110,12 @@ function addLines(
       if (!seen.has(`${jenis} ${holder_id}`)) sum.jumlah += 1
       seen.add(`${jenis} ${holder_id}`)
       sum.rupiah += jumlah ?? 0
-      for (const { of } of own) if (of.baris !== null) sum.baris.add(of.baris)
+      for (const { of } of selectShowing(jenis, own)) if (of.baris !== null) sum.baris.add(of.baris)
     }
+}
+
+function selectShowing(jenis: FindingKind, reports: Line['reports']): Line['reports'] {
+  if (jenis === 'diralat') return reports.filter(({ of }) => of.ditandai === 'ralat')
+  const isAboutPaid = jenis === 'kurang' || !isAmong(SHORTFALLS, jenis)
+  return isAboutPaid ? reports.filter(({ of }) => of.keadaan === 'dibayar') : reports.slice(-1)
 }

@@ -12,6 +12,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { findRecordBulk, mayOpen } from '../../../records/individu/open-person.ts'
 import { findVillages } from '../catatan/find-names.ts'
 import { tellKeadaan } from '../keadaan.ts'
+import { findReplaced, type Replaced } from '../payment-store.ts'
 import type { Line, PeriodReport } from './line.ts'
 import type { Listed } from './list-findings.ts'
 import { periodOf, type Scheme } from './scheme.ts'
@@ -40,6 +41,10 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
     act,
     lines.map((line) => ({ kode_desa: placeOf(line) })),
   )
+  const replaced = await findReplaced(
+    act,
+    lines.flatMap(({ reports }) => reports.flatMap(({ of }) => (of.ditandai === 'ralat' ? of.ids : []))),
+  )
   return listed.map(({ line, finding }) => {
     const person = people.get(idOf(line))
     return {
@@ -50,7 +55,7 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
       desa: (person && villages.get(placeOf(line))) ?? '',
       owed: tellOwed(line),
       paid: line.reports.length === 0 ? say('buku.tanpa_laporan') : formatRupiah(line.paid),
-      reports: line.reports.map(tellReport).join('; '),
+      reports: line.reports.map((one) => tellReport(one, replaced)).join('; '),
     }
   })
 }
@@ -104,9 +109,17 @@ function tellOwed({ state, isUnknown, source, owed }: Line): string {
   return source === 'tercatat' ? say('buku.kira', { jumlah: formatRupiah(owed) }) : formatRupiah(owed)
 }
 
-function tellReport({ of, jumlah }: PeriodReport): string {
-  const said = [tellKeadaan(of.keadaan), ...(jumlah === null ? [] : [formatRupiah(jumlah)])].join(' ')
-  return `${formatTanggal(of.tanggal)}: ${said}`
+/** A correction stands whole beside what it replaced, also where it spans several periods. */
+function tellReport({ of, jumlah }: PeriodReport, replaced: ReadonlyMap<string, Replaced>): string {
+  const old = of.ids.map((id) => replaced.get(id)).find(Boolean)
+  return old
+    ? say('lihat_laporan.meralat', { baru: formatSaid(of), lama: formatSaid(old) })
+    : formatSaid({ ...of, jumlah })
+}
+
+function formatSaid({ keadaan, jumlah, tanggal }: Replaced): string {
+  const said = [tellKeadaan(keadaan), ...(jumlah === null ? [] : [formatRupiah(jumlah)])].join(' ')
+  return `${formatTanggal(tanggal)}: ${said}`
 }
 
 export function formatRupiah(jumlah: number): string {

@@ -5,6 +5,7 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { Cell, Link, Section } from '../../../core/perkara/look.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
+import { linkReversal } from '../../../benefits/pembayaran/look-pembayaran.ts'
 import { FINDING_KINDS, type Finding, type FindingKind } from '../../../benefits/pembayaran/reconcile/line.ts'
 import {
   countOpen,
@@ -107,7 +108,19 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     return failure ? { href: decideAddress(failure), text: say('decideSusulan') } : ''
   }
   const columns = [...listColumns(), say('buku.laporan'), say('buku.tugas'), say('label.selanjutnya')]
-  const rows = told.map((one) => [...tellLine(act, one), one.reports, tellDue(act, one.finding), linkOf(one)])
+  const reportsOf = ({ line, reports }: Told): Cell => {
+    const last = line.reports.at(-1)
+    const link = last && mayAnswer && linkReversal(act, scheme.program, last.of)
+    return link
+      ? { href: link.href, text: say('lihat_laporan.batalkan_terakhir', { laporan: reports }) }
+      : reports
+  }
+  const rows = told.map((one) => [
+    ...tellLine(act, one),
+    reportsOf(one),
+    tellDue(act, one.finding),
+    linkOf(one),
+  ])
   const { count, holders } = countOpen(totals, jenis)
   const mayAnswerAll = mayAnswer && act.actor.peran !== 'operator_desa' && answerable.length > 1
   return {

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say, showIn } from '../../../platform/lib/language.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 import type { Link, Section } from '../../../core/perkara/look.ts'
-import { lookPembayaran } from '../../../benefits/pembayaran/look-pembayaran.ts'
+import { lookFiles } from '../../../benefits/pembayaran/look-pembayaran.ts'
 import { lookTaken } from '../../../benefits/pembayaran/look-penerima.ts'
 import { lookWithheld } from '../../../benefits/pembayaran/look-withheld.ts'
 import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
@@ -48,7 +48,7 @@ export async function readDetails(
     ...(await showIn('id', async () => [
       ...(await lookOwnProgram(act, program)),
       ...(takes ? await lookTaken(act, rowsOf(act, meant)) : []),
-      ...(may('recordPembayaran') ? (await lookPembayaran(act)).sections : []),
+      ...(may('recordPembayaran') || may('reverseLaporan') ? await lookFiles(act, program) : []),
       ...(hasKuota ? [await lookNewestKuota(act, rowsOf(act, meant))] : []),
     ])),
   ]

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
 import { type RawBuilder, sql } from 'kysely'
-import type { Act } from '../../../platform/audit/act.ts'
-import { insertGuarded } from '../../../platform/audit/ledger.ts'
-import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertGuarded } from '../../platform/audit/ledger.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 
 /** A row of `pembayaran_batal`. */
 export interface Batal {
