@@ -303,7 +303,7 @@ test('20 and 21: SEMBAKO, OKT-DES 2026 and a bank’s headings are read', async 
   const people = PAYEES.map((nik, n) => [
     `330221010110000${n + 1}`,
     nik,
-    `Penerima ${'ABC'[n]}`,
+    ['Warsim Rekadana', 'Darto Rekanata', 'Tohir Rekawan'][n] ?? '',
     'kepala keluarga',
     '3302212001',
   ])

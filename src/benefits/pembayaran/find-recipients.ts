@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { isAcuan, readAcuan } from './receivers.ts'
 import { findMonthsLines, type Terms } from '../../core/kepesertaan/hak/entries.ts'
@@ -124,28 +125,43 @@ export async function findPeople({ tx }: Act, ids: readonly string[]): Promise<M
   return new Map(rows.map((row) => [row.individu_id, row]))
 }
 
-/** Who has left the session's regions has taken the NIK along, and may still have been paid here. */
+/** Who has left the session's regions has taken the NIK along, and may still have been paid by a list here. */
 async function findOwners(
   act: Act,
   nikList: readonly string[],
 ): Promise<Map<string, { individu_id: string }>> {
   const owners = new Map<string, { individu_id: string }>(await findByNikBulk(act, nikList))
-  const { rows: here } = await sql<{ individu_id: string }>`select individu_id from individu
-    where individu_id = any (${[...owners.values()].map(({ individu_id }) => individu_id)}::uuid[])`.execute(
+  if (act.actor.kabkota === '*' || nikList.length === 0) return owners
+  const movers = await findMovers(act)
+  const moved = nikList.filter((nik) => movers.has(nik))
+  if (moved.length === 0) return owners
+  const { rows } = await sql<{ individu_id: string }>`select individu_id from individu
+    where individu_id = any (${moved.flatMap((nik) => owners.get(nik)?.individu_id ?? [])}::uuid[])`.execute(
     act.tx,
   )
-  const seen = new Set(here.map(({ individu_id }) => individu_id))
-  const hashes = nikList
-    .filter((nik) => !seen.has(owners.get(nik)?.individu_id ?? ''))
-    .flatMap((nik) => act.keystore.blindIndexes('nik', nik).map((hash) => ({ hash, nik })))
-  if (hashes.length === 0) return owners
-  const { rows } = await sql<{ individu_id: string; hash: string }>`
-    select individu_id, encode(nik_bi, 'hex') as hash from individu
-    where nik_bi = any (${hashes.map(({ hash }) => hash)}::bytea[]) and status_hidup = 'pindah' and digabung_ke is null
-    order by created_at, individu_id`.execute(act.tx)
-  const nikOf = new Map(hashes.map(({ hash, nik }) => [hash.toString('hex'), nik]))
-  for (const row of rows) owners.set(nikOf.get(row.hash) ?? '', row)
+  const here = new Set(rows.map(({ individu_id }) => individu_id))
+  for (const nik of moved)
+    if (!here.has(owners.get(nik)?.individu_id ?? '')) owners.set(nik, { individu_id: movers.get(nik) ?? '' })
   return owners
+}
+
+/** A mover's old record has the NIK only in its encrypted facts, which one file opens once. */
+const opened = new WeakMap<Act['tx'], Map<string, string | null>>()
+
+/** By NIK, the old records of the payees who have moved to another regency. */
+async function findMovers(act: Act): Promise<Map<string, string>> {
+  const { rows } = await sql<{ individu_id: string }>`select i.individu_id from individu i
+    where i.kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and i.pindah_id is not null
+      and i.digabung_ke is null and i.dihapus_pada is null and exists (
+        select h.urutan from hak h where h.individu_id = i.individu_id and h.kode_kabkota = i.kode_kabkota)
+    order by i.created_at, i.individu_id`.execute(act.tx)
+  const known = opened.get(act.tx) ?? new Map<string, string | null>()
+  opened.set(act.tx, known)
+  const ids = rows.map(({ individu_id }) => individu_id)
+  const unread = ids.filter((id) => !known.has(id))
+  const facts = unread.length > 0 ? await findFaktaBulk(act, unread) : null
+  for (const id of unread) known.set(id, facts?.get(id)?.nik ?? null)
+  return new Map(ids.map((id) => [known.get(id) ?? '', id]))
 }
 
 /** By NIK, the records that have it besides its owner, oldest first. */

@@ -133,7 +133,7 @@ test('every status of SIKS-NG is stored and has its own words; the same file, as
   assert.deepEqual(second.body.hasil, { pembayaran_dicatat: 0, sudah_tercatat: 18, tanpa_orang: '20, 21' })
   assert.equal(await countRows(), 19)
   assert.match(plain((await ask('agus', 'GET', '/petugas/pembayaran')).body), /20 18 baris 20, 21/)
-  assert.equal((await ask('budi', 'GET', '/petugas/pembayaran')).statusCode, 403)
+  assert.equal((await ask('asep', 'GET', '/petugas/pembayaran')).statusCode, 403)
 })
 
 test('the person reads how much, when, through whom, and what to do; the register knows who takes part', async () => {
@@ -527,7 +527,9 @@ test('news under a NIK that two records have is about the one with the place, an
     headers,
     payload: news(123_003),
   })
-  assert.deepEqual(sent.json(), { dicatat: 1, sudah_tercatat: 0, tanpa_orang: [3] })
+  const { daftar_temuan, ...counts } = sent.json()
+  assert.deepEqual(counts, { dicatat: 1, sudah_tercatat: 0, tanpa_orang: [3] })
+  assert.equal(daftar_temuan[0].jenis, 'dua_kali')
   const { rows } = await testDb.owner.query(
     'select keluarga_id, count(*)::int from pembayaran where jumlah between 123001 and 123003 group by 1',
   )

@@ -207,7 +207,7 @@ test('other headings and wordings in a workbook say the same', async () => {
 test('another name or an unknown NIK counts for nobody, once, until the row is matched', async () => {
   const before = (await countLoose()) ?? 0
   const nik = '3201015708619999'
-  for (const _time of [1, 2]) {
+  for (let time = 0; time < 2; time += 1) {
     assert.equal((await upload(file('22-bayar-nama-lain'))).baris_nama_lain, '3')
     assert.equal((await upload(`${HEAD}\n${paid(nik)}`)).tanpa_orang, '2')
   }
@@ -290,9 +290,9 @@ test('a bank reports its own list, also the dead and who left; the same bytes do
   const rows = [`${paid(dead.nik)},Wafat`, `${paid(gone.nik)},Orang Lain`, `${paid(acuan, 900_000)},`]
   assert.deepEqual(await report(rows), { dicatat: 3, sudah_tercatat: 0, tanpa_orang: [] })
   assert.equal((await findRow('keluarga_id = $1', gone.keluarga_id)).ditandai, 'nama_lain')
-  const others = await report([`${paid(familyOf('Baru').nik, 1000)},`], '?semua.ralat=ya')
+  const others = await report([`${paid(familyOf('Karto').nik, 1000)},`], '?semua.ralat=ya')
   assert.deepEqual(
-    [others.baris_diralat, (await said('Baru')).length],
+    [others.baris_diralat, (await said('Karto')).length],
     [undefined, 2],
     "an officer's row is not its to correct",
   )
