@@ -4,6 +4,9 @@ import { createAnggaran, createMendadak } from '../../src/benefits/anggaran/crea
 import { freezeKeputusan } from '../../src/benefits/anggaran/freeze-keputusan.ts'
 import { findServed, getState } from '../../src/benefits/anggaran/own-anggaran.ts'
 import { recordKeputusan } from '../../src/benefits/anggaran/record-keputusan.ts'
+import { endPenerima } from '../../src/benefits/anggaran/change-penerima.ts'
+import { takeHanded } from '../../src/core/perkara/act.ts'
+import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { sendOffice } from './cases.ts'
 import { createFamily } from './jawaban.ts'
@@ -53,6 +56,27 @@ export async function prepareAnggaran(
     for (const officer of [owner, owner === 'rina' ? 'darma' : 'hendra'] as const)
       await sendOffice(regency, officer, recordKeputusan, { ...idOf('sah'), ...paper })
   return { anggaran_id, program: anggaran.program, sk_id: frozen?.sk_id, individu_id, nik, paper }
+}
+
+/** A village ends the aid of somebody who has been sealed. */
+export async function dropSealed(at: Occasion): Promise<void> {
+  const { regency } = at
+  const { anggaran_id, individu_id, paper } = await prepareAnggaran(at, 'sah', 'rina')
+  const idOf = (step: string) => ({ anggaran_id, peristiwa_id: uuidFrom(anggaran_id, 'dicoret', step) })
+  await sendOffice(regency, 'budi', sealIndividu, {
+    peristiwa_id: individu_id,
+    individu_id,
+    diminta_oleh: 'diri',
+  })
+  await sendOffice(regency, 'rina', endPenerima, { ...idOf('nama'), tercantum_id: individu_id })
+  const { draf_id } = await act(regency, 'rina', (own) => takeHanded(own, freezeKeputusan, idOf('beku')))
+  for (const officer of ['rina', 'darma'] as const)
+    await sendOffice(regency, officer, recordKeputusan, {
+      ...idOf('sah'),
+      ...paper,
+      draf_id,
+      nomor_sk: 'SK 2/uji',
+    })
 }
 
 type Prepared = Awaited<ReturnType<typeof prepareAnggaran>>

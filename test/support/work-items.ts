@@ -21,6 +21,8 @@ import { anomaliOf } from '../../src/intake/usulan/record-nik-elsewhere.ts'
 import { nextPeriode } from '../../src/core/periode/wib.ts'
 import { createFamily } from './jawaban.ts'
 import { payStranger, sayCut } from './finding-inputs.ts'
+import { dropSealed, prepareAnggaran } from './anggaran.ts'
+import { reportDeath } from './kematian.ts'
 import { askFor, offer } from './pelayanan.ts'
 import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
 import { DOKUMEN_SAMPLE } from './without.ts'
@@ -186,6 +188,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await act(regency, 'sistem', (own) => oweArrears(own, [{ ...place, ...month }]))
   },
   temuan_bayar: payStranger,
+  penerima_pergi: async (at) => reportDeath(at.regency, (await prepareAnggaran(at, 'sah')).individu_id),
+  penerima_dilindungi: dropSealed,
   temuan_warga: sayCut,
   catatan_kepala_opd: before('confirmCatatan'),
   catatan_verifikator: after('kepala_opd', 'recordPeserta'),

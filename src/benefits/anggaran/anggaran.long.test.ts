@@ -9,6 +9,7 @@ import { reportDeath } from '../../../test/support/kematian.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import {
   act,
+  actor,
   createRegency,
   DESA,
   DESA_LAIN,
@@ -20,7 +21,9 @@ import { worthOf } from '../../core/kepesertaan/hak/arrears.ts'
 import { findEntries } from '../../core/kepesertaan/hak/entries.ts'
 import { findAltered } from '../../core/kepesertaan/hak/rounds.ts'
 import { findAlteredDecrees, getDecrees } from '../../core/kepesertaan/keputusan.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { sealIndividu } from '../../records/individu/seal-individu.ts'
+import { runRecount } from '../pembayaran/reconcile/recount.ts'
 import { readTotals } from '../pembayaran/reconcile/totals.ts'
 import { ANGGARAN_WORK } from './lost-work.ts'
 
@@ -245,6 +248,15 @@ test("a regency's names come from a file and from BNBA, and no author confirms t
   await take(['budi', 'hendra'], 'openTahap', LANSIA, { nomor_tahap: 1 })
 })
 
+test('a later change of name and NIK leaves the signed ones', async () => {
+  const fakta = { nama_lengkap: 'Nama Lain', nik: '3201010101809999' }
+  const change = { individu_id: jauh.individu_id, fakta, sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
+  await act(regency, 'budi', (own) => changeIndividu(own, change))
+  const page = await read('budi', `program/${LANSIA}/penerima`)
+  assert.match(page, /Orang Jauh/)
+  assert.doesNotMatch(page, /Nama Lain/)
+})
+
 test('a transfer changes only after it has failed, and a new rate leaves open rounds alone', async () => {
   const account = {
     tercantum_id: jauh.individu_id,
@@ -307,6 +319,7 @@ test("an officer's session changes no signed programme, and the log notices what
     sql`update anggaran set pagu = pagu + 1 returning program`.execute(own.tx),
   )
   assert.deepEqual(changed.rows, [])
+  await runRecount(regency.setara, actor('sistem'), {})
   const compare = () => act(regency, 'sistem', (own) => findAlteredDecrees(own, '3201'))
   assert.deepEqual(await compare(), [])
   assert.deepEqual(

@@ -81,7 +81,13 @@ export const aboutAnggaran: LookAbout = async (act, typed, tindakan) => {
     nomor_tahap: next,
   }
   const back = { href: namesAddress(anggaran.program), text: say('anggaran.penerima_sk') }
-  return { title: anggaran.nama, sections: [], beside: [], links: [], presets: [], values, back }
+  const about = { title: anggaran.nama, sections: [], beside: [], links: [], presets: [], values, back }
+  if (tindakan !== 'recordKeputusan') return about
+  const idle = [
+    ...(anggaran.kode_desa ? [] : ['tanggal_musdes']),
+    ...(opened.length > 0 ? [] : ['belum_diserahkan']),
+  ].filter((name) => !typed[name])
+  return { ...about, chosen: Object.fromEntries(idle.map((name) => [name, ''])) }
 }
 
 function valuesOf(anggaran: Anggaran): Record<string, string> {

@@ -14,7 +14,7 @@ const DAYS_TO_HELP = 7
 export const ANGGARAN_WORK: readonly Work[] = [
   defineWork('penerima_pergi', {
     owners: ['verifikator', 'operator_desa'],
-    whenLate: [],
+    whenLate: ['kepala_opd'],
     href: PROGRAM_PAGE,
     waiting: findWaiting,
   }),

@@ -3,6 +3,7 @@ import { rolesOf } from '../../../src/channels/office/frame/office.ts'
 import type { AnyAct, CaseAct } from '../../../src/core/perkara/act.ts'
 import { ACTS } from '../../../src/main/assembly/features.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
+import { termsOf } from '../anggaran.ts'
 import { flatten, type Samples, sampleOf } from '../forms.ts'
 import { DESA } from '../regency.ts'
 import { paymentsOf, TODAY } from './history.ts'
@@ -84,6 +85,7 @@ export async function sendAll(twins: Twins, role: string, acts: readonly AnyAct[
   // a dead husband would refuse what follows
   const isLast = (declared: AnyAct) => Number(declared.tindakan === 'tellKematian')
   for (const declared of own.toSorted((a, b) => isLast(a) - isLast(b))) {
+    if (role === 'operator_desa' && 'anggaran_id' in declared.fields) await makeAnggaran(twins, declared)
     const attempts = await listAttempts(twins, declared)
     const reached = []
     for (const [n, attempt] of attempts.entries())
@@ -94,6 +96,18 @@ export async function sendAll(twins: Twins, role: string, acts: readonly AnyAct[
     if (attempts.length > 1 && !reached.includes(true)) unfilled.push(nameOf(declared))
   }
   return unfilled
+}
+
+/** Each act gets a programme of its own, since some discard or freeze it. */
+async function makeAnggaran(twins: Twins, { tindakan }: AnyAct): Promise<void> {
+  const terms = termsOf(Number(TODAY.slice(0, 4)))
+  const { nama_program, tahun_anggaran, pagu_program, sumber_dana } = terms
+  const [made, form] =
+    tindakan === 'grantBantuan'
+      ? ['createMendadak', { nama_program, tahun_anggaran, pagu_program, sumber_dana }]
+      : ['createAnggaran', terms]
+  const payload = { ...form, peristiwa_id: uuidFrom('anggaran', tindakan) }
+  await twins.ask('operator_desa', { method: 'POST', url: `/api/v1/anggaran/${made}`, payload })
 }
 
 interface Attempt {
@@ -146,7 +160,12 @@ async function findCase(
 /** Fields that name her, or something of hers, by its id. */
 async function idsOf({ real, hidden }: Twins, her: Sought, perkara_id?: string): Promise<Samples> {
   const { individu_id } = her
-  const own = { individu_id, anggota_usul: [individu_id], anggota_pbi: [individu_id] }
+  const own = {
+    individu_id,
+    anggota_usul: [individu_id],
+    anggota_pbi: [individu_id],
+    calon_dipilih: [individu_id],
+  }
   if (!hidden.includes(her)) return own
   const { rows } = await real.testDb.owner.query<Samples>(
     `select (select min(tiket) from tiket where perkara_id = $2) as tiket,
@@ -196,7 +215,11 @@ async function send(twins: Twins, role: string, declared: AnyAct, attempt: Attem
   const { samples, id, perkara_id = uuidFrom(id, 'perkara') } = attempt
   const [ke] = Object.keys(declared.ke)
   const fields = fieldsOf(declared)
-  const input = { ...sampleOf(fields, { ...USUAL, ...requiredOf(fields), ...samples }), peristiwa_id: id }
+  const own = { anggaran_id: uuidFrom('anggaran', declared.tindakan) }
+  const input = {
+    ...sampleOf(fields, { ...USUAL, ...requiredOf(fields), ...own, ...samples }),
+    peristiwa_id: id,
+  }
   if (declared.preview) {
     const payload = Object.fromEntries(flatten({ ...input, peristiwa_id: uuidFrom(id, 'page') }))
     await twins.ask(role, { method: 'POST', url: `/petugas/${nameOf(declared)}`, payload })

@@ -15,7 +15,7 @@ export const MOVED: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Nouns whose things stand on each programme's page. Their own pages show all programmes together, and are in a menu only for who has no programmes. */
-export const OF_PROGRAM: readonly string[] = ['daerah', 'penerima', 'pembayaran', 'kuota']
+export const OF_PROGRAM: readonly string[] = ['daerah', 'penerima', 'pembayaran', 'kuota', 'anggaran']
 
 export function isOfProgram(path: string): boolean {
   return OF_PROGRAM.includes(path.split('/')[2] ?? '')

@@ -44,7 +44,8 @@ export async function readNext(act: Act, deps: OfficeDeps, state: State): Promis
   const warnings = await listWarnings(act, state)
   if (requests.some(({ ended }) => !ended) && (frozen || !anggaran.mendadak)) {
     const lines = frozen ? [say('anggaran.langkah.cocokkan', { kode: kodeOf(frozen.sidik) })] : []
-    const others = frozen ? [{ href: decreeAddress(anggaran, frozen), text: say('anggaran.cetak') }] : []
+    const print = frozen && { href: decreeAddress(anggaran, frozen), text: say('anggaran.cetak') }
+    const others = print ? [print, ...linkOpening(act, state)] : []
     return { title: say('anggaran.langkah.menunggu'), lines, others, warnings, requests }
   }
   const step = isOwner(act, anggaran) ? chooseStep(act, state) : null
@@ -87,12 +88,14 @@ function chooseStep(act: Act, state: State): Step | null {
     text: say(tindakan),
   })
   const pick = { href: candidatesAddress(program), text: say(mendadak ? 'grantBantuan' : 'addPenerima') }
+  // an amendment that is under way holds up nobody else's aid
+  const opening = linkOpening(act, state)
   if (frozen)
     return {
       title: say('anggaran.langkah.sk'),
       lines: [say('anggaran.langkah.sk.petunjuk', { kode: kodeOf(frozen.sidik) })],
       main: { href: decreeAddress(anggaran, frozen), text: say('anggaran.cetak') },
-      others: [linkTo('recordKeputusan'), linkTo('reopenKeputusan')],
+      others: [linkTo('recordKeputusan'), linkTo('reopenKeputusan'), ...opening],
     }
   if (draft.length > 0) {
     const sums = {
@@ -105,7 +108,7 @@ function chooseStep(act: Act, state: State): Step | null {
       title: say('anggaran.langkah.draf'),
       lines: [say('anggaran.langkah.draf.petunjuk', sums)],
       main: { href: '/petugas/anggaran/freezeKeputusan', text: say('freezeKeputusan'), fields },
-      others: [pick],
+      others: [pick, ...opening],
     }
   }
   if (mendadak)
@@ -124,10 +127,16 @@ function chooseStep(act: Act, state: State): Step | null {
     lines: [formatRound(state, nomor)],
     others: [],
   }
-  if (act.actor.peran === 'kepala_opd')
-    return { ...step, lines: [...step.lines, say('anggaran.langkah.verifikator')] }
-  const main = linkTo(anggaran.kode_desa ? 'openTahapDesa' : 'openTahap')
-  return { ...step, main }
+  const [main] = opening
+  return main ? { ...step, main } : { ...step, lines: [...step.lines, say('anggaran.langkah.verifikator')] }
+}
+
+function linkOpening({ actor }: Act, state: State): Link[] {
+  const { anggaran_id, kode_desa } = state.anggaran
+  if (listOpenable(state).length === 0 || actor.peran === 'kepala_opd' || !isOwner({ actor }, state.anggaran))
+    return []
+  const tindakan = kode_desa ? 'openTahapDesa' : 'openTahap'
+  return [{ href: actAddress(tindakan, { anggaran_id }), text: say(tindakan) }]
 }
 
 export function NextCard({ title, lines, warnings, main, others, requests }: Next): VNode {
