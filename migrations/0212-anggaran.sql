@@ -79,6 +79,8 @@ create policy buat on anggaran_sk for insert with check (
   dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem' and not sah and baru_saja(waktu));
 create policy ubah on anggaran_sk for update using (dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem' and not sah and not batal)
   with check (batal or petugas_id = petugas_sesi() and diakui_sesi() and baru_saja(disahkan));
+create policy hapus_orang on anggaran_sk for update to setara_pekerja using (menghapus());
+grant update (nomor) on anggaran_sk to setara_pekerja;
 grant select on anggaran_sk to setara_petugas, setara_nasional, setara_pekerja;
 grant insert, update (usul_id, petugas_pertama, petugas_id, tanda, disahkan, tanggal, tanggal_musyawarah, batal, sah, nomor)
   on anggaran_sk to setara_petugas;

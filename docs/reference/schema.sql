@@ -6910,10 +6910,12 @@ create policy baca on anggaran_sk for select using (dalam_lingkup(kode_kabkota, 
     and likely((peran_sesi() = 'sistem')));
 create policy buat on anggaran_sk for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'sistem') and (not sah) and baru_saja(waktu));
+create policy hapus_orang on anggaran_sk for update to setara_pekerja using menghapus();
 create policy ubah on anggaran_sk for update using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem')
     and (not sah) and (not batal)) with check (batal or ((petugas_id = petugas_sesi()) and diakui_sesi()
       and baru_saja(disahkan)));
 grant select on anggaran_sk to setara_nasional, setara_pekerja, setara_petugas;
+grant update (nomor) on anggaran_sk to setara_pekerja;
 grant insert, update (usul_id, petugas_pertama, petugas_id, tanda, disahkan, tanggal, tanggal_musyawarah, batal, sah,
     nomor) on anggaran_sk to setara_petugas;
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { addPenerima } from '../../src/benefits/anggaran/add-penerima.ts'
 import { createAnggaran, createMendadak } from '../../src/benefits/anggaran/create-anggaran.ts'
 import { freezeKeputusan } from '../../src/benefits/anggaran/freeze-keputusan.ts'
+import { openTahapDesa } from '../../src/benefits/anggaran/open-tahap.ts'
 import { findServed, getState } from '../../src/benefits/anggaran/own-anggaran.ts'
 import { recordKeputusan } from '../../src/benefits/anggaran/record-keputusan.ts'
 import { endPenerima } from '../../src/benefits/anggaran/change-penerima.ts'
@@ -10,6 +11,7 @@ import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { sendOffice } from './cases.ts'
 import { createFamily } from './jawaban.ts'
+import { reportDeath } from './kematian.ts'
 import type { Occasion, Prepare } from './occasion.ts'
 import { act, DESA, type OfficerName } from './regency.ts'
 
@@ -56,6 +58,27 @@ export async function prepareAnggaran(
     for (const officer of [owner, owner === 'rina' ? 'darma' : 'hendra'] as const)
       await sendOffice(regency, officer, recordKeputusan, { ...idOf('sah'), ...paper })
   return { anggaran_id, program: anggaran.program, sk_id: frozen?.sk_id, individu_id, nik, paper }
+}
+
+/** A village's decree waits for its second officer. */
+export async function recordForVillage(at: Occasion): Promise<void> {
+  const { anggaran_id, paper } = await prepareAnggaran(at, 'beku', 'rina')
+  await sendOffice(at.regency, 'rina', recordKeputusan, {
+    ...paper,
+    anggaran_id,
+    peristiwa_id: uuidFrom(anggaran_id, 'sah'),
+  })
+}
+
+/** A village opens a round whose recipient has died. */
+export async function openForDead(at: Occasion): Promise<void> {
+  const { anggaran_id, individu_id } = await prepareAnggaran(at, 'sah', 'rina')
+  await reportDeath(at.regency, individu_id)
+  await sendOffice(at.regency, 'rina', openTahapDesa, {
+    anggaran_id,
+    peristiwa_id: uuidFrom(anggaran_id, 'tahap'),
+    nomor_tahap: 1,
+  })
 }
 
 /** A village ends the aid of somebody who has been sealed. */

@@ -21,7 +21,7 @@ import { anomaliOf } from '../../src/intake/usulan/record-nik-elsewhere.ts'
 import { nextPeriode } from '../../src/core/periode/wib.ts'
 import { createFamily } from './jawaban.ts'
 import { payStranger, sayCut } from './finding-inputs.ts'
-import { dropSealed, prepareAnggaran } from './anggaran.ts'
+import { dropSealed, openForDead, prepareAnggaran, recordForVillage } from './anggaran.ts'
 import { reportDeath } from './kematian.ts'
 import { askFor, offer } from './pelayanan.ts'
 import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
@@ -189,6 +189,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   },
   temuan_bayar: payStranger,
   penerima_pergi: async (at) => reportDeath(at.regency, (await prepareAnggaran(at, 'sah')).individu_id),
+  temuan_desa: openForDead,
   penerima_dilindungi: dropSealed,
   temuan_warga: sayCut,
   catatan_kepala_opd: before('confirmCatatan'),
@@ -231,6 +232,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
       [regency.petugas.asep],
     ),
   persetujuan_kepala_opd: after('verifikator', 'recordPengesahan'),
+  persetujuan_verifikator: recordForVillage,
+  persetujuan_camat: recordForVillage,
   persetujuan_admin_kabkota: fileTakenBack('admin_kabkota'),
   persetujuan_pusdatin: fileTakenBack('pusdatin'),
   persetujuan_menteri: after('pusdatin', 'publishProgram'),

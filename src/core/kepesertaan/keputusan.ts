@@ -149,9 +149,9 @@ export function digestRuling(act: Act, anggaran: Anggaran, ruling: Ruling, befor
   return createSign(act.keystore)('draf', program, before?.sidik ?? '', said)
 }
 
-/** The key is not in the database, so its owner can't confirm a decree. */
+/** The key is not in the database, so its owner can't confirm a decree. Its number is left out, because erasure may rewrite it. */
 export function signKeputusan({ keystore }: Act, sk: Keputusan): string {
-  const paper = [sk.nomor, sk.tanggal, sk.tanggal_musyawarah, sk.petugas_pertama, sk.petugas_id]
+  const paper = [sk.tanggal, sk.tanggal_musyawarah, sk.petugas_pertama, sk.petugas_id]
   return createSign(keystore)('keputusan', sk.sk_id, sk.urutan, sk.sidik, JSON.stringify(paper))
 }
 

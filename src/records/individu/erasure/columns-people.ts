@@ -120,7 +120,13 @@ export const PEOPLE: Declarations = {
   pembayaran_putusan: { mentions: { column: 'keterangan', id: 'putusan_id' } },
   rekonsiliasi: { stays: 'isi' },
   anggaran: { nobody: 'nama barang sumber_dana' },
-  anggaran_sk: { stays: 'nomor' },
+  anggaran_sk: {
+    rewritten: {
+      rows: (traces) => sql`keperluan is not null and ${inRegencies(traces)} and sk_id = any (array(
+        select sk_id from anggaran_nama where ${inRegencies(traces)} and ${isAmong('individu_id', traces.records)}))`,
+      to: { nomor: ERASED },
+    },
+  },
   anggaran_nama: { keyed: { records: 'rekening_enc' } },
   penetapan_butir: { stays: 'sejak alasan keraguan' },
   hak: { stays: 'sebab nilai_enc' },
