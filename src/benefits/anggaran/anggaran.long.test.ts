@@ -250,7 +250,12 @@ test("a regency's names come from a file and from BNBA, and no author confirms t
 
 test('a later change of name and NIK leaves the signed ones', async () => {
   const fakta = { nama_lengkap: 'Nama Lain', nik: '3201010101809999' }
-  const change = { individu_id: jauh.individu_id, fakta, sumber: 'petugas', tanggal_sumber: '2026-11-10' } as const
+  const change = {
+    individu_id: jauh.individu_id,
+    fakta,
+    sumber: 'petugas',
+    tanggal_sumber: '2026-11-10',
+  } as const
   await act(regency, 'budi', (own) => changeIndividu(own, change))
   const page = await read('budi', `program/${LANSIA}/penerima`)
   assert.match(page, /Orang Jauh/)
@@ -319,6 +324,13 @@ test("an officer's session changes no signed programme, and the log notices what
     sql`update anggaran set pagu = pagu + 1 returning program`.execute(own.tx),
   )
   assert.deepEqual(changed.rows, [])
+  for (const table of ['hak', 'putaran', 'anggaran_tahap']) {
+    const copy = sql`insert into ${sql.table(table)} select * from ${sql.table(table)} limit 1`
+    await assert.rejects(
+      act(regency, 'budi', (own) => copy.execute(own.tx)),
+      /row-level security/,
+    )
+  }
   await runRecount(regency.setara, actor('sistem'), {})
   const compare = () => act(regency, 'sistem', (own) => findAlteredDecrees(own, '3201'))
   assert.deepEqual(await compare(), [])
