@@ -90,12 +90,12 @@ alter policy baca on pembayaran using (
 create policy buat_tunai on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
   and (peran_sesi() = 'verifikator' and program ~ '^D[0-9]{4,10}_'
     or peran_sesi() = 'operator_desa' and program_desa_sesi(program, kode_kabkota)));
-create policy ralat on pembayaran for update to setara_petugas, setara_nasional using (
+create policy ralat on pembayaran for update using (
   dalam_lingkup(kode_kabkota, null) and dalam_program(program) and dengan_batal() and diakui_sesi()
   and (peran_sesi() in ('admin_kabkota', 'kepala_opd', 'verifikator', 'pusdatin', 'pemilik_program')
     or peran_sesi() = 'mitra' and mitra_id = mitra_sesi()
     or peran_sesi() in ('operator_desa', 'camat') and program_desa_sesi(program, kode_kabkota)));
-grant update (berlaku) on pembayaran to setara_petugas, setara_nasional;
+grant update (berlaku) on pembayaran to setara_petugas, setara_nasional, setara_pekerja;
 grant update (batal_id) on pembayaran to setara_petugas;
 
 -- A reported payment that counts for nobody: its person is unknown, or has another name than the row.
@@ -129,8 +129,8 @@ create policy baca on pembayaran_lepas for select using (
   and (individu_id is not null or segel_tampak(2::smallint)));
 create policy buat on pembayaran_lepas for insert with check (
   dalam_lingkup(kode_kabkota, null) and dalam_program(program) and baru_saja(waktu));
-create policy ralat on pembayaran_lepas for update to setara_petugas, setara_nasional using (
+create policy ralat on pembayaran_lepas for update using (
   dalam_lingkup(kode_kabkota, null) and dalam_program(program) and dengan_batal());
 grant select, insert on pembayaran_lepas to setara_petugas, setara_nasional, setara_pekerja;
-grant update (batal_id) on pembayaran_lepas to setara_petugas, setara_nasional;
+grant update (batal_id) on pembayaran_lepas to setara_petugas, setara_nasional, setara_pekerja;
 select pasang_segel('pembayaran_lepas');

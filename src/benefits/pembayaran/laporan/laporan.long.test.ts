@@ -278,15 +278,12 @@ test('a bank reports its own list, also the dead and who left; the same bytes do
   await testDb.setJam('2026-12-02T09:00:00+07:00')
   await appointElsewhere(regency, 'tarno', '3301')
   await moveAway(regency, gone)
-  const report = async (rows: string[], query = '') =>
-    (
-      await partner.inject({
-        method: 'POST',
-        url: `/mitra/pembayaran${query}`,
-        headers,
-        payload: [`${HEAD},nama`, ...rows].join('\n'),
-      })
-    ).json()
+  const report = async (lines: string[], query = '') => {
+    const payload = [`${HEAD},nama`, ...lines].join('\n')
+    const sent = await partner.inject({ method: 'POST', url: `/mitra/pembayaran${query}`, headers, payload })
+    assert.equal(sent.statusCode, 200, sent.body)
+    return sent.json()
+  }
   const rows = [`${paid(dead.nik)},Wafat`, `${paid(gone.nik)},Orang Lain`, `${paid(acuan, 900_000)},`]
   assert.deepEqual(await report(rows), { dicatat: 3, sudah_tercatat: 0, tanpa_orang: [] })
   assert.equal((await findRow('keluarga_id = $1', gone.keluarga_id)).ditandai, 'nama_lain')

@@ -172,3 +172,28 @@ test('a late report of the half that arrived does not settle the half that came 
   assert.match(await readPage(), /Januari 2027 Rp400\.000 Ada di daftar/)
   assert.deepEqual(await readBalance('BPNT', '2027-02'), [200, 0, 200, 0, 0])
 })
+
+test('an arrear that a wrong report closed is owed again once that is reversed, and a decided failure stays', async () => {
+  await playMonth(regency, { ...NOVEMBER, periode: '2027-04', benih: 'padi tua', kuota: null })
+  now = Date.parse('2027-04-21T09:00:00+07:00')
+  acuan = (await take('BPNT', '2027-04', 'semua'))[0]?.acuan ?? ''
+  const reverse = async (keadaan: string) => {
+    const { rows } = await testDb.owner.query(
+      `select pembayaran_id as laporan_id from pembayaran where periode = '2027-04' and keadaan = $1`,
+      [keadaan],
+    )
+    const sent = { ...rows[0], peristiwa_id: randomUUID(), sebab_batal_laporan: 'Baris dari bank keliru.' }
+    await ask('budi', 'POST', '/api/v1/pembayaran/reverseLaporan', sent)
+    return (await ask('hendra', 'POST', '/api/v1/pembayaran/reverseLaporan', sent)).body
+  }
+  const isListed = async (list: string) => (await toPay('BPNT', list)).includes('2027-04 200000')
+  await report('BPNT', 'gagal_omspan', 200_000, '2027-04')
+  await oweAgain('200.000')
+  assert.match(await reverse('gagal_omspan'), /galat\.laporan_diputus/)
+  await report('BPNT', 'dibayar', 200_000, '2027-04')
+  assert.equal(await isListed('2027-04'), false)
+  await reverse('dibayar')
+  now += 7 * DAY_MS
+  assert.equal(await isListed('2027-05'), true)
+  assert.deepEqual(await readBalance('BPNT', '2027-04'), [200, 0, 0, 0, 200])
+})
