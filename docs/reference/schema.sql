@@ -4345,14 +4345,13 @@ create policy buat_tunai on pembayaran for insert with check (dalam_lingkup(kode
 create policy hapus_orang on pembayaran for update to setara_pekerja using menghapus();
 create policy putus on pembayaran for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'kepala_opd') and (putusan_susulan = 'menunggu')) with check (putusan_susulan <> 'menunggu');
-create policy ralat on pembayaran for update to setara_nasional, setara_petugas
-    using (dalam_lingkup(kode_kabkota, null) and dalam_program(program) and dengan_batal() and diakui_sesi()
-      and ((peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'verifikator', 'pusdatin', 'pemilik_program']))
-      or ((peran_sesi() = 'mitra') and (mitra_id = mitra_sesi())) or ((peran_sesi() = any (array['operator_desa', 'camat']))
-      and program_desa_sesi(program, kode_kabkota))));
+create policy ralat on pembayaran for update using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
+    and dengan_batal() and diakui_sesi() and ((peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'verifikator',
+      'pusdatin', 'pemilik_program'])) or ((peran_sesi() = 'mitra') and (mitra_id = mitra_sesi()))
+      or ((peran_sesi() = any (array['operator_desa', 'camat'])) and program_desa_sesi(program, kode_kabkota))));
 grant update (berlaku) on pembayaran to setara_nasional;
 grant insert, select on pembayaran to setara_nasional, setara_pekerja, setara_petugas;
-grant update (kata_pengirim) on pembayaran to setara_pekerja;
+grant update (kata_pengirim, berlaku) on pembayaran to setara_pekerja;
 grant update (putusan_susulan, batal_id, berlaku) on pembayaran to setara_petugas;
 
 create table penerima_berkas (
@@ -6818,10 +6817,9 @@ create policy baca on pembayaran_lepas for select using (dalam_lingkup(kode_kabk
       and segel_tampak(segel));
 create policy buat on pembayaran_lepas for insert with check (dalam_lingkup(kode_kabkota, null)
     and dalam_program(program) and baru_saja(waktu));
-create policy ralat on pembayaran_lepas for update to setara_nasional, setara_petugas
-    using (dalam_lingkup(kode_kabkota, null) and dalam_program(program) and dengan_batal());
-grant insert, select on pembayaran_lepas to setara_nasional, setara_pekerja, setara_petugas;
-grant update (batal_id) on pembayaran_lepas to setara_nasional, setara_petugas;
+create policy ralat on pembayaran_lepas for update using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
+    and dengan_batal());
+grant insert, select, update (batal_id) on pembayaran_lepas to setara_nasional, setara_pekerja, setara_petugas;
 
 create table anggaran (
   anggaran_id uuid not null,
