@@ -68,6 +68,15 @@ const RESCUERS: readonly Role[] = [
   'perguruan_tinggi',
   'peneliti',
 ]
+const ACCOUNTANTS: readonly Role[] = [
+  'verifikator',
+  'kepala_opd',
+  'penandatangan',
+  'admin_kabkota',
+  'pengawas',
+  'auditor',
+  'provinsi',
+]
 const IMPORTERS: readonly Role[] = ['operator_desa', 'admin_kabkota']
 /** Who has a queue of some kind of case. */
 const CASE_ROLES: readonly Role[] = ACTS.filter(
@@ -169,6 +178,16 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/program/:program/temuan': {
     open: ['verifikator', 'kepala_opd', 'pusdatin', 'pengawas'],
   },
+  // an officer of the whole nation first chooses a regency
+  'GET /petugas/program/:program/laporan': {
+    open: [...ACCOUNTANTS, 'pemilik_program', 'pusdatin', 'menteri'],
+  },
+  'GET /petugas/program/:program/laporan.pdf': { open: ACCOUNTANTS },
+  'GET /petugas/program/:program/laporan.xlsx': { open: ACCOUNTANTS },
+  'GET /petugas/program/:program/laporan-nama.xlsx': {
+    open: ['verifikator', 'kepala_opd', 'pengawas', 'auditor'],
+  },
+  'POST /petugas/program/:program/laporan-nama.xlsx': { open: ALL },
   'GET /petugas/program/:program/coba': { open: ['pusdatin', 'menteri'] },
   // only for a programme made by form: src/benefits/anggaran/anggaran.long.test.ts
   'GET /petugas/program/:program/penerima': { open: [] },

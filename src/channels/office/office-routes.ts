@@ -30,6 +30,7 @@ import { addPenerimaRoutes } from './lists/penerima-routes.ts'
 import { addPenyerahanPages } from './penyerahan/penyerahan-routes.tsx'
 import { addProgramPages } from './program/program-routes.tsx'
 import { addLocalPages } from './program/local/local-routes.ts'
+import { addLaporanPage } from './program/laporan-routes.tsx'
 import { addProgressPages } from './progress/progress-routes.tsx'
 import { addQueuePages } from './queue/queue-routes.tsx'
 import { addBoardPages } from './rencana/board-routes.tsx'
@@ -85,6 +86,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addRepairPages(scope, deps)
       addRencanaPages(scope, deps)
       addBoardPages(scope, deps)
+      addLaporanPage(scope, deps)
       addProgressPages(scope, deps)
       addProgramPages(scope, deps)
       addLocalPages(scope, deps)

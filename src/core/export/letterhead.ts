@@ -57,19 +57,25 @@ async function readOffice(act: Act, wilayah: string): Promise<Office> {
   const kode_desa = isOperator
     ? [wilayah, ...(tugas.length === 1 ? tugas : [])].find((kode) => kode.length === VILLAGE_DIGITS)
     : undefined
-  const [kantor] = (await currentKantor(place.slice(0, 4), kode_desa).execute(act.tx)).rows
+  const office = await describeOffice(act, place.slice(0, 4), kode_desa)
+  return isOperator && kode_desa === undefined ? { ...office, petugas: 'Operator desa' } : office
+}
+
+/** A village's office, or without one the regency's social office. */
+export async function describeOffice(act: Act, kode_kabkota: string, kode_desa?: string): Promise<Office> {
+  const [kantor] = (await currentKantor(kode_kabkota, kode_desa).execute(act.tx)).rows
   const alamat = [kantor?.alamat_kantor, kantor?.nomor_telepon && `Telepon ${kantor.nomor_telepon}`]
     .filter(Boolean)
     .join(' · ')
   const places = loadWilayah()
-  const daerah = `Pemerintah ${places.nama(place.slice(0, 4))}`
+  const daerah = `Pemerintah ${places.nama(kode_kabkota)}`
   if (kode_desa === undefined) {
     const dinas = kantor?.nama ?? 'Dinas Sosial'
     return {
       kop: [daerah, dinas],
       alamat,
       kepala: `Kepala ${dinas}`,
-      petugas: isOperator ? 'Operator desa' : 'Verifikator',
+      petugas: 'Verifikator',
     }
   }
   // the seventh digit of a kelurahan's code is 1

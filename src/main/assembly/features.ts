@@ -21,6 +21,7 @@ import { feature as penetapan } from '../../benefits/penetapan/feature.ts'
 import { feature as anggaran } from '../../benefits/anggaran/feature.ts'
 import { feature as mitra } from '../../benefits/mitra/feature.ts'
 import { feature as pembayaran } from '../../benefits/pembayaran/feature.ts'
+import { feature as laporan } from '../../benefits/laporan/feature.ts'
 import { feature as jawaban } from '../../benefits/jawaban/feature.ts'
 import { feature as pelayanan } from '../../benefits/pelayanan/feature.ts'
 import { feature as pengaduan } from '../../oversight/pengaduan/feature.ts'
@@ -67,6 +68,7 @@ export const FEATURES = [
   mitra,
   pembayaran,
   anggaran,
+  laporan,
   jawaban,
   pelayanan,
   pengaduan,

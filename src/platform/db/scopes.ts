@@ -49,6 +49,8 @@ export const SCOPE = {
     (ids: Ids): Scope =>
     (held) =>
       widen(held, 'app.perkara', ids),
+  /** The people in a year's account, also for the auditor. Each name that leaves is on record; `level` hides the protected. */
+  accountNames: (level: number): Scope => ({ 'app.peran': 'sistem', 'app.segel': String(level) }),
   /** Only these cases, to learn which of them a ticket may be told of. */
   onlyCases: (ids: Ids): Scope => ({ 'app.perkara': ids.join() }),
   /** A person's merged records, or protected people whom an outside role is entering. */

@@ -112,6 +112,7 @@ const QUERIES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^\/api\/v1\/bnba\/nama$/, LISTS.map(withNames)],
   [/^\/mitra\/penerima\/daftar/, ['program=BPNT&periode=2026-11&wilayah=3201']],
   [/\/bnba\/tindak$/, ['unit=keluarga&tindakan=pbi', 'unit=individu&tindakan=kunjungan']],
+  [/\/:program\/laporan/, ['tahun=2026&kode_kabkota=3201']],
   [/agenda\.pdf$/, [`kode_desa=${DESA}`]],
   [/^\/mitra\/penerima$/, ['sejak=2026-01-01T00:00:00Z']],
 ]

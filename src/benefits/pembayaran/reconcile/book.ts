@@ -58,7 +58,7 @@ const REPORTED_WITHIN_MONTHS = 1
 /** For the periods that these months touch. */
 export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Promise<Book> {
   return withScope(act, SCOPE.reconciliation, async () => {
-    const hidden = await findHidden(act, scheme.kode_kabkota)
+    const hidden = await findHidden(act, scheme)
     const { rows: resolutions } = await sql<Resolution>`
       select temuan_id, periode, jumlah_bulan, jenis, hasil, keterangan, sampai, waktu from pembayaran_putusan
       where kode_kabkota = ${scheme.kode_kabkota} and program = ${scheme.program} order by waktu, putusan_id`.execute(
@@ -86,11 +86,17 @@ export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Pr
 }
 
 /** Rows that this transaction has written get their level only at its end, so the people's own is read. */
-async function findHidden({ tx }: Act, kode_kabkota: string): Promise<Map<string, number>> {
+async function findHidden(
+  { tx }: Act,
+  { kode_kabkota, program, anggaran }: Scheme,
+): Promise<Map<string, number>> {
+  // to a village, who has moved within the regency must look as a sealed person does
+  const left = sql`union all select individu_id, 1 from individu where kode_kabkota = ${kode_kabkota} and kode_desa <> ${anggaran?.kode_desa}
+    and individu_id = any (array(select individu_id from hak where kode_kabkota = ${kode_kabkota} and program = ${program}))`
   const { rows: people } = await sql<{ id: string; segel: number }>`
     select individu_id as id, 1 as segel from individu where kode_kabkota = ${kode_kabkota} and pindah_id is not null
     union all select individu_id, 2 from individu where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'
-    order by segel`.execute(tx)
+    ${anggaran?.kode_desa ? left : sql``} order by segel`.execute(tx)
   if (people.length === 0) return new Map()
   const { rows: families } = await sql<{ id: string; segel: number }>`
     select k.keluarga_id as id, k.segel from anggota_keluarga a

@@ -129,7 +129,8 @@ async function readPeople({ tx }: Act, kode_kabkota: string): Promise<People> {
     select h.program, concat_ws(' ', count(*), count(i.kematian_id), sum(uuid_hash(i.individu_id))) as state from anggaran a
     join hak h on h.program = a.program and h.kode_kabkota = a.kode_kabkota
     join individu i on i.individu_id = h.individu_id and i.kode_kabkota = h.kode_kabkota
-    where a.kode_kabkota = ${kode_kabkota} and (i.status_hidup <> 'hidup' or i.digabung_ke is not null) group by 1`.execute(
+    where a.kode_kabkota = ${kode_kabkota}
+      and (i.status_hidup <> 'hidup' or i.digabung_ke is not null or i.kode_desa <> a.kode_desa) group by 1`.execute(
     tx,
   )
   return {

@@ -128,7 +128,6 @@ export async function countPeriods(act: Act, book: Book, visit?: Visit): Promise
       },
     ]),
   )
-  // a village has chosen every name of its programme, so its sums stay whole whoever leaves
   const isVillage = Boolean(book.scheme.anggaran?.kode_desa)
   for await (const lines of walkLines((step) => step(act), book)) {
     visit?.(lines)
@@ -137,13 +136,21 @@ export async function countPeriods(act: Act, book: Book, visit?: Visit): Promise
       if (!sums) continue
       addAmounts(sums.inside, line)
       addFindings(sums.inside, line)
-      if (line.segel < 2 || (isVillage && line.source === 'ledger')) addAmounts(sums.outside, line)
+      if (isInOutsideSums(book.scheme, line)) addAmounts(sums.outside, line)
       if (line.segel < (isVillage ? 1 : 2) && line.findings.length > 0)
         addFindings(sums.outside, withoutComplaints(line))
       if (line.changesOn !== null && line.changesOn < (sums.changesOn ?? '9')) sums.changesOn = line.changesOn
     }
   }
   return [...counted.values()]
+}
+
+/** A village has chosen every name of its programme, so its sums stay whole whoever leaves. */
+export function isInOutsideSums(
+  { anggaran }: Scheme,
+  { segel, source }: Pick<Written, 'segel' | 'source'>,
+): boolean {
+  return segel < 2 || (Boolean(anggaran?.kode_desa) && source === 'ledger')
 }
 
 /** Silence becomes a finding when a period that was paid ahead begins, or when its reports are due. */

@@ -75,6 +75,7 @@ const OF_ROLE: Readonly<Record<PeranPetugas, string>> = {
 
 /** The procedure of an officer's page. */
 export function findGuide(path: string, peran: string): string {
+  if (/^\/petugas\/program\/\w+\/laporan/.test(path)) return 'laporan-tahunan'
   const page = path.split('/')[2] ?? 'antrean'
   const own = OF_PAGE[page] ?? page
   if (own !== 'usulan' && GUIDES.includes(own)) return own

@@ -1,0 +1,106 @@
+import { sql } from 'kysely'
+import { type Static, type TObject, Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { NEIGHBOURS, seesProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { findTahap, listRounds, regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
+import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
+import { KodeKabkota } from '../../core/perkara/fields.ts'
+import { findScheme, listPeriods, type Scheme } from '../pembayaran/reconcile/scheme.ts'
+import { readTotals, type StoredTotals } from '../pembayaran/reconcile/totals.ts'
+import { listMonthsFrom, MONTHS_IN } from '../penetapan/owed-months.ts'
+import { PROGRAM_PAGE } from '../program/look-program.ts'
+
+/** Who may have the account by name: a village for its own programme only. */
+export const NAME_READERS: readonly string[] = [
+  'kepala_opd',
+  'verifikator',
+  'operator_desa',
+  'auditor',
+  'pengawas',
+]
+export const CHECK_READERS: readonly string[] = ['kepala_opd', 'auditor', 'pengawas']
+
+export const LAPORAN_QUERY = {
+  tahun: Type.Optional(Type.String({ pattern: '^20[0-9]{2}$' })),
+  kode_kabkota: Type.Optional(KodeKabkota),
+}
+export type Asked = Static<TObject<typeof LAPORAN_QUERY>> & { program: string }
+
+/** A programme's year in one regency, for one reader. */
+export interface Laporan {
+  scheme: Scheme
+  tahun: string
+  actor: Actor
+  now: Date
+  /** The first month of each period that has a list or a report. */
+  periods: readonly string[]
+  /** The year's other periods. Nothing is known of them. */
+  missing: readonly string[]
+  /** What the programme's page shows. */
+  stored: readonly StoredTotals[]
+  mayName: boolean
+  hasChecks: boolean
+}
+
+/** Problems: halaman.tidak_ada; sesi.peran_salah; masukan.tidak_sah for an officer of several regencies who names none. */
+export async function openLaporan(act: Act, asked: Asked): Promise<Laporan> {
+  const { actor, now } = act
+  const scheme = await getScheme(act, asked)
+  const { anggaran, program, kode_kabkota } = scheme
+  const ownYear = (anggaran?.mulai ?? periodeOf(now)).slice(0, 4)
+  const { tahun = ownYear } = asked
+  if (anggaran && tahun !== ownYear) throw new Problem('halaman.tidak_ada')
+  const months = anggaran ? listRounds(anggaran).flat() : listMonthsFrom(`${tahun}-01`, MONTHS_IN.tahun)
+  const isOwn = (periode: string): boolean => anggaran !== null || periode.startsWith(tahun)
+  const counted = await readTotals(act, sql`kode_kabkota = ${kode_kabkota} and program = ${program}`)
+  const stored = counted.filter(({ periode }) => isOwn(periode))
+  const known = [...stored.map(({ periode }) => periode), ...(await findMonths(act, scheme, tahun))]
+  const periods = listPeriods(scheme, known).filter(isOwn)
+  const missing = listPeriods(scheme, months).filter((one) => isOwn(one) && !periods.includes(one))
+  const region = anggaran?.kode_desa ?? kode_kabkota
+  const mayName = NAME_READERS.includes(actor.peran) && actor.tugas.some((kode) => region.startsWith(kode))
+  const hasChecks = mayName && CHECK_READERS.includes(actor.peran)
+  return { scheme, tahun, actor, now, periods, missing, stored, mayName, hasChecks }
+}
+
+/** The regency that is meant. Null: the officer has several, and has to choose. */
+export function findRegency({ kabkota }: Actor, { program, kode_kabkota }: Asked): string | null {
+  return regencyOfCode(program) ?? kode_kabkota ?? (/^\d{4}$/.test(kabkota) ? kabkota : null)
+}
+
+async function getScheme(act: Act, asked: Asked): Promise<Scheme> {
+  const { peran, kabkota, program = [asked.program] } = act.actor
+  const kode_kabkota = findRegency(act.actor, asked)
+  if (kode_kabkota === null) throw new Problem('masukan.tidak_sah', { isian: 'kode_kabkota' })
+  const isInScope = kabkota === '*' || kabkota.split(',').includes(kode_kabkota)
+  const scheme = isInScope ? await findScheme(act, kode_kabkota, asked.program) : null
+  if (!scheme) throw new Problem('halaman.tidak_ada')
+  if (!program.includes(scheme.program) || (NEIGHBOURS.includes(peran) && !scheme.anggaran?.kode_desa))
+    throw new Problem('sesi.peran_salah')
+  return scheme
+}
+
+/** The months that have a list or a report, also if no job has counted them yet. */
+async function findMonths(act: Act, scheme: Scheme, tahun: string): Promise<string[]> {
+  const { anggaran, kode_kabkota, program } = scheme
+  if (anggaran) return (await findTahap(act, anggaran)).map(({ periode }) => periode)
+  const own = sql`kode_kabkota = ${kode_kabkota} and program = ${program}
+    and periode between ${addPeriode(`${tahun}-01`, 1 - MONTHS_IN.tahun)} and ${`${tahun}-13`}`
+  const { rows } = await withScope(act, SCOPE.reconciliation, () =>
+    sql<{ periode: string; months: number | null }>`
+      select periode, jumlah_bulan as months from pembayaran where ${own} and segel <= ${seesProtected(act.actor) ? 2 : 1}
+      union select periode, 1 from putaran where ${own}
+      union select periode, 1 from penetapan_program where ${own}`.execute(act.tx),
+  )
+  return rows.flatMap(({ periode, months }) => listMonthsFrom(monthOf(periode), months ?? 1))
+}
+
+/** The account's page; with an `ending` such as `.pdf`, one of its files. */
+export function addressOf({ scheme, tahun, actor }: Laporan, ending = ''): string {
+  const { program, kode_kabkota } = scheme
+  const isClear = findRegency(actor, { program }) !== null
+  return `${PROGRAM_PAGE}/${program}/laporan${ending}?${new URLSearchParams({ tahun, ...(!isClear && { kode_kabkota }) })}`
+}

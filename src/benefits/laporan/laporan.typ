@@ -1,0 +1,51 @@
+// The summary of a programme's year. All changing text comes in as data (export-laporan.ts), never as markup.
+#let isi = json(bytes(sys.inputs.isi))
+
+#set document(title: isi.judul, author: isi.kop.last(), date: none)
+#set page(paper: "a4", flipped: true, margin: (x: 1.5cm, top: 1.5cm, bottom: 1.8cm), footer: context text(size: 8.5pt)[
+  #if isi.sementara [#strong[SEMENTARA.] ]#isi.judul #h(1fr) Halaman #counter(page).display() dari #counter(page).final().first()
+])
+#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
+#show heading.where(level: 1): set text(size: 14pt)
+#show heading.where(level: 2): set text(size: 11.5pt)
+
+#align(center)[
+  #text(size: 14pt, weight: "bold", upper(isi.kop.join(linebreak())))
+  #if isi.alamat != "" [\ #isi.alamat]
+  #pdf.artifact(line(length: 100%, stroke: 1.2pt))
+  = #isi.judul
+]
+
+#v(0.5em)
+#for (nama, nilai) in isi.tentang [#strong(nama): #nilai \ ]
+#block(stroke: if isi.sementara { 1.2pt } else { 0.5pt }, inset: 6pt, width: 100%, strong(isi.keadaan))
+
+#let isNumber(sel) = sel.match(regex("^-?[0-9.]+$")) != none
+#let show-table(tabel) = {
+  heading(level: 2, tabel.nama)
+  if tabel.baris.len() == 0 [Tidak ada yang tercatat.] else {
+    set text(size: if tabel.kolom.len() > 7 { 8.5pt } else { 9.5pt })
+    table(
+      stroke: 0.5pt,
+      inset: 3.5pt,
+      columns: tabel.kolom.map(((_, lebar)) => lebar * 1fr),
+      table.header(..tabel.kolom.map(((nama, _)) => strong(nama))),
+      ..tabel.baris.flatten().map(sel => table.cell(breakable: false, align: if isNumber(sel) { right } else { left }, sel)),
+    )
+  }
+}
+
+#show-table(isi.tabel.first())
+#text(size: 9.5pt, isi.catatan.join(" "))
+#for tabel in isi.tabel.slice(1) { show-table(tabel) }
+
+#let signer(atas, jabatan) = [#atas \ #jabatan #v(1.8cm) (............................................................)]
+#v(1em)
+#block(breakable: false, width: 100%)[
+  #isi.keadaan
+  #v(0.6em)
+  #grid(
+    columns: (1fr, 8cm, 1fr, 8cm, 1fr),
+    [], signer([~], [Disusun oleh]), [], signer([Tanggal ........................................], isi.kepala), [],
+  )
+]

@@ -1,0 +1,234 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { say } from '../../platform/lib/language.ts'
+import { LIMITS } from '../../platform/lib/limits.ts'
+import { sum, sumBy } from '../../platform/lib/sum.ts'
+import type { Run } from '../../core/export/define-export.ts'
+import type { Cell, Row, Table } from '../../core/export/write-file.ts'
+import { birthOf, type IndividuVersi } from '../../core/penduduk/individu.ts'
+import { JOBS_ON_CARD } from '../../core/penduduk/jobs-on-card.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { tellKeadaan } from '../pembayaran/keadaan.ts'
+import { addAmounts, AMOUNTS, createTotals, type Totals } from '../pembayaran/reconcile/totals.ts'
+import { BATCH } from '../pembayaran/reconcile/walk-lines.ts'
+import { type CheckName, CHECKS, type Hit } from './checks.ts'
+import type { Laporan } from './laporan.ts'
+import type { FileNumbers } from './read-reports.ts'
+import { readPeople, readRecipients, withPeople } from './read-people.ts'
+import { AMOUNT_WIDTHS, amountCells, columnsOf, formatRound, formatVillage, tellAnswer } from './summary.ts'
+import { type Tally, tallyPeriods } from './tally.ts'
+import { type AccountLine, openPeriod, payeeOf, walkAccount } from './walk-account.ts'
+
+interface Source {
+  laporan: Laporan
+  tally: Tally
+  numbers: FileNumbers
+  wilayah: WilayahList
+}
+
+const WHO = { nama: 30, nik: 19, desa: 30 }
+/** Lines may have been added since they were last counted. */
+const ROOMY_SHEET = LIMITS.sheetRows / 2
+
+/** The sheets with names, in the order in which they must be written: the recipients' fill the tally. */
+export function describeNamed(source: Source): Table[] {
+  const { laporan, tally } = source
+  const lines = sumBy(laporan.stored, ({ states }) => sum(Object.values(states)))
+  const groups = lines > ROOMY_SHEET ? laporan.periods.map((periode) => [periode]) : [laporan.periods]
+  const recipients = groups.map(
+    (periods): Table => ({
+      name: [say('lpj.kolom.penerima'), ...(groups.length > 1 ? periods : [])].join(' '),
+      columns: columnsOf({
+        tahap: 24,
+        ...WHO,
+        keadaan: 22,
+        ...AMOUNT_WIDTHS,
+        temuan: 30,
+        laporan: 50,
+        catatan: 50,
+      }),
+      rows: (run) => listRecipients(run, source, periods),
+    }),
+  )
+  const findings = groups.map(
+    (periods): Table => ({
+      name: [say('lpj.temuan_nama'), ...(groups.length > 1 ? periods : [])].join(' '),
+      columns: columnsOf({
+        tahap: 24,
+        ...WHO,
+        temuan: 28,
+        rupiah: 16,
+        sejak: 12,
+        jawaban: 40,
+        dijawab: 12,
+        keterangan: 70,
+      }),
+      rows: (run) => listFindings(run, source, periods),
+    }),
+  )
+  return [
+    ...recipients,
+    ...findings,
+    ...(tally.checks ? CHECKS.map((name) => describeHits(source, name)) : []),
+  ]
+}
+
+async function* listRecipients(run: Run, source: Source, periods: readonly string[]): AsyncGenerator<Row[]> {
+  const { laporan, tally } = source
+  for (const periode of periods) {
+    const gone = createTotals({ closed: null })
+    for await (const lines of tallyPeriods(run, laporan, tally, [periode])) {
+      for (const line of lines) if (line.shown === 'gone') addAmounts(gone, line)
+      const shown = lines.filter((line) => line.shown !== 'gone')
+      yield await nameRows(run, source, shown, (line) => [recipientCells(line, source.numbers)])
+    }
+    if (Object.keys(gone.states).length > 0) yield [goneRow(formatRound(laporan, periode), gone)]
+  }
+}
+
+/** One row for all of them, so that nobody can tell a mover from somebody who hides. */
+function goneRow(round: string, sums: Totals): Row {
+  return { cells: [round, say('lpj.siapa.gone'), null, null, null, ...amountCells(sums)], people: [] }
+}
+
+function recipientCells(line: AccountLine, numbers: FileNumbers): Cell[] {
+  const isUnknown = (name: string): boolean =>
+    line.isUnknown && ['owed', 'excess', 'outstanding'].includes(name)
+  const notes = [
+    ...(line.source === 'tercatat' ? [say('lpj.baris_perkiraan')] : []),
+    ...(line.shown === 'named' && payeeOf(line) === null ? [say('lpj.baris_wakil')] : []),
+  ]
+  return [
+    say(`lpj.keadaan.${line.state}`),
+    ...AMOUNTS.map((name) => (isUnknown(name) ? say('lpj.tidak_diketahui') : line[name])),
+    line.findings.map(({ jenis }) => say(`jenis_temuan.${jenis}`)).join('; '),
+    // with its day and row, her name could be found in the sender's file
+    line.shown === 'sealed' ? null : tellReports(line, numbers),
+    notes.join(' '),
+  ]
+}
+
+function tellReports({ reports }: AccountLine, numbers: FileNumbers): string {
+  return reports
+    .map(({ of }) => {
+      const values = { keadaan: of.kata_pengirim ?? tellKeadaan(of.keadaan), tanggal: of.tanggal }
+      const berkas = numbers.get(of.berkas_id)
+      return of.baris === null || berkas === undefined
+        ? say('lpj.kabar', values)
+        : say('lpj.kabar_baris', { ...values, baris: String(of.baris), berkas })
+    })
+    .join('; ')
+}
+
+async function* listFindings(run: Run, source: Source, periods: readonly string[]): AsyncGenerator<Row[]> {
+  const { laporan, tally } = source
+  for (const { period, hasFindings } of tally.rounds) {
+    if (!hasFindings || !periods.includes(period.periode)) continue
+    for await (const lines of walkAccount(run, laporan, await openPeriod(run, laporan, period.periode)))
+      yield await nameRows(
+        run,
+        source,
+        lines.filter(({ findings }) => findings.length > 0),
+        findingCells,
+      )
+  }
+}
+
+function findingCells({ findings, shown }: AccountLine): Cell[][] {
+  return findings.map(({ jenis, jumlah, sejak, putusan }) => [
+    say(`jenis_temuan.${jenis}`),
+    jumlah ?? say('lpj.tidak_diketahui'),
+    shown === 'sealed' ? null : dateOf(sejak),
+    tellAnswer(putusan?.hasil),
+    putusan && dateOf(putusan.waktu),
+    putusan && (shown === 'sealed' ? say('lpj.siapa.sealed') : putusan.keterangan),
+  ])
+}
+
+/** Puts the round, and who it is, before each of a line's rows. */
+async function nameRows(
+  run: Run,
+  { laporan, wilayah }: Source,
+  lines: readonly AccountLine[],
+  cellsOf: (line: AccountLine) => Cell[][],
+): Promise<Row[]> {
+  const [first] = lines
+  if (!first) return []
+  const round = formatRound(laporan, first.periode)
+  const personOf = await run((act) => readRecipients(act, laporan, lines))
+  const rows = lines.flatMap((line) => {
+    const person = personOf(line)
+    const kode_desa = line.shown === 'named' ? (line.kode_desa ?? person?.kode_desa) : null
+    const who = [
+      person?.nama_lengkap ?? say(`lpj.siapa.${line.shown}`),
+      person?.nik ?? null,
+      kode_desa ? formatVillage(wilayah, kode_desa) : null,
+    ]
+    const people = person ? [{ individu_id: person.individu_id }] : []
+    return cellsOf(line).map((cells) => ({ cells: [round, ...who, ...cells], people }))
+  })
+  // a row's place among those with names must say nothing about whose it is
+  return rows.toSorted((a, b) => b.people.length - a.people.length)
+}
+
+const HIT_WIDTHS: Readonly<Record<CheckName, Readonly<Record<string, number>>>> = {
+  meninggal: { meninggal: 18, tahap: 24, tanggal_bayar: 16, rupiah: 16 },
+  pegawai: { pekerjaan: 34 },
+  anak: { lahir: 14, tahap: 24, tanggal_bayar: 16, rupiah: 16 },
+  telepon: { kelompok: 30 },
+  rekening: { kelompok: 30 },
+}
+
+function describeHits({ laporan, tally, wilayah }: Source, name: CheckName): Table {
+  async function readRows(act: Act, hits: readonly Hit[]): Promise<Row[]> {
+    const ids = hits.map(({ individu_id }) => individu_id)
+    const people = await readPeople(act, laporan, ids)
+    const deaths = name === 'meninggal' ? await findDeathDays(act, laporan, ids) : new Map<string, string>()
+    return hits.map(({ individu_id, paid, group }) => {
+      const person = people.get(individu_id)
+      const who = person
+        ? [person.nama_lengkap, person.nik, formatVillage(wilayah, person.kode_desa)]
+        : [say('lpj.siapa.named'), null, null]
+      const fact = group ?? deaths.get(individu_id) ?? tellFact(name, person)
+      const payment = paid ? [formatRound(laporan, paid.periode), paid.tanggal, paid.jumlah] : []
+      return { cells: [...who, fact, ...payment], people: person ? [{ individu_id }] : [] }
+    })
+  }
+  return {
+    name: say(`lpj.periksa.${name}.lembar`),
+    columns: columnsOf({ ...WHO, ...HIT_WIDTHS[name] }),
+    async *rows(run) {
+      const hits = (tally.checks?.results[name].hits ?? []).toSorted(
+        (a, b) => (a.group ?? 0) - (b.group ?? 0),
+      )
+      for (let at = 0; at < hits.length; at += BATCH)
+        yield await run((act) => readRows(act, hits.slice(at, at + BATCH)))
+    },
+  }
+}
+
+function tellFact(name: CheckName, person: IndividuVersi | undefined): string {
+  const job = name === 'pegawai' ? JOBS_ON_CARD[(person?.pekerjaan ?? 0) - 1] : undefined
+  const birth = name === 'anak' && person ? birthOf(person) : undefined
+  return job ?? birth ?? say('lpj.tidak_diketahui')
+}
+
+/** Somebody whose day of death nobody has said is missing. */
+function findDeathDays(act: Act, laporan: Laporan, ids: readonly string[]): Promise<Map<string, string>> {
+  return withPeople(act, laporan, async () => {
+    const roots = await findAkarBulk(act, ids)
+    const { rows } = await sql<{ individu_id: string; tanggal: string }>`
+      select i.individu_id, max(w.tanggal_meninggal) as tanggal from individu i
+      join kematian k on k.kematian_id = i.kematian_id and k.kode_kabkota = i.kode_kabkota
+      join kematian_keterangan w on w.individu_id = k.individu_id and w.urutan in (k.urutan, k.urutan_kedua)
+        and w.kode_kabkota = k.kode_kabkota
+      where i.kode_kabkota = ${laporan.scheme.kode_kabkota} and w.tanggal_meninggal is not null
+        and i.individu_id = any (${[...ids, ...roots.values()]}::uuid[])
+      group by 1`.execute(act.tx)
+    const days = new Map(rows.map((row) => [row.individu_id, row.tanggal]))
+    for (const [id, root] of roots) if (days.has(root)) days.set(id, days.get(root) ?? '')
+    return days
+  })
+}

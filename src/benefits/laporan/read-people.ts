@@ -1,0 +1,44 @@
+import type { Act } from '../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import type { IndividuVersi } from '../../core/penduduk/individu.ts'
+import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
+import { findPenerima } from '../../core/penduduk/penerima.ts'
+import { levelFor } from '../pembayaran/reconcile/walk-lines.ts'
+import type { Laporan } from './laporan.ts'
+import { type AccountLine, payeeOf } from './walk-account.ts'
+
+export type People = ReadonlyMap<string, IndividuVersi>
+
+/** Reads the people of an account. The database shows protected people to the head only. */
+export function withPeople<T>(
+  act: Act,
+  { actor, scheme, mayName }: Laporan,
+  read: () => Promise<T>,
+): Promise<T> {
+  if (!mayName) throw new Error('this reader gets no names')
+  const level = Math.min(levelFor(actor, scheme), actor.peran === 'kepala_opd' ? 2 : 1)
+  return withScope(act, SCOPE.accountNames(level), read)
+}
+
+export function readPeople(act: Act, laporan: Laporan, ids: readonly string[]): Promise<People> {
+  return withPeople(act, laporan, () => findFaktaBulk(act, ids))
+}
+
+/** The person who stands for each named line. Where nothing names a payee, it is who would be paid for the family today. */
+export function readRecipients(
+  act: Act,
+  laporan: Laporan,
+  lines: readonly AccountLine[],
+): Promise<(line: AccountLine) => IndividuVersi | undefined> {
+  const named = lines.filter(({ shown }) => shown === 'named')
+  return withPeople(act, laporan, async () => {
+    const families = await findPenerima(
+      act,
+      named.flatMap((line) => (payeeOf(line) === null ? line.holder_id : [])),
+    )
+    const idOf = (line: AccountLine): string =>
+      payeeOf(line) ?? families.get(line.holder_id)?.individu_id ?? line.holder_id
+    const people = await findFaktaBulk(act, named.map(idOf))
+    return (line) => (line.shown === 'named' ? people.get(idOf(line)) : undefined)
+  })
+}

@@ -1,0 +1,248 @@
+import { seesProtected } from '../../platform/db/protection.ts'
+import { bahasaShown, say } from '../../platform/lib/language.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { formatAngka, formatPeriode, formatTanggalOf } from '../../platform/lib/words/format.ts'
+import type { Cell } from '../../core/export/write-file.ts'
+import { periodeOf } from '../../core/periode/wib.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { isForPupils } from '../pembayaran/pupils.ts'
+import { FINDING_KINDS } from '../pembayaran/reconcile/line.ts'
+import { periodOf } from '../pembayaran/reconcile/scheme.ts'
+import { AMOUNTS, type Totals } from '../pembayaran/reconcile/totals.ts'
+import { type Check, type CheckName, CHECKS } from './checks.ts'
+import type { Laporan } from './laporan.ts'
+import type { Round, Tally } from './tally.ts'
+
+/** A table of the summary, which the page, the PDF and the workbook share. */
+export interface Part {
+  /** Its title is the text `lpj.bagian.<key>`. */
+  key: string
+  columns: readonly (readonly [heading: string, width: number])[]
+  /** Call it once the year is counted. */
+  rows(): Cell[][]
+}
+
+type Sums = Pick<Totals, (typeof AMOUNTS)[number] | 'places' | 'unknown' | 'expected' | 'adjusted'>
+const SUMMED = [...AMOUNTS, 'places', 'unknown', 'expected', 'adjusted'] as const
+/** Nobody can compute these without knowing what is owed. */
+const NEED_AMOUNT: readonly string[] = ['owed', 'excess', 'outstanding']
+
+/** Columns by the last part of their text's key. */
+export function columnsOf(widths: Readonly<Record<string, number>>): Part['columns'] {
+  return Object.entries(widths).map(([key, width]) => [say(`lpj.kolom.${key}`), width])
+}
+
+export const AMOUNT_WIDTHS: Readonly<Record<string, number>> = Object.fromEntries(
+  AMOUNTS.map((name) => [name, 18]),
+)
+
+export function describeSums(laporan: Laporan, { rounds }: Pick<Tally, 'rounds'>): Part[] {
+  return [
+    {
+      key: 'ringkasan',
+      columns: columnsOf({ uraian: 44, rupiah: 20, catatan: 70 }),
+      rows: () => listSums(laporan, rounds),
+    },
+    {
+      key: 'tahap',
+      columns: columnsOf({
+        tahap: 24,
+        keadaan: 22,
+        penerima: 13,
+        ...AMOUNT_WIDTHS,
+        adjusted: 18,
+        catatan: 34,
+      }),
+      rows: () => listRounds(laporan, rounds),
+    },
+  ]
+}
+
+export function describeDetails(laporan: Laporan, tally: Tally, wilayah: WilayahList): Part[] {
+  const villages = {
+    key: 'desa',
+    columns: columnsOf({ desa: 34, baris: 13, ...AMOUNT_WIDTHS, catatan: 34 }),
+    rows: () => listVillages(tally, wilayah),
+  }
+  const findings = {
+    key: 'temuan',
+    columns: columnsOf({ temuan: 28, banyak: 14, rupiah: 18, jawaban: 40, keterangan: 70 }),
+    rows: () => listFindings(tally),
+  }
+  return laporan.scheme.anggaran?.kode_desa ? [findings] : [villages, findings]
+}
+
+/** While a round is open or still to come, the figures may change. */
+export function isProvisional({ missing, scheme, now }: Laporan, rounds: readonly Round[]): boolean {
+  const isComing = (periode: string): boolean =>
+    (periodOf(scheme, periode).at(-1) ?? periode) >= periodeOf(now)
+  const listed = selectListed(rounds)
+  return listed.length === 0 || listed.some(({ period }) => period.closed === null) || missing.some(isComing)
+}
+
+/** A period without lines can't be closed. */
+function selectListed(rounds: readonly Round[]): Round[] {
+  return rounds.filter(
+    ({ period, totals }) => period.ledger !== null || Object.keys(totals.states).length > 0,
+  )
+}
+
+/** What a reader must know in order not to misread the figures. */
+export function listNotes({ actor, scheme }: Laporan): string[] {
+  const whole = scheme.anggaran?.kode_desa
+    ? []
+    : [say(seesProtected(actor) ? 'lpj.dengan_rahasia' : 'lpj.tanpa_rahasia')]
+  return [say('lpj.sumber'), say('lpj.persamaan'), ...whole]
+}
+
+export function formatRound({ scheme }: Pick<Laporan, 'scheme'>, periode: string, until = periode): string {
+  const ends = new Set([periodOf(scheme, periode)[0] ?? periode, periodOf(scheme, until).at(-1) ?? until])
+  return [...ends].map((month) => formatPeriode(bahasaShown(), month)).join(' – ')
+}
+
+export function formatCell(cell: Cell): string {
+  return typeof cell === 'number' ? formatAngka(bahasaShown(), cell) : (cell ?? '')
+}
+
+function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cell[][] {
+  const rounds = selectListed(all)
+  const budget: Cell[][] = anggaran ? [[say('lpj.pagu'), anggaran.pagu, '']] : []
+  if (rounds.length === 0)
+    return [...budget, [say('lpj.kolom.owed'), say('lpj.tidak_diketahui'), say('lpj.kosong')]]
+  const year = addRounds(rounds)
+  const cells = amountCells(year)
+  const notes: Partial<Record<string, string>> = {
+    owed: tellDoubts(year, rounds.some(isRecorded)),
+    outstanding: say('lpj.arti.outstanding'),
+    paid: say('lpj.arti.paid'),
+  }
+  return [
+    ...budget,
+    ...AMOUNTS.map((name, n) => [say(`lpj.kolom.${name}`), cells[n] ?? null, notes[name] ?? '']),
+    ...(rounds.some(({ period }) => period.closed)
+      ? [[say('lpj.kolom.adjusted'), year.adjusted, say('lpj.arti.adjusted')]]
+      : []),
+    ...(anggaran ? [[say('lpj.sisa_pagu'), anggaran.pagu - year.paid, say('lpj.arti.sisa_pagu')]] : []),
+  ]
+}
+
+function addRounds(rounds: readonly Round[]): Sums {
+  return Object.fromEntries(SUMMED.map((name) => [name, sumBy(rounds, ({ totals }) => totals[name])])) as Sums
+}
+
+/** The ministry is elsewhere, and may have decided otherwise. */
+function isRecorded({ period }: Round): boolean {
+  return period.ledger === 'recorded'
+}
+
+/** An amount that nobody knows is never written as zero. */
+export function amountCells(sums: Omit<Sums, 'adjusted' | 'places' | 'expected'>): Cell[] {
+  const isUnknown = (name: (typeof AMOUNTS)[number]): boolean =>
+    sums.unknown > 0 && NEED_AMOUNT.includes(name) && sums[name] === 0
+  return AMOUNTS.map((name) => (isUnknown(name) ? say('lpj.tidak_diketahui') : sums[name]))
+}
+
+function tellDoubts({ unknown, expected }: Sums, hasRecorded = false): string {
+  return [
+    ...(unknown > 0 ? [say('lpj.tanpa_nilai', { jumlah: unknown })] : []),
+    ...(expected > 0 ? [say('lpj.perkiraan', { jumlah: expected })] : []),
+    ...(hasRecorded ? [say('lpj.menurut_catatan')] : []),
+  ].join(' ')
+}
+
+function listRounds(laporan: Laporan, all: readonly Round[]): Cell[][] {
+  const rounds = selectListed(all)
+  const empty = [
+    ...laporan.missing,
+    ...all.filter((one) => !rounds.includes(one)).map(({ period }) => period.periode),
+  ]
+  const blank = Array.from({ length: AMOUNTS.length + 3 }, () => null)
+  const state = say(laporan.scheme.anggaran ? 'lpj.belum_dibuka' : 'lpj.tanpa_daftar')
+  const periods = [...rounds.map(({ period }) => period.periode), ...empty].toSorted()
+  // neighbours of which nothing is known share a row
+  const rows = periods.flatMap((periode, at) => {
+    const round = rounds.find(({ period }) => period.periode === periode)
+    if (round) return [[formatRound(laporan, periode), ...roundCells(round)]]
+    if (empty.includes(periods[at - 1] ?? '')) return []
+    const last = periods.slice(at).find((_, n) => !empty.includes(periods[at + n + 1] ?? ''))
+    return [[formatRound(laporan, periode, last), state, ...blank]]
+  })
+  if (rounds.length === 0) return rows
+  const year = addRounds(rounds)
+  const adjusted = rounds.some(({ period }) => period.closed) ? year.adjusted : null
+  return [...rows, [say('lpj.setahun'), '', null, ...amountCells(year), adjusted, '']]
+}
+
+function roundCells(round: Round): Cell[] {
+  const { period, totals } = round
+  const state = period.closed
+    ? say('lpj.ditutup', { tanggal: formatTanggalOf(bahasaShown(), period.closed) })
+    : say('lpj.belum_ditutup')
+  const adjusted = period.closed ? totals.adjusted : null
+  const isSilent = totals.paid === 0 && totals.places > 0 && totals.states.belum === totals.places
+  const notes = [isSilent ? say('lpj.tanpa_laporan') : '', tellDoubts(totals, isRecorded(round))]
+  return [state, totals.places, ...amountCells(totals), adjusted, notes.join(' ').trim()]
+}
+
+export function formatVillage(wilayah: WilayahList, kode_desa: string): string {
+  return `${wilayah.nama(kode_desa)}, ${wilayah.nama(kode_desa.slice(0, 6))}`
+}
+
+function listVillages({ villages }: Tally, wilayah: WilayahList): Cell[][] {
+  return [...villages]
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([place, totals]) => [
+      /^\d/.test(place) ? formatVillage(wilayah, place) : say(`lpj.siapa.${place}`),
+      totals.places,
+      ...amountCells(totals),
+      tellDoubts(totals),
+    ])
+}
+
+function listFindings({ findings }: Tally): Cell[][] {
+  const placeOf = ({ jenis }: { jenis: (typeof FINDING_KINDS)[number] }): number =>
+    FINDING_KINDS.indexOf(jenis)
+  return [...findings]
+    .toSorted(([aKey, a], [bKey, b]) => placeOf(a) - placeOf(b) || (aKey < bKey ? -1 : 1))
+    .map(([, { jenis, hasil, keterangan, count, rupiah, unknown }]) => [
+      say(`jenis_temuan.${jenis}`),
+      count,
+      unknown === 0 ? rupiah : tellPartly(rupiah),
+      tellAnswer(hasil),
+      keterangan ?? (hasil ? say('lpj.keterangan_lain') : ''),
+    ])
+}
+
+export function tellAnswer(hasil: string | null | undefined): string {
+  return hasil ? say(`jawaban_temuan.${hasil}`) : say('lpj.belum_dijawab')
+}
+
+function tellPartly(rupiah: number): string {
+  return rupiah === 0 ? say('lpj.tidak_diketahui') : say('lpj.paling_sedikit', { jumlah: rupiah })
+}
+
+export function listCheckNotes({ actor }: Laporan): string[] {
+  return [say('lpj.bukan_tuduhan'), ...(actor.peran === 'kepala_opd' ? [] : [say('lpj.periksa_biasa')])]
+}
+
+export function describeChecks(laporan: Laporan, { checks }: Tally): Part[] {
+  if (!checks) return []
+  const rows = (): Cell[][] =>
+    CHECKS.map((name) => [
+      say(`lpj.periksa.${name}.tanya`),
+      ...checkCells(laporan, name, checks.results[name]),
+    ])
+  return [{ key: 'periksa', columns: columnsOf({ pertanyaan: 60, banyak: 20, dasar: 110 }), rows }]
+}
+
+/** Without the data, a check has no count. */
+function checkCells({ scheme }: Laporan, name: CheckName, { hits, seen, known }: Check): Cell[] {
+  const unchecked = say('lpj.tidak_diperiksa')
+  if (name === 'anak' && isForPupils(scheme.program)) return [unchecked, say('lpj.untuk_siswa')]
+  if (name === 'rekening' && !scheme.anggaran) return [unchecked, say('lpj.tanpa_rekening')]
+  if (seen === 0) return [unchecked, say('lpj.tanpa_dibayar')]
+  return [
+    known === 0 ? unchecked : hits.length,
+    say(`lpj.periksa.${name}.dasar`, { ada: known, semua: seen }),
+  ]
+}

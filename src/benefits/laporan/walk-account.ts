@@ -1,0 +1,70 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { type Book, openBook } from '../pembayaran/reconcile/book.ts'
+import type { Finding, Line } from '../pembayaran/reconcile/line.ts'
+import { isInOutsideSums } from '../pembayaran/reconcile/recount.ts'
+import { type Run, selectVisible, walkLines } from '../pembayaran/reconcile/walk-lines.ts'
+import type { Laporan } from './laporan.ts'
+
+/** A line that counts in the reader's sums. Its `findings` are those that the reader may know of it. */
+export interface AccountLine extends Line {
+  /**
+   * `sealed`: a protected person's, for a reader who must not know whose. `gone`: somebody's who has left a village's programme,
+   * or hides from it. `nobody`: a reported row whose person is unknown.
+   */
+  shown: 'named' | 'sealed' | 'gone' | 'nobody'
+  /** Recipients' complaints that this reader may only count. */
+  counted: readonly Finding[]
+}
+
+export function openPeriod(run: Run, { scheme }: Laporan, periode: string): Promise<Book> {
+  return run((act) => openBook(act, scheme, [periode]))
+}
+
+/** The lines of a period in batches, as `countPeriods` sums them for this reader. */
+export async function* walkAccount(run: Run, laporan: Laporan, book: Book): AsyncGenerator<AccountLine[]> {
+  for await (const batch of walkLines(run, book)) {
+    // in the order of all holders, so that no batch's end shows how many lines were left out
+    const sorted = batch.toSorted(
+      (a, b) => Number(a.holder_id > b.holder_id) - Number(a.holder_id < b.holder_id),
+    )
+    const lines = sorted.flatMap((line) => selectLine(laporan, line))
+    const isPlaced = lines.every((line) => line.kode_desa !== null || line.shown !== 'named')
+    yield isPlaced ? lines : await run((act) => addVillages(act, laporan, lines))
+  }
+}
+
+function selectLine({ actor, scheme }: Laporan, line: Line): AccountLine[] {
+  const [visible] = selectVisible(actor, scheme, [line])
+  if (!visible)
+    return isInOutsideSums(scheme, line) ? [{ ...line, shown: 'gone', findings: [], counted: [] }] : []
+  const counted = seesProtected(actor) ? line.findings.filter((one) => !visible.findings.includes(one)) : []
+  if (line.source === 'lepas' && line.individu_id === null) return [{ ...visible, shown: 'nobody', counted }]
+  const isMasked = line.segel > 1 && actor.peran !== 'kepala_opd'
+  return [{ ...visible, shown: isMasked ? 'sealed' : 'named', counted }]
+}
+
+/** A place that no list has stands under the village where its holder lives. */
+async function addVillages(
+  act: Act,
+  { scheme }: Laporan,
+  lines: readonly AccountLine[],
+): Promise<AccountLine[]> {
+  const ids = lines.flatMap((line) => (line.kode_desa === null ? line.holder_id : []))
+  const { rows } = await withScope(act, SCOPE.reconciliation, () =>
+    sql<{ id: string; kode_desa: string }>`
+      select keluarga_id as id, kode_desa from keluarga
+      where kode_kabkota = ${scheme.kode_kabkota} and keluarga_id = any (${ids}::uuid[])
+      union all select individu_id, kode_desa from individu
+      where kode_kabkota = ${scheme.kode_kabkota} and individu_id = any (${ids}::uuid[])`.execute(act.tx),
+  )
+  const villages = new Map(rows.map(({ id, kode_desa }) => [id, kode_desa]))
+  return lines.map((line) => ({ ...line, kode_desa: line.kode_desa ?? villages.get(line.holder_id) ?? null }))
+}
+
+/** Whom a list or a report names for the line. */
+export function payeeOf({ individu_id, reports }: Line): string | null {
+  return individu_id ?? reports.findLast(({ of }) => of.disebut_id)?.of.disebut_id ?? null
+}
