@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../support/database.ts'
-import { actor, createCitizen, createRegency } from '../support/regency.ts'
+import { actor, createCitizen, createRegency, DESA } from '../support/regency.ts'
 import { assertGuard, constraint, DENIED, direct, policyPart, type Sql, unfit } from './guard.ts'
 
 const testDb = await createTestDatabase()
@@ -77,4 +77,27 @@ test('nobody takes a list in the name of another officer', async () => {
   )
   const other = { ...actor('hendra'), peran: 'admin_kabkota' }
   await assertGuard(testDb, () => direct(testDb, other, [list()]), DENIED, own)
+})
+
+test('a village writes reports only about its own programme, and a reversal takes two officers', async () => {
+  const tick = (program: string) => () => direct(testDb, actor('rina'), [news({ program })])
+  await tick(`D${DESA}_2026_1`)()
+  for (const program of ['BPNT', 'D3201_2026_1', 'D3201999999_2026_1'])
+    await assert.rejects(tick(program), DENIED)
+
+  const reverse = (first: 'budi' | 'hendra') => () =>
+    direct(testDb, actor('hendra'), [
+      insert('pembayaran_batal', {
+        batal_id: randomUUID(),
+        sidik: randomUUID(),
+        jenis: 'batal',
+        keterangan: 'Keliru.',
+        petugas_pertama: regency.petugas[first],
+        petugas_id: regency.petugas.hendra,
+        kode_kabkota: '3201',
+      }),
+    ])
+  await reverse('budi')()
+  const two = await constraint(testDb, 'pembayaran_batal', 'pembayaran_batal_dua_orang')
+  await assertGuard(testDb, reverse('hendra'), unfit('pembayaran_batal_dua_orang'), two)
 })

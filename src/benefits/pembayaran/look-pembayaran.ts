@@ -104,11 +104,14 @@ function formatReversals(reversals: readonly Batal[]): Section {
     ],
     rows: reversals
       .slice(0, MOST)
-      .map(({ batal_id, berkas_id, keterangan, waktu }) => [
+      .map(({ batal_id, berkas_id, program, keterangan, waktu }) => [
         dateOf(waktu),
         say(berkas_id ? 'lihat_laporan.satu_berkas' : 'lihat_laporan.satu_baris'),
         keterangan ?? '',
-        { text: say('restoreLaporan'), href: `/petugas/pembayaran/restoreLaporan?batal_id=${batal_id}` },
+        {
+          text: say('restoreLaporan'),
+          href: `/petugas/pembayaran/restoreLaporan?${new URLSearchParams({ ...(program && { program }), batal_id })}`,
+        },
       ]),
   }
 }

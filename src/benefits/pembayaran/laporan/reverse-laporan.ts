@@ -32,7 +32,8 @@ const BY_TWO = {
   oleh: ['kepala_opd'],
   pairs: [
     { kedua: 'admin_kabkota', oleh: ['kepala_opd'] },
-    { kedua: 'kepala_opd', oleh: ['verifikator', 'admin_kabkota'] },
+    // the head may mean a protected person's report, of which an administrator must not learn
+    { kedua: 'kepala_opd', oleh: ['verifikator'] },
     VILLAGE_PAIR,
   ],
 } as const
@@ -91,7 +92,8 @@ export const reverseLaporan = defineOfficeAct('pembayaran', 'reverseLaporan', {
 export const restoreLaporan = defineOfficeAct('pembayaran', 'restoreLaporan', {
   ...BY_TWO,
   correction: { by: 'reverseLaporan' },
-  fields: { batal_id: Uuid, sebab_pulih_laporan: Reason },
+  // with `program`, the request waits on that programme's page
+  fields: { program: Type.Optional(KodeProgram), batal_id: Uuid, sebab_pulih_laporan: Reason },
   preview: async (act, input) => formatRows(await getRestorable(act, input.batal_id)),
   check: async (act, input) => void (await getRestorable(act, input.batal_id)),
   async run(act, { peristiwa_id: batal_id, batal_id: pulih_id, sebab_pulih_laporan }, first) {
