@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
+import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
 import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { formatPukul } from '../../platform/lib/words/format.ts'
@@ -36,16 +38,17 @@ export const LAPORAN_EXPORTS: readonly Export[] = [
   ...(['pdf', 'xlsx'] as const).map((bentuk) =>
     defineExport(`laporan_${bentuk}`, {
       ...ADDRESS,
+      query: { ...LAPORAN_QUERY, untuk: Type.Optional(Type.Literal('luar')) },
       path: `${PAGE}.${bentuk}`,
       roles: SUM_READERS,
       people: 'none',
       formats: [bentuk],
       async open(act, asked, wilayah) {
-        const laporan = await openLaporan(act, asked)
+        const laporan = await openLaporan(asked.untuk ? asOutsider(act) : act, asked)
         const summary = await openSummary(act, laporan, createTally(laporan, false), wilayah)
         return describeFile(
           laporan,
-          '',
+          asked.untuk ? '-luar' : '',
           bentuk === 'pdf' ? describePdf(summary) : { tables: describeSheets(summary, true) },
         )
       },
@@ -68,6 +71,11 @@ export const LAPORAN_EXPORTS: readonly Export[] = [
     },
   }),
 ]
+
+/** Set against an outside role's own figures, the case team's would show that somebody is protected. */
+function asOutsider(act: Act): Act {
+  return seesProtected(act.actor) ? { ...act, actor: { ...act.actor, peran: 'admin_kabkota' } } : act
+}
 
 function describeFile(laporan: Laporan, ending: string, content: Content): ExportFile {
   const { program, kode_kabkota } = laporan.scheme

@@ -218,6 +218,13 @@ test('a sealed recipient is named to the head, a bare row for the case team, and
   )
 })
 
+test('the head’s outside copy is what an outside role gets', async () => {
+  const { Tentang: _own, ...copy } = await download('hendra', 'BPNT', 'laporan.xlsx?untuk=luar')
+  const { Tentang: _theirs, ...outside } = await download('agus', 'BPNT', 'laporan.xlsx')
+  assert.deepEqual(copy, outside)
+  assert.equal((await ask('rina', 'GET', '/petugas/program/BPNT/laporan.pdf?untuk=luar')).statusCode, 403)
+})
+
 test('a reversed file counts no longer, and stands in the account with its reason', async () => {
   await report(
     '2026-12-03',
@@ -369,6 +376,18 @@ test('once its last round is closed the village head signs a final account, and 
     column((await download('darma', BLT, 'laporan.xlsx'))['Per tahap'], 'Penyesuaian'),
     [300_000, 300_000],
   )
+})
+
+test('a large year shows its stored totals until it is asked to count, and has a sheet for each round', async () => {
+  await runRecount(regency.setara, actor('sistem'), {})
+  await testDb.owner.query(
+    `update rekonsiliasi set isi = jsonb_set(isi, '{states,belum}', '600000') where program = 'BPNT'`,
+  )
+  const read = async (query: string) =>
+    (await ask('melati', 'GET', `/petugas/program/BPNT/laporan?${query}`)).body
+  assert.match(await read(''), /Program ini besar.*Jumlah setahun/s)
+  assert.match(await read('hitung=ya'), /Adakah pembayaran/)
+  assert.ok(namesIn((await download('melati'))['Penerima 2026-11']).includes('Lipat'))
 })
 
 test('an officer with a passkey gets names only for a signature over that very file', async () => {

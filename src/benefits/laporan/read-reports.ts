@@ -26,8 +26,8 @@ export function readReportParts(act: Act, laporan: Laporan): Promise<Sources> {
   return withScope(act, SCOPE.allReports, async () => {
     const { files, numbers } = await readFiles(act, laporan)
     const reversals = await readReversals(act, laporan, numbers)
-    const fileWidths = { berkas: 10, dibaca: 14, pengirim: 30, baris_berkas: 16, tanpa_orang: 60 }
-    const reversalWidths = { tanggal: 14, berkas: 10, baris_batal: 10, rupiah_batal: 20, keterangan: 70 }
+    const fileWidths = { berkas: 10, dibaca: 20, pengirim: 30, baris_berkas: 16, tanpa_orang: 60 }
+    const reversalWidths = { tanggal: 20, berkas: 10, baris_batal: 10, rupiah_batal: 20, keterangan: 70 }
     const parts = [
       { key: 'berkas', columns: columnsOf(fileWidths), rows: () => files },
       { key: 'batal', columns: columnsOf(reversalWidths), rows: () => reversals },

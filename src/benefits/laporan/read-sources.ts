@@ -8,22 +8,22 @@ import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
 import { getDecrees } from '../../core/kepesertaan/keputusan.ts'
 import type { Laporan } from './laporan.ts'
 import { readReportParts, type Sources } from './read-reports.ts'
-import { columnsOf, formatRound } from './summary.ts'
+import { columnsOf, formatCell, formatRound } from './summary.ts'
 
 /** What the figures rest on: the decrees, and the payment reports that were read. */
 export async function readSources(act: Act, laporan: Laporan): Promise<Sources> {
   const { anggaran } = laporan.scheme
   const decrees = await withScope(act, SCOPE.reconciliation, () =>
-    anggaran ? readOwnDecrees(act, anggaran) : readListDecrees(act, laporan),
+    anggaran ? readOwnDecrees(act, laporan, anggaran) : readListDecrees(act, laporan),
   )
-  const columns = columnsOf({ nomor: 40, tanggal: 14, keterangan: 70 })
+  const columns = columnsOf({ nomor: 40, tanggal: 20, keterangan: 70 })
   const { parts, numbers } = await readReportParts(act, laporan)
   return { parts: [{ key: 'keputusan', columns, rows: () => decrees }, ...parts], numbers }
 }
 
-async function readOwnDecrees(act: Act, anggaran: Anggaran): Promise<Cell[][]> {
+async function readOwnDecrees(act: Act, { actor }: Laporan, anggaran: Anggaran): Promise<Cell[][]> {
   const { signed } = await getDecrees(act, anggaran)
-  const isWhole = seesProtected(act.actor) || anggaran.kode_desa !== null
+  const isWhole = seesProtected(actor) || anggaran.kode_desa !== null
   const { rows } = await sql<{ individu_id: string }>`select individu_id from individu
     where kode_kabkota = ${anggaran.kode_kabkota} and protection_level = 'tersegel' and ${!isWhole}`.execute(
     act.tx,
@@ -36,7 +36,7 @@ async function readOwnDecrees(act: Act, anggaran: Anggaran): Promise<Cell[][]> {
       nomor,
       tanggal,
       tanggal_musyawarah
-        ? say('lpj.sk_desa', { pagu, tanggal: tanggal_musyawarah })
+        ? say('lpj.sk_desa', { pagu, tanggal: formatCell(tanggal_musyawarah) })
         : say('lpj.sk', { pagu }),
     ])
 }

@@ -1,7 +1,13 @@
 import { seesProtected } from '../../platform/db/protection.ts'
+import { isDate } from '../../platform/lib/date.ts'
 import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { formatAngka, formatPeriode, formatTanggalOf } from '../../platform/lib/words/format.ts'
+import {
+  formatAngka,
+  formatPeriode,
+  formatTanggal,
+  formatTanggalOf,
+} from '../../platform/lib/words/format.ts'
 import type { Cell } from '../../core/export/write-file.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
@@ -89,10 +95,8 @@ function selectListed(rounds: readonly Round[]): Round[] {
 
 /** What a reader must know in order not to misread the figures. */
 export function listNotes({ actor, scheme }: Laporan): string[] {
-  const whole = scheme.anggaran?.kode_desa
-    ? []
-    : [say(seesProtected(actor) ? 'lpj.dengan_rahasia' : 'lpj.tanpa_rahasia')]
-  return [say('lpj.sumber'), say('lpj.persamaan'), ...whole]
+  const outside = say(scheme.anggaran?.kode_desa ? 'lpj.tanpa_pindahan' : 'lpj.tanpa_rahasia')
+  return [say('lpj.sumber'), say('lpj.persamaan'), seesProtected(actor) ? say('lpj.dengan_rahasia') : outside]
 }
 
 export function formatRound({ scheme }: Pick<Laporan, 'scheme'>, periode: string, until = periode): string {
@@ -101,7 +105,8 @@ export function formatRound({ scheme }: Pick<Laporan, 'scheme'>, periode: string
 }
 
 export function formatCell(cell: Cell): string {
-  return typeof cell === 'number' ? formatAngka(bahasaShown(), cell) : (cell ?? '')
+  if (typeof cell === 'number') return formatAngka(bahasaShown(), cell)
+  return cell !== null && isDate(cell) ? formatTanggal(bahasaShown(), cell) : (cell ?? '')
 }
 
 function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cell[][] {

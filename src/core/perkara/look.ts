@@ -19,6 +19,8 @@ export interface Section {
   next?: { href: string; text: string; atOnce?: boolean }
   /** Only who verifies needs it, such as hashes and seeds: the page shows its title until it is opened. */
   isFolded?: true
+  /** Its cells are sentences: on a telephone they stand below each other, however few its columns. */
+  isWordy?: true
   /** A map above the rows. It says nothing that they do not. */
   peta?: PetaView
 }

@@ -42,14 +42,15 @@ function Card(section: Section) {
   )
 }
 
-function Content({ title, columns, rows, next, peta, isFolded }: Section) {
+function Content({ title, columns, rows, next, peta, isFolded, isWordy }: Section) {
+  const isStacked = isWordy ?? isWide(columns)
   return (
     <>
       {!isFolded && <h2>{title}</h2>}
       {peta && <Peta view={peta} />}
       {columns && rows.length === 0 && <p class="dim">{say('belum_ada')}</p>}
       {rows.length > 0 && (
-        <table class={classOf(columns, rows)}>
+        <table class={isStacked ? 'stack' : classOf(columns, rows)}>
           {columns && (
             <thead>
               <tr>
@@ -63,7 +64,7 @@ function Content({ title, columns, rows, next, peta, isFolded }: Section) {
           )}
           <tbody>
             {rows.map((row) => (
-              <Row row={row} columns={columns} />
+              <Row row={row} columns={columns} isStacked={isStacked} />
             ))}
           </tbody>
         </table>
@@ -96,7 +97,6 @@ function isWide(columns: Section['columns'] = []): boolean {
 }
 
 function classOf(columns: Section['columns'], rows: Section['rows']): string | undefined {
-  if (isWide(columns)) return 'stack'
   return !columns && hasShortHeads(rows) ? 'tight' : undefined
 }
 
@@ -113,7 +113,15 @@ function tellDate(text: string) {
 }
 
 /** Without column names, the first cell is the heading of the row. */
-function Row({ row, columns }: { row: readonly Cell[]; columns: readonly string[] | undefined }) {
+function Row({
+  row,
+  columns,
+  isStacked,
+}: {
+  row: readonly Cell[]
+  columns: Section['columns']
+  isStacked: boolean
+}) {
   const [first = '', ...rest] = row
   return (
     <tr>
@@ -127,7 +135,7 @@ function Row({ row, columns }: { row: readonly Cell[]; columns: readonly string[
         </th>
       )}
       {rest.map((cell, n) => (
-        <td data-kolom={(isWide(columns) && columns?.[n + 1]) || undefined}>
+        <td data-kolom={(isStacked && columns?.[n + 1]) || undefined}>
           <CellText cell={cell} />
         </td>
       ))}

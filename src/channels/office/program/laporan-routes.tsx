@@ -2,6 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import type { VNode } from 'preact'
 import { Type } from 'typebox'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { seesProtected } from '../../../platform/db/protection.ts'
 import { requireActor } from '../../../platform/http/session.ts'
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { sum, sumBy } from '../../../platform/lib/sum.ts'
@@ -133,6 +134,7 @@ function sectionOf({ key, columns, rows }: Part): Section {
     title: say(`lpj.bagian.${key}`),
     columns: columns.map(([heading]) => heading),
     rows: rows().map((cells) => cells.map(formatCell)),
+    isWordy: true,
   }
 }
 
@@ -143,6 +145,11 @@ function Downloads({ laporan }: { laporan: Laporan }): VNode {
         <a class="button" href={addressOf(laporan, '.pdf')}>
           {say('lpj.unduh_pdf')}
         </a>
+        {seesProtected(laporan.actor) && (
+          <a class="button quiet" href={`${addressOf(laporan, '.pdf')}&untuk=luar`}>
+            {say('lpj.unduh_luar')}
+          </a>
+        )}
         <a class="button quiet" href={addressOf(laporan, '.xlsx')}>
           {say('lpj.unduh_xlsx')}
         </a>
