@@ -12,7 +12,7 @@ import {
 } from '../../core/penduduk/record-kematian.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { cancelReported, notifyReported } from './notify-reported.ts'
-import { enqueueRecount } from '../../core/kepesertaan/enqueue-recount.ts'
+import { recountPayee } from '../../core/kepesertaan/enqueue-recount.ts'
 import { enqueuePassing } from '../../core/kepesertaan/passed-on.ts'
 
 interface Survivor {
@@ -32,7 +32,7 @@ export async function followKematian(act: Act, said: NewKeterangan): Promise<'hi
   const status = await recordKematian(act, said)
   if (status !== (before ? 'meninggal' : 'hidup')) {
     await enqueuePassing(act, person.kode_kabkota)
-    await enqueueRecount(act, person.kode_kabkota)
+    await recountPayee(act, person)
   }
   const [was, is] = [findDeathState(earlier), findDeathState(await findKematian(act, said.individu_id))]
   if (is !== was && was !== null) await cancelReported(act, person)

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
@@ -113,14 +114,17 @@ async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]
   const distinct = (pick: (placed: Placed) => string | string[]): string[] => [...new Set(all.flatMap(pick))]
   const people = distinct(({ report, holder_id }) => listHolders(report, holder_id, 'individu_id'))
   const families = distinct(({ report, holder_id }) => listHolders(report, holder_id, 'keluarga_id'))
+  const of = (column: string, ids: readonly string[]): unknown =>
+    byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
   const query = sql<Stored>`
     select p.pembayaran_id, coalesce(p.individu_id, p.keluarga_id) as pemilik_id, coalesce(d.digabung_ke, p.disebut_id) as disebut_id,
       p.program, p.periode, p.keadaan, p.kata_pengirim, p.tanggal, p.jumlah, p.lewat, p.jatuh_tempo, p.jumlah_bulan, p.berkas_id,
       p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku, coalesce(p.putusan_susulan <> 'menunggu', false) as "isDecided"
-    from pembayaran p left join individu d on d.individu_id = p.disebut_id and d.kode_kabkota = p.kode_kabkota
-    where p.kode_kabkota = ${kode_kabkota} and (p.individu_id = any (${people}::uuid[]) or p.keluarga_id = any (${families}::uuid[]))
-      and p.program || '' = any (${distinct(({ report }) => report.row.program)}::text[])
-      and p.periode || '' = any (${distinct(({ report }) => report.row.periode)}::text[])
+    from (${of('individu_id', people)} union all ${of('keluarga_id', families)}) p
+    left join (select individu_id, digabung_ke, kode_kabkota from individu where kode_kabkota = ${kode_kabkota}) d
+      on d.individu_id = p.disebut_id and d.kode_kabkota = p.kode_kabkota
+    where p.program = any (${distinct(({ report }) => report.row.program)}::text[])
+      and p.periode = any (${distinct(({ report }) => report.row.periode)}::text[])
     order by p.waktu, p.pembayaran_id`
   return withScope(act, SCOPE.allReports, () =>
     withPlan(act, 'byKeys', async () => (await query.execute(act.tx)).rows),

@@ -12,6 +12,7 @@ import {
   type Line,
   SHORTFALLS,
 } from '../reconcile/line.ts'
+import { findSources } from '../reconcile/find-stale.ts'
 import { reconcile } from '../reconcile/reconcile.ts'
 import { countPeriods, recount, refreshTotals } from '../reconcile/recount.ts'
 import { findScheme, listPeriods, type Scheme } from '../reconcile/scheme.ts'
@@ -46,7 +47,8 @@ export async function sumFindings(act: Act, sending: Sending, rows: number): Pro
     const add = (isWhole: boolean) => (lines: readonly Line[]) =>
       addLines(sums, selectVisible(act.actor, scheme, lines), sending, isWhole ? told : new Set())
     if (sending.isTrial) await countPeriods(act, await openBook(act, scheme, months), add(true))
-    else if (rows > BATCH && told.size > 0) await recount(act, scheme, months, new Map(), add(true))
+    else if (rows > BATCH && told.size > 0)
+      await recount(act, scheme, months, await findSources(act, scheme), add(true))
     else if (!(await refreshTotals(act, scheme, months, add(true))))
       await visitOwn(act, scheme, { ...touched, ...sending }, add(false))
   }

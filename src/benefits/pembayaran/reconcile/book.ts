@@ -45,6 +45,8 @@ export interface Period {
   isAwaited: boolean
   /** A list went out, so `isAwaited` comes with `due`. */
   isSent: boolean
+  /** False where only a protected person's report makes it a period at all: outside roles then have none. */
+  isSeen: boolean
   /** False for a time of which the register has no list and no word about who receives: nobody can be called not owed. */
   isKnown: boolean
   /** It is older than the ledger, and so are its reports. */
@@ -174,6 +176,8 @@ interface Reported {
   hasPayment: boolean
   hasNewReport: boolean
   hasWord: boolean
+  /** It has a list of its own, or a report about somebody who is not sealed. */
+  isSeen: boolean
 }
 
 /** A report about a hidden person alone makes nobody else unreported, which would tell of her. */
@@ -198,9 +202,13 @@ async function findReported(
     : await sql`select program from penetapan_program where ${own} and left(periode, 7) <= ${last}
     union all select program from ${countedSql()} b where ${own} and tanggal_sumber <= ${lastDayOf(last)}::date and ${isSeen}
     limit 1`.execute(tx)
+  const { rows: lists } = await sql`select program from penetapan_program
+    where ${own} and left(periode, 7) = any (${months}::text[]) limit 1`.execute(tx)
+  const hasPayment = await has(sql`keadaan = 'dibayar' and ${isSeen}`)
   return {
     hasWord: words.length > 0,
-    hasPayment: await has(sql`keadaan = 'dibayar' and ${isSeen}`),
+    isSeen: hasPayment || lists.length > 0 || (await has(isSeen)),
+    hasPayment,
     hasNewReport: await has(sql`baris is not null and ${isSeen}`),
   }
 }
@@ -212,7 +220,7 @@ interface History extends Reported {
 }
 
 function describePeriod({ now }: Act, scheme: Scheme, periode: string, history: History): Period {
-  const { rounds, sent, resolutions, hasPayment, hasNewReport, hasWord } = history
+  const { rounds, sent, resolutions, hasPayment, hasNewReport, hasWord, isSeen } = history
   const months = periodOf(scheme, periode)
   const own = rounds.filter((one) => months.includes(one.periode))
   const decided = scheme.anggaran ? [] : rounds.filter(({ tercatat }) => !tercatat)
@@ -234,6 +242,7 @@ function describePeriod({ now }: Act, scheme: Scheme, periode: string, history: 
     due,
     isAwaited: (hasPayment && (ledger !== null || begins <= now)) || (isSent && due <= now),
     isSent,
+    isSeen: ledger !== null || isSeen,
     isKnown: ledger !== null || hasWord,
     isOld: ledger === null && !hasNewReport,
     closed: resolutions.find((one) => one.hasil === 'ditutup' && one.periode === periode)?.waktu ?? null,

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { dateOf, monthOf } from '../../../core/periode/wib.ts'
 import { listMonthsFrom } from '../../penetapan/owed-months.ts'
@@ -60,6 +61,12 @@ export async function findStale(act: Act, kode_kabkota: string): Promise<Stale[]
       .filter(([periode, digest]) => known.get(periode) !== digest)
     return digests.length > 0 ? { scheme, sources: new Map(digests) } : []
   })
+}
+
+/** For an act that counts a programme itself, so that the job need not do it again. */
+export async function findSources(act: Act, { kode_kabkota, program }: Scheme): Promise<Stale['sources']> {
+  const stale = await withScope(act, SCOPE.reconciliation, () => findStale(act, kode_kabkota))
+  return stale.find(({ scheme }) => scheme.program === program)?.sources ?? new Map()
 }
 
 function monthsOf({ periode, months }: Source): readonly string[] {

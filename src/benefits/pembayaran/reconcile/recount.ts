@@ -91,6 +91,7 @@ export async function recount(
       kode_kabkota,
     })),
   )
+  const seen = counted.filter(isSeenOutside).map(({ period }) => period.periode)
   await withScope(act, SCOPE.reconciliation, async () => {
     const { rows: before } = await sql<(typeof rows)[number]>`
       delete from rekonsiliasi where kode_kabkota = ${kode_kabkota} and program = ${program}
@@ -101,18 +102,18 @@ export async function recount(
       const old = before.find(({ periode, lengkap }) => periode === row.periode && !lengkap)
       if (old && isDeepStrictEqual(old.isi, row.isi)) row.waktu = old.waktu
     }
-    // a period that only protected people have is none for an outside role
     await insertRows(
       act.tx,
       'rekonsiliasi',
-      rows.filter(({ lengkap, isi }) => lengkap || anggaran || hasLines(isi)),
+      rows.filter(({ lengkap, periode }) => lengkap || anggaran || seen.includes(periode)),
     )
   })
   return counted
 }
 
-function hasLines({ states }: Totals): boolean {
-  return Object.keys(states).length > 0
+/** A period that only protected people have is none for an outside role. */
+function isSeenOutside({ period, outside }: Counted): boolean {
+  return Object.keys(outside.states).length > 0 && (period.isSeen || outside.places > outside.expected)
 }
 
 /** Sums every line of the book's periods, and stores nothing. `visit` gets each batch. */

@@ -32,7 +32,7 @@ export async function insertRound(act: Act, opened: Omit<Round, 'sidik' | 'tanda
   const unsigned = { ...opened, sidik: digests.get(opened.urutan) ?? NO_ENTRIES }
   const round = { ...unsigned, tanda: signRound(act, unsigned) }
   await insertRows(act.tx, 'putaran', [round])
-  await enqueueRecount(act, round.kode_kabkota)
+  await enqueueRecount(act, round.kode_kabkota, round.program)
   return round
 }
 
