@@ -38,11 +38,12 @@ for (const hasMinistry of [true, false]) {
   const fewest = hasMinistry ? 6 : 4
   const months = IS_FULL ? 16 : fewest
 
-  test(`${how}, no family’s aid changes without a cause in ${months} months, and all readers agree`, () => {
+  test(`${how}, no family’s aid changes without a cause in ${months} months, all readers agree, and the account finds each wrong payment`, () => {
     const drawn = IS_FULL ? SEEDS.flatMap((seed) => drawScripts(seed, months)) : []
     return assertSound({
       hasMinistry,
       months,
+      plantsAll: true,
       scripts: [...HARD_CASES, ...(hasMinistry ? EXCLUSIONS : []), ...drawn],
     })
   })

@@ -1,5 +1,8 @@
+import assert from 'node:assert/strict'
+import { FINDING_KINDS } from '../../../src/benefits/pembayaran/reconcile/line.ts'
 import { Random } from '../../../src/demo/simulasi/random.ts'
 import { admitPartners, decideMonth, decideNotes } from './authorities.ts'
+import { Bank } from './bank.ts'
 import { judgeArrears, oweRises, oweSplits } from './judge-arrears.ts'
 import { type Judged, judgePlaces } from './judge-places.ts'
 import { createPageJudge, judgeLists } from './judge-readers.ts'
@@ -28,6 +31,8 @@ export interface Plan {
   hasMinistry: boolean
   months: number
   scripts: readonly Script[]
+  /** The scripts have enough families, and a death, for the bank to plant every kind of finding. */
+  plantsAll?: true
   /** Hears of each month as it ends, and of the stories that went wrong in it. */
   log?: (text: string) => void
 }
@@ -39,6 +44,7 @@ interface Run {
   kuota: Map<string, number>
   partners: readonly Partner[]
   judgePages: ReturnType<typeof createPageJudge>
+  bank: Bank
 }
 
 const EVENTS = { ...LIFE_EVENTS, ...MISHAPS }
@@ -50,13 +56,20 @@ const ROOM = 10_000
 const SAMPLE = 0.02
 
 /** Plays the scripts in one new register. Returns their stories, each with the invariants that broke in it. */
-export async function playYears({ hasMinistry, months, scripts, log }: Plan): Promise<Story[]> {
+export async function playYears({ hasMinistry, months, scripts, plantsAll, log }: Plan): Promise<Story[]> {
   const cast = new Map(
     scripts.map((script, at) => [createStory(script.title, listCasts(script), at), script]),
   )
   const stories = [...cast.keys()]
   const office = await Office.open(hasMinistry)
-  const run: Run = { office, stories, kuota: new Map(), partners: [], judgePages: createPageJudge(office) }
+  const run: Run = {
+    office,
+    stories,
+    kuota: new Map(),
+    partners: [],
+    judgePages: createPageJudge(office),
+    bank: new Bank(office),
+  }
   try {
     await populate(office, stories)
     for (let at = 0; at < months; at += 1) {
@@ -65,6 +78,9 @@ export async function playYears({ hasMinistry, months, scripts, log }: Plan): Pr
       await closeMonth(run, at)
       log?.(`${office.periode}: ${formatReport(sound)}`)
     }
+    // `ditahan` is a local programme's
+    if (plantsAll)
+      assert.deepEqual(run.bank.kinds, new Set(FINDING_KINDS.filter((jenis) => jenis !== 'ditahan')))
   } finally {
     await office.close()
   }
@@ -134,7 +150,7 @@ async function setKuota({ office, stories, kuota }: Run, at: number): Promise<vo
     }
 }
 
-async function judgeMonth({ office, stories, kuota, partners, judgePages }: Run): Promise<void> {
+async function judgeMonth({ office, stories, kuota, partners, judgePages, bank }: Run): Promise<void> {
   const { periode, hasMinistry } = office
   const isKuotaCut = ROOMY_MONTHS.some((at) => monthAt(at + 1) === periode)
   const month = await readMonth(office, partners, stories)
@@ -159,6 +175,8 @@ async function judgeMonth({ office, stories, kuota, partners, judgePages }: Run)
     await office.post(officersOf(kode_kabkota).verifier, `perkara/${perkara_id}/assessKelayakan`, {
       ke: 'layak',
     })
+  await bank.pay(month, stories)
+  await bank.judge(stories)
 }
 
 function formatPlace({ program, payee, jumlah }: Place): string {

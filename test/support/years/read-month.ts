@@ -12,6 +12,8 @@ export interface Row {
   jumlah: number | null
   kode_kabkota: string
   isForBank: boolean
+  acuan: string
+  jumlah_tahap: number | null
 }
 
 /** A family as BNBA or the partner names it. */
@@ -25,7 +27,7 @@ export interface Named {
 export interface Month {
   rows: Row[]
   arrears: Row[]
-  ledger: (Omit<Row, 'isForBank'> & { tempat_id: string })[]
+  ledger: (Omit<Row, 'isForBank' | 'acuan' | 'jumlah_tahap'> & { tempat_id: string })[]
   bnba: Named[]
   partner: Named[]
   notices: { nama: string; alasan: string; periode: string }[]
@@ -106,12 +108,15 @@ async function readList(
     .map((line) => line.replaceAll('"', '').split(/[,;]/))
   return lines.flatMap((cells) => {
     const cell = (name: string): string => cells[columns.indexOf(name)] ?? ''
+    const amount = (name: string): number | null => (cell(name) === '' ? null : Number(cell(name)))
     if (cell('perubahan') === 'berakhir') return []
     return {
       nama: cell('nama_lengkap'),
       program,
       periode: cell('periode'),
-      jumlah: cell('jumlah') === '' ? null : Number(cell('jumlah')),
+      jumlah: amount('jumlah'),
+      jumlah_tahap: amount('jumlah_tahap'),
+      acuan: cell('acuan'),
       kode_kabkota,
       isForBank: !isi_daftar.endsWith('dilindungi'),
     }

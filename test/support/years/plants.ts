@@ -1,0 +1,115 @@
+import type { FindingKind } from '../../../src/benefits/pembayaran/reconcile/line.ts'
+import type { Person } from './story.ts'
+
+/** A row of the bank's report. */
+export interface Said {
+  nik: string
+  nama?: string
+  program: string
+  periode: string
+  keadaan: string
+  tanggal: string
+  jumlah?: number
+  jumlah_bulan: number
+  pengambil?: string
+}
+
+/** What the bank does about one row of a list, and what must come of it. */
+export interface Outcome {
+  said: Said[]
+  /** Sent afterwards, in place of `said`. */
+  corrected?: Said[]
+  scorecard?: Readonly<Record<string, string>>
+  /** Rupiah too much, and too little. */
+  excess?: number
+  short?: number
+  /** About the row's payee, unless `nama` says otherwise; `after` so many months. */
+  findings?: { jenis: FindingKind; nama?: string; after?: number }[]
+}
+
+interface Scene {
+  payee: Person
+  dead: readonly Person[]
+}
+
+interface Plant {
+  fits?(scene: Scene): boolean
+  pay(honest: Said, scene: Scene): Outcome
+}
+
+const AMOUNT = 200_000
+const NOBODY = '3201019999990001'
+
+function findRelative({ payee, dead }: Scene): Person | undefined {
+  return dead.find(({ family }) => family === payee.family)
+}
+
+function unpaid(keadaan: string, jenis: FindingKind, after = 0): Plant {
+  return { pay: (row) => ({ said: [{ ...row, keadaan }], short: AMOUNT, findings: [{ jenis, after }] }) }
+}
+
+/** Each month every one of these befalls one row of Sembako in each regency, as far as there are rows. */
+export const PLANTS: readonly Plant[] = [
+  {
+    fits: (scene) => findRelative(scene) !== undefined,
+    pay: (row, scene) => ({
+      said: [{ ...row, nik: findRelative(scene)?.nik ?? '' }],
+      findings: [{ jenis: 'meninggal' }],
+    }),
+  },
+  { pay: (row) => ({ said: [row, row], excess: AMOUNT, findings: [{ jenis: 'dua_kali' }] }) },
+  {
+    pay: (row) => ({
+      said: [{ ...row, jumlah: 10 * AMOUNT }],
+      excess: 9 * AMOUNT,
+      findings: [{ jenis: 'lebih' }],
+    }),
+  },
+  {
+    pay: (row) => ({
+      said: [{ ...row, jumlah: AMOUNT - 25_000 }],
+      short: 25_000,
+      findings: [{ jenis: 'kurang' }],
+    }),
+  },
+  { pay: () => ({ said: [], short: AMOUNT, findings: [{ jenis: 'tanpa_kabar' }] }) },
+  unpaid('KKS belum didistribusikan', 'kartu'),
+  unpaid('tidak transaksi', 'tidak_dipakai', 1),
+  unpaid('gagal omspan', 'gagal'),
+  {
+    pay: (row) => ({
+      said: [row, { ...row, nik: NOBODY }],
+      excess: AMOUNT,
+      findings: [{ jenis: 'tanpa_hak', nama: '' }],
+    }),
+  },
+  {
+    pay: (row, { payee }) => ({
+      said: [{ ...row, nik: payee.nik ?? '', nama: 'Xaverius Quintus' }],
+      excess: AMOUNT,
+      short: AMOUNT,
+      findings: [{ jenis: 'nama_lain' }, { jenis: 'tanpa_kabar' }],
+    }),
+  },
+  {
+    pay: (row) => ({
+      said: [{ ...row, pengambil: 'Xaverius Quintus' }],
+      findings: [{ jenis: 'pengambil_lain' }],
+    }),
+  },
+  {
+    pay: (row) => ({
+      said: [{ ...row, jumlah: 10 * AMOUNT }],
+      corrected: [row],
+      findings: [{ jenis: 'diralat' }],
+    }),
+  },
+  {
+    pay: (row) => ({
+      said: [row],
+      scorecard: { sampai: 'ya', utuh: 'tidak' },
+      findings: [{ jenis: 'dipotong' }],
+    }),
+  },
+  { pay: (row) => ({ said: [row], scorecard: { sampai: 'tidak' }, findings: [{ jenis: 'tidak_sampai' }] }) },
+]
