@@ -1403,6 +1403,7 @@ create index kabar_tim on kabar (kode_kabkota, created_at) where ((status = 'ant
 create policy baca on kabar for select using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
     or (peran_sesi() <> all (array['operator_desa', 'camat']))) and likely(((current_setting('app.susulan', true) = 'ya')
       or ((kode !~ '^(kuasa|penahanan|nilai)[.]') and (not starts_with(coalesce(alasan, ''), 'nilai.')))))
+      and likely(((current_setting('app.kabar_anggaran', true) = 'ya') or (not starts_with(kode, 'anggaran.'))))
       and segel_tampak(segel));
 create policy buat on kabar for insert with check dalam_lingkup(kode_kabkota, kode_desa);
 create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode_desa) and ((pembawa = 'desa')
@@ -6963,6 +6964,7 @@ create table anggaran_tahap (
   sk_id uuid,
   sah boolean default true not null,
   kode_kabkota text not null,
+  tanda uuid,
   primary key (program, periode, kode_kabkota),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (sah),

@@ -13,7 +13,9 @@ import { sendOffice } from './cases.ts'
 import { createFamily } from './jawaban.ts'
 import { reportDeath } from './kematian.ts'
 import type { Occasion, Prepare } from './occasion.ts'
-import { act, DESA, type OfficerName } from './regency.ts'
+import { act, DESA, type OfficerName, type Regency } from './regency.ts'
+import { createPasangan, mergePasangan } from './pasangan.ts'
+import { dateOf } from '../../src/core/periode/wib.ts'
 
 /** The form of a programme that pays each family Rp300,000 a month. */
 export function termsOf(tahun_anggaran: number) {
@@ -58,6 +60,62 @@ export async function prepareAnggaran(
     for (const officer of [owner, owner === 'rina' ? 'darma' : 'hendra'] as const)
       await sendOffice(regency, officer, recordKeputusan, { ...idOf('sah'), ...paper })
   return { anggaran_id, program: anggaran.program, sk_id: frozen?.sk_id, individu_id, nik, paper }
+}
+
+export interface Made {
+  anggaran_id: string
+  program: string
+}
+
+type Owner = 'budi' | 'rina'
+
+/** A programme of 2026, unless `terms` say otherwise, whose first decree names these people. Rina's is her village's. */
+export async function decreeFor(
+  regency: Regency,
+  owner: Owner,
+  people: readonly { individu_id: string }[],
+  terms: object = {},
+): Promise<Made> {
+  const anggaran_id = uuidFrom('anggaran', owner, JSON.stringify(terms))
+  await sendOffice(regency, owner, createAnggaran, { ...termsOf(2026), ...terms, peristiwa_id: anggaran_id })
+  const calon_dipilih = people.map(({ individu_id }) => individu_id)
+  await sendOffice(regency, owner, addPenerima, {
+    anggaran_id,
+    peristiwa_id: uuidFrom(anggaran_id, 'nama'),
+    calon_dipilih,
+  })
+  return signDraft(regency, owner, { anggaran_id })
+}
+
+/** Freezes a programme's draft, and has two officers record its decree. */
+export async function signDraft(
+  regency: Regency,
+  owner: Owner,
+  { anggaran_id }: Pick<Made, 'anggaran_id'>,
+): Promise<Made> {
+  const { anggaran, signed, hari } = await act(regency, owner, async (own) => ({
+    ...(await getState(own, (await findServed(own, anggaran_id)) ?? assert.fail())),
+    hari: dateOf(own.now),
+  }))
+  const nomor_sk = `SK ${signed.length + 1}/uji`
+  const idOf = (step: string) => ({ anggaran_id, peristiwa_id: uuidFrom(anggaran_id, nomor_sk, step) })
+  const { draf_id } = await act(regency, owner, (own) => takeHanded(own, freezeKeputusan, idOf('beku')))
+  const paper = { ...idOf('sah'), draf_id, nomor_sk, tanggal_sk: hari, tanggal_musdes: hari }
+  for (const officer of [owner, owner === 'rina' ? 'darma' : 'hendra'] as const)
+    await sendOffice(regency, officer, recordKeputusan, paper)
+  return { anggaran_id, program: anggaran.program }
+}
+
+/** Two records in one decree turn out to be one person. */
+export async function listTwice(at: Occasion): Promise<void> {
+  const { regency, periode } = at
+  const one = await createFamily(regency, `Ganda ${periode}`, DESA)
+  const other = await createFamily(regency, `Gandha ${periode}`, DESA, { head: { nik: null } })
+  await decreeFor(regency, 'budi', [one, other], {
+    tahun_anggaran: yearOf(at),
+    nama_program: `Ganda ${periode}`,
+  })
+  await mergePasangan(regency, await createPasangan(regency, one.individu_id, other.individu_id))
 }
 
 /** A village's decree waits for its second officer. */

@@ -21,7 +21,7 @@ import { anomaliOf } from '../../src/intake/usulan/record-nik-elsewhere.ts'
 import { nextPeriode } from '../../src/core/periode/wib.ts'
 import { createFamily } from './jawaban.ts'
 import { payStranger, sayCut } from './finding-inputs.ts'
-import { dropSealed, openForDead, prepareAnggaran, recordForVillage } from './anggaran.ts'
+import { dropSealed, listTwice, openForDead, prepareAnggaran, recordForVillage } from './anggaran.ts'
 import { reportDeath } from './kematian.ts'
 import { askFor, offer } from './pelayanan.ts'
 import { answerByLink } from '../../src/benefits/pelayanan/penyedia-link.ts'
@@ -188,6 +188,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     await act(regency, 'sistem', (own) => oweArrears(own, [{ ...place, ...month }]))
   },
   temuan_bayar: payStranger,
+  penerima_ganda: listTwice,
   penerima_pergi: async (at) => reportDeath(at.regency, (await prepareAnggaran(at, 'sah')).individu_id),
   temuan_desa: openForDead,
   penerima_dilindungi: dropSealed,

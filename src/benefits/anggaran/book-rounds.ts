@@ -8,7 +8,7 @@ import { type Anggaran, listRounds } from '../../core/kepesertaan/anggaran.ts'
 import { bookRound, type Causes } from '../../core/kepesertaan/hak/book-round.ts'
 import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
 import { sealAmount } from '../../core/kepesertaan/hak/sealed-amount.ts'
-import { listLines, type SignedLine } from '../../core/kepesertaan/keputusan.ts'
+import { listLines, type SignedLine, signTahap } from '../../core/kepesertaan/keputusan.ts'
 import { dateOf, monthOf, nextPeriode } from '../../core/periode/wib.ts'
 import { refreshTotals } from '../pembayaran/reconcile/recount.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
@@ -38,7 +38,8 @@ export async function openRounds(
     if (!numbers.includes(at + 1) || opened.some((one) => one.periode === periode)) return []
     const end = addDays(`${nextPeriode(last)}-01`, -1)
     const jatuh_tempo = due ?? (end > earliest ? end : earliest)
-    return { program, periode, jatuh_tempo, waktu: act.now, sk_id: signed.at(-1)?.sk_id, kode_kabkota }
+    const tanda = signTahap(act, anggaran, { periode, jatuh_tempo })
+    return { program, periode, jatuh_tempo, tanda, waktu: act.now, sk_id: signed.at(-1)?.sk_id, kode_kabkota }
   })
   await withScope(act, SCOPE.localLedger(program), () => insertRows(act.tx, 'anggaran_tahap', rows))
   await bookRounds(act, { ...state, opened: [...opened, ...rows] }, Math.min(...numbers))

@@ -8,6 +8,7 @@ import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/
 import { PROGRAM_PAGE } from '../program/look-program.ts'
 import { listOwn } from './own-anggaran.ts'
 import { actAddress, namesAddress } from './say-anggaran.ts'
+import { TWICE_WORK } from './twice-work.ts'
 
 const DAYS_TO_HELP = 7
 
@@ -24,6 +25,7 @@ export const ANGGARAN_WORK: readonly Work[] = [
     href: PROGRAM_PAGE,
     waiting: findUnaided,
   }),
+  TWICE_WORK,
 ]
 
 /** Due when the next round's first month ends. A date of the event would tell a sealing from a move. */

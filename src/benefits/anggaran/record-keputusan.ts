@@ -3,7 +3,8 @@ import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { type Keputusan, signKeputusan } from '../../core/kepesertaan/keputusan.ts'
+import { type Keputusan, recordSigned, signKeputusan } from '../../core/kepesertaan/keputusan.ts'
+import { tellDecree } from '../pembayaran/tell-local-aid.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Dasar, Tanggal, Uuid } from '../../core/perkara/fields.ts'
@@ -11,7 +12,7 @@ import { DOKUMEN } from '../../core/perkara/pencatatan.ts'
 import { bookRounds } from './book-rounds.ts'
 import { checkOpenRounds, getCommitted } from './check-ruling.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
-import { BY_TWO, lockState, recordChange, refuse, type State } from './own-anggaran.ts'
+import { BY_TWO, lockState, refuse, type State } from './own-anggaran.ts'
 
 interface Paper {
   draf_id: string
@@ -77,7 +78,7 @@ async function getMatching(act: Act, state: State, paper: Paper): Promise<Keputu
 export async function confirmFrozen(act: Act, state: State, frozen: Keputusan): Promise<State> {
   const { program, kode_kabkota } = state.anggaran
   const sk = { ...frozen, sah: true, petugas_id: act.actor.petugas_id, disahkan: act.now }
-  const { sk_id, sidik, urutan, nilai, pagu } = sk
+  const { sk_id, nilai, pagu } = sk
   await withScope(act, SCOPE.localLedger(program), async () => {
     await sql`update anggaran_sk set sah = true, nomor = ${sk.nomor}, tanggal = ${sk.tanggal},
         tanggal_musyawarah = ${sk.tanggal_musyawarah}, usul_id = ${sk.usul_id}, petugas_pertama = ${sk.petugas_pertama},
@@ -86,7 +87,8 @@ export async function confirmFrozen(act: Act, state: State, frozen: Keputusan): 
     await sql`update anggaran set ditetapkan = true, nilai = ${nilai}, pagu = ${pagu}
       where program = ${program} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
   })
-  await recordChange(act, state.anggaran, 'record_keputusan', { sk_id, sidik, urutan })
+  await recordSigned(act, state.anggaran, sk)
   const anggaran = { ...state.anggaran, ditetapkan: true, nilai, pagu }
+  await tellDecree(act, anggaran, [...state.signed, sk])
   return { ...state, anggaran, signed: [...state.signed, sk], frozen: null }
 }

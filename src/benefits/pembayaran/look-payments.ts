@@ -25,8 +25,12 @@ export function formatPayments(found: readonly Payment[]): Section[] {
   if (found.length === 0) return []
   const rows = found
     .slice(0, MOST)
-    .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal }) => [
-      ...[nameOfProgram(program), kata_pengirim ?? tellKeadaan(keadaan), formatPeriode(periode)],
+    .map(({ program, keadaan, kata_pengirim, periode, jumlah, lewat, tanggal, local }) => [
+      ...[
+        local?.nama ?? nameOfProgram(program),
+        kata_pengirim ?? tellKeadaan(keadaan),
+        formatPeriode(periode),
+      ],
       ...[jumlah === null ? '' : `Rp${formatAngka(bahasaShown(), jumlah)}`, lewat ?? '', tanggal],
     ])
   return [

@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { PaymentRow } from './read-payments.ts'
+import { type Anggaran, listAnggaran, regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
 
 type Said =
   | 'program'
@@ -19,6 +20,8 @@ export interface Payment extends Pick<PaymentRow, Said> {
   /** The person, or their family: one of them is null. */
   individu_id: string | null
   keluarga_id: string | null
+  /** Its programme, if that was made by form. */
+  local?: Pick<Anggaran, 'nama' | 'barang'>
 }
 
 /** What programmes said since a month about the aid of these people and families of one regency, newest first. News that was sent again with more columns is one. */
@@ -37,7 +40,13 @@ export async function findPayments(
         and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))) p
     group by ${news}, lewat, ulangan
     order by tanggal desc, min(waktu) desc, min(pembayaran_id::text)`.execute(tx)
-  return rows
+  const codes = rows.flatMap(({ program }) => (regencyOfCode(program) ? program : []))
+  if (codes.length === 0) return rows
+  const made = await listAnggaran({ tx }, kode_kabkota, sql`program = any (${codes}::text[])`)
+  return rows.map((row) => {
+    const found = made.find(({ program }) => program === row.program)
+    return found ? { ...row, local: { nama: found.nama, barang: found.barang } } : row
+  })
 }
 
 export type Replaced = Pick<Payment, 'keadaan' | 'jumlah' | 'tanggal'>

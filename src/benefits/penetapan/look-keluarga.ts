@@ -6,6 +6,8 @@ import { dateOf } from '../../core/periode/wib.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { findFollowed } from '../../core/kepesertaan/follow-payees.ts'
+import { findLocalAid } from '../../core/kepesertaan/local-aid.ts'
+import { formatLocalName } from '../../records/individu/look-local-aid.ts'
 
 /** Roles that use this for a decision. */
 const READERS: readonly string[] = ['verifikator', 'kepala_opd']
@@ -20,6 +22,8 @@ export async function lookKeluarga(act: Act, perkara: Perkara): Promise<Section[
   const programs = (await findFollowed(act, recorded)).flatMap(({ status, program }) =>
     status === 'ikut' ? program : [],
   )
+  for (const one of await findLocalAid(act, { kode_kabkota, individuIds: records, keluarga_id }))
+    if (one.isReceiving) programs.push(formatLocalName(act, one))
   const aid =
     programs.length === 0
       ? say('lihat_penetapan.belum_menerima_bantuan')

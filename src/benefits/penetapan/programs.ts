@@ -8,6 +8,7 @@ import type { Program } from '../program/program.ts'
 import { readDecided } from '../program/published-store.ts'
 import type { Scope } from './scope.ts'
 import { DTKS } from './rule.ts'
+import { isUnusedExample } from '../program/offered.ts'
 
 /** A programme that a regency's month decides, with its places there. */
 export interface Listed {
@@ -60,9 +61,12 @@ export async function findListed(
   const { rows: before } = await sql<{ program: string; kuota: number }>`
     select program, kuota from penetapan_program
     where kode_kabkota = ${kode_kabkota} and periode = ${lalu ?? ''}`.execute(tx)
-  return rules
-    .filter(({ program }) => (daerah ? program === daerah : !taken.includes(program)))
-    .filter((rule) => isDecidedMonthly(rule) && isFor(rule, kode_kabkota))
+  const here = rules.filter((rule) => isDecidedMonthly(rule) && isFor(rule, kode_kabkota))
+  const leftOut = [...taken]
+  for (const { program } of daerah ? [] : here)
+    if (await isUnusedExample({ tx }, program)) leftOut.push(program)
+  return here
+    .filter(({ program }) => (daerah ? program === daerah : !leftOut.includes(program)))
     .flatMap((rule) => {
       const { tingkat, jumlah } = rule.file.kuota
       // a regency changes its places by a newer file

@@ -21,9 +21,19 @@ export async function keepOffered<T>(
   codeOf: (one: T) => string,
 ): Promise<T[]> {
   const doubted = all.map(codeOf).filter((kode) => isExampleOrEnded(kode, now))
-  if (doubted.length === 0) return [...all]
+  const unused = await findUnused({ tx }, doubted)
+  return all.filter((one) => !unused.has(codeOf(one)))
+}
+
+/** Is this the shipped example, in a real register that has no data for it? No month decides it there. */
+export async function isUnusedExample(act: Pick<Act, 'tx'>, kode: string): Promise<boolean> {
+  return isExample(kode) && (await findUnused(act, [kode])).has(kode)
+}
+
+async function findUnused({ tx }: Pick<Act, 'tx'>, doubted: readonly string[]): Promise<Set<string>> {
+  if (doubted.length === 0) return new Set()
   const real = await sql`select from installation where jenis = 'nyata'`.execute(tx)
-  if (real.rows.length === 0) return [...all]
+  if (real.rows.length === 0) return new Set()
   const unused = new Set(doubted)
   for (const table of USED_IN) {
     const { rows } = await sql<{ program: string }>`select distinct program from ${sql.table(table)}
@@ -35,13 +45,18 @@ export async function keepOffered<T>(
       where program = ${sql.lit(kode)} and ${inReach(tx)} order by kode_kabkota limit 1`.execute(tx)
     if (rows.length > 0) unused.delete(kode)
   }
-  return all.filter((one) => !unused.has(codeOf(one)))
+  return unused
 }
 
-/** An office that has written its own version of the example has made it a real programme. A last month is decided in the next. */
+/** An office that has written its own version of the example has made it a real programme. */
+function isExample(kode: string): boolean {
+  return kode === EXAMPLE && PROGRAMS.filter(({ program }) => program === kode).length === 1
+}
+
+/** A last month is decided in the next. */
 function isExampleOrEnded(kode: string, now: Date): boolean {
   const versions = PROGRAMS.filter(({ program }) => program === kode)
-  if (kode === EXAMPLE && versions.length === 1) return true
+  if (isExample(kode)) return true
   const oldest = previousPeriode(periodeOf(now))
   return (
     versions.length > 0 && versions.every(({ berlaku: { sampai } }) => sampai !== null && sampai < oldest)

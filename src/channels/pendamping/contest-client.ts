@@ -16,6 +16,7 @@ import { notePendampingDay, takeCorrectionPlace } from './persetujuan-store.ts'
 import { runPendamping, sessionOf } from './run-pendamping.ts'
 import { caseOf } from './start-case.ts'
 import { readProtection, type TypedProtection } from '../../platform/lib/form/protection-question.ts'
+import { keepOffered } from '../../benefits/program/offered.ts'
 
 /** An appeal is about the decision of its case, or about a programme. */
 export const DECISION = 'keputusan'
@@ -61,7 +62,10 @@ export async function findContestable(act: Act, tiket: string): Promise<{ nama: 
   const perkara = await getRow(act, perkara_id)
   // every programme is offered: the list would tell the companion what the family gets
   const programs = perkara.status.startsWith('ditetapkan') ? programsToContest(perkara.kode_kabkota) : []
-  return { nama, choices: (await findRemedy(act, perkara)) ? [DECISION] : programs }
+  return {
+    nama,
+    choices: (await findRemedy(act, perkara)) ? [DECISION] : await keepOffered(act, programs, (kode) => kode),
+  }
 }
 
 /** A companion appeals for a client, as the client would. Problems: perkara.tidak_ada, and those of `submitKeberatan`. */

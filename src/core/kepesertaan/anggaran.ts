@@ -34,6 +34,8 @@ export interface Anggaran {
 export interface Tahap {
   periode: string
   jatuh_tempo: string
+  /** Keyed signature of the due date. */
+  tanda: string | null
   waktu: Date
 }
 

@@ -4,8 +4,10 @@ import { createSign } from '../../platform/audit/ledger.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { type Anggaran, listAnggaran } from './anggaran.ts'
+import { type Anggaran, findTahap, listAnggaran, type Tahap } from './anggaran.ts'
 import { holderOf } from './hak/entries.ts'
+import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
+import { uuidFrom } from '../../platform/lib/uuid.ts'
 
 /** A row of `anggaran_nama`. Rounds are counted from 1. */
 export interface Nama {
@@ -158,9 +160,43 @@ export function signKeputusan({ keystore }: Act, sk: Keputusan): string {
 /** For the public log: each decree of a regency's programmes that is not as it was frozen and signed. */
 export async function findAlteredDecrees(act: Act, kode_kabkota: string): Promise<string[]> {
   const found: string[] = []
-  for (const anggaran of await listAnggaran(act, kode_kabkota))
-    found.push(...listAltered(act, anggaran, await readDecrees(act, anggaran)))
+  for (const anggaran of await listAnggaran(act, kode_kabkota)) {
+    const decrees = await readDecrees(act, anggaran)
+    const next = decrees.signed.length + 1
+    const { rows } = await sql`select audit_id from audit
+      where audit_id = ${entryIdOf(anggaran, next)} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+    found.push(...listAltered(act, anggaran, decrees))
+    if (rows.length > 0) found.push(`keputusan ${next} ${anggaran.program} dihapus`)
+    for (const tahap of await findTahap(act, anggaran))
+      if (tahap.tanda !== signTahap(act, anggaran, tahap))
+        found.push(`tahap ${tahap.periode} ${anggaran.program} tidak sama dengan yang ditandai`)
+  }
   return found
+}
+
+/** No later digest covers the last decree, so its audit entry has an id by which it is found without it. */
+export async function recordSigned(
+  act: Act,
+  anggaran: Anggaran,
+  { sk_id, sidik, urutan }: Keputusan,
+): Promise<void> {
+  const { program, kode_kabkota } = anggaran
+  const entry = { jenis: 'anggaran.record_keputusan', kode_kabkota, subject_id: null }
+  await recordAuditBulk(act, [
+    { ...entry, audit_id: entryIdOf(anggaran, urutan), isi: { sk_id, sidik, urutan, program } },
+  ])
+}
+
+function entryIdOf({ anggaran_id }: Anggaran, urutan: number): string {
+  return uuidFrom('keputusan', anggaran_id, String(urutan))
+}
+
+export function signTahap(
+  { keystore }: Act,
+  { program }: Anggaran,
+  tahap: Pick<Tahap, 'periode' | 'jatuh_tempo'>,
+): string {
+  return createSign(keystore)('tahap', program, tahap.periode, tahap.jatuh_tempo)
 }
 
 function listAltered(act: Act, anggaran: Anggaran, { signed, frozen }: Decrees): string[] {

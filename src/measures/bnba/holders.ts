@@ -7,10 +7,11 @@ import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 import { hasPassedSql, WANTS_OUT } from '../../benefits/program/facts-sql.ts'
 import { CODES, KEADAAN } from '../../benefits/pembayaran/keadaan.ts'
 import { type Circle, inCircle } from './circle.ts'
-import { listByUnit } from './programs.ts'
+import { LOCAL, listByUnit } from './programs.ts'
 import { findBarred } from '../../records/individu/barred.ts'
 import { bookedHomesSql, findFollowed } from '../../core/kepesertaan/follow-payees.ts'
 import { HELD_HOMES } from '../../core/penduduk/penerima.ts'
+import { findLocalRecipients, type LocalAid } from '../../core/kepesertaan/local-aid.ts'
 
 /**
  * The people or the families of whom something is true. Each kind is read by a statement of its own and goes into the list's
@@ -56,7 +57,28 @@ export async function findReceiving(
   return [
     ...listed,
     ...(await findHeldPayees(act, circle)).filter(({ program }) => !only || program === only),
+    ...(!only || only === LOCAL ? await findLocalHolders(act, circle) : []),
   ]
+}
+
+/** Each payee of a programme made by form and, if it is for families, the family that the decree names and hers of today. */
+async function findLocalHolders(act: Act, circle: Circle): Promise<Holders[]> {
+  const { own, shared } = await findLocalRecipients(act, circle.kode_kabkota, circle.ids)
+  if (own.length === 0) return []
+  const payees = (aid: readonly LocalAid[]): RawBuilder<unknown> =>
+    arrayOf(
+      'uuid',
+      aid.map(({ individu_id }) => individu_id),
+    )
+  const families = arrayOf('uuid', circle.dilindungi ? [] : shared.map(({ keluarga_id }) => keluarga_id))
+  return collect(
+    act,
+    circle,
+    sql`select ${LOCAL}::text as program, unnest(${payees(own)}) as individu_id, null::uuid as keluarga_id
+      union all select ${LOCAL}, null, unnest(${families})
+      union all select ${LOCAL}, null, a.keluarga_id from anggota_keluarga a
+      where ${inCircle(circle, 'a')} and a.sampai is null and a.individu_id = any (${payees(shared)})`,
+  )
 }
 
 /** Recorded aid names no payee, but lists keep the one whom a single officer took out of the family. */

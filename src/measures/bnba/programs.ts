@@ -7,6 +7,8 @@ import { askedIn } from '../../benefits/program/facts-in.ts'
 import type { Tree } from '../../benefits/program/tree.ts'
 
 export const INSURANCE = 'PBI'
+/** Stands for all programmes made by form: a regency has hundreds. */
+export const LOCAL = 'DAERAH_DESA'
 
 const AID = SERVED.filter(({ file }) => file.bentuk !== 'daftar')
 
@@ -16,9 +18,9 @@ export function listRuled({ tugas }: Pick<Actor, 'tugas'>): string[] {
   return AID.filter(({ file }) => file.wilayah?.some(isNear) ?? true).map(({ program }) => program)
 }
 
-/** The same, and those that only files and officers name. */
+/** The same, and those that only files, officers and decrees name. */
 export function listReceivable(actor: Pick<Actor, 'tugas'>): string[] {
-  return [...new Set([...listRuled(actor), ...Object.keys(PROGRAM_BANTUAN)])]
+  return [...new Set([...listRuled(actor), ...Object.keys(PROGRAM_BANTUAN), LOCAL])]
 }
 
 /** The programmes that go to one person, or to a family. */

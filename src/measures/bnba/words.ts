@@ -6,6 +6,7 @@ import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { COLUMNS, type ColumnKey, type Value } from './columns.ts'
 import { boundsOf, type ConditionKey, conditionOf, OLDEST, UNKNOWN, type Unit } from './conditions.ts'
 import { askedBy, type Filter } from './filter.ts'
+import { LOCAL } from './programs.ts'
 
 // All of these speak the language of `showIn`.
 
@@ -79,7 +80,7 @@ export function sayHamlet(dusun: string): string {
 
 /** Officers know programmes by their codes. */
 function sayProgram(kode: string): string {
-  return kode.replaceAll('_', ' ')
+  return kode === LOCAL ? say('setempat.nama') : kode.replaceAll('_', ' ')
 }
 
 function sayCoded(table: keyof typeof CODE_WORDS, code: number): string {

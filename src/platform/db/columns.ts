@@ -85,6 +85,7 @@ export const COLUMNS = {
     sk_id: 'uuid',
     sah: 'boolean',
     kode_kabkota: 'text',
+    tanda: 'uuid',
   },
   anggota_kelompok: {
     kelompok_id: 'uuid',

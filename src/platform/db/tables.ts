@@ -92,6 +92,7 @@ export interface AnggaranTahap {
   sk_id: string | null
   sah: Generated<boolean>
   kode_kabkota: string
+  tanda: string | null
 }
 
 export interface AnggotaKelompok {

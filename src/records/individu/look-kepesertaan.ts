@@ -8,6 +8,8 @@ import type { Cell, FindChoices, Section, Tone } from '../../core/perkara/look.t
 import { tellSource } from './tell-facts.ts'
 import { formatBantuan } from './look-catatan-bantuan.ts'
 import { findFollowed, type Followed } from '../../core/kepesertaan/follow-payees.ts'
+import { findLocalAid } from '../../core/kepesertaan/local-aid.ts'
+import { formatLocalName, formatLocalState } from './look-local-aid.ts'
 
 /** A person with all their records, and their family. */
 interface Recipients {
@@ -40,7 +42,9 @@ export async function lookKepesertaan(
   const others = [...members, ...(await findOthers(act, serumah, records))]
   const individuIds = [...records, ...others]
   const found = await findFollowed(act, { individuIds, keluargaIds, kode_kabkota, before })
-  if (found.length === 0) return []
+  const family = { kode_kabkota, individuIds: [...records, ...members], keluarga_id }
+  const local = records.length === 0 ? [] : await findLocalAid(act, family, before)
+  if (found.length + local.length === 0) return []
   // they stand by name in the family too, where each can read that they were opened
   const facts = await findFaktaBulk(act, members)
   const whoOf = ({ keluarga_id: of, ...row }: Followed): string => {
@@ -54,7 +58,18 @@ export async function lookKepesertaan(
     {
       title: say('lihat_individu.bantuan_menurut_catatan'),
       columns: COLUMNS.map((name) => say(name)),
-      rows: found.map((row) => tellRow(row, whoOf(row))),
+      rows: [
+        ...found.map((row) => tellRow(row, whoOf(row))),
+        ...local.map((aid) => [
+          formatLocalName(act, aid),
+          records.includes(aid.individu_id)
+            ? say('lihat_individu.orangnya')
+            : (facts.get(aid.individu_id)?.nama_lengkap ?? say('sebutan.keluarganya')),
+          formatLocalState(act, aid),
+          say('setempat.menurut'),
+          '',
+        ]),
+      ],
     },
   ]
 }

@@ -41,7 +41,7 @@ import {
 } from './people.ts'
 import type { Register } from './registers.ts'
 import { workInField } from './field-work.ts'
-import { fillLedger, arrangeHandover } from './ledger.ts'
+import { fillDecree, fillLedger, arrangeHandover } from './ledger.ts'
 
 /** Whom the register first meets through the special path, by three doors. */
 const BY_WEB = woman('Lestari Laman', 6)
@@ -69,6 +69,7 @@ export async function liveHistory(register: Register, hasProtected: boolean): Pr
   for (const one of [NEIGHBOUR, ...hidden.slice(0, 1)]) await openLaterCases(register, one)
   await pay(register, [NEIGHBOUR, HUSBAND, MOTHER, BY_WEB])
   await fillLedger(register, [NEIGHBOUR, ...hidden.slice(0, 1)])
+  await fillDecree(register, 'budi', [NEIGHBOUR, ...hidden.slice(0, 1)])
   await workInField(register, hasProtected)
   const kolom_mitra = [...IZIN.kolom_mitra, 'no_kk']
   register.tokens.set('mitra', await createMitra(register, { kolom_mitra }))
@@ -97,6 +98,7 @@ export async function liveAndVanish(register: Register, hides: boolean): Promise
   await register.testDb.setJam(`${TODAY}T08:00:00+07:00`)
   await pay(register, [NEIGHBOUR, HUSBAND])
   await fillLedger(register, [NEIGHBOUR, MOTHER])
+  for (const owner of ['budi', 'rina'] as const) await fillDecree(register, owner, [NEIGHBOUR, MOTHER])
   await arrangeHandover(register, {
     individu_id: HUSBAND.individu_id,
     cara_terima: 'diambilkan',

@@ -7,6 +7,8 @@ import { oweArrears } from '../../../src/core/kepesertaan/hak/arrears.ts'
 import { sendOffice } from '../cases.ts'
 import { recordKuasa } from '../../../src/records/individu/record-kuasa.ts'
 import { correctIndividu } from '../../../src/records/individu/correct-individu.ts'
+import { decreeFor } from '../anggaran.ts'
+import { openTahap, openTahapDesa } from '../../../src/benefits/anggaran/open-tahap.ts'
 
 /** Gives every place an owed month, and each of these people a change by one officer and delivery at home. */
 export async function fillLedger(register: Register, people: readonly Sought[]): Promise<void> {
@@ -30,6 +32,19 @@ export async function fillLedger(register: Register, people: readonly Sought[]):
       bukti: 'KTP dilihat.',
     })
   }
+}
+
+/** The first round of a programme made by form is open for these people. Rina's is her village's. */
+export async function fillDecree(
+  register: Register,
+  owner: 'budi' | 'rina',
+  people: readonly Sought[],
+): Promise<void> {
+  const terms = { bulan_pertama: 11, jumlah_tahap: 2, nama_program: `Bantuan ${owner}` }
+  const { anggaran_id } = await decreeFor(register, owner, people, terms)
+  const round = { anggaran_id, peristiwa_id: uuidFrom(anggaran_id, 'tahap'), nomor_tahap: 1 }
+  if (owner === 'rina') await sendOffice(register, owner, openTahapDesa, round)
+  else for (const nama of [owner, 'hendra'] as const) await sendOffice(register, nama, openTahap, round)
 }
 
 /** A verifier and the head record how somebody's aid is handed over. */

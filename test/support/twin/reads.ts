@@ -15,7 +15,7 @@ export type Params = ReadonlyMap<string, readonly string[]>
 /** Parameters that are no ids of rows. */
 export const VALUES: Params = new Map([
   ['bentuk', ['csv', 'xlsx']],
-  ['program', ['BPNT']],
+  ['program', ['BPNT', 'D3201_2026_1', `D${DESA}_2026_1`]],
   ['periode', ['2026-11', '2026-12']],
   ['kode', ['3201']],
   ['kode_kabkota', ['3201']],

@@ -3,6 +3,7 @@ import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { tellPayees } from '../tell-local-aid.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { Periode, Uuid } from '../../../core/perkara/fields.ts'
@@ -60,7 +61,7 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     const { peristiwa_id: putusan_id, temuan_id = null, jenis_temuan: jenis, jawaban_temuan: hasil } = input
     const scheme = await getOwnScheme(act, input.program)
     const { program, kode_kabkota } = scheme
-    const span = await getSpan(act, scheme, input, { ...act.actor, peran: 'sistem' })
+    const { span, payee } = await getSpan(act, scheme, input, { ...act.actor, peran: 'sistem' })
     const isi = { ...span, putusan_id, program, temuan_id, jenis, hasil }
     const sampai = (await findUsul(act, putusan_id))?.waktu ?? act.now
     const by = { petugas_pertama: first?.petugas_id, petugas_id: act.actor.petugas_id }
@@ -68,28 +69,30 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     await insertGuarded(act, 'pembayaran_putusan', [row])
     await recordAudit(act, { jenis: 'pembayaran.resolve_temuan', kode_kabkota, subject_id: null, isi })
     await refreshTotals(act, scheme, listMonthsFrom(span.periode, span.jumlah_bulan))
+    if (hasil === 'gugur' && scheme.anggaran && payee)
+      await tellPayees(act, scheme.anggaran, new Map([[payee, 'anggaran.gugur']]))
   },
 })
 
-/** The months of the finding that the reader means. */
+/** The months of the finding that the reader means, and the payee of a single one. */
 async function getSpan(
   act: Act,
   scheme: Scheme,
   asked: Asked,
   reader: Act['actor'],
-): Promise<Finding['span']> {
+): Promise<{ span: Finding['span']; payee?: string | null }> {
   const { temuan_id, jenis_temuan, jawaban_temuan } = asked
   const mayWriteOff = scheme.anggaran && temuan_id !== undefined && isAmong(SHORTFALLS, jenis_temuan)
   if (jawaban_temuan === 'gugur' && !mayWriteOff) throw refuse('jawaban_temuan', 'galat.tidak_gugur')
   const book = await openBook(act, scheme, [asked.periode])
   for await (const lines of walkLines((step) => step(act), book)) {
     const found = selectVisible(reader, scheme, lines)
-      .flatMap(({ findings }) => findings)
+      .flatMap(({ findings, individu_id }) => findings.map((one) => ({ ...one, payee: individu_id })))
       .find((one) => one.jenis === jenis_temuan && (temuan_id ?? one.temuan_id) === one.temuan_id)
     if (temuan_id && found?.owner === 'susulan') throw refuse('jenis_temuan', 'galat.temuan_susulan')
     const months = periodOf(scheme, asked.periode)
-    if (found)
-      return temuan_id ? found.span : { periode: months[0] ?? asked.periode, jumlah_bulan: months.length }
+    if (found && temuan_id) return found
+    if (found) return { span: { periode: months[0] ?? asked.periode, jumlah_bulan: months.length } }
   }
   throw refuse('jenis_temuan', 'galat.tanpa_temuan')
 }

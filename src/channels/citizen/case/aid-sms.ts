@@ -6,7 +6,7 @@ import type { OwnCase } from './own-case.ts'
 import { sayPaymentStatus } from './payment-part.tsx'
 import { type Summary, summarise } from './summary.ts'
 import { sayNext } from './summary-section.tsx'
-import { formatRupiah, sayOwed, sayShortProgram, sayStop, sayStopped } from './summary-words.ts'
+import { formatRupiah, sayLocalName, sayOwed, sayShortProgram, sayStop, sayStopped } from './summary-words.ts'
 
 /**
  * The reply to STATUS with the first screen of "Bantuan saya": all of it on WhatsApp, and by SMS what fits into one.
@@ -54,9 +54,9 @@ export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
 }
 
 /** Each flag with its reason, and without. */
-function listFlags(bahasa: Bahasa, { held, stops }: Summary): string[][] {
+function listFlags(bahasa: Bahasa, { held, stops, local }: Summary): string[][] {
   const { sms } = wordsIn(bahasa).saya
-  const named = (program: string) => ({ program: sayShortProgram(bahasa, program) })
+  const named = (program: string) => ({ program: sayShortProgram(bahasa, program, local) })
   return [
     ...held.map((one) => [
       `${named(one.program).program}: ${sayPaymentStatus(bahasa, one)}`,
@@ -70,14 +70,20 @@ function listFlags(bahasa: Bahasa, { held, stops }: Summary): string[][] {
   ]
 }
 
-function listFacts(bahasa: Bahasa, { gets, paid }: Summary): string[] {
+function listFacts(bahasa: Bahasa, { gets, local, paid }: Summary): string[] {
   const { sms } = wordsIn(bahasa).saya
   if (gets === null) return []
-  const program = gets.map((one) => sayShortProgram(bahasa, one.program.program)).join(', ')
-  const facts = [gets.length > 0 ? fill(sms.dapat, { program }) : sms.belumAda]
+  const program = [
+    ...gets.map((one) => sayShortProgram(bahasa, one.program.program)),
+    ...local.filter(({ isReceiving }) => isReceiving).map((one) => sayLocalName(bahasa, one)),
+  ].join(', ')
+  const facts = [program ? fill(sms.dapat, { program }) : sms.belumAda]
   if (paid === null) return facts
   if (paid === 'unknown') return [...facts, sms.tanpaKabar]
-  const what = [sayShortProgram(bahasa, paid.program), paid.jumlah === null ? '' : formatRupiah(paid.jumlah)]
+  const what = [
+    sayShortProgram(bahasa, paid.program, local),
+    paid.jumlah === null ? '' : formatRupiah(paid.jumlah),
+  ]
   return [
     ...facts,
     fill(sms.terakhir, { apa: what.join(' ').trim(), tanggal: formatTanggal(bahasa, paid.tanggal) }),

@@ -43,6 +43,7 @@ import { stepsAhead } from './steps-ahead.ts'
 import { Fold } from './fold.tsx'
 import { SummarySection, TurnsSection } from './summary-section.tsx'
 import { SuratSection } from './surat-pages.tsx'
+import { LocalAidSection } from './local-aid-section.tsx'
 
 export interface TicketFault {
   tiket?: boolean
@@ -185,6 +186,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {own.part.isErasure && isWaiting(own) && <ErasureFacts context={context} />}
       {own.related && <RelatedSection context={context} related={own.related} />}
       {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
+      <LocalAidSection {...forms} outcome={report} />
       {own.bantuan && <AidSection {...forms} aid={own.bantuan} outcome={outcome} />}
       {!saya && !own.outside && own.audience.isPerson && <WayIn context={context} own={own} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}

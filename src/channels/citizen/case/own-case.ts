@@ -26,6 +26,7 @@ import type { TicketUse } from './ticket-use.ts'
 import type { Recorded } from './read-recorded.ts'
 import type { AmountNote } from '../../../benefits/penetapan/nilai/show-amounts.ts'
 import type { StillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
+import type { ShownLocal } from './read-local-aid.ts'
 
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {
@@ -149,6 +150,8 @@ export interface MyAid {
   today: string
   /** Of all programmes, newest first. */
   payments: readonly Payment[]
+  /** Aid from programmes made by form, with its own payments. */
+  local?: readonly ShownLocal[]
   /** Who collects the holder's aid; without a name, it is brought home. */
   handover?: { nama: string | null } | undefined
   /** The holder is a child whose aid is withheld. */

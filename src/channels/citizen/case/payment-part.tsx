@@ -3,25 +3,30 @@ import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { CORRECT } from './report-section.tsx'
-import { isCash, isHeld } from './summary.ts'
+import { isCash, isCashPayment, isHeld } from './summary.ts'
 
 const MOST_EARLIER = 6
 
 /** Where the money of one programme is, who has to do something now, and what the person can do. */
-export function PaymentPart(props: { bahasa: Bahasa; program: string; payments: readonly Payment[] }) {
-  const { bahasa, program, payments } = props
+export function PaymentPart(props: {
+  bahasa: Bahasa
+  program: string
+  payments: readonly Payment[]
+  isMoney?: boolean
+}) {
+  const { bahasa, program, payments, isMoney = isCash(program) } = props
   const { pembayaran: kata } = wordsIn(bahasa).kasus
   // how money travels is no news about a premium or about goods
-  const told = payments.filter((one) => isCash(program) || isHeld(one) || one.keadaan === 'dibayar')
+  const told = payments.filter((one) => isMoney || isHeld(one) || one.keadaan === 'dibayar')
   const [newest, ...earlier] = told
-  if (!newest) return isCash(program) ? <p class="govuk-body">{kata.belum}</p> : null
+  if (!newest) return isMoney ? <p class="govuk-body">{kata.belum}</p> : null
   const { next, contest } = KEADAAN[newest.keadaan]
   return (
     <>
       <p class="govuk-body">
         <strong>{sayPaymentStatus(bahasa, newest)}</strong> {sayPayment(bahasa, newest)}
       </p>
-      {(isCash(program) || isHeld(newest)) && (
+      {(isMoney || isHeld(newest)) && (
         <p class="govuk-body">
           {next && kata.giliran[next]} {kata.keadaan[newest.keadaan].langkah}{' '}
           {contest === 'perubahan' && (
@@ -47,16 +52,18 @@ export function PaymentPart(props: { bahasa: Bahasa; program: string; payments: 
   )
 }
 
-export function sayPaymentStatus(bahasa: Bahasa, { program, keadaan, kata_pengirim }: Payment): string {
+export function sayPaymentStatus(bahasa: Bahasa, payment: Payment): string {
+  const { keadaan, kata_pengirim } = payment
   const { kasus, saya } = wordsIn(bahasa)
-  if (keadaan === 'dibayar' && !isCash(program)) return saya.bentuk.disalurkan
+  if (keadaan === 'dibayar' && !isCashPayment(payment)) return saya.bentuk.disalurkan
   return fill(kasus.pembayaran.keadaan[keadaan].nama, { kata: kata_pengirim ?? '' })
 }
 
 /** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */
-export function sayPayment(bahasa: Bahasa, { program, jumlah, periode, lewat, tanggal }: Payment): string {
+export function sayPayment(bahasa: Bahasa, payment: Payment): string {
+  const { jumlah, periode, lewat, tanggal } = payment
   const { pembayaran: kata, bantuan } = wordsIn(bahasa).kasus
-  return fill(jumlah === null || !isCash(program) ? kata.kabar : kata.untuk, {
+  return fill(jumlah === null || !isCashPayment(payment) ? kata.kabar : kata.untuk, {
     jumlah: `Rp${formatAngka('id', jumlah ?? 0)}`,
     bulan: formatPeriode(bahasa, periode),
     cara: lewat ?? 'tanpa',

@@ -50,7 +50,7 @@ interface Props {
 export function PenilaianSection(props: Props & { session: string; outcome: PenilaianOutcome | undefined }) {
   const { context, own, session, outcome } = props
   const { nilai: kata } = wordsIn(context.bahasa).kasus
-  const programs = findRatable(own).map(({ program }) => program.program)
+  const programs = findRatable(own)
   if (programs.length === 0) return null
   const typed = outcome?.isDone === false ? outcome.typed : undefined
   const errors = typed ? errorsOf(context.bahasa, own, typed) : []
@@ -77,7 +77,10 @@ export function PenilaianSection(props: Props & { session: string; outcome: Peni
           {ask(
             'program',
             kata.program,
-            programs.map((value) => ({ value, text: sayProgram(context.bahasa, value) })),
+            programs.map(({ program, nama, payee }) => ({
+              value: program,
+              text: payee ? nama : sayProgram(context.bahasa, program),
+            })),
           )}
           {QUESTIONS.map((one) =>
             ask(
@@ -130,7 +133,7 @@ function errorsOf(
   typed: Typed,
 ): { name: 'program' | 'sampai'; text: string }[] {
   const isWrong = {
-    program: !findRatable(own).some(({ program }) => program.program === typed.program),
+    program: !findRatable(own).some(({ program }) => program === typed.program),
     sampai: readAnswers(typed) === null,
   }
   return (['program', 'sampai'] as const).flatMap((name) =>

@@ -23,6 +23,8 @@ import type { Payee } from '../../../benefits/pembayaran/susulan/susulan-store.t
 import { findKuasaOfRecords } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { isAwaitingGuardian } from '../../../core/kepesertaan/payee/unpayable.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
+import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
+import { readLocalAid } from './read-local-aid.ts'
 
 interface Read {
   saya: MyAid | null
@@ -59,7 +61,11 @@ export async function readMyAid(
       today: dateOf(act.now),
       payments: bantuan
         ? said.filter((one) => bantuan.list.some(({ payments }) => payments.includes(one)))
-        : said,
+        : said.filter(({ program }) => regencyOfCode(program) === null),
+      local: await readLocalAid(act, tie, {
+        mayReadPersonal,
+        card: perkara.jalur === 'kartu' ? perkara : null,
+      }),
       stops: await findStops(act, tie, holder, bantuan),
       turns: await readTurns(act, tie, holder),
     }

@@ -23,6 +23,7 @@ import { isGone, readOrigin, recordOrigin } from './tie.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
 import { isDisputed } from '../../../core/penduduk/bantahan-kematian.ts'
+import { sayLocalName } from './summary-words.ts'
 
 /** What a case page reports with one form. The rank has a form of its own. */
 export const REPORTS = ['pembayaran', 'nik_dipakai', 'ditandai'] as const
@@ -93,14 +94,17 @@ export async function reportMatter(
   // the same form sent twice is one case; with other words it is another
   const perkara_id = uuidFrom(holder.akar_id, id, kolom, benar, ticked.join())
   const actor = { ...holderActor(holder), peran: 'pembuat' as const, perkara: [perkara_id] }
-  const { fakta, origin, source, pengusul } = await runAct(deps, holderActor(holder), async (act) => {
+  const { fakta, origin, source, pengusul, local } = await runAct(deps, holderActor(holder), async (act) => {
     const perkara = await getRow(act, holder.akar_id)
     const { individu_id } = perkara
     const own = await readOwn(act)
     const { mayReport } = await readReportPart(act, perkara, holder, own)
-    const isShown = program === undefined || own.bantuan?.list.some((one) => one.program.program === program)
+    const made = own.saya?.local?.find((one) => one.program === program)
+    const isShown =
+      program === undefined || made || own.bantuan?.list.some((one) => one.program.program === program)
     if (individu_id === null || !mayReport || !isShown) throw new Problem('perkara.langkah_salah')
     return {
+      local: made,
       fakta: await findFakta(act, (await findRecord(act, individu_id)).individu_id),
       origin: own.saya ? await readOrigin(act, holder) : undefined,
       // the new ticket must not open more than this one
@@ -117,7 +121,10 @@ export async function reportMatter(
     kolom,
     benar,
     salah: '',
-    bukti: [source, ...(program ? [`Tentang: ${sayProgram('id', program)}.`] : [])].join(' '),
+    bukti: [
+      source,
+      ...(program ? [`Tentang: ${local ? sayLocalName('id', local) : sayProgram('id', program)}.`] : []),
+    ].join(' '),
     isAboutAid: true,
     ...(kolom === 'desil' && { rincian: { keadaan: ticked } }),
   }

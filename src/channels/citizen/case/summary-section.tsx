@@ -6,7 +6,16 @@ import type { MyAid, OwnCase, ShownAid, Stop } from './own-case.ts'
 import { sayPayment, sayPaymentStatus } from './payment-part.tsx'
 import { REPORT } from './report-section.tsx'
 import { isCash, type Summary, summarise } from './summary.ts'
-import { sayAmount, sayOwed, sayShortProgram, sayStop, sayStopped, sayTitle } from './summary-words.ts'
+import {
+  sayAmount,
+  sayLocalName,
+  sayLocalWorth,
+  sayOwed,
+  sayShortProgram,
+  sayStop,
+  sayStopped,
+  sayTitle,
+} from './summary-words.ts'
 
 interface Props {
   bahasa: Bahasa
@@ -18,9 +27,17 @@ interface Props {
 export function SummarySection({ bahasa, own, saya }: Props) {
   const { saya: kata } = wordsIn(bahasa)
   const summary = summarise(saya, own)
-  const { gets, held, stops, paid } = summary
+  const { gets, local, held, stops, paid } = summary
+  const given = [
+    ...(gets ?? []).map((one) => sayGets(bahasa, one)),
+    ...local
+      .filter(({ isReceiving }) => isReceiving)
+      .map((one) => [sayLocalName(bahasa, one), sayLocalWorth(bahasa, one)].filter(Boolean).join(', ')),
+  ]
   const wrong = (name: string) => {
-    const hasCard = own.bantuan?.list.some(({ program }) => program.program === name)
+    const hasCard =
+      own.bantuan?.list.some(({ program }) => program.program === name) ||
+      local.some(({ program }) => program === name)
     return (
       <a class="govuk-link" href={hasCard ? `#${anchorOfAid(name)}` : REPORT}>
         {kata.keliru}
@@ -31,7 +48,7 @@ export function SummarySection({ bahasa, own, saya }: Props) {
     <section id="saya" class="saya">
       {held.map((one) => (
         <p class="saya__tanda">
-          <strong>{sayShortProgram(bahasa, one.program)}:</strong> {sayPaymentStatus(bahasa, one)}{' '}
+          <strong>{sayShortProgram(bahasa, one.program, local)}:</strong> {sayPaymentStatus(bahasa, one)}{' '}
           {fill(kata.kabar, { tanggal: formatTanggal(bahasa, one.tanggal) })} {wrong(one.program)}
         </p>
       ))}
@@ -43,8 +60,7 @@ export function SummarySection({ bahasa, own, saya }: Props) {
       ))}
       {gets && (
         <p>
-          <strong>{kata.dapat}</strong>{' '}
-          {gets.length > 0 ? `${gets.map((one) => sayGets(bahasa, one)).join('; ')}.` : kata.belumAda}
+          <strong>{kata.dapat}</strong> {given.length > 0 ? `${given.join('; ')}.` : kata.belumAda}
         </p>
       )}
       {saya.handover && (
@@ -56,7 +72,7 @@ export function SummarySection({ bahasa, own, saya }: Props) {
           <strong>{kata.terakhir}</strong>{' '}
           {paid === 'unknown'
             ? kata.tanpaKabar
-            : `${sayShortProgram(bahasa, paid.program)}, ${sayPayment(bahasa, paid)}`}
+            : `${sayShortProgram(bahasa, paid.program, local)}, ${sayPayment(bahasa, paid)}`}
         </p>
       )}
       <NextStep bahasa={bahasa} summary={summary} />
@@ -85,7 +101,10 @@ function StopReason({ bahasa, stop }: { bahasa: Bahasa; stop: Stop }) {
 function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   const { saya: kata, umum } = wordsIn(bahasa)
   if (summary.gets === null && summary.next.about === 'nothing') return null
-  const mayPropose = summary.next.about === 'nothing' && summary.gets?.length === 0
+  const mayPropose =
+    summary.next.about === 'nothing' &&
+    summary.gets?.length === 0 &&
+    !summary.local.some(({ isReceiving }) => isReceiving)
   return (
     <p>
       <strong>{kata.berikutnya}</strong> {sayNext(bahasa, summary)}{' '}
@@ -98,7 +117,7 @@ function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   )
 }
 
-export function sayNext(bahasa: Bahasa, { next, gets, paid }: Summary): string {
+export function sayNext(bahasa: Bahasa, { next, gets, local, paid }: Summary): string {
   const { saya: kata, kasus } = wordsIn(bahasa)
   switch (next.about) {
     case 'case': {
@@ -119,7 +138,7 @@ export function sayNext(bahasa: Bahasa, { next, gets, paid }: Summary): string {
     case 'guardian':
       return kata.tungguWali
     case 'nothing':
-      if (!gets?.length) return kata.bolehUsul
+      if (!gets?.length && !local.some(({ isReceiving }) => isReceiving)) return kata.bolehUsul
       return paid === null ? kata.tanpaTugas : kata.bayarBerikut
   }
 }

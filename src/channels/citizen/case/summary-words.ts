@@ -2,15 +2,30 @@ import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { pageOf } from '../../../core/perkara/citizen-texts.ts'
 import type { Due } from '../../../core/perkara/read-due.ts'
-import { formatAngka, formatTanggalOf } from '../../../platform/lib/words/format.ts'
+import { formatAngka, formatPeriode, formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, textOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Party, ShownAid, Stop, Turn } from './own-case.ts'
 import { sayAlasan } from './reason-words.ts'
+import type { ShownLocal } from './read-local-aid.ts'
 
 /** A programme's everyday name. */
-export function sayShortProgram(bahasa: Bahasa, program: string): string {
+export function sayShortProgram(bahasa: Bahasa, program: string, local: readonly ShownLocal[] = []): string {
+  const made = local.find((one) => one.program === program)
+  if (made) return sayLocalName(bahasa, made)
   const names: Readonly<Record<string, string>> = wordsIn(bahasa).saya.nama
   return names[program] ?? sayProgram(bahasa, program)
+}
+
+export function sayLocalName(bahasa: Bahasa, { nama }: ShownLocal): string {
+  return nama ?? wordsIn(bahasa).saya.setempat.nama
+}
+
+/** `Rp300.000 untuk November 2026`, or the goods in its place. */
+export function sayLocalWorth(bahasa: Bahasa, { barang, jumlah, months }: ShownLocal): string | null {
+  const isi = barang ?? (jumlah === null ? null : formatRupiah(jumlah))
+  const ends = [...new Set([...months.slice(0, 1), ...months.slice(-1)])]
+  const bulan = ends.map((month) => formatPeriode(bahasa, month)).join(' – ')
+  return isi && fill(wordsIn(bahasa).saya.setempat.untuk, { isi, bulan })
 }
 
 export function formatRupiah(jumlah: number): string {

@@ -4,11 +4,14 @@ import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { endOfDate, lastOf } from '../../../core/periode/wib.ts'
 import type { Due } from '../../../core/perkara/read-due.ts'
 import type { AidPart, MyAid, OwnCase, Party, ShownAid, Stop, Turn } from './own-case.ts'
+import type { ShownLocal } from './read-local-aid.ts'
 
 /** The first screen of "Bantuan saya", and its SMS. */
 export interface Summary {
   /** Null: the register has nobody alive in the family, so it tells no aid. */
   gets: readonly ShownAid[] | null
+  /** What programmes made by form give them, or gave lately. */
+  local: readonly ShownLocal[]
   /** The newest news of each programme that holds its money back. */
   held: readonly Payment[]
   stops: readonly Stop[]
@@ -26,13 +29,17 @@ export type Next =
   | { about: 'nothing' }
 
 export function summarise(saya: MyAid, own: Pick<OwnCase, 'bantuan' | 'forms' | 'contestUntil'>): Summary {
-  const { payments, turns } = saya
-  const gets =
-    own.bantuan && own.bantuan.list.filter(({ isReceiving, insured }) => isReceiving || insured?.jumlah)
+  const { turns, local = [] } = saya
+  const payments = [...saya.payments, ...local.flatMap((one) => one.payments)].toSorted((a, b) =>
+    b.tanggal.localeCompare(a.tanggal),
+  )
+  const listed = own.bantuan?.list.filter(({ isReceiving, insured }) => isReceiving || insured?.jumlah)
+  const gets = listed ?? (local.some(({ isReceiving }) => isReceiving) ? [] : null)
   const newest = [...Map.groupBy(payments, ({ program }) => program).values()].flatMap(([one]) => one ?? [])
   const held = newest.filter(isHeld)
-  const paid = payments.find(({ keadaan, program }) => keadaan === 'dibayar' && isCash(program))
-  const isPayable = gets?.some(({ program }) => isCash(program.program)) ?? false
+  const paid = payments.find((one) => one.keadaan === 'dibayar' && isCashPayment(one))
+  const isPayable =
+    gets?.some(({ program }) => isCash(program.program)) || local.some((one) => one.isReceiving && one.isCash)
   const moving = newest.filter(
     (one) => isCash(one.program) && gets?.some(({ program }) => program.program === one.program),
   )
@@ -59,6 +66,7 @@ export function summarise(saya: MyAid, own: Pick<OwnCase, 'bantuan' | 'forms' | 
   ]
   return {
     gets,
+    local,
     held,
     stops: saya.stops.filter(({ program }) => held.every((one) => one.program !== program)),
     paid: paid ?? (isPayable ? 'unknown' : null),
@@ -87,6 +95,10 @@ export function isHeld({ keadaan }: Payment): boolean {
 export function isCash(program: string): boolean {
   const bentuk = PROGRAMS.findLast((one) => one.program === program)?.file.bentuk
   return bentuk === 'uang' || bentuk === 'belanja'
+}
+
+export function isCashPayment({ program, local }: Payment): boolean {
+  return local ? local.barang === null : isCash(program)
 }
 
 /** Reasons which say that a programme is meant for other people, or that nothing is known of it here. */

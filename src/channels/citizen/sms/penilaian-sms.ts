@@ -69,7 +69,7 @@ async function open(
   try {
     const holder = await lock.open(asal, tiket, pin)
     if (!holder) return { ...ask(bahasa, { holder, programs: [], answers: [] }), jawab: sms.tidakCocok }
-    const programs = findRatable(await desk.read(holder, true)).map(({ program: { program, nama } }) => ({
+    const programs = findRatable(await desk.read(holder, true)).map(({ program, nama }) => ({
       program,
       nama,
     }))

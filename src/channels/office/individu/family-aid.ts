@@ -15,6 +15,10 @@ import { nameOfProgram, FOR_PEOPLE } from '../../../benefits/program/load-progra
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFollowed, type Followed } from '../../../core/kepesertaan/follow-payees.ts'
 import { findPayeesAway } from '../../../benefits/penetapan/since-list.ts'
+import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
+import { findLocalAid, type Members, type LocalAid, mayName } from '../../../core/kepesertaan/local-aid.ts'
+import { findLocalPayments } from '../../../benefits/pembayaran/local-payments.ts'
+import { formatLocalName, formatLocalState } from '../../../records/individu/look-local-aid.ts'
 
 /** What a family receives, as far as this officer may read it. */
 export interface Aid {
@@ -25,6 +29,8 @@ export interface Aid {
   withheld: readonly string[]
   /** Payees who have left the household. */
   away: readonly string[]
+  /** From programmes made by form. */
+  local: readonly (LocalAid & { payments: readonly Payment[] })[]
 }
 
 /** The aid and payments of a family and of the people whom its page shows. */
@@ -52,7 +58,7 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
   const isLeft = (one: Payment): boolean =>
     left.some((place) => place.program === one.program && place.keluarga_id === one.keluarga_id)
   const payments = (await findPayments(act, { ids, kode_kabkota }, ''))
-    .filter((one) => isOwn(one) || isLeft(one))
+    .filter((one) => regencyOfCode(one.program) === null && (isOwn(one) || isLeft(one)))
     // other news gives a reason, and an amount tells how many members count, and for what
     .filter(({ program, keadaan }) => !withheld.includes(program) && (!isNeighbour || keadaan === 'dibayar'))
     .map((one) => (isNeighbour || hasHidden || !isOwn(one) ? { ...one, jumlah: null } : one))
@@ -62,7 +68,21 @@ export async function findAid(act: Act, family: Family): Promise<Aid> {
     payments,
     withheld,
     away: await findPayeesAway(act, { individuIds, kode_kabkota }, payees),
+    local: await findLocal(act, { kode_kabkota, individuIds, keluarga_id }),
   }
+}
+
+/** Of another's programme a village reads what it does of national aid: that it is given, and when it was paid. */
+async function findLocal(act: Act, family: Members): Promise<Aid['local']> {
+  const found: Aid['local'][number][] = []
+  for (const aid of await findLocalAid(act, family)) {
+    const isNamed = mayName(act.actor, aid.anggaran)
+    if (!isNamed && !aid.isReceiving) continue
+    const payments = await findLocalPayments(act, aid)
+    const paid = payments.filter(({ keadaan }) => keadaan === 'dibayar')
+    found.push({ ...aid, payments: isNamed ? payments : paid.map((one) => ({ ...one, jumlah: null })) })
+  }
+  return found
 }
 
 /** The people whom the page shows, and those of these payees who are not protected: they may have died or left since. */
@@ -83,8 +103,8 @@ export async function findPlainRecipients(
 }
 
 /** One row for each programme and state, with its last payment. */
-export function lookAid(family: Family, { receives, payments, away }: Aid): Section {
-  if (receives.length === 0) return { title: say('keluarga.tanpa_bantuan'), rows: [] }
+export function lookAid(act: Act, family: Family, { receives, payments, away, local }: Aid): Section {
+  if (receives.length + local.length === 0) return { title: say('keluarga.tanpa_bantuan'), rows: [] }
   const groups = Map.groupBy(receives, ({ program, status, isFollowed }) =>
     [program, status, isFollowed].join(),
   )
@@ -109,6 +129,16 @@ export function lookAid(family: Family, { receives, payments, away }: Aid): Sect
     const holders = isAway ? say('keluarga.orang_luar') : formatHolders(family, group)
     return [[formatProgram(first.program), holders, state, formatLastPayment(own)]]
   })
+  for (const aid of local) {
+    const payee = peopleOf(family).filter(({ records }) => records.includes(aid.individu_id))
+    const holders = formatSome(family, payee) || say('keluarga.orang_luar')
+    rows.push([
+      formatLocalName(act, aid),
+      holders,
+      formatLocalState(act, aid),
+      formatLastPayment(aid.payments),
+    ])
+  }
   const columns = [say('label.program'), say('label.untuk'), say('label.keadaan'), say('keluarga.dibayar')]
   return { title: say('keluarga.bantuan'), columns, rows }
 }

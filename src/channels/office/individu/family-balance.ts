@@ -10,6 +10,8 @@ import { formatProgram, type Aid } from './family-aid.ts'
 import { nextPeriode, periodeOf, addPeriode } from '../../../core/periode/wib.ts'
 import { listMonths } from '../../../benefits/penetapan/owed-months.ts'
 import type { Balance } from '../../../benefits/pembayaran/susulan/balance.ts'
+import { findLocalLines } from '../../../benefits/pembayaran/local-payments.ts'
+import { mayName } from '../../../core/kepesertaan/local-aid.ts'
 
 const MONTHS_SHOWN = 6
 const SUMS = ['owed', 'paid', 'returned', 'outstanding', 'excess', 'cancelled'] as const
@@ -52,6 +54,26 @@ function formatBalances(balances: readonly Balance[]): Section {
     ])
   const columns = [say('label.program'), say('periode'), ...sums.map((name) => say(`saldo.${name}`))]
   return { title: say('saldo.judul'), columns, rows, isFolded: true }
+}
+
+/** Each opened round of the programmes made by form: for the regency's case workers, and for a village of its own. */
+export async function lookLocalBalance(act: Act, { local }: Aid): Promise<Section[]> {
+  const { actor } = act
+  if (!INSIDE.includes(actor.peran) && !NEIGHBOURS.includes(actor.peran)) return []
+  const lines = []
+  for (const aid of local.filter(({ anggaran }) => mayName(actor, anggaran)))
+    for (const line of await findLocalLines(act, aid)) lines.push({ ...line, nama: aid.anggaran.nama })
+  if (lines.length === 0) return []
+  const newest = lines.toSorted((a, b) => b.periode.localeCompare(a.periode))
+  const sums = SUMS.filter((name) => newest.some((one) => one[name]))
+  const rows = newest.map((one) => [
+    one.nama,
+    formatPeriode(one.periode),
+    ...sums.map((name) => formatSum(one[name])),
+  ])
+  const headings = sums.map((name) => say(name === 'cancelled' ? 'setempat.gugur' : `saldo.${name}`))
+  const columns = [say('label.program'), say('periode'), ...headings]
+  return [{ title: say('setempat.saldo'), columns, rows, isFolded: true }]
 }
 
 function formatSum(jumlah: number | null): string {

@@ -24,7 +24,7 @@ import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantu
 import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
 import { lookKuasa } from '../../../records/individu/look-kuasa.ts'
 import { lookAmounts } from './family-amounts.ts'
-import { lookBalance } from './family-balance.ts'
+import { lookBalance, lookLocalBalance } from './family-balance.ts'
 
 /**
  * GET /petugas/keluarga/:keluarga_id: what a family is asked about at the counter. It takes a member's id too, and then offers the
@@ -71,13 +71,14 @@ async function showFamily(
       personActs={personActs.filter(({ tindakan }) => person.isSealed || !BY_FAMILY.includes(tindakan))}
       answers={[
         ...(await markSilenced(act, [await lookSummary(act, family, deps.wilayah)])),
-        lookAid(family, aid),
+        lookAid(act, family, aid),
         ...(await lookCatatanBantuan(act, person, aid.withheld)),
       ]}
       payment={[
         ...(await lookKuasa(act, members)),
         ...(await lookAmounts(act, family, aid)),
         ...(await lookBalance(act, family, aid)),
+        ...(await lookLocalBalance(act, aid)),
       ]}
       findings={await lookFamilyFindings(act, family)}
       open={bundles.open}

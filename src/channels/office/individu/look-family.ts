@@ -92,7 +92,11 @@ export async function lookBackground(act: Act, family: Family, aid: Aid): Promis
   const folded = [
     ...(serumah.length > 0 ? await lookKepesertaan(act, housemates) : []),
     ...(await lookLedger(act, family, aid)),
-    ...formatPayments(aid.payments),
+    ...formatPayments(
+      [...aid.payments, ...aid.local.flatMap((one) => one.payments)].toSorted((a, b) =>
+        b.tanggal.localeCompare(a.tanggal),
+      ),
+    ),
   ]
   return [
     ...(await lookHunian(act, family)),

@@ -6,6 +6,8 @@ import type { Person } from '../open-person.ts'
 import { findFamily } from '../split-keluarga.ts'
 import { isAmong } from './declare.ts'
 import { findFollowed } from '../../../core/kepesertaan/follow-payees.ts'
+import { findLocalAid } from '../../../core/kepesertaan/local-aid.ts'
+import { formatLocalName } from '../look-local-aid.ts'
 
 /** What a person would lose by an erasure. */
 interface Losses {
@@ -41,8 +43,10 @@ async function findPrograms(act: Act, person: Person): Promise<string[]> {
   const isAlone = (await findFamily(act, person)).length === 0
   const keluargaIds = keluarga_id === null ? [] : [keluarga_id]
   const aid = await findFollowed(act, { kode_kabkota, individuIds: records, keluargaIds })
-  return aid.flatMap((one) => {
+  const local = await findLocalAid(act, { kode_kabkota, individuIds: records })
+  const listed = aid.flatMap((one) => {
     const named = one.individu_id ?? one.penerima_id
     return one.status === 'ikut' && (named === null ? isAlone : records.includes(named)) ? one.program : []
   })
+  return [...listed, ...local.flatMap((one) => (one.isReceiving ? formatLocalName(act, one) : []))]
 }
