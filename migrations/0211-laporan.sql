@@ -128,9 +128,12 @@ create policy baca on pembayaran_lepas for select using (
   dalam_lingkup(kode_kabkota, null) and dalam_program(program) and likely(batal_id is null or dengan_batal())
   and (individu_id is not null or segel_tampak(2::smallint)));
 create policy buat on pembayaran_lepas for insert with check (
-  dalam_lingkup(kode_kabkota, null) and dalam_program(program) and baru_saja(waktu));
+  dalam_lingkup(kode_kabkota, null) and dalam_program(program) and baru_saja(waktu)
+  and peran_sesi() in ('admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra'));
 create policy ralat on pembayaran_lepas for update using (
-  dalam_lingkup(kode_kabkota, null) and dalam_program(program) and dengan_batal());
+  dalam_lingkup(kode_kabkota, null) and dalam_program(program) and dengan_batal()
+  and (peran_sesi() in ('sistem', 'admin_kabkota', 'kepala_opd', 'verifikator', 'pusdatin', 'pemilik_program', 'mitra')
+    or peran_sesi() in ('operator_desa', 'camat') and program_desa_sesi(program, kode_kabkota)));
 grant select, insert on pembayaran_lepas to setara_petugas, setara_nasional, setara_pekerja;
 grant update (batal_id) on pembayaran_lepas to setara_petugas, setara_nasional, setara_pekerja;
 select pasang_segel('pembayaran_lepas');

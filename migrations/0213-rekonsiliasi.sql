@@ -33,7 +33,8 @@ alter table pembayaran_putusan enable row level security;
 create policy baca on pembayaran_putusan for select using (dalam_lingkup(kode_kabkota, null) and likely(peran_sesi() = 'sistem'));
 create policy buat on pembayaran_putusan for insert with check (
   dalam_lingkup(kode_kabkota, null) and petugas_id = petugas_sesi() and baru_saja(waktu) and diakui_sesi()
-  and (peran_sesi() in ('kepala_opd', 'verifikator', 'camat') or peran_sesi() = 'operator_desa' and hasil = 'ditutup'));
+  and (peran_sesi() in ('kepala_opd', 'verifikator') or program_desa_sesi(program, kode_kabkota)
+    and peran_sesi() = case when hasil = 'ditutup' then 'operator_desa' else 'camat' end));
 create policy hapus_orang on pembayaran_putusan for update to setara_pekerja using (menghapus());
 grant select on pembayaran_putusan to setara_petugas, setara_nasional, setara_pekerja;
 grant insert on pembayaran_putusan to setara_petugas;
@@ -58,7 +59,9 @@ create index rekonsiliasi_terbuka on rekonsiliasi (kode_kabkota, tenggat);
 alter table rekonsiliasi enable row level security;
 create policy baca on rekonsiliasi for select using (
   dalam_lingkup(kode_kabkota, kode_desa) and dalam_program(program) and likely(
-    (not lengkap or segel_tampak(2::smallint)) and (kode_desa is not null or peran_sesi() not in ('operator_desa', 'camat'))));
+    (not lengkap or segel_tampak(2::smallint)) and (peran_sesi() in ('sistem', 'pusdatin', 'menteri', 'provinsi', 'pemilik_program',
+        'admin_kabkota', 'kepala_opd', 'verifikator', 'penandatangan', 'auditor', 'pengawas')
+      or kode_desa is not null and peran_sesi() in ('operator_desa', 'camat'))));
 create policy buat on rekonsiliasi for insert with check (dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem');
 create policy hapus on rekonsiliasi for delete using (dalam_lingkup(kode_kabkota, null) and peran_sesi() = 'sistem');
 grant select, insert, delete on rekonsiliasi to setara_petugas, setara_nasional, setara_pekerja;

@@ -6817,9 +6817,12 @@ create policy baca on pembayaran_lepas for select using (dalam_lingkup(kode_kabk
     and likely(((batal_id is null) or dengan_batal())) and ((individu_id is not null) or segel_tampak((2)::smallint))
       and segel_tampak(segel));
 create policy buat on pembayaran_lepas for insert with check (dalam_lingkup(kode_kabkota, null)
-    and dalam_program(program) and baru_saja(waktu));
+    and dalam_program(program) and baru_saja(waktu)
+      and (peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program', 'mitra'])));
 create policy ralat on pembayaran_lepas for update using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
-    and dengan_batal());
+    and dengan_batal() and ((peran_sesi() = any (array['sistem', 'admin_kabkota', 'kepala_opd', 'verifikator', 'pusdatin',
+      'pemilik_program', 'mitra'])) or ((peran_sesi() = any (array['operator_desa', 'camat']))
+      and program_desa_sesi(program, kode_kabkota))));
 grant insert, select, update (batal_id) on pembayaran_lepas to setara_nasional, setara_pekerja, setara_petugas;
 
 create table anggaran (
@@ -7007,8 +7010,8 @@ create policy baca on pembayaran_putusan for select using (dalam_lingkup(kode_ka
     and likely((peran_sesi() = 'sistem')));
 create policy buat on pembayaran_putusan for insert with check (dalam_lingkup(kode_kabkota, null)
     and (petugas_id = petugas_sesi()) and baru_saja(waktu) and diakui_sesi()
-      and ((peran_sesi() = any (array['kepala_opd', 'verifikator', 'camat'])) or ((peran_sesi() = 'operator_desa')
-      and (hasil = 'ditutup'))));
+      and ((peran_sesi() = any (array['kepala_opd', 'verifikator'])) or (program_desa_sesi(program, kode_kabkota)
+      and (peran_sesi() = case when (hasil = 'ditutup') then 'operator_desa' else 'camat' end))));
 create policy hapus_orang on pembayaran_putusan for update to setara_pekerja using menghapus();
 grant select on pembayaran_putusan to setara_nasional, setara_pekerja, setara_petugas;
 grant update (keterangan) on pembayaran_putusan to setara_pekerja;
@@ -7032,8 +7035,10 @@ create table rekonsiliasi (
 );
 create index rekonsiliasi_terbuka on rekonsiliasi (kode_kabkota, tenggat);
 create policy baca on rekonsiliasi for select using (dalam_lingkup(kode_kabkota, kode_desa) and dalam_program(program)
-    and likely((((not lengkap) or segel_tampak((2)::smallint)) and ((kode_desa is not null)
-      or (peran_sesi() <> all (array['operator_desa', 'camat']))))));
+    and likely((((not lengkap) or segel_tampak((2)::smallint))
+      and ((peran_sesi() = any (array['sistem', 'pusdatin', 'menteri', 'provinsi', 'pemilik_program', 'admin_kabkota',
+      'kepala_opd', 'verifikator', 'penandatangan', 'auditor', 'pengawas'])) or ((kode_desa is not null)
+      and (peran_sesi() = any (array['operator_desa', 'camat'])))))));
 create policy buat on rekonsiliasi for insert with check (dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'sistem'));
 create policy hapus on rekonsiliasi for delete using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));

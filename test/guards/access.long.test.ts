@@ -182,8 +182,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/program/:program/laporan': {
     open: [...ACCOUNTANTS, 'pemilik_program', 'pusdatin', 'menteri'],
   },
-  'GET /petugas/program/:program/laporan.pdf': { open: ACCOUNTANTS },
-  'GET /petugas/program/:program/laporan.xlsx': { open: ACCOUNTANTS },
+  'GET /petugas/program/:program/laporan.pdf': { open: [...ACCOUNTANTS, 'pemilik_program'] },
+  'GET /petugas/program/:program/laporan.xlsx': { open: [...ACCOUNTANTS, 'pemilik_program'] },
   'GET /petugas/program/:program/laporan-nama.xlsx': {
     open: ['verifikator', 'kepala_opd', 'pengawas', 'auditor'],
   },
@@ -193,9 +193,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'GET /petugas/program/:program/penerima': { open: [] },
   'GET /petugas/program/:program/calon': { open: [] },
   'GET /petugas/program/:program/sk/:sk_id': { open: [] },
-  'POST /petugas/program/:program/sk/:sk_id': {
-    open: ['operator_desa', 'camat', 'verifikator', 'kepala_opd'],
-  },
+  'POST /petugas/program/:program/sk/:sk_id': { open: ALL },
   'GET /api/v1/indikator': { open: ALL },
   'GET /petugas/indikator/:indikator': { open: ['kepala_opd', 'provinsi', 'pusdatin', 'menteri'] },
   'GET /petugas/mutu': { open: ['kepala_opd', 'perguruan_tinggi', 'auditor', 'pusdatin'] },
@@ -355,6 +353,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
       'provinsi',
       'kemendagri',
       'operator_desa',
+      'camat',
       'verifikator',
       'kepala_opd',
       'admin_kabkota',
@@ -391,8 +390,9 @@ function nounOf(act: AnyAct): string {
 
 function humansOf(act: AnyAct): Role[] {
   const steps = 'kind' in act ? stepsOfAct(act as CaseAct).filter((step) => isOn(step, [])) : []
-  const { oleh = [], kedua = '' } = act as Partial<OfficeAct>
+  const { oleh = [], kedua = '', pairs = [] } = act as Partial<OfficeAct>
   const roles: string[] = [...steps.flatMap((step) => [step.peran, step.peran_kedua]), ...oleh, kedua]
+  roles.push(...pairs.flatMap((pair) => [...pair.oleh, pair.kedua]))
   return ALL.filter((role) => roles.includes(role))
 }
 

@@ -101,3 +101,54 @@ test('a village writes reports only about its own programme, and a reversal take
   const two = await constraint(testDb, 'pembayaran_batal', 'pembayaran_batal_dua_orang')
   await assertGuard(testDb, reverse('hendra'), unfit('pembayaran_batal_dua_orang'), two)
 })
+
+test('the village’s offices answer findings and close rounds only of a village’s own programme', async () => {
+  const decide = (nama: 'rina' | 'darma', program: string) => {
+    const answer = { jenis: 'lebih', keterangan: 'Sesuai.', petugas_pertama: regency.petugas.rina }
+    return direct(testDb, actor(nama), [
+      insert('pembayaran_putusan', {
+        ...(nama === 'rina' ? { hasil: 'ditutup' } : { hasil: 'sesuai', ...answer }),
+        putusan_id: randomUUID(),
+        petugas_id: regency.petugas[nama],
+        sampai: '2026-11-01',
+        jumlah_bulan: 1,
+        program,
+        periode: '2026-10',
+        kode_kabkota: '3201',
+      }),
+    ])
+  }
+  for (const nama of ['rina', 'darma'] as const) {
+    await decide(nama, `D${DESA}_2026_1`)
+    for (const program of ['BPNT', 'D3201_2026_1']) await assert.rejects(decide(nama, program), DENIED)
+  }
+})
+
+test('only the readers of a programme’s sums read its stored totals', async () => {
+  await testDb.owner.query(
+    `insert into rekonsiliasi (program, periode, lengkap, waktu, isi, kode_kabkota)
+     values ('PKH', '2026-10', true, now(), '{}', '3201'), ('PKH', '2026-10', false, now(), '{}', '3201')`,
+  )
+  const counts = []
+  for (const nama of ['hendra', 'melati', 'rina', 'asep', 'warni', 'warga'] as const)
+    counts.push(...(await direct(testDb, actor(nama), [['select program from rekonsiliasi']])))
+  assert.deepEqual(counts, [2, 1, 0, 0, 0, 0])
+})
+
+test('only who sends reports stores a payment that counts for nobody', async () => {
+  const store = (nama: 'agus' | 'rina' | 'asep') =>
+    direct(testDb, actor(nama), [
+      insert('pembayaran_lepas', {
+        lepas_id: randomUUID(),
+        berkas_id: randomUUID(),
+        tanggal: '2026-11-01',
+        baris: 2,
+        jumlah: 200_000,
+        program: 'BPNT',
+        periode: '2026-10',
+        kode_kabkota: '3201',
+      }),
+    ])
+  await store('agus')
+  for (const nama of ['rina', 'asep'] as const) await assert.rejects(store(nama), DENIED)
+})

@@ -26,7 +26,10 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import type { NewIndividu } from '../../core/penduduk/individu.ts'
 import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import { getDecrees } from '../../core/kepesertaan/keputusan.ts'
+import { findUsul } from '../../core/perkara/usul-store.ts'
+import { actorOf } from '../../core/petugas/petugas.ts'
 import { sealIndividu } from '../../records/individu/seal-individu.ts'
+import { recordKeputusan } from '../anggaran/record-keputusan.ts'
 import { runRecount } from '../pembayaran/reconcile/recount.ts'
 import { AMOUNTS, readTotals } from '../pembayaran/reconcile/totals.ts'
 import { recordPembayaran } from '../pembayaran/record-pembayaran.ts'
@@ -402,6 +405,8 @@ test('an officer with a passkey gets names only for a signature over that very f
     ).rowCount
   const path = '/petugas/program/BPNT/laporan-nama.xlsx?tahun=2026'
   assert.match((await browser.get(path)).body, /Tanda tangani dan unduh/)
+  const headers = { cookie: browser.cookieHeader(), accept: 'application/json' }
+  assert.match((await app.inject({ url: path, headers })).body, /Tanda tangani dan unduh/)
   assert.equal(await count(), 0)
   const signed = { peristiwa_id: randomUUID(), isi_tanda: '', tanda: '' }
   assert.ok((await sign(path, signed)).body.startsWith('PK'))
@@ -409,4 +414,80 @@ test('an officer with a passkey gets names only for a signature over that very f
   assert.match((await browser.post(path.replace('2026', '2025'), signed)).body, /Tanda tangani dan unduh/)
   assert.ok((await browser.get('/petugas/program/BPNT/laporan.pdf')).body.startsWith('%PDF'))
   await app.close()
+})
+
+test('the auditor can’t tell a sealed person’s row in the head’s file from a row about nobody', async () => {
+  const rows = ['Lunas', 'Sembunyi', 'Entah'].map((nama): [string, number] => [nama, 200_000])
+  await report('2026-12-11', rows, 'BPNT,2026-10', 'hendra')
+  const toldTo = async (reader: OfficerName) => {
+    const files = (await download(reader, 'BPNT', 'laporan.xlsx'))['Berkas laporan yang dibaca']
+    return String(Object.values(files?.at(-1) ?? {}).at(-1))
+  }
+  assert.match(await toldTo('hendra'), /1 baris: 4/)
+  assert.equal(await toldTo('melati'), 'Tidak dimuat di ringkasan.')
+})
+
+test('an administrator does not see what the case team asks to reverse', async () => {
+  const { rows } = await testDb.owner.query(
+    'select pembayaran_id as laporan_id from pembayaran where segel = 2 and berlaku and program = $1',
+    ['BPNT'],
+  )
+  for (const officer of ['hendra', 'budi'] as const)
+    await post([officer], 'pembayaran/reverseLaporan', {
+      ...rows[0],
+      program: 'BPNT',
+      sebab_batal_laporan: 'Ia di rumah aman.',
+    })
+  for (const page of ['usul_tindakan', 'pembayaran', 'program/BPNT']) {
+    assert.match((await ask('sri', 'GET', `/petugas/${page}`)).body, /rumah aman/, page)
+    assert.doesNotMatch((await ask('agus', 'GET', `/petugas/${page}`)).body, /rumah aman/, page)
+  }
+})
+
+test('neither an amount nor a stored id tells a verifier who has complained', async () => {
+  const { keluarga_id } = familyOf('Lipat')
+  await testDb.owner.query(
+    `insert into penilaian (penilaian_id, program, keluarga_id, perkara_id, urutan, sampai, kanal, waktu, kode_desa, kode_kabkota)
+     values ($1, 'BPNT', $1, $1, 1, false, 'web', '2026-11-20', $2, '3201')`,
+    [keluarga_id, DESA_LAIN],
+  )
+  await runRecount(regency.setara, actor('sistem'), {})
+  const [stored] = await act(regency, 'budi', (own) =>
+    readTotals(own, sql`program = 'BPNT' and periode = '2026-11'`),
+  )
+  const { count, rupiah, holders } = stored?.open.find(({ jenis }) => jenis === 'tidak_sampai') ?? {}
+  const summary = Object.values(await download('budi', 'BPNT', 'laporan.xlsx')).flat()
+  const told = summary.find((row) => String(row['Temuan']).startsWith('Kata warga'))
+  assert.deepEqual([count, rupiah, holders, told?.['Rupiah']], [1, 0, [], 'tidak diketahui'])
+  const page = await ask('hendra', 'GET', '/petugas/program/BPNT/temuan?periode=2026-11&jenis=tidak_sampai')
+  assert.match(page.body, /Lipat/)
+})
+
+test('the request of an operator who serves two villages is read only in the village that it is about', async () => {
+  const anggaran_id = randomUUID()
+  await post(['mimin'], 'anggaran/createAnggaran', { ...termsOf(2026), peristiwa_id: anggaran_id })
+  await post(['mimin'], 'anggaran/addPenerima', {
+    anggaran_id,
+    calon_dipilih: [familyOf('Lipat').individu_id],
+  })
+  await post(['mimin'], 'anggaran/freezeKeputusan', { anggaran_id })
+  const { frozen } = await act(regency, 'mimin', async (own) =>
+    getDecrees(own, (await findAnggaran(own, `D${DESA_LAIN}_2026_1`)) ?? assert.fail()),
+  )
+  await testDb.owner.query(
+    `insert into penugasan (penugasan_id, petugas_id, peran, kode_wilayah, mulai, dasar)
+     values (gen_random_uuid(), $1, 'operator_desa', $2, '2022-01-01', 'SK 2/2022')`,
+    [regency.petugas.mimin, DESA],
+  )
+  const serving = (nama: OfficerName, villages: readonly string[]) => {
+    const own = villages.map((kode_wilayah) => ({ peran: 'operator_desa', kode_wilayah, kabkota: null }))
+    return actorOf(regency.petugas[nama], 'operator_desa', own) ?? assert.fail()
+  }
+  const peristiwa_id = randomUUID()
+  const paper = { nomor_sk: '141/8/2026', tanggal_sk: '2026-12-05', tanggal_musdes: '2026-12-04' }
+  const sent = { ...paper, peristiwa_id, anggaran_id, draf_id: frozen?.sidik }
+  await act(regency, serving('mimin', [DESA, DESA_LAIN]), (own) => recordKeputusan.call(own, sent))
+  const isSeenIn = async (kode_desa: string) =>
+    (await act(regency, serving('rina', [kode_desa]), (own) => findUsul(own, peristiwa_id))) !== null
+  assert.deepEqual([await isSeenIn(DESA), await isSeenIn(DESA_LAIN)], [false, true])
 })

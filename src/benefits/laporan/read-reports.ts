@@ -95,9 +95,13 @@ async function readFiles({ tx }: Act, laporan: Laporan): Promise<{ files: Cell[]
   return { files, numbers }
 }
 
-/** As the sender was told. Beside a village's whole sums, an outside sender's would tell a sealed person from a mover. */
+/**
+ * As the sender was told. The case team is not told of a sealed person's row, which an outside reader would then find in no line.
+ * Beside a village's whole sums, an outside sender's would tell her from a mover.
+ */
 function tellUnmatched({ actor, scheme }: Laporan, { peran, tanpa_orang, rupiah }: Sent): string {
-  if (levelFor(actor, scheme) === 0 && !INSIDE.includes(peran)) return say('lpj.keterangan_lain')
+  const isTold = seesProtected(actor) || (levelFor(actor, scheme) > 0 && !INSIDE.includes(peran))
+  if (!isTold) return say('lpj.keterangan_lain')
   const baris = tellPlaces(tanpa_orang.map((one) => ({ baris: one, lembar: '' })))
   const told = say('lpj.baris_lepas', { jumlah: tanpa_orang.length, baris })
   if (tanpa_orang.length === 0) return told

@@ -86,7 +86,8 @@ function addLine(tally: Tally, round: Round, line: AccountLine, mayName: boolean
   const isTold = mayName && place !== 'sealed'
   for (const finding of line.findings)
     addFinding(tally.findings, finding, isTold && finding.owner !== 'kepala_opd')
-  for (const finding of line.counted) addFinding(tally.findings, finding, false)
+  // the amount would lead to the line of who complained
+  for (const finding of line.counted) addFinding(tally.findings, { ...finding, jumlah: null }, false)
 }
 
 function addFinding(groups: Tally['findings'], { jenis, jumlah, putusan }: Finding, isTold: boolean): void {

@@ -206,10 +206,15 @@ interface Takers {
   readonly kedua?: Peran
 }
 
+interface Pair extends Required<Takers> {
+  /** The region that a request is about. Of the first officer's appointments, the one that has it decides who reads the request. */
+  placeOf?(act: Act, input: object): Promise<string | undefined>
+}
+
 /** How an office act depends on who is on the installation, and on who begins it. */
 interface Parties {
   /** Further pairs of officers who may take it, each with a first role of its own. The second serves the first one's region. */
-  readonly pairs?: readonly Required<Takers>[]
+  readonly pairs?: readonly Pair[]
   /** It stands in for this party, and exists only while the party is not on the installation. */
   readonly pihak?: Pihak
   /** It exists only while this party is on the installation. */
@@ -321,7 +326,13 @@ async function callOffice<F extends TProperties, R extends TSchema>(
     const input = readSent(spec, sent)
     await spec.check?.(act, input)
     await requireSigned(input)
-    await proposeAct(act, { noun, tindakan, input: table ? await pinReading(act, table, input) : input })
+    const place = await spec.pairs?.find((pair) => pair.kedua === peran)?.placeOf?.(act, input)
+    await proposeAct(act, {
+      noun,
+      tindakan,
+      place,
+      input: table ? await pinReading(act, table, input) : input,
+    })
     await claimFiles(act, spec.fields, input)
     return [{ perkara_id: '', status: 'diusulkan' }]
   }

@@ -44,6 +44,8 @@ interface NewUsul {
   tindakan: string
   /** Without `kode_kabkota`, the officer's own regency is used. */
   input: { peristiwa_id: string; kode_kabkota?: unknown }
+  /** The region that it is about, if that is smaller than the regency. */
+  place?: string | undefined
   /** For a request from another table, which is stored here only to keep why it was ended. */
   origin?: { pengusul_id: string; diusulkan_pada: Date }
 }
@@ -54,10 +56,11 @@ export function ownKabkota({ actor }: Pick<Act, 'actor'>): string {
 }
 
 /** Stores the input of the first officer until another officer sends the same id. */
-export async function proposeAct(act: Act, { noun, tindakan, input, origin }: NewUsul): Promise<void> {
+export async function proposeAct(act: Act, { noun, tindakan, input, place, origin }: NewUsul): Promise<void> {
   const { petugas_id, peran, tugas: appointments } = act.actor
   const kode_kabkota = typeof input.kode_kabkota === 'string' ? input.kode_kabkota : ownKabkota(act)
-  const tugas = appointments.find((kode) => kode.startsWith(kode_kabkota) || kode_kabkota.startsWith(kode))
+  const region = place ?? kode_kabkota
+  const tugas = appointments.find((kode) => kode.startsWith(region) || region.startsWith(kode))
   requireDuty(act, kode_kabkota)
   const sent = { usul_id: input.peristiwa_id, noun, tindakan, isi: input, ...origin }
   await insertRows(act.tx, 'usul_tindakan', [{ ...sent, petugas_id, peran, tugas, kode_kabkota }])

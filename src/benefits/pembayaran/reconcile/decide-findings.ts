@@ -4,10 +4,11 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { tellPayees } from '../tell-local-aid.ts'
+import { listAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { requireConfirmed } from '../../../core/perkara/approval/approval.ts'
 import { Periode, Uuid } from '../../../core/perkara/fields.ts'
-import { findUsul } from '../../../core/perkara/usul-store.ts'
+import { findUsul, ownKabkota } from '../../../core/perkara/usul-store.ts'
 import { listMonthsFrom } from '../../penetapan/owed-months.ts'
 import { aboutFinding, aboutPeriod } from './about-findings.ts'
 import { openBook } from './book.ts'
@@ -19,7 +20,18 @@ import { selectVisible, walkLines } from './walk-lines.ts'
 export const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
 
 /** Who acts for a village's own programme, and who confirms it. */
-export const VILLAGE_PAIR = { kedua: 'operator_desa', oleh: ['camat', 'verifikator'] } as const
+export const VILLAGE_PAIR = {
+  kedua: 'operator_desa',
+  oleh: ['camat', 'verifikator'],
+  placeOf: findVillage,
+} as const
+
+/** The owner of the programme that a request names. An operator may serve several villages. */
+async function findVillage(act: Act, input: object): Promise<string | undefined> {
+  const { program, anggaran_id }: Readonly<Record<string, unknown>> = { ...input }
+  const own = await listAnggaran(act, ownKabkota(act))
+  return own.find((one) => one.program === program || one.anggaran_id === anggaran_id)?.kode_desa ?? undefined
+}
 
 interface Asked {
   program: string

@@ -5,7 +5,7 @@ import { openBook } from './book.ts'
 import { COMPLAINTS, type Finding, type FindingKind, isAmong, type Line } from './line.ts'
 import { reconcile } from './reconcile.ts'
 import { periodOf, type Scheme } from './scheme.ts'
-import { readTotals, type StoredTotals } from './totals.ts'
+import { HOLDERS_KEPT, readTotals, type StoredTotals } from './totals.ts'
 import { BATCH, selectVisible, walkLines } from './walk-lines.ts'
 
 export interface Listed {
@@ -46,12 +46,30 @@ export async function listOpen(
   totals: StoredTotals,
   jenis: FindingKind,
 ): Promise<Listed[]> {
+  if (isAmong(COMPLAINTS, jenis)) return listComplaints(act, scheme, totals, jenis)
   const holders = new Set(countOpen(totals, jenis).holders)
   if (holders.size === 0) return []
   const lines = await reconcile(act, await openBook(act, scheme, [totals.periode]), [...holders])
   return listVisible(act, scheme, lines).filter(
     ({ line, finding }) => holders.has(line.holder_id) && finding.jenis === jenis && !finding.putusan,
   )
+}
+
+/** The stored totals have no holders of these, so the scorecards say whose lines to read. */
+async function listComplaints(
+  act: Act,
+  scheme: Scheme,
+  { periode }: StoredTotals,
+  jenis: FindingKind,
+): Promise<Listed[]> {
+  const book = await openBook(act, scheme, [periode])
+  const months = periodOf(scheme, periode)
+  const ids = [...book.complaints].flatMap(([id, own]) =>
+    own.some((one) => one.jenis === jenis && months.includes(one.periode)) ? id : [],
+  )
+  return listVisible(act, scheme, await reconcile(act, book, ids))
+    .filter(({ finding }) => finding.jenis === jenis && !finding.putusan)
+    .slice(0, HOLDERS_KEPT)
 }
 
 /** The findings that two officers have answered. Null: the period has too many lines to go through for a page. */

@@ -2,7 +2,15 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import type { Period } from './book.ts'
-import type { Amounts, FindingKind, Line, LineState, Owner } from './line.ts'
+import {
+  type Amounts,
+  COMPLAINTS,
+  type FindingKind,
+  isAmong,
+  type Line,
+  type LineState,
+  type Owner,
+} from './line.ts'
 
 /** The sum of a period's lines. */
 export interface Totals extends Amounts {
@@ -45,7 +53,7 @@ export interface StoredTotals extends Totals {
 }
 
 /** A page lists so many of a kind. The year's account has all. */
-const HOLDERS_KEPT = 200
+export const HOLDERS_KEPT = 200
 
 export const AMOUNTS = ['owed', 'paid', 'excess', 'outstanding', 'cancelled', 'returned'] as const
 
@@ -94,8 +102,10 @@ export function addFindings(totals: Totals, { findings, holder_id }: Line): void
     let same = totals.open.find((one) => one.jenis === jenis && one.owner === owner)
     if (!same) totals.open.push((same = { jenis, owner, count: 0, rupiah: 0, due: null, holders: [] }))
     same.count += 1
-    same.rupiah += jumlah ?? 0
     if (due && (same.due === null || due.getTime() < Date.parse(same.due))) same.due = due.toISOString()
+    // the whole case team reads this row, and an id or an amount would tell it who has complained
+    if (isAmong(COMPLAINTS, jenis)) continue
+    same.rupiah += jumlah ?? 0
     if (same.holders.length < HOLDERS_KEPT) same.holders.push(holder_id)
   }
 }

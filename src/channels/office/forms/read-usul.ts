@@ -8,6 +8,7 @@ import type { ApprovalRequest } from '../../../core/perkara/approval/approval.ts
 import { supervisorOf } from '../../../core/perkara/approval/approval-work.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
 import {
+  type Approval,
   findRequests,
   listApprovals,
   mayConfirm,
@@ -32,7 +33,8 @@ export async function readUsul(
   acts: readonly OfficeAct[],
   isMeant?: (isi: object) => Promise<boolean>,
 ): Promise<Card[]> {
-  const approvals = listApprovals(acts, act.luar)
+  // another pair's request may be about a sealed person
+  const approvals = listApprovals(acts, act.luar).filter((one) => !one.declared.pairs || follows(act, one))
   if (approvals.length === 0) return []
   const refused = (await findRefusedUsul(act)).flatMap((usul) =>
     approvals
@@ -90,11 +92,13 @@ async function tellRequest(
 }
 
 /** The acts whose requests this officer begins, confirms or supervises. */
-export function listFollowed({ actor, luar }: Act, deps: OfficeDeps): OfficeAct[] {
-  const followed = listApprovals(deps.acts, luar).filter(({ first, second }) =>
-    [...first, ...second, ...second.map(supervisorOf)].includes(actor.peran),
-  )
+export function listFollowed(act: Act, deps: OfficeDeps): OfficeAct[] {
+  const followed = listApprovals(deps.acts, act.luar).filter((one) => follows(act, one))
   return [...new Set(followed.map(({ declared }) => declared))]
+}
+
+function follows({ actor }: Act, { first, second }: Approval): boolean {
+  return [...first, ...second, ...second.map(supervisorOf)].includes(actor.peran)
 }
 
 function hasPart({ actor }: Act, { first, second }: OpenRequest): boolean {

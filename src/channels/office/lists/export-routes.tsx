@@ -95,9 +95,8 @@ async function withSignature<T>(
   const peristiwa_id = signed?.peristiwa_id ?? uuid7(new Date())
   // a signature that was used already, because the button was pressed twice, is asked for again
   if (signed) await recordTanda(deps, actor, signed).catch(ignoreRefused)
-  const isProgram = request.headers.accept?.startsWith('application/json') === true
   const taken = await runAct(deps, actor, (act) => take(act, peristiwa_id)).catch((problem: unknown) => {
-    if (problem instanceof Problem && problem.code === 'petugas.perlu_tanda' && !isProgram) return problem
+    if (problem instanceof Problem && problem.code === 'petugas.perlu_tanda') return problem
     throw problem
   })
   if (!(taken instanceof Problem)) return send(taken)

@@ -20,7 +20,7 @@ import {
   tellFindings,
   type Told,
 } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
-import type { StoredTotals } from '../../../benefits/pembayaran/reconcile/totals.ts'
+import { HOLDERS_KEPT, type StoredTotals } from '../../../benefits/pembayaran/reconcile/totals.ts'
 import { findFailures } from '../../../benefits/pembayaran/susulan/find-failures.ts'
 import { decideAddress } from '../../../benefits/pembayaran/susulan/look-susulan.ts'
 import { programAddress } from '../../../benefits/program/look-program.ts'
@@ -121,12 +121,11 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
     tellDue(act, one.finding),
     linkOf(one),
   ])
-  const { count, holders } = countOpen(totals, jenis)
+  const { count } = countOpen(totals, jenis)
   const mayAnswerAll = mayAnswer && act.actor.peran !== 'operator_desa' && answerable.length > 1
   return {
     sections: [{ title: formatPeriod(scheme, periode), columns, rows }],
-    note:
-      count > holders.length ? say('buku.terpotong', { jumlah: holders.length, semua: count }) : undefined,
+    note: count > HOLDERS_KEPT ? say('buku.terpotong', { jumlah: told.length, semua: count }) : undefined,
     acts: mayAnswerAll ? [{ href: answerAddress(counted, jenis), text: say('buku.jawab_semua') }] : [],
   }
 }
