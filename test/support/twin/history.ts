@@ -65,11 +65,13 @@ export async function liveHistory(register: Register, hasProtected: boolean): Pr
   await rank(register, [NEIGHBOUR, HUSBAND, ...hidden])
   await playMonth(register, NOVEMBER)
   await register.work()
+  // notices of one instant would stand in the order of their random ids
+  await register.testDb.setJam(`${TODAY}T07:00:00+07:00`)
+  await fillDecree(register, 'budi', [NEIGHBOUR, ...hidden.slice(0, 1)])
   await register.testDb.setJam(`${TODAY}T09:00:00+07:00`)
   for (const one of [NEIGHBOUR, ...hidden.slice(0, 1)]) await openLaterCases(register, one)
   await pay(register, [NEIGHBOUR, HUSBAND, MOTHER, BY_WEB])
   await fillLedger(register, [NEIGHBOUR, ...hidden.slice(0, 1)])
-  await fillDecree(register, 'budi', [NEIGHBOUR, ...hidden.slice(0, 1)])
   await workInField(register, hasProtected)
   const kolom_mitra = [...IZIN.kolom_mitra, 'no_kk']
   register.tokens.set('mitra', await createMitra(register, { kolom_mitra }))
@@ -95,10 +97,11 @@ export async function liveAndVanish(register: Register, hides: boolean): Promise
   await rank(register, [NEIGHBOUR, HUSBAND])
   await playMonth(register, NOVEMBER)
   await register.work()
+  await register.testDb.setJam(`${TODAY}T07:00:00+07:00`)
+  for (const owner of ['budi', 'rina'] as const) await fillDecree(register, owner, [NEIGHBOUR, MOTHER])
   await register.testDb.setJam(`${TODAY}T08:00:00+07:00`)
   await pay(register, [NEIGHBOUR, HUSBAND])
   await fillLedger(register, [NEIGHBOUR, MOTHER])
-  for (const owner of ['budi', 'rina'] as const) await fillDecree(register, owner, [NEIGHBOUR, MOTHER])
   await arrangeHandover(register, {
     individu_id: HUSBAND.individu_id,
     cara_terima: 'diambilkan',
