@@ -46,7 +46,7 @@ const UNFILLED: Readonly<Record<string, readonly string[]>> = {
     'penyerahan_id',
     'usulan_id',
   ],
-  'a phone chooses it for what it sends: see the test of the field app': ['kiriman_id', 'sidik'],
+  'a phone chooses it for what it sends: see the test of the field app': ['sidik'],
   'a companion opens only her own clients (row-06-false-companion.long.test.ts)': ['tiket'],
   'the auditor’s copy, and published figures: see the exceptions': ['salinan_id', 'jenis', 'triwulan'],
   'it names no person': ['logo_id', 'pertanyaan', 'susunan_id'],
