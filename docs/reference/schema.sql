@@ -6993,6 +6993,7 @@ create table pembayaran_putusan (
   jenis text,
   hasil text not null,
   keterangan text,
+  meliputi text,
   kode_kabkota text not null,
   primary key (putusan_id, kode_kabkota),
   constraint pembayaran_putusan_dua_orang check (petugas_pertama <> petugas_id),

@@ -108,6 +108,8 @@ export interface PaymentRow extends RowPlace {
   pengambil?: Named
   /** Of a row that names a replacement: whom it was meant for. `nik` and `nama` are then the replacement's, or ''. */
   asal?: string
+  /** What a replacement's row says of the first recipient. It is stored only in place of a payment to them. */
+  isImplied?: true
 }
 
 /** Who sends the file. `byNik`: may they name people by NIK? */

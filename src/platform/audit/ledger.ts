@@ -23,7 +23,7 @@ const GUARDED = {
   pembayaran_kiriman: 'kiriman_id berkas_id sidik jumlah',
   pembayaran_batal: 'batal_id jenis berkas_id pulih_id program sidik petugas_pertama petugas_id waktu',
   pembayaran_putusan:
-    'putusan_id program periode jumlah_bulan temuan_id jenis hasil sampai petugas_pertama petugas_id waktu',
+    'putusan_id program periode jumlah_bulan temuan_id meliputi jenis hasil sampai petugas_pertama petugas_id waktu',
   pbi_jejak: 'jejak_id perkara_id individu_id dari ke',
 } as const
 

@@ -1806,6 +1806,7 @@ export const COLUMNS = {
     jenis: 'text',
     hasil: 'text',
     keterangan: 'text',
+    meliputi: 'text',
     kode_kabkota: 'text',
   },
   penahanan: {

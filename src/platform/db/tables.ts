@@ -1958,6 +1958,7 @@ export interface PembayaranPutusan {
   jenis: string | null
   hasil: string
   keterangan: string | null
+  meliputi: string | null
   kode_kabkota: string
 }
 

@@ -17,6 +17,8 @@ interface Said {
 type Quoted = RowPlace & { text: string }
 
 const LONGEST_QUOTE = 80
+/** Stored as the sender's words. */
+const PASSED_ON = 'Dialihkan kepada pengganti'
 
 /**
  * Changes the rows whose other cells say that the money did not arrive, or went to somebody else, unless the sender has answered
@@ -51,6 +53,20 @@ export function applyRemarks(
   if (isFailed && failed.length > 0)
     notes.push(say('tabel.pembayaran.keterangan.dicatat', { baris: tellPlaces(failed) }))
   return [...askAboutCells(REPLACEMENT, replaced, answers), ...askAboutCells(CONTRADICTION, failed, answers)]
+}
+
+/** For each row that paid a replacement: that the first recipient did not get the money. */
+export function listImplied(rows: readonly PaymentRow[]): PaymentRow[] {
+  return rows
+    .filter(({ asal, keadaan }) => asal !== undefined && keadaan === 'dibayar')
+    .map(({ asal = '', nama: _nama, pengambil: _pengambil, ...row }) => ({
+      ...row,
+      nik: asal,
+      keadaan: 'lain',
+      kata_pengirim: PASSED_ON,
+      jumlah: null,
+      isImplied: true,
+    }))
 }
 
 /** Some lists repeat the recipient where nobody replaced them. */

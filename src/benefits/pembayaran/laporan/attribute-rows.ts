@@ -4,6 +4,7 @@ import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { choosePayees } from '../choose-payee.ts'
 import { findListedHomes, findRecipients, findServed, type Recipient, whoseOf } from '../find-recipients.ts'
 import type { PaymentRow } from '../read-payments.ts'
+import { findFormer } from './find-former.ts'
 import { findStrangers } from './find-strangers.ts'
 import type { Report } from './match-stored.ts'
 
@@ -41,8 +42,10 @@ export async function attributeRows(
   const payeeOf = await choosePayees(act, rows, recipients)
   const forFamilies = rows.filter(({ program }) => !personal.has(program))
   const asListed = await findListedHomes(act, forFamilies, recipients)
+  const asFormer = await findFormer(act, rows, recipients)
   const named = rows.map((row) => {
-    const name = (found: Recipient | undefined) => {
+    const name = (today: Recipient | undefined) => {
+      const found = today && asFormer(today, row)
       const isHere = found && (regencyOfCode(row.program) ?? found.kode_kabkota) === found.kode_kabkota
       const one = isHere ? asListed(found, row) : undefined
       return { row, one, whose: whoseOf(one, row, personal) }

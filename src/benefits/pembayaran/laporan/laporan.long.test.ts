@@ -311,6 +311,11 @@ test('a bank reports its own list, also the dead and who left; the same bytes do
   assert.deepEqual(messages, [{ status: 'antre' }, { status: 'batal' }])
 })
 
+test("a sender who sees both of a mover's regencies reports to the one whose list had her", async () => {
+  await upload(`${HEAD}\n${paid(familyOf('Pergi').nik, 200_000, 19)}`, {}, 'ratna')
+  assert.deepEqual(await said('Pergi'), ['dibayar 11-12 200000', 'dibayar 11-19 200000'])
+})
+
 test('a note that aid has ended cannot be confirmed once its report is reversed', async () => {
   const { berkas_id } = await upload(
     `${HEAD}\n${familyOf('20c').nik},BPNT,2026-11,EXCLUDE MENINGGAL,2026-11-12,`,

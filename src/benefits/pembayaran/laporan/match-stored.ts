@@ -42,7 +42,7 @@ export interface Match<P extends Placed> {
   rival: readonly Stored[]
 }
 
-type Said = Omit<PaymentRow, 'nik' | 'baris' | 'lembar' | 'nama' | 'pengambil' | 'asal'>
+type Said = Omit<PaymentRow, 'nik' | 'baris' | 'lembar' | 'nama' | 'pengambil' | 'asal' | 'isImplied'>
 
 export interface Stored
   extends Said,
@@ -246,6 +246,8 @@ function matchNew<P extends Placed>(pool: Pool, placed: P): Match<P> {
     ) ?? []
   take(pool, rival)
   const { row, one: named } = placed.report
+  if (row.isImplied && !(rival.length > 0 && pool.sending.isCorrection))
+    return { ...unstored, fate: 'doubted', rival }
   // what was hidden from the match is the same payment if it names the same person
   const isApart = (one: Stored): boolean =>
     stored.includes(one) || (one.disebut_id ?? named.individu_id) !== named.individu_id
@@ -267,7 +269,7 @@ function findRival(pool: Pool, placed: Placed, counted: readonly Stored[]): Stor
       (next) => FAILED.includes(next.keadaan) && tanggal <= next.tanggal && next.tanggal <= row.tanggal,
     )
   const differs = (old: Stored): boolean => {
-    if (isCash) return old.keadaan === 'dibayar' && !hasFailedSince(old)
+    if (isCash || row.isImplied) return old.keadaan === 'dibayar' && !hasFailedSince(old)
     if (old.tanggal === row.tanggal) return !saysSame(old, placed)
     return old.keadaan === row.keadaan && REPEATABLE.includes(row.keadaan) && !isSecondTry(old)
   }

@@ -74,7 +74,8 @@ export const reverseLaporan = defineOfficeAct('pembayaran', 'reverseLaporan', {
     laporan_id: Type.Optional(Uuid),
     sebab_batal_laporan: Reason,
   },
-  preview: async (act, input) => formatRows(await getReversible(act, input)),
+  preview: async (act, input) =>
+    formatRows(await getReversible(act, input), input.berkas_laporan_id !== undefined),
   check: async (act, input) => void (await getReversible(act, input)),
   async run(act, input, first) {
     const { peristiwa_id: batal_id, program = null, berkas_laporan_id: berkas_id = null } = input
@@ -228,13 +229,14 @@ async function changeReports(
   await refreshTouched(act, touched)
 }
 
-function formatRows(all: readonly Row[]): Section[] {
+function formatRows(all: readonly Row[], isFileReversed = false): Section[] {
   const rows = all.filter(({ isDecided }) => !isDecided)
   const rupiah = sumBy(groupSame(rows), ([row]) => (row?.keadaan === 'dibayar' && row.jumlah) || 0)
   const kept = all.length - rows.length
   const sentences = [
     say('lihat_laporan.jumlah', { jumlah: rows.length, rupiah: formatAngka('id', rupiah) }),
     ...(kept > 0 ? [say('lihat_laporan.diputus', { jumlah: kept })] : []),
+    ...(isFileReversed ? [say('lihat_laporan.unggah_lagi')] : []),
   ]
   return [
     { title: say('lihat_laporan.terkena'), rows: sentences.map((text) => [{ text }]) },

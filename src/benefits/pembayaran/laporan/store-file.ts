@@ -18,6 +18,7 @@ import {
   readPayments,
   type ReadPayments,
 } from '../read-payments.ts'
+import { listImplied } from './apply-remarks.ts'
 import { askCorrection, askNames, CORRECTION, type Differing, isSamePerson, SHOWN } from './ask-rows.ts'
 import { type Attributed, attributeRows, type Sender } from './attribute-rows.ts'
 import { findSameFiles } from '../../../core/kepesertaan/laporan-batal.ts'
@@ -140,7 +141,8 @@ async function storeBatch(act: Act, rows: readonly PaymentRow[], storing: Storin
       outcomes.set(outcome.placed.report.row, outcome)
     return about
   }
-  const seen = await store(rows)
+  const implied = listImplied(rows)
+  const seen = [...(await store(rows)), ...(implied.length > 0 ? await store(implied) : [])]
   const left = seen.filter(({ report }) => !report || report.doubt === 'asing').map(({ row }) => row)
   if (left.length > 0 && !seesProtected(act.actor)) {
     const known = left.filter((row) => outcomes.get(row)?.fate !== 'known')
@@ -157,13 +159,17 @@ function countRow(
 ): void {
   const { sending, tally } = storing
   if (outcome) addTouched(sending.touched, outcome.placed.report.one.kode_kabkota, row, isTold)
+  if (row.isImplied) return isTold && outcome ? countRival(row, outcome, storing) : undefined
   if (!isTold || !outcome) return void tally.unknown.add(row)
-  const { fate, rival, placed } = outcome
+  const { fate, placed } = outcome
   const isSettled = placed.report.doubt !== null && fate !== 'doubted'
   if (otherName !== null && !isSettled) return void tally.misnamed.set(row, otherName)
   if (fate === 'new' || fate === 'detail') tally.dicatat += 1
   if (fate === 'reversed') tally.dibatalkan += 1
-  const [old] = rival
+  countRival(row, outcome, storing)
+}
+
+function countRival(row: PaymentRow, { rival: [old] }: Outcome, { sending, tally }: Storing): void {
   if (!old) return
   if (sending.isCorrection) tally.diralat += 1
   tally.differing.count += 1

@@ -49,7 +49,7 @@ export interface Period {
   isSeen: boolean
   /** False for a time of which the register has no list and no word about who receives: nobody can be called not owed. */
   isKnown: boolean
-  /** It is older than the ledger, and so are its reports. */
+  /** It has no new report, and either no round or payments that an earlier release stored. */
   isOld: boolean
   closed: Date | null
 }
@@ -61,14 +61,11 @@ const REPORTED_WITHIN_MONTHS = 1
 export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Promise<Book> {
   return withScope(act, SCOPE.reconciliation, async () => {
     const hidden = await findHidden(act, scheme)
-    const { rows: resolutions } = await sql<Resolution>`
-      select temuan_id, periode, jumlah_bulan, jenis, hasil, keterangan, sampai, waktu from pembayaran_putusan
-      where kode_kabkota = ${scheme.kode_kabkota} and program = ${scheme.program} order by waktu, putusan_id`.execute(
-      act.tx,
-    )
+    const firsts = listPeriods(scheme, months)
+    const resolutions = await findResolutions(act, scheme, firsts)
     const history = { rounds: await findRounds(act, scheme), sent: await findSent(act, scheme), resolutions }
     const periods: Period[] = []
-    for (const periode of listPeriods(scheme, months)) {
+    for (const periode of firsts) {
       const reported = await findReported(act, scheme, periodOf(scheme, periode), hidden)
       periods.push(describePeriod(act, scheme, periode, { ...history, ...reported }))
     }
@@ -85,6 +82,24 @@ export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Pr
       sign: createSign(act.keystore),
     }
   })
+}
+
+/** An answer for all of a kind may name many findings, so only those of these periods are read. */
+async function findResolutions(
+  { tx }: Act,
+  { kode_kabkota, program }: Scheme,
+  periods: readonly string[],
+): Promise<Resolution[]> {
+  const { rows } = await sql<Omit<Resolution, 'meliputi'> & { meliputi: string | null }>`
+    select temuan_id, periode, jumlah_bulan, jenis, hasil, keterangan, meliputi, sampai, waktu from pembayaran_putusan
+    where kode_kabkota = ${kode_kabkota} and program = ${program}
+      and (temuan_id is not null or periode = any (${periods}::text[])) order by waktu, putusan_id`.execute(
+    tx,
+  )
+  return rows.map((row) => ({
+    ...row,
+    meliputi: row.meliputi === null ? null : new Set(row.meliputi.split(' ')),
+  }))
 }
 
 /** Rows that this transaction has written get their level only at its end, so the people's own is read. */
@@ -244,7 +259,7 @@ function describePeriod({ now }: Act, scheme: Scheme, periode: string, history: 
     isSent,
     isSeen: ledger !== null || isSeen,
     isKnown: ledger !== null || hasWord,
-    isOld: ledger === null && !hasNewReport,
+    isOld: !hasNewReport && (ledger === null || (hasPayment && !scheme.anggaran)),
     closed: resolutions.find((one) => one.hasil === 'ditutup' && one.periode === periode)?.waktu ?? null,
   }
 }

@@ -75,9 +75,11 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     const { program, kode_kabkota } = scheme
     const { span, payee } = await getSpan(act, scheme, input, { ...act.actor, peran: 'sistem' })
     const isi = { ...span, putusan_id, program, temuan_id, jenis, hasil }
+    const meliputi = temuan_id === null && hasil !== 'dibuka' ? await listAll(act, scheme, input) : null
     const sampai = (await findUsul(act, putusan_id))?.waktu ?? act.now
     const by = { petugas_pertama: first?.petugas_id, petugas_id: act.actor.petugas_id }
-    const row = { ...isi, ...by, sampai, waktu: act.now, keterangan: input.keterangan_temuan, kode_kabkota }
+    const keterangan = input.keterangan_temuan
+    const row = { ...isi, ...by, meliputi, sampai, waktu: act.now, keterangan, kode_kabkota }
     await insertGuarded(act, 'pembayaran_putusan', [row])
     await recordAudit(act, { jenis: 'pembayaran.resolve_temuan', kode_kabkota, subject_id: null, isi })
     await refreshTotals(act, scheme, listMonthsFrom(span.periode, span.jumlah_bulan))
@@ -85,6 +87,15 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
       await tellPayees(act, scheme.anggaran, new Map([[payee, 'anggaran.gugur']]))
   },
 })
+
+/** A reversal, a later list or time alone gives other lines the same finding, and nobody has answered for those. */
+async function listAll(act: Act, scheme: Scheme, { periode, jenis_temuan }: Asked): Promise<string> {
+  const ids: string[] = []
+  for await (const lines of walkLines((step) => step(act), await openBook(act, scheme, [periode])))
+    for (const { jenis, temuan_id } of lines.flatMap(({ findings }) => findings))
+      if (jenis === jenis_temuan) ids.push(temuan_id)
+  return ids.join(' ')
+}
 
 /** The months of the finding that the reader means, and the payee of a single one. */
 async function getSpan(

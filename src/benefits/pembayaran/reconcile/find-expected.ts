@@ -97,6 +97,17 @@ async function findFamilies(
   return rows.map(({ keluarga_id }) => keluarga_id)
 }
 
+/** Of the periods without any word about who receives: what one place would be worth, where all are worth the same. */
+export async function findCeilings(act: Act, { scheme, periods }: Book): Promise<Map<Period, number>> {
+  const ceilings = new Map<Period, number>()
+  for (const period of periods.filter(({ isKnown, isOld }) => !isKnown && !isOld)) {
+    const rules = await readDecided(act, { kode_kabkota: scheme.kode_kabkota, periode: period.periode })
+    const rate = rules.find((one) => one.program === scheme.program && one.komponen.length === 0)?.file.jumlah
+    if (rate) ceilings.set(period, Math.round((rate.nilai * period.months.length) / MONTHS_IN[rate.per]))
+  }
+  return ceilings
+}
+
 /** An amount that depends on the members is known only from an own list. */
 async function findPrices(
   act: Act,

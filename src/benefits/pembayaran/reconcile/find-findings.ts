@@ -2,7 +2,8 @@ import { addDays } from '../../../platform/lib/date.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
-import { FAILED, KEADAAN, saysCardKept } from '../keadaan.ts'
+import { listMonthsFrom } from '../../penetapan/owed-months.ts'
+import { KEADAAN, saysCardKept, saysUnderWay } from '../keadaan.ts'
 import type { Claim } from '../susulan/claims.ts'
 import type { Book } from './book.ts'
 import type { Place } from './find-places.ts'
@@ -76,16 +77,26 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     'nama_lain',
     payments.filter(({ of }) => of.ditandai === 'nama_lain'),
   )
-  const standing = payments.length - reports.filter(({ of }) => FAILED.includes(of.keadaan)).length
+  const again = payments.length > 1 ? amounts.paid - sumOnce(place, payments) : 0
   if (place.owed === 0) {
     if (afterDeath.length === 0) add('tanpa_hak', payments, amounts.paid)
   } else if (place.owed === null) {
-    if (standing > 1) add('dua_kali', payments, payments.at(-1)?.jumlah ?? 0)
+    if (again > 0) add('dua_kali', payments, again)
   } else if (amounts.excess > 0) {
-    const isTwice = standing > 1 && payments.every(({ jumlah }) => (jumlah ?? 0) <= amounts.owed)
+    const isTwice = again > 0 && payments.every(({ jumlah }) => (jumlah ?? 0) <= amounts.owed)
     add(isTwice ? 'dua_kali' : 'lebih', payments, amounts.excess)
   }
   return found
+}
+
+/** The largest payment of each month, added up. One that names no number of months is for the whole period. */
+function sumOnce({ period: { months } }: Place, payments: readonly PeriodReport[]): number {
+  const shareIn = (month: string, { of, jumlah }: PeriodReport): number => {
+    const named = of.months === null ? months : listMonthsFrom(of.periode, of.months)
+    const own = months.filter((one) => named.includes(one))
+    return own.includes(month) ? (jumlah ?? 0) / own.length : 0
+  }
+  return Math.round(sumBy(months, (month) => Math.max(...payments.map((one) => shareIn(month, one)))))
 }
 
 /** Where a place's money is, and why it has not arrived if somebody has to look into that. */
@@ -95,7 +106,7 @@ export function judgeShortfall(evidence: Evidence): { state: LineState; found?: 
   const claims = place.balance?.claims ?? []
   const isOpen =
     place.owed === null ? amounts.paid === 0 || claims.some((one) => one.failure) : amounts.outstanding > 0
-  if (!isOpen) return { state: amounts.paid === 0 && amounts.cancelled > 0 ? 'gugur' : 'dibayar' }
+  if (!isOpen) return judgeSettled(evidence)
   const jumlah = place.owed === null ? null : amounts.outstanding
   const death = book.scheme.anggaran && amounts.paid === 0 ? deaths.get(place.individu_id ?? '') : undefined
   if (death) return { state: 'ditahan', found: { jenis: 'ditahan', jumlah, sejak: death.waktu } }
@@ -126,6 +137,14 @@ export function judgeShortfall(evidence: Evidence): { state: LineState; found?: 
   return isAwaited ? { state, found: { jenis: 'tanpa_kabar', jumlah, sejak: opened, due } } : { state }
 }
 
+/** Money that was paid into an account may still lie there, or its card at the bank. */
+function judgeSettled(evidence: Evidence): { state: LineState; found?: Found } {
+  const { paid, cancelled } = evidence.amounts
+  if (paid === 0) return { state: cancelled > 0 ? 'gugur' : 'dibayar' }
+  const reason = judgeLastReport(evidence, paid)
+  return reason?.state === 'tidak_diambil' ? { state: 'dibayar', found: reason.found } : { state: 'dibayar' }
+}
+
 /** When the last of these went out as an arrear. */
 function findLastExit(claims: readonly Claim[]): Date | null {
   const times = claims.flatMap(({ keluar }) => (keluar?.berkas_id ? Date.parse(keluar.waktu) : []))
@@ -152,7 +171,9 @@ function judgeLastReport(
       found: { jenis: 'tidak_dipakai', jumlah, sejak: waktu, report, from, due },
     }
   }
-  if (keadaan !== 'lain' && KEADAAN[keadaan].next !== 'orangnya') return undefined
+  const hasFailed =
+    keadaan === 'lain' ? !saysUnderWay(kata_pengirim ?? '') : KEADAAN[keadaan].next === 'orangnya'
+  if (!hasFailed) return undefined
   const isForArrears = place.balance?.claims.some(({ failure }) => failure?.waiting.length) ?? false
   const state = keadaan === 'dikembalikan' ? keadaan : 'gagal'
   return { state, found: { jenis: 'gagal', jumlah, sejak, report, isForArrears } }

@@ -3,6 +3,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { findDisputed } from '../../../core/penduduk/bantahan-kematian.ts'
+import { isUndecidedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import { dateOf, monthOf } from '../../../core/periode/wib.ts'
 import { listMonthsFrom } from '../../penetapan/owed-months.ts'
 import { lastDayOf } from '../recorded-places.ts'
@@ -109,7 +111,9 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
 interface People {
   /** Who is sealed. */
   sealed: string
-  /** By the day of the death, how many, and how many disputes. */
+  /** What makes a death count or not, besides its statements: disputes, second officers' answers, and merges. */
+  doubts: string
+  /** By the day of the death, how many, and how many statements. */
   deaths: readonly { hari: string; state: string }[]
   /** The same by the day from which a fact about aid holds. */
   facts: readonly { hari: string; program: string; state: string }[]
@@ -142,10 +146,20 @@ async function readPeople({ tx }: Act, kode_kabkota: string): Promise<People> {
   )
   return {
     sealed: sealed[0]?.state ?? '',
+    doubts: await readDoubts({ tx }, kode_kabkota),
     deaths,
     facts,
     lost: new Map(lost.map((row) => [row.program, row.state])),
   }
+}
+
+async function readDoubts(act: Pick<Act, 'tx'>, kode_kabkota: string): Promise<string> {
+  const here = sql`kode_kabkota = ${kode_kabkota}`
+  const { rows } = await sql<{ id: string }>`
+    select individu_id as id from individu where ${here} and digabung_ke in (select individu_id from kematian where ${here})
+    union all select catatan_id from catatan_bantuan c
+    where ${here} and jenis = 'hidup' and ${isUndecidedSql('c', 'confirmed')}`.execute(act.tx)
+  return uuidFrom([...rows.map(({ id }) => id), ...(await findDisputed(act, kode_kabkota))].toSorted().join())
 }
 
 function digestPeriod(
@@ -167,7 +181,7 @@ function digestPeriod(
       .at(-1) ?? ''
   const states = [
     ...[...own, ...before].map(({ periode, state }) => `${periode} ${state}`).toSorted(),
-    ...people.deaths.filter(({ hari }) => hari < paid).map(({ state }) => state),
+    ...people.deaths.filter(({ hari }) => hari < paid || hari <= lastDayOf(last)).map(({ state }) => state),
     ...people.facts
       .filter((one) => one.program === scheme.program && one.hari <= lastDayOf(last))
       .map(({ state }) => state),
@@ -176,6 +190,7 @@ function digestPeriod(
     String(RULES),
     String(isFollowed),
     people.sealed,
+    people.doubts,
     people.lost.get(scheme.program) ?? '',
     states.join(),
   )

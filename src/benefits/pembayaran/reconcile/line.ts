@@ -98,6 +98,8 @@ export interface Resolution {
   /** In order; carried forward, so that it stays in the account; written off; opened again; the period is closed. */
   hasil: 'sesuai' | 'dibawa' | 'gugur' | 'dibuka' | 'ditutup'
   keterangan: string | null
+  /** Of an answer for all of a kind: the findings that there were. */
+  meliputi: ReadonlySet<string> | null
   sampai: Date
   waktu: Date
 }

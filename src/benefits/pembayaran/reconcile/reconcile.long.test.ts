@@ -224,3 +224,172 @@ test('a payment for a time of which the register knows nothing is not called wro
   const { isUnknown, paid, findings } = await findLine('Asing', '2026-03')
   assert.deepEqual([isUnknown, paid, findings], [true, 200_000, []])
 })
+
+const JANUARY = '2027-01'
+const HEAD = 'nik,program,periode,keadaan,tanggal,jumlah,jumlah_bulan,nik_pengganti'
+
+async function addFamilies(names: string[], program = 'BPNT') {
+  for (const nama of names) families.set(nama, await createFamily(regency, nama, DESA, { program }))
+}
+
+/** Each row is a name and the cells after the NIK. */
+async function upload(day: string, rows: string[], who: OfficerName = 'agus', bacaan = {}) {
+  await setDay(day)
+  const lines = rows.map((row) => row.replace(/^\w+/, (nama) => families.get(nama)?.nik ?? nama))
+  const table = [HEAD, ...lines.map((line) => line + ','.repeat(8 - line.split(',').length))].join('\n')
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran, bacaan }
+  const { statusCode, body } = await ask(who, 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
+  assert.equal(statusCode, 200, body)
+  return sent.peristiwa_id
+}
+
+async function byTwo(tindakan: string, input: object) {
+  const sent = { peristiwa_id: randomUUID(), ...input }
+  for (const nama of ['agus', 'hendra'] as const) {
+    const { statusCode, body } = await ask(nama, 'POST', `/api/v1/pembayaran/${tindakan}`, sent)
+    assert.ok(statusCode < 300, body)
+  }
+  return sent.peristiwa_id
+}
+
+const reverse = (berkas_laporan_id: string) =>
+  byTwo('reverseLaporan', { berkas_laporan_id, sebab_batal_laporan: 'Berkas dari bank keliru.' })
+const kindsOf = async (nama: string, periode = JANUARY) =>
+  (await findLine(nama, periode)).findings.map(({ jenis, jumlah }) => `${jenis} ${jumlah}`)
+const listFailed = async () =>
+  (await act(regency, 'hendra', findFailures)).map(({ keluarga_id }) => nameOf(keluarga_id))
+const oweAgain = (nama: string) =>
+  ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', {
+    peristiwa_id: randomUUID(),
+    individu_id: familyOf(nama).individu_id,
+    program: 'BPNT',
+    periode: JANUARY,
+    putusan_susulan: 'terutang',
+  })
+
+test('even in such a time, more than the flat rate is too much', async () => {
+  await upload('2026-12-18', ['Lipat,BPNT,2026-06,dibayar,2026-06-12,2000000'])
+  assert.deepEqual(await kindsOf('Lipat', '2026-06'), ['lebih 1800000'])
+})
+
+test('a correction or reversal after the closing is an adjustment by what it changes', async () => {
+  await upload('2026-12-19', ['Kurang,BPNT,2026-11,dibayar,2026-11-12,200000'], 'agus', {
+    'semua.ralat': 'ya',
+  })
+  assert.equal((await totalsOf('hendra')).adjusted, 250_000)
+  const { reports } = await findLine('Lunas')
+  await byTwo('reverseLaporan', {
+    laporan_id: reports[0]?.of.ids[0],
+    sebab_batal_laporan: 'Tidak pernah cair.',
+  })
+  assert.equal((await totalsOf('hendra')).adjusted, 50_000)
+})
+
+test('an answer for all of a kind covers nobody who had no such finding then', async () => {
+  assert.ok((await readOpen()).includes('tanpa_kabar Lunas'))
+  assert.ok(!(await readOpen()).includes('tanpa_kabar Sembunyi'))
+})
+
+test('a second payment that failed is owed to nobody, and a second attempt that came back is owed again', async () => {
+  await addFamilies(['Dobel', 'Ulang', 'Sendiri', 'Endap', 'Proses', 'Ganti'])
+  await setDay('2027-01-05')
+  await readPaymentList(ask, 'BPNT', JANUARY)
+  await upload('2027-01-09', [
+    'Dobel,BPNT,2027-01,dibayar,2027-01-06,200000',
+    'Dobel,BPNT,2027-01,dibayar,2027-01-07,200000',
+    'Dobel,BPNT,2027-01,gagal_omspan,2027-01-08,',
+    'Ulang,BPNT,2027-01,dibayar,2027-01-06,200000',
+    'Ulang,BPNT,2027-01,gagal_omspan,2027-01-07,200000',
+  ])
+  assert.equal((await oweAgain('Ulang')).statusCode, 200)
+  const peristiwa_id = randomUUID()
+  const arrears = { peristiwa_id, program: 'BPNT', periode: JANUARY, isi_daftar: 'susulan', bentuk: 'csv' }
+  await ask('hendra', 'POST', '/api/v1/penerima/takePenerima', arrears)
+  assert.match((await ask('hendra', 'GET', `/petugas/penerima/${peristiwa_id}/daftar.csv`)).body, /Ulang/)
+  await upload('2027-01-12', [
+    'Ulang,BPNT,2027-01,dibayar,2027-01-10,200000',
+    'Ulang,BPNT,2027-01,dikembalikan,2027-01-11,200000',
+  ])
+  assert.deepEqual(await listFailed(), ['Ulang'])
+  assert.deepEqual(await kindsOf('Dobel'), [])
+})
+
+test('the head pays nobody again on a failure that only he has reported', async () => {
+  const failure = ['Sendiri,BPNT,2027-01,gagal_omspan,2027-01-12,200000']
+  await upload('2027-01-13', failure, 'hendra')
+  assert.match((await oweAgain('Sendiri')).body, /galat\.gagal_sendiri/)
+  await upload('2027-01-13', failure, 'agus')
+  assert.equal((await oweAgain('Sendiri')).statusCode, 200)
+})
+
+test('money in an account whose card was never handed out has not arrived, and a transfer under way has not failed', async () => {
+  await upload('2027-01-14', [
+    'Endap,BPNT,2027-01,dibayar,2027-01-06,200000',
+    'Endap,BPNT,2027-01,KKS belum didistribusikan,2027-01-14,',
+    'Proses,BPNT,2027-01,Dalam proses,2027-01-14,',
+  ])
+  assert.deepEqual(
+    [await kindsOf('Endap'), await kindsOf('Proses')],
+    [['kartu 200000'], ['tanpa_kabar 200000']],
+  )
+})
+
+test('one officer cannot make a payment to somebody without a place vanish by correcting it', async () => {
+  await addFamilies(['Liar'], '')
+  await upload('2027-01-15', ['Liar,BPNT,2027-01,dibayar,2027-01-15,200000'])
+  await upload('2027-01-15', ['Liar,BPNT,2027-01,tidak transaksi,2027-01-15,'], 'agus', {
+    'semua.ralat': 'ya',
+  })
+  assert.ok((await readOpen('hendra', JANUARY)).includes('diralat Liar'))
+})
+
+test('a replacement that a later file names corrects the payment to the first family', async () => {
+  const row = 'Ganti,BPNT,2027-01,dibayar,2027-01-16,200000'
+  await upload('2027-01-16', [row])
+  const replaced = [`${row},,${familyOf('Liar').nik}`]
+  await upload('2027-01-17', replaced)
+  assert.equal((await findLine('Ganti', JANUARY)).paid, 200_000, 'without an answer it is an addition')
+  await upload('2027-01-17', replaced, 'agus', { 'semua.ralat': 'ya' })
+  assert.deepEqual(
+    [(await findLine('Ganti', JANUARY)).paid, (await findLine('Liar', JANUARY)).paid],
+    [0, 200_000],
+  )
+})
+
+test('a row about nobody counts once, also when a reversed file and its successor both have it', async () => {
+  const { paid } = await totalsOf('hendra', JANUARY)
+  const row = '3201015708619999,BPNT,2027-01,dibayar,2027-01-18,200000'
+  const batal_id = await reverse(await upload('2027-01-18', [row]))
+  await upload('2027-01-18', [row, 'Proses,BPNT,2027-01,si,2027-01-18,'])
+  await byTwo('restoreLaporan', { batal_id, sebab_pulih_laporan: 'Berkasnya ternyata benar.' })
+  assert.equal((await totalsOf('hendra', JANUARY)).paid - paid, 200_000)
+})
+
+test("a quarter's instalments of an unknown amount are not paid twice, unless a month is", async () => {
+  await addFamilies(['Cicil'], 'PKH')
+  const findKinds = () =>
+    act(regency, 'hendra', async (own) => {
+      const book = await openBook(own, (await findScheme(own, '3201', 'PKH')) ?? assert.fail(), ['2026-11'])
+      const lines = await reconcile(own, book, [familyOf('Cicil').keluarga_id])
+      return lines.flatMap(({ findings }) => findings.map(({ jenis, jumlah }) => `${jenis} ${jumlah}`))
+    })
+  await upload(
+    '2027-01-19',
+    ['10', '11', '12'].map((month) => `Cicil,PKH,2026-${month},dibayar,2026-${month}-20,250000,1`),
+  )
+  assert.deepEqual(await findKinds(), [])
+  await upload('2027-01-19', [
+    'Cicil,PKH,2026-12,dibayar,2026-12-21,250000,1',
+    'Cicil,PKH,2026-12,dikembalikan,2026-12-22,50000,1',
+  ])
+  assert.deepEqual(await findKinds(), ['dua_kali 200000'])
+})
+
+test('a booked month whose reports an earlier release stored raises no work', async () => {
+  await testDb.owner.query(`update pembayaran set baris = null where program = 'BPNT'`)
+  assert.deepEqual(
+    (await findLine('Almarhum')).findings.map(({ due }) => due),
+    [null],
+  )
+})

@@ -2,11 +2,12 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
 import { findDead } from '../../../core/kepesertaan/payee/dead-or-young.ts'
 import { readReports, type StoredReport } from '../stored-reports.ts'
 import type { Report } from '../susulan/settle.ts'
 import type { Book, Period } from './book.ts'
-import { findExpected } from './find-expected.ts'
+import { findCeilings, findExpected } from './find-expected.ts'
 import type { Death, Evidence } from './find-findings.ts'
 import { findPlaces, type Place } from './find-places.ts'
 import type { PeriodReport } from './line.ts'
@@ -38,7 +39,8 @@ export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise
         expected.flatMap((one) => one.ids),
       )
       const placed = shareReports([...booked, ...expected], reports)
-      const all = [...(await dropEmptied(act, book, placed)), ...findStrays(book, placed, ids, reports)]
+      const strays = limitUnknown(findStrays(book, placed, ids, reports), await findCeilings(act, book))
+      const all = [...(await dropEmptied(act, book, placed)), ...strays]
       const deaths = await findDeaths(act, book, all)
       const lines = all.map(({ place, reports: own }) =>
         writeLine({ book, place, reports: own, deaths, amounts: settlePlace(place, own) }),
@@ -152,7 +154,8 @@ function findStrays(
       const places = held.get(holder_id) ?? []
       if (places.some(({ balance }) => !balance)) return []
       const left = selectReports(period, own).flatMap((report) => withoutTaken(report, places))
-      if (left.every(({ of }) => of.keadaan !== 'dibayar')) return []
+      // one officer may have corrected a payment away
+      if (left.every(({ of }) => of.keadaan !== 'dibayar' && of.ditandai !== 'ralat')) return []
       const individu_id = left.findLast(({ of }) => of.disebut_id)?.of.disebut_id ?? null
       const keluarga_id = book.scheme.isPersonal || individu_id === holder_id ? null : holder_id
       const whose = {
@@ -168,6 +171,15 @@ function findStrays(
         },
       ]
     })
+  })
+}
+
+/** Even where nobody knows who receives, nobody is owed more than the flat rate. */
+function limitUnknown(strays: readonly Reported[], ceilings: ReadonlyMap<Period, number>): Reported[] {
+  return strays.map(({ place, reports }) => {
+    const most = ceilings.get(place.period) ?? Infinity
+    const paid = sumBy(reports, ({ of, jumlah }) => (of.keadaan === 'dibayar' && jumlah) || 0)
+    return { place: paid > most ? { ...place, owed: most } : place, reports }
   })
 }
 

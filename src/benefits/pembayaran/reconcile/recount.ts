@@ -13,6 +13,7 @@ import { findStale, listRegencies } from './find-stale.ts'
 import type { Scheme } from './scheme.ts'
 import { addAmounts, addFindings, createTotals, type Totals } from './totals.ts'
 import { walkLines, withoutComplaints } from './walk-lines.ts'
+import { findWithdrawn } from './withdrawn.ts'
 import type { Written } from './write-line.ts'
 
 const Region = Type.Object({ kode_kabkota: Type.String() })
@@ -143,6 +144,11 @@ export async function countPeriods(act: Act, book: Book, visit?: Visit): Promise
       if (line.changesOn !== null && line.changesOn < (sums.changesOn ?? '9')) sums.changesOn = line.changesOn
     }
   }
+  for (const { period, inside, outside } of counted.values())
+    for (const change of await findWithdrawn(act, book, period)) {
+      inside.adjusted += change.rupiah
+      if (isInOutsideSums(book.scheme, change)) outside.adjusted += change.rupiah
+    }
   return [...counted.values()]
 }
 

@@ -20,7 +20,7 @@ export interface Totals extends Amounts {
   unknown: number
   expected: number
   states: Partial<Record<LineState, number>>
-  /** The part of `paid` that was reported after the period had been closed. It may be negative. */
+  /** By how much reports, corrections and reversals have changed `paid` since the period was closed. */
   adjusted: number
   /** Findings that wait. */
   open: OpenFindings[]

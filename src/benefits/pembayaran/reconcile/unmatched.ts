@@ -11,15 +11,15 @@ type Row = Pick<StoredReport, 'berkas_id' | 'baris' | 'jumlah' | 'tanggal' | 'wa
   individu_id: string | null
 }
 
-/** A line for each of these rows of `pembayaran_lepas`, whole in its first period. */
+/** A line for each of these rows of `pembayaran_lepas`, whole in its first period. News that two files hold counts once. */
 export async function findUnmatched({ tx }: Act, book: Book, ids: readonly string[]): Promise<Written[]> {
   if (!book.hasUnmatched) return []
   const { kode_kabkota, program } = book.scheme
   const { rows } = await sql<Row>`
-    select lepas_id, individu_id, berkas_id, baris, jumlah, tanggal, waktu, periode from pembayaran_lepas
-    where kode_kabkota = ${kode_kabkota} and program || '' = ${program} and lepas_id = any (${ids}::uuid[])`.execute(
-    tx,
-  )
+    select lepas_id, individu_id, berkas_id, baris, jumlah, tanggal, waktu, periode from pembayaran_lepas l
+    where kode_kabkota = ${kode_kabkota} and program || '' = ${program} and lepas_id = any (${ids}::uuid[])
+      and not exists (select e.lepas_id from pembayaran_lepas e
+        where e.kunci = l.kunci and e.kode_kabkota = l.kode_kabkota and e.lepas_id < l.lepas_id)`.execute(tx)
   return rows.flatMap(({ lepas_id, individu_id, ...said }) => {
     const period = book.periods.find(({ months }) => months.includes(said.periode))
     if (!period) return []

@@ -83,7 +83,9 @@ function describeFinding({ book, place }: Evidence, line: Line, found: Found): F
   )
   const said = [
     ...(book.resolutions.get(temuan_id) ?? []),
-    ...(book.resolutions.get(`${periode} ${jenis}`) ?? []),
+    ...(book.resolutions.get(`${periode} ${jenis}`) ?? []).filter(
+      (one) => one.meliputi?.has(temuan_id) ?? true,
+    ),
   ]
   const last = said.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime()).at(-1)
   return {

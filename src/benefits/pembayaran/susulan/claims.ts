@@ -159,7 +159,7 @@ function findRefunds(
   reportsOf: (claim: Unsettled) => Report[],
 ): Map<Unsettled, number> {
   const refunds = new Map<Unsettled, number>()
-  if (reports.every(({ keadaan }) => keadaan !== 'dikembalikan')) return refunds
+  if (reports.every(({ keadaan }) => keadaan === 'dibayar')) return refunds
   const sharing = Map.groupBy(
     claims.flatMap((claim) => reportsOf(claim).map((report) => ({ report, claim }))),
     ({ report }) => report,
@@ -167,7 +167,7 @@ function findRefunds(
   for (const [report, own] of sharing) {
     const due = own.map(({ claim }) => claim).filter((one) => !isReissuedPart(one))
     const [claim] = due
-    if (!claim || report.keadaan !== 'dikembalikan' || refunds.has(claim)) continue
+    if (!claim || report.keadaan === 'dibayar' || refunds.has(claim)) continue
     const owed = sumBy(due, (one) => one.owed ?? Infinity)
     refunds.set(claim, takeRefunds(owed, reportsOf(claim)))
   }

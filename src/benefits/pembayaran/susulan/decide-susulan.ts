@@ -7,6 +7,9 @@ import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid, PeriodeDaftar } from '../../../core/perkara/fields.ts'
 import { SERVED, isDecidedMonthly } from '../../program/load-programs.ts'
 import { type Debt, findDebts, oweDebt } from '../../penetapan/owe-debt.ts'
+import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
+import { findSameFiles } from '../../../core/kepesertaan/laporan-batal.ts'
+import { lockReports } from '../laporan/sending.ts'
 import { findFailures } from './find-failures.ts'
 import { oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
 
@@ -38,8 +41,11 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
   tanda: () => ({}),
   async run(act, { individu_id, program, periode, putusan_susulan }) {
     const isi = { program, periode, putusan_susulan }
-    const note = (kode_kabkota: string): Promise<unknown> => {
+    // no report may be reversed or corrected while an arrear comes to rest on it
+    for (const kode_kabkota of act.actor.kabkota.split(',').toSorted()) await lockReports(act, kode_kabkota)
+    const note = async (kode_kabkota: string): Promise<unknown> => {
       requireTugas(act, kode_kabkota)
+      await enqueueRecount(act, kode_kabkota, 'susulan')
       return recordAudit(act, {
         jenis: 'penerima.decide_susulan',
         kode_kabkota,
@@ -68,6 +74,7 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
       const meant = failures.filter((one) => one.individu_id === individu_id && one.dari === periode)
       const decided = withLinked(meant, failures)
       const ids = decided.flatMap(({ reportIds }) => reportIds)
+      if (disusulkan) await requireOtherSender(act, kode_kabkota, ids)
       const { numAffectedRows } = await sql`update pembayaran set putusan_susulan = ${putusan_susulan}
         where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${ids}::uuid[]) and putusan_susulan = 'menunggu'`.execute(
         act.tx,
@@ -84,6 +91,22 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
       throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.tanpa_utang' })
   },
 })
+
+/** Who has both reported a failure and decided it would pay somebody twice alone. Only the head has a sealed person's list. */
+async function requireOtherSender(act: Act, kode_kabkota: string, ids: readonly string[]): Promise<void> {
+  const { rows } = await sql<{ berkas_id: string }>`select distinct berkas_id from pembayaran
+    where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${ids}::uuid[]) and segel < 2`.execute(
+    act.tx,
+  )
+  for (const file of rows) {
+    const { rows: senders } = await sql<{
+      pengirim_id: string
+    }>`select distinct pengirim_id from pembayaran_berkas
+      where berkas_id = any (${await findSameFiles(act, file)}::uuid[])`.execute(act.tx)
+    if (senders.length === 1 && senders[0]?.pengirim_id === act.actor.petugas_id)
+      throw new Problem('masukan.tidak_sah', {}, undefined, { putusan_susulan: 'galat.gagal_sendiri' })
+  }
+}
 
 /** A report is decided once, so with all the months and places that it is about. */
 function withLinked<T extends { reportIds: string[] }>(meant: T[], all: readonly T[]): T[] {

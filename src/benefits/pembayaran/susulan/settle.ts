@@ -88,16 +88,21 @@ export function settle(claim: Due, reports: readonly Report[]): Settled {
   }
 }
 
-/** Cancels each return against what had been paid above `owed` before it. Returns the rupiah that came back so. */
+/** Cancels each return or failure against what had been paid above `owed` before it. Returns the rupiah that came back so. */
 export function takeRefunds(owed: number, reports: readonly Report[]): number {
   let [net, refunded] = [0, 0]
   for (const [at, report] of reports.entries()) {
-    if (report.keadaan === 'dibayar') net += report.left
-    if (report.keadaan !== 'dikembalikan') continue
-    let refund = Math.min(report.left, Math.max(net - owed, 0))
-    net = Math.max(net - (report.jumlah ?? (refund || net)), 0)
-    // a return without an amount is one of the excess, if there is any
-    report.left = report.jumlah === null && refund > 0 ? 0 : report.left - refund
+    if (report.keadaan === 'dibayar') {
+      net += report.left
+      continue
+    }
+    const excess = Math.max(net - owed, 0)
+    // without an amount, a return is one of the excess if there is any, and a failure is that of the last transfer
+    const last = reports.slice(0, at).findLast(({ keadaan }) => keadaan === 'dibayar')?.jumlah
+    const lost = report.jumlah ?? ((report.keadaan === 'dikembalikan' ? excess : last) || net)
+    let refund = Math.min(lost, report.left, excess)
+    net = Math.max(net - lost, 0)
+    report.left = refund > 0 && refund === lost ? 0 : report.left - refund
     refunded += refund
     for (const payment of reports.slice(0, at).toReversed()) {
       const taken = payment.keadaan === 'dibayar' ? Math.min(payment.left, refund) : 0

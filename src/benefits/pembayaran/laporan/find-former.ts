@@ -1,0 +1,88 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { findMonthsLines } from '../../../core/kepesertaan/hak/entries.ts'
+import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
+import { addPeriode } from '../../../core/periode/wib.ts'
+import { listMonthsFrom, listPeriod } from '../../penetapan/owed-months.ts'
+import { findPeople, type Recipient } from '../find-recipients.ts'
+import type { PaymentRow } from '../read-payments.ts'
+
+type Holders = ReadonlyMap<string, readonly Recipient[]>
+
+/** The old regency's list may keep a mover for so many months. */
+const MONTHS_KEPT = 3
+
+/**
+ * To a sender who sees both of a mover's regencies, her NIK is the new record's. Returns a function that gives the old record instead,
+ * if only that had a place for the row's months by the day of its news.
+ */
+export async function findFormer(
+  act: Act,
+  rows: readonly PaymentRow[],
+  holders: Holders,
+): Promise<(one: Recipient, row: PaymentRow) => Recipient> {
+  const former = /[*,]/.test(act.actor.kabkota)
+    ? await findOldRecords(act, rows, holders)
+    : new Map<never, never>()
+  if (former.size === 0) return (one) => one
+  const chosen = new Map<string, Recipient>()
+  const keyOf = ({ individu_id }: Recipient, { program, periode, tanggal }: PaymentRow): string =>
+    `${individu_id} ${program} ${periode} ${tanggal}`
+  for (const row of rows)
+    for (const one of holders.get(row.nik) ?? []) {
+      const old = former.get(one.individu_id ?? '')
+      if (old && (await hasPlace(act, old, row)) && !(await hasPlace(act, one, row)))
+        chosen.set(keyOf(one, row), old)
+    }
+  return (one, row) => chosen.get(keyOf(one, row)) ?? one
+}
+
+/** By the record of today. */
+async function findOldRecords(
+  act: Act,
+  rows: readonly PaymentRow[],
+  holders: Holders,
+): Promise<Map<string, Recipient>> {
+  const people = [...holders.values()].flat()
+  const [first] = [...new Set(rows.map(({ periode }) => periode))].toSorted()
+  if (first === undefined || people.length === 0) return new Map()
+  const { rows: moves } = await sql<{ pindah_id: string; asal: string }>`
+    select pindah_id, kode_kabkota_asal as asal from pindah
+    where kode_kabkota = any (${[...new Set(people.map((one) => one.kode_kabkota))]}::text[])
+      and kode_kabkota = kode_kabkota_tujuan and mulai >= ${`${addPeriode(first, -MONTHS_KEPT)}-01`}::date`.execute(
+    act.tx,
+  )
+  if (moves.length === 0) return new Map()
+  const { rows: left } = await sql<{ individu_id: string; pindah_id: string }>`
+    select individu_id, pindah_id from individu where kode_kabkota = any (${moves.map(({ asal }) => asal)}::text[])
+      and pindah_id is not null and pindah_id = any (${moves.map(({ pindah_id }) => pindah_id)}::uuid[])`.execute(
+    act.tx,
+  )
+  const named = new Set(people.map(({ individu_id }) => individu_id))
+  const movers = left
+    .map(({ individu_id, pindah_id }) => ({ individu_id, today: arrivedIdOf(pindah_id, individu_id) }))
+    .filter(({ today }) => named.has(today))
+  const records = await findPeople(
+    act,
+    movers.map(({ individu_id }) => individu_id),
+  )
+  return new Map(
+    movers.flatMap(({ individu_id, today }) => {
+      const old = records.get(individu_id)
+      return old ? [[today, old] as const] : []
+    }),
+  )
+}
+
+async function hasPlace(
+  act: Act,
+  { individu_id, kode_kabkota }: Recipient,
+  row: PaymentRow,
+): Promise<boolean> {
+  const { program, periode: first, jumlah_bulan, tanggal } = row
+  const months = new Set([...listMonthsFrom(first, jumlah_bulan ?? 1), ...listPeriod(program, first)])
+  for (const periode of [...months].filter((month) => month === first || month < tanggal))
+    if ((await findMonthsLines(act, { kode_kabkota, program, periode }, [individu_id ?? ''])).length > 0)
+      return true
+  return false
+}

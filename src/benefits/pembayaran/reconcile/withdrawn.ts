@@ -1,0 +1,51 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { addPeriode } from '../../../core/periode/wib.ts'
+import { MONTHS_IN } from '../../penetapan/owed-months.ts'
+import { groupSame, type StoredReport } from '../stored-reports.ts'
+import type { Book, Period } from './book.ts'
+import type { Line } from './line.ts'
+import { selectReports } from './settle-place.ts'
+
+type Row = StoredReport & { berlaku: boolean; ulangan: number; lewat: string | null }
+
+/** What a reversal or correction has added to a closed period's `paid`, mostly below zero. */
+type Change = Pick<Line, 'segel' | 'source'> & { rupiah: number }
+
+/** The lines have only the reports that count today. These are the ones that counted at the closing and do no longer, or the other way round. */
+export async function findWithdrawn(act: Act, { scheme, hidden }: Book, period: Period): Promise<Change[]> {
+  const { closed, periode, months } = period
+  if (closed === null) return []
+  const here = sql`kode_kabkota = ${scheme.kode_kabkota}`
+  const own = sql`${here} and program = ${scheme.program}
+    and periode between ${addPeriode(periode, 1 - MONTHS_IN.tahun)} and ${months.at(-1)}`
+  const isReversed = sql`batal_id = any (array(select batal_id from pembayaran_batal where ${here} and waktu > ${closed}))`
+  const isReplacedBy = (which: unknown): unknown =>
+    sql`pembayaran_id in (select unnest(meralat) from pembayaran where ${own} and meralat is not null and ${which})`
+  return withScope(act, SCOPE.allReports, async () => {
+    const { rows } = await sql<Row>`
+      select coalesce(individu_id, keluarga_id) as pemilik_id, periode, jumlah_bulan as months, keadaan, kata_pengirim, jumlah,
+        tanggal, ulangan, lewat, berlaku
+      from pembayaran where ${own} and waktu <= ${closed} and keadaan in ('dibayar', 'dikembalikan')
+        and (${isReversed} or not berlaku and batal_id is null and ${isReplacedBy(sql`waktu > ${closed}`)}
+          or berlaku and ${isReplacedBy(sql`waktu <= ${closed} and ${isReversed}`)})`.execute(act.tx)
+    const { rows: loose } = await sql<{ individu_id: string | null; jumlah: number }>`
+      select distinct kunci, individu_id, jumlah from pembayaran_lepas
+      where ${own} and periode >= ${periode} and waktu <= ${closed} and ${isReversed}`.execute(act.tx)
+    const reported = groupSame(rows).flatMap(([row]): Change[] => {
+      const [report] = row ? selectReports(period, [row]) : []
+      if (!row || !report?.jumlah) return []
+      const rupiah = row.berlaku === (row.keadaan === 'dibayar') ? report.jumlah : -report.jumlah
+      return [{ rupiah, source: 'ledger', segel: hidden.get(row.pemilik_id) ?? 0 }]
+    })
+    const unmatched = loose.map(
+      ({ individu_id, jumlah }): Change => ({
+        rupiah: -jumlah,
+        source: 'lepas',
+        segel: individu_id === null ? 2 : (hidden.get(individu_id) ?? 0),
+      }),
+    )
+    return [...reported, ...unmatched]
+  })
+}
