@@ -55,7 +55,7 @@ const HEADINGS = {
   tanggal:
     'tgl tanggalbayar tglbayar tanggalpembayaran tanggalsalur tglsalur tanggalpenyaluran tanggaltransaksi tgltransaksi tglpenyaluran tglpembayaran tanggalcair tglcair tanggalpencairan tglpencairan',
   jumlah:
-    'jml nominal nilai jumlahbantuan nominalbantuan nilaibantuan jumlahrp nominalrp nominalcair nominalsalur nominalbayar nominaltransaksi jumlahcair jumlahsalur',
+    'jml nominal nilai jumlahbantuan nominalbantuan nilaibantuan jumlahrp nominalrp nominalcair nominalsalur nominalbayar nominaltransaksi jumlahcair jumlahsalur besaruang besarbantuan',
   lewat: 'melalui penyalur lembagapenyalur bankpenyalur',
   jatuh_tempo:
     'tanggaljatuhtempo tgljatuhtempo batasbayar bataspembayaran bataspenyaluran batassalur duedate',
@@ -63,7 +63,7 @@ const HEADINGS = {
   tahap: 'tahapsalur tahappenyaluran tahapke',
   tahun: 'tahunanggaran tahunsalur',
   nama_lengkap:
-    'nama namapenerima namapenerimamanfaat namapenerimabantuan namakpm namapm namapeserta namasiswa namanasabah namapengurus namasesuaiktp namaktp namawarga atasnama',
+    'nama namapenerima namapenerimamanfaat namapenerimabantuan namakpm namapm namapeserta namasiswa namanasabah namapengurus namasesuaiktp namaktp namawarga atasnama namapemilikrekening',
 }
 
 const OF_PERSON = /^(nama|(?:no|nomor)?(?:nik|ktp))?(?:lengkap)?(?:kpm|penerima|yang|yg)?(.*?)(nama|nik)?$/

@@ -204,6 +204,23 @@ test('other headings and wordings in a workbook say the same', async () => {
   )
 })
 
+test("a bank's own words for money that did not reach the recipient are not read as paid", async () => {
+  const remarks = [
+    'REK. CLOSED,',
+    'INVALID ACCOUNT,',
+    'dana ditarik kembali,',
+    'Belum terdistribusi,',
+    ',200000',
+  ]
+  const lines = [`${HEAD},Deskripsi,Nominal Retur`]
+  for (const [n, remark] of [...remarks, 'meninggal; diganti Slamet,', 'APPROVED,0'].entries())
+    lines.push(`${paid((await addFamily(`Kata${n}`)).nik)},${remark}`)
+  await upload(lines.join('\n'))
+  const all = []
+  for (const n of lines.slice(1).keys()) all.push(...(await said(`Kata${n}`)))
+  assert.deepEqual(all, [...remarks.map(() => 'tidak_transaksi 11-12 null'), 'dibayar 11-12 200000'])
+})
+
 test('another name or an unknown NIK counts for nobody, once, until the row is matched', async () => {
   const before = (await countLoose()) ?? 0
   const nik = '3201015708619999'

@@ -13,14 +13,20 @@ export interface Remark {
 }
 
 const FAILED =
-  /(?<!(?:tidak|tdk|bukan|tanpa|tidak ada|sempat|sebelumnya) )\b(?:gagal|(?:di)?batal(?:kan)?|(?:di)?retur|ditolak|reject(?:ed)?|failed|returned|reversal|pending|(?:ter|di)tunda|(?:ter|di)?blokir|dormant|dikembalikan|kembali ke (?:kas|rkun|rkud)|setor (?:balik|kembali)|rek(?:ening)? (?:tutup|ditutup|pasif|tidak aktif)|(?:tidak|tdk|belum|blm) ?(?:dapat |bisa |jadi )?(?:di|ter|ber)?(?:cair|salur|bayar|ambil|transaksi|transfer|hasil|sukses|terima)(?:kan)?)\b(?! (?:sendiri|langsung))/i
+  /(?<!(?:tidak|tdk|bukan|tanpa|tidak ada|sempat|sebelumnya) )\b(?:gagal|(?:di)?batal(?:kan)?|(?:di)?retur|ditolak|reject(?:ed)?|failed|closed|invalid|declined|(?:ditarik|didebet|didebit) kembali|returned|reversal|pending|(?:ter|di)tunda|(?:ter|di)?blokir|dormant|dikembalikan|kembali ke (?:kas|rkun|rkud)|setor (?:balik|kembali)|rek(?:ening|\.)? (?:tutup|ditutup|pasif|salah|(?:tidak|tdk) (?:aktif|valid|ditemukan))|(?:tidak|tdk|belum|blm) ?(?:dapat |bisa |jadi )?(?:di|ter|ber)?(?:cair|salur|bayar|ambil|transaksi|transfer|hasil|sukses|terima|distribusi)(?:kan)?)\b(?! (?:sendiri|langsung))/i
 const REPLACED =
   /\b(?:diganti(?:kan)?|dialihkan|pengganti(?:nya)?)(?: (?:oleh|ke|kepada|dengan)\b|\s*:)\s*(?!rek|kartu|kks|pos\b|bank\b|tahap|bulan)(\S.*)/i
+/** After a reason why the recipient is gone, a name may follow at once. */
+const SUCCEEDED =
+  /\b(?:meninggal|wafat|pindah)(?: dunia)?\W+diganti(?:kan)? (?!rek|kartu|kks|oleh|ke\b|dengan)(\S.*)/i
 const COLLECTED =
   /\b(?:diambil(?:kan)?|diwakil(?:kan|i)|dikuasakan|diterima)(?: (?:oleh|ke|kepada)\b|\s*:)\s*(\S.*)/i
 /** Places and names may sound like a failure, and an earlier round may have been one. */
 const NO_REMARK = /alamat|dusun|desa|kelurahan|kecamatan|kampung|^nama|sebelum|lalu$/
 const ASKS_FAILED = /gagal|retur|batal|tolak|kembali|blokir/
+/** Under such a heading an amount or a day says that money came back. */
+const ASKS_RETURNED = /retur|kembali/
+const FILLED = /^(?:rp\W*)?0*[1-9]/i
 const ASKS_PAID = /cair|salur|bayar|transaksi|transfer|realisasi|berhasil|sukses/
 const YES = /^(ya|y|yes|true|v|✓)$/i
 const NO = /^(tidak|tdk|belum|blm|t|n|no|false)$/i
@@ -30,7 +36,9 @@ export async function readRemarks(reading: Reading): Promise<(row: RowPlace) => 
   const remarks = new Map<string, Remark>()
   const hasText = reading.columns.some(
     ({ sebagai, judul, words }) =>
-      sebagai === '' && !NO_REMARK.test(headingKey(judul)) && words.some(({ text }) => /\D/.test(text)),
+      sebagai === '' &&
+      !NO_REMARK.test(headingKey(judul)) &&
+      (ASKS_RETURNED.test(headingKey(judul)) || words.some(({ text }) => /\D/.test(text))),
   )
   if (!hasText) return () => undefined
   for await (const { one, head, batches } of walkSheets(reading, createAccount(reading.survey.file.format))) {
@@ -50,10 +58,11 @@ export async function readRemarks(reading: Reading): Promise<(row: RowPlace) => 
 
 function readCell(cell: string, heading: string): Remark | null {
   const text = cell.replaceAll(/[_\s]+/g, ' ')
-  const [, replacement] = REPLACED.exec(text) ?? []
+  const [, replacement] = REPLACED.exec(text) ?? SUCCEEDED.exec(text) ?? []
   if (replacement) return { replacement }
   const isFlagged = ASKS_FAILED.test(heading) ? YES.test(text) : ASKS_PAID.test(heading) && NO.test(text)
-  if (isFlagged || FAILED.test(text)) return { failure: cell }
+  const isReturned = ASKS_RETURNED.test(heading) && FILLED.test(text)
+  if (isFlagged || isReturned || FAILED.test(text)) return { failure: cell }
   const [, collector] = COLLECTED.exec(text) ?? []
   return collector ? { collector } : null
 }
