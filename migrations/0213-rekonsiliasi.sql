@@ -20,7 +20,7 @@ create table pembayaran_putusan (
   jenis text check (jenis ~ '^[a-z_]{1,20}$'),
   hasil text not null check (hasil in ('sesuai', 'dibawa', 'gugur', 'dibuka', 'ditutup')),
   keterangan text,
-  meliputi text,  -- of an answer for all of a kind: each temuan_id that there was, separated by spaces
+  meliputi text check (meliputi ~ '^[0-9a-f -]*$'),  -- of an answer for all of a kind: each temuan_id that there was, separated by spaces
   kode_kabkota text not null,
   primary key (putusan_id, kode_kabkota),
   constraint pembayaran_putusan_utuh check (

@@ -7000,6 +7000,7 @@ create table pembayaran_putusan (
   check ((hasil = any (array['sesuai', 'dibawa', 'gugur', 'dibuka', 'ditutup']))),
   check (jenis ~ '^[a-z_]{1,20}$'),
   check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))),
+  check (meliputi ~ '^[0-9a-f -]*$'),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
   constraint pembayaran_putusan_utuh check (((num_nonnulls(jenis, keterangan,
