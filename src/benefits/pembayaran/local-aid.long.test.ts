@@ -12,6 +12,7 @@ import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
 import {
   act,
+  actor,
   appointElsewhere,
   createRegency,
   DESA,
@@ -23,6 +24,8 @@ import { textOf } from '../../../test/support/visitor.ts'
 import { sayAid } from '../../channels/citizen/case/aid-sms.ts'
 import { openTicket } from '../../channels/citizen/case/holder.ts'
 import { sayStatus } from '../../channels/citizen/sms/sms.ts'
+import { direct } from '../../../test/guards/guard.ts'
+import { saveTarget } from '../../core/kabar/sms-target.ts'
 import { findAlteredDecrees } from '../../core/kepesertaan/keputusan.ts'
 import { compareLedger } from '../../oversight/log/compare-ledger.ts'
 import { compareReports } from '../../oversight/log/compare-reports.ts'
@@ -112,11 +115,17 @@ test('a recipient is told, and reads name, amount and payment; a draft says noth
   await sendOffice(regency, 'rina', addPenerima, { ...idOf(blt), calon_dipilih: [yadi.individu_id] })
   assert.doesNotMatch(await ownPage(yadi), /BLT Kita/)
   assert.deepEqual(await noticesOf(yadi), [])
+  const phone = { individu_id: sari.individu_id, kode_kabkota: '3201', nomor: '6281200000001' }
+  await act(regency, 'sistem', (a) => saveTarget(a, [phone]))
   const table = `nik;program;periode;keadaan;tanggal;jumlah\n${sari.nik};${blt.program};2026-11;dibayar;2026-11-10;300000`
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
   const sent = { peristiwa_id: randomUUID(), berkas_pembayaran }
   const reported = await ask('hendra', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
   assert.equal(reported.statusCode, 200, reported.body)
+  const told = await testDb.owner.query(
+    `select individu_id, kanal from kabar where kode = 'pembayaran.dibayar'`,
+  )
+  assert.deepEqual(told.rows, [{ individu_id: sari.individu_id, kanal: 'sms' }])
   const page = await ownPage(sari)
   assert.match(page, /Bantuan keluarga: .*BLT Kita, Rp300\.000 untuk November 2026/)
   assert.match(page, /Beras Kusta, beras 10 kg untuk November 2026/)
@@ -128,6 +137,23 @@ test('a recipient is told, and reads name, amount and payment; a draft says noth
   assert.match(await ownPage(sari, true), /^(?!.*Kusta).*BLT Kita/)
   assert.match(await ownPage(sari.others[0] ?? assert.fail()), /^(?!.*Kusta).*BLT Kita/)
   assert.deepEqual(await noticesOf(sari), ['anggaran.masuk desa', 'anggaran.masuk desa'])
+})
+
+test('a card has neither name nor code of a regency’s programme for families', async () => {
+  const umi = await createFamily(regency, 'Umi', DESA)
+  const { program } = await decreeFor(regency, 'budi', [umi], { ...late, nama_program: 'Keluarga TBC' })
+  const { body } = await openCase(app, await ticketOf(umi, true))
+  assert.match(plain(body), /Bantuan keluarga: Bantuan daerah\./)
+  assert.ok(!body.includes(program) && !body.includes('TBC'))
+})
+
+test('an earlier release sees none of these notices', async () => {
+  const isSeen = [`select 1 / count(*) from kabar where kode like 'anggaran.%'`] as const
+  await direct(testDb, actor('sistem'), [[...isSeen]])
+  await assert.rejects(
+    direct(testDb, actor('sistem'), [[`set local app.kabar_anggaran = ''`], [...isSeen]]),
+    /by zero/,
+  )
 })
 
 test('her word that it was cut reaches the head, and not the village', async () => {

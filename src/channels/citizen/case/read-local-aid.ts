@@ -25,6 +25,8 @@ export interface ShownLocal extends Pick<LocalAid, 'individu_id' | 'isReceiving'
 
 /** Aid that is over stays on the page so long. */
 const MONTHS_SHOWN = 12
+/** In place of a code, which would stand in the page's links and forms, and leads to the name. */
+const UNNAMED = 'SETEMPAT'
 
 /** As with other aid, a programme for one adult is told to her alone, and a card tells no reason and no amount paid. */
 export async function readLocalAid(
@@ -43,10 +45,11 @@ export async function readLocalAid(
     if (!round || until < addPeriode(month, -MONTHS_SHOWN)) continue
     if (isPersonal && !(mayReadPersonal && person.records.includes(individu_id))) continue
     const isNamed = card === null || card.kode_desa === anggaran.kode_desa
+    const program = isNamed ? anggaran.program : UNNAMED
     const payments = await findLocalPayments(act, aid)
     const paid = payments.filter(({ keadaan }) => keadaan === 'dibayar')
     shown.push({
-      program: anggaran.program,
+      program,
       nama: isNamed ? anggaran.nama : null,
       individu_id,
       keluarga_id: isPersonal || keluarga_id === individu_id ? null : keluarga_id,
@@ -56,7 +59,7 @@ export async function readLocalAid(
       jumlah: isNamed && anggaran.barang === null ? round.jumlah : null,
       months: round.months,
       until,
-      payments: card ? paid.map((one) => ({ ...one, jumlah: null })) : payments,
+      payments: card ? paid.map((one) => ({ ...one, program, jumlah: null })) : payments,
       writtenOff: isNamed ? await findWrittenOff(act, aid) : [],
     })
   }

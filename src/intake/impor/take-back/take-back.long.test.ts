@@ -28,6 +28,7 @@ import {
   secondTakeBack,
   noteChanges,
 } from '../../../../test/support/catatan-bantuan.ts'
+import { decreeFor } from '../../../../test/support/anggaran.ts'
 import { assertMatchesLog } from '../../../../test/support/public-log.ts'
 import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
 import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
@@ -232,6 +233,14 @@ test('whoever was built on stays with their family and is named; a protected per
     ),
     [{ status_hidup: 'hidup', terdaftar_sejak: '2026-10' }],
   )
+})
+
+test('whom a decree names stays', async () => {
+  const impor_id = await store([{ no_kk: cardOf(251), nik: nikOf(2510), nama_lengkap: 'Darmi Tercantum' }])
+  await decreeFor(regency, 'rina', [await personOf('Darmi Tercantum')])
+  await dropJobs()
+  assert.match(await takeBack(impor_id), /1 orang (tetap|tidak ikut)/)
+  assert.equal((await personOf('Darmi Tercantum')).status_hidup, 'hidup')
 })
 
 test('a file that listed people needs two officers, also in the database', async () => {
