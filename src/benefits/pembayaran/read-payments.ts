@@ -8,7 +8,8 @@ import { say } from '../../platform/lib/language.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import {
   type Fault,
-  readRows,
+  type RowRules,
+  visitRows,
   type TableKind,
   type TableRow,
   type WrongRow,
@@ -162,42 +163,56 @@ export async function readPayments(
   speaker: Speaker,
 ): Promise<ReadPayments> {
   const known: Known = { ...speaker, today: dateOf(now), month: periodeOf(now), periods: new Map() }
-  const { rows, wrong, account } = await readRows(reading, paymentTable(speaker.programs), {
-    kinds: {
-      nik: 'code',
-      nik_pengganti: 'code',
-      nik_pengambil: 'code',
-      tanggal: 'date',
-      jumlah: 'number',
-      jatuh_tempo: 'date',
-    },
+  const rows: PaymentRow[] = []
+  const periods = new Map<string, string>()
+  const named = new Map<PaymentRow, Record<'replacement' | 'collector', Named | null>>()
+  const rules: RowRules<Column> = {
+    kinds: KINDS,
     skips: 'onRequest',
     check: (row, fault) => checkRow(row, fault, known),
+  }
+  const { wrong, account } = await visitRows(reading, paymentTable(speaker.programs), rules, (cells) => {
+    const row = readRow(cells, known)
+    const replacement = readNamed(cells.nik_pengganti, cells.nama_pengganti)
+    const collector = readNamed(cells.nik_pengambil, cells.nama_pengambil)
+    if (replacement ?? collector) named.set(row, { replacement, collector })
+    notePeriod(periods, writtenPeriod(cells), row)
+    rows.push(row)
   })
-  let listDay = ''
-  for (const { tanggal } of rows) if (tanggal > listDay && !isBlank(tanggal)) listDay = tanggal
-  const read = rows.map((row) => readRow(row, known, listDay || known.today))
-  const undated = rows.filter(({ tanggal }) => isBlank(tanggal)).length
-  if (undated > 0)
-    account.notes.push(
-      say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated, hari: listDay || known.today }),
-    )
-  const words = Map.groupBy(read, ({ kata_pengirim }) => (kata_pengirim === CARD_KEPT ? null : kata_pengirim))
-  for (const [kata, same] of words)
-    if (kata !== null) account.words.push({ kolom: 'keadaan', kata, rows: same.length })
+  account.notes.push(...fillDays(rows, known.today))
+  const unknown = rows.filter(({ kata_pengirim }) => kata_pengirim !== null && kata_pengirim !== CARD_KEPT)
+  for (const [kata, same] of Map.groupBy(unknown, ({ kata_pengirim }) => kata_pengirim ?? ''))
+    account.words.push({ kolom: 'keadaan', kata, rows: same.length })
   if (account.words.length > 0) account.notes.push(KEPT)
   if (account.words.some(({ kata }) => saysPaid(kata))) account.notes.push(NO_AMOUNT)
-  account.notes.push(...tellPeriods(rows, read))
+  account.notes.push(...periods.values())
   const remarkOf = await readRemarks(reading)
-  const questions = applyRemarks(read, { ...speaker, notes: account.notes }, (row, n) => {
-    const [cells, remark] = [rows[n], remarkOf(row)]
+  const questions = applyRemarks(rows, { ...speaker, notes: account.notes }, (row) => {
+    const remark = remarkOf(row)
     return {
       failure: remark?.failure,
-      replacement: readNamed(cells?.nik_pengganti, cells?.nama_pengganti) ?? readNamed(remark?.replacement),
-      collector: readNamed(cells?.nik_pengambil, cells?.nama_pengambil) ?? readNamed(remark?.collector),
+      replacement: named.get(row)?.replacement ?? readNamed(remark?.replacement),
+      collector: named.get(row)?.collector ?? readNamed(remark?.collector),
     }
   })
-  return { rows: read, wrong, account, questions }
+  return { rows, wrong, account, questions }
+}
+
+const KINDS = {
+  nik: 'code',
+  nik_pengganti: 'code',
+  nik_pengambil: 'code',
+  tanggal: 'date',
+  jumlah: 'number',
+  jatuh_tempo: 'date',
+} as const
+
+/** Gives the rows without a day the list's last one. Returns the note about that. */
+function fillDays(rows: readonly PaymentRow[], today: string): string[] {
+  const undated = rows.filter(({ tanggal }) => tanggal === '')
+  const hari = rows.reduce((last, { tanggal }) => (tanggal > last ? tanggal : last), '') || today
+  for (const row of undated) row.tanggal = hari
+  return undated.length > 0 ? [say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated.length, hari })] : []
 }
 
 interface Known extends Speaker {
@@ -262,19 +277,14 @@ function periodOf(row: TableRow<Column>, known: Known): { program: string; perio
 
 const PERIODS_TOLD = 5
 
-/** How stages, ranges and months without a year were read. */
-function tellPeriods(rows: readonly TableRow<Column>[], read: readonly PaymentRow[]): string[] {
-  const told = new Map<string, string>()
-  for (const [n, row] of rows.entries()) {
-    const [kata, one] = [writtenPeriod(row), read[n]]
-    const key = `${kata} ${one?.periode}`
-    if (!one || told.has(key) || told.size === PERIODS_TOLD || readMonthCell(kata)) continue
-    told.set(key, say('tabel.pembayaran.dibaca', { kata, mulai: one.periode, jumlah: one.jumlah_bulan ?? 1 }))
-  }
-  return [...told.values()]
+/** Notes how a stage, a range or a month without a year was read. */
+function notePeriod(told: Map<string, string>, kata: string, { periode, jumlah_bulan }: PaymentRow): void {
+  const key = `${kata} ${periode}`
+  if (told.has(key) || told.size === PERIODS_TOLD || readMonthCell(kata)) return
+  told.set(key, say('tabel.pembayaran.dibaca', { kata, mulai: periode, jumlah: jumlah_bulan ?? 1 }))
 }
 
-function readRow(row: RowPlace & TableRow<Column>, known: Known, listDay: string): PaymentRow {
+function readRow(row: RowPlace & TableRow<Column>, known: Known): PaymentRow {
   const { baris, lembar, nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
   const kode = findKeadaan(keadaan) ?? (saysPaid(keadaan) && Number(jumlah) ? 'dibayar' : undefined)
   const { program, period } = periodOf(row, known)
@@ -287,7 +297,7 @@ function readRow(row: RowPlace & TableRow<Column>, known: Known, listDay: string
     nik,
     periode: period?.periode ?? '',
     nama: row.nama_lengkap,
-    tanggal: isUndated ? listDay : tanggal,
+    tanggal: isUndated ? '' : tanggal,
     program,
     keadaan: kode ?? 'lain',
     kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),

@@ -8,9 +8,9 @@ import { isOpenQuestion, type TableQuestion } from '../../platform/lib/formats/t
 import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
 import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { type CellKind, cellReader } from './table-cells.ts'
+import { type CellKind, cellReader, dateCollector } from './table-cells.ts'
 import type { Columns } from './table-columns.ts'
-import { type FoundRow, gatherRows, type RowPlace } from './table-gather.ts'
+import { type FoundRow, type RowPlace, walkRows } from './table-gather.ts'
 import { chooseReading, type Reading } from './table-reading.ts'
 import { surveyTable } from './table-survey.ts'
 import { wordReader } from './table-words.ts'
@@ -84,7 +84,10 @@ export async function readRows<C extends string>(
 ): Promise<ReadTable<C>> {
   requireAnswered(reading, kind)
   const account = createAccount(reading.survey.file.format)
-  const found = await gatherRows(reading, account).catch((error: unknown) => refuseFile(kind, error))
+  const found: FoundRow<C>[] = []
+  await walkRows(reading, account, (row) => found.push(row)).catch((error: unknown) =>
+    refuseFile(kind, error),
+  )
   const judged = judgeRows(found, { reading, kind, rules, account })
   const wrong = judged.flatMap(({ row: { at, baris, lembar }, faults }) =>
     faults.length > 0 ? { at, baris, lembar, faults } : [],
@@ -92,6 +95,37 @@ export async function readRows<C extends string>(
   const rows = judged.flatMap(({ row, faults }) => (faults.length > 0 ? [] : [row]))
   refuseRows(reading, { ...rules, field: kind.field }, { sound: rows.length, wrong })
   return { rows, wrong, account }
+}
+
+/**
+ * Like `readRows` for a long table, of which only what `visit` keeps stays in memory. The file is read twice, because any of its
+ * dates may show whether the day comes first.
+ */
+export async function visitRows<C extends string>(
+  reading: Reading<C>,
+  kind: TableKind<C>,
+  rules: Omit<RowRules<C>, 'unique'>,
+  visit: (row: ReadRow<C>) => void,
+): Promise<Omit<ReadTable<C>, 'rows'>> {
+  requireAnswered(reading, kind)
+  const { format } = reading.survey.file
+  const dates = new Set<string>()
+  await walkRows(reading, createAccount(format), dateCollector(rules.kinds ?? {}, dates)).catch(
+    (error: unknown) => refuseFile(kind, error),
+  )
+  const account = createAccount(format)
+  const judge = rowChecker(dates, { reading, kind, rules, account })
+  const wrong: WrongRow[] = []
+  let sound = 0
+  await walkRows(reading, account, (found) => {
+    const { row, faults } = judge(found)
+    if (faults.length > 0)
+      return void wrong.push({ at: row.at, baris: row.baris, lembar: row.lembar, faults })
+    sound += 1
+    visit(row)
+  })
+  refuseRows(reading, { ...rules, field: kind.field }, { sound, wrong })
+  return { wrong, account }
 }
 
 type Skipping = Pick<RowRules<string>, 'skips'>
@@ -128,12 +162,22 @@ interface Judging<C extends string> {
   account: Account
 }
 
-function judgeRows<C extends string>(found: readonly FoundRow<C>[], judging: Judging<C>) {
+interface Judged<C extends string> {
+  cells: Record<C, string>
+  row: ReadRow<C>
+  faults: WrongRow['faults'][number][]
+}
+
+/** Returns a function that reads and checks one row. */
+function rowChecker<C extends string>(
+  dates: ReadonlySet<string>,
+  judging: Judging<C>,
+): (one: FoundRow<C>) => Judged<C> {
   const { reading, kind, rules, account } = judging
-  const readCells = cellReader(found, rules.kinds ?? {}, account)
+  const readCells = cellReader(dates, rules.kinds ?? {}, account)
   const readWord = wordReader(reading.answers)
   const worded = Object.keys(kind.words ?? {}) as C[]
-  const judged = found.map((one) => {
+  return (one) => {
     const { baris } = one
     const lembar = reading.sheets.length > 1 ? one.lembar : ''
     const sheet = lembar === '' ? [] : [`@${lembar.replaceAll('.', ' ')}`]
@@ -152,7 +196,14 @@ function judgeRows<C extends string>(found: readonly FoundRow<C>[], judging: Jud
       row: { ...cells, at: [kind.field, ...sheet, baris - 1].join('.'), baris, lembar },
       faults: [...faults].map(([column, galat]) => ({ column, cell: one.cells[column], galat })),
     }
-  })
+  }
+}
+
+function judgeRows<C extends string>(found: readonly FoundRow<C>[], judging: Judging<C>): Judged<C>[] {
+  const { reading, rules } = judging
+  const dates = new Set<string>()
+  found.forEach(dateCollector(rules.kinds ?? {}, dates))
+  const judged = found.map(rowChecker(dates, judging))
   const { unique } = rules
   if (unique === undefined) return judged
   const sound = judged.filter(({ faults }) => faults.every(({ column }) => column !== unique))

@@ -17,23 +17,31 @@ export type CellKind = 'code' | 'date' | 'number' | 'lower'
 /** Some programs write ="0123" so that a spreadsheet keeps the text. */
 const TEXT_FORMULA = /^="(.*)"$/
 
+/** Returns a function that adds the dates of a row to `dates`, as they are written. */
+export function dateCollector<C extends string>(
+  kinds: Partial<Record<C, CellKind>>,
+  dates: Set<string>,
+): (row: FoundRow<C>) => void {
+  const columns = (Object.keys(kinds) as C[]).filter((column) => kinds[column] === 'date')
+  return ({ cells }) => {
+    for (const column of columns) if (column in cells) dates.add(readCell(cells[column]))
+  }
+}
+
 /**
  * Returns a function that gives the cells of a row in one spelling; a cell that can't be read stays as it is. The order of day and month
- * is judged from all these rows, and noted in the account.
+ * is judged from all `dates` of the table, and noted in the account.
  */
 export function cellReader<C extends string>(
-  found: readonly FoundRow<C>[],
+  dates: ReadonlySet<string>,
   kinds: Partial<Record<C, CellKind>>,
   account: Account,
 ): (row: FoundRow<C>) => Record<C, string> {
-  const columns = Object.keys(found[0]?.cells ?? {}) as C[]
-  const dates = columns.filter((column) => kinds[column] === 'date')
-  const order = judgeOrder(
-    new Set(found.flatMap(({ cells }) => dates.map((column) => readCell(cells[column])))),
-    account,
-  )
+  const order = judgeOrder(dates, account)
+  let columns: C[] | undefined
   return (row) => {
     const cells = { ...row.cells }
+    columns ??= Object.keys(cells) as C[]
     for (const column of columns) {
       const text = readCell(cells[column]).replace(TEXT_FORMULA, '$1')
       const isNumber = row.numbers?.includes(column) ?? false

@@ -75,18 +75,17 @@ export function findSetAside(record: FileRecord, { answers }: Pick<Reading, 'ans
   return isStruck(record) && answers['dicoret'] !== READ ? 'dicoret' : null
 }
 
-/** Collects the rows of data of the sheets that are read, and accounts for all others. Throws as `openTableFile`. */
-export async function gatherRows<C extends string>(
+/** Gives `visit` each row of data of the sheets that are read, and accounts for all others. Throws as `openTableFile`. */
+export async function walkRows<C extends string>(
   reading: Reading<C>,
   account: Account,
-): Promise<FoundRow<C>[]> {
-  const found: FoundRow<C>[] = []
+  visit: (row: FoundRow<C>) => void,
+): Promise<void> {
   for await (const walked of walkSheets(reading, account)) {
     const take = walked.head && rowTaker(walked, walked.head, reading, account)
     for await (const batch of walked.batches)
-      if (take) for (const record of batch) found.push(...take(record))
+      if (take) for (const record of batch) take(record).forEach(visit)
   }
-  return found
 }
 
 /** Returns a function that accounts for a record of this sheet, and returns it if it is data. */

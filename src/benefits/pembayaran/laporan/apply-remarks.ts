@@ -27,14 +27,14 @@ const PASSED_ON = 'Dialihkan kepada pengganti'
 export function applyRemarks(
   rows: readonly PaymentRow[],
   { answers, byNik, notes }: { answers: TableAnswers; byNik: boolean; notes: string[] },
-  saidOf: (row: PaymentRow, n: number) => Said,
+  saidOf: (row: PaymentRow) => Said,
 ): TableQuestion[] {
   const [failed, replaced]: [Quoted[], Quoted[]] = [[], []]
   const isFailed = answers[CONTRADICTION] !== 'tidak'
   const isReplaced = answers[REPLACEMENT] !== 'tidak'
-  for (const [n, row] of rows.entries()) {
+  for (const row of rows) {
     if (row.keadaan !== 'dibayar' && !FAILED.includes(row.keadaan)) continue
-    const { failure, replacement, collector } = saidOf(row, n)
+    const { failure, replacement, collector } = saidOf(row)
     const { baris, lembar } = row
     if (collector) row.pengambil = collector
     if (replacement && !isSame(row, replacement)) {
