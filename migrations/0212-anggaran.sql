@@ -151,3 +151,30 @@ create policy buat_anggaran on putaran for insert to setara_petugas with check (
 create policy buat_anggaran on hak for insert to setara_petugas with check (dalam_lingkup(kode_kabkota, null)
   and program = current_setting('app.anggaran', true) and program ~ '^D[0-9]{4}([0-9]{6})?_[0-9]{4}_' and diakui_sesi());
 grant insert on putaran, hak to setara_petugas;
+
+-- Each time that a round's line went out on a bank file or a signature sheet.
+create table anggaran_keluar (
+  holder_id uuid not null,   -- the family or person
+  nama_id uuid not null,
+  laporan_id uuid,           -- the reported failure that let it go out again
+  petugas_id uuid not null,
+  waktu timestamptz not null default jam(),
+  jumlah integer not null check (jumlah > 0),  -- what the decrees owed for it then
+  urutan smallint not null check (urutan >= 1),
+  program text not null,
+  periode text not null,
+  lewat text not null check (lewat in ('tunai', 'bank')),
+  kode_kabkota text not null,
+  primary key (program, periode, holder_id, urutan, kode_kabkota),
+  foreign key (program, periode, kode_kabkota) references anggaran_tahap (program, periode, kode_kabkota)
+);
+select sebar('anggaran_keluar', 'kode_kabkota');
+-- A decree's row lets a line go out once in a round, and so does each failure.
+create unique index anggaran_keluar_sekali on anggaran_keluar (nama_id, periode, kode_kabkota) where laporan_id is null;
+create unique index anggaran_keluar_lagi on anggaran_keluar (laporan_id, periode, kode_kabkota) where laporan_id is not null;
+alter table anggaran_keluar enable row level security;
+create policy baca on anggaran_keluar for select using (dalam_lingkup(kode_kabkota, null) and likely(peran_sesi() = 'sistem'));
+create policy buat on anggaran_keluar for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+  and program = current_setting('app.anggaran', true) and petugas_id = petugas_sesi() and diakui_sesi());
+grant select on anggaran_keluar to setara_petugas, setara_nasional, setara_pekerja;
+grant insert on anggaran_keluar to setara_petugas;

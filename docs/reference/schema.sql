@@ -6980,6 +6980,35 @@ create policy buat on anggaran_tahap for insert with check (dalam_lingkup(kode_k
 grant select on anggaran_tahap to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on anggaran_tahap to setara_petugas;
 
+create table anggaran_keluar (
+  holder_id uuid not null,
+  nama_id uuid not null,
+  laporan_id uuid,
+  petugas_id uuid not null,
+  waktu timestamptz default jam() not null,
+  jumlah integer not null,
+  urutan smallint not null,
+  program text not null,
+  periode text not null,
+  lewat text not null,
+  kode_kabkota text not null,
+  primary key (program, periode, holder_id, urutan, kode_kabkota),
+  check (jumlah > 0),
+  check ((lewat = any (array['tunai', 'bank']))),
+  check (urutan >= 1),
+  foreign key (program, periode, kode_kabkota) references anggaran_tahap(program, periode, kode_kabkota)
+);
+create unique index anggaran_keluar_lagi on anggaran_keluar (laporan_id, periode, kode_kabkota)
+    where (laporan_id is not null);
+create unique index anggaran_keluar_sekali on anggaran_keluar (nama_id, periode, kode_kabkota)
+    where (laporan_id is null);
+create policy baca on anggaran_keluar for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = 'sistem')));
+create policy buat on anggaran_keluar for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (program = current_setting('app.anggaran', true)) and (petugas_id = petugas_sesi()) and diakui_sesi());
+grant select on anggaran_keluar to setara_nasional, setara_pekerja, setara_petugas;
+grant insert on anggaran_keluar to setara_petugas;
+
 create table pembayaran_putusan (
   putusan_id uuid not null,
   temuan_id uuid,

@@ -59,13 +59,13 @@ async function start(file: string, argv: readonly string[], env: Env): Promise<C
   return child
 }
 
-/** A real register on its own PostgreSQL, installed on `firstDay` and served, with the file of one local programme. */
-export async function openSite(firstDay: string, program: string) {
+/** A real register on its own PostgreSQL, installed on `firstDay` and served, perhaps with the file of a local programme. */
+export async function openSite(firstDay: string, program?: string) {
   const home = freshHome()
   const port = await findPort()
   const env = { SETARA_DATA: home, SETARA_PORT: String(port), SETARA_LOG: 'silent' }
   mkdirSync(ownPrograms(home))
-  writeFileSync(join(ownPrograms(home), 'daerah.yaml'), program)
+  if (program) writeFileSync(join(ownPrograms(home), 'daerah.yaml'), program)
   // The empty database comes first, so that `pasang` already works by the test's calendar.
   const worker = await start('test/browser/alone-worker.ts', [], env)
   async function tell(order: Order): Promise<void> {

@@ -192,6 +192,12 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   // only for a programme made by form: src/benefits/anggaran/anggaran.long.test.ts
   'GET /petugas/program/:program/penerima': { open: [] },
   'GET /petugas/program/:program/calon': { open: [] },
+  'GET /petugas/program/:program/tahap/:periode/tunai': { open: [] },
+  'POST /petugas/program/:program/tahap/:periode/tunai': { open: ALL },
+  'GET /petugas/program/:program/tahap/:periode/bank.:bentuk': { open: [] },
+  'POST /petugas/program/:program/tahap/:periode/bank.:bentuk': { open: ALL },
+  'GET /petugas/program/:program/tahap/:periode/tanda-terima.pdf': { open: [] },
+  'POST /petugas/program/:program/tahap/:periode/tanda-terima.pdf': { open: ALL },
   'GET /petugas/program/:program/sk/:sk_id': { open: [] },
   'POST /petugas/program/:program/sk/:sk_id': { open: ALL },
   'GET /api/v1/indikator': { open: ALL },

@@ -72,6 +72,7 @@ const WRITTEN_ONCE = {
 
 /** In all other tables rows can only be inserted. Each new line here is a decision that needs a reason. */
 const CHANGEABLE = [
+  'delete anggaran_nama', // a name of a draft that is not frozen
   'delete angka_berjalan', // counted again every few minutes
   'delete berkas', // the file of an import that was not begun; by erasure or expiry
   'delete berkas_aturan', // an upload that no act took
@@ -102,6 +103,7 @@ const CHANGEABLE = [
   'delete petugas_sesi', // signed out
   'delete pratinjau', // the expected result of a decision, counted again
   'delete ramalan', // a fall that has happened or no longer threatens; its notice stays
+  'delete rekonsiliasi', // derived totals, counted again
   'delete senyap', // its owner has told an officer that the number is safe again
   'delete sms_dialog', // expired conversations, by setara_pekerja
   'delete subject_key', // erasure, by setara_pekerja
@@ -110,6 +112,9 @@ const CHANGEABLE = [
   'delete ubahan_catatan', // confirmed or obsolete, by setara_pekerja
   'delete unduhan', // a day after the file was ready, by setara_pekerja
   'delete usul_daerah', // withdrawn or refused before it was decided
+  'update anggaran', // its terms before the first decree; then the rate and budget of each decree
+  'update anggaran_nama', // the decree into which it is frozen, once
+  'update anggaran_sk', // confirmed or made void, once; its number, when somebody is erased
   'update anggota_kelompok', // the day on which a person left; another group on the same day
   'update anggota_keluarga', // the day on which a person left; the relation to the head
   'update anomali', // explained or corrected
@@ -176,6 +181,7 @@ const CHANGEABLE = [
   'update pembayaran', // a text about somebody who is erased; the head's decision on a failure, once; whether it counts
   'update pembayaran_batal', // a text about somebody who is erased
   'update pembayaran_lepas', // why it no longer counts
+  'update pembayaran_putusan', // a text about somebody who is erased, by setara_pekerja
   'update penandatangan', // the last day in office
   'update penanggung', // another officer; their acceptance
   'update pencatatan', // a text about somebody who is erased, by setara_pekerja

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { addPenerima } from '../../src/benefits/anggaran/add-penerima.ts'
 import { createAnggaran, createMendadak } from '../../src/benefits/anggaran/create-anggaran.ts'
 import { freezeKeputusan } from '../../src/benefits/anggaran/freeze-keputusan.ts'
-import { openTahapDesa } from '../../src/benefits/anggaran/open-tahap.ts'
+import { openTahap, openTahapDesa } from '../../src/benefits/anggaran/open-tahap.ts'
 import { findServed, getState } from '../../src/benefits/anggaran/own-anggaran.ts'
 import { recordKeputusan } from '../../src/benefits/anggaran/record-keputusan.ts'
 import { endPenerima } from '../../src/benefits/anggaran/change-penerima.ts'
@@ -189,6 +189,13 @@ export const ANGGARAN_INPUTS: Readonly<Record<string, Prepare>> = {
   recordKeputusan: inputAt('beku', ({ paper }) => paper),
   openTahap: inputAt('sah', () => ({ nomor_tahap: 1 })),
   openTahapDesa: inputAt('sah', () => ({ nomor_tahap: 1 }), 'rina'),
+  async recordTunai(at) {
+    const { anggaran_id, individu_id } = await prepareAnggaran(at, 'sah')
+    const round = { anggaran_id, peristiwa_id: uuidFrom(anggaran_id, 'tahap'), nomor_tahap: 1 }
+    for (const officer of ['budi', 'hendra'] as const) await sendOffice(at.regency, officer, openTahap, round)
+    const penerima_tunai = [{ tercantum_id: individu_id, hasil_tunai: 'diserahkan' }]
+    return { anggaran_id, periode: `${yearOf(at)}-01`, tanggal_serah: at.hari, penerima_tunai }
+  },
   async grantBantuan(at) {
     const anggaran_id = uuidFrom('mendadak', at.periode)
     const { nama_program, tahun_anggaran, pagu_program, sumber_dana } = termsOf(yearOf(at))

@@ -262,7 +262,7 @@ test('a later change of name and NIK leaves the signed ones', async () => {
   assert.doesNotMatch(page, /Nama Lain/)
 })
 
-test('a transfer changes only after it has failed, and a new rate leaves open rounds alone', async () => {
+test('a transfer that has gone out changes only after it has failed, and a new rate leaves open rounds alone', async () => {
   const account = {
     tercantum_id: jauh.individu_id,
     nama_bank: 'BNI',
@@ -270,6 +270,7 @@ test('a transfer changes only after it has failed, and a new rate leaves open ro
     mulai_tahap: 1,
   }
   await take(['budi'], 'changePenerima', LANSIA, account)
+  await read('budi', `program/${LANSIA}/tahap/2026-01/bank.csv`)
   await refuse(/belum_kembali/, ['budi'], 'freezeKeputusan', LANSIA)
   await report(LANSIA, '2026-01', jauh.keluarga_id, 'gagal_omspan')
   await take(['budi'], 'freezeKeputusan', LANSIA, { nilai_baru: 350_000 })

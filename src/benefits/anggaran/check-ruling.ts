@@ -10,12 +10,11 @@ import {
   sumLines,
 } from '../../core/kepesertaan/keputusan.ts'
 import { openBook } from '../pembayaran/reconcile/book.ts'
-import type { Line } from '../pembayaran/reconcile/line.ts'
 import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import type { State } from './own-anggaran.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
-import { FAILED } from '../pembayaran/keadaan.ts'
+import { findFailure, findKeluar } from './keluar-store.ts'
 
 /** All that the programme would owe with this decree, in opened and planned rounds. Problem anggaran.lewat_pagu. */
 export function getCommitted({ anggaran, signed }: State, ruling: Ruling): number {
@@ -44,7 +43,7 @@ export function requireSingle({ anggaran, signed }: State, { names }: Ruling): v
 }
 
 /**
- * A line of an open round changes only while its money is surely with the office. For a bank that takes a reported failure or return.
+ * A line of an open round changes only while its money is surely with the office. A transfer that has gone out must be reported back.
  * Returns whether it changes cash of which nothing is reported: the two officers must then state that it was not handed over.
  * Problems: anggaran.sudah_dibayar, anggaran.belum_kembali.
  */
@@ -57,18 +56,19 @@ export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): P
       ([holder, line]) => !isSameLine(line, after[at]?.get(holder)),
     )
     if (changed.length === 0 || opened.every((one) => one.periode !== periode)) continue
-    const lines = await reconcile(
-      act,
-      await openBook(act, schemeOf(anggaran), [periode]),
-      changed.map(([holder]) => holder),
-    )
+    const holders = changed.map(([holder]) => holder)
+    const lines = await reconcile(act, await openBook(act, schemeOf(anggaran), [periode]), holders)
+    const keluarOf = await findKeluar(act, anggaran, [periode], holders)
     const byHolder = new Map(lines.map((line) => [line.holder_id, line]))
-    for (const [holder, { sk_id }] of changed) {
+    for (const [holder, { rekening_enc }] of changed) {
       const line = byHolder.get(holder)
       if (line && line.paid > 0) throw new Problem('anggaran.sudah_dibayar', { nomor: at + 1 })
-      if (isBack(line, signed.find((sk) => sk.sk_id === sk_id)?.disahkan ?? act.now)) continue
-      if (anggaran.lewat === 'bank') throw new Problem('anggaran.belum_kembali', { nomor: at + 1 })
-      isUnreported = true
+      const keluar = keluarOf(periode, holder)
+      const lewat = keluar.at(-1)?.lewat ?? (rekening_enc ? anggaran.lewat : 'tunai')
+      if (line && findFailure(line, keluar, lewat)) continue
+      if (lewat === 'tunai') isUnreported = true
+      else if (keluar.length > 0 || line?.reports.length)
+        throw new Problem('anggaran.belum_kembali', { nomor: at + 1 })
     }
   }
   return isUnreported
@@ -76,10 +76,4 @@ export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): P
 
 export function isSameLine(line: SignedLine, other: SignedLine | undefined): boolean {
   return line.nama_id === other?.nama_id && line.jumlah === other.jumlah
-}
-
-/** A failure from before the line's decree was about its former payee or account. */
-function isBack(line: Line | undefined, since: Date): boolean {
-  const last = line?.reports.at(-1)?.of
-  return last !== undefined && last.waktu >= since && FAILED.some((keadaan) => keadaan === last.keadaan)
 }

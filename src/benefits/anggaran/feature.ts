@@ -8,6 +8,8 @@ import { CHOICES, lookAnggaran } from './look-anggaran.ts'
 import { ANGGARAN_WORK } from './lost-work.ts'
 import { openTahap, openTahapDesa } from './open-tahap.ts'
 import { recordKeputusan } from './record-keputusan.ts'
+import { recordTunai } from './record-tunai.ts'
+import { exportBank, exportTandaTerima } from './export-tahap.ts'
 import { uploadPenerima } from './upload-penerima.ts'
 import { exportKeputusan } from './export-keputusan.ts'
 
@@ -28,9 +30,10 @@ export const feature: Feature = {
     openTahap,
     openTahapDesa,
     grantBantuan,
+    recordTunai,
   ],
   nouns: { anggaran: lookAnggaran },
   choices: CHOICES,
-  exports: [exportKeputusan],
+  exports: [exportKeputusan, exportBank, exportTandaTerima],
   work: ANGGARAN_WORK,
 }

@@ -4,7 +4,7 @@ import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
-import { listAllLines, listLines, sumLines } from '../../core/kepesertaan/keputusan.ts'
+import { findLastRound, listAllLines, listLines, sumLines } from '../../core/kepesertaan/keputusan.ts'
 import { findListed } from '../../core/penduduk/list-individu.ts'
 import { todayOf } from '../../core/periode/local-day.ts'
 import type { Choice, FindChoices, LookAbout, LookNoun } from '../../core/perkara/look.ts'
@@ -25,7 +25,10 @@ const MOST_CHOSEN = 100
 /** The numbers of the rounds that can be opened now. */
 export function listOpenable({ anggaran, signed, opened }: State): number[] {
   if (anggaran.mendadak || signed.length === 0) return []
-  const length = Math.min(anggaran.kode_desa ? VILLAGE_ROUNDS : 1, anggaran.jumlah_tahap - opened.length)
+  const length = Math.min(
+    anggaran.kode_desa ? VILLAGE_ROUNDS : 1,
+    findLastRound(anggaran, signed) - opened.length,
+  )
   return Array.from({ length }, (_, at) => opened.length + at + 1)
 }
 

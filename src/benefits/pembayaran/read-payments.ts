@@ -235,7 +235,9 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): vo
   if (program === '') fault('program', 'galat.kode_program')
   else if (!known.programs.own.includes(program)) fault('program', 'galat.program_lain')
   if (!period) fault('periode', 'galat.bulan')
-  else if (period.periode > known.month) fault('periode', 'galat.belum_terjadi')
+  // a programme made by form may pay a round ahead
+  else if (period.periode > known.month && !known.programs.local.has(program))
+    fault('periode', 'galat.belum_terjadi')
   if (!kode && !isStatus(keadaan)) fault('keadaan', 'galat.keadaan')
   // who has not been paid has no day of payment
   const mayLackDay = kode !== 'dibayar' && !saysPaid(keadaan)

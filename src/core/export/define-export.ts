@@ -1,6 +1,7 @@
 import { type Static, type TObject, type TProperties, Type } from 'typebox'
-import type { Act } from '../../platform/audit/act.ts'
+import type { Act, ActDeps } from '../../platform/audit/act.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
 import type { WilayahList } from '../wilayah/wilayah.ts'
 import type { Named } from './record-named.ts'
 import type { Content, Format } from './write-file.ts'
@@ -19,6 +20,8 @@ interface ExportSpec<P extends TProperties, Q extends TProperties, F extends For
   formats?: readonly F[]
   params?: P
   query?: Q
+  /** Runs before `open`, outside its transaction, and may refuse: the comparison with the public log. */
+  before?(deps: ActDeps, actor: Actor, input: Input<P, Q, never>): Promise<void>
   /** Refuses with a `Problem`, or describes the file. It runs before the signature too, and is then rolled back. */
   open(act: Act, input: Input<P, Q, F>, wilayah: WilayahList): Promise<ExportFile>
 }
@@ -58,6 +61,7 @@ export interface Export
   params: TObject
   query: TObject
   /** `input` has passed `params` and `query`. */
+  before(deps: ActDeps, actor: Actor, input: object): Promise<void>
   open(act: Act, input: object, wilayah: WilayahList): Promise<ExportFile>
 }
 
@@ -78,6 +82,7 @@ export function defineExport<P extends TProperties, Q extends TProperties, F ext
     formats,
     params: Type.Object({ ...spec.params, ...(isChosen && { bentuk: Type.Enum<Format[]>([...formats]) }) }),
     query: Type.Object({ ...spec.query }),
+    before: async (deps, actor, input) => spec.before?.(deps, actor, input as Input<P, Q, never>),
     async open(act, input, wilayah) {
       const asked = isChosen ? input : { ...input, ...(formats[0] && { bentuk: formats[0] }) }
       const file = await spec.open(act, asked as Input<P, Q, F>, wilayah)

@@ -126,6 +126,13 @@ export function listAllLines(anggaran: Anggaran, rulings: readonly Ruling[]): Ma
   return Array.from({ length: anggaran.jumlah_tahap }, (_, at) => listLines(anggaran, rulings, at + 1))
 }
 
+/** The number of the last round in which the decrees pay anybody, or 0. */
+export function findLastRound(anggaran: Anggaran, rulings: readonly Ruling[]): number {
+  let tahap = anggaran.jumlah_tahap
+  while (tahap > 0 && listLines(anggaran, rulings, tahap).size === 0) tahap -= 1
+  return tahap
+}
+
 export function sumLines(lines: ReadonlyMap<string, SignedLine>): number {
   return sumBy([...lines.values()], ({ jumlah }) => jumlah)
 }

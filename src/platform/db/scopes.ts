@@ -30,6 +30,8 @@ export const SCOPE = {
   decrees: ALL_CASES,
   /** Allows confirming a decree of a programme made by form, and booking its rounds. */
   localLedger: (program: string): Scope => ({ ...ALL_CASES, 'app.anggaran': program }),
+  /** Who is paid for a round's payees. Only on the head's own list may that be a sealed person. */
+  handovers: (withSealed: boolean): Scope => ({ ...ALL_CASES, 'app.segel': withSealed ? '2' : '1' }),
   /** Payment reports that were reversed or corrected, beside those that count. */
   reversedReports: { 'app.dibatalkan': 'ya' },
   /** A correction or reversal reaches protected people's reports too. The role stays, because it says whose may be changed. */

@@ -41,6 +41,20 @@ export interface Anggaran {
   kode_kabkota: string
 }
 
+export interface AnggaranKeluar {
+  holder_id: string
+  nama_id: string
+  laporan_id: string | null
+  petugas_id: string
+  waktu: Generated<Date>
+  jumlah: number
+  urutan: number
+  program: string
+  periode: string
+  lewat: string
+  kode_kabkota: string
+}
+
 export interface AnggaranNama {
   nama_id: string
   anggaran_id: string
@@ -3458,6 +3472,7 @@ export interface KeysSubjectKey {
 export interface DB {
   alur: Alur
   anggaran: Anggaran
+  anggaran_keluar: AnggaranKeluar
   anggaran_nama: AnggaranNama
   anggaran_sk: AnggaranSk
   anggaran_tahap: AnggaranTahap

@@ -22,6 +22,8 @@ export interface Report {
   ditandai: StoredReport['ditandai']
   /** Of cash: a member of the family, or a name. */
   collector?: { individu_id: string } | { nama: string } | undefined
+  /** Of cash: the stored payment is wrong, even if it has this day and amount. */
+  isReplacing?: boolean | undefined
 }
 
 /** A report, with the person or family under whom it is stored. */
@@ -169,7 +171,8 @@ function matchKnown<P extends Placed>(pool: Pool, placed: P, isExact: boolean): 
   const { row, one, doubt, ditandai } = placed.report
   const counted = listStored(pool, placed).filter(({ berlaku }) => berlaku)
   if (counted.length === 0) return null
-  if (pool.sending.isCash && row.keadaan !== 'dibayar' && findRival(pool, placed, counted)) return null
+  const isAgainst = row.keadaan !== 'dibayar' || placed.report.isReplacing
+  if (pool.sending.isCash && isAgainst && findRival(pool, placed, counted)) return null
   const hasColumns = (stored: Stored): boolean =>
     stored.lewat === row.lewat &&
     stored.jatuh_tempo === row.jatuh_tempo &&

@@ -4,15 +4,15 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { isDate } from '../../../platform/lib/date.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { dateOf } from '../../../core/periode/wib.ts'
+import { todayOf } from '../../../core/periode/local-day.ts'
 import { findPeople, type Recipient } from '../find-recipients.ts'
 import type { PaymentRow } from '../read-payments.ts'
+import { recount } from '../reconcile/recount.ts'
 import { periodOf, type Scheme } from '../reconcile/scheme.ts'
 import { findStrangers } from './find-strangers.ts'
 import type { Report } from './match-stored.ts'
 import { addTouched, createSending, signSending } from './sending.ts'
 import { collectorCell, storeReports } from './store-reports.ts'
-import { refreshTouched } from './sum-findings.ts'
 
 /** What became of one place's cash. */
 export interface Tick {
@@ -24,6 +24,10 @@ export interface Tick {
   tanggal: string
   /** Who collected it, if the payee did not: a member of the family, or a name. */
   collector?: Report['collector']
+  /** Stored payments that stand beside this one. */
+  kept?: readonly string[]
+  /** It replaces the stored payment even if only the collector differs. */
+  isCorrection?: boolean
 }
 
 export interface Ticked {
@@ -58,15 +62,19 @@ export async function recordCash(
   const reports = ticks.map((tick, n) => readTick(act, { scheme, periode, people }, tick, n))
   const isStranger = await findStrangers(act, reports)
   for (const report of reports) if (isStranger(report)) report.ditandai = 'pengambil_lain'
-  const sending = createSending(act, { berkas_id, isCash: true, isCorrection: true })
+  const taken = new Set(ticks.flatMap(({ kept = [] }) => kept))
+  const sending = createSending(act, { berkas_id, isCash: true, isCorrection: true, taken })
   const fresh = (await storeReports(act, reports, sending)).filter(({ fate }) => fate === 'new')
   for (const { row } of reports) addTouched(sending.touched, kode_kabkota, row)
   await signSending(act, sending)
   const counts = { dicatat: fresh.length, diralat: fresh.filter(({ rival }) => rival.length > 0).length }
   if (fresh.length === 0) return counts
   const isi = { ...counts, berkas_id, program, periode }
-  await recordAudit(act, { jenis: 'pembayaran.record_cash', kode_kabkota, subject_id: null, isi })
-  await refreshTouched(act, sending.touched)
+  // an entry about a sealed person is hidden with her
+  const subject_id = reports.find(({ one }) => one.isSealed)?.one.individu_id ?? null
+  if (subject_id) await openSubjectKeys(act, [subject_id])
+  await recordAudit(act, { jenis: 'pembayaran.record_cash', kode_kabkota, subject_id, isi })
+  await recount(act, scheme, [periode])
   return counts
 }
 
@@ -76,12 +84,12 @@ interface Round {
   people: ReadonlyMap<string, Recipient>
 }
 
-function readTick({ now }: Act, { scheme, periode, people }: Round, tick: Tick, n: number): Report {
+function readTick(act: Act, { scheme, periode, people }: Round, tick: Tick, n: number): Report {
   const { individu_id, keluarga_id, jumlah, tanggal } = tick
   const one = people.get(individu_id)
   if (one?.kode_kabkota !== scheme.kode_kabkota) throw refuse(`ticks.${n}.individu_id`, 'galat.required')
   if (!isDate(tanggal)) throw refuse(`ticks.${n}.tanggal`, 'galat.hari')
-  if (tanggal > dateOf(now)) throw refuse(`ticks.${n}.tanggal`, 'galat.belum_terjadi')
+  if (tanggal > todayOf(act)) throw refuse(`ticks.${n}.tanggal`, 'galat.belum_terjadi')
   const collector = jumlah === null ? undefined : tick.collector
   const nama =
     collector && ('nama' in collector ? collector.nama : people.get(collector.individu_id)?.nama_lengkap)
@@ -104,7 +112,16 @@ function readTick({ now }: Act, { scheme, periode, people }: Round, tick: Tick, 
   }
   const isFamily = !scheme.isPersonal && keluarga_id !== null && keluarga_id !== individu_id
   const whose = isFamily ? { individu_id: null, keluarga_id } : { individu_id, keluarga_id: null }
-  return { row, one, whose, apparent: null, doubt: null, ditandai: null, collector }
+  return {
+    row,
+    one,
+    whose,
+    apparent: null,
+    doubt: null,
+    ditandai: null,
+    collector,
+    isReplacing: tick.isCorrection,
+  }
 }
 
 function refuse(field: string, fault: string): Problem {

@@ -50,6 +50,7 @@ async function sendExport(reply: FastifyReply, deps: OfficeDeps, declared: Expor
   const actor = requireRole(request, declared.roles)
   const input = { ...(request.query as object), ...(request.params as object) }
   const run: Run = (step) => runAct(deps, actor, step)
+  await declared.before(deps, actor, input)
   return withSignature(reply, deps, {
     async take(act, peristiwa_id) {
       const file = await declared.open(act, input, deps.wilayah)

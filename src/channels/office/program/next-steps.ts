@@ -22,6 +22,10 @@ export interface NextSteps {
   waiting: Link[]
   others: Link[]
   upload: Link | undefined
+  close: Link | undefined
+  /** In place of the stage's own hint. */
+  hint?: string | undefined
+  notes?: readonly string[]
 }
 
 type Step = 'take' | 'upload' | 'findings' | 'close'
@@ -57,7 +61,13 @@ export async function readNextSteps(
   // a list that was just taken has still to be downloaded
   const [main, ...waiting] = [...downloads, ...(step && downloads.length === 0 ? [step] : []), ...due]
   const others = steps.take && steps.take !== main ? [steps.take] : []
-  return { main, waiting, others, upload: steps.upload === main ? undefined : steps.upload }
+  return {
+    main,
+    waiting,
+    others,
+    upload: steps.upload === main ? undefined : steps.upload,
+    close: steps.close,
+  }
 }
 
 function listSteps(

@@ -185,7 +185,10 @@ function NextCard({ scheme, chosen }: { scheme: Scheme; chosen: Chosen }): VNode
     <section class="card next">
       <h2>{say('buku.judul_tahap', { tahap: formatPeriod(scheme, periode), keadaan })}</h2>
       {sums && <Facts sums={sums} />}
-      <p class="dim">{findWords(`buku.langkah.${stage}.petunjuk`)}</p>
+      <p class="dim">{steps.hint ?? findWords(`buku.langkah.${stage}.petunjuk`)}</p>
+      {steps.notes?.map((note) => (
+        <p class="note warn">{note}</p>
+      ))}
       <div class="row">
         {steps.main && (
           <a class="button" href={steps.main.href}>

@@ -13,6 +13,7 @@ import { BNBA } from '../bnba/address.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { withQuery } from '../queue/queue-address.ts'
 import { showLocalPart } from './local/local-part.tsx'
+import { addPayoutSteps } from './local/payout-steps.ts'
 import { type NextSteps, readNextSteps } from './next-steps.ts'
 import { type Details, findKuota, readDetails } from './read-details.ts'
 import { choosePeriod, isRecorded, readPeriods, type ShownPeriod } from './read-periods.ts'
@@ -55,6 +56,7 @@ export async function readOverview(
   const first = anggaran
     ? tellBudget(anggaran, local?.committed ?? 0)
     : tellOwed(sums, await readKuota(act, scheme, period?.periode ?? `${tahun}-12`), isExpected)
+  const steps = period && (await readNextSteps(act, deps, scheme, period))
   return {
     scheme,
     region: anggaran ? { kode_kabkota: scheme.kode_kabkota, choices: [] } : asked.region,
@@ -65,7 +67,8 @@ export async function readOverview(
     card: local?.card,
     tiles: [first, tellPaid(sums, anggaran?.pagu), tellOutstanding(sums), tellReturned(sums)],
     periods,
-    chosen: period && { ...period, steps: await readNextSteps(act, deps, scheme, period) },
+    chosen: period &&
+      steps && { ...period, steps: local ? await addPayoutSteps(act, local.state, period, steps) : steps },
     details: await readDetails(act, deps, scheme, anggaran === null),
   }
 }

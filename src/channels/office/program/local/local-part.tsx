@@ -13,9 +13,11 @@ import { actAddress, BLT, namesAddress } from '../../../../benefits/anggaran/say
 import { formatRupiah } from '../../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import type { OfficeDeps } from '../../frame/office.ts'
 import { NextCard, readNext } from './next-card.tsx'
+import { readCarried } from './payout-steps.ts'
 
 /** What only a programme made by form has on its page. */
 export interface LocalPart {
+  state: State
   subtitle: string
   links: Link[]
   /** Rupiah that its decrees owe, in opened and planned rounds. */
@@ -28,11 +30,18 @@ export async function showLocalPart(act: Act, anggaran: Anggaran, deps: OfficeDe
   const state = await getState(act, anggaran)
   const isInvolved = isServing(act, anggaran)
   const next = isInvolved ? await readNext(act, deps, state) : null
+  const carried = await readCarried(act, state)
   return {
+    state,
     subtitle: formatTerms(anggaran, deps),
     links: isInvolved ? [{ href: namesAddress(anggaran.program), text: say('anggaran.penerima_sk') }] : [],
     committed: await sumCommitted(act, state),
-    card: next && <NextCard {...next} />,
+    card: (next || carried) && (
+      <>
+        {carried && <NextCard {...carried} warnings={[]} requests={[]} />}
+        {next && <NextCard {...next} />}
+      </>
+    ),
   }
 }
 

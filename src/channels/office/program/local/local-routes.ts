@@ -18,11 +18,12 @@ import {
 } from '../../../../benefits/anggaran/own-anggaran.ts'
 import { candidatesAddress, namesAddress } from '../../../../benefits/anggaran/say-anggaran.ts'
 import { KodeProgram } from '../../../../benefits/pembayaran/reconcile/decide-findings.ts'
-import { PROGRAM_PAGE } from '../../../../benefits/program/look-program.ts'
+import { PROGRAM_PAGE, programAddress } from '../../../../benefits/program/look-program.ts'
 import { addPage, answerPage } from '../../frame/add-page.tsx'
 import type { OfficeDeps } from '../../frame/office.ts'
 import { showCandidates } from './candidates-page.tsx'
 import { showNames } from './names-page.tsx'
+import { addTickPages } from './tick-routes.ts'
 
 const cari = Type.Optional(Type.String({ maxLength: 100, pattern: '^[^\\u0000]*$' }))
 const Count = Type.Optional(Type.String({ pattern: '^[1-9][0-9]{0,3}$' }))
@@ -38,7 +39,7 @@ export function addLocalPages(scope: FastifyInstance, deps: OfficeDeps): void {
       // an act's form knows only the id, and may have discarded the programme
       if (isUuidText(program)) {
         const found = await findServed(act, program)
-        return redirectAnswer(found ? namesAddress(found.program) : PROGRAM_PAGE)
+        return redirectAnswer(found ? chooseLanding(await getState(act, found)) : PROGRAM_PAGE)
       }
       const state = await getServed(act, program, isServing)
       return answerPage(act, deps, request, { show: () => showNames(act, deps, state, query) })
@@ -52,6 +53,12 @@ export function addLocalPages(scope: FastifyInstance, deps: OfficeDeps): void {
     show: async (act, { params, query }) =>
       showCandidates(act, deps, await getServed(act, params.program, isOwner), query),
   })
+  addTickPages(scope, deps)
+}
+
+/** Once the names are settled, the next step is about a round. */
+function chooseLanding({ anggaran: { program, ditetapkan }, frozen, draft }: State): string {
+  return ditetapkan && !frozen && draft.length === 0 ? programAddress(program) : namesAddress(program)
 }
 
 async function getServed(act: Act, program: string, mayOpen: typeof isOwner): Promise<State> {

@@ -2,6 +2,8 @@ import type { VNode } from 'preact'
 import type { Act } from '../../../../platform/audit/act.ts'
 import { type OfficeKey, say } from '../../../../platform/lib/language.ts'
 import { kodeOf, uuid7 } from '../../../../platform/lib/uuid.ts'
+import { findLastRound } from '../../../../core/kepesertaan/keputusan.ts'
+import { periodeOf } from '../../../../core/periode/wib.ts'
 import type { Card } from '../../../../core/perkara/approval/card.ts'
 import type { Link } from '../../../../core/perkara/look.ts'
 import { grantBantuan } from '../../../../benefits/anggaran/grant-bantuan.ts'
@@ -17,11 +19,13 @@ import {
   decreeAddress,
 } from '../../../../benefits/anggaran/say-anggaran.ts'
 import { formatRupiah } from '../../../../benefits/pembayaran/reconcile/tell-findings.ts'
+import { PROGRAM_PAGE } from '../../../../benefits/program/look-program.ts'
 import { ApprovalCard } from '../../forms/approval-card.tsx'
 import { readUsul } from '../../forms/read-usul.ts'
 import type { OfficeDeps } from '../../frame/office.ts'
+import { type Progress, readProgress } from './read-progress.ts'
 
-interface Step {
+export interface Step {
   title: string
   lines: readonly string[]
   /** With `fields` it takes the act at once. */
@@ -48,7 +52,10 @@ export async function readNext(act: Act, deps: OfficeDeps, state: State): Promis
     const others = print ? [print, ...linkOpening(act, state)] : []
     return { title: say('anggaran.langkah.menunggu'), lines, others, warnings, requests }
   }
-  const step = isOwner(act, anggaran) ? chooseStep(act, state) : null
+  const progress = await readProgress(act, state)
+  const step =
+    describeYearsEnd(act, state, progress) ??
+    (isOwner(act, anggaran) ? chooseStep(act, state, progress) : null)
   if (step) return { ...step, warnings, requests }
   return requests.length > 0
     ? { title: say('anggaran.langkah.menunggu'), lines: [], others: [], warnings, requests }
@@ -80,7 +87,28 @@ async function listWarnings(act: Act, state: State): Promise<string[]> {
   ].flat()
 }
 
-function chooseStep(act: Act, state: State): Step | null {
+/** Every opened round is closed, and no other will come: the decrees pay nobody in it, or the year is over. */
+function describeYearsEnd(act: Act, state: State, { running, outstanding }: Progress): Step | null {
+  const { anggaran, signed, opened, frozen, draft } = state
+  const { program, mendadak, jumlah_tahap } = anggaran
+  const tahun = anggaran.mulai.slice(0, 4)
+  const isOver = periodeOf(act.now).slice(0, 4) > tahun
+  const hasMore = mendadak || findLastRound(anggaran, signed) > opened.length
+  if (frozen || draft.length > 0 || opened.length === 0 || (hasMore && !isOver)) return null
+  if (running.length > 0) return null
+  const rounds = { jumlah: opened.length, semua: jumlah_tahap }
+  return {
+    title: say('salur.tahun', { tahun }),
+    lines: [
+      say(mendadak || opened.length === jumlah_tahap ? 'salur.tahun.semua' : 'salur.tahun.berhenti', rounds),
+      ...(outstanding > 0 ? [say('salur.tahun.sisa', { rupiah: formatRupiah(outstanding) })] : []),
+    ],
+    main: { href: `${PROGRAM_PAGE}/${program}/laporan?tahun=${tahun}`, text: say('salur.tahun.laporan') },
+    others: linkOpening(act, state),
+  }
+}
+
+function chooseStep(act: Act, state: State, { running }: Progress): Step | null {
   const { anggaran, frozen, draft } = state
   const { anggaran_id, program, mendadak } = anggaran
   const linkTo = (tindakan: OfficeKey): Link => ({
@@ -128,6 +156,8 @@ function chooseStep(act: Act, state: State): Step | null {
     others: [],
   }
   const [main] = opening
+  // the round that is under way has the page's main button
+  if (main && running.length > 0) return { ...step, others: opening }
   return main ? { ...step, main } : { ...step, lines: [...step.lines, say('anggaran.langkah.verifikator')] }
 }
 

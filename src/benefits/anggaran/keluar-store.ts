@@ -1,0 +1,70 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import { FAILED } from '../pembayaran/keadaan.ts'
+import type { Line } from '../pembayaran/reconcile/line.ts'
+import type { StoredReport } from '../pembayaran/stored-reports.ts'
+
+/** A row of `anggaran_keluar`: a line went out on a bank file or a signature sheet. */
+export interface Keluar {
+  periode: string
+  holder_id: string
+  urutan: number
+  nama_id: string
+  /** The failure that let it go out again. */
+  laporan_id: string | null
+  /** What the decrees owed for it then. */
+  jumlah: number
+  lewat: Anggaran['lewat']
+  waktu: Date
+}
+
+/** Returns a function that gives each time that a line of these holders went out, oldest first. */
+export async function findKeluar(
+  act: Act,
+  { program, kode_kabkota }: Anggaran,
+  periods: readonly string[],
+  holders: readonly string[],
+): Promise<(periode: string, holder_id: string) => readonly Keluar[]> {
+  const { rows } = await withScope(act, SCOPE.decrees, () =>
+    sql<Keluar>`select * from anggaran_keluar where kode_kabkota = ${kode_kabkota} and program = ${program}
+      and periode = any (${periods}::text[]) and holder_id = any (${holders}::uuid[]) order by urutan`.execute(
+      act.tx,
+    ),
+  )
+  const byLine = Map.groupBy(rows, ({ periode, holder_id }) => `${periode} ${holder_id}`)
+  return (periode, holder_id) => byLine.get(`${periode} ${holder_id}`) ?? []
+}
+
+export async function insertKeluar(
+  act: Act,
+  { program, kode_kabkota }: Anggaran,
+  lines: readonly Omit<Keluar, 'waktu'>[],
+): Promise<void> {
+  const own = { program, kode_kabkota, waktu: act.now, petugas_id: act.actor.petugas_id }
+  const rows = lines.map((line) => ({ ...line, ...own }))
+  await withScope(act, SCOPE.localLedger(program), () => insertRows(act.tx, 'anggaran_keluar', rows))
+}
+
+/** A bank's own word for a transfer that failed. */
+const REFUSED = /^((transfer|transaksi) )?(gagal|ditolak|failed|rejected)\b/i
+
+/** The report by which a line's money is with the office again, unless the line has gone out since. */
+export function findFailure(
+  { reports }: Line,
+  keluar: readonly Keluar[],
+  lewat: Anggaran['lewat'],
+): StoredReport | undefined {
+  const [report, last] = [reports.at(-1)?.of, keluar.at(-1)]
+  if (!report || keluar.some(({ laporan_id }) => report.ids.includes(laporan_id ?? ''))) return undefined
+  // late news of the attempt before says nothing about this one
+  if (last && (report.waktu < last.waktu || (last.laporan_id && report.tanggal < dateOf(last.waktu))))
+    return undefined
+  const { keadaan, kata_pengirim } = report
+  // a transfer that nobody has withdrawn lies in the payee's account
+  const isUncollected = lewat === 'tunai' && keadaan === 'tidak_transaksi'
+  return FAILED.includes(keadaan) || isUncollected || REFUSED.test(kata_pengirim ?? '') ? report : undefined
+}

@@ -1,0 +1,249 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
+import { sql } from 'kysely'
+import { termsOf } from '../../../test/support/anggaran.ts'
+import { createTestDatabase } from '../../../test/support/database.ts'
+import { createFamily } from '../../../test/support/jawaban.ts'
+import { createOfficeApp, clientOf, doorsOf, tokenOf } from '../../../test/support/office-client.ts'
+import { readBoldText } from '../../../test/support/pdf-text.ts'
+import {
+  act,
+  createRegency,
+  DESA,
+  DESA_LAIN,
+  type OfficerName,
+  runWithout,
+} from '../../../test/support/regency.ts'
+import { mainOf, textOf } from '../../../test/support/visitor.ts'
+import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
+import { getDecrees } from '../../core/kepesertaan/keputusan.ts'
+import { csvLine } from '../../platform/lib/formats/csv-write.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { sealIndividu } from '../../records/individu/seal-individu.ts'
+import { readTotals } from '../pembayaran/reconcile/totals.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+await runWithout(regency)
+await testDb.setJam('2026-11-10T09:00:00+07:00')
+const app = createOfficeApp(doorsOf(regency))
+const ask = clientOf(app)
+
+const sari = await createFamily(regency, 'Sariyem', DESA, { others: ['Anak Sariyem'] })
+const tono = await createFamily(regency, 'Tono', DESA)
+const wati = await createFamily(regency, 'Wati Sembunyi', DESA)
+const yatim = await createFamily(regency, 'Yatim', DESA, { head: { tanggal_lahir: '2014-01-01' } })
+const jauh = await createFamily(regency, 'Orang Jauh', DESA_LAIN)
+const [BLT, BANK, MENDADAK] = [`D${DESA}_2026_1`, 'D3201_2026_1', 'D3201_2026_2']
+const OFFICE: OfficerName[] = ['budi', 'hendra']
+const ids = new Map<string, string>()
+const DAY = '2026-11-10'
+
+/** Sends an act as each officer in turn. Throws the answer of who is refused. */
+async function post(officers: OfficerName[], path: string, input: object): Promise<void> {
+  const sent = { peristiwa_id: randomUUID(), ...input }
+  for (const nama of officers) {
+    const { statusCode, body } = await ask(nama, 'POST', `/api/v1/${path}`, sent)
+    if (statusCode >= 300) throw new Error(body)
+  }
+}
+
+const take = (officers: OfficerName[], tindakan: string, program: string, input: object = {}) =>
+  post(officers, `anggaran/${tindakan}`, { anggaran_id: ids.get(program), ...input })
+
+async function create(nama: OfficerName, tindakan: string, program: string, form: object): Promise<void> {
+  ids.set(program, randomUUID())
+  await post([nama], `anggaran/${tindakan}`, { ...form, peristiwa_id: ids.get(program) })
+}
+
+async function decree(officers: OfficerName[], program: string): Promise<void> {
+  await take(officers.slice(0, 1), 'freezeKeputusan', program)
+  const { frozen } = await act(regency, 'hendra', async (own) =>
+    getDecrees(own, (await findAnggaran(own, program)) ?? assert.fail()),
+  )
+  const paper = {
+    draf_id: frozen?.sidik,
+    nomor_sk: `SK ${frozen?.urutan}`,
+    tanggal_sk: DAY,
+    tanggal_musdes: DAY,
+  }
+  await take(officers, 'recordKeputusan', program, paper)
+}
+
+const get = (nama: OfficerName, program: string, what: string, periode = '2026-11') =>
+  ask(nama, 'GET', `/petugas/program/${program}/tahap/${periode}/${what}`)
+const read = async (...asked: Parameters<typeof get>) => textOf(mainOf((await get(...asked)).body), ' ')
+const print = async (nama: OfficerName, program: string, query = '') =>
+  readBoldText((await get(nama, program, `tanda-terima.pdf${query}`)).rawPayload).join(' ')
+
+const tick = (
+  nama: OfficerName,
+  program: string,
+  who: { individu_id: string },
+  said: object = {},
+  more: object = {},
+) =>
+  take([nama], 'recordTunai', program, {
+    periode: '2026-11',
+    tanggal_serah: DAY,
+    penerima_tunai: [{ tercantum_id: who.individu_id, hasil_tunai: 'diserahkan', ...said }],
+    ...more,
+  })
+
+/** November's rupiah paid, and the kinds of its open findings. */
+async function sumUp(program: string): Promise<(number | string)[]> {
+  const [totals] = await act(regency, 'hendra', (own) =>
+    readTotals(own, sql`program = ${program} and periode = '2026-11'`),
+  )
+  return [totals?.paid ?? -1, ...(totals?.open ?? []).map(({ jenis }) => jenis).toSorted()]
+}
+
+type Transfer = Record<string, string>
+const takeFile = async (nama: OfficerName = 'budi', query = ''): Promise<Transfer[]> =>
+  parse((await get(nama, BANK, `bank.csv${query}`)).body, { columns: true, bom: true })
+const tell = (file: Transfer[]) =>
+  file.map((row) => [row['nama_lengkap'], row['jumlah'], row['sudah_keluar']?.slice(0, 9)].join())
+
+async function report(row: Transfer | undefined, status: string, tanggal = DAY): Promise<void> {
+  const filled = { ...row, status, tanggal }
+  const table = Buffer.from([Object.keys(filled), Object.values(filled)].map(csvLine).join(''))
+  await post(['hendra'], 'pembayaran/recordPembayaran', {
+    berkas_pembayaran: await regency.setara.berkas.put(table, 'expires'),
+  })
+}
+
+const carry = (jenis_temuan: string) =>
+  post(OFFICE, 'pembayaran/resolveTemuan', {
+    program: BANK,
+    periode: '2026-11',
+    jenis_temuan,
+    jawaban_temuan: 'dibawa',
+    keterangan_temuan: 'Tetap dibayar.',
+  })
+
+const TERMS = { ...termsOf(2026), bulan_pertama: 11, jumlah_tahap: 1 }
+await create('rina', 'createAnggaran', BLT, TERMS)
+await take(['rina'], 'addPenerima', BLT, {
+  calon_dipilih: [sari, tono, wati, yatim].map((one) => one.individu_id),
+})
+await decree(['rina', 'darma'], BLT)
+await take(['rina'], 'openTahapDesa', BLT, { nomor_tahap: 1 })
+await create('budi', 'createAnggaran', BANK, { ...TERMS, disalurkan: 'bank' })
+const accounts = [sari, tono, wati].map(({ nik }, n) => `${nik},BJB,00112233${n}`)
+await take(['budi'], 'uploadPenerima', BANK, {
+  tabel: ['NIK,Bank,No Rekening', ...accounts, `${jauh.nik},,`, `${yatim.nik},,`].join('\n'),
+})
+await decree(OFFICE, BANK)
+await take(OFFICE, 'openTahap', BANK, { nomor_tahap: 1 })
+const sealing = { peristiwa_id: randomUUID(), individu_id: wati.individu_id, diminta_oleh: 'diri' }
+await act(regency, 'budi', (own) => sealIndividu.call(own, sealing))
+
+test("a village's sheet withholds a lone child, and only the head's list has a sealed person", async () => {
+  const sheet = await print('rina', BLT)
+  assert.match(
+    sheet,
+    /1 penerima tidak lagi tercatat di desa ini.*Sariyem.*Tono.*Yatim.*2 bantuan, Rp600\.000/,
+  )
+  assert.doesNotMatch(sheet + (await read('rina', BLT, 'tunai')), /Wati|Ini salinan/)
+  assert.match(await print('rina', BLT), /Ini salinan/)
+  await assert.rejects(tick('rina', BLT, yatim), /tunai_anak/)
+  for (const one of [wati, jauh]) await assert.rejects(tick('rina', BLT, one), /tunai_lain/)
+  for (const nama of ['rina', 'budi'] as const)
+    assert.equal((await get(nama, BLT, 'tanda-terima.pdf?daftar=dilindungi')).statusCode, 404)
+  for (const nama of ['mimin', 'budi'] as const) {
+    assert.equal((await get(nama, BLT, 'tunai')).statusCode, 404)
+    await assert.rejects(tick(nama, BLT, sari), /program_lain/)
+  }
+  assert.match(await print('hendra', BLT, '?daftar=dilindungi'), /Wati Sembunyi.*1 bantuan/)
+  assert.doesNotMatch(await read('hendra', BLT, 'tunai?daftar=dilindungi'), /Wati/)
+  await tick('hendra', BLT, wati)
+  assert.deepEqual(await sumUp(BLT), [300_000, 'tanpa_kabar'])
+})
+
+test('a tick counts once, and changes only as a correction', async () => {
+  await assert.rejects(tick('rina', BLT, sari, {}, { tanggal_serah: '2026-11-11' }), /belum_terjadi/)
+  await tick('rina', BLT, sari)
+  await tick('rina', BLT, sari, {}, { tanggal_serah: '2026-11-09' })
+  await tick('rina', BLT, sari, {}, { ralat_tunai: true })
+  await assert.rejects(tick('rina', BLT, sari, { hasil_tunai: 'tidak_diambil' }), /tunai_sudah/)
+  assert.deepEqual(await sumUp(BLT), [600_000, 'tanpa_kabar'])
+  await tick('rina', BLT, sari, { nama_pengambil: 'Anak Sariyem' }, { ralat_tunai: true })
+  await tick('rina', BLT, tono, { nama_pengambil: 'Tetangga Bejo' })
+  assert.deepEqual(await sumUp(BLT), [900_000, 'diralat', 'pengambil_lain', 'tanpa_kabar'])
+  assert.match(await read('rina', BLT, 'tunai'), /Diambil Anak Sariyem.*Diambil Tetangga Bejo/)
+})
+
+test('a form with a fault comes back as it was typed, and names the row', async () => {
+  const key = `2026-11.${yatim.individu_id}`
+  const { statusCode, body } = await app.inject({
+    method: 'POST',
+    url: `/petugas/program/${BLT}/tahap/2026-11/tunai`,
+    headers: {
+      cookie: `petugas=${tokenOf('rina')}`,
+      origin: 'http://localhost:80',
+      'content-type': 'application/x-www-form-urlencoded',
+    },
+    payload: String(
+      new URLSearchParams({ peristiwa_id: randomUUID(), tanggal_serah: '2026-11-08', serah: key }),
+    ),
+  })
+  assert.equal(statusCode, 400)
+  assert.match(body, /Yatim: Ia belum 17 tahun[^]* checked[^]*value="2026-11-08"/)
+})
+
+test('a transfer goes out once, and again only after a failure that two officers carry forward', async () => {
+  const file = await takeFile()
+  assert.deepEqual(tell(file), ['Sariyem,300000,', 'Tono,300000,'])
+  assert.deepEqual(tell(await takeFile('hendra', '?daftar=dilindungi')), ['Wati Sembunyi,300000,'])
+  await assert.rejects(tick('budi', BANK, tono), /tunai_bank/)
+  await report(file[0], 'tidak transaksi')
+  await tick('budi', BANK, jauh)
+  for (const jenis of ['tanpa_kabar', 'tidak_dipakai']) await carry(jenis)
+  assert.deepEqual(tell(await takeFile()), ['Sariyem,300000,Sudah ada', 'Tono,300000,Sudah ada'])
+  await report(file[1], 'GAGAL')
+  assert.equal(tell(await takeFile())[1], 'Tono,,Gagal ata')
+  await carry('gagal')
+  assert.match((await ask('budi', 'GET', `/petugas/program/${BANK}`)).body, /dengan daftar tersendiri/)
+  await testDb.setJam('2026-11-11T09:00:00+07:00')
+  assert.deepEqual(tell(await takeFile()), ['Tono,300000,'])
+  await take(['budi'], 'changePenerima', BANK, {
+    tercantum_id: tono.individu_id,
+    mulai_tahap: 1,
+    nilai_penerima: 1000,
+  })
+  await assert.rejects(take(['budi'], 'freezeKeputusan', BANK), /belum_kembali/)
+  assert.equal(tell(await takeFile())[1], 'Tono,300000,Sudah ada')
+  await report(file[1], 'dibayar', '2026-11-11')
+  assert.equal(tell(await takeFile())[1], 'Tono,,Sudah dit')
+})
+
+test("a regency's cash is ticked off village by village", async () => {
+  assert.match(await read('budi', BANK, 'tunai'), /Pilih desanya.*Pondok Rajeg, Cibinong 1 dari 1.* 0 dari 1/)
+  assert.doesNotMatch(await read('budi', BANK, `tunai?desa=${DESA}`), /Orang Jauh/)
+  assert.match(await print('budi', BANK), /Yatim.*0 bantuan.*Orang Jauh/)
+})
+
+test('further unplanned aid in a month stands beside the first, and corrects nothing', async () => {
+  const { nama_program, tahun_anggaran, pagu_program, sumber_dana } = TERMS
+  await create('budi', 'createMendadak', MENDADAK, {
+    nama_program,
+    tahun_anggaran,
+    pagu_program,
+    sumber_dana,
+  })
+  for (const nomor_permohonan of ['470/1', '470/2']) {
+    const aid = { individu_id: tono.individu_id, nilai_bantuan: 500_000, guna_bantuan: 'berobat' }
+    await take(OFFICE, 'grantBantuan', MENDADAK, { ...aid, nomor_permohonan })
+    assert.match(await print('budi', MENDADAK), /1 bantuan, Rp500\.000/)
+    await tick('budi', MENDADAK, tono)
+  }
+  assert.deepEqual(await sumUp(MENDADAK), [1_000_000])
+})
+
+test('no file leaves while the ledger differs from the public log', async () => {
+  await testDb.owner.query(`update hak set kode_desa = $1 where program = $2`, [DESA_LAIN, BLT])
+  assert.equal((await get('budi', BANK, 'bank.xlsx')).statusCode, new Problem('log.selisih').status)
+})

@@ -1,0 +1,107 @@
+import { readFileSync } from 'node:fs'
+import type { Act } from '../../platform/audit/act.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { kodeOf } from '../../platform/lib/uuid.ts'
+import { describeOffice } from '../../core/export/letterhead.ts'
+import type { Content, Row } from '../../core/export/write-file.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
+import { findOwnName } from '../../core/petugas/petugas-store.ts'
+import type { WilayahList } from '../../core/wilayah/wilayah.ts'
+import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
+import type { State } from './own-anggaran.ts'
+import type { Payable, Payout } from './read-payable.ts'
+import { formatTahap } from './say-anggaran.ts'
+import { formatHandover, formatStanding, isToPay, listNamed } from './say-payable.ts'
+
+const TEMPLATE = readFileSync(new URL('tanda-terima.typ', import.meta.url), 'utf8')
+const COLUMNS = [
+  ['No.', 5],
+  ['Nama', 24],
+  ['NIK', 18],
+  ['Alamat', 20],
+  ['Jumlah', 15],
+  ['Pengambil dan keterangan', 20],
+  ['Tanda tangan atau cap jempol', 24],
+] as const
+
+/** What one download holds. */
+export interface Taken extends Payout {
+  state: State
+  tahap: number
+  isCopy: boolean
+  isApart: boolean
+}
+
+/** A table for each village. The head's own list names no place. */
+export async function describeSheet(act: Act, taken: Taken, wilayah: WilayahList): Promise<Content> {
+  const { state, tahap, lines, unnamed, isCopy, isApart } = taken
+  const { anggaran } = state
+  const villages = [
+    ...Map.groupBy(lines, ({ signed }) => (isApart ? '' : (anggaran.kode_desa ?? signed.kode_desa))),
+  ]
+  const office = await describeOffice(
+    act,
+    anggaran.kode_kabkota,
+    (!isApart && anggaran.kode_desa) || undefined,
+  )
+  const data = {
+    ...office,
+    judul: `${isCopy ? 'Salinan daftar' : 'Daftar'} tanda terima ${anggaran.nama}`,
+    tahap: formatTahap(anggaran, tahap),
+    sumber: anggaran.sumber_dana,
+    dicetak: `Dicetak ${formatTanggal(todayOf(act))} oleh ${await findOwnName(act)}.`,
+    catatan: [
+      isCopy && 'Ini salinan. Jangan serahkan lagi bantuan yang sudah ditandatangani di lembar sebelumnya.',
+      isApart && 'Rahasia: hanya untuk kepala dinas. Jangan diberikan kepada desa.',
+      anggaran.kode_desa &&
+        unnamed > 0 &&
+        `${unnamed} penerima tidak lagi tercatat di desa ini. Bantuannya ditahan.`,
+    ].filter(Boolean),
+    bagian: villages.map(([kode, own]) => ({
+      tempat: kode && wilayah.path(kode).slice(-2).toReversed().join(', Kecamatan '),
+      ...describeVillage(state, own),
+    })),
+  }
+  const tables = villages.map(([kode, own]) => ({
+    name: kode,
+    columns: COLUMNS,
+    rows: own.map((one, at) => formatRow(taken, one, at + 1)),
+  }))
+  return { tables, print: { template: TEMPLATE, data: () => data } }
+}
+
+function describeVillage({ anggaran, signed }: State, lines: readonly Payable[]): object {
+  const decrees = new Set(lines.map((one) => one.signed.sk_id))
+  const toPay = lines.filter(isToPay)
+  const rupiah = formatRupiah(sumBy(toPay, ({ jumlah }) => jumlah))
+  return {
+    dasar: signed
+      .filter(({ sk_id }) => decrees.has(sk_id))
+      .map(({ nomor, tanggal }) => `${nomor} tanggal ${formatTanggal(tanggal ?? '')}`)
+      .join('; '),
+    jumlah: `Untuk diserahkan: ${toPay.length} bantuan, ${anggaran.barang ? 'senilai ' : ''}${rupiah}`,
+  }
+}
+
+function formatRow({ state: { anggaran }, tahap, isApart }: Taken, one: Payable, nomor: number): Row {
+  const { fakta } = one.payee
+  const rupiah = formatRupiah(one.jumlah)
+  const remarks = [
+    isApart && `Kode ${kodeOf(one.signed.nama_id)}`,
+    one.tahap !== tahap && `Untuk ${formatTahap(anggaran, one.tahap)}`,
+    formatHandover(one),
+    formatStanding(one),
+  ]
+  const amount = anggaran.barang ? `${anggaran.barang} (${rupiah})` : rupiah
+  const cells = [
+    nomor,
+    fakta.nama_lengkap,
+    fakta.nik ?? 'Belum ada NIK',
+    isApart ? '' : (fakta.alamat ?? ''),
+    isToPay(one) ? amount : '',
+    remarks.filter(Boolean).join('. '),
+    isToPay(one) ? `${nomor}.` : '',
+  ]
+  return { cells, people: listNamed(one) }
+}

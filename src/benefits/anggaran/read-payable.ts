@@ -1,0 +1,237 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { type Anggaran, listRounds } from '../../core/kepesertaan/anggaran.ts'
+import { listLines, type Nama, type SignedLine } from '../../core/kepesertaan/keputusan.ts'
+import { openPayees, type Payee } from '../../core/kepesertaan/open-payees.ts'
+import { findGuardians } from '../../core/kepesertaan/payee/guardians.ts'
+import { findKuasa, type Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
+import { findUnpayable, type Unpayable } from '../../core/kepesertaan/payee/unpayable.ts'
+import { openBook } from '../pembayaran/reconcile/book.ts'
+import { type FindingKind, isAmong, type Line, SHORTFALLS } from '../pembayaran/reconcile/line.ts'
+import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
+import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
+import { BATCH } from '../pembayaran/reconcile/walk-lines.ts'
+import { findFailure, findKeluar, type Keluar } from './keluar-store.ts'
+import { isOwner, isServing, type State } from './own-anggaran.ts'
+
+export type Standing =
+  | 'due' // the next file or sheet carries it
+  | 'out' // it has gone out, and no report says that the money is back
+  | 'back' // it failed or was not collected, and two officers have not said to pay it again
+  | 'settled' // paid or written off
+
+/** A signed line of an opened round, as it stands today. */
+export interface Payable extends Place {
+  line: Line
+  keluar: readonly Keluar[]
+  standing: Standing
+  /** Two officers have said that it is still to be paid. */
+  isCarried: boolean
+  /** Rupiah to hand over. */
+  jumlah: number
+  lewat: Anggaran['lewat']
+  /** The failure by which it is due again. */
+  laporan_id: string | null
+  payee: Payee
+  kuasa: Kuasa | undefined
+  withheld: Unpayable | null
+}
+
+interface Place {
+  tahap: number
+  periode: string
+  holder_id: string
+  signed: SignedLine
+}
+
+export interface Asked {
+  /** This round, with what is carried forward from earlier ones. Null: only what any round carries forward. */
+  tahap: number | null
+  /** The head's own list: sealed people, and in a village's programme also who has left the village. */
+  isApart: boolean
+  kode_desa?: string | undefined
+  /** Only their lines. */
+  payees?: ReadonlySet<string>
+}
+
+export interface Payout {
+  /** By village and name. */
+  lines: Payable[]
+  /** How many unpaid lines of the round this list can't name. A regency's sealed people are not among them. */
+  unnamed: number
+}
+
+export function mayPay(act: Pick<Act, 'actor'>, anggaran: Anggaran, isApart: boolean): boolean {
+  return isApart ? act.actor.peran === 'kepala_opd' && isServing(act, anggaran) : isOwner(act, anggaran)
+}
+
+/** The number of the opened round that has this month. */
+export function findOpened({ anggaran, opened }: State, month: string): number | undefined {
+  const rounds = listRounds(anggaran)
+  const at = rounds.findIndex((months) => months.includes(month))
+  return opened.some(({ periode }) => periode === rounds[at]?.[0]) ? at + 1 : undefined
+}
+
+export function isDue({ standing, withheld }: Payable): boolean {
+  return standing === 'due' && withheld === null
+}
+
+/** For who `mayPay`. Writes no audit entry. */
+export async function readPayout(act: Act, state: State, asked: Asked): Promise<Payout> {
+  const { anggaran } = state
+  const all = await listPlaces(act, state, asked)
+  const apart = await findApart(act, anggaran, all)
+  const isListed = ({ signed }: Place): boolean => apart.has(signed.individu_id) === asked.isApart
+  const places = anggaran.kode_desa && !asked.isApart ? all : all.filter(isListed)
+  if (places.length === 0) return { lines: [], unnamed: 0 }
+  const periods = [...new Set(places.map(({ periode }) => periode))]
+  const holders = [...new Set(places.map(({ holder_id }) => holder_id))]
+  const lineOf = await findLines(act, anggaran, periods, holders)
+  const keluarOf = await findKeluar(act, anggaran, periods, holders)
+  const rowOf = findNewestRows(state)
+  const listed = places.filter(isListed).map(({ signed }) => rowOf(signed))
+  const payees = await openPayees(act, anggaran, listed, asked.isApart ? [...apart] : [])
+  const { kuasa, withheld } = await findHandovers(act, anggaran, listed, asked.isApart)
+  const payout: Payout = { lines: [], unnamed: 0 }
+  for (const place of places) {
+    const { tahap, periode, holder_id, signed } = place
+    const [line, payee] = [lineOf(periode, holder_id), payees.get(rowOf(signed).nama_id)]
+    if (line && !payee && tahap === asked.tahap && line.outstanding > 0) payout.unnamed += 1
+    if (!line || !payee || (tahap !== asked.tahap && !isCarried(line, SHORTFALLS))) continue
+    const known = { ...place, line, payee, keluar: keluarOf(periode, holder_id) }
+    payout.lines.push({
+      ...known,
+      ...judgeLine(anggaran, known),
+      isCarried: isCarried(line, SHORTFALLS),
+      kuasa: kuasa.get(signed.individu_id),
+      withheld: withheld.get(signed.individu_id) ?? null,
+    })
+  }
+  const keyOf = ({ signed, payee, periode }: Payable): string =>
+    `${anggaran.kode_desa ?? signed.kode_desa} ${payee.fakta.nama_lengkap} ${signed.individu_id} ${periode}`
+  const { compare } = new Intl.Collator('id')
+  return { ...payout, lines: payout.lines.toSorted((a, b) => compare(keyOf(a), keyOf(b))) }
+}
+
+/** The round's places, and those of other rounds that may be carried forward. */
+async function listPlaces(act: Act, state: State, { tahap, kode_desa, payees }: Asked): Promise<Place[]> {
+  const { anggaran, signed } = state
+  const { rows: carrying } = await withScope(act, SCOPE.reconciliation, () =>
+    sql<{ periode: string }>`select distinct periode from pembayaran_putusan
+      where kode_kabkota = ${anggaran.kode_kabkota} and program = ${anggaran.program} and hasil = 'dibawa'`.execute(
+      act.tx,
+    ),
+  )
+  const places: Place[][] = []
+  for (const [at, [periode = '']] of listRounds(anggaran)
+    .slice(0, tahap ?? undefined)
+    .entries()) {
+    const isWhole = at + 1 === tahap
+    if (!isWhole && carrying.every((one) => one.periode !== periode)) continue
+    const paid = isWhole ? new Set() : await findPaid(act, anggaran, periode)
+    places.push(
+      [...listLines(anggaran, signed, at + 1)]
+        .filter(
+          ([holder_id, line]) => !paid.has(holder_id) && line.kode_desa === (kode_desa ?? line.kode_desa),
+        )
+        .filter(([, line]) => payees?.has(line.individu_id) ?? true)
+        .map(([holder_id, line]) => ({ tahap: at + 1, periode, holder_id, signed: line })),
+    )
+  }
+  return places.flat()
+}
+
+/** The holders of whom nothing but payment is reported. */
+async function findPaid(
+  act: Act,
+  { kode_kabkota, program }: Anggaran,
+  periode: string,
+): Promise<Set<string>> {
+  const { rows } = await withScope(act, SCOPE.reconciliation, () =>
+    sql<{ id: string }>`select coalesce(individu_id, keluarga_id) as id from pembayaran
+      where kode_kabkota = ${kode_kabkota} and program = ${program} and periode = ${periode}
+      group by 1 having bool_and(keadaan = 'dibayar')`.execute(act.tx),
+  )
+  return new Set(rows.map(({ id }) => id))
+}
+
+/** The head pays a village's movers too, or a payment would tell the village who hides. */
+async function findApart(
+  act: Act,
+  { kode_kabkota, kode_desa }: Anggaran,
+  places: readonly Place[],
+): Promise<Set<string>> {
+  if (places.length === 0) return new Set()
+  const hasLeft = kode_desa === null ? sql`false` : sql`kode_desa <> ${kode_desa} or status_hidup = 'pindah'`
+  const { rows } = await withScope(act, SCOPE.decrees, () =>
+    sql<{ individu_id: string }>`select individu_id from individu
+      where kode_kabkota = ${kode_kabkota} and individu_id = any (${places.map(({ signed }) => signed.individu_id)}::uuid[])
+        and (protection_level <> 'biasa' or ${hasLeft})`.execute(act.tx),
+  )
+  return new Set(rows.map(({ individu_id }) => individu_id))
+}
+
+async function findLines(
+  act: Act,
+  anggaran: Anggaran,
+  periods: readonly string[],
+  holders: readonly string[],
+): Promise<(periode: string, holder_id: string) => Line | undefined> {
+  const book = await openBook(act, schemeOf(anggaran), periods)
+  const lines = new Map<string, Line>()
+  for (let at = 0; at < holders.length; at += BATCH)
+    for (const line of await reconcile(act, book, holders.slice(at, at + BATCH)))
+      if (line.source === 'ledger') lines.set(`${line.periode} ${line.holder_id}`, line)
+  return (periode, holder_id) => lines.get(`${periode} ${holder_id}`)
+}
+
+/** A transfer goes to the account that the newest decree gives its payee, whichever round it is for. */
+function findNewestRows({ anggaran, signed }: State): (line: SignedLine) => Nama {
+  const rows = anggaran.lewat === 'bank' ? signed.flatMap(({ names }) => names) : []
+  const newest = new Map(rows.filter((one) => one.rekening_enc).map((one) => [one.individu_id, one]))
+  return (line) => newest.get(line.individu_id) ?? line
+}
+
+async function findHandovers(
+  act: Act,
+  { kode_kabkota }: Anggaran,
+  names: readonly Nama[],
+  isApart: boolean,
+): Promise<{ kuasa: Map<string, Kuasa>; withheld: Map<string, Unpayable> }> {
+  const people = { kode_kabkota, individuIds: [...new Set(names.map((one) => one.individu_id))] }
+  return withScope(act, SCOPE.handovers(isApart), async () => {
+    const guardians = await findGuardians(act, people)
+    const kuasa = await findKuasa(act, people)
+    for (const [id, guardian] of guardians) if (guardian) kuasa.set(id, guardian)
+    return { kuasa, withheld: await findUnpayable(act, { ...people, guardians }) }
+  })
+}
+
+function isCarried({ findings }: Line, kinds: readonly FindingKind[]): boolean {
+  return findings.some(({ jenis, putusan }) => isAmong(kinds, jenis) && putusan?.hasil === 'dibawa')
+}
+
+type Judged = Pick<Payable, 'standing' | 'jumlah' | 'lewat' | 'laporan_id'>
+
+function judgeLine(
+  anggaran: Anggaran,
+  { line, signed, payee, keluar }: Pick<Payable, 'line' | 'signed' | 'payee' | 'keluar'>,
+): Judged {
+  const last = keluar.at(-1)
+  // a bank's report names a payee by NIK
+  const lewat = anggaran.lewat === 'bank' && payee.rekening && payee.fakta.nik ? 'bank' : 'tunai'
+  const due = { standing: 'due', jumlah: line.outstanding, lewat, laporan_id: null } as const
+  const gone = { ...due, lewat: last?.lewat ?? lewat }
+  if (line.outstanding === 0) return { ...gone, standing: 'settled' }
+  const failure = findFailure(line, keluar, gone.lewat)
+  if (failure)
+    return isCarried(line, ['gagal', 'tidak_dipakai'])
+      ? { ...due, laporan_id: failure.ids[0] ?? null }
+      : { ...gone, standing: 'back' }
+  if (!last) return line.reports.length === 0 || anggaran.mendadak ? due : { ...gone, standing: 'out' }
+  if (last.lewat === 'bank' || last.nama_id === signed.nama_id) return { ...gone, standing: 'out' }
+  // two officers have given further unplanned aid, or have amended cash that was not handed over
+  const isFurther = anggaran.mendadak && signed.ganti_id === null && signed.jumlah > last.jumlah
+  return isFurther ? { ...due, jumlah: Math.min(line.outstanding, signed.jumlah - last.jumlah) } : due
+}

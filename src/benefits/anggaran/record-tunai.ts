@@ -1,0 +1,135 @@
+import { type Static, Type } from 'typebox'
+import type { Act } from '../../platform/audit/act.ts'
+import { todayOf } from '../../core/periode/local-day.ts'
+import { defineOfficeAct } from '../../core/perkara/act.ts'
+import { requireConfirmed } from '../../core/perkara/approval/approval.ts'
+import { Periode, Tanggal, Uuid } from '../../core/perkara/fields.ts'
+import { findCollectors, recordCash, type Tick } from '../pembayaran/laporan/record-cash.ts'
+import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
+import { aboutAnggaran } from './look-anggaran.ts'
+import { lockState, OWNERS, refuse, type State } from './own-anggaran.ts'
+import { findOpened, mayPay, type Payable, readPayout } from './read-payable.ts'
+import { findPayment } from './say-payable.ts'
+
+export const MOST_TICKS = 1000
+export const LONGEST_COLLECTOR = 100
+
+const Said = Type.Object({
+  tercantum_id: Uuid,
+  hasil_tunai: Type.Enum(['diserahkan', 'tidak_diambil']),
+  nama_pengambil: Type.Optional(
+    Type.String({ minLength: 2, maxLength: LONGEST_COLLECTOR, pattern: '\\p{L}' }),
+  ),
+})
+export type Said = Static<typeof Said>
+
+interface Sent {
+  peristiwa_id: string
+  tanggal_serah: string
+  ralat_tunai?: boolean
+}
+
+/**
+ * Records who has got a round's cash or goods, and who has not come. Who is recorded as paid stays so, unless `ralat_tunai` says
+ * that the record was wrong: two officers then look at the correction. Problem masukan.tidak_sah.
+ */
+export const recordTunai = defineOfficeAct('anggaran', 'recordTunai', {
+  isFromRow: true,
+  about: aboutAnggaran,
+  correction: 'again',
+  oleh: OWNERS,
+  fields: {
+    anggaran_id: Uuid,
+    periode: Periode,
+    tanggal_serah: Tanggal,
+    penerima_tunai: Type.Array(Said, { minItems: 1, maxItems: MOST_TICKS }),
+    ralat_tunai: Type.Optional(Type.Boolean()),
+  },
+  async run(act, input) {
+    requireConfirmed(act)
+    const state = await lockState(act, input.anggaran_id, 'second')
+    const { anggaran } = state
+    const tahap = findOpened(state, input.periode)
+    if (tahap === undefined) throw refuse('periode', 'galat.tanpa_tahap')
+    if (input.tanggal_serah > todayOf(act)) throw refuse('tanggal_serah', 'galat.belum_terjadi')
+    if (input.tanggal_serah < anggaran.mulai.slice(0, 4)) throw refuse('tanggal_serah', 'galat.tunai_tahun')
+    const lines = await findOwnLines(act, state, tahap, input.penerima_tunai)
+    const payments = [...lines.values()].flatMap((one) => (input.ralat_tunai && findPayment(one)?.ids) || [])
+    const collectors = await findCollectors(act, anggaran.kode_kabkota, payments)
+    const ticks = input.penerima_tunai.flatMap((said, n) => {
+      const one = lines.get(said.tercantum_id)
+      const field = `penerima_tunai.${n}.tercantum_id`
+      if (!one) throw refuse(field, 'galat.tunai_lain')
+      lines.delete(said.tercantum_id)
+      const fault = findFault(one, said, input)
+      if (fault) throw refuse(field, fault)
+      return isNews(one, said, input, collectors) ? describeTick(one, said, input) : []
+    })
+    if (ticks.length > 0)
+      await recordCash(act, schemeOf(anggaran), {
+        berkas_id: input.peristiwa_id,
+        periode: input.periode,
+        ticks,
+      })
+  },
+})
+
+/** By payee, the round's lines that this officer pays. */
+async function findOwnLines(
+  act: Act,
+  state: State,
+  tahap: number,
+  said: readonly Said[],
+): Promise<Map<string, Payable>> {
+  const lists = [false, true].filter((isApart) => mayPay(act, state.anggaran, isApart))
+  if (lists.length === 0) throw refuse('anggaran_id', 'galat.program_lain')
+  const payees = new Set(said.map(({ tercantum_id }) => tercantum_id))
+  const lines = new Map<string, Payable>()
+  for (const isApart of lists)
+    for (const one of (await readPayout(act, state, { tahap, isApart, payees })).lines)
+      if (one.tahap === tahap) lines.set(one.signed.individu_id, one)
+  return lines
+}
+
+/** A dead payee may have been paid in time, and the reconciliation finds it if not. */
+function findFault(one: Payable, said: Said, { ralat_tunai }: Sent): string | null {
+  const isHanded = said.hasil_tunai === 'diserahkan'
+  if (one.lewat === 'bank') return 'galat.tunai_bank'
+  if (!isHanded && said.nama_pengambil) return 'galat.tunai_pengambil'
+  if (one.standing !== 'settled')
+    return isHanded && one.withheld === 'anak' && one.keluar.length === 0 ? 'galat.tunai_anak' : null
+  if (!findPayment(one)) return 'galat.tunai_gugur'
+  return isHanded || ralat_tunai ? null : 'galat.tunai_sudah'
+}
+
+function isNews(one: Payable, said: Said, sent: Sent, collectors: ReadonlyMap<string, string>): boolean {
+  if (one.line.reports.some(({ of }) => of.berkas_id === sent.peristiwa_id)) return false
+  if (one.standing !== 'settled' || said.hasil_tunai !== 'diserahkan') return true
+  const payment = findPayment(one)
+  if (!sent.ralat_tunai || !payment) return false
+  const collector = payment.ids.map((id) => collectors.get(id)).find(Boolean)
+  return payment.tanggal !== sent.tanggal_serah || collector !== said.nama_pengambil?.trim()
+}
+
+function describeTick(one: Payable, said: Said, { tanggal_serah: tanggal }: Sent): Tick {
+  const { signed, line, standing } = one
+  const wrong = standing === 'settled' ? findPayment(one) : undefined
+  return {
+    individu_id: signed.individu_id,
+    keluarga_id: signed.keluarga_id,
+    jumlah: said.hasil_tunai === 'diserahkan' ? (wrong?.jumlah ?? line.outstanding) : null,
+    tanggal,
+    collector: said.nama_pengambil ? { nama: said.nama_pengambil.trim() } : findGuardian(one),
+    kept: line.reports.flatMap(({ of }) => (of.keadaan === 'dibayar' && of !== wrong ? of.ids : [])),
+    isCorrection: wrong !== undefined,
+  }
+}
+
+/** A village's operator can't open the record of a guardian who lives elsewhere. */
+function findGuardian({ kuasa, payee }: Payable): Tick['collector'] {
+  const wakil = kuasa?.cara_terima === 'wali' ? kuasa.wakil : null
+  if (!wakil) return undefined
+  return wakil.kode_desa === payee.fakta.kode_desa
+    ? { individu_id: wakil.individu_id }
+    : { nama: wakil.nama_lengkap }
+}

@@ -1,0 +1,39 @@
+import { say } from '../../platform/lib/language.ts'
+import type { Named } from '../../core/export/record-named.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { dateOf } from '../../core/periode/wib.ts'
+import type { StoredReport } from '../pembayaran/stored-reports.ts'
+import type { Payable } from './read-payable.ts'
+
+/** Its payer may hand it over, unless that has happened and is not reported yet. */
+export function isToPay({ standing, withheld, line, keluar }: Payable): boolean {
+  const isPartlyPaid = line.paid > 0 && keluar.at(-1)?.lewat !== 'tunai'
+  return withheld === null && (standing === 'due' || (standing === 'out' && !isPartlyPaid))
+}
+
+export function findPayment({ line }: Payable): StoredReport | undefined {
+  return line.paid > 0 ? line.reports.findLast(({ of }) => of.keadaan === 'dibayar')?.of : undefined
+}
+
+/** Why a line is not simply to be paid; '' if it is. */
+export function formatStanding(one: Payable): string {
+  const { standing, withheld, keluar, lewat } = one
+  const [payment, last] = [findPayment(one), keluar.at(-1)]
+  if (standing === 'settled')
+    return payment ? say('salur.dibayar', { tanggal: formatTanggal(payment.tanggal) }) : say('salur.gugur')
+  const left = last
+    ? say(`salur.keluar.${lewat}`, { tanggal: formatTanggal(dateOf(last.waktu)) })
+    : say('salur.dilaporkan')
+  const said = { due: '', out: left, back: say(`salur.kembali.${lewat}`) }[standing]
+  return [withheld && say(`salur.ditahan.${withheld}`), said].filter(Boolean).join('. ')
+}
+
+/** Who gets it in the payee's stead, or that it is brought home; '' if the payee comes. */
+export function formatHandover({ kuasa }: Payable): string {
+  if (!kuasa || kuasa.isLapsed || kuasa.cara_terima === 'sendiri') return ''
+  return say(`salur.cara.${kuasa.cara_terima}`, { nama: kuasa.wakil?.nama_lengkap ?? '' })
+}
+
+export function listNamed({ signed, kuasa }: Payable): Named[] {
+  return [signed, kuasa?.wakil ?? []].flat().map(({ individu_id }) => ({ individu_id }))
+}

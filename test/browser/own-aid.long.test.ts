@@ -1,0 +1,286 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
+import { csvLine } from '../../src/platform/lib/formats/csv-write.ts'
+import { assertFit } from '../support/axe.ts'
+import { readBoldText } from '../support/pdf-text.ts'
+import { at, confirmOffice, DESA, importRegister, invite, useLink } from './alone-office.ts'
+import { openSite } from './alone-site.ts'
+import type { Clerk } from './clerk.ts'
+
+// From an empty register to the year's account: a regency pays by bank, and Rina's village pays its BLT in cash, on a telephone.
+// Hendra is the head, and Budi verifies. The tests follow each other as their days do.
+const site = await openSite('2026-11-02')
+after(() => site.close())
+
+const [TODAY, NEXT_DAY] = ['2026-11-02', '2026-11-03']
+const [LANSIA, BLT] = ['Bantuan Lansia', 'BLT Dana Desa']
+const HEADS = ['Sariyem', 'Darsih', 'Karto', 'Ujang', 'Inah', 'Wati', 'Yadi', 'Slamet', 'Maryam', 'Euis']
+const nikOf = (nama: string) => `32010141016000${10 + HEADS.indexOf(nama)}`
+const cardOf = (nama: string) => `32010101011000${10 + HEADS.indexOf(nama)}`
+const REGISTER = [
+  'no_kk,nik,nama_lengkap,tanggal_lahir,jenis_kelamin,hubungan_keluarga,alamat,kode_desa',
+  ...HEADS.map(
+    (nama, n) =>
+      `${cardOf(nama)},${nikOf(nama)},${nama},1960-01-01,P,kepala keluarga,Jl. Melati ${n + 1},${DESA}`,
+  ),
+  `${cardOf('Karto')},3201014101900001,Tini,1990-01-01,P,anak,Jl. Melati 3,${DESA}`,
+].join('\n')
+
+async function open(officer: string, program: string): Promise<Clerk> {
+  const clerk = await at(site, officer)
+  if (officer === 'Rina') await clerk.page.setViewportSize({ width: 360, height: 740 })
+  await clerk.go('Program', program)
+  return clerk
+}
+
+const fits = ({ page }: Clerk) => assertFit(page, page.url(), 'main')
+
+async function confirm(officer: string, program: string): Promise<void> {
+  await (await open(officer, program)).go('Setujui')
+}
+
+/** From the page of the names: the draft is frozen, printed, recorded as signed, and confirmed. */
+async function decree(
+  clerk: Clerk,
+  second: string,
+  program: string,
+  paper: Record<string, string>,
+): Promise<void> {
+  await clerk.go('Siapkan SK')
+  await clerk.download('Cetak SK')
+  await clerk.go('Kembali', 'Catat SK')
+  await clerk.send(paper)
+  await confirm(second, program)
+}
+
+async function recordDeath(nama: string, tanggal_meninggal: string): Promise<void> {
+  const death = { arah: 'Orangnya sudah meninggal', bukti: 'Surat keterangan desa.', tanggal_meninggal }
+  for (const [officer, sumber] of [
+    ['Rina', 'Pemerintah desa'],
+    ['Budi', 'Keluarganya'],
+  ] as const) {
+    const clerk = await at(site, officer)
+    await clerk.findFamily(nama)
+    await clerk.go('Catat kabar duka')
+    await clerk.send({ ...death, sumber })
+  }
+  await site.work()
+}
+
+async function answer(
+  [first, second]: [string, string],
+  program: string,
+  finding: string,
+  jawaban_temuan: string,
+): Promise<void> {
+  const clerk = await open(first, program)
+  await clerk.go(finding, 'Jawab')
+  await clerk.send({ jawaban_temuan, keterangan_temuan: 'Sudah ditanyakan kepada orangnya.' })
+  await confirm(second, program)
+}
+
+/** Prints the sheet, and ticks everybody. Returns the sheet's bold words. */
+async function handOver(clerk: Clerk): Promise<string> {
+  const sheet = readBoldText(await clerk.download('Cetak daftar tanda terima')).join(' ')
+  await clerk.go('Kembali', 'Catat penyerahan', 'Tandai semua')
+  await fits(clerk)
+  await clerk.send()
+  return sheet
+}
+
+async function closeRound(clerk: Clerk): Promise<void> {
+  await clerk.go('Tutup tahap')
+  await clerk.send()
+}
+
+type Transfer = Record<string, string>
+
+async function takeFile(): Promise<Transfer[]> {
+  return parse(await (await open('Budi', LANSIA)).download('Ambil sebagai CSV'), { columns: true, bom: true })
+}
+
+/** The bank sends its file back, paid unless `said` differs. Hendra stands on its preview. */
+async function sendBack(file: readonly Transfer[], said: Record<string, Transfer> = {}): Promise<Clerk> {
+  const rows = file.map((row) => ({
+    ...row,
+    status: 'dibayar',
+    tanggal: TODAY,
+    ...said[row['nama_lengkap'] ?? ''],
+  }))
+  const hendra = await open('Hendra', LANSIA)
+  await hendra.go('Unggah kabar pembayaran')
+  await hendra.attach(
+    'berkas_pembayaran',
+    'bank.csv',
+    [Object.keys(file[0] ?? {}), ...rows.map(Object.values)].map(csvLine).join(''),
+  )
+  await hendra.send()
+  return hendra
+}
+
+async function openRound(): Promise<void> {
+  const budi = await open('Budi', LANSIA)
+  await budi.go('Buka tahap')
+  await budi.send()
+  await confirm('Hendra', LANSIA)
+}
+
+const OFFICE: [string, string] = ['Budi', 'Hendra']
+const VILLAGE: [string, string] = ['Rina', 'Budi']
+let first: Transfer[]
+
+test('the office comes in, and imports its register', async () => {
+  await useLink(site, 'Lilis', site.screen)
+  await invite(site, [
+    ['Hendra', 'kepala_opd', '3201'],
+    ['Budi', 'verifikator', '3201'],
+    ['Rina', 'operator_desa', DESA],
+  ])
+  await confirmOffice(site, ['Budi', 'Rina'])
+  await importRegister(site, 'warga.csv', REGISTER)
+})
+
+test("a regency's decree names five, and the first bank file leaves out who has died or has no account", async () => {
+  const budi = await open('Budi', 'Buat program')
+  await budi.sees('Jangan sebut nama orang')
+  await budi.send({
+    nama_program: LANSIA,
+    untuk_siapa: 'keluarga',
+    nilai_tahap: '500000',
+    bulan_pertama: '11',
+    bulan_tahap: '1',
+    jumlah_tahap: '2',
+    pagu_program: '6000000',
+    disalurkan: 'bank',
+    sumber_dana: 'APBD',
+  })
+  await budi.go('Unggah daftar nama')
+  const accounts = HEADS.slice(0, 4).map((nama, n) => `${nikOf(nama)},BJB,00123456${n}`)
+  await budi.attach(
+    'tabel',
+    'nama.csv',
+    ['NIK,Bank,No Rekening', ...accounts, `${nikOf('Inah')},,`].join('\n'),
+  )
+  await budi.send()
+  await budi.send()
+  await decree(await open('Budi', LANSIA), 'Hendra', LANSIA, { nomor_sk: '460/1/2026' })
+  await openRound()
+  await recordDeath('Karto', TODAY)
+  await (await open('Budi', LANSIA)).sees(
+    'Ambil berkas bank (3)',
+    'Cetak daftar tanda terima (1)',
+    '1 bantuan ditahan',
+  )
+  first = await takeFile()
+  assert.deepEqual(
+    first.map((row) =>
+      [row['nama_lengkap'], row['nomor_rekening'], row['jumlah'], row['sudah_keluar']].join(),
+    ),
+    ['Darsih,001234561,500000,', 'Sariyem,001234560,500000,', 'Ujang,001234563,500000,'],
+  )
+})
+
+test("the bank's file comes back with a failed transfer and a wrong amount, and is corrected", async () => {
+  const returned = { Ujang: { status: 'retur' } }
+  const hendra = await sendBack(first, { ...returned, Sariyem: { jumlah: '50000' } })
+  await hendra.sees('Periksa dulu', 'Dibayar kurang')
+  await hendra.send()
+  await (await open('Hendra', LANSIA)).sees('Tersalur Rp550.000')
+  await sendBack(first, returned)
+  await hendra.tick(/^\s*Ralat/)
+  await hendra.send()
+  await hendra.send()
+  await (await open('Hendra', LANSIA)).sees('Tersalur Rp1.000.000', 'Dikembalikan Rp500.000')
+  await fits(hendra)
+})
+
+test('an amendment gives the heir her place and Ujang a new account, and the round is closed', async () => {
+  const budi = await open('Budi', LANSIA)
+  await budi.go('Penerima dan SK')
+  await budi.goBeside('Karto', 'Ubah')
+  await budi.send({ calon_id: 'Tini', mulai_tahap: '1' })
+  await budi.goBeside('Ujang', 'Ubah')
+  await budi.send({ nama_bank: 'BRI', nomor_rekening: '0099887766' })
+  await decree(budi, 'Hendra', LANSIA, { nomor_sk: '460/2/2026' })
+  assert.match(await handOver(await open('Budi', LANSIA)), /Inah.*Tini.*2 bantuan, Rp1\.000\.000/)
+  await answer(OFFICE, LANSIA, 'Laporan diralat', 'sesuai')
+  await answer(OFFICE, LANSIA, 'Gagal atau dikembalikan', 'dibawa')
+  await closeRound(await open('Budi', LANSIA))
+  await budi.sees(
+    'Tersalur Rp2.000.000',
+    'Belum tersalur Rp500.000',
+    '1 bantuan tahap 1 (Rp500.000) ikut tahap 2',
+  )
+})
+
+test('the last round carries the failed transfer, and the year balances', async () => {
+  await openRound()
+  const file = await takeFile()
+  assert.deepEqual(
+    file
+      .filter((row) => row['nama_lengkap'] === 'Ujang')
+      .map((row) => `${row['periode']} ${row['nomor_rekening']}`),
+    ['2026-11 0099887766', '2026-12 0099887766'],
+  )
+  // a payment on the day of its failure could be a correction
+  await site.turnTo(NEXT_DAY)
+  const later = Object.fromEntries(HEADS.map((nama) => [nama, { tanggal: NEXT_DAY }]))
+  await (await sendBack(file, later)).send()
+  const budi = await open('Budi', LANSIA)
+  await handOver(budi)
+  await closeRound(budi)
+  await budi.sees(
+    'Tahun 2026 selesai',
+    'Tersalur Rp5.000.000',
+    'Belum tersalur Rp0',
+    'Dikembalikan Rp500.000',
+  )
+  await budi.go('Buka laporan tahunan')
+  await budi.sees('Semua tahap yang dihitung sudah ditutup', /Jumlah .*5\.000\.000/)
+})
+
+test("a village's meeting chooses four, and a wrong tick is corrected at once", async () => {
+  const rina = await open('Rina', 'Buat BLT Dana Desa')
+  await rina.send({ bulan_pertama: '10', jumlah_tahap: '3', pagu_program: '3600000' })
+  await rina.go('Tambah penerima')
+  for (const nama of ['Wati', 'Yadi', 'Slamet', 'Maryam']) await rina.tick(nama)
+  await rina.send()
+  await decree(rina, 'Budi', BLT, { nomor_sk: '141/1/2026', tanggal_musdes: TODAY })
+  await (await open('Rina', BLT)).go('Buka tahap')
+  await rina.send()
+  assert.match(await handOver(rina), /Maryam.*Slamet.*Wati.*Yadi.*4 bantuan, Rp1\.200\.000/)
+  await rina.sees('Tersalur Rp1.200.000', 'siap ditutup')
+  await rina.go('Lihat atau ralat')
+  await rina.goBeside('Maryam', 'Ralat')
+  await rina.page.getByLabel('Tidak diambil').check()
+  await fits(rina)
+  await rina.send()
+  await rina.sees('Tersalur Rp900.000', 'Belum tersalur Rp300.000', '2 temuan')
+  await answer(VILLAGE, BLT, 'Laporan diralat', 'sesuai')
+  await answer(VILLAGE, BLT, 'Belum diambil', 'dibawa')
+  await closeRound(await open('Rina', BLT))
+  await rina.sees('1 bantuan tahap 1 (Rp300.000) ikut tahap 2')
+  await fits(rina)
+})
+
+test('the village replaces who has died, pays a month with one officer, and stops before its last round', async () => {
+  await recordDeath('Slamet', NEXT_DAY)
+  const rina = await open('Rina', BLT)
+  await rina.go('Penerima dan SK')
+  await rina.goBeside('Slamet', 'Ganti')
+  await rina.goBeside('Euis', 'Pilih')
+  await rina.send()
+  await decree(rina, 'Budi', BLT, { nomor_sk: '141/2/2026', tanggal_musdes: TODAY })
+  await (await open('Rina', BLT)).go('Buka tahap')
+  await rina.send()
+  assert.match(await handOver(rina), /Euis.*Maryam.*Maryam.*5 bantuan, Rp1\.500\.000/)
+  await closeRound(rina)
+  await site.turnTo('2027-01-04')
+  await (await open('Rina', '2026')).go(BLT)
+  await rina.sees('Tahun 2026 selesai', '2 dari 3 tahap', 'Tersalur Rp2.400.000', 'Belum tersalur Rp0')
+  await fits(rina)
+  await rina.go('Buka laporan tahunan')
+  await rina.sees('Semua tahap yang dihitung sudah ditutup', /Jumlah .*2\.400\.000/)
+  await fits(rina)
+})
