@@ -237,7 +237,11 @@ test('the last round carries the failed transfer, and the year balances', async 
     'Dikembalikan Rp500.000',
   )
   await budi.go('Buka laporan tahunan')
-  await budi.sees('Semua tahap yang dihitung sudah ditutup', /Jumlah .*5\.000\.000/)
+  await budi.sees(
+    'Semua tahap yang dihitung sudah ditutup',
+    'Jumlah setahun 5.000.000 5.000.000 0 0 0 500.000 500.000',
+    'Sisa anggaran 1.000.000',
+  )
 })
 
 test("a village's meeting chooses four, and a wrong tick is corrected at once", async () => {
@@ -281,6 +285,9 @@ test('the village replaces who has died, pays a month with one officer, and stop
   await rina.sees('Tahun 2026 selesai', '2 dari 3 tahap', 'Tersalur Rp2.400.000', 'Belum tersalur Rp0')
   await fits(rina)
   await rina.go('Buka laporan tahunan')
-  await rina.sees('Semua tahap yang dihitung sudah ditutup', /Jumlah .*2\.400\.000/)
+  await rina.sees(
+    'Semua tahap yang dihitung sudah ditutup',
+    /Hak \D*2\.400\.000 Dibayar \D*2\.400\.000 .* Belum dibayar \D*0 .* Sisa anggaran \D*1\.200\.000/,
+  )
   await fits(rina)
 })

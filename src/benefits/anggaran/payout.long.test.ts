@@ -243,6 +243,31 @@ test('further unplanned aid in a month stands beside the first, and corrects not
   assert.deepEqual(await sumUp(MENDADAK), [1_000_000])
 })
 
+test("a child's aid goes to the family's adult, and a programme that a decree stops has closed its year", async () => {
+  const program = `D${DESA}_2026_2`
+  const child = await createFamily(regency, 'Bocah', DESA, {
+    head: { tanggal_lahir: '2014-01-01' },
+    others: ['Bibi Ningsih'],
+  })
+  await create('rina', 'createAnggaran', program, { ...TERMS, jumlah_tahap: 2 })
+  await take(['rina'], 'addPenerima', program, { calon_dipilih: [child.individu_id] })
+  await decree(['rina', 'darma'], program)
+  await take(['rina'], 'openTahapDesa', program, { nomor_tahap: 1 })
+  assert.match(await read('rina', program, 'tunai'), /Bocah .*Wali: Bibi Ningsih/)
+  await tick('rina', program, child)
+  assert.match(await read('rina', program, 'tunai'), /Diambil Bibi Ningsih/)
+  await post(['rina'], 'pembayaran/closeTahap', { program, periode: '2026-11' })
+  await take(['rina'], 'endPenerima', program, { tercantum_id: child.individu_id })
+  await decree(['rina', 'darma'], program)
+  const { body } = await ask('rina', 'GET', `/petugas/program/${program}`)
+  assert.match(body, /Tahun 2026 selesai[^]*1 dari 2 tahap/)
+  assert.doesNotMatch(body, /Buka tahap/)
+  assert.match(
+    (await ask('rina', 'GET', `/petugas/program/${program}/laporan`)).body,
+    /yang dihitung sudah ditutup/,
+  )
+})
+
 test('no file leaves while the ledger differs from the public log', async () => {
   await testDb.owner.query(`update hak set kode_desa = $1 where program = $2`, [DESA_LAIN, BLT])
   assert.equal((await get('budi', BANK, 'bank.xlsx')).statusCode, new Problem('log.selisih').status)

@@ -6,6 +6,7 @@ import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findTahap, listRounds, regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
+import { findLastRound, getDecrees } from '../../core/kepesertaan/keputusan.ts'
 import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import { KodeKabkota } from '../../core/perkara/fields.ts'
 import { findScheme, listPeriods, type Scheme } from '../pembayaran/reconcile/scheme.ts'
@@ -39,6 +40,8 @@ export interface Laporan {
   periods: readonly string[]
   /** The year's other periods. Nothing is known of them. */
   missing: readonly string[]
+  /** Its decrees pay nobody in the rounds that are not open. */
+  isStopped: boolean
   /** What the programme's page shows. */
   stored: readonly StoredTotals[]
   mayName: boolean
@@ -63,7 +66,14 @@ export async function openLaporan(act: Act, asked: Asked): Promise<Laporan> {
   const region = anggaran?.kode_desa ?? kode_kabkota
   const mayName = NAME_READERS.includes(actor.peran) && actor.tugas.some((kode) => region.startsWith(kode))
   const hasChecks = mayName && CHECK_READERS.includes(actor.peran)
-  return { scheme, tahun, actor, now, periods, missing, stored, mayName, hasChecks }
+  const isStopped = missing.length > 0 && (await hasStopped(act, scheme))
+  return { scheme, tahun, actor, now, periods, missing, isStopped, stored, mayName, hasChecks }
+}
+
+async function hasStopped(act: Act, { anggaran }: Scheme): Promise<boolean> {
+  if (!anggaran?.ditetapkan || anggaran.mendadak) return false
+  const { signed } = await getDecrees(act, anggaran)
+  return findLastRound(anggaran, signed) <= (await findTahap(act, anggaran)).length
 }
 
 /** The regency that is meant. Null: the officer has several, and has to choose. */

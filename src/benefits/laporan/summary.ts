@@ -79,9 +79,12 @@ export function describeDetails(laporan: Laporan, tally: Tally, wilayah: Wilayah
 }
 
 /** While a round is open or still to come, the figures may change. */
-export function isProvisional({ missing, scheme, now }: Laporan, rounds: readonly Round[]): boolean {
+export function isProvisional(
+  { missing, isStopped, scheme, now }: Laporan,
+  rounds: readonly Round[],
+): boolean {
   const isComing = (periode: string): boolean =>
-    (periodOf(scheme, periode).at(-1) ?? periode) >= periodeOf(now)
+    !isStopped && (periodOf(scheme, periode).at(-1) ?? periode) >= periodeOf(now)
   const listed = selectListed(rounds)
   return listed.length === 0 || listed.some(({ period }) => period.closed === null) || missing.some(isComing)
 }

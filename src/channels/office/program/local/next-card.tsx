@@ -6,6 +6,7 @@ import { findLastRound } from '../../../../core/kepesertaan/keputusan.ts'
 import { periodeOf } from '../../../../core/periode/wib.ts'
 import type { Card } from '../../../../core/perkara/approval/card.ts'
 import type { Link } from '../../../../core/perkara/look.ts'
+import { findReplaced } from '../../../../benefits/anggaran/export-keputusan.ts'
 import { grantBantuan } from '../../../../benefits/anggaran/grant-bantuan.ts'
 import { formatRound, listOpenable, sumDrafted } from '../../../../benefits/anggaran/look-anggaran.ts'
 import { findLost } from '../../../../benefits/anggaran/lost-work.ts'
@@ -80,10 +81,12 @@ async function listWarnings(act: Act, state: State): Promise<string[]> {
   const isHigh = kode_desa !== null && aturan === BLT.rules && highest > BLT.monthly * bulan_tahap
   const lost =
     mendadak || opened.length === jumlah_tahap ? [] : await findLost(act, anggaran, opened.length + 1)
+  const replaced = findReplaced(state, { urutan: state.signed.length + 1, names: frozen?.names ?? draft })
+  const jumlah = new Set(lost).difference(new Set([...replaced.values()].map((one) => one.individu_id))).size
   return [
     over > 0 ? say('anggaran.awas.pagu', { rupiah: formatRupiah(over) }) : [],
     isHigh ? say('anggaran.awas.blt', { rupiah: formatRupiah(BLT.monthly) }) : [],
-    lost.length > 0 ? say('anggaran.awas.pergi', { jumlah: lost.length }) : [],
+    jumlah > 0 ? say('anggaran.awas.pergi', { jumlah }) : [],
   ].flat()
 }
 

@@ -66,7 +66,12 @@ export async function readTicks(act: Act, state: State, tahap: number, asked: Ti
     anggaran.kode_kabkota,
     named.flatMap((one) => findPayment(one)?.ids ?? []),
   )
-  const rowOf = (one: Payable): TickRow => showLine(state, { ...asked, tahap }, one, collectors)
+  // who became due after the sheet was printed is not on it
+  const hasSheet = all.some((one) => one.tahap === tahap && one.keluar.length > 0)
+  const rowOf = (one: Payable): TickRow => ({
+    ...showLine(state, { ...asked, tahap, hasSheet }, one, collectors),
+    isUsual: one.withheld === null && (one.standing === 'out' || (one.standing === 'due' && !hasSheet)),
+  })
   return {
     open: shown.filter(isOpen).map(rowOf),
     done: shown.filter((one) => !isOpen(one)).map(rowOf),
@@ -86,14 +91,13 @@ function keyOf({ periode, signed }: Payable): string {
 /** The head reads a protected name only in a file that he signs for, so his page has the sheet's codes. */
 function showLine(
   { anggaran }: State,
-  asked: TicksAsked & { tahap: number },
+  asked: TicksAsked & { tahap: number; hasSheet: boolean },
   one: Payable,
   collectors: ReadonlyMap<string, string>,
-): TickRow {
+): Omit<TickRow, 'isUsual'> {
   const { standing, withheld, payee, line } = one
   const [key, payment] = [keyOf(one), findPayment(one)]
   const collector = payment?.ids.map((id) => collectors.get(id)).find(Boolean)
-  const isUsual = withheld === null && (standing === 'due' || standing === 'out')
   const facts = [
     formatRupiah(standing === 'settled' ? line.paid : line.outstanding),
     !asked.daftar && payee.fakta.alamat,
@@ -103,7 +107,8 @@ function showLine(
   ]
   const doubts = [
     one.tahap !== asked.tahap && formatTahap(anggaran, one.tahap),
-    standing !== 'settled' && !isUsual && formatStanding(one),
+    standing !== 'settled' && (withheld !== null || standing === 'back') && formatStanding(one),
+    standing === 'due' && withheld === null && asked.hasSheet && say('salur.belum_dicetak'),
   ]
   const isText = (said: unknown): said is string => typeof said === 'string' && said !== ''
   return {
@@ -112,7 +117,6 @@ function showLine(
     facts: facts.filter(isText),
     doubts: doubts.filter(isText),
     links: payment ? [{ href: payoutAddress(asked, 'tunai', { ralat: key }), text: say('salur.ralat') }] : [],
-    isUsual,
     tanggal: payment?.tanggal,
     collector,
   }
