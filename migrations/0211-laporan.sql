@@ -75,14 +75,14 @@ alter table pembayaran add constraint pembayaran_ditandai
 -- who collected cash: a member of the family, or a name under the key of `disebut_id`
 alter table pembayaran add column pengambil_id uuid;
 alter table pembayaran add column pengambil_enc bytea;
-alter table pembayaran add column meralat uuid[];  -- the rows that it replaces
+alter table pembayaran add column if not exists meralat uuid[];  -- the rows that it replaces
 alter table pembayaran add column batal_id uuid;
 -- false: it is reversed, or replaced by a correction that is not
-alter table pembayaran add column berlaku boolean not null default true;
+alter table pembayaran add column if not exists berlaku boolean not null default true;
 alter table pembayaran add constraint pembayaran_berlaku check (batal_id is null or not berlaku) not valid;
 alter table pembayaran add constraint pembayaran_dibatalkan foreign key (batal_id, kode_kabkota)
   references pembayaran_batal (batal_id, kode_kabkota) not valid;
-create index if not exists pembayaran_periode on pembayaran (kode_kabkota, program, periode);
+create index if not exists pembayaran_periode on pembayaran (program, periode, kode_kabkota);
 create index if not exists pembayaran_berkas_id on pembayaran (berkas_id);
 create index if not exists pembayaran_diubah on pembayaran (kode_kabkota) where not berlaku or meralat is not null;
 alter policy baca on pembayaran using (

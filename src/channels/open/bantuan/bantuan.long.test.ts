@@ -227,9 +227,8 @@ test('a published month lists its cases as they were when it was counted', async
   assert.match((await open('/angka/2026-11/3201/indikator/dibayar_tepat')).body, /Program daerah dan desa</)
 
   // as the last release stores a month
-  await testDb.owner.query(
-    'alter table indikator disable trigger user; update indikator set definisi = default',
-  )
+  await testDb.owner.query('alter table indikator disable trigger user')
+  await testDb.owner.query('update indikator set definisi = default')
   assert.match(await file(), /sekurangnya sebesar hak/)
   assert.deepEqual(await namesOn('dibayar_penuh?program=BPNT'), ['Warga B'])
 })
