@@ -161,6 +161,7 @@ create table anggaran_keluar (
   waktu timestamptz not null default jam(),
   jumlah integer not null check (jumlah > 0),  -- what the decrees owed for it then
   urutan smallint not null check (urutan >= 1),
+  terpisah boolean not null, -- on the head's own list
   program text not null,
   periode text not null,
   lewat text not null check (lewat in ('tunai', 'bank')),

@@ -6988,6 +6988,7 @@ create table anggaran_keluar (
   waktu timestamptz default jam() not null,
   jumlah integer not null,
   urutan smallint not null,
+  terpisah boolean not null,
   program text not null,
   periode text not null,
   lewat text not null,

@@ -4,6 +4,7 @@ import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { holderOfNama, listAllLines, type Nama } from '../../core/kepesertaan/keputusan.ts'
 import { type Rekening, sealRekening } from '../../core/kepesertaan/open-payees.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { insertDraft, recordAbout } from './draft-store.ts'
@@ -80,7 +81,7 @@ export async function judgeNames(
     act,
     [...people.values()].map((one) => one.individu_id),
   )
-  const taken = listTaken(state, { mulai_tahap, sampai_tahap: LAST_ROUND })
+  const taken = await findTaken(act, state, { mulai_tahap, sampai_tahap: LAST_ROUND })
   const again = new Map(draft.map((one) => [one.nama_id, one]))
   return wanted.map((one, at) => {
     const nama_id = uuidFrom(sent.peristiwa_id, String(at))
@@ -132,14 +133,20 @@ export function getFirstRound({ anggaran, opened }: State, asked: number | undef
   return tahap
 }
 
-/** The holders and payees that have a place in one of these rounds, with the draft as it stands. */
-export function listTaken(state: State, rounds: Pick<Nama, 'mulai_tahap' | 'sampai_tahap'>): Set<string> {
+/** The holders and payees that have a place in one of these rounds, with the draft as it stands, also under a merged record's root. */
+export async function findTaken(
+  act: Act,
+  state: State,
+  rounds: Pick<Nama, 'mulai_tahap' | 'sampai_tahap'>,
+  except?: Nama,
+): Promise<Set<string>> {
   const { anggaran, signed, draft } = state
   const ruling = { ...anggaran, mulai_tahap: 1, keperluan: null, names: draft }
   const lines = listAllLines(anggaran, [...signed, ruling]).slice(rounds.mulai_tahap - 1, rounds.sampai_tahap)
   const taken = new Set<string>()
   for (const round of lines) for (const [holder, { individu_id }] of round) taken.add(holder).add(individu_id)
-  return taken
+  for (const id of except ? [holderOfNama(anggaran, except), except.individu_id] : []) taken.delete(id)
+  return taken.union(new Set((await findAkarBulk(act, [...taken])).values()))
 }
 
 /** Problem masukan.tidak_sah for a bank without a number, or a number without a bank. */

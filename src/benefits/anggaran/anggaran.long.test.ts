@@ -318,6 +318,10 @@ test('unplanned aid is owed once, may be given again, and stays within the budge
   )
   assert.match(await read('budi', `program/${MENDADAK}/penerima`), /Kebakaran/)
   await assert.rejects(testDb.owner.query('update anggaran_sk set terikat = pagu + 1'), /anggaran_sk_pagu/)
+  await assert.rejects(
+    testDb.owner.query('update anggaran_sk set penyusun_id = petugas_id where sah'),
+    /anggaran_sk_dua_orang/,
+  )
 })
 
 test("an officer's session changes no signed programme, and the log notices what the database's owner changes", async () => {

@@ -6,9 +6,9 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import {
   describeNama,
+  findTaken,
   getFirstRound,
   LAST_ROUND,
-  listTaken,
   NomorTahap,
   readRekening,
   REKENING,
@@ -54,9 +54,7 @@ export const changePenerima = defineOfficeAct('anggaran', 'changePenerima', {
     await getSubjectKey(act, person.individu_id)
     const isSame = person.individu_id === old.individu_id
     const payee = isSame ? { ...person, keluarga_id: old.keluarga_id } : person
-    const taken = listTaken(state, rounds)
-    taken.delete(holderOfNama(anggaran, old))
-    taken.delete(old.individu_id)
+    const taken = await findTaken(act, state, rounds, old)
     if (taken.has(holderOfNama(anggaran, payee)) || taken.has(payee.individu_id))
       throw refuse(field, 'galat.calon_sudah_ada')
     const rekening = readRekening(input)

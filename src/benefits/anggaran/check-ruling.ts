@@ -1,7 +1,7 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import { listRounds } from '../../core/kepesertaan/anggaran.ts'
+import { type Anggaran, listRounds } from '../../core/kepesertaan/anggaran.ts'
 import {
   holderOfNama,
   listAllLines,
@@ -10,6 +10,7 @@ import {
   sumLines,
 } from '../../core/kepesertaan/keputusan.ts'
 import { openBook } from '../pembayaran/reconcile/book.ts'
+import type { Line } from '../pembayaran/reconcile/line.ts'
 import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
 import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import type { State } from './own-anggaran.ts'
@@ -24,7 +25,7 @@ export function getCommitted({ anggaran, signed }: State, ruling: Ruling): numbe
   return terikat
 }
 
-/** No row may take the place of somebody whom the decree leaves on the list. Problem anggaran.dua_tempat. */
+/** No row may name a holder or payee whom the decree leaves on the list. Problem anggaran.dua_tempat. */
 export function requireSingle({ anggaran, signed }: State, { names }: Ruling): void {
   for (const [at, lines] of listAllLines(anggaran, signed).entries()) {
     const held = names.filter(
@@ -33,11 +34,14 @@ export function requireSingle({ anggaran, signed }: State, { names }: Ruling): v
         at < one.sampai_tahap &&
         (one.ganti_id === null || lines.has(one.ganti_id)),
     )
-    const holders = new Set(lines.keys()).difference(new Set(held.map(({ ganti_id }) => ganti_id)))
+    const changed = new Set(held.map(({ ganti_id }) => ganti_id))
+    const taken = new Set(
+      [...lines].flatMap(([holder, line]) => (changed.has(holder) ? [] : [holder, line.individu_id])),
+    )
     for (const nama of held.filter(({ berjalan }) => berjalan)) {
-      if (holders.has(holderOfNama(anggaran, nama)))
+      if (taken.has(holderOfNama(anggaran, nama)) || taken.has(nama.individu_id))
         throw new Problem('anggaran.dua_tempat', { nomor: at + 1 })
-      holders.add(holderOfNama(anggaran, nama))
+      taken.add(holderOfNama(anggaran, nama)).add(nama.individu_id)
     }
   }
 }
@@ -45,7 +49,7 @@ export function requireSingle({ anggaran, signed }: State, { names }: Ruling): v
 /**
  * A line of an open round changes only while its money is surely with the office. A transfer that has gone out must be reported back.
  * Returns whether it changes cash of which nothing is reported: the two officers must then state that it was not handed over.
- * Problems: anggaran.sudah_dibayar, anggaran.belum_kembali.
+ * Problems: anggaran.sudah_dibayar, anggaran.sudah_gugur, anggaran.belum_kembali, anggaran.di_dinas.
  */
 export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): Promise<boolean> {
   const { anggaran, signed, opened } = state
@@ -57,7 +61,7 @@ export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): P
     )
     if (changed.length === 0 || opened.every((one) => one.periode !== periode)) continue
     const holders = changed.map(([holder]) => holder)
-    const lines = await reconcile(act, await openBook(act, schemeOf(anggaran), [periode]), holders)
+    const lines = await getChangeable(act, anggaran, at + 1, holders)
     const keluarOf = await findKeluar(act, anggaran, [periode], holders)
     const byHolder = new Map(lines.map((line) => [line.holder_id, line]))
     for (const [holder, { rekening_enc }] of changed) {
@@ -66,12 +70,28 @@ export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): P
       const keluar = keluarOf(periode, holder)
       const lewat = keluar.at(-1)?.lewat ?? (rekening_enc ? anggaran.lewat : 'tunai')
       if (line && findFailure(line, keluar, lewat)) continue
+      // a village can't know what the head has handed over
+      if (anggaran.kode_desa && lewat === 'tunai' && keluar.at(-1)?.terpisah)
+        throw new Problem('anggaran.di_dinas', { nomor: at + 1 })
       if (lewat === 'tunai') isUnreported = true
       else if (keluar.length > 0 || line?.reports.length)
         throw new Problem('anggaran.belum_kembali', { nomor: at + 1 })
     }
   }
   return isUnreported
+}
+
+/** These holders' lines of a round. A write-off would also cancel what a later decree gives them. Problem anggaran.sudah_gugur. */
+export async function getChangeable(
+  act: Act,
+  anggaran: Anggaran,
+  nomor: number,
+  holders: readonly string[],
+): Promise<Line[]> {
+  const book = await openBook(act, schemeOf(anggaran), listRounds(anggaran)[nomor - 1] ?? [])
+  const lines = await reconcile(act, book, holders)
+  if (lines.some(({ cancelled }) => cancelled > 0)) throw new Problem('anggaran.sudah_gugur', { nomor })
+  return lines
 }
 
 export function isSameLine(line: SignedLine, other: SignedLine | undefined): boolean {

@@ -121,7 +121,8 @@ async function takeLines(act: Act, meant: Meant, lewat: Anggaran['lewat']): Prom
     act,
     anggaran,
     due.map(({ periode, holder_id, keluar, signed: { nama_id, jumlah }, laporan_id }) => {
-      return { periode, holder_id, urutan: keluar.length + 1, nama_id, laporan_id, jumlah, lewat }
+      const urutan = keluar.length + 1
+      return { periode, holder_id, urutan, nama_id, laporan_id, jumlah, lewat, terpisah: isApart }
     }),
   )
   const isCopy = due.length === 0

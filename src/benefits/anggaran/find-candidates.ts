@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { holderOfNama } from '../../core/kepesertaan/keputusan.ts'
 import { findIndividuByNik } from '../../core/penduduk/nik-store.ts'
 import type { Program } from '../program/program.ts'
-import { LAST_ROUND, listTaken } from './add-penerima.ts'
+import { findTaken, LAST_ROUND } from './add-penerima.ts'
 import { askRules, findRules, type Judged } from './find-doubts.ts'
 import { findNameable, findResidents, IS_OFFERED, type Resident } from './find-people.ts'
 import type { State } from './own-anggaran.ts'
@@ -30,7 +30,7 @@ export async function findCandidates(act: Act, state: State, text: string): Prom
   // a regency finds its names by BNBA, which ranks without opening every family
   if (anggaran.kode_desa === null || anggaran.mendadak) return []
   const mulai_tahap = Math.min(opened.length + 1, anggaran.jumlah_tahap)
-  const taken = listTaken(state, { mulai_tahap, sampai_tahap: LAST_ROUND })
+  const taken = await findTaken(act, state, { mulai_tahap, sampai_tahap: LAST_ROUND })
   const byHolder = Map.groupBy(await findResidents(act, anggaran, IS_OFFERED), (one) =>
     holderOfNama(anggaran, one),
   )

@@ -135,7 +135,7 @@ async function findOtherAid(
 
 type Other = Pick<Nama, 'keluarga_id' | 'individu_id'> & Pick<Anggaran, 'nama' | 'kode_desa'>
 
-/** Only through payees who are here and not protected. */
+/** Only through payees who are here and not protected, and whose place no decree has ended. */
 async function findOtherDecrees(
   act: Act,
   anggaran: Anggaran,
@@ -152,7 +152,10 @@ async function findOtherDecrees(
       where n.kode_kabkota = ${kode_kabkota} and n.berjalan and s.sah and n.anggaran_id <> ${anggaran_id} and not g.mendadak
         and (n.keluarga_id = any (${keluargaIds}::uuid[]) or n.individu_id = any (${individuIds}::uuid[]))
         and starts_with(g.mulai, ${mulai.slice(0, 4)}) and i.protection_level = 'biasa' and i.status_hidup = 'hidup'
-        and starts_with(i.kode_desa, ${kode_desa ?? kode_kabkota})
+        and starts_with(i.kode_desa, ${kode_desa ?? kode_kabkota}) and not exists (select l.nama_id from anggaran_nama l
+          join anggaran_sk t on t.sk_id = l.sk_id and t.kode_kabkota = l.kode_kabkota
+          where l.kode_kabkota = n.kode_kabkota and l.anggaran_id = n.anggaran_id and t.sah and t.urutan > s.urutan
+            and l.ganti_id in (n.keluarga_id, n.individu_id) and l.sampai_tahap >= g.jumlah_tahap)
       order by g.nama`.execute(act.tx),
   )
   return rows

@@ -8,7 +8,7 @@ import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 /** Somebody in the register today. */
 export interface Resident {
   individu_id: string
-  /** Their own id when no family is known. */
+  /** Their own id when no family is known, or when she is sealed and her family is not: its aid would not reach her. */
   keluarga_id: string
   kode_desa: string
   versi: number
@@ -27,11 +27,13 @@ export async function findResidents(
 ): Promise<Resident[]> {
   const { kode_kabkota, kode_desa } = anggaran
   const { rows } = await sql<Resident>`
-    select i.individu_id, coalesce(a.keluarga_id, i.individu_id) as keluarga_id, i.kode_desa, i.versi, i.status_hidup,
+    select i.individu_id, case when i.protection_level = 'tersegel' and k.segel < 2 then i.individu_id
+        else coalesce(a.keluarga_id, i.individu_id) end as keluarga_id, i.kode_desa, i.versi, i.status_hidup,
       i.tanggal_lahir, i.protection_level = 'tersegel' as "isSealed", i.nik_bi is not null as "hasNik"
     from individu i
     left join (select * from anggota_keluarga where kode_kabkota = ${kode_kabkota} and sampai is null) a
       on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
+    left join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota and i.protection_level = 'tersegel'
     where i.kode_kabkota = ${kode_kabkota} and ${kode_desa === null ? sql`true` : sql`i.kode_desa = ${kode_desa}`} and ${which}
     order by a.hubungan_keluarga, i.tanggal_lahir, i.individu_id ${most === undefined ? sql`` : sql`limit ${most}`}`.execute(
     tx,

@@ -19,6 +19,8 @@ export interface Keluar {
   /** What the decrees owed for it then. */
   jumlah: number
   lewat: Anggaran['lewat']
+  /** It was on the head's own list. */
+  terpisah: boolean
   waktu: Date
 }
 

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { type Anggaran, findTahap, listRounds } from '../../core/kepesertaan/anggaran.ts'
+import { findLocalAid } from '../../core/kepesertaan/local-aid.ts'
 import { nextPeriode, periodeOf, startOfDate } from '../../core/periode/wib.ts'
 import { ownKabkota } from '../../core/perkara/usul-store.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
@@ -67,7 +68,7 @@ export async function findLost(act: Act, anggaran: Anggaran, tahap: number): Pro
   return rows.map(({ individu_id }) => individu_id)
 }
 
-/** A village replaces a sealed person as it would a mover, and a refusal would betray her. So the head hears, until the regency aids her. */
+/** A village replaces a sealed person as it would a mover, and a refusal would betray her. So the head hears, unless the regency aids her now or has since. */
 async function findUnaided(act: Act): Promise<WorkItem[]> {
   const kode_kabkota = ownKabkota(act)
   const signed = sql`select n.*, s.disahkan, s.urutan, g.kode_desa as pemilik from anggaran_nama n
@@ -82,11 +83,17 @@ async function findUnaided(act: Act): Promise<WorkItem[]> {
         and l.ganti_id in (n.keluarga_id, n.individu_id) and (not l.berjalan or l.individu_id <> n.individu_id)
       where i.kode_kabkota = ${kode_kabkota} and i.protection_level = 'tersegel' and i.status_hidup = 'hidup' and i.dihapus_pada is null
         and n.berjalan and n.pemilik is not null and not exists (select r.nama_id from (${signed}) r
-          where r.individu_id = i.individu_id and r.kode_kabkota = i.kode_kabkota and r.berjalan and r.pemilik is null)
+          where r.individu_id = i.individu_id and r.kode_kabkota = i.kode_kabkota and r.berjalan and r.pemilik is null
+            and r.disahkan > l.disahkan)
       group by i.individu_id`.execute(act.tx),
   )
-  return rows.map(({ individu_id, disahkan }) => ({
-    due: dueAfter(disahkan, DAYS_TO_HELP),
-    href: actAddress('addPenerima', { calon_dipilih: individu_id }),
-  }))
+  const items: WorkItem[] = []
+  for (const { individu_id, disahkan } of rows) {
+    const aid = await findLocalAid(act, { kode_kabkota, individuIds: [individu_id] })
+    if (aid.some(({ anggaran, isReceiving }) => isReceiving && !anggaran.kode_desa && !anggaran.mendadak))
+      continue
+    const href = actAddress('addPenerima', { calon_dipilih: individu_id })
+    items.push({ due: dueAfter(disahkan, DAYS_TO_HELP), href })
+  }
+  return items
 }

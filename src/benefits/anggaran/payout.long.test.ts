@@ -7,6 +7,7 @@ import { termsOf } from '../../../test/support/anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamily } from '../../../test/support/jawaban.ts'
 import { createOfficeApp, clientOf, doorsOf, tokenOf } from '../../../test/support/office-client.ts'
+import { createPasangan, mergePasangan } from '../../../test/support/pasangan.ts'
 import { readBoldText } from '../../../test/support/pdf-text.ts'
 import {
   act,
@@ -19,10 +20,15 @@ import {
 import { mainOf, textOf } from '../../../test/support/visitor.ts'
 import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import { getDecrees } from '../../core/kepesertaan/keputusan.ts'
+import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { csvLine } from '../../platform/lib/formats/csv-write.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { sealIndividu } from '../../records/individu/seal-individu.ts'
+import { openBook } from '../pembayaran/reconcile/book.ts'
+import { reconcile } from '../pembayaran/reconcile/reconcile.ts'
+import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import { readTotals } from '../pembayaran/reconcile/totals.ts'
+import { ANGGARAN_WORK } from './lost-work.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -59,7 +65,7 @@ async function create(nama: OfficerName, tindakan: string, program: string, form
   await post([nama], `anggaran/${tindakan}`, { ...form, peristiwa_id: ids.get(program) })
 }
 
-async function decree(officers: OfficerName[], program: string): Promise<void> {
+async function decree(officers: OfficerName[], program: string, more: object = {}): Promise<void> {
   await take(officers.slice(0, 1), 'freezeKeputusan', program)
   const { frozen } = await act(regency, 'hendra', async (own) =>
     getDecrees(own, (await findAnggaran(own, program)) ?? assert.fail()),
@@ -70,7 +76,7 @@ async function decree(officers: OfficerName[], program: string): Promise<void> {
     tanggal_sk: DAY,
     tanggal_musdes: DAY,
   }
-  await take(officers, 'recordKeputusan', program, paper)
+  await take(officers, 'recordKeputusan', program, { ...paper, ...more })
 }
 
 const get = (nama: OfficerName, program: string, what: string, periode = '2026-11') =>
@@ -216,7 +222,12 @@ test('a transfer goes out once, and again only after a failure that two officers
   })
   await assert.rejects(take(['budi'], 'freezeKeputusan', BANK), /belum_kembali/)
   assert.equal(tell(await takeFile())[1], 'Tono,300000,Sudah ada')
-  await report(file[1], 'dibayar', '2026-11-11')
+  await report(file[1], 'retur', '2026-11-11')
+  assert.equal(tell(await takeFile())[1], 'Tono,,Gagal ata')
+  await carry('gagal')
+  assert.deepEqual(tell(await takeFile()), ['Tono,300000,'])
+  await testDb.setJam('2026-11-12T09:00:00+07:00')
+  await report(file[1], 'dibayar', '2026-11-12')
   assert.equal(tell(await takeFile())[1], 'Tono,,Sudah dit')
 })
 
@@ -266,6 +277,131 @@ test("a child's aid goes to the family's adult, and a programme that a decree st
     (await ask('rina', 'GET', `/petugas/program/${program}/laporan`)).body,
     /yang dihitung sudah ditutup/,
   )
+})
+
+const grant = ({ individu_id }: { individu_id: string }, nomor_permohonan: string, nilai_bantuan = 500_000) =>
+  take(OFFICE, 'grantBantuan', MENDADAK, {
+    individu_id,
+    nilai_bantuan,
+    guna_bantuan: 'berobat',
+    nomor_permohonan,
+  })
+
+const lineOf = (program: string, { individu_id }: { individu_id: string }) =>
+  act(regency, 'hendra', async (own) => {
+    const scheme = schemeOf((await findAnggaran(own, program)) ?? assert.fail())
+    const [line] = await reconcile(own, await openBook(own, scheme, ['2026-11']), [individu_id])
+    return line ?? assert.fail()
+  })
+
+test('a tick counts the aid that was signed for, and not one that was given after the sheet', async () => {
+  await grant(jauh, '470/3')
+  await print('budi', MENDADAK)
+  await grant(jauh, '470/4', 200_000)
+  await tick('budi', MENDADAK, jauh)
+  assert.equal((await lineOf(MENDADAK, jauh)).paid, 500_000)
+  assert.match(await print('budi', MENDADAK), /1 bantuan, Rp200\.000/)
+  await tick('budi', MENDADAK, jauh)
+  assert.equal((await lineOf(MENDADAK, jauh)).paid, 700_000)
+})
+
+test('a write-off swallows no aid that is given after it', async () => {
+  await grant(sari, '470/5')
+  await tick('budi', MENDADAK, sari, { hasil_tunai: 'tidak_diambil' })
+  const [{ temuan_id, jenis } = assert.fail()] = (await lineOf(MENDADAK, sari)).findings
+  const answer = (jawaban_temuan: string) =>
+    post(OFFICE, 'pembayaran/resolveTemuan', {
+      program: MENDADAK,
+      periode: '2026-11',
+      temuan_id,
+      jenis_temuan: jenis,
+      jawaban_temuan,
+      keterangan_temuan: 'Sudah ditanyakan.',
+    })
+  await answer('gugur')
+  await assert.rejects(grant(sari, '470/6'), /sudah_gugur/)
+  await take(['budi'], 'endPenerima', MENDADAK, { tercantum_id: sari.individu_id, mulai_tahap: 11 })
+  await assert.rejects(decree(OFFICE, MENDADAK), /sudah_gugur/)
+  await testDb.setJam('2026-11-12T10:00:00+07:00')
+  await answer('dibuka')
+  await decree(OFFICE, MENDADAK)
+  await grant(sari, '470/6', 100_000)
+  await tick('budi', MENDADAK, sari, {}, { tanggal_serah: '2026-11-11' })
+  assert.equal((await lineOf(MENDADAK, sari)).paid, 100_000)
+})
+
+test("a bank's row counts for the signed name, whatever has happened to the record since", async () => {
+  const program = 'D3201_2026_3'
+  const [renamed, one, other] = [
+    await createFamily(regency, 'Salah Ketik', DESA),
+    await createFamily(regency, 'Karto Ganda', DESA),
+    await createFamily(regency, 'Karto Gandha', DESA),
+  ]
+  await create('budi', 'createAnggaran', program, { ...TERMS, untuk_siapa: 'individu', disalurkan: 'bank' })
+  const rows = [renamed, one, other].map(({ nik }, n) => `${nik},BJB,00445566${n}`)
+  await take(['budi'], 'uploadPenerima', program, { tabel: ['NIK,Bank,No Rekening', ...rows].join('\n') })
+  await decree(OFFICE, program)
+  await take(OFFICE, 'openTahap', program, { nomor_tahap: 1 })
+  const files = await Promise.all(OFFICE.map((nama) => get(nama, program, 'bank.csv')))
+  const [file = [], copy] = files
+    .map(({ body }): Transfer[] => parse(body, { columns: true, bom: true }))
+    .toSorted((a, b) => tell(a).join().length - tell(b).join().length)
+  assert.deepEqual(
+    [file, copy].map((own) => own?.filter((row) => row['sudah_keluar']).length),
+    [0, 3],
+  )
+  const fakta = { nama_lengkap: 'Betul Sekali', nik: '3201010101809999' }
+  const change = { individu_id: renamed.individu_id, fakta, sumber: 'petugas', tanggal_sumber: DAY } as const
+  await act(regency, 'budi', (own) => changeIndividu(own, change))
+  await mergePasangan(regency, await createPasangan(regency, one.individu_id, other.individu_id))
+  for (const row of file) await report(row, 'dibayar')
+  assert.deepEqual(await sumUp(program), [900_000])
+})
+
+test('nobody gets a second place under her other record', async () => {
+  const program = 'D3201_2026_4'
+  const root = await createFamily(regency, 'Darmi Dua', DESA)
+  const listed = await createFamily(regency, 'Darmie Dua', DESA, { head: { nik: null } })
+  await create('budi', 'createAnggaran', program, TERMS)
+  await take(['budi'], 'addPenerima', program, { calon_dipilih: [listed.individu_id] })
+  await decree(OFFICE, program)
+  await mergePasangan(regency, await createPasangan(regency, root.individu_id, listed.individu_id))
+  await take(['budi'], 'addPenerima', program, { calon_dipilih: [root.individu_id] })
+  await assert.rejects(decree(OFFICE, program), /anggaran.kosong/)
+})
+
+test('a village replaces nobody whom the head may have paid, and the head can aid whom it drops', async () => {
+  const [program, regencys] = [`D${DESA}_2026_3`, 'D3201_2026_5']
+  const wife = await createFamily(regency, 'Istri Lari', DESA, { others: ['Suami Tinggal'] })
+  await grant(wife, '470/7')
+  await create('budi', 'createAnggaran', regencys, TERMS)
+  await take(['budi'], 'addPenerima', regencys, { calon_dipilih: [wife.others[0]?.individu_id] })
+  await decree(OFFICE, regencys)
+  await create('rina', 'createAnggaran', program, TERMS)
+  await take(['rina'], 'addPenerima', program, { calon_dipilih: [wife.individu_id] })
+  await decree(['rina', 'darma'], program)
+  await take(['rina'], 'openTahapDesa', program, { nomor_tahap: 1 })
+  const hiding = { ...sealing, peristiwa_id: randomUUID(), individu_id: wife.individu_id }
+  await act(regency, 'budi', (own) => sealIndividu.call(own, hiding))
+  await print('hendra', program, '?daftar=dilindungi')
+  await testDb.setJam('2026-11-13T09:00:00+07:00')
+  const place = { tercantum_id: wife.individu_id, mulai_tahap: 1 }
+  await take(['rina'], 'changePenerima', program, { ...place, calon_id: tono.individu_id })
+  const replace = () => decree(['rina', 'darma'], program, { belum_diserahkan: true })
+  await assert.rejects(replace(), /di_dinas/)
+  await tick('hendra', program, wife, { hasil_tunai: 'tidak_diambil' })
+  await replace()
+  const work = ANGGARAN_WORK.find(({ name }) => name === 'penerima_dilindungi') ?? assert.fail()
+  const waiting = () =>
+    act(regency, 'hendra', async (own) => JSON.stringify(await work.waiting(own, 'owner')))
+  assert.ok((await waiting()).includes(wife.individu_id))
+  await take(['hendra'], 'addPenerima', regencys, { calon_dipilih: [wife.individu_id] })
+  await decree(['hendra', 'budi'], regencys)
+  assert.equal(await waiting(), '[]')
+  await take(OFFICE, 'openTahap', regencys, { nomor_tahap: 1 })
+  assert.match(await print('hendra', regencys, '?daftar=dilindungi'), /Istri Lari.*1 bantuan/)
+  await tick('hendra', regencys, wife)
+  assert.match(await print('budi', regencys), /Suami Tinggal.*1 bantuan/)
 })
 
 test('no file leaves while the ledger differs from the public log', async () => {

@@ -9,7 +9,7 @@ import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
 import { lockState, OWNERS, refuse, type State } from './own-anggaran.ts'
 import { findOpened, mayPay, type Payable, readPayout } from './read-payable.ts'
-import { findPayment } from './say-payable.ts'
+import { findPayment, sumToTick } from './say-payable.ts'
 
 export const MOST_TICKS = 1000
 export const LONGEST_COLLECTOR = 100
@@ -117,7 +117,7 @@ function describeTick(one: Payable, said: Said, { tanggal_serah: tanggal }: Sent
   return {
     individu_id: signed.individu_id,
     keluarga_id: signed.keluarga_id,
-    jumlah: said.hasil_tunai === 'diserahkan' ? (wrong?.jumlah ?? line.outstanding) : null,
+    jumlah: said.hasil_tunai === 'diserahkan' ? (wrong?.jumlah ?? sumToTick(one)) : null,
     tanggal,
     collector: said.nama_pengambil ? { nama: said.nama_pengambil.trim() } : findGuardian(one),
     kept: line.reports.flatMap(({ of }) => (of.keadaan === 'dibayar' && of !== wrong ? of.ids : [])),

@@ -44,6 +44,7 @@ export const COLUMNS = {
     waktu: 'timestamp with time zone',
     jumlah: 'integer',
     urutan: 'smallint',
+    terpisah: 'boolean',
     program: 'text',
     periode: 'text',
     lewat: 'text',

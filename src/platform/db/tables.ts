@@ -49,6 +49,7 @@ export interface AnggaranKeluar {
   waktu: Generated<Date>
   jumlah: number
   urutan: number
+  terpisah: boolean
   program: string
   periode: string
   lewat: string

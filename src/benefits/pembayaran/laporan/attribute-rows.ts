@@ -5,6 +5,7 @@ import { choosePayees } from '../choose-payee.ts'
 import { findListedHomes, findRecipients, findServed, type Recipient, whoseOf } from '../find-recipients.ts'
 import type { PaymentRow } from '../read-payments.ts'
 import { findFormer } from './find-former.ts'
+import { findSigned } from './find-signed.ts'
 import { findStrangers } from './find-strangers.ts'
 import type { Report } from './match-stored.ts'
 
@@ -40,8 +41,11 @@ export async function attributeRows(
   const { personal, mitra_id, seesNames } = sender
   const recipients = await findRecipients(act, [...new Set(rows.map(({ nik }) => nik))], mitra_id)
   const payeeOf = await choosePayees(act, rows, recipients)
+  const signed = await findSigned(act, rows)
+  const known = new Map(recipients)
+  for (const [{ nik }, one] of signed) known.set(nik, [...(known.get(nik) ?? []), one])
   const forFamilies = rows.filter(({ program }) => !personal.has(program))
-  const asListed = await findListedHomes(act, forFamilies, recipients)
+  const asListed = await findListedHomes(act, forFamilies, known)
   const asFormer = await findFormer(act, rows, recipients)
   const named = rows.map((row) => {
     const name = (today: Recipient | undefined) => {
@@ -50,7 +54,8 @@ export async function attributeRows(
       const one = isHere ? asListed(found, row) : undefined
       return { row, one, whose: whoseOf(one, row, personal) }
     }
-    const payee = payeeOf(row)
+    const [today, own] = [payeeOf(row), signed.get(row)]
+    const payee = own ? { meant: own, apparent: own.isSealed ? today.apparent : own } : today
     const meant = name(payee.meant)
     return { meant, apparent: payee.apparent === payee.meant ? meant : name(payee.apparent) }
   })

@@ -11,6 +11,7 @@ import {
   formatHandover,
   formatStanding,
   listNamed,
+  sumToTick,
 } from '../../../../benefits/anggaran/say-payable.ts'
 import { findCollectors } from '../../../../benefits/pembayaran/laporan/record-cash.ts'
 import { formatRupiah } from '../../../../benefits/pembayaran/reconcile/tell-findings.ts'
@@ -99,7 +100,7 @@ function showLine(
   const [key, payment] = [keyOf(one), findPayment(one)]
   const collector = payment?.ids.map((id) => collectors.get(id)).find(Boolean)
   const facts = [
-    formatRupiah(standing === 'settled' ? line.paid : line.outstanding),
+    formatRupiah(standing === 'settled' ? line.paid : sumToTick(one)),
     !asked.daftar && payee.fakta.alamat,
     !asked.daftar && standing !== 'settled' && formatHandover(one),
     standing === 'settled' && formatStanding(one),
@@ -108,7 +109,7 @@ function showLine(
   const doubts = [
     one.tahap !== asked.tahap && formatTahap(anggaran, one.tahap),
     standing !== 'settled' && (withheld !== null || standing === 'back') && formatStanding(one),
-    standing === 'due' && withheld === null && asked.hasSheet && say('salur.belum_dicetak'),
+    isDue(one) && one.jumlah === line.outstanding && asked.hasSheet && say('salur.belum_dicetak'),
   ]
   const isText = (said: unknown): said is string => typeof said === 'string' && said !== ''
   return {
