@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { showIn } from '../lib/language.ts'
 import { PROBLEMS, Problem, type ProblemCode } from '../lib/problem.ts'
 import { BAHASA } from '../lib/words/words.ts'
 import { sayProblem } from './problem-words.ts'
@@ -34,4 +35,13 @@ test('problems that citizens may meet are translated into every language; those 
   ]
   assert.ok(general.every(isSaid))
   assert.ok(!isSaid('perkara.tanpa_paraf'))
+})
+
+test('a problem names its amount or round, to programs and on pages in either language', () => {
+  const problem = new Problem('anggaran.lewat_pagu', { jumlah: 'Rp5.000.000' })
+  assert.equal(problem.pesan, 'Pagu tidak cukup: kurang Rp5.000.000.')
+  assert.equal(sayProblem('id', problem).pesan, problem.pesan)
+  const english = showIn('en', () => sayProblem('en', problem))
+  assert.deepEqual([english.bahasa, english.pesan.includes('Rp5.000.000')], ['en', true])
+  assert.match(sayProblem('id', new Problem('anggaran.dua_tempat', { nomor: 3 })).pesan, /tahap 3\./)
 })

@@ -1,7 +1,7 @@
 import type { FieldFaults } from './field-fault.ts'
 import { sayText } from './language.ts'
 import { RENAMED, STATUS } from './problem-status.ts'
-import { listTextKeys, textOf, type TextKey } from './words/words.ts'
+import { fill, listTextKeys, textOf, type TextKey } from './words/words.ts'
 
 type CodeOf<Key> = Key extends `masalah.${infer Code}.pesan` ? Code : never
 
@@ -40,12 +40,22 @@ export function describeProblem({
   code,
   pesan,
   langkah,
-}: ProblemTexts & { code: ProblemCode }): ProblemTexts {
-  const said = readTexts(code, sayText)
+  data = {},
+}: ProblemTexts & { code: ProblemCode; data?: Problem['data'] }): ProblemTexts {
+  const said = readTexts(code, (key) => sayText(key, data))
   return {
-    pesan: pesan === PROBLEMS[code].pesan ? said.pesan : pesan,
+    pesan: pesan === formatPesan(code, data) ? said.pesan : pesan,
     langkah: langkah === PROBLEMS[code].langkah ? said.langkah : langkah,
   }
+}
+
+/** The Indonesian message, with the amount or number that it names. */
+function formatPesan(code: ProblemCode, data: Problem['data']): string {
+  const { pesan } = PROBLEMS[code]
+  const names = [...pesan.matchAll(/\{(\w+)/g)].map(([, name = '']) => name)
+  return names.length > 0
+    ? fill(pesan, Object.fromEntries(names.map((name) => [name, data[name] ?? ''])))
+    : pesan
 }
 
 function readTexts(code: string, read: (key: TextKey) => string): ProblemTexts {
@@ -68,7 +78,7 @@ export class Problem extends Error {
     cause?: unknown,
     fields: FieldFaults = {},
   ) {
-    super(PROBLEMS[code].pesan, { cause })
+    super(formatPesan(code, data), { cause })
     this.name = 'Problem'
     this.code = code
     this.status = PROBLEMS[code].status
