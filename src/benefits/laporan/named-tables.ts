@@ -10,7 +10,8 @@ import { JOBS_ON_CARD } from '../../core/penduduk/jobs-on-card.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { tellKeadaan } from '../pembayaran/keadaan.ts'
+import type { FindingKind } from '../pembayaran/reconcile/line.ts'
+import { isPaidToOther, tellStatus } from '../pembayaran/reconcile/tell-findings.ts'
 import { addAmounts, AMOUNTS, createTotals, type Totals } from '../pembayaran/reconcile/totals.ts'
 import { BATCH } from '../pembayaran/reconcile/walk-lines.ts'
 import { type CheckName, CHECKS, type Hit } from './checks.ts'
@@ -103,7 +104,7 @@ function recipientCells(line: AccountLine, numbers: FileNumbers): Cell[] {
   return [
     say(`lpj.keadaan.${line.state}`),
     ...AMOUNTS.map((name) => (isUnknown(name) ? say('lpj.tidak_diketahui') : line[name])),
-    line.findings.map(({ jenis }) => say(`jenis_temuan.${jenis}`)).join('; '),
+    line.findings.map(({ jenis }) => tellKind(line, jenis)).join('; '),
     // with its day and row, her name could be found in the sender's file
     line.shown === 'sealed' ? null : tellReports(line, numbers),
     notes.join(' '),
@@ -113,7 +114,7 @@ function recipientCells(line: AccountLine, numbers: FileNumbers): Cell[] {
 function tellReports({ reports }: AccountLine, numbers: FileNumbers): string {
   return reports
     .map(({ of }) => {
-      const values = { keadaan: of.kata_pengirim ?? tellKeadaan(of.keadaan), tanggal: of.tanggal }
+      const values = { keadaan: tellStatus(of), tanggal: of.tanggal }
       const berkas = numbers.get(of.berkas_id)
       return of.baris === null || berkas === undefined
         ? say('lpj.kabar', values)
@@ -136,9 +137,16 @@ async function* listFindings(run: Run, source: Source, periods: readonly string[
   }
 }
 
-function findingCells({ findings, shown }: AccountLine): Cell[][] {
+/** The row names the family's payee, who may be alive. */
+function tellKind(line: AccountLine, jenis: FindingKind): string {
+  const isAboutFamily = jenis === 'meninggal' && line.shown === 'named' && isPaidToOther(line)
+  return isAboutFamily ? say('lpj.anggota_meninggal') : say(`jenis_temuan.${jenis}`)
+}
+
+function findingCells(line: AccountLine): Cell[][] {
+  const { findings, shown } = line
   return findings.map(({ jenis, jumlah, sejak, putusan }) => [
-    say(`jenis_temuan.${jenis}`),
+    tellKind(line, jenis),
     jumlah ?? say('lpj.tidak_diketahui'),
     shown === 'sealed' ? null : dateOf(sejak),
     tellAnswer(putusan?.hasil),

@@ -49,7 +49,7 @@ export async function findPayments(
   })
 }
 
-export type Replaced = Pick<Payment, 'keadaan' | 'jumlah' | 'tanggal'>
+export type Replaced = Pick<Payment, 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal'>
 
 /** By the id of each of these corrections, what it has replaced. */
 export async function findReplaced(
@@ -60,7 +60,7 @@ export async function findReplaced(
   const { rows } = await withScope(act, SCOPE.reversedReports, () =>
     sql<
       Replaced & { id: string }
-    >`select n.pembayaran_id as id, o.keadaan, o.jumlah, o.tanggal from pembayaran n
+    >`select n.pembayaran_id as id, o.keadaan, o.kata_pengirim, o.jumlah, o.tanggal from pembayaran n
       join pembayaran o on o.pembayaran_id = n.meralat[1] and o.kode_kabkota = n.kode_kabkota
       where n.pembayaran_id = any (${ids}::uuid[]) and ${inRegency(act.tx, 'n')}`.execute(act.tx),
   )

@@ -6,6 +6,7 @@ import {
 import { say } from '../../../platform/lib/language.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { UNREAD } from '../../../core/perkara/table-columns.ts'
 import type { RowPlace } from '../../../core/perkara/table-gather.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
@@ -34,7 +35,7 @@ export interface Differing {
 
 export function formatReport({ keadaan, kata_pengirim, jumlah, tanggal }: Said): string {
   const rupiah = jumlah === null ? [] : [`Rp${formatAngka('id', jumlah)}`]
-  return [kata_pengirim ?? tellKeadaan(keadaan), ...rupiah, tanggal].join(', ')
+  return [kata_pengirim ?? tellKeadaan(keadaan), ...rupiah, formatTanggal(tanggal)].join(', ')
 }
 
 export function askCorrection(

@@ -393,3 +393,33 @@ test('a booked month whose reports an earlier release stored raises no work', as
     [null],
   )
 })
+
+test("the findings page calls no widow dead, and keeps the sender's words", async () => {
+  await setDay('2027-06-02')
+  const late = await createFamily(regency, 'Mendiang', DESA, { program: 'BPNT', others: ['Janda'] })
+  families.set('Mendiang', late)
+  await reportDeath(regency, late.individu_id, '2027-06-01')
+  await readPaymentList(ask, 'BPNT', '2027-06')
+  await report(
+    '2027-06-10',
+    [
+      ['Mendiang', 'dibayar', 200_000],
+      ['Kartu', 'KKS belum dibagikan'],
+      ['Diam', 'tidak transaksi'],
+    ],
+    '2027-06',
+  )
+  const read = async (jenis: string) =>
+    (
+      await ask(
+        'hendra',
+        'GET',
+        `/petugas/program/BPNT/temuan?periode=2027-06&kode_kabkota=3201&jenis=${jenis}`,
+      )
+    ).body
+  assert.match(await read('meninggal'), /Keluarga Janda/)
+  assert.match(await read('kartu'), /10 Juni 2027: KKS belum dibagikan/)
+  await setDay('2027-07-20')
+  await recountAll()
+  assert.match(await read('tidak_dipakai'), /10 Juni 2027: belum diambil/)
+})

@@ -50,7 +50,7 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
     return {
       line,
       finding,
-      nama: tellWho(line, person?.nama),
+      nama: tellWho(line, person?.nama, finding.jenis === 'meninggal' && isPaidToOther(line)),
       individu_id: person ? idOf(line) : null,
       desa: (person && villages.get(placeOf(line))) ?? '',
       owed: tellOwed(line),
@@ -94,13 +94,23 @@ async function openPeople(
   return people
 }
 
-function tellWho({ source, individu_id, reports: [first] }: Line, nama: string | undefined): string {
+/** A family's payment names somebody else than its payee, such as a widow's late husband. */
+export function isPaidToOther({ keluarga_id, individu_id, reports }: Line): boolean {
+  if (keluarga_id === null || individu_id === null) return false
+  return reports.some(({ of }) => of.keadaan === 'dibayar' && (of.disebut_id ?? individu_id) !== individu_id)
+}
+
+function tellWho(
+  { source, individu_id, reports: [first] }: Line,
+  nama: string | undefined,
+  isAboutFamily: boolean,
+): string {
   if (source === 'lepas' && first) {
     const row = { baris: first.of.baris ?? '', tanggal: formatTanggal(dateOf(first.of.waktu)) }
     return say(nama ? 'buku.baris_nama' : 'buku.baris', { ...row, nama: nama ?? '' })
   }
   if (!nama) return say('catatan_bantuan.tanpa_nama')
-  return individu_id ? nama : say('buku.keluarga', { nama })
+  return individu_id && !isAboutFamily ? nama : say('buku.keluarga', { nama })
 }
 
 function tellOwed({ state, isUnknown, source, owed }: Line): string {
@@ -117,8 +127,14 @@ function tellReport({ of, jumlah }: PeriodReport, replaced: ReadonlyMap<string, 
     : formatSaid({ ...of, jumlah })
 }
 
-function formatSaid({ keadaan, jumlah, tanggal }: Replaced): string {
-  const said = [tellKeadaan(keadaan), ...(jumlah === null ? [] : [formatRupiah(jumlah)])].join(' ')
+/** Cash that nobody fetched is stored under the status of an untouched account, whose name no village knows. */
+export function tellStatus({ keadaan, kata_pengirim }: Pick<Replaced, 'keadaan' | 'kata_pengirim'>): string {
+  return kata_pengirim ?? (keadaan === 'tidak_transaksi' ? say('buku.belum_diambil') : tellKeadaan(keadaan))
+}
+
+function formatSaid(report: Replaced): string {
+  const { jumlah, tanggal } = report
+  const said = [tellStatus(report), ...(jumlah === null ? [] : [formatRupiah(jumlah)])].join(' ')
   return `${formatTanggal(tanggal)}: ${said}`
 }
 
