@@ -131,7 +131,7 @@ test('a village makes its BLT, and picks its own living people with warnings', a
   })
   assert.equal((await decreesOf(BLT)).draft.length, 4)
   assert.match(await read('rina', `program/${BLT}/penerima`), /melebihi pagu sebesar Rp3\.400\.000/)
-  await refuse(/lewat_pagu/, ['rina'], 'freezeKeputusan', BLT)
+  await refuse(/kurang Rp3\.400\.000/, ['rina'], 'freezeKeputusan', BLT)
   await take(['rina'], 'dropPenerima', BLT, { tercantum_id: yadi.individu_id })
 })
 
@@ -144,6 +144,8 @@ test('only the frozen draft can be recorded, and no round opens before a second 
   await refuse(/draf_lain/, ['rina'], 'recordKeputusan', BLT, stale)
   const pdf = await read('rina', `program/${BLT}/sk/${(await decreesOf(BLT)).frozen?.sk_id}`)
   assert.ok(pdf.startsWith('%PDF'))
+  const form = await read('rina', `anggaran/recordKeputusan?anggaran_id=${ids.get(BLT)}`)
+  assert.match(form, /Tanggal musyawarah desa(?! \(boleh kosong)/)
   const paper = { ...(await paperOf(BLT)), peristiwa_id: randomUUID() }
   await take(['rina'], 'recordKeputusan', BLT, paper)
   await refuse(/belum_ditetapkan/, ['rina'], 'openTahapDesa', BLT, { nomor_tahap: 1 })

@@ -90,7 +90,8 @@ export const aboutAnggaran: LookAbout = async (act, typed, tindakan) => {
     ...(anggaran.kode_desa ? [] : ['tanggal_musdes']),
     ...(opened.length > 0 ? [] : ['belum_diserahkan']),
   ].filter((name) => !typed[name])
-  return { ...about, chosen: Object.fromEntries(idle.map((name) => [name, ''])) }
+  const required = anggaran.kode_desa && !anggaran.mendadak ? ['tanggal_musdes'] : []
+  return { ...about, required, chosen: Object.fromEntries(idle.map((name) => [name, ''])) }
 }
 
 function valuesOf(anggaran: Anggaran): Record<string, string> {

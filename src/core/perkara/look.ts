@@ -102,6 +102,8 @@ export interface About {
   back?: Link
   /** The fields that name the thing, if not its id. `sections` say them in words, so the form asks none and the second officer reads those. */
   chosen?: Readonly<Record<string, string>>
+  /** Optional fields that must be filled in for this thing. */
+  required?: readonly string[]
   /** The only options that apply to it, by field. */
   choices?: Readonly<Record<string, readonly Choice[]>>
 }

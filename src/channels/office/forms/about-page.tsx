@@ -1,3 +1,4 @@
+import { Type } from 'typebox'
 import type { AnyAct } from '../../../core/perkara/act.ts'
 import type { About } from '../../../core/perkara/look.ts'
 import { say } from '../../../platform/lib/language.ts'
@@ -19,7 +20,9 @@ export function showAbout({ about, act, again, form, isProposed, peristiwa_id }:
   const id = `${act.noun}_id`
   const { chosen = { [id]: String(form.body[id]) } } = about
   const { back = { href: `/petugas/${act.noun}`, text: say(`noun.${act.noun}`) } } = about
-  const fields = Object.fromEntries(Object.entries(act.fields).filter(([name]) => !(name in chosen)))
+  const asked = Object.entries(act.fields).filter(([name]) => !(name in chosen))
+  const needed = Object.fromEntries(asked.filter(([name]) => about.required?.includes(name)))
+  const fields = { ...Object.fromEntries(asked), ...Type.Required(Type.Object(needed)).properties }
   const body = (
     <>
       <a href={back.href}>

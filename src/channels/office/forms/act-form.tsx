@@ -64,7 +64,7 @@ export function ActForm({ cases, once, isProposed = false, form, peristiwa_id, h
       {Object.entries(hidden).map(([name, value]) => (
         <input type="hidden" name={name} value={value} />
       ))}
-      {once && <Fields properties={once.fields} at="" form={form} />}
+      {once && <Fields properties={once.fields} at="" form={form} tindakan={once.tindakan} />}
       {cases.map((one) => (
         <CaseSteps {...one} isMany={isMany} form={form} />
       ))}

@@ -60,6 +60,8 @@ export async function readPeriods(
       const unsent = anggaran ? 'rencana' : list ? 'daftar' : undecided
       return { periode, months, sums, list, stage: stageOf(sums) ?? (sent.some(isOwn) ? 'keluar' : unsent) }
     })
+    // one-off aid plans no rounds
+    .filter(({ stage }) => !(anggaran?.mendadak && stage === 'rencana'))
   return { periods, years: anggaran ? [] : [...new Set(firsts.map((periode) => periode.slice(0, 4)))] }
 }
 
