@@ -52,7 +52,8 @@ export async function insertKeluar(
 }
 
 /** A bank's own word for a transfer that failed. */
-const REFUSED = /^((transfer|transaksi) )?(gagal|ditolak|failed|rejected)\b/i
+const REFUSED =
+  /^(((transfer|transaksi) )?(gagal|ditolak|failed|rejected)|rek(ening|\.)? (sudah |telah )?((di)?tutup|salah|dorman|dormant|tidak (aktif|valid|ditemukan)))\b/i
 
 /** The report by which a line's money is with the office again, unless the line has gone out since. */
 export function findFailure(

@@ -121,9 +121,9 @@ async function report(row: Transfer | undefined, status: string, tanggal = DAY):
   })
 }
 
-const carry = (jenis_temuan: string) =>
+const carry = (jenis_temuan: string, program = BANK) =>
   post(OFFICE, 'pembayaran/resolveTemuan', {
-    program: BANK,
+    program,
     periode: '2026-11',
     jenis_temuan,
     jawaban_temuan: 'dibawa',
@@ -402,6 +402,55 @@ test('a village replaces nobody whom the head may have paid, and the head can ai
   assert.match(await print('hendra', regencys, '?daftar=dilindungi'), /Istri Lari.*1 bantuan/)
   await tick('hendra', regencys, wife)
   assert.match(await print('budi', regencys), /Suami Tinggal.*1 bantuan/)
+})
+
+test('a payee who marries into another listed family keeps her one place, also when her failure is reversed', async () => {
+  const program = 'D3201_2026_6'
+  const bride = await createFamily(regency, 'Pengantin Putri', DESA)
+  const groom = await createFamily(regency, 'Pengantin Pria', DESA)
+  const spare = await createFamily(regency, 'Cadangan', DESA)
+  await create('budi', 'createAnggaran', program, { ...TERMS, disalurkan: 'bank', nama_program: 'Nikah' })
+  const rows = [bride, groom].map(({ nik }, n) => `${nik},BJB,00778899${n}`)
+  await take(['budi'], 'uploadPenerima', program, { tabel: ['NIK,Bank,No Rekening', ...rows].join('\n') })
+  await decree(OFFICE, program)
+  const join = ({ keluarga_id }: { keluarga_id: string }) =>
+    testDb.owner.query(
+      'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = 3 where individu_id = $2',
+      [keluarga_id, bride.individu_id],
+    )
+  await join(spare)
+  await take(['budi'], 'changePenerima', program, {
+    tercantum_id: bride.individu_id,
+    calon_id: jauh.individu_id,
+  })
+  await take(['budi'], 'addPenerima', program, { calon_dipilih: [bride.individu_id] })
+  await take(['budi'], 'dropPenerima', program, { tercantum_id: jauh.individu_id })
+  await assert.rejects(decree(OFFICE, program), /dua_tempat/)
+  await join(groom)
+  await take(OFFICE, 'openTahap', program, { nomor_tahap: 1 })
+  const download = async (): Promise<Transfer[]> =>
+    parse((await get('budi', program, 'bank.csv')).body, { columns: true, bom: true })
+  const [his, hers] = await download()
+  const change = {
+    individu_id: bride.individu_id,
+    fakta: { nik: '3201014101809998' },
+    sumber: 'petugas',
+    tanggal_sumber: DAY,
+  } as const
+  await act(regency, 'budi', (own) => changeIndividu(own, change))
+  await report(his, 'dibayar')
+  await report(hers, 'Rekening tutup')
+  await carry('gagal', program)
+  assert.deepEqual(tell(await download()), ['Pengantin Putri,300000,'])
+  const [failure] = (await lineOf(program, bride)).reports
+  await post(OFFICE, 'pembayaran/reverseLaporan', {
+    program,
+    laporan_id: failure?.of.ids[0],
+    sebab_batal_laporan: 'Bank salah menulis.',
+  })
+  assert.equal(tell(await download())[1], 'Pengantin Putri,300000,Sudah ada')
+  await report(hers, 'dibayar')
+  assert.deepEqual(await sumUp(program), [600_000])
 })
 
 test('no file leaves while the ledger differs from the public log', async () => {
