@@ -46,7 +46,7 @@ export async function showTicks(
       </a>
       <h1>{title}</h1>
       <p class="dim">
-        <Marked text={[formatTahap(anggaran, tahap), place].filter(Boolean).join(' · ')} />
+        <Marked text={[formatTahap(anggaran, tahap), anggaran.barang, place].filter(Boolean).join(' · ')} />
       </p>
       {villages.length > 1 ? (
         <Sections
