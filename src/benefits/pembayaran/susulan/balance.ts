@@ -1,8 +1,8 @@
-import { type RawBuilder, sql } from 'kysely'
+import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
+import { byIdsSql } from '../../../platform/db/by-ids.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
+import { heldSql, type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { listOwedMonths, listPeriod } from '../../penetapan/owed-months.ts'
 import { findLastRound } from './arrears-list.ts'
@@ -94,23 +94,6 @@ export async function findBalances(act: Act, asked: Asked): Promise<Balance[]> {
       ?.get(first.tempat_id)
     return sumClaims(own, history, isDue ?? guessDue(own, history, arrivals.get(placeOf(first))))
   })
-}
-
-/** An array of this column's values in the rows that name these families or payees. */
-function heldSql(
-  { ids, kode_kabkota }: Pick<Asked, 'ids' | 'kode_kabkota'>,
-  column: string,
-  tables: readonly string[],
-  which: RawBuilder<unknown> = sql`true`,
-): RawBuilder<unknown> {
-  const holders = uuidArray(ids)
-  const rows = tables.flatMap((table) =>
-    ['keluarga_id', 'individu_id'].map(
-      (holder) =>
-        sql`select ${sql.ref(column)} from ${byIdsSql(table, holder, holders, kode_kabkota)} t where ${which}`,
-    ),
-  )
-  return sql`array(${sql.join(rows, sql` union `)})`
 }
 
 /** `terakhir`: the last month that the old regency's list gave the place. */

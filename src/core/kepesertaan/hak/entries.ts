@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
 
 export type StartCause = 'dibuka' | 'ditetapkan' | 'kembali' | 'datang' | 'pecah'
 export type ChangeCause = 'beralih' | 'penerima' | 'alamat' | 'nilai'
@@ -65,19 +66,35 @@ export async function findMonthsLines(
   cut: Cut,
   ids: readonly string[],
 ): Promise<Entry[]> {
-  const isTheirs = sql`(keluarga_id = any (${ids}::uuid[]) or individu_id = any (${ids}::uuid[]))`
-  const { rows: places } = await sql<Pick<Entry, 'tempat_id'>>`select distinct tempat_id from hak
-    where kode_kabkota = ${cut.kode_kabkota} and program = ${cut.program} and ${isTheirs}`.execute(tx)
-  if (places.length === 0) return []
-  const tempatIds = places.map(({ tempat_id }) => tempat_id)
-  const lines = new Map<string, Entry>()
-  for (const periode of [cut.periode, `${cut.periode}.999`]) {
-    const { rows } = await sql<Entry>`${placesSql({ ...cut, periode }, tempatIds)} and ${isTheirs}`.execute(
-      tx,
-    )
-    for (const line of rows) lines.set(line.tempat_id, line)
-  }
-  return [...lines.values()]
+  const { kode_kabkota, program, periode } = cut
+  const places = heldSql({ kode_kabkota, ids }, 'tempat_id', ['hak'], sql`program = ${program}`)
+  const { rows } = await sql<Entry>`
+    select * from ${byIdsSql('hak', 'tempat_id', places, kode_kabkota)} h
+    where program = ${program} and periode <= ${`${periode}.999`} order by periode, urutan`.execute(tx)
+  const asked = new Set(ids)
+  return [...Map.groupBy(rows, ({ tempat_id }) => tempat_id).values()].flatMap(
+    (history) =>
+      [`${periode}.999`, periode]
+        .map((list) => lineIn(history, { periode: list, urutan: cut.urutan ?? null }))
+        .find((line) => line && (asked.has(line.keluarga_id) || asked.has(line.individu_id))) ?? [],
+  )
+}
+
+/** An array of this column's values in the rows that name these families or payees. */
+export function heldSql(
+  { ids, kode_kabkota }: { ids: readonly string[]; kode_kabkota: string },
+  column: string,
+  tables: readonly string[],
+  which: RawBuilder<unknown> = sql`true`,
+): RawBuilder<unknown> {
+  const holders = uuidArray(ids)
+  const rows = tables.flatMap((table) =>
+    ['keluarga_id', 'individu_id'].map(
+      (holder) =>
+        sql`select ${sql.ref(column)} from ${byIdsSql(table, holder, holders, kode_kabkota)} t where ${which}`,
+    ),
+  )
+  return sql`array(${sql.join(rows, sql` union `)})`
 }
 
 /** Every entry of every place that one of these families has held in a file's programme, oldest first. */
