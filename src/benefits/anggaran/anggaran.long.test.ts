@@ -6,6 +6,7 @@ import { termsOf } from '../../../test/support/anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamily } from '../../../test/support/jawaban.ts'
 import { reportDeath } from '../../../test/support/kematian.ts'
+import { readAnyText } from '../../../test/support/pdf-text.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import {
   act,
@@ -276,6 +277,15 @@ test('a transfer that has gone out changes only after it has failed, and a new r
   await refuse(/belum_kembali/, ['budi'], 'freezeKeputusan', LANSIA)
   await report(LANSIA, '2026-01', jauh.keluarga_id, 'gagal_omspan')
   await take(['budi'], 'freezeKeputusan', LANSIA, { nilai_baru: 350_000 })
+  const annex = await ask(
+    'budi',
+    'GET',
+    `/petugas/program/${LANSIA}/sk/${(await decreesOf(LANSIA)).frozen?.sk_id}`,
+  )
+  assert.match(
+    readAnyText(annex.rawPayload).join(' ').replaceAll(/\s+/g, ''),
+    /Rp300\.000;mulaitahap2Rp350\.000/,
+  )
   await take(['budi', 'hendra'], 'recordKeputusan', LANSIA, await paperOf(LANSIA))
   await take(['budi', 'hendra'], 'openTahap', LANSIA, { nomor_tahap: 2 })
   const others = (rate: number) => [

@@ -5,7 +5,13 @@ import { kodeOf } from '../../platform/lib/uuid.ts'
 import { defineExport } from '../../core/export/define-export.ts'
 import type { Row } from '../../core/export/write-file.ts'
 import { type Anggaran, findAnggaran } from '../../core/kepesertaan/anggaran.ts'
-import { holderOfNama, type Keputusan, listAllLines, type Nama } from '../../core/kepesertaan/keputusan.ts'
+import {
+  holderOfNama,
+  type Keputusan,
+  listAllLines,
+  type Nama,
+  rateOf,
+} from '../../core/kepesertaan/keputusan.ts'
 import { openPayees, type Payee } from '../../core/kepesertaan/open-payees.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -41,7 +47,8 @@ export const exportKeputusan = defineExport('keputusan', {
     if (!anggaran || !state || !sk) throw new Problem('halaman.tidak_ada')
     const replaced = findReplaced(state, sk)
     const payees = await openPayees(act, anggaran, [...sk.names, ...replaced.values()])
-    const annex = { anggaran, sk, replaced, payees, wilayah }
+    const rulings = [...state.signed.slice(0, sk.urutan - 1), sk]
+    const annex = { anggaran, sk, rulings, replaced, payees, wilayah }
     return {
       name: `sk-${program}-${sk.urutan}`,
       kode_kabkota: anggaran.kode_kabkota,
@@ -74,6 +81,8 @@ export function findReplaced(
 interface Annex {
   anggaran: Anggaran
   sk: Keputusan
+  /** It, and the decrees before it. */
+  rulings: readonly Keputusan[]
   replaced: ReadonlyMap<string, Nama>
   payees: ReadonlyMap<string, Payee>
   wilayah: WilayahList
@@ -94,12 +103,24 @@ function listRows(annex: Annex): Row[] {
         fakta?.nama_lengkap ?? sayUnnamed(anggaran),
         fakta ? (fakta.nik ?? 'Belum ada NIK') : '',
         fakta ? [fakta.alamat ?? [], wilayah.nama(fakta.kode_desa)].flat().join(', ') : '',
-        nama.berjalan ? formatRupiah(nama.nilai ?? sk.nilai) : '',
+        nama.berjalan ? formatAmount(annex, nama) : '',
         formatRemark(annex, nama),
       ]
       const named = [nama, old ?? []].flat().filter(({ nama_id }) => payees.has(nama_id))
       return { cells, people: named.map(({ individu_id }) => ({ individu_id })) }
     })
+}
+
+/** A row that begins in an earlier round gets that round's rate there. */
+function formatAmount({ anggaran, rulings }: Annex, { nilai, mulai_tahap, sampai_tahap }: Nama): string {
+  const steps: string[] = []
+  let last: number | undefined
+  for (let tahap = mulai_tahap; tahap <= Math.min(sampai_tahap, anggaran.jumlah_tahap); tahap += 1) {
+    const rate = nilai ?? rateOf(anggaran, rulings, tahap)
+    if (rate !== last) steps.push(`${last === undefined ? '' : `mulai tahap ${tahap} `}${formatRupiah(rate)}`)
+    last = rate
+  }
+  return steps.join('; ')
 }
 
 function formatRemark({ anggaran, replaced, payees }: Annex, nama: Nama): string {

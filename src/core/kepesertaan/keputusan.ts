@@ -105,7 +105,7 @@ export function listLines(
   rulings: readonly Ruling[],
   tahap: number,
 ): Map<string, SignedLine> {
-  const rate = rulings.findLast((one, at) => at === 0 || one.mulai_tahap <= tahap)?.nilai ?? anggaran.nilai
+  const rate = rateOf(anggaran, rulings, tahap)
   const lines = new Map<string, SignedLine>()
   for (const { names } of rulings) {
     const held = names.filter(({ mulai_tahap, sampai_tahap, ganti_id }) => {
@@ -217,4 +217,9 @@ function listAltered(act: Act, anggaran: Anggaran, { signed, frozen }: Decrees):
   const last = signed.at(-1)
   const isInForce = last ? last.nilai === anggaran.nilai && last.pagu === anggaran.pagu : !anggaran.ditetapkan
   return isInForce ? found : [...found, `anggaran ${anggaran.program} tidak sama dengan keputusannya`]
+}
+
+/** What a round pays to whom no row gives an amount of their own. */
+export function rateOf(anggaran: Anggaran, rulings: readonly Ruling[], tahap: number): number {
+  return rulings.findLast((one, at) => at === 0 || one.mulai_tahap <= tahap)?.nilai ?? anggaran.nilai
 }
