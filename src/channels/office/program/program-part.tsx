@@ -137,7 +137,10 @@ async function lookSums(
   schemes: readonly Scheme[],
   { tahun, region, waiting }: { tahun: string; region: Region; waiting: ReadonlyMap<string, number> },
 ): Promise<Section> {
-  const which = sql`program = any (${schemes.map(({ program }) => program)}::text[]) and starts_with(periode, ${tahun})
+  // another year's programme stands here while something waits in it, with its own sums
+  const byForm = schemes.flatMap(({ program, anggaran }) => (anggaran ? program : []))
+  const which = sql`program = any (${schemes.map(({ program }) => program)}::text[])
+    and (starts_with(periode, ${tahun}) or program = any (${byForm}::text[]))
     and ${region.kode_kabkota ? sql`kode_kabkota = ${region.kode_kabkota}` : sql`true`}`
   const all = schemes.length > 0 ? await sumTotals(act, which) : []
   const kode_kabkota = region.choices.length > 0 ? region.kode_kabkota : undefined
@@ -149,8 +152,9 @@ async function lookSums(
     const text = findings > 0 ? `${say('buku.langkah.temuan', { jumlah: findings })} ` : ''
     const jumlah = waiting.get(scheme.program)
     const href = programAddress(scheme.program, { tahun: isThisYear ? undefined : tahun, kode_kabkota })
+    const own = scheme.anggaran?.mulai.slice(0, 4) ?? tahun
     return [
-      { text: nameOf(deps, scheme), href },
+      { text: own === tahun ? nameOf(deps, scheme) : `${nameOf(deps, scheme)} (${own})`, href },
       tellPaid(sums, undefined, formatRupiah).value,
       tellOutstanding(sums, formatRupiah).value,
       jumlah ? { text, tag: say('buku.untuk_anda', { jumlah }), tone: 'warn' } : text,

@@ -74,6 +74,12 @@ function isAwaited({ standing, withheld }: Payable): boolean {
   return withheld === null && (standing === 'due' || standing === 'out')
 }
 
+/** The bank has said that it paid a part, or that the money lies untouched: that is a finding, and no report is missing. */
+function isAnswered({ line }: Payable): boolean {
+  const keadaan = line.reports.at(-1)?.of.keadaan
+  return keadaan === 'dibayar' || keadaan === 'tidak_transaksi'
+}
+
 function listOffers(meant: Meant, lines: readonly Payable[]): Offers {
   const link = (what: string, text: string): Link => ({ href: payoutAddress(meant, what), text })
   const offers: Offers = { todo: [], others: [], hints: [], awaitsBank: false }
@@ -96,7 +102,7 @@ function listOffers(meant: Meant, lines: readonly Payable[]): Offers {
     const isOpen = tunai.some(({ standing }) => standing !== 'settled')
     offers.others.push(link('tunai', say(isOpen ? 'recordTunai' : 'salur.lihat')))
   }
-  offers.awaitsBank = bank.some(({ standing }) => standing === 'out')
+  offers.awaitsBank = bank.some((one) => one.standing === 'out' && !isAnswered(one))
   if (offers.awaitsBank) offers.hints.push(say('salur.langkah.bank'))
   return offers
 }
