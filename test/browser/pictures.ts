@@ -49,6 +49,7 @@ const DUTIES = [
   ['perbaiki-orang', 'operator_desa', '/petugas/perbaiki', 'td a[href*="/perbaiki/"]'],
   ['perbaiki-papan', 'operator_desa', '/petugas/perbaiki', ''],
   ['perubahan-1366', 'verifikator', '/petugas/tugas?jenis=perubahan', 'td a'],
+  ['program-lansia-1366', 'kepala_opd', '/petugas/program', 'td a[href*="/D3201_"]'],
   ['program-1366', 'verifikator', '/petugas/program/PKH/aturan', ''],
   ['rujukan', 'operator_desa', '/petugas/tugas?jenis=rujukan', 'td a'],
   ['sanggahan-1366', 'verifikator', '/petugas/tugas?jenis=sanggahan', 'td a'],
@@ -58,7 +59,7 @@ const DUTIES = [
 ] as const
 
 /** What these are about begins below the first screen. */
-const TALL: readonly string[] = ['impor-temuan-1366', 'kunjungan-320', 'orang-1366']
+const TALL: readonly string[] = ['impor-temuan-1366', 'kunjungan-320', 'orang-1366', 'program-lansia-1366']
 
 const browser = await openChromium()
 const isPractice = (await (await fetch(alamat)).text()).includes('action="/latihan"')

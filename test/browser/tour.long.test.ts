@@ -23,9 +23,11 @@ import { textOf } from '../../src/platform/lib/words/words.ts'
 import { assertMatchesLog } from '../support/public-log.ts'
 import type { Page } from 'playwright-core'
 import type { Day } from '../../src/demo/simulasi/month/month.ts'
-import { skipTo } from '../../src/main/demo/demo-clock.ts'
+import { runJobs, skipTo } from '../../src/main/demo/demo-clock.ts'
 import type { Setara } from '../../src/main/assembly/setara.ts'
 import { type Walk, walkTour } from './walk-tour.ts'
+import type { Totals } from '../../src/benefits/pembayaran/reconcile/totals.ts'
+import { sumBy } from '../../src/platform/lib/sum.ts'
 import { openChromium } from '../support/chromium.ts'
 
 // The three months that `npm start` plays, with fewer families. They are played once, also for the tour's tests at the end.
@@ -243,6 +245,50 @@ for (const name of Object.keys(STORIES) as StoryName[])
     test(`the story ${name} is true: ${textOf('en', key)}`, () =>
       assertSentence(register, [name, played.stories[name]], key))
 
+test("the regency's own aid has a closed round, findings and a round that waits; the village's BLT is ticked off", async () => {
+  const read = async (peran: string, path: string): Promise<string> => {
+    const petugas = (await app.inject(doorOf(peran))).cookies[0]?.value ?? ''
+    const { body } = await app.inject({ url: `/petugas/program${path}`, cookies: { petugas } })
+    return body.replaceAll(/(<[^>]+>|\s)+/g, ' ')
+  }
+  const [bank, cash] = await names('select program as nama from anggaran order by kode_desa nulls first')
+  const page = await read('kepala_opd', `/${bank}`)
+  for (const said of [
+    /Belum tersalur Rp1\.160\.000 .*Dikembalikan Rp400\.000/,
+    /✓ Tahap 1 (\d+) dari \1 dibayar/,
+    /Dibayar kurang 1 Rp360\.000 Belum diambil 2 Rp800\.000/,
+    /Tahap 3 .*1 baru, 1 keluar.*Setujui/,
+  ])
+    assert.match(page, said)
+  assert.doesNotMatch(page, /Menunggu laporan bank/)
+  assert.match(await read('operator_desa', `/${cash}`), /✓ Tahap 1 .*Belum diambil 1 Rp300\.000/)
+  assert.match(await read('operator_desa', '?tahun=2027'), /BLT Dana Desa[^(]*\(2026\) Rp[\d.]+ Rp300\.000/)
+  assert.match(await read('auditor', ''), /Bantuan Lansia/)
+  assert.match(await read('auditor', `/${bank}`), /Laporan tahunan/)
+  assert.match(await read('auditor', `/${bank}/laporan?tahun=2026`), /1\.160\.000/)
+})
+
+/** Of each regency's national places, the banks' reports leave fewer than one in five with a finding, and pay nobody too much. */
+async function assertFewFindings(): Promise<void> {
+  const { rows } = await testDb.owner.query<{ kode_kabkota: string; isi: Totals }>(
+    `select kode_kabkota, isi from rekonsiliasi where lengkap and program in ('BPNT', 'PKH', 'PIP')`,
+  )
+  const regencies = Map.groupBy(rows, ({ kode_kabkota }) => kode_kabkota)
+  assert.ok(regencies.size >= 4)
+  for (const [kode, own] of regencies) {
+    const found = sumBy(own, ({ isi }) => sumBy(isi.open, ({ count }) => count))
+    const places = sumBy(own, ({ isi }) => isi.places)
+    assert.ok(found * 5 <= places, `${kode}: ${found} of ${places}`)
+    assert.equal(
+      sumBy(own, ({ isi }) => isi.excess),
+      0,
+      kode,
+    )
+  }
+}
+
+test('the national programmes have a handful of findings', assertFewFindings)
+
 test('only the months that were played have figures', async () => {
   assert.deepEqual(await names('select periode as nama from angka'), new Set([FIRST, SECOND]))
   assert.deepEqual(await names('select periode as nama from indikator'), new Set([FIRST, SECOND]))
@@ -421,3 +467,8 @@ for (const walk of WALKS)
   test(`in ${walk.bahasa}: the Next button leads from one's own proposal to its payment, each step as the right person`, async () => {
     for await (const _ of walkTour(browser, address, walk)) assert.deepEqual(broken, [])
   })
+
+test('the months that the visitors let pass add no flood of findings', async () => {
+  await runJobs(whole, [])
+  await assertFewFindings()
+})

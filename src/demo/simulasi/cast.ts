@@ -34,12 +34,18 @@ export interface Cast {
   insured: readonly Known[]
   /** Something about them waits for an officer when the demo has been played. */
   waiting: readonly Known[]
+  /** Old heads of families, for the regency's own aid. */
+  elders: readonly Known[]
+  /** Heads of poor families of one village, for its BLT. */
+  villagers: readonly Known[]
   /** Many people, whom an officer looks up in a single hour. */
   lookedUp: readonly string[]
 }
 
 const INSURED = 24
 const WAITING = 16
+const ELDERS = 41
+const VILLAGERS = 15
 /** As many as raise an alarm. */
 const LOOKED_UP = budgetOf('petugas_lapangan')
 
@@ -76,6 +82,7 @@ export function chooseCast(families: readonly SyntheticKeluarga[]): Cast {
     migrant: take(findMigrant),
     insured: Array.from({ length: INSURED }, head),
     waiting: Array.from({ length: WAITING }, head),
+    ...chooseRecipients(free),
     // each must count as one opening: nobody of a story, who may move or hide, and no record that may be merged
     lookedUp: free
       .filter(({ kebenaran }) => kebenaran.every(({ duplikat_dari }) => !duplikat_dari))
@@ -83,6 +90,24 @@ export function chooseCast(families: readonly SyntheticKeluarga[]): Cast {
       .slice(0, LOOKED_UP)
       .map(idOf),
   }
+}
+
+/** Born until then: at least 60, whatever the month of the demo. */
+const AGED = '1962-01-01'
+
+/** The poorest first, and in the village that has the most families. */
+function chooseRecipients(families: readonly SyntheticKeluarga[]): Pick<Cast, 'elders' | 'villagers'> {
+  const heads = families
+    .filter(({ anggota, kebenaran }) => anggota.every(isOpen) && kebenaran.slice(0, 1).every(isRight))
+    .toSorted((a, b) => welfareOf(a) - welfareOf(b))
+    .flatMap(({ anggota }) => anggota.slice(0, 1).flatMap(knownOf))
+    .filter(({ tanggal_lahir }) => tanggal_lahir < GROWN)
+  const elders = heads.filter(({ tanggal_lahir }) => tanggal_lahir < AGED).slice(0, ELDERS)
+  const others = heads.filter((one) => !elders.includes(one))
+  const [largest = []] = [...Map.groupBy(others, ({ kode_desa }) => kode_desa).values()].toSorted(
+    (a, b) => b.length - a.length,
+  )
+  return { elders, villagers: largest.slice(0, VILLAGERS) }
 }
 
 const isOpen = (one: SyntheticIndividu) => one.protection_level === 'biasa'

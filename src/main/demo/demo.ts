@@ -5,6 +5,7 @@ import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { GANDA_JOB } from '../../records/ganda/ganda-jobs.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
+import { RECOUNT_JOB } from '../../core/kepesertaan/enqueue-recount.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
 import { handTiket } from '../../core/perkara/tiket.ts'
 import { addPetugas, confirmAccount, tokenPetugas } from '../../core/petugas/petugas-command.ts'
@@ -187,6 +188,7 @@ async function playOn(
       await playScenes(saga, scenesUntil(notes.today), clock, progress)
     }
     await clock.keepHouse()
+    await runJobs(setara, [RECOUNT_JOB])
     if (notes.today) await findTwice(setara, { kode_kabkota, malam: `${notes.today.slice(0, 7)}-01` })
     const played = { ...notes, tryOuts: await pickTryOuts(stage) }
     await writeNotes(dir, played)

@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { SERVED } from '../../benefits/program/load-programs.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
@@ -12,7 +11,7 @@ import { idOfAct, MonthBroken, Officer } from '../../demo/simulasi/month/client.
 import { endorse, printLetter } from '../../demo/simulasi/month/letter.ts'
 import { determine, promiseSeed } from '../../demo/simulasi/month/ministry.ts'
 import { type OfficerName, OFFICERS, signIn, type Team } from '../../demo/simulasi/month/officers.ts'
-import { sendPayments } from '../../demo/simulasi/month/payments.ts'
+import { payAll } from '../../demo/simulasi/month/payments.ts'
 import type { Stage } from '../../demo/simulasi/month/stage.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import { dwellingIn, visit } from '../../demo/simulasi/month/visits.ts'
@@ -68,7 +67,7 @@ async function passMonth(scenery: Scenery, perkara_id: string): Promise<Receipt 
     await step(stage, perkara, nik)
   }
   await decide(setara, stage, individu_id)
-  await pay(setara, stage, await read(), nik)
+  await pay(setara, stage, await read())
   const akses = uuidFrom('tur', individu_id, stage.periode)
   const known = { individu_id, dikenal: 'Dikenal petugas desa.' }
   const { hasil = null } = await stage.team.operator.take<Receipt>(akses, 'openAkses', known)
@@ -179,14 +178,13 @@ async function decide(setara: Setara, stage: Stage, individu_id: string): Promis
   await runJobs(setara, ['log.susun'])
 }
 
-/** The bank reports its payment, but only if the month's list has the family. */
-async function pay(setara: Setara, stage: Stage, { keluarga_id }: PerkaraRow, nik: string): Promise<void> {
-  const { kode_kabkota, periode, hari } = stage
+/** The bank pays the month's list, which must have the family. */
+async function pay(setara: Setara, stage: Stage, { keluarga_id }: PerkaraRow): Promise<void> {
+  const { kode_kabkota } = stage
   const asked = { kode_kabkota, program: PROGRAM, keluargaIds: keluarga_id === null ? [] : [keluarga_id] }
   const places = await runAct(setara, SISTEM, (act) => findReceives(act, asked))
   if (!places.some(({ status }) => status === 'ikut')) throw new MonthBroken(`${PROGRAM}: tanpa tempat`)
-  const jumlah = SERVED.find(({ program }) => program === PROGRAM)?.file.jumlah?.nilai
-  await sendPayments(stage, [[nik, PROGRAM, periode, 'dibayar', hari, String(jumlah), 'bank', hari, '1']])
+  await payAll(stage, PROGRAM)
 }
 
 const WOMEN_DAYS = 40

@@ -2,6 +2,8 @@ import { sql } from 'kysely'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { DEMO_PAGE, type TourStep } from '../../platform/web/tour-bar.tsx'
+import { PROGRAM_PAGE } from '../../benefits/program/look-program.ts'
+import { listAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import { addPeriode } from '../../core/periode/wib.ts'
 import type { PeranPetugas } from '../../core/petugas/petugas.ts'
 import { DEMO_REGISTER } from '../../demo/simulasi/contoh.ts'
@@ -51,8 +53,10 @@ export async function findStop(setara: Setara, step: TourStep, own: string): Pro
       }
     case 'penetapan':
       return { peran: 'menteri', path: '/petugas/penetapan', perkara_id: own }
+    case 'program':
+      return { peran: 'kepala_opd', path: await runAct(setara, SISTEM, findProgram), perkara_id: own }
     case 'angka': {
-      // the last month that was played in full: in a month that a visitor let pass, one family was paid
+      // the last month that was played in full: in a month that a visitor let pass, only one programme was paid
       const first = findFirstMonth(setara.config)
       return { path: first ? `/angka/${addPeriode(first, 1)}` : '/angka', perkara_id: own }
     }
@@ -83,6 +87,12 @@ async function findNewest({ tx }: Act, status: string): Promise<string> {
       and jalur in ('langsung', 'khusus')
     order by created_at desc, perkara_id desc limit 1`.execute(tx)
   return rows[0]?.perkara_id ?? ''
+}
+
+/** The page of the regency's first own programme; before there is one, that of all programmes. */
+async function findProgram(act: Act): Promise<string> {
+  const [first] = await listAnggaran(act, kode_kabkota, sql`kode_desa is null and ditetapkan`)
+  return first ? `${PROGRAM_PAGE}/${first.program}` : PROGRAM_PAGE
 }
 
 /** The letter that covers this proposal, or else the last one. */

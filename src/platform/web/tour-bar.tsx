@@ -10,6 +10,7 @@ export const TOUR_STEPS = [
   'bulan',
   'surat',
   'penetapan',
+  'program',
   'angka',
   'bantuan',
 ] as const

@@ -109,7 +109,9 @@ function listPlaces({ rows, periode }: Month): Thing[] {
   const held = new Set(places.map(({ program, holder }) => `${program} ${holder}`))
   const news = new Set(
     rows.pembayaran.flatMap((one) =>
-      one.periode === periode ? `${one.program} ${one.individu_id ?? one.keluarga_id}` : [],
+      one.periode <= periode && periode < addPeriode(one.periode, one.jumlah_bulan ?? 1)
+        ? `${one.program} ${holderIn(one)}`
+        : [],
     ),
   )
   const reviews = rows.kelayakan.filter(({ terbuka }) => terbuka)

@@ -49,7 +49,7 @@ export function ordinaryMonth(periode: string, month: 0 | 1): readonly Scene<Sag
     [on('16'), '09:00', '', elsewhere((stage) => endorse(stage, 'usulan'))],
     [repaired, '10:00', '', elsewhere((stage) => repair(stage, 0))],
     [sampled, '13:00', '', elsewhere((stage) => interviewSample(stage, 0))],
-    [on('28'), '16:00', 'adegan.dibayar', everywhere(payInTime)],
+    [on('28'), '16:00', 'adegan.dibayar', everywhere((stage) => payInTime(stage, first))],
     [
       on('28'),
       '16:00',
@@ -57,7 +57,7 @@ export function ordinaryMonth(periode: string, month: 0 | 1): readonly Scene<Sag
       (saga) => everywhere((stage) => rateAid(stage, saga.rate, first))(saga),
     ],
     ...(['09', '16'] as const).map((day) => [on(day), '09:00', '', everywhere(handLetters)] as const),
-    ...(month === 1 ? [[on('09'), '09:00', '', everywhere(payLate)] as const] : []),
+    ...(month === 1 ? [[on('09'), '09:00', '', everywhere((stage) => payLate(stage, first))] as const] : []),
   ]
 }
 

@@ -39,6 +39,8 @@ import { endorse, printLetter } from './letter.ts'
 import { beginNext, promiseSeed } from './ministry.ts'
 import { nothing, type Scene, scenesAfterLetter, scenesUntilLetter } from './month.ts'
 import { importOldRegister, visitOldData } from './old-data.ts'
+import { ownAid } from './own-aid.ts'
+import { payLate } from './payments.ts'
 import type { Saga } from './stage.ts'
 import { announceSurvey, runSurvey } from './survey.ts'
 import {
@@ -68,6 +70,7 @@ export function scenesUntil(today: string): readonly Scene<Saga>[] {
     ...[0, 1].map((month) => reaching(addPeriode(first, month))),
     ...ordinaryMonth(first, 0),
     ...ordinaryMonth(addPeriode(first, 1), 1),
+    ...ownAid(first, today),
     ...lastDays(today),
   ]
   const timeOf = ([hari, hour]: Scene<Saga>) => `${hari} ${hour}`
@@ -147,6 +150,7 @@ function lastDays(today: string): readonly Scene<Saga>[] {
     [ago(1), '09:00', 'adegan.verifikasiMulai', verifySome],
     [ago(1), '10:00', 'adegan.permintaan', askToday],
     [ago(1), '14:00', 'adegan.banyakDibuka', lookUpMany],
+    [today, '00:10', '', everywhere((stage) => payLate(stage, firstMonthOf(today)))],
     [today, '00:10', 'adegan.rancangan', beginNext],
     [today, '00:10', 'adegan.surveiBerikutnya', announceSurvey],
     [today, '00:20', '', nothing],

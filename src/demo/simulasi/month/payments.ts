@@ -1,11 +1,13 @@
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
+import { listPeriod } from '../../../benefits/penetapan/owed-months.ts'
+import type { Habits } from '../other-regencies.ts'
 import { idOfAct } from './client.ts'
+import type { Team } from './officers.ts'
 import { isAmong, type Rating, type Saga, type Stage } from './stage.ts'
 
 const PROGRAMS = ['BPNT', 'PKH', 'PIP']
-const MONTHS_IN: Readonly<Record<string, number>> = { bulan: 1, triwulan: 3, tahun: 12 }
 /** What somebody keeps back from a payment that is not made in full, in percent. */
 const CUT = 15
 const COLUMNS = [
@@ -20,76 +22,104 @@ const COLUMNS = [
   'jumlah_bulan',
 ]
 
-/** What happens to a recipient's aid of one month. */
+/** A row of a list: what the bank is to pay once for these months. */
 interface Due {
   nik: string
   program: string
-  /** Rupiah that are paid. */
+  months: readonly string[]
   jumlah: number
-  isFull: boolean
-  isInTime: boolean
 }
 
-/** The recipients of a decided month whose payment is reported, from the list that the office takes. */
-async function listDue({ team, kode_kabkota, habits, hari }: Stage, periode: string): Promise<Due[]> {
-  const found: Due[] = []
-  for (const program of PROGRAMS) {
-    const name = `${kode_kabkota} ${program} ${periode} ${hari}`
-    await team.admin.act('penerima', 'takePenerima', name, {
-      program,
-      periode,
-      isi_daftar: 'semua',
-      bentuk: 'csv',
-    })
-    const file = await team.admin.download(
-      `/petugas/penerima/${uuidFrom('month', 'takePenerima', name)}/daftar.csv`,
-    )
-    const [head = [], ...rows] = file
-      .toString()
-      .trim()
-      .split('\n')
-      .map((line) => line.slice(1, -1).split('","'))
-    for (const cells of rows) {
-      const [nik = '', worth = '', per = ''] = ['nik', 'jumlah', 'per'].map((one) => cells[head.indexOf(one)])
-      const has = (habit: keyof typeof habits) =>
-        isAmong(habits[habit], `${habit} ${program} ${periode}`, nik)
-      const whole = Math.ceil(Number(worth) / (MONTHS_IN[per] ?? 1))
-      if (!/^\d{16}$/.test(nik) || !(whole > 0) || !has('reported')) continue
-      const jumlah = has('inFull') ? whole : Math.round((whole * (100 - CUT)) / 100)
-      found.push({ nik, program, jumlah, isFull: has('inFull'), isInTime: has('inTime') })
-    }
-  }
-  return found
+/** The payable rows of a decided month, from the list that the office takes. */
+async function takeList(
+  { team, kode_kabkota, hari }: Stage,
+  program: string,
+  periode: string,
+): Promise<Due[]> {
+  const name = `${kode_kabkota} ${program} ${periode} ${hari}`
+  await team.admin.act('penerima', 'takePenerima', name, {
+    program,
+    periode,
+    isi_daftar: 'semua',
+    bentuk: 'csv',
+  })
+  const file = await team.admin.download(`/petugas/penerima/${idOfAct('takePenerima', name)}/daftar.csv`)
+  const [head = [], ...rows] = file
+    .toString()
+    .trim()
+    .split('\n')
+    .map((line) => line.trim().slice(1, -1).split('","'))
+  const months = listPeriod(program, periode)
+  return rows.flatMap((cells) => {
+    const read = (column: string): string => cells[head.indexOf(column)] ?? ''
+    const [nik, jumlah] = [read('nik'), Number(read(months.length > 1 ? 'jumlah_tahap' : 'jumlah'))]
+    const isPayable = /^\d{16}$/.test(nik) && jumlah > 0 && read('cara_terima') !== 'ditahan'
+    return isPayable ? { nik, program, months, jumlah } : []
+  })
 }
 
-/** The month's aid is due on the day of its decision. Some of it is paid; the rest is still with the treasury. */
-export async function payInTime(stage: Stage): Promise<void> {
+/** The lists that a regency's bank has got, by month. A demo that continues after a stop takes them again. */
+const given = new WeakMap<Team, Map<string, Due[]>>()
+
+async function listGiven(stage: Stage, periode: string): Promise<Due[]> {
+  const lists = given.get(stage.team) ?? new Map<string, Due[]>()
+  given.set(stage.team, lists)
+  const known = lists.get(periode)
+  if (known) return known
+  const rows: Due[] = []
+  for (const program of PROGRAMS) rows.push(...(await takeList(stage, program, periode)))
+  lists.set(periode, rows)
+  return rows
+}
+
+const keyOf = ({ program, months, nik }: Due): string => `${program} ${months[0]} ${nik}`
+
+function has({ habits }: Stage, habit: keyof Habits, due: Due): boolean {
+  return isAmong(habits[habit], habit, keyOf(due))
+}
+
+/** What the bank reports of a month. A quarter or year stands on each of its lists, and is paid with the first. */
+async function listReported(stage: Stage, periode: string, first: string): Promise<Due[]> {
+  const earlier = new Set((periode > first ? await listGiven(stage, first) : []).map(keyOf))
+  const rows = await listGiven(stage, periode)
+  return rows.filter((due) => !earlier.has(keyOf(due)) && has(stage, 'reported', due))
+}
+
+function formatRow({ nik, program, months }: Due, said: readonly string[]): string[] {
+  return [nik, program, months[0] ?? '', ...said, String(months.length)]
+}
+
+function formatPaid(stage: Stage, due: Due): string {
+  return String(has(stage, 'inFull', due) ? due.jumlah : Math.round((due.jumlah * (100 - CUT)) / 100))
+}
+
+/** The aid is due on the day of its decision. Some of it is paid; the rest is still with the treasury. `first`: the demo's first month. */
+export async function payInTime(stage: Stage, first: string): Promise<void> {
   const { periode, hari } = stage
-  const rows = (await listDue(stage, periode)).map(({ nik, program, jumlah, isInTime }) => {
-    const [keadaan, paid] = isInTime ? ['dibayar', String(jumlah)] : ['proses_spm', '']
-    return [nik, program, periode, keadaan, hari, paid, 'bank', hari, '1']
+  const rows = (await listReported(stage, periode, first)).map((due) => {
+    const [keadaan, paid] = has(stage, 'inTime', due)
+      ? ['dibayar', formatPaid(stage, due)]
+      : ['proses_spm', '']
+    return formatRow(due, [keadaan, hari, paid, 'bank', hari])
   })
   await sendPayments(stage, rows)
 }
 
 /** What was late in the month before arrives. */
-export async function payLate(stage: Stage): Promise<void> {
-  const periode = addPeriode(stage.periode, -1)
-  const late = (await listDue(stage, periode)).filter(({ isInTime }) => !isInTime)
-  await sendPayments(
-    stage,
-    late.map(({ nik, program, jumlah }) => [
-      nik,
-      program,
-      periode,
-      'dibayar',
-      stage.hari,
-      String(jumlah),
-      'pos',
-      '',
-      '1',
-    ]),
+export async function payLate(stage: Stage, first: string): Promise<void> {
+  const rows = (await listReported(stage, addPeriode(stage.periode, -1), first))
+    .filter((due) => !has(stage, 'inTime', due))
+    .map((due) => formatRow(due, ['dibayar', stage.hari, formatPaid(stage, due), 'pos', '']))
+  await sendPayments(stage, rows)
+}
+
+/** The bank pays a programme's whole list of this month, today. */
+export async function payAll(stage: Stage, program: string): Promise<void> {
+  const { periode, hari } = stage
+  const rows = (await takeList(stage, program, periode)).map((due) =>
+    formatRow(due, ['dibayar', hari, String(due.jumlah), 'bank', hari]),
   )
+  await sendPayments(stage, rows)
 }
 
 /** So many recipients of a regency answer: enough for a percentage, when some have nothing to judge yet. */
@@ -100,10 +130,12 @@ export async function rateAid(stage: Stage, rate: Saga['rate'], periode: string)
   const { team, kode_kabkota, habits, families } = stage
   const people = new Map(families.flatMap(({ anggota }) => anggota.map((one) => [one.nik, one] as const)))
   const isPast = periode < stage.periode
-  const due = (await listDue(stage, periode)).filter(({ program }) => program !== 'PIP')
+  const listed = [...(await takeList(stage, 'BPNT', periode)), ...(await takeList(stage, 'PKH', periode))]
   const holders = new Map<string, string>()
   const ratings: Rating[] = []
-  for (const { nik, program, isFull, isInTime } of due.slice(0, ANSWERING)) {
+  for (const due of listed.filter((one) => has(stage, 'reported', one)).slice(0, ANSWERING)) {
+    const { nik, program } = due
+    const [isFull, isInTime] = [has(stage, 'inFull', due), has(stage, 'inTime', due)]
     const { individu_id, keluarga_id = null } = people.get(nik) ?? {}
     if (individu_id === undefined) continue
     const perkara_id = uuidFrom('month', 'kartu', individu_id)
@@ -122,13 +154,15 @@ export async function rateAid(stage: Stage, rate: Saga['rate'], periode: string)
   )
 }
 
+/** `sender` tells the files of one day apart. */
 export async function sendPayments(
   { team, kode_kabkota, hari }: Stage,
   rows: readonly string[][],
+  sender = '',
 ): Promise<void> {
   if (rows.length === 0) return
   const berkas_pembayaran = await team.kepala.upload(Buffer.from([COLUMNS, ...rows].map(csvLine).join('')))
-  const name = `${kode_kabkota} ${hari}`
+  const name = `${kode_kabkota} ${hari}${sender}`
   const sent = await team.kepala.act<{ keadaan_catatan?: string }>('pembayaran', 'recordPembayaran', name, {
     berkas_pembayaran,
   })
