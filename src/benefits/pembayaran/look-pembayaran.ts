@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import { say } from '../../platform/lib/language.ts'
+import { bahasaShown, say } from '../../platform/lib/language.ts'
 import { regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
 import type { Cell, Link, Look, Section } from '../../core/perkara/look.ts'
 import { tellPlaces } from '../../core/perkara/tell-table.ts'
@@ -53,20 +53,22 @@ export async function lookFiles(act: Act, program?: string): Promise<Section[]> 
     return { text: say('lihat_laporan.batalkan_berkas'), href }
   }
   const files: Section = {
-    title: 'Berkas yang sudah dibaca',
+    title: say('lihat_laporan.dibaca'),
     columns: [
-      'Tanggal',
-      'Baris',
-      'Dicatat dari berkas ini',
-      'Orangnya belum dikenal',
+      say('tanggal'),
+      say('lihat_laporan.baris'),
+      say('lihat_laporan.dicatat'),
+      say('lihat_laporan.belum_dikenal'),
       ...(mayReverse ? [say('lihat_laporan.pembatalan')] : []),
     ],
     rows: rows.map((file): Cell[] => [
       dateOf(file.waktu),
-      ...[file.jumlah, file.dicatat].map((count) => formatAngka('id', count)),
+      ...[file.jumlah, file.dicatat].map((count) => formatAngka(bahasaShown(), count)),
       file.tanpa_orang.length > 0
-        ? `baris ${tellPlaces(file.tanpa_orang.map((baris) => ({ baris, lembar: '' })))}`
-        : 'tidak ada',
+        ? say('lihat_laporan.di_baris', {
+            baris: tellPlaces(file.tanpa_orang.map((baris) => ({ baris, lembar: '' }))),
+          })
+        : say('lihat_laporan.semua_dikenal'),
       ...(mayReverse ? [formatState(file)] : []),
     ]),
   }
@@ -102,17 +104,15 @@ function formatReversals(reversals: readonly Batal[]): Section {
       say('sebab_batal_laporan'),
       say('lihat_laporan.keliru'),
     ],
-    rows: reversals
-      .slice(0, MOST)
-      .map(({ batal_id, berkas_id, program, keterangan, waktu }) => [
-        dateOf(waktu),
-        say(berkas_id ? 'lihat_laporan.satu_berkas' : 'lihat_laporan.satu_baris'),
-        keterangan ?? '',
-        {
-          text: say('restoreLaporan'),
-          href: `/petugas/pembayaran/restoreLaporan?${new URLSearchParams({ ...(program && { program }), batal_id })}`,
-        },
-      ]),
+    rows: reversals.slice(0, MOST).map(({ batal_id, berkas_id, program, keterangan, waktu }) => [
+      dateOf(waktu),
+      say(berkas_id ? 'lihat_laporan.satu_berkas' : 'lihat_laporan.satu_baris'),
+      keterangan ?? '',
+      {
+        text: say('restoreLaporan'),
+        href: `/petugas/pembayaran/restoreLaporan?${new URLSearchParams({ ...(program && { program }), batal_id })}`,
+      },
+    ]),
   }
 }
 

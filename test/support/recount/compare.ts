@@ -27,7 +27,7 @@ interface Line {
   atas: number | null
 }
 
-/** The published figures that an independent count does not give within the rule, and the codes of all that were compared. */
+/** The published figures that an independent count does not give within the rule, and the codes of all that were compared, also with their programme. */
 export async function compareMonth(recount: Recount): Promise<{ wrong: string[]; compared: Set<string> }> {
   const { periode, regencies, keystore, read } = recount
   const things = [...regencies].flatMap(([kode, rows]) =>
@@ -41,7 +41,7 @@ export async function compareMonth(recount: Recount): Promise<{ wrong: string[];
   const wrong = shares.flatMap(
     (line) => checkShare(line, inside(line.indikator, line.kode_wilayah), recount) ?? [],
   )
-  const compared = new Set(shares.map(({ indikator }) => indikator))
+  const compared = new Set(shares.flatMap(({ indikator, program }) => [indikator, `${indikator} ${program}`]))
   const counted = new Set(shares.map(({ kode_wilayah }) => kode_wilayah).filter((one) => one.length === 4))
   for (const place of ['indonesia', ...counted]) {
     const { angka } = await read<{ angka: { kode_wilayah: string; angka: string; jumlah: number }[] }>(

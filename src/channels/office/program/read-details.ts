@@ -48,9 +48,9 @@ export async function readDetails(
     ...(await showIn('id', async () => [
       ...(await lookOwnProgram(act, program)),
       ...(takes ? await lookTaken(act, rowsOf(act, meant)) : []),
-      ...(may('recordPembayaran') || may('reverseLaporan') ? await lookFiles(act, program) : []),
-      ...(hasKuota ? [await lookNewestKuota(act, rowsOf(act, meant))] : []),
     ])),
+    ...(may('recordPembayaran') || may('reverseLaporan') ? await lookFiles(act, program) : []),
+    ...(hasKuota ? [await showIn('id', () => lookNewestKuota(act, rowsOf(act, meant)))] : []),
   ]
   const acts = [
     ...(hasKuota ? ['kuota/recordKuota', 'kuota/recordKuotaDecree'] : []),

@@ -173,6 +173,8 @@ function linkOpening({ actor }: Act, state: State): Link[] {
 }
 
 export function NextCard({ title, lines, warnings, main, others, requests }: Next): VNode {
+  const cards = requests.map((card) => <ApprovalCard {...card} />)
+  if (cards.length > 0 && !main && [...lines, ...warnings, ...others].length === 0) return <>{cards}</>
   return (
     <>
       <section class="card next">
@@ -200,9 +202,7 @@ export function NextCard({ title, lines, warnings, main, others, requests }: Nex
           ))}
         </form>
       </section>
-      {requests.map((card) => (
-        <ApprovalCard {...card} />
-      ))}
+      {cards}
     </>
   )
 }
