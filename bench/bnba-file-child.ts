@@ -1,16 +1,18 @@
 import { createWriteStream } from 'node:fs'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { type Act, runAct } from '../src/platform/audit/act.ts'
 import { openDatabase } from '../src/platform/db/pool.ts'
 import { openKeystore } from '../src/platform/keys/keys.ts'
 import { uuidFrom } from '../src/platform/lib/uuid.ts'
+import { writeExport } from '../src/core/export/take-export.ts'
 import { findActor } from '../src/core/petugas/petugas-store.ts'
 import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
 import { continueUnduhan } from '../src/measures/bnba/unduhan/collect.ts'
 import { takeBnba } from '../src/measures/bnba/unduhan/take-bnba.ts'
 import { listUnduhan } from '../src/measures/bnba/unduhan/unduhan-store.ts'
-import { writeUnduhan } from '../src/measures/bnba/unduhan/write-unduhan.ts'
+import { exportUnduhan } from '../src/measures/bnba/unduhan/write-unduhan.ts'
 import type { FileRun } from './bnba-file.ts'
 
 /** The file of `bench bnba`, in a process of its own, so that its memory can be measured: the act, its job, and the download. */
@@ -21,7 +23,7 @@ const head = await findActor(db, pengambil_id)
 const run = <T>(fn: (act: Act) => Promise<T>): Promise<T> => runAct(deps, head, fn)
 const unduhan_id = uuidFrom('bench', pengambil_id)
 const read = async () => (await run((act) => listUnduhan(act, unduhan_id)))[0]
-loadWilayah()
+const wilayah = loadWilayah()
 
 const start = performance.now()
 const since = (): number => (performance.now() - start) / 1_000
@@ -30,8 +32,9 @@ await run((act) => takeBnba.run(act, { ...asked, peristiwa_id: unduhan_id }, nul
 const job = { unduhan_id, pengambil_id, peran: head.peran }
 while ((await read())?.isReady === false) await continueUnduhan(deps, head, job)
 const collected = since()
-const { name, pieces } = await writeUnduhan(run, unduhan_id)
-await pipeline(pieces, createWriteStream(join(home, name)))
+const file = await run((act) => exportUnduhan.open(act, { unduhan_id }, wilayah))
+const { name, body } = await writeExport(exportUnduhan, file, run)
+await pipeline(body instanceof Readable ? body : [body], createWriteStream(join(home, name)))
 
 const figures: FileRun = {
   all: since(),

@@ -74,7 +74,9 @@ async function takeByApi(declared: OfficeAct, sent: Readonly<Record<string, unkn
 /** Ids are in the URL, because an officer comes from the page of a person, a pair or a case. */
 async function takeByPage({ noun, tindakan, oleh: [peran], kedua, fields, pihak }: OfficeAct, sent: object) {
   assert.ok(isOfficer(peran))
-  const ids = Object.entries(sent).filter(([name]) => fields[name] && (isUuid(fields[name]) || name === 'calon_dipilih'))
+  const ids = Object.entries(sent).filter(
+    ([name]) => fields[name] && (isUuid(fields[name]) || name === 'calon_dipilih'),
+  )
   const url = `/petugas/${noun}/${tindakan}?${new URLSearchParams(ids)}`
   await passPreview(kedua ?? peran, url, await fillForm(app, playerOf(kedua ?? peran), url, flatten(sent)))
   const waiting = `/petugas/${pihak ? 'usul_tindakan' : noun}`

@@ -191,7 +191,7 @@ test('after a move to another regency her page says that the aid comes along, wi
   assert.ok(page.includes(amount), page)
   const shown = await act(regency, tarno, async (a) => {
     const family = await getFamily(a, rows[0].individu_id)
-    return lookAid(family, await findAid(a, family))
+    return lookAid(a, family, await findAid(a, family))
   })
   assert.match(JSON.stringify(shown), /Ibu Citra.*ikut pindah/)
 })

@@ -81,6 +81,7 @@ const ACTS = DOORS.filter((declared) => !(nameOf(declared) in UNSENT))
 const OTHER_FILES = [
   ...['berkas', 'logo', 'sertifikat', 'berkas_petugas', 'berkas_batas', 'berkas_laporan', 'tabel_penduduk'],
   ...['berkas_kerangka', 'berkas_cacah', 'berkas_wawancara', 'tabel_medan', 'berkas_susunan'],
+  'berkas_dokumen',
 ]
 
 const [GETS, POSTS] = [listRoutes(twins.real, 'GET'), listPosts(twins)]
