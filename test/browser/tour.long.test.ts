@@ -303,7 +303,8 @@ test('an independent count of the rows gives every published figure, within the 
     assert.deepEqual(wrong, [], periode)
     for (const kode of ['terdaftar', 'masuk', 'dibayar_tepat', 'mutakhir', 'corong_berjalan'])
       assert.ok(compared.has(kode), kode)
-    for (const kode of ['dibayar_penuh', 'dibayar_tepat'])
+    // the second rounds are opened late, and fall due in the third month
+    for (const kode of periode === FIRST ? ['dibayar_penuh', 'dibayar_tepat'] : ['dibayar_penuh'])
       assert.ok(compared.has(`${kode} BANTUAN_LOKAL`), `${periode} ${kode}`)
   }
 })
