@@ -185,7 +185,7 @@ function floorWithin(counts: readonly number[], wholes: readonly number[]): numb
  * The parts of a published `total`, rounded down; the largest takes up the difference. Otherwise a total of 40 over five parts that show
  * "under ten" would say that none of them is empty.
  */
-export function shareOut(counts: readonly number[], total: number): number[] {
+function shareOut(counts: readonly number[], total: number): number[] {
   const shown = counts.map(floorTens)
   for (const at of [...counts.keys()].toSorted((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0)))
     shown[at] = Math.max(0, (shown[at] ?? 0) + total - sum(shown))

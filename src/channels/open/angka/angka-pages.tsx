@@ -21,15 +21,22 @@ import { PetaLink } from './peta-page.tsx'
 /** Digits of a code. Proposals are counted by regency. */
 const [KABKOTA, DESA] = [4, 10]
 
-/** Shown when no month has been counted yet. */
-export function NoAngkaPage({ context }: { context: PageContext }) {
+/** Shown when no month has been counted yet. The totals of a regency's programmes wait for none. */
+export function NoAngkaPage(props: {
+  context: PageContext
+  served: readonly { kode: string; nama: string }[]
+}) {
+  const { context, served } = props
   const { angka } = wordsIn(context.bahasa)
+  const totals = served.map(
+    ({ kode, nama }) => [pathOfBantuan(kode), `${angka.uang.judul}: ${nama}`] as const,
+  )
   return (
     <Page context={context} judul={angka.judul} kembali={addressOf(context.bahasa, '/')}>
       <h1 class="govuk-heading-l">{angka.judul}</h1>
       <p class="govuk-body-l">{angka.pembuka}</p>
       <p class="govuk-body">{angka.belumAda}</p>
-      <LinkList context={context} links={[['/angka/cara', angka.caraJudul]]} />
+      <LinkList context={context} links={[...totals, ['/angka/cara', angka.caraJudul]]} />
       <DraftLink context={context} />
     </Page>
   )

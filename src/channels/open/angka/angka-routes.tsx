@@ -1,6 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
+import { SERVED_SQL } from '../../../platform/db/layanan.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
@@ -45,7 +46,9 @@ export function addAngkaRoutes(app: FastifyInstance, deps: AngkaDeps): void {
     routes.get(path, async (request, reply) => {
       const start = await findStart(deps)
       if (start !== null) return sendAnswer(reply, redirectAnswer(addressOf(bahasa, start)))
-      const page = <NoAngkaPage context={pageContext(request)} />
+      const { rows } = await deps.publik.query<{ kode: string }>(`${SERVED_SQL} order by 1`)
+      const served = rows.map(({ kode }) => ({ kode, nama: deps.wilayah.nama(kode) }))
+      const page = <NoAngkaPage context={pageContext(request)} served={served} />
       return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
     })
     routes.get(`${path}/cara`, async (request, reply) =>

@@ -9,8 +9,9 @@ import type { PublicProgram } from './bantuan-store.ts'
 
 // biome-ignore format: a list of names
 const HEADER = [
-  'tahun', 'kode_wilayah', 'wilayah', 'program', 'nama_program', 'pagu', 'keadaan', 'penerima', 'hak', 'dibayar', 'belum_dibayar',
-  'gugur', 'dikembalikan', 'kelipatan', 'dihitung',
+  'tahun', 'kode_wilayah', 'wilayah', 'program', 'nama_program', 'pagu', 'keadaan', 'penerima_min', 'penerima_maks',
+  'hak_min', 'hak_maks', 'dibayar_min', 'dibayar_maks', 'belum_dibayar_min', 'belum_dibayar_maks', 'gugur_min', 'gugur_maks',
+  'dikembalikan_min', 'dikembalikan_maks', 'kelipatan', 'dihitung',
 ] as const
 type Line = Readonly<Record<(typeof HEADER)[number], string | number | null>>
 
@@ -45,12 +46,18 @@ function lineOf(wilayah: WilayahList, kode_wilayah: string, one: PublicProgram):
     nama_program: nama ?? sayProgram('id', program),
     pagu,
     keadaan: stateOf(one),
-    penerima: totals?.recipients ?? null,
-    hak: totals?.owed ?? null,
-    dibayar: totals?.paid ?? null,
-    belum_dibayar: totals?.outstanding ?? null,
-    gugur: totals?.cancelled ?? null,
-    dikembalikan: totals?.returned ?? null,
+    penerima_min: totals?.recipients.min ?? null,
+    penerima_maks: totals?.recipients.max ?? null,
+    hak_min: totals?.owed?.min ?? null,
+    hak_maks: totals?.owed?.max ?? null,
+    dibayar_min: totals?.paid.min ?? null,
+    dibayar_maks: totals?.paid.max ?? null,
+    belum_dibayar_min: totals?.outstanding?.min ?? null,
+    belum_dibayar_maks: totals?.outstanding?.max ?? null,
+    gugur_min: totals?.cancelled.min ?? null,
+    gugur_maks: totals?.cancelled.max ?? null,
+    dikembalikan_min: totals?.returned.min ?? null,
+    dikembalikan_maks: totals?.returned.max ?? null,
     kelipatan: totals?.step ?? null,
     dihitung: totals?.dihitung ?? null,
   }

@@ -7,7 +7,7 @@ import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { FigureTable } from '../../office/figures/charts.tsx'
 import { Figures } from '../../office/figures/lima-t.tsx'
 import { JENIS_BERKAS } from '../angka/angka-files.ts'
-import type { PublicProgram, PublicTotals } from './bantuan-store.ts'
+import type { PublicProgram, PublicTotals, Range } from './bantuan-store.ts'
 
 const KABKOTA = 4
 
@@ -78,7 +78,7 @@ function Program({ bahasa, one }: { bahasa: Bahasa; one: PublicProgram }) {
         head={[kebutuhan.hal, kebutuhan.jumlah]}
         rows={[
           ...(pagu === null ? [] : [[uang.pagu, sayRupiah(bahasa, pagu)]]),
-          [uang.penerima, totals ? formatAngka(bahasa, totals.recipients) : few],
+          [uang.penerima, totals ? sayCount(bahasa, totals.recipients) : few],
           ...(totals ? listAmounts(bahasa, totals) : []),
         ]}
       />
@@ -90,17 +90,16 @@ function Program({ bahasa, one }: { bahasa: Bahasa; one: PublicProgram }) {
 
 function listAmounts(bahasa: Bahasa, totals: PublicTotals): string[][] {
   const { uang, kebutuhan } = wordsIn(bahasa).angka
-  const sayAmount = (rupiah: number | null): string => {
-    if (rupiah === null) return kebutuhan.belumTahu
-    return rupiah > 0
-      ? sayRupiah(bahasa, rupiah)
-      : fill(uang.diBawah, { rupiah: sayRupiah(bahasa, totals.step) })
+  const sayAmount = (range: Range | null): string => {
+    if (range === null) return kebutuhan.belumTahu
+    const [min, max] = [sayRupiah(bahasa, range.min), sayRupiah(bahasa, range.max)]
+    return range.min > 0 ? fill(uang.rentang, { min, max }) : fill(uang.diBawah, { rupiah: max })
   }
   return [
     [uang.hak, sayAmount(totals.owed)],
     [uang.dibayar, sayAmount(totals.paid)],
     [uang.belum, sayAmount(totals.outstanding)],
-    ...(totals.cancelled > 0 ? [[uang.gugur, sayAmount(totals.cancelled)]] : []),
+    ...(totals.cancelled.max > totals.step ? [[uang.gugur, sayAmount(totals.cancelled)]] : []),
     [uang.kembali, sayAmount(totals.returned)],
   ]
 }
@@ -110,6 +109,13 @@ function sayNotes(bahasa: Bahasa, { owed, isExpected, step, dihitung }: PublicTo
   const doubt = owed === null ? [uang.takTahu] : isExpected ? [uang.perkiraan] : []
   const counted = { tanggal: formatTanggal(bahasa, dihitung), rupiah: sayRupiah(bahasa, step) }
   return [...doubt, fill(uang.dihitung, counted)].join(' ')
+}
+
+function sayCount(bahasa: Bahasa, { min, max }: Range): string {
+  return fill(wordsIn(bahasa).angka.uang.rentang, {
+    min: formatAngka(bahasa, min),
+    max: formatAngka(bahasa, max),
+  })
 }
 
 function sayRupiah(bahasa: Bahasa, rupiah: number): string {

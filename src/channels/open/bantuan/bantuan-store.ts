@@ -5,7 +5,6 @@ import { floorTens, SMALLEST } from '../../../platform/lib/disclosure/small-cell
 import type { Amounts } from '../../../benefits/pembayaran/reconcile/line.ts'
 import { MONTHS_IN } from '../../../benefits/penetapan/owed-months.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
-import { shareOut } from '../../../measures/indikator/publish.ts'
 
 /** A programme's year as anybody may read it. */
 export interface PublicProgram {
@@ -21,23 +20,32 @@ export interface PublicProgram {
   totals: PublicTotals | null
 }
 
-/** Rupiah are multiples of `step`, so 0 means less than that. Null is unknown. */
+/** The true figure lies between these two, or is one of them. */
+export interface Range {
+  min: number
+  max: number
+}
+
+/** Null is unknown. */
 export interface PublicTotals {
-  /** In its largest round, in whole tens. */
-  recipients: number
+  /** In its largest round. */
+  recipients: Range
+  /** The ends of each range of rupiah are multiples of it. */
   step: number
-  owed: number | null
-  paid: number
-  outstanding: number | null
-  cancelled: number
-  returned: number
+  owed: Range | null
+  paid: Range
+  outstanding: Range | null
+  cancelled: Range
+  returned: Range
   /** Some of what is owed stands on no round's list. */
   isExpected: boolean
   /** The day of the count. */
   dihitung: string
 }
 
-interface Sums extends Amounts, Pick<PublicTotals, 'recipients' | 'isExpected'> {
+interface Sums extends Amounts, Pick<PublicTotals, 'isExpected'> {
+  /** In whole tens. */
+  recipients: number
   isUnknown: boolean
   /** Rupiah that a line is owed on average. */
   mean: number
@@ -83,22 +91,30 @@ function localShare(nilai: number, { mean }: Sums): number {
 
 /**
  * Rupiah are rounded as counts are, in steps of ten recipients' aid: two readings then never differ by one person's payment. The parts
- * add up to what is owed, or the remainder would show that a few are still unpaid.
+ * add up to what is owed, or the remainder would show that a few are still unpaid. So a part may be rounded up, and its range is wider.
  */
 function roundSums(sums: Sums, share: number, waktu: Date): PublicTotals {
   const { recipients, isExpected, isUnknown } = sums
+  const step = SMALLEST * share
   const floor = (rupiah: number): number => floorTens(rupiah / share) * share
-  const parts = [sums.paid - sums.excess, sums.outstanding, sums.cancelled].map((rupiah) => rupiah / share)
-  const shown = shareOut(parts, floorTens(sums.owed / share)).map((count) => count * share)
-  const [settled = 0, outstanding = 0, cancelled = 0] = shown
+  const above = (rupiah: number): Range => ({ min: floor(rupiah), max: floor(rupiah) + step })
+  const around = (rounded: number): Range => ({ min: Math.max(0, rounded - step), max: rounded + step })
+  const parts = [sums.paid - sums.excess, sums.outstanding, sums.cancelled]
+  const left = (floor(sums.owed) - sum(parts.map(floor))) / step
+  const raised = [...parts.keys()]
+    .toSorted((a, b) => (parts[b] ?? 0) - (parts[a] ?? 0))
+    .slice(0, Math.max(0, left))
+  const [settled = 0, outstanding = 0, cancelled = 0] = parts.map(
+    (rupiah, at) => floor(rupiah) + (raised.includes(at) ? step : 0),
+  )
   return {
-    recipients,
-    step: SMALLEST * share,
-    owed: isUnknown ? null : sum(shown),
-    paid: isUnknown ? floor(sums.paid) : settled + floor(sums.excess),
-    outstanding: isUnknown ? null : outstanding,
-    cancelled: isUnknown ? floor(sums.cancelled) : cancelled,
-    returned: floor(sums.returned),
+    recipients: { min: recipients, max: recipients + SMALLEST - 1 },
+    step,
+    owed: isUnknown ? null : above(sums.owed),
+    paid: isUnknown ? above(sums.paid) : around(Math.max(settled + floor(sums.excess), floor(sums.paid))),
+    outstanding: isUnknown ? null : around(outstanding),
+    cancelled: isUnknown ? above(sums.cancelled) : around(cancelled),
+    returned: above(sums.returned),
     isExpected,
     dihitung: dateOf(waktu),
   }

@@ -99,10 +99,13 @@ async function readFile(kode = '3201'): Promise<string[]> {
     bantuan: Record<string, unknown>[]
   }>()
   const names = ['program', 'keadaan', 'pagu', 'penerima', 'hak', 'dibayar', 'belum_dibayar', 'dikembalikan']
-  return bantuan.map((line) => names.map((name) => line[name] ?? '-').join(' '))
+  const rangeOf = (line: Record<string, unknown>, name: string) =>
+    [line[`${name}_min`], line[`${name}_maks`]].join('-')
+  return bantuan.map((line) => names.map((name) => line[name] ?? rangeOf(line, name)).join(' '))
 }
 
 test('an opened programme shows its budget before it is counted; a draft and one person’s aid do not show', async () => {
+  assert.match((await open('/angka')).body, /Belum ada bulan[^]*href="\/angka\/bantuan\/3201"/)
   assert.deepEqual(await readFile(), [
     `${BLT} belum_dihitung 14400000 - - - - -`,
     `${SMALL} belum_dihitung 3600000 - - - - -`,
@@ -118,9 +121,9 @@ test('amounts come in steps of ten recipients’ aid and add up; an unknown one 
   await pay('PKH', [...families.slice(0, 1), stranger], 750_000)
   await recountOn('2026-11-20')
   assert.deepEqual(await readFile(), [
-    'BPNT perkiraan - 20 4000000 4000000 0 0',
-    'PKH hak_tidak_diketahui - 10 - 0 - 0',
-    `${BLT} ada 14400000 20 6000000 3000000 3000000 0`,
+    'BPNT perkiraan - 20-29 4000000-6000000 2000000-6000000 0-2000000 0-2000000',
+    'PKH hak_tidak_diketahui - 10-19 - 0-30000000 - 0-30000000',
+    `${BLT} ada 14400000 20-29 6000000-9000000 0-6000000 0-6000000 0-3000000`,
     `${SMALL} di_bawah_10 3600000 - - - - -`,
   ])
   assert.deepEqual(await readFile(DESA_LAIN), [`${SMALL} di_bawah_10 3600000 - - - - -`])
@@ -160,7 +163,7 @@ test('the pages say what the amounts mean in each language, name nobody, and may
   assert.match(village, /=BLT &lt;Dana/)
   assert.match(
     textOf(village, ' '),
-    /Anggaran Rp14\.400\.000 Penerima 20 .*Belum dilaporkan dibayar Rp3\.000\.000 .*Dihitung pada 22 November 2026/,
+    /Anggaran Rp14\.400\.000 Penerima 20 sampai 29 Hak penerima Rp6\.000\.000 sampai Rp9\.000\.000 .*Belum dilaporkan dibayar di bawah Rp6\.000\.000 .*Dihitung pada 22 November 2026/,
   )
   const [line] = parse<Record<string, string>>((await open(`/angka/bantuan/${DESA}/csv`)).body, {
     columns: true,
@@ -175,7 +178,9 @@ test('the pages say what the amounts mean in each language, name nobody, and may
 
 test('unplanned aid has no rate, and its step hides a large one', async () => {
   await testDb.owner.query('update anggaran set nilai = 0 where program = $1', [BLT])
-  assert.deepEqual(await readFile(DESA), [`${BLT} ada 14400000 20 0 0 0 0`])
+  assert.deepEqual(await readFile(DESA), [
+    `${BLT} ada 14400000 20-29 0-100000000 0-100000000 0-100000000 0-100000000`,
+  ])
   await testDb.owner.query('update anggaran set nilai = $2 where program = $1', [BLT, TERMS.nilai])
 })
 
