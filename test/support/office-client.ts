@@ -47,6 +47,16 @@ export function clientOf(app: FastifyInstance) {
   }
 }
 
+/** Sends a form with these fields, as a browser does. */
+export function postForm(app: FastifyInstance, nama: Signed, url: string, fields: Record<string, string>) {
+  const headers = {
+    cookie: `petugas=${tokenOf(nama)}`,
+    origin: 'http://localhost:80',
+    'content-type': 'application/x-www-form-urlencoded',
+  }
+  return app.inject({ method: 'POST', url, headers, payload: String(new URLSearchParams(fields)) })
+}
+
 /** The routes of all acts. */
 export function doorsOf({ setara }: Regency) {
   return officeRoutes(createOfficeDeps(setara, loadWilayah()))

@@ -279,6 +279,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
     }
     await act(regency, 'sistem', (own) => replaceRamalan(own, list, [], [{ ...fall, sebab: 'waktu' }]))
   },
+  buka_tahap: (at) => prepareAnggaran(at, 'sah'),
+  buka_tahap_desa: (at) => prepareAnggaran(at, 'sah', 'rina'),
   // last, because a difference from the log holds up other acts
   selisih: before('acceptSelisih'),
   selisih_pusat: before('acceptSelisih'),

@@ -7,7 +7,7 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamily } from '../../../test/support/jawaban.ts'
 import { reportDeath } from '../../../test/support/kematian.ts'
 import { readAnyText } from '../../../test/support/pdf-text.ts'
-import { createOfficeClient } from '../../../test/support/office-client.ts'
+import { clientOf, createOfficeApp, doorsOf, postForm } from '../../../test/support/office-client.ts'
 import {
   act,
   actor,
@@ -33,7 +33,8 @@ after(() => testDb.close())
 const regency = await createRegency(testDb)
 await runWithout(regency)
 await testDb.setJam('2026-11-10T09:00:00+07:00')
-const ask = createOfficeClient(regency)
+const app = createOfficeApp(doorsOf(regency))
+const ask = clientOf(app)
 
 const sari = await createFamily(regency, 'Sariyem', DESA, { others: ['Anak Sariyem'] })
 const tono = await createFamily(regency, 'Tono 王', DESA, { program: 'PKH' })
@@ -104,6 +105,10 @@ async function read(nama: OfficerName, path: string) {
   return body
 }
 
+/** Presses a card's button, and returns where it leads. */
+const approve = async (nama: OfficerName, path: string, { peristiwa_id }: { peristiwa_id: string }) =>
+  (await postForm(app, nama, `/petugas/${path}`, { peristiwa_id })).headers.location
+
 async function countWork(nama: OfficerName, name: string) {
   const work = ANGGARAN_WORK.find((one) => one.name === name) ?? assert.fail()
   const items = await act(regency, nama, async (own) => work.waiting(own, 'owner'))
@@ -151,9 +156,13 @@ test('only the frozen draft can be recorded, and no round opens before a second 
   await take(['rina'], 'recordKeputusan', BLT, paper)
   await refuse(/belum_ditetapkan/, ['rina'], 'openTahapDesa', BLT, { nomor_tahap: 1 })
   assert.match(await read('darma', `program/${BLT}/penerima`), /class="card approval"[^]*Sariyem/)
-  await take(['darma'], 'recordKeputusan', BLT, paper)
+  assert.equal(await countWork('rina', 'buka_tahap_desa'), 0)
+  assert.equal(await approve('darma', 'anggaran/recordKeputusan', paper), `/petugas/program/${BLT}`)
+  assert.match((await ask('rina', 'GET', '/petugas')).body, /Buka tahap bantuan desa/)
+  assert.equal(await countWork('mimin', 'buka_tahap_desa'), 0)
   await refuse(/nomor_tahap/, ['rina'], 'openTahapDesa', BLT, { nomor_tahap: 4 })
   await take(['rina'], 'openTahapDesa', BLT, { nomor_tahap: 3 })
+  assert.equal(await countWork('rina', 'buka_tahap_desa'), 1, 'April has come too')
   const totals = await act(regency, 'rina', (own) => readTotals(own, sql`program = ${BLT}`))
   assert.deepEqual(
     totals.map(({ owed }) => owed),

@@ -16,6 +16,7 @@ import { schemeOf } from '../pembayaran/reconcile/scheme.ts'
 import type { State } from './own-anggaran.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
 import { findFailure, findKeluar } from './keluar-store.ts'
+import { nameTahap } from './say-anggaran.ts'
 
 /** All that the programme would owe with this decree, in opened and planned rounds. Problem anggaran.lewat_pagu. */
 export function getCommitted({ anggaran, signed }: State, ruling: Ruling): number {
@@ -40,7 +41,7 @@ export function requireSingle({ anggaran, signed }: State, { names }: Ruling): v
     )
     for (const nama of held.filter(({ berjalan }) => berjalan)) {
       if (taken.has(holderOfNama(anggaran, nama)) || taken.has(nama.individu_id))
-        throw new Problem('anggaran.dua_tempat', { nomor: at + 1 })
+        throw new Problem('anggaran.dua_tempat', { tahap: nameTahap(anggaran, at + 1) })
       taken.add(holderOfNama(anggaran, nama)).add(nama.individu_id)
     }
   }
@@ -66,16 +67,17 @@ export async function checkOpenRounds(act: Act, state: State, ruling: Ruling): P
     const byHolder = new Map(lines.map((line) => [line.holder_id, line]))
     for (const [holder, { rekening_enc }] of changed) {
       const line = byHolder.get(holder)
-      if (line && line.paid > 0) throw new Problem('anggaran.sudah_dibayar', { nomor: at + 1 })
+      if (line && line.paid > 0)
+        throw new Problem('anggaran.sudah_dibayar', { tahap: nameTahap(anggaran, at + 1) })
       const keluar = keluarOf(periode, holder)
       const lewat = keluar.at(-1)?.lewat ?? (rekening_enc ? anggaran.lewat : 'tunai')
       if (line && findFailure(line, keluar, lewat)) continue
       // a village can't know what the head has handed over
       if (anggaran.kode_desa && lewat === 'tunai' && keluar.at(-1)?.terpisah)
-        throw new Problem('anggaran.di_dinas', { nomor: at + 1 })
+        throw new Problem('anggaran.di_dinas', { tahap: nameTahap(anggaran, at + 1) })
       if (lewat === 'tunai') isUnreported = true
       else if (keluar.length > 0 || line?.reports.length)
-        throw new Problem('anggaran.belum_kembali', { nomor: at + 1 })
+        throw new Problem('anggaran.belum_kembali', { tahap: nameTahap(anggaran, at + 1) })
     }
   }
   return isUnreported
@@ -90,7 +92,8 @@ export async function getChangeable(
 ): Promise<Line[]> {
   const book = await openBook(act, schemeOf(anggaran), listRounds(anggaran)[nomor - 1] ?? [])
   const lines = await reconcile(act, book, holders)
-  if (lines.some(({ cancelled }) => cancelled > 0)) throw new Problem('anggaran.sudah_gugur', { nomor })
+  if (lines.some(({ cancelled }) => cancelled > 0))
+    throw new Problem('anggaran.sudah_gugur', { tahap: nameTahap(anggaran, nomor) })
   return lines
 }
 

@@ -8,6 +8,7 @@ import { ownKabkota } from '../../core/perkara/usul-store.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
 import { PROGRAM_PAGE } from '../program/look-program.ts'
 import { listOwn } from './own-anggaran.ts'
+import { ROUND_WORK } from './round-work.ts'
 import { actAddress, namesAddress } from './say-anggaran.ts'
 import { TWICE_WORK } from './twice-work.ts'
 
@@ -27,6 +28,7 @@ export const ANGGARAN_WORK: readonly Work[] = [
     waiting: findUnaided,
   }),
   TWICE_WORK,
+  ...ROUND_WORK,
 ]
 
 /** Due when the next round's first month ends. A date of the event would tell a sealing from a move. */

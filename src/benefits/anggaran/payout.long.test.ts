@@ -6,7 +6,7 @@ import { sql } from 'kysely'
 import { termsOf } from '../../../test/support/anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createFamily } from '../../../test/support/jawaban.ts'
-import { createOfficeApp, clientOf, doorsOf, tokenOf } from '../../../test/support/office-client.ts'
+import { createOfficeApp, clientOf, doorsOf, postForm } from '../../../test/support/office-client.ts'
 import { createPasangan, mergePasangan } from '../../../test/support/pasangan.ts'
 import { readBoldText } from '../../../test/support/pdf-text.ts'
 import {
@@ -82,6 +82,8 @@ async function decree(officers: OfficerName[], program: string, more: object = {
 const get = (nama: OfficerName, program: string, what: string, periode = '2026-11') =>
   ask(nama, 'GET', `/petugas/program/${program}/tahap/${periode}/${what}`)
 const read = async (...asked: Parameters<typeof get>) => textOf(mainOf((await get(...asked)).body), ' ')
+const readPage = async (nama: OfficerName, path: string) =>
+  textOf(mainOf((await ask(nama, 'GET', `/petugas${path}`)).body), ' ')
 const print = async (nama: OfficerName, program: string, query = '') =>
   readBoldText((await get(nama, program, `tanda-terima.pdf${query}`)).rawPayload).join(' ')
 
@@ -121,9 +123,9 @@ async function report(row: Transfer | undefined, status: string, tanggal = DAY):
   })
 }
 
-const carry = (jenis_temuan: string, program = BANK) =>
+const carry = (jenis_temuan: string) =>
   post(OFFICE, 'pembayaran/resolveTemuan', {
-    program,
+    program: BANK,
     periode: '2026-11',
     jenis_temuan,
     jawaban_temuan: 'dibawa',
@@ -167,6 +169,10 @@ test("a village's sheet withholds a lone child, and only the head's list has a s
   assert.doesNotMatch(await read('hendra', BLT, 'tunai?daftar=dilindungi'), /Wati/)
   await tick('hendra', BLT, wati)
   assert.deepEqual(await sumUp(BLT), [300_000, 'tanpa_kabar'])
+  assert.match(await readPage('rina', `/program/${BLT}`), /2026\): sebagian dilaporkan/)
+  const home = (await ask('rina', 'GET', '/petugas')).body
+  assert.ok(home.includes(`/petugas/program/${BLT}?periode=2026-11`))
+  assert.doesNotMatch(home, /tanpa_kabar|Buka tahap/)
 })
 
 test('a tick counts once, and changes only as a correction', async () => {
@@ -184,17 +190,10 @@ test('a tick counts once, and changes only as a correction', async () => {
 
 test('a form with a fault comes back as it was typed, and names the row', async () => {
   const key = `2026-11.${yatim.individu_id}`
-  const { statusCode, body } = await app.inject({
-    method: 'POST',
-    url: `/petugas/program/${BLT}/tahap/2026-11/tunai`,
-    headers: {
-      cookie: `petugas=${tokenOf('rina')}`,
-      origin: 'http://localhost:80',
-      'content-type': 'application/x-www-form-urlencoded',
-    },
-    payload: String(
-      new URLSearchParams({ peristiwa_id: randomUUID(), tanggal_serah: '2026-11-08', serah: key }),
-    ),
+  const { statusCode, body } = await postForm(app, 'rina', `/petugas/program/${BLT}/tahap/2026-11/tunai`, {
+    peristiwa_id: randomUUID(),
+    tanggal_serah: '2026-11-08',
+    serah: key,
   })
   assert.equal(statusCode, 400)
   assert.match(body, /Yatim: Ia belum 17 tahun[^]* checked[^]*value="2026-11-08"/)
@@ -252,6 +251,19 @@ test('further unplanned aid in a month stands beside the first, and corrects not
     await tick('budi', MENDADAK, tono)
   }
   assert.deepEqual(await sumUp(MENDADAK), [1_000_000])
+  for (const path of ['', '/penerima', '/tahap/2026-11/tunai'])
+    assert.doesNotMatch(await readPage('budi', `/program/${MENDADAK}${path}`), /tahap 11/i)
+  const peristiwa_id = randomUUID()
+  const more = {
+    individu_id: tono.individu_id,
+    nilai_bantuan: 2_000_000,
+    guna_bantuan: 'berobat',
+    nomor_permohonan: '470/9',
+  }
+  await take(['budi'], 'grantBantuan', MENDADAK, { ...more, peristiwa_id })
+  assert.match(await readPage('hendra', '/usul_tindakan'), /Rp2\.000\.000/)
+  const approved = await postForm(app, 'hendra', '/petugas/anggaran/grantBantuan', { peristiwa_id })
+  assert.equal(approved.headers.location, `/petugas/program/${MENDADAK}`)
 })
 
 test("a child's aid goes to the family's adult, and a programme that a decree stops has closed its year", async () => {
@@ -273,6 +285,9 @@ test("a child's aid goes to the family's adult, and a programme that a decree st
   const { body } = await ask('rina', 'GET', `/petugas/program/${program}`)
   assert.match(body, /Tahun 2026 selesai[^]*1 dari 2 tahap/)
   assert.doesNotMatch(body, /Buka tahap/)
+  await testDb.setJam('2026-12-02T09:00:00+07:00')
+  assert.doesNotMatch(await readPage('rina', ''), /Buka tahap/)
+  await testDb.setJam('2026-11-12T09:00:00+07:00')
   assert.match(
     (await ask('rina', 'GET', `/petugas/program/${program}/laporan`)).body,
     /yang dihitung sudah ditutup/,
@@ -440,14 +455,40 @@ test('a payee who marries into another listed family keeps her one place, also w
   await act(regency, 'budi', (own) => changeIndividu(own, change))
   await report(his, 'dibayar')
   await report(hers, 'Rekening tutup')
-  await carry('gagal', program)
+  const answer = {
+    peristiwa_id: randomUUID(),
+    program,
+    periode: '2026-11',
+    jenis_temuan: 'gagal',
+    jawaban_temuan: 'dibawa',
+    keterangan_temuan: 'Tetap dibayar.',
+  }
+  await post(['budi'], 'pembayaran/resolveTemuan', answer)
+  const answered = await postForm(app, 'hendra', '/petugas/pembayaran/resolveTemuan', {
+    peristiwa_id: answer.peristiwa_id,
+  })
+  assert.equal(answered.headers.location, `/petugas/program/${program}?periode=2026-11`)
   assert.deepEqual(tell(await download()), ['Pengantin Putri,300000,'])
   const [failure] = (await lineOf(program, bride)).reports
-  await post(OFFICE, 'pembayaran/reverseLaporan', {
+  assert.match(await readPage('budi', `/program/${program}`), /13 Nov 2026, 09\.00 WIB hendra/i)
+  const [url, peristiwa_id] = ['/petugas/pembayaran/reverseLaporan', randomUUID()]
+  const reversal = {
+    peristiwa_id,
     program,
-    laporan_id: failure?.of.ids[0],
+    laporan_id: failure?.of.ids[0] ?? '',
     sebab_batal_laporan: 'Bank salah menulis.',
-  })
+  }
+  const preview = async (nama: OfficerName, sent: Record<string, string>) =>
+    textOf(mainOf((await postForm(app, nama, url, sent)).body), ' ')
+  assert.match(
+    await preview('budi', reversal),
+    /^(?!.*D3201).*Nikah 2026 November 2026.*Ajukan untuk disetujui: Batalkan laporan Tidak jadi/s,
+  )
+  await postForm(app, 'budi', url, { ...reversal, dilihat: 'ya' })
+  assert.match(await readPage('hendra', '/usul_tindakan'), /Periksa, lalu setujui/)
+  assert.match(await preview('hendra', { peristiwa_id }), /^(?!.*D3201).*Setujui: Batalkan laporan/s)
+  const approved = await postForm(app, 'hendra', url, { peristiwa_id, dilihat: 'ya' })
+  assert.equal(approved.headers.location, `/petugas/program/${program}`)
   assert.equal(tell(await download())[1], 'Pengantin Putri,300000,Sudah ada')
   await report(hers, 'dibayar')
   assert.deepEqual(await sumUp(program), [600_000])

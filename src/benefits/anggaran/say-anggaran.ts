@@ -7,11 +7,16 @@ import type { Nama } from '../../core/kepesertaan/keputusan.ts'
 /** BLT Dana Desa: its rules' file, and its usual limit in rupiah a month (Permendesa 16/2025, as villages quote it). */
 export const BLT = { rules: 'BLT_DESA', monthly: 300_000 } as const
 
-/** "Tahap 2 (April 2026–Juni 2026)". */
+/** "Tahap 2 (April 2026–Juni 2026)". Unplanned aid has months, and no rounds. */
 export function formatTahap(anggaran: Anggaran, nomor: number): string {
   const months = listRounds(anggaran)[nomor - 1] ?? []
   const bulan = [...new Set([months[0], months.at(-1)])].map((one = '') => formatPeriode(one)).join('–')
-  return say('anggaran.tahap', { nomor, bulan })
+  return anggaran.mendadak ? bulan : say('anggaran.tahap', { nomor, bulan })
+}
+
+/** Within a sentence: "tahap 2". */
+export function nameTahap(anggaran: Anggaran, nomor: number): string {
+  return anggaran.mendadak ? formatTahap(anggaran, nomor) : say('anggaran.tahap_ke', { nomor })
 }
 
 /** The page of a programme's names and decrees. Its id leads there too. */
@@ -32,11 +37,9 @@ export function actAddress(tindakan: string, values: Readonly<Record<string, str
 }
 
 /** "Tahap 3–12". */
-export function formatRounds(
-  { jumlah_tahap }: Anggaran,
-  rounds: Pick<Nama, 'mulai_tahap' | 'sampai_tahap'>,
-): string {
-  const ends = new Set([rounds.mulai_tahap, Math.min(rounds.sampai_tahap, jumlah_tahap)])
+export function formatRounds(anggaran: Anggaran, rounds: Pick<Nama, 'mulai_tahap' | 'sampai_tahap'>): string {
+  const ends = new Set([rounds.mulai_tahap, Math.min(rounds.sampai_tahap, anggaran.jumlah_tahap)])
+  if (anggaran.mendadak) return [...ends].map((nomor) => formatTahap(anggaran, nomor)).join('–')
   return say('anggaran.rentang', { nomor: [...ends].join('–') })
 }
 

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import ExcelJS from 'exceljs'
 import { sql } from 'kysely'
 import { signIn } from '../../../test/support/accounts.ts'
 import { termsOf } from '../../../test/support/anggaran.ts'
@@ -21,6 +20,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../test/support/regency.ts'
+import { readSheets, type Sheets } from '../../../test/support/sheets.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import type { NewIndividu } from '../../core/penduduk/individu.ts'
@@ -87,9 +87,6 @@ async function post(officers: OfficerName[], path: string, input: object): Promi
   }
 }
 
-type Sheets = Record<string, Record<string, unknown>[]>
-
-/** Each sheet's rows by their headings, read by a library that is not ours. */
 async function download(
   reader: OfficerName,
   program = 'BPNT',
@@ -97,15 +94,7 @@ async function download(
 ): Promise<Sheets> {
   const { statusCode, rawPayload, body } = await ask(reader, 'GET', `/petugas/program/${program}/${file}`)
   assert.equal(statusCode, 200, body)
-  const book = await new ExcelJS.Workbook().xlsx.load(new Uint8Array(rawPayload).buffer)
-  const sheets: Sheets = {}
-  for (const sheet of book.worksheets) {
-    const [headings = [], ...rows] = sheet.getSheetValues().filter((row) => Array.isArray(row))
-    sheets[sheet.name] = rows.map((row) =>
-      Object.fromEntries(headings.flatMap((name, n) => [[name, row[n] ?? null]])),
-    )
-  }
-  return sheets
+  return readSheets(rawPayload)
 }
 
 const column = (rows: Sheets[string] | undefined, name: string) =>
@@ -263,6 +252,25 @@ test('an amount that nobody knows is never zero, and a year without data says so
   )
   const empty = await download('hendra', 'BPNT', 'laporan-nama.xlsx?tahun=2024')
   assert.deepEqual([column(empty['Ringkasan'], 'Rupiah'), empty['Penerima']], [['tidak diketahui'], []])
+})
+
+test('the auditor reads a year from before the ledger row by row, and nobody is called not owed', async () => {
+  await report(
+    '2026-12-04',
+    [
+      ['Lunas', 200_000],
+      ['Sembunyi', 200_000],
+    ],
+    'BPNT,2025-06',
+  )
+  // as an earlier release stored it
+  await testDb.owner.query(`update pembayaran set baris = null where periode = '2025-06'`)
+  const sheets = await download('melati', 'BPNT', 'laporan-nama.xlsx?tahun=2025')
+  assert.deepEqual(
+    sheets['Penerima']?.map((row) => [row['Nama'], row['Hak'], row['Dibayar']]),
+    [['Lunas', 'tidak diketahui', 200_000]],
+  )
+  assert.deepEqual(sheets['Temuan per nama'], [])
 })
 
 test('the PDF is provisional while a round is open, and names nobody', async () => {

@@ -269,6 +269,21 @@ test('nobody is erased while she receives it, and afterwards the ledger stays va
   })
 })
 
+test('a recipient whose card was kept reads that, and whom to ask for it', async () => {
+  const her = await createFamily(regency, 'Tanpa Kartu', DESA)
+  const made = await decreeFor(regency, 'rina', [her], { ...late, nama_program: 'Lewat Kartu' })
+  await sendOffice(regency, 'rina', openTahapDesa, { ...idOf(made), nomor_tahap: 1 })
+  const table = `nik;program;periode;keadaan;tanggal\n${her.nik};${made.program};2026-11;KKS belum diserahkan;2026-11-10`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await ask('hendra', 'POST', '/api/v1/pembayaran/recordPembayaran', {
+    peristiwa_id: randomUUID(),
+    berkas_pembayaran,
+  })
+  const page = await ownPage(her)
+  assert.match(page, /buku tabungan Anda belum diserahkan.*Minta ke bank penyalur/)
+  assert.doesNotMatch(page, /kata-kata dari program/)
+})
+
 test('the log misses neither a moved due date nor a deleted last decree', async () => {
   const findAltered = async () => (await act(regency, 'sistem', (a) => findAlteredDecrees(a, '3201'))).join()
   await testDb.owner.query('update anggaran_tahap set jatuh_tempo = jatuh_tempo + 1 where program = $1', [

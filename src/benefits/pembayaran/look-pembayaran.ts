@@ -1,8 +1,10 @@
 import { sql } from 'kysely'
-import { formatAngka } from '../../platform/lib/words/format.ts'
+import { formatAngka, formatMoment } from '../../platform/lib/words/format.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import { bahasaShown, say } from '../../platform/lib/language.ts'
+import { bahasaShown, noteEnglish, say } from '../../platform/lib/language.ts'
+import { zoneOfReader } from '../../platform/lib/local-time.ts'
+import { findOfficerNames } from '../../core/petugas/officer-names.ts'
 import { regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
 import type { Cell, Link, Look, Section } from '../../core/perkara/look.ts'
 import { tellPlaces } from '../../core/perkara/tell-table.ts'
@@ -21,6 +23,8 @@ interface SentFile {
   /** Each time that it was sent. */
   ids: string[]
   waktu: Date
+  pengirim_id: string
+  peran: string
   jumlah: number
   dicatat: number
   tanpa_orang: number[]
@@ -37,8 +41,8 @@ export async function lookFiles(act: Act, program?: string): Promise<Section[]> 
     ? sql`coalesce(${program} = any (program), ${regencyOfCode(program) === null})`
     : sql`true`
   const { rows } = await sql<SentFile>`
-    select ids, waktu, jumlah, dicatat, tanpa_orang from (
-      select distinct on (nama_berkas) waktu, jumlah, tanpa_orang,
+    select ids, waktu, pengirim_id, peran, jumlah, dicatat, tanpa_orang from (
+      select distinct on (nama_berkas) waktu, pengirim_id, peran, jumlah, tanpa_orang,
         array_agg(berkas_id::text) over (partition by nama_berkas) as ids,
         (sum(dicatat) over (partition by nama_berkas))::int as dicatat
       from pembayaran_berkas where ${isAbout} order by nama_berkas, waktu desc) f
@@ -52,17 +56,20 @@ export async function lookFiles(act: Act, program?: string): Promise<Section[]> 
     const href = reverseHref({ ...(program && { program }), berkas_laporan_id: ids.toSorted()[0] ?? '' })
     return { text: say('lihat_laporan.batalkan_berkas'), href }
   }
+  const senders = await findSenders(act, rows)
   const files: Section = {
     title: say('lihat_laporan.dibaca'),
     columns: [
-      say('tanggal'),
+      say('lpj.kolom.dibaca'),
+      say('lpj.kolom.pengirim'),
       say('lihat_laporan.baris'),
       say('lihat_laporan.dicatat'),
       say('lihat_laporan.belum_dikenal'),
       ...(mayReverse ? [say('lihat_laporan.pembatalan')] : []),
     ],
     rows: rows.map((file): Cell[] => [
-      dateOf(file.waktu),
+      formatSent(file.waktu),
+      senders.get(file.pengirim_id) ?? say(file.peran === 'mitra' ? 'lpj.mitra' : [`peran.${file.peran}`]),
       ...[file.jumlah, file.dicatat].map((count) => formatAngka(bahasaShown(), count)),
       file.tanpa_orang.length > 0
         ? say('lihat_laporan.di_baris', {
@@ -75,6 +82,22 @@ export async function lookFiles(act: Act, program?: string): Promise<Section[]> 
   // a village sends no files
   const sent = act.actor.peran === 'operator_desa' ? [] : [files]
   return reversals.length > 0 ? [...sent, formatReversals(reversals)] : sent
+}
+
+/** The names of officers and partners, as far as the reader may know them. */
+async function findSenders(act: Act, files: readonly SentFile[]): Promise<Map<string, string>> {
+  const ids = files.map(({ pengirim_id }) => pengirim_id)
+  const { rows } = await sql<{ mitra_id: string; nama: string }>`
+    select mitra_id, kode as nama from mitra where mitra_id = any (${ids}::uuid[])`.execute(act.tx)
+  const partners = rows.map(({ mitra_id, nama }) => [mitra_id, nama] as const)
+  return new Map([...partners, ...(await findOfficerNames(act, ids))])
+}
+
+/** "17 Des 2026, 09.15 WIB". */
+function formatSent(waktu: Date): string {
+  const { timeZone, label } = zoneOfReader()
+  const moment = formatMoment(bahasaShown(), waktu, { dateStyle: 'medium', timeStyle: 'short', timeZone })
+  return noteEnglish(`${moment} ${label}`)
 }
 
 /** That of a single report is shown only to who sees the report. A village reads only those about its own programme. */

@@ -8,6 +8,7 @@ import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import { answerWaiting, MENUNGGU } from '../../core/kepesertaan/note-kepesertaan.ts'
+import { formatPeriode } from '../../core/periode/calendar.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, TABLE_FILES } from '../../core/perkara/fields.ts'
 import type { Section } from '../../core/perkara/look.ts'
@@ -24,6 +25,7 @@ import {
   wrongSections,
 } from '../../core/perkara/tell-table.ts'
 import { tellKeadaan } from './keadaan.ts'
+import { openPrograms, type Programs, tellProgram } from './laporan/programs.ts'
 import { openFile, type SentFile, type StoredFile, storeFile, sumPaid } from './laporan/store-file.ts'
 import { FileFindings } from './laporan/sum-findings.ts'
 import { FILE_FIELD } from './read-payments.ts'
@@ -67,7 +69,7 @@ export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran'
     // only a page asks: a program that does not answer has sent an addition
     if (tried.questions.some(isOpenQuestion))
       throw new TableProblem({ [FILE_FIELD]: 'galat.tabel_bertanya' }, tried.questions)
-    return formatTrial(tried)
+    return formatTrial(tried, await openPrograms(act))
   },
   async run(act, input) {
     const stored = await storeFile(act, fileOf(input))
@@ -178,7 +180,7 @@ function formatFinding(finding: FileFindings[number]): string {
 
 const READ_AS = ['NIK atau acuan', 'Program', 'Bulan', 'Keadaan', 'Tanggal', 'Jumlah', 'Lewat', 'Jatuh tempo']
 
-function formatTrial(tried: StoredFile): Section[] {
+function formatTrial(tried: StoredFile, programs: Programs): Section[] {
   const { rows, wrong, account, findings, unknown, misnamed, dicatat, diralat, dibatalkan } = tried
   const sentences = [
     say('lihat_laporan.akan_dicatat', { baru: dicatat, lama: countKnown(tried) }),
@@ -205,8 +207,8 @@ function formatTrial(tried: StoredFile): Section[] {
     ),
     firstRowsSection(READ_AS, rows, (row) => [
       row.nik,
-      row.program,
-      row.jumlah_bulan === null ? row.periode : `${row.periode}, ${row.jumlah_bulan} bulan`,
+      tellProgram(programs, row.program),
+      formatPeriode(row.periode) + (row.jumlah_bulan === null ? '' : `, ${row.jumlah_bulan} bulan`),
       row.kata_pengirim ?? tellKeadaan(row.keadaan),
       row.tanggal,
       formatRupiah(row.jumlah),

@@ -119,7 +119,9 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       // a record is not saved before the head has confirmed it
       const isWaiting = verdicts[0]?.status === 'diusulkan' && 'nomor_dokumen' in declared.fields
       if (isWaiting) return { verdicts, next: async () => WAITING_PAGE }
-      if (OF_PROGRAM.includes(declared.noun) && declared.noun !== 'anggaran')
+      // the steps of a draft lead back to its names; a second officer's form names no programme
+      const isOfDraft = declared.noun === 'anggaran' && 'anggaran_id' in { ...body, ...made }
+      if (OF_PROGRAM.includes(declared.noun) && !isOfDraft)
         return { verdicts, next: async (own) => (await findLanding(own, { ...query, ...body })) ?? next }
       const thing = pageOfThing(declared.noun, { ...body, ...made })
       // back to the page that the form was opened from

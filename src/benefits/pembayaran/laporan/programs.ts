@@ -51,6 +51,12 @@ export async function openPrograms(act: Act): Promise<Programs> {
   }
 }
 
+/** Officers know a national programme's code, but not that of one made by form. */
+export function tellProgram({ local }: Programs, program: string): string {
+  const anggaran = local.get(program)
+  return anggaran ? nameOf(anggaran) : program
+}
+
 function nameOf({ nama, mulai }: Anggaran): string {
   const year = mulai.slice(0, 4)
   return nama.includes(year) ? nama : `${nama} ${year}`

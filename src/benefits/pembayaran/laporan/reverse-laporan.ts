@@ -8,6 +8,7 @@ import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { defineOfficeAct, type Proposer } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
@@ -23,6 +24,7 @@ import {
   findStanding,
   insertBatal,
 } from '../../../core/kepesertaan/laporan-batal.ts'
+import { openPrograms, tellProgram } from './programs.ts'
 import { addTouched, lockReports, type Touched } from './sending.ts'
 import { refreshTouched } from './sum-findings.ts'
 
@@ -75,7 +77,7 @@ export const reverseLaporan = defineOfficeAct('pembayaran', 'reverseLaporan', {
     sebab_batal_laporan: Reason,
   },
   preview: async (act, input) =>
-    formatRows(await getReversible(act, input), input.berkas_laporan_id !== undefined),
+    formatRows(act, await getReversible(act, input), input.berkas_laporan_id !== undefined),
   check: async (act, input) => void (await getReversible(act, input)),
   async run(act, input, first) {
     const { peristiwa_id: batal_id, program = null, berkas_laporan_id: berkas_id = null } = input
@@ -95,7 +97,7 @@ export const restoreLaporan = defineOfficeAct('pembayaran', 'restoreLaporan', {
   correction: { by: 'reverseLaporan' },
   // with `program`, the request waits on that programme's page
   fields: { program: Type.Optional(KodeProgram), batal_id: Uuid, sebab_pulih_laporan: Reason },
-  preview: async (act, input) => formatRows(await getRestorable(act, input.batal_id)),
+  preview: async (act, input) => formatRows(act, await getRestorable(act, input.batal_id)),
   check: async (act, input) => void (await getRestorable(act, input.batal_id)),
   async run(act, { peristiwa_id: batal_id, batal_id: pulih_id, sebab_pulih_laporan }, first) {
     await lockReports(act, ownKabkota(act))
@@ -229,7 +231,8 @@ async function changeReports(
   await refreshTouched(act, touched)
 }
 
-function formatRows(all: readonly Row[], isFileReversed = false): Section[] {
+async function formatRows(act: Act, all: readonly Row[], isFileReversed = false): Promise<Section[]> {
+  const programs = await openPrograms(act)
   const rows = all.filter(({ isDecided }) => !isDecided)
   const rupiah = sumBy(groupSame(rows), ([row]) => (row?.keadaan === 'dibayar' && row.jumlah) || 0)
   const kept = all.length - rows.length
@@ -245,7 +248,12 @@ function formatRows(all: readonly Row[], isFileReversed = false): Section[] {
       columns: [say('baris'), say('label.program'), say('label.untuk'), say('label.keadaan')],
       rows: rows
         .slice(0, SHOWN)
-        .map((row) => [String(row.baris ?? ''), row.program, row.periode, formatReport(row)]),
+        .map((row) => [
+          String(row.baris ?? ''),
+          tellProgram(programs, row.program),
+          formatPeriode(row.periode),
+          formatReport(row),
+        ]),
     },
   ]
 }

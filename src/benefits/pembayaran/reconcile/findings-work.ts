@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
+import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { defineWork, type Work, type WorkItem } from '../../../core/work/work.ts'
-import { PROGRAM_PAGE } from '../../program/look-program.ts'
+import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
 import type { FindingKind, Owner } from './line.ts'
 import { readTotals } from './totals.ts'
 
@@ -51,7 +52,11 @@ async function findWaiting(act: Act, owner: Owner): Promise<WorkItem[]> {
         ? {
             due: new Date(due),
             jumlah,
-            href: findingsAddress(program, periode, jenis, hasSeveral ? kode_kabkota : ''),
+            // an office that pays by itself finds the file, the sheet and the ticks on the programme's page
+            href:
+              jenis === 'tanpa_kabar' && regencyOfCode(program)
+                ? programAddress(program, { periode })
+                : findingsAddress(program, periode, jenis, hasSeveral ? kode_kabkota : ''),
           }
         : [],
     ),

@@ -63,6 +63,11 @@ export function periodOf({ program, anggaran }: Scheme, month: string): readonly
   return months?.length ? months : [month]
 }
 
+/** The number of the round that begins in this month. 0 where no rounds are numbered: in a file's programme, and in unplanned aid. */
+export function findRoundNumber({ anggaran }: Scheme, month: string): number {
+  return anggaran && !anggaran.mendadak ? listRounds(anggaran).findIndex(([first]) => first === month) + 1 : 0
+}
+
 /** The first month of each period that these months touch, in order. */
 export function listPeriods(scheme: Scheme, months: Iterable<string>): string[] {
   return [...new Set([...new Set(months)].map((month) => periodOf(scheme, month)[0] ?? month))].toSorted()

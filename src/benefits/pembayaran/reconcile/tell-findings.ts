@@ -3,7 +3,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findListed } from '../../../core/penduduk/list-individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
@@ -15,7 +14,7 @@ import { tellKeadaan } from '../keadaan.ts'
 import { findReplaced, type Replaced } from '../payment-store.ts'
 import type { Line, PeriodReport } from './line.ts'
 import type { Listed } from './list-findings.ts'
-import { periodOf, type Scheme } from './scheme.ts'
+import { findRoundNumber, periodOf, type Scheme } from './scheme.ts'
 
 /** A finding's line in words. */
 export interface Told extends Listed {
@@ -148,6 +147,6 @@ export function formatPeriod(scheme: Scheme, month: string): string {
   const last = others.at(-1)
   const dari = formatPeriode(first)
   const bulan = last ? say('buku.rentang', { dari, until: formatPeriode(last) }) : dari
-  const nomor = scheme.anggaran ? listRounds(scheme.anggaran).findIndex(([one]) => one === first) + 1 : 0
+  const nomor = findRoundNumber(scheme, first)
   return nomor > 0 ? say('buku.tahap_bulan', { nomor, bulan }) : bulan
 }

@@ -9,6 +9,7 @@ import { reportDeath } from '../../../../test/support/kematian.ts'
 import { playMonth, prepareMonth, send, writeLists } from '../../../../test/support/ministry.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createRegency } from '../../../../test/support/regency.ts'
+import { readSheets } from '../../../../test/support/sheets.ts'
 import { textOf } from '../../../../test/support/visitor.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
@@ -129,6 +130,21 @@ test('a part of a quarter that comes back is owed once, and nothing for the rest
   assert.deepEqual(await toPay('PKH', '2026-11'), ['2026-10 150000', '2026-11 150000', '2026-12 150000'])
   await report('PKH', 'dibayar', quarter * 1000 - 450_000)
   assert.deepEqual(await readBalance('PKH'), [quarter, 0, quarter - 450, 0, 450])
+})
+
+test("the auditor's account of the minister's signed lists has their decree, and each row's balance", async () => {
+  for (const program of ['BPNT', 'PKH']) {
+    const file = await ask('melati', 'GET', `/petugas/program/${program}/laporan-nama.xlsx?tahun=2026`)
+    assert.equal(file.statusCode, 200, file.body)
+    const { Penerima: [row] = [], Keputusan: [decree] = [] } = await readSheets(file.rawPayload)
+    const [owed = 0, excess, paid = 0, returned = 0, outstanding] = await readBalance(program)
+    assert.match(String(row?.['Nama']), /Saldo/)
+    assert.deepEqual(
+      ['Hak', 'Kelebihan bayar', 'Dibayar', 'Belum dibayar'].map((name) => Number(row?.[name]) / 1000),
+      [owed, excess, paid - returned, outstanding],
+    )
+    assert.equal(decree?.['Nomor'], NOVEMBER.dasar)
+  }
 })
 
 test('the excess of one month settles no other', async () => {

@@ -1,4 +1,4 @@
-import { KEADAAN } from '../../../benefits/pembayaran/keadaan.ts'
+import { KEADAAN, saysCardKept } from '../../../benefits/pembayaran/keadaan.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
@@ -28,7 +28,7 @@ export function PaymentPart(props: {
       </p>
       {(isMoney || isHeld(newest)) && (
         <p class="govuk-body">
-          {next && kata.giliran[next]} {kata.keadaan[newest.keadaan].langkah}{' '}
+          {next && kata.giliran[next]} {findPaymentWords(bahasa, newest).langkah}{' '}
           {contest === 'perubahan' && (
             <a class="govuk-link" href={addressOf(bahasa, CORRECT)}>
               {kata.gugat.perubahan}
@@ -54,9 +54,17 @@ export function PaymentPart(props: {
 
 export function sayPaymentStatus(bahasa: Bahasa, payment: Payment): string {
   const { keadaan, kata_pengirim } = payment
-  const { kasus, saya } = wordsIn(bahasa)
+  const { saya } = wordsIn(bahasa)
   if (keadaan === 'dibayar' && !isCashPayment(payment)) return saya.bentuk.disalurkan
-  return fill(kasus.pembayaran.keadaan[keadaan].nama, { kata: kata_pengirim ?? '' })
+  return fill(findPaymentWords(bahasa, payment).nama, { kata: kata_pengirim ?? '' })
+}
+
+export function findPaymentWords(
+  bahasa: Bahasa,
+  { keadaan, kata_pengirim }: Payment,
+): { nama: string; langkah: string } {
+  const { pembayaran } = wordsIn(bahasa).kasus
+  return saysCardKept(kata_pengirim ?? '') ? pembayaran.kartu : pembayaran.keadaan[keadaan]
 }
 
 /** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */

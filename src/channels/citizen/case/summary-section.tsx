@@ -3,7 +3,7 @@ import { formatTanggal, formatTanggalOf } from '../../../platform/lib/words/form
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { anchorOfAid } from './aid-section.tsx'
 import type { MyAid, OwnCase, ShownAid, Stop } from './own-case.ts'
-import { sayPayment, sayPaymentStatus } from './payment-part.tsx'
+import { findPaymentWords, sayPayment, sayPaymentStatus } from './payment-part.tsx'
 import { REPORT } from './report-section.tsx'
 import { isCash, type Summary, summarise } from './summary.ts'
 import {
@@ -118,7 +118,7 @@ function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
 }
 
 export function sayNext(bahasa: Bahasa, { next, gets, local, paid }: Summary): string {
-  const { saya: kata, kasus } = wordsIn(bahasa)
+  const { saya: kata } = wordsIn(bahasa)
   switch (next.about) {
     case 'case': {
       const { nama, berikutnya } = wordsOfStatus(bahasa, next)
@@ -127,7 +127,7 @@ export function sayNext(bahasa: Bahasa, { next, gets, local, paid }: Summary): s
     }
     case 'payment': {
       const { payment, party } = next
-      const { langkah } = kasus.pembayaran.keadaan[payment.keadaan]
+      const { langkah } = findPaymentWords(bahasa, payment)
       if (party === 'anda') return `${sayOwed(bahasa, next)} ${langkah}`
       return `${sayShortProgram(bahasa, payment.program)} – ${sayPaymentStatus(bahasa, payment)} ${sayOwed(bahasa, next)}`
     }

@@ -8,6 +8,8 @@ import type { FormState } from './fields.tsx'
 /** Ids and hashes are hidden, because they mean nothing to people; programs get them from the API. */
 export const NOT_SAID = /^[0-9a-f]{8}-?[0-9a-f-]{24,}$/
 
+const RUPIAH = /^(nilai_(bantuan|tahap|penerima|baru)|pagu_(program|baru))$/
+
 /** A sent form in words: the names of its fields, and the chosen options as the form showed them. */
 export function tellBody(
   body: Readonly<Record<string, unknown>>,
@@ -30,6 +32,7 @@ function tellValue(name: string, value: unknown, choices: FormState['choices']):
       .map((row) => row.join(': '))
       .join(', ')
   const sent = String(value)
+  if (RUPIAH.test(name) && /^\d+$/.test(sent)) return say('buku.rupiah', { jumlah: Number(sent) })
   const text = choices[name]?.find((choice) => choice.value === sent)?.text ?? sayValue(name, sent)
   return NOT_SAID.test(text) ? '' : text
 }

@@ -1,6 +1,7 @@
 import { type TProperties, type TSchema, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
+import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { addPeriode, periodeOf } from '../../../core/periode/wib.ts'
@@ -30,6 +31,18 @@ export async function readChoices(
     if (list || offered.length < all.length) found[name] = offered
   }
   return found
+}
+
+/** The same for telling a sent form in words: a programme made by form is in no list, and has a name too. */
+export async function readSentChoices(
+  act: Act,
+  deps: OfficeDeps,
+  fields: readonly TProperties[],
+  sent: FormState['body'],
+): Promise<FormState['choices']> {
+  const choices = await readChoices(act, deps, fields, sent)
+  const anggaran = await findAnggaran(act, textOf(sent['program']) ?? '')
+  return anggaran ? { ...choices, program: [{ value: anggaran.program, text: anggaran.nama }] } : choices
 }
 
 /** The programmes that a field's own schema allows. */

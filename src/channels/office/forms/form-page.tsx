@@ -15,7 +15,8 @@ import { askTanda, mustSign, recordTanda } from '../../../core/petugas/tanda-kun
 import { handedOver, showDone } from './act-page.tsx'
 import { tellBody } from './card-words.ts'
 import { errorsOf, type Sent } from './again.tsx'
-import { readChoices } from './choices.ts'
+import { tellPreviewed } from './button-words.ts'
+import { readSentChoices } from './choices.ts'
 import { answerPage, sendPage, type Shown } from '../frame/add-page.tsx'
 import type { OfficeFrame } from '../frame/frame-store.ts'
 import { type OfficeDeps, requirePart } from '../frame/office.ts'
@@ -233,6 +234,7 @@ function previewList(
           return showPreview({
             frame,
             tindakan: list.tindakan,
+            button: await tellPreviewed(act, list, idOf(body)),
             digest: (await list.digest?.(act, readAlone(list, body))) ?? 'ya',
             body,
             ...(await tellSent(act, deps, [list], body)),
@@ -266,7 +268,7 @@ async function tellFields(
   acts: readonly AnyAct[],
   body: FormBody,
 ): Promise<Told['rows']> {
-  return tellBody(body, await readChoices(act, deps, acts.map(aloneFields), body))
+  return tellBody(body, await readSentChoices(act, deps, acts.map(aloneFields), body))
 }
 
 /** An act's own tables have no English. */

@@ -1,6 +1,5 @@
 import { namesAddress } from '../../../benefits/anggaran/say-anggaran.ts'
 import { PROGRAM_PAGE, programAddress } from '../../../benefits/program/look-program.ts'
-import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFakta } from '../../../core/penduduk/open-individu.ts'
 import type { OfficeAct } from '../../../core/perkara/act.ts'
@@ -23,7 +22,7 @@ import { findRecordBulk, mayOpen, openPerson } from '../../../records/individu/o
 import type { OfficeDeps } from '../frame/office.ts'
 import { tellAct } from './button-words.ts'
 import { formatProposer, offerAnswers, tellBody } from './card-words.ts'
-import { readChoices } from './choices.ts'
+import { readSentChoices } from './choices.ts'
 import { formatActCorrections } from './correction-words.ts'
 
 /** The cards of these acts: the requests that wait for a second officer, and one's own that were ended. `isMeant` gets each one's input. */
@@ -81,9 +80,7 @@ async function tellRequest(
   const about = isNamed ? await declared.about?.(act, { ...isi }, declared.tindakan) : null
   const all = Object.entries({ ...declared.fields, ...declared.formerly })
   const fields = Object.fromEntries(all.filter(([name]) => !(name in (about?.chosen ?? {}))))
-  const choices = await readChoices(act, deps, [declared.fields], { ...isi })
-  const anggaran = 'program' in isi ? await findAnggaran(act, String(isi.program)) : null
-  if (anggaran) choices['program'] = [{ value: anggaran.program, text: anggaran.nama }]
+  const choices = await readSentChoices(act, deps, [declared.fields], { ...isi })
   return [
     ...(isNamed ? await readWhom(act, isi) : []),
     ...(about?.chosen ? about.sections.flatMap(({ rows }) => rows) : []),
@@ -116,8 +113,9 @@ function offerConfirm({ declared, usul_id, isi }: OpenRequest): Pick<Card, 'conf
       },
     }
   const fields = { ...(approval && isi), peristiwa_id: usul_id }
+  const text = say(declared.preview && !declared.isSigned ? 'periksa_lalu_ambil' : 'ambil')
   return {
-    confirm: { href: `/petugas/${noun}/${tindakan}`, text: say('ambil'), fields },
+    confirm: { href: `/petugas/${noun}/${tindakan}`, text, fields },
     hints: formatActCorrections(declared),
   }
 }

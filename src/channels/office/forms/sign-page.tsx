@@ -5,7 +5,6 @@ import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import type { Section } from '../../../core/perkara/look.ts'
 import { Sections } from '../frame/sections.tsx'
-import { tellAct } from './button-words.ts'
 import type { FormBody } from './take-form.ts'
 
 /** A form in words: its fields, and the rows of its list. */
@@ -74,9 +73,9 @@ export function showSign(props: {
 
 /** Shows a list as it was understood, before anything is done; for officers who don't sign. */
 export function showPreview(
-  props: Told & { frame: Frame; tindakan: string; body: FormBody; digest: string },
+  props: Told & { frame: Frame; tindakan: string; body: FormBody; digest: string; button: string },
 ): Shown {
-  const { frame, tindakan, digest, body, rows, list } = props
+  const { frame, tindakan, digest, body, rows, list, button } = props
   const content = (
     <>
       <div class="row">
@@ -86,7 +85,7 @@ export function showPreview(
       <form method="post" enctype="multipart/form-data" class="card">
         <SentAgain body={body} />
         <input type="hidden" name="dilihat" value={digest} />
-        <button class="send">{tellAct(tindakan)}</button> <a href={frame.path}>{say('tanda.batal')}</a>
+        <button class="send">{button}</button> <a href={frame.path}>{say('tidak_jadi')}</a>
       </form>
     </>
   )

@@ -1,9 +1,12 @@
+import { sql } from 'kysely'
 import { Value } from 'typebox/value'
 import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
 import { findAnggaran } from '../../../core/kepesertaan/anggaran.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
-import { PeriodeDaftar } from '../../../core/perkara/fields.ts'
+import { PeriodeDaftar, Uuid } from '../../../core/perkara/fields.ts'
 import { findUsul } from '../../../core/perkara/usul-store.ts'
+import { findServed } from '../../../benefits/anggaran/own-anggaran.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { programAddress } from '../../../benefits/program/look-program.ts'
 import { findProgramOf } from './read-details.ts'
@@ -14,10 +17,20 @@ export async function findLanding(
   form: Readonly<Record<string, unknown>>,
 ): Promise<string | undefined> {
   const sent: typeof form = { ...form, ...(await findUsul(act, String(form['peristiwa_id'])))?.isi }
-  const program = await findProgramOf(act, sent)
+  const program =
+    (await findProgramOf(act, sent)) ??
+    (await findServed(act, sent['anggaran_id']))?.program ??
+    (await findProgramOfFile(act, sent['berkas_laporan_id']))
   if (!program) return undefined
   if (PROGRAMS.every((one) => one.program !== program) && !(await findAnggaran(act, program)))
     return undefined
   const periode = Value.Check(PeriodeDaftar, sent['periode']) ? monthOf(sent['periode']) : undefined
   return programAddress(program, { periode })
+}
+
+async function findProgramOfFile({ tx }: Act, berkas_id: unknown): Promise<string | undefined> {
+  if (!Value.Check(Uuid, berkas_id)) return undefined
+  const { rows } = await sql<{ program: string[] | null }>`
+    select program from pembayaran_berkas where berkas_id = ${berkas_id} and ${inRegency(tx)}`.execute(tx)
+  return rows[0]?.program?.[0]
 }

@@ -23,6 +23,8 @@ export interface NextSteps {
   others: Link[]
   upload: Link | undefined
   close: Link | undefined
+  /** In place of the period's own, as the card's title. */
+  stage?: Stage | undefined
   /** In place of the stage's own hint. */
   hint?: string | undefined
   notes?: readonly string[]

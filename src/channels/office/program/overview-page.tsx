@@ -2,12 +2,11 @@ import type { VNode } from 'preact'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { listRounds } from '../../../core/kepesertaan/anggaran.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import type { Link } from '../../../core/perkara/look.ts'
 import { answeredAddress, findingsAddress } from '../../../benefits/pembayaran/reconcile/findings-work.ts'
 import { mayList } from '../../../benefits/pembayaran/reconcile/list-findings.ts'
-import type { Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
+import { findRoundNumber, type Scheme } from '../../../benefits/pembayaran/reconcile/scheme.ts'
 import { hasReport, type PeriodSums } from '../../../benefits/pembayaran/reconcile/sum-totals.ts'
 import { formatPeriod, formatRupiah } from '../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import { programAddress } from '../../../benefits/program/look-program.ts'
@@ -164,8 +163,8 @@ function Periods({ scheme, region, periods, chosen }: Overview): VNode {
 }
 
 /** "Tahap 2", "Nov", "Okt–Des". */
-function nameShort({ anggaran }: Scheme, { periode, months }: ShownPeriod): string {
-  const nomor = anggaran ? listRounds(anggaran).findIndex(([first]) => first === periode) + 1 : 0
+function nameShort(scheme: Scheme, { periode, months }: ShownPeriod): string {
+  const nomor = findRoundNumber(scheme, periode)
   if (nomor > 0) return say('buku.tahap_ke', { nomor })
   const ends = new Set([periode, months.at(-1) ?? periode])
   return [...ends].map((month) => formatPeriode(month).slice(0, 3)).join('–')
@@ -180,7 +179,7 @@ function tellStage({ stage, sums }: ShownPeriod): string {
 function NextCard({ scheme, chosen }: { scheme: Scheme; chosen: Chosen }): VNode {
   const { periode, stage, sums, steps } = chosen
   const jumlah = sumBy(sums?.open ?? [], ({ count }) => count)
-  const keadaan = say(`buku.langkah.${stage}`, { jumlah })
+  const keadaan = say(`buku.langkah.${steps.stage ?? stage}`, { jumlah })
   return (
     <section class="card next">
       <h2>{say('buku.judul_tahap', { tahap: formatPeriod(scheme, periode), keadaan })}</h2>

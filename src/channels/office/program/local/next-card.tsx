@@ -44,8 +44,7 @@ export async function readNext(act: Act, deps: OfficeDeps, state: State): Promis
   const { anggaran, frozen } = state
   const isMeant = async (isi: object): Promise<boolean> =>
     'anggaran_id' in isi && isi.anggaran_id === anggaran.anggaran_id
-  const cards = await readUsul(act, deps, [recordKeputusan, openTahap, grantBantuan], isMeant)
-  const requests = cards.map((card) => withReturn(card, state))
+  const requests = await readUsul(act, deps, [recordKeputusan, openTahap, grantBantuan], isMeant)
   const warnings = await listWarnings(act, state)
   if (requests.some(({ ended }) => !ended) && (frozen || !anggaran.mendadak)) {
     const lines = frozen ? [say('anggaran.langkah.cocokkan', { kode: kodeOf(frozen.sidik) })] : []
@@ -61,13 +60,6 @@ export async function readNext(act: Act, deps: OfficeDeps, state: State): Promis
   return requests.length > 0
     ? { title: say('anggaran.langkah.menunggu'), lines: [], others: [], warnings, requests }
     : null
-}
-
-/** The confirmation leads back to the programme. */
-function withReturn(card: Card, { anggaran: { anggaran_id } }: State): Card {
-  return card.confirm
-    ? { ...card, confirm: { ...card.confirm, fields: { ...card.confirm.fields, anggaran_id } } }
-    : card
 }
 
 async function listWarnings(act: Act, state: State): Promise<string[]> {

@@ -12,6 +12,7 @@ import {
   type Payable,
   readPayout,
 } from '../../../../benefits/anggaran/read-payable.ts'
+import { nameTahap } from '../../../../benefits/anggaran/say-anggaran.ts'
 import { formatRupiah } from '../../../../benefits/pembayaran/reconcile/tell-findings.ts'
 import type { NextSteps } from '../next-steps.ts'
 import type { ShownPeriod } from '../read-periods.ts'
@@ -31,7 +32,7 @@ interface Offers {
 export async function addPayoutSteps(
   act: Act,
   state: State,
-  { periode, stage }: ShownPeriod,
+  { periode, stage, sums }: ShownPeriod,
   steps: NextSteps,
 ): Promise<NextSteps> {
   const { anggaran } = state
@@ -54,8 +55,12 @@ export async function addPayoutSteps(
   const paying = isPaying ? [...todo, ...(awaitsBank && upload ? [upload] : [])] : []
   const main = isFinished ? last : (paying[0] ?? last)
   const held = lines.filter(({ withheld, standing }) => withheld && standing === 'due').length
+  // whom the office has still to pay is unreported, and needs a payment rather than an answer
+  const isUnderWay =
+    stage === 'temuan' && isPaying && sums?.open.every(({ jenis }) => jenis === 'tanpa_kabar')
   return {
     ...steps,
+    stage: isUnderWay ? 'sebagian' : undefined,
     main,
     waiting,
     others: [...todo, ...others].filter((one) => one !== main),
@@ -121,13 +126,15 @@ export async function readCarried(act: Act, state: State): Promise<Step | null> 
     const open = all.filter(isAwaited)
     for (const [periode, own] of Map.groupBy(open, (one) => one.periode)) {
       const meant = { program: anggaran.program, periode }
-      const told = tellCarried(own, isApart ? undefined : await findCarrier(act, state, own[0]?.tahap ?? 0))
+      const nomor = own[0]?.tahap ?? 0
+      const tahap = nameTahap(anggaran, nomor)
+      const told = tellCarried(own, tahap, isApart ? undefined : await findCarrier(act, state, nomor))
       lines.push(...told.map((teks) => (isApart ? say('salur.khusus', { teks }) : teks)))
       const links = isApart ? linkApart(meant, own) : listOffers(meant, own).todo
       others.push(
         ...links.map(({ href, text }) => ({
           href,
-          text: say('salur.dari_tahap', { teks: text, nomor: own[0]?.tahap ?? 0 }),
+          text: say('salur.dari_tahap', { teks: text, tahap }),
         })),
       )
     }
@@ -147,10 +154,10 @@ async function findCarrier(act: Act, state: State, tahap: number): Promise<numbe
   return opened.length < findLastRound(anggaran, signed) ? opened.length + 1 : undefined
 }
 
-function tellCarried(own: readonly Payable[], berikut: number | undefined): string[] {
+function tellCarried(own: readonly Payable[], tahap: string, berikut: number | undefined): string[] {
   return [...Map.groupBy(own, isDue)].map(([isWaiting, lines]) => {
     const rupiah = formatRupiah(sumBy(lines, ({ jumlah }) => jumlah))
-    const sums = { nomor: own[0]?.tahap ?? 0, jumlah: lines.length, rupiah }
+    const sums = { tahap, jumlah: lines.length, rupiah }
     if (!isWaiting) return say('salur.susulan.keluar', sums)
     return berikut ? say('salur.susulan.ikut', { ...sums, berikut }) : say('salur.susulan.sendiri', sums)
   })
