@@ -59,10 +59,10 @@ async function findUnopened(act: Act, isOfVillage: boolean): Promise<Unopened[]>
       where g.${here} and g.ditetapkan and not g.mendadak and (g.kode_desa is not null) = ${isOfVillage}
         and coalesce(g.kode_desa, g.kode_kabkota) ^@ any (${act.actor.tugas}::text[])
         and g.mulai > ${String(Number(month.slice(0, 4)) - 1)} and b.hari <= ${`${month}-01`}::date
-        and exists (select from generate_series(o.dibuka + 1, g.jumlah_tahap::int) as r (tahap)
-          where exists (select from (${inRound}) n where n.berjalan and not exists (select from (${inRound}) l
+        and exists (select r.tahap from generate_series(o.dibuka + 1, g.jumlah_tahap::int) as r (tahap)
+          where exists (select n.nama_id from (${inRound}) n where n.berjalan and not exists (select l.nama_id from (${inRound}) l
             where l.urutan > n.urutan
-              and l.ganti_id = case g.unit when 'individu' then n.individu_id else n.keluarga_id end)))`.execute(
+              and l.ganti_id = case when g.unit = 'individu' then n.individu_id else n.keluarga_id end)))`.execute(
       act.tx,
     ),
   )

@@ -43,5 +43,5 @@ test('a problem names its amount or round, to programs and on pages in either la
   assert.equal(sayProblem('id', problem).pesan, problem.pesan)
   const english = showIn('en', () => sayProblem('en', problem))
   assert.deepEqual([english.bahasa, english.pesan.includes('Rp5.000.000')], ['en', true])
-  assert.match(sayProblem('id', new Problem('anggaran.dua_tempat', { nomor: 3 })).pesan, /tahap 3\./)
+  assert.match(sayProblem('id', new Problem('anggaran.dua_tempat', { tahap: 'tahap 3' })).pesan, /tahap 3\./)
 })
