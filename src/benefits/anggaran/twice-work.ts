@@ -2,17 +2,19 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findLocalAid } from '../../core/kepesertaan/local-aid.ts'
-import { defineWork, type Work, type WorkItem } from '../../core/work/work.ts'
+import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
 import { PROGRAM_PAGE } from '../program/look-program.ts'
 import { listOwn } from './own-anggaran.ts'
 import { namesAddress } from './say-anggaran.ts'
+
+/** Each round that is paid meanwhile is one too many. */
+const AMENDED_WITHIN_DAYS = 7
 
 /** Two records of one list were found to be one person. Only a decree ends one of her places. */
 export const TWICE_WORK: Work = defineWork('penerima_ganda', {
   owners: ['verifikator', 'operator_desa'],
   whenLate: [],
   href: PROGRAM_PAGE,
-  undated: 'Each round that is paid meanwhile is one too many, so no later day is early enough.',
   waiting: findTwice,
 })
 
@@ -22,18 +24,19 @@ async function findTwice(act: Act): Promise<WorkItem[]> {
     if (!ditetapkan || mendadak) continue
     const isSeen = kode_desa ? sql`i.kode_desa = ${kode_desa} and i.protection_level = 'biasa'` : sql`true`
     const { rows } = await withScope(act, SCOPE.decrees, () =>
-      sql<{ individu_id: string }>`
-        select distinct i.digabung_ke as individu_id from individu i
+      sql<{ individu_id: string; waktu: Date }>`
+        select i.digabung_ke as individu_id, min(g.waktu) as waktu from individu i
+        join penggabungan g on g.penggabungan_id = i.penggabungan_id and g.kode_kabkota = i.kode_kabkota
         join anggaran_nama n on n.individu_id = i.individu_id and n.kode_kabkota = i.kode_kabkota
         where i.kode_kabkota = ${kode_kabkota} and i.digabung_ke is not null and i.status_hidup = 'hidup'
-          and n.anggaran_id = ${anggaran_id} and ${isSeen}`.execute(act.tx),
+          and n.anggaran_id = ${anggaran_id} and ${isSeen}
+        group by 1`.execute(act.tx),
     )
-    let jumlah = 0
-    for (const { individu_id } of rows) {
+    for (const { individu_id, waktu } of rows) {
       const aid = await findLocalAid(act, { kode_kabkota, individuIds: [individu_id] })
-      if (aid.some((one) => one.isTwice && one.anggaran.program === program)) jumlah += 1
+      if (aid.some((one) => one.isTwice && one.anggaran.program === program))
+        items.push({ due: dueAfter(waktu, AMENDED_WITHIN_DAYS), href: namesAddress(program) })
     }
-    if (jumlah > 0) items.push({ jumlah, due: null, href: namesAddress(program) })
   }
   return items
 }

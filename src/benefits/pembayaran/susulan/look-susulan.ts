@@ -78,7 +78,9 @@ function linkList(ask: ListAsk): Link {
 export async function lookUndecided(act: Act, program?: string): Promise<Section[]> {
   const rows = (await findUndecided(act, program)).map((one): Cell[] => [
     nameOfProgram(one.program),
-    say('lihat_kelayakan.rentang', { dari: formatPeriode(one.dari), until: formatPeriode(one.sampai) }),
+    one.dari === one.sampai
+      ? formatPeriode(one.dari)
+      : say('lihat_kelayakan.rentang', { dari: formatPeriode(one.dari), until: formatPeriode(one.sampai) }),
     one.why,
     { text: say('susulan.lama.orang'), href: `/petugas/individu/${one.individu_id}` },
     { text: say('decideSusulan'), href: decideAddress(one) },
