@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import ExcelJS from 'exceljs'
 import { decideReaktivasi } from '../../src/benefits/pbi/judge-pbi.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { prepareAnggaran } from '../support/anggaran.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { OFFICE_INPUTS } from '../support/office-inputs.ts'
@@ -88,6 +90,20 @@ test('payments', () => {
     ).confirm()
     return rowsOf('select tanggal::text, jumlah from pembayaran')
   })
+})
+
+test("a local programme's names", async () => {
+  const { anggaran_id } = await prepareAnggaran({ regency, periode, hari }, 'kosong')
+  const show = (tabel: Buffer, part: RegExp) =>
+    shown('budi', `anggaran/uploadPenerima?anggaran_id=${anggaran_id}`, { anggaran_id, tabel }, part)
+  const clean = `nik,nama,jumlah,nama_bank,nomor_rekening\n${family.nik},Ahmad,300000,BRI,12345678`
+  await assertAlike(clean, /Ahmad 300000 BRI 12345678/, (tabel) => show(tabel, /\d{16} Ahmad \d+ BRI \d+/))
+  const book = new ExcelJS.Workbook()
+  book.addWorksheet('Penerima').addRows([
+    ['nik', 'nama_bank', 'nomor_rekening'],
+    [family.nik, 'BRI', 12_345_678],
+  ])
+  await show(Buffer.from(await book.xlsx.writeBuffer()), /nol di depannya mungkin hilang/)
 })
 
 test('officers', () =>

@@ -7,12 +7,16 @@ import {
   readNumberCell,
 } from '../../platform/lib/formats/cell-values.ts'
 import type { Account } from '../../platform/lib/formats/table-account.ts'
+import { say } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../platform/lib/words/format.ts'
 import { readCell } from '../penduduk/cell.ts'
 import { addFault, type FoundRow } from './table-gather.ts'
 
-/** `code`: a NIK, a card's number or a region's code, as digits. `date`: YYYY-MM-DD. `number`: as JavaScript writes it. `lower`: in small letters. */
-export type CellKind = 'code' | 'date' | 'number' | 'lower'
+/**
+ * `code`: a NIK, a card's number or a region's code, as digits. `date`: YYYY-MM-DD. `number`: as JavaScript writes it. `lower`: in small letters.
+ * `account`: a code that may begin with 0.
+ */
+export type CellKind = 'code' | 'account' | 'date' | 'number' | 'lower'
 
 /** Some programs write ="0123" so that a spreadsheet keeps the text. */
 const TEXT_FORMULA = /^="(.*)"$/
@@ -46,7 +50,10 @@ export function cellReader<C extends string>(
       const text = readCell(cells[column]).replace(TEXT_FORMULA, '$1')
       const isNumber = row.numbers?.includes(column) ?? false
       const kind = kinds[column]
-      if (kind === 'code' && hasLostDigits({ cells: [text], numbers: isNumber ? [0] : [] }, 0))
+      if (kind === 'account' && isNumber && !account.notes.includes(say('tabel.rekening_angka')))
+        account.notes.push(say('tabel.rekening_angka'))
+      const isCode = kind === 'code' || kind === 'account'
+      if (isCode && hasLostDigits({ cells: [text], numbers: isNumber ? [0] : [] }, 0))
         addFault(row, column, 'galat.angka_rusak')
       cells[column] = kind ? (readKind(kind, text, isNumber, order) ?? text) : text
     }
@@ -56,6 +63,7 @@ export function cellReader<C extends string>(
 
 function readKind(kind: CellKind, text: string, isNumber: boolean, order: DateOrder): string | null {
   switch (kind) {
+    case 'account':
     case 'code': {
       const digits = readCodeCell(text)
       return /^\d+$/.test(digits) ? digits : null
