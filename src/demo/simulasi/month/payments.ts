@@ -24,6 +24,8 @@ const COLUMNS = [
 
 /** A row of a list: what the bank is to pay once for these months. */
 interface Due {
+  /** The family or person that is owed. It stays when somebody else comes to collect. */
+  acuan: string
   nik: string
   program: string
   months: readonly string[]
@@ -54,7 +56,7 @@ async function takeList(
     const read = (column: string): string => cells[head.indexOf(column)] ?? ''
     const [nik, jumlah] = [read('nik'), Number(read(months.length > 1 ? 'jumlah_tahap' : 'jumlah'))]
     const isPayable = /^\d{16}$/.test(nik) && jumlah > 0 && read('cara_terima') !== 'ditahan'
-    return isPayable ? { nik, program, months, jumlah } : []
+    return isPayable ? { acuan: read('acuan'), nik, program, months, jumlah } : []
   })
 }
 
@@ -80,9 +82,10 @@ function has({ habits }: Stage, habit: keyof Habits, due: Due): boolean {
 
 /** What the bank reports of a month. A quarter or year stands on each of its lists, and is paid with the first. */
 async function listReported(stage: Stage, periode: string, first: string): Promise<Due[]> {
-  const earlier = new Set((periode > first ? await listGiven(stage, first) : []).map(keyOf))
+  const placeOf = ({ program, months, acuan }: Due): string => `${program} ${months[0]} ${acuan}`
+  const earlier = new Set((periode > first ? await listGiven(stage, first) : []).map(placeOf))
   const rows = await listGiven(stage, periode)
-  return rows.filter((due) => !earlier.has(keyOf(due)) && has(stage, 'reported', due))
+  return rows.filter((due) => !earlier.has(placeOf(due)) && has(stage, 'reported', due))
 }
 
 function formatRow({ nik, program, months }: Due, said: readonly string[]): string[] {
