@@ -102,7 +102,7 @@ async function readWholeList(act: Act, kode: string, isPart: boolean) {
   })
   const { rows } = await sql<{ kode_desa: string; program: string; individu_id: string | null }>`
     select distinct kode_desa, program, individu_id, keluarga_id from (${source}) r
-    where (${sql.raw(query.dari ?? 'true')}) and (${sql.raw(query.bagian)}) = ${isPart}
+    where kode_desa is not null and (${sql.raw(query.dari ?? 'true')}) and (${sql.raw(query.bagian)}) = ${isPart}
     order by 1, 2, 3, 4 limit 50`.execute(act.tx)
   return rows
 }

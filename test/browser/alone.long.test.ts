@@ -329,8 +329,8 @@ test('the third letter takes Karto’s removal to the ministry', async () => {
 
 test('Maryam reads that her money was paid', async () => {
   await site.turnTo('2026-12-21')
-  const hendra = await openStep(site, 'Pembayaran')
-  await hendra.go('Unggah kabar pembayaran')
+  const hendra = await openStep(site, 'Program bantuan')
+  await hendra.go('Program Keluarga Harapan', 'Unggah kabar pembayaran')
   const paid = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${NIK.maryam},PKH,2026-12,dibayar,2026-12-18,600000,pos\n`
   await hendra.attach('berkas_pembayaran', 'pos.csv', paid)
   await hendra.send()
