@@ -4,6 +4,7 @@ import type { TestDatabase } from './database.ts'
 import { ALONE_JOB } from '../../src/core/penduduk/at-home.ts'
 import { NAME_JOB } from '../../src/core/petugas/review-officers.ts'
 import { COMPARE_JOB } from '../../src/core/penduduk/ubahan/ubahan.ts'
+import { RECOUNT_JOB } from '../../src/core/kepesertaan/enqueue-recount.ts'
 import { PASS_JOB } from '../../src/core/kepesertaan/passed-on.ts'
 
 const PATIENCE_MS = 60_000
@@ -16,12 +17,13 @@ export async function drainQueue(
   testDb: Pick<TestDatabase, 'owner' | 'url'>,
   taskList: TaskList,
 ): Promise<void> {
-  // any change of a family or an appointment asks for these, also in a test of other jobs
+  // any change of a family, an appointment or a payment list asks for these, also in a test of other jobs
   const runner = await startQueue(testDb, {
     [ALONE_JOB]: () => {},
     [NAME_JOB]: () => {},
     [COMPARE_JOB]: () => {},
     [PASS_JOB]: () => {},
+    [RECOUNT_JOB]: () => {},
     ...taskList,
   })
   try {

@@ -122,6 +122,7 @@ const LATER = [
   'Belum, akan dicoba lagi',
   'Tidak punya tempat tinggal tetap',
   'Sudah saya baca',
+  'Aturan',
   'Yang juga perlu diketahui',
   'Tarik atas permintaan',
   'Bukan dari daftar kami',

@@ -69,8 +69,8 @@ test('each role is offered only its own acts, and refused the others', async () 
       (await ask(who, 'GET', `${ACT_PATH}?${FAMILIES}`)).body.matchAll(/"tindakan" value="(\w+)/g),
       ([, name]) => name,
     ).join()
-  assert.equal(await offered('rina'), 'kunjungan,musyawarah,program,pbi,pelayanan,nik')
-  assert.equal(await offered('hendra'), 'kunjungan')
+  assert.equal(await offered('rina'), 'kunjungan,musyawarah,program,sendiri,pbi,pelayanan,nik')
+  assert.equal(await offered('hendra'), 'kunjungan,sendiri')
   assert.equal(await offered('asep'), 'pelayanan,nik')
   const { form } = await open('rina', `${FAMILIES}&tindakan=program`)
   const sent = await ask('hendra', 'POST', `${ACT_PATH}?${FAMILIES}&tindakan=program`, {
