@@ -114,7 +114,7 @@ function listDays(site: Site, families: number, proposed: number): Day[] {
     [on('28'), determine],
     [on('28'), analyze],
     [on('28'), () => runJobs(site.whole, ['log.susun'])],
-    [on('28'), payInTime],
+    [on('28'), (stage) => payInTime(stage, PERIODE)],
     ['2027-01-04', (stage) => propose(stage, proposed, 3)],
     ['2027-01-04', listHalf],
     ['2027-01-08', analyze],
