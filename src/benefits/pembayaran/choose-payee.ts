@@ -4,6 +4,7 @@ import { seesProtected } from '../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { familyOn, type Recipient } from './find-recipients.ts'
 import type { PaymentRow } from './read-payments.ts'
+import { listRowMonths } from './row-months.ts'
 
 type Holders = ReadonlyMap<string, readonly Recipient[]>
 
@@ -26,13 +27,16 @@ export async function choosePayees(
   const places = await findPlaces(act, rows, holders)
   return (row) => {
     const all = holders.get(row.nik) ?? []
-    const own = (all.length > 1 && places.get(row.periode)) || []
+    const months = all.length > 1 ? listRowMonths(row) : []
+    const placedAmong = (records: readonly Recipient[]): Recipient[][] =>
+      months.map((month) => findPlaced(records, row, places.get(month) ?? [])).filter((own) => own.length > 0)
     const open = all.filter(({ isSealed }) => !isSealed)
-    const apparent = pick(open, findPlaced(open, row, own))
-    const placed = findPlaced(all, row, own)
-    const isHidden = open.length === 0 || (placed.length > 0 && placed.every(({ isSealed }) => isSealed))
+    const apparent = pick(open, placedAmong(open)[0] ?? [])
+    const placed = placedAmong(all)
+    const isHidden =
+      open.length === 0 || (placed.length > 0 && placed.flat().every(({ isSealed }) => isSealed))
     // no outside sender's list names a protected person, so its row is hers only when nobody else can be meant
-    return { meant: isHidden || seesProtected(act.actor) ? pick(all, placed) : apparent, apparent }
+    return { meant: isHidden || seesProtected(act.actor) ? pick(all, placed[0] ?? []) : apparent, apparent }
   }
 }
 
@@ -44,7 +48,8 @@ async function findPlaces(
 ): Promise<Map<string, Receives[]>> {
   const shared = rows.filter(({ nik }) => (holders.get(nik) ?? []).length > 1)
   const places = new Map<string, Receives[]>()
-  for (const [periode, own] of Map.groupBy(shared, (row) => row.periode)) {
+  const monthly = shared.flatMap((row) => listRowMonths(row).map((periode) => ({ nik: row.nik, periode })))
+  for (const [periode, own] of Map.groupBy(monthly, (row) => row.periode)) {
     const people = own.flatMap(({ nik }) => holders.get(nik) ?? [])
     const asked = {
       periode,

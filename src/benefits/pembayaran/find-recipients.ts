@@ -5,7 +5,8 @@ import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { isAcuan, readAcuan } from './receivers.ts'
-import { findMonthsLines, type Terms } from '../../core/kepesertaan/hak/entries.ts'
+import { listRowMonths } from './row-months.ts'
+import { type Cut, findMonthsLines, type Terms } from '../../core/kepesertaan/hak/entries.ts'
 
 /** Whom a row is about. A reference to a family names no person. */
 export interface Recipient {
@@ -36,31 +37,47 @@ export async function findListedHomes(
   rows: readonly PaymentRow[],
   recipients: ReadonlyMap<string, readonly Recipient[]>,
 ): Promise<(one: Recipient, row: PaymentRow) => Recipient> {
-  const named = rows.flatMap(({ nik, program, periode }) =>
-    (recipients.get(nik) ?? []).map((one) => ({ ...one, program, periode })),
-  )
+  const spanOf = ({ program, periode, jumlah_bulan }: PaymentRow): string =>
+    `${program} ${periode} ${jumlah_bulan}`
   const homes = new Map<string, string>()
-  for (const own of Map.groupBy(
-    named,
-    (one) => `${one.kode_kabkota} ${one.program} ${one.periode}`,
-  ).values()) {
-    const [cut] = own
-    const ids = own.flatMap(({ individu_id }) => individu_id ?? [])
-    if (!cut || ids.length === 0) continue
-    const { rows: arrears } = await sql<Pick<Terms, 'individu_id' | 'keluarga_id'>>`
-      select k.individu_id, k.keluarga_id from susulan_keluar k
-      join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota
-      where k.kode_kabkota = ${cut.kode_kabkota} and k.individu_id = any (${ids}::uuid[])
-        and s.program = ${cut.program} and s.periode = ${cut.periode} order by k.waktu`.execute(act.tx)
-    for (const { individu_id, keluarga_id } of [...(await findMonthsLines(act, cut, ids)), ...arrears])
-      if (keluarga_id !== individu_id) homes.set(`${individu_id} ${cut.program} ${cut.periode}`, keluarga_id)
+  for (const [span, own] of Map.groupBy(rows, spanOf)) {
+    const [row] = own
+    if (!row) continue
+    const named = own.flatMap(({ nik }) => recipients.get(nik) ?? [])
+    for (const [kode_kabkota, people] of Map.groupBy(named, (one) => one.kode_kabkota)) {
+      let ids = people.flatMap(({ individu_id }) => individu_id ?? [])
+      for (const periode of listRowMonths(row)) {
+        if (ids.length === 0) break
+        const lines = await findPayeesLines(act, { kode_kabkota, program: row.program, periode }, ids)
+        const asked = new Set(ids)
+        for (const { individu_id, keluarga_id } of lines)
+          if (asked.has(individu_id) && keluarga_id !== individu_id)
+            homes.set(`${individu_id} ${span}`, keluarga_id)
+        const listed = new Set(lines.map(({ individu_id }) => individu_id))
+        ids = ids.filter((id) => !listed.has(id))
+      }
+    }
   }
-  return (one, { program, periode }) => {
-    const keluarga_id = homes.get(`${one.individu_id} ${program} ${periode}`)
+  return (one, row) => {
+    const keluarga_id = homes.get(`${one.individu_id} ${spanOf(row)}`)
     return keluarga_id
       ? { ...one, families: [{ keluarga_id, dari: '', sampai: null }, ...one.families] }
       : one
   }
+}
+
+/** The lines of a month's list and of its arrears that name these payees, the latest last. */
+async function findPayeesLines(
+  act: Act,
+  cut: Cut,
+  ids: readonly string[],
+): Promise<Pick<Terms, 'individu_id' | 'keluarga_id'>[]> {
+  const { rows: arrears } = await sql<Pick<Terms, 'individu_id' | 'keluarga_id'>>`
+    select k.individu_id, k.keluarga_id from susulan_keluar k
+    join susulan s on s.susulan_id = k.susulan_id and s.kode_kabkota = k.kode_kabkota
+    where k.kode_kabkota = ${cut.kode_kabkota} and k.individu_id = any (${ids}::uuid[])
+      and s.program = ${cut.program} and s.periode = ${cut.periode} order by k.waktu`.execute(act.tx)
+  return [...(await findMonthsLines(act, cut, ids)), ...arrears]
 }
 
 /** The person, or their family; null when a programme for single people names a family. */

@@ -114,6 +114,18 @@ test('news under a shared NIK goes to the one record with the place, sealed or n
     }
 })
 
+test('a row for several months goes to the record whose place began in a later one of them', async () => {
+  for (const pair of ['openSecond', 'hiddenSecond'] as const) {
+    lastAmount += 1
+    const row = `${nikOf(PAIRS[pair][0])};BPNT;2026-10;2;dibayar;2026-11-18;${lastAmount}`
+    await send('hendra', `nik;program;periode;jumlah_bulan;keadaan;tanggal;jumlah\n${row}`)
+    const stored = await testDb.owner.query('select keluarga_id from pembayaran where jumlah = $1', [
+      lastAmount,
+    ])
+    assert.deepEqual(stored.rows, [{ keluarga_id: uuidFrom('keluarga', PAIRS[pair][1]) }], pair)
+  }
+})
+
 test('an outside sender gets the answer of a register without the sealed record, also the second time', async () => {
   for (const pair of Object.keys(PAIRS) as Pair[]) {
     const open = PAIRS[pair].find((nama) => !nama.includes('Sealed'))
