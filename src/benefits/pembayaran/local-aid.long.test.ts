@@ -227,8 +227,13 @@ test('a sealed payee takes her place out of sight, and hears of its end from her
 test('a debt that is written off is told', async () => {
   const [finding = assert.fail()] = await findingsOf('rina', tono.keluarga_id)
   const answer = {
-    ...{ peristiwa_id: randomUUID(), program: blt.program, periode: '2026-11', temuan_id: finding.temuan_id },
-    ...{ jenis_temuan: finding.jenis, jawaban_temuan: 'gugur', keterangan_temuan: 'Tidak pernah diambil.' },
+    peristiwa_id: randomUUID(),
+    program: blt.program,
+    periode: '2026-11',
+    temuan_id: finding.temuan_id,
+    jenis_temuan: finding.jenis,
+    jawaban_temuan: 'gugur',
+    keterangan_temuan: 'Tidak pernah diambil.',
   }
   for (const nama of ['rina', 'darma'] as const) await sendOffice(regency, nama, resolveTemuan, answer)
   assert.ok((await noticesOf(tono)).includes('anggaran.gugur desa'))
