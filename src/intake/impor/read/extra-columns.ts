@@ -24,3 +24,11 @@ export function readExtra(cells: readonly string[], extra: ExtraColumns, kolom: 
 export function isResident(cells: readonly string[], extra: ExtraColumns): boolean {
   return extra.size === 0 || readPresence(readExtra(cells, extra, 'status_dasar')) === true
 }
+
+/** What the file says has become of this person. Null for a resident, and for a word that says neither, such as "not found". */
+export function readGone(cells: readonly string[], extra: ExtraColumns): 'meninggal' | 'pindah' | null {
+  const status = readExtra(cells, extra, 'status_dasar')
+  if (readPresence(status) !== false) return null
+  if (/^0*2$|mati|wafat|meninggal|alm/.test(status)) return 'meninggal'
+  return /^0*3$|pindah/.test(status) ? 'pindah' : null
+}

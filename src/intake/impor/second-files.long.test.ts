@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict'
+import { existsSync, readFileSync } from 'node:fs'
+import { after, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
+import { berkas, createDesk } from '../../../test/support/berkas.ts'
+import { tellHubungan } from '../../core/penduduk/keluarga.ts'
+
+const BANYUMAS = '3302'
+
+interface Case {
+  door?: 'usulan'
+  /** The questions that must hold the file, with their answers. */
+  asked?: Record<string, string>
+}
+
+/** The files of data/berkas-3. Each has villages of its own, so they share one register. */
+const CASES: Record<string, Case> = {
+  '00-kendali.csv': {},
+}
+
+const desk = await createDesk()
+after(() => desk.close())
+
+const pathOf = (name: string): string => berkas(`../berkas-3/${name}`)
+
+for (const [name, { door = 'register', asked = {} }] of Object.entries(CASES))
+  test(`${name} gives the stored values of its clean twin`, async () => {
+    const twin = `${name.slice(0, 2)}.csv`
+    if (existsSync(pathOf(`awal/${twin}`)))
+      await desk.send('register', pathOf(`awal/${twin}`), { wilayah: BANYUMAS, tanggal: '2026-10-01' })
+    const sending = { wilayah: BANYUMAS, tanggal: '2026-11-21', jawaban: asked }
+    const sent = await desk.sendPage(door, pathOf(name), sending)
+    assert.equal(sent.tahap, 'selesai', sent.text)
+    assert.deepEqual(sent.asked.toSorted(), Object.keys(asked).toSorted())
+    const right: Record<string, string>[] = parse(readFileSync(pathOf(`bersih/${twin}`)), { columns: true })
+    const columns = Object.keys(right[0] ?? {})
+    const lines = (rows: readonly Record<string, unknown>[]): string[] =>
+      rows.map((row) => columns.map((column) => row[column]).join()).toSorted()
+    const stored = (await desk.stored(BANYUMAS))
+      .filter((one) => right.some(({ kode_desa }) => kode_desa === one.kode_desa))
+      .map((one) => ({
+        ...one,
+        hubungan_keluarga: tellHubungan(one.hubungan).toLowerCase(),
+        pkh: one.bantuan.includes('PKH') ? 'ya' : '',
+      }))
+    assert.deepEqual(lines(stored), lines(right))
+  })
