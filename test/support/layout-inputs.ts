@@ -1,5 +1,5 @@
-import { draftLayout } from '../../src/core/perkara/draft-layout.ts'
-import { keepOfficeLayout, listOfficeLayouts } from '../../src/core/perkara/office-layout.ts'
+import { draftLayout } from '../../src/core/table/draft-layout.ts'
+import { keepOfficeLayout, listOfficeLayouts } from '../../src/core/table/office-layout.ts'
 import { getFileStore } from '../../src/platform/audit/act.ts'
 import type { Prepare } from './occasion.ts'
 import { act } from './regency.ts'

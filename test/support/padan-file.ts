@@ -1,6 +1,6 @@
-import { chooseReading } from '../../src/core/perkara/table-reading.ts'
-import { surveyTable } from '../../src/core/perkara/table-survey.ts'
-import { refuseFile } from '../../src/core/perkara/read-table.ts'
+import { chooseReading } from '../../src/core/table/table-reading.ts'
+import { surveyTable } from '../../src/core/table/table-survey.ts'
+import { refuseFile } from '../../src/core/table/read-table.ts'
 import type { TableAnswers } from '../../src/platform/lib/formats/table-question.ts'
 import { ANSWER_TABLE, readAnswerFile } from '../../src/records/padan/read-answer-file.ts'
 

@@ -13,9 +13,9 @@ import {
   type ReadTable,
   readRows,
   type TableKind,
-} from '../../core/perkara/read-table.ts'
-import { type Answered, openReading } from '../../core/perkara/table-act.ts'
-import type { Reading } from '../../core/perkara/table-reading.ts'
+} from '../../core/table/read-table.ts'
+import { type Answered, openReading } from '../../core/table/table-act.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
 import {
   accountSection,
   firstRowsSection,

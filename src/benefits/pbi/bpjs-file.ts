@@ -11,9 +11,9 @@ import {
   type RowRules,
   type TableKind,
   type WrongRow,
-} from '../../core/perkara/read-table.ts'
-import type { Reading } from '../../core/perkara/table-reading.ts'
-import type { RowPlace } from '../../core/perkara/table-gather.ts'
+} from '../../core/table/read-table.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
+import type { RowPlace } from '../../core/table/table-gather.ts'
 import {
   accountSection,
   firstRowsSection,

@@ -11,10 +11,10 @@ import {
   readRows,
   type TableKind,
   type TableRow,
-} from '../../core/perkara/read-table.ts'
-import { type Answered, openReading } from '../../core/perkara/table-act.ts'
-import type { SeenColumn } from '../../core/perkara/table-columns.ts'
-import type { Reading } from '../../core/perkara/table-reading.ts'
+} from '../../core/table/read-table.ts'
+import { type Answered, openReading } from '../../core/table/table-act.ts'
+import type { SeenColumn } from '../../core/table/table-columns.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
 
 export const PESERTA_FIELD = 'peserta_bpjs'
 

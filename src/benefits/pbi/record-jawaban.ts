@@ -10,9 +10,9 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { type Case, defineAct, defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, KodeKabkota, TableField } from '../../core/perkara/fields.ts'
-import { openSentTable, refuseRows, type WrongRow, wrongTable } from '../../core/perkara/read-table.ts'
-import { type Answered, openReading } from '../../core/perkara/table-act.ts'
-import type { Reading } from '../../core/perkara/table-reading.ts'
+import { openSentTable, refuseRows, type WrongRow, wrongTable } from '../../core/table/read-table.ts'
+import { type Answered, openReading } from '../../core/table/table-act.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
 import { handAccount, handWrong, WRONG_ROWS, RINCIAN } from '../../core/perkara/tell-table.ts'
 import {
   ANSWER_FIELD,

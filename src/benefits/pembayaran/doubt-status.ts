@@ -1,7 +1,7 @@
 import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import type { Verdict } from '../../core/perkara/table-columns.ts'
+import type { Verdict } from '../../core/table/table-columns.ts'
 import { findKeadaan } from './keadaan.ts'
 
 const UNPAID =

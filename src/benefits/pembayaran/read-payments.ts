@@ -13,9 +13,9 @@ import {
   type TableKind,
   type TableRow,
   type WrongRow,
-} from '../../core/perkara/read-table.ts'
-import type { RowPlace } from '../../core/perkara/table-gather.ts'
-import type { Reading } from '../../core/perkara/table-reading.ts'
+} from '../../core/table/read-table.ts'
+import type { RowPlace } from '../../core/table/table-gather.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
 import { doubtStatus } from './doubt-status.ts'
 import { CARD_KEPT, CODES, FAILED, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from './keadaan.ts'
 import { applyRemarks } from './laporan/apply-remarks.ts'

@@ -12,8 +12,8 @@ import { formatPeriode } from '../../core/periode/calendar.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, TABLE_FILES } from '../../core/perkara/fields.ts'
 import type { Section } from '../../core/perkara/look.ts'
-import type { Answered } from '../../core/perkara/table-act.ts'
-import type { Reading } from '../../core/perkara/table-reading.ts'
+import type { Answered } from '../../core/table/table-act.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
 import {
   accountSection,
   firstRowsSection,

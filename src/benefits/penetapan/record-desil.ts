@@ -8,8 +8,8 @@ import type { NewDesil } from '../../core/penduduk/keluarga.ts'
 import { findKeluargaOfCards } from '../../core/penduduk/keluarga-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { KodeKabkota, TableField, Tanggal } from '../../core/perkara/fields.ts'
-import { openSentTable, readRows, type TableKind } from '../../core/perkara/read-table.ts'
-import { type Answered, openReading } from '../../core/perkara/table-act.ts'
+import { openSentTable, readRows, type TableKind } from '../../core/table/read-table.ts'
+import { type Answered, openReading } from '../../core/table/table-act.ts'
 import {
   accountSection,
   firstRowsSection,

@@ -10,7 +10,7 @@ import { defineOfficeAct, type OfficeInput, type Proposer } from './act.ts'
 import type { Correction } from './correction.ts'
 import { Dasar, FileField, Tanggal } from './fields.ts'
 import type { Section } from './look.ts'
-import type { ActTable } from './table-act.ts'
+import type { ActTable } from '../table/table-act.ts'
 import { todayOf } from '../periode/local-day.ts'
 
 /** The document by which a party that is not on this installation acted. */

@@ -4,10 +4,10 @@ import { type Account, tellAccount } from '../../platform/lib/formats/table-acco
 import { say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Section } from './look.ts'
-import { listFaults, type WrongRow } from './read-table.ts'
-import { sayColumn } from './table-columns.ts'
-import type { RowPlace } from './table-gather.ts'
-import { type Reading, tellColumn } from './table-reading.ts'
+import { listFaults, type WrongRow } from '../table/read-table.ts'
+import { sayColumn } from '../table/table-columns.ts'
+import type { RowPlace } from '../table/table-gather.ts'
+import { type Reading, tellColumn } from '../table/table-reading.ts'
 
 export const FIRST_ROWS = 10
 const MOST_TOLD = 100

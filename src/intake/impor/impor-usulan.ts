@@ -7,7 +7,7 @@ import { type CheckInput, type CheckSummary, checkRecords, summarize } from './c
 import type { FileKeys } from './check/file-keys.ts'
 import { openAccount } from './account/open-account.ts'
 import { tellImpor } from './account/tell-account.ts'
-import { listDoorLayouts } from '../../core/perkara/office-layout.ts'
+import { listDoorLayouts } from '../../core/table/office-layout.ts'
 import { kabkotaOf, wilayahOf } from '../../core/wilayah/own-office.ts'
 import { linesOfRalat } from './mend/tell-ralat.ts'
 import { openResult } from './result-store.ts'

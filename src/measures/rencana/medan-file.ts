@@ -8,8 +8,8 @@ import {
   type TableKind,
   type TableRow,
   wrongTable,
-} from '../../core/perkara/read-table.ts'
-import { type Answered, openReading } from '../../core/perkara/table-act.ts'
+} from '../../core/table/read-table.ts'
+import { type Answered, openReading } from '../../core/table/table-act.ts'
 import { placeWords } from '../../core/wilayah/place-name.ts'
 import { villageFinder } from '../../core/wilayah/village-by-name.ts'
 import { loadWilayah, type Wilayah } from '../../core/wilayah/wilayah.ts'

@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { readNumberCell } from '../../platform/lib/formats/cell-values.ts'
 import { TABLE_FILES } from '../../core/perkara/fields.ts'
-import { wrongTable } from '../../core/perkara/read-table.ts'
+import { wrongTable } from '../../core/table/read-table.ts'
 
 /** A table that comes with the act and is not kept: a stored copy would outlast the families' keys. */
 export const Upload = Type.String({

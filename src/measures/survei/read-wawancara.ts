@@ -1,7 +1,7 @@
 import { isFullTanggal, NOT_A_DATE, readTanggal, toIso } from '../../platform/lib/date.ts'
 import { readMonthName } from '../../platform/lib/formats/cell-values.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
-import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/perkara/read-table.ts'
+import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/table/read-table.ts'
 import { type Ciri, QUESTIONS, type Question, READ_CIRI } from './ciri.ts'
 import { readCount, requireSound, type Wrong } from './read-upload.ts'
 import { VISIT_RESULTS, type VisitResult } from './results.ts'

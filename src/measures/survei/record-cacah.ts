@@ -6,7 +6,7 @@ import { createSubjectKeys, openedSubjectKey } from '../../platform/keys/keys-st
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
-import { readTable } from '../../core/perkara/read-table.ts'
+import { readTable } from '../../core/table/read-table.ts'
 import { handAccount, RINCIAN } from '../../core/perkara/tell-table.ts'
 import { drawFamilies } from './draw.ts'
 import type { Survei } from './published-store.ts'

@@ -1,7 +1,7 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { shareOf } from '../../platform/lib/disclosure/share.ts'
 import { sidikOf } from '../../platform/keys/file-store.ts'
-import { readTable } from '../../core/perkara/read-table.ts'
+import { readTable } from '../../core/table/read-table.ts'
 import type { RemoteLog } from './remote-log.ts'
 import { ABOVE, type TablePart } from './table-leaves.ts'
 

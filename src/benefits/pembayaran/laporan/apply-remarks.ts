@@ -1,7 +1,7 @@
 import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
-import type { RowPlace } from '../../../core/perkara/table-gather.ts'
+import type { RowPlace } from '../../../core/table/table-gather.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { FAILED } from '../keadaan.ts'
 import type { PaymentRow } from '../read-payments.ts'

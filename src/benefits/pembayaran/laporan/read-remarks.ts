@@ -1,7 +1,7 @@
 import { createAccount } from '../../../platform/lib/formats/table-account.ts'
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
-import { type RowPlace, walkSheets } from '../../../core/perkara/table-gather.ts'
-import type { Reading } from '../../../core/perkara/table-reading.ts'
+import { type RowPlace, walkSheets } from '../../../core/table/table-gather.ts'
+import type { Reading } from '../../../core/table/table-reading.ts'
 
 /** What the cells of a row say that no column reads. */
 export interface Remark {

@@ -7,9 +7,9 @@ import { seesProtected } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table-question.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { wrongTable } from '../../../core/perkara/read-table.ts'
-import { type Answered, openReading } from '../../../core/perkara/table-act.ts'
-import type { Reading } from '../../../core/perkara/table-reading.ts'
+import { wrongTable } from '../../../core/table/read-table.ts'
+import { type Answered, openReading } from '../../../core/table/table-act.ts'
+import type { Reading } from '../../../core/table/table-reading.ts'
 import {
   type Column,
   FILE_FIELD,

@@ -1,8 +1,8 @@
 import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
 import { TABLE_PARAMETER } from '../../../core/perkara/fields.ts'
 import { formatRecord, readRecord } from '../../../core/perkara/read-input.ts'
-import { SKIP_WRONG } from '../../../core/perkara/read-table.ts'
-import { UNREAD } from '../../../core/perkara/table-columns.ts'
+import { SKIP_WRONG } from '../../../core/table/read-table.ts'
+import { UNREAD } from '../../../core/table/table-columns.ts'
 import type { FormBody } from './take-form.ts'
 
 /** A form with a table, as its chooser sent it. */

@@ -1,4 +1,4 @@
-import { readTable } from '../../../core/perkara/read-table.ts'
+import { readTable } from '../../../core/table/read-table.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
 import type { Known } from '../cast.ts'
 import { idOfAct, MonthBroken, type Officer } from './client.ts'

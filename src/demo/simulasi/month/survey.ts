@@ -2,7 +2,7 @@ import { fromIso, yearsBetween } from '../../../platform/lib/date.ts'
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
-import { readTable } from '../../../core/perkara/read-table.ts'
+import { readTable } from '../../../core/table/read-table.ts'
 import type { SyntheticKeluarga } from '../make-family.ts'
 import { isAmong, type Stage } from './stage.ts'
 

@@ -12,8 +12,8 @@ import {
 } from '../../../../test/support/impor.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
 import { act, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
-import { draftLayout } from '../../../core/perkara/draft-layout.ts'
-import { findOfficeLayout, keepOfficeLayout } from '../../../core/perkara/office-layout.ts'
+import { draftLayout } from '../../../core/table/draft-layout.ts'
+import { findOfficeLayout, keepOfficeLayout } from '../../../core/table/office-layout.ts'
 import { layoutRoutes } from './layout-routes.tsx'
 
 const testDb = await createTestDatabase()

@@ -3,14 +3,10 @@ import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
-import { hasNumber } from '../../../core/perkara/draft-layout.ts'
+import { hasNumber } from '../../../core/table/draft-layout.ts'
 import { FileField, Uuid } from '../../../core/perkara/fields.ts'
 import type { FindChoices } from '../../../core/perkara/look.ts'
-import {
-  deleteOfficeLayout,
-  keepOfficeLayout,
-  nameOfficeLayout,
-} from '../../../core/perkara/office-layout.ts'
+import { deleteOfficeLayout, keepOfficeLayout, nameOfficeLayout } from '../../../core/table/office-layout.ts'
 import { kabkotaOf } from '../../../core/wilayah/own-office.ts'
 import { getOwnLayout, KEEPERS, listOwnLayouts, wrongField } from './own-layouts.ts'
 import { readSentLayout } from './read-sent-layout.ts'

@@ -8,7 +8,7 @@ import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Page } from '../../../platform/web/page.tsx'
 import type { Routes } from '../../../core/perkara/declare-feature.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import type { OfficeLayout } from '../../../core/perkara/office-layout.ts'
+import type { OfficeLayout } from '../../../core/table/office-layout.ts'
 import { isSender, KEEPERS, listOwnLayouts } from './own-layouts.ts'
 import { lookColumns, nameKept } from './tell-layout.ts'
 

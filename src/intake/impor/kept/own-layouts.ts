@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import type { Door } from '../../../platform/lib/formats/named-layout.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { listOfficeLayouts, type OfficeLayout } from '../../../core/perkara/office-layout.ts'
+import { listOfficeLayouts, type OfficeLayout } from '../../../core/table/office-layout.ts'
 
 export const KEEPERS = [
   'operator_desa',

@@ -3,7 +3,7 @@ import type { LayoutColumn } from '../../../platform/lib/formats/named-layout-fi
 import { bahasaShown, findWords, say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
-import type { OfficeLayout } from '../../../core/perkara/office-layout.ts'
+import type { OfficeLayout } from '../../../core/table/office-layout.ts'
 import { columnWords, kolomOf } from '../read/column-names.ts'
 import { AID_COLUMNS } from '../read/mark-words.ts'
 

@@ -1,4 +1,4 @@
-import type { MappedHead } from '../../../core/perkara/draft-layout.ts'
+import type { MappedHead } from '../../../core/table/draft-layout.ts'
 import type { Susunan } from '../read/susunan.ts'
 import { isWordColumn } from '../read/word-columns.ts'
 import type { Guess } from './guess-susunan.ts'

@@ -1,6 +1,6 @@
 import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
 import { isOpenQuestion } from '../../../platform/lib/formats/table-question.ts'
-import { listDoorLayouts } from '../../../core/perkara/office-layout.ts'
+import { listDoorLayouts } from '../../../core/table/office-layout.ts'
 import { hasOpenRows, hasUnreadColumns } from '../account/account.ts'
 import type { Layout } from '../read/lay-out.ts'
 import type { ImporRun } from '../store/impor-run.ts'
