@@ -11,7 +11,7 @@ import { sealIndividu } from '../../core/penduduk/change-individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import { SECOND_HOLDER_JOB } from '../../core/penduduk/second-holder.ts'
 import { pairSecondHolders } from '../../records/ganda/pair-second-holders.ts'
-import { openModelIndividu as openModel } from '../../main/assembly/model-individu.ts'
+import { openModelIndividu as openModel } from '../../records/linkage/model-individu.ts'
 import { INSTRUMEN, type Jawaban } from './instrumen.ts'
 import type { Kiriman, Slip } from './protocol.ts'
 

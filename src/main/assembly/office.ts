@@ -12,7 +12,7 @@ import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { withTypedJawaban } from '../../benefits/jawaban/look-jawaban.ts'
 import { lineOrang } from '../../benefits/verifikasi/line-orang.ts'
 import { ACTS, CHOICES, EXPORTS, KINDS, LINES, NOUN_LOOKS, OFFICE_SECTIONS, WORK } from './features.ts'
-import { openModelIndividu } from './model-individu.ts'
+import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 
 interface PracticeLinks {
   /** This register is one to practise in. */

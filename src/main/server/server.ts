@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { SmsDoor } from '../../channels/citizen/sms/smpp.ts'
-import { openModelIndividu } from '../assembly/model-individu.ts'
+import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { endProgram, isEnding } from '../adapters/end-program.ts'
 import { explain } from '../adapters/explain.ts'

@@ -1,7 +1,7 @@
-import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import type { OpenModel } from '../../../records/linkage/score-online.ts'
 import type { Candidate } from './find-candidates.ts'
 import type { Wanted } from './read-wanted.ts'
+import { type Fit, fitPeople } from '../../../records/linkage/fit-people.ts'
 
 /** `mungkin`: one person fits, but a stranger might too. `ragu`: several fit, or something speaks against the one. */
 export const CERTAINTIES = ['cocok', 'mungkin', 'ragu', 'tidak_ditemukan', 'tidak_terbaca'] as const
@@ -37,33 +37,8 @@ interface Found {
   isVillage: boolean
 }
 
-/** `spelled`: another spelling. `part`: a word more or less, or a nickname. */
-type NameFit = 'same' | 'spelled' | 'part' | 'other'
-type BirthFit = 'same' | 'near' | 'unknown' | 'other'
+type Compared = Fit<Candidate>
 
-interface Compared {
-  one: Candidate
-  name: NameFit
-  birth: BirthFit
-  isElsewhere: boolean
-  bits: number
-  /** By the model, which knows how common the name and the date are. */
-  isLinked: boolean
-}
-
-const NAME_FITS: Readonly<Record<string, NameFit>> = {
-  sama: 'same',
-  urutan: 'spelled',
-  satu_huruf: 'spelled',
-  bunyi: 'spelled',
-  vokal_akhir: 'spelled',
-  inisial: 'spelled',
-  beberapa: 'part',
-  bagian: 'part',
-  panggilan: 'part',
-  sebagian_besar: 'part',
-}
-const NEAR_DATES: readonly string[] = ['hari_bulan_tukar', 'satu_angka', 'tahun_dekat', 'pengganti']
 /** Somebody within so many bits of the best is a rival. */
 const RIVAL_BITS = 6
 const MOST_SHOWN = 3
@@ -74,7 +49,7 @@ export function judgeByNik(padan: OpenModel, wanted: Wanted, holders: readonly C
   if (wanted.nama === null)
     return holders.length > 0 && !isRounded ? { certainty: 'cocok', ground: 'nik', people: holders } : null
   // Twins have neighbouring NIKs and often names that differ by a letter.
-  const fitting = compareAll(padan, wanted, holders).filter(({ name }) =>
+  const fitting = fitPeople(padan, wanted, holders).filter(({ name }) =>
     isRounded ? name === 'same' : name !== 'other',
   )
   if (fitting.length !== 1) return null
@@ -92,7 +67,7 @@ export function judgeByName(
     if (holders.length > 0) return doubt('nik_tanpa_nama', [])
     return { certainty: wanted.nik === null ? 'tidak_terbaca' : 'tidak_ditemukan', ground: null, people: [] }
   }
-  const rivals = chooseRivals(compareAll(padan, wanted, namesakes).filter(isPlausible))
+  const rivals = chooseRivals(fitPeople(padan, wanted, namesakes).filter(isPlausible))
   const people = rivals.map(({ one }) => one)
   if (holders.length > 0 && !wanted.faults.includes('nik_dibulatkan'))
     return doubt('nik_orang_lain', [
@@ -117,37 +92,6 @@ function isLikely({ name, birth, bits }: Compared, isNarrowed: boolean): boolean
 
 function doubt(ground: Ground, people: readonly Candidate[]): Match {
   return { certainty: 'ragu', ground, people: people.slice(0, MOST_SHOWN) }
-}
-
-function compareAll(padan: OpenModel, wanted: Wanted, people: readonly Candidate[]): Compared[] {
-  const encode = (nama_lengkap: string | null, { lahir, kode_desa }: Wanted | Candidate) =>
-    padan.encode({ nama_lengkap, tanggal_lahir: lahir?.length === 10 ? lahir : null, kode_desa })
-  const asked = encode(wanted.nama, wanted)
-  const strict = strictNama(wanted.nama ?? '')
-  return people.map((one) => {
-    const isSame = strict === strictNama(one.nama_lengkap)
-    // a title or a space is no evidence against a name
-    const own = isSame ? encode(one.nama_lengkap, wanted) : asked
-    const { bits, padan: isLinked, fields } = padan.score(own, encode(one.nama_lengkap, one))
-    const levelOf = (name: string): string => fields.find(({ kolom }) => kolom === name)?.taraf ?? ''
-    return {
-      one,
-      name: isSame ? 'same' : (NAME_FITS[levelOf('nama_lengkap')] ?? 'other'),
-      birth: compareBirths(wanted.lahir, one.lahir, levelOf('tanggal_lahir')),
-      isElsewhere: wanted.kode_desa !== null && wanted.kode_desa !== one.kode_desa,
-      bits,
-      isLinked,
-    }
-  })
-}
-
-/** A year alone can only speak against somebody. */
-function compareBirths(one: string | null, other: string | null, level: string): BirthFit {
-  if (one === null || other === null) return 'unknown'
-  if (one.length < 10 || other.length < 10)
-    return Math.abs(Number.parseInt(one, 10) - Number.parseInt(other, 10)) <= 1 ? 'unknown' : 'other'
-  if (one === other) return 'same'
-  return NEAR_DATES.includes(level) ? 'near' : 'other'
 }
 
 function isPlausible({ name, birth, isElsewhere, bits }: Compared): boolean {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { type OpenModel, openModel } from '../../records/linkage/score-online.ts'
-import { root } from './setara.ts'
+import { type OpenModel, openModel } from './score-online.ts'
+
+const FILE = new URL('../../../data/pemadanan/model-individu.json', import.meta.url)
 
 let opened: OpenModel | undefined
 
@@ -10,7 +10,7 @@ let opened: OpenModel | undefined
  * servers and workers make it before they accept requests or jobs.
  */
 export function openModelIndividu(): OpenModel {
-  opened ??= warm(openModel(readFileSync(join(root, 'data', 'pemadanan', 'model-individu.json'), 'utf8')))
+  opened ??= warm(openModel(readFileSync(FILE, 'utf8')))
   return opened
 }
 
