@@ -1,4 +1,3 @@
-import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { LIMITS } from '../../platform/lib/limits.ts'
@@ -7,7 +6,7 @@ import type { Run } from '../../core/export/define-export.ts'
 import type { Cell, Row, Table } from '../../core/export/write-file.ts'
 import { birthOf, type IndividuVersi } from '../../core/penduduk/individu.ts'
 import { JOBS_ON_CARD } from '../../core/penduduk/jobs-on-card.ts'
-import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
+import { findDeaths } from '../../core/kepesertaan/payee/deaths.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import type { FindingKind } from '../pembayaran/reconcile/line.ts'
@@ -224,19 +223,12 @@ function tellFact(name: CheckName, person: IndividuVersi | undefined): string {
 }
 
 /** Somebody whose day of death nobody has said is missing. */
-function findDeathDays(act: Act, laporan: Laporan, ids: readonly string[]): Promise<Map<string, string>> {
-  return withPeople(act, laporan, async () => {
-    const roots = await findAkarBulk(act, ids)
-    const { rows } = await sql<{ individu_id: string; tanggal: string }>`
-      select i.individu_id, max(w.tanggal_meninggal) as tanggal from individu i
-      join kematian k on k.kematian_id = i.kematian_id and k.kode_kabkota = i.kode_kabkota
-      join kematian_keterangan w on w.individu_id = k.individu_id and w.urutan in (k.urutan, k.urutan_kedua)
-        and w.kode_kabkota = k.kode_kabkota
-      where i.kode_kabkota = ${laporan.scheme.kode_kabkota} and w.tanggal_meninggal is not null
-        and i.individu_id = any (${[...ids, ...roots.values()]}::uuid[])
-      group by 1`.execute(act.tx)
-    const days = new Map(rows.map((row) => [row.individu_id, row.tanggal]))
-    for (const [id, root] of roots) if (days.has(root)) days.set(id, days.get(root) ?? '')
-    return days
-  })
+async function findDeathDays(
+  act: Act,
+  laporan: Laporan,
+  individuIds: readonly string[],
+): Promise<Map<string, string>> {
+  const { kode_kabkota } = laporan.scheme
+  const deaths = await withPeople(act, laporan, () => findDeaths(act, { kode_kabkota, individuIds }))
+  return new Map([...deaths].filter(([, { isDated }]) => isDated).map(([id, { tanggal }]) => [id, tanggal]))
 }

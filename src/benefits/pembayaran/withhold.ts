@@ -10,7 +10,7 @@ import {
 } from '../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../core/kepesertaan/hak/rounds.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
-import { doubtedSql, findDeadElsewhere } from '../../core/kepesertaan/payee/dead-or-young.ts'
+import { doubtedSql } from '../../core/kepesertaan/payee/dead-or-young.ts'
 import {
   findUnpayable,
   type Penahanan,
@@ -163,7 +163,6 @@ async function findUnpayablePlaces(
   const { approved, isUnbooked } = await findApproval(act, part)
   const individuIds = doubted.map(({ individu_id }) => individu_id)
   const causes = await findUnpayable(act, { kode_kabkota, individuIds, guardians, approved })
-  for (const id of await findDeadElsewhere(act, { kode_kabkota, individuIds })) causes.set(id, 'meninggal')
   if (causes.size === 0) return { places: [], history: [] }
   if (isUnbooked) {
     await holdLists(act, kode_kabkota)

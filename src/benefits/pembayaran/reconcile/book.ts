@@ -134,7 +134,8 @@ async function findRare(
   const own = sql`${here} and program = ${program} and periode = any (${periods.flatMap(({ months }) => months)}::text[])`
   const { rows: doubted } = await sql<{ individu_id: string }>`
     select individu_id from kematian where ${here}
-    union all select individu_id from individu where ${here} and digabung_ke is not null`.execute(tx)
+    union all select individu_id from individu where ${here} and digabung_ke is not null
+    union all select individu_id from individu where ${here} and pindah_id is not null`.execute(tx)
   const arrears = await sql<{ periode: string }>`select distinct periode from susulan where ${own}`.execute(
     tx,
   )

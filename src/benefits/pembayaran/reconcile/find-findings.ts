@@ -1,5 +1,6 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
+import type { Death } from '../../../core/kepesertaan/payee/deaths.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { listMonthsFrom } from '../../penetapan/owed-months.ts'
@@ -23,12 +24,6 @@ export interface Evidence {
   amounts: Amounts
   reports: readonly PeriodReport[]
   deaths: ReadonlyMap<string, Death>
-}
-
-export interface Death {
-  /** The day of the death, or else of its record. */
-  tanggal: string
-  waktu: Date
 }
 
 /** A finding before its owner and resolution are known. */

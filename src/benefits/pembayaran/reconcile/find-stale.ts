@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { findDeadElsewhere } from '../../../core/kepesertaan/payee/deaths.ts'
 import { findDisputed } from '../../../core/penduduk/bantahan-kematian.ts'
 import { isUndecidedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import { dateOf, monthOf } from '../../../core/periode/wib.ts'
@@ -12,7 +13,7 @@ import { findComplaints } from './complaints.ts'
 import { listPeriods, listSchemes, periodOf, type Scheme } from './scheme.ts'
 
 /** Raise it when the rules of reconciliation change, so that every period is counted again. */
-const RULES = 1
+const RULES = 2
 
 /** A programme's periods that must be counted, each with the digest of its sources. */
 export interface Stale {
@@ -111,7 +112,7 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
 interface People {
   /** Who is sealed. */
   sealed: string
-  /** What makes a death count or not, besides its statements: disputes, second officers' answers, and merges. */
+  /** What makes a death count or not, besides its statements: disputes, second officers' answers, merges, and other regencies' records. */
   doubts: string
   /** By the day of the death, how many, and how many statements. */
   deaths: readonly { hari: string; state: string }[]
@@ -121,7 +122,8 @@ interface People {
   lost: ReadonlyMap<string, string>
 }
 
-async function readPeople({ tx }: Act, kode_kabkota: string): Promise<People> {
+async function readPeople(act: Act, kode_kabkota: string): Promise<People> {
+  const { tx } = act
   const { rows: sealed } = await sql<{ state: string }>`
     select concat(bit_xor(uuid_hash(individu_id))) as state from individu
     where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel'`.execute(tx)
@@ -146,20 +148,22 @@ async function readPeople({ tx }: Act, kode_kabkota: string): Promise<People> {
   )
   return {
     sealed: sealed[0]?.state ?? '',
-    doubts: await readDoubts({ tx }, kode_kabkota),
+    doubts: await readDoubts(act, kode_kabkota),
     deaths,
     facts,
     lost: new Map(lost.map((row) => [row.program, row.state])),
   }
 }
 
-async function readDoubts(act: Pick<Act, 'tx'>, kode_kabkota: string): Promise<string> {
+async function readDoubts(act: Act, kode_kabkota: string): Promise<string> {
   const here = sql`kode_kabkota = ${kode_kabkota}`
   const { rows } = await sql<{ id: string }>`
     select individu_id as id from individu where ${here} and digabung_ke in (select individu_id from kematian where ${here})
     union all select catatan_id from catatan_bantuan c
     where ${here} and jenis = 'hidup' and ${isUndecidedSql('c', 'confirmed')}`.execute(act.tx)
-  return uuidFrom([...rows.map(({ id }) => id), ...(await findDisputed(act, kode_kabkota))].toSorted().join())
+  const disputed = await findDisputed(act, kode_kabkota)
+  const movers = await findDeadElsewhere(act, { kode_kabkota })
+  return uuidFrom([...rows.map(({ id }) => id), ...disputed, ...movers.keys()].toSorted().join())
 }
 
 function digestPeriod(

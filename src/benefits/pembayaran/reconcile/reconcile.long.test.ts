@@ -11,11 +11,17 @@ import { readPaymentList } from '../../../../test/support/payment-list.ts'
 import {
   act,
   actor,
+  appointElsewhere,
   createRegency,
   DESA,
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
+import { sendOffice } from '../../../../test/support/cases.ts'
+import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
+import { answerPindah, sendPindah } from '../../../records/individu/move-regency.ts'
+import { tellKematian } from '../../../records/padan/settle-kematian.ts'
+import { runPindah } from '../../pbi/move-insured.ts'
 import { sealIndividu } from '../../../records/individu/seal-individu.ts'
 import { recordPembayaran } from '../record-pembayaran.ts'
 import { findFailures } from '../susulan/find-failures.ts'
@@ -422,4 +428,33 @@ test("the findings page calls no widow dead, and keeps the sender's words", asyn
   await setDay('2027-07-20')
   await recountAll()
   assert.match(await read('tidak_dipakai'), /10 Juni 2027: belum diambil/)
+})
+
+test('a death that her new regency records later is a finding where she was paid after it', async () => {
+  await setDay('2027-08-02')
+  await addFamilies(['Rantau'])
+  await readPaymentList(ask, 'BPNT', '2027-08')
+  const { individu_id } = familyOf('Rantau')
+  const [pindah_id, bukti] = [randomUUID(), 'Ada suratnya.']
+  const tarno = await appointElsewhere(regency, 'tarno', '3301')
+  const warno = await appointElsewhere(regency, 'warno', '3301')
+  await report('2027-08-20', [['Rantau', 'dibayar', 200_000]], '2027-08')
+  const move = { individu_id, sekeluarga: true, kode_kabkota_tujuan: '3301', mulai: '2027-08-03', bukti }
+  await sendOffice(regency, 'budi', sendPindah, { ...move, peristiwa_id: pindah_id })
+  const arrival = { pindah_id, setuju: true, kode_desa: '3301012001', bukti }
+  await sendOffice(regency, tarno, answerPindah, { ...arrival, peristiwa_id: randomUUID() })
+  await runPindah(regency.setara, actor('sistem'))
+  await recountAll()
+  assert.deepEqual(await kindsOf('Rantau', '2027-08'), [])
+  const death = {
+    individu_id: arrivedIdOf(pindah_id, individu_id),
+    arah: 'meninggal',
+    tanggal_meninggal: '2027-08-10',
+    bukti,
+  }
+  await sendOffice(regency, tarno, tellKematian, { ...death, peristiwa_id: randomUUID(), sumber: 'desa' })
+  await sendOffice(regency, warno, tellKematian, { ...death, peristiwa_id: randomUUID(), sumber: 'keluarga' })
+  await recountAll()
+  assert.ok((await readOpen('hendra', '2027-08')).includes('meninggal Rantau'))
+  assert.deepEqual(await kindsOf('Rantau', '2027-08'), ['meninggal 200000'])
 })

@@ -3,12 +3,12 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { findDead } from '../../../core/kepesertaan/payee/dead-or-young.ts'
+import { type Death, findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
 import { readReports, type StoredReport } from '../stored-reports.ts'
 import type { Report } from '../susulan/settle.ts'
 import type { Book, Period } from './book.ts'
 import { findCeilings, findExpected } from './find-expected.ts'
-import type { Death, Evidence } from './find-findings.ts'
+import type { Evidence } from './find-findings.ts'
 import { findPlaces, type Place } from './find-places.ts'
 import type { PeriodReport } from './line.ts'
 import { selectReports, settlePlace } from './settle-place.ts'
@@ -41,7 +41,7 @@ export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise
       const placed = shareReports([...booked, ...expected], reports)
       const strays = limitUnknown(findStrays(book, placed, ids, reports), await findCeilings(act, book))
       const all = [...(await dropEmptied(act, book, placed)), ...strays]
-      const deaths = await findDeaths(act, book, all)
+      const deaths = await findNamedDeaths(act, book, all)
       const lines = all.map(({ place, reports: own }) =>
         writeLine({ book, place, reports: own, deaths, amounts: settlePlace(place, own) }),
       )
@@ -196,7 +196,7 @@ function withoutTaken(report: PeriodReport, places: readonly Place[]): PeriodRep
 }
 
 /** Of the people who were paid, and in a local programme of all payees: no download withholds their lines. */
-async function findDeaths(
+function findNamedDeaths(
   act: Act,
   { scheme, doubted: known }: Book,
   all: readonly Reported[],
@@ -208,24 +208,5 @@ async function findDeaths(
     if (anggaran) add(place.individu_id)
     for (const { of } of reports) if (of.keadaan === 'dibayar') add(of.disebut_id ?? place.individu_id)
   }
-  if (named.size === 0) return new Map()
-  const { rows: doubted } = await sql<{ individu_id: string; akar_id: string }>`
-    select individu_id, coalesce(digabung_ke, individu_id) as akar_id from individu
-    where kode_kabkota = ${kode_kabkota} and individu_id = any (${[...named]}::uuid[])`.execute(act.tx)
-  const dead = await findDead(act, { kode_kabkota, individuIds: doubted.map((one) => one.individu_id) })
-  if (dead.size === 0) return new Map()
-  const { rows } = await sql<Death & { individu_id: string }>`
-    select i.individu_id, k.waktu, coalesce(max(w.tanggal_meninggal), min(w.hari)) as tanggal from individu i
-    join kematian k on k.kematian_id = i.kematian_id and k.kode_kabkota = i.kode_kabkota
-    join kematian_keterangan w on w.individu_id = k.individu_id and w.urutan in (k.urutan, k.urutan_kedua)
-      and w.kode_kabkota = k.kode_kabkota
-    where i.kode_kabkota = ${kode_kabkota} and i.individu_id = any (${doubted.map((one) => one.akar_id)}::uuid[])
-    group by 1, 2`.execute(act.tx)
-  const byRoot = new Map(rows.map((row) => [row.individu_id, row]))
-  return new Map(
-    doubted.flatMap(({ individu_id, akar_id }) => {
-      const death = byRoot.get(akar_id)
-      return death && dead.has(individu_id) ? [[individu_id, death] as const] : []
-    }),
-  )
+  return findDeaths(act, { kode_kabkota, individuIds: [...named] })
 }

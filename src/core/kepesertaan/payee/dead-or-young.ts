@@ -7,8 +7,6 @@ import { findAkarBulk } from '../../penduduk/merged-store.ts'
 import { isUnderAge, lastPayeeBirth } from '../../penduduk/penerima.ts'
 import { dateOf, periodeOf } from '../../periode/wib.ts'
 import { findFaktaBulk } from '../../penduduk/open-individu.ts'
-import { findPresent } from './present-records.ts'
-import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
 
 /** Some people of one regency. */
 export interface People {
@@ -46,18 +44,6 @@ export async function findDead(
   for (const { individu_id, isDenied } of rows)
     if (!(isDenied ? declared : disputed).has(individu_id)) dead.add(individu_id)
   return new Set(individuIds.filter((id) => dead.has(id) || dead.has(roots.get(id) ?? id)))
-}
-
-/** Those who have moved to another regency, and whom its lists take as dead. The system asks. */
-export async function findDeadElsewhere(act: Act, { kode_kabkota, individuIds }: People): Promise<string[]> {
-  const dead: string[] = []
-  for (const [id, { today, isLiving }] of await findPresent(act, kode_kabkota, individuIds)) {
-    if (isLiving || today.kode_kabkota === kode_kabkota) continue
-    const there = { kode_kabkota: today.kode_kabkota, individuIds: [today.individu_id] }
-    const found = await withScope(act, SCOPE.movedTo(there.kode_kabkota), () => findDead(act, there))
-    if (found.size > 0) dead.push(id)
-  }
-  return dead
 }
 
 /** Those who are too young to be paid today, by the birth date from before any change that waits for a second officer. */

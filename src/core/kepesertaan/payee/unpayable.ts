@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findDead, type People } from './dead-or-young.ts'
+import { findDeadElsewhere } from './deaths.ts'
 import type { Kuasa } from './kuasa.ts'
 import { findGuardians } from './guardians.ts'
 import { findLoneChildren } from './lone-children.ts'
@@ -19,6 +20,7 @@ export async function findUnpayable(act: Act, payees: Payees): Promise<Map<strin
   const found = new Map<string, Unpayable>()
   for (const [id, guardian] of payees.guardians) if (!guardian) found.set(id, 'anak')
   for (const id of await findDead(act, payees, payees.approved)) found.set(id, 'meninggal')
+  for (const id of (await findDeadElsewhere(act, payees)).keys()) found.set(id, 'meninggal')
   return found
 }
 
