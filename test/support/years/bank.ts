@@ -112,9 +112,16 @@ export class Bank {
       outcomes.flatMap(([, { corrected = [] }]) => corrected),
       CORRECTION,
     )
-    for (const [row, { said, corrected, excess = 0, short = 0, findings = [], scorecard }] of outcomes) {
+    await this.#send(
+      kode,
+      outcomes.flatMap(([, { refunded = [] }]) => refunded),
+      {},
+    )
+    for (const [row, outcome] of outcomes) {
+      const { said, corrected, refunded = [], excess = 0, short = 0, findings = [], scorecard } = outcome
       const sums = this.#sumsOf(kode, row.program)
       sums.paid += sumBy(corrected ?? said, ({ keadaan, jumlah = 0 }) => (keadaan === 'dibayar' ? jumlah : 0))
+      sums.paid -= sumBy(refunded, ({ jumlah = 0 }) => jumlah)
       sums.excess += excess
       sums.short += short
       for (const { jenis, nama = row.nama, after = 0 } of findings) {

@@ -19,6 +19,8 @@ export interface Outcome {
   said: Said[]
   /** Sent afterwards, in place of `said`. */
   corrected?: Said[]
+  /** Sent afterwards: money that came back. */
+  refunded?: Said[]
   scorecard?: Readonly<Record<string, string>>
   /** Rupiah too much, and too little. */
   excess?: number
@@ -61,8 +63,9 @@ export const PLANTS: readonly Plant[] = [
   {
     pay: (row) => ({
       said: [{ ...row, jumlah: 10 * AMOUNT }],
-      excess: 9 * AMOUNT,
-      findings: [{ jenis: 'lebih' }],
+      refunded: [{ ...row, keadaan: 'dikembalikan', jumlah: 2 * AMOUNT }],
+      excess: 7 * AMOUNT,
+      findings: [{ jenis: 'lebih' }, { jenis: 'disetor' }],
     }),
   },
   {

@@ -118,6 +118,7 @@ function addLines(
 
 function selectShowing(jenis: FindingKind, reports: Line['reports']): Line['reports'] {
   if (jenis === 'diralat') return reports.filter(({ of }) => of.ditandai === 'ralat')
+  if (jenis === 'disetor') return reports.filter(({ of }) => of.keadaan !== 'dibayar')
   const isAboutPaid = jenis === 'kurang' || !isAmong(SHORTFALLS, jenis)
   return isAboutPaid ? reports.filter(({ of }) => of.keadaan === 'dibayar') : reports.slice(-1)
 }

@@ -4,11 +4,12 @@ import type { Death } from '../../../core/kepesertaan/payee/deaths.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { listMonthsFrom } from '../../penetapan/owed-months.ts'
-import { KEADAAN, saysCardKept, saysUnderWay } from '../keadaan.ts'
+import { FAILED, KEADAAN, saysCardKept, saysUnderWay } from '../keadaan.ts'
 import type { Claim } from '../susulan/claims.ts'
 import type { Book } from './book.ts'
 import type { Place } from './find-places.ts'
 import type { Amounts, FindingKind, LineState, PeriodReport } from './line.ts'
+import { settleAlone } from './settle-place.ts'
 
 /** A finding is answered within so many days. */
 export const ANSWER_DAYS = 14
@@ -59,6 +60,12 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     'diralat',
     reports.filter(({ of }) => of.ditandai === 'ralat'),
   )
+  const refunds = findRefunds(place, reports)
+  add(
+    'disetor',
+    refunds,
+    sumBy(refunds, ({ jumlah }) => jumlah ?? 0),
+  )
   if (amounts.paid === 0) return found
   const deathOf = ({ of }: PeriodReport): Death | undefined =>
     deaths.get(of.disebut_id ?? place.individu_id ?? '')
@@ -82,6 +89,28 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     add(isTwice ? 'dua_kali' : 'lebih', payments, amounts.excess)
   }
   return found
+}
+
+/** The returns and failures that lowered an excess of an earlier file, with the rupiah. One sender's word would end its finding. */
+function findRefunds(place: Place, reports: readonly PeriodReport[]): PeriodReport[] {
+  if (reports.length < 2) return []
+  const losses = reports.filter(({ of }) => FAILED.includes(of.keadaan))
+  return [...Map.groupBy(losses, ({ of }) => of.berkas_id).values()].flatMap((own) => {
+    const last = own.at(-1)?.of
+    if (!last) return []
+    const before = reports.filter(({ of }) => of.berkas_id !== last.berkas_id && of.waktu <= last.waktu)
+    const after = reports.filter((one) => before.includes(one) || own.includes(one))
+    const jumlah = sumExcess(place, before) - sumExcess(place, after)
+    return jumlah > 0 ? { of: last, jumlah } : []
+  })
+}
+
+/** By these reports alone. Of an unknown amount, only a repeated payment is too much. */
+function sumExcess(place: Place, reports: readonly PeriodReport[]): number {
+  const payments = reports.filter(({ of }) => of.keadaan === 'dibayar')
+  if (payments.length === 0) return 0
+  const { paid, returned } = settleAlone(place, reports)
+  return Math.max(paid - returned - (place.owed ?? sumOnce(place, payments)), 0)
 }
 
 /** The largest payment of each month, added up. One that names no number of months is for the whole period. */

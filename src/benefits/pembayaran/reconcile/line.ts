@@ -62,6 +62,7 @@ const ABOUT_PAYMENT = [
   'nama_lain',
   'pengambil_lain',
   'diralat',
+  'disetor',
 ] as const
 /** Money has not arrived. A line has at most one of these. */
 export const SHORTFALLS = ['kurang', 'tanpa_kabar', 'kartu', 'tidak_dipakai', 'gagal', 'ditahan'] as const

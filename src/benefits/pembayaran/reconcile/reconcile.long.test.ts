@@ -146,13 +146,19 @@ test('a report shows who was dead, not owed, or paid twice, too much or too litt
   assert.deepEqual([rupiah, excess, outstanding, returned], [3_150_000, 2_200_000, 1_050_000, 200_000])
 })
 
-test('money that comes back from an overpayment is a refund, and nothing is owed again', async () => {
+test('money that comes back from an overpayment is a refund that two officers check, and nothing is owed again', async () => {
   await report('2026-11-14', [
     ['Lipat', 'dikembalikan', 1_800_000],
     ['Asing', 'dikembalikan', 200_000],
   ])
   const { paid, excess, outstanding, state, findings } = await findLine('Lipat')
-  assert.deepEqual([paid, excess, outstanding, state, findings], [200_000, 0, 0, 'dibayar', []])
+  assert.deepEqual([paid, excess, outstanding, state], [200_000, 0, 0, 'dibayar'])
+  assert.equal(findings[0]?.jumlah, 1_800_000)
+  assert.deepEqual(
+    (await readOpen()).filter((one) => /Lipat|Asing/.test(one)),
+    ['disetor Asing', 'disetor Lipat'],
+  )
+  await resolve({ jenis_temuan: 'disetor', jawaban_temuan: 'sesuai' })
   const failures = await act(regency, 'hendra', findFailures)
   assert.deepEqual(
     failures.map(({ keluarga_id }) => nameOf(keluarga_id)),
@@ -350,6 +356,16 @@ test('one officer cannot make a payment to somebody without a place vanish by co
   assert.ok((await readOpen('hendra', JANUARY)).includes('diralat Liar'))
 })
 
+test('nor a double payment, by a failure dated between the two', async () => {
+  await addFamilies(['Sisip'])
+  await upload(
+    '2027-01-15',
+    ['10', '12'].map((day) => `Sisip,BPNT,2027-01,dibayar,2027-01-${day},200000`),
+  )
+  await upload('2027-01-15', ['Sisip,BPNT,2027-01,gagal_omspan,2027-01-11,'])
+  assert.deepEqual(await kindsOf('Sisip'), ['disetor 200000'])
+})
+
 test('a replacement that a later file names corrects the payment to the first family', async () => {
   const row = 'Ganti,BPNT,2027-01,dibayar,2027-01-16,200000'
   await upload('2027-01-16', [row])
@@ -390,6 +406,8 @@ test("a quarter's instalments of an unknown amount are not paid twice, unless a 
     'Cicil,PKH,2026-12,dikembalikan,2026-12-22,50000,1',
   ])
   assert.deepEqual(await findKinds(), ['dua_kali 200000'])
+  await upload('2027-01-19', ['Cicil,PKH,2026-12,dikembalikan,2026-12-23,200000,1'])
+  assert.deepEqual(await findKinds(), ['disetor 200000'])
 })
 
 test('a booked month whose reports an earlier release stored raises no work', async () => {

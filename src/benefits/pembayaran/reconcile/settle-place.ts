@@ -40,7 +40,7 @@ export function settlePlace(place: Place, reports: readonly PeriodReport[]): Amo
 }
 
 /** A place without arrears is one claim. */
-function settleAlone(
+export function settleAlone(
   { period, holder_id, owed }: Place,
   reports: readonly PeriodReport[],
 ): Pick<Amounts, 'paid' | 'returned' | 'cancelled'> {
