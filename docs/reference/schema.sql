@@ -4345,7 +4345,7 @@ create policy buat_tunai on pembayaran for insert with check (dalam_lingkup(kode
       and program_desa_sesi(program, kode_kabkota))));
 create policy hapus_orang on pembayaran for update to setara_pekerja using menghapus();
 create policy putus on pembayaran for update to setara_petugas using (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = 'kepala_opd') and (putusan_susulan = 'menunggu')) with check (putusan_susulan <> 'menunggu');
+    and (peran_sesi() = 'verifikator') and (putusan_susulan = 'menunggu')) with check (putusan_susulan <> 'menunggu');
 create policy ralat on pembayaran for update using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and dengan_batal() and diakui_sesi() and ((peran_sesi() = any (array['admin_kabkota', 'kepala_opd', 'verifikator',
       'pusdatin', 'pemilik_program'])) or ((peran_sesi() = 'mitra') and (mitra_id = mitra_sesi()))
@@ -6622,7 +6622,7 @@ create policy baca on susulan for select using (dalam_lingkup(kode_kabkota, null
 create policy buat on susulan for insert with check ((kode_kabkota = current_setting('app.tetap', true))
     and (peran_sesi() = 'menteri'));
 create policy buat_lama on susulan for insert with check (dalam_lingkup(kode_kabkota, null)
-    and (peran_sesi() = 'kepala_opd') and ((sebab = 'gagal')
+    and (peran_sesi() = 'verifikator') and ((sebab = 'gagal')
       or ((sebab = any (array['hidup', 'dipulihkan', 'dikabulkan', 'ulang'])) and (not tambahan))));
 create policy buat_sistem on susulan for insert to setara_pekerja with check (peran_sesi() = 'sistem');
 grant insert, select on susulan to setara_nasional, setara_pekerja, setara_petugas;

@@ -271,14 +271,15 @@ const kindsOf = async (nama: string, periode = JANUARY) =>
   (await findLine(nama, periode)).findings.map(({ jenis, jumlah }) => `${jenis} ${jumlah}`)
 const listFailed = async () =>
   (await act(regency, 'hendra', findFailures)).map(({ keluarga_id }) => nameOf(keluarga_id))
-const oweAgain = (nama: string) =>
-  ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', {
-    peristiwa_id: randomUUID(),
-    individu_id: familyOf(nama).individu_id,
-    program: 'BPNT',
-    periode: JANUARY,
-    putusan_susulan: 'terutang',
-  })
+const decisionOf = (nama: string, putusan_susulan = 'terutang') => ({
+  peristiwa_id: randomUUID(),
+  individu_id: familyOf(nama).individu_id,
+  program: 'BPNT',
+  periode: JANUARY,
+  putusan_susulan,
+})
+const decide = async (who: OfficerName, sent: object) =>
+  (await ask(who, 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode
 
 test('even in such a time, more than the flat rate is too much', async () => {
   await upload('2026-12-18', ['Lipat,BPNT,2026-06,dibayar,2026-06-12,2000000'])
@@ -314,7 +315,9 @@ test('a second payment that failed is owed to nobody, and a second attempt that 
     'Ulang,BPNT,2027-01,dibayar,2027-01-06,200000',
     'Ulang,BPNT,2027-01,gagal_omspan,2027-01-07,200000',
   ])
-  assert.equal((await oweAgain('Ulang')).statusCode, 200)
+  const [first, spare] = [decisionOf('Ulang'), decisionOf('Ulang')]
+  for (const sent of [first, spare]) await decide('hendra', sent)
+  assert.equal(await decide('budi', first), 200)
   const peristiwa_id = randomUUID()
   const arrears = { peristiwa_id, program: 'BPNT', periode: JANUARY, isi_daftar: 'susulan', bentuk: 'csv' }
   await ask('hendra', 'POST', '/api/v1/penerima/takePenerima', arrears)
@@ -323,16 +326,23 @@ test('a second payment that failed is owed to nobody, and a second attempt that 
     'Ulang,BPNT,2027-01,dibayar,2027-01-10,200000',
     'Ulang,BPNT,2027-01,dikembalikan,2027-01-11,200000',
   ])
+  assert.equal(await decide('budi', spare), 422, 'it was proposed before this failure')
   assert.deepEqual(await listFailed(), ['Ulang'])
   assert.deepEqual(await kindsOf('Dobel'), [])
 })
 
-test('the head pays nobody again on a failure that only he has reported', async () => {
-  const failure = ['Sendiri,BPNT,2027-01,gagal_omspan,2027-01-12,200000']
-  await upload('2027-01-13', failure, 'hendra')
-  assert.match((await oweAgain('Sendiri')).body, /galat\.gagal_sendiri/)
-  await upload('2027-01-13', failure, 'agus')
-  assert.equal((await oweAgain('Sendiri')).statusCode, 200)
+test('the head alone neither pays a failed transfer again nor calls it paid', async () => {
+  await upload('2027-01-13', ['Sendiri,BPNT,2027-01,gagal_omspan,2027-01-12,200000'], 'hendra')
+  const paid = decisionOf('Sendiri', 'dibayar')
+  for (const sent of [decisionOf('Sendiri'), paid, paid]) assert.ok((await decide('hendra', sent)) < 300)
+  assert.deepEqual(await kindsOf('Sendiri'), ['gagal 200000'])
+  const direct = await act(regency, 'hendra', ({ tx }) =>
+    sql`update pembayaran set putusan_susulan = 'dibayar'`.execute(tx),
+  )
+  assert.equal(direct.numAffectedRows, 0n)
+  assert.match((await ask('budi', 'GET', '/petugas/')).body, /Sendiri.*Sudah, dengan cara lain/s)
+  assert.equal(await decide('budi', paid), 200)
+  assert.deepEqual(await kindsOf('Sendiri'), [])
 })
 
 test('money in an account whose card was never handed out has not arrived, and a transfer under way has not failed', async () => {

@@ -68,7 +68,9 @@ async function oweAgain(amount: string): Promise<void> {
   assert.equal(/Rp([\d.]+) dilaporkan gagal/.exec(body)?.[1], amount)
   const link = new URLSearchParams(/decideSusulan\?([^"]+)/.exec(body)?.[1]?.replaceAll('&amp;', '&'))
   const sent = { ...Object.fromEntries(link), peristiwa_id: randomUUID(), putusan_susulan: 'terutang' }
-  assert.equal((await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode, 200)
+  await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)
+  assert.doesNotMatch((await ask('hendra', 'GET', '/petugas/penerima')).body, /dilaporkan gagal/)
+  assert.equal((await ask('budi', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode, 200)
 }
 
 const readPage = async (): Promise<string> =>

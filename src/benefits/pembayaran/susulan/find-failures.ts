@@ -13,10 +13,12 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 const MOST = 400
 
 /** A month whose payment, or a part of it, was reported failed or returned, as it would be owed again. */
-interface Failure extends Owed {
+export interface Failure extends Owed {
   /** The first month that the report names. */
   dari: string
   reportIds: string[]
+  /** When its report was stored. */
+  sejak: Date
   /** Rupiah that did not arrive, if known. */
   jumlah: number | null
 }
@@ -26,14 +28,15 @@ interface Reported extends Cut {
   months: number
   ids: string[]
   holders: string[]
+  /** In the order of `ids`. */
+  times: Date[]
 }
 
-/** What the reports `p` leave to `decideSusulan`: lines and arrears that no later report calls paid. Only the head has any. */
+/** What the reports `p` leave to `decideSusulan`: lines and arrears that no later report calls paid. */
 export async function findFailures(act: Act, which: RawBuilder<unknown> = sql`true`): Promise<Failure[]> {
-  if (act.actor.peran !== 'kepala_opd') return []
   const { rows } = await sql<Reported>`
     select kode_kabkota, program, periode, coalesce(jumlah_bulan, 1) as months, array_agg(pembayaran_id::text) as ids,
-      array_agg(coalesce(individu_id, keluarga_id)::text) as holders
+      array_agg(coalesce(individu_id, keluarga_id)::text) as holders, array_agg(waktu) as times
     from pembayaran p
     where kode_kabkota = any (${act.actor.kabkota.split(',')}::text[]) and putusan_susulan = 'menunggu'
       and keadaan in (${sql.join(FAILED.map((one) => sql.lit(one)))}) and ${which}
@@ -41,12 +44,14 @@ export async function findFailures(act: Act, which: RawBuilder<unknown> = sql`tr
   const failures: Failure[] = []
   for (const reported of rows) {
     if (failures.length >= MOST) break
-    const ids = new Set(reported.ids)
+    const times = new Map(reported.ids.map((id, at) => [id, reported.times[at]]))
     const months = listMonths(reported.periode, addPeriode(reported.periode, reported.months))
     for (const { claims } of await findBalances(act, { ...reported, ids: reported.holders, months }))
-      for (const claim of claims)
-        if (claim.failure?.waiting.some((id) => ids.has(id)) && hasGoneOut(claim))
-          failures.push({ ...oweAgain(act, claim, claim.failure, claims), dari: reported.periode })
+      for (const claim of claims) {
+        const sejak = claim.failure?.waiting.map((id) => times.get(id)).findLast(Boolean)
+        if (claim.failure && sejak && hasGoneOut(claim))
+          failures.push({ ...oweAgain(act, claim, claim.failure, claims), dari: reported.periode, sejak })
+      }
   }
   return failures
 }
@@ -61,7 +66,7 @@ function oweAgain(
   claim: Claim,
   { jumlah, isWhole, waiting }: NonNullable<Claim['failure']>,
   others: readonly Claim[],
-): Omit<Failure, 'dari'> {
+): Omit<Failure, 'dari' | 'sejak'> {
   const { keluarga_id, individu_id } = claim.keluar ?? claim
   const again = { ...claim, keluarga_id, individu_id, jumlah, reportIds: waiting }
   const dasar_id = uuidFrom(claim.susulan_id, ...waiting)

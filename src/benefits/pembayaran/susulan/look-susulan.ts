@@ -3,10 +3,12 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import type { Section, Cell, Link } from '../../../core/perkara/look.ts'
-import { type Work, defineWork } from '../../../core/work/work.ts'
+import { findWaitingUsul } from '../../../core/perkara/usul-store.ts'
+import { type Work, defineWork, dueAfter } from '../../../core/work/work.ts'
 import { nameOfProgram } from '../../program/load-programs.ts'
 import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
 import type { ListAsk } from '../recipients.ts'
+import { ANSWER_DAYS } from '../reconcile/find-findings.ts'
 import { findUntakenArrears } from './untaken-arrears.ts'
 import { findOldDebts } from './decide-susulan.ts'
 import { findFailures } from './find-failures.ts'
@@ -26,9 +28,12 @@ export const ARREARS_WORK: readonly Work[] = [
     owners: ['kepala_opd'],
     whenLate: [],
     href: PROGRAM_PAGE,
-    undated: 'The bank may still pay a failed one, and an earlier release stored no day for its debts.',
+    undated: 'An earlier release stored no day for its debts.',
     waiting: async (act) =>
-      (await findUndecided(act)).map(({ program }) => ({ due: null, href: programAddress(program) })),
+      (await findUndecided(act)).map(({ program, sejak }) => ({
+        due: sejak ? dueAfter(sejak, ANSWER_DAYS) : null,
+        href: programAddress(program),
+      })),
   }),
 ]
 
@@ -95,10 +100,11 @@ export async function lookUndecided(act: Act, program?: string): Promise<Section
   return rows.length > 0 ? [{ title: say('susulan.belum_diputus'), columns, rows }] : []
 }
 
-type Undecided = Record<'individu_id' | 'program' | 'dari' | 'sampai' | 'why', string>
+type Undecided = Record<'individu_id' | 'program' | 'dari' | 'sampai' | 'why', string> & { sejak?: Date }
 
-/** One for each decision, however many months it is about. */
+/** One for each decision that the head has yet to propose, however many months it is about. */
 async function findUndecided(act: Act, program?: string): Promise<Undecided[]> {
+  if (act.actor.peran !== 'kepala_opd') return []
   const isMeant = (table: string): RawBuilder<unknown> =>
     program ? sql`${sql.ref(`${table}.program`)} = ${program}` : sql`true`
   const months = (await findFailures(act, isMeant('p'))).toSorted((a, b) =>
@@ -111,5 +117,16 @@ async function findUndecided(act: Act, program?: string): Promise<Undecided[]> {
     return own.slice(0, 1).map((last) => ({ ...last, sampai: last.periode, why }))
   })
   const debts = (await findOldDebts(act, isMeant('u'))).map((debt) => ({ ...debt, why: say('susulan.lama') }))
-  return [...debts, ...failed.toReversed()]
+  const all = [...debts, ...failed.toReversed()]
+  const requests = all.length > 0 ? await findWaitingUsul(act, false, ['decideSusulan']) : []
+  const proposed = requests.map(({ isi }): Readonly<Record<string, unknown>> => ({ ...isi }))
+  return all.filter(
+    (one) =>
+      !proposed.some(
+        (isi) =>
+          isi['individu_id'] === one.individu_id &&
+          isi['program'] === one.program &&
+          isi['periode'] === one.dari,
+      ),
+  )
 }

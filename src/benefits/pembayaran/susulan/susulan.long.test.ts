@@ -118,7 +118,10 @@ async function decideOwed(
   program = 'BPNT',
 ): Promise<number> {
   const sent = { peristiwa_id: randomUUID(), individu_id, program, periode, putusan_susulan }
-  return (await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode
+  const { statusCode } = await ask('hendra', 'POST', '/api/v1/penerima/decideSusulan', sent)
+  return statusCode < 300
+    ? (await ask('budi', 'POST', '/api/v1/penerima/decideSusulan', sent)).statusCode
+    : statusCode
 }
 
 /** Their records in the new regency. */
@@ -245,7 +248,7 @@ test('after each reported failure the head decides whether an arrear is owed aga
   await testDb.setJam('2027-02-02T09:00:00+07:00')
   assert.deepEqual(await takeAsBank('2027-02'), [])
   const atOnce = [1, 2].map(() => decideOwed(kasus.warga.individu_id, '2026-12', 'terutang'))
-  assert.deepEqual(await Promise.all(atOnce), [200, 200])
+  assert.deepEqual(new Set(await Promise.all(atOnce)), new Set([200, 422]))
   assert.deepEqual(toPay(await takeAsBank('2027-02')), december('Ani'))
   assert.doesNotMatch(await readHeads(), /decideSusulan/)
   await report(row, 'dikembalikan', '2027-02-02')
@@ -298,7 +301,7 @@ test('a debt that an earlier release settled waits for the head, and gives no mo
   const answer = (putusan: string): Promise<number> => decideOwed(individu_id, '2026-10', putusan)
   assert.deepEqual(
     [await answer('terutang'), await answer('terutang'), await answer('dibayar')],
-    [200, 200, 422],
+    [200, 422, 422],
   )
   assert.deepEqual(
     await takeAsBank('2027-04').then(({ length }) => length),

@@ -96,7 +96,9 @@ async function readOpen(act: Act, counted: Counted, jenis: FindingKind): Promise
   const told = await tellFindings(act, await listOpen(act, scheme, totals, jenis))
   const answerable = told.filter(({ finding }) => finding.owner !== 'susulan')
   const failures =
-    answerable.length < told.length ? await findFailures(act, sql`p.program = ${scheme.program}`) : []
+    act.actor.peran === 'kepala_opd' && answerable.length < told.length
+      ? await findFailures(act, sql`p.program = ${scheme.program}`)
+      : []
   const linkOf = ({ line, finding }: Told): Cell => {
     if (finding.owner !== 'susulan')
       return mayAnswer ? { href: answerAddress(counted, jenis, finding), text: say('buku.jawab') } : ''
