@@ -340,7 +340,7 @@ test('the head alone neither pays a failed transfer again nor calls it paid', as
     sql`update pembayaran set putusan_susulan = 'dibayar'`.execute(tx),
   )
   assert.equal(direct.numAffectedRows, 0n)
-  assert.match((await ask('budi', 'GET', '/petugas/')).body, /Sendiri.*Sudah, dengan cara lain/s)
+  assert.match((await ask('budi', 'GET', '/petugas/usul_tindakan')).body, /Sendiri.*Sudah, dengan cara lain/s)
   assert.equal(await decide('budi', paid), 200)
   assert.deepEqual(await kindsOf('Sendiri'), [])
 })

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import type { Section, Cell, Link } from '../../../core/perkara/look.ts'
-import { findWaitingUsul } from '../../../core/perkara/usul-store.ts'
+import { findWaitingUsul, type Usul } from '../../../core/perkara/usul-store.ts'
 import { type Work, defineWork, dueAfter } from '../../../core/work/work.ts'
 import { nameOfProgram } from '../../program/load-programs.ts'
 import { PROGRAM_PAGE, programAddress } from '../../program/look-program.ts'
@@ -119,14 +119,11 @@ async function findUndecided(act: Act, program?: string): Promise<Undecided[]> {
   const debts = (await findOldDebts(act, isMeant('u'))).map((debt) => ({ ...debt, why: say('susulan.lama') }))
   const all = [...debts, ...failed.toReversed()]
   const requests = all.length > 0 ? await findWaitingUsul(act, false, ['decideSusulan']) : []
-  const proposed = requests.map(({ isi }): Readonly<Record<string, unknown>> => ({ ...isi }))
-  return all.filter(
-    (one) =>
-      !proposed.some(
-        (isi) =>
-          isi['individu_id'] === one.individu_id &&
-          isi['program'] === one.program &&
-          isi['periode'] === one.dari,
-      ),
-  )
+  return all.filter((one) => !requests.some((request) => covers(request, one)))
+}
+
+function covers({ isi, waktu }: Usul, one: Undecided): boolean {
+  const { individu_id, program, periode }: Readonly<Record<string, unknown>> = { ...isi }
+  const isMeant = individu_id === one.individu_id && program === one.program && periode === one.dari
+  return isMeant && (one.sejak ?? waktu) <= waktu
 }

@@ -251,6 +251,7 @@ test('after each reported failure the head decides whether an arrear is owed aga
   assert.deepEqual(new Set(await Promise.all(atOnce)), new Set([200, 422]))
   assert.deepEqual(toPay(await takeAsBank('2027-02')), december('Ani'))
   assert.doesNotMatch(await readHeads(), /decideSusulan/)
+  await testDb.setJam('2027-02-02T10:00:00+07:00')
   await report(row, 'dikembalikan', '2027-02-02')
   assert.match(await readHeads(), /decideSusulan/)
   await report(row, 'dibayar', '2027-02-03', '150000')
