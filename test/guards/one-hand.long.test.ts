@@ -33,12 +33,11 @@ const EXEMPT: Readonly<Record<string, string>> = {
 }
 
 /**
- * They need another region, or a local programme's file, which this installation lacks. The samples of a copy and of closing
- * a period forge a month, which holds every list.
+ * They need another region, or a local programme's file, which this installation lacks. The sample of a copy
+ * forges a month, which holds every list.
  */
 const isOutOfReach = ({ noun, tindakan }: { noun: string; tindakan: string }): boolean =>
-  ['daerah', 'program', 'salinan'].includes(noun) ||
-  ['sendPindah', 'takeLaporan', 'closeTahap'].includes(tindakan)
+  ['daerah', 'program', 'salinan'].includes(noun) || ['sendPindah', 'takeLaporan'].includes(tindakan)
 
 const ALONE = officeActsOf(ACTS).flatMap((declared) => {
   const { oleh, kedua } = takersOf(declared, PIHAK)

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { reverseLaporan } from '../../src/benefits/pembayaran/laporan/reverse-laporan.ts'
 import { recordPembayaran } from '../../src/benefits/pembayaran/record-pembayaran.ts'
 import { runRecount } from '../../src/benefits/pembayaran/reconcile/recount.ts'
+import { addPeriode } from '../../src/core/periode/wib.ts'
 import { sendOffice } from './cases.ts'
 import { createFamily, type Family } from './jawaban.ts'
 import type { Occasion, Prepare } from './occasion.ts'
@@ -41,6 +42,8 @@ async function reportOf({ regency, periode, hari }: Occasion, nama: string): Pro
   return rows[0]?.pembayaran_id ?? ''
 }
 
+let closedMonths = 0
+
 /** What the acts about findings need (office-inputs.ts). */
 export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {
   async resolveTemuan(at) {
@@ -57,12 +60,13 @@ export const FINDING_INPUTS: Readonly<Record<string, Prepare>> = {
     for (const nama of ['budi', 'hendra'] as const) await sendOffice(at.regency, nama, reverseLaporan, sent)
     return { batal_id: peristiwa_id, sebab_pulih_laporan: 'Barisnya ternyata benar.' }
   },
-  async closeTahap({ regency, periode }) {
-    await regency.testDb.owner.query(
-      `insert into putaran (program, urutan, periode, tercatat, sidik, tanda, kode_kabkota)
-       select 'PIP', count(*) + 1, $1, false, $2, $2, '3201' from putaran where program = 'PIP'`,
-      [periode, randomUUID()],
-    )
-    return { program: 'PIP', periode }
+  async closeTahap({ regency, hari }) {
+    // before the register knew any recipient, so that nobody else is unreported
+    const periode = addPeriode('2021-01', (closedMonths += 1))
+    const { nik } = await createFamily(regency, `Lunas ${periode}`, DESA)
+    const table = `nik,program,periode,keadaan,tanggal,jumlah\n${nik},BPNT,${periode},dibayar,${hari},100000\n`
+    const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+    await sendOffice(regency, 'agus', recordPembayaran, { peristiwa_id: randomUUID(), berkas_pembayaran })
+    return { program: 'BPNT', periode }
   },
 }
