@@ -74,7 +74,7 @@ export const LAPORAN_EXPORTS: readonly Export[] = [
 
 /** Set against an outside role's own figures, the case team's would show that somebody is protected. */
 function asOutsider(act: Act): Act {
-  return seesProtected(act.actor) ? { ...act, actor: { ...act.actor, peran: 'admin_kabkota' } } : act
+  return seesProtected(act.actor) ? { ...act, actor: { ...act.actor, peran: 'penandatangan' } } : act
 }
 
 function describeFile(laporan: Laporan, ending: string, content: Content): ExportFile {

@@ -162,7 +162,7 @@ test('the auditor reads each recipient and finding by name, and each of them can
     ).rows.map((row) => row.subject_id)
   const before = (await opened()).length
   const sheets = await download('melati')
-  const lipat = sheets['Temuan per nama']?.find((row) => row['Nama'] === 'Lipat')
+  const lipat = sheets['Temuan per nama']?.find((row) => row['Nama'] === 'Lipat' && row['Keterangan'])
   assert.deepEqual(
     ['NIK', 'Temuan', 'Rupiah', 'Keterangan'].map((name) => lipat?.[name]),
     [familyOf('Lipat').nik, 'Dibayar lebih', 1_000_000, 'Bank sudah disurati.'],
@@ -252,6 +252,40 @@ test('an amount that nobody knows is never zero, and a year without data says so
   )
   const empty = await download('hendra', 'BPNT', 'laporan-nama.xlsx?tahun=2024')
   assert.deepEqual([column(empty['Ringkasan'], 'Rupiah'), empty['Penerima']], [['tidak diketahui'], []])
+})
+
+test('auditor and inspectorate read a family’s amount of PKH only where its payment is in question', async () => {
+  for (const nama of ['Hamil', 'Rangkap'])
+    families.set(nama, await createFamily(regency, nama, DESA_LAIN, { program: 'PKH' }))
+  await report(
+    '2026-12-04',
+    [
+      ['Harapan', 600_000],
+      ['Hamil', 750_000],
+      ['Rangkap', 225_000],
+      ['Rangkap', 225_000],
+    ],
+    'PKH,2026-10',
+  )
+  await report('2026-12-04', [['Hamil', 750_000, 'KKS belum dibagikan']], 'PKH,2026-10')
+  for (const reader of ['melati', 'tuti'] as const) {
+    const sheets = await download(reader, 'PKH')
+    assert.deepEqual(
+      Object.fromEntries(sheets['Penerima']?.map((row) => [row['Nama'], row['Dibayar']]) ?? []),
+      {
+        Harapan: 'tidak dirinci',
+        Hamil: 'tidak dirinci',
+        Rangkap: 450_000,
+        'Jumlah yang tidak dirinci': 1_350_000,
+      },
+    )
+    assert.deepEqual(column(sheets['Per desa'], 'Dibayar'), [1_800_000])
+    assert.doesNotMatch(JSON.stringify(sheets), /\b(750|600)\.?000/)
+  }
+  const findings = '/petugas/program/PKH/temuan?periode=2026-10&kode_kabkota=3201&jenis=kartu'
+  const { body } = await ask('tuti', 'GET', findings)
+  assert.ok(body.includes('tidak dirinci') && !body.includes('750.000'))
+  assert.match((await ask('budi', 'GET', findings)).body, /750\.000/)
 })
 
 test('the auditor reads a year from before the ledger row by row, and nobody is called not owed', async () => {

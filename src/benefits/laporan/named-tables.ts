@@ -79,18 +79,22 @@ async function* listRecipients(run: Run, source: Source, periods: readonly strin
   const { laporan, tally } = source
   for (const periode of periods) {
     const gone = createTotals({ closed: null })
+    const summed = createTotals({ closed: null })
     for await (const lines of tallyPeriods(run, laporan, tally, [periode])) {
       for (const line of lines) if (line.shown === 'gone') addAmounts(gone, line)
       const shown = lines.filter((line) => line.shown !== 'gone')
+      for (const line of shown) if (line.hidesAmounts) addAmounts(summed, line)
       yield await nameRows(run, source, shown, (line) => [recipientCells(line, source.numbers)])
     }
-    if (Object.keys(gone.states).length > 0) yield [goneRow(formatRound(laporan, periode), gone)]
+    const round = formatRound(laporan, periode)
+    // one row for all who are gone, so that nobody can tell a mover from somebody who hides
+    yield [...sumRow(round, say('lpj.siapa.gone'), gone), ...sumRow(round, say('lpj.siapa.summed'), summed)]
   }
 }
 
-/** One row for all of them, so that nobody can tell a mover from somebody who hides. */
-function goneRow(round: string, sums: Totals): Row {
-  return { cells: [round, say('lpj.siapa.gone'), null, null, null, ...amountCells(sums)], people: [] }
+function sumRow(round: string, who: string, sums: Totals): Row[] {
+  if (Object.keys(sums.states).length === 0) return []
+  return [{ cells: [round, who, null, null, null, ...amountCells(sums)], people: [] }]
 }
 
 function recipientCells(line: AccountLine, numbers: FileNumbers): Cell[] {
@@ -102,12 +106,17 @@ function recipientCells(line: AccountLine, numbers: FileNumbers): Cell[] {
   ]
   return [
     say(`lpj.keadaan.${line.state}`),
-    ...AMOUNTS.map((name) => (isUnknown(name) ? say('lpj.tidak_diketahui') : line[name])),
+    ...AMOUNTS.map((name) => amountCell(line, isUnknown(name) ? null : line[name])),
     line.findings.map(({ jenis }) => tellKind(line, jenis)).join('; '),
     // with its day and row, her name could be found in the sender's file
     line.shown === 'sealed' ? null : tellReports(line, numbers),
     notes.join(' '),
   ]
+}
+
+function amountCell({ hidesAmounts }: AccountLine, rupiah: number | null): Cell {
+  if (rupiah === null) return say('lpj.tidak_diketahui')
+  return hidesAmounts ? say('lpj.tidak_dirinci') : rupiah
 }
 
 function tellReports({ reports }: AccountLine, numbers: FileNumbers): string {
@@ -146,7 +155,7 @@ function findingCells(line: AccountLine): Cell[][] {
   const { findings, shown } = line
   return findings.map(({ jenis, jumlah, sejak, putusan }) => [
     tellKind(line, jenis),
-    jumlah ?? say('lpj.tidak_diketahui'),
+    amountCell(line, jumlah),
     shown === 'sealed' ? null : dateOf(sejak),
     tellAnswer(putusan?.hasil),
     putusan && dateOf(putusan.waktu),

@@ -15,9 +15,10 @@ import { isForPupils } from '../pembayaran/pupils.ts'
 import { FINDING_KINDS } from '../pembayaran/reconcile/line.ts'
 import { periodOf } from '../pembayaran/reconcile/scheme.ts'
 import { AMOUNTS, type Totals } from '../pembayaran/reconcile/totals.ts'
+import { wouldRevealHealth } from '../pembayaran/reconcile/walk-lines.ts'
 import { type Check, type CheckName, CHECKS } from './checks.ts'
 import type { Laporan } from './laporan.ts'
-import type { Round, Tally } from './tally.ts'
+import type { FindingGroup, Round, Tally } from './tally.ts'
 
 /** A table of the summary, which the page, the PDF and the workbook share. */
 export interface Part {
@@ -68,7 +69,7 @@ export function describeDetails(laporan: Laporan, tally: Tally, wilayah: Wilayah
   const villages = {
     key: 'desa',
     columns: columnsOf({ desa: 34, baris: 13, ...AMOUNT_WIDTHS, catatan: 34 }),
-    rows: () => listVillages(tally, wilayah),
+    rows: () => listVillages(poolSmallVillages(laporan, tally), wilayah),
   }
   const findings = {
     key: 'temuan',
@@ -99,7 +100,12 @@ function selectListed(rounds: readonly Round[]): Round[] {
 /** What a reader must know in order not to misread the figures. */
 export function listNotes({ actor, scheme }: Laporan): string[] {
   const outside = say(scheme.anggaran?.kode_desa ? 'lpj.tanpa_pindahan' : 'lpj.tanpa_rahasia')
-  return [say('lpj.sumber'), say('lpj.persamaan'), seesProtected(actor) ? say('lpj.dengan_rahasia') : outside]
+  return [
+    say('lpj.sumber'),
+    say('lpj.persamaan'),
+    seesProtected(actor) ? say('lpj.dengan_rahasia') : outside,
+    ...(wouldRevealHealth(actor, scheme) ? [say('lpj.tanpa_rincian')] : []),
+  ]
 }
 
 export function formatRound({ scheme }: Pick<Laporan, 'scheme'>, periode: string, until = periode): string {
@@ -134,7 +140,7 @@ function listSums({ scheme: { anggaran } }: Laporan, all: readonly Round[]): Cel
   ]
 }
 
-function addRounds(rounds: readonly Round[]): Sums {
+function addRounds(rounds: readonly Pick<Round, 'totals'>[]): Sums {
   return Object.fromEntries(SUMMED.map((name) => [name, sumBy(rounds, ({ totals }) => totals[name])])) as Sums
 }
 
@@ -196,7 +202,29 @@ export function formatVillage(wilayah: WilayahList, kode_desa: string): string {
   return `${wilayah.nama(kode_desa)}, ${wilayah.nama(kode_desa.slice(0, 6))}`
 }
 
-function listVillages({ villages }: Tally, wilayah: WilayahList): Cell[][] {
+/** A sum of fewer families may show one family's amount. */
+const FEWEST_FAMILIES = 5
+
+/** Where an amount could reveal health, the smallest villages share one row. */
+function poolSmallVillages(
+  { actor, scheme }: Laporan,
+  { villages, rounds }: Tally,
+): ReadonlyMap<string, Sums> {
+  if (!wouldRevealHealth(actor, scheme)) return villages
+  const fewest = FEWEST_FAMILIES * rounds.length
+  const shown = new Map<string, Sums>(villages)
+  const pooled: Pick<Round, 'totals'>[] = []
+  const named = [...villages].filter(([place]) => /^\d/.test(place))
+  for (const [place, totals] of named.toSorted(([, a], [, b]) => a.places - b.places)) {
+    const isPoolSmall = pooled.length > 0 && addRounds(pooled).places < fewest
+    if (totals.places >= fewest && !isPoolSmall) break
+    pooled.push({ totals })
+    shown.delete(place)
+  }
+  return pooled.length > 0 ? shown.set('pooled', addRounds(pooled)) : shown
+}
+
+function listVillages(villages: ReadonlyMap<string, Sums>, wilayah: WilayahList): Cell[][] {
   return [...villages]
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([place, totals]) => [
@@ -212,10 +240,10 @@ function listFindings({ findings }: Tally): Cell[][] {
     FINDING_KINDS.indexOf(jenis)
   return [...findings]
     .toSorted(([aKey, a], [bKey, b]) => placeOf(a) - placeOf(b) || (aKey < bKey ? -1 : 1))
-    .map(([, { jenis, hasil, keterangan, count, rupiah, unknown }]) => [
+    .map(([, { jenis, hasil, keterangan, count, ...sums }]) => [
       say(`jenis_temuan.${jenis}`),
       count,
-      unknown === 0 ? rupiah : tellPartly(rupiah),
+      rupiahCell(sums),
       tellAnswer(hasil),
       keterangan ?? (hasil ? say('lpj.keterangan_lain') : ''),
     ])
@@ -225,7 +253,9 @@ export function tellAnswer(hasil: string | null | undefined): string {
   return hasil ? say(`jawaban_temuan.${hasil}`) : say('lpj.belum_dijawab')
 }
 
-function tellPartly(rupiah: number): string {
+function rupiahCell({ rupiah, unknown, hidden }: Pick<FindingGroup, 'rupiah' | 'unknown' | 'hidden'>): Cell {
+  if (hidden > 0 && hidden < FEWEST_FAMILIES) return say('lpj.tidak_dirinci')
+  if (unknown === 0) return rupiah
   return rupiah === 0 ? say('lpj.tidak_diketahui') : say('lpj.paling_sedikit', { jumlah: rupiah })
 }
 

@@ -22,6 +22,8 @@ export interface FindingGroup {
   /** Of those whose amount is known. */
   rupiah: number
   unknown: number
+  /** Of how many the reader may not know the amount. */
+  hidden: number
 }
 
 /** The sums of a year, filled while its lines are walked. */
@@ -85,19 +87,33 @@ function addLine(tally: Tally, round: Round, line: AccountLine, mayName: boolean
   // an officer's words may name somebody
   const isTold = mayName && place !== 'sealed'
   for (const finding of line.findings)
-    addFinding(tally.findings, finding, isTold && finding.owner !== 'kepala_opd')
+    addFinding(tally.findings, finding, isTold && finding.owner !== 'kepala_opd', line.hidesAmounts)
   // the amount would lead to the line of who complained
   for (const finding of line.counted) addFinding(tally.findings, { ...finding, jumlah: null }, false)
 }
 
-function addFinding(groups: Tally['findings'], { jenis, jumlah, putusan }: Finding, isTold: boolean): void {
+function addFinding(
+  groups: Tally['findings'],
+  { jenis, jumlah, putusan }: Finding,
+  isTold: boolean,
+  hidesAmount = false,
+): void {
   const hasil = putusan?.hasil ?? null
   const keyOf = (words: string | null): string => `${jenis} ${hasil} ${words}`
   const words = isTold ? (putusan?.keterangan ?? null) : null
   const keterangan = groups.size < MOST_GROUPS || groups.has(keyOf(words)) ? words : null
-  const group = groups.get(keyOf(keterangan)) ?? { jenis, hasil, keterangan, count: 0, rupiah: 0, unknown: 0 }
+  const group = groups.get(keyOf(keterangan)) ?? {
+    jenis,
+    hasil,
+    keterangan,
+    count: 0,
+    rupiah: 0,
+    unknown: 0,
+    hidden: 0,
+  }
   groups.set(keyOf(keterangan), group)
   group.count += 1
+  if (hidesAmount) group.hidden += 1
   if (jumlah === null) group.unknown += 1
   else group.rupiah += jumlah
 }

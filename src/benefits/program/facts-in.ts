@@ -29,3 +29,10 @@ export function askedIn(tree: OrderKey): AskedFact[] {
       return [tree.ref]
   }
 }
+
+const HEALTH: readonly string[] = ['hamil', 'disabilitas', 'disabilitas_berat', 'sakit_menahun']
+
+/** Whether a condition or component asks about pregnancy, disability or illness. */
+export function isAboutHealth({ tree }: { tree: OrderKey }): boolean {
+  return askedIn(tree).some(({ name }) => HEALTH.includes(name))
+}

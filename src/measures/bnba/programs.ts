@@ -3,7 +3,7 @@ import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/progra
 import { SERVED } from '../../benefits/program/load-programs.ts'
 import type { Program } from '../../benefits/program/program.ts'
 import { allOf, anyOf, has, not } from './list-facts.ts'
-import { askedIn } from '../../benefits/program/facts-in.ts'
+import { isAboutHealth } from '../../benefits/program/facts-in.ts'
 import type { Tree } from '../../benefits/program/tree.ts'
 
 export const INSURANCE = 'PBI'
@@ -32,12 +32,10 @@ export function listByUnit(unit: 'individu' | 'keluarga'): string[] {
   return [...named, ...ruled.map(({ program }) => program)]
 }
 
-const HEALTH: readonly string[] = ['hamil', 'disabilitas', 'disabilitas_berat', 'sakit_menahun']
-
 /** Who is eligible by such a rule and has no other reason to be, is ill, disabled or pregnant. */
 export function asksHealth(kode: string): boolean {
   const rules = AID.filter(({ program }) => program === kode).flatMap(({ syarat }) => syarat)
-  return rules.some(({ tree }) => askedIn(tree).some(({ name }) => HEALTH.includes(name)))
+  return rules.some(isAboutHealth)
 }
 
 /** The programme's own conditions and region hold, and they don't receive it. */

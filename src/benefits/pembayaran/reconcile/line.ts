@@ -40,6 +40,8 @@ export interface Line extends Amounts {
   source: 'ledger' | 'tercatat' | 'laporan' | 'lepas'
   /** Nobody here knows the amount. `owed` is then what was paid. */
   isUnknown: boolean
+  /** Set by `selectVisible`: the amounts count in sums, and must not stand beside the name. */
+  hidesAmounts?: true
   state: LineState
   /** As the column `segel`: 1 is hidden from the village's offices, 2 from every outside role. */
   segel: number
@@ -54,7 +56,7 @@ export interface PeriodReport {
 }
 
 /** Money went where it should not, or a report needs a second look. */
-const ABOUT_PAYMENT = [
+export const ABOUT_PAYMENT = [
   'tanpa_hak',
   'meninggal',
   'dua_kali',

@@ -46,15 +46,18 @@ export async function tellFindings(act: Act, listed: readonly Listed[]): Promise
   )
   return listed.map(({ line, finding }) => {
     const person = people.get(idOf(line))
+    const hidden = line.hidesAmounts && say('lpj.tidak_dirinci')
     return {
       line,
       finding,
       nama: tellWho(line, person?.nama, finding.jenis === 'meninggal' && isPaidToOther(line)),
       individu_id: person ? idOf(line) : null,
       desa: (person && villages.get(placeOf(line))) ?? '',
-      owed: tellOwed(line),
-      paid: line.reports.length === 0 ? say('buku.tanpa_laporan') : formatRupiah(line.paid),
-      reports: line.reports.map((one) => tellReport(one, replaced)).join('; '),
+      owed: hidden ?? tellOwed(line),
+      paid: line.reports.length === 0 ? say('buku.tanpa_laporan') : (hidden ?? formatRupiah(line.paid)),
+      reports: line.reports
+        .map((one) => tellReport(hidden ? { ...one, jumlah: null } : one, replaced))
+        .join('; '),
     }
   })
 }

@@ -6,9 +6,11 @@ import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
 import { MONTHS_IN } from '../../penetapan/owed-months.ts'
+import { isAboutHealth } from '../../program/facts-in.ts'
+import { SERVED } from '../../program/load-programs.ts'
 import type { Book } from './book.ts'
 import { listDays, receiversSql } from './find-expected.ts'
-import { COMPLAINTS, isAmong, type Line } from './line.ts'
+import { ABOUT_PAYMENT, COMPLAINTS, isAmong, type Line } from './line.ts'
 import { reconcile } from './reconcile.ts'
 import type { Scheme } from './scheme.ts'
 import type { Written } from './write-line.ts'
@@ -78,8 +80,33 @@ const HEAR_COMPLAINTS: readonly string[] = ['kepala_opd', 'pusdatin', 'menteri',
 /** The lines, and their findings, that may be shown to this reader by name. */
 export function selectVisible<T extends Line>(actor: Actor, scheme: Scheme, lines: readonly T[]): T[] {
   const level = levelFor(actor, scheme)
-  const visible = lines.filter(({ segel }) => segel <= level)
+  const allowed = lines.filter(({ segel }) => segel <= level)
+  const visible = wouldRevealHealth(actor, scheme) ? allowed.map(hideAmounts) : allowed
   return HEAR_COMPLAINTS.includes(actor.peran) ? visible : visible.map(withoutComplaints)
+}
+
+const PRICED_BY_HEALTH: ReadonlySet<string> = new Set(
+  SERVED.filter(({ komponen }) => komponen.some(isAboutHealth)).map(({ program }) => program),
+)
+/** They read a family's health in the register, or take the payment list, which has every amount. */
+const KNOW_AMOUNTS: readonly string[] = [
+  'verifikator',
+  'kepala_opd',
+  'pusdatin',
+  'admin_kabkota',
+  'pemilik_program',
+  'sistem',
+]
+
+/** Whether one family's amount could tell this reader of a pregnancy or a disability. */
+export function wouldRevealHealth({ peran }: Actor, { program }: Scheme): boolean {
+  return PRICED_BY_HEALTH.has(program) && !KNOW_AMOUNTS.includes(peran)
+}
+
+/** An audit needs the amount only of a payment that is itself in question. */
+function hideAmounts<T extends Line>(line: T): T {
+  const isQuestioned = line.findings.some(({ jenis }) => jenis === 'kurang' || isAmong(ABOUT_PAYMENT, jenis))
+  return isQuestioned ? line : { ...line, hidesAmounts: true }
 }
 
 export function withoutComplaints<T extends Line>(line: T): T {

@@ -138,11 +138,11 @@ test("the auditor's account of the minister's signed lists has their decree, and
   for (const program of ['BPNT', 'PKH']) {
     const file = await ask('melati', 'GET', `/petugas/program/${program}/laporan-nama.xlsx?tahun=2026`)
     assert.equal(file.statusCode, 200, file.body)
-    const { Penerima: [row] = [], Keputusan: [decree] = [] } = await readSheets(file.rawPayload)
+    const { Penerima: [row, summed = row] = [], Keputusan: [decree] = [] } = await readSheets(file.rawPayload)
     const [owed = 0, excess, paid = 0, returned = 0, outstanding] = await readBalance(program)
     assert.match(String(row?.['Nama']), /Saldo/)
     assert.deepEqual(
-      ['Hak', 'Kelebihan bayar', 'Dibayar', 'Belum dibayar'].map((name) => Number(row?.[name]) / 1000),
+      ['Hak', 'Kelebihan bayar', 'Dibayar', 'Belum dibayar'].map((name) => Number(summed?.[name]) / 1000),
       [owed, excess, paid - returned, outstanding],
     )
     assert.equal(decree?.['Nomor'], NOVEMBER.dasar)
