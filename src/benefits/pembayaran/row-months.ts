@@ -2,14 +2,16 @@ import { listMonthsFrom, listPeriod } from '../penetapan/owed-months.ts'
 import type { PaymentRow } from './read-payments.ts'
 
 /**
- * The months whose lists may have a row's payee, the row's own first. A quarter or year is reported under its first month,
- * also for somebody whose place began later.
+ * The months whose lists may have a row's payee: its own, then the later and the earlier ones of its quarter or year. Any list of
+ * such a period pays all of it.
  */
 export function listRowMonths({
   program,
   periode,
   jumlah_bulan,
 }: Pick<PaymentRow, 'program' | 'periode' | 'jumlah_bulan'>): readonly string[] {
-  if (jumlah_bulan !== null) return listMonthsFrom(periode, jumlah_bulan)
-  return [periode, ...listPeriod(program, periode).filter((month) => month > periode)]
+  const period = listPeriod(program, periode)
+  const later = period.filter((month) => month > periode)
+  const earlier = period.filter((month) => month < periode).toReversed()
+  return [...new Set([...listMonthsFrom(periode, jumlah_bulan ?? 1), ...later, ...earlier])]
 }

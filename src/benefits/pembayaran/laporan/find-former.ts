@@ -3,9 +3,9 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { findMonthsLines } from '../../../core/kepesertaan/hak/entries.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
-import { listMonthsFrom, listPeriod } from '../../penetapan/owed-months.ts'
 import { findPeople, type Recipient } from '../find-recipients.ts'
 import type { PaymentRow } from '../read-payments.ts'
+import { listRowMonths } from '../row-months.ts'
 
 type Holders = ReadonlyMap<string, readonly Recipient[]>
 
@@ -79,9 +79,8 @@ async function hasPlace(
   { individu_id, kode_kabkota }: Recipient,
   row: PaymentRow,
 ): Promise<boolean> {
-  const { program, periode: first, jumlah_bulan, tanggal } = row
-  const months = new Set([...listMonthsFrom(first, jumlah_bulan ?? 1), ...listPeriod(program, first)])
-  for (const periode of [...months].filter((month) => month === first || month < tanggal))
+  const { program, periode: first, tanggal } = row
+  for (const periode of listRowMonths(row).filter((month) => month === first || month < tanggal))
     if ((await findMonthsLines(act, { kode_kabkota, program, periode }, [individu_id ?? ''])).length > 0)
       return true
   return false
