@@ -16,11 +16,13 @@ import {
 } from '../../core/table/read-table.ts'
 import type { RowPlace } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
+import { FIRST_ROWS } from '../../core/perkara/tell-table.ts'
 import { doubtStatus } from './doubt-status.ts'
 import { CARD_KEPT, CODES, FAILED, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from './keadaan.ts'
-import { applyRemarks } from './laporan/apply-remarks.ts'
+import { applyRemark, askAboutRemarks, type Remarked } from './laporan/apply-remarks.ts'
 import { chooseProgram, namesRound, type Programs, readRound } from './laporan/programs.ts'
 import { type Named, readNamed, readRemarks } from './laporan/read-remarks.ts'
+import { RowBatches } from './laporan/row-batches.ts'
 import { isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from './receivers.ts'
 
@@ -149,8 +151,22 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
   }
 }
 
+/** What is known of a file's sound rows as a whole. */
+interface Summary {
+  count: number
+  /** One more than a page shows, so that it can say that there are more. */
+  first: PaymentRow[]
+  programs: Set<string>
+  lastDay: string
+  undated: number
+  /** How many rows have each status that is not known. */
+  words: Map<string, number>
+}
+
 export interface ReadPayments {
-  rows: PaymentRow[]
+  /** The sound rows. They can be gone through once. */
+  batches: Iterable<PaymentRow[]>
+  summary: Summary
   wrong: WrongRow[]
   account: Account
   questions: TableQuestion[]
@@ -163,9 +179,18 @@ export async function readPayments(
   speaker: Speaker,
 ): Promise<ReadPayments> {
   const known: Known = { ...speaker, today: dateOf(now), month: periodeOf(now), periods: new Map() }
-  const rows: PaymentRow[] = []
+  const rows = new RowBatches<PaymentRow>()
+  const summary: Summary = {
+    count: 0,
+    first: [],
+    programs: new Set(),
+    lastDay: '',
+    undated: 0,
+    words: new Map(),
+  }
   const periods = new Map<string, string>()
-  const named = new Map<PaymentRow, Record<'replacement' | 'collector', Named | null>>()
+  const remarked: Remarked = { failed: [], replaced: [] }
+  const remarkOf = await readRemarks(reading)
   const rules: RowRules<Column> = {
     kinds: KINDS,
     skips: 'onRequest',
@@ -173,29 +198,27 @@ export async function readPayments(
   }
   const { wrong, account } = await visitRows(reading, paymentTable(speaker.programs), rules, (cells) => {
     const row = readRow(cells, known)
-    const replacement = readNamed(cells.nik_pengganti, cells.nama_pengganti)
-    const collector = readNamed(cells.nik_pengambil, cells.nama_pengambil)
-    if (replacement ?? collector) named.set(row, { replacement, collector })
+    const remark = remarkOf(row)
+    const said = {
+      failure: remark?.failure,
+      replacement: readNamed(cells.nik_pengganti, cells.nama_pengganti) ?? readNamed(remark?.replacement),
+      collector: readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark?.collector),
+    }
+    applyRemark(row, said, speaker, remarked)
     notePeriod(periods, writtenPeriod(cells), row)
-    rows.push(row)
+    addToSummary(summary, row)
+    rows.add(row)
   })
-  account.notes.push(...fillDays(rows, known.today))
-  const unknown = rows.filter(({ kata_pengirim }) => kata_pengirim !== null && kata_pengirim !== CARD_KEPT)
-  for (const [kata, same] of Map.groupBy(unknown, ({ kata_pengirim }) => kata_pengirim ?? ''))
-    account.words.push({ kolom: 'keadaan', kata, rows: same.length })
+  const hari = summary.lastDay || known.today
+  for (const row of summary.first) row.tanggal ||= hari
+  if (summary.undated > 0)
+    account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: summary.undated, hari }))
+  for (const [kata, count] of summary.words) account.words.push({ kolom: 'keadaan', kata, rows: count })
   if (account.words.length > 0) account.notes.push(KEPT)
   if (account.words.some(({ kata }) => saysPaid(kata))) account.notes.push(NO_AMOUNT)
   account.notes.push(...periods.values())
-  const remarkOf = await readRemarks(reading)
-  const questions = applyRemarks(rows, { ...speaker, notes: account.notes }, (row) => {
-    const remark = remarkOf(row)
-    return {
-      failure: remark?.failure,
-      replacement: named.get(row)?.replacement ?? readNamed(remark?.replacement),
-      collector: named.get(row)?.collector ?? readNamed(remark?.collector),
-    }
-  })
-  return { rows, wrong, account, questions }
+  const questions = askAboutRemarks(remarked, speaker.answers, account.notes)
+  return { batches: fillDays(rows.read(), hari), summary, wrong, account, questions }
 }
 
 const KINDS = {
@@ -207,12 +230,22 @@ const KINDS = {
   jatuh_tempo: 'date',
 } as const
 
-/** Gives the rows without a day the list's last one. Returns the note about that. */
-function fillDays(rows: readonly PaymentRow[], today: string): string[] {
-  const undated = rows.filter(({ tanggal }) => tanggal === '')
-  const hari = rows.reduce((last, { tanggal }) => (tanggal > last ? tanggal : last), '') || today
-  for (const row of undated) row.tanggal = hari
-  return undated.length > 0 ? [say('tabel.pembayaran.tanpa_tanggal', { jumlah: undated.length, hari })] : []
+function addToSummary(summary: Summary, row: PaymentRow): void {
+  const { program, tanggal, kata_pengirim: kata } = row
+  summary.count += 1
+  if (summary.first.length <= FIRST_ROWS) summary.first.push(row)
+  summary.programs.add(program)
+  if (tanggal > summary.lastDay) summary.lastDay = tanggal
+  if (tanggal === '') summary.undated += 1
+  if (kata !== null && kata !== CARD_KEPT) summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
+}
+
+/** Gives the rows without a day the list's last one. */
+function* fillDays(batches: Iterable<PaymentRow[]>, hari: string): Generator<PaymentRow[]> {
+  for (const batch of batches) {
+    for (const row of batch) row.tanggal ||= hari
+    yield batch
+  }
 }
 
 interface Known extends Speaker {

@@ -26,7 +26,7 @@ import {
 } from '../../core/perkara/tell-table.ts'
 import { tellKeadaan } from './keadaan.ts'
 import { openPrograms, type Programs, tellProgram } from './laporan/programs.ts'
-import { openFile, type SentFile, type StoredFile, storeFile, sumPaid } from './laporan/store-file.ts'
+import { openFile, type SentFile, type StoredFile, storeFile } from './laporan/store-file.ts'
 import { FileFindings } from './laporan/sum-findings.ts'
 import { FILE_FIELD } from './read-payments.ts'
 
@@ -109,8 +109,8 @@ export async function readNews(act: Act, file: SentFile): Promise<ReadNews> {
   }
 }
 
-function countKnown({ rows, dicatat, unknown, misnamed }: StoredFile): number {
-  return rows.length - dicatat - unknown.length - misnamed.length
+function countKnown({ summary, dicatat, unknown, misnamed }: StoredFile): number {
+  return summary.count - dicatat - unknown.length - misnamed.length
 }
 
 function handResult(stored: StoredFile): Static<TObject<typeof FILE_RESULT>> {
@@ -181,7 +181,7 @@ function formatFinding(finding: FileFindings[number]): string {
 const READ_AS = ['NIK atau acuan', 'Program', 'Bulan', 'Keadaan', 'Tanggal', 'Jumlah', 'Lewat', 'Jatuh tempo']
 
 function formatTrial(tried: StoredFile, programs: Programs): Section[] {
-  const { rows, wrong, account, findings, unknown, misnamed, dicatat, diralat, dibatalkan } = tried
+  const { summary, wrong, account, findings, unknown, misnamed, dicatat, diralat, dibatalkan } = tried
   const sentences = [
     say('lihat_laporan.akan_dicatat', { baru: dicatat, lama: countKnown(tried) }),
     diralat > 0 && say('lihat_laporan.akan_diralat', { jumlah: diralat }),
@@ -189,7 +189,7 @@ function formatTrial(tried: StoredFile, programs: Programs): Section[] {
     unknown.length > 0 &&
       say('lihat_laporan.tanpa_orang', {
         baris: tellPlaces(unknown),
-        rupiah: formatAngka('id', sumPaid(unknown)),
+        rupiah: formatAngka('id', tried.unknownPaid),
       }),
     misnamed.length > 0 && say('lihat_laporan.nama_lain', { baris: tellPlaces(misnamed) }),
   ]
@@ -205,7 +205,7 @@ function formatTrial(tried: StoredFile, programs: Programs): Section[] {
       account,
       sentences.filter((one) => one !== false),
     ),
-    firstRowsSection(READ_AS, rows, (row) => [
+    firstRowsSection(READ_AS, summary.first, (row) => [
       row.nik,
       tellProgram(programs, row.program),
       formatPeriode(row.periode) + (row.jumlah_bulan === null ? '' : `, ${row.jumlah_bulan} bulan`),

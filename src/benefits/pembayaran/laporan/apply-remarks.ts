@@ -20,37 +20,42 @@ const LONGEST_QUOTE = 80
 /** Stored as the sender's words. */
 const PASSED_ON = 'Dialihkan kepada pengganti'
 
-/**
- * Changes the rows whose other cells say that the money did not arrive, or went to somebody else, unless the sender has answered
- * otherwise. Returns the questions about them, and adds to `notes` what was done.
- */
-export function applyRemarks(
-  rows: readonly PaymentRow[],
-  { answers, byNik, notes }: { answers: TableAnswers; byNik: boolean; notes: string[] },
-  saidOf: (row: PaymentRow) => Said,
-): TableQuestion[] {
-  const [failed, replaced]: [Quoted[], Quoted[]] = [[], []]
-  const isFailed = answers[CONTRADICTION] !== 'tidak'
-  const isReplaced = answers[REPLACEMENT] !== 'tidak'
-  for (const row of rows) {
-    if (row.keadaan !== 'dibayar' && !FAILED.includes(row.keadaan)) continue
-    const { failure, replacement, collector } = saidOf(row)
-    const { baris, lembar } = row
-    if (collector) row.pengambil = collector
-    if (replacement && !isSame(row, replacement)) {
-      replaced.push({ baris, lembar, text: `${replacement.nama} ${replacement.nik}`.trim() })
-      if (isReplaced)
-        Object.assign(row, { asal: row.nik, nik: byNik ? replacement.nik : '', nama: replacement.nama })
-      else row.pengambil = replacement
-    }
-    if (failure === undefined || row.keadaan !== 'dibayar') continue
-    failed.push({ baris, lembar, text: failure.slice(0, LONGEST_QUOTE) })
-    // a remark is no report of a failure, on which the head could pay again
-    if (isFailed) Object.assign(row, { keadaan: 'tidak_transaksi', jumlah: null })
+/** The rows of a file whose other cells say that the money did not arrive, or went to somebody else. */
+export interface Remarked {
+  failed: Quoted[]
+  replaced: Quoted[]
+}
+
+/** Changes a row by what its other cells say, unless the sender has answered otherwise, and adds it to the file's `Remarked`. */
+export function applyRemark(
+  row: PaymentRow,
+  { failure, replacement, collector }: Said,
+  { answers, byNik }: { answers: TableAnswers; byNik: boolean },
+  { failed, replaced }: Remarked,
+): void {
+  if (row.keadaan !== 'dibayar' && !FAILED.includes(row.keadaan)) return
+  const { baris, lembar } = row
+  if (collector) row.pengambil = collector
+  if (replacement && !isSame(row, replacement)) {
+    replaced.push({ baris, lembar, text: `${replacement.nama} ${replacement.nik}`.trim() })
+    if (answers[REPLACEMENT] === 'tidak') row.pengambil = replacement
+    else Object.assign(row, { asal: row.nik, nik: byNik ? replacement.nik : '', nama: replacement.nama })
   }
-  if (isReplaced && replaced.length > 0)
+  if (failure === undefined || row.keadaan !== 'dibayar') return
+  failed.push({ baris, lembar, text: failure.slice(0, LONGEST_QUOTE) })
+  // a remark is no report of a failure, on which the head could pay again
+  if (answers[CONTRADICTION] !== 'tidak') Object.assign(row, { keadaan: 'tidak_transaksi', jumlah: null })
+}
+
+/** Returns the questions about these rows, and adds to `notes` what was done with them. */
+export function askAboutRemarks(
+  { failed, replaced }: Remarked,
+  answers: TableAnswers,
+  notes: string[],
+): TableQuestion[] {
+  if (answers[REPLACEMENT] !== 'tidak' && replaced.length > 0)
     notes.push(say('tabel.pembayaran.pengganti.dicatat', { baris: tellPlaces(replaced) }))
-  if (isFailed && failed.length > 0)
+  if (answers[CONTRADICTION] !== 'tidak' && failed.length > 0)
     notes.push(say('tabel.pembayaran.keterangan.dicatat', { baris: tellPlaces(failed) }))
   return [...askAboutCells(REPLACEMENT, replaced, answers), ...askAboutCells(CONTRADICTION, failed, answers)]
 }

@@ -88,23 +88,26 @@ export function isSamePerson(row: RowPlace, answers: TableAnswers): boolean {
   return answers[nameParameter(row)] === SAME
 }
 
-/** One question for each row with another name. `names`: the register's, of the rows that are not answered yet. */
-export function askNames<R extends RowPlace & { nama?: string }>(
-  rows: readonly R[],
-  names: ReadonlyMap<R, string>,
-  answers: TableAnswers,
-): TableQuestion[] {
-  const open = new Set(rows.filter((row) => names.has(row)).slice(0, NAMES_ASKED))
+/** A row with another name than its NIK's owner. */
+export interface Misnamed extends RowPlace {
+  nama: string
+  /** The register's name. Null: an officer has answered that it is the same person. */
+  otherName: string | null
+}
+
+/** One question for each answered row, and for the first of the others. */
+export function askNames(rows: readonly Misnamed[], answers: TableAnswers): TableQuestion[] {
+  const open = new Set(rows.filter(({ otherName }) => otherName !== null).slice(0, NAMES_ASKED))
   const pilihan = [
     { nilai: UNREAD, label: say('tabel.pembayaran.nama.lain') },
     { nilai: SAME, label: say('tabel.pembayaran.nama.sama') },
   ]
   return rows
-    .filter((row) => open.has(row) || !names.has(row))
+    .filter((row) => open.has(row) || row.otherName === null)
     .map((row) => {
-      const teks = say('tabel.pembayaran.nama.tanya', { baris: tellPlaces([row]), nama: row.nama ?? '' })
-      const nama = names.get(row)
-      const contoh = nama === undefined ? [] : [say('tabel.pembayaran.nama.register', { nama })]
+      const teks = say('tabel.pembayaran.nama.tanya', { baris: tellPlaces([row]), nama: row.nama })
+      const nama = row.otherName
+      const contoh = nama === null ? [] : [say('tabel.pembayaran.nama.register', { nama })]
       const parameter = nameParameter(row)
       return askQuestion({ tentang: 'baris', parameter, teks, contoh, pilihan, bawaan: UNREAD }, answers)
     })

@@ -5,10 +5,10 @@ import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table-question.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
+import type { TableQuestion } from '../../../platform/lib/formats/table-question.ts'
 import { wrongTable } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
+import type { RowPlace } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import {
   type Column,
@@ -19,7 +19,15 @@ import {
   type ReadPayments,
 } from '../read-payments.ts'
 import { listImplied } from './apply-remarks.ts'
-import { askCorrection, askNames, CORRECTION, type Differing, isSamePerson, SHOWN } from './ask-rows.ts'
+import {
+  askCorrection,
+  askNames,
+  CORRECTION,
+  type Differing,
+  isSamePerson,
+  type Misnamed,
+  SHOWN,
+} from './ask-rows.ts'
 import { type Attributed, attributeRows, type Sender } from './attribute-rows.ts'
 import { findSameFiles } from '../../../core/kepesertaan/laporan-batal.ts'
 import { keepUnmatched } from './keep-unmatched.ts'
@@ -27,8 +35,6 @@ import { openPrograms } from './programs.ts'
 import { addTouched, createSending, type Sending, signSending } from './sending.ts'
 import { type Outcome, storeReports } from './store-reports.ts'
 import { type FileFindings, sumFindings } from './sum-findings.ts'
-
-const BATCH = 5000
 
 export interface SentFile extends Answered {
   berkas_id: string
@@ -41,18 +47,18 @@ interface Tally {
   /** Rows that replaced a stored one, and rows of this very file that had been reversed or replaced. */
   diralat: number
   dibatalkan: number
-  unknown: Set<PaymentRow>
-  /** With the register's name. */
-  misnamed: Map<PaymentRow, string>
+  unknown: RowPlace[]
+  /** Rupiah that the unknown rows report as paid. */
+  unknownPaid: number
+  named: Misnamed[]
   /** How many rows may be corrections, and the first of them. */
   differing: { count: number; first: Differing[] }
 }
 
 export interface StoredFile
-  extends Omit<ReadPayments, 'questions'>,
-    Pick<Tally, 'dicatat' | 'diralat' | 'dibatalkan'> {
-  unknown: PaymentRow[]
-  misnamed: PaymentRow[]
+  extends Omit<ReadPayments, 'batches' | 'questions'>,
+    Omit<Tally, 'named' | 'differing'> {
+  misnamed: RowPlace[]
   findings: FileFindings
   /** What only the rows and the register could ask. */
   questions: TableQuestion[]
@@ -70,9 +76,9 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
   const { berkas_id, nama_berkas, bacaan: answers = {} } = file
   const maySee = (kolom: string): boolean => act.actor.mitra?.kolom.includes(kolom) ?? true
   const programs = await openPrograms(act)
-  const read = await readPayments(act, await openFile(act, file), { programs, byNik: maySee('nik'), answers })
-  const { rows } = read
-  if (rows.length === 0) throw wrongTable(FILE_FIELD, [[FILE_FIELD, 'galat.minItems']])
+  const reading = await openFile(act, file)
+  const { batches, ...read } = await readPayments(act, reading, { programs, byNik: maySee('nik'), answers })
+  if (read.summary.count === 0) throw wrongTable(FILE_FIELD, [[FILE_FIELD, 'galat.minItems']])
   const sending = createSending(act, {
     berkas_id,
     sameFiles: new Set([berkas_id, ...(await findSameFiles(act, { nama_berkas }))]),
@@ -86,42 +92,39 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     isSamePerson: (row) => sending.mitra_id === null && isSamePerson(row, answers),
   }
   const tally = createTally()
-  for (const batch of cutBatches(rows)) await storeBatch(act, batch, { sender, sending, tally })
-  const unknown = rows.filter((row) => tally.unknown.has(row))
-  const misnamed = rows.filter((row) => tally.misnamed.has(row))
-  const { dicatat, diralat, dibatalkan } = tally
+  for (const batch of batches) await storeBatch(act, batch, { sender, sending, tally })
+  const { named, differing, ...counts } = sortTally(tally, reading)
   if (!isTrial) {
     await signSending(act, sending)
-    await recordFile(act, file, { rows, unknown, dicatat, diralat })
+    await recordFile(act, file, { ...read, ...counts })
   }
-  const findings = await sumFindings(act, sending, rows.length)
-  const questions = [...read.questions, ...askAboutRows(rows, tally, sender, answers)]
-  return { ...read, dicatat, diralat, dibatalkan, unknown, misnamed, findings, questions }
+  return {
+    ...read,
+    ...counts,
+    misnamed: named.filter(({ otherName }) => otherName !== null),
+    findings: await sumFindings(act, sending, read.summary.count),
+    questions: [...read.questions, ...askCorrection(differing, answers), ...askNames(named, answers)],
+  }
 }
 
 function createTally(): Tally {
-  const counts = { dicatat: 0, diralat: 0, dibatalkan: 0 }
-  return { ...counts, unknown: new Set(), misnamed: new Map(), differing: { count: 0, first: [] } }
-}
-
-function askAboutRows(
-  rows: readonly PaymentRow[],
-  tally: Tally,
-  sender: Sender,
-  answers: TableAnswers,
-): TableQuestion[] {
-  const named = rows.filter((row) => tally.misnamed.has(row) || sender.isSamePerson(row))
-  return [...askCorrection(tally.differing, answers), ...askNames(named, tally.misnamed, answers)]
-}
-
-/** The rows about one NIK stay together: whether one corrects a stored row depends on the others. */
-function* cutBatches(rows: readonly PaymentRow[]): Generator<PaymentRow[]> {
-  const sorted =
-    rows.length > BATCH ? rows.toSorted((a, b) => (a.nik < b.nik ? -1 : Number(a.nik > b.nik))) : rows
-  for (let at = 0, end = BATCH; at < sorted.length; at = end, end += BATCH) {
-    while (end < sorted.length && sorted[end]?.nik === sorted[end - 1]?.nik) end += 1
-    yield sorted.slice(at, end)
+  return {
+    dicatat: 0,
+    diralat: 0,
+    dibatalkan: 0,
+    unknown: [],
+    unknownPaid: 0,
+    named: [],
+    differing: { count: 0, first: [] },
   }
+}
+
+/** Puts its rows back into the order of the file. */
+function sortTally(tally: Tally, { survey }: Reading<Column>): Tally {
+  const sheets = survey.sheets.map(({ sheet }) => sheet.nama)
+  const byPlace = (a: RowPlace, b: RowPlace): number =>
+    sheets.indexOf(a.lembar) - sheets.indexOf(b.lembar) || a.baris - b.baris
+  return { ...tally, unknown: tally.unknown.toSorted(byPlace), named: tally.named.toSorted(byPlace) }
 }
 
 interface Storing {
@@ -157,13 +160,18 @@ function countRow(
   outcome: Outcome | undefined,
   storing: Storing,
 ): void {
-  const { sending, tally } = storing
+  const { sender, sending, tally } = storing
+  const { baris, lembar, nama = '' } = row
   if (outcome) addTouched(sending.touched, outcome.placed.report.one.kode_kabkota, row, isTold)
   if (row.isImplied) return isTold && outcome ? countRival(row, outcome, storing) : undefined
-  if (!isTold || !outcome) return void tally.unknown.add(row)
+  if (sender.isSamePerson(row)) tally.named.push({ baris, lembar, nama, otherName: null })
+  if (!isTold || !outcome) {
+    if (row.keadaan === 'dibayar') tally.unknownPaid += row.jumlah ?? 0
+    return void tally.unknown.push({ baris, lembar })
+  }
   const { fate, placed } = outcome
   const isSettled = placed.report.doubt !== null && fate !== 'doubted'
-  if (otherName !== null && !isSettled) return void tally.misnamed.set(row, otherName)
+  if (otherName !== null && !isSettled) return void tally.named.push({ baris, lembar, nama, otherName })
   if (fate === 'new' || fate === 'detail') tally.dicatat += 1
   if (fate === 'reversed') tally.dibatalkan += 1
   countRival(row, outcome, storing)
@@ -176,25 +184,20 @@ function countRival(row: PaymentRow, { rival: [old] }: Outcome, { sending, tally
   if (tally.differing.first.length < SHOWN) tally.differing.first.push({ row, old })
 }
 
-/** Rupiah that these rows report as paid. */
-export function sumPaid(rows: readonly PaymentRow[]): number {
-  return sumBy(rows, ({ keadaan, jumlah }) => (keadaan === 'dibayar' && jumlah) || 0)
-}
-
 async function recordFile(
   act: Act,
   { berkas_id, nama_berkas }: SentFile,
-  { rows, unknown, dicatat, diralat }: Pick<StoredFile, 'rows' | 'unknown' | 'dicatat' | 'diralat'>,
+  { summary, unknown, unknownPaid, dicatat, diralat }: Omit<StoredFile, 'misnamed' | 'findings'>,
 ): Promise<void> {
   const { petugas_id, mitra, peran, kabkota } = act.actor
   const kode_kabkota = kabkota === '*' ? NASIONAL : kabkota.slice(0, 4)
-  const sent = { berkas_id, jumlah: rows.length, dicatat }
+  const sent = { berkas_id, jumlah: summary.count, dicatat }
   const row = {
     ...sent,
     nama_berkas,
-    program: [...new Set(rows.map(({ program }) => program))],
+    program: [...summary.programs],
     tanpa_orang: unknown.map(({ baris }) => baris),
-    rupiah_tanpa_orang: sumPaid(unknown),
+    rupiah_tanpa_orang: unknownPaid,
     pengirim_id: mitra?.mitra_id ?? petugas_id,
     peran,
     kode_kabkota,

@@ -66,12 +66,13 @@ export class CsvSplitter {
   /** Adds every complete record of `text` to `out`; returns where the first incomplete one begins. */
   #split(text: string, out: string[][]): number {
     let start = 0
-    let quote = text.indexOf('"')
+    let quote = -1
     for (;;) {
       const lineEnd = text.indexOf('\n', start)
       if (lineEnd < 0) return start
-      if (quote >= 0 && quote < start) quote = text.indexOf('"', start)
-      if (quote < 0 || quote > lineEnd) {
+      if (quote < start) quote = text.indexOf('"', start)
+      if (quote < 0) quote = text.length
+      if (quote > lineEnd) {
         const line = text.slice(start, text.charCodeAt(lineEnd - 1) === CR ? lineEnd - 1 : lineEnd)
         out.push(line.split(this.#delimiter))
         start = lineEnd + 1
