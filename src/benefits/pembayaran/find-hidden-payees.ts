@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { uuidArray } from '../../platform/db/by-ids.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 
@@ -28,7 +29,7 @@ export function findHiddenPayees(
     const { rows: sealed } = await sql<HiddenPayee & { keluarga_id: string; kode_kabkota: string }>`
       select a.keluarga_id, a.individu_id, a.kode_kabkota, k.segel < 2 as "isShared" from anggota_keluarga a
       join keluarga k on k.keluarga_id = a.keluarga_id and k.kode_kabkota = a.kode_kabkota
-      where a.keluarga_id = any (${keluargaIds}::uuid[]) and a.segel = 2`.execute(act.tx)
+      where a.keluarga_id = any (${uuidArray(keluargaIds)}) and a.segel = 2`.execute(act.tx)
     if (sealed.length === 0) return () => undefined
     const { rows } = await sql<Paid & { individu_id: string }>`
       select keluarga_id, individu_id, program, periode from penetapan_butir

@@ -1,7 +1,9 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { byIdsSql, uuidArray } from '../../platform/db/by-ids.ts'
+import { arrayOf } from '../../platform/db/insert-rows.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
+import { findByNikBulk, indexNik } from '../../core/penduduk/nik-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { isAcuan, readAcuan } from './receivers.ts'
@@ -45,7 +47,7 @@ export async function findListedHomes(
     if (!row) continue
     const named = own.flatMap(({ nik }) => recipients.get(nik) ?? [])
     for (const [kode_kabkota, people] of Map.groupBy(named, (one) => one.kode_kabkota)) {
-      let ids = people.flatMap(({ individu_id }) => individu_id ?? [])
+      let ids = await findListedElsewhere(act, kode_kabkota, people)
       for (const periode of listRowMonths(row)) {
         if (ids.length === 0) break
         const lines = await findPayeesLines(act, { kode_kabkota, program: row.program, periode }, ids)
@@ -59,11 +61,31 @@ export async function findListedHomes(
     }
   }
   return (one, row) => {
-    const keluarga_id = homes.get(`${one.individu_id} ${spanOf(row)}`)
+    const keluarga_id = homes.size > 0 && homes.get(`${one.individu_id} ${spanOf(row)}`)
     return keluarga_id
       ? { ...one, families: [{ keluarga_id, dari: '', sampai: null }, ...one.families] }
       : one
   }
+}
+
+/** The ids of those whom any list or arrear names under a family that is not their only one. They are few. */
+async function findListedElsewhere(
+  { tx }: Act,
+  kode_kabkota: string,
+  people: readonly Recipient[],
+): Promise<string[]> {
+  const homes = new Map<string, string | null>()
+  for (const { individu_id, families } of people) {
+    const [home, other] = families
+    if (individu_id) homes.set(individu_id, home?.sampai === null && !other ? home.keluarga_id : null)
+  }
+  const ids = uuidArray(homes.keys())
+  const { rows } = await sql<Pick<Terms, 'individu_id' | 'keluarga_id'>>`
+    select individu_id, keluarga_id from ${byIdsSql('hak', 'individu_id', ids, kode_kabkota)} h
+    union select individu_id, keluarga_id from susulan_keluar
+    where kode_kabkota = ${kode_kabkota} and individu_id = any (${ids})`.execute(tx)
+  const elsewhere = rows.filter(({ individu_id, keluarga_id }) => homes.get(individu_id) !== keluarga_id)
+  return [...new Set(elsewhere.map(({ individu_id }) => individu_id))]
 }
 
 /** The lines of a month's list and of its arrears that name these payees, the latest last. */
@@ -106,29 +128,28 @@ export async function findRecipients(
   named: readonly string[],
   mitra_id: string | null,
 ): Promise<ReadonlyMap<string, readonly Recipient[]>> {
-  const owners = await findOwners(
-    act,
-    named.filter((one) => one !== '' && !isAcuan(one)),
-  )
-  const others = await findOtherHolders(act, owners)
+  const nikList = named.filter((one) => one !== '' && !isAcuan(one))
+  const nikOf = indexNik(act, nikList)
+  const owners = await findOwners(act, nikList, nikOf)
+  const others = await findOtherHolders(act, owners, nikOf)
+  const references = await readAcuan(act, named.filter(isAcuan), mitra_id)
+  const referred = [...references.values()].flatMap((one) => [one.individu_id, one.keluarga_id])
   const idsOf = new Map<string, readonly string[]>([
     ...[...owners].map(([nik, { individu_id }]) => [nik, [individu_id]] as const),
-    ...[...(await readAcuan(act, named.filter(isAcuan), mitra_id))].map(
-      ([acuan, ids]) => [acuan, [ids.individu_id, ids.keluarga_id]] as const,
-    ),
+    ...[...references].map(([acuan, ids]) => [acuan, [ids.individu_id, ids.keluarga_id]] as const),
   ])
   const ids = [...idsOf.values()].flat()
   const { rows } = await sql<Recipient & { id: string }>`
-    select i.individu_id as id, ${PERSON} from individu i where i.individu_id = any (${ids}::uuid[])
+    select i.individu_id as id, ${PERSON} from individu i where i.individu_id = any (${uuidArray(ids)})
     ${mitra_id === null ? sql`` : sql`union all ${sealedMembers(ids)}`}
     union all
     select keluarga_id, null, null, kode_kabkota, false,
       json_build_array(json_build_object('keluarga_id', keluarga_id, 'dari', '0001-01-01', 'sampai', null))
-    from keluarga where keluarga_id = any (${ids}::uuid[])`.execute(act.tx)
-  const known = new Map(rows.map(({ id, ...row }) => [id, row]))
+    from keluarga where keluarga_id = any (${uuidArray(referred)})`.execute(act.tx)
+  const known = new Map(rows.map((row) => [row.id, row]))
   return new Map(
     [...idsOf].map(([name, own]) => {
-      const [first] = own.flatMap((id) => known.get(id) ?? [])
+      const first = own.map((id) => known.get(id)).find(Boolean)
       // an owner outside the session's region may be the one who was paid
       return [name, first ? [first, ...(others.get(name) ?? [])] : []]
     }),
@@ -146,8 +167,9 @@ export async function findPeople({ tx }: Act, ids: readonly string[]): Promise<M
 async function findOwners(
   act: Act,
   nikList: readonly string[],
+  nikOf: ReadonlyMap<string, string>,
 ): Promise<Map<string, { individu_id: string }>> {
-  const owners = new Map<string, { individu_id: string }>(await findByNikBulk(act, nikList))
+  const owners = new Map<string, { individu_id: string }>(await findByNikBulk(act, nikList, nikOf))
   if (act.actor.kabkota === '*' || nikList.length === 0) return owners
   const movers = await findMovers(act)
   const moved = nikList.filter((nik) => movers.has(nik))
@@ -183,22 +205,20 @@ async function findMovers(act: Act): Promise<Map<string, string>> {
 
 /** By NIK, the records that have it besides its owner, oldest first. */
 async function findOtherHolders(
-  { tx, keystore }: Act,
+  { tx }: Act,
   owners: ReadonlyMap<string, { individu_id: string }>,
+  nikOf: ReadonlyMap<string, string>,
 ): Promise<Map<string, Recipient[]>> {
   if (owners.size === 0) return new Map()
-  const hashes = [...owners.keys()].flatMap((nik) =>
-    keystore.blindIndexes('nik', nik).map((hash) => ({ hash, nik })),
-  )
+  const hashes = [...nikOf].filter(([, nik]) => owners.has(nik)).map(([hex]) => Buffer.from(hex, 'hex'))
   const ownerIds = [...owners.values()].map(({ individu_id }) => individu_id)
   const { rows } = await withScope({ tx }, SCOPE.allCases, () =>
     sql<Recipient & { hash: string }>`
       select encode(i.nik_bi, 'hex') as hash, ${PERSON} from individu i
-      where i.nik_bi = any (${hashes.map(({ hash }) => hash)}::bytea[]) and i.digabung_ke is null
-        and i.individu_id <> all (${ownerIds}::uuid[])
+      where i.nik_bi = any (${arrayOf('bytea', hashes)}) and i.digabung_ke is null
+        and i.individu_id <> all (${uuidArray(ownerIds)})
       order by i.created_at, i.individu_id`.execute(tx),
   )
-  const nikOf = new Map(hashes.map(({ hash, nik }) => [hash.toString('hex'), nik]))
   return Map.groupBy(rows, ({ hash }) => nikOf.get(hash) ?? '')
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
+import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { playMonth } from '../../../test/support/ministry.ts'
 import { createMitra, createMitraApp } from '../../../test/support/mitra.ts'
@@ -215,4 +216,37 @@ test('a row under another member of the open family does not reveal the sealed r
   await join('Hana', 'Ani')
   const { counts } = await report('agus', [nikOf('Ani Sealed Placed'), nikOf('Hana')])
   assert.deepEqual(counts, [2, 0, 0], 'as for any two members of one family')
+})
+
+test('a row for one month of a quarter goes to the record whose place began later in that quarter', async () => {
+  const keluarga_id = uuidFrom('keluarga', 'Fitri')
+  const fact = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-11-02' }
+  await storeEarlier(regency, [{ ...fact, kepesertaan_id: randomUUID(), keluarga_id, kode_kabkota: '3201' }])
+  const row = `${nikOf('Fitri Sealed')};PKH;2026-10;1;dibayar;2026-11-18;8000`
+  await send('hendra', `nik;program;periode;jumlah_bulan;keadaan;tanggal;jumlah\n${row}`)
+  const { rows } = await testDb.owner.query('select keluarga_id from pembayaran where jumlah = 8000')
+  assert.deepEqual(rows, [{ keluarga_id }])
+})
+
+test('a file of several batches is answered in its own order, and its last day dates its first row', async () => {
+  const own = `${nikOf('Euis Sealed Placed')};BPNT;2026-11`
+  const strangers = Array.from(
+    { length: 5100 },
+    (_, n) => `320101570862${9999 - n};BPNT;2026-11;si;2026-11-10;`,
+  )
+  const rows = [`${own};gagal_omspan;;9000`, ...strangers, `${own};dibayar;2026-11-17;9000`]
+  const payload = ['nik;program;periode;keadaan;tanggal;jumlah', ...rows].join('\n')
+  const headers = { authorization, 'content-type': 'text/csv' }
+  const answer = await bank.inject({ method: 'POST', url: '/mitra/pembayaran', headers, payload })
+  assert.deepEqual(
+    answer.json().tanpa_orang,
+    strangers.map((_, n) => n + 3),
+  )
+  const stored = await testDb.owner.query(
+    'select baris, tanggal::text from pembayaran where jumlah = 9000 order by 1',
+  )
+  assert.deepEqual(stored.rows, [
+    { baris: 2, tanggal: '2026-11-17' },
+    { baris: 5103, tanggal: '2026-11-17' },
+  ])
 })

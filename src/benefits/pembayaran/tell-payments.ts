@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
+import { uuidArray } from '../../platform/db/by-ids.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { insertKabar, type NewKabar } from '../../core/kabar/kabar-store.ts'
@@ -143,12 +144,12 @@ async function findReaders({ tx }: Act, news: readonly News[]): Promise<Readonly
   const asked = sql`join sms_tujuan t on t.individu_id = i.individu_id and t.kode_kabkota = i.kode_kabkota and t.berhenti is null`
   const { rows } = await sql<Reader>`
     select i.individu_id as id, i.individu_id, i.kode_desa, i.kode_kabkota, 0 as urutan from individu i ${asked}
-    where i.individu_id = any (${news.flatMap(({ individu_id }) => individu_id ?? [])}::uuid[])
+    where i.individu_id = any (${uuidArray(news.flatMap(({ individu_id }) => individu_id ?? []))})
     union all
     select a.keluarga_id, i.individu_id, i.kode_desa, i.kode_kabkota,
       case when i.protection_level = 'biasa' then coalesce(a.hubungan_keluarga, 99) else 100 end
     from anggota_keluarga a join individu i on i.individu_id = a.individu_id and i.kode_kabkota = a.kode_kabkota ${asked}
-    where a.keluarga_id = any (${news.flatMap(({ keluarga_id }) => keluarga_id ?? [])}::uuid[]) and a.sampai is null
+    where a.keluarga_id = any (${uuidArray(news.flatMap(({ keluarga_id }) => keluarga_id ?? []))}) and a.sampai is null
     order by urutan, individu_id`.execute(tx)
   return Map.groupBy(rows, ({ id }) => id)
 }

@@ -118,12 +118,11 @@ type Owners = ReadonlyMap<string, { individu_id: string; kode_kabkota: string }>
  * The owners of these NIKs: NIK → individu_id and regency. It searches all regions; the owner's other data is
  * protected by row-level security.
  */
-export async function findNikOwners(act: Act, nikList: readonly string[]): Promise<Owners> {
-  const nikOf = new Map(
-    nikList.flatMap((nik) =>
-      act.keystore.blindIndexes('nik', nik).map((bi) => [bi.toString('hex'), nik] as const),
-    ),
-  )
+export async function findNikOwners(
+  act: Act,
+  nikList: readonly string[],
+  nikOf = indexNik(act, nikList),
+): Promise<Owners> {
   const rows = await findClaims(
     act,
     [...nikOf.keys()].map((hex) => Buffer.from(hex, 'hex')),
@@ -133,6 +132,14 @@ export async function findNikOwners(act: Act, nikList: readonly string[]): Promi
     return [nik, { individu_id, kode_kabkota }] as const
   })
   return new Map(found)
+}
+
+/** These NIKs by each blind index that they may be stored under, in hex. */
+export function indexNik({ keystore }: Act, nikList: readonly string[]): ReadonlyMap<string, string> {
+  const nikOf = new Map<string, string>()
+  for (const nik of nikList)
+    for (const bi of keystore.blindIndexes('nik', nik)) nikOf.set(bi.toString('hex'), nik)
+  return nikOf
 }
 
 /** The claims with these hashes. For an outside role a second holder stands in for a claim that it can't see. */
@@ -147,8 +154,12 @@ export async function findClaims(act: Act, hashes: readonly Buffer[]): Promise<N
 }
 
 /** Like `findNikOwners`, but if the owner's record was merged into another, returns the other one. */
-export async function findByNikBulk(act: Act, nikList: readonly string[]): Promise<Owners> {
-  const pemilik = await findNikOwners(act, nikList)
+export async function findByNikBulk(
+  act: Act,
+  nikList: readonly string[],
+  nikOf = indexNik(act, nikList),
+): Promise<Owners> {
+  const pemilik = await findNikOwners(act, nikList, nikOf)
   const ids = [...pemilik.values()].map(({ individu_id }) => individu_id)
   const akarOf = await findAkarBulk(act, ids)
   return new Map(

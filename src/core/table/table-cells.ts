@@ -42,11 +42,13 @@ export function cellReader<C extends string>(
   account: Account,
 ): (row: FoundRow<C>) => Record<C, string> {
   const order = judgeOrder(dates, account)
+  const days = new Map([...dates].map((text) => [text, readDateCell(text, order)]))
   let columns: C[] | undefined
   return (row) => {
     const cells = { ...row.cells }
     columns ??= Object.keys(cells) as C[]
     for (const column of columns) {
+      if (cells[column] === '') continue
       const text = readCell(cells[column]).replace(TEXT_FORMULA, '$1')
       const isNumber = row.numbers?.includes(column) ?? false
       const kind = kinds[column]
@@ -55,7 +57,8 @@ export function cellReader<C extends string>(
       const isCode = kind === 'code' || kind === 'account'
       if (isCode && hasLostDigits({ cells: [text], numbers: isNumber ? [0] : [] }, 0))
         addFault(row, column, 'galat.angka_rusak')
-      cells[column] = kind ? (readKind(kind, text, isNumber, order) ?? text) : text
+      const day = kind === 'date' ? days.get(text) : null
+      cells[column] = kind ? (day ?? readKind(kind, text, isNumber, order) ?? text) : text
     }
     return cells
   }

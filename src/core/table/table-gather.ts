@@ -100,6 +100,8 @@ function rowTaker<C extends string>(
     const all = head.names.flatMap((name, n) => (name === column ? [n] : []))
     return { column, at: column === wanted.takesFirst ? all.slice(0, 1) : all }
   })
+  const blank = Object.fromEntries(places.map(({ column }) => [column, forAll[column] ?? '']))
+  const present = places.filter(({ at }) => at.length > 0)
   const given = places.flatMap(({ column, at }) => (at.length > 0 || column in forAll ? column : []))
   const judge = rowJudge(head)
   const entries: Account['columns'] = []
@@ -130,8 +132,8 @@ function rowTaker<C extends string>(
       account.notes.push(
         `Baris ${baris}, yang terakhir, lebih pendek dari yang lain. Periksa apakah berkasnya utuh.`,
       )
-    const row: FoundRow<C> = { baris, lembar: sheet.nama, cells: {} as Record<C, string>, given }
-    for (const { column, at } of places) {
+    const row: FoundRow<C> = { baris, lembar: sheet.nama, cells: { ...blank } as Record<C, string>, given }
+    for (const { column, at } of present) {
       const [first = -1, ...rivals] = at
       const text = forAll[column] ?? cells[first]?.trim() ?? ''
       row.cells[column] = text

@@ -82,6 +82,7 @@ export function idOf(pemilik_id: string, said: Said): string {
 interface Pool {
   sending: Sending
   rows: Map<string, Stored[]>
+  holders: Set<string>
   ids: Set<string>
   mayCorrect: boolean
 }
@@ -97,6 +98,7 @@ export async function matchStored<P extends Placed>(
   const pool: Pool = {
     sending,
     rows: Map.groupBy(stored, (one) => keyOf(one.pemilik_id, one)),
+    holders: new Set(stored.map(({ pemilik_id }) => pemilik_id)),
     ids: new Set(stored.map(({ pembayaran_id }) => pembayaran_id)),
     mayCorrect: !act.actor.isUnconfirmed,
   }
@@ -148,17 +150,18 @@ function keyOf(holder_id: string, { program, periode }: Said): string {
  * What is stored about a report's holder. Where the sender seems to speak of somebody else, a sealed person's rows count only if they
  * came the same way, so that no count or question tells of her.
  */
-function listStored({ rows }: Pool, { report, holder_id }: Placed): Stored[] {
-  if (rows.size === 0) return []
+function listStored({ rows, holders }: Pool, { report, holder_id }: Placed): Stored[] {
   const { row, one, whose, apparent } = report
   const seeming = apparent?.individu_id ?? apparent?.keluarga_id ?? holder_id
+  const ids = [holder_id, one.individu_id, whose.keluarga_id, seeming].filter((id) => holders.has(id ?? ''))
+  if (ids.length === 0) return []
   const cameSo = (stored: Stored): boolean => {
     const id = idOf(seeming, stored)
     return [id, otherIdOf(id, stored)].includes(stored.pembayaran_id)
   }
   const isOpen = (id: string): boolean =>
     seeming === holder_id || id === seeming || (id === one.individu_id && !one.isSealed)
-  return [...new Set([holder_id, one.individu_id, whose.keluarga_id, seeming])]
+  return [...new Set(ids)]
     .flatMap((id) => (id && rows.get(keyOf(id, row))) || [])
     .filter((stored) => isOpen(stored.pemilik_id) || cameSo(stored))
 }
@@ -300,7 +303,7 @@ function findRival(pool: Pool, placed: Placed, counted: readonly Stored[]): Stor
 }
 
 function add<P extends Placed>(
-  { sending, rows, ids }: Pool,
+  { sending, rows, holders, ids }: Pool,
   placed: P,
   match: Pick<Match<P>, 'fate' | 'ulangan' | 'rival'>,
 ): Match<P> {
@@ -310,6 +313,7 @@ function add<P extends Placed>(
   let pembayaran_id = plainId
   while (ids.has(pembayaran_id)) pembayaran_id = otherIdOf(pembayaran_id, { kiriman_id, baris: row.baris })
   ids.add(pembayaran_id)
+  holders.add(holder_id)
   const stored: Stored = {
     ...row,
     pembayaran_id,
