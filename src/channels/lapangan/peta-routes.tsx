@@ -6,7 +6,7 @@ import { KodeDesa } from '../../core/perkara/fields.ts'
 import { lookVisits, PERAN_PETA } from '../../measures/peta/look-houses.ts'
 import { addPage } from '../office/frame/add-page.tsx'
 import type { OfficeDeps } from '../office/frame/office.ts'
-import { Sections } from '../office/frame/sections.tsx'
+import { Sections } from '../../core/perkara/sections.tsx'
 
 /** GET /petugas/peta/:kode_desa: the visits of one village, due and done. */
 export function addPetaPage(scope: FastifyInstance, deps: OfficeDeps): void {

@@ -2,7 +2,7 @@ import { say } from '../../../platform/lib/language.ts'
 import type { Reader } from '../../../measures/bnba/conditions.ts'
 import { askedBy, type Filter } from '../../../measures/bnba/filter.ts'
 import { sayFilter } from '../../../measures/bnba/words.ts'
-import { Marked } from '../frame/in-language.tsx'
+import { Marked } from '../../../platform/web/in-language.tsx'
 import { changeFilter, hrefOf, type View } from './address.ts'
 import { listAbove, sayPlace } from './places.ts'
 

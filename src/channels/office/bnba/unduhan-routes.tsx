@@ -9,7 +9,7 @@ import { listUnduhan, type Unduhan } from '../../../measures/bnba/unduhan/unduha
 import { sayFilter } from '../../../measures/bnba/words.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
-import { Marked } from '../frame/in-language.tsx'
+import { Marked } from '../../../platform/web/in-language.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
 
 /** GET /petugas/unduhan: the lists that this officer took within the last day, with their progress. */

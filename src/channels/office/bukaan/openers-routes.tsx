@@ -11,7 +11,7 @@ import type { Cell } from '../../../core/perkara/look.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { formatMinute } from '../frame/clock.ts'
 import { type OfficeDeps, requirePart, rolesOf } from '../frame/office.ts'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import { findAsked, findBukaan } from './find-bukaan.ts'
 import { type Opener, readOpeners } from './read-openers.ts'
 

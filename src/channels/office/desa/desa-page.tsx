@@ -4,7 +4,7 @@ import { splitPrograms } from '../../../intake/usulan/family-program.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { formatDay } from '../frame/clock.ts'
-import { Marked } from '../frame/in-language.tsx'
+import { Marked } from '../../../platform/web/in-language.tsx'
 import { type DesaList, type DesaQuery, type findOwnKantor, STAGES, type UsulanRow } from './desa-store.ts'
 
 export const DESA = '/petugas/desa'

@@ -1,6 +1,6 @@
 import { describeProblem, type Problem } from '../../../platform/lib/problem.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
-import { Marked } from '../frame/in-language.tsx'
+import { Marked } from '../../../platform/web/in-language.tsx'
 import type { Verdict } from '../../../core/perkara/take.ts'
 import type { FormState } from './fields.tsx'
 import { sayFault, sayValue } from '../frame/words.ts'

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
 import type { Card } from '../../../core/perkara/approval/card.ts'
-import { Marked } from '../frame/in-language.tsx'
-import { CellText } from '../frame/sections.tsx'
+import { Marked } from '../../../platform/web/in-language.tsx'
+import { CellText } from '../../../core/perkara/sections.tsx'
 
 /** The one card of everything that needs a second officer. */
 export function ApprovalCard({

@@ -4,7 +4,7 @@ import type { Asked } from '../../../core/petugas/tanda-kunci.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
 import type { Section } from '../../../core/perkara/look.ts'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import type { FormBody } from './take-form.ts'
 
 /** A form in words: its fields, and the rows of its list. */

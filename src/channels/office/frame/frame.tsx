@@ -8,7 +8,7 @@ import type { Service } from '../../../platform/web/page.tsx'
 import { textOf } from '../../../platform/lib/words/words.ts'
 import { DemoBar } from './demo-bar.tsx'
 import { findGuide } from './guides.ts'
-import { contentIn, Marked } from './in-language.tsx'
+import { contentIn, Marked } from '../../../platform/web/in-language.tsx'
 import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 import { isOfProgram } from './moved.ts'
 

@@ -5,7 +5,7 @@ import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { FotoForm } from '../case/foto-form.tsx'
 import type { Shown } from '../frame/add-page.tsx'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import type { Startable } from './person-acts.ts'
 
 export function personHref(individu_id: string, keperluan: KeperluanOrang): string {

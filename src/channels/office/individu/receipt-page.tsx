@@ -6,7 +6,7 @@ import type { Verdict } from '../../../core/perkara/take.ts'
 import { FamilyReceipt, type FamilyTickets } from '../../../records/individu/family-usulan.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import { formatProgram } from './family-aid.ts'
 
 /** The tickets that an act has handed to a family; null for the result of any other act. */

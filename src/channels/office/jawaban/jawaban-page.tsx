@@ -8,7 +8,7 @@ import {
 import { TAHAP, tellJawaban } from '../../../benefits/jawaban/look-jawaban.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import type { Shown } from '../frame/add-page.tsx'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import { sayFault } from '../frame/words.ts'
 import { BackToMonth } from '../bulan/bulan-page.tsx'
 import type { Card } from '../../../core/perkara/approval/card.ts'

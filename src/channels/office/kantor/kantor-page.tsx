@@ -1,6 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import type { Todo } from './look-kantor.ts'
 import { SetupCard, type SetupProps } from './setup-card.tsx'
 

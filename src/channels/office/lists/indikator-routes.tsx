@@ -30,7 +30,7 @@ import {
 import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
 import { isTriwulan, PERIODE_PATTERN } from '../../../measures/indikator/triwulan.ts'
 import type { OfficeDeps } from '../frame/office.ts'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 
 const Asked = Type.Object({
   periode: Type.Optional(Type.String({ pattern: PERIODE_PATTERN })),

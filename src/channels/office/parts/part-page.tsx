@@ -1,6 +1,6 @@
 import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import type { PartView } from './part.ts'
 import { ApprovalCard } from '../forms/approval-card.tsx'
 

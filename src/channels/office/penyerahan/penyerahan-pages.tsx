@@ -6,7 +6,7 @@ import type { Family, Letter, Penyerahan } from '../../../benefits/penyerahan/pe
 import type { LeavingRow } from '../../../benefits/penyerahan/read-rows.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import { BackToMonth } from '../bulan/bulan-page.tsx'
 
 interface PenyerahanProps {

@@ -34,7 +34,7 @@ import { KodeProgram } from '../../../benefits/pembayaran/reconcile/decide-findi
 import { PROGRAM_PAGE, programAddress, SUM_READERS } from '../../../benefits/program/look-program.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import { readRegion } from './readers.ts'
 
 /** A year with more lines is counted only when the officer asks for it. */

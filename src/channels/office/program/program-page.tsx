@@ -8,8 +8,8 @@ import type { Numbers, ProgramNumber } from '../../../benefits/program/numbers.t
 import type { Program } from '../../../benefits/program/program.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
-import { Marked } from '../frame/in-language.tsx'
-import { Sections } from '../frame/sections.tsx'
+import { Marked } from '../../../platform/web/in-language.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import { DetailsPart, Links } from './overview-page.tsx'
 import type { Details } from './read-details.ts'
 

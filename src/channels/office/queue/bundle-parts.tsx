@@ -1,7 +1,7 @@
 import { langOf, say } from '../../../platform/lib/language.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { isUuidText } from '../../../core/perkara/read-input.ts'
-import { CellText } from '../frame/sections.tsx'
+import { CellText } from '../../../core/perkara/sections.tsx'
 import type { BundleLine } from './bundle-lines.ts'
 
 /** Below the first name of a row: a few words about that person, and who else belongs to it, `most` of them by name. */

@@ -1,5 +1,5 @@
 import { langOf, say } from '../../../platform/lib/language.ts'
-import { Marked } from '../frame/in-language.tsx'
+import { Marked } from '../../../platform/web/in-language.tsx'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { daysUntil, formatDay } from '../frame/clock.ts'
 import { lastOf } from '../../../core/periode/wib.ts'

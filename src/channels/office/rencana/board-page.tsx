@@ -6,7 +6,7 @@ import { BOARD, type BoardRow } from '../../../measures/rencana/look-board.ts'
 import { hrefOfForm } from '../../../measures/rencana/look-rencana.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 
 /** The board of the nation, a province or one regency. */
 export function showBoard(props: {

@@ -9,7 +9,7 @@ import type { Planning } from '../../../measures/rencana/rencana-store.ts'
 import { Fields, type FormState } from '../forms/fields.tsx'
 import type { Shown } from '../frame/add-page.tsx'
 import type { Frame } from '../frame/frame.tsx'
-import { Sections } from '../frame/sections.tsx'
+import { Sections } from '../../../core/perkara/sections.tsx'
 
 export const RENCANA = '/petugas/rencana'
 

@@ -9,7 +9,7 @@ import { formatRupiah } from '../../../../benefits/pembayaran/reconcile/tell-fin
 import { PROGRAM_PAGE } from '../../../../benefits/program/look-program.ts'
 import type { Shown } from '../../frame/add-page.tsx'
 import type { OfficeDeps } from '../../frame/office.ts'
-import { Sections } from '../../frame/sections.tsx'
+import { Sections } from '../../../../core/perkara/sections.tsx'
 import { formatTerms } from './local-part.tsx'
 import { NextCard, readNext } from './next-card.tsx'
 import { readNames, type ShownName } from './read-names.ts'

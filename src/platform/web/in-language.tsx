@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { render } from 'preact-render-to-string'
-import { langOf, type OfficeBahasa, showIn } from '../../../platform/lib/language.ts'
+import { langOf, type OfficeBahasa, showIn } from '../lib/language.ts'
 
 /**
  * The attributes of an element whose content is in another language than the page around it. The content is rendered at

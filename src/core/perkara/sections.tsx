@@ -1,8 +1,8 @@
-import { bahasaShown, langOf, say } from '../../../platform/lib/language.ts'
-import { contentIn, Marked } from './in-language.tsx'
-import type { Cell, PetaView, Section } from '../../../core/perkara/look.ts'
-import { formatTanggal } from '../../../platform/lib/words/format.ts'
-import { PETA_FILES } from '../../../platform/web/client/peta.ts'
+import { bahasaShown, langOf, say } from '../../platform/lib/language.ts'
+import { contentIn, Marked } from '../../platform/web/in-language.tsx'
+import type { Cell, PetaView, Section } from './look.ts'
+import { formatTanggal } from '../../platform/lib/words/format.ts'
+import { PETA_FILES } from '../../platform/web/client/peta.ts'
 
 interface SectionsProps {
   sections: readonly Section[]
