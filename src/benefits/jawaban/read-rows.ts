@@ -1,7 +1,7 @@
 import { readCell, readOptionalCell } from '../../core/penduduk/cell.ts'
 import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
 import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
-import { findSetAside, type WalkedSheet, walkSheets } from '../../core/table/table-gather.ts'
+import { setAsideJudge, type WalkedSheet, walkSheets } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import { wordParameter, wordReader } from '../../core/table/table-words.ts'
 import { findKolom } from '../../intake/impor/read/column-names.ts'
@@ -18,6 +18,7 @@ import { type Head, HEAD_WITHIN } from '../../platform/lib/formats/table-head.ts
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import { say } from '../../platform/lib/language.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import { findOrder } from '../../core/table/table-cells.ts'
 import { answerTable, type Column, wrongFile } from './answer-table.ts'
 import type { Jawaban, Layout } from './jawaban.ts'
 import { readColumns } from './read-columns.ts'
@@ -87,6 +88,7 @@ async function* readSheet(
   const { reading, layout, account } = pass
   const judge = rowJudge(head)
   const readRow = readerOf(head, walked.forAll.status, pass)
+  const findSetAside = setAsideJudge(walked.one, reading)
   const unheaded = new Set<number>()
   for await (const records of walked.batches)
     yield records.flatMap((record) => {
@@ -95,7 +97,7 @@ async function* readSheet(
       // the end of a cut file can look like anything
       const row = kind === 'isi' || record.isCut ? readRow(record) : null
       if (!row) return countRow(account, kind === 'isi' ? 'catatan' : kind, record) ?? []
-      const aside = findSetAside(record, reading)
+      const aside = findSetAside(record)
       countRow(account, aside ?? 'isi', record)
       for (const [n, cell] of record.cells.entries())
         if (!head.headings[n] && !head.names[n] && cell.trim() !== '') unheaded.add(n)
@@ -146,7 +148,8 @@ function readerOf(
     if (used.includes(at)) addOnce(layout.dibaca, as)
     else addOnce(layout.tidak_dibaca, told)
   }
-  const markOf = saidReader(columns, { ...scope, forAll, readWord: wordReader(reading.answers) })
+  const order = findOrder(reading.columns.filter(({ sebagai }) => sebagai === 'tanggal_nonaktif')) ?? 'hari'
+  const markOf = saidReader(columns, { ...scope, forAll, order, readWord: wordReader(reading.answers) })
   return (record) => {
     const { baris, cells, isCut } = record
     const lost = [columns.nik, columns.no_kk].filter((at) => hasLostDigits(record, at))

@@ -1,5 +1,5 @@
 import { readCell, readOptionalCell, saysNone } from '../../core/penduduk/cell.ts'
-import { readDateCell, readMonthCell } from '../../platform/lib/formats/cell-values.ts'
+import { readDateCell, readMonthCell, type DateOrder } from '../../platform/lib/formats/cell-values.ts'
 import { markOf, namesProgram } from './answer-table.ts'
 import { isForFamily, type Jawaban } from './jawaban.ts'
 import type { Columns } from './read-columns.ts'
@@ -15,6 +15,7 @@ interface RowSays {
 interface Saying extends Pick<Jawaban, 'program' | 'cakupan' | 'tanggal'> {
   /** The status that the sender gave for all rows. */
   forAll: string | undefined
+  order: DateOrder
   /** A word of a column as the sender mapped it. */
   readWord(column: string, word: string): string
 }
@@ -28,7 +29,7 @@ const NO_DATE = /^(0000|1900|1970|9999)-|[-/.](0000|1900|1970|9999)\b/
 /** Returns a function that reads what the cells of a row say. */
 export function saidReader(columns: Columns, saying: Saying): (cells: readonly string[]) => RowSays {
   const { own, status, reason, words, wordsAgainst, endDates, endReasons, program_usulan } = columns
-  const { program, cakupan, tanggal, forAll, readWord } = saying
+  const { program, cakupan, forAll, readWord } = saying
   const isFamily = isForFamily(program)
   const hasEnds = endDates.length + endReasons.length > 0
   const isPlain = own < 0 && status.length === 0 && forAll === undefined
@@ -46,7 +47,7 @@ export function saidReader(columns: Columns, saying: Saying): (cells: readonly s
     if (forAll !== undefined) given.push(markOf(forAll, program))
     const endWords = filled(endReasons).filter((text) => !saysNone(text))
     const ends = [
-      ...endDates.map((at) => readEnd(cells[at], tanggal)),
+      ...endDates.map((at) => readEnd(cells[at], saying)),
       ...endWords.map((text): Mark => (NOT_YET.test(text) ? 'tak_jelas' : 'tidak')),
     ].filter((mark) => mark !== 'kosong')
     // who has a day of leaving and is called active may have come back
@@ -73,9 +74,9 @@ export function saidReader(columns: Columns, saying: Saying): (cells: readonly s
 }
 
 /** A day of leaving stops its row once it has come. Anything else in that column is not understood. */
-function readEnd(cell: string | undefined, tanggal: string): Mark {
+function readEnd(cell: string | undefined, { tanggal, order }: Saying): Mark {
   const text = readOptionalCell(cell)
   if (text === '' || saysNone(text) || NO_DATE.test(text)) return 'kosong'
-  const day = readDateCell(text, 'hari') ?? readDateCell(text, 'bulan') ?? readMonthCell(text)
+  const day = readDateCell(text, order) ?? readDateCell(text, 'bulan') ?? readMonthCell(text)
   return day !== null && day <= tanggal ? 'tidak' : 'tak_jelas'
 }

@@ -13,8 +13,8 @@ import {
   type TableRow,
 } from '../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../core/table/table-act.ts'
-import type { SeenColumn } from '../../core/table/table-columns.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
+import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
 
 export const PESERTA_FIELD = 'peserta_bpjs'
 
@@ -55,6 +55,7 @@ function pesertaTable(): TableKind<Column> {
   return {
     field: PESERTA_FIELD,
     door: 'peserta',
+    grants: true,
     columns: ['nik'],
     others: ['status', 'segmen', 'tanggal_nonaktif', 'keterangan'],
     headings: {
@@ -132,7 +133,7 @@ export async function readPeserta(
 ): Promise<ReadTable<Column> & { inactive: ReadRow<Column>[] }> {
   const reading = await openPeserta(act, sent)
   const read = await readRows(reading, pesertaTable(), {
-    kinds: { nik: 'code' },
+    kinds: { nik: 'code', tanggal_nonaktif: 'date' },
     skips: 'always',
     unique: 'nik',
     check({ nik, status, segmen, tanggal_nonaktif }, fault, has) {

@@ -7,7 +7,8 @@ import type { Section } from './look.ts'
 import { listFaults, type WrongRow } from '../table/read-table.ts'
 import { sayColumn } from '../table/table-columns.ts'
 import type { RowPlace } from '../table/table-gather.ts'
-import { type Reading, tellColumn } from '../table/table-reading.ts'
+import type { Reading } from '../table/table-reading.ts'
+import { tellColumn } from '../table/table-choose.ts'
 
 export const FIRST_ROWS = 10
 const MOST_TOLD = 100
@@ -79,9 +80,9 @@ export function readingSection({ wanted, columns, questions }: Reading): Section
   const read = columns
     .filter(({ sebagai, filled }) => sebagai !== '' || filled > 0)
     .map((column) => {
-      const { sebagai, effect } = column
+      const { sebagai, note } = column
       const as = sebagai === '' ? say('tabel.tidak_dibaca') : sayColumn(wanted, sebagai)
-      return [tellColumn(column), [as, effect].filter(Boolean).join('. ')]
+      return [tellColumn(column), [as, note].filter(Boolean).join('. ')]
     })
   const answered = questions.map(({ teks, pilihan, jawaban, bawaan }) => {
     const value = jawaban ?? bawaan ?? ''

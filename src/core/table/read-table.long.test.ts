@@ -127,3 +127,20 @@ test('a NIK in a number cell, a number split by a comma, and two columns that di
     },
   })
 })
+
+test('each column of dates has its own order, and one that shows none follows the others', async () => {
+  const firstOf = async (second: string) => {
+    const kinds = { mulai: 'date', akhir: 'date' } as const
+    const table = {
+      field: 'tabel',
+      columns: ['mulai', 'akhir'],
+      missing: 'galat.required',
+      kinds,
+      check() {},
+    } as const
+    const { rows } = await readTable(`mulai,akhir\n01/02/2026,01/02/2026\n${second}\n`, table)
+    return [rows[0]?.mulai, rows[0]?.akhir]
+  }
+  assert.deepEqual(await firstOf('30/09/2026,09/30/2026'), ['2026-02-01', '2026-01-02'])
+  assert.deepEqual(await firstOf('03/09/2026,09/30/2026'), ['2026-01-02', '2026-01-02'])
+})

@@ -8,9 +8,9 @@ import { isOpenQuestion, type TableQuestion } from '../../platform/lib/formats/t
 import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
 import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { type CellKind, cellReader, dateCollector } from './table-cells.ts'
+import { type CellKind, cellReader } from './table-cells.ts'
 import type { Columns } from './table-columns.ts'
-import { type FoundRow, type RowPlace, walkRows } from './table-gather.ts'
+import { type RowPlace, walkRows } from './table-gather.ts'
 import { chooseReading, type Reading } from './table-reading.ts'
 import { surveyTable } from './table-survey.ts'
 import { wordReader } from './table-words.ts'
@@ -82,13 +82,9 @@ export async function readRows<C extends string>(
   kind: TableKind<C>,
   rules: RowRules<C>,
 ): Promise<ReadTable<C>> {
-  requireAnswered(reading, kind)
-  const account = createAccount(reading.survey.file.format)
-  const found: FoundRow<C>[] = []
-  await walkRows(reading, account, (row) => found.push(row)).catch((error: unknown) =>
-    refuseFile(kind, error),
-  )
-  const judged = judgeRows(found, { reading, kind, rules, account })
+  const judged: Judged<C>[] = []
+  const account = await judgeRows(reading, kind, rules, (one) => judged.push(one))
+  faultRepeated(judged, reading, rules)
   const wrong = judged.flatMap(({ row: { at, baris, lembar }, faults }) =>
     faults.length > 0 ? { at, baris, lembar, faults } : [],
   )
@@ -97,28 +93,16 @@ export async function readRows<C extends string>(
   return { rows, wrong, account }
 }
 
-/**
- * Like `readRows` for a long table, of which only what `visit` keeps stays in memory. The file is read twice, because any of its
- * dates may show whether the day comes first.
- */
+/** Like `readRows` for a long table, of which only what `visit` keeps stays in memory. */
 export async function visitRows<C extends string>(
   reading: Reading<C>,
   kind: TableKind<C>,
   rules: Omit<RowRules<C>, 'unique'>,
   visit: (row: ReadRow<C>) => void,
 ): Promise<Omit<ReadTable<C>, 'rows'>> {
-  requireAnswered(reading, kind)
-  const { format } = reading.survey.file
-  const dates = new Set<string>()
-  await walkRows(reading, createAccount(format), dateCollector(rules.kinds ?? {}, dates)).catch(
-    (error: unknown) => refuseFile(kind, error),
-  )
-  const account = createAccount(format)
-  const judge = rowChecker(dates, { reading, kind, rules, account })
   const wrong: WrongRow[] = []
   let sound = 0
-  await walkRows(reading, account, (found) => {
-    const { row, faults } = judge(found)
+  const account = await judgeRows(reading, kind, rules, ({ row, faults }) => {
     if (faults.length > 0)
       return void wrong.push({ at: row.at, baris: row.baris, lembar: row.lembar, faults })
     sound += 1
@@ -155,29 +139,25 @@ export function requireAnswered<C extends string>(reading: Reading<C>, kind: Tab
   throw new TableProblem({ [field]: lacking.length > 0 ? galat : 'galat.tabel_bertanya' }, questions)
 }
 
-interface Judging<C extends string> {
-  reading: Reading<C>
-  kind: TableKind<C>
-  rules: RowRules<C>
-  account: Account
-}
-
 interface Judged<C extends string> {
   cells: Record<C, string>
   row: ReadRow<C>
   faults: WrongRow['faults'][number][]
 }
 
-/** Returns a function that reads and checks one row. */
-function rowChecker<C extends string>(
-  dates: ReadonlySet<string>,
-  judging: Judging<C>,
-): (one: FoundRow<C>) => Judged<C> {
-  const { reading, kind, rules, account } = judging
-  const readCells = cellReader(dates, rules.kinds ?? {}, account)
+/** Reads and checks each row of data. */
+async function judgeRows<C extends string>(
+  reading: Reading<C>,
+  kind: TableKind<C>,
+  rules: RowRules<C>,
+  visit: (one: Judged<C>) => void,
+): Promise<Account> {
+  requireAnswered(reading, kind)
+  const account = createAccount(reading.survey.file.format)
+  const readCells = cellReader(reading, rules.kinds ?? {}, account)
   const readWord = wordReader(reading.answers)
   const worded = Object.keys(kind.words ?? {}) as C[]
-  return (one) => {
+  await walkRows(reading, account, (one) => {
     const { baris } = one
     const lembar = reading.sheets.length > 1 ? one.lembar : ''
     const sheet = lembar === '' ? [] : [`@${lembar.replaceAll('.', ' ')}`]
@@ -191,21 +171,22 @@ function rowChecker<C extends string>(
     )
     // the cause says more than the check of its effect
     for (const [column, galat] of one.faults ?? []) faults.set(column, galat)
-    return {
+    visit({
       cells,
       row: { ...cells, at: [kind.field, ...sheet, baris - 1].join('.'), baris, lembar },
       faults: [...faults].map(([column, galat]) => ({ column, cell: one.cells[column], galat })),
-    }
-  }
+    })
+  }).catch((error: unknown) => refuseFile(kind, error))
+  return account
 }
 
-function judgeRows<C extends string>(found: readonly FoundRow<C>[], judging: Judging<C>): Judged<C>[] {
-  const { reading, rules } = judging
-  const dates = new Set<string>()
-  found.forEach(dateCollector(rules.kinds ?? {}, dates))
-  const judged = found.map(rowChecker(dates, judging))
+function faultRepeated<C extends string>(
+  judged: readonly Judged<C>[],
+  reading: Reading<C>,
+  rules: RowRules<C>,
+): void {
   const { unique } = rules
-  if (unique === undefined) return judged
+  if (unique === undefined) return
   const sound = judged.filter(({ faults }) => faults.every(({ column }) => column !== unique))
   for (const [cell, same] of Map.groupBy(sound, ({ cells }) => cells[unique])) {
     if (same.length === 1) continue
@@ -214,7 +195,6 @@ function judgeRows<C extends string>(found: readonly FoundRow<C>[], judging: Jud
     const galat = isContrary ? 'galat.dua_kali_lain' : 'galat.dua_kali'
     for (const { faults } of same.slice(isContrary ? 0 : 1)) faults.unshift({ column: unique, cell, galat })
   }
-  return judged
 }
 
 /** Each wrong cell by its name in error messages. */

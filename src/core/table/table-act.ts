@@ -7,6 +7,7 @@ import { isVerdict, listColumns, UNREAD } from './table-columns.ts'
 import { chooseReading, type ReadColumn, type Reading } from './table-reading.ts'
 import { type Survey, surveyTable } from './table-survey.ts'
 import { wordParameter } from './table-words.ts'
+import { withPlaces } from './table-choose.ts'
 
 /** The part of an act's input that says how its table is read. */
 export interface Answered {
@@ -66,10 +67,10 @@ export async function pinReading<I extends object>(act: Act, table: ActTable<I>,
 /** A call without its answers, if all are among those that were pinned: it is the first officer's, sent again. */
 export function withoutPinned(sent: object & Answered, pinned: object & Answered): object {
   const { bacaan, ...others } = sent
-  const isPinned = Object.entries(bacaan ?? {}).every(([name, value]) => {
-    const [, column] = /^kolom\.(\D.*)$/.exec(name) ?? []
-    return column ? pinned.bacaan?.[`kolom.${value}`] === column : pinned.bacaan?.[name] === (value || UNREAD)
-  })
+  const said = Object.entries(withPlaces(bacaan ?? {}))
+  const isPinned = said.every(
+    ([name, value]) => name === 'saring' || pinned.bacaan?.[name] === (value || UNREAD),
+  )
   return isPinned ? others : sent
 }
 

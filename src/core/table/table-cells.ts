@@ -1,7 +1,6 @@
 import {
   type DateOrder,
   hasLostDigits,
-  judgeDateOrder,
   readCodeCell,
   readDateCell,
   readNumberCell,
@@ -9,6 +8,7 @@ import {
 import type { Account } from '../../platform/lib/formats/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../platform/lib/words/format.ts'
+import type { ChosenColumn, SeenColumn, TableReading } from '../../platform/lib/formats/table-reading.ts'
 import { readCell } from '../penduduk/cell.ts'
 import { addFault, type FoundRow } from './table-gather.ts'
 
@@ -21,28 +21,21 @@ export type CellKind = 'code' | 'account' | 'date' | 'number' | 'lower'
 /** Some programs write ="0123" so that a spreadsheet keeps the text. */
 const TEXT_FORMULA = /^="(.*)"$/
 
-/** Returns a function that adds the dates of a row to `dates`, as they are written. */
-export function dateCollector<C extends string>(
-  kinds: Partial<Record<C, CellKind>>,
-  dates: Set<string>,
-): (row: FoundRow<C>) => void {
-  const columns = (Object.keys(kinds) as C[]).filter((column) => kinds[column] === 'date')
-  return ({ cells }) => {
-    for (const column of columns) if (column in cells) dates.add(readCell(cells[column]))
-  }
-}
-
-/**
- * Returns a function that gives the cells of a row in one spelling; a cell that can't be read stays as it is. The order of day and month
- * is judged from all `dates` of the table, and noted in the account.
- */
+/** Returns a function that gives the cells of a row in one spelling; a cell that can't be read stays as it is. */
 export function cellReader<C extends string>(
-  dates: ReadonlySet<string>,
+  { columns: chosen }: TableReading<C>,
   kinds: Partial<Record<C, CellKind>>,
   account: Account,
 ): (row: FoundRow<C>) => Record<C, string> {
-  const order = judgeOrder(dates, account)
-  const days = new Map([...dates].map((text) => [text, readDateCell(text, order)]))
+  const dated = chosen.filter(({ sebagai }) => sebagai !== '' && kinds[sebagai] === 'date')
+  const orders = new Map(dated.map((column) => [column.sebagai, judgeOrder(column, dated, account)]))
+  // a long report has few different days
+  const days = new Map(
+    dated.map(({ sebagai, words }) => {
+      const order = orders.get(sebagai) ?? 'hari'
+      return [sebagai, new Map(words.map(({ text }) => [text, readDateCell(text, order)]))]
+    }),
+  )
   let columns: C[] | undefined
   return (row) => {
     const cells = { ...row.cells }
@@ -57,8 +50,10 @@ export function cellReader<C extends string>(
       const isCode = kind === 'code' || kind === 'account'
       if (isCode && hasLostDigits({ cells: [text], numbers: isNumber ? [0] : [] }, 0))
         addFault(row, column, 'galat.angka_rusak')
-      const day = kind === 'date' ? days.get(text) : null
-      cells[column] = kind ? (day ?? readKind(kind, text, isNumber, order) ?? text) : text
+      const day = days.get(column)?.get(text)
+      cells[column] = kind
+        ? (day ?? readKind(kind, text, isNumber, orders.get(column) ?? 'hari') ?? text)
+        : text
     }
     return cells
   }
@@ -81,11 +76,24 @@ function readKind(kind: CellKind, text: string, isNumber: boolean, order: DateOr
   }
 }
 
-/** The day comes first, unless the file shows the opposite. Where that decides a date, the officer is told with an example. */
-function judgeOrder(dates: ReadonlySet<string>, { notes }: Account): DateOrder {
-  const shown = judgeDateOrder(dates)
-  const order = shown === 'bulan' ? 'bulan' : 'hari'
-  const example = [...dates].find((text) => readDateCell(text, 'hari') !== readDateCell(text, 'bulan'))
+/** The one order of day and month that these columns show; null for none or both. */
+export function findOrder(columns: readonly SeenColumn[]): DateOrder | null {
+  const [order = null, other] = new Set(columns.flatMap(({ orders }) => orders))
+  return other ? null : order
+}
+
+/**
+ * The day comes first, unless the column shows the opposite, or else the file's other dates do. Where that decides a date, the officer
+ * is told with an example.
+ */
+function judgeOrder(
+  { sebagai, words }: ChosenColumn,
+  dated: readonly ChosenColumn[],
+  { notes }: Account,
+): DateOrder {
+  const shown = findOrder(dated.filter((one) => one.sebagai === sebagai)) ?? findOrder(dated)
+  const order = shown ?? 'hari'
+  const example = words.find(({ text }) => readDateCell(text, 'hari') !== readDateCell(text, 'bulan'))?.text
   if (example !== undefined && shown !== 'hari')
     notes.push(
       `Tanggal dibaca dengan ${order} di depan: ${example} berarti ${sayDay(readDateCell(example, order))}.`,

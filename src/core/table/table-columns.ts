@@ -2,6 +2,7 @@ import type { Door } from '../../platform/lib/formats/named-layout.ts'
 import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import type { TableChoice } from '../../platform/lib/formats/table-question.ts'
 import { findWords } from '../../platform/lib/language.ts'
+import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
 
 /** What a kind of table has, in any order. The chooser, the questions and the API's parameters follow from it. */
 export interface Columns<C extends string> {
@@ -26,6 +27,8 @@ export interface Columns<C extends string> {
   words?: Partial<Record<NoInfer<C>, Words<NoInfer<C>>>>
   /** Its columns that start or stop aid. */
   verdict?: Verdict<NoInfer<C>>
+  /** Standing on the list gives somebody aid, so a page must say which rows count where a column divides it. */
+  grants?: boolean
   /** Only the first sheet with the columns is read, unless the sender chooses others. */
   isFirstSheet?: boolean
   /** The file is read as a stream, and the questions come from so many rows. */
@@ -40,17 +43,6 @@ export interface Words<C extends string> {
   isRead?(names: readonly (C | '')[]): boolean
   /** They are remarks, which may name somebody: no layout keeps them. */
   isFreeText?: boolean
-}
-
-/** What a column of a file holds, in the rows that were looked at. */
-export interface SeenColumn {
-  judul: string
-  rows: number
-  filled: number
-  /** Its most frequent cells first. `cards`: how many family cards have it, if the file names them. */
-  words: readonly { text: string; rows: number; cards: number }[]
-  /** The file has further rows. */
-  isSample: boolean
 }
 
 /** A column that starts or stops aid is read only under a whole known heading, or where the sender names it. */

@@ -1,14 +1,18 @@
 import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
-import { type Account, countRow } from '../../platform/lib/formats/table-account.ts'
+import { type Account, countRow, type RowFate } from '../../platform/lib/formats/table-account.ts'
 import type { Head } from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import { readFilled } from '../../platform/lib/formats/table-walk.ts'
 import { sum } from '../../platform/lib/sum.ts'
-import { listColumns } from './table-columns.ts'
+import type { LeftOut } from '../../platform/lib/formats/table-reading.ts'
+import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
+import { listColumns, namer } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
 import { READ, SKIP } from './table-sheets.ts'
 import { isStruck, type SurveyedSheet } from './table-survey.ts'
+import { splitJudge } from './table-splits.ts'
+import { RowTally } from './table-tally.ts'
 
 const MOST_NAMED = 20
 
@@ -69,10 +73,40 @@ async function* countUnread(
   }
 }
 
-/** Why the sender does not want this row of data read, or null. */
-export function findSetAside(record: FileRecord, { answers }: Pick<Reading, 'answers'>) {
-  if (record.isHidden && answers['tersembunyi'] === SKIP) return 'tersembunyi'
-  return isStruck(record) && answers['dicoret'] !== READ ? 'dicoret' : null
+/** Returns a function that says why the sender does not want a row of data on this sheet read, or null. */
+export function setAsideJudge<C extends string>(
+  one: SurveyedSheet<C>,
+  reading: Reading<C>,
+): (record: FileRecord) => RowFate | null {
+  const { answers } = reading
+  const isSplitOff = splitJudge(answers, namesOn(one, reading), one.places)
+  return (record) => {
+    if (record.isHidden && answers['tersembunyi'] === SKIP) return 'tersembunyi'
+    if (isStruck(record) && answers['dicoret'] !== READ) return 'dicoret'
+    return isSplitOff(record.cells) ? 'disaring' : null
+  }
+}
+
+/** For the sender's page. Of a sheet that is read as a stream, only the beginning counts. */
+export async function findLeftOut(reading: Reading): Promise<LeftOut> {
+  const tally = new RowTally()
+  const nameCard = namer({ columns: ['no_kk'] })
+  for (const one of reading.survey.sheets) {
+    const names = namesOn(one, reading)
+    const judge = one.head && reading.sheets.includes(one) ? rowJudge({ ...one.head, names }) : null
+    const findSetAside = setAsideJudge(one, reading)
+    // a card that the door does not read is no NIK that was missed
+    const counted = names.map((name, n) => name || nameCard(one.head?.headings[n] ?? ''))
+    for await (const batch of readFilled(one.sheet)) {
+      for (const record of batch) {
+        const kind = judge?.(record) ?? 'lembar_lain'
+        if (kind !== 'kosong')
+          tally.see((kind === 'isi' && findSetAside(record)) || kind, record, one.sheet.nama, counted)
+      }
+      if (one.isSample && (batch.at(-1)?.baris ?? 0) > (reading.wanted.sampleRows ?? Infinity)) break
+    }
+  }
+  return tally.leftOut
 }
 
 /** Gives `visit` each row of data of the sheets that are read, and accounts for all others. Throws as `openTableFile`. */
@@ -90,12 +124,14 @@ export async function walkRows<C extends string>(
 
 /** Returns a function that accounts for a record of this sheet, and returns it if it is data. */
 function rowTaker<C extends string>(
-  { one: { sheet }, forAll }: WalkedSheet<C>,
+  { one: surveyed, forAll }: WalkedSheet<C>,
   head: Head<C>,
   reading: Reading<C>,
   account: Account,
 ) {
   const { wanted } = reading
+  const { sheet } = surveyed
+  const findSetAside = setAsideJudge(surveyed, reading)
   const places = listColumns(wanted).map((column) => {
     const all = head.names.flatMap((name, n) => (name === column ? [n] : []))
     return { column, at: column === wanted.takesFirst ? all.slice(0, 1) : all }
@@ -104,30 +140,23 @@ function rowTaker<C extends string>(
   const present = places.filter(({ at }) => at.length > 0)
   const given = places.flatMap(({ column, at }) => (at.length > 0 || column in forAll ? column : []))
   const judge = rowJudge(head)
-  const entries: Account['columns'] = []
-  const entryOf = (n: number) => {
-    const sebagai = places.find(({ at }) => at[0] === n)?.column ?? ''
-    const judul = head.headings[n] || `kolom ke-${n + 1}`
-    const isHidden = sheet.hiddenColumns.includes(n)
-    const same = account.columns.find(
-      (one) => one.judul === judul && one.sebagai === sebagai && one.isHidden === isHidden,
-    )
-    const entry = same ?? { judul, sebagai, filled: 0, isHidden }
-    if (!same) account.columns.push(entry)
-    return entry
-  }
-  for (const [n, heading] of head.headings.entries()) if (heading !== '') entries[n] = entryOf(n)
+  const countCells = cellCounter(
+    head,
+    sheet,
+    account,
+    (n) => places.find(({ at }) => at[0] === n)?.column ?? '',
+  )
   return (record: FileRecord): FoundRow<C>[] => {
     const judged = judge(record)
-    const kind = (judged === 'isi' && findSetAside(record, reading)) || judged
+    const kind = (judged === 'isi' && findSetAside(record)) || judged
     countRow(account, kind === 'kosong' ? 'catatan' : kind, record)
-    if (kind === 'dicoret' && (account.rows.dicoret ?? 0) <= MOST_NAMED)
+    if ((kind === 'dicoret' || kind === 'disaring') && (account.rows[kind] ?? 0) <= MOST_NAMED)
       account.notes.push(
-        `Baris ${record.baris}${sheet.nama && ` (${sheet.nama})`} dicoret, dan tidak dibaca.`,
+        `Baris ${record.baris}${sheet.nama && ` (${sheet.nama})`} ${kind}, dan tidak dibaca.`,
       )
     if (kind !== 'isi') return []
     const { baris, cells, isCut } = record
-    for (const [n, cell] of cells.entries()) if (cell.trim() !== '') (entries[n] ??= entryOf(n)).filled += 1
+    countCells(cells)
     if (isCut)
       account.notes.push(
         `Baris ${baris}, yang terakhir, lebih pendek dari yang lain. Periksa apakah berkasnya utuh.`,
@@ -149,6 +178,26 @@ function rowTaker<C extends string>(
         addFault(row, column, 'galat.angka_terbelah')
     }
     return [row]
+  }
+}
+
+/** Returns a function that adds a row's filled cells to the columns of the account. */
+function cellCounter(head: Head, sheet: TableSheet, account: Account, nameOf: (n: number) => string) {
+  const entries: Account['columns'] = []
+  const entryOf = (n: number) => {
+    const sebagai = nameOf(n)
+    const judul = head.headings[n] || `kolom ke-${n + 1}`
+    const isHidden = sheet.hiddenColumns.includes(n)
+    const same = account.columns.find(
+      (one) => one.judul === judul && one.sebagai === sebagai && one.isHidden === isHidden,
+    )
+    const entry = same ?? { judul, sebagai, filled: 0, isHidden }
+    if (!same) account.columns.push(entry)
+    return entry
+  }
+  for (const [n, heading] of head.headings.entries()) if (heading !== '') entries[n] = entryOf(n)
+  return (cells: readonly string[]): void => {
+    for (const [n, cell] of cells.entries()) if (cell.trim() !== '') (entries[n] ??= entryOf(n)).filled += 1
   }
 }
 

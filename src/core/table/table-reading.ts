@@ -6,22 +6,27 @@ import {
   type TableQuestion,
 } from '../../platform/lib/formats/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
+import type { ChosenColumn, SeenColumn, TableReading } from '../../platform/lib/formats/table-reading.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import {
   type Columns,
   findLacking,
   isVerdict,
   listColumns,
   namer,
-  type SeenColumn,
   sayColumn,
   UNREAD,
 } from './table-columns.ts'
 import { askSetAside, askSheets, isAgainst } from './table-sheets.ts'
-import { type Survey, type SurveyedSheet, seeColumn } from './table-survey.ts'
+import { type Survey, type SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
+import { askMeaning, askPlace, chooseColumns, withPlaces } from './table-choose.ts'
+import { findRelatives, isPersonal } from './table-relatives.ts'
+import { askSplits } from './table-splits.ts'
+import { seeColumn } from './table-tally.ts'
 
 /** How a file is read: by its headings, by a layout, and by what the sender has answered. */
-export interface Reading<C extends string = string> {
+export interface Reading<C extends string = string> extends TableReading<C> {
   wanted: Columns<C>
   survey: Survey<C>
   layout: FoundLayout | null
@@ -33,20 +38,13 @@ export interface Reading<C extends string = string> {
   columns: readonly ReadColumn<C>[]
   /** The needed columns that nothing gives. */
   lacking: readonly C[]
-  questions: readonly TableQuestion[]
   /** Everything that holds, answered or not. With these answers the file is read the same way again, whatever layouts exist by then. */
   answers: TableAnswers
 }
 
-export interface ReadColumn<C extends string> extends SeenColumn {
-  /** In the survey's `headings`. */
-  place: number
-  parameter: string
-  sebagai: C | ''
+export interface ReadColumn<C extends string> extends ChosenColumn<C> {
   /** What it is read as without an answer and without a layout of the office; null: it would be asked. */
   guessed: C | '' | null
-  /** What reading it so does. */
-  effect: string
 }
 
 interface Guess<C extends string> {
@@ -72,7 +70,7 @@ export function chooseReading<C extends string>(
     const as = own?.columns[n]?.as
     return as === undefined ? guess : { ...guess, name: findColumn(wanted, as), isKnown: true }
   })
-  const answers = withPointedColumns(sent, wanted)
+  const answers = withPlaces(sent)
   const names = chooseNames(survey, wanted, guesses, answers)
   const chosen = askSheets(survey, wanted, names, answers)
   const { sheets } = chosen
@@ -80,10 +78,10 @@ export function chooseReading<C extends string>(
   const readWord = wordReader(answers)
   const judging: Judging<C> = { wanted, names: places.map((place) => names[place] ?? ''), readWord }
   const columns = places.map((place): ReadColumn<C> => {
-    const seen = seeColumn(survey, sheets, place)
+    const seen = seeOnSheets(survey, sheets, place)
     const sebagai = names[place] ?? ''
     const guessed = findDoubts(seen, plain[place], judging).length > 0 ? null : (plain[place]?.name ?? '')
-    return { ...seen, place, parameter: `kolom.${place}`, sebagai, guessed, effect: '' }
+    return { ...seen, place, sebagai, guessed }
   })
   const doubted = columns.flatMap((column) => askColumn(column, guesses[column.place], judging, answers))
   const { lacking, questions: missing } = askLacking({ wanted, sheets, columns }, answers)
@@ -92,14 +90,43 @@ export function chooseReading<C extends string>(
     ...doubted,
     ...missing,
     ...askSetAside(sheets, answers),
+    ...askParts({ wanted, columns }, guesses, answers),
     ...askWords({ wanted, columns }, [own, named], answers),
   ]
   const pinned = pin(columns, questions, answers)
   const mapped = { ...judging, readWord: wordReader(pinned) }
   for (const column of columns)
-    if (column.sebagai !== '') column.effect = tellEffect(column, column.sebagai, mapped)
+    if (column.sebagai !== '') column.note = tellEffect(column, column.sebagai, mapped)
   const layout = { layout: own ?? named, isOwnLayout: own !== null }
-  return { wanted, survey, ...layout, sheets, columns, lacking, questions, answers: pinned }
+  const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
+  return { wanted, survey, ...layout, sheets, columns, choices, lacking, questions, answers: pinned }
+}
+
+function seeOnSheets(
+  { headings }: Survey<string>,
+  sheets: readonly SurveyedSheet<string>[],
+  place: number,
+): SeenColumn {
+  const own = sheets.filter(({ places }) => places.includes(place))
+  const tallies = own.map((one) => one.tallies[one.places.indexOf(place)])
+  const isSample = sheets.some((one) => one.isSample)
+  return seeColumn(tallies, { judul: headings[place] ?? '', rows: sumBy(own, ({ rows }) => rows), isSample })
+}
+
+/** A page sends `saring=tanya`. A column that the door asks about itself, or that a program has declared, is settled. */
+function askParts<C extends string>(
+  { wanted: { grants = false }, columns }: Pick<Reading<C>, 'wanted' | 'columns'>,
+  guesses: readonly Guess<C>[],
+  answers: TableAnswers,
+): TableQuestion[] {
+  const isPage = answers['saring'] === 'tanya'
+  const open = columns.filter(
+    ({ place, guessed }) =>
+      `saring.${place}` in answers ||
+      (guessed === '' && (isPage || (grants && !(`kolom.${place}` in answers)))),
+  )
+  const isExplained = (place: number): boolean => guesses[place]?.isKnown ?? false
+  return askSplits(open, { grants, isExplained, mustAnswer: () => isPage && grants }, answers)
 }
 
 function pin(
@@ -109,7 +136,7 @@ function pin(
 ): TableAnswers {
   // a word may first stand in a row that was not looked at
   const standing = Object.entries(answers).filter(([name]) => name.startsWith('kata.') || name === 'keliru')
-  const held = columns.map(({ parameter, sebagai }) => [parameter, sebagai || UNREAD] as const)
+  const held = columns.map(({ place, sebagai }) => [`kolom.${place}`, sebagai || UNREAD] as const)
   const said = questions.map(({ parameter, jawaban, bawaan }) => [parameter, jawaban ?? bawaan] as const)
   const all = [...new Map<string, string | null>([...standing, ...held, ...said])]
   return Object.fromEntries(all.flatMap(([name, value]) => (value === null ? [] : [[name, value]])))
@@ -125,22 +152,15 @@ function guessColumns<C extends string>(
   layout: FoundLayout | null,
 ): Guess<C>[] {
   const nameOf = namer(wanted)
+  const relatives = findRelatives(headings)
   return headings.map((heading, place) => {
     const found = layout?.columns[place] ?? null
     const whole = findColumn(wanted, found?.as) || nameOf(heading)
-    const named = sheets.map(({ head, places }) => head?.names[places.indexOf(place)]).find(Boolean) ?? ''
+    const part = sheets.map(({ head, places }) => head?.names[places.indexOf(place)]).find(Boolean) ?? ''
+    const named = relatives[place] && isPersonal(part) ? '' : part
     const isSafe = named !== '' && !found && !isVerdict(wanted, named)
     return { name: whole || (isSafe ? named : ''), isKnown: found !== null, named }
   })
-}
-
-/** `kolom.nik=3` says the same as `kolom.3=nik`. */
-function withPointedColumns<C extends string>(answers: TableAnswers, wanted: Columns<C>): TableAnswers {
-  const pointed = listColumns(wanted).flatMap((column) => {
-    const number = answers[`kolom.${column}`]
-    return number ? [[`kolom.${number}`, column] as const] : []
-  })
-  return { ...answers, ...Object.fromEntries(pointed) }
 }
 
 /** What each column is read as. Of several with one meaning on a sheet, the sender's choice wins, and then our own heading; no verdict is dropped so. */
@@ -151,7 +171,11 @@ function chooseNames<C extends string>(
   answers: TableAnswers,
 ): (C | '')[] {
   const said = headings.map((_, n) => answers[`kolom.${n}`])
-  const names = guesses.map(({ name }, n) => (said[n] === undefined ? name : findColumn(wanted, said[n])))
+  const names = chooseColumns(
+    guesses.map(({ name }) => name),
+    listColumns(wanted),
+    answers,
+  )
   const rankOf = (n: number) => {
     if (said[n] !== undefined) return 2
     if (names[n] === wanted.takesFirst) return 0
@@ -199,36 +223,15 @@ function askColumn<C extends string>(
   answers: TableAnswers,
 ): TableQuestion[] {
   const { wanted } = judging
-  const { parameter, sebagai, words } = column
-  const said = answers[parameter]
-  if (sebagai !== '' || said === '' || said === UNREAD) return []
+  const said = answers[`kolom.${column.place}`]
+  if (column.sebagai !== '' || said === '' || said === UNREAD) return []
   const doubts = said === undefined ? findDoubts(column, guess, judging) : listColumns(wanted)
   if (doubts.length === 0) return []
   const choices = doubts.map((nilai) => {
     const akibat = tellEffect(column, nilai, judging)
     return { nilai, label: sayColumn(wanted, nilai), ...(akibat && { akibat }) }
   })
-  const question = {
-    tentang: 'kolom' as const,
-    parameter,
-    teks: say('tabel.tanya.kolom', { judul: tellColumn(column) }),
-    contoh: [firstWords(words)],
-    pilihan: [...choices, { nilai: UNREAD, label: say('tabel.tidak_dibaca') }],
-  }
-  return [{ ...question, bawaan: null, jawaban: null }]
-}
-
-export function tellColumn({ judul, place }: Pick<ReadColumn<string>, 'judul' | 'place'>): string {
-  return judul || say('tabel.kolom_ke', { nomor: place + 1 })
-}
-
-const SAMPLES = 4
-
-function firstWords(words: SeenColumn['words']): string {
-  return words
-    .slice(0, SAMPLES)
-    .map(({ text }) => text.slice(0, 40))
-    .join(' · ')
+  return [askMeaning(column, [...choices, { nilai: UNREAD, label: say('tabel.tidak_dibaca') }])]
 }
 
 /** For each column that a sheet lacks: where it stands, or what holds for all its rows. */
@@ -248,16 +251,7 @@ function askLacking<C extends string>(
       return { column, question: askQuestion(question, answers) }
     }
     const free = columns.filter(({ filled, sebagai }) => filled > 0 && sebagai === '')
-    const choices = (free.length > 0 ? free : columns).map((one) => ({
-      nilai: String(one.place),
-      label: tellColumn(one),
-      contoh: [firstWords(one.words)],
-    }))
-    const teks = say('tabel.tanya.letak', { kolom })
-    return {
-      column,
-      question: askQuestion({ ...about, parameter: `kolom.${column}`, teks, pilihan: choices }),
-    }
+    return { column, question: askPlace(column, kolom, free.length > 0 ? free : columns) }
   })
   return {
     lacking: asked.flatMap(({ column, question }) => (question.jawaban === null ? column : [])),

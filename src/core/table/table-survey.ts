@@ -11,9 +11,8 @@ import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { openTable, readFilled } from '../../platform/lib/formats/table-walk.ts'
 import { checkLimit } from '../../platform/lib/limits.ts'
-import { sumBy } from '../../platform/lib/sum.ts'
-import { readCell } from '../penduduk/cell.ts'
-import { type Columns, findLacking, namer, type SeenColumn } from './table-columns.ts'
+import { type Columns, findLacking, namer } from './table-columns.ts'
+import { ColumnTally } from './table-tally.ts'
 
 /** What a file holds, before anybody has said how to read it. */
 export interface Survey<C extends string> {
@@ -31,20 +30,13 @@ export interface SurveyedSheet<C extends string> {
   titles: string[]
   /** For each of its columns, the place in the survey's `headings`. */
   places: number[]
-  tallies: Tally[]
+  tallies: ColumnTally[]
   rows: number
   hidden: number
   struck: number
   isSample: boolean
 }
 
-interface Tally {
-  filled: number
-  words: Map<string, { rows: number; cards: Set<string> }>
-}
-
-/** A column with more different cells holds names or numbers, and the rest of them are not counted. */
-const MOST_WORDS = 100
 const LONG_NUMBER = /(\d\D?){10}/
 
 /** Finds the head of every sheet and counts what its columns hold. Throws as `openTableFile`. */
@@ -100,19 +92,9 @@ function rowCounter<C extends string>(one: SurveyedSheet<C>, head: Head<C>): (re
     one.rows += 1
     if (record.isHidden) one.hidden += 1
     if (isStruck(record)) one.struck += 1
-    const card = record.cells[cardAt]
-    for (const [n, cell] of record.cells.entries()) {
-      if (cell === '') continue
-      const text = readCell(cell)
-      if (text === '') continue
-      const tally = (one.tallies[n] ??= { filled: 0, words: new Map() })
-      tally.filled += 1
-      if (!tally.words.has(text) && tally.words.size < MOST_WORDS)
-        tally.words.set(text, { rows: 0, cards: new Set() })
-      const word = tally.words.get(text)
-      if (word) word.rows += 1
-      if (word && cardAt >= 0) word.cards.add(card || `baris ${record.baris}`)
-    }
+    const card = cardAt < 0 ? undefined : record.cells[cardAt] || `baris ${record.baris}`
+    for (const [n, cell] of record.cells.entries())
+      if (cell.trim() !== '') (one.tallies[n] ??= new ColumnTally()).see(cell, card)
   }
 }
 
@@ -125,7 +107,7 @@ export function isStruck({ cells, struck }: FileRecord): boolean {
 
 /** Has it a known heading or a long number? A cover and a page of instructions have neither. */
 export function mayBeList({ head, tallies }: SurveyedSheet<string>): boolean {
-  const hasNumber = ({ words }: Tally) => [...words.keys()].some((text) => LONG_NUMBER.test(text))
+  const hasNumber = ({ words }: ColumnTally) => [...words.keys()].some((text) => LONG_NUMBER.test(text))
   return (head?.names.some(Boolean) ?? false) || tallies.some(hasNumber)
 }
 
@@ -148,26 +130,4 @@ function placeColumns<C extends string>(sheets: readonly SurveyedSheet<C>[], wan
     }
   }
   return headings
-}
-
-/** What the column at a place holds on these sheets. */
-export function seeColumn(
-  { headings }: Pick<Survey<string>, 'headings'>,
-  sheets: readonly SurveyedSheet<string>[],
-  place: number,
-): SeenColumn {
-  const tallies = sheets.flatMap((one) => one.tallies[one.places.indexOf(place)] ?? [])
-  const all = tallies.flatMap(({ words }) => [...words])
-  const words = [...Map.groupBy(all, ([text]) => text.toUpperCase()).values()].map((same) => ({
-    text: same[0]?.[0] ?? '',
-    rows: sumBy(same, ([, { rows }]) => rows),
-    cards: new Set(same.flatMap(([, { cards }]) => [...cards])).size,
-  }))
-  return {
-    judul: headings[place] ?? '',
-    rows: sumBy(sheets, ({ places, rows }) => (places.includes(place) ? rows : 0)),
-    filled: sumBy(tallies, ({ filled }) => filled),
-    words: words.toSorted((a, b) => b.rows - a.rows),
-    isSample: sheets.some(({ isSample }) => isSample),
-  }
 }

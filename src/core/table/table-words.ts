@@ -6,13 +6,9 @@ import {
   type TableQuestion,
 } from '../../platform/lib/formats/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
+import type { ChosenColumn } from '../../platform/lib/formats/table-reading.ts'
 import { wordKey } from '../penduduk/cell.ts'
-import { type Columns, type SeenColumn, UNREAD } from './table-columns.ts'
-
-interface WordColumn<C extends string> extends SeenColumn {
-  place: number
-  sebagai: C | ''
-}
+import { type Columns, UNREAD } from './table-columns.ts'
 
 /** Of each column, so many unknown words are asked; the others stay unknown. */
 const MOST_ASKED = 20
@@ -21,7 +17,7 @@ const HASH_DIGITS = 10
 
 /** A question for each word that is not known. Without an answer it stays as it is, or means what a layout says. */
 export function askWords<C extends string>(
-  { wanted, columns }: { wanted: Columns<C>; columns: readonly WordColumn<C>[] },
+  { wanted, columns }: { wanted: Columns<C>; columns: readonly ChosenColumn<C>[] },
   layouts: readonly (FoundLayout | null)[],
   answers: TableAnswers,
 ): TableQuestion[] {
@@ -57,7 +53,11 @@ export function askWords<C extends string>(
 
 /** A cell may name somebody, so the parameter has its hash: the same for the same word in every file. */
 export function wordParameter(column: string, word: string): string {
-  return `kata.${column}.${createHash('sha256').update(wordKey(word)).digest('hex').slice(0, HASH_DIGITS)}`
+  return `kata.${column}.${hashWord(word)}`
+}
+
+export function hashWord(word: string): string {
+  return createHash('sha256').update(wordKey(word)).digest('hex').slice(0, HASH_DIGITS)
 }
 
 const MOST_REMEMBERED = 10_000

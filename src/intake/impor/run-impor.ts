@@ -264,7 +264,12 @@ async function saveCheck(
   await run.act(async (act) => {
     if ((await lockImpor(act, impor)).tahap !== 'diperiksa') return
     await saveCodes(act, impor, keys)
-    await saveAccount(act, impor, { ...account, doubts: account.doubts && withoutQuotes(account.doubts) })
+    const leftOut = account.leftOut && { ...account.leftOut, rows: [] }
+    await saveAccount(act, impor, {
+      ...account,
+      leftOut,
+      doubts: account.doubts && withoutQuotes(account.doubts),
+    })
     await markChecked(act, impor, counts)
   })
 }

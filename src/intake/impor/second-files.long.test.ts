@@ -4,6 +4,7 @@ import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { berkas, createDesk } from '../../../test/support/berkas.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
+import { hashWord } from '../../core/table/table-words.ts'
 
 const BANYUMAS = '3302'
 
@@ -16,6 +17,11 @@ interface Case {
 /** The files of data/berkas-3. Each has villages of its own, so they share one register. */
 const CASES: Record<string, Case> = {
   '00-kendali.csv': {},
+  '04-kolom-orang-lain.xlsx': {},
+  '05-disabilitas-judul-lain.csv': { asked: { 'kolom.6': 'disabilitas' } },
+  '06-tidak-memenuhi-syarat.csv': { door: 'usulan', asked: { 'saring.6': `tanpa.${hashWord('TMS')}` } },
+  '12-judul-nama-lain.csv': { asked: { 'kolom.nama_lengkap': '3' } },
+  '16-bantuan-judul-lain.csv': {},
 }
 
 const desk = await createDesk()

@@ -1,68 +1,61 @@
-import { isOpenQuestion, type TableChoice, type TableQuestion } from '../lib/formats/table-question.ts'
+import type { ComponentChildren } from 'preact'
+import { isOpenQuestion, type TableQuestion } from '../lib/formats/table-question.ts'
 import { columnName } from '../lib/formats/xlsx-write.ts'
 import { say, sayText } from '../lib/language.ts'
+import {
+  type ChosenColumn,
+  type LeftOut,
+  type TableReading,
+  tellNikCount,
+} from '../lib/formats/table-reading.ts'
 import { Input } from './components/input/input.tsx'
 import { Radios } from './components/radios/radios.tsx'
 import { Select } from './components/select/select.tsx'
 
-/** A column of a file in the preview. */
-export interface PreviewColumn {
-  judul: string
-  /** The name of its chooser, such as `kolom.4`. */
-  parameter: string
-  /** What it is read as: a value of the choices, or '' for not read. */
-  sebagai: string
-  /** Its first cells; a few different ones are shown. */
-  cells: readonly string[]
-  /** A short remark under the heading. */
-  note?: string | undefined
-}
-
-interface ColumnTableProps {
-  /** In the file's order. A column without a heading and without cells is left out. */
-  columns: readonly PreviewColumn[]
-  /** What a column can be read as, besides "not read". */
-  choices: readonly TableChoice[]
-  /** An open question with a column's parameter takes the place of its chooser. */
-  questions?: readonly TableQuestion[]
+interface ChooserProps {
+  reading: TableReading
+  leftOut: LeftOut
+  /** The form was sent to be stored: an open question is an error. */
+  isSent?: boolean
+  /** What the door makes of the rows. */
+  children?: ComponentChildren
 }
 
 const SAMPLES = 3
 const LONGEST_SAMPLE = 32
+const UNREAD_SAMPLES = 5
 /** More choices are a list to pick from. */
-const MOST_RADIOS = 6
+const MOST_RADIOS = 8
 
-/**
- * The columns of a file with what each is read as, for a form without JavaScript. Those that are read stand beside
- * those that are not; on a telephone each column is a block.
- */
-export function ColumnTable({ columns, choices, questions = [] }: ColumnTableProps) {
-  const asked = questions.filter(isOpenQuestion).map(({ parameter }) => parameter)
-  const shown = columns
-    .map((column, n) => ({ ...column, letter: columnName(n), isAsked: asked.includes(column.parameter) }))
-    .filter(({ judul, cells, sebagai }) => `${judul}${sebagai}`.trim() !== '' || cells.some(Boolean))
-  const read = shown.filter(({ sebagai, isAsked }) => sebagai !== '' || isAsked)
-  const unread = shown.filter((column) => !read.includes(column))
+/** How a file is read, as the fields of a form without JavaScript: its questions, its columns, and what is left out. */
+export function Chooser({ reading, leftOut, isSent = false, children }: ChooserProps) {
+  const { columns, questions } = reading
+  const shown = columns.filter(
+    ({ judul, sebagai, filled }) => `${judul}${sebagai}`.trim() !== '' || filled > 0,
+  )
+  const read = shown.filter(({ sebagai }) => sebagai !== '')
+  const unread = shown.filter(({ sebagai }) => sebagai === '')
   return (
-    <div class="split preview" id="kolom">
-      <Columns caption={say('pratinjau.dibaca', { n: read.length })} list={read} choices={choices} />
-      <Columns
-        caption={say('pratinjau.tidak_dibaca', { n: unread.length })}
-        list={unread}
-        choices={choices}
-      />
-    </div>
+    <>
+      <QuestionFields questions={questions.filter(({ bawaan }) => bawaan === null)} isSent={isSent} />
+      <div class="split preview" id="kolom">
+        <Columns {...reading} caption={say('pratinjau.dibaca', { n: read.length })} columns={read} />
+        <Columns
+          {...reading}
+          caption={say('pratinjau.tidak_dibaca', { n: unread.length })}
+          columns={unread}
+        />
+      </div>
+      {children}
+      <Skipped {...leftOut} sample={columns.find(({ isSample }) => isSample)?.rows} />
+      <QuestionFields questions={questions.filter(({ bawaan }) => bawaan !== null)} isSent={isSent} />
+    </>
   )
 }
 
-interface ColumnsProps {
-  caption: string
-  list: readonly (PreviewColumn & { letter: string; isAsked: boolean })[]
-  choices: readonly TableChoice[]
-}
-
-function Columns({ caption, list, choices }: ColumnsProps) {
-  if (list.length === 0) return null
+/** An open question about a column takes the place of its list. On a telephone each column is a block. */
+function Columns({ caption, columns, choices, questions }: TableReading & { caption: string }) {
+  if (columns.length === 0) return null
   return (
     <table class="stack">
       <caption>{caption}</caption>
@@ -74,15 +67,18 @@ function Columns({ caption, list, choices }: ColumnsProps) {
         </tr>
       </thead>
       <tbody>
-        {list.map(({ judul, parameter, sebagai, cells, note, letter, isAsked }) => {
-          const name = `${letter}. ${judul.trim() || say('pratinjau.tanpa_judul')}`
+        {columns.map((column) => {
+          const { judul, place, sebagai, note } = column
+          const parameter = `kolom.${place}`
+          const isAsked = questions.some((one) => one.parameter === parameter && isOpenQuestion(one))
+          const name = `${columnName(place)}. ${judul.trim() || say('pratinjau.tanpa_judul')}`
           return (
             <tr class={isAsked ? 'differs' : undefined}>
               <td>
                 {isAsked ? <strong>{name}</strong> : <label for={parameter}>{name}</label>}
                 {note && <span class="hint">{note}</span>}
               </td>
-              <td class="dim">{sampleCells(cells).join(' · ') || say('pratinjau.kosong')}</td>
+              <td class="dim">{sampleCells(column).join(' · ') || say('pratinjau.kosong')}</td>
               <td>
                 {isAsked ? (
                   <a href={`#${parameter}`}>{say('pratinjau.ditanyakan')}</a>
@@ -105,18 +101,46 @@ function Columns({ caption, list, choices }: ColumnsProps) {
   )
 }
 
-/** The first different cells, as many as fit on a line. */
-function sampleCells(cells: readonly string[]): string[] {
-  const shown: string[] = []
-  for (const cell of new Set(cells.map((one) => one.trim()).filter(Boolean))) {
-    if (
-      shown.length === SAMPLES ||
-      (shown.length > 0 && [...shown, cell].join(' · ').length > LONGEST_SAMPLE)
-    )
-      break
-    shown.push(cell.length > LONGEST_SAMPLE ? `${cell.slice(0, LONGEST_SAMPLE)}…` : cell)
-  }
-  return shown
+/** The commonest cells: as many as fit on a line, and of an unread column more, with their counts. */
+function sampleCells({ words, sebagai }: ChosenColumn): string[] {
+  const texts = words.slice(0, sebagai ? SAMPLES : UNREAD_SAMPLES).map(({ text, rows }) => {
+    const short = text.length > LONGEST_SAMPLE ? `${text.slice(0, LONGEST_SAMPLE)}…` : text
+    return sebagai || rows === 1 ? short : `${short} (${rows}×)`
+  })
+  if (!sebagai) return words.length > texts.length ? [...texts, '…'] : texts
+  return texts.filter((_, n) => n === 0 || texts.slice(0, n + 1).join(' · ').length <= LONGEST_SAMPLE)
+}
+
+/** `sample`: only so many rows were looked at. One row with the head is no news. */
+function Skipped({ rows, more, nik, sample }: LeftOut & { sample: number | undefined }) {
+  const hasSheets = rows.some(({ lembar }) => lembar !== rows[0]?.lembar)
+  const hasTitles = rows.filter(({ fate }) => fate === 'judul').length > 1
+  const cells = rows
+    .filter(({ fate }) => hasTitles || fate !== 'judul')
+    .map(({ baris, lembar, fate, text }) => [
+      hasSheets ? `${baris} (${lembar})` : String(baris),
+      say(`pratinjau.sebab.${fate}`),
+      text,
+    ])
+  const told = [
+    ...tellNikCount(nik),
+    more > 0 && say('pratinjau.baris_lain', { jumlah: more }),
+    sample && say('tabel.sebagian', { jumlah: sample }),
+  ].filter(Boolean)
+  const head = [say('pratinjau.baris'), say('pratinjau.sebab'), say('pratinjau.teks')]
+  return (
+    <>
+      <RowTable
+        id="tertinggal"
+        caption={say('pratinjau.tertinggal')}
+        head={head}
+        groups={[{ rows: cells }]}
+      />
+      {told.length > 0 && (
+        <p class={nik.inColumns + nik.inRows > 0 ? 'note warn' : undefined}>{told.join(' ')}</p>
+      )}
+    </>
+  )
 }
 
 interface RowTableProps {
@@ -166,14 +190,8 @@ export function RowTable({ id, caption, head, groups }: RowTableProps) {
   )
 }
 
-interface QuestionFieldsProps {
-  questions: readonly TableQuestion[]
-  /** The form was sent to be stored: an open question is an error. */
-  isSent?: boolean
-}
-
 /** A reader's questions as fields, each named by its parameter. One without a default has no choice marked. */
-export function QuestionFields({ questions, isSent = false }: QuestionFieldsProps) {
+function QuestionFields({ questions, isSent }: { questions: readonly TableQuestion[]; isSent: boolean }) {
   if (questions.length === 0) return null
   return (
     <div class="questions">

@@ -7,7 +7,7 @@ import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import { readFilled } from '../../platform/lib/formats/table-walk.ts'
 import type { Problem } from '../../platform/lib/problem.ts'
 import { refuseFile, type TableKind, wrongTable } from '../../core/table/read-table.ts'
-import { findSetAside } from '../../core/table/table-gather.ts'
+import { setAsideJudge } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import { type ColumnRole, roleOf } from './answer-columns.ts'
 import { LIST_MAX } from './daftar-padan.ts'
@@ -36,6 +36,8 @@ interface RawSheet {
   nama: string
   unread: AnswerSheet['unread']
   records: FileRecord[]
+  /** The numbers of the rows that the sender does not want read. */
+  aside: ReadonlySet<number>
 }
 
 type Role = Exclude<ColumnRole, 'lain'>
@@ -66,7 +68,7 @@ export async function readAnswerFile(reading: Reading<Role>): Promise<AnswerShee
   const chosen = new Map(byHand.map(({ judul, sebagai }) => [headingKey(judul), sebagai || 'lain'] as const))
   const findRole: RoleOf = (heading) => chosen.get(headingKey(heading)) ?? roleOf(heading)
   const sheets = await openSheets(reading).catch((error: unknown) => refuseFile(ANSWER_TABLE, error))
-  return sheets.map((sheet) => readSheet(sheet, reading, findRole))
+  return sheets.map((sheet) => readSheet(sheet, findRole))
 }
 
 export function wrongFile(galat: FieldFault): Problem {
@@ -86,16 +88,13 @@ async function openSheets(reading: Reading<Role>): Promise<RawSheet[]> {
     }
     // a table may begin further down than the chooser looks, so only a sheet that it has recognised can be left out
     const left = sheet.isHidden ? 'tersembunyi' : one.head?.names.includes('nik') ? 'dilewati' : null
-    sheets.push({ nama: sheet.nama, unread: reading.sheets.includes(one) ? null : left, records })
+    const aside = new Set(records.filter(setAsideJudge(one, reading)).map(({ baris }) => baris))
+    sheets.push({ nama: sheet.nama, unread: reading.sheets.includes(one) ? null : left, records, aside })
   }
   return sheets
 }
 
-function readSheet(
-  { nama, unread: left, records }: RawSheet,
-  reading: Reading<Role>,
-  findRole: RoleOf,
-): AnswerSheet {
+function readSheet({ nama, unread: left, records, aside }: RawSheet, findRole: RoleOf): AnswerSheet {
   const unread = (why: AnswerSheet['unread']): AnswerSheet => {
     return { nama, unread: why, columns: [], others: records.map(({ baris }) => baris), rows: [], hidden: [] }
   }
@@ -105,7 +104,6 @@ function readSheet(
   // a sheet may hold several tables, each under its own headings
   const tables = starts.map((start, n) => readTable(nama, records.slice(start, starts[n + 1]), findRole))
   const columns = tables.flatMap((table) => table.columns)
-  const aside = new Set(records.filter((record) => findSetAside(record, reading)).map(({ baris }) => baris))
   const rows = tables.flatMap((table) => table.rows).filter(({ baris }) => !aside.has(baris))
   const read = new Set(rows.map(({ baris }) => baris))
   return {

@@ -174,7 +174,7 @@ async function showRefused(exchange: Exchange, again: Sent, table: SentTable | n
         const isAsking = reading.questions.some(isOpenQuestion)
         const rows = await tellFields(act, deps, [table.declared], table.plain)
         const refused = isAsking ? null : { sent: again, errors }
-        const shown = showTable({ ...propsOf(table), reading, rows, list: [], isReady: false, refused })
+        const shown = await showTable({ ...propsOf(table), reading, rows, list: [], isReady: false, refused })
         return { ...shown, status: isAsking ? undefined : 422 }
       },
     }),

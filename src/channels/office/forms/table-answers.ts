@@ -3,6 +3,7 @@ import { TABLE_PARAMETER } from '../../../core/perkara/fields.ts'
 import { formatRecord, readRecord } from '../../../core/perkara/read-input.ts'
 import { SKIP_WRONG } from '../../../core/table/read-table.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
+import { withPlaces } from '../../../core/table/table-choose.ts'
 import type { FormBody } from './take-form.ts'
 
 /** A form with a table, as its chooser sent it. */
@@ -34,19 +35,15 @@ export function readTableForm(sent: FormBody, isNewFile: boolean): TableForm {
     return TABLE_PARAMETER.test(name) && isSaid ? [[name, isEmptied ? UNREAD : answer] as const] : []
   })
   // the page names the wrong rows before anything is stored, so it need not ask whether to skip them
-  const own = { ...withPlaces({ ...before }), ...withPlaces(Object.fromEntries(changes)), keliru: SKIP_WRONG }
+  const own = {
+    ...withPlaces({ ...before }),
+    ...withPlaces(Object.fromEntries(changes)),
+    keliru: SKIP_WRONG,
+    saring: 'tanya',
+  }
   const plain = Object.fromEntries(fields.filter(([name]) => !TABLE_PARAMETER.test(name)))
   const wish = kembali ? 'kembali' : baca_lagi ? 'baca_lagi' : null
   const isChanged = changes.length > 0
   const isAsShown = !isChanged && wish === null && Object.keys(shown).length > 0
   return { plain, body: { ...plain, bacaan: formatRecord(isAsShown ? shown : own) }, own, isChanged, wish }
-}
-
-/** `kolom.nik=3` as `kolom.3=nik`, so that a later choice for that column replaces it. */
-function withPlaces(answers: TableAnswers): TableAnswers {
-  const all = Object.entries(answers).map(([name, value]) => {
-    const [, column] = /^kolom\.(\D.*)$/.exec(name) ?? []
-    return column === undefined ? [name, value] : [`kolom.${value}`, column]
-  })
-  return Object.fromEntries(all) as TableAnswers
 }

@@ -1,10 +1,10 @@
 import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { isOpenQuestion, type TableAnswers } from '../../../platform/lib/formats/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { ColumnTable, QuestionFields } from '../../../platform/web/table-preview.tsx'
+import { Chooser } from '../../../platform/web/table-preview.tsx'
 import { formatRecord } from '../../../core/perkara/read-input.ts'
-import { listColumns, sayColumn } from '../../../core/table/table-columns.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
+import { findLeftOut } from '../../../core/table/table-gather.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
 import { Again, type Sent } from './again.tsx'
@@ -28,18 +28,10 @@ interface TablePageProps extends Told {
 }
 
 /** How a sent table is read, before anything is stored: the questions, what comes of its rows, and the chooser of its columns. */
-export function showTable(props: TablePageProps): Shown {
+export async function showTable(props: TablePageProps): Promise<Shown> {
   const { tindakan, body, reading, own, rows, list, isReady, isChanged, refused } = props
-  const { wanted, layout, questions } = reading
+  const { layout, questions } = reading
   const hasOpen = questions.some(isOpenQuestion)
-  const columns = reading.columns.map(({ judul, parameter, sebagai, words, effect }) => ({
-    judul,
-    parameter,
-    sebagai,
-    cells: words.map(({ text }) => text),
-    note: effect || undefined,
-  }))
-  const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
   const content = (
     <>
       <div class="row">
@@ -58,8 +50,7 @@ export function showTable(props: TablePageProps): Shown {
       <form method="post" enctype="multipart/form-data" autocomplete="off">
         <section class="card" aria-label={say('bacaan')}>
           <h2>{say('bacaan')}</h2>
-          <QuestionFields questions={questions} isSent={isChanged} />
-          <ColumnTable columns={columns} choices={choices} questions={questions} />
+          <Chooser reading={reading} leftOut={await findLeftOut(reading)} isSent={isChanged} />
           <button class={isReady ? 'button quiet' : 'send'} name="baca_lagi" value="ya">
             {say('tabel.baca_lagi')}
           </button>

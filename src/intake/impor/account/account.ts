@@ -2,6 +2,7 @@ import type { Account as TableAccount, RowFate } from '../../../platform/lib/for
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { readDigits } from '../../../platform/lib/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import type { LeftOut } from '../../../platform/lib/formats/table-reading.ts'
 import { countRows, type Doubts, type Rows } from '../check/guard.ts'
 import { findKolom, type Kolom, PLACES } from '../read/column-names.ts'
 import type { Layout } from '../read/lay-out.ts'
@@ -26,7 +27,7 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
     childless?: Rows
   }[]
   /** The columns in which somebody has something. `kolom` is '' for one that is not read. */
-  columns: readonly { judul: string; kolom: Kolom | ''; filled: number; isHidden: boolean }[]
+  columns: readonly { place?: number; judul: string; kolom: Kolom | ''; filled: number; isHidden: boolean }[]
   words: readonly UnknownWord[]
   /** Names of villages that were not found. */
   places: readonly { kata: string; jumlah: number }[]
@@ -35,6 +36,8 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   carried: number
   /** Struck rows that were read like the others. */
   struck?: number
+  /** Its rows quote the file, so they are kept only while it waits for its sender. */
+  leftOut?: LeftOut | undefined
   doubts?: Doubts | undefined
   /** Rows whose NIK somebody else has too. Only the check knows. */
   holders?: Rows
@@ -64,7 +67,8 @@ export function accountOf(
     }
   })
   const hidden = layout.sheets.flatMap(({ sheet, places }) => sheet.hiddenColumns.map((n) => places[n]))
-  const columns = tally.filled.map((filled, n) => ({
+  const columns = tally.columns.map(({ filled }, n) => ({
+    place: n,
     judul:
       layout.headings[n]?.replace(/\s+/g, ' ').trim().slice(0, LONGEST_HEADING) || `ke-${n + 1}, tanpa nama`,
     kolom: kolom[n] ?? '',
@@ -88,6 +92,7 @@ export function accountOf(
     hidden: tally.hidden,
     struck: tally.struck,
     carried: tally.carried,
+    leftOut: tally.leftOut,
     doubts,
   }
 }

@@ -1,21 +1,24 @@
 import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import type { ChosenColumn, LeftOut } from '../../../platform/lib/formats/table-reading.ts'
+import { MOST_WORDS } from '../../../core/table/table-tally.ts'
 import type { Tujuan } from '../check/check-types.ts'
 import { watchPeople } from '../check/guard.ts'
 import type { Layout } from '../read/lay-out.ts'
 import { arrangeRecords } from '../read/open-file.ts'
 import type { Susunan } from '../read/susunan.ts'
 import { UnknownWords } from '../read/words.ts'
+import { HARMFUL, type Kolom } from '../read/column-names.ts'
+import { Tally } from '../read/tally.ts'
 import { type Account, accountOf } from './account.ts'
-import { type Harm, HarmTally } from './count-harm.ts'
 import { type Family, previewFamilies } from './preview-families.ts'
 
 /** What reading a file in one way gives. */
 export interface Survey {
   account: Account
   families: readonly Family[]
-  /** `within`: it was counted in so many people; null for all. */
-  harm: { cells: Harm; within: number | null }
+  columns: readonly ChosenColumn<Kolom>[]
+  leftOut: LeftOut
 }
 
 interface Surveying {
@@ -33,7 +36,10 @@ const MOST_PEOPLE = 20_000
 /** Reads a file without the register and without its rules. */
 export async function surveyFile(layout: Layout, input: Surveying): Promise<Survey> {
   const records = arrangeRecords(layout, input)
-  const tally = new HarmTally(input.susunan)
+  const tally = new Tally()
+  tally.mostWords = input.susunan.kolom.map((one) =>
+    HARMFUL.some((harmful) => harmful === one) ? MOST_PEOPLE : MOST_WORDS,
+  )
   let unknown: UnknownWords | null = null
   let watch: ReturnType<typeof watchPeople> = null
   let isWhole = true
@@ -54,6 +60,6 @@ export async function surveyFile(layout: Layout, input: Surveying): Promise<Surv
     doubts: watch?.end(),
     isWhole,
   })
-  const harm = { cells: tally.listHarm(), within: isWhole ? null : (tally.rows.isi ?? 0) }
-  return { account, harm, families: await previewFamilies({ ...input, records }) }
+  const columns = tally.listColumns(layout.headings, input.susunan.kolom, !isWhole)
+  return { account, columns, leftOut: tally.leftOut, families: await previewFamilies({ ...input, records }) }
 }

@@ -1,7 +1,8 @@
-import { FATES, type RowFate, tellAccount } from '../../../platform/lib/formats/table-account.ts'
+import { type RowFate, tellAccount } from '../../../platform/lib/formats/table-account.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { tellNikCount } from '../../../platform/lib/formats/table-reading.ts'
 import type { Rows } from '../check/guard.ts'
 import { columnWords } from '../read/column-names.ts'
 import { followsHead } from '../read/guard-answers.ts'
@@ -31,6 +32,7 @@ interface Told {
 /** The account in sentences. `isPage`: without the columns, for which a page has a table. */
 export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, isPage = false): string[] {
   const noun = tujuan === 'desil' ? 'baris desil' : 'orang'
+  const nik = account.leftOut?.nik
   const columns = (isPage ? [] : account.columns).map((one) => ({
     ...one,
     sebagai: one.kolom === '' || one.kolom === one.judul ? one.kolom : columnWords(one.kolom),
@@ -45,6 +47,8 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...tellLeftOut(account),
     ...tellDoubts(account),
     ...parts,
+    ...tellUnread(account, susunan),
+    ...(nik && (isPage || nik.inColumns + nik.inRows > 0) ? tellNikCount(nik) : []),
     ...tellReading(account, susunan),
     ...tellVillages(account, wilayah),
     ...tellWords(account),
@@ -52,46 +56,27 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
   ]
 }
 
-/** For the preview: how many people and where, and what is read otherwise than it stands. */
-export function tellBriefly(account: Account, { susunan, tujuan, wilayah }: Told): string[] {
-  const noun = tujuan === 'desil' ? 'baris desil' : 'orang'
-  const [rows = '', ...hidden] = tellAccount(
-    { ...account, sheets: [], columns: [], words: [], notes: [] },
-    noun,
+/** For the preview, which has tables and questions for the rest. */
+export function tellBriefly(account: Account, told: Told): string[] {
+  return tellImpor(
+    { ...account, examples: {}, columns: [], words: [], doubts: undefined, leftOut: undefined },
+    told,
   )
-  return [
-    account.isWhole ? rows : `Baru awal berkas yang dibaca. ${rows}`,
-    ...hidden,
-    ...tellPeople(account),
-    ...tellReading(account, susunan),
-    ...tellVillages({ ...account, places: [] }, wilayah),
-  ]
 }
 
-/** For the preview: what is left out, how many rows, and where. One row with the head is no news. */
-export function listLeftOut(account: Account): string[][] {
-  const { rows, examples, sheets, places } = account
-  const fates = FATES.flatMap(([fate, text]) => {
-    const count = rows[fate] ?? 0
-    if (fate === 'lembar_lain' || fate === 'induk' || count <= Number(fate === 'judul')) return []
-    const first = (examples[fate] ?? []).map((baris) => tellRow(account, baris))
-    const where = `baris ${first.join(', ')}${first.length < count ? ', dan lainnya' : ''}`
-    return [[text.replace(/^./, (letter) => letter.toUpperCase()), n(count), where]]
+/** The columns that left rows out, and those that a program has passed by though a page would ask. */
+function tellUnread({ columns }: Account, susunan: Susunan | null): string[] {
+  const { jawaban = {}, terlewat = [] } = susunan ?? {}
+  return columns.flatMap(({ judul, place, kolom }) => {
+    if (kolom !== '') return []
+    if (jawaban[`saring.${place}`]?.includes('.'))
+      return `Kolom "${judul}" menentukan baris yang dibaca. Jawaban saring.${place}=semua membaca semuanya.`
+    if (terlewat.includes(`saring.${place}`))
+      return `Kolom "${judul}" membagi daftar ini, tetapi semua baris dibaca. Pilih barisnya di halaman impor ini.`
+    return terlewat.includes(`kolom.${place}`)
+      ? `Kolom "${judul}" tidak dibaca, tetapi tampaknya bisa disimpan. Sebut artinya dengan kolom.${place}.`
+      : []
   })
-  const unread = sheets
-    .filter((one) => !one.isRead && !one.isJoined && one.rows > 0)
-    .map((one) => [`Lembar ${one.isHidden ? 'tersembunyi ' : ''}"${one.nama}"`, n(one.rows), 'seluruhnya'])
-  const childless = sheets.flatMap(({ nama, childless: first }) =>
-    first?.jumlah
-      ? [[`Baris lembar "${nama}" tanpa anggota`, n(first.jumlah), `baris ${first.baris.join(', ')}`]]
-      : [],
-  )
-  const lost = places.map(({ kata, jumlah }) => [
-    `Desa "${kata}" tidak ditemukan, atau namanya dipakai beberapa desa`,
-    n(jumlah),
-    '',
-  ])
-  return [...fates, ...unread, ...childless, ...lost]
 }
 
 function tellPeople({ rows, people }: Account): string[] {
@@ -113,6 +98,7 @@ function tellLeftOut(account: Account): string[] {
     ...tell('Judul dan baris lain yang bukan data', LEFT_OUT, 2),
     ...tell('Yang tersembunyi', ['tersembunyi'], 1),
     ...tell('Yang dicoret', ['dicoret'], 1),
+    ...tell('Yang tidak dibaca menurut isi sebuah kolom', ['disaring'], 1),
   ]
 }
 

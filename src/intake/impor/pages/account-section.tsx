@@ -26,6 +26,16 @@ export function AccountSection({ told, columns }: { told: readonly string[]; col
   )
 }
 
+export function RereadLink({ at }: { at: string }) {
+  return (
+    <p class="govuk-body">
+      <a class="govuk-link" href={`${at}/kolom`}>
+        Lihat yang tidak dibaca, atau ubah cara berkas dibaca
+      </a>
+    </p>
+  )
+}
+
 /** Those that are not read share the last row: an export may have a hundred. */
 function listColumns(columns: Account['columns']): string[][] {
   const nameOf = ({ judul, isHidden }: Account['columns'][number]) =>

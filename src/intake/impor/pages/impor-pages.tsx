@@ -9,7 +9,7 @@ import type { FindingGroup } from '../findings.ts'
 import { Findings } from './findings-section.tsx'
 import type { Account } from '../account/account.ts'
 import type { Family } from '../account/preview-families.ts'
-import { AccountSection, Families } from './account-section.tsx'
+import { AccountSection, Families, RereadLink } from './account-section.tsx'
 import { type Impor, isOpen, isStuck, type Stage } from '../store/impor-store.ts'
 import { type Refusal, tellRefusal } from '../read/refusal.ts'
 import { mayImport } from '../run-impor.ts'
@@ -150,6 +150,7 @@ interface ImporProps {
   /** This officer may correct the rows of the file. */
   mayMend: boolean
   mayDecide: boolean
+  mayReread: boolean
   /** Who sent it has left, so the administrator chooses who continues. */
   isLeft: boolean
   mayTakeBack: boolean
@@ -194,6 +195,7 @@ export function ImporPage(props: ImporProps) {
       {isOpen(impor) && <Running impor={impor} isLeft={isLeft} />}
       {impor.dihapus_pada && !penolakan && <Erased />}
       <AccountSection told={props.told} columns={props.account?.columns ?? []} />
+      {props.mayReread && <RereadLink at={at} />}
       <Families families={props.families} />
       {tahap === 'ditinjau' && <ApproveText impor={impor} isForOther={isForOther} />}
       {['ditinjau', 'disimpan', 'selesai'].includes(tahap) && (

@@ -47,6 +47,7 @@ import { villagesOf } from './village-field.tsx'
 import { ImporQuery } from '../describe-impor.ts'
 import { resultXlsx } from '../write-result.ts'
 import { findRefusedUsul } from '../../../core/perkara/usul-store.ts'
+import { mayReread } from '../susunan/arrange-impor.ts'
 
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
@@ -221,6 +222,7 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
       mayTakeBack: impor.tahap === 'selesai' && actor.peran === 'operator_desa',
       isLeft: (await run.act(findLeftImpor)).includes(impor.impor_id),
       ralat: impor.tahap === 'selesai' ? await run.act((act) => tellRalat(act, impor)) : [],
+      mayReread: mayReread(impor) && impor.petugas_id === actor.petugas_id,
       mayOpenPeople: mayImport(actor),
       isAgain: request.query.lagi !== undefined,
       isWithoutMinistry: await run.act(async ({ luar }) => luar.includes('kementerian')),
@@ -256,6 +258,8 @@ async function readTakeBack(run: ImporRun, impor: Impor, after?: string): Promis
   if (impor.tujuan === 'usulan' || !['selesai', 'ditarik'].includes(impor.tahap)) return null
   return run.act(async (act) => {
     const tarik = await findTarik(act, impor)
+    // replaced by another reading before anything was stored
+    if (!tarik && impor.tahap === 'ditarik') return null
     const kept = impor.tahap === 'ditarik' ? await listKept(act, impor, after) : null
     const villageOf = (kode_desa: string) => run.wilayah.path(kode_desa).at(-1) ?? kode_desa
     const ended = (await findRefusedUsul(act)).find(

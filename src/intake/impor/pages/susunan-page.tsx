@@ -3,22 +3,20 @@ import type { Problem } from '../../../platform/lib/problem.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import {
-  ColumnTable,
-  type PreviewColumn,
-  QuestionFields,
-  RowTable,
-} from '../../../platform/web/table-preview.tsx'
-import { listLeftOut } from '../account/tell-account.ts'
+import { Chooser } from '../../../platform/web/table-preview.tsx'
+import type { ChosenColumn } from '../../../platform/lib/formats/table-reading.ts'
+import { withPlaces } from '../../../core/table/table-choose.ts'
 import { columnWords, type Kolom } from '../read/column-names.ts'
 import type { Waiting } from '../susunan/arrange-impor.ts'
 import type { Clue } from '../susunan/guess-columns.ts'
+import type { Stage } from '../store/impor-store.ts'
 import { Families } from './account-section.tsx'
 
 interface SusunanProps {
   context: PageContext
   /** The path of the import's page. */
   at: string
+  tahap: Stage
   nama_berkas: string
   waiting: Waiting
   questions: readonly TableQuestion[]
@@ -32,8 +30,15 @@ interface SusunanProps {
   galat: Problem | null
 }
 
+const READ_BEFORE: Readonly<Partial<Record<Stage, string>>> = {
+  selesai:
+    'Berkas ini sudah selesai diimpor. Membacanya dengan cara lain menjadi impor baru; yang sudah disimpan tetap ada sampai Anda menariknya kembali.',
+  ditarik: 'Impor ini sudah ditarik kembali. Berkasnya bisa dibaca lagi sebagai impor baru.',
+}
+
 const NOTES: Readonly<Partial<Record<Clue, string>>> = {
   isi: 'ditebak dari isinya',
+  mirip: 'ditebak dari sebagian judulnya',
   dua: 'ada kolom lain yang bisa berarti sama',
 }
 
@@ -42,13 +47,21 @@ export function SusunanPage(props: SusunanProps) {
   const { context, at, waiting, questions, choices, galat } = props
   const { susunan, account, families } = waiting
   const columns = listColumns(waiting)
+  const reading = {
+    columns,
+    questions,
+    choices: choices.map((nilai) => ({ nilai, label: columnWords(nilai) })),
+  }
   const asked = questions.filter(isOpenQuestion).map(({ parameter }) => parameter)
   const askedColumns = susunan.kolom.filter((one, n) =>
     asked.includes(one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`),
   )
   // an answer stays when it has made its question needless
-  const fields = [...questions, ...columns].map(({ parameter }) => parameter)
-  const kept = Object.entries(susunan.jawaban ?? {}).filter(([name]) => !fields.includes(name))
+  const fields = [
+    ...questions.map(({ parameter }) => parameter),
+    ...columns.map(({ place }) => `kolom.${place}`),
+  ]
+  const kept = Object.entries(withPlaces(susunan.jawaban ?? {})).filter(([name]) => !fields.includes(name))
   return (
     <Page context={context} judul="Kolom berkas ini" kembali={at}>
       {galat && <ErrorSummary title="Belum bisa dipakai" list={listFaults(galat, questions)} />}
@@ -57,23 +70,10 @@ export function SusunanPage(props: SusunanProps) {
         {kept.map(([name, value]) => (
           <input type="hidden" name={name} value={value} />
         ))}
-        <QuestionFields
-          questions={questions.filter(({ bawaan }) => bawaan === null)}
-          isSent={galat !== null}
-        />
-        <ColumnTable
-          columns={columns}
-          choices={choices.map((nilai) => ({ nilai, label: columnWords(nilai) }))}
-          questions={questions}
-        />
-        <Families families={families} asked={askedColumns} />
-        <RowTable
-          id="tertinggal"
-          caption="Baris yang tidak ikut"
-          head={['Apa', 'Jumlah baris', 'Letak']}
-          groups={[{ rows: listLeftOut(account) }]}
-        />
-        <QuestionFields questions={questions.filter(({ bawaan }) => bawaan !== null)} />
+        {props.tahap !== 'disusun' && <input type="hidden" name="ulang" value="ya" />}
+        <Chooser reading={reading} leftOut={waiting.leftOut} isSent={galat !== null}>
+          <Families families={families} asked={askedColumns} />
+        </Chooser>
         {account.words.length >
           questions.filter(({ tentang, contoh }) => tentang === 'kata' && contoh).length && (
           <p class="govuk-body">Masih ada kata lain. Jawab yang ini, lalu tekan "Lihat lagi hasilnya".</p>
@@ -89,13 +89,10 @@ export function SusunanPage(props: SusunanProps) {
   )
 }
 
-function listColumns({ guess, susunan, layout }: Waiting): PreviewColumn[] {
+function listColumns({ guess, columns, layout }: Waiting): ChosenColumn[] {
   const hidden = layout.sheets.flatMap(({ sheet, places }) => sheet.hiddenColumns.map((n) => places[n]))
-  return guess.columns.map(({ judul, filled }, n) => ({
-    judul,
-    parameter: `kolom.${n}`,
-    sebagai: susunan.kolom[n] ?? '',
-    cells: filled,
+  return columns.map((column, n) => ({
+    ...column,
     note: [NOTES[guess.clues[n] ?? ''], hidden.includes(n) && 'tersembunyi'].filter(Boolean).join('; '),
   }))
 }
@@ -114,7 +111,7 @@ function listFaults(galat: Problem, questions: readonly TableQuestion[]) {
   return [{ text, href: '#susunan' }, ...open]
 }
 
-function Intro({ nama_berkas, waiting: { guess, account }, told }: SusunanProps) {
+function Intro({ tahap, nama_berkas, waiting: { guess, account }, told }: SusunanProps) {
   return (
     <>
       <h1 class="govuk-heading-l">Periksa dahulu isi berkas ini</h1>
@@ -124,7 +121,8 @@ function Intro({ nama_berkas, waiting: { guess, account }, told }: SusunanProps)
             Berkas ini tampak seperti <strong>{guess.named.layout.name}</strong>.{' '}
           </>
         )}
-        {`Belum ada yang disimpan dari ${nama_berkas}. Ubah yang keliru, lalu pastikan. `}
+        {READ_BEFORE[tahap] ?? `Belum ada yang disimpan dari ${nama_berkas}.`} Ubah yang keliru, lalu
+        pastikan.{' '}
         {!account.isWhole &&
           'Berkas ini panjang. Bila ada baris atau kata yang belum jelas, Anda ditanya sekali lagi sesudah semuanya dibaca.'}
       </p>

@@ -79,7 +79,7 @@ test('the officer corrects a column and looks again before anything is stored; a
   await submit(at, { ...fields, bulan_dulu: '' }, 'mimin')
   await drain()
   assert.equal((await people('JAMIL'))[0]?.lahir, '1980-07-01')
-  assert.equal((await get(at, 'mimin')).statusCode, 404, 'it is answered')
+  assert.equal((await submit(at, fields, 'mimin')).statusCode, 404, 'it is answered')
 })
 
 const textOf = async (at: string) =>
@@ -118,7 +118,7 @@ test('before anything is stored the officer sees sheets, hidden rows and unknown
   const at = String(sent.headers.location)
   assert.match(
     await textOf(at),
-    /12 baris: 8 orang, 3 judul, 1 tersembunyi[\s\S]*Tersembunyi dan tidak dibaca\s+1\s+baris 4 di lembar Satu[\s\S]*apa arti "Ngojek"\?\s+3 baris/,
+    /12 baris: 8 orang, 3 judul, 1 tersembunyi[\s\S]*4 \(Satu\)\s+Tersembunyi\s+\d{16} · [\s\S]*apa arti "Ngojek"\?\s+3 baris/,
   )
   const fields = fieldsOf((await get(at)).body)
   const word = Object.keys(fields).find((name) => name.startsWith('kata.pekerjaan')) ?? ''

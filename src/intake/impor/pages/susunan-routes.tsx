@@ -9,6 +9,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
+import { withPlaces } from '../../../core/table/table-choose.ts'
 import { tellBriefly } from '../account/tell-account.ts'
 import { kolomOf } from '../read/column-names.ts'
 import type { ImporRun } from '../store/impor-run.ts'
@@ -35,14 +36,16 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
   const body = Type.Record(Type.String(), Type.String({ maxLength: 80 }))
   routes.post(url, { schema: { ...schema, body } }, async (request, reply) => {
     const { run, impor } = await openOwn(openRun, request, request.params.impor_id)
+    // the first form, sent twice, starts no second import
+    if (impor.tahap !== 'disusun' && !request.body['ulang']) throw new Problem('impor.tidak_ada')
     const waiting = await openWaiting(run, impor, (proposed, layout) =>
-      applyAnswers(pickAnswers(request.body), proposed, layout),
+      applyAnswers(withPlaces(pickAnswers(request.body)), proposed, layout),
     )
     let galat: Problem | null = null
     if (request.body['lihat'] === undefined)
       try {
-        await arrangeImpor(run, requireActor(request), impor, waiting)
-        return sendAnswer(reply, redirectAnswer(`${path}/${impor.impor_id}`))
+        const { impor_id } = await arrangeImpor(run, requireActor(request), impor, waiting)
+        return sendAnswer(reply, redirectAnswer(`${path}/${impor_id}`))
       } catch (error) {
         if (!(error instanceof Problem) || error.code !== 'masukan.tidak_sah') throw error
         galat = error
@@ -74,6 +77,7 @@ function pageOf(
     <SusunanPage
       context={pageContext(request)}
       at={`${path}/${impor.impor_id}`}
+      tahap={impor.tahap}
       nama_berkas={impor.nama_berkas}
       waiting={impor.tujuan === 'desil' ? { ...waiting, families: [] } : waiting}
       questions={questions.map((question) => offerVillages(question, villages))}

@@ -60,6 +60,9 @@ export const ADDED_UP: readonly (Kolom | '')[] = [
 /** A family's number may be that of its household with its own. */
 export const JOINED: readonly (Kolom | '')[] = [...ADDED_UP, 'id_keluarga']
 
+/** These harm somebody when they are misread. */
+export const HARMFUL = ['status_dasar', 'tanggal_meninggal', 'disabilitas', 'desil'] as const
+
 /** How SIKS-NG, OpenSID, older DTKS exports, the civil registry and villages name the same columns, without spaces. */
 const NAMES: Readonly<Record<Kolom, string>> = {
   nik: 'nonik nomornik nikktp noktp nomorktp nikanggota nikart nikpenerima nikpm nikpenduduk nomorindukkependudukan noindukkependudukan',

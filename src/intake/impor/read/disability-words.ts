@@ -33,12 +33,15 @@ const CODE_OF: ReadonlyMap<string, Disabilitas> = new Map(
 const NONE =
   /^((tidak|tdk|tak|bukan|non|tanpa)(ada|mengalami)?(penyandang)?(cacat|kecacatan|disabilitas|difabel|kelainan|gangguan|kesulitan)|normal|sehat|t|n|false)$/
 const GENERAL = /^(penyandang)?(cacat|tuna|disabilitas|difabel|gangguan|kesulitan)?(sensorik)?/
+/** Forms letter their answers: `B - Tuna rungu`, `c1. Grahita`. */
+const LETTER_IN_FRONT = /(?<=^|[,;] ?)\(?[a-z]\d? ?[-–.):=] ?(?=\p{L}{3})/gu
 const BETWEEN = /[,;+&/()]| dan |(?<=rungu|bisu|tuli|fisik)[ -](?=wicara|tuli|bisu|mental)/
 
 /** The difficulties that a cell names; none for "not disabled". Null when any part of it is not understood. */
 export function readDisabilitas(cell: string): readonly Disabilitas[] | null {
-  if (cell === '' || saysNone(cell) || NONE.test(looseKey(cell))) return []
-  const parts = wordKey(cell)
+  const text = cell && wordKey(cell).replace(LETTER_IN_FRONT, '')
+  if (text === '' || saysNone(text) || NONE.test(looseKey(text))) return []
+  const parts = text
     .split(BETWEEN)
     .filter((part) => part.trim() !== '')
     .map(readPart)

@@ -1,5 +1,6 @@
 import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { findRelatives } from '../../../core/table/table-relatives.ts'
 import type { Kolom } from './column-names.ts'
 import { readGoneMark } from './mark-words.ts'
 
@@ -79,10 +80,11 @@ export function remarkFinder(
   kolom: readonly (Kolom | '')[],
   answers: TableAnswers = {},
 ): (cells: readonly string[]) => number {
+  const relatives = findRelatives(headings)
   const columnAt = (at: number): Column => ({
     at,
     kolom: kolom[at] ?? '',
-    heading: plain(headings[at] ?? ''),
+    heading: plain(`${headings[at] ?? ''} ${relatives[at] ?? ''}`),
   })
   const columns = headings.map((_, at) => columnAt(at))
   // the sender was asked whether this column says who is gone, and has denied it

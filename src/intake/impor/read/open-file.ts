@@ -5,6 +5,7 @@ import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { splitJudge } from '../../../core/table/table-splits.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './arrange-cells.ts'
 import { type Layout, layOutPlainly, layOutStored, type SheetLayout } from './lay-out.ts'
 import { remarkFinder } from './gone-remarks.ts'
@@ -158,14 +159,14 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
       const person: PersonRecord = kind === 'isi' ? rows.place(record, susunan.kolom.length) : record
       const fate = kind === 'isi' ? fateOf(person) : kind
       isCounted = fate === 'isi'
-      tally?.count(fate, baris)
+      tally?.count(fate, baris, person, one.sheet.nama, susunan.kolom)
       if (kind !== 'isi') continue
       const { cells } = person
       const remarkAt = findRemark(cells)
       if (remarkAt >= 0) person.remarkAt = remarkAt
       if (susunan.lembar) readFormatted(person, numbered)
       readWhole(cells)
-      if (isCounted) tally?.seePerson(person)
+      if (isCounted || fate === 'disaring') tally?.seeCells(cells)
       const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
       // a hidden row too: it may have the card number of the rows below
       arrange(cells, rows.labels)
@@ -186,8 +187,10 @@ function fateJudge(susunan: Susunan, tally: Tally | undefined): (person: FileRec
   const { kolom, tersembunyi, lembar, dijaga, jawaban } = susunan
   const readsHidden = tersembunyi ?? lembar === undefined
   const isOwn = (at: number) => kolom[at] === 'nama_lengkap' || kolom[at] === 'nik'
+  const isSplitOff = splitJudge(jawaban ?? {}, kolom)
   return (person) => {
     if (person.isHidden && !readsHidden) return 'tersembunyi'
+    if (isSplitOff(person.cells)) return 'disaring'
     if (!dijaga || !person.struck || !(person.struck.some(isOwn) || isMostlyStruck(person))) return 'isi'
     if (jawaban?.[GUARD.struck] !== 'ya') return 'dicoret'
     if (tally) tally.struck += 1
@@ -229,7 +232,7 @@ async function countUnread(
   for await (const batch of readFilled(sheet))
     for (const record of batch) {
       const fate = record.baris === head ? 'judul' : isJoined(record) ? 'induk' : 'lembar_lain'
-      tally.count(fate, record.baris)
+      tally.count(fate, record.baris, record, sheet.nama)
       if (fate === 'lembar_lain') own?.childless?.push(record.baris)
     }
 }

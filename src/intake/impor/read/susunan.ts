@@ -39,6 +39,8 @@ export interface Susunan {
   jawaban?: TableAnswers
   /** The parameters that an officer of the region has answered for an earlier file with this head. */
   dipastikan?: readonly string[]
+  /** The questions about unread columns that a program has not answered. */
+  terlewat?: readonly string[]
   /** False: the file waits for its open questions only, and a program need not confirm its columns. */
   ragu?: boolean
   /** The officer has seen only the beginning of a long file, and is asked about what the check finds further down. */

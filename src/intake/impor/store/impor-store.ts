@@ -9,6 +9,7 @@ import { listTarik, type Tarik } from '../take-back/tarik-store.ts'
 import type { Susunan } from '../read/susunan.ts'
 import type { RefusalReason, Refusal } from '../read/refusal.ts'
 import type { CheckCounts, Tujuan } from '../check/check-types.ts'
+import { forgetConfirmed } from '../susunan/susunan-store.ts'
 
 export type Stage = 'disusun' | 'diperiksa' | 'ditinjau' | 'disimpan' | 'selesai' | 'ditolak' | 'ditarik'
 
@@ -222,6 +223,7 @@ export async function markChecked(
   impor: Impor,
   { jumlah, ditolak, tercatat }: CheckCounts,
 ): Promise<void> {
+  if (ditolak === jumlah) await forgetConfirmed(act, impor)
   const tahap = impor.tujuan === 'usulan' ? 'disimpan' : 'ditinjau'
   await sql`update impor set tahap = ${tahap}, jumlah = ${jumlah}, jumlah_ditolak = ${ditolak},
       jumlah_tercatat = ${tercatat}
@@ -240,6 +242,7 @@ export function isStuck(impor: Impor): boolean {
 
 export async function markRefused(act: Act, impor: Impor, penolakan: Refusal): Promise<void> {
   const { alasan, kolom, baris, pesan, langkah } = penolakan
+  await forgetConfirmed(act, impor)
   await sql`update impor set tahap = 'ditolak', penolakan = ${alasan}, penolakan_kolom = ${kolom ?? null},
       penolakan_baris = ${baris ?? null}, penolakan_teks = ${JSON.stringify({ pesan, langkah })}::jsonb,
       selesai_at = jam()
@@ -248,6 +251,7 @@ export async function markRefused(act: Act, impor: Impor, penolakan: Refusal): P
 
 /** Its proposals are withdrawn, or what it stored is undone. */
 export async function markTakenBack(act: Act, { impor_id, kode_kabkota }: Impor): Promise<void> {
+  await forgetConfirmed(act, { impor_id, kode_kabkota })
   await sql`update impor set tahap = 'ditarik'
     where impor_id = ${impor_id} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
 }

@@ -1,5 +1,6 @@
 import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
 import { wordKey } from '../../../core/penduduk/cell.ts'
+import { chooseColumns } from '../../../core/table/table-choose.ts'
 import { KOLOM } from '../read/column-names.ts'
 import type { Layout } from '../read/lay-out.ts'
 import { hasPlace, type Susunan } from '../read/susunan.ts'
@@ -7,12 +8,9 @@ import { isWordColumn } from '../read/word-columns.ts'
 import { choicesOf, type WordMap } from '../read/words.ts'
 import type { Confirmed } from './susunan-store.ts'
 
-/** The value for a column that is not read. A chooser on a page sends '' for it. */
-export const UNREAD = '-'
-
 /** The parameters of all questions. A request's others are ignored, so they never make a file another import. */
 const PARAMETER =
-  /^(?:(?:kolom|kata|lembar|baris|keterangan)\.[\w.-]{1,600}|lembar|tersembunyi|kk_turun|bulan_dulu|kode_desa|kamus|dicoret|tanpa_kk|dua_suami|arsip)$/
+  /^(?:(?:kolom|saring|kata|lembar|baris|keterangan)\.[\w.-]{1,600}|lembar|tersembunyi|kk_turun|bulan_dulu|kode_desa|kamus|dicoret|tanpa_kk|dua_suami|arsip)$/
 
 export function isAnswer(parameter: string): boolean {
   return PARAMETER.test(parameter)
@@ -39,10 +37,7 @@ export function applyAnswers(
 ): Confirmed {
   const isYes = (name: string, proposed = false) =>
     answers[name] === undefined ? proposed : answers[name] === 'ya'
-  const kolom = susunan.kolom.map((proposed, n) => {
-    const said = answers[`kolom.${n}`]
-    return said === '' || said === UNREAD ? '' : (KOLOM.find((one) => one === said) ?? proposed)
-  })
+  const kolom = chooseColumns(susunan.kolom, KOLOM, answers)
   const named = answers['lembar'] ? findSheets(layout, answers['lembar']) : []
   const proposed = named.length > 0 && !named.includes(-1) ? named : susunan.lembar
   const lembar = layout.sheets.flatMap(({ head }, n) =>

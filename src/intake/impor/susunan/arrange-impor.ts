@@ -4,12 +4,14 @@ import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/format
 import { Problem } from '../../../platform/lib/problem.ts'
 import { keepOfficeLayout, listDoorLayouts } from '../../../core/table/office-layout.ts'
 import { scopeOf } from '../../../core/wilayah/scope.ts'
+import { readChunks } from '../../../platform/lib/formats/csv-file.ts'
+import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import { findAccount } from '../account/account-store.ts'
 import { type Survey, surveyFile } from '../account/survey-file.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import { type Impor, lockImpor } from '../store/impor-store.ts'
-import { openKept } from '../run-impor.ts'
+import { type Impor, lockImpor, markTakenBack } from '../store/impor-store.ts'
+import { openKept, startImpor } from '../run-impor.ts'
 import { isReadable, JOINED, type Kolom } from '../read/column-names.ts'
 import { type Layout, layOutStored } from '../read/lay-out.ts'
 import { askImpor } from './ask-impor.ts'
@@ -18,6 +20,7 @@ import { type Guess, guessSusunan } from './guess-susunan.ts'
 import { mapHead } from './keep-mapping.ts'
 import { hashHead, lacksVillage } from './propose-susunan.ts'
 import { type Confirmed, saveSusunan } from './susunan-store.ts'
+import { findMeanings } from './ask-unread.ts'
 
 /** A file that waits for an officer, read in one way. */
 export interface Waiting extends Confirmed, Survey {
@@ -26,14 +29,14 @@ export interface Waiting extends Confirmed, Survey {
 }
 
 /**
- * Reads a waiting file as it was proposed, or as `change` makes of that. Problem impor.tidak_ada when it does not wait.
+ * Reads a file as it was proposed or confirmed, or as `change` makes of that. Problem impor.tidak_ada.
  */
 export async function openWaiting(
   run: ImporRun,
   impor: Impor,
   change: (proposed: Confirmed, layout: Layout) => Confirmed = (proposed) => proposed,
 ): Promise<Waiting> {
-  if (impor.tahap !== 'disusun') throw new Problem('impor.tidak_ada')
+  if (impor.tahap !== 'disusun' && !mayReread(impor)) throw new Problem('impor.tidak_ada')
   const layout = await layOutStored(await openKept(run, impor), impor.susunan)
   const reading = { ...impor, wilayah: run.wilayah }
   const layouts = await run.act((act) => listDoorLayouts(act, impor.tujuan, impor))
@@ -43,25 +46,28 @@ export async function openWaiting(
   const susunan = impor.susunan?.lembar ? impor.susunan : guess.susunan
   const confirmed = change({ susunan, kamus: impor.kamus }, layout)
   const survey = await surveyFile(layout, { ...reading, ...confirmed })
-  const whole = survey.account.isWhole ? null : await run.act((act) => findAccount(act, impor))
+  const whole =
+    survey.account.isWhole || impor.tahap !== 'disusun'
+      ? null
+      : await run.act((act) => findAccount(act, impor))
   // the check's doubts were about the columns that it read; it stops again if others give new ones
   const isSame = confirmed.kamus === impor.kamus && confirmed.susunan.kolom.join() === susunan.kolom.join()
   const account = whole && !isSame ? { ...whole, doubts: survey.account.doubts } : (whole ?? survey.account)
-  return { ...confirmed, ...survey, account, layout, guess }
+  return { ...confirmed, ...survey, leftOut: account.leftOut ?? survey.leftOut, account, layout, guess }
 }
 
 /**
  * The officer confirms how a waiting file is read; then its check begins. The same names are the same columns from now
  * on. Problem masukan.tidak_sah without a name and a NIK, with one column twice, without a sheet, without a village
- * that the file needs, or with an open question.
+ * that the file needs, or with an open question. Returns the import that is checked: for a file that was checked before, a new one.
  */
 export async function arrangeImpor(
   run: ImporRun,
   actor: Actor,
-  impor: Impor,
+  sent: Impor,
   said: Waiting,
   isProgram = false,
-): Promise<void> {
+): Promise<Impor> {
   const { petugas_id } = actor
   if (petugas_id === null) throw new Problem('impor.tidak_ada')
   const { susunan, kamus } = said
@@ -69,17 +75,27 @@ export async function arrangeImpor(
   requireReadable(kolom)
   if (lembar.length === 0) throw new Problem('masukan.tidak_sah', { isian: 'lembar' })
   const isVillage = kode_desa === '' || (run.wilayah.isDesa(kode_desa) && scopeOf(actor)(kode_desa))
-  if (!isVillage || (impor.tujuan === 'register' && lacksVillage(said)))
+  if (!isVillage || (sent.tujuan === 'register' && lacksVillage(said)))
     throw new Problem('masukan.tidak_sah', { isian: 'kode_desa' })
-  const questions = askImpor(said, { ...impor, wilayah: run.wilayah, isProgram })
+  const questions = askImpor(said, { ...sent, wilayah: run.wilayah, isProgram })
   const open = questions.find((one) => isOpenQuestion(one) && one.parameter !== ACCEPTS)
   if (open) throw new Problem('masukan.tidak_sah', { isian: open.parameter })
+  const impor = sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, said)
   const { mapped, dipastikan } = keepAnswered(
-    said,
+    { ...said, tujuan: impor.tujuan },
     askImpor(said, { ...impor, wilayah: run.wilayah, isProgram: false }),
   )
   // sheets and hidden rows are judged anew for each file
-  const kept = { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar, dipastikan }
+  const kept = {
+    baris_judul,
+    kolom,
+    bulan_dulu,
+    nama_bulan,
+    kode_desa,
+    lembar,
+    dipastikan,
+    impor_id: impor.impor_id,
+  }
   const judul_bi = hashHead(run.keystore, said.layout)
   await run.act(async (act) => {
     if ((await lockImpor(act, impor)).tahap !== 'disusun') return
@@ -96,10 +112,30 @@ export async function arrangeImpor(
     })
     await enqueueImpor(act, impor)
   })
+  return impor
+}
+
+/** An erasure leaves only the rows as they were read. */
+export function mayReread(impor: Impor): boolean {
+  const hasEnded = ['ditinjau', 'selesai', 'ditolak', 'ditarik'].includes(impor.tahap)
+  return hasEnded && impor.susunan !== null && impor.dihapus_pada === null && impor.mengganti_id === null
+}
+
+/** Another reading is another import, so nobody approves what they have not seen. One that has stored nothing is withdrawn. */
+async function restart(run: ImporRun, actor: Actor, earlier: Impor, said: Waiting): Promise<Impor> {
+  await run.act(async (act) => {
+    if ((await lockImpor(act, earlier)).tahap === 'ditinjau') await markTakenBack(act, earlier)
+  })
+  const { asal, ...purpose } = earlier
+  const chunks = readChunks(await openKept(run, earlier))
+  const { jawaban = {} } = said.susunan
+  const impor = await startImpor(run, actor, { ...purpose, ...(asal && { asal }), chunks, said: { jawaban } })
+  if (impor.susunan === null) await run.act((act) => saveSusunan(act, impor, said, 'disusun'))
+  return impor
 }
 
 /** What a page would still ask was only a program's default: it is not kept as an officer's word. */
-function keepAnswered(said: Waiting, onPage: readonly TableQuestion[]) {
+function keepAnswered(said: Waiting & Pick<Impor, 'tujuan'>, onPage: readonly TableQuestion[]) {
   const { kolom } = said.susunan
   const open = onPage.filter(isOpenQuestion).map(({ parameter }) => parameter)
   const parameters = kolom.map((one, n) => (one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`))
@@ -108,9 +144,17 @@ function keepAnswered(said: Waiting, onPage: readonly TableQuestion[]) {
   const isSilent = (n: number) =>
     parameters[n] === 'kamus' && !onPage.some(({ tentang }) => tentang === 'kamus')
   const { headings, columns } = mapHead(said.layout.headings, said, said.guess)
+  const doubted = said.columns.filter(
+    (column) => findMeanings(column, said).length > 0 && !isOpen(column.place),
+  )
+  const unsplit = onPage.filter(({ jawaban }) => jawaban === ALL_ROWS)
   return {
     mapped: { headings, columns: columns.map((column, n) => (isOpen(n) ? null : column)) },
-    dipastikan: parameters.filter((_, n) => kolom[n] !== '' && !isOpen(n) && !isSilent(n)),
+    dipastikan: [
+      ...parameters.filter((_, n) => kolom[n] !== '' && !isOpen(n) && !isSilent(n)),
+      ...doubted.map(({ place }) => `isi.${place}`),
+      ...unsplit.map(({ parameter }) => parameter),
+    ],
   }
 }
 

@@ -3,12 +3,12 @@ import { columnName } from '../../../platform/lib/formats/xlsx-write.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { readDesilCell } from '../../../core/penduduk/desil.ts'
+import { UNREAD } from '../../../core/table/table-columns.ts'
+import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { hasUnreadColumns } from '../account/account.ts'
-import { type HarmColumn, isHarmColumn } from '../account/count-harm.ts'
-import { findKolom } from '../read/column-names.ts'
+import { findKolom, HARMFUL } from '../read/column-names.ts'
 import { readDisabilitas } from '../read/disability-words.ts'
 import { readPresence } from '../read/mark-words.ts'
-import { UNREAD } from './apply-answers.ts'
 import type { Asking, Question } from './ask-impor.ts'
 
 type Counts = readonly (readonly [cell: string, rows: number])[]
@@ -23,6 +23,8 @@ interface Meaning {
   plain: RegExp
   /** Bare numbers that mean the same in every list that we know, as `heading=number`. */
   coded: RegExp
+  /** Whether a filled cell would do anything. */
+  acts(cell: string): boolean
   tell(counts: Counts): string
 }
 
@@ -33,10 +35,11 @@ const FIRST_HIGH_DESIL = 6
 const NUMBER = /^\d+$/
 const ALIVE = 'Kolom ini tidak membuat siapa pun dianggap meninggal atau pergi.'
 
-const MEANINGS: Readonly<Record<HarmColumn, Meaning>> = {
+const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
   status_dasar: {
     asks: 'menyebut bahwa orang di baris itu sendiri sudah meninggal, pindah, atau hilang',
     yes: 'Ya, status orang itu',
+    acts: (cell) => readPresence(cell) !== true,
     without: ALIVE,
     plain:
       /^(status|sts|stat|ket|keterangan|catatan|kondisi|keadaan|keberadaan|mutasi|dasar|hidup|mati|meninggal|pindah|(ke)?penduduk(an)?|warga|orang|individu|anggota|art|kpm|penerima|saatini|sekarang|terkini)+$/,
@@ -52,6 +55,7 @@ const MEANINGS: Readonly<Record<HarmColumn, Meaning>> = {
   tanggal_meninggal: {
     asks: 'berisi tanggal meninggalnya orang di baris itu sendiri',
     yes: 'Ya, tanggal meninggal orang itu',
+    acts: (cell) => /[1-9]/.test(cell),
     without: ALIVE,
     plain: /^(tanggal|tgl)(meninggal|kematian|wafat|mati)$/,
     coded: /./,
@@ -60,6 +64,7 @@ const MEANINGS: Readonly<Record<HarmColumn, Meaning>> = {
   disabilitas: {
     asks: 'menyebut disabilitas orang di baris itu sendiri, bukan jumlah anggota keluarganya',
     yes: 'Ya, disabilitas orang itu',
+    acts: (cell) => (readDisabilitas(cell) ?? []).length > 0,
     without: 'Tidak ada yang mendapat disabilitas dari kolom ini.',
     plain: /^(status|kode|jenis|ragam|penyandang)*(disabilitas|difabel|cacat|kecacatan)(id)?$|^pnydngcct$/,
     coded: /jenis|ragam|cacat|cct/,
@@ -75,6 +80,7 @@ const MEANINGS: Readonly<Record<HarmColumn, Meaning>> = {
   desil: {
     asks: 'berisi desil kesejahteraan, dari 1 (termiskin) sampai 10',
     yes: 'Ya, desil keluarganya',
+    acts: (cell) => (readDesilCell(cell)?.desil ?? null) !== null,
     without: 'Tidak ada desil yang dicatat dari kolom ini.',
     plain: /desil|^peringkatkesejahteraan/,
     coded: /./,
@@ -90,14 +96,16 @@ const MEANINGS: Readonly<Record<HarmColumn, Meaning>> = {
  * a default where the column changes nothing, or where heading and cells leave no doubt.
  */
 export function askColumns(asking: Asking): Question[] {
-  const { susunan, layout, harm, isProgram } = asking
-  return susunan.kolom.flatMap((kolom, n): Question[] => {
-    if (!isHarmColumn(kolom) || isSettled(asking, n)) return []
-    const { asks, yes, without, tell } = MEANINGS[kolom]
-    const counts = [...(harm.cells.get(n) ?? [])].toSorted(([, a], [, b]) => b - a)
-    const part = harm.within === null ? '' : `Di ${count(harm.within)} baris pertama: `
-    const isIdle = counts.length === 0 && harm.within === null
-    const judul = layout.headings[n]?.replace(/\s+/g, ' ').trim()
+  const { columns, guess, isProgram } = asking
+  return columns.flatMap(({ sebagai, judul, words, rows: within, isSample }, n): Question[] => {
+    const kolom = HARMFUL.find((one) => one === sebagai)
+    if (!kolom || isSettled(asking, n)) return []
+    const { asks, yes, without, acts, tell } = MEANINGS[kolom]
+    const counts: Counts = words.flatMap(({ text, rows }) =>
+      acts(readOptionalCell(text)) ? [[text, rows]] : [],
+    )
+    const part = isSample ? `Di ${count(within)} baris pertama: ` : ''
+    const isClear = (counts.length === 0 && !isSample) || guess.clues[n] === 'mirip'
     return [
       {
         tentang: 'kolom',
@@ -107,7 +115,7 @@ export function askColumns(asking: Asking): Question[] {
           { nilai: kolom, label: yes, akibat: part + tell(counts) },
           { nilai: UNREAD, label: 'Bukan, jangan dibaca', akibat: without },
         ],
-        bawaan: isProgram && (isIdle || isPlain(MEANINGS[kolom], judul ?? '', counts)) ? kolom : null,
+        bawaan: isProgram && (isClear || isPlain(MEANINGS[kolom], judul, counts)) ? kolom : null,
       },
     ]
   })

@@ -12,6 +12,7 @@ import { askGuards } from './ask-guards.ts'
 import { askProgram } from './ask-program.ts'
 import { askReading, askVillage, askWords } from './ask-reading.ts'
 import { askRelations } from './ask-relations.ts'
+import { askUnread } from './ask-unread.ts'
 
 /** Who has sent a file, and for what. */
 export interface Sender {
@@ -34,6 +35,7 @@ export type Question = Omit<TableQuestion, 'jawaban'>
 const ASKERS: readonly ((asking: Asking) => Question[])[] = [
   askVillage,
   askColumns,
+  askUnread,
   askRelations,
   askGuards,
   askWords,

@@ -1,7 +1,8 @@
 import type { TableChoice, TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import { UNREAD } from '../../../core/table/table-columns.ts'
 import { columnWords, isReadable, JOINED, kolomOf } from '../read/column-names.ts'
 import { isWordColumn } from '../read/word-columns.ts'
-import { findSheets, UNREAD } from './apply-answers.ts'
+import { findSheets } from './apply-answers.ts'
 import type { Asking } from './ask-impor.ts'
 
 /** The parameter with which a program confirms what an officer confirms by the page's button. */

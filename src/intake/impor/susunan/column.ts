@@ -6,6 +6,7 @@ import { readBirth, splitBirth } from '../read/birth-cell.ts'
 import type { Kolom } from '../read/column-names.ts'
 import { dropPoint } from '../read/whole-number.ts'
 import { isStatusWord } from '../read/words.ts'
+import { readPresence } from '../read/mark-words.ts'
 
 export interface ColumnContext {
   isDesa(kode_desa: string): boolean
@@ -69,13 +70,18 @@ export class Column {
     if (this.isMostly((cell) => isDesa(readDigits(cell)))) return 'kode_desa'
     if (nik && this.#isBirthOf(nik, thisYear)) return 'tanggal_lahir'
     if (nik && this.#hasPlaceAndDate(thisYear)) return 'tempat_tanggal_lahir'
-    if (this.isMostly((cell) => /\D/.test(cell) && isStatusWord(cell))) return 'status_dasar'
+    if (this.isMostly(isStatusWord) && this.speaksOfLife()) return 'status_dasar'
     const reads = (read: (cell: string) => number) =>
       this.isMostly((cell) => /\D/.test(cell) && read(cell) > 0)
     if (reads(jenisKelaminReader())) return 'jenis_kelamin'
     if (reads(hubunganReader('siak'))) return 'hubungan_keluarga'
     if (reads(marriageReader())) return 'status_kawin'
     return this.isMostly((cell) => /^(\+?62|0)8\d{7,11}$/.test(cell.replace(/[\s-]/g, ''))) ? 'telepon' : ''
+  }
+
+  /** "Ada" and "aktif" are said of water and of cards too. */
+  speaksOfLife(): boolean {
+    return this.filled.some((cell) => isStatusWord(cell) && (/hidup/i.test(cell) || !readPresence(cell)))
   }
 
   /** The numbers of women show a NIK (their day is 41 and more); numbers that stand on several rows, a family card. */

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { sourceOf } from '../../../platform/lib/formats/table-file.ts'
 import { proposeSusunan } from './propose-susunan.ts'
+import { askUnread } from './ask-unread.ts'
 
 const wilayah = loadWilayah()
 const BOGOR = { kode_wilayah: '3201', tanggal: '2026-11-21', tujuan: 'usulan' } as const
@@ -132,4 +133,65 @@ test('an aid that another column calls ended is asked, and gives nothing meanwhi
   const { fact, account } = await see(file, 'register')
   assert.deepEqual(fact('Menerima'), [undefined, 'PKH'])
   assert.equal(account.words[0]?.kata, 'Ya, tetapi NON AKTIF')
+})
+
+/** What the columns behind NIK and name are read as; with a `?` what a page offers for them. */
+async function readBehind(headings: string, first: string, second: string): Promise<string> {
+  const file = `NIK;Nama;${headings}\n${SITI};Siti;${first}\n${BUDI};Budi;${second}\n;Rini;${second}\n`
+  const plan = await see(file, 'register')
+  const questions = askUnread({ ...plan, tujuan: 'register', isProgram: false })
+  const offered = (n: number) =>
+    questions.find(({ parameter }) => parameter === `kolom.${n}`)?.pilihan[0]?.nilai
+  return plan.susunan.kolom
+    .map((one, n) => (offered(n) ? `${offered(n)}?` : one))
+    .slice(2)
+    .join()
+}
+
+test('a name within a longer heading is read, and is asked where other words or only the cells speak', async () => {
+  const cases = [
+    ['KODE JENIS DISABILITAS', 'DISNTRA', '', 'disabilitas'],
+    ['Bansos Sembako', 'Ya', 'Tidak', 'bpnt'],
+    ['501a. Apakah keluarga menerima Program PKH? (1. Ya 2. Tidak)', 'Ya', 'Tidak', 'pkh'],
+    ['Kepesertaan PBI-JK saat ini', '1', '0', 'pbi'],
+    ['412. Pendidikan tertinggi yang ditamatkan', 'SD', 'SMP', 'pendidikan'],
+    ['IV.4.6 Tanggal lahir anggota keluarga', '1980-07-01', '2001-03-02', 'tanggal_lahir'],
+    ['306a. Sumber air minum utama yang digunakan', 'Air isi ulang', 'Leding', 'air'],
+    ['Ketunaan', 'A. Netra', '', 'disabilitas'],
+    ['412. Pendidikan tertinggi', '3', '4', 'pendidikan?'],
+    ['Tidak menerima PKH', 'Ya', '', 'pkh?'],
+    ['Pernah dapat BLT DD', 'v', '', 'blt_desa?'],
+    ['Dapat PKH/BPNT', 'Ya', '', 'pkh?'],
+    ['Jenis Bansos', 'PKH', '', 'pkh?'],
+    ['Bantuan yang diterima', 'Sembako', '-', 'bpnt?'],
+    ['Hambatan', 'tuli', 'tidak ada', 'disabilitas?'],
+    ['Ijazah', 'SD', 'SMA', 'pendidikan?'],
+    ['Kegiatan sehari-hari', 'Petani', 'Wiraswasta', 'pekerjaan?'],
+    ['Air Bersih', 'Ada', 'Ada', ''],
+    ['Status BPJS', 'Aktif', 'Aktif', ''],
+    ['Jumlah Disabilitas', '1', '0', ''],
+    ['Pendamping PKH', 'Karta', 'Karta', ''],
+  ] as const
+  const read = []
+  for (const [judul, first, second] of cases)
+    read.push([judul, first, second, await readBehind(judul, first, second)])
+  assert.deepEqual(read, cases)
+})
+
+test('a relative’s columns are not the person’s', async () => {
+  const cases = [
+    ['Status Ayah', 'meninggal', ''],
+    ['TTL Suami', 'Bogor, 01-07-1970', ''],
+    ['pendidikanIbu', 'SD', ''],
+    ['Disabilitas Pasangan', 'netra', ''],
+    ['JK Wali', 'L', ''],
+    ['Data Orang Tua;\n;;Nama;Pekerjaan', 'Karta;Petani', ','],
+    ['Nama Ayah;Pekerjaan;Nama Ibu;Pekerjaan', 'Karta;Petani;Sri;Pedagang', ',,nama_ibu_kandung,'],
+    ['Pekerjaan;Nama Wali;Pekerjaan', 'Petani;Karta;Pedagang', 'pekerjaan,,'],
+    ['Nama Ayah;Pekerjaan', 'Karta;Petani', ',pekerjaan?'],
+    ['Nama Ibu;Pekerjaan', 'Sri;Petani', 'nama_ibu_kandung,pekerjaan'],
+  ] as const
+  const read = []
+  for (const [judul, cells] of cases) read.push([judul, cells, await readBehind(judul, cells, cells)])
+  assert.deepEqual(read, cases)
 })

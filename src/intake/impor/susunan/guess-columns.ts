@@ -1,10 +1,10 @@
 import type { FoundLayout } from '../../../platform/lib/formats/named-layout.ts'
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { wordKey } from '../../../core/penduduk/cell.ts'
+import { isPersonal } from '../../../core/table/table-relatives.ts'
 import {
   ADDED_UP,
   BIRTH_PARTS,
-  findKolom,
   findMisspelt,
   isOwnName,
   JOINED,
@@ -15,19 +15,20 @@ import {
 import { nameColumns } from '../read/header.ts'
 import { ON_PARENT } from '../read/join-parents.ts'
 import type { Layout } from '../read/lay-out.ts'
-import { AID_COLUMNS, saysEnded } from '../read/mark-words.ts'
 import { hasPlace } from '../read/susunan.ts'
 import { isStatusWord } from '../read/words.ts'
 import type { Column, ColumnContext } from './column.ts'
 import { findBirthParts } from './guess-birth-parts.ts'
 import { nameInGroups } from './guess-layout.ts'
-import { areCounts, findVillageColumn, isCount, mayBeDisability, type PlaceKind } from './guess-unnamed.ts'
+import { areCounts, findVillageColumn, isCount, type PlaceKind } from './guess-unnamed.ts'
+import { findLikeness } from './guess-likeness.ts'
 
 /**
  * How a column was recognised: by one of our own names, by another known name, by what stands in it, or not. `dua`: it
  * is one of several that can mean the same, and their cells differ. `layout`: a named layout says what it is, or that it is not read.
+ * `mirip`: one of our names stands in its heading, among words that change nothing.
  */
-export type Clue = 'nama_sendiri' | 'nama_lain' | 'isi' | 'dua' | 'layout' | ''
+export type Clue = 'nama_sendiri' | 'nama_lain' | 'isi' | 'dua' | 'mirip' | 'layout' | ''
 
 export interface GuessContext extends ColumnContext {
   /** Is this a village of the officer's region? `isDesa` asks the whole nation. */
@@ -37,6 +38,8 @@ export interface GuessContext extends ColumnContext {
   /** The named layout that the file has. */
   named?: FoundLayout | null
   placeKind?: PlaceKind
+  /** For each column, whether it is about somebody else than the row's person. */
+  isOthers: readonly boolean[]
 }
 
 /** For each column of the file. */
@@ -62,7 +65,6 @@ const WEAK_NAMES: readonly (readonly [RegExp, Kolom])[] = [
   ],
 ]
 const SEXES: readonly (Kolom | '')[] = ['laki_laki', 'perempuan']
-const STATUS_OF = /^(status|sts|ket|keterangan)?(kepesertaan)?/
 const BIRTH: readonly (Kolom | '')[] = ['tempat_lahir', 'tanggal_lahir', 'tempat_tanggal_lahir']
 /** These only add to what a file's other columns say, so an unattended import goes on and names them. */
 const ADDING: readonly (Kolom | '')[] = [...PART_COLUMNS, 'status_dasar', 'id_keluarga']
@@ -85,7 +87,7 @@ export function guessColumns(
   takeBirthParts(taken, columns[named.indexOf('nik')])
   for (const one of context.choices) {
     if (PLACES.includes(one) && kolom.includes('kode_desa')) continue
-    const alike = columns.filter((_, n) => named[n] === one && clues[n] === '')
+    const alike = columns.filter((_, n) => named[n] === one && taken.isFree(n, one))
     const best = chooseColumn(one, alike, columns[own.indexOf(one)])
     if (!best) continue
     for (const column of ADDED_UP.includes(one) ? [best, ...alike] : [best]) {
@@ -98,7 +100,6 @@ export function guessColumns(
     if (rivals.length > 0) for (const rival of [best, ...rivals]) clues[columns.indexOf(rival)] = 'dua'
     taken.isUnsure ||= rivals.length > 0 && own.includes(one) && own[n] !== one
   }
-  takeEndsOfAid(taken)
   takeWeakNames(taken)
   takeUnnamed(taken, named)
   return { kolom, clues, isUnsure: taken.isUnsure }
@@ -119,9 +120,14 @@ class Taken {
     this.clues = columns.map(() => '')
   }
 
+  isFree(n: number, one: Kolom): boolean {
+    return this.clues[n] === '' && !(this.context.isOthers[n] && isPersonal(one))
+  }
+
   /** Unless the column has a meaning already, or another column has this one. `isAdding`: see ADDING. */
   take(n: number, one: Kolom | '', how: Clue, isAdding = ADDING.includes(one)): void {
     if (one === '' || this.clues[n] !== '' || !this.context.choices.includes(one)) return
+    if (how !== 'layout' && !this.isFree(n, one)) return
     const isSecond = this.kolom.includes(one)
     if (isSecond && !(how === 'layout' ? JOINED : ADDED_UP).includes(one)) return
     this.kolom[n] = one
@@ -156,15 +162,6 @@ function takeBirthParts(taken: Taken, nik: Column | undefined): void {
   for (const [n, at] of places.entries()) taken.take(at, BIRTH_PARTS[n] ?? '', 'nama_lain')
 }
 
-/** "Status PKH" beside "PKH" may take back what that column says. */
-function takeEndsOfAid(taken: Taken): void {
-  const { columns, kolom } = taken
-  for (const [n, { judul, filled }] of columns.entries()) {
-    const aid = AID_COLUMNS.find((one) => one === findKolom(headingKey(judul).replace(STATUS_OF, '')))
-    if (aid && kolom.includes(aid) && filled.some(saysEnded)) taken.take(n, aid, 'nama_lain')
-  }
-}
-
 function takeWeakNames(taken: Taken): void {
   const { columns, context, kolom } = taken
   const [men, women] = SEXES.map((sex) => columns.find((column) => weakName(column) === sex))
@@ -172,8 +169,8 @@ function takeWeakNames(taken: Taken): void {
   for (const [n, column] of columns.entries()) {
     const weak = weakName(column)
     const isIdle = SEXES.includes(weak) && isSexSaid
-    // the last two have a question of their own
-    const isAdding = ADDING.includes(weak) || weak === 'hubungan_keluarga' || weak === 'disabilitas'
+    // relations have a question of their own
+    const isAdding = ADDING.includes(weak) || weak === 'hubungan_keluarga'
     if (!isIdle && !column.contradicts(weak, context)) taken.take(n, weak, 'nama_lain', isAdding)
   }
   // the head's NIK is the person's only where the head is the person
@@ -194,6 +191,10 @@ function takeUnnamed(taken: Taken, named: readonly (Kolom | '')[]): void {
     const isIdle = PLACES.includes(one) && kolom.includes('kode_desa')
     if (!isIdle && !column.contradicts(one, context))
       taken.take(n, one, 'nama_lain', !WHO_AND_WHERE.includes(one))
+  }
+  for (const [n, column] of unnamed()) {
+    const one = findLikeness(column, context.choices).find(({ isPlain }) => isPlain)?.kolom
+    if (one && !column.contradicts(one, context)) taken.take(n, one, 'mirip', true)
   }
   const byCells = { ...context, isDesa: context.isOwnDesa }
   for (const [n, column] of unnamed()) {
@@ -247,8 +248,9 @@ function weakName(column: Column): Kolom | '' {
   const key = headingKey(judul)
   // "Status" alone may be that of a marriage, too
   const alive = filled.filter((cell) => /\D/.test(cell) && isStatusWord(cell))
-  if (/^(status|ket|keterangan)/.test(key) && alive.length > 0 && alive.length * 2 >= filled.length)
+  const isAboutLife =
+    column.speaksOfLife() || /^(status|keterangan|ket|(ke)?penduduk(an)?|warga|kpm|art)+$/.test(key)
+  if (/^(status|ket)/.test(key) && isAboutLife && alive.length > 0 && alive.length * 2 >= filled.length)
     return 'status_dasar'
-  if (mayBeDisability(column)) return 'disabilitas'
   return WEAK_NAMES.find(([pattern]) => pattern.test(key))?.[1] ?? ''
 }

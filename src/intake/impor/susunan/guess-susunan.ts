@@ -8,6 +8,7 @@ import {
   type RelationCodes,
 } from '../../../core/penduduk/code-tables.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { findRelatives } from '../../../core/table/table-relatives.ts'
 import type { Tujuan } from '../check/check-types.ts'
 import { spellOutBirth, splitBirth } from '../read/birth-cell.ts'
 import { isReadable, type Kolom, kolomOf } from '../read/column-names.ts'
@@ -30,6 +31,8 @@ export interface Guess {
   /** For each column of the file. */
   columns: readonly Column[]
   clues: readonly Clue[]
+  /** It is about somebody else than the row's person. */
+  isOthers: readonly boolean[]
   /** The named layout that the file has. The columns that it gave have the clue `layout`. */
   named: FoundLayout | null
   /** Its columns must be confirmed before anything is stored. */
@@ -64,7 +67,11 @@ export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['ko
   const isOwnDesa = (kode: string) =>
     isDesa(kode) && desaOfToday(kode, sent.wilayah).startsWith(sent.kode_wilayah)
   const named = guessLayout(columns, sent.tujuan, sent.layouts)
+  // in a list of families the head is the person
+  const hasMembers = layout.names.includes('hubungan_keluarga')
+  const isOthers = findRelatives(layout.headings).map((who) => who !== '' && (hasMembers || who !== 'kepala'))
   const guessed = guessColumns(layout, columns, {
+    isOthers,
     named,
     choices: kolomOf(sent.tujuan),
     isDesa,
@@ -100,6 +107,7 @@ export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['ko
     kamus: judgeRelationCodes(cellsOf('hubungan_keluarga'), cellsOf('jenis_kelamin')),
     columns,
     clues: guessed.clues,
+    isOthers,
     named,
     isUnsure: !isReadable(kolom) || (!confirmed && guessed.isUnsure),
     isOrderOpen: order === 'terbuka',

@@ -2,7 +2,6 @@ import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Kolom } from '../read/column-names.ts'
-import { readDisabilitas } from '../read/disability-words.ts'
 import type { Column } from './column.ts'
 
 /** What in the regency has this name. `own`: the sender's one village. */
@@ -63,14 +62,4 @@ export function areCounts(men: Column | undefined, women: Column | undefined): b
   const isCounted = (cell = '') => /^[1-9]\d?$/.test(cell)
   const both = men?.cells.filter((cell, n) => isCounted(cell) && isCounted(women?.cells[n])) ?? []
   return both.length * MOST_ROWS_PER_SLIP > (men?.cells.length ?? 0)
-}
-
-const ABOUT_DISABILITY = /difabel|disabil|cacat|kebutuhankhusus|ketunaan/
-const OF_OTHERS = /jumlah|jml|komponen|anggota|keluarga|ayah|ibu|suami|iste?ri|anak|wali|bantuan|bansos|alat/
-
-/** Its heading speaks of a disability, and a cell names one in words. The officer is asked whose it is. */
-export function mayBeDisability({ judul, filled }: Column): boolean {
-  const key = headingKey(judul.split('/').at(-1) ?? '')
-  const namesOne = (cell: string) => /\p{L}/u.test(cell) && (readDisabilitas(cell) ?? []).length > 0
-  return ABOUT_DISABILITY.test(key) && !OF_OTHERS.test(key) && filled.some(namesOne)
 }

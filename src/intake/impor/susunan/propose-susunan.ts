@@ -4,6 +4,7 @@ import { explainFault } from '../../../platform/lib/formats/table-fault.ts'
 import { wordKey } from '../../../core/penduduk/cell.ts'
 import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { ALL_ROWS } from '../../../core/table/table-splits.ts'
 import { type Survey, surveyFile } from '../account/survey-file.ts'
 import { type Kolom, PART_COLUMNS } from '../read/column-names.ts'
 import { type Layout, layOut } from '../read/lay-out.ts'
@@ -11,6 +12,7 @@ import { hasPlace, type Susunan } from '../read/susunan.ts'
 import { applyAnswers } from './apply-answers.ts'
 import { type Guess, guessSusunan, type Sent } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
+import { askUnread } from './ask-unread.ts'
 
 /** What the sender says about a file. It stands above every guess. */
 export type Said = Partial<
@@ -77,11 +79,30 @@ export async function proposeSusunan(source: FileSource, input: Proposing): Prom
     const isOrderSaid = input.said?.bulan_dulu !== undefined || jawaban['bulan_dulu'] !== undefined
     const isUnsure = guess.isUnsure || isNewKamus || (isNewOrder && !isOrderSaid)
     const survey = await surveyFile(layout, { ...input, susunan, kamus })
-    return { ...survey, layout, guess, susunan, kamus, isKnown: Boolean(kolom), isUnsure }
+    const plan = { ...survey, layout, guess, susunan, kamus, isKnown: Boolean(kolom), isUnsure }
+    return input.canAsk ? plan : await takeDefaults(plan, input)
   } catch (error) {
     if (explainFault(error) === null) throw error
     return null
   }
+}
+
+/** A program's file does not wait for an unread column. The rows that one plainly refuses are left out, and the account says the rest. */
+async function takeDefaults(plan: Plan, input: Proposing): Promise<Plan> {
+  const { jawaban = {} } = plan.susunan
+  const open = askUnread({ ...plan, tujuan: input.tujuan, isProgram: true }).filter(
+    ({ parameter }) => !(parameter in jawaban),
+  )
+  const splits = open.filter(({ tentang, bawaan }) => tentang === 'baris' && bawaan !== ALL_ROWS)
+  const taken = Object.fromEntries(splits.map(({ parameter, bawaan }) => [parameter, bawaan ?? '']))
+  const susunan = {
+    ...plan.susunan,
+    jawaban: { ...jawaban, ...taken },
+    terlewat: open.map(({ parameter }) => parameter),
+  }
+  const survey =
+    splits.length > 0 ? await surveyFile(plan.layout, { ...input, susunan, kamus: plan.kamus }) : {}
+  return { ...plan, ...survey, susunan }
 }
 
 /** An earlier version asked nothing of its own about harm. What was confirmed there still holds for programs, and a page asks once. */

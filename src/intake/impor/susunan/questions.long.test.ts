@@ -38,7 +38,7 @@ const openOf = ({ pertanyaan = [] }: { pertanyaan?: TableQuestion[] }) =>
 
 test('a page asks about each guessed column that can harm, with its effect, and stores nobody without the answer', async () => {
   const cases: [judul: string, cells: string[], effect: RegExp][] = [
-    ['Status Ayah', ['Meninggal', 'Hidup', 'MENINGGAL'], /"Meninggal", "MENINGGAL" di sini membuat 2 orang/],
+    ['Status Akhir', ['Meninggal', 'Hidup', 'WAFAT'], /"Meninggal", "WAFAT" di sini membuat 2 orang/],
     ['Keberadaan', ['1', '4', '1'], /"4" di sini membuat 1 orang dianggap meninggal atau pergi/],
     ['X7', ['hidup', 'hidup', 'hidup'], /Tidak ada yang terbaca meninggal atau pergi/],
     ['Tgl Meninggal', ['', '2020-03-01'], /1 orang dianggap meninggal/],
@@ -63,7 +63,7 @@ test('a page asks about each guessed column that can harm, with its effect, and 
 })
 
 test('the file that waited is stored as it is answered, and the office is not asked again', async () => {
-  const father = familyWith('Status Bapak', ['meninggal', 'hidup', 'hidup'])
+  const father = familyWith('Status Rama', ['meninggal', 'hidup', 'hidup'])
   const waiting = await desk.sendPage('register', father.file)
   assert.match(waiting.preview, /Ujang \w+ \(menunggu jawaban\)/)
   const answered = await desk.sendPage('register', father.file, { jawaban: { 'kolom.13': '-' } })
@@ -155,11 +155,15 @@ test('what an officer confirmed in an earlier version holds for programs, and a 
 })
 
 test('the API names the parameter, takes the answer for the same import, and another answer as a new one', async () => {
-  const { people, file } = familyWith('Status Ibu', ['meninggal', 'hidup', 'hidup'])
+  const { people, file } = familyWith('Status Biyung', ['meninggal', 'hidup', 'hidup'])
   const waiting = await desk.sendApi('register', file, { jawaban: { kolom_benar: 'ya' } })
   assert.deepEqual([waiting.tahap, openOf(waiting.answer)], ['disusun', ['kolom.13']])
   const { pertanyaan, kolom_berkas } = await waiting.progress()
-  assert.deepEqual(kolom_berkas[13], { parameter: 'kolom.13', judul: 'Status Ibu', sebagai: 'status_dasar' })
+  assert.deepEqual(kolom_berkas[13], {
+    parameter: 'kolom.13',
+    judul: 'Status Biyung',
+    sebagai: 'status_dasar',
+  })
   assert.deepEqual(
     pertanyaan[0].pilihan.map(({ nilai }: { nilai: string }) => nilai),
     ['status_dasar', '-'],

@@ -46,7 +46,7 @@ export function tellOpen(questions: readonly TableQuestion[], told: Pick<Told, '
     .flatMap((question) => formatQuestion(question, formatOption))
 }
 
-/** A question names people only in its samples. */
+/** A question names people only in its samples, and in the cells that its choices quote. */
 export function withoutPeople(
   questions: readonly TableQuestion[],
   { isTerminal }: Pick<Told, 'isTerminal'>,
@@ -54,7 +54,10 @@ export function withoutPeople(
   if (isTerminal) return questions
   return questions.map(({ contoh: _cells, pilihan, ...question }) => ({
     ...question,
-    pilihan: pilihan.map(({ contoh: _family, ...choice }) => choice),
+    pilihan: pilihan.map(({ contoh: _family, ...choice }) => ({
+      ...choice,
+      label: question.parameter.startsWith('saring.') ? choice.label.replace(/".*"/s, '…') : choice.label,
+    })),
   }))
 }
 

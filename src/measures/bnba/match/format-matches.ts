@@ -1,6 +1,7 @@
 import { tellAccount } from '../../../platform/lib/formats/table-account.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { tellNikCount } from '../../../platform/lib/formats/table-reading.ts'
 import { sayCell } from '../words.ts'
 import { ANSWERED, type Checked, type ListToCheck, type Meant, type Standing } from './check-list.ts'
 
@@ -47,6 +48,7 @@ function formatMeant({ nama_lengkap, tahun_lahir, kode_desa, meninggal }: Meant)
 
 /** What "not found" means, and what became of the file's rows and columns. */
 export function sayNotes({ list, kode_wilayah }: ListToCheck): string[] {
+  const { nik } = list.leftOut
   const faults = Map.groupBy(
     list.rows.flatMap(({ wanted }) => wanted.faults),
     (fault) => fault,
@@ -54,6 +56,7 @@ export function sayNotes({ list, kode_wilayah }: ListToCheck): string[] {
   return [
     say('cocok.wilayah', { tempat: loadWilayah().nama(kode_wilayah) }),
     ...tellAccount(list.account, 'orang'),
+    ...(nik.inColumns + nik.inRows > 0 ? tellNikCount(nik) : []),
     ...(list.isOrderOpen ? [say('cocok.urutan_tanggal')] : []),
     ...[...faults].map(([fault, { length: jumlah }]) =>
       say('cocok.baris_dengan', { jumlah, catatan: say(`cocok.tidak_terpakai.${fault}`) }),

@@ -1,6 +1,7 @@
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { findKolom, type Kolom } from '../../../intake/impor/read/column-names.ts'
 import type { Layout } from '../../../intake/impor/read/lay-out.ts'
+import { dropOwner, findRelatives } from '../../../core/table/table-relatives.ts'
 
 /** The columns by which a person is found. All others are only carried along. */
 export const USED: readonly Kolom[] = [
@@ -21,8 +22,6 @@ const ENGLISH: readonly (readonly [RegExp, Kolom])[] = [
   [/^(dateofbirth|birthdate)$/, 'tanggal_lahir'],
   [/^village$/, 'nama_desa'],
 ]
-/** Others who stand on the person's row. */
-const RELATIVE = /ayah|ibu|wali|orangtua|ortu|suami|istri|penanggung|dokter|guru|petugas|kepala/
 
 /** The column that a heading of another institution names, or '': "Nama Peserta Didik", "NIK Pasien", "No. KTP/NIK". */
 export function nameListColumn(heading: string): Kolom | '' {
@@ -36,17 +35,18 @@ export function nameListColumn(heading: string): Kolom | '' {
  * The columns that describe the row's own person. A father's NIK beside a pupil's name is not the pupil's, however full its
  * column is; a list that names only mothers is about them.
  */
-export function chooseColumns({ headings, names }: Layout, guessed: readonly (Kolom | '')[]): (Kolom | '')[] {
-  const whose = headings.map((heading) => RELATIVE.exec(headingKey(heading).replace(PERSON, ''))?.[0] ?? '')
+export function findOwnColumns(
+  { headings, names }: Layout,
+  guessed: readonly (Kolom | '')[],
+): (Kolom | '')[] {
+  const relatives = findRelatives(headings)
   const meanings = headings.map((heading, n) => {
-    const bare = headingKey(heading).replace(RELATIVE, '').replace(/^data/, '')
-    return whose[n] ? nameListColumn(bare) || guessed[n] : guessed[n] || names[n]
+    const bare = nameListColumn(dropOwner(heading).replace(/^data/, ''))
+    return relatives[n] ? '' : (USED.find((one) => one === guessed[n]) ?? (bare || names[n]))
   })
-  const named = meanings.flatMap((kolom, n) => (kolom === 'nama_lengkap' ? [whose[n]] : []))
-  const person = named.length === 0 || named.includes('') ? '' : named[0]
   const kolom = headings.map((): Kolom | '' => '')
   for (const one of USED) {
-    const own = [...meanings.keys()].filter((n) => meanings[n] === one && ['', person].includes(whose[n]))
+    const own = [...meanings.keys()].filter((n) => meanings[n] === one)
     const at = own.find((n) => guessed[n] === one) ?? own[0]
     // the guess rejects a code of the statistics office beside the village's name
     if (at !== undefined && (one !== 'kode_desa' || guessed[at] === one)) kolom[at] = one

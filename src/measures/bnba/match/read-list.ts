@@ -1,5 +1,5 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
-import { type Account, countRow, createAccount } from '../../../platform/lib/formats/table-account.ts'
+import { type Account, createAccount } from '../../../platform/lib/formats/table-account.ts'
 import { sourceOf } from '../../../platform/lib/formats/table-file.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
 import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
@@ -13,7 +13,12 @@ import { type Layout, layOut, type SheetLayout } from '../../../intake/impor/rea
 import { SheetRows } from '../../../intake/impor/read/sheet-rows.ts'
 import type { Susunan } from '../../../intake/impor/read/susunan.ts'
 import { guessSusunan } from '../../../intake/impor/susunan/guess-susunan.ts'
-import { chooseColumns, nameListColumn, USED } from './list-columns.ts'
+import type { LeftOut, TableReading } from '../../../platform/lib/formats/table-reading.ts'
+import { chooseColumns } from '../../../core/table/table-choose.ts'
+import { sayColumn } from '../../../core/table/table-columns.ts'
+import { MOST_WORDS } from '../../../core/table/table-tally.ts'
+import { Tally } from '../../../intake/impor/read/tally.ts'
+import { findOwnColumns, nameListColumn, USED } from './list-columns.ts'
 import { hasRoundedNik, isNikCell, readWanted, type Wanted } from './read-wanted.ts'
 
 /** Somebody else's list, as it was understood. */
@@ -21,8 +26,8 @@ export interface OtherList {
   headings: readonly string[]
   /** The places of the columns by which people were looked for. */
   used: readonly number[]
-  /** What each column is read as. */
-  kolom: readonly (Kolom | '')[]
+  reading: TableReading
+  leftOut: LeftOut
   /** The people in the file's order. `cells` are as the file has them. */
   rows: readonly { baris: number; cells: readonly string[]; wanted: Wanted }[]
   account: Account
@@ -42,13 +47,11 @@ interface Reading {
 
 /** Problem cocok.tanpa_orang, with the columns that the sender can point at. */
 export class NoPeople extends Problem {
-  readonly columns: Pick<OtherList, 'headings' | 'kolom'> & { rows: readonly { cells: readonly string[] }[] }
+  readonly list: OtherList
 
-  constructor({ headings, sheets }: Layout, kolom: OtherList['kolom']) {
+  constructor(list: OtherList) {
     super('cocok.tanpa_orang', { isian: 'berkas' })
-    const list = sheets.find(({ head }) => head !== null)
-    const rows = list?.sample.filter(({ baris }) => baris > (list.head?.last ?? 0)) ?? []
-    this.columns = { headings, kolom, rows }
+    this.list = list
   }
 }
 
@@ -60,63 +63,51 @@ interface ReadRow {
 
 /** Reads a list in any format and layout that the import reads. Throws what `explainFault` explains, and cocok.tanpa_orang. */
 export async function readList(bytes: Buffer, reading: Reading): Promise<OtherList> {
-  const layout = withBareNumbers(await layOut(sourceOf(bytes), nameListColumn))
+  const layout = await layOut(sourceOf(bytes), nameListColumn)
   const sent = { ...reading, tujuan: 'register' } as const
-  const chosen = chooseColumns(layout, guessSusunan(layout, sent)?.susunan.kolom ?? [])
+  const chosen = findOwnColumns(layout, guessSusunan(layout, sent)?.susunan.kolom ?? [])
   const said = withAnswers(withUnnamedNik(layout, chosen), reading.answers ?? {})
   const guess = guessSusunan(layout, sent, said)
-  if (!guess?.susunan.kolom.some((one) => one === 'nik' || one === 'nama_lengkap'))
-    throw new NoPeople(layout, said)
+  if (!guess) throw new Problem('cocok.tanpa_orang', { isian: 'berkas' })
   // A village in the letterhead is the school's, and the officer's own says nothing about the pupils.
   const susunan = { ...guess.susunan, kode_desa: '', blok: false, kk_turun: false }
   const kolom = arrangeColumns(susunan, { hasNamedPlace: false, hasGoneMark: false })
   const account = createAccount(layout.format)
-  const read = await readRows(layout, { ...reading, susunan, kolom, account })
+  const tally = new Tally()
+  tally.mostWords = said.map(() => MOST_WORDS)
+  const read = await readRows(layout, { ...reading, susunan, kolom, account, tally })
   if (read.length === 0) throw new Problem('cocok.tanpa_orang', { isian: 'berkas' })
   const width = Math.max(...read.map(({ record }) => record.cells.findLastIndex(isFilled) + 1))
   const columns = Array.from({ length: Math.max(width, layout.headings.length) }, (_, n) => n)
   account.columns = columns.flatMap((n) => describeColumn(layout.headings[n], susunan.kolom[n], n))
   const isRounded = hasRoundedNik(read.map(({ arranged }) => arranged[kolom.indexOf('nik')] ?? ''))
-  return {
+  const choices = USED.map((nilai) => ({ nilai, label: sayColumn({}, nilai) }))
+  const list = {
     headings: columns.map((n) => layout.headings[n] ?? ''),
-    kolom: columns.map((n) => susunan.kolom[n] ?? ''),
+    reading: { columns: tally.listColumns(layout.headings, said), choices, questions: [] },
+    leftOut: tally.leftOut,
     used: columns.filter((n) => susunan.kolom[n]),
     rows: read.map(({ record, arranged }) => ({
       baris: record.baris,
       cells: columns.map((n) => record.cells[n] ?? ''),
       wanted: readWanted({ ...record, cells: arranged }, { ...reading, kolom, isRounded }),
     })),
-    account,
+    account: { ...account, rows: tally.rows, hidden: tally.hidden },
     isOrderOpen: guess.isOrderOpen,
   }
+  if (!said.includes('nik') && !said.includes('nama_lengkap')) throw new NoPeople(list)
+  return list
 }
 
 /** A column that the sender names takes its meaning from any other. */
 function withAnswers(guessed: readonly (Kolom | '')[], answers: TableAnswers): (Kolom | '')[] {
-  const said = guessed.map((one, n) => {
-    const answer = answers[`kolom.${n}`]
-    return answer === undefined || answer === one ? undefined : (USED.find((kolom) => kolom === answer) ?? '')
-  })
-  const all = guessed.map((one, n) => said[n] ?? (said.includes(one) ? '' : one))
-  return all.map((one, n) => (all.indexOf(one) === n ? one : ''))
+  const said = chooseColumns(guessed, USED, answers)
+  const named = said.map((one, n) => (one === guessed[n] ? '' : one))
+  return said.map((one, n) => ([-1, n].includes(named.indexOf(one)) ? one : ''))
 }
 
 function isFilled(cell: string): boolean {
   return cell.trim() !== ''
-}
-
-/** A list of NIKs may have no headings at all. */
-function withBareNumbers(layout: Layout): Layout {
-  if (layout.sheets.some(({ head }) => head !== null)) return layout
-  const list = layout.sheets.find(({ sample }) => sample.some(({ cells }) => cells.some(isNikCell)))
-  const first = list?.sample.find(({ cells }) => cells.some(isNikCell))
-  if (!list || !first) return layout
-  const headings = first.cells.map(() => '')
-  const names = headings.map((): '' => '')
-  const head = { baris: first.baris - 1, last: first.baris - 1, headings, names }
-  const places = [...headings.keys()]
-  const sheets = layout.sheets.map((one) => (one === list ? { ...one, head, places } : one))
-  return { ...layout, sheets, headings, names }
 }
 
 /** Without a heading, the first column of sixteen digits. */
@@ -131,6 +122,7 @@ interface Pass extends Reading {
   susunan: Susunan
   kolom: Susunan['kolom']
   account: Account
+  tally: Tally
 }
 
 async function readRows(layout: Layout, pass: Pass): Promise<ReadRow[]> {
@@ -143,7 +135,8 @@ async function readRows(layout: Layout, pass: Pass): Promise<ReadRow[]> {
     for await (const batch of readFilled(one.sheet))
       for (const record of batch) {
         told.rows += 1
-        const row = readRow ? readRow(record) : countRow(pass.account, 'lembar_lain', record)
+        if (!readRow) pass.tally.see('lembar_lain', record, nama, [])
+        const row = readRow?.(record)
         if (row) checkLimit('matchRows', read.push(row), { isian: 'berkas' })
       }
   }
@@ -151,17 +144,20 @@ async function readRows(layout: Layout, pass: Pass): Promise<ReadRow[]> {
 }
 
 function rowReader(
-  { headings }: Layout,
+  { headings, names: known }: Layout,
   sheet: SheetLayout,
-  { susunan, kolom, account, wilayah, kode_wilayah }: Pass,
+  { susunan, kolom, tally, wilayah, kode_wilayah }: Pass,
 ): (record: FileRecord) => ReadRow | undefined {
   const rows = new SheetRows(sheet)
   const arrange = cellsArranger(kolom, susunan, { headings, findDesa: villageFinder(wilayah, kode_wilayah) })
+  // a card is not looked for, and is no NIK that was missed
+  const names = susunan.kolom.map((one, n) => one || (known[n] === 'no_kk' ? 'no_kk' : ''))
   return (written) => {
     const kind = rows.kindOf(written)
-    if (kind !== 'kosong') countRow(account, kind, written)
-    if (kind !== 'isi') return undefined
     const record = rows.place(written, susunan.kolom.length)
+    if (kind !== 'kosong') tally.see(kind, record, sheet.sheet.nama, names)
+    if (kind !== 'isi') return undefined
+    tally.seeCells(record.cells)
     const arranged = [...record.cells]
     arrange(arranged, {})
     return { record, arranged }

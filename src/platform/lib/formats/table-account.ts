@@ -5,7 +5,13 @@ import type { TableFile } from './table-file.ts'
 import type { RowKind } from './table-rows.ts'
 
 /** Why a row is read or not. `lembar_lain`: it stands on a sheet that is not read. `induk`: it is joined to its members' rows. */
-export type RowFate = Exclude<RowKind, 'kosong'> | 'tersembunyi' | 'dicoret' | 'induk' | 'lembar_lain'
+export type RowFate =
+  | Exclude<RowKind, 'kosong'>
+  | 'tersembunyi'
+  | 'dicoret'
+  | 'disaring'
+  | 'induk'
+  | 'lembar_lain'
 
 /** What became of everything in a file. Each row that is not empty is counted once in `rows`. */
 export interface Account {
@@ -31,7 +37,7 @@ export function countRow(account: Account, fate: RowFate, { isHidden }: FileReco
 }
 
 /** The rows that are not read, in words. */
-export const FATES: readonly (readonly [RowFate, string])[] = [
+const FATES: readonly (readonly [RowFate, string])[] = [
   ['judul', 'judul'],
   ['nomor', 'hanya berisi nomor urut'],
   ['jumlah', 'baris jumlah'],
@@ -39,6 +45,7 @@ export const FATES: readonly (readonly [RowFate, string])[] = [
   ['catatan', 'catatan'],
   ['tersembunyi', 'tersembunyi dan tidak dibaca'],
   ['dicoret', 'dicoret dan tidak dibaca'],
+  ['disaring', 'tidak dibaca menurut isi sebuah kolom'],
   ['induk', 'digabung ke baris anggotanya'],
   ['lembar_lain', 'di lembar yang tidak dibaca'],
 ]

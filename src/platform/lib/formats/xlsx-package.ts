@@ -6,6 +6,7 @@ import { FormatFault } from './table-fault.ts'
 import { XlsxFault } from './xlsx-fault.ts'
 
 const RATIO_MATTERS_BYTES = 5_000_000
+const PIECE_BYTES = 65_536
 
 /** An opened .xlsx or .ods, in memory. All its entries were checked before any of them was unpacked. */
 export interface XlsxPackage {
@@ -70,7 +71,9 @@ export async function* unpackPart({ zip, entries }: XlsxPackage, name: string): 
   const entry = entries.get(name)
   if (!entry) return
   try {
-    for await (const piece of await zip.openReadStreamPromise(entry)) yield piece as Buffer
+    // a part that is not compressed comes in one piece
+    for await (const piece of (await zip.openReadStreamPromise(entry)) as AsyncIterable<Buffer>)
+      for (let at = 0; at < piece.length; at += PIECE_BYTES) yield piece.subarray(at, at + PIECE_BYTES)
   } catch {
     throw new XlsxFault('broken', 'ZIP')
   }

@@ -152,3 +152,11 @@ test('refuses a cell, a row number or a column that is too large to be real', as
   await refused('broken', sheet('<row r="9"/><row r="8"/>'))
   await refused('sheetRows', sheet('<row r="1048577"/>'))
 })
+
+test('a sheet of megabytes is read when its archive is not compressed', async () => {
+  const book = new ExcelJS.Workbook()
+  book.addWorksheet('a').addRows(Array.from({ length: 3_000 }, (_, n) => [`${n} ${'é'.repeat(300)}`]))
+  await book.xlsx.writeFile(path, { zip: { compression: 'STORE' } })
+  const rows = await read()
+  assert.deepEqual([rows.length, rows.at(-1)], [3_000, [3_000, `2999 ${'é'.repeat(300)}`]])
+})

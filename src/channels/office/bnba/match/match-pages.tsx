@@ -2,17 +2,15 @@ import { Type } from 'typebox'
 import type { Act } from '../../../../platform/audit/act.ts'
 import { langOf, say } from '../../../../platform/lib/language.ts'
 import { LIMITS } from '../../../../platform/lib/limits.ts'
-import { ColumnTable } from '../../../../platform/web/table-preview.tsx'
+import { Chooser } from '../../../../platform/web/table-preview.tsx'
 import { familyHref } from '../../../../core/penduduk/family-href.ts'
 import { TABLE_FILES } from '../../../../core/perkara/fields.ts'
 import type { Tone } from '../../../../core/perkara/look.ts'
-import { sayColumn } from '../../../../core/table/table-columns.ts'
 import { listKabkota } from '../../../../core/wilayah/scope.ts'
 import type { Checked } from '../../../../measures/bnba/match/check-list.ts'
 import { formatAnswer, sayHeadings, sayNotes } from '../../../../measures/bnba/match/format-matches.ts'
 import { CERTAINTIES, type Certainty } from '../../../../measures/bnba/match/judge-match.ts'
-import { USED } from '../../../../measures/bnba/match/list-columns.ts'
-import type { NoPeople, OtherList } from '../../../../measures/bnba/match/read-list.ts'
+import type { OtherList } from '../../../../measures/bnba/match/read-list.ts'
 import { Again, errorsOf, type Sent } from '../../forms/again.tsx'
 import { Fields } from '../../forms/fields.tsx'
 import { SentAgain } from '../../forms/sign-page.tsx'
@@ -166,7 +164,7 @@ export function showTooLong(act: Act, upload: Upload): Shown {
 }
 
 /** A list in which no column is known as the name or the NIK. `carried`: its form, with the file in base64. */
-export function showChooser(columns: NoPeople['columns'], carried: Readonly<Record<string, string>>): Shown {
+export function showChooser(list: OtherList, carried: Readonly<Record<string, string>>): Shown {
   const title = say('cocok.judul')
   const body = (
     <>
@@ -174,7 +172,7 @@ export function showChooser(columns: NoPeople['columns'], carried: Readonly<Reco
       <p class="note warn" role="status">
         {say('cocok.tunjuk')}
       </p>
-      <Chooser columns={columns} carried={carried} />
+      <ChooserForm list={list} carried={carried} />
     </>
   )
   return { title, body }
@@ -184,29 +182,17 @@ function FoldedChooser({ upload }: { upload: Upload }) {
   return (
     <details class="folded">
       <summary>{say('tabel.ubah')}</summary>
-      <Chooser columns={upload.list} carried={carryUpload(upload)} />
+      <ChooserForm list={upload.list} carried={carryUpload(upload)} />
     </details>
   )
 }
 
-const SAMPLE_ROWS = 10
-
-function Chooser(props: { columns: NoPeople['columns']; carried: Readonly<Record<string, string>> }) {
-  const { headings, kolom, rows } = props.columns
-  const columns = headings.map((judul, n) => ({
-    judul,
-    parameter: `kolom.${n}`,
-    sebagai: kolom[n] ?? '',
-    cells: rows.slice(0, SAMPLE_ROWS).map(({ cells }) => cells[n] ?? ''),
-  }))
+function ChooserForm(props: { list: OtherList; carried: Readonly<Record<string, string>> }) {
   const others = Object.entries(props.carried).filter(([name]) => !name.startsWith('kolom.'))
   return (
     <form method="post" action={MATCH_PATH} enctype="multipart/form-data" class="card">
       <SentAgain body={Object.fromEntries(others)} />
-      <ColumnTable
-        columns={columns}
-        choices={USED.map((nilai) => ({ nilai, label: sayColumn({}, nilai) }))}
-      />
+      <Chooser {...props.list} />
       <button class="button">{say('tabel.baca_lagi')}</button>
     </form>
   )

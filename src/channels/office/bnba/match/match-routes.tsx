@@ -37,14 +37,14 @@ export function addMatchPages(scope: FastifyInstance, deps: OfficeDeps): void {
       return await answer(request, reply, deps)
     } catch (error) {
       if (!(error instanceof Problem) || error.status === 403 || isJson(request)) throw error
-      if (error instanceof NoPeople && error.columns.rows.length > 0) {
+      if (error instanceof NoPeople) {
         const berkas = request.body?.['berkas'] ?? ''
         const carried = {
           ...textsOf(request.body),
           berkas: Buffer.isBuffer(berkas) ? berkas.toString('base64') : String(berkas),
         }
         return sendPage(reply, deps, {
-          show: () => ({ ...showChooser(error.columns, carried), status: error.status }),
+          show: () => ({ ...showChooser(error.list, carried), status: error.status }),
         })
       }
       const again = { body: textsOf(request.body), verdicts: [{ perkara_id: '', masalah: error }] }

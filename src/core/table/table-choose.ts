@@ -1,0 +1,69 @@
+import type { TableAnswers, TableQuestion } from '../../platform/lib/formats/table-question.ts'
+import type { ChosenColumn } from '../../platform/lib/formats/table-reading.ts'
+import { say } from '../../platform/lib/language.ts'
+
+const SAMPLES = 4
+const LONGEST_SAMPLE = 40
+
+/** `kolom.nik=3` as `kolom.3=nik`, which it replaces. */
+export function withPlaces(answers: TableAnswers): TableAnswers {
+  const placed = { ...answers }
+  for (const [name, place] of Object.entries(answers)) {
+    const [, column] = /^kolom\.(\D.*)$/.exec(name) ?? []
+    if (column === undefined || !/^\d+$/.test(place)) continue
+    placed[`kolom.${place}`] = column
+    delete placed[name]
+  }
+  return placed
+}
+
+/** What each column is read as: what the sender has answered, else its guess. An answer that is none of the choices reads nothing. */
+export function chooseColumns<C extends string>(
+  guessed: readonly (C | '')[],
+  choices: readonly C[],
+  sent: TableAnswers,
+): (C | '')[] {
+  const answers = withPlaces(sent)
+  return guessed.map((guess, n) => {
+    const said = answers[`kolom.${n}`]
+    return said === undefined ? guess : (choices.find((one) => one === said) ?? '')
+  })
+}
+
+/** Asks which of these columns has what the file needs. */
+export function askPlace(column: string, label: string, among: readonly ChosenColumn[]): TableQuestion {
+  return {
+    tentang: 'kolom',
+    parameter: `kolom.${column}`,
+    teks: say('tabel.tanya.letak', { kolom: label }),
+    pilihan: among.map((one) => ({
+      nilai: String(one.place),
+      label: tellColumn(one),
+      contoh: quoteColumn(one),
+    })),
+    bawaan: null,
+    jawaban: null,
+  }
+}
+
+/** Asks what an unread column holds. */
+export function askMeaning(column: ChosenColumn, pilihan: TableQuestion['pilihan']): TableQuestion {
+  return {
+    tentang: 'kolom',
+    parameter: `kolom.${column.place}`,
+    teks: say('tabel.tanya.kolom', { judul: tellColumn(column) }),
+    contoh: quoteColumn(column),
+    pilihan,
+    bawaan: null,
+    jawaban: null,
+  }
+}
+
+export function tellColumn({ judul, place }: ChosenColumn): string {
+  return judul || say('tabel.kolom_ke', { nomor: place + 1 })
+}
+
+function quoteColumn({ words }: ChosenColumn): string[] {
+  const first = words.slice(0, SAMPLES).map(({ text }) => text.slice(0, LONGEST_SAMPLE))
+  return [first.join(' · ')]
+}

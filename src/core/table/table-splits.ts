@@ -1,0 +1,126 @@
+import {
+  askQuestion,
+  type TableAnswers,
+  type TableChoice,
+  type TableQuestion,
+} from '../../platform/lib/formats/table-question.ts'
+import type { ChosenColumn, SeenColumn } from '../../platform/lib/formats/table-reading.ts'
+import { say } from '../../platform/lib/language.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { looseKey, readCell } from '../penduduk/cell.ts'
+import { tellColumn } from './table-choose.ts'
+import { splitHeading } from './table-relatives.ts'
+import { hashWord } from './table-words.ts'
+
+type Part = Pick<SeenColumn['words'][number], 'text' | 'rows'>
+
+interface Splitting {
+  /** Standing on the list gives somebody something. */
+  grants: boolean
+  /** The door knows what this column is. It is asked only if it refuses a row. */
+  isExplained(place: number): boolean
+  mustAnswer(place: number, refuses: boolean): boolean
+}
+
+export const ALL_ROWS = 'semua'
+const MOST_PARTS = 5
+/** A file with more such columns is a questionnaire. */
+const MOST_ASKED = 4
+const LONGEST_WORD = 40
+const MOST_REMEMBERED = 10_000
+const FIT = 'layak|lolos|lulus|memenuhi|eligible|berhak|(di)?(setujui?|terima|usulkan|rekomendasi(kan)?)'
+const REFUSAL = new RegExp(
+  `^(tms$|(tidak|tdk|tak|non)(${FIT})(?!huni|pakai|minum|sd|sm[pak]|sekolah)|(di)?(tolak|coret|batal|hapus)|gugur)`,
+)
+const NO = /^(tidak|tdk|t|tl|n|no|false)$/
+const VERDICT = new RegExp(`^(${FIT}|kelayakan|persetujuan|acc)$`)
+/** A heading of only such words is about the row's place on the list. With any other it may be about a roof, or a loan. */
+const ABOUT_LIST =
+  /^(hasil|status|ket|keterangan|catatan|keputusan|kesimpulan|verifikasi|validasi|verval|musdes|muskel|musyawarah|desa|akhir|usulan|syarat|kriteria|apakah|atau|ya?|t|tidak|t?ms|t?l|ditolak)$/
+
+/**
+ * Asks which rows count, for each unread column that divides the list. With `mustAnswer` there is no default. Otherwise all rows are
+ * read, but where being on the list `grants` something, not those that the column plainly refuses.
+ */
+export function askSplits(
+  columns: readonly ChosenColumn[],
+  door: Splitting,
+  answers: TableAnswers = {},
+): TableQuestion[] {
+  const all = columns.map((column) => ({ column, parameter: `saring.${column.place}`, ...findParts(column) }))
+  const splitting = all.filter(({ column, parts }) => column.sebagai === '' && parts.length > 0)
+  const unknown = splitting.filter(({ column }) => !door.isExplained(column.place))
+  const few = unknown.filter(({ column }) => unknown.length <= MOST_ASKED || isAboutList(column))
+  const asked = splitting.filter(
+    (one) => few.includes(one) || one.refused.length > 0 || one.parameter in answers,
+  )
+  return asked.map(({ column, parameter, parts, refused }) => {
+    const choose = (how: 'tanpa' | 'hanya', some: readonly Part[]): TableChoice => {
+      const rows = sumBy(some, (part) => part.rows)
+      const kata = some.map(({ text }) =>
+        text ? `"${text.slice(0, LONGEST_WORD)}"` : say('pratinjau.kosong'),
+      )
+      return {
+        nilai: [how, ...some.map(({ text }) => hashWord(text))].join('.'),
+        label: say(`tabel.saring.${how}`, { kata: kata.join(', ') }),
+        akibat: say('tabel.saring.akibat', { jumlah: how === 'tanpa' ? rows : column.rows - rows }),
+      }
+    }
+    const choices = [
+      ...(refused.length > 0 ? [choose('tanpa', refused)] : []),
+      ...parts.map((part) => choose('tanpa', [part])),
+      ...(parts.length > 2 ? parts.map((part) => choose('hanya', [part])) : []),
+    ]
+    const isPlain = door.grants && refused.length > 0 && isAboutList(column)
+    const usual = (isPlain && choices[0]?.nilai) || ALL_ROWS
+    const question = {
+      tentang: 'baris' as const,
+      parameter,
+      teks: say('tabel.tanya.saring', { judul: tellColumn(column) }),
+      pilihan: [
+        { nilai: ALL_ROWS, label: say('tabel.saring.semua') },
+        ...new Map(choices.map((one) => [one.nilai, one])).values(),
+      ],
+      bawaan: door.mustAnswer(column.place, refused.length > 0) ? null : usual,
+    }
+    return askQuestion(question, answers)
+  })
+}
+
+/** The few values into which a column divides the rows, and those of them that refuse a row. Amounts, dates and names divide nothing. */
+function findParts({ judul, words, rows, filled }: SeenColumn): {
+  parts: readonly Part[]
+  refused: readonly Part[]
+} {
+  const isVerdict = splitHeading(judul).some((word) => VERDICT.test(word))
+  const refuses = (key: string): boolean => REFUSAL.test(key) || (isVerdict && NO.test(key))
+  const refused = words.filter(({ text }) => refuses(looseKey(text))).slice(0, MOST_PARTS)
+  const parts = filled < rows ? [...words, { text: '', rows: rows - filled }] : words
+  const isFew = parts.length > 1 && parts.length <= MOST_PARTS && (parts.length < rows || isVerdict)
+  const isFigure =
+    /^(no|nomor|jumlah|jml)\b/i.test(judul) || words.some(({ text }) => /^\W*(rp\W*)?\d\W?\d/i.test(text))
+  return { parts: isFew && !isFigure ? parts : refused, refused }
+}
+
+function isAboutList({ judul }: SeenColumn): boolean {
+  return splitHeading(judul).every((word) => VERDICT.test(word) || ABOUT_LIST.test(word))
+}
+
+/** Returns a function that says whether the answers leave a row out. `places`: the file's column of each cell; only unread ones count. */
+export function splitJudge(
+  answers: TableAnswers,
+  names: readonly string[],
+  places: readonly number[] = [...names.keys()],
+): (cells: readonly string[]) => boolean {
+  const splits = places.flatMap((place, at) => {
+    const [how, ...hashes] = answers[`saring.${place}`]?.split('.') ?? []
+    return hashes.length > 0 && !names[at] ? [{ at, how, hashes, known: new Map<string, boolean>() }] : []
+  })
+  return (cells) =>
+    splits.some(({ at, how, hashes, known }) => {
+      const cell = cells[at] ?? ''
+      const isNamed = known.get(cell) ?? hashes.includes(hashWord(readCell(cell)))
+      if (known.size < MOST_REMEMBERED) known.set(cell, isNamed)
+      return how === (isNamed ? 'tanpa' : 'hanya')
+    })
+}

@@ -1,0 +1,89 @@
+import { type DateOrder, judgeDateOrder, readCodeCell } from '../../platform/lib/formats/cell-values.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
+import type { RowFate } from '../../platform/lib/formats/table-account.ts'
+import type { LeftOut, SeenColumn } from '../../platform/lib/formats/table-reading.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { readCell } from '../penduduk/cell.ts'
+
+/** A column with more different cells holds names or numbers, and the rest of them are not counted. */
+export const MOST_WORDS = 100
+const MOST_QUOTED = 100
+const LONGEST_QUOTE = 200
+/** Sixteen digits with a day and a month in their place. A card's number looks the same. */
+const NIK = /(?<!\d)[1-9]\d{5}[0-7]\d[01]\d{7}(?!\d)/
+const CARD = /\bkk\b|kartu keluarga/i
+
+/** Counts what one column holds. */
+export class ColumnTally {
+  filled = 0
+  readonly words = new Map<string, { rows: number; cards?: Set<string> }>()
+  readonly orders = new Set<DateOrder>()
+
+  see(cell: string, card?: string, mostWords: number = MOST_WORDS): void {
+    const text = mostWords === 0 ? cell.trim() : readCell(cell)
+    if (text === '') return
+    this.filled += 1
+    if (mostWords === 0) return
+    let word = this.words.get(text)
+    if (!word) {
+      const order = judgeDateOrder([text])
+      if (order === 'hari' || order === 'bulan') this.orders.add(order)
+      if (this.words.size >= mostWords) return
+      this.words.set(text, (word = { rows: 0 }))
+    }
+    word.rows += 1
+    if (card !== undefined) (word.cards ??= new Set()).add(card)
+  }
+}
+
+/** A column from its tallies on one or more sheets. */
+export function seeColumn(
+  tallies: readonly (ColumnTally | undefined)[],
+  column: Pick<SeenColumn, 'judul' | 'rows' | 'isSample'>,
+): SeenColumn {
+  const all = tallies.flatMap((one) => [...(one?.words ?? [])])
+  const words = [...Map.groupBy(all, ([text]) => text.toUpperCase()).values()].map((same) => ({
+    text: same[0]?.[0] ?? '',
+    rows: sumBy(same, ([, { rows }]) => rows),
+    cards: new Set(same.flatMap(([, { cards = [] }]) => [...cards])).size,
+  }))
+  return {
+    ...column,
+    filled: sumBy(tallies, (one) => one?.filled ?? 0),
+    words: words.toSorted((a, b) => b.rows - a.rows),
+    orders: tallies.flatMap((one) => [...(one?.orders ?? [])]),
+  }
+}
+
+/** Counts the rows of a pass by what becomes of them, and notes what is left out. */
+export class RowTally {
+  readonly rows: Partial<Record<RowFate, number>> = {}
+  readonly leftOut: LeftOut = { rows: [], more: 0, nik: { read: 0, inColumns: 0, inRows: 0 } }
+  /** Hidden rows that were read. */
+  hidden = 0
+
+  /** `names`: what each cell is read as. */
+  see(fate: RowFate, record: FileRecord, lembar: string, names: readonly string[]): void {
+    const { cells, baris, merged } = record
+    const { rows, nik } = this.leftOut
+    const count = (this.rows[fate] ?? 0) + 1
+    this.rows[fate] = count
+    if (fate === 'isi') {
+      if (record.isHidden) this.hidden += 1
+      for (let n = 0; n < cells.length; n += 1) {
+        const name = names[n]
+        if ((!name || name.startsWith('nik')) && hasNik(cells[n])) nik[name ? 'read' : 'inColumns'] += 1
+      }
+    } else if (fate !== 'induk') {
+      const text = cells.filter((cell, n) => cell.trim() !== '' && !merged?.includes(n)).join(' · ')
+      const isCard = fate === 'judul' && CARD.test(text)
+      if (!isCard && cells.some((cell, n) => names[n] !== 'no_kk' && hasNik(cell))) nik.inRows += 1
+      if (count > MOST_QUOTED) this.leftOut.more += 1
+      else rows.push({ fate, baris, lembar, text: text.slice(0, LONGEST_QUOTE) })
+    }
+  }
+}
+
+function hasNik(cell = ''): boolean {
+  return cell.length >= 16 && (NIK.test(cell) || (/^\W?\d/.test(cell) && NIK.test(readCodeCell(cell))))
+}

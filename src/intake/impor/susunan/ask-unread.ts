@@ -1,0 +1,83 @@
+import type { ChosenColumn } from '../../../platform/lib/formats/table-reading.ts'
+import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { askMeaning, askPlace } from '../../../core/table/table-choose.ts'
+import { UNREAD } from '../../../core/table/table-columns.ts'
+import { isPersonal } from '../../../core/table/table-relatives.ts'
+import { askSplits } from '../../../core/table/table-splits.ts'
+import { findLayout } from '../../../platform/lib/formats/named-layout.ts'
+import { ADDED_UP, columnWords, type Kolom, kolomOf, PLACES } from '../read/column-names.ts'
+import type { Asking, Question } from './ask-impor.ts'
+import { findLikeness } from './guess-likeness.ts'
+
+type Unread = Pick<Asking, 'columns' | 'susunan' | 'guess' | 'layout' | 'account' | 'tujuan' | 'isProgram'>
+
+/** Asks for the names, about each unread column that looks like one of ours, and about those that divide the list. */
+export function askUnread(asking: Unread): Question[] {
+  const { columns, susunan, guess, layout, account, tujuan, isProgram } = asking
+  const { jawaban = {}, dipastikan = [] } = susunan
+  const meanings = columns.map((column) => findMeanings(column, asking))
+  const alike = columns.flatMap((column, n): Question[] => {
+    const choices = meanings[n]?.map((nilai) => ({ nilai, label: columnWords(nilai) })) ?? []
+    if (choices.length === 0 || `kolom.${n}` in jawaban || dipastikan.includes(`isi.${n}`)) return []
+    const question = askMeaning(column, [
+      ...choices,
+      { nilai: '', label: 'Hal lain, atau tentang orang lain: jangan dibaca' },
+    ])
+    return [{ ...question, bawaan: isProgram ? column.sebagai : null }]
+  })
+  const isExplained = (n: number): boolean =>
+    Boolean(layout.names[n] || guess.clues[n] || guess.isOthers[n] || meanings[n]?.length) ||
+    (account.doubts?.remarked.some(({ at }) => at === n) ?? false)
+  const grants = tujuan === 'usulan' || (jawaban['daftar'] ?? 'penduduk') !== 'penduduk'
+  const splits = askSplits(
+    columns.filter(
+      ({ place }) => !isProgram || jawaban[`kolom.${place}`] !== UNREAD || `saring.${place}` in jawaban,
+    ),
+    {
+      grants,
+      isExplained,
+      mustAnswer: (n, refuses) => !isProgram && (refuses || (grants && !dipastikan.includes(`saring.${n}`))),
+    },
+    jawaban,
+  )
+  return [...askNames(asking), ...alike, ...splits]
+}
+
+/** Without a name no new person is stored. */
+function askNames({ columns, susunan, tujuan, isProgram }: Unread): Question[] {
+  if (tujuan === 'desil' || susunan.kolom.includes('nama_lengkap')) return []
+  const texts = columns.filter(
+    ({ sebagai, words }) => sebagai === '' && words.some(({ text }) => /\p{L}{3}/u.test(text)),
+  )
+  if (texts.length === 0 || (isProgram && !susunan.kolom.includes('nik'))) return []
+  const question = askPlace('nama_lengkap', 'nama', texts)
+  const none = { nilai: UNREAD, label: 'Tidak ada', akibat: 'Orang baru tidak bisa disimpan tanpa nama.' }
+  const mayLack = isProgram && !texts.some(({ judul }) => /nam[ae]/i.test(judul))
+  return [{ ...question, pilihan: [...question.pilihan, none], bawaan: mayLack ? UNREAD : null }]
+}
+
+/** What an unread column may be; or what a column is read as, though it may be a relative's. */
+export function findMeanings(
+  { judul, place, sebagai, words }: ChosenColumn<Kolom>,
+  { susunan: { kolom }, guess, layout, tujuan }: Omit<Unread, 'isProgram'>,
+): Kolom[] {
+  const { clues, isOthers } = guess
+  if (sebagai !== '') {
+    const followsName = /^nama\W*(ayah|bapak|suami|iste?ri|wali|orang ?tua|ortu)/i.test(
+      layout.headings[place - 1] ?? '',
+    )
+    const isDoubted = isOthers[place] || (followsName && /^(pekerjaan|pendidikan|nik)$/.test(sebagai))
+    return isDoubted && isPersonal(sebagai) && !findLayout(tujuan, layout.headings)?.columns[place]
+      ? [sebagai]
+      : []
+  }
+  // a register has no proposed programme, but such a column may name who receives one
+  if (clues[place] === 'layout' || !['', 'program_usulan'].includes(layout.names[place] ?? '')) return []
+  const isWanted = (one: Kolom): boolean =>
+    (ADDED_UP.includes(one) || !kolom.includes(one)) &&
+    !(PLACES.includes(one) && kolom.includes('kode_desa')) &&
+    !(isOthers[place] && isPersonal(one)) &&
+    one !== 'nama_lengkap'
+  const filled = words.flatMap(({ text }) => readOptionalCell(text) || [])
+  return findLikeness({ judul, filled }, kolomOf(tujuan).filter(isWanted)).map((one) => one.kolom)
+}

@@ -1,0 +1,116 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { textOf } from '../../../../test/support/berkas-doors.ts'
+import { createDesk } from '../../../../test/support/berkas.ts'
+import { fieldsOf } from '../../../../test/support/impor.ts'
+import { csvOf, inventFamilies, type Member, tableOf } from '../../../../test/support/invented-lists.ts'
+import { hashWord } from '../../../core/table/table-words.ts'
+import { runAct } from '../../../platform/audit/act.ts'
+import { findAccount } from '../account/account-store.ts'
+import { continueImpor } from '../impor-jobs.ts'
+import { getImpor } from '../store/impor-store.ts'
+import { actor } from '../../../../test/support/regency.ts'
+
+const desk = await createDesk()
+after(() => desk.close())
+
+/** A family of three with one more column, which is number 13. */
+function familyWith(judul: string, cells: readonly string[]) {
+  const people = inventFamilies(1).flat()
+  const table = tableOf(people.map((one, n) => ({ ...one, [judul]: cells[n] ?? '' })))
+  return { people, table, file: csvOf(table) }
+}
+
+async function areStored(people: readonly Member[]): Promise<boolean[]> {
+  const all = await desk.stored()
+  return people.map((one) => all.some(({ nik }) => nik === one.nik))
+}
+
+test('a column that divides a list of proposals is asked, whatever its words', async () => {
+  const cases = [
+    ['Hasil Musdes', 'Diterima', 'Ditolak'],
+    ['ACC', 'v', ''],
+    ['Putusan', 'A', 'B'],
+    ['Ket', '', 'sudah mampu'],
+    ['Cek', '1', '0'],
+  ] as const
+  for (const [judul, yes, no] of cases) {
+    const { people, file } = familyWith(judul, [yes, no, yes])
+    assert.deepEqual((await desk.sendPage('usulan', file)).open, ['saring.13'], judul)
+    await desk.sendPage('usulan', file, { jawaban: { 'saring.13': `tanpa.${hashWord(no)}` } })
+    assert.deepEqual(await areStored(people), [true, false, true], judul)
+  }
+})
+
+test('"all rows" is remembered until the column refuses somebody', async () => {
+  const send = (word: string, jawaban = {}) =>
+    desk.sendPage('usulan', familyWith('Gelombang', ['I', word, 'I']).file, { jawaban })
+  await send('II', { 'saring.13': 'semua' })
+  assert.equal((await send('II')).tahap, 'selesai')
+  assert.deepEqual((await send('batal')).open, ['saring.13'])
+})
+
+test('a program’s file does not wait: plainly refused rows are left out and named, and any other division is told', async () => {
+  const { people, file } = familyWith('Layak?', ['Ya', 'Tidak', 'Ya'])
+  const { kode_keluar, text } = await desk.send('usulan', file)
+  assert.deepEqual([kode_keluar, await areStored(people)], [0, [true, false, true]])
+  assert.match(text, /menurut isi sebuah kolom: baris 3\.[^]*saring\.13=semua/)
+  await desk.send('usulan', file, { jawaban: { 'saring.13': 'semua' } })
+  assert.deepEqual(await areStored(people), [true, true, true])
+  const houses = familyWith('Kondisi Rumah', ['Layak', 'Tidak layak', 'Layak'])
+  assert.match((await desk.send('usulan', houses.file)).text, /"Kondisi Rumah" membagi daftar ini/)
+  assert.deepEqual(await areStored(houses.people), [true, true, true])
+})
+
+test('the sender sees unread values, skipped rows and the count of NIKs, and no quote outlasts the check', async () => {
+  const { table } = familyWith('NIK Wali', ['3204050101600001', '3204050101600001'])
+  const file = csvOf([...table, ['Catatan: tanya Pak Dulhamid']])
+  const { preview, impor_id } = await desk.sendPage('register', file)
+  assert.match(preview, /NIK Wali 3204050101600001 \(2×\)/)
+  assert.match(preview, /5 Catatan Catatan: tanya Pak Dulhamid NIK yang dibaca: 3 dari 5 di berkas/)
+  const stored = await runAct(desk.deps, actor('sistem'), async (act) => {
+    const impor = await getImpor(act, impor_id)
+    return JSON.stringify([impor.susunan, await findAccount(act, impor)])
+  })
+  assert.match(stored, /"inColumns":2/)
+  assert.doesNotMatch(stored, /Dulhamid|3204050101600001/)
+})
+
+/** Opens the reading of a checked file and confirms it with these answers. Returns the import that follows. */
+async function reread(impor_id: string, answers: Record<string, string>): Promise<string> {
+  const [sender, at] = [await desk.officer('admin_kabkota'), `/petugas/impor/${impor_id}`]
+  assert.ok((await desk.doors.request(sender, at)).body.includes(`${at}/kolom`))
+  const { body } = await desk.doors.request(sender, `${at}/kolom`)
+  const payload = new URLSearchParams({ ...fieldsOf(body), ...answers }).toString()
+  const post = () =>
+    desk.doors.request(sender, `${at}/kolom`, { type: 'application/x-www-form-urlencoded', payload })
+  const sent = await post()
+  assert.equal(sent.statusCode, 303, textOf(sent.body))
+  assert.equal((await post()).headers.location, sent.headers.location)
+  return String(sent.headers.location).slice(-36)
+}
+
+test('a reading that stored nobody is not remembered, and any reading can be changed', async () => {
+  const listOf = (people: readonly Member[]) =>
+    csvOf(tableOf(people.map(({ nama_lengkap, ...one }) => ({ Sasaran: nama_lengkap, ...one }))))
+  const people = inventFamilies(1).flat()
+  const failed = await desk.sendPage('register', listOf(people), { jawaban: { 'kolom.nama_lengkap': '-' } })
+  const kept = await desk.testDb.owner.query(`select from susunan where isi ->> 'impor_id' = $1`, [
+    failed.impor_id,
+  ])
+  assert.deepEqual(
+    [failed.asked, kept.rowCount, await areStored(people)],
+    [['kolom.nama_lengkap'], 0, [false, false, false]],
+  )
+
+  const checked = await reread(failed.impor_id, { 'kolom.nama_lengkap': '0' })
+  await continueImpor(desk.deps, actor('sistem'), { impor_id: checked })
+  const changed = await reread(checked, { 'kolom.3': '' })
+  const sender = await desk.officer('admin_kabkota')
+  assert.deepEqual(
+    [await desk.doors.finish(sender, checked), await desk.doors.finish(sender, changed)],
+    ['ditarik', 'selesai'],
+  )
+  assert.deepEqual(await areStored(people), [true, true, true])
+  assert.deepEqual((await desk.sendPage('register', listOf(inventFamilies(1).flat()))).asked, [])
+})
