@@ -5,6 +5,7 @@ import ExcelJS from 'exceljs'
 import fc from 'fast-check'
 import { readButir, getJawaban } from '../../src/benefits/jawaban/jawaban-store.ts'
 import { findReceives } from '../../src/core/kepesertaan/receives.ts'
+import { hashWord } from '../../src/core/table/table-words.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { runAct } from '../../src/platform/audit/act.ts'
 import type { TableQuestion } from '../../src/platform/lib/formats/table-question.ts'
@@ -286,6 +287,29 @@ test('whatever says that a member is not insured is obeyed or asked', async () =
   )
   const { hasil } = (await callMembers(twice)).body
   assert.deepEqual([hasil.peserta_dicatat, hasil.baris_keliru], [0, '2, 3, 4'])
+})
+
+test('a column of end dates has one order, in BPJS’s list and in the ministry’s', async () => {
+  const file = csv(
+    ['NIK', 'Tanggal Nonaktif'],
+    [DASIM, '12/01/2026'],
+    [SARWO, '09/30/2026'],
+    [WARSIM, '12/02/2026'],
+  )
+  const { hasil } = (await callMembers(file)).body
+  assert.equal(hasil.peserta_nonaktif, 1)
+  assert.match(hasil.rincian, /12\/01\/2026 berarti 1 Desember 2026/)
+  const { id } = await callAnswer(file, { cakupan: 'sebagian' })
+  assert.equal((await countsOf(id))?.berhenti, 1)
+})
+
+test('an act’s page asks about a column that divides its list, and shows the rows that it leaves out', async () => {
+  const page = await sendMembers(csv(['NIK', 'Cek'], [DASIM, 'ok'], [SARWO, 'ragu'], [WARSIM, 'ok']))
+  assert.match(page.words, /Jawab dulu.*Kolom "Cek" membagi daftar ini.* ok \(2×\) · ragu/)
+  const chosen = await page.answer({ 'saring.1': `tanpa.${hashWord('ragu')}` })
+  assert.ok(chosen.words.includes(`3 Menurut isi kolom ${SARWO} · ragu NIK yang dibaca: 2 dari 3`))
+  assert.match(chosen.words, /4 baris: 2 baris data/)
+  await chosen.confirm()
 })
 
 const PAYMENTS = '/petugas/pembayaran/recordPembayaran'

@@ -28,12 +28,19 @@ const MOST_PARTS = 5
 const MOST_ASKED = 4
 const LONGEST_WORD = 40
 const MOST_REMEMBERED = 10_000
-const FIT = 'layak|lolos|lulus|memenuhi|eligible|berhak|(di)?(setujui?|terima|usulkan|rekomendasi(kan)?)'
+const FIT = 'layak|lolos|memenuhi|eligible|berhak|(di)?(setujui?|usulkan|rekomendasi(kan)?)'
 const REFUSAL = new RegExp(
-  `^(tms$|(tidak|tdk|tak|non)(${FIT})(?!huni|pakai|minum|sd|sm[pak]|sekolah)|(di)?(tolak|coret|batal|hapus)|gugur)`,
+  `^(tms$|(tidak|tdk|tak|non)(${FIT})(?!huni|pakai|minum)|(di)?(tolak|coret|batal|hapus)|gugur)`,
 )
 const NO = /^(tidak|tdk|t|tl|n|no|false)$/
+/** As a whole cell. "Ditolak PKH tahun lalu" may be the very reason for a proposal. */
+const PLAIN_REFUSAL = new RegExp(
+  `^(tms|(tidak|tdk)(${FIT})(syarat|kriteria)?|(di)?tolak|gugur)$|${NO.source}`,
+)
 const VERDICT = new RegExp(`^(${FIT}|kelayakan|persetujuan|acc)$`)
+/** Every list has men and women, from several places. */
+const DESCRIBES =
+  /^(nama )?(jk|l p|jenis kelamin|agama|rt|rw|alamat|dusun|desa|kel|kelurahan|kec|kecamatan|bank)\b/
 /** A heading of only such words is about the row's place on the list. With any other it may be about a roof, or a loan. */
 const ABOUT_LIST =
   /^(hasil|status|ket|keterangan|catatan|keputusan|kesimpulan|verifikasi|validasi|verval|musdes|muskel|musyawarah|desa|akhir|usulan|syarat|kriteria|apakah|atau|ya?|t|tidak|t?ms|t?l|ditolak)$/
@@ -49,29 +56,25 @@ export function askSplits(
 ): TableQuestion[] {
   const all = columns.map((column) => ({ column, parameter: `saring.${column.place}`, ...findParts(column) }))
   const splitting = all.filter(({ column, parts }) => column.sebagai === '' && parts.length > 0)
-  const unknown = splitting.filter(({ column }) => !door.isExplained(column.place))
+  const unknown = splitting.filter(
+    ({ column }) => !door.isExplained(column.place) && !DESCRIBES.test(splitHeading(column.judul).join(' ')),
+  )
   const few = unknown.filter(({ column }) => unknown.length <= MOST_ASKED || isAboutList(column))
   const asked = splitting.filter(
     (one) => few.includes(one) || one.refused.length > 0 || one.parameter in answers,
   )
   return asked.map(({ column, parameter, parts, refused }) => {
-    const choose = (how: 'tanpa' | 'hanya', some: readonly Part[]): TableChoice => {
-      const rows = sumBy(some, (part) => part.rows)
-      const kata = some.map(({ text }) =>
-        text ? `"${text.slice(0, LONGEST_WORD)}"` : say('pratinjau.kosong'),
-      )
-      return {
-        nilai: [how, ...some.map(({ text }) => hashWord(text))].join('.'),
-        label: say(`tabel.saring.${how}`, { kata: kata.join(', ') }),
-        akibat: say('tabel.saring.akibat', { jumlah: how === 'tanpa' ? rows : column.rows - rows }),
-      }
-    }
+    const plain = refused.filter(({ text }) => PLAIN_REFUSAL.test(looseKey(text)))
+    const without = [plain, refused, ...parts.map((part) => [part])].filter(
+      (some) => some.length > 0 && countRows(some) < column.rows,
+    )
     const choices = [
-      ...(refused.length > 0 ? [choose('tanpa', refused)] : []),
-      ...parts.map((part) => choose('tanpa', [part])),
-      ...(parts.length > 2 ? parts.map((part) => choose('hanya', [part])) : []),
+      ...without.map((some) => offerParts(column, 'tanpa', some)),
+      ...(parts.length > 2 || column.isSample
+        ? parts.map((part) => offerParts(column, 'hanya', [part]))
+        : []),
     ]
-    const isPlain = door.grants && refused.length > 0 && isAboutList(column)
+    const isPlain = door.grants && without.includes(plain) && isAboutList(column)
     const usual = (isPlain && choices[0]?.nilai) || ALL_ROWS
     const question = {
       tentang: 'baris' as const,
@@ -81,29 +84,49 @@ export function askSplits(
         { nilai: ALL_ROWS, label: say('tabel.saring.semua') },
         ...new Map(choices.map((one) => [one.nilai, one])).values(),
       ],
-      bawaan: door.mustAnswer(column.place, refused.length > 0) ? null : usual,
+      // a wrong answer leaves it open: the sender did not mean the default
+      bawaan: answers[parameter] || door.mustAnswer(column.place, refused.length > 0) ? null : usual,
     }
     return askQuestion(question, answers)
   })
 }
 
+function offerParts(column: SeenColumn, how: 'tanpa' | 'hanya', parts: readonly Part[]): TableChoice {
+  const kata = parts.map(({ text }) => (text ? `"${text.slice(0, LONGEST_WORD)}"` : say('pratinjau.kosong')))
+  const jumlah = how === 'tanpa' ? countRows(parts) : column.rows - countRows(parts)
+  const sample = column.isSample ? ` ${say('tabel.sebagian', { jumlah: column.rows })}` : ''
+  return {
+    nilai: [how, ...parts.map(({ text }) => hashWord(text))].join('.'),
+    label: say(`tabel.saring.${how}`, { kata: kata.join(', ') }),
+    akibat: say('tabel.saring.akibat', { jumlah }) + sample,
+  }
+}
+
+function countRows(parts: readonly Part[]): number {
+  return sumBy(parts, ({ rows }) => rows)
+}
+
 /** The few values into which a column divides the rows, and those of them that refuse a row. Amounts, dates and names divide nothing. */
-function findParts({ judul, words, rows, filled }: SeenColumn): {
+function findParts(column: SeenColumn): {
   parts: readonly Part[]
   refused: readonly Part[]
 } {
+  const { judul, words, rows, filled, isSample } = column
   const isVerdict = splitHeading(judul).some((word) => VERDICT.test(word))
   const refuses = (key: string): boolean => REFUSAL.test(key) || (isVerdict && NO.test(key))
   const refused = words.filter(({ text }) => refuses(looseKey(text))).slice(0, MOST_PARTS)
   const parts = filled < rows ? [...words, { text: '', rows: rows - filled }] : words
-  const isFew = parts.length > 1 && parts.length <= MOST_PARTS && (parts.length < rows || isVerdict)
+  // a long list may be sorted by its verdict
+  const mayDiffer = parts.length > 1 || (isSample && filled > 0 && isAboutList(column))
+  const isFew = mayDiffer && parts.length <= MOST_PARTS && (parts.length < rows || isAboutList(column))
   const isFigure =
     /^(no|nomor|jumlah|jml)\b/i.test(judul) || words.some(({ text }) => /^\W*(rp\W*)?\d\W?\d/i.test(text))
   return { parts: isFew && !isFigure ? parts : refused, refused }
 }
 
 function isAboutList({ judul }: SeenColumn): boolean {
-  return splitHeading(judul).every((word) => VERDICT.test(word) || ABOUT_LIST.test(word))
+  const words = splitHeading(judul)
+  return words.length > 0 && words.every((word) => VERDICT.test(word) || ABOUT_LIST.test(word))
 }
 
 /** Returns a function that says whether the answers leave a row out. `places`: the file's column of each cell; only unread ones count. */

@@ -24,16 +24,8 @@ const PURPOSE: Keperluan = 'berkas'
  */
 export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInput> {
   if (!isChecked(impor)) throw new Problem('impor.belum_diperiksa')
-  const { impor_id, kode_kabkota, kamus, tanggal, tujuan } = impor
-  await run.act((act) =>
-    recordAudit(act, {
-      jenis: 'impor.open',
-      kode_kabkota,
-      subject_id: impor_id,
-      isi: { keperluan: PURPOSE },
-    }),
-  )
-  if (tujuan === 'register') await run.act((act) => noteForPeople(act, impor))
+  const { kamus, tanggal, tujuan } = impor
+  await run.act((act) => recordOpening(act, impor))
   const all = await openAllRecords(await openKept(run, impor), { ...impor, wilayah: run.wilayah })
   const readsAll = await run.act(
     async ({ actor }) => seesProtected(actor) || actor.petugas_id === impor.petugas_id,
@@ -51,6 +43,12 @@ export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInp
     masksOf: (first, last) => run.act((act) => findMasks(act, impor, first, last)),
     tiketOf: (first, last) => run.act((act) => findTiket(act, { first, last, perkaraOf })),
   }
+}
+
+export async function recordOpening(act: Act, impor: Impor): Promise<void> {
+  const { impor_id: subject_id, kode_kabkota } = impor
+  await recordAudit(act, { jenis: 'impor.open', kode_kabkota, subject_id, isi: { keperluan: PURPOSE } })
+  if (impor.tujuan === 'register') await noteForPeople(act, impor)
 }
 
 /** An entry in each regency with people of this file. They find it by their own ids, or by `impor_orang`. */

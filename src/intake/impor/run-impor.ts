@@ -43,7 +43,7 @@ import { type Account, hasOpenRows } from './account/account.ts'
 import { saveAccount } from './account/account-store.ts'
 import { hasOpenGuard } from './susunan/ask-guards.ts'
 import type { Said } from './susunan/propose-susunan.ts'
-import { saveSusunan } from './susunan/susunan-store.ts'
+import { saveSusunan, forgetConfirmed } from './susunan/susunan-store.ts'
 import { settleSusunan } from './susunan/settle-susunan.ts'
 
 export interface ImporInput {
@@ -215,13 +215,18 @@ async function checkStep(run: ImporRun, actor: Actor, impor: Impor, source: File
   }
   const { keys, account } = check
   const { susunan, kamus } = impor
+  const isNameless = susunan?.terlewat?.includes('kolom.nama_lengkap') && !susunan.tanpa_nama
+  const tanpa_nama = Boolean(isNameless) && account.people?.ditolak === keys.count
   if (
     susunan &&
-    ((susunan.tanya && hasOpenRows(account)) || (susunan.dijaga && hasOpenGuard({ account, susunan })))
+    (tanpa_nama ||
+      (susunan.tanya && hasOpenRows(account)) ||
+      (susunan.dijaga && hasOpenGuard({ account, susunan })))
   ) {
     await run.act(async (act) => {
       await saveAccount(act, impor, account)
-      await saveSusunan(act, impor, { susunan: { ...susunan, tanya: false }, kamus }, 'disusun')
+      await saveSusunan(act, impor, { susunan: { ...susunan, tanya: false, tanpa_nama }, kamus }, 'disusun')
+      if (tanpa_nama) await forgetConfirmed(act, impor)
     })
     return
   }

@@ -41,6 +41,8 @@ export interface Susunan {
   dipastikan?: readonly string[]
   /** The questions about unread columns that a program has not answered. */
   terlewat?: readonly string[]
+  /** The check found nobody to store without names, so a program is asked for their column too. */
+  tanpa_nama?: boolean
   /** False: the file waits for its open questions only, and a program need not confirm its columns. */
   ragu?: boolean
   /** The officer has seen only the beginning of a long file, and is asked about what the check finds further down. */

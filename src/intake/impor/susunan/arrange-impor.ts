@@ -10,10 +10,11 @@ import { findAccount } from '../account/account-store.ts'
 import { type Survey, surveyFile } from '../account/survey-file.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
-import { type Impor, lockImpor, markTakenBack } from '../store/impor-store.ts'
+import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
 import { openKept, startImpor } from '../run-impor.ts'
 import { isReadable, JOINED, type Kolom } from '../read/column-names.ts'
 import { type Layout, layOutStored } from '../read/lay-out.ts'
+import { recordOpening } from '../result-store.ts'
 import { askImpor } from './ask-impor.ts'
 import { ACCEPTS } from './ask-program.ts'
 import { type Guess, guessSusunan } from './guess-susunan.ts'
@@ -37,6 +38,7 @@ export async function openWaiting(
   change: (proposed: Confirmed, layout: Layout) => Confirmed = (proposed) => proposed,
 ): Promise<Waiting> {
   if (impor.tahap !== 'disusun' && !mayReread(impor)) throw new Problem('impor.tidak_ada')
+  if (isChecked(impor)) await run.act((act) => recordOpening(act, impor))
   const layout = await layOutStored(await openKept(run, impor), impor.susunan)
   const reading = { ...impor, wilayah: run.wilayah }
   const layouts = await run.act((act) => listDoorLayouts(act, impor.tujuan, impor))

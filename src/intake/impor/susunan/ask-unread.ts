@@ -52,7 +52,8 @@ function askNames({ columns, susunan, tujuan, isProgram }: Unread): Question[] {
   if (texts.length === 0 || (isProgram && !susunan.kolom.includes('nik'))) return []
   const question = askPlace('nama_lengkap', 'nama', texts)
   const none = { nilai: UNREAD, label: 'Tidak ada', akibat: 'Orang baru tidak bisa disimpan tanpa nama.' }
-  const mayLack = isProgram && !texts.some(({ judul }) => /nam[ae]/i.test(judul))
+  // a NIK alone names somebody who is known, and only the check finds that out
+  const mayLack = isProgram && !susunan.tanpa_nama
   return [{ ...question, pilihan: [...question.pilihan, none], bawaan: mayLack ? UNREAD : null }]
 }
 

@@ -57,6 +57,9 @@ test('a program’s file does not wait: plainly refused rows are left out and na
   assert.match(text, /menurut isi sebuah kolom: baris 3\.[^]*saring\.13=semua/)
   await desk.send('usulan', file, { jawaban: { 'saring.13': 'semua' } })
   assert.deepEqual(await areStored(people), [true, true, true])
+  const remarked = familyWith('Keterangan', ['', 'Ditolak PKH tahun lalu', 'tidak terima bantuan'])
+  await desk.send('usulan', remarked.file)
+  assert.deepEqual(await areStored(remarked.people), [true, true, true])
   const houses = familyWith('Kondisi Rumah', ['Layak', 'Tidak layak', 'Layak'])
   assert.match((await desk.send('usulan', houses.file)).text, /"Kondisi Rumah" membagi daftar ini/)
   assert.deepEqual(await areStored(houses.people), [true, true, true])
@@ -72,6 +75,11 @@ test('the sender sees unread values, skipped rows and the count of NIKs, and no 
     const impor = await getImpor(act, impor_id)
     return JSON.stringify([impor.susunan, await findAccount(act, impor)])
   })
+  const countOpened = async () =>
+    (await desk.testDb.owner.query(`select from audit where jenis = 'impor.open'`)).rowCount ?? 0
+  const before = await countOpened()
+  await desk.doors.request(await desk.officer('admin_kabkota'), `/petugas/impor/${impor_id}/kolom`)
+  assert.ok((await countOpened()) > before)
   assert.match(stored, /"inColumns":2/)
   assert.doesNotMatch(stored, /Dulhamid|3204050101600001/)
 })
@@ -113,4 +121,16 @@ test('a reading that stored nobody is not remembered, and any reading can be cha
   )
   assert.deepEqual(await areStored(people), [true, true, true])
   assert.deepEqual((await desk.sendPage('register', listOf(inventFamilies(1).flat()))).asked, [])
+})
+
+test('a program is asked for the names only when nobody can be stored without them', async () => {
+  const people = inventFamilies(1).flat()
+  const listOf = (judul: string) =>
+    csvOf(tableOf(people.map(({ nama_lengkap, ...one }) => ({ [judul]: nama_lengkap, ...one }))))
+  const asked = await desk.send('register', listOf('Nama Klien'))
+  assert.equal(asked.kode_keluar, 2)
+  assert.match(asked.text, /--jawab "kolom.nama_lengkap=0": Nama Klien/)
+  await desk.send('register', listOf('Nama Klien'), { jawaban: { 'kolom.nama_lengkap': '0' } })
+  assert.deepEqual(await areStored(people), [true, true, true])
+  assert.equal((await desk.send('usulan', listOf('Nama Binaan'))).kode_keluar, 0)
 })
