@@ -80,11 +80,17 @@ export function fieldsOf(body: string): Record<string, string> {
   return Object.fromEntries([...lists, ...inputs])
 }
 
-/** The parameters of a page's questions that have choices, none of them marked. */
+/** The parameters of a page's questions that have choices, none of them marked, apart from the village. */
 export function findUnanswered(body: string): string[] {
   const fields = fieldsOf(body)
   const names = [...body.matchAll(/<input(?=[^>]*type="radio")[^>]* name="([^"]+)"/g)].map(
     ([, name = '']) => name,
   )
-  return [...new Set(names)].filter((name) => fields[name] === undefined)
+  const lists = [...body.matchAll(/<select[^>]* name="([^"]+)"[^>]*><option[^>]*>pilih salah satu/g)].map(
+    ([, name = '']) => name,
+  )
+  return [
+    ...lists.filter((name) => !fields[name] && name !== 'kode_desa'),
+    ...[...new Set(names)].filter((name) => fields[name] === undefined),
+  ]
 }

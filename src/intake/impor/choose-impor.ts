@@ -2,14 +2,20 @@ import type { Act } from '../../platform/audit/act.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Choice } from '../../core/perkara/look.ts'
-import { listImpor } from './store/impor-store.ts'
+import { isUuidText } from '../../core/perkara/read-input.ts'
+import { findImpor, listImpor } from './store/impor-store.ts'
 
 const MOST = 50
 
 /** The newest finished files that the officer may see, by name and day; and `chosen`, whatever its state. */
 export async function chooseImpor(act: Act, chosen?: string): Promise<Choice[]> {
   const files = await listImpor(act, MOST)
-  return files
+  const older =
+    chosen &&
+    isUuidText(chosen) &&
+    files.every(({ impor_id }) => impor_id !== chosen) &&
+    (await findImpor(act, chosen))
+  return [...files, ...(older ? [older] : [])]
     .filter(
       ({ impor_id, tahap, tujuan }) =>
         impor_id === chosen || tahap === (tujuan === 'usulan' ? 'selesai' : 'ditinjau'),

@@ -10,6 +10,7 @@ const BANYUMAS = '3302'
 
 interface Case {
   door?: 'usulan'
+  kode_desa?: string
   /** The questions that must hold the file, with their answers. */
   asked?: Record<string, string>
 }
@@ -22,6 +23,14 @@ const CASES: Record<string, Case> = {
   '06-tidak-memenuhi-syarat.csv': { door: 'usulan', asked: { 'saring.6': `tanpa.${hashWord('TMS')}` } },
   '12-judul-nama-lain.csv': { asked: { 'kolom.nama_lengkap': '3' } },
   '16-bantuan-judul-lain.csv': {},
+  '07-bagian-meninggal.xlsx': { door: 'usulan' },
+  '08-bagian-per-desa.xlsx': {},
+  '09-dua-lajur.xlsx': { kode_desa: '3302162002' },
+  '10-program-di-judul.xlsx': { asked: { daftar: 'pkh' } },
+  '11-urutan-tanggal-campur.csv': {},
+  '14-kk-pengisi.csv': {},
+  '15-nama-dan-nik-satu-sel.xlsx': {},
+  '24-kk-di-baris-sendiri.xlsx': { kode_desa: '3302172006' },
 }
 
 const desk = await createDesk()
@@ -29,12 +38,12 @@ after(() => desk.close())
 
 const pathOf = (name: string): string => berkas(`../berkas-3/${name}`)
 
-for (const [name, { door = 'register', asked = {} }] of Object.entries(CASES))
+for (const [name, { door = 'register', asked = {}, ...village }] of Object.entries(CASES))
   test(`${name} gives the stored values of its clean twin`, async () => {
     const twin = `${name.slice(0, 2)}.csv`
     if (existsSync(pathOf(`awal/${twin}`)))
       await desk.send('register', pathOf(`awal/${twin}`), { wilayah: BANYUMAS, tanggal: '2026-10-01' })
-    const sending = { wilayah: BANYUMAS, tanggal: '2026-11-21', jawaban: asked }
+    const sending = { wilayah: BANYUMAS, tanggal: '2026-11-21', jawaban: { ...asked, ...village } }
     const sent = await desk.sendPage(door, pathOf(name), sending)
     assert.equal(sent.tahap, 'selesai', sent.text)
     assert.deepEqual(sent.asked.toSorted(), Object.keys(asked).toSorted())

@@ -48,6 +48,7 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
 /** A person's row is stored, or there is one reason why not. */
 export type Outcome = 'disimpan' | 'ditolak' | 'luar_wilayah' | 'bukan_penduduk' | 'menunggu' | 'ganda'
 
+const MOST_SECTIONS = 100
 const LONGEST_HEADING = 60
 
 export function accountOf(
@@ -93,13 +94,18 @@ export function accountOf(
     struck: tally.struck,
     carried: tally.carried,
     leftOut: tally.leftOut,
-    doubts,
+    doubts: doubts && {
+      ...doubts,
+      sections: tally.sections.filter((one, n) => n < MOST_SECTIONS || one.subject),
+    },
   }
 }
 
 /** Are there rows or words that the sender may have meant otherwise? Titles and heads are none. */
 export function hasOpenRows({ rows, sheets, words, places, doubts }: Account): boolean {
   if (doubts && doubts.remarks.length + doubts.alone.jumlah + doubts.husbands.jumlah > 0) return true
+  if (doubts?.shared?.length || doubts?.fillers?.jumlah || doubts?.sections?.some(({ baris }) => baris > 0))
+    return true
   const isLeftOut = Object.keys(rows).some((fate) => !['isi', 'judul', 'nomor'].includes(fate))
   return isLeftOut || sheets.filter((one) => one.rows > 0).length > 1 || words.length + places.length > 0
 }

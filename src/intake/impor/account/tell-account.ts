@@ -6,6 +6,8 @@ import { tellNikCount } from '../../../platform/lib/formats/table-reading.ts'
 import type { Rows } from '../check/guard.ts'
 import { columnWords } from '../read/column-names.ts'
 import { followsHead } from '../read/guard-answers.ts'
+import { AID_COLUMNS } from '../read/mark-words.ts'
+import type { Section } from '../read/sections.ts'
 import type { Susunan } from '../read/susunan.ts'
 import { type Account, type Outcome, tellRow } from './account.ts'
 
@@ -15,7 +17,7 @@ const OUTCOMES: readonly (readonly [Outcome, string])[] = [
   ['ditolak', 'belum lengkap atau belum dikenali'],
   ['luar_wilayah', 'di luar wilayah Anda'],
   ['bukan_penduduk', 'tidak disimpan karena statusnya'],
-  ['menunggu', 'menunggu karena keterangannya menyebut meninggal atau pindah'],
+  ['menunggu', 'menunggu karena keterangannya atau judul di atasnya'],
   ['ganda', 'sudah ada di baris sebelumnya'],
 ]
 const MOST_WORDS = 30
@@ -46,6 +48,7 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
     ...tellPeople(account),
     ...tellLeftOut(account),
     ...tellDoubts(account),
+    ...tellSections(account, tujuan),
     ...parts,
     ...tellUnread(account, susunan),
     ...(nik && (isPage || nik.inColumns + nik.inRows > 0) ? tellNikCount(nik) : []),
@@ -58,10 +61,7 @@ export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, 
 
 /** For the preview, which has tables and questions for the rest. */
 export function tellBriefly(account: Account, told: Told): string[] {
-  return tellImpor(
-    { ...account, examples: {}, columns: [], words: [], doubts: undefined, leftOut: undefined },
-    told,
-  )
+  return tellImpor({ ...account, examples: {}, columns: [], words: [], leftOut: undefined }, told)
 }
 
 /** The columns that left rows out, and those that a program has passed by though a page would ask. */
@@ -119,19 +119,58 @@ function tellDoubts(account: Account): string[] {
   ]
 }
 
+/** Sections that are not stored plainly, or whose title names a programme that nobody has confirmed. */
+function tellSections(account: Account, tujuan: string): string[] {
+  return (account.doubts?.sections ?? []).flatMap((one) => {
+    const who = `${n(one.jumlah)} orang ${tellSection(account, one)}`
+    if (one.meaning !== 'biasa') return [`${who}: ${tellMeaning(one.meaning, tujuan)}.`]
+    const aid = AID_COLUMNS.find((kolom) => kolom === one.subject)
+    const isUnread = aid && tujuan === 'register' && !account.columns.some(({ kolom }) => kolom === aid)
+    return isUnread
+      ? [`${who}: judulnya menyebut ${columnWords(aid)}, tetapi bantuan itu hanya dicatat bila dipastikan.`]
+      : []
+  })
+}
+
+export function tellSection({ sheets, doubts }: Account, { baris, lembar }: Section): string {
+  const sheet = sheets.length > 1 ? ` lembar "${lembar}"` : ''
+  if (baris > 0) return `di bawah baris ${baris}${sheet}`
+  const isPart = doubts?.sections?.some((one) => one.lembar === lembar && one.baris > 0)
+  return `di${isPart ? ' awal' : ''}${sheet || ' daftar ini'}`
+}
+
+const MEANINGS: Readonly<Record<string, string>> = {
+  ikut: 'Sama dengan seluruh daftar',
+  tunggu: 'Menunggu, belum disimpan',
+  lewati: 'Tidak dibaca',
+  meninggal: 'Sudah meninggal',
+  pindah: 'Sudah pindah',
+  pergi: 'Meninggal atau pindah, menurut barisnya',
+}
+
+/** An answer about a list or a section, in words. */
+export function tellMeaning(meaning: string, tujuan: string): string {
+  if (meaning === 'biasa') return tujuan === 'usulan' ? 'Diusulkan' : 'Penduduk saja'
+  const program = meaning.toUpperCase().replace('_DESA', ' Desa')
+  return MEANINGS[meaning] ?? `${tujuan === 'usulan' ? 'Diusulkan untuk' : 'Penerima'} ${program}`
+}
+
 /** "baris 3, 5, dan lainnya". */
 export function tellRows(account: Account, { jumlah, baris }: Rows): string {
   return `baris ${baris.map((one) => tellRow(account, one)).join(', ')}${baris.length < jumlah ? ', dan lainnya' : ''}`
 }
 
-function tellReading({ columns, carried, rows }: Account, susunan: Susunan | null): string[] {
+function tellReading({ columns, carried, rows, doubts }: Account, susunan: Susunan | null): string[] {
   const filled = (kolom: string) => columns.find((one) => one.kolom === kolom)?.filled ?? 0
   const order = susunan?.bulan_dulu ? 'bulan dulu, seperti 12/31/1980' : 'hari dulu, seperti 31/12/1980'
   const isNumbered = filled('id_keluarga') > 0 || (susunan !== null && followsHead(susunan))
   const cardless =
     filled('no_kk') > 0 && !susunan?.blok && !isNumbered ? (rows.isi ?? 0) - filled('no_kk') - carried : 0
   return [
-    filled('tanggal_lahir') + filled('tempat_tanggal_lahir') > 0 && `Tanggal lahir dibaca ${order}.`,
+    filled('tanggal_lahir') + filled('tempat_tanggal_lahir') > 0 &&
+      `Tanggal lahir dibaca ${order}${susunan?.pintu ? ', kecuali bila NIK di barisnya menunjukkan urutan lain' : ''}.`,
+    doubts?.fillers?.jumlah &&
+      `Nomor KK ${n(doubts.fillers.jumlah)} orang hanya angka pengisi, dan dibaca kosong.`,
     susunan?.blok === true && 'Nomor KK dan alamat diambil dari baris di atas tiap keluarga (buku induk).',
     carried > 0 && `Nomor KK ${n(carried)} orang diambil dari baris di atasnya.`,
     cardless > 0 && `Nomor KK ${n(cardless)} orang kosong: mereka tidak digabung ke keluarga di atasnya.`,

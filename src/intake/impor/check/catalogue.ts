@@ -54,7 +54,8 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
   },
   A10: {
     kolom: 'hubungan_keluarga',
-    expected: 'Setiap nomor KK punya tepat satu kepala keluarga.',
+    expected:
+      'Setiap nomor KK punya tepat satu kepala keluarga. Istri, suami, dan anak memakai nomor KK itu.',
     tindakan: `Lihat Kartu Keluarga: tulis "kepala keluarga" pada satu orang saja, atau tambahkan baris kepala keluarganya. ${KEEP}`,
   },
   A11: {
@@ -189,7 +190,7 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
     kolom: 'status_dasar',
     expected: 'Orang yang masih hidup dan tinggal di sini.',
     tindakan:
-      'Keterangan di baris ini menyebut meninggal atau pindah, jadi barisnya menunggu. Bila ia masih di sini, buka barisnya dan simpan. Bila kabarnya benar dan ia sudah tercatat, catat kabar itu di halaman orangnya.',
+      'Keterangan di baris ini, atau judul di atasnya, menyebut meninggal, pindah, atau dikeluarkan, jadi barisnya menunggu. Bila ia masih di sini, buka barisnya dan simpan. Bila kabarnya benar dan ia sudah tercatat, catat kabar itu di halaman orangnya.',
   },
   TANPA_NAMA: {
     kolom: 'nama_lengkap',

@@ -195,7 +195,13 @@ class FirstPass {
 
   end() {
     const penolakan = this.#penolakan ?? (this.#damage ? this.#damage.end() : refuse('tanpa_judul_kolom'))
-    return { penolakan, keys: this.#keys, words: this.#words?.list() ?? [], doubts: this.#guard?.end() }
+    const doubts = this.#guard?.end()
+    // each becomes a family without a head, and so a task
+    const mask = this.#keys.column('mask')
+    for (const [i, baris] of this.#guard?.scattered.size ? this.#keys.column('baris').entries() : [])
+      if (this.#guard?.scattered.has(baris) && !((mask[i] ?? 0) & NOT_STORED))
+        mask[i] = (mask[i] ?? 0) | BIT.A10
+    return { penolakan, keys: this.#keys, words: this.#words?.list() ?? [], doubts }
   }
 
   #takeHeader(record: FileRecord): void {

@@ -224,9 +224,6 @@ test('a head who waited joins his numbered family later; a secret mother’s chi
 test('wives and children do not become families of one unasked; a later file with numbers joins them', async () => {
   const [followed, alone] = [inventFamilies(), inventFamilies()]
   const fileOf = (families: Member[][]) => csvOf(tableOf(families.flat().map(withoutCard)))
-  const waiting = await proposals.call(fileOf(followed))
-  assert.equal(waiting.tahap, 'disusun')
-  assert.match(JSON.stringify(waiting), /"parameter":"tanpa_kk"/)
   assert.deepEqual((await register.send(fileOf(followed))).open, ['tanpa_kk'])
   assert.deepEqual(await storedOf(followed.flat()), [])
   await register.send(fileOf(followed), { tanpa_kk: 'ikut' })
@@ -241,6 +238,21 @@ test('wives and children do not become families of one unasked; a later file wit
     ),
   )
   assert.deepEqual(familiesOf(await storedOf(alone.flat())), asInvented(alone))
+})
+
+test('a program’s head, wife and child without a card are stored, and wife and child get a task', async () => {
+  const countTasks = async () =>
+    (
+      await desk.testDb.owner.query(
+        `select from anomali where kode = 'A10' union all select from anomali_individu where 'A10' = any (kode)`,
+      )
+    ).rowCount ?? 0
+  for (const door of ['usulan', 'register'] as const)
+    for (const send of [desk.send, desk.sendApi]) {
+      const [people, before] = [inventFamilies(1).flat().map(withoutCard), await countTasks()]
+      await send(door, csvOf(tableOf(people)))
+      assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + 2])
+    }
 })
 
 test('one child without a card, or one second husband among many families, stops no program', async () => {
@@ -272,12 +284,14 @@ test('families with two husbands are asked about', async () => {
 
 test('the guards read a long file to its end before anything is stored', async () => {
   const before = await countPeople()
-  const row = (nama: string, hubungan = '', ket = '') => `${nama},${hubungan},${CILEUNYI_WETAN},${ket}\n`
-  const start = `nama_lengkap,hubungan_keluarga,kode_desa,ket\n${row('Orang Jauh').repeat(30_000)}`
-  const end = row('Pak Akhir', 'kepala keluarga') + row('Bu Akhir', 'istri') + row('Mbah Akhir', '', 'wafat')
+  const row = (nama: string, hubungan = '', ket = '', id = '') =>
+    `${nama},${hubungan},${CILEUNYI_WETAN},${ket},${id}\n`
+  const start = `nama_lengkap,hubungan_keluarga,kode_desa,ket,id_keluarga\n${row('Orang Jauh').repeat(30_000)}`
+  const end =
+    row('Pak Akhir', 'suami', '', 'A1') + row('Pak Lain', 'suami', '', 'A1') + row('Mbah Akhir', '', 'wafat')
   const impor = await proposals.call({ name: 'panjang.csv', bytes: start + end })
   assert.equal(impor.tahap, 'disusun')
-  assert.match(JSON.stringify(impor), /"parameter":"tanpa_kk".*"parameter":"baris.30004"/)
+  assert.match(JSON.stringify(impor), /"parameter":"dua_suami".*"parameter":"baris.30004"/)
   assert.equal(await countPeople(), before)
 })
 

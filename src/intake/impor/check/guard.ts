@@ -14,6 +14,7 @@ import { FamilyNumbers } from '../read/family-numbers.ts'
 import { type PersonRecord, type RemarkFate, remarkFate } from '../read/guard-answers.ts'
 import { readHeader } from '../read/header.ts'
 import { type Baris, barisReader } from '../read/row.ts'
+import type { Section } from '../read/sections.ts'
 import type { Susunan } from '../read/susunan.ts'
 import type { Tujuan } from './check-types.ts'
 
@@ -33,12 +34,25 @@ export interface Doubts {
   alone: Rows & { underHead: number; of: number }
   /** Husbands in a family that has another, or a man for its head. `families`: about how many have a spouse. */
   husbands: Rows & { families: number }
+  /** Rows whose card is a filler. */
+  fillers?: Rows
+  /** Cards that hold more than a family, each by its first row. */
+  shared?: readonly Card[]
+  sections?: readonly Section[]
+}
+
+interface Card {
+  baris: number
+  jumlah: number
+  heads: number
 }
 
 const MOST_REMARKS = 40
 const EXAMPLES = 12
 const LONGEST_QUOTE = 80
 const MALE = 1
+const MOST_CARDS = 10_000
+const LARGEST_FAMILY = 20
 
 /** Watches the people of a file in their order. The first look at a file and its check both use it. */
 export class Guard {
@@ -52,6 +66,10 @@ export class Guard {
   readonly #menCards: number[] = []
   readonly #husbands = new Map<number, number[]>()
   readonly #cardlessMen = new Set<number>()
+  readonly #fillers: number[] = []
+  readonly #cards = new Map<number, Card>()
+  /** After `end`: the spouses and children without a family, when they are most of the file's. */
+  scattered: ReadonlySet<number> = new Set()
   #firstHead = Number.POSITIVE_INFINITY
   #heads = 0
   #spouses = 0
@@ -66,7 +84,8 @@ export class Guard {
   see(record: PersonRecord, read: Baris): RemarkFate {
     this.#seeFamily(record, read)
     const { baris, cells, remarkAt: at } = record
-    if (at === undefined) return 'simpan'
+    if (record.hasFiller) this.#fillers.push(baris)
+    if (at === undefined) return remarkFate(record)
     this.#remarked.set(at, (this.#remarked.get(at) ?? 0) + 1)
     const [nama = '', kata = ''] = [read.nama_lengkap, readCell(cells[at] ?? '')].map((text) =>
       text.slice(0, LONGEST_QUOTE),
@@ -88,12 +107,21 @@ export class Guard {
       const men = family.filter(({ baris }) => this.#cardlessMen.has(baris))
       return men.length > 1 ? men.filter((one) => one.hubungan_keluarga === HUSBAND) : []
     })
+    const underHead = alone.filter((baris) => baris > this.#firstHead).length
+    if (underHead * 2 > this.#spouses + this.#children) this.scattered = new Set(alone)
+    const isShared = ({ heads, jumlah }: Card) =>
+      (heads > 1 && jumlah > 3) || heads > 2 || jumlah > LARGEST_FAMILY
     return {
+      fillers: countRows(this.#fillers),
+      shared: [...this.#cards.values()]
+        .filter(isShared)
+        .toSorted((a, b) => b.jumlah - a.jumlah)
+        .slice(0, EXAMPLES),
       remarks: this.#remarks,
       remarked: [...this.#remarked].map(([at, jumlah]) => ({ at, jumlah })),
       alone: {
         ...countRows(alone),
-        underHead: alone.filter((baris) => baris > this.#firstHead).length,
+        underHead,
         of: this.#spouses + this.#children,
       },
       husbands: {
@@ -103,10 +131,19 @@ export class Guard {
     }
   }
 
+  #seeCard(baris: number, { no_kk, hubungan_keluarga }: Baris): void {
+    const key = numberAt(no_kk, 1, 16)
+    const card = this.#cards.get(key) ?? { baris, jumlah: 0, heads: 0 }
+    card.jumlah += 1
+    card.heads += Number(hubungan_keluarga === KEPALA_KELUARGA)
+    this.#cards.set(key, card)
+  }
+
   #seeFamily({ baris, cells }: PersonRecord, read: Baris): void {
     const { hubungan_keluarga: hubungan, no_kk_well_formed: hasCard } = read
     const hasNumber = this.#numbers.see(baris, cells, read)
     const isSpouse = hubungan === WIFE || hubungan === HUSBAND || hubungan === SPOUSE
+    if (hasCard && this.#cards.size < MOST_CARDS) this.#seeCard(baris, read)
     if (isSpouse) this.#spouses += 1
     if (hubungan === CHILD) this.#children += 1
     if (!hasCard && (isSpouse || hubungan === CHILD)) this.#cardless.push(baris)
@@ -152,5 +189,6 @@ export function countRows(rows: readonly number[]): Rows {
 
 /** More people read a checked file's account than its sender, and a row may be secret. */
 export function withoutQuotes(doubts: Doubts): Doubts {
-  return { ...doubts, remarks: doubts.remarks.map(({ baris, at }) => ({ baris, at })) }
+  const sections = doubts.sections?.map((one) => ({ ...one, text: '' })) ?? []
+  return { ...doubts, sections, remarks: doubts.remarks.map(({ baris, at }) => ({ baris, at })) }
 }

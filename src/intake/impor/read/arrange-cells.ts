@@ -9,7 +9,7 @@ import {
   UNMARRIED,
 } from '../../../core/penduduk/code-tables.ts'
 import type { NamedPlace } from '../../../core/wilayah/village-by-name.ts'
-import { joinBirth, spellOutBirth, splitBirth } from './birth-cell.ts'
+import { joinBirth, orderBirth, spellOutBirth, splitBirth } from './birth-cell.ts'
 import { BIRTH_PARTS, findKolom, type Kolom } from './column-names.ts'
 import { nameColumns } from './header.ts'
 import { codeStep, joinStep } from './layout-cells.ts'
@@ -198,15 +198,19 @@ const LETTER = /[a-z]/i
 const GROWN = /suami|iste?ri|orang ?tua|mertua/i
 const WHOLE_DATE = /^\d{4}-|[-/.]\d{4}$/
 
-function dateStep(row: Cells, { nama_bulan, bulan_dulu, tahun }: Susunan): Step {
-  const at = row.at('tanggal_lahir')
+function dateStep(row: Cells, { nama_bulan, bulan_dulu, tahun, pintu }: Susunan): Step {
+  const [at, nik] = [row.at('tanggal_lahir'), row.at('nik')]
   const spellOut = tahun === undefined ? null : birthSpeller(row, tahun)
   return (cells) => {
     const written = cells[at]
     if (!written) return
     const text = spellOut && !WHOLE_DATE.test(written) ? spellOut(cells, written.trim()) : written
     // the order first: a month that has a name is never turned
-    const ordered = bulan_dulu ? readMonthFirst(text) : text
+    const ordered = pintu
+      ? orderBirth(text, bulan_dulu, cells[nik])
+      : bulan_dulu
+        ? readMonthFirst(text)
+        : text
     cells[at] = nama_bulan && LETTER.test(ordered) ? readMonthName(ordered) : ordered
   }
 }
@@ -286,6 +290,7 @@ function villageStep(row: Cells, { kode_desa }: Susunan, findDesa: FindDesa): St
       kabkota: name('nama_kabkota'),
     }
     const isNamed = row.get(cells, 'nama_desa') !== ''
-    row.set(cells, 'kode_desa', place.desa === '' ? kode_desa : findDesa(place, isNamed ? '' : kode_desa))
+    const otherwise = labels.kode_desa ?? kode_desa
+    row.set(cells, 'kode_desa', place.desa === '' ? otherwise : findDesa(place, isNamed ? '' : otherwise))
   }
 }

@@ -1,6 +1,7 @@
 import { readMonthFirst, readMonthName } from '../../../platform/lib/formats/cell-values.ts'
 import { isFullTanggal, readTanggal } from '../../../platform/lib/date.ts'
 import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/nik.ts'
+import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 
 const DIGIT = /\d/
 const BEFORE_DATE = /(?:\b(?:tgl|tanggal)\b)?[\s,;:./(-]*$/i
@@ -49,6 +50,24 @@ export function spellOutBirth(cell: string, clues: BirthClues): string {
       (_, start: string, _mark, year: string) => `${start}${wholeYear(Number(year), clues)}`,
     )
     .replace(SPACED, '$1-$2-$3')
+}
+
+const TWO_ORDERS = /^\s*(\d{1,2})[-/.](\d{1,2})[-/.]\d\d(\d\d)/
+
+/** A date with its day first. The column has one order, unless the row's NIK carries the date in the other. */
+export function orderBirth(text: string, isMonthFirst: boolean, nikCell = ''): string {
+  const parts = TWO_ORDERS.exec(text)
+  if (!parts) return text
+  const [first, second] = [Number(parts[1]), Number(parts[2])]
+  const nik = isSixteenDigits(nikCell) ? nikCell : readDigits(readOptionalCell(nikCell))
+  const birth = isSixteenDigits(nik) ? nikBirth(nik) : null
+  if (birth?.tahun_dua_angka === Number(parts[3])) {
+    if (birth.hari === first && birth.bulan === second) return text
+    if (birth.hari === second && birth.bulan === first) return readMonthFirst(text)
+  }
+  // no date in this order: its finding quotes it as it was written
+  if (isMonthFirst && first > 12) return `${text} (bulan dulu)`
+  return isMonthFirst ? readMonthFirst(text) : text
 }
 
 /** The date in a cell of any form, as `readTanggal` gives it. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Kolom } from './column-names.ts'
 import { remarkFinder } from './gone-remarks.ts'
-import { isSetAside } from './sheet-names.ts'
+import { isSetAside } from './titles.ts'
 
 const list = (text: string) => text.split(/\s*\|\s*/)
 const holds = (cell: string, heading = 'Keterangan', kolom: Kolom | '' = '', relation = 'anak') =>

@@ -110,6 +110,20 @@ export function remarkFinder(
   }
 }
 
+/** What a title or a remark says has become of people. `pergi`: it names both. */
+export function readGoneText(text: string): 'meninggal' | 'pindah' | 'pergi' | null {
+  const kinds = text
+    .toLowerCase()
+    .split(/[;/,]| dan | atau /)
+    .map(plain)
+    .flatMap((clause) => {
+      if (ALONE.exec(clause)?.[1]) return ['meninggal' as const]
+      if (!isOwnEvent(clause, 'kk')) return []
+      return GONE.exec(clause)?.[1] ? (['meninggal'] as const) : (['pindah'] as const)
+    })
+  return new Set(kinds).size > 1 ? 'pergi' : (kinds[0] ?? null)
+}
+
 function findMark(judul: string): RegExp | undefined {
   if (ABOUT_KIN.test(plain(judul)) || ABOUT_THINGS.test(plain(judul))) return undefined
   const forms = [plain(judul), plain(judul.replace(GROUPS, ''))]

@@ -1,31 +1,57 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
+import { readDigits } from '../../../platform/lib/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { hubunganReader, HUSBAND, KEPALA_KELUARGA } from '../../../core/penduduk/code-tables.ts'
+import { readGoneText } from './gone-remarks.ts'
+import { isFillerCard } from './mark-words.ts'
+import { cellOfMeaning } from './sections.ts'
 import type { Susunan } from './susunan.ts'
 
 /** The parameters that answer the guards' questions. */
 export const GUARD = {
   row: (baris: number) => `baris.${baris}`,
   column: (at: number) => `keterangan.${at}`,
+  filler: (baris: number) => `pengisi.${baris}`,
   struck: 'dicoret',
   alone: 'tanpa_kk',
   husbands: 'dua_suami',
   setAside: 'arsip',
 } as const
 
-/** A person's row. `remarkAt`: the column that says that they are dead or gone. */
-export type PersonRecord = FileRecord & { remarkAt?: number }
+/** A person's row. `remarkAt`: the column that says that they are dead or gone. `waits`: their section says so. */
+export type PersonRecord = FileRecord & { remarkAt?: number; waits?: boolean; hasFiller?: boolean }
 
 /** `tunggu`: nobody has said whether the remark is true, so the row waits. */
 export type RemarkFate = 'tunggu' | 'pergi' | 'simpan'
 const DECIDED = ['pergi', 'simpan'] as const
 
 /** What becomes of a row, by the answer for itself or else for its column. One without a remark is stored. */
-export function remarkFate({ baris, remarkAt }: PersonRecord, answers: TableAnswers = {}): RemarkFate {
-  if (remarkAt === undefined) return 'simpan'
+export function remarkFate({ baris, remarkAt, waits }: PersonRecord, answers: TableAnswers = {}): RemarkFate {
+  if (remarkAt === undefined) return waits ? 'tunggu' : 'simpan'
   const find = (parameter: string) => DECIDED.find((fate) => fate === answers[parameter])
   return find(GUARD.row(baris)) ?? find(GUARD.column(remarkAt)) ?? 'tunggu'
+}
+
+/** Writes what is answered about a row's list, section or remark into its cells. What the row says itself stays. */
+export function applyMeaning(
+  person: PersonRecord,
+  meaning: string,
+  kolom: Susunan['kolom'],
+  susunan: Susunan,
+): void {
+  const { cells, remarkAt } = person
+  if (meaning === 'biasa' && remarkAt === undefined) return
+  const isConfirmed = susunan.pintu && remarkFate(person, susunan.jawaban) === 'pergi'
+  const [name, given] = cellOfMeaning(isConfirmed ? 'pergi' : meaning, susunan) ?? []
+  const at = name ? kolom.indexOf(name) : -1
+  const remark = name === 'status_dasar' ? readGoneText(cells[remarkAt ?? -1] ?? '') : null
+  const text = remark === 'pergi' ? '' : (remark ?? given ?? '')
+  if (at >= 0 && readOptionalCell(cells[at]) === '') {
+    while (cells.length < at) cells.push('')
+    cells[at] = text
+  }
+  if (meaning === 'tunggu' || name === 'status_dasar') person.waits = true
 }
 
 /** Do people without a card belong to the head above them? */
@@ -33,20 +59,32 @@ export function followsHead({ jawaban }: Susunan): boolean {
   return jawaban?.[GUARD.alone] === 'ikut'
 }
 
-/** What the answers about families do to the rows of one sheet, in their order. Null when they do nothing. */
+/** What the answers about families do to the rows of one sheet, in their order. A filler is no card, and each head under it begins a family. */
 export function familyStep(
   kolom: Susunan['kolom'],
   susunan: Susunan,
-): ((cells: string[], baris: number) => void) | null {
+): (person: PersonRecord, baris: number) => void {
   const [relation, number] = [kolom.indexOf('hubungan_keluarga'), kolom.indexOf('id_keluarga')]
   const [follows, dropsHusbands] = [followsHead(susunan), susunan.jawaban?.[GUARD.husbands] === 'kosong']
-  if (relation < 0 || !(follows || dropsHusbands)) return null
+  const card = susunan.pintu && susunan.pintu !== 'desil' ? kolom.indexOf('no_kk') : -1
+  const isAnswered = Object.keys(susunan.jawaban ?? {}).some((one) => one.startsWith('pengisi.'))
+  const fillers = new Set<string>()
   const readHubungan = hubunganReader('siak')
   let family = ''
-  return (cells, baris) => {
+  return (person, baris) => {
+    const { cells } = person
+    const written = card < 0 ? '' : (cells[card] ?? '')
+    const no_kk = written.length > 16 ? readDigits(readOptionalCell(written)) : written
+    if (isAnswered && no_kk !== '' && susunan.jawaban?.[GUARD.filler(baris)] === 'ya') fillers.add(no_kk)
+    // a number cell may have been rounded, which refuses the file
+    if ((isAnswered && fillers.has(no_kk)) || (isFillerCard(no_kk) && !person.numbers?.includes(card))) {
+      cells[card] = ''
+      person.hasFiller = true
+    } else if (!follows) family = ''
+    if (relation < 0 || !(follows || dropsHusbands || person.hasFiller)) return
     const hubungan = readHubungan(readOptionalCell(cells[relation]))
     if (dropsHusbands && hubungan === HUSBAND) cells[relation] = ''
-    if (!follows) return
+    if (!follows && !(person.hasFiller && number >= 0 && !cells[number])) return
     if (hubungan === KEPALA_KELUARGA) family = readOptionalCell(cells[number]) || `baris ${baris}`
     while (cells.length < number) cells.push('')
     if (hubungan !== 0 && family !== '') cells[number] = family

@@ -8,7 +8,7 @@ export type Labels = Partial<Record<Kolom, string>>
 
 const LABEL =
   '(?:no(?:mor|mer)?\\.? ?)?(?:k\\.?k|kartu keluarga)(?: no(?:mor)?\\.?)?|' +
-  '(?:nama|nm|nik|jumlah|jml|status)\\.? ?(?:k\\.?k|kep(?:ala|\\.)? ?kel(?:uarga)?)|kepala keluarga|alamat|rt ?[/.] ?rw|rt|rw|dusun|' +
+  '(?:nama|nm|nik|jumlah|jml|status)\\.? ?(?:k\\.?k|kep(?:ala|\\.)? ?kel(?:uarga)?)|kepala keluarga|alamat|(?:no\\. ?)?rt ?[/.] ?rw|rt|rw|(?:nama )?dusun|' +
   'desa ?/ ?kel(?:urahan)?|kelurahan ?/ ?desa|desa|kelurahan|kecamatan|kab(?:upaten|\\.)?(?: ?/ ?kota)?|kode pos|provinsi'
 const BEGINS = new RegExp(`^\\s*(?:\\d{1,5}[.)]?\\s+)?(?:${LABEL})(?![a-z])`, 'i')
 /** A label counts before a colon; in a cell of its own; and a card's also before its number. */
@@ -49,8 +49,12 @@ export function findCardLabel(cells: readonly string[]): number {
   const first = cells.find((cell) => cell !== '') ?? ''
   if (!BEGINS.test(first)) return -1
   const texts = cells.map(readCell)
-  if (texts.some((text) => text !== '' && !ALONE.test(text))) return -1
+  if (texts.some((text) => text !== '' && !isLabel(text) && !text.endsWith(':'))) return -1
   return texts.findIndex((text) => kolomOfLabel(text) === 'no_kk')
+}
+
+export function isLabel(text: string): boolean {
+  return ALONE.test(text)
 }
 
 function kolomOfLabel(label: string): Kolom | '' {

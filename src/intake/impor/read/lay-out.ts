@@ -15,6 +15,7 @@ import { nameColumns } from './header.ts'
 import { findJoin, type Join, joinParent, type Sampled } from './join-parents.ts'
 import { readLabels } from './labels.ts'
 import { isEmptyRecord } from './row.ts'
+import { splitCells, splitStrips } from './split-sheet.ts'
 import { findStackedLabels, unstackLabels } from './stacked-labels.ts'
 import type { Susunan } from './susunan.ts'
 
@@ -37,6 +38,8 @@ export interface SheetLayout {
   places: readonly number[]
   /** Its rows have the cells of their rows on another sheet behind their own. */
   join?: Join
+  /** Its rows are judged as before lists had sections. */
+  isUnsplit?: boolean
 }
 
 /** So many records of a sheet show what its columns are. */
@@ -45,17 +48,21 @@ const LEAST_WIDTH = 3
 
 /**
  * Finds the lists of people in a file, and their columns. Throws what `explainFault` explains. `nameOf` reads a heading.
- * `baris_judul`: the head that a stored import was read under; it stays one.
+ * `stored`: how an import was arranged. Its head stays one, and what an earlier version did not join or split stays so.
  */
 export async function layOut(
   source: FileSource,
   nameOf: NameOf<Kolom> = findKolom,
-  baris_judul?: number,
-  mayJoin = true,
+  stored: Susunan | null = null,
 ): Promise<Layout> {
   const { format, sheets } = await openTableFile(source, (cells) => countNamed(cells, nameOf))
+  const mayJoin = !stored?.lembar || stored.dijaga === true
+  const isUnsplit = stored?.lembar !== undefined && stored.pintu === undefined
   const opened: Sampled[] = []
-  for (const asStored of sheets) opened.push(await openSheet(asStored, baris_judul))
+  for (const asStored of sheets) {
+    const one = await openSheet(asStored, stored?.baris_judul, isUnsplit)
+    opened.push(...(isUnsplit ? [one] : await splitSheet(one, nameOf)))
+  }
   const sampled: Omit<SheetLayout, 'places'>[] = []
   for (const one of opened) {
     const join = mayJoin ? findJoin(one, opened) : null
@@ -72,6 +79,7 @@ export async function layOut(
   const columns: FileColumn[] = []
   const placed = sampled.map((one) => ({
     ...one,
+    isUnsplit,
     places: one.head ? place(one.head, one.sample, columns) : [],
   }))
   return {
@@ -82,9 +90,9 @@ export async function layOut(
   }
 }
 
-/** The layout under which an import was arranged: an earlier version joined no sheets. */
+/** The layout under which an import was arranged. */
 export async function layOutStored(source: FileSource, susunan: Susunan | null): Promise<Layout> {
-  return layOut(source, findKolom, susunan?.baris_judul, !susunan?.lembar || susunan.dijaga === true)
+  return layOut(source, findKolom, susunan)
 }
 
 /**
@@ -133,13 +141,29 @@ function countNamed(cells: readonly string[], nameOf: NameOf<Kolom> = findKolom)
 
 async function openSheet(
   asStored: TableSheet,
-  baris_judul?: number,
-): Promise<Pick<SheetLayout, 'sheet' | 'sample'>> {
+  baris_judul: number | undefined,
+  isUnsplit: boolean,
+): Promise<Sampled> {
   const sample = await sampleOf(asStored)
-  const labels = findStackedLabels(sample.slice(0, HEAD_WITHIN))
+  const labels = findStackedLabels(sample.slice(0, HEAD_WITHIN), isUnsplit)
   if (!labels || labels.baris === baris_judul) return { sheet: asStored, sample }
   const sheet = unstackLabels(asStored)
   return { sheet, sample: await sampleOf(sheet) }
+}
+
+/** One person in a row, and one fact in a cell. */
+async function splitSheet(one: Sampled, nameOf: NameOf<Kolom>): Promise<Sampled[]> {
+  const head = findLikelyHead(
+    withoutLabels(one.sample),
+    (heading) => nameOf(heading) || nameOf(heading.split('/')[0] ?? ''),
+  )
+  const strips = head && splitStrips(one, head)
+  const parted = head && !strips && splitCells(one, head, nameOf)
+  if (parted) return [{ sheet: parted, sample: await sampleOf(parted) }]
+  const all: Sampled[] = []
+  for (const sheet of strips ?? [])
+    all.push(...(await splitSheet({ sheet, sample: await sampleOf(sheet) }, nameOf)))
+  return strips ? all : [one]
 }
 
 async function sampleOf(sheet: TableSheet): Promise<FileRecord[]> {

@@ -32,6 +32,11 @@ export function readAidMark(kolom: AidColumn, cell: string): boolean | null {
   return NO.test(key) || NAMES[kolom].test(/^(?:non|bukan|tidak)(.+)/.exec(key)?.[1] ?? '') ? false : null
 }
 
+/** `key`: small letters without spaces. */
+export function namesAid(kolom: AidColumn, key: string): boolean {
+  return NAMES[kolom].test(key)
+}
+
 const ENDED = /^((tidak|tdk|non)aktif|berhenti|dihentikan|graduasi(mandiri|alami)?)$/
 
 /** Does a mark say that an aid has ended, and not only that there is none? */
@@ -77,6 +82,13 @@ const NO_CARD = /^00(?!0{9})\d{9}0{5}$/
 /** What our file for OpenSID has for a family without a card (register/opensid.ts). */
 export function isNoCardMark(no_kk: string): boolean {
   return NO_CARD.test(no_kk)
+}
+
+const FILLER_CARD = /^(?!(\d)\1+$)\d{8}(\d)\2{7}$|^(?=\d{16}$)\d*123456789/
+
+/** Sixteen digits that were typed to fill the cell. One digit alone is a malformed number, with its own finding. */
+export function isFillerCard(no_kk: string): boolean {
+  return FILLER_CARD.test(no_kk)
 }
 
 export const SUMBER_USULAN = ['musdes', 'warga', 'pendamping', 'dinsos', 'kemensos'] as const

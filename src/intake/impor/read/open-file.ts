@@ -2,6 +2,7 @@ import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-f
 import { openRowsFile } from '../../../platform/lib/formats/rows-file.ts'
 import type { RowFate } from '../../../platform/lib/formats/table-account.ts'
 import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
+import { readDigits } from '../../../platform/lib/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
@@ -9,11 +10,12 @@ import { splitJudge } from '../../../core/table/table-splits.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './arrange-cells.ts'
 import { type Layout, layOutPlainly, layOutStored, type SheetLayout } from './lay-out.ts'
 import { remarkFinder } from './gone-remarks.ts'
-import { familyStep, followsHead, GUARD, type PersonRecord } from './guard-answers.ts'
+import { applyMeaning, familyStep, followsHead, GUARD, type PersonRecord } from './guard-answers.ts'
 import { isMostlyStruck, joinedFinder } from './join-parents.ts'
 import { readLabels } from './labels.ts'
-import { readGoneMark } from './mark-words.ts'
-import { SheetRows } from './sheet-rows.ts'
+import { isFillerCard, readGoneMark } from './mark-words.ts'
+import { listAnsweredColumns, Sections } from './sections.ts'
+import { SheetRows, titleOf } from './sheet-rows.ts'
 import type { Susunan } from './susunan.ts'
 import type { Tally } from './tally.ts'
 import { wholeNumberStep } from './whole-number.ts'
@@ -88,10 +90,13 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
   const lembar = susunan.lembar ?? [0]
   const lists = layout.sheets.filter(({ head }, n) => head !== null && lembar.includes(n))
   const kolom = arrangeColumns(susunan, {
-    hasNamedPlace: susunan.lembar !== undefined && lists.some(namesPlace),
+    hasNamedPlace: susunan.lembar !== undefined && (hasSections(susunan) || lists.some(namesPlace)),
     hasGoneMark: susunan.lembar !== undefined && lists.some((one) => marksGone(one, susunan)),
   })
-  if (followsHead(susunan) && !kolom.includes('id_keluarga')) kolom.push('id_keluarga')
+  const isJoined =
+    followsHead(susunan) || (hasSections(susunan) && lists.some((one) => hasFiller(one, susunan)))
+  for (const one of [...(isJoined ? ['id_keluarga' as const] : []), ...listAnsweredColumns(susunan)])
+    if (!kolom.includes(one)) kolom.push(one)
   const head = arrangeHead(layout.headings, kolom, susunan.lembar === undefined)
   const findByName = villageFinder(wilayah, kode_wilayah)
   const chosen = new Map(Object.entries(susunan.desa ?? {}))
@@ -99,7 +104,16 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
     const findDesa = (place: NamedPlace) => chosen.get(placeKey(place)) ?? findByName(place)
     const hasSheets = lists.length > 1
     if (lists.length > 0) yield [{ baris: 0, cells: hasSheets ? [...head, 'lembar'] : head }]
-    const pass = { layout, susunan, kolom, findDesa, tally, hasSheets, after: 0 }
+    const pass = {
+      layout,
+      susunan,
+      kolom,
+      findDesa,
+      tally,
+      hasSheets,
+      after: 0,
+      ownDesa: villageOf(kode_wilayah),
+    }
     for (const one of layout.sheets) {
       tally?.sheets.push({ rows: 0, after: pass.after })
       if (lists.includes(one)) yield* readList(one, pass)
@@ -120,7 +134,18 @@ function marksGone({ sample, places }: SheetLayout, { kolom }: Susunan): boolean
   return sample.some(({ cells }) => readGoneMark(readOptionalCell(cells[at])) !== '')
 }
 
+function hasFiller({ sample, places }: SheetLayout, { kolom, jawaban = {} }: Susunan): boolean {
+  const at = places.indexOf(kolom.indexOf('no_kk'))
+  const isSaid = Object.keys(jawaban).some((one) => one.startsWith('pengisi.'))
+  return isSaid || sample.some(({ cells }) => isFillerCard(readDigits(readOptionalCell(cells[at]))))
+}
+
+function hasSections({ pintu }: Susunan): boolean {
+  return pintu === 'usulan' || pintu === 'register'
+}
+
 interface Pass {
+  ownDesa: string
   layout: Layout
   susunan: Susunan
   kolom: Susunan['kolom']
@@ -135,6 +160,12 @@ interface Pass {
 async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRecord[]> {
   const { layout, susunan, kolom, tally, after } = pass
   const rows = new SheetRows(one, susunan.lembar === undefined)
+  const sections = new Sections({
+    ...pass,
+    n: layout.sheets.indexOf(one),
+    nama: one.sheet.nama,
+    title: titleOf(one),
+  })
   const fateOf = fateJudge(susunan, tally)
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const readWhole = wholeNumberStep(susunan)
@@ -157,10 +188,15 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
       const baris = after + record.baris
       pass.after = baris
       const person: PersonRecord = kind === 'isi' ? rows.place(record, susunan.kolom.length) : record
-      const fate = kind === 'isi' ? fateOf(person) : kind
+      if (kind === 'isi' && rows.titles.length > 0 && hasSections(susunan))
+        sections.enter(rows.titles.splice(0))
+      const { current: section, place } = sections
+      const fate = kind !== 'isi' ? kind : section.meaning === 'lewati' ? 'bagian_lain' : fateOf(person)
       isCounted = fate === 'isi'
       tally?.count(fate, baris, person, one.sheet.nama, susunan.kolom)
       if (kind !== 'isi') continue
+      section.jumlah += 1
+      if (section.jumlah === 1 && hasSections(susunan)) tally?.sections.push(section)
       const { cells } = person
       const remarkAt = findRemark(cells)
       if (remarkAt >= 0) person.remarkAt = remarkAt
@@ -169,13 +205,14 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
       if (isCounted || fate === 'disaring') tally?.seeCells(cells)
       const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
       // a hidden row too: it may have the card number of the rows below
-      arrange(cells, rows.labels)
-      arrangeFamily?.(cells, baris)
+      arrange(cells, place ? { ...rows.labels, ...place } : rows.labels)
+      arrangeFamily(person, baris)
       if (!isCounted) continue
       if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1
       tally?.seeDesa(cells[desa] ?? '')
       if (pass.hasSheets) addOrigin(cells, kolom.length, `${one.sheet.nama}, baris ${record.baris}`)
       person.baris = baris
+      applyMeaning(person, section.meaning, kolom, susunan)
       people.push(person)
     }
     if (people.length > 0) yield people

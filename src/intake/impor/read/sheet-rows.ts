@@ -6,20 +6,41 @@ import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { findKolom } from './column-names.ts'
 import { type Labels, readLabels } from './labels.ts'
 import type { SheetLayout } from './lay-out.ts'
+import { readGoneMark } from './mark-words.ts'
 import { isEmptyRecord } from './row.ts'
+import { findPlaceKind, readTitle } from './titles.ts'
 
 /** An address so many rows above a card number is the family's; higher up it is the office's letterhead. */
 const BLOCK_ROWS = 3
 const LEAST_NUMBERS = 4
 const LEAST_NAMED = 3
 const DIGIT = /\d/
-/** What a list writes alone on a row, above the people of one place. */
-const SECTION = /^\s*(?:(?:dusun|kampung|lingkungan|dukuh)\s+\S|r[tw][ .]*\d)/i
+const COUNTER = /^(?:[a-z]|[ivx]{2,5}|\d{1,5})[.)]?$/i
+const SUBTOTAL = /^\(?\d+ (?:orang|jiwa|kk|kpm)\)?$/i
+const PAGE_NOTE = /^(?:halaman|hal\b|page|dicetak|diunduh|tanggal cetak|sumber|lanjutan)/i
+const CARD_IN_TEXT = /^(?!.*nik).*(?:kk|keluarga)\b\D*(\d{16})(?!\d)/i
+const MOST_TITLES = 5
+
+/** What stands above the head of a sheet. */
+export function titleOf({ sample, head }: SheetLayout): string {
+  const above = sample.filter(({ baris, cells }) => baris < (head?.baris ?? 0) && !readLabels(cells))
+  return above.map(textOf).join('; ')
+}
+
+function textOf({ cells, merged }: FileRecord): string {
+  const own = new Set(cells.filter((_, n) => !merged?.includes(n)))
+  return [...own].join(' ').slice(0, 300).replace(/\s+/g, ' ').trim()
+}
 
 /** One pass over the records of a sheet: says which are people, and puts their cells into the columns of the file. */
 export class SheetRows {
   /** What stands above the row that was last judged. */
   labels: Labels = {}
+  /** The last titles within the list. Whoever reads them empties it. */
+  titles: { baris: number; text: string }[] = []
+  readonly #above: readonly string[]
+  /** The column of the running numbers, or -1. */
+  readonly #running: number
   /** For each column of the sheet, the column of the file; -1 for none. Null when they are the same. */
   #places: readonly number[] | null
   readonly #layout: SheetLayout
@@ -35,6 +56,8 @@ export class SheetRows {
     this.#layout = layout
     this.#places = places.every((at, n) => at === n) ? null : places
     this.#isPlain = isPlain
+    this.#above = layout.sample.filter(({ baris }) => baris <= (head?.last ?? 0)).map(textOf)
+    this.#running = head?.headings.findIndex((judul) => /^(no|nomor)(urut)?$/.test(headingKey(judul))) ?? -1
     this.#lone = [head?.names.indexOf('no_kk') ?? -1, head?.names.indexOf('nama_lengkap') ?? -1]
     this.#judge = !head
       ? () => 'catatan'
@@ -50,11 +73,23 @@ export class SheetRows {
     if (!this.#isPlain && isOnlyCopied(record)) return 'kosong'
     const labels = this.#isPlain ? null : (readLabels(record.cells) ?? this.#readLoneCard(record.cells))
     if (labels) {
+      const { nama_desa, nama_kecamatan = '' } = labels
+      if (nama_desa && nama_desa !== this.labels.nama_desa)
+        this.#takeTitle(
+          record.baris,
+          `Desa ${nama_desa}, Kecamatan ${nama_kecamatan || (this.labels.nama_kecamatan ?? '')}`,
+        )
       this.#takeLabels(record.baris, labels)
       return 'judul'
     }
     const kind = this.#judge(record)
-    if (!this.#isPlain && (kind === 'isi' || kind === 'judul') && this.#isHeading(record)) return 'judul'
+    if (!this.#isPlain && !record.cells.some((cell) => cell.length === 16 && isSixteenDigits(cell))) {
+      if ((kind === 'isi' || kind === 'judul') && this.#isHead(record)) return 'judul'
+      if (this.#isTitle(record, kind)) {
+        this.#takeTitle(record.baris, textOf(record))
+        return kind === 'isi' ? 'judul' : kind
+      }
+    }
     if (kind === 'isi' && this.#block.length > 0) this.#block = []
     return kind
   }
@@ -75,14 +110,53 @@ export class SheetRows {
     }
   }
 
-  /** The name of a hamlet alone on its row, or the head of another table, whose columns hold from there on. */
-  #isHeading({ baris, cells }: FileRecord): boolean {
-    const { head, places } = this.#layout
-    if (!head || baris <= head.last || cells.some((cell) => cell.length === 16 && DIGIT.test(cell)))
+  /** One text alone on its row. Where the names stand it may be a person, so more must speak for a title. */
+  #isTitle(record: FileRecord, kind: RowKind): boolean {
+    const { head, sample, isUnsplit } = this.#layout
+    const filled = record.cells.map((cell, n) => (record.merged?.includes(n) ? '' : cell.trim()))
+    const counter = COUNTER.exec(filled.find(Boolean) ?? '')?.[0]
+    const texts = new Set(filled.filter((cell) => cell !== '' && cell !== counter && !SUBTOTAL.test(cell)))
+    const [text = ''] = texts
+    const isLabelled = text.endsWith(':') || texts.has(':') || findPlaceKind(text) === 'desa'
+    const at = filled.indexOf(text)
+    if (
+      !head ||
+      texts.size > (isLabelled && !head.names[at] ? 3 : 1) ||
+      !/\p{L}{2}/u.test(text) ||
+      /\d{10}/.test(filled.join())
+    )
       return false
-    const filled = cells.filter((cell) => cell.trim() !== '')
-    if (filled.length === 1) return SECTION.test(filled[0] ?? '')
-    if (head.last > head.baris || filled.some((cell) => DIGIT.test(cell))) return false
+    if (kind === 'catatan' || kind === 'judul') return true
+    const place = findPlaceKind(text)
+    if (isUnsplit) return place !== null && !['desa', 'kecamatan'].includes(place) && !counter
+    if (kind === 'jumlah') return false
+    if (
+      place !== null ||
+      (readTitle(text) !== null &&
+        readGoneMark(text) === '' &&
+        at <= Math.max(2, this.#lone[1]) &&
+        (at !== this.#lone[1] || !DIGIT.test(counter ?? '')))
+    )
+      return true
+    if (kind !== 'isi' || DIGIT.test(counter ?? '')) return false
+    const next = sample.find(({ baris }) => baris > record.baris)
+    const restarts = /^1\.?$/.test(next?.cells[this.#running] ?? '')
+    const isAside = at === this.#running || (at < this.#lone[1] && (at === 0 || !head.names[at]))
+    return isAside || restarts || isLabelled || (counter !== undefined && filled[this.#running] === counter)
+  }
+
+  #takeTitle(baris: number, text: string): void {
+    if (this.#layout.isUnsplit || baris <= (this.#layout.head?.last ?? 0) || PAGE_NOTE.test(text)) return
+    // a page begins, so what stands above it is the foot of the last
+    if (text === this.#above[0]) this.titles = []
+    if (!this.#above.includes(text)) this.titles = [...this.titles, { baris, text }].slice(-MOST_TITLES)
+  }
+
+  /** The head of another table, whose columns hold from there on. */
+  #isHead({ baris, cells }: FileRecord): boolean {
+    const { head, places } = this.#layout
+    if (!head || baris <= head.last || head.last > head.baris || cells.some((cell) => DIGIT.test(cell)))
+      return false
     const names = cells.map(findKolom)
     if (!names.includes('nama_lengkap') || names.filter(Boolean).length < LEAST_NAMED) return false
     const taken = new Set<number>()
@@ -100,6 +174,11 @@ export class SheetRows {
   /** A card number on a row of its own is that of the people below it. */
   #readLoneCard(cells: readonly string[]): Labels | null {
     const [card, nama] = this.#lone
+    const first = this.#layout.isUnsplit ? '' : (cells[this.#running] ?? '')
+    if (first.length >= 16 && !cells.some((cell) => cell !== first && /\d{15}/.test(cell))) {
+      const number = CARD_IN_TEXT.exec(first.slice(0, 200))?.[1] ?? /^'?(\d{16})(?!\d)/.exec(first)?.[1]
+      if (number && this.#layout.head?.names.includes('nik')) return { no_kk: number }
+    }
     if (card < 0 || nama < 0 || cells[nama]) return null
     const no_kk = readDigits(readOptionalCell(cells[card]))
     return isSixteenDigits(no_kk) && cells.every((cell, n) => n === card || cell.trim() === '')

@@ -1,5 +1,6 @@
 import type { CodeList } from '../../../platform/lib/formats/named-layout.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
+import type { Tujuan } from '../check/check-types.ts'
 import type { Kolom } from './column-names.ts'
 import type { WordMap } from './words.ts'
 
@@ -25,6 +26,10 @@ export interface Susunan {
   tersembunyi?: boolean
   /** Struck rows are left out, and remarks hold a row back. A file that was checked without this keeps its rows. */
   dijaga?: boolean
+  /** The door that took it. A file that was checked without this has no sections and no strips, and keeps its rows. */
+  pintu?: Tujuan
+  /** The sender has said that it lists recipients, or people who are gone, and is asked which. */
+  jenis?: 'penerima' | 'pergi'
   /** Every list of the file is named as an archive or the like, and the sender has chosen none. */
   hanya_arsip?: boolean
   /** A row without a card number belongs to the card above it, unless it is a head's. */

@@ -2,6 +2,7 @@ import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
 import type { RowFate } from '../../../platform/lib/formats/table-account.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table-reading.ts'
 import { ColumnTally, RowTally, seeColumn } from '../../../core/table/table-tally.ts'
+import type { Section } from './sections.ts'
 
 const EXAMPLES = 12
 const MOST_PLACES = 100
@@ -19,6 +20,7 @@ export class Tally extends RowTally {
   readonly places = new Map<string, number>()
   /** The people by the text of their village's code. */
   readonly villages = new Map<string, number>()
+  readonly sections: Section[] = []
   /** Struck rows that were read. */
   struck = 0
   /** People who got their card number from a row above. */

@@ -148,11 +148,14 @@ export async function getImpor(act: Act, impor_id: string): Promise<Impor> {
   return impor
 }
 
-/** The newest imports that the session may see. */
+const MOST_WAITING = 200
+
+/** The newest imports that the session may see. Older ones that wait for an officer follow. */
 export async function listImpor(act: Act, jumlah: number): Promise<Impor[]> {
   const { rows } = await sql<Impor>`
-    select * from impor where mengganti_id is null or tujuan = 'register'
-    order by created_at desc, impor_id limit ${jumlah}`.execute(act.tx)
+    (select * from impor where mengganti_id is null or tujuan = 'register' order by created_at desc, impor_id limit ${jumlah})
+    union (select * from impor where tahap in ('disusun', 'ditinjau') order by created_at limit ${MOST_WAITING})
+    order by created_at desc, impor_id`.execute(act.tx)
   return rows
 }
 

@@ -4,13 +4,15 @@ import { type Account, tellRow } from '../account/account.ts'
 import { tellRows } from '../account/tell-account.ts'
 import type { Doubts } from '../check/guard.ts'
 import { GUARD } from '../read/guard-answers.ts'
-import { isSetAside } from '../read/sheet-names.ts'
+import { isGone, isSetAside } from '../read/titles.ts'
 import type { Susunan } from '../read/susunan.ts'
 import type { Question } from './ask-impor.ts'
 
 interface Read {
   account: Account
   susunan: Susunan
+  /** False on a page. */
+  isProgram?: boolean
   /** The file's headings; without them a column is named by its number. */
   layout?: { headings: readonly string[] }
 }
@@ -28,7 +30,7 @@ export function askGuards(read: Read): Question[] {
   const { doubts } = read.account
   return [
     ...askSetAside(read),
-    ...(doubts ? [...askAlone(doubts, read), ...askHusbands(doubts, read), ...askRemarks(doubts, read)] : []),
+    ...[askShared, askAlone, askHusbands, askRemarks].flatMap((ask) => (doubts ? ask(doubts, read) : [])),
     ...askStruck(read),
   ]
 }
@@ -43,6 +45,7 @@ function askSetAside({ account: { sheets }, susunan }: Read): Question[] {
   const read = sheets.filter(({ isRead }) => isRead)
   if (!susunan.hanya_arsip || susunan.jawaban?.['lembar'] || !read.some(({ nama }) => isSetAside(nama)))
     return []
+  if (susunan.jenis === 'pergi' || isGone(susunan.jawaban?.['daftar'])) return []
   const names = read.map(({ nama }) => `"${nama}"`).join(', ')
   return [
     {
@@ -57,7 +60,24 @@ function askSetAside({ account: { sheets }, susunan }: Read): Question[] {
   ]
 }
 
-function askAlone({ alone }: Doubts, { account, susunan }: Read): Question[] {
+function askShared({ shared = [] }: Doubts, { account, isProgram = true }: Read): Question[] {
+  return shared.map(({ baris, jumlah, heads }) => ({
+    tentang: 'keluarga',
+    parameter: GUARD.filler(baris),
+    teks: `Nomor KK di baris ${tellRow(account, baris)} dipakai ${n(jumlah)} orang, dengan ${n(heads)} kepala keluarga. Apakah itu hanya angka pengisi?`,
+    pilihan: [
+      {
+        nilai: 'ya',
+        label: 'Ya, pengisi',
+        akibat: 'Mereka disimpan tanpa nomor KK, dan tiap kepala keluarga memulai satu keluarga.',
+      },
+      { nilai: 'tidak', label: 'Bukan', akibat: 'Mereka disimpan sebagai satu keluarga.' },
+    ],
+    bawaan: isProgram || heads === 2 ? 'tidak' : null,
+  }))
+}
+
+function askAlone({ alone }: Doubts, { account, susunan, isProgram = true }: Read): Question[] {
   if (alone.jumlah === 0 && susunan.jawaban?.[GUARD.alone] === undefined) return []
   const count = alone.jumlah > 0 ? `${n(alone.jumlah)} istri` : 'Istri'
   const follow = {
@@ -80,7 +100,7 @@ function askAlone({ alone }: Doubts, { account, susunan }: Read): Question[] {
           akibat: 'Yang belum tercatat menjadi keluarga satu orang, dan tidak ikut bantuan keluarganya.',
         },
       ],
-      bawaan: alone.underHead * 2 > alone.of ? null : 'sendiri',
+      bawaan: !isProgram && alone.underHead * 2 > alone.of ? null : 'sendiri',
     },
   ]
 }

@@ -13,6 +13,7 @@ import { askProgram } from './ask-program.ts'
 import { askReading, askVillage, askWords } from './ask-reading.ts'
 import { askRelations } from './ask-relations.ts'
 import { askUnread } from './ask-unread.ts'
+import { askDaftar, askSections } from './ask-sections.ts'
 
 /** Who has sent a file, and for what. */
 export interface Sender {
@@ -33,7 +34,9 @@ export type Question = Omit<TableQuestion, 'jawaban'>
  * reader finds it. A question without a default holds the import at every door.
  */
 const ASKERS: readonly ((asking: Asking) => Question[])[] = [
+  askDaftar,
   askVillage,
+  askSections,
   askColumns,
   askUnread,
   askRelations,

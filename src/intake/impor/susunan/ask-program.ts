@@ -23,7 +23,9 @@ export function askProgram(asking: Asking, questions: readonly TableQuestion[]):
     return [{ ...wrong, parameter, teks, bawaan: null, jawaban: null }]
   })
   const others = questions.filter(({ parameter }) => !again.some((one) => one.parameter === parameter))
-  return [...again, ...askAcceptance(asking), ...others]
+  // these never hold a program's file
+  const isLast = ({ parameter }: TableQuestion) => Number(/^(daftar|bagian)/.test(parameter))
+  return [...again, ...askAcceptance(asking), ...others.toSorted((a, b) => isLast(a) - isLast(b))]
 }
 
 type Wrong = Pick<TableQuestion, 'tentang' | 'teks' | 'pilihan'>
@@ -44,7 +46,11 @@ function judgeAnswer(asking: Asking, parameter: string, nilai: string, asked?: T
       pilihan: names.map((nama) => ({ nilai: nama, label: nama })),
     })
   }
-  if (parameter === 'kode_desa' || (about === 'kata' && part === 'desa')) {
+  if (
+    parameter === 'kode_desa' ||
+    /^bagian.*desa$/.test(parameter) ||
+    (about === 'kata' && part === 'desa')
+  ) {
     const isOwn = nilai === '' || (wilayah.isDesa(nilai) && nilai.startsWith(kode_wilayah))
     return unless(isOwn, { tentang: 'desa', teks: 'Isi kode desa di wilayah Anda, 10 angka.', pilihan: [] })
   }

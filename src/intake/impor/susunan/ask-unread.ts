@@ -28,7 +28,8 @@ export function askUnread(asking: Unread): Question[] {
   const isExplained = (n: number): boolean =>
     Boolean(layout.names[n] || guess.clues[n] || guess.isOthers[n] || meanings[n]?.length) ||
     (account.doubts?.remarked.some(({ at }) => at === n) ?? false)
-  const grants = tujuan === 'usulan' || (jawaban['daftar'] ?? 'penduduk') !== 'penduduk'
+  const grants =
+    tujuan === 'usulan' || (tujuan === 'register' && (jawaban['daftar'] ?? 'penduduk') !== 'penduduk')
   const splits = askSplits(
     columns.filter(
       ({ place }) => !isProgram || jawaban[`kolom.${place}`] !== UNREAD || `saring.${place}` in jawaban,

@@ -15,7 +15,7 @@ import { isReadable, type Kolom, kolomOf } from '../read/column-names.ts'
 import { desaOfToday } from '../read/facts.ts'
 import type { Layout } from '../read/lay-out.ts'
 import { villageOf } from '../read/open-file.ts'
-import { isSetAside } from '../read/sheet-names.ts'
+import { isSetAside } from '../read/titles.ts'
 import { SheetRows } from '../read/sheet-rows.ts'
 import { hasPlace, type Susunan } from '../read/susunan.ts'
 import { birthIn, Column, LEAST_CELLS, MOST_OF } from './column.ts'
@@ -100,6 +100,7 @@ export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['ko
     kk_turun: cards === 'kepala',
     blok,
     dijaga: true,
+    pintu: sent.tujuan,
     ...(present.length === 0 && { hanya_arsip: true }),
   }
   return {

@@ -180,7 +180,7 @@ test('PKH’s counts of members are nobody’s own disability or pregnancy, also
     { ...own(), ...IN_SIKAPAT, ...counted, Balita: '0', 'Lanjut Usia': '1' },
     { ...own(), ...IN_SIKAPAT, 'Jumlah Disabilitas': '1', 'Komponen Hamil': '1' },
   ]) {
-    const { people } = await send(file)
+    const { people } = await send(file, { daftar: 'penduduk' })
     assert.ok(people.length >= 3)
     for (const one of people) assert.deepEqual([one.disabilitas, one.hamil_sampai], [null, null])
   }

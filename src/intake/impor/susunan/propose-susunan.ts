@@ -18,7 +18,7 @@ import { askUnread } from './ask-unread.ts'
 export type Said = Partial<
   Pick<
     Susunan,
-    'kode_desa' | 'lembar' | 'tersembunyi' | 'kk_turun' | 'bulan_dulu' | 'kata' | 'desa' | 'jawaban'
+    'kode_desa' | 'lembar' | 'tersembunyi' | 'kk_turun' | 'bulan_dulu' | 'kata' | 'desa' | 'jawaban' | 'jenis'
   >
 >
 

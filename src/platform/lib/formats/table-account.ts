@@ -10,6 +10,7 @@ export type RowFate =
   | 'tersembunyi'
   | 'dicoret'
   | 'disaring'
+  | 'bagian_lain'
   | 'induk'
   | 'lembar_lain'
 
@@ -46,6 +47,7 @@ const FATES: readonly (readonly [RowFate, string])[] = [
   ['tersembunyi', 'tersembunyi dan tidak dibaca'],
   ['dicoret', 'dicoret dan tidak dibaca'],
   ['disaring', 'tidak dibaca menurut isi sebuah kolom'],
+  ['bagian_lain', 'di bagian yang tidak dibaca'],
   ['induk', 'digabung ke baris anggotanya'],
   ['lembar_lain', 'di lembar yang tidak dibaca'],
 ]
