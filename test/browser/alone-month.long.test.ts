@@ -116,7 +116,7 @@ test('the count misses no click, key, choice, field or typed address', async () 
 test('the village’s file becomes its first list', async (t) => {
   const rina = await at(site, 'Rina')
   await stage(t, 'file', async () => {
-    await rina.go('Impor usulan')
+    await rina.go('Impor daftar')
     await rina.attach('berkas', 'desa.csv', formatVillageFile(families, DESA))
     await rina.go('Kirim berkas')
     await site.work()

@@ -94,8 +94,8 @@ test('Lilis records the regency’s signatory', async () => {
 
 test('Siti uploads the file of her village', async () => {
   const siti = await office.at('Siti')
-  await siti.press('Impor usulan')
-  await siti.attach('Berkas usulan', 'pondok-rajeg.csv', Buffer.from(VILLAGE_FILE))
+  await siti.press('Impor daftar')
+  await siti.attach(/^\s*Berkas\s*$/, 'pondok-rajeg.csv', Buffer.from(VILLAGE_FILE))
   await siti.press('Kirim berkas')
   await office.work()
   await siti.page.getByText('Usulan baru').waitFor()

@@ -74,7 +74,7 @@ test('the regency brings its old register in: findings first, then the people; t
       mimeType: 'text/csv',
       buffer: Buffer.from(SIKS),
     })
-    await press(page, 'text=Kirim dan periksa')
+    await press(page, 'text=Kirim berkas')
     await impor.drain()
     await page.reload()
   }

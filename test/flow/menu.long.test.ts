@@ -89,7 +89,7 @@ test('the minister’s page has the name that the handbook gives it, also when n
 const EVERYDAY: readonly (readonly [PeranPetugas, string, readonly string[], string])[] = [
   ['operator_desa', 'propose somebody', ['Usulkan seseorang'], 'desa/startUsulan'],
   ['operator_desa', 'enter a paper form', ['Masukkan formulir kertas'], 'formulir'],
-  ['operator_desa', 'import a list', ['Warga', 'Impor usulan'], 'impor'],
+  ['operator_desa', 'import a list', ['Warga', 'Impor daftar'], 'impor'],
   ['operator_desa', 'record a village meeting', ['Catat musyawarah'], 'musyawarah/recordMusyawarah'],
   ['operator_desa', 'give a new PIN', ['Buat PIN baru'], 'tiket/givePin'],
   ['operator_desa', 'have health cover restored', ['Minta jaminan aktif lagi'], 'pbi/startReaktivasi'],
@@ -160,7 +160,7 @@ const TYPED: readonly (readonly [PeranPetugas, string, string])[] = [
   ['operator_desa', 'musdes', 'Musyawarah desa'],
   ['operator_desa', 'musyawarh', 'Musyawarah desa'],
   ['operator_desa', 'KIS mati', 'Minta jaminan aktif lagi'],
-  ['operator_desa', 'upload excel', 'Impor usulan'],
+  ['operator_desa', 'upload excel', 'Impor daftar'],
   ['operator_desa', 'sktm', 'Buat surat keterangan terdaftar'],
   ['operator_desa', 'mengusulkan warga miskin', 'Usulkan seseorang'],
   ['operator_desa', 'orang pindah', 'Catat permintaan perbaikan'],

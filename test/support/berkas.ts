@@ -15,6 +15,7 @@ import { imporRegister } from '../../src/intake/impor/register/impor-register.ts
 import { createImporFiles } from '../../src/intake/impor/store/impor-files.ts'
 import { type ActDeps, runAct } from '../../src/platform/audit/act.ts'
 import type { Actor } from '../../src/platform/db/transaction.ts'
+import { openFileStore } from '../../src/platform/keys/file-store.ts'
 import type { TableAnswers } from '../../src/platform/lib/formats/table-question.ts'
 import { openDoors, type Upload } from './berkas-doors.ts'
 import { createTestDatabase, type TestDatabase } from './database.ts'
@@ -49,7 +50,14 @@ export async function createDesk() {
   await testDb.setJam(WINDOW_OPEN)
   await runWithout({ testDb })
   const { db } = testDb
-  const deps = { db, keystore: createKeystoreForTest(), wilayah: loadWilayah(), files: createImporFiles(db) }
+  const keystore = createKeystoreForTest()
+  const deps = {
+    db,
+    keystore,
+    berkas: openFileStore(db, keystore),
+    wilayah: loadWilayah(),
+    files: createImporFiles(db),
+  }
   const officers = new Map<string, Actor>()
   /** The same officer for each role and region. */
   async function officer(peran: 'operator_desa' | 'admin_kabkota', wilayah = KABKOTA): Promise<Actor> {

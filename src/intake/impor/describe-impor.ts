@@ -19,6 +19,12 @@ const QUERY = {
   kode_desa: Type.Optional(
     Type.String({ maxLength: 20, description: 'The village of rows that name none.' }),
   ),
+  daftar: Type.Optional(
+    Type.String({
+      description:
+        'What holds for every row: a programme, such as `pkh`; for a register also `meninggal` or `pindah`.',
+    }),
+  ),
   kolom_benar: YesOrNo('Columns with other names were recognised correctly. It answers no other question.'),
 }
 

@@ -14,11 +14,12 @@ export const leftImporWork: Work = defineWork('impor_ditinggal', {
       .map(({ created_at }) => ({ due: dueAfter(created_at, 7) })),
 })
 
-/** Who is in the register is not said by one officer alone. */
+/** Who is in the register is not said by one officer alone. A village may have passed a list on, too. */
 export const readImporWork: Work = defineWork('impor_dibaca', {
   owners: REGISTER_ROLES,
   whenLate: [],
   href: '/petugas/impor',
   waiting: ({ actor }) => sql`select ${dueAfterSql('created_at', 7)} as due from impor
-    where tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})`,
+    where tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})
+      or tahap = 'disusun' and tujuan = 'usulan' and susunan ->> 'jenis' is not null`,
 })

@@ -49,7 +49,7 @@ test('waiting work has its name and counts families, not the names of its button
 })
 
 test('the village begins its import and its meeting there, and finds a row for each invited group', async () => {
-  assert.match(await readHome('rina'), /href="\/petugas\/impor">Impor usulan/)
+  assert.match(await readHome('rina'), /href="\/petugas\/impor">Impor daftar/)
   const href = await click('rina', 'Catat musyawarah')
   const chosenOn = async (url: string): Promise<string[]> => {
     const { body } = await ask('rina', 'GET', url)

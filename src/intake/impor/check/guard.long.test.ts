@@ -240,21 +240,6 @@ test('wives and children do not become families of one unasked; a later file wit
   assert.deepEqual(familiesOf(await storedOf(alone.flat())), asInvented(alone))
 })
 
-test('a program’s head, wife and child without a card are stored, and wife and child get a task', async () => {
-  const countTasks = async () =>
-    (
-      await desk.testDb.owner.query(
-        `select from anomali where kode = 'A10' union all select from anomali_individu where 'A10' = any (kode)`,
-      )
-    ).rowCount ?? 0
-  for (const door of ['usulan', 'register'] as const)
-    for (const send of [desk.send, desk.sendApi]) {
-      const [people, before] = [inventFamilies(1).flat().map(withoutCard), await countTasks()]
-      await send(door, csvOf(tableOf(people)))
-      assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + 2])
-    }
-})
-
 test('one child without a card, or one second husband among many families, stops no program', async () => {
   const people = inventFamilies(3).flat()
   const changes = [{}, { hubungan_keluarga: 'suami' }, { no_kk: 'BELUM JADI' }]
@@ -407,4 +392,19 @@ test('every row of the result has as many cells as its head, and an erased perso
   const [, , erased = [], kept = []] = await download()
   assert.deepEqual(erased.filter(Boolean), ['3', 'Data orang ini sudah dihapus.'])
   assert.ok(kept.includes(people[2]?.nik ?? ''))
+})
+
+test('a program’s head, wife and child without a card are stored, and wife and child get a task', async () => {
+  const countTasks = async () =>
+    (
+      await desk.testDb.owner.query(
+        `select from anomali where kode = 'A10' union all select from anomali_individu where 'A10' = any (kode)`,
+      )
+    ).rowCount ?? 0
+  for (const door of ['usulan', 'register'] as const)
+    for (const send of [desk.send, desk.sendApi]) {
+      const [people, before] = [inventFamilies(1).flat().map(withoutCard), await countTasks()]
+      await send(door, csvOf(tableOf(people)))
+      assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + 2])
+    }
 })

@@ -15,13 +15,14 @@ import { type Refusal, tellRefusal } from '../read/refusal.ts'
 import { mayImport } from '../run-impor.ts'
 import type { RalatGroup } from '../mend/tell-ralat.ts'
 import { RalatSection } from './ralat-section.tsx'
-import { SendFile, TABLE_FILES } from './send-file.tsx'
+import { Astray, UploadForm } from './upload-form.tsx'
+import { findAstray } from '../lead-impor.ts'
 import type { Tarik } from '../take-back/tarik-store.ts'
 import { type TakeBack, TakeBackSection } from './take-back-section.tsx'
 import { countsOf } from './tell-counts.ts'
 
 export const IMPOR = '/petugas/impor'
-const TITLE = 'Impor usulan'
+const TITLE = 'Impor daftar'
 
 /** Officers who upload files, and the administrators of the regency. */
 export function mayRead(actor: Actor): boolean {
@@ -43,6 +44,9 @@ const LEFT = 'Terhenti: menunggu petugas lain'
 
 function tellState(impor: Impor, isLeft: boolean, tarik?: Tarik | null): string {
   if (isLeft) return LEFT
+  if (findAstray(impor)) return impor.tujuan === 'usulan' ? 'Menunggu admin' : 'Bukan untuk register'
+  if (impor.tahap === 'ditarik' && impor.tujuan === 'usulan' && impor.jumlah === 0 && impor.susunan?.jenis)
+    return 'Sudah diambil admin'
   if (tarik && impor.tahap === 'selesai')
     return tarik.menentukan ? 'Sedang ditarik kembali' : 'Diminta ditarik: menunggu petugas kedua'
   return isStuck(impor) ? 'Terhenti karena gangguan' : STATE_WORDS[impor.tahap]
@@ -54,24 +58,16 @@ interface DaftarProps {
   /** Files that are not stored whole, and whose officer has left. */
   left: readonly string[]
   tarikList: readonly Tarik[]
-  maySend: boolean
-  mayRegister: boolean
+  actor: Actor
+  hari: string
 }
 
 /** The upload form, and the uploaded files. */
-export function DaftarImporPage({ context, baris, left, tarikList, maySend, mayRegister }: DaftarProps) {
+export function DaftarImporPage({ context, baris, left, tarikList, actor, hari }: DaftarProps) {
   return (
     <Page context={context} judul={TITLE} kembali="/petugas">
       <h1 class="govuk-heading-l">{TITLE}</h1>
-      {mayRegister && (
-        <p class="govuk-body">
-          <a class="govuk-link" href={`${IMPOR}/register`}>
-            Masukkan register yang sudah ada
-          </a>{' '}
-          dari SIKS-NG, OpenSID, atau DTKS lama, atau desil keluarga.
-        </p>
-      )}
-      {maySend && <KirimForm />}
+      <UploadForm at={IMPOR} actor={actor} hari={hari} />
       <p class="govuk-body">
         <a class="govuk-link" href={`${IMPOR}/susunan`}>
           Susunan kolom yang dikenal kantor ini
@@ -104,39 +100,8 @@ export function DaftarImporPage({ context, baris, left, tarikList, maySend, mayR
   )
 }
 
-function KirimForm() {
-  return (
-    <form method="post" action={IMPOR} enctype="multipart/form-data">
-      <p class="govuk-body">
-        Kirim daftar usulan sebagai .xlsx, .xls, .ods, atau CSV, satu orang satu baris.{' '}
-        <a class="govuk-link" href={`${IMPOR}/contoh.xlsx`} download>
-          Unduh berkas contoh
-        </a>
-        . Kolom NIK dan nomor KK di dalamnya sudah berformat teks, sehingga angkanya tidak berubah.
-      </p>
-      <p class="govuk-body">
-        Berkas yang sudah diperbaiki boleh dikirim lagi: orang yang sama diperbarui datanya, tidak diusulkan
-        dua kali.
-      </p>
-      <div class="govuk-form-group">
-        <label class="govuk-label" for="berkas">
-          Berkas usulan
-        </label>
-        <input
-          class="govuk-file-upload"
-          id="berkas"
-          name="berkas"
-          type="file"
-          accept={TABLE_FILES}
-          required
-        />
-      </div>
-      <SendFile>Kirim berkas</SendFile>
-    </form>
-  )
-}
-
 interface ImporProps {
+  astray: { kind: string; mayGoOn: boolean } | null
   context: PageContext
   impor: Impor
   penolakan: Refusal | null
@@ -183,7 +148,8 @@ export function ImporPage(props: ImporProps) {
       )}
       {takeBack && <TakeBackSection {...takeBack} at={IMPOR} impor={impor} />}
       {penolakan && <RefusalText penolakan={penolakan} />}
-      {tahap === 'disusun' && (
+      {props.astray && <Astray at={at} {...props.astray} />}
+      {tahap === 'disusun' && !props.astray && (
         <p class="govuk-body">
           Ada yang perlu Anda pastikan dahulu tentang isi berkas ini.{' '}
           <a class="govuk-link" href={`${at}/kolom`}>

@@ -4,7 +4,8 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { LIMITS } from '../../../platform/lib/limits.ts'
-import { runAct, runBulkAct } from '../../../platform/audit/act.ts'
+import { runBulkAct } from '../../../platform/audit/act.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
 import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { acceptFiles, isFileForm, readUpload } from '../../../platform/http/upload.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
@@ -24,7 +25,8 @@ import { previewFamilies } from '../account/preview-families.ts'
 import { openAccount } from '../account/open-account.ts'
 import { groupFindings, readRow, refuseSecret } from '../findings.ts'
 import { type Column, COLUMNS } from '../read/header.ts'
-import { enqueueImpor } from '../impor-jobs.ts'
+import { findAstray, leadFile, leadImpor, mayTake, NO_SOURCE, takeFile } from '../lead-impor.ts'
+import { doorOf, KINDS } from '../list-kinds.ts'
 import { DaftarImporPage, IMPOR, ImporPage, mayRead } from './impor-pages.tsx'
 import type { ImporDeps, ImporRun } from '../store/impor-run.ts'
 import { findImpor, findLeftImpor, type Impor, listImpor } from '../store/impor-store.ts'
@@ -34,14 +36,13 @@ import { RegisterPage } from './register-page.tsx'
 import { resultCsv } from '../result.ts'
 import { openResult, requireHandedOver } from '../result-store.ts'
 import { RowPage } from './row-page.tsx'
-import { type ImporInput, mayImport, openKept, refusalOf, startImpor } from '../run-impor.ts'
+import { type ImporInput, mayImport, refusalOf } from '../run-impor.ts'
 import { listKept } from '../take-back/list-kept.ts'
 import { findTarik, listOwnTarik } from '../take-back/tarik-store.ts'
 import type { TakeBack } from './take-back-section.tsx'
 import { addSusunanPage } from './susunan-routes.tsx'
 import { acceptColumns, describeAsked, findAsked } from '../susunan/answer-program.ts'
 import { pickAnswers } from '../susunan/apply-answers.ts'
-import { settleSusunan } from '../susunan/settle-susunan.ts'
 import { templateXlsx } from '../read/template.ts'
 import { villagesOf } from './village-field.tsx'
 import { ImporQuery } from '../describe-impor.ts'
@@ -52,12 +53,9 @@ import { mayReread } from '../susunan/arrange-impor.ts'
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
 const UPLOAD_TYPES = [CSV, XLSX_TYPE, 'application/octet-stream']
-const SAFE_NAME = /[^\p{L}\p{N} ._()-]/gu
 const LISTED = 20
 
 const Params = Type.Object({ impor_id: Uuid })
-/** A new file can't be in these stages yet: the officer has sent it before. */
-const CHECKED: readonly string[] = ['ditinjau', 'disimpan', 'selesai']
 const Sent = Type.Object({ lagi: Type.Optional(Type.Literal('ya')), sesudah: Type.Optional(Uuid) })
 /** The signature for a file that somebody else sent. */
 const Signed = Type.Object({ tanda: Type.Optional(Uuid) })
@@ -103,7 +101,8 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
     const purpose = readPurpose(new Map(Object.entries(request.query)))
     const said = { jawaban: pickAnswers(request.query) }
     const input = { nama_berkas, tanggal, kamus, said, ...purpose, chunks: bodyOf(request) }
-    const { run, impor: taken } = await take(deps, request, input)
+    const run = runOf(deps, request)
+    const taken = await takeFile(run, requireActor(request), input)
     const { impor, asked } = await acceptColumns(run, requireActor(request), taken, kolom_benar === 'ya')
     reply.header('location', `/impor/${impor.impor_id}`)
     return sendAnswer(reply, jsonAnswer({ ...answerOf(impor), ...(asked && describeAsked(asked)) }, 202))
@@ -112,15 +111,35 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
     const { fields, name, chunks } = await readUpload(request, new Problem('impor.berkas_terlalu_besar'))
     const kamus = fields.get('kamus') === 'dtks' ? 'dtks' : 'siak'
     const said = kamus === 'dtks' ? { jawaban: { kamus } } : {}
-    const { impor } = await take(
-      deps,
-      request,
-      { nama_berkas: name, chunks, kamus, said, ...readPurpose(fields) },
-      true,
+    const actor = requireActor(request)
+    const kind = readKind(fields, actor)
+    const isSourced = fields.has('isi') && mayTake(actor, kind)
+    const purpose = readPurpose(
+      isSourced
+        ? new Map([
+            ...fields,
+            ['tujuan', doorOf(kind) ?? ''],
+            ['asal', fields.get('asal')?.trim() || NO_SOURCE],
+          ])
+        : fields,
     )
-    const next = impor.tahap === 'disusun' ? '/kolom' : CHECKED.includes(impor.tahap) ? '?lagi=ya' : ''
-    return sendAnswer(reply, redirectAnswer(`${IMPOR}/${impor.impor_id}${next}`))
+    const input = { nama_berkas: name, chunks, kamus, said, ...purpose } as const
+    return sendAnswer(reply, redirectAnswer(await leadFile(runOf(deps, request), actor, kind, input)))
   })
+  routes.post(`${IMPOR}/:impor_id/teruskan`, { schema: { params: Params } }, async (request, reply) => {
+    const { run, impor, actor } = await openRun(deps, request, request.params.impor_id)
+    const kind = findAstray(impor)
+    if (!kind || !mayTake(actor, kind)) throw new Problem('impor.tidak_ada')
+    return sendAnswer(reply, redirectAnswer(await leadImpor(run, actor, impor, kind)))
+  })
+}
+
+/** The form of earlier releases names a door. Problems: masukan.tidak_sah, sesi.peran_salah. */
+function readKind(fields: ReadonlyMap<string, string>, actor: Actor): string {
+  const kind = fields.get('isi') ?? KINDS.find(({ door }) => door === fields.get('tujuan'))?.nilai ?? 'usulan'
+  if (!doorOf(kind)) throw new Problem('masukan.tidak_sah', { isian: 'isi' })
+  if (!fields.has('isi') && !mayTake(actor, kind)) throw new Problem('sesi.peran_salah')
+  return kind
 }
 
 /** What a file is for, when it is none of proposals. Problem masukan.tidak_sah. */
@@ -150,21 +169,9 @@ async function* limitBytes(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> 
   }
 }
 
-/** Stores the encrypted file, and enqueues its job. */
-async function take(
-  deps: ImporDeps,
-  request: FastifyRequest,
-  input: ImporInput,
-  canAsk = false,
-): Promise<{ run: ImporRun; impor: Impor }> {
+function runOf(deps: ImporDeps, request: FastifyRequest): ImporRun {
   const actor = requireActor(request)
-  const nama_berkas = input.nama_berkas.replace(SAFE_NAME, '_').slice(0, 200)
-  const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
-  const started = await startImpor(deps, actor, { ...input, nama_berkas })
-  const impor = await settleSusunan(run, started, await openKept(run, started), { said: input.said, canAsk })
-  if (impor.tahap !== 'selesai' && impor.tahap !== 'disusun')
-    await runAct(deps, actor, (act) => enqueueImpor(act, impor))
-  return { run, impor }
+  return { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
 }
 
 function addPages(app: FastifyInstance, deps: ImporDeps): void {
@@ -187,8 +194,8 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
         baris={await listImpor(act, LISTED)}
         left={await findLeftImpor(act)}
         tarikList={await listOwnTarik(act)}
-        maySend={mayImport(act.actor)}
-        mayRegister={mayImport(act.actor, 'register')}
+        actor={act.actor}
+        hari={dateOf(act.now)}
       />
     ),
   })
@@ -201,10 +208,9 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
     peran: ({ actor }) => mayImport(actor, 'register'),
     isIndonesian: true,
     async show({ actor, now }, { context }) {
-      const mayList = actor.peran === 'pusdatin'
       const villages = villagesOf(deps.wilayah, actor)
       return (
-        <RegisterPage context={context} at={IMPOR} hari={dateOf(now)} mayList={mayList} villages={villages} />
+        <RegisterPage context={context} at={IMPOR} hari={dateOf(now)} actor={actor} villages={villages} />
       )
     },
   })
@@ -216,7 +222,9 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
   routes.get(`${IMPOR}/:impor_id`, { schema }, async (request, reply) => {
     const { run, impor, actor } = await openRun(deps, request, request.params.impor_id)
     const groups = ['ditinjau', 'selesai'].includes(impor.tahap) ? await groupFindings(run, impor) : null
+    const kind = findAstray(impor)
     const may = {
+      astray: kind ? { kind, mayGoOn: mayTake(actor, kind) } : null,
       mayMend: mayImport(actor) && impor.tujuan === 'usulan',
       mayDecide: mayImport(actor, impor.tujuan) && impor.tahap === 'selesai',
       mayTakeBack: impor.tahap === 'selesai' && actor.peran === 'operator_desa',
@@ -369,7 +377,7 @@ async function openRun(
   impor_id: string,
 ): Promise<{ run: ImporRun; impor: Impor; actor: ReturnType<typeof requireActor> }> {
   const actor = requireActor(request)
-  const run: ImporRun = { ...deps, act: (fn) => runBulkAct(deps, actor, fn) }
+  const run = runOf(deps, request)
   const impor = await run.act((act) => findImpor(act, impor_id))
   if (!impor) throw new Problem('impor.tidak_ada')
   return { run, impor, actor }

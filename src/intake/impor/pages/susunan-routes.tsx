@@ -11,6 +11,8 @@ import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import { tellBriefly } from '../account/tell-account.ts'
+import { leadImpor } from '../lead-impor.ts'
+import { doorOf } from '../list-kinds.ts'
 import { kolomOf } from '../read/column-names.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
@@ -41,6 +43,9 @@ export function addSusunanPage(app: FastifyInstance, path: string, openRun: Open
     const waiting = await openWaiting(run, impor, (proposed, layout) =>
       applyAnswers(withPlaces(pickAnswers(request.body)), proposed, layout),
     )
+    const kind = waiting.susunan.jawaban?.['daftar'] ?? ''
+    if ((doorOf(kind) ?? impor.tujuan) !== impor.tujuan)
+      return sendAnswer(reply, redirectAnswer(await leadImpor(run, requireActor(request), impor, kind)))
     let galat: Problem | null = null
     if (request.body['lihat'] === undefined)
       try {

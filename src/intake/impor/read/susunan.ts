@@ -28,8 +28,8 @@ export interface Susunan {
   dijaga?: boolean
   /** The door that took it. A file that was checked without this has no sections and no strips, and keeps its rows. */
   pintu?: Tujuan
-  /** The sender has said that it lists recipients, or people who are gone, and is asked which. */
-  jenis?: 'penerima' | 'pergi'
+  /** The kind that its sender has named, if that leaves a question or belongs to another door. */
+  jenis?: string
   /** Every list of the file is named as an archive or the like, and the sender has chosen none. */
   hanya_arsip?: boolean
   /** A row without a card number belongs to the card above it, unless it is a head's. */

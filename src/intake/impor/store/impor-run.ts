@@ -1,5 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Database } from '../../../platform/db/pool.ts'
+import type { FileStore } from '../../../platform/keys/file-store.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { ImporFiles } from './impor-files.ts'
@@ -9,6 +10,8 @@ export interface ImporDeps {
   keystore: Keystore
   wilayah: WilayahList
   files: ImporFiles
+  /** Takes a page's file that belongs to an act. Commands have none. */
+  berkas?: FileStore
 }
 
 /** Shared by the steps of an import: each `act` is one transaction of the officer who imports. */

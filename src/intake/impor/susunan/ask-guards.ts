@@ -14,7 +14,7 @@ interface Read {
   /** False on a page. */
   isProgram?: boolean
   /** The file's headings; without them a column is named by its number. */
-  layout?: { headings: readonly string[] }
+  layout?: { headings: readonly string[]; names: readonly string[] }
 }
 
 /** From so many rows on, one answer for their column is offered. */
@@ -32,6 +32,7 @@ export function askGuards(read: Read): Question[] {
     ...askSetAside(read),
     ...[askShared, askAlone, askHusbands, askRemarks].flatMap((ask) => (doubts ? ask(doubts, read) : [])),
     ...askStruck(read),
+    ...askOtherNiks(read),
   ]
 }
 
@@ -186,6 +187,23 @@ function askStruck({ account }: Read): Question[] {
         { nilai: 'ya', label: 'Ikut dibaca', akibat: `${n(jumlah)} orang dibaca seperti yang lain.` },
       ],
       bawaan: 'tidak',
+    },
+  ]
+}
+
+/** A second column with the same heading may hold other people. */
+function askOtherNiks({ account, layout, isProgram = true }: Read): Question[] {
+  const { read = 0, inColumns = 0 } = account.leftOut?.nik ?? {}
+  const headings = layout?.headings.filter((_, at) => layout.names[at] === 'nik') ?? []
+  if (isProgram || inColumns === 0 || new Set(headings).size === headings.length) return []
+  const teks = `${n(inColumns)} dari ${n(read + inColumns)} NIK ada di kolom yang tidak dibaca. Bila orangnya termasuk daftar ini, pindahkan ke barisnya sendiri, lalu kirim lagi.`
+  return [
+    {
+      tentang: 'baris',
+      parameter: 'nik_lain',
+      teks,
+      pilihan: [{ nilai: 'lewati', label: 'Lanjutkan tanpa mereka' }],
+      bawaan: null,
     },
   ]
 }

@@ -62,6 +62,9 @@ function suggest({ layout, susunan, tujuan }: Asking): { subject: Subject | null
   const title = read[0] && subjects.size === 1 ? titleOf(read[0]).slice(0, 200) : ''
   const names: readonly string[] = [...layout.names, ...susunan.kolom]
   if (tujuan === 'desil' && names.includes('desil')) return { subject: null, title }
+  // proposals are for a programme too
+  if (tujuan === 'usulan' && isAid(titled) && !/penerima|peserta|kpm/i.test(title))
+    return { subject: null, title }
   // a column says it for each row
   if (titled !== null)
     return { subject: tujuan === 'register' && names.includes(titled) ? null : titled, title }

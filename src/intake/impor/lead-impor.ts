@@ -1,0 +1,104 @@
+import { recordAudit } from '../../platform/audit/audit-store.ts'
+import type { Actor } from '../../platform/db/transaction.ts'
+import { readChunks } from '../../platform/lib/formats/csv-file.ts'
+import { checkLimit } from '../../platform/lib/limits.ts'
+import { Problem } from '../../platform/lib/problem.ts'
+import { enqueueImpor } from './impor-jobs.ts'
+import { doorOf } from './list-kinds.ts'
+import { villageOf } from './read/open-file.ts'
+import { type ImporInput, mayImport, openKept, startImpor } from './run-impor.ts'
+import type { ImporRun } from './store/impor-run.ts'
+import { type Impor, lockImpor, markTakenBack } from './store/impor-store.ts'
+import { settleSusunan } from './susunan/settle-susunan.ts'
+import { saveSusunan } from './susunan/susunan-store.ts'
+
+/** The source of a file whose sender named none. */
+export const NO_SOURCE = 'berkas kiriman'
+/** A new file can't be in these stages yet: the officer has sent it before. */
+const CHECKED: readonly string[] = ['ditinjau', 'disimpan', 'selesai']
+
+/** Who may bring a register in may record payments too. */
+export function mayTake(actor: Actor, kind: string): boolean {
+  return mayImport(actor, doorOf(kind) === 'usulan' ? 'usulan' : 'register')
+}
+
+/** What a waiting file is, if its sender has said that it belongs to another door. */
+export function findAstray({ tahap, tujuan, susunan }: Impor): string | null {
+  return tahap === 'disusun' && susunan?.jenis && doorOf(susunan.jenis) !== tujuan ? susunan.jenis : null
+}
+
+/** Stores the encrypted file, and enqueues its job. */
+export async function takeFile(
+  run: ImporRun,
+  actor: Actor,
+  input: ImporInput,
+  canAsk = false,
+): Promise<Impor> {
+  const nama_berkas = input.nama_berkas.replace(/[^\p{L}\p{N} ._()-]/gu, '_').slice(0, 200)
+  const started = await startImpor(run, actor, { ...input, nama_berkas })
+  const impor = await settleSusunan(run, started, await openKept(run, started), { said: input.said, canAsk })
+  if (impor.tahap !== 'selesai' && impor.tahap !== 'disusun') await run.act((act) => enqueueImpor(act, impor))
+  return impor
+}
+
+/** Brings a page's file to the door of its kind, or lets it wait for an officer who has that door. Returns the next page. */
+export async function leadFile(
+  run: ImporRun,
+  actor: Actor,
+  kind: string,
+  input: ImporInput,
+): Promise<string> {
+  const tujuan = mayTake(actor, kind) ? (doorOf(kind) ?? 'usulan') : 'usulan'
+  if (tujuan === 'pembayaran') return leadPayments(run, actor, input.chunks)
+  const isOpen = doorOf(kind) !== tujuan || kind === 'penerima' || kind === 'pergi'
+  const said = { ...input.said, ...(isOpen && { jenis: kind }) }
+  const impor = await takeFile(run, actor, { ...input, tujuan, said }, true)
+  const isAsked = impor.tahap === 'disusun' && !findAstray(impor)
+  return `/petugas/impor/${impor.impor_id}${isAsked ? '/kolom' : CHECKED.includes(impor.tahap) ? '?lagi=ya' : ''}`
+}
+
+/** The same for a file that came in at a wrong door. Its import there is withdrawn, unless it has stored something. */
+export async function leadImpor(run: ImporRun, actor: Actor, impor: Impor, kind: string): Promise<string> {
+  const { impor_id, nama_berkas, tanggal, kamus, susunan, kode_kabkota } = impor
+  if (!mayTake(actor, kind) && impor.tahap === 'disusun' && susunan) {
+    await run.act((act) =>
+      saveSusunan(act, impor, { susunan: { ...susunan, jenis: kind }, kamus }, 'disusun'),
+    )
+    return `/petugas/impor/${impor_id}`
+  }
+  const kode_desa = villageOf(impor.kode_wilayah)
+  const next = await leadFile(run, actor, kind, {
+    nama_berkas,
+    tanggal,
+    asal: impor.asal ?? NO_SOURCE,
+    chunks: readChunks(await openKept(run, impor)),
+    said: kode_desa ? { kode_desa } : {},
+  })
+  await run.act(async (act) => {
+    if (['disusun', 'ditinjau'].includes((await lockImpor(act, impor)).tahap)) await markTakenBack(act, impor)
+    await recordAudit(act, {
+      jenis: 'impor.arrange',
+      kode_kabkota,
+      subject_id: null,
+      isi: { impor_id, daftar: kind },
+    })
+  })
+  return next
+}
+
+async function leadPayments(
+  { berkas }: ImporRun,
+  actor: Actor,
+  chunks: AsyncIterable<Buffer>,
+): Promise<string> {
+  if (!berkas) throw new Problem('masukan.tidak_sah', { isian: 'isi' })
+  const pieces: Buffer[] = []
+  let bytes = 0
+  for await (const chunk of chunks) {
+    bytes += chunk.length
+    checkLimit('fileBytes', bytes)
+    pieces.push(chunk)
+  }
+  const nama = await berkas.within(actor.kabkota).receive(Buffer.concat(pieces), 'expires')
+  return `/petugas/pembayaran/recordPembayaran?berkas_pembayaran=${nama}`
+}
