@@ -1,4 +1,4 @@
-import { type Cipheriv, createCipheriv, createDecipheriv } from 'node:crypto'
+import { type Cipheriv, createCipheriv, createDecipheriv, type Decipheriv } from 'node:crypto'
 import type { Keystore } from './keys.ts'
 import { takeRandom } from './random.ts'
 
@@ -21,7 +21,7 @@ export function sealBlock(keystore: Keystore, tujuan: string, id: Buffer, conten
   content.copy(block)
   takeRandom(RANDOM).copy(block, BLOCK - RANDOM)
   mix(block, 0, id, 0)
-  return cipherOf(keystore, tujuan).update(block)
+  return ciphersOf(keystore, tujuan).cipher.update(block)
 }
 
 /**
@@ -29,9 +29,9 @@ export function sealBlock(keystore: Keystore, tujuan: string, id: Buffer, conten
  * id. Throws when a value was changed or belongs to another id.
  */
 export function openBlocks(keystore: Keystore, tujuan: string, rows: Buffer): Buffer {
-  const plain = createDecipheriv('aes-256-ecb', keystore.sharedKey(tujuan, ''), null)
-    .setAutoPadding(false)
-    .update(rows)
+  // a part of a block would stay in the shared decipher, and spoil every later value
+  if (rows.length % (2 * BLOCK) !== 0) throw new Error(`a value of ${tujuan} is damaged`)
+  const plain = ciphersOf(keystore, tujuan).decipher.update(rows)
   for (let at = 0; at < rows.length; at += 2 * BLOCK) {
     mix(plain, at + BLOCK, rows, at)
     if (plain.readUInt32BE(at + BLOCK + CONTENT) !== 0)
@@ -40,17 +40,25 @@ export function openBlocks(keystore: Keystore, tujuan: string, rows: Buffer): Bu
   return plain
 }
 
-/** One cipher for every block of a kind: making one takes ten times as long as its work. */
-const ciphers = new WeakMap<Keystore, Map<string, Cipheriv>>()
+interface Ciphers {
+  cipher: Cipheriv
+  decipher: Decipheriv
+}
 
-function cipherOf(keystore: Keystore, tujuan: string): Cipheriv {
-  const own = ciphers.get(keystore) ?? new Map<string, Cipheriv>()
-  ciphers.set(keystore, own)
-  const cipher =
-    own.get(tujuan) ??
-    createCipheriv('aes-256-ecb', keystore.sharedKey(tujuan, ''), null).setAutoPadding(false)
-  own.set(tujuan, cipher)
-  return cipher
+/** One pair for every block of a kind: making one takes ten times as long as its work. */
+const ciphers = new WeakMap<Keystore, Map<string, Ciphers>>()
+
+function ciphersOf(keystore: Keystore, tujuan: string): Ciphers {
+  const own = ciphers.get(keystore) ?? new Map<string, Ciphers>()
+  const known = own.get(tujuan)
+  if (known) return known
+  const key = keystore.sharedKey(tujuan, '')
+  const made = {
+    cipher: createCipheriv('aes-256-ecb', key, null).setAutoPadding(false),
+    decipher: createDecipheriv('aes-256-ecb', key, null).setAutoPadding(false),
+  }
+  ciphers.set(keystore, own.set(tujuan, made))
+  return made
 }
 
 function mix(to: Buffer, at: number, by: Buffer, from: number): void {
