@@ -4335,6 +4335,7 @@ create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (
 create index pembayaran_menunggu on pembayaran (kode_kabkota) where ((putusan_susulan = 'menunggu')
     and (keadaan = any (array['gagal_omspan', 'dikembalikan'])));
 create index pembayaran_periode on pembayaran (program, periode, kode_kabkota);
+create index pembayaran_rentang on pembayaran (program, kode_kabkota, periode, jumlah_bulan) where (jumlah_bulan > 1);
 create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and likely((berlaku or dengan_batal())) and segel_tampak(segel));
 create policy buat on pembayaran for insert with check (dalam_lingkup(kode_kabkota, null)

@@ -62,7 +62,7 @@ export async function findLost(act: Act, anggaran: Anggaran, tahap: number): Pro
     sql<{ individu_id: string }>`
       select n.individu_id from (${inRound}) n
       join individu i on i.individu_id = n.individu_id and i.kode_kabkota = n.kode_kabkota
-      where n.berjalan and (i.status_hidup <> 'hidup' or ${hasLeft}) and not exists (select l.nama_id from (${inRound}) l
+      where n.berjalan and (i.status_hidup in ('meninggal', 'pindah') or ${hasLeft}) and not exists (select l.nama_id from (${inRound}) l
         where l.kode_kabkota = n.kode_kabkota and l.urutan > n.urutan and l.ganti_id = ${sql.ref(`n.${unit}_id`)})`.execute(
       act.tx,
     ),

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { type Static, type TObject, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { NEIGHBOURS, seesProtected } from '../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
@@ -97,14 +98,20 @@ async function getScheme(act: Act, asked: Asked): Promise<Scheme> {
 async function findMonths(act: Act, scheme: Scheme, tahun: string): Promise<string[]> {
   const { anggaran, kode_kabkota, program } = scheme
   if (anggaran) return (await findTahap(act, anggaran)).map(({ periode }) => periode)
-  const own = sql`kode_kabkota = ${kode_kabkota} and program = ${program}
-    and periode between ${addPeriode(`${tahun}-01`, 1 - MONTHS_IN.tahun)} and ${`${tahun}-13`}`
-  const { rows } = await withScope(act, SCOPE.reconciliation, () =>
-    sql<{ periode: string; months: number | null }>`
-      select periode, jumlah_bulan as months from pembayaran where ${own} and segel <= ${seesProtected(act.actor) ? 2 : 1}
-      union select periode, 1 from putaran where ${own}
-      union select periode, 1 from penetapan_program where ${own}`.execute(act.tx),
-  )
+  const first = addPeriode(`${tahun}-01`, 1 - MONTHS_IN.tahun)
+  const own = sql`kode_kabkota = ${kode_kabkota} and program = ${program}`
+  const lists = sql`${own} and periode between ${first} and ${`${tahun}-13`}`
+  // of a month's many reports, any one and the longest say all
+  const samples = listMonthsFrom(first, 2 * MONTHS_IN.tahun - 1).flatMap((month) => {
+    const reports = sql`select periode, jumlah_bulan as months from pembayaran
+      where ${own} and periode = ${month} and segel <= ${seesProtected(act.actor) ? 2 : 1}`
+    const longest = sql`(${reports} and jumlah_bulan > 1 order by jumlah_bulan desc limit 1)`
+    return month.startsWith(tahun) ? [longest, sql`(${reports} limit 1)`] : [longest]
+  })
+  const query = sql<{ periode: string; months: number | null }>`${sql.join(samples, sql` union all `)}
+    union all select periode, 1 from putaran where ${lists}
+    union all select periode, 1 from penetapan_program where ${lists}`
+  const { rows } = await withScope(act, SCOPE.reconciliation, () => withPlan(act, 'indexOrder', () => query.execute(act.tx)))
   return rows.flatMap(({ periode, months }) => listMonthsFrom(monthOf(periode), months ?? 1))
 }
 

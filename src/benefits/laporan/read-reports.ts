@@ -46,7 +46,7 @@ function reportsSql({ scheme, periods, missing, tahun }: Laporan): RawBuilder<un
     select berkas_id, batal_id, berlaku, waktu, segel, case when keadaan = 'dibayar' then jumlah end as dibayar,
       disebut_id, coalesce(individu_id, keluarga_id) as holder_id
     from pembayaran where ${own} and periode between ${spans.at(-1)} and ${last}
-      and (periode >= ${first} or jumlah_bulan > array_position(${spans}::text[], periode))
+      and (periode >= ${first} or jumlah_bulan > 1 and jumlah_bulan > array_position(${spans}::text[], periode))
     union all
     select berkas_id, batal_id, true, waktu, case when individu_id is null then 2 else segel end, jumlah, individu_id, lepas_id
     from pembayaran_lepas where ${own} and periode between ${first} and ${last}`

@@ -208,7 +208,7 @@ async function findReported(
   const spans = Array.from({ length: MONTHS_IN.tahun - 1 }, (_, back) => addPeriode(first, -back - 1))
   const touching = sql`select from pembayaran where kode_kabkota = ${kode_kabkota} and program = ${program}
     and periode between ${spans.at(-1)} and ${last}
-    and (periode >= ${first} or jumlah_bulan > array_position(${spans}::text[], periode))`
+    and (periode >= ${first} or jumlah_bulan > 1 and jumlah_bulan > array_position(${spans}::text[], periode))`
   const isSeen = sql`coalesce(individu_id, keluarga_id) <> all (${sealed}::uuid[])`
   const has = async (which: unknown): Promise<boolean> =>
     (await sql`${touching} and ${which} order by periode desc limit 1`.execute(tx)).rows.length > 0
