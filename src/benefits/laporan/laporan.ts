@@ -111,7 +111,9 @@ async function findMonths(act: Act, scheme: Scheme, tahun: string): Promise<stri
   const query = sql<{ periode: string; months: number | null }>`${sql.join(samples, sql` union all `)}
     union all select periode, 1 from putaran where ${lists}
     union all select periode, 1 from penetapan_program where ${lists}`
-  const { rows } = await withScope(act, SCOPE.reconciliation, () => withPlan(act, 'indexOrder', () => query.execute(act.tx)))
+  const { rows } = await withScope(act, SCOPE.reconciliation, () =>
+    withPlan(act, 'indexOrder', () => query.execute(act.tx)),
+  )
   return rows.flatMap(({ periode, months }) => listMonthsFrom(monthOf(periode), months ?? 1))
 }
 

@@ -250,3 +250,20 @@ test('a file of several batches is answered in its own order, and its last day d
     { baris: 5103, tanggal: '2026-11-17' },
   ])
 })
+
+test('of alike payments that are sent again, only those that a stranger collected are marked', async () => {
+  const row = `${nikOf('Euis Sealed Placed')};BPNT;2026-11;dibayar;2026-11-16;9500;`
+  const rows = Array.from({ length: 20 }, (_, n) => (n % 2 ? `${row}Joko Susilo` : row))
+  const table = ['nik;program;periode;keadaan;tanggal;jumlah;nama_pengambil', ...rows].join('\n')
+  assert.deepEqual(
+    [await send('agus', table), await send('agus', table)],
+    [
+      [20, 0],
+      [0, 20],
+    ],
+  )
+  const marked = await testDb.owner.query(
+    'select from pembayaran where jumlah = 9500 and ditandai is not null',
+  )
+  assert.equal(marked.rowCount, 10)
+})

@@ -129,7 +129,7 @@ async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]
       on d.individu_id = p.disebut_id and d.kode_kabkota = p.kode_kabkota
     where p.program = any (${distinct(({ report }) => report.row.program)}::text[])
       and p.periode = any (${distinct(({ report }) => report.row.periode)}::text[])
-    order by p.waktu, p.pembayaran_id`
+    order by p.waktu, p.ulangan, p.baris, p.pembayaran_id`
   return withScope(act, SCOPE.allReports, () =>
     withPlan(act, 'byKeys', async () => (await query.execute(act.tx)).rows),
   )

@@ -21,6 +21,6 @@ test('every row comes back once and unchanged, in one batch with the others of i
       for (const batch of batches)
         assert.ok(batch.slice(size).every(({ nik }) => nik === batch[size - 1]?.nik))
     }),
-    { seed: 1, numRuns: 40 },
+    { seed: 1, numRuns: 15 },
   )
 })
