@@ -343,6 +343,23 @@ test('20 and 21: SEMBAKO, OKT-DES 2026 and a bank’s headings are read', async 
   }
 })
 
+test('a page asks about a heading that only begins like a column, and a program is not held by it', async () => {
+  const file = csv(
+    ['NIK', 'Program', 'Periode', 'Status', 'Tanggal', 'Nominal', '7. Penyalur yang dipakai'],
+    [DASIM, 'PKH', '2026-10', 'dibayar', '2026-10-21', '600000', 'pos'],
+  )
+  const page = await sendPayments(file)
+  assert.match(page.words, /Apa isi kolom "7. Penyalur yang dipakai"/)
+  assert.equal(
+    (await desk.call('hendra', 'pembayaran/recordPembayaran', 'berkas_pembayaran', file, {})).status,
+    200,
+  )
+  await takePayments()
+  await (await page.answer({ 'kolom.6': 'lewat' })).confirm()
+  assert.deepEqual(await rowsOf('select lewat from pembayaran'), [['pos']])
+  await takePayments()
+})
+
 test('a missing column is named and pointed at, and programme and period are given once', async () => {
   const file = csv(
     ['ID Penerima', 'Status Salur', 'Tgl Salur', 'Rupiah'],

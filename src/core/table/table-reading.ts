@@ -21,8 +21,8 @@ import { askSetAside, askSheets, isAgainst } from './table-sheets.ts'
 import { type Survey, type SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
 import { askMeaning, askPlace, chooseColumns, withPlaces } from './table-choose.ts'
-import { findRelatives, isPersonal } from './table-relatives.ts'
-import { askSplits } from './table-splits.ts'
+import { findRelatives, isPersonal, splitHeading } from './table-relatives.ts'
+import { askSplits, DESCRIBES } from './table-splits.ts'
 import { seeColumn } from './table-tally.ts'
 
 /** How a file is read: by its headings, by a layout, and by what the sender has answered. */
@@ -53,6 +53,8 @@ interface Guess<C extends string> {
   isKnown: boolean
   /** What a part of its heading says. */
   named: C | ''
+  /** What the first words of its heading name. */
+  begins: C | ''
 }
 
 /** `kept`: the office's own layouts, which stand over headings and named layouts. */
@@ -76,14 +78,15 @@ export function chooseReading<C extends string>(
   const { sheets } = chosen
   const places = [...new Set(sheets.flatMap((one) => one.places))].toSorted((a, b) => a - b)
   const readWord = wordReader(answers)
-  const judging: Judging<C> = { wanted, names: places.map((place) => names[place] ?? ''), readWord }
+  const judging: Judging<C> = { wanted, names: places.map((place) => names[place] ?? ''), readWord, answers }
   const columns = places.map((place): ReadColumn<C> => {
     const seen = seeOnSheets(survey, sheets, place)
     const sebagai = names[place] ?? ''
-    const guessed = findDoubts(seen, plain[place], judging).length > 0 ? null : (plain[place]?.name ?? '')
+    const guessed =
+      findDoubts({ ...seen, place }, plain[place], judging).length > 0 ? null : (plain[place]?.name ?? '')
     return { ...seen, place, sebagai, guessed }
   })
-  const doubted = columns.flatMap((column) => askColumn(column, guesses[column.place], judging, answers))
+  const doubted = columns.flatMap((column) => askColumn(column, guesses[column.place], judging))
   const { lacking, questions: missing } = askLacking({ wanted, sheets, columns }, answers)
   const questions = [
     ...chosen.questions,
@@ -159,7 +162,10 @@ function guessColumns<C extends string>(
     const part = sheets.map(({ head, places }) => head?.names[places.indexOf(place)]).find(Boolean) ?? ''
     const named = relatives[place] && isPersonal(part) ? '' : part
     const isSafe = named !== '' && !found && !isVerdict(wanted, named)
-    return { name: whole || (isSafe ? named : ''), isKnown: found !== null, named }
+    const words =
+      relatives[place] || DESCRIBES.test(heading) ? [] : splitHeading(heading.replace(/^\P{L}+/u, ''))
+    const begins = words.map((_, n) => nameOf(words.slice(0, n + 1).join(' '))).findLast(Boolean) ?? ''
+    return { begins, name: whole || (isSafe ? named : ''), isKnown: found !== null, named }
   })
 }
 
@@ -195,15 +201,23 @@ interface Judging<C extends string> {
   wanted: Columns<C>
   names: readonly (C | '')[]
   readWord: ReturnType<typeof wordReader>
+  answers: TableAnswers
 }
 
 function findDoubts<C extends string>(
-  seen: SeenColumn,
+  seen: SeenColumn & { place: number },
   guess: Guess<C> | undefined,
-  { wanted: { verdict }, names }: Judging<C>,
+  { wanted: { verdict, others = [] }, names, answers }: Judging<C>,
 ): readonly C[] {
   const isOpen = guess?.name === '' && !guess.isKnown && (seen.filled > 0 || seen.isSample)
-  return isOpen && verdict ? verdict.doubt(seen, { named: guess.named, names }) : []
+  if (!isOpen) return []
+  const doubts = verdict?.doubt(seen, { named: guess.named, names }) ?? []
+  // a page also asks about one that begins like an optional column, and its "not read" is kept
+  const isPage = answers['saring'] === 'tanya' || answers[`kolom.${seen.place}`] === UNREAD
+  if (doubts.length > 0 || !isPage) return doubts
+  return others.filter(
+    (one) => one === guess.begins && !names.includes(one) && !verdict?.columns.includes(one),
+  )
 }
 
 function tellEffect<C extends string>(
@@ -220,9 +234,8 @@ function askColumn<C extends string>(
   column: ReadColumn<C>,
   guess: Guess<C> | undefined,
   judging: Judging<C>,
-  answers: TableAnswers,
 ): TableQuestion[] {
-  const { wanted } = judging
+  const { wanted, answers } = judging
   const said = answers[`kolom.${column.place}`]
   if (column.sebagai !== '' || said === '' || said === UNREAD) return []
   const doubts = said === undefined ? findDoubts(column, guess, judging) : listColumns(wanted)

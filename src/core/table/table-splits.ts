@@ -39,8 +39,8 @@ const PLAIN_REFUSAL = new RegExp(
 )
 const VERDICT = new RegExp(`^(${FIT}|kelayakan|persetujuan|acc)$`)
 /** Every list has men and women, from several places. */
-const DESCRIBES =
-  /^(nama )?(jk|l p|jenis kelamin|agama|rt|rw|alamat|dusun|desa|kel|kelurahan|kec|kecamatan|bank)\b/
+export const DESCRIBES =
+  /^(nama )?(jk|l p|jenis kelamin|agama|rt|rw|alamat|dusun|desa|kel|kelurahan|kec|kecamatan|bank)\b/i
 /** A heading of only such words is about the row's place on the list. With any other it may be about a roof, or a loan. */
 const ABOUT_LIST =
   /^(hasil|status|ket|keterangan|catatan|keputusan|kesimpulan|verifikasi|validasi|verval|musdes|muskel|musyawarah|desa|akhir|usulan|syarat|kriteria|apakah|atau|ya?|t|tidak|t?ms|t?l|ditolak)$/

@@ -53,7 +53,7 @@ test('errors: no officer for storing, a missing file, a wrong date, a result pat
 test('a check names no person outside a terminal, gives its questions as JSON, and takes their answers', async () => {
   const file = write(
     'kode.csv',
-    `nama_lengkap,jenis_kelamin,hubungan_keluarga,kode_desa,Status Ayah
+    `nama_lengkap,jenis_kelamin,hubungan_keluarga,kode_desa,Status Akhir
 Ujang Contoh,L,1,3201011001,meninggal
 Siti Contoh,P,2,3201011001,hidup
 `,
