@@ -70,7 +70,7 @@ Siti Contoh,P,2,3201011001,hidup
       kolom_berkas[4].sebagai,
       laporan[0],
     ],
-    [['kamus', 'tanpa_kk'], 'dtks', '', '2 baris dibaca, 0 belum bisa disimpan.'],
+    [['kamus', 'tanpa_kk', 'daftar'], 'dtks', '', '2 baris dibaca, 0 belum bisa disimpan.'],
   )
   assert.match((await check(file, '--uji', '--jawab', 'kolom=4')).stderr, /--jawab/)
 })
