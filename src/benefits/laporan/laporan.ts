@@ -7,6 +7,7 @@ import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findTahap, listRounds, regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
+import { IS_NO_BASELINE } from '../../core/kepesertaan/hak/rounds.ts'
 import { findLastRound, getDecrees } from '../../core/kepesertaan/keputusan.ts'
 import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import { KodeKabkota } from '../../core/perkara/fields.ts'
@@ -109,7 +110,7 @@ async function findMonths(act: Act, scheme: Scheme, tahun: string): Promise<stri
     return month.startsWith(tahun) ? [longest, sql`(${reports} limit 1)`] : [longest]
   })
   const query = sql<{ periode: string; months: number | null }>`${sql.join(samples, sql` union all `)}
-    union all select periode, 1 from putaran where ${lists}
+    union all select periode, 1 from putaran where ${lists} and ${sql.raw(IS_NO_BASELINE)}
     union all select periode, 1 from penetapan_program where ${lists}`
   const { rows } = await withScope(act, SCOPE.reconciliation, () =>
     withPlan(act, 'indexOrder', () => query.execute(act.tx)),

@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { IS_NO_BASELINE } from '../../../core/kepesertaan/hak/rounds.ts'
 import { findDeadElsewhere } from '../../../core/kepesertaan/payee/deaths.ts'
 import { findDisputed } from '../../../core/penduduk/bantahan-kematian.ts'
 import { isUndecidedSql } from '../../../core/penduduk/catatan-bantuan.ts'
@@ -92,7 +93,7 @@ async function readSources(act: Act, kode_kabkota: string): Promise<Source[]> {
     ),
     rowsOf('pembayaran_lepas', '1', 'bit_xor(uuid_hash(lepas_id))'),
     rowsOf('pembayaran_putusan', 'jumlah_bulan', `''`),
-    rowsOf(ROUND, '1', 'max(urutan)'),
+    rowsOf(ROUND, '1', 'max(urutan)', IS_NO_BASELINE),
     rowsOf('penetapan_program', '1', `''`),
     rowsOf('anggaran_tahap', '1', 'max(jatuh_tempo)'),
     sql`select distinct program, periode, 1 as months, 'penerima_berkas' as state from penerima_berkas where ${here} and sidik is not null`,

@@ -109,6 +109,7 @@ test('a list that has gone out is outstanding, and silence is no finding before 
   const { owed, outstanding, places } = await totalsOf('hendra')
   assert.deepEqual([owed, outstanding, places], [2_000_000, 2_000_000, 10])
   assert.deepEqual(await readOpen(), [])
+  assert.deepEqual(await findTotals('hendra', '2026-10'), [], 'nobody took a list of the month before')
   assert.equal((await close()).json().code, 'pembayaran.belum_dilaporkan')
 })
 

@@ -15,6 +15,10 @@ export interface Round extends Required<Cut> {
 
 type Ledger = Pick<Cut, 'kode_kabkota' | 'program'>
 
+/** A condition on `putaran`. The earliest recorded month is booked only so that the first list can tell its changes. */
+export const IS_NO_BASELINE = `(not tercatat or exists (select e.urutan from putaran e
+  where e.kode_kabkota = putaran.kode_kabkota and e.program = putaran.program and e.periode < putaran.periode))`
+
 /** In the order in which they were opened. */
 export async function findRounds(
   { tx }: Pick<Act, 'tx'>,
