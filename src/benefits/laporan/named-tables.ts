@@ -99,7 +99,7 @@ function sumRow(round: string, who: string, sums: Totals): Row[] {
 
 function recipientCells(line: AccountLine, numbers: FileNumbers): Cell[] {
   const isUnknown = (name: string): boolean =>
-    line.isUnknown && ['owed', 'excess', 'outstanding'].includes(name)
+    line.isUnknown && ['owed', 'outstanding', ...(line.excess > 0 ? [] : ['excess'])].includes(name)
   const notes = [
     ...(line.source === 'tercatat' ? [say('lpj.baris_perkiraan')] : []),
     ...(line.shown === 'named' && payeeOf(line) === null ? [say('lpj.baris_wakil')] : []),

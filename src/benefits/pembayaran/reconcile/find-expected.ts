@@ -3,6 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { openAmounts, type Valued } from '../../../core/kepesertaan/hak/sealed-amount.ts'
 import { type Asked, type Receives, receivesSql } from '../../../core/kepesertaan/receives.ts'
 import { MONTHS_IN } from '../../penetapan/owed-months.ts'
+import type { Program } from '../../program/program.ts'
 import { readDecided } from '../../program/published-store.ts'
 import { lastDayOf } from '../recorded-places.ts'
 import type { Book, Period } from './book.ts'
@@ -97,15 +98,25 @@ async function findFamilies(
   return rows.map(({ keluarga_id }) => keluarga_id)
 }
 
-/** Of the periods without any word about who receives: what one place would be worth, where all are worth the same. */
-export async function findCeilings(act: Act, { scheme, periods }: Book): Promise<Map<Period, number>> {
+/** The most that the rule gives any one place in each of these periods, where it has a limit. */
+export async function findCeilings(
+  act: Act,
+  { scheme }: Book,
+  periods: Iterable<Period>,
+): Promise<Map<Period, number>> {
   const ceilings = new Map<Period, number>()
-  for (const period of periods.filter(({ isKnown, isOld }) => !isKnown && !isOld)) {
+  for (const period of periods) {
     const rules = await readDecided(act, { kode_kabkota: scheme.kode_kabkota, periode: period.periode })
-    const rate = rules.find((one) => one.program === scheme.program && one.komponen.length === 0)?.file.jumlah
-    if (rate) ceilings.set(period, Math.round((rate.nilai * period.months.length) / MONTHS_IN[rate.per]))
+    const rule = rules.find((one) => one.program === scheme.program)
+    if (rule) ceilings.set(period, Math.round(findMonthlyCeiling(rule) * period.months.length))
   }
   return ceilings
+}
+
+function findMonthlyCeiling({ komponen, file, isPersonal }: Program): number {
+  if (komponen.length === 0) return file.jumlah ? file.jumlah.nilai / MONTHS_IN[file.jumlah.per] : Infinity
+  const members = isPersonal ? 1 : (file.maks_anggota?.nilai ?? Infinity)
+  return (Math.max(...komponen.map(({ jumlah }) => jumlah)) * members) / MONTHS_IN.tahun
 }
 
 /** An amount that depends on the members is known only from an own list. */

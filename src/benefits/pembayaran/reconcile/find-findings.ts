@@ -79,11 +79,12 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     'nama_lain',
     payments.filter(({ of }) => of.ditandai === 'nama_lain'),
   )
-  const again = payments.length > 1 ? amounts.paid - sumOnce(place, payments) : 0
+  const again = payments.length > 1 ? Math.max(amounts.paid - sumOnce(place, payments), 0) : 0
   if (place.owed === 0) {
     if (afterDeath.length === 0) add('tanpa_hak', payments, amounts.paid)
   } else if (place.owed === null) {
-    if (again > 0) add('dua_kali', payments, again)
+    if (amounts.excess > again) add('lebih', payments, amounts.excess)
+    else if (again > 0) add('dua_kali', payments, again)
   } else if (amounts.excess > 0) {
     const isTwice = again > 0 && payments.every(({ jumlah }) => (jumlah ?? 0) <= amounts.owed)
     add(isTwice ? 'dua_kali' : 'lebih', payments, amounts.excess)
@@ -105,12 +106,15 @@ function findRefunds(place: Place, reports: readonly PeriodReport[]): PeriodRepo
   })
 }
 
-/** By these reports alone. Of an unknown amount, only a repeated payment is too much. */
+/** By these reports alone. An unknown amount is taken as one payment, up to `most`. */
 function sumExcess(place: Place, reports: readonly PeriodReport[]): number {
   const payments = reports.filter(({ of }) => of.keadaan === 'dibayar')
   if (payments.length === 0) return 0
   const { paid, returned } = settleAlone(place, reports)
-  return Math.max(paid - returned - (place.owed ?? sumOnce(place, payments)), 0)
+  return Math.max(
+    paid - returned - (place.owed ?? Math.min(sumOnce(place, payments), place.most ?? Infinity)),
+    0,
+  )
 }
 
 /** The largest payment of each month, added up. One that names no number of months is for the whole period. */

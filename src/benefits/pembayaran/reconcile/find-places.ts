@@ -16,6 +16,8 @@ export interface Place
   ids: readonly string[]
   /** Null: unknown. */
   owed: number | null
+  /** Of an unknown amount: the most that it can be. */
+  most?: number | undefined
   /** Of a programme in a file, whose places also have arrears. */
   balance?: Balance
 }

@@ -38,7 +38,7 @@ export interface Line extends Amounts {
   kode_desa: string | null
   /** `tercatat`: no round has the place, so it is only expected. `lepas`: a row of `pembayaran_lepas`. */
   source: 'ledger' | 'tercatat' | 'laporan' | 'lepas'
-  /** Nobody here knows the amount. `owed` is then what was paid. */
+  /** Nobody here knows the amount. `owed` is then what was paid, up to the most that the rule gives. */
   isUnknown: boolean
   /** Set by `selectVisible`: the amounts count in sums, and must not stand beside the name. */
   hidesAmounts?: true

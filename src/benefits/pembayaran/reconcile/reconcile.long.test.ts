@@ -421,6 +421,17 @@ test("a quarter's instalments of an unknown amount are not paid twice, unless a 
   assert.deepEqual(await findKinds(), ['disetor 200000'])
 })
 
+test('PKH of an unknown amount is too much above what the largest family can get', async () => {
+  await addFamilies(['Besar', 'Ratus'], 'PKH')
+  await upload('2027-01-19', [
+    'Besar,PKH,2026-10,dibayar,2026-12-20,3000000,3',
+    'Ratus,PKH,2026-10,dibayar,2026-12-20,22500000,3',
+  ])
+  const [totals] = await act(regency, 'hendra', (own) => readTotals(own, sql`program = 'PKH'`))
+  const found = totals?.open.find(({ jenis }) => jenis === 'lebih')
+  assert.deepEqual([found?.holders.map(nameOf), totals?.excess], [['Ratus'], 19_500_000])
+})
+
 test('a booked month whose reports an earlier release stored raises no work', async () => {
   await testDb.owner.query(`update pembayaran set baris = null where program = 'BPNT'`)
   assert.deepEqual(

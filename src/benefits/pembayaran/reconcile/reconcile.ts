@@ -2,7 +2,6 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
 import { type Death, findDeaths } from '../../../core/kepesertaan/payee/deaths.ts'
 import { readReports, type StoredReport } from '../stored-reports.ts'
 import type { Report } from '../susulan/settle.ts'
@@ -39,8 +38,9 @@ export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise
         expected.flatMap((one) => one.ids),
       )
       const placed = shareReports([...booked, ...expected], reports)
-      const strays = limitUnknown(findStrays(book, placed, ids, reports), await findCeilings(act, book))
+      const strays = findStrays(book, placed, ids, reports)
       const all = [...(await dropEmptied(act, book, placed)), ...strays]
+      await limitUnknown(act, book, all)
       const deaths = await findNamedDeaths(act, book, all)
       const lines = all.map(({ place, reports: own }) =>
         writeLine({ book, place, reports: own, deaths, amounts: settlePlace(place, own) }),
@@ -174,13 +174,13 @@ function findStrays(
   })
 }
 
-/** Even where nobody knows who receives, nobody is owed more than the flat rate. */
-function limitUnknown(strays: readonly Reported[], ceilings: ReadonlyMap<Period, number>): Reported[] {
-  return strays.map(({ place, reports }) => {
-    const most = ceilings.get(place.period) ?? Infinity
-    const paid = sumBy(reports, ({ of, jumlah }) => (of.keadaan === 'dibayar' && jumlah) || 0)
-    return { place: paid > most ? { ...place, owed: most } : place, reports }
-  })
+/** Even where nobody knows the amount, or who receives, nobody is owed more than the rule can give. */
+async function limitUnknown(act: Act, book: Book, all: readonly Reported[]): Promise<void> {
+  const unknown = all.filter(
+    ({ place, reports }) => place.owed === null && !place.period.isOld && reports.length > 0,
+  )
+  const ceilings = await findCeilings(act, book, new Set(unknown.map(({ place }) => place.period)))
+  for (const { place } of unknown) place.most = ceilings.get(place.period)
 }
 
 function withoutTaken(report: PeriodReport, places: readonly Place[]): PeriodReport[] {

@@ -22,11 +22,11 @@ export function selectReports({ months }: Period, reports: readonly StoredReport
   return selected
 }
 
-/** Sets a place against its reports. Of an unknown amount, what was paid counts as owed. */
+/** Sets a place against its reports. Of an unknown amount, what was paid counts as owed, up to `most`. */
 export function settlePlace(place: Place, reports: readonly PeriodReport[]): Amounts {
   const { paid, returned, cancelled } = place.balance ?? settleAlone(place, reports)
   const net = paid - returned
-  const owed = place.owed ?? net + cancelled
+  const owed = place.owed ?? Math.min(net, place.most ?? net) + cancelled
   const rest = owed - net - cancelled
   const sentBack = sumBy(reports, ({ of, jumlah }) => (of.keadaan === 'dikembalikan' ? (jumlah ?? owed) : 0))
   return {
