@@ -58,14 +58,6 @@ export function saysPaid(text: string): boolean {
   return PAID.test(flat(text))
 }
 
-const UNDER_WAY =
-  /^(((sedang|masih|dalam)_)*(di)?proses(_(salur|penyaluran|bayar|pembayaran|transfer|bank))?|berhasil|sukses|success)$/
-
-/** A status in the sender's own words that tells of no failure, although it records no payment. */
-export function saysUnderWay(text: string): boolean {
-  return saysPaid(text) || UNDER_WAY.test(flat(text))
-}
-
 /** What an unknown status can be said to mean. It is stored as `lain`, with these words. */
 export const CARD_KEPT = 'KKS belum diserahkan'
 

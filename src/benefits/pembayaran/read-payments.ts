@@ -23,7 +23,7 @@ import { applyRemark, askAboutRemarks, type Remarked } from './laporan/apply-rem
 import { chooseProgram, namesRound, type Programs, readRound } from './laporan/programs.ts'
 import { type Named, readNamed, readRemarks } from './laporan/read-remarks.ts'
 import { RowBatches } from './laporan/row-batches.ts'
-import { isPeriod, type Period, readPeriod } from './read-period.ts'
+import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from './receivers.ts'
 
 /** The form's field with the file. */
@@ -178,7 +178,10 @@ export async function readPayments(
   reading: Reading<Column>,
   speaker: Speaker,
 ): Promise<ReadPayments> {
-  const known: Known = { ...speaker, today: dateOf(now), month: periodeOf(now), periods: new Map() }
+  const unitOf = (name: Column): string | undefined =>
+    findPeriodUnit(reading.columns.find(({ sebagai }) => sebagai === name)?.judul ?? '')
+  const units = { periode: unitOf('periode') ?? '', tahap: unitOf('tahap') ?? 'Tahap' }
+  const known: Known = { ...speaker, units, today: dateOf(now), month: periodeOf(now), periods: new Map() }
   const rows = new RowBatches<PaymentRow>()
   const summary: Summary = {
     count: 0,
@@ -205,7 +208,7 @@ export async function readPayments(
       collector: readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark?.collector),
     }
     applyRemark(row, said, speaker, remarked)
-    notePeriod(periods, writtenPeriod(cells), row)
+    notePeriod(periods, writtenPeriod(cells, known), row)
     addToSummary(summary, row)
     rows.add(row)
   })
@@ -251,6 +254,8 @@ function* fillDays(batches: Iterable<PaymentRow[]>, hari: string): Generator<Pay
 interface Known extends Speaker {
   today: string
   month: string
+  /** What a bare number in these columns counts, by their headings. */
+  units: Record<'periode' | 'tahap', string>
   /** A file has few ways to write its programmes and periods. */
   periods: Map<string, { program: string; period: Period | null }>
 }
@@ -288,8 +293,9 @@ function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): vo
 }
 
 /** The period as the row writes it, with the stage and the year of their own columns. */
-function writtenPeriod({ periode, tahap, tahun }: TableRow<Column>): string {
-  const text = periode || (/^(\d\d?|[ivx]+)$/i.test(tahap) ? `Tahap ${tahap}` : tahap)
+function writtenPeriod({ periode, tahap, tahun }: TableRow<Column>, { units }: Known): string {
+  const [cell, unit] = periode ? [periode, units.periode] : [tahap, units.tahap]
+  const text = unit && /^(\d\d?|[ivx]+)\b(\W+\d{4})?$/i.test(cell) ? `${unit} ${cell}` : cell
   return /\d{4}|\p{L}\W*[2-9]\d$/u.test(text) ? text : `${text} ${tahun}`.trim()
 }
 
@@ -299,7 +305,7 @@ function periodOf(row: TableRow<Column>, known: Known): { program: string; perio
   const key = [row.program, row.periode, row.tahap, row.tahun, row.tanggal, hasMonths].join('\n')
   const found = periods.get(key)
   if (found) return found
-  const text = writtenPeriod(row)
+  const text = writtenPeriod(row, known)
   const tanggal = isDate(row.tanggal) ? row.tanggal : isBlank(row.tanggal) ? today : ''
   const program = chooseProgram(programs, row.program, /20\d\d/.exec(text)?.[0] ?? tanggal.slice(0, 4))
   const anggaran = programs.local.get(program)

@@ -109,3 +109,8 @@ function readMonths(words: readonly string[], isListed: boolean): Written | null
   if (end !== undefined) return end - year === Number(isOverNewYear) ? { first, months, years: [year] } : null
   return { first, months, years: isOverNewYear ? [year, year - 1] : [year] }
 }
+
+/** What a bare number under this heading counts, if it is no month: `triwulan`, `semester` and so on. */
+export function findPeriodUnit(heading: string): string | undefined {
+  return /(?<![a-z])(tahap|thp|triwulan|tw|kuartal|semester|smt)(?![a-z])/i.exec(heading)?.[1]
+}

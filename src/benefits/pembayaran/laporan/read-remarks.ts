@@ -89,3 +89,11 @@ export function readNamed(...cells: readonly (string | undefined)[]): Named | nu
   // a number that is no NIK, such as a masked one, still says that there is somebody
   return nik || nama || /[1-9]\d{5}/.test(text) ? { nik, nama } : null
 }
+
+const REFUSED = /\b(?:exclude|tidak|tdk|belum|blm|non|meninggal|wafat|pindah|ganda|salah|beda|tutup)\b/i
+
+/** Whether a status in the sender's own words tells of a failure. Other unknown words say nothing about the money. */
+export function saysFailed(status: string): boolean {
+  const words = status.replaceAll('_', ' ')
+  return FAILED.test(words) || REFUSED.test(words)
+}

@@ -4,7 +4,8 @@ import type { Death } from '../../../core/kepesertaan/payee/deaths.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import { listMonthsFrom } from '../../penetapan/owed-months.ts'
-import { FAILED, KEADAAN, saysCardKept, saysUnderWay } from '../keadaan.ts'
+import { FAILED, KEADAAN, saysCardKept } from '../keadaan.ts'
+import { saysFailed } from '../laporan/read-remarks.ts'
 import type { Claim } from '../susulan/claims.ts'
 import type { Book } from './book.ts'
 import type { Place } from './find-places.ts'
@@ -200,7 +201,7 @@ function judgeLastReport(
     }
   }
   const hasFailed =
-    keadaan === 'lain' ? !saysUnderWay(kata_pengirim ?? '') : KEADAAN[keadaan].next === 'orangnya'
+    keadaan === 'lain' ? saysFailed(kata_pengirim ?? '') : KEADAAN[keadaan].next === 'orangnya'
   if (!hasFailed) return undefined
   const isForArrears = place.balance?.claims.some(({ failure }) => failure?.waiting.length) ?? false
   const state = keadaan === 'dikembalikan' ? keadaan : 'gagal'

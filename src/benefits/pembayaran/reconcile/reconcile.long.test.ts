@@ -350,7 +350,8 @@ test('money in an account whose card was never handed out has not arrived, and a
   await upload('2027-01-14', [
     'Endap,BPNT,2027-01,dibayar,2027-01-06,200000',
     'Endap,BPNT,2027-01,KKS belum didistribusikan,2027-01-14,',
-    'Proses,BPNT,2027-01,Dalam proses,2027-01-14,',
+    'Proses,BPNT,2027-01,Dalam proses,2027-01-13,',
+    'Proses,BPNT,2027-01,SUDAH SI,2027-01-14,',
   ])
   assert.deepEqual(
     [await kindsOf('Endap'), await kindsOf('Proses')],
@@ -497,4 +498,14 @@ test('a death that her new regency records later is a finding where she was paid
   await recountAll()
   assert.ok((await readOpen('hendra', '2027-08')).includes('meninggal Rantau'))
   assert.deepEqual(await kindsOf('Rantau', '2027-08'), ['meninggal 200000'])
+})
+
+test('a bare number under the heading of a quarter is no month', async () => {
+  const table = `nik,program,TRIWULAN,tahun,keadaan,tanggal,jumlah\n${familyOf('Besar').nik},PKH,3,2027,dibayar,2027-08-01,600000`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  await send(regency, 'agus', recordPembayaran, { berkas_pembayaran, bacaan: { 'kolom.3': 'periode' } })
+  const { rows } = await testDb.owner.query(
+    `select periode, jumlah_bulan from pembayaran where tanggal = '2027-08-01'`,
+  )
+  assert.deepEqual(rows, [{ periode: '2027-07', jumlah_bulan: 3 }])
 })
