@@ -93,7 +93,7 @@ test('a list is taken from the page, and its download stands there afterwards', 
   assert.equal(await statusOf('hendra', await follow('hendra', landed, 'Unduh daftar November 2026')), 200)
   await recount()
   const page = await read('hendra', BPNT)
-  assert.match(page, /Rp2\.000\.000 Perkiraan .* Tersalur Belum ada laporan Belum dilaporkan Rp2\.000\.000/)
+  assert.match(page, /Rp1\.000\.000 Perkiraan .* Tersalur Belum ada laporan Belum dilaporkan Rp1\.000\.000/)
   assert.match(
     page,
     /November 2026: menunggu laporan .* Unggah kabar pembayaran .* Daftar yang sudah diambil/,
@@ -135,7 +135,7 @@ test('a report shows what reached those who are owed, the excess apart, and its 
     page,
     /Dibayar tanpa hak 1 Rp200\.000 Dibayar lebih 1 Rp1\.800\.000 Belum dilaporkan 2 Rp400\.000/,
   )
-  assert.match(await read('budi', INDEX), /\(BPNT\) Rp400\.000 Rp1\.600\.000 5 temuan 4 tugas Anda/)
+  assert.match(await read('budi', INDEX), /\(BPNT\) Rp400\.000 Rp600\.000 5 temuan 4 tugas Anda/)
   assert.match(await read('gita', BPNT), /Tersalur Rp400\.000/)
   assert.match(await read('hendra', BPNT, 'en'), /Paid Rp400,000 .* Check the findings/)
   const failed = await follow('hendra', BPNT, 'Gagal atau dikembalikan')

@@ -107,8 +107,9 @@ export class Checks {
     const check = this.results.anak
     const payee = people.get(payeeOf(line) ?? '')
     const [first] = listPayments(line)
+    if (!first) return
     check.seen += 1
-    if (!payee?.tanggal_lahir || !first) return
+    if (!payee?.tanggal_lahir) return
     check.known += 1
     const paid = { periode: line.periode, tanggal: first.tanggal, jumlah: line.paid }
     if (isUnderAge(payee.tanggal_lahir, first.tanggal))

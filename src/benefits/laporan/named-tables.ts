@@ -122,7 +122,11 @@ function amountCell({ hidesAmounts }: AccountLine, rupiah: number | null): Cell 
 function tellReports({ reports }: AccountLine, numbers: FileNumbers): string {
   return reports
     .map(({ of }) => {
-      const values = { keadaan: tellStatus(of), tanggal: of.tanggal }
+      const values = {
+        keadaan:
+          of.putusan === 'dibayar' ? say('lpj.dibayar_lain', { keadaan: tellStatus(of) }) : tellStatus(of),
+        tanggal: of.tanggal,
+      }
       const berkas = numbers.get(of.berkas_id)
       return of.baris === null || berkas === undefined
         ? say('lpj.kabar', values)

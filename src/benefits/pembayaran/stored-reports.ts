@@ -27,6 +27,7 @@ export interface StoredReport {
   ditandai: 'pengambil_lain' | 'pengganti' | 'ralat' | 'nama_lain' | null
   /** Of a failure: what the head has said. Null: it is older than the ledger. */
   putusan: 'menunggu' | 'terutang' | 'dibayar' | null
+  diputus_pada?: Date | null
 }
 
 type Row = StoredReport & { pembayaran_id: string; ulangan: number; lewat: string | null }
@@ -44,7 +45,8 @@ export async function readReports(
   const of = (column: string): unknown => byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
   const { rows } = await sql<Row>`
     select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
-      keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan
+      keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan,
+      diputus_pada
     from (${of('keluarga_id')} union all ${of('individu_id')}) b
     where program = ${program} and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
       and (periode >= ${first} or jumlah_bulan > 1 or keadaan <> 'dibayar')`.execute(tx)
@@ -104,4 +106,9 @@ export function shareOf(amount: number, months: number, periode: string): number
   const { tahun, bulan } = readPeriode(periode)
   const before = (tahun * MONTHS_IN.tahun + bulan - 1) % months
   return Math.round((amount * (before + 1)) / months) - Math.round((amount * before) / months)
+}
+
+/** Two officers had called this failure paid in another way before that payment was stored. */
+export function wasMadeGood(failure: StoredReport, payment: StoredReport): boolean {
+  return failure.putusan === 'dibayar' && (failure.diputus_pada ?? Infinity) <= payment.waktu
 }

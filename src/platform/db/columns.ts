@@ -1757,6 +1757,7 @@ export const COLUMNS = {
     meralat: 'uuid[]',
     batal_id: 'uuid',
     berlaku: 'boolean',
+    diputus_pada: 'timestamp with time zone',
   },
   pembayaran_batal: {
     batal_id: 'uuid',

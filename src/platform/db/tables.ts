@@ -1905,6 +1905,7 @@ export interface Pembayaran {
   meralat: string[] | null
   batal_id: string | null
   berlaku: Generated<boolean>
+  diputus_pada: Date | null
 }
 
 export interface PembayaranBatal {

@@ -6,6 +6,7 @@ import { dueAfter } from '../../../core/work/work.ts'
 import { listMonthsFrom } from '../../penetapan/owed-months.ts'
 import { FAILED, KEADAAN, saysCardKept } from '../keadaan.ts'
 import { saysFailed } from '../laporan/read-remarks.ts'
+import { wasMadeGood } from '../stored-reports.ts'
 import type { Claim } from '../susulan/claims.ts'
 import type { Book } from './book.ts'
 import type { Place } from './find-places.ts'
@@ -80,7 +81,7 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     'nama_lain',
     payments.filter(({ of }) => of.ditandai === 'nama_lain'),
   )
-  const again = payments.length > 1 ? Math.max(amounts.paid - sumOnce(place, payments), 0) : 0
+  const again = reports.length > 1 ? sumAgain(place, reports, amounts.paid) : 0
   if (place.owed === 0) {
     if (afterDeath.length === 0) add('tanpa_hak', payments, amounts.paid)
   } else if (place.owed === null) {
@@ -91,6 +92,16 @@ export function judgePayments({ place, amounts, reports, deaths }: Evidence): Fo
     add(isTwice ? 'dua_kali' : 'lebih', payments, amounts.excess)
   }
   return found
+}
+
+/** What was paid for a month a second time, also after a payment in another way. */
+function sumAgain(place: Place, reports: readonly PeriodReport[], paid: number): number {
+  const payments = reports.filter(({ of }) => of.keadaan === 'dibayar')
+  const late = payments.filter((payment) => reports.some(({ of }) => wasMadeGood(of, payment.of)))
+  return Math.max(
+    payments.length > 1 ? paid - sumOnce(place, payments) : 0,
+    sumBy(late, ({ jumlah }) => jumlah ?? 0),
+  )
 }
 
 /** The returns and failures that lowered an excess of an earlier file, with the rupiah. One sender's word would end its finding. */

@@ -66,7 +66,7 @@ export const ABOUT_PAYMENT = [
   'diralat',
   'disetor',
 ] as const
-/** Money has not arrived. A line has at most one of these. */
+/** Money has not arrived. At most one of these is open on a line. */
 export const SHORTFALLS = ['kurang', 'tanpa_kabar', 'kartu', 'tidak_dipakai', 'gagal', 'ditahan'] as const
 /** What a recipient answered on the scorecard. Of the office only the head may know who. */
 export const COMPLAINTS = ['dipotong', 'tidak_sampai'] as const

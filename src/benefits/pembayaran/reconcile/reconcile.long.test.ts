@@ -334,16 +334,30 @@ test('a second payment that failed is owed to nobody, and a second attempt that 
 
 test('the head alone neither pays a failed transfer again nor calls it paid', async () => {
   await upload('2027-01-13', ['Sendiri,BPNT,2027-01,gagal_omspan,2027-01-12,200000'], 'hendra')
-  const paid = decisionOf('Sendiri', 'dibayar')
+  const paid = { ...decisionOf('Sendiri', 'dibayar'), keterangan_temuan: 'Tunai di kantor pos.' }
   for (const sent of [decisionOf('Sendiri'), paid, paid]) assert.ok((await decide('hendra', sent)) < 300)
   assert.deepEqual(await kindsOf('Sendiri'), ['gagal 200000'])
   const direct = await act(regency, 'hendra', ({ tx }) =>
     sql`update pembayaran set putusan_susulan = 'dibayar'`.execute(tx),
   )
   assert.equal(direct.numAffectedRows, 0n)
-  assert.match((await ask('budi', 'GET', '/petugas/usul_tindakan')).body, /Sendiri.*Sudah, dengan cara lain/s)
+  assert.match(
+    (await ask('budi', 'GET', '/petugas/usul_tindakan')).body,
+    /Sendiri.*Rp200\.000.*Sudah, dengan cara lain/s,
+  )
   assert.equal(await decide('budi', paid), 200)
-  assert.deepEqual(await kindsOf('Sendiri'), [])
+  const { state, findings } = await findLine('Sendiri', JANUARY)
+  assert.deepEqual(
+    [state, findings.map(({ putusan }) => putusan?.keterangan)],
+    ['dibayar', ['Tunai di kantor pos.']],
+  )
+})
+
+test('a bank’s second attempt after a payment in another way is a double payment', async () => {
+  await upload('2027-01-13', ['Sendiri,BPNT,2027-01,dibayar,2027-01-13,200000'])
+  const { paid, excess } = await findLine('Sendiri', JANUARY)
+  assert.deepEqual([paid, excess], [400_000, 200_000])
+  assert.ok((await readOpen('hendra', JANUARY)).includes('dua_kali Sendiri'))
 })
 
 test('money in an account whose card was never handed out has not arrived, and a transfer under way has not failed', async () => {
@@ -503,7 +517,7 @@ test('a death that her new regency records later is a finding where she was paid
 test('a bare number under the heading of a quarter is no month', async () => {
   const table = `nik,program,TRIWULAN,tahun,keadaan,tanggal,jumlah\n${familyOf('Besar').nik},PKH,3,2027,dibayar,2027-08-01,600000`
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
-  await send(regency, 'agus', recordPembayaran, { berkas_pembayaran, bacaan: { 'kolom.3': 'periode' } })
+  await send(regency, 'agus', recordPembayaran, { berkas_pembayaran, bacaan: { 'kolom.2': 'periode' } })
   const { rows } = await testDb.owner.query(
     `select periode, jumlah_bulan from pembayaran where tanggal = '2027-08-01'`,
   )

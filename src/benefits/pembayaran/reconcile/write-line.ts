@@ -53,6 +53,7 @@ export function writeLine(evidence: Evidence, more: readonly Found[] = []): Writ
   const found = source === 'lepas' ? [...more] : [...judgePayments(evidence), ...judgeComplaints(evidence)]
   if (shortfall && !isEarly) found.push(shortfall)
   line.findings = found.map((one) => describeFinding(evidence, line, one))
+  if (book.resolutions.size > 0) line.findings.push(...listDecided(evidence))
   return writeOff(line)
 }
 
@@ -98,6 +99,20 @@ function describeFinding({ book, place }: Evidence, line: Line, found: Found): F
     due: isOld ? null : (found.due ?? dueAfter(sejak, ANSWER_DAYS)),
     putusan: [findWriteOff(said), last].find((one) => one && covers(one, found)) ?? null,
   }
+}
+
+/** A failure that `decideSusulan` has answered stays in the account with that answer. */
+function listDecided({ book, reports }: Evidence): Finding[] {
+  return reports.flatMap(({ of, jumlah }): Finding[] => {
+    const ids = of.diputus_pada ? of.ids : []
+    const [putusan] = ids.flatMap((id) => book.resolutions.get(book.sign('temuan', id)) ?? [])
+    if (!putusan?.temuan_id) return []
+    const { temuan_id, periode, jumlah_bulan } = putusan
+    const span = { periode, jumlah_bulan }
+    return [
+      { temuan_id, jenis: 'gagal', jumlah, sejak: of.waktu, span, owner: 'susulan', due: null, putusan },
+    ]
+  })
 }
 
 /** It stands until that very finding is decided anew. */

@@ -1,11 +1,18 @@
-import { Type } from 'typebox'
+import { type Static, Type } from 'typebox'
+import { Value } from 'typebox/value'
 import { sql, type RawBuilder } from 'kysely'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { createSign, insertGuarded } from '../../../platform/audit/ledger.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { sumBy } from '../../../platform/lib/sum.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import type { About } from '../../../core/perkara/look.ts'
+import { programAddress } from '../../program/look-program.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid, PeriodeDaftar } from '../../../core/perkara/fields.ts'
-import { SERVED, isDecidedMonthly } from '../../program/load-programs.ts'
+import { SERVED, isDecidedMonthly, nameOfProgram } from '../../program/load-programs.ts'
 import { type Debt, findDebts, oweDebt } from '../../penetapan/owe-debt.ts'
 import { enqueueRecount } from '../../../core/kepesertaan/enqueue-recount.ts'
 import { findUsul } from '../../../core/perkara/usul-store.ts'
@@ -24,11 +31,12 @@ export async function findOldDebts(act: Act, which: RawBuilder<unknown> = sql`tr
   return debts
 }
 
-interface Asked {
-  individu_id: string
-  program: string
-  periode: string
-}
+const Asked = Type.Object({
+  individu_id: Uuid,
+  program: Type.Enum(SERVED.filter(isDecidedMonthly).map(({ program }) => program)),
+  periode: PeriodeDaftar,
+})
+type Asked = Static<typeof Asked>
 
 /**
  * The head says whether a debt from before the ledger, or a payment that was reported failed, is still to be paid, and a verifier
@@ -36,20 +44,20 @@ interface Asked {
  */
 export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
   isFromRow: true,
+  about: aboutDebt,
   correction: { final: 'susulan' },
   kedua: 'kepala_opd',
   oleh: ['verifikator'],
   fields: {
-    individu_id: Uuid,
-    program: Type.Enum(SERVED.filter(isDecidedMonthly).map(({ program }) => program)),
-    periode: PeriodeDaftar,
+    ...Asked.properties,
     putusan_susulan: Type.Enum(['terutang', 'dibayar']),
+    keterangan_temuan: Type.Optional(Type.String({ minLength: 10, maxLength: 500, pattern: '\\S' })),
   },
   tanda: () => ({}),
   async check(act, input) {
     await getWaiting(act, input, act.now)
   },
-  async run(act, input) {
+  async run(act, input, first) {
     const { individu_id, program, periode, putusan_susulan } = input
     // no report may be reversed, corrected or decided while an arrear comes to rest on it
     for (const kode_kabkota of act.actor.kabkota.split(',').toSorted()) await lockReports(act, kode_kabkota)
@@ -61,24 +69,82 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
       requireTugas(act, kode_kabkota)
       await sql`update kelayakan_utang u set disusulkan = ${disusulkan}
         where u.kode_kabkota = ${kode_kabkota} and ${isDebtSql(input)} and ${IS_UNDECIDED}`.execute(act.tx)
-      await sql`update pembayaran set putusan_susulan = ${putusan_susulan}
+      await sql`update pembayaran set putusan_susulan = ${putusan_susulan}, diputus_pada = ${act.now}
         where kode_kabkota = ${kode_kabkota} and pembayaran_id = any (${ids}::uuid[])`.execute(act.tx)
       await enqueueRecount(act, kode_kabkota, 'susulan')
       const isi = { program, periode, putusan_susulan }
       await recordAudit(act, { jenis: 'penerima.decide_susulan', kode_kabkota, subject_id: individu_id, isi })
     }
+    await recordAnswers(act, failures, {
+      hasil: disusulkan ? 'dibawa' : 'sesuai',
+      keterangan: input.keterangan_temuan ?? '',
+      petugas_pertama: first?.petugas_id,
+      sampai: proposed,
+    })
     if (!disusulkan) return
     for (const debt of debts) await oweDebt(act, debt)
     await oweArrears(act, failures)
   },
 })
 
+/** One for each report, which the year's account shows as its answered finding. */
+async function recordAnswers(act: Act, failures: readonly Failure[], answer: object): Promise<void> {
+  const sign = createSign(act.keystore)
+  const reports = new Map(failures.flatMap((one) => one.reportIds.map((id) => [sign('temuan', id), one])))
+  const rows = [...reports].map(([temuan_id, { program, dari, kode_kabkota }]) => ({
+    ...answer,
+    putusan_id: temuan_id,
+    temuan_id,
+    jenis: 'gagal',
+    program,
+    periode: dari,
+    jumlah_bulan: 1,
+    petugas_id: act.actor.petugas_id,
+    waktu: act.now,
+    kode_kabkota,
+  }))
+  if (rows.length > 0) await insertGuarded(act, 'pembayaran_putusan', rows)
+}
+
+/** Both officers see the month and the amount that they decide. */
+async function aboutDebt(act: Act, typed: Readonly<Record<string, unknown>>): Promise<About | null> {
+  if (!Value.Check(Asked, typed)) return null
+  const { program, periode } = typed
+  const { failures } = await findWaiting(act, typed, act.now)
+  if (failures.length === 0) return null
+  const jumlah = sumBy(failures, (one) => one.jumlah ?? NaN)
+  const title = nameOfProgram(program)
+  const rows = [
+    [say('program'), title],
+    [say('periode'), formatPeriode(periode)],
+    [say('buku.nilai_temuan'), jumlah > 0 ? say('buku.rupiah', { jumlah }) : say('buku.tidak_diketahui')],
+  ]
+  return {
+    title,
+    sections: [{ title: say('buku.tentang'), rows }],
+    beside: [],
+    links: [],
+    presets: [],
+    values: {},
+    back: { href: programAddress(program), text: title },
+    chosen: { program, periode },
+    required: ['keterangan_temuan'],
+  }
+}
+
+interface Waiting {
+  debts: Debt[]
+  failures: Failure[]
+}
+
+async function getWaiting(act: Act, asked: Asked, until: Date): Promise<Waiting> {
+  const waiting = await findWaiting(act, asked, until)
+  if (waiting.debts.length + waiting.failures.length > 0) return waiting
+  throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.tanpa_utang' })
+}
+
 /** `until`: a request does not cover a failure that was reported after it. */
-async function getWaiting(
-  act: Act,
-  asked: Asked,
-  until: Date,
-): Promise<{ debts: Debt[]; failures: Failure[] }> {
+async function findWaiting(act: Act, asked: Asked, until: Date): Promise<Waiting> {
   const { individu_id, program, periode } = asked
   const { rows: homes } = await sql<{ keluarga_id: string }>`
     select keluarga_id from hak where individu_id = ${individu_id}
@@ -90,8 +156,6 @@ async function getWaiting(
   )
   const meant = reported.filter((one) => one.individu_id === individu_id && one.dari === periode)
   const debts = await findOldDebts(act, isDebtSql(asked))
-  if (debts.length + meant.length === 0)
-    throw new Problem('masukan.tidak_sah', {}, undefined, { periode: 'galat.tanpa_utang' })
   return { debts, failures: withLinked(meant, reported) }
 }
 

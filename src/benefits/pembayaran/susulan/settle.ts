@@ -1,7 +1,7 @@
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { FAILED } from '../keadaan.ts'
-import type { StoredReport } from '../stored-reports.ts'
+import { type StoredReport, wasMadeGood } from '../stored-reports.ts'
 import type { StoredArrear } from './susulan-store.ts'
 
 /** One month's part of a payment report. */
@@ -52,7 +52,9 @@ export function settle(claim: Due, reports: readonly Report[]): Settled {
   let failures: Report[] = []
   for (const report of reports.filter((one) => one.left > 0 && isAbout(claim, one))) {
     const isPayment = report.keadaan === 'dibayar'
-    const taken = Math.min(report.left, isPayment ? owed - paid + returned : owed)
+    const elsewhere =
+      claim.owed === null ? 0 : sumLost(failures.filter(({ of }) => wasMadeGood(of, report.of)))
+    const taken = Math.min(report.left, isPayment ? Math.max(owed - paid + returned - elsewhere, 0) : owed)
     const isOut = claim.isLine || isSince(claim, report)
     if (report.jumlah !== null && (isPayment || isOut)) report.left -= taken
     if (isPayment) {

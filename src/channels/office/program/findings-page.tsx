@@ -152,7 +152,9 @@ async function readAnswered(act: Act, counted: Counted): Promise<Found> {
       ...tellLine(act, one),
       say(`jenis_temuan.${jenis}`),
       say([`jawaban_temuan.${putusan?.hasil}`]),
-      mayAnswer ? { href: answerAddress(counted, jenis, one.finding), text: say('buku.buka_lagi') } : '',
+      mayAnswer && one.finding.owner !== 'susulan'
+        ? { href: answerAddress(counted, jenis, one.finding), text: say('buku.buka_lagi') }
+        : '',
     ]
   })
   const columns = [...listColumns(), say('jenis_temuan'), say('jawaban_temuan'), say('label.selanjutnya')]
