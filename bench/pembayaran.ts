@@ -21,8 +21,8 @@ import { type BenchRow, printCount } from './row.ts'
 
 const FAMILIES = 20_000
 const AT_ONCE = 5000
-/** The same for a file of any size, so that memory which grows with the file ends the bench. */
-const HEAP = ['--max-semi-space-size=32', '--max-old-space-size=192']
+/** As `bin/setara.mjs` starts the server. */
+const HEAP = '--max-semi-space-size=32'
 const BOGOR = { kode_kabkota: '3201' }
 
 /** What the process of one report measures. Times in seconds since its start. */
@@ -65,7 +65,7 @@ export async function bench(families = FAMILIES): Promise<BenchRow[]> {
         mulai: '2020-01-01',
       })
       const args = [
-        ...HEAP,
+        HEAP,
         join(import.meta.dirname, 'pembayaran-child.ts'),
         dir,
         JSON.stringify(roleUrls(testDb.url)),
