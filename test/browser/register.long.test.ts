@@ -104,7 +104,10 @@ test('the regency brings its old register in: findings first, then the people; t
 
   await page.goto(`${base}/petugas/impor/register`)
   await page.selectOption('[name=kode_desa]', DESA)
-  const [file] = await Promise.all([page.waitForEvent('download'), page.click('text=Unduh berkas')])
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.click('button:has-text("Unduh berkas")'),
+  ])
   assert.match(readFileSync(await file.path(), 'utf8'), /"Bu Sariyem"[\s\S]*"Wagiman"/)
 })
 

@@ -341,7 +341,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/impor/:impor_id/tanda/:nama': { open: ALL },
   'GET /petugas/impor/:impor_id/kolom': { open: [] },
   'POST /petugas/impor/:impor_id/kolom': { open: ALL },
-  'POST /petugas/impor/:impor_id/teruskan': { open: [] },
+  'POST /petugas/impor/:impor_id/teruskan': { open: ALL },
   'GET /petugas/giliran': { open: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] },
   'GET /petugas/impor/:impor_id/baris/:baris': { open: [] },
   'POST /petugas/impor/:impor_id/baris/:baris': { open: ALL },

@@ -182,6 +182,24 @@ for (const [name, write] of Object.entries(FORMS))
     )
   })
 
+test('names alone are no titles, and a parent’s NIK in a shared cell is not the child’s', async () => {
+  const names = ['A. Rahman', 'Susulawati', 'Wafat Hidayat']
+  await desk.send('usulan', csvOf([['nama_lengkap', 'alamat'], ...names.map((nama) => [nama, ''])]), OPERATOR)
+  await desk.send(
+    'usulan',
+    csvOf([
+      ['Nama Anak', 'Nama Ayah / NIK', 'Alamat'],
+      ['Zaki', 'Karta / 3204050101600001', 'Gang 1'],
+    ]),
+    OPERATOR,
+  )
+  const withoutNik = (await desk.stored()).filter(({ nik }) => nik === null)
+  assert.deepEqual(
+    withoutNik.map((one) => one.nama_lengkap),
+    [...names, 'Zaki'],
+  )
+})
+
 test('a second column of NIKs that is no strip holds the file', async () => {
   const [one = [], two = []] = rowsOf(inventFamilies(1).flat())
   const { open, text } = await desk.sendPage(

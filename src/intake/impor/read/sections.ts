@@ -85,6 +85,8 @@ export class Sections {
     this.current = this.#top
     const kode_desa = susunan.kode_desa === '' && susunan.pintu ? this.#findNamed(title) : ''
     if (kode_desa !== '') this.#named = { kode_desa }
+    // the first village of a list may stand above its head
+    if (!isGone(subject)) this.#kinds.add('desa')
     this.enter([])
   }
 

@@ -8,7 +8,7 @@ import { type Labels, readLabels } from './labels.ts'
 import type { SheetLayout } from './lay-out.ts'
 import { readGoneMark } from './mark-words.ts'
 import { isEmptyRecord } from './row.ts'
-import { findPlaceKind, readTitle } from './titles.ts'
+import { findPlaceKind, readTitle, withoutCounter } from './titles.ts'
 
 /** An address so many rows above a card number is the family's; higher up it is the office's letterhead. */
 const BLOCK_ROWS = 3
@@ -113,43 +113,33 @@ export class SheetRows {
   /** One text alone on its row. Where the names stand it may be a person, so more must speak for a title. */
   #isTitle(record: FileRecord, kind: RowKind): boolean {
     const { head, sample, isUnsplit } = this.#layout
-    const filled = record.cells.map((cell, n) => (record.merged?.includes(n) ? '' : cell.trim()))
-    const counter = COUNTER.exec(filled.find(Boolean) ?? '')?.[0]
-    const texts = new Set(filled.filter((cell) => cell !== '' && cell !== counter && !SUBTOTAL.test(cell)))
-    const [text = ''] = texts
-    const isLabelled = text.endsWith(':') || texts.has(':') || findPlaceKind(text) === 'desa'
-    const at = filled.indexOf(text)
-    if (
-      !head ||
-      texts.size > (isLabelled && !head.names[at] ? 3 : 1) ||
-      !/\p{L}{2}/u.test(text) ||
-      /\d{10}/.test(filled.join())
-    )
-      return false
+    const lone = head && kind !== 'jumlah' && !record.isCut && findLoneText(record, head.names)
+    if (!lone) return false
     if (kind === 'catatan' || kind === 'judul') return true
+    const { text, at, counter } = lone
     const place = findPlaceKind(text)
-    if (isUnsplit) return place !== null && !['desa', 'kecamatan'].includes(place) && !counter
-    if (kind === 'jumlah') return false
-    if (
-      place !== null ||
-      (readTitle(text) !== null &&
-        readGoneMark(text) === '' &&
-        at <= Math.max(2, this.#lone[1]) &&
-        (at !== this.#lone[1] || !DIGIT.test(counter ?? '')))
+    if (place !== null && place !== 'desa' && place !== 'kecamatan') return !isUnsplit || counter === ''
+    // the second line of an address or a remark
+    if (isUnsplit || head.names[at] === 'alamat' || (place === null && at > Math.max(2, this.#lone[1])))
+      return false
+    const isNumbered = DIGIT.test(counter)
+    const mayBeName =
+      at === this.#lone[1] && (isNumbered || !head.names.includes('nik') || readGoneMark(text) !== '')
+    const restarts = /^1\.?$/.test(
+      sample.find(({ baris }) => baris > record.baris)?.cells[this.#running] ?? '',
     )
-      return true
-    if (kind !== 'isi' || DIGIT.test(counter ?? '')) return false
-    const next = sample.find(({ baris }) => baris > record.baris)
-    const restarts = /^1\.?$/.test(next?.cells[this.#running] ?? '')
+    if (place !== null || readTitle(text) !== null) return !mayBeName || restarts
     const isAside = at === this.#running || (at < this.#lone[1] && (at === 0 || !head.names[at]))
-    return isAside || restarts || isLabelled || (counter !== undefined && filled[this.#running] === counter)
+    const isLettered = counter !== '' && record.cells[this.#running]?.trim() === counter
+    return kind === 'isi' && !isNumbered && (isAside || restarts || isLettered || text.endsWith(':'))
   }
 
   #takeTitle(baris: number, text: string): void {
     if (this.#layout.isUnsplit || baris <= (this.#layout.head?.last ?? 0) || PAGE_NOTE.test(text)) return
     // a page begins, so what stands above it is the foot of the last
     if (text === this.#above[0]) this.titles = []
-    if (!this.#above.includes(text)) this.titles = [...this.titles, { baris, text }].slice(-MOST_TITLES)
+    if (!this.#above.includes(text) || withoutCounter(text) !== text)
+      this.titles = [...this.titles, { baris, text }].slice(-MOST_TITLES)
   }
 
   /** The head of another table, whose columns hold from there on. */
@@ -203,6 +193,25 @@ export class SheetRows {
       ...own,
     )
   }
+}
+
+/** The only text of a row, besides a counter and a subtotal. A label may have its value behind it. */
+function findLoneText(
+  { cells, merged }: FileRecord,
+  names: readonly string[],
+): { text: string; at: number; counter: string } | null {
+  const filled = cells.map((cell, n) => (merged?.includes(n) ? '' : cell.trim()))
+  const [counter = ''] = COUNTER.exec(filled.find(Boolean) ?? '') ?? []
+  const texts = new Set(filled.filter((cell) => cell !== '' && cell !== counter && !SUBTOTAL.test(cell)))
+  const [text = ''] = texts
+  const at = filled.indexOf(text)
+  const isLabel =
+    !names[at] &&
+    (text.endsWith(':') ||
+      texts.has(':') ||
+      (at === 0 && findPlaceKind(text) === 'desa' && !cells[names.indexOf('nama_lengkap')]))
+  const isAlone = texts.size <= (isLabel ? 3 : 1) && /\p{L}{2}/u.test(text) && !/\d{10}/.test(filled.join())
+  return isAlone ? { text, at, counter } : null
 }
 
 /** The second row of a person whose cells are all merged, or a spare row under a merged card number. */

@@ -1,6 +1,7 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
 import { type Head, headingKey, type NameOf } from '../../../platform/lib/formats/table-head.ts'
 import type { TableSheet } from '../../../platform/lib/formats/table-sheet.ts'
+import { findRelatives } from '../../../core/table/table-relatives.ts'
 import type { Kolom } from './column-names.ts'
 import type { Sampled } from './join-parents.ts'
 
@@ -50,6 +51,7 @@ export function splitCells(
     const count = cell.length > 16 ? (cell.match(NUMBER)?.length ?? 0) : 0
     return count > 1 || (count === 1 && /\p{L}{2}/u.test(cell.replace(NUMBER, '')))
   }
+  const relatives = findRelatives(head.headings.map((heading) => heading.replace(/\bkk\b/i, '')))
   for (const [at, heading] of head.headings.entries()) {
     const parts = heading
       .split(BETWEEN_PARTS)
@@ -59,7 +61,8 @@ export function splitCells(
     const named = parts.filter((part) => ['nik', 'no_kk'].includes(kindOf(part)))
     const numbers = named.length > 0 ? named.map(kindOf) : ['nik']
     const isTaken = head.names.some((name, n) => n !== at && numbers.includes(name))
-    const isOfOther = named.length === 0 && head.names.some((name, n) => n !== at && name === 'nama_lengkap')
+    const hasName = head.names.some((name, n) => n !== at && name === 'nama_lengkap')
+    const isOfOther = relatives[at] !== '' || (named.length === 0 && hasName)
     const filled = rows.flatMap(({ cells }) => cells[at] || [])
     if (isTaken || isOfOther || filled.filter(isShared).length * 3 <= filled.length) continue
     const width = Math.max(...sample.map(({ cells }) => cells.length))

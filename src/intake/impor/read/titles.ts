@@ -25,7 +25,7 @@ export function readTitle(title: string): Subject | null {
   if (isSetAside(text) || /penghapusan|pencoretan|daftar tunggu|(?:sudah|telah) mampu/.test(text))
     return 'lewati'
   if (/pembayaran|penyaluran|pencairan|realisasi|tanda terima/.test(text)) return 'pembayaran'
-  if (/usul|calon|pengajuan/.test(text)) return 'usulan'
+  if (/\b(?:(?:di|peng)?usul|calon\b|pengajuan)/.test(text)) return 'usulan'
   if (/\b(?:non|bukan|belum|tidak)\b/.test(text)) return null
   const words = text.split(/[^a-z]+/)
   const phrases = words.flatMap((_, n) => [1, 2, 3, 4].map((count) => words.slice(n, n + count).join('')))

@@ -57,3 +57,16 @@ test('numbering, repeated heads, totals, signatures and notes are no data; whoev
     rows,
   )
 })
+
+test('summed NIKs, those who sign beside an office, and drawn lines are no people', () => {
+  const records = recordsOf(
+    'no;nik;nama',
+    'Total;19812919943362496',
+    'Mengetahui,;;Kepala Keluarga,',
+    '------;;------',
+    '====',
+    '2;;Enok,',
+  )
+  const judge = rowJudge(findHead(records, nameOf) ?? assert.fail())
+  assert.deepEqual(records.map(judge), ['judul', 'jumlah', 'tanda_tangan', 'tanda_tangan', 'catatan', 'isi'])
+})

@@ -16,9 +16,9 @@ const SIGNER =
   /^(mengetahui|menyetujui|mengesahkan|(di(setujui|buat|sahkan|periksa|susun|tetapkan|keluarkan))|pada tanggal|yang (membuat|melaporkan|mengusulkan|bertanda)|hormat kami|ttd|tanda tangan|a\.n|pj|plt|kepala (desa|dinas|dusun|bidang|seksi|cabang|kantor|kelurahan)|kades|kadus|kasi|kaur|kuwu|lurah|camat|sekretaris|sekdes|ketua|bendahara|petugas|operator|pendamping|pimpinan|nip|nipd|pembina|penata)\b/i
 /** 'Bandung, 21 Oktober 2026', or the same with dots to write on. */
 const PLACE_AND_DAY = /^[\p{L} ._…]+,[\s._…]*(\d{1,2}[\s._…/-]+)?(\p{L}+|\d{1,2})?[\s._…/-]*20\d\d$/u
-const LINE_TO_SIGN = /^\(?[\s._…]{5,}\)?$/
+const LINE_TO_SIGN = /^\(?[\s._…-]{5,}\)?$/
 const NOTE =
-  /^((catatan|keterangan|ket|sumber( data)?|nb|note)\s*[:.]|(catatan|keterangan)$|(dicetak|diunduh|tanggal cetak)\b|(halaman|hal\.?|page) \d|[*#]+\)?\s)/i
+  /^((catatan|keterangan|ket|sumber( data)?|nb|note)\s*[:.]|(catatan|keterangan)$|(dicetak|diunduh|tanggal cetak)\b|(halaman|hal\.?|page) \d|[*#]+\)?\s|[`=~]{3})/i
 const SIGNERS_MAX = 4
 const SHORT_TEXT = 300
 
@@ -45,13 +45,16 @@ export function rowJudge(head: Head): (record: FileRecord) => RowKind {
     }
     const wasNameDue = isNameDue
     isNameDue = false
+    // a spreadsheet sums NIKs too
+    if (TOTAL.test(texts[0] ?? '') && !/\p{L}/u.test(texts.slice(1).join(''))) return 'jumlah'
     if (texts.some((text) => PERSONAL_NUMBER.test(text))) return 'isi'
     if (titles.has(texts.join('\n')) || isHeadAgain(filled, keys)) return 'judul'
     if (isNumbering(filled, head, width)) return 'nomor'
     if (isTotal(texts)) return 'jumlah'
     if (texts.length <= SIGNERS_MAX) {
       // one row of names follows the offices of those who sign
-      const isSigner = texts.every(isSignature)
+      const isSigner =
+        texts.some(isSignature) && texts.every((text) => isSignature(text) || /^\(\D+\)$|^\D+,$/.test(text))
       isNameDue = isSigner && !/^nip/i.test(texts[0] ?? '')
       if (isSigner || (wasNameDue && isNames(texts, width))) return 'tanda_tangan'
     }
