@@ -3,6 +3,11 @@ import { test } from 'node:test'
 import ExcelJS from 'exceljs'
 import fc from 'fast-check'
 import { Problem } from '../../platform/lib/problem.ts'
+import { createAccount } from '../../platform/lib/formats/table-account.ts'
+import { isOpenQuestion } from '../../platform/lib/formats/table-question.ts'
+import { walkRows } from './table-gather.ts'
+import { chooseReading } from './table-reading.ts'
+import { surveyTable } from './table-survey.ts'
 import { readTable } from './read-table.ts'
 
 const read = (table: string | Buffer) =>
@@ -143,4 +148,26 @@ test('each column of dates has its own order, and one that shows none follows th
   }
   assert.deepEqual(await firstOf('30/09/2026,09/30/2026'), ['2026-02-01', '2026-01-02'])
   assert.deepEqual(await firstOf('03/09/2026,09/30/2026'), ['2026-01-02', '2026-01-02'])
+})
+
+test('a page asks about the rows under a title, and leaves out exactly those', async () => {
+  const wanted = { columns: ['nik', 'jumlah'] }
+  const survey = await surveyTable(
+    Buffer.from(`nik,jumlah\n${NIK},1\nB. Belum diambil\n${NIK},2\nDesa Lain\n${NIK},3\n`),
+    wanted,
+  )
+  const open = (answers = {}) => chooseReading(survey, wanted, answers).questions.filter(isOpenQuestion)
+  assert.deepEqual(
+    [open(), open({ saring: 'tanya' }).map((one) => one.contoh)],
+    [[], [['B. Belum diambil'], ['Desa Lain']]],
+  )
+  let amounts = ''
+  await walkRows(
+    chooseReading(survey, wanted, { 'bagian.3': 'tidak' }),
+    createAccount('csv'),
+    ({ cells }) => {
+      amounts += cells['jumlah']
+    },
+  )
+  assert.equal(amounts, '13')
 })

@@ -9,7 +9,7 @@ import type { LeftOut } from '../../platform/lib/formats/table-reading.ts'
 import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { listColumns, namer } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
-import { READ, SKIP } from './table-sheets.ts'
+import { READ, sectionParameter, SKIP } from './table-sheets.ts'
 import { isStruck, type SurveyedSheet } from './table-survey.ts'
 import { splitJudge } from './table-splits.ts'
 import { RowTally } from './table-tally.ts'
@@ -80,7 +80,11 @@ export function setAsideJudge<C extends string>(
 ): (record: FileRecord) => RowFate | null {
   const { answers } = reading
   const isSplitOff = splitJudge(answers, namesOn(one, reading), one.places)
+  const skipped = one.sections.filter(
+    ({ baris }) => answers[sectionParameter(reading.survey, one, baris)] === SKIP,
+  )
   return (record) => {
+    if (skipped.some(({ baris, last }) => record.baris >= baris && record.baris <= last)) return 'bagian_lain'
     if (record.isHidden && answers['tersembunyi'] === SKIP) return 'tersembunyi'
     if (isStruck(record) && answers['dicoret'] !== READ) return 'dicoret'
     return isSplitOff(record.cells) ? 'disaring' : null

@@ -17,7 +17,7 @@ import {
   sayColumn,
   UNREAD,
 } from './table-columns.ts'
-import { askSetAside, askSheets, isAgainst } from './table-sheets.ts'
+import { askSections, askSetAside, askSheets, isAgainst } from './table-sheets.ts'
 import { type Survey, type SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
 import { askMeaning, askPlace, chooseColumns, withPlaces } from './table-choose.ts'
@@ -92,6 +92,7 @@ export function chooseReading<C extends string>(
     ...chosen.questions,
     ...doubted,
     ...missing,
+    ...askSections(survey, sheets, answers),
     ...askSetAside(sheets, answers),
     ...askParts({ wanted, columns }, guesses, answers),
     ...askWords({ wanted, columns }, [own, named], answers),

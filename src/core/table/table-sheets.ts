@@ -78,6 +78,37 @@ export function askSetAside(
     })
 }
 
+const MOST_SECTIONS = 40
+const PLACE = /^(\w{1,4}[.)] )?(desa|kelurahan|kecamatan|dusun)\b[^;]*$/i
+
+export function sectionParameter(
+  { sheets }: Survey<string>,
+  one: SurveyedSheet<string>,
+  baris: number,
+): string {
+  const n = sheets.indexOf(one)
+  return n === 0 ? `bagian.${baris}` : `bagian.${baris}.${n}`
+}
+
+/** A page must say whether the rows under a title are read, unless all titles are places. A program's are, unless it answers. */
+export function askSections(
+  survey: Survey<string>,
+  sheets: readonly SurveyedSheet<string>[],
+  answers: TableAnswers,
+): TableQuestion[] {
+  const all = sheets.flatMap((one) =>
+    // the end of a sample's last section is not known
+    (one.isSample ? one.sections.slice(0, -1) : one.sections)
+      .filter(() => one.sections.some(({ text }) => !PLACE.test(text)))
+      .map((section) => ({ ...section, parameter: sectionParameter(survey, one, section.baris) })),
+  )
+  const bawaan = answers['saring'] === 'tanya' ? null : READ
+  return all.slice(0, MOST_SECTIONS).map(({ parameter, baris, text, rows }) => {
+    const teks = say('tabel.tanya.bagian', { baris, jumlah: rows })
+    return askReadOrSkip({ tentang: 'baris', parameter, teks, contoh: [text], bawaan }, answers)
+  })
+}
+
 /** An answer that is neither leaves the question open: the sender did not mean the default. */
 function askReadOrSkip(
   question: Omit<TableQuestion, 'jawaban' | 'pilihan'>,

@@ -31,12 +31,15 @@ export interface SurveyedSheet<C extends string> {
   /** For each of its columns, the place in the survey's `headings`. */
   places: number[]
   tallies: ColumnTally[]
+  /** Texts that stand alone on a row within the list, with the rows under each, up to `last`. */
+  sections: { baris: number; text: string; rows: number; last: number }[]
   rows: number
   hidden: number
   struck: number
   isSample: boolean
 }
 
+const WITHIN_SECTION = /^(halaman|hal|page|dicetak|r[tw])\b/i
 const LONG_NUMBER = /(\d\D?){10}/
 
 /** Finds the head of every sheet and counts what its columns hold. Throws as `openTableFile`. */
@@ -50,7 +53,7 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
     const head = findHead(first, nameOf, Math.max(1, wanted.columns.length)) ?? guessHead(first, nameOf)
     const titles = first.filter(({ baris }) => baris < (head?.baris ?? 0)).map(({ cells }) => cells.join(' '))
     const counts = { rows: 0, hidden: 0, struck: 0, isSample: false }
-    const one: SurveyedSheet<C> = { sheet, head, titles, places: [], tallies: [], ...counts }
+    const one: SurveyedSheet<C> = { sheet, head, titles, places: [], tallies: [], sections: [], ...counts }
     const count = head && rowCounter(one, head)
     for await (const batch of readFilled(sheet)) {
       total += batch.length
@@ -87,8 +90,25 @@ function guessHead<C extends string>(
 function rowCounter<C extends string>(one: SurveyedSheet<C>, head: Head<C>): (record: FileRecord) => void {
   const judge = rowJudge(head)
   const cardAt = head.names.findIndex((name) => name === 'no_kk')
+  let title: { baris: number; text: string } | null = null
   return (record) => {
-    if (judge(record) !== 'isi') return
+    const { baris, cells } = record
+    const kind = judge(record)
+    if (kind === 'isi' && cells.some((cell) => cell.length >= 10 && LONG_NUMBER.test(cell))) {
+      if (title) one.sections.push({ ...title, rows: 0, last: baris })
+      title = null
+      const section = one.sections.at(-1)
+      if (section) [section.rows, section.last] = [section.rows + 1, baris]
+    } else if (kind === 'isi' || kind === 'catatan') {
+      const [text = '', other] = cells.filter((cell) => cell.trim().length > 3)
+      const isTitle = kind === 'catatan' || (other === undefined && !/^\d+$/.test(cells[0] ?? ''))
+      if (isTitle && /\p{L}{2}/u.test(text) && !WITHIN_SECTION.test(text))
+        title = {
+          baris: title?.baris ?? baris,
+          text: [title?.text ?? [], text].flat().join('; ').slice(0, 200),
+        }
+    }
+    if (kind !== 'isi') return
     one.rows += 1
     if (record.isHidden) one.hidden += 1
     if (isStruck(record)) one.struck += 1

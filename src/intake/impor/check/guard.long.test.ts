@@ -378,6 +378,21 @@ test('an archive is not stored unasked, whether it comes first or is the only li
   assert.equal((await storedOf(only)).length, 3)
 })
 
+test('a program’s head, wife and child without a card are stored, and wife and child get a task', async () => {
+  const countTasks = async () =>
+    (
+      await desk.testDb.owner.query(
+        `select from anomali where kode = 'A10' union all select from anomali_individu where 'A10' = any (kode)`,
+      )
+    ).rowCount ?? 0
+  for (const door of ['usulan', 'register'] as const)
+    for (const send of [desk.send, desk.sendApi]) {
+      const [people, before] = [inventFamilies(1).flat().map(withoutCard), await countTasks()]
+      await send(door, csvOf(tableOf(people)))
+      assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + 2])
+    }
+})
+
 test('every row of the result has as many cells as its head, and an erased person’s row is empty', async () => {
   const people = inventFamilies(1).flat()
   const [head = [], first = [], ...rest] = tableOf(people.map((one) => ({ ...one, catatan: 'lansia' })))
@@ -392,19 +407,4 @@ test('every row of the result has as many cells as its head, and an erased perso
   const [, , erased = [], kept = []] = await download()
   assert.deepEqual(erased.filter(Boolean), ['3', 'Data orang ini sudah dihapus.'])
   assert.ok(kept.includes(people[2]?.nik ?? ''))
-})
-
-test('a program’s head, wife and child without a card are stored, and wife and child get a task', async () => {
-  const countTasks = async () =>
-    (
-      await desk.testDb.owner.query(
-        `select from anomali where kode = 'A10' union all select from anomali_individu where 'A10' = any (kode)`,
-      )
-    ).rowCount ?? 0
-  for (const door of ['usulan', 'register'] as const)
-    for (const send of [desk.send, desk.sendApi]) {
-      const [people, before] = [inventFamilies(1).flat().map(withoutCard), await countTasks()]
-      await send(door, csvOf(tableOf(people)))
-      assert.deepEqual([(await storedOf(people)).length, await countTasks()], [3, before + 2])
-    }
 })

@@ -191,7 +191,7 @@ test('names alone are no titles, and a parent’s NIK in a shared cell is not th
       ['Nama Anak', 'Nama Ayah / NIK', 'Alamat'],
       ['Zaki', 'Karta / 3204050101600001', 'Gang 1'],
     ]),
-    OPERATOR,
+    { ...OPERATOR, jawaban: { 'kolom.0': 'nama_lengkap' } },
   )
   const withoutNik = (await desk.stored()).filter(({ nik }) => nik === null)
   assert.deepEqual(

@@ -11,6 +11,7 @@ export type Subject =
   | 'pergi'
   | 'lewati'
   | 'usulan'
+  | 'penduduk'
   | 'pembayaran'
   | 'desil'
 

@@ -68,6 +68,7 @@ function suggest({ layout, susunan, tujuan }: Asking): { subject: Subject | null
   // a column says it for each row
   if (titled !== null)
     return { subject: tujuan === 'register' && names.includes(titled) ? null : titled, title }
+  if (/buku induk|(data|daftar) penduduk(?! miskin)/i.test(title)) return { subject: 'penduduk', title }
   if (layout.headings.some((judul) => PAID.test(headingKey(judul)))) return { subject: 'pembayaran', title }
   return { subject: names.includes('desil') && !names.includes('nama_lengkap') ? 'desil' : null, title }
 }

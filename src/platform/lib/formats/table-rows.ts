@@ -16,9 +16,9 @@ const SIGNER =
   /^(mengetahui|menyetujui|mengesahkan|(di(setujui|buat|sahkan|periksa|susun|tetapkan|keluarkan))|pada tanggal|yang (membuat|melaporkan|mengusulkan|bertanda)|hormat kami|ttd|tanda tangan|a\.n|pj|plt|kepala (desa|dinas|dusun|bidang|seksi|cabang|kantor|kelurahan)|kades|kadus|kasi|kaur|kuwu|lurah|camat|sekretaris|sekdes|ketua|bendahara|petugas|operator|pendamping|pimpinan|nip|nipd|pembina|penata)\b/i
 /** 'Bandung, 21 Oktober 2026', or the same with dots to write on. */
 const PLACE_AND_DAY = /^[\p{L} ._…]+,[\s._…]*(\d{1,2}[\s._…/-]+)?(\p{L}+|\d{1,2})?[\s._…/-]*20\d\d$/u
-const LINE_TO_SIGN = /^\(?[\s._…-]{5,}\)?$/
+const LINE_TO_SIGN = /^\(?[\s._…]{5,}\)?$/
 const NOTE =
-  /^((catatan|keterangan|ket|sumber( data)?|nb|note)\s*[:.]|(catatan|keterangan)$|(dicetak|diunduh|tanggal cetak)\b|(halaman|hal\.?|page) \d|[*#]+\)?\s|[`=~]{3})/i
+  /^((catatan|keterangan|ket|sumber( data)?|nb|note)\s*[:.]|(catatan|keterangan)$|(dicetak|diunduh|tanggal cetak)\b|(halaman|hal\.?|page) \d|[*#]+\)?\s)/i
 const SIGNERS_MAX = 4
 const SHORT_TEXT = 300
 
@@ -111,8 +111,9 @@ function isNames(texts: readonly string[], width: number): boolean {
   )
 }
 
-/** A remark, or one text across most of the table. */
+/** A remark, a drawn line, or one text across most of the table. */
 function isNote({ spans }: FileRecord, texts: readonly string[], width: number): boolean {
+  if (texts.every((text) => /^[`=~-]{3,}$/.test(text))) return true
   const isAcross = spans?.some(([from, to]) => (to - from + 1) * 2 > width) ?? false
   return (texts.length <= 2 && NOTE.test(texts[0] ?? '')) || (texts.length === 1 && isAcross)
 }
