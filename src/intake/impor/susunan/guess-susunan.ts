@@ -55,10 +55,7 @@ export interface Sent {
 
 /** Null when no sheet has a head. `confirmed`: what the columns are, when an officer has said so before. */
 export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['kolom']): Guess | null {
-  const lists = layout.sheets.filter(({ head }) => head !== null)
-  const visible = lists.filter(({ sheet }) => !sheet.isHidden)
-  const present = visible.filter(({ sheet }) => !isSetAside(sheet.nama))
-  const read = [present, visible].find((some) => some.length > 0) ?? lists
+  const { read, present } = chooseSheets(layout)
   if (!read[0]?.head) return null
   const { rows, blok } = samplePeople(read, layout.headings.length)
   const columns = layout.headings.map((judul, n) => new Column(judul, rows, n))
@@ -114,6 +111,13 @@ export function guessSusunan(layout: Layout, sent: Sent, confirmed?: Susunan['ko
     isOrderOpen: order === 'terbuka',
     hasCardGaps: cards !== 'lengkap',
   }
+}
+
+function chooseSheets({ sheets }: Layout): Record<'read' | 'present', Layout['sheets']> {
+  const lists = sheets.filter(({ head }) => head !== null)
+  const visible = lists.filter(({ sheet }) => !sheet.isHidden)
+  const present = visible.filter(({ sheet }) => !isSetAside(sheet.nama))
+  return { read: [present, visible].find((some) => some.length > 0) ?? lists, present }
 }
 
 function samplePeople(lists: Layout['sheets'], width: number) {
