@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
+import { listRowMonths } from './row-months.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { playMonth } from '../../../test/support/ministry.ts'
 import { createMitra, createMitraApp } from '../../../test/support/mitra.ts'
@@ -218,14 +218,12 @@ test('a row under another member of the open family does not reveal the sealed r
   assert.deepEqual(counts, [2, 0, 0], 'as for any two members of one family')
 })
 
-test('a row for one month of a quarter goes to the record whose place began later in that quarter', async () => {
-  const keluarga_id = uuidFrom('keluarga', 'Fitri')
-  const fact = { program: 'PKH', status: 'ikut', sumber: 'impor', tanggal_sumber: '2026-11-02' }
-  await storeEarlier(regency, [{ ...fact, kepesertaan_id: randomUUID(), keluarga_id, kode_kabkota: '3201' }])
-  const row = `${nikOf('Fitri Sealed')};PKH;2026-10;1;dibayar;2026-11-18;8000`
-  await send('hendra', `nik;program;periode;jumlah_bulan;keadaan;tanggal;jumlah\n${row}`)
-  const { rows } = await testDb.owner.query('select keluarga_id from pembayaran where jumlah = 8000')
-  assert.deepEqual(rows, [{ keluarga_id }])
+test('a payee is looked for in the row’s own months first, then in the rest of their quarter', () => {
+  for (const jumlah_bulan of [null, 1]) {
+    const row = { periode: '2026-11', jumlah_bulan }
+    assert.deepEqual(listRowMonths({ ...row, program: 'PKH' }), ['2026-11', '2026-12', '2026-10'])
+    assert.deepEqual(listRowMonths({ ...row, program: 'BPNT' }), ['2026-11'])
+  }
 })
 
 test('a file of several batches is answered in its own order, and its last day dates its first row', async () => {
