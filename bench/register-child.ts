@@ -16,7 +16,7 @@ import type { RegisterRun } from './register.ts'
  * The import of `bench register`, in a process of its own, so that its memory can be measured: reports when it is ready,
  * starts when its input ends, and prints its figures.
  */
-const [dir = '', path = '', petugas_id = '', urls = '', second_id] = process.argv.slice(2)
+const [dir = '', path = '', petugas_id = '', urls = '', tanggal = '', second_id] = process.argv.slice(2)
 const db = openDatabase(JSON.parse(urls), { petugas: 4, pekerja: 1, publik: 1 })
 const keystore = openKeystore(join(dir, 'kunci'))
 const deps = { db, keystore, wilayah: loadWilayah(), files: createImporFiles(db) }
@@ -27,7 +27,7 @@ await once(process.stdin.resume(), 'end')
 
 const start = performance.now()
 const since = () => (performance.now() - start) / 1_000
-const purpose = { tujuan: 'register', asal: 'SIKS-NG', tanggal: '2026-11-21' } as const
+const purpose = { tujuan: 'register', asal: 'SIKS-NG', tanggal } as const
 const impor = await runImpor(deps, actor, {
   chunks: readChunks(path),
   nama_berkas: 'register.csv',

@@ -26,14 +26,21 @@ export interface RegisterRun {
   peak_mib: number
 }
 
-/** Brings an existing register of a regency in, from the upload to the last person, by one process. */
+/** Brings an existing register of a regency in, from the upload to the last person, by one process; then a later file of it. */
 export async function bench(people = PEOPLE): Promise<BenchRow[]> {
   const dir = await mkdtemp(join(tmpdir(), 'setara-bench-'))
   const testDb = await createTestDatabase()
   try {
     const path = join(dir, 'register.csv')
     await writeRegister(path, Math.round(people / PEOPLE_PER_FAMILY))
-    return [rowOf(people, await importRegister(testDb, dir, path))]
+    const first = await importRegister(testDb, dir, path)
+    // as autovacuum leaves a register long before its next file
+    await testDb.owner.query('vacuum analyze')
+    await writeRegister(path, Math.round(people / PEOPLE_PER_FAMILY), true)
+    return [
+      rowOf(people, first),
+      laterRowOf(first, await importRegister(testDb, dir, path, false, '2026-12-21')),
+    ]
   } finally {
     await testDb.close()
     await rm(dir, { recursive: true })
@@ -46,6 +53,7 @@ export async function importRegister(
   dir: string,
   path: string,
   isListing = false,
+  tanggal = '2026-11-21',
 ): Promise<RegisterRun> {
   const role = isListing ? { peran: 'pusdatin', wilayah: '' } : { peran: 'admin_kabkota', wilayah: '3201' }
   const term = { ...role, dasar: 'SK 1/2026', mulai: '2020-01-01' }
@@ -59,6 +67,7 @@ export async function importRegister(
       path,
       petugas_id,
       JSON.stringify(roleUrls(testDb.url)),
+      tanggal,
       ...(isListing ? [await addPetugas(deps, { nama: 'Joko', ...term })] : []),
     ],
     { stdio: ['pipe', 'pipe', 'inherit'] },
@@ -66,6 +75,16 @@ export async function importRegister(
   await once(child.stdout, 'data')
   child.stdin.end()
   return JSON.parse(await text(child.stdout))
+}
+
+function laterRowOf(first: RegisterRun, { checked, all, people, peak_mib }: RegisterRun): BenchRow {
+  return {
+    nama: 'The same register with 2 % changed',
+    hasil: `${checked.toFixed(1)} s to check and compare, ${(all - checked).toFixed(1)} s to store; ${printCount(people)} new people; ${Math.round(peak_mib)} MiB`,
+    lantai: `first import ${first.all.toFixed(1)} s`,
+    ratio: checked / first.all,
+    allowance: printTarget('comparing ≤ half of it', checked <= first.all / 2),
+  }
 }
 
 /** The last fifth against the first one shows whether storing slows down as the register grows, on any machine. */

@@ -2381,6 +2381,8 @@ create table impor (
   anomali_dibuka boolean,
   kunci_id uuid,
   dihapus_pada timestamptz,
+  ringkasan jsonb,
+  lewat_halaman boolean,
   primary key (impor_id, kode_kabkota),
   constraint impor_sekali unique (petugas_id, sidik_bi, kode_wilayah, kode_kabkota),
   check (((mengganti_id is null) = (mengganti_baris is null))),
@@ -2405,10 +2407,10 @@ create policy lingkup on impor using likely((dalam_lingkup(kode_kabkota, null) a
 grant insert, select on impor to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan, jumlah_diperbarui,
     jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id, selesai_at, rincian_enc,
-      penolakan_teks, macet_di, berjejak, anomali_dibuka) on impor to setara_nasional, setara_petugas;
+      penolakan_teks, macet_di, berjejak, anomali_dibuka, ringkasan) on impor to setara_nasional, setara_petugas;
 grant update (nama_berkas, kamus, tahap, disetujui_oleh, susunan, kursor, jumlah, jumlah_tersimpan, jumlah_diperbarui,
     jumlah_ditolak, jumlah_tercatat, penolakan, penolakan_kolom, penolakan_baris, petugas_id, selesai_at, rincian_enc,
-      penolakan_teks, macet_di, berjejak, anomali_dibuka, kunci_id, dihapus_pada) on impor to setara_pekerja;
+      penolakan_teks, macet_di, berjejak, anomali_dibuka, kunci_id, dihapus_pada, ringkasan) on impor to setara_pekerja;
 
 create table impor_baris (
   impor_id uuid not null,
@@ -7077,6 +7079,35 @@ create policy buat on rekonsiliasi for insert with check (dalam_lingkup(kode_kab
     and (peran_sesi() = 'sistem'));
 create policy hapus on rekonsiliasi for delete using (dalam_lingkup(kode_kabkota, null) and (peran_sesi() = 'sistem'));
 grant delete, insert, select on rekonsiliasi to setara_nasional, setara_pekerja, setara_petugas;
+
+create table impor_beda (
+  impor_id uuid not null,
+  baris integer not null,
+  hal text not null,
+  individu_id uuid not null,
+  beda_id uuid not null,
+  isi_enc bytea,
+  tenggat timestamptz,
+  hasil text,
+  pengganti_id uuid,
+  ditarik boolean default false not null,
+  kode_desa text not null,
+  kode_kabkota text not null,
+  segel smallint default 0 not null,
+  primary key (impor_id, baris, hal, individu_id, kode_kabkota),
+  check ((hal = any (array['mungkin', 'ragu', 'lengkap', 'bantuan', 'anak', 'keluarga', 'alamat', 'data', 'meninggal',
+      'pindah', 'hidup', 'sendiri']))),
+  check ((hasil = any (array['sama', 'lain', 'diterapkan', 'diabaikan', 'dibatalkan']))),
+  check (kode_desa ~ '^[0-9]{10}$')
+);
+create index impor_beda_orang on impor_beda (individu_id);
+create index impor_beda_peristiwa on impor_beda (beda_id);
+create index impor_beda_tenggat on impor_beda (tenggat) where (tenggat is not null);
+create policy lingkup on impor_beda using (dalam_lingkup(kode_kabkota, kode_desa)
+    and (peran_sesi() = any (array['operator_desa', 'verifikator', 'kepala_opd', 'admin_kabkota', 'pusdatin', 'sistem']))
+      and segel_tampak(segel));
+grant delete, insert, select, update (isi_enc, tenggat, hasil, pengganti_id, ditarik) on impor_beda to setara_nasional,
+    setara_pekerja, setara_petugas;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin

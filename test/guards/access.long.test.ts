@@ -347,6 +347,8 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/impor/:impor_id/baris/:baris': { open: ALL },
   'GET /impor/:impor_id': { open: IMPORTERS },
   'GET /petugas/impor/:impor_id': { open: IMPORTERS },
+  'GET /impor/:impor_id/beda': { open: IMPORTERS },
+  'GET /petugas/impor/:impor_id/beda': { open: IMPORTERS },
   'GET /impor/:impor_id/hasil.csv': { open: IMPORTERS },
   'GET /impor/:impor_id/hasil.xlsx': { open: IMPORTERS },
   'GET /petugas/impor/:impor_id/hasil.csv': { open: IMPORTERS },

@@ -85,6 +85,7 @@ const CHANGEABLE = [
   'delete fakta_pecah',
   'delete fakta_program',
   'delete gangguan', // a fault of the machine is over
+  'delete impor_beda', // a file is compared again
   'delete impor_tarik', // a first officer's word that was withdrawn or refused
   'delete isian', // forms that were never sent, by setara_pekerja after 180 days
   'delete jumlah_daftar', // counted again, by setara_pekerja
@@ -135,6 +136,7 @@ const CHANGEABLE = [
   'update gangguan', // when a fault of the machine was last seen
   'update impor', // its cursor
   'update impor_baris', // the case that was created from a row
+  'update impor_beda', // its answer or decision
   'update impor_tarik', // that the file is taken back, by setara_pekerja
   'update individu', // the current facts; each version stays in individu_versi
   'update isian', // the answers so far

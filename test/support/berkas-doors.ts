@@ -13,6 +13,7 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import type { TestDatabase } from './database.ts'
 import { fieldsOf, fileForm, findUnanswered } from './impor.ts'
 import { actor } from './regency.ts'
+import { confirmImpor } from '../../src/intake/impor/compare/confirm-impor.ts'
 
 export interface Upload {
   name: string
@@ -43,10 +44,16 @@ export function openDoors(testDb: TestDatabase, deps: ImporDeps) {
   /** Does what the worker and the approver would. Returns the stage that the import reaches. */
   async function finish(sender: Actor, impor_id: string): Promise<string> {
     await continueImpor(deps, actor('sistem'), { impor_id })
-    const { rows } = await testDb.owner.query('select tahap from impor where impor_id = $1', [impor_id])
+    const { rows } = await testDb.owner.query('select tahap, tujuan from impor where impor_id = $1', [
+      impor_id,
+    ])
     if (rows[0].tahap !== 'ditinjau') return rows[0].tahap
     await runAct(deps, sender, (act) =>
-      approveImpor.run(act, { peristiwa_id: uuidFrom(impor_id), impor_id }, null),
+      (rows[0].tujuan === 'usulan' ? confirmImpor : approveImpor).run(
+        act,
+        { peristiwa_id: uuidFrom(impor_id), impor_id },
+        null,
+      ),
     )
     return finish(sender, impor_id)
   }

@@ -60,7 +60,10 @@ export async function createDesk() {
   }
   const officers = new Map<string, Actor>()
   /** The same officer for each role and region. */
-  async function officer(peran: 'operator_desa' | 'admin_kabkota', wilayah = KABKOTA): Promise<Actor> {
+  async function officer(
+    peran: 'operator_desa' | 'admin_kabkota' | 'verifikator',
+    wilayah = KABKOTA,
+  ): Promise<Actor> {
     const nama = `${peran} ${wilayah}`
     const appointment = { nama, peran, wilayah, dasar: 'SK 1/2026', mulai: '2020-01-01' }
     const found = officers.get(nama) ?? (await findActor(db, await addPetugas(deps, appointment)))

@@ -12,6 +12,8 @@ import { runIdle } from '../../src/records/padan/pemadanan-jobs.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { drainQueue } from './queue.ts'
 import { actor, type OfficerName, type Regency } from './regency.ts'
+import { ANSWERS_JOB, followAnswers } from '../../src/intake/impor/compare/follow-answers.ts'
+import type { TaskList } from 'graphile-worker'
 
 const TOKEN = /^token-petugas-(\w+)$/
 
@@ -41,9 +43,11 @@ export async function createImporClient(regency: Regency) {
     /** Sends a form with a file. */
     form: (payload: string, nama: OfficerName = 'rina', url = '/petugas/impor') =>
       post(url, payload, nama, 'multipart/form-data; boundary=--batas'),
-    drain: () =>
+    drain: (more: TaskList = {}) =>
       drainQueue(regency.testDb, {
+        ...more,
         [IMPOR_JOB]: (isi) => continueImpor(deps, actor('sistem'), isi),
+        [ANSWERS_JOB]: (isi) => followAnswers(deps, isi),
         [RECIPIENTS_JOB]: (isi) => listRecipients(deps, actor('sistem'), isi),
         [TAKE_BACK_JOB]: (isi) => runTakeBack(deps, actor('sistem'), isi),
         [IDLE_JOB]: (isi) => runIdle(deps, actor('sistem'), isi),

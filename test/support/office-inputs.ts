@@ -45,6 +45,7 @@ import {
   visitOf,
 } from './occasion.ts'
 import { CARE_INPUTS } from './care.ts'
+import { createBeda } from './second-file.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 
@@ -281,6 +282,16 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   approveImpor: async (at) => ({
     impor_id: await imporOf(at, 'agus', { tujuan: 'register', asal: 'SIKS-NG' }),
   }),
+  async confirmImpor(at) {
+    const impor_id = await imporOf({ ...at, periode: `${at.periode} dilihat` })
+    await at.regency.testDb.owner.query("update impor set tahap = 'ditinjau' where impor_id = $1", [impor_id])
+    return { impor_id }
+  },
+  async answerImpor({ regency }) {
+    const { impor_id, beda_id } = await createBeda(regency, 'ragu')
+    return { impor_id, baris_ragu: [beda_id] }
+  },
+  decideBeda: async ({ regency }) => ({ beda_dipilih: [(await createBeda(regency, 'alamat')).beda_id] }),
   takeBackImpor: async (at) => ({ impor_id: await imporOf(at) }),
   async takeBackRegister(at) {
     const impor_id = await imporOf(

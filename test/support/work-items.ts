@@ -119,6 +119,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   bahaya: ({ regency }) =>
     askForHelp(regency, 'saya dipukul', { bahaya: ['violence'], telepon: '62800000901' }),
   pesan: before('replyPertolongan'),
+  beda: before('decideBeda'),
+  impor_ragu: before('answerImpor'),
   impor_dibaca: before('approveImpor'),
   async impor_ditinggal(at) {
     const { impor_id } = await before('handOverImpor')(at)

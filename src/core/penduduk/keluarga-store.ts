@@ -47,6 +47,16 @@ export async function giveCards(act: Act, cards: readonly KeluargaOfCard[]): Pro
   }
 }
 
+/** Gives a family another card, or none. Writes no audit entry. */
+export async function replaceCard(
+  act: Act,
+  { no_kk, ...family }: Omit<KeluargaOfCard, 'no_kk'> & { no_kk: string | null },
+): Promise<void> {
+  await sql`update keluarga set no_kk_enc = null, no_kk_bi = null
+    where keluarga_id = ${family.keluarga_id} and kode_kabkota = ${family.kode_kabkota}`.execute(act.tx)
+  if (no_kk !== null && isWellFormed(no_kk)) await giveCards(act, [{ ...family, no_kk }])
+}
+
 /**
  * Adds people to families. Errors: a person who is already in one (`anggota_keluarga_satu`). Writes no audit entry.
  */

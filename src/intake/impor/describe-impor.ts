@@ -1,6 +1,8 @@
 import { type TProperties, Type } from 'typebox'
 import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { AskedSchema } from './susunan/answer-program.ts'
+import { DIFFERENCE_KINDS } from '../../core/perkara/differences.ts'
+import { MOST_ROWS } from './store/row-ids.ts'
 
 const YesOrNo = (description: string) => Type.Optional(Type.Enum(['ya', 'tidak'], { description }))
 const Answer = Type.String({ maxLength: 2_000 })
@@ -42,6 +44,25 @@ const ANSWERS = {
 
 const Text = Type.String()
 const Count = Type.Integer()
+const Kind = Type.Enum([...DIFFERENCE_KINDS])
+const Ringkasan = Type.Partial(Type.Object(Object.fromEntries(DIFFERENCE_KINDS.map((kind) => [kind, Count]))))
+const Line = Type.Object({
+  jenis: Kind,
+  baris: Count,
+  hal: Text,
+  beda_id: Uuid,
+  siapa: Text,
+  semula: Text,
+  menjadi: Text,
+  akibat: Text,
+})
+
+/** One kind of difference, from a row on. */
+export const BedaQuery = Type.Object({
+  jenis: Type.Optional(Kind),
+  dari: Type.Optional(Type.Integer({ minimum: 0, maximum: MOST_ROWS })),
+})
+
 const PROGRESS = {
   impor_id: Uuid,
   nama_berkas: Text,
@@ -53,6 +74,7 @@ const PROGRESS = {
   jumlah_tersimpan: Count,
   jumlah_diperbarui: Count,
   jumlah_ditolak: Count,
+  ringkasan: Type.Optional(Ringkasan),
   // only when the whole file is refused
   ...Type.Partial(Type.Object({ alasan: Text, pesan: Text, langkah: Text, kolom: Text, baris: Count }))
     .properties,
@@ -79,7 +101,17 @@ export function describeImpor(): Record<string, object> {
     parameters: [{ name: 'impor_id', in: 'path', required: true, schema: Uuid }],
     responses: responsesOf(200, { ...PROGRESS, rincian: Type.Array(Text) }),
   }
-  return { '/impor/usulan': { post }, '/impor/{impor_id}': { get } }
+  const beda = {
+    operationId: 'get_impor_beda',
+    summary: 'Apa yang berbeda antara sebuah berkas dan register. `lanjut`: alamat baris berikutnya.',
+    tags: ['impor'],
+    parameters: [
+      ...get.parameters,
+      ...Object.entries(BedaQuery.properties).map(([name, schema]) => ({ name, in: 'query', schema })),
+    ],
+    responses: responsesOf(200, { ringkasan: Ringkasan, beda: Type.Array(Line), lanjut: Type.Array(Text) }),
+  }
+  return { '/impor/usulan': { post }, '/impor/{impor_id}': { get }, '/impor/{impor_id}/beda': { get: beda } }
 }
 
 function responsesOf(status: number, answer: TProperties): object {

@@ -11,13 +11,18 @@ import type { ImporDeps } from './store/impor-run.ts'
 import { runTakeBack, TAKE_BACK_JOB } from './take-back/run-take-back.ts'
 import { takeBackRegister } from './take-back/take-back-register.ts'
 import { takeBackImpor } from './take-back-impor.ts'
-import { leftImporWork, readImporWork } from './work.ts'
+import { doubtsWork, leftImporWork, readImporWork } from './work.ts'
 import { exportRegister } from './register/export-register.ts'
+import { answerImpor, chooseAsked } from './compare/answer-impor.ts'
+import { ANSWERS_JOB, followAnswers } from './compare/follow-answers.ts'
+import { confirmImpor } from './compare/confirm-impor.ts'
 
 export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
   exports: [exportRegister],
   acts: [
     approveImpor,
+    answerImpor,
+    confirmImpor,
     takeBackImpor,
     takeBackRegister,
     handOverImpor,
@@ -25,8 +30,8 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
     nameSusunan,
     forgetSusunan,
   ],
-  choices: { impor_id: chooseImpor, susunan_id: chooseSusunan },
-  work: [leftImporWork, readImporWork],
+  choices: { baris_ragu: chooseAsked, impor_id: chooseImpor, susunan_id: chooseSusunan },
+  work: [leftImporWork, readImporWork, doubtsWork],
   menu: [
     {
       path: '/petugas/impor',
@@ -46,6 +51,10 @@ export const feature: Feature<{ impor: ImporDeps }, { impor: ImporDeps }> = {
       about: 'Runs an import, or resumes interrupted ones.',
       atStart: true,
       run: (isi) => continueImpor(deps.impor, sistem, isi),
+    },
+    [ANSWERS_JOB]: {
+      about: 'Compares or stores the rows of an import whose person an officer has confirmed.',
+      run: (isi) => followAnswers(deps.impor, isi),
     },
     [RECIPIENTS_JOB]: {
       about: 'Puts the recipients of an imported register on the ministry’s list.',

@@ -5,7 +5,7 @@ import { describeFinding, type FindingContext, type Galat, placeColumns } from '
 import { countFindings, findMendings, MENDED_ROW } from './store/findings-store.ts'
 import { type Header, readHeader } from './read/header.ts'
 import type { ImporRun } from './store/impor-run.ts'
-import type { Impor } from './store/impor-store.ts'
+import { type Impor, isListOfGone } from './store/impor-store.ts'
 import { openResult } from './result-store.ts'
 import { barisReader } from './read/row.ts'
 import { isSecret, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
@@ -41,13 +41,17 @@ const LAST_EXAMPLE = 5_000
  * frequent first.
  */
 export async function groupFindings(run: ImporRun, impor: Impor): Promise<FindingGroup[]> {
-  const counts = await run.act((act) => countFindings(act, impor))
+  const all = await run.act((act) => countFindings(act, impor))
+  // such a list stores nobody's facts, and its rows are among the differences
+  const counts = isListOfGone(impor)
+    ? all.filter(({ kode }) => isUnstored(kode) && kode !== 'BUKAN_PENDUDUK')
+    : all
   if (counts.length === 0) return []
-  const wanted = new Set(counts.flatMap(({ baris }) => baris).filter((baris) => baris <= LAST_EXAMPLE))
-  const rows = await readRows(run, impor, wanted).catch((error: unknown) => {
-    if (isErasedFile(error)) return new Map<number, RowNow>()
-    throw error
-  })
+  const rows = await readExamples(
+    run,
+    impor,
+    counts.flatMap(({ baris }) => baris),
+  )
   const groups = counts.map(({ kode, jumlah, baris: first }): FindingGroup => {
     const contoh = first.map((baris) => ({
       baris,
@@ -56,6 +60,20 @@ export async function groupFindings(run: ImporRun, impor: Impor): Promise<Findin
     return { ...CATALOGUE[kode], kode, jumlah, contoh }
   })
   return groups.toSorted((a, b) => weightOf(b) - weightOf(a) || b.jumlah - a.jumlah)
+}
+
+/** Those of these rows that stand near the beginning; none of a file that was erased. */
+export function readExamples(
+  run: ImporRun,
+  impor: Impor,
+  barisList: readonly number[],
+): Promise<Map<number, RowNow>> {
+  return readRows(run, impor, new Set(barisList.filter((baris) => baris <= LAST_EXAMPLE))).catch(
+    (error: unknown) => {
+      if (isErasedFile(error)) return new Map<number, RowNow>()
+      throw error
+    },
+  )
 }
 
 const UNSTORED: readonly Kode[] = [
@@ -85,7 +103,7 @@ export async function readRow(run: ImporRun, impor: Impor, baris: number): Promi
 }
 
 /** Reads the file only as far as needed. Opening it is logged. */
-async function readRows(
+export async function readRows(
   run: ImporRun,
   impor: Impor,
   wanted: ReadonlySet<number>,

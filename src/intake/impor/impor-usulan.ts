@@ -25,6 +25,7 @@ import { tellFamilies, tellOpen, tellQuestion, tellWays, withoutPeople } from '.
 import { isReadable } from './read/column-names.ts'
 import { writeResult } from './write-result.ts'
 import { writeCodesCsv } from './check/write-codes-csv.ts'
+import { linesOfDifferences } from './compare/open-differences.ts'
 
 /** The output of a command and its exit code: 0, or 2 when the whole file is refused. */
 export interface ImporUsulanReport {
@@ -124,6 +125,7 @@ export async function imporUsulan(input: ImporUsulanInput, register: Register): 
     laporan: [
       ...storedReport(impor),
       ...(await reportAccount(run, impor)),
+      ...(await linesOfDifferences(run, impor, input.isTerminal)),
       ...(await linesOfRalat(run, impor)),
     ],
   }

@@ -35,7 +35,7 @@ export async function takeFile(
   canAsk = false,
 ): Promise<Impor> {
   const nama_berkas = input.nama_berkas.replace(/[^\p{L}\p{N} ._()-]/gu, '_').slice(0, 200)
-  const started = await startImpor(run, actor, { ...input, nama_berkas })
+  const started = await startImpor(run, actor, { ...input, nama_berkas, lewat_halaman: canAsk })
   const impor = await settleSusunan(run, started, await openKept(run, started), { said: input.said, canAsk })
   if (impor.tahap !== 'selesai' && impor.tahap !== 'disusun') await run.act((act) => enqueueImpor(act, impor))
   return impor

@@ -14,6 +14,7 @@ import { berkasOf, fileOf, idRange, idsOf, MOST_ROWS } from './store/row-ids.ts'
 import { openKept } from './run-impor.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
 import { withoutSecret } from './read/wish.ts'
+import { findWaitingRows } from './compare/beda-store.ts'
 
 /** Everybody whose name is in the file reads that it was opened. */
 const PURPOSE: Keperluan = 'berkas'
@@ -40,6 +41,7 @@ export async function openResult(run: ImporRun, impor: Impor): Promise<ResultInp
     tujuan,
     wilayah: run.wilayah,
     jumlah: impor.jumlah,
+    ...(tujuan === 'register' && { doubted: await run.act((act) => findWaitingRows(act, impor)) }),
     masksOf: (first, last) => run.act((act) => findMasks(act, impor, first, last)),
     tiketOf: (first, last) => run.act((act) => findTiket(act, { first, last, perkaraOf })),
   }

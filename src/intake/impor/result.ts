@@ -23,10 +23,13 @@ export interface ResultInput {
   wilayah: Pick<WilayahList, 'read'>
   /** The codes of the records from `first` to `last` as bits, by record number. */
   masksOf(first: number, last: number): Promise<ReadonlyMap<number, number>>
+  /** The rows that are not stored because it is not sure whom they mean. */
+  doubted?: ReadonlySet<number>
   /** For a stored import: the tickets of its records, to be given to the people. */
   tiketOf?(first: number, last: number): Promise<ReadonlyMap<number, string>>
 }
 
+const DOUBTED_ROW = 'Baris ini tidak disimpan selama belum dipastikan siapa orangnya.'
 const ERASED_ROW = 'Data orang ini sudah dihapus.'
 /** Every row has as many cells as the head, so what stands behind the last column is told with the findings. */
 const SURPLUS = 'Di kanan kolom terakhir tertulis:'
@@ -51,6 +54,7 @@ export async function* resultRows(input: ResultInput): AsyncGenerator<string[][]
       }
       if (describe) {
         const front = resultFront(record, masks.get(record.baris) ?? 0, describe, input.tujuan)
+        if (input.doubted?.has(record.baris)) front.push(`${DOUBTED_ROW} ${front.pop()}`.trim())
         const surplus = record.cells.slice(columns).filter((cell) => cell.trim() !== '')
         if (surplus.length > 0) front.push(`${front.pop()} ${SURPLUS} ${surplus.join('; ')}`.trim())
         const cells = Array.from({ length: columns }, (_, n) => record.cells[n] ?? '')

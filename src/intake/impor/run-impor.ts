@@ -12,7 +12,7 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { usulan } from '../usulan/steps.ts'
 import { servedScopeOf } from '../../core/wilayah/scope.ts'
 import { checkRecords, summarize } from './check/check-usulan-file.ts'
-import { NOT_STORED } from './read/codes.ts'
+import { BIT, NOT_STORED } from './read/codes.ts'
 import type { RelationCodes } from '../../core/penduduk/code-tables.ts'
 import { withoutQuotes } from './check/guard.ts'
 import type { FileKeys } from './check/file-keys.ts'
@@ -22,6 +22,7 @@ import {
   fileKeyIdOf,
   getImpor,
   type Impor,
+  isListOfGone,
   lockImpor,
   markChecked,
   markDone,
@@ -45,6 +46,7 @@ import { hasOpenGuard } from './susunan/ask-guards.ts'
 import type { Said } from './susunan/propose-susunan.ts'
 import { saveSusunan, forgetConfirmed } from './susunan/susunan-store.ts'
 import { settleSusunan } from './susunan/settle-susunan.ts'
+import { compareFile } from './compare/compare-file.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -59,6 +61,8 @@ export interface ImporInput {
   terdaftar_sejak?: string | null
   /** How the sender wants it read. The same bytes with other wishes are another import. */
   said?: Said | undefined
+  /** A person sends it on a page. */
+  lewat_halaman?: boolean | null
   /** The row that this file corrects. */
   mengganti?: { mengganti_id: string; mengganti_baris: number }
 }
@@ -118,6 +122,7 @@ export async function startImpor(deps: ImporDeps, actor: Actor, input: ImporInpu
       ...{ impor_id, petugas_id, peran, kode_kabkota, kode_wilayah: wilayahOf(actor) },
       sidik_bi: deps.keystore.blindIndex('berkas', READING + sidik + wishes),
       kunci_id,
+      lewat_halaman: input.lewat_halaman ?? false,
       sidik_lama: deps.keystore.blindIndex('berkas', sidik),
       ...{ tujuan, asal, terdaftar_sejak },
       ...{ nama_berkas: input.nama_berkas, kamus: input.kamus ?? 'siak' },
@@ -207,6 +212,7 @@ async function checkStep(run: ImporRun, actor: Actor, impor: Impor, source: File
     kode_wilayah: impor.kode_wilayah,
     susunan: impor.susunan ?? (impor.mengganti_id === null ? undefined : null),
     tujuan: impor.tujuan,
+    compare: (keys) => compareFile(run, impor, source, keys),
     onRead: tellRead(run, impor),
   })
   if (check.penolakan) {
@@ -253,6 +259,7 @@ async function countRecords(
   keys: FileKeys,
 ): Promise<CheckCounts> {
   if (impor.tujuan === 'desil') return checkDesil(run, impor, source, keys)
+  if (isListOfGone(impor)) return summarize(keys, NOT_STORED & ~BIT.BUKAN_PENDUDUK)
   return summarize(keys, impor.tujuan === 'register' ? NOT_STORED : undefined)
 }
 

@@ -5,12 +5,16 @@ import { parse } from 'csv-parse/sync'
 import { berkas, createDesk } from '../../../test/support/berkas.ts'
 import { tellHubungan } from '../../core/penduduk/keluarga.ts'
 import { hashWord } from '../../core/table/table-words.ts'
+import { runAct } from '../../platform/audit/act.ts'
+import { decideBeda } from '../../records/individu/beda/decide-beda.ts'
 
 const BANYUMAS = '3302'
 
 interface Case {
   door?: 'usulan'
   kode_desa?: string
+  /** A verifier applies its change. */
+  isWork?: true
   /** The questions that must hold the file, with their answers. */
   asked?: Record<string, string>
 }
@@ -18,6 +22,10 @@ interface Case {
 /** The files of data/berkas-3. Each has villages of its own, so they share one register. */
 const CASES: Record<string, Case> = {
   '00-kendali.csv': {},
+  '01-kk-baru.csv': { isWork: true },
+  '02-ejaan-nama.csv': {},
+  '03-nik-disamarkan.csv': {},
+  '13-anak-sendirian.csv': {},
   '04-kolom-orang-lain.xlsx': {},
   '05-disabilitas-judul-lain.csv': { asked: { 'kolom.6': 'disabilitas' } },
   '06-tidak-memenuhi-syarat.csv': { door: 'usulan', asked: { 'saring.6': `tanpa.${hashWord('TMS')}` } },
@@ -38,7 +46,7 @@ after(() => desk.close())
 
 const pathOf = (name: string): string => berkas(`../berkas-3/${name}`)
 
-for (const [name, { door = 'register', asked = {}, ...village }] of Object.entries(CASES))
+for (const [name, { door = 'register', asked = {}, isWork, ...village }] of Object.entries(CASES))
   test(`${name} gives the stored values of its clean twin`, async () => {
     const twin = `${name.slice(0, 2)}.csv`
     if (existsSync(pathOf(`awal/${twin}`)))
@@ -47,6 +55,19 @@ for (const [name, { door = 'register', asked = {}, ...village }] of Object.entri
     const sent = await desk.sendPage(door, pathOf(name), sending)
     assert.equal(sent.tahap, 'selesai', sent.text)
     assert.deepEqual(sent.asked.toSorted(), Object.keys(asked).toSorted())
+    const { rows: work } = await desk.testDb.owner.query(
+      'select distinct beda_id from impor_beda where impor_id = $1 and tenggat is not null',
+      [sent.impor_id],
+    )
+    const decision = {
+      peristiwa_id: sent.impor_id,
+      putusan_beda: 'diterapkan',
+      bukti: 'Sesuai KK baru',
+    } as const
+    if (isWork)
+      await runAct(desk.deps, await desk.officer('verifikator', BANYUMAS), (act) =>
+        decideBeda.run(act, { ...decision, beda_dipilih: work.map(({ beda_id }) => beda_id) }, null),
+      )
     const right: Record<string, string>[] = parse(readFileSync(pathOf(`bersih/${twin}`)), { columns: true })
     const columns = Object.keys(right[0] ?? {})
     const lines = (rows: readonly Record<string, unknown>[]): string[] =>

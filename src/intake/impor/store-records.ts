@@ -1,22 +1,29 @@
 import type { FileSource } from '../../platform/lib/formats/csv-file.ts'
 import { BIT, NOT_STORED } from './read/codes.ts'
-import { type RowToStore, individuOf } from './read/facts.ts'
 import { findEarlier, pairRows } from './mend/find-earlier.ts'
-import { settleLeft } from './mend/settle-left.ts'
+import { isGone, settleLeft } from './mend/settle-left.ts'
 import { MOST_ROWS } from './store/row-ids.ts'
 import { findMended } from './store/findings-store.ts'
 import type { ImporRun } from './store/impor-run.ts'
-import { findMasks, findUpdated, getImpor, type Impor, lockImpor, moveCursor } from './store/impor-store.ts'
+import {
+  findMasks,
+  findUpdated,
+  getImpor,
+  type Impor,
+  lockImpor,
+  moveCursor,
+  type Stored,
+} from './store/impor-store.ts'
 import { Lanes, splitTaken } from './store/lanes.ts'
 import { nameRows } from './store/name-rows.ts'
-import { readBatches, type Unmasked } from './store/read-batches.ts'
+import { readBatches, type Unmasked, withFacts } from './store/read-batches.ts'
 import type { Progress } from './run-impor.ts'
 import { storeDesil } from './register/store-desil.ts'
 import { storePeople } from './register/store-people.ts'
 import { storeBatch } from './store/store-batch.ts'
 import { isNameless } from './read/row.ts'
-import { withWishes } from './read/wish.ts'
 import { deferJobs } from '../../platform/db/enqueue.ts'
+import { noteGone } from './compare/note-work.ts'
 
 const LANES = 2
 const TRIES = 5
@@ -76,25 +83,26 @@ async function storeAfter(
   const taken = await run.act((act) => findUpdated(act, impor))
   const mended = await run.act((act) => findMended(act, impor))
   let kursor = impor.kursor
-  for await (const { header, extra, list } of readBatches(run, impor, source)) {
+  for await (const { list, ...columns } of readBatches(run, impor, source)) {
     const first = kursor
     const last = list.at(-1)?.baris ?? first
     kursor = last
     await lanes.add(new Set(list.flatMap(keysOf)), async ({ before, isTaken }) => {
       await run.act(async (act) => {
         const masks = await findMasks(act, impor, first + 1, last)
-        const rows = list.map((unmasked) => ({ ...unmasked, mask: masks.get(unmasked.baris) ?? 0 }))
-        const read = rows.flatMap((row): RowToStore[] =>
-          row.mask & skipped ? [] : [{ ...row, fakta: individuOf(row, header, impor.tanggal) }],
+        for (const row of list) row.mask = masks.get(row.baris) ?? 0
+        const file = { impor, ...columns }
+        const due = withFacts(
+          list.filter((row) => !(row.mask & skipped)),
+          file,
         )
-        const due = withWishes(read, extra, impor.tanggal)
         const made = await findEarlier(act, impor, first + 1, last)
         // a row without a name means its NIK's holder, and never the nameless record that it once became
         const earlier = pairRows(
           due.filter((row) => !isNameless(row.read.nama_lengkap)),
           made,
         )
-        const context = { impor, header, extra, taken, mended, earlier }
+        const context = { ...file, taken, mended, earlier }
         const { free, taken: waiting } = splitTaken(due, keysOf, isTaken)
         const stored = await deferJobs(act.tx, async () => {
           const counts = await store(act, await named(act, free), context)
@@ -106,11 +114,9 @@ async function storeAfter(
         const rest = await store(act, await named(act, waiting), context)
         const paired = new Set(context.earlier.values())
         const left = made.filter((one) => !paired.has(one))
-        await settleLeft(act, impor, rows, left)
-        await moveCursor(act, impor, last, {
-          tersimpan: stored.tersimpan + rest.tersimpan,
-          diperbarui: stored.diperbarui + rest.diperbarui,
-        })
+        await settleLeft(act, impor, list, left)
+        await noteGone(act, withFacts(list.filter(isGone), file), context)
+        await moveCursor(act, impor, last, addUp(stored, rest))
       })
       onProgress(last, impor.jumlah)
     })
@@ -120,6 +126,14 @@ async function storeAfter(
   await run.act(async (act) =>
     settleLeft(act, impor, [], await findEarlier(act, impor, kursor + 1, MOST_ROWS)),
   )
+}
+
+function addUp(a: Stored, b: Stored): Stored {
+  return {
+    tersimpan: a.tersimpan + b.tersimpan,
+    diperbarui: a.diperbarui + b.diperbarui,
+    ditolak: (a.ditolak ?? 0) + (b.ditolak ?? 0),
+  }
 }
 
 /** Keys that connect rows: NIK for a person, card or family number for a family. */

@@ -10,10 +10,14 @@ import { withdrawUsulan } from '../usulan/small-acts.ts'
 import { findConverted } from './store/find-converted.ts'
 import { findImpor, type Impor, lockImpor, markTakenBack } from './store/impor-store.ts'
 import { idRange, MOST_ROWS } from './store/row-ids.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { withdrawBeda } from './compare/beda-store.ts'
+import { restoreProposed } from './take-back/restore-people.ts'
 
 /**
  * The operator withdraws a whole import, because it was the wrong file or a damaged one. All proposals that it
- * created are withdrawn, and each person gets a notice. Older cases that the import only updated stay. When one of
+ * created are withdrawn, and each person gets a notice. Older cases that the import only updated stay, with their
+ * earlier data. When one of
  * its proposals has already moved on, the others must be withdrawn one by one. Problems: impor.tidak_ada,
  * impor.belum_diperiksa, impor.sudah_berjalan.
  */
@@ -38,6 +42,8 @@ export const takeBackImpor = defineOfficeAct('impor', 'takeBackImpor', {
         ...{ perkara_id, peristiwa_id: uuidFrom(peristiwa_id, perkara_id), ke: 'ditarik' },
       })),
     )
+    await restoreProposed(act, impor)
+    await withScope(act, SCOPE.protected, () => withdrawBeda(act, impor_id))
     await markTakenBack(act, impor)
     const isi = { impor_id, ditarik: rows.length }
     await recordAudit(act, { jenis: 'impor.take_back_impor', kode_kabkota, subject_id: null, isi })

@@ -1,7 +1,8 @@
 import { sql } from 'kysely'
 import { type Work, defineWork, dueAfter, dueAfterSql } from '../../core/work/work.ts'
-import { findOpenImpor } from './store/impor-store.ts'
+import { findKnownImpor, findOpenImpor } from './store/impor-store.ts'
 import { REGISTER_ROLES } from './run-impor.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 
 /** Only its sender and the administrators read an import, so nobody supervises it. */
 export const leftImporWork: Work = defineWork('impor_ditinggal', {
@@ -16,10 +17,33 @@ export const leftImporWork: Work = defineWork('impor_ditinggal', {
 
 /** Who is in the register is not said by one officer alone. A village may have passed a list on, too. */
 export const readImporWork: Work = defineWork('impor_dibaca', {
-  owners: REGISTER_ROLES,
+  owners: [...REGISTER_ROLES, 'operator_desa', 'verifikator'],
   whenLate: [],
   href: '/petugas/impor',
   waiting: ({ actor }) => sql`select ${dueAfterSql('created_at', 7)} as due from impor
     where tahap = 'ditinjau' and (terdaftar_sejak is null or petugas_id <> ${actor.petugas_id})
-      or tahap = 'disusun' and tujuan = 'usulan' and susunan ->> 'jenis' is not null`,
+      and (tujuan <> 'usulan' or petugas_id = ${actor.petugas_id})
+      or tahap = 'disusun' and tujuan = 'usulan' and susunan ->> 'jenis' is not null and ${REGISTER_ROLES.includes(actor.peran)}::boolean`,
+})
+
+/** Rows of a stored register that may mean somebody who is known. */
+export const doubtsWork: Work = defineWork('impor_ragu', {
+  owners: REGISTER_ROLES,
+  whenLate: [],
+  href: '/petugas/impor',
+  async waiting(act) {
+    const { rows } = await sql<{ impor_id: string; due: Date; jumlah: number }>`
+      select impor_id, min(tenggat) as due, count(distinct baris)::int as jumlah from impor_beda
+      where tenggat is not null and hal = 'ragu' and segel = 0 and ${inRegency(act.tx)} group by impor_id, kode_kabkota`.execute(
+      act.tx,
+    )
+    if (rows.length === 0) return []
+    const own = await findKnownImpor(
+      act,
+      rows.map(({ impor_id }) => impor_id),
+    )
+    return rows
+      .filter(({ impor_id }) => own.has(impor_id))
+      .map(({ impor_id, ...item }) => ({ ...item, href: `/petugas/impor/${impor_id}` }))
+  },
 })

@@ -40,6 +40,10 @@ export const SCOPE = {
   allReports: { ...ALL_CASES, 'app.dibatalkan': 'ya' },
   /** Whoever reads a decile may know whether it still waits for a second person. */
   uploads: { 'app.peran': 'sistem' },
+  /** The head who approves a file's aid reads its name and counts, never the file. */
+  notedFiles: (kabkota: string): Scope => ({ 'app.peran': 'sistem', 'app.kabkota': kabkota }),
+  /** A verifier gives no deciles, but stores that of an approved file for the family that she has founded. It waits for the head. */
+  heldDeciles: { 'app.peran': 'sistem' },
   /** Erasure rewrites rows that nothing else may change. */
   erasure: { 'app.menghapus': 'ya' },
   /** A file of any regency may name the person who is erased. */

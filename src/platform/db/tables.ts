@@ -719,6 +719,8 @@ export interface Impor {
   anomali_dibuka: boolean | null
   kunci_id: string | null
   dihapus_pada: Date | null
+  ringkasan: Json | null
+  lewat_halaman: boolean | null
 }
 
 export interface ImporBaris {
@@ -727,6 +729,22 @@ export interface ImporBaris {
   kode: Generated<string>
   perkara_id: string | null
   kode_kabkota: string
+}
+
+export interface ImporBeda {
+  impor_id: string
+  baris: number
+  hal: string
+  individu_id: string
+  beda_id: string
+  isi_enc: Buffer | null
+  tenggat: Date | null
+  hasil: string | null
+  pengganti_id: string | null
+  ditarik: Generated<boolean>
+  kode_desa: string
+  kode_kabkota: string
+  segel: Generated<number>
 }
 
 export interface ImporBerdua {
@@ -3523,6 +3541,7 @@ export interface DB {
   hunian: Hunian
   impor: Impor
   impor_baris: ImporBaris
+  impor_beda: ImporBeda
   impor_berdua: ImporBerdua
   impor_jejak: ImporJejak
   impor_orang: ImporOrang

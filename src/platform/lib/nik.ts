@@ -59,3 +59,21 @@ export function nikBirth(nik: string): NikBirth | null {
   if (hari < 1 || hari > daysInMonth(leap ? 2000 : 2001, bulan)) return null
   return { hari, bulan, tahun_dua_angka: yy, jenis_kelamin: dayOfSex > 40 ? 'P' : 'L' }
 }
+
+const MASK = /[*xX#•·●?_…]+/
+
+/** True for a number with digits hidden, as public lists print it: `330215******9742`. */
+export function isMasked(number: string): boolean {
+  return MASK.test(number) && /^\d{2,15}$/.test(partsOf(number).join(''))
+}
+
+/** Could this be the masked number? A mask of another length hides any number of digits. */
+export function fitsMask(masked: string, number: string): boolean {
+  const marks = masked.replace(/[\s.-]/g, '')
+  const pattern = marks.length === DIGITS ? marks.replace(/\D/g, '.') : partsOf(masked).join('.+')
+  return new RegExp(`^${pattern}$`).test(number)
+}
+
+function partsOf(masked: string): string[] {
+  return masked.replace(/[\s.-]/g, '').split(MASK)
+}

@@ -49,6 +49,8 @@ import { rankingWork, askRankWork } from './look-unranked.ts'
 import { recordKuasa, chooseWakil } from './record-kuasa.ts'
 import { unpayableWork } from './unpayable-work.ts'
 import { unansweredWork } from './unanswered-work.ts'
+import { decideBeda } from './beda/decide-beda.ts'
+import { bedaWork, chooseBeda, lookBeda } from './beda/look-beda.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
   await deleteOldFoto(deps, sistem)
@@ -90,8 +92,9 @@ export const feature: Feature<unknown, { alamat: string }> = {
     openDarurat,
     recordKuasa,
     rankKeluarga,
+    decideBeda,
   ],
-  nouns: { individu: lookIndividu },
+  nouns: { individu: lookIndividu, beda: lookBeda },
   choices: {
     kunjungan_id: chooseVisit,
     // they are chosen on a list, so the act's own form does not ask for them
@@ -99,6 +102,7 @@ export const feature: Feature<unknown, { alamat: string }> = {
     peristiwa_penting_id: choosePeristiwa,
     hubungan_keluarga: chooseHubungan,
     anggota_ikut: chooseFamily,
+    beda_dipilih: chooseBeda,
     wakil_id: chooseWakil,
     anak_tidak_ikut: chooseCovered(true),
     anggota_lain: chooseCovered(false),
@@ -116,9 +120,18 @@ export const feature: Feature<unknown, { alamat: string }> = {
     askRankWork,
     unpayableWork,
     unansweredWork,
+    bedaWork,
   ],
   menu: [
     KEMATIAN_SECTION,
+    {
+      path: '/petugas/beda',
+      nama: 'noun.beda',
+      keterangan: 'noun.beda.petunjuk',
+      peran: ['verifikator', 'kepala_opd'],
+      isDerived: true,
+      isRare: true,
+    },
     {
       path: '/petugas/giliran',
       nama: 'menu.giliran',

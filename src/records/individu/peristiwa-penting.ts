@@ -51,10 +51,12 @@ export interface NewPeristiwa {
   /** When somebody should ask again. */
   tinjau_pada?: string | null
   membatalkan_id?: string
+  /** The family whose card it changes, with the card before. */
+  kartu?: { keluarga_id: string; no_kk: string | null }
 }
 
 /** The encrypted part. */
-interface SealedPart extends Pick<NewPeristiwa, 'jenis' | 'bukti'> {
+interface SealedPart extends Pick<NewPeristiwa, 'jenis' | 'bukti' | 'kartu'> {
   rincian: string | null
   sebelum: readonly Standing[]
   sesudah: readonly Standing[]
@@ -208,6 +210,7 @@ export async function insertPeristiwa(
     jenis: said.jenis,
     bukti: said.bukti,
     rincian: said.rincian ?? null,
+    ...(said.kartu && { kartu: said.kartu }),
     ...standings,
   }
   const key = await getSubjectKey(act, individu_id)

@@ -6,7 +6,7 @@ import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { findMembers } from '../../core/penduduk/head-keluarga.ts'
 import { faktaOf, type IndividuFakta } from '../../core/penduduk/individu.ts'
 import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
-import { endAnggota, moveAnggotaBulk } from '../../core/penduduk/keluarga-store.ts'
+import { endAnggota, moveAnggotaBulk, replaceCard } from '../../core/penduduk/keluarga-store.ts'
 import { findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
@@ -60,6 +60,7 @@ async function restore(act: Act, event: Peristiwa, kode_kabkota: string, bukti: 
     await restorePlace(act, before, after, { mulai: event.mulai, kode_kabkota })
     if (!before) await voidKelahiran(act, event, after.individu_id, kode_kabkota)
   }
+  if (event.kartu) await replaceCard(act, { ...event.kartu, kode_kabkota })
   await requireOneHead(act, event, kode_kabkota)
 }
 

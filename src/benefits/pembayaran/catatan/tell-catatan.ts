@@ -94,6 +94,8 @@ function formatHeading(
     }
   if (jenis === 'jawaban_aktif' || jenis === 'jawaban_nonaktif')
     return { title: say('catatan_bantuan.jenis.jawaban'), href: null }
+  if (jenis === 'impor')
+    return { title: say('catatan_bantuan.jenis.impor'), href: `/petugas/impor/${bundel_id}/beda` }
   if (individu_id === null) return { title: say([`catatan_bantuan.jenis.${jenis}`]), href }
   // a child whose birth was undone has no family, and a sealed person's page is for her case team
   if (isAboutAct(jenis))

@@ -1,7 +1,17 @@
 import { fromIso, yearsBetween } from '../../../platform/lib/date.ts'
 import { checkHolders } from './check-holders.ts'
 import { isGoodTanggal } from './check-row.ts'
-import { type FileKeys, HAS_KK, HAS_NAMA, HAS_NIK, IS_CHILD, IS_HEAD } from './file-keys.ts'
+import {
+  type FileKeys,
+  HAS_KK,
+  HAS_NAMA,
+  HAS_NIK,
+  IS_CHILD,
+  IS_HEAD,
+  IS_KNOWN,
+  IS_SETTLED,
+  IS_STORED_HEAD,
+} from './file-keys.ts'
 import { groupRows } from './group-rows.ts'
 import { BIT } from '../read/codes.ts'
 import { NOTHING_STORED, type Stored, type StoredHead } from './stored.ts'
@@ -82,6 +92,7 @@ interface NikGroups {
 
 async function compareStoredNik(keys: FileKeys, stored: Stored, groups: NikGroups): Promise<void> {
   const people: number[] = []
+  const flags = keys.column('flags')
   const flush = async () => {
     const nikList = people.map((i) => keys.nik(i))
     const found = await stored.findByNik([...new Set(nikList)])
@@ -100,7 +111,8 @@ async function compareStoredNik(keys: FileKeys, stored: Stored, groups: NikGroup
   }
   for (let i = 0; i < keys.count; i += 1) {
     if (groups.byNama[i] !== i) continue
-    people.push(i)
+    if ((flags[i] ?? 0) & IS_KNOWN) keys.known += 1
+    if (!((flags[i] ?? 0) & IS_SETTLED)) people.push(i)
     if (people.length === BATCH) await flush()
   }
   if (people.length > 0) await flush()
@@ -156,6 +168,8 @@ async function addStoredHeads(keys: FileKeys, stored: Stored, groups: HeadGroups
   const { roots, heads, headBirth, at } = groups
   const known = new Map<number, readonly StoredHead[]>()
   const families: number[] = []
+  const [flags, settled] = [keys.column('flags'), new Uint8Array(keys.count)]
+  for (const i of groups.headRows) if ((flags[i] ?? 0) & IS_STORED_HEAD) settled[roots[i] ?? 0] = 1
   const flush = async () => {
     const found = await stored.findHeads(families.map((i) => keys.no_kk(i)))
     for (const i of families) {
@@ -165,7 +179,7 @@ async function addStoredHeads(keys: FileKeys, stored: Stored, groups: HeadGroups
     families.length = 0
   }
   for (let i = 0; i < keys.count; i += 1) {
-    if (roots[i] !== i) continue
+    if (roots[i] !== i || settled[i]) continue
     families.push(i)
     if (families.length === BATCH) await flush()
   }

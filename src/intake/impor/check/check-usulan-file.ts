@@ -38,6 +38,8 @@ export interface CheckInput {
   /** How the file is read; null: plainly. Without it, as it seems to be meant. */
   susunan?: Susunan | null | undefined
   stored?: Stored
+  /** Compares the rows with the register, before the rules that need the whole file. */
+  compare?: (keys: FileKeys) => Promise<void>
   /** Is this existing village in the officer's region? Rows of other villages are marked LUAR_WILAYAH. */
   isInScope?: (kode_desa: string) => boolean
   /** The officer's region. A village is that of each row, when the file has no such column. */
@@ -64,6 +66,7 @@ export async function checkRecords(input: CheckInput): Promise<FileCheck> {
   const check = await readOnce(input)
   // a file of ranks has a row for a family, not its members
   if (check.penolakan || input.tujuan === 'desil') return check
+  await input.compare?.(check.keys)
   await checkFileKeys(check.keys, input.stored ?? NOTHING_STORED, fromIso(input.tanggal))
   const people = countOutcomes(check.keys, input.tujuan)
   return { ...check, account: { ...check.account, people, holders: findSecondHolders(check.keys) } }

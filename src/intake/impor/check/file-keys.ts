@@ -15,6 +15,12 @@ export const HAS_KK = 4
 export const IS_HEAD = 8
 export const IS_CHILD = 16
 export const IS_NAMELESS = 32
+/** The comparison with the register has dealt with its NIK. */
+export const IS_SETTLED = 64
+/** The register has this person as the head on this card. */
+export const IS_STORED_HEAD = 128
+/** Its NIK is that of its own person. */
+export const IS_KNOWN = 256
 
 const COLUMNS = [
   'baris',
@@ -68,6 +74,22 @@ export class FileKeys {
     to.nama_b[i] = hashText(nama, NAMA_SEED_B)
     this.#setNoKk(i, read)
     to.tanggal[i] = isGoodTanggal(read.tanggal_lahir, at) ? read.tanggal_lahir : 0
+  }
+
+  /** The place of the record with this row number. */
+  indexOf(baris: number): number {
+    let [low, high] = [0, this.count - 1]
+    while (low < high) {
+      const middle = (low + high) >>> 1
+      if ((this.#columns.baris[middle] ?? 0) < baris) low = middle + 1
+      else high = middle
+    }
+    return low
+  }
+
+  settle(i: number, { isKnown, isHead }: { isKnown: boolean; isHead: boolean }): void {
+    const { flags } = this.#columns
+    flags[i] = (flags[i] ?? 0) | IS_SETTLED | (isKnown ? IS_KNOWN : 0) | (isHead ? IS_STORED_HEAD : 0)
   }
 
   /** One column, cut to the number of records. */

@@ -342,7 +342,7 @@ test('a row with only a known NIK is that person, and her family gets the aid', 
   assert.deepEqual(namesOf(aided), ['SAKUM REKAWAN', 'WARTINI REKAGUNA', 'WASIS REKASANTI'])
 })
 
-test('nobody is stored without a name, and a second holder of a NIK is announced', async () => {
+test('nobody is stored without a name, and a second holder of a NIK is announced or asked about', async () => {
   for (const door of DOORS) {
     const [[known, second, unknown] = [], [twice] = []] = inventFamilies()
     assert.ok(known && second && unknown && twice)
@@ -359,8 +359,9 @@ test('nobody is stored without a name, and a second holder of a NIK is announced
     const { at, impor } = await door.send(
       csvOf([['nik', 'nama_lengkap', 'kode_desa'], ...rows.map((row) => [...row, CILEUNYI_WETAN])]),
     )
-    assert.equal(await countPeople(), before + 2)
-    assert.equal(impor.jumlah_ditolak, 2)
+    const asked = Number(door === register)
+    assert.equal(await countPeople(), before + 2 - asked)
+    assert.equal(impor.jumlah_ditolak, 2 + asked)
     assert.match(impor.rincian.join(), /1 baris memakai NIK yang juga ada.*: baris 7\./)
     assert.match((await door.get(`${at}/hasil.csv`)).body, /\n3,[^"]*TANPA_NAMA.*\n4,[^"]*TANPA_NAMA/)
     const [stored] = await storedOf([known])

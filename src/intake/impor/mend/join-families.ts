@@ -29,13 +29,9 @@ interface Place extends NewAnggota {
  * Puts people together on their card, or by their family number, whom an import left in families of one. The head's
  * family gets the card, and so keeps its rank, dwelling and cases. Whoever was moved since stays where they are.
  */
-export async function joinFamilies(
-  act: Act,
-  list: readonly About[],
-  { impor, earlier }: BatchContext,
-): Promise<void> {
+export async function joinFamilies(act: Act, list: readonly About[], { impor }: BatchContext): Promise<void> {
   if (list.length === 0) return
-  const rows = await findMisplaced(act, list, earlier)
+  const rows = await findMisplaced(act, list)
   if (rows.length === 0) return
   const split = rows
     .filter(({ isSplit, simpan }) => isSplit && simpan.read.no_kk_well_formed)
@@ -83,7 +79,7 @@ export async function joinFamilies(
 }
 
 /** Those whose family or relation the rows say better. `home`: the family that a row's family number leads to. */
-async function findMisplaced(act: Act, list: readonly About[], earlier: BatchContext['earlier']) {
+async function findMisplaced(act: Act, list: readonly About[]) {
   const places = await findPlaces(act, list)
   const alone = list.filter(({ individu_id }) => places.get(individu_id)?.isSplit).map(({ simpan }) => simpan)
   const numberedFamilies = await findNumberedFamilies(act, alone, list)
@@ -92,7 +88,7 @@ async function findMisplaced(act: Act, list: readonly About[], earlier: BatchCon
     const place = places.get(individu_id)
     const isSplit = !!place?.isSplit && (simpan.read.no_kk_well_formed || !!simpan.numbered)
     const hubungan = place?.hubungan_keluarga ?? hubunganOf(simpan.read)
-    const isTold = hubungan !== place?.hubungan_keluarga && (isSplit || !!earlier.get(simpan)?.isOwn)
+    const isTold = hubungan !== place?.hubungan_keluarga
     const isHome = !simpan.read.no_kk_well_formed && (!place?.isAlone || homeOf(simpan) === place.keluarga_id)
     return place && ((isSplit && !isHome) || isTold)
       ? [{ simpan, place, isSplit, isTold, hubungan, home: homeOf(simpan) }]

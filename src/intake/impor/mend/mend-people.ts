@@ -3,11 +3,11 @@ import { changeIndividuBulk } from '../../../core/penduduk/change-individu.ts'
 import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import { BIT } from '../read/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
-import type { Known } from '../store/known-store.ts'
 import { hasNik } from '../store/match-rows.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { weighFacts } from './mend-facts.ts'
 import { noteColumns, recordRalat } from './ralat-store.ts'
+import type { Holders } from '../compare/match-people.ts'
 
 /** A row about somebody who is in the register. */
 export interface About {
@@ -22,7 +22,7 @@ export interface About {
 export async function mendPeople(
   act: Act,
   list: readonly About[],
-  holders: ReadonlyMap<string, Known>,
+  holders: Holders,
   context: BatchContext,
 ): Promise<void> {
   const { impor, earlier } = context
@@ -60,6 +60,6 @@ export async function mendPeople(
 }
 
 /** A NIK that nobody has goes to the person whose record had none. */
-function isFree(simpan: RowToStore, holders: ReadonlyMap<string, Known>): boolean {
+function isFree(simpan: RowToStore, holders: Holders): boolean {
   return hasNik(simpan) && !(simpan.mask & BIT.A04) && !holders.has(simpan.read.nik)
 }

@@ -166,7 +166,7 @@ for (const [title, kode_desa, n, ending] of [
     )
     assert.deepEqual([tatang?.tanggal_lahir, tatang?.desil], ['2003-10-24', { desil: 6, desil_sampai: 10 }])
     assert.deepEqual([yayan?.bantuan, yayan?.hunian?.['jamban']], [['PKH'], 6])
-    assert.match(text, /masih tercatat.*Catat kabar duka.*\n {2}Baris 6: Yoyoh Angsana/)
+    assert.match(text, /Baris 6: Yoyoh Angsana.*Kabar duka: menunggu verifikator/)
     assert.match(text, /keliru tercatat sebagai penerima.*\n {2}Baris \d: .*\(pkh\)/)
     assert.match(text, /dikeluarkan dari register.*\n {2}Baris 3: Rukmini Trembesi/)
   })

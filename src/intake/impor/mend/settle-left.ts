@@ -6,18 +6,18 @@ import { voidMisread } from '../../../core/penduduk/void-misread.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { BIT, kodeOf } from '../read/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
-import type { Impor } from '../store/impor-store.ts'
+import { type Impor, isListOfGone } from '../store/impor-store.ts'
 import { findKnown, findOpenUsulan } from '../store/known-store.ts'
-import { isNamedLike } from '../store/match-rows.ts'
 import type { Earlier } from './find-earlier.ts'
 import { type Hal, type Ralat, recordRalat } from './ralat-store.ts'
+import { isSameName } from '../compare/judge-person.ts'
 
 type Row = Pick<RowToStore, 'baris' | 'mask' | 'read'>
 type Left = Ralat & { mayVoid: boolean }
 
 /**
  * Deals with people in the register whose rows are not stored now: the file says that they are gone, or the row is no
- * person's. A record that only the wrong reading made is taken out. The others are named to the officer.
+ * person's. A record that only the wrong reading made is taken out. An open proposal is named to the officer.
  * @param left what the earlier reading of this file stored, and no row of `list` is stored for
  */
 export async function settleLeft(
@@ -53,10 +53,15 @@ export async function settleLeft(
   const notes = due.map(({ baris, hal, kolom, individu_id, perkara_id }): Ralat => {
     return { baris, hal: voided.has(individu_id) ? 'dikeluarkan' : hal, kolom, individu_id, perkara_id }
   })
-  await recordRalat(act, impor, notes)
+  await recordRalat(
+    act,
+    impor,
+    notes.filter(({ hal, perkara_id }) => hal !== 'pergi' || perkara_id !== null),
+  )
 }
 
-function isGone(row: Row | undefined): boolean {
+/** Does the row say that its person has died or left? */
+export function isGone(row: Pick<Row, 'mask'> | undefined): boolean {
   return !!row && (row.mask & BIT.BUKAN_PENDUDUK) !== 0 && kodeOf(row.mask).includes('BUKAN_PENDUDUK')
 }
 
@@ -82,9 +87,9 @@ async function findGone(act: Act, impor: Impor, gone: readonly Row[]): Promise<L
   const [facts, proposals] = [await findFaktaBulk(act, ids), await findOpenUsulan(act, ids)]
   return gone.flatMap((row): Left[] => {
     const holder = holders.get(row.read.nik)
-    if (!holder || !isNamedLike(row, holder)) return []
+    if (!holder?.nama_lengkap || !isSameName(row.read.nama_lengkap, holder.nama_lengkap)) return []
     const { individu_id } = holder
-    const mayVoid = facts.get(individu_id)?.tanggal_sumber === impor.tanggal
+    const mayVoid = !isListOfGone(impor) && facts.get(individu_id)?.tanggal_sumber === impor.tanggal
     const perkara_id = proposals.get(individu_id)?.perkara_id ?? null
     return [{ baris: row.baris, hal: 'pergi', kolom: '', individu_id, perkara_id, mayVoid }]
   })

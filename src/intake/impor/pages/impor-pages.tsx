@@ -20,6 +20,8 @@ import { findAstray } from '../lead-impor.ts'
 import type { Tarik } from '../take-back/tarik-store.ts'
 import { type TakeBack, TakeBackSection } from './take-back-section.tsx'
 import { countsOf } from './tell-counts.ts'
+import { type Differences, lookDifferences } from '../../../core/perkara/differences.ts'
+import { Sections } from '../../../core/perkara/sections.tsx'
 
 export const IMPOR = '/petugas/impor'
 const TITLE = 'Impor daftar'
@@ -110,6 +112,7 @@ interface ImporProps {
   /** Its account, and the same in sentences; null before the check. */
   account: Account | null
   told: readonly string[]
+  differences: Differences
   /** The first families, while nothing is stored. */
   families: readonly Family[]
   /** This officer may correct the rows of the file. */
@@ -134,7 +137,7 @@ interface ImporProps {
 
 /** The progress of an import, the result for its rows, and the file to download. */
 export function ImporPage(props: ImporProps) {
-  const { context, impor, penolakan, isLeft, mayTakeBack, takeBack, isAgain, isForOther } = props
+  const { context, impor, penolakan, isLeft, mayTakeBack, takeBack, isAgain } = props
   const { nama_berkas, tahap, impor_id } = impor
   const at = `${IMPOR}/${impor_id}`
   return (
@@ -160,10 +163,11 @@ export function ImporPage(props: ImporProps) {
       )}
       {isOpen(impor) && <Running impor={impor} isLeft={isLeft} />}
       {impor.dihapus_pada && !penolakan && <Erased />}
+      <Sections sections={lookDifferences(props.differences)} />
       <AccountSection told={props.told} columns={props.account?.columns ?? []} />
       {props.mayReread && <RereadLink at={at} />}
       <Families families={props.families} />
-      {tahap === 'ditinjau' && <ApproveText impor={impor} isForOther={isForOther} />}
+      {tahap === 'ditinjau' && <ApproveText {...props} />}
       {['ditinjau', 'disimpan', 'selesai'].includes(tahap) && (
         <p class="govuk-body">
           {impor.tujuan === 'usulan'
@@ -248,19 +252,23 @@ function Said({
           {`Berkas yang sama sudah Anda kirim pada ${formatTanggal('id', dateOf(impor.created_at))}, dan ini hasilnya. Mengirimnya lagi tidak mengubah apa-apa.`}
         </InsetText>
       )}
-      {impor.tahap === 'selesai' && impor.tujuan === 'register' && (
-        <p class="govuk-body">
-          Orang-orangnya sudah ada di register. Petugas desa, petugas lapangan, dan dinas sosial menemukan dan
-          membukanya di <strong>Cari orang</strong>. Isian yang keliru dan orang tanpa NIK menunggu mereka di{' '}
-          <strong>Perbaiki data</strong>. Bila berkas ini menyebut bantuan, bantuan itu dicatat dahulu, dan
-          baru berlaku setelah petugas kedua menyetujuinya: kepala dinas, di <strong>Catatan bantuan</strong>.
-          {isWithoutMinistry &&
-            ' Sesudah itu, yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
-          {impor.terdaftar_sejak === null &&
-            !isWithoutMinistry &&
-            ' Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'}
-        </p>
-      )}
+      {impor.tahap === 'selesai' &&
+        impor.tujuan === 'register' &&
+        impor.jumlah_tersimpan + impor.jumlah_diperbarui > 0 && (
+          <p class="govuk-body">
+            {impor.jumlah_ditolak > 0 ? 'Yang barisnya disimpan' : 'Orang-orangnya'} sudah ada di register.
+            Petugas desa, petugas lapangan, dan dinas sosial menemukan dan membukanya di{' '}
+            <strong>Cari orang</strong>. Isian yang keliru dan orang tanpa NIK menunggu mereka di{' '}
+            <strong>Perbaiki data</strong>. Bila berkas ini menyebut bantuan, bantuan itu dicatat dahulu, dan
+            baru berlaku setelah petugas kedua menyetujuinya: kepala dinas, di{' '}
+            <strong>Catatan bantuan</strong>.
+            {isWithoutMinistry &&
+              ' Sesudah itu, yang menurut berkas ini menerima PKH, Sembako, atau PBI-JKN terdaftar di Cek status. Tanda TIDAK di sini tidak menghentikan bantuan siapa pun. Daftar baru dari kementerian, juga daftar DTKS, dicatat dua petugas di Jawaban kementerian.'}
+            {impor.terdaftar_sejak === null &&
+              !isWithoutMinistry &&
+              ' Siapa yang ada dalam DTKS ditetapkan kementerian. Sampai saat itu warga membaca "Belum ditemukan" di Cek status. Berkas ini daftar DTKS? Minta Pusdatin mengirimnya juga, dengan bulan penetapannya.'}
+          </p>
+        )}
     </>
   )
 }
@@ -310,9 +318,18 @@ function Running({ impor, isLeft }: { impor: Impor; isLeft: boolean }) {
 /** When more than this share of a file can't be stored, something is wrong with the whole file. */
 const MANY = 0.1
 
+const IF_STORED: Readonly<Record<Impor['tujuan'], string>> = {
+  register:
+    'Bila temuannya wajar, orang baru masuk register dan data yang kosong dilengkapi. Perubahan lain menjadi tugas verifikator.',
+  desil: 'Bila temuannya wajar, desilnya dicatat pada keluarga yang sudah ada.',
+  usulan:
+    'Berkas ini menyebut orang yang sudah tercatat. Usulannya disimpan sesudah pengirimnya melihat perbedaannya.',
+}
+
 /** What storing the file would do; nothing is stored before an officer says so. */
-function ApproveText({ impor, isForOther }: { impor: Impor; isForOther: boolean }) {
+function ApproveText({ impor, isForOther, mayOpenPeople: maySend }: ImporProps) {
   const { impor_id, tujuan, terdaftar_sejak, jumlah, jumlah_ditolak } = impor
+  const isProposed = tujuan === 'usulan'
   return (
     <InsetText>
       {jumlah_ditolak > jumlah * MANY && (
@@ -321,16 +338,17 @@ function ApproveText({ impor, isForOther }: { impor: Impor; isForOther: boolean 
         </p>
       )}
       <p class="govuk-body">
-        {tujuan === 'register'
-          ? 'Belum ada yang disimpan. Bila temuannya wajar, orang-orang ini masuk register; yang sudah tercatat dilengkapi datanya, dan yang dahulu salah terbaca diperbaiki.'
-          : 'Belum ada yang disimpan. Bila temuannya wajar, desilnya dicatat pada keluarga yang sudah ada.'}
+        {`Belum ada yang disimpan. ${IF_STORED[tujuan]}`}
         {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}
       </p>
-      {!isForOther && (
+      {(isProposed ? maySend : !isForOther) && (
         <p class="govuk-body">
-          <a class="govuk-button" href={`${IMPOR}/approveImpor?impor_id=${impor_id}`}>
-            Simpan ke register
+          <a
+            class="govuk-button"
+            href={`${IMPOR}/${isProposed ? 'confirmImpor' : 'approveImpor'}?impor_id=${impor_id}`}
+          >
+            {isProposed ? 'Simpan usulannya' : 'Simpan ke register'}
           </a>
         </p>
       )}

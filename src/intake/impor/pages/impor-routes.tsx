@@ -49,6 +49,8 @@ import { ImporQuery } from '../describe-impor.ts'
 import { resultXlsx } from '../write-result.ts'
 import { findRefusedUsul } from '../../../core/perkara/usul-store.ts'
 import { mayReread } from '../susunan/arrange-impor.ts'
+import { openDifferences } from '../compare/open-differences.ts'
+import { addBedaRoutes } from './beda-routes.tsx'
 
 const UPLOAD_BYTES_MAX = LIMITS.importBytes
 const CSV = 'text/csv'
@@ -85,6 +87,7 @@ export function imporRoutes(deps: ImporDeps): (app: FastifyInstance) => void {
       addUpload(scope, deps)
       addPages(scope, deps)
       addImporPage(scope, deps)
+      addBedaRoutes(scope, deps)
       addRowPage(scope, deps)
       addSusunanPage(scope, IMPOR, (request, impor_id) => openRun(deps, request, impor_id))
       addDownloads(scope, deps, '/impor')
@@ -225,7 +228,7 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
     const kind = findAstray(impor)
     const may = {
       astray: kind ? { kind, mayGoOn: mayTake(actor, kind) } : null,
-      mayMend: mayImport(actor) && impor.tujuan === 'usulan',
+      mayMend: mayImport(actor) && impor.tujuan === 'usulan' && impor.tahap === 'selesai',
       mayDecide: mayImport(actor, impor.tujuan) && impor.tahap === 'selesai',
       mayTakeBack: impor.tahap === 'selesai' && actor.peran === 'operator_desa',
       isLeft: (await run.act(findLeftImpor)).includes(impor.impor_id),
@@ -243,15 +246,19 @@ function addImporPage(app: FastifyInstance, deps: ImporDeps): void {
       groups,
       ...may,
       ...(await readShown(run, impor)),
+      differences: await openDifferences(run, impor),
       takeBack: await readTakeBack(run, impor, request.query.sesudah),
     }
     return sendAnswer(reply, htmlAnswer(renderPage(<ImporPage {...props} />)))
   })
 }
 
-/** The account; and while a register waits to be stored, its first families. */
+/** The account; and while a register of new people waits to be stored, its first families. */
 async function readShown(run: ImporRun, impor: Impor) {
-  const waits = impor.tahap === 'ditinjau' && impor.tujuan === 'register'
+  // they are shown as the file has them, which is not how known people would be stored
+  const { baru: _new, bantuan: _aid, tak_ada: _absent, ...known } = impor.ringkasan?.counts ?? {}
+  const waits =
+    impor.tahap === 'ditinjau' && impor.tujuan === 'register' && !Object.values(known).some(Boolean)
   const families = waits
     ? await previewFamilies({
         ...impor,
@@ -389,6 +396,7 @@ function answerOf(impor: Impor) {
   return {
     ...{ impor_id, nama_berkas, tahap, tanggal, kamus, kursor },
     ...{ jumlah, jumlah_tersimpan, jumlah_diperbarui, jumlah_ditolak },
+    ...(impor.ringkasan && { ringkasan: impor.ringkasan.counts }),
     ...refusalOf(impor),
   }
 }

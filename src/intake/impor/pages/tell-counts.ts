@@ -3,7 +3,7 @@ import type { Impor } from '../store/impor-store.ts'
 
 const COUNTS: Readonly<Record<Impor['tujuan'], readonly [string, string]>> = {
   usulan: ['Usulan baru', 'Sudah diusulkan, datanya diperbarui'],
-  register: ['Orang baru', 'Sudah tercatat, datanya dilengkapi'],
+  register: ['Orang baru', 'Sudah tercatat'],
   desil: ['Keluarga yang desilnya dicatat', ''],
 }
 
@@ -23,7 +23,7 @@ export function countsOf(impor: Impor) {
   ]
   const rows: [string, number][] = [
     ['Baris dibaca', impor.jumlah],
-    ...(tahap === 'ditinjau' && tujuan !== 'usulan'
+    ...(tahap === 'ditinjau' && tujuan !== 'usulan' && (tujuan === 'desil' || !impor.ringkasan)
       ? [[KNOWN[tujuan], impor.jumlah_tercatat] as [string, number]]
       : []),
     ...(tahap === 'ditinjau' ? [] : stored),

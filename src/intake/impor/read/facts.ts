@@ -12,6 +12,7 @@ import { readDisabilitas } from './disability-words.ts'
 import type { NumberedFamily } from './family-numbers.ts'
 import { readSumberUsulan } from './mark-words.ts'
 import type { ProtectionWish } from '../../../platform/lib/form/protection-question.ts'
+import { isMasked } from '../../../platform/lib/nik.ts'
 
 /** A family of a file that a number holds together. */
 export interface CardlessFamily {
@@ -129,7 +130,7 @@ function disabilitasOf(cell: string | null): string[] | null {
   return codes && [...codes]
 }
 
-/** A number as it is written; null for an empty cell and for `belum ada`. */
+/** A number as it is written; null for an empty cell, a masked number and `belum ada`. */
 export function unlessNone(cell: string | null): string | null {
-  return !cell || saysNone(cell) ? null : cell
+  return !cell || saysNone(cell) || isMasked(cell) ? null : cell
 }

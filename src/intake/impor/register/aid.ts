@@ -1,9 +1,9 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
+import { isProgramBantuan, PROGRAM_BANTUAN } from '../../../core/kepesertaan/program-bantuan.ts'
 import { mappedWords, wasYes } from '../mend/earlier-reading.ts'
 import { findSaid, firstIdOf, idOf, takeBack, type Told } from '../mend/mend-aid.ts'
 import { noteColumns, recordRalat } from '../mend/ralat-store.ts'
-import { readExtra } from '../read/extra-columns.ts'
+import { type ExtraColumns, readExtra } from '../read/extra-columns.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { AID_COLUMNS, type AidColumn, readAidMark } from '../read/mark-words.ts'
 import type { BatchContext } from '../store/store-batch.ts'
@@ -18,6 +18,18 @@ const PROGRAMS = {
   pip: 'PIP',
 } as const
 
+/** The programmes that a row says its person receives. */
+export function readPrograms(cells: readonly string[], extra: ExtraColumns): string[] {
+  const marked = AID_COLUMNS.filter(
+    (kolom) => extra.has(kolom) && readAidMark(kolom, readExtra(cells, extra, kolom)),
+  )
+  return marked.map((kolom) => PROGRAMS[kolom])
+}
+
+export function isFamilyAid(program: string): boolean {
+  return isProgramBantuan(program) && PROGRAM_BANTUAN[program].unit === 'keluarga'
+}
+
 /** A record with the person and the family that it became. */
 export interface Placed {
   simpan: RowToStore
@@ -25,6 +37,8 @@ export interface Placed {
   keluarga_id: string
   kode_kabkota: string
   isNew: boolean
+  /** The row is about another family than this one. */
+  isElsewhere: boolean
 }
 
 interface Marked {
@@ -61,9 +75,10 @@ function readMarks(placed: readonly Placed[], { impor, extra }: BatchContext): M
   const marks = new Map<string, Marked>()
   for (const kolom of AID_COLUMNS.filter((one) => extra.has(one))) {
     const program = PROGRAMS[kolom]
-    const isForFamily = PROGRAM_BANTUAN[program].unit === 'keluarga'
+    const isForFamily = isFamilyAid(program)
     const isMapped = mappedWords(impor.susunan, kolom).some(wasYes)
     for (const row of placed) {
+      if (isForFamily && row.isElsewhere) continue
       const { individu_id, keluarga_id, kode_kabkota } = row
       const cell = readExtra(row.simpan.cells, extra, kolom)
       const isYes = readAidMark(kolom, cell) === true

@@ -8,6 +8,7 @@ import { enqueueImpor } from '../impor-jobs.ts'
 import { findImpor, findSpent, lockImpor } from '../store/impor-store.ts'
 import { isRunning, listTarik } from '../take-back/tarik-store.ts'
 import { requireSecond } from '../../../core/perkara/approval/approval.ts'
+import { aboutImpor } from '../compare/about-impor.ts'
 
 /**
  * An officer who has seen the findings lets the people of an existing register, or their welfare tenths, be stored. When the
@@ -17,6 +18,7 @@ import { requireSecond } from '../../../core/perkara/approval/approval.ts'
 export const approveImpor = defineOfficeAct('impor', 'approveImpor', {
   correction: { by: 'takeBackRegister' },
   oleh: ['admin_kabkota', 'pusdatin'],
+  about: aboutImpor(true),
   fields: { impor_id: Uuid },
   async run(act, { impor_id }) {
     const impor = await findImpor(act, impor_id)

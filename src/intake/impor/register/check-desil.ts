@@ -5,9 +5,11 @@ import type { FileKeys } from '../check/file-keys.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { CheckCounts } from '../check/check-types.ts'
-import { readBatches } from '../store/read-batches.ts'
+import { readBatches, withFacts } from '../store/read-batches.ts'
 import { readDesil } from './desil.ts'
 import { findRanked } from './store-desil.ts'
+import { compareRanks, type Ranked } from '../compare/compare-ranks.ts'
+import { Summary } from '../compare/summary.ts'
 
 /**
  * Checks a file of welfare tenths against the register, row by row and in the way in which it would be stored: whose family a
@@ -22,16 +24,25 @@ export async function checkDesil(
   const [baris, mask] = [keys.column('baris'), keys.column('mask')]
   const ranks = new Map<string, string>()
   let [at, ditolak] = [0, 0]
-  for await (const { extra, list } of readBatches(run, impor, source)) {
-    const familyOf = await run.act((act) => findRanked(act, list))
+  const summary = new Summary(['baru', 'sama', 'berubah'])
+  for await (const { list: rows, ...columns } of readBatches(run, impor, source)) {
+    const list = withFacts(rows, { impor, ...columns })
+    const ranked: Ranked[] = []
+    const familyOf = await run.act((act) => findRanked(act, list, impor))
     for (const row of list) {
       while (at < keys.count && baris[at] !== row.baris) at += 1
-      const desil = readDesil(row.cells, extra, impor)
-      const kode = judge(row.read, desil, familyOf.get(row)?.keluarga_id, ranks)
+      const desil = readDesil(row.cells, columns.extra, impor)
+      const family = familyOf.get(row)
+      if (family && desil?.desil && !ranks.get(family.keluarga_id))
+        ranked.push({ ...family, baris: row.baris, desil: tellDesil(desil) })
+      const kode = judge(row.read, desil, family?.keluarga_id, ranks)
+      if (!family) summary.add('tak_ada')
       if (kode !== null) mask[at] = maskOf([kode], 'desil')
       if (kode !== null && kode !== 'DESIL_BEDA') ditolak += 1
     }
+    await run.act((act) => compareRanks(act, impor, ranked, summary))
   }
+  await run.act((act) => summary.save(act, impor))
   return { jumlah: keys.count, ditolak, tercatat: ranks.size }
 }
 
@@ -42,7 +53,7 @@ function judge(
   keluarga_id: string | undefined,
   ranks: Map<string, string>,
 ): DesilCode | null {
-  if (!read.nik_well_formed && !read.no_kk_well_formed) return 'TANPA_NOMOR'
+  if (keluarga_id === undefined && !read.nik_well_formed && !read.no_kk_well_formed) return 'TANPA_NOMOR'
   if (!desil) return 'DESIL_TAK_DIKENAL'
   if (keluarga_id === undefined) return 'KELUARGA_TAK_ADA'
   const [before, told] = [ranks.get(keluarga_id) ?? '', tellDesil(desil)]

@@ -11,7 +11,7 @@ import { type ExtraColumns, readExtra } from '../read/extra-columns.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import type { Placed } from './aid.ts'
 
-type Dwelling = Record<DwellingColumn, number | null>
+export type Dwelling = Record<DwellingColumn, number | null>
 type Stored = NewHunian & { versi: number }
 
 /**
@@ -79,7 +79,7 @@ function mayReplace(last: Stored, { simpan }: Placed, kolom: DwellingColumn, con
   return last[kolom] === null || [cell, ...mapped].some(wasRead)
 }
 
-function readDwelling(cells: readonly string[], extra: ExtraColumns): Dwelling {
+export function readDwelling(cells: readonly string[], extra: ExtraColumns): Dwelling {
   const read = (kolom: DwellingColumn) => {
     const value = readDwellingCell(kolom, readExtra(cells, extra, kolom))
     return value > 0 ? value : null
@@ -96,7 +96,7 @@ function readDwelling(cells: readonly string[], extra: ExtraColumns): Dwelling {
   }
 }
 
-function isTold(dwelling: Dwelling): boolean {
+export function isTold(dwelling: Dwelling): boolean {
   return Object.values(dwelling).some((fact) => fact !== null)
 }
 

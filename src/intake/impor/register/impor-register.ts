@@ -19,6 +19,7 @@ import { openResult } from '../result-store.ts'
 import { refusalOf, resumeImpor } from '../run-impor.ts'
 import { writeResult } from '../write-result.ts'
 import { approveImpor } from './approve-impor.ts'
+import { linesOfDifferences } from '../compare/open-differences.ts'
 
 export interface ImporRegisterInput extends ImporUsulanInput {
   tujuan: 'register' | 'desil'
@@ -45,7 +46,16 @@ export async function imporRegister(
     const families =
       checked.tujuan === 'desil' ? [] : await previewFamilies({ ...checked, records, wilayah: run.wilayah })
     const next = 'Belum ada yang disimpan. Bila temuannya wajar, ulangi dengan --simpan.'
-    return { kode_keluar: 0, laporan: [...tell(checked), ...account, ...tellFamilies(families, input), next] }
+    return {
+      kode_keluar: 0,
+      laporan: [
+        ...tell(checked),
+        ...account,
+        ...(await linesOfDifferences(run, checked, input.isTerminal)),
+        ...tellFamilies(families, input),
+        next,
+      ],
+    }
   }
   if (checked.tahap === 'ditinjau' && input.approver) {
     const { impor_id } = checked
@@ -55,7 +65,15 @@ export async function imporRegister(
   }
   const approved = await run.act((act) => getImpor(act, checked.impor_id))
   const stored = await resumeImpor(deps, actor, approved, input.onProgress)
-  return { kode_keluar: 0, laporan: [...tell(stored), ...account, ...(await linesOfRalat(run, stored))] }
+  return {
+    kode_keluar: 0,
+    laporan: [
+      ...tell(stored),
+      ...account,
+      ...(await linesOfDifferences(run, stored, input.isTerminal)),
+      ...(await linesOfRalat(run, stored)),
+    ],
+  }
 }
 
 function tell(impor: Impor): string[] {

@@ -98,7 +98,10 @@ test('a later export doubles nobody, with or without a NIK: it adds people, and 
     `3201010101100001,3201010506150003,Joko,2015-06-05,L,Sariyem,anak,${DESA},,,,3,`,
   ]
   const { at, impor_id } = await send(later, { tanggal: '2026-11-01' })
-  assert.match((await get(at, 'agus')).body, /Sudah tercatat menurut NIK dan nama/)
+  assert.match(
+    (await get(at, 'agus')).body,
+    /Baru<\/th><td>1<.*Sama<\/th><td>1<.*orang yang sama<\/th><td>1</,
+  )
   await approve(impor_id)
   await drain()
   assert.equal(await countPeople(), before + 1)
@@ -190,6 +193,9 @@ test('only the ministry says who is listed, and two of its officers', async () =
 
 test('a village’s people leave in the formats of SIKS-NG and OpenSID, can be read again, and know of it', async () => {
   const at = `/petugas/impor/register/ekspor.csv?kode_desa=${DESA}`
+  const countOpened = async () =>
+    (await read(`select from audit where jenis = 'individu.open' and subject_id is not null`)).length
+  const opened = await countOpened()
   const office = createOfficeClient(regency)
   assert.equal((await office('rina', 'GET', `${at}&bentuk=siks`)).statusCode, 403)
   const siks = await office('agus', 'GET', `${at}&bentuk=siks`)
@@ -197,8 +203,7 @@ test('a village’s people leave in the formats of SIKS-NG and OpenSID, can be r
   const opensid = await office('agus', 'GET', `${at}&bentuk=opensid`)
   assert.match(opensid.body, /"Bu Sariyem","3201010101100001","3201014107800001","2"/)
   assert.doesNotMatch(opensid.body, /Mbah Karto/)
-  const opened = await read(`select from audit where jenis = 'individu.open' and subject_id is not null`)
-  assert.equal(opened.length, 2 * (await countPeople()))
+  assert.equal((await countOpened()) - opened, 2 * (await countPeople()))
   const before = await countPeople()
   const sent = await form(fileForm('kembali.csv', siks.body, { ...BY, tanggal: '2026-11-05' }), 'agus')
   await drain()
@@ -285,10 +290,7 @@ test('somebody in the register whom a later file calls dead stays, and is named 
   const { at, impor_id } = await send([row('Wafat')], { tanggal: '2026-11-02' })
   await approve(impor_id)
   await drain()
-  assert.match(
-    (await get(at, 'agus')).body,
-    /tetapi masih tercatat[\s\S]*Catat kabar duka[\s\S]*Baris 2: Mbah Wiryo/,
-  )
+  assert.match((await get(at, 'agus')).body, /Baris 2: Mbah Wiryo[\s\S]*Kabar duka: menunggu verifikator/)
   assert.deepEqual(await read("select status_hidup from individu where nama_lengkap = 'Mbah Wiryo'"), [
     { status_hidup: 'hidup' },
   ])

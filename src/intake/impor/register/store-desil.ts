@@ -1,17 +1,16 @@
-import { sql } from 'kysely'
 import { type Act, requireDuty } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { storeAlsoProtected } from '../../../platform/db/protection.ts'
-import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import type { NewDesil } from '../../../core/penduduk/keluarga.ts'
 import { findKeluargaOfCards } from '../../../core/penduduk/keluarga-store.ts'
 import type { RowToStore } from '../read/facts.ts'
-import type { Stored } from '../store/impor-store.ts'
-import { findKnown } from '../store/known-store.ts'
+import type { Impor, Stored } from '../store/impor-store.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { readDesil, recordRanks } from './desil.ts'
+import { isMasked } from '../../../platform/lib/nik.ts'
+import { matchPeople } from '../compare/match-people.ts'
 
-interface Family {
+export interface Family {
   keluarga_id: string
   kode_kabkota: string
 }
@@ -27,7 +26,7 @@ export async function storeDesil(
   { impor, extra }: BatchContext,
 ): Promise<Stored> {
   const tersimpan = await storeAlsoProtected(act, async () => {
-    const familyOf = await findRanked(act, list)
+    const familyOf = await findRanked(act, list, impor)
     const found = list.flatMap((simpan): NewDesil[] => {
       const [desil, family] = [readDesil(simpan.cells, extra, impor), familyOf.get(simpan)]
       return desil && family ? [{ ...desil, ...family }] : []
@@ -46,40 +45,34 @@ export async function storeDesil(
 }
 
 /** The family that each row means. A row without one is missing. */
-export async function findRanked<Row extends Pick<RowToStore, 'read'>>(
+export async function findRanked(
   act: Act,
-  list: readonly Row[],
-): Promise<ReadonlyMap<Row, Family>> {
-  const holders = await findKnown(
-    act,
-    list.filter(({ read }) => read.nik_well_formed).map(({ read }) => read.nik),
-  )
-  const personOf = (simpan: Row) => {
-    const holder = holders.get(simpan.read.nik)
-    const { nama_lengkap } = simpan.read
-    const isMeant = nama_lengkap === '' || isLikeNama(holder?.nama_lengkap ?? '', nama_lengkap)
-    return isMeant ? holder?.individu_id : undefined
-  }
-  const { rows } = await sql<Family & { individu_id: string }>`
-    select individu_id, keluarga_id, kode_kabkota from anggota_keluarga
-    where individu_id = any (${list.flatMap((simpan) => personOf(simpan) ?? [])}::uuid[]) and sampai is null`.execute(
-    act.tx,
-  )
-  const ofPerson = new Map(rows.map(({ individu_id, ...family }) => [individu_id, family]))
+  list: readonly RowToStore[],
+  impor: Impor,
+): Promise<ReadonlyMap<RowToStore, Family>> {
+  const numbered = list.filter(({ read }) => read.nik_well_formed || isMasked(read.nik))
+  const { known } = await matchPeople(act, numbered, { impor })
   const cards = await findKeluargaOfCards(
     act,
     list.filter(({ read }) => read.no_kk_well_formed).map(({ read }) => read.no_kk),
   )
   const ofCard = new Map(cards.map(({ no_kk, ...family }): [string, Family] => [no_kk, family]))
-  const own = (simpan: Row) => ofPerson.get(personOf(simpan) ?? '')
-  for (const simpan of list) {
-    const family = own(simpan)
-    if (family && !ofCard.has(simpan.read.no_kk)) ofCard.set(simpan.read.no_kk, family)
+  const named = new Set(cards.map(({ keluarga_id }) => keluarga_id))
+  const own = (row: RowToStore): Family | undefined => {
+    const { keluarga_id, kode_kabkota = '' } = known.get(row) ?? {}
+    // where the file has her family's card too, another card is no new number: she has left
+    return !keluarga_id || (row.read.no_kk_well_formed && named.has(keluarga_id))
+      ? undefined
+      : { keluarga_id, kode_kabkota }
+  }
+  for (const row of list.filter(({ read }) => read.no_kk_well_formed)) {
+    const family = own(row)
+    if (family && !ofCard.has(row.read.no_kk)) ofCard.set(row.read.no_kk, family)
   }
   return new Map(
-    list.flatMap((simpan) => {
-      const family = own(simpan) ?? ofCard.get(simpan.read.no_kk)
-      return family ? [[simpan, family]] : []
+    list.flatMap((row) => {
+      const family = own(row) ?? ofCard.get(row.read.no_kk)
+      return family ? [[row, family]] : []
     }),
   )
 }

@@ -4,23 +4,24 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
 import type { NewDesil } from '../../../core/penduduk/keluarga.ts'
-import { addAnggotaBulk, findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
 import { enqueueKlaim } from '../../usulan/record-nik-elsewhere.ts'
-import { joinFamilies } from '../mend/join-families.ts'
-import { mendPeople } from '../mend/mend-people.ts'
+import type { About } from '../mend/mend-people.ts'
 import type { RowToStore } from '../read/facts.ts'
 import type { Impor, Stored } from '../store/impor-store.ts'
-import { findFamilies } from '../store/known-store.ts'
 import type { Fresh } from '../store/match-rows.ts'
 import { berkasOf, idRange, idsOf } from '../store/row-ids.ts'
-import { type BatchContext, kabkotaOf, newMembers, personOf, placeFamilies } from '../store/store-batch.ts'
+import { type BatchContext, kabkotaOf, personOf } from '../store/store-batch.ts'
 import { type Placed, recordAid } from './aid.ts'
 import { readDesil, recordRanks } from './desil.ts'
 import { recordDwellings } from './dwelling.ts'
 import { recordJejak } from './jejak-store.ts'
-import { matchPeople, type PeopleMatched, splitRepeated } from './match-people.ts'
-import { isSecretRow } from '../read/wish.ts'
+import { splitRepeated } from './split-repeated.ts'
 import { passWishes } from '../store/pass-wishes.ts'
+import { saveWork } from '../compare/beda-store.ts'
+import { listBeside } from '../compare/find-changes.ts'
+import { type Matches, matchPeople } from '../compare/match-people.ts'
+import { completeKnown } from './complete-known.ts'
+import { housePeople } from './house-people.ts'
 
 /**
  * Brings a batch of an existing register in: people, families, dwellings, aid and welfare tenths, without any
@@ -37,53 +38,68 @@ export async function storePeople(
   const due = await withoutStored(act, list, context)
   for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
   const rounds: Placed[][] = []
+  let waiting = 0
   // a record that repeats somebody finds them among those who were just stored
   for (let rest = due; rest.length > 0; ) {
-    const { first, repeated } = splitRepeated(rest)
-    rounds.push(await storeOnce(act, first, context))
-    rest = repeated
+    const matches = await matchPeople(act, rest, context)
+    const later = findRepeated(rest, matches)
+    const first = rest.filter((row) => !later.has(row))
+    for (const row of later) matches.known.delete(row)
+    rounds.push(await storeOnce(act, first, matches, context))
+    waiting += matches.doubted.size
+    rest = rest.filter((row) => later.has(row))
   }
   const placed = rounds.flat()
+  const atHome = placed.filter(({ isElsewhere }) => !isElsewhere)
   await recordAid(act, placed, context)
-  await recordDwellings(act, placed, context)
-  await recordRanks(act, desilOf(placed, context), context.impor)
+  await recordDwellings(act, atHome, context)
+  await recordRanks(act, desilOf(atHome, context), context.impor)
   const tersimpan = placed.filter(({ isNew }) => isNew).length
-  return { tersimpan, diperbarui: list.length - tersimpan }
+  return { tersimpan, diperbarui: list.length - tersimpan - waiting, ditolak: waiting }
 }
 
-/** Stores records of different people, with their families. */
-async function storeOnce(act: Act, due: readonly RowToStore[], context: BatchContext): Promise<Placed[]> {
-  const { impor } = context
-  const matched = await matchPeople(act, due, context)
-  const rows = due.map((simpan): Fresh => {
-    const ids = idsOf(impor.sidik_bi, simpan.baris)
-    const known = matched.known.get(simpan)
-    return { ...ids, simpan, individu_id: known ?? ids.individu_id, isNew: known === undefined }
-  })
-  const made = rows.filter(({ isNew }) => isNew)
-  const old = rows.filter(({ isNew }) => !isNew)
-  await joinFamilies(act, old, context)
-  const familyOf = await findFamilies(act, old)
-  const stayed = await withoutMoved(act, rows, familyOf, context)
-  const homeless = stayed.filter(({ individu_id }) => !familyOf.has(individu_id))
-  const keluargaOf = await placeFamilies(act, { fresh: homeless, again: [] }, context, old)
-  await createPeople(act, made, matched.holders, context)
-  await addAnggotaBulk(act, await newMembers(act, homeless, { impor, keluargaOf }))
-  const placed = homeless.filter(({ isNew }) => !isNew)
-  await recordJejak(
-    act,
-    impor.impor_id,
-    'anggota',
-    placed.map(({ individu_id, simpan }) => ({ individu_id, kode_kabkota: kabkotaOf(simpan) })),
-  )
-  // the village reads the facts of somebody known until an officer has sealed her
-  await mendPeople(
-    act,
-    old.filter(({ simpan }) => !isSecretRow(simpan)),
-    matched.holders,
-    context,
-  )
-  await passWishes(act, rows, context)
+function findRepeated(list: readonly RowToStore[], { known, doubted }: Matches): Set<RowToStore> {
+  const repeated = new Set(splitRepeated(list.filter((row) => !known.has(row) && !doubted.has(row))).repeated)
+  const seen = new Set<string>()
+  for (const [row, { individu_id }] of known) {
+    if (seen.has(individu_id)) repeated.add(row)
+    seen.add(individu_id)
+  }
+  return repeated
+}
+
+/** Stores records of different people, with their families. What contradicts the register becomes work. */
+async function storeOnce(
+  act: Act,
+  list: readonly RowToStore[],
+  matches: Matches,
+  context: BatchContext,
+): Promise<Placed[]> {
+  const { impor, earlier } = context
+  const { known, doubted } = matches
+  const due = list.filter((row) => !doubted.has(row))
+  const { placements, work } = await completeKnown(act, due, matches, context)
+  // a row that is read again brings nobody back into a family
+  const needsFamily = (row: RowToStore, person = known.get(row)): boolean =>
+    !person || (person.keluarga_id === null && person.status_hidup === 'hidup' && !earlier.has(row))
+  const homeless = due
+    .filter((row) => needsFamily(row))
+    .map((simpan): Fresh => {
+      const ids = idsOf(impor.sidik_bi, simpan.baris)
+      return {
+        ...ids,
+        simpan,
+        individu_id: (known.get(simpan) ?? ids).individu_id,
+        isNew: !known.has(simpan),
+      }
+    })
+  const made = homeless.filter(({ isNew }) => isNew)
+  const old = [...known].map(([simpan, { individu_id }]) => ({ simpan, individu_id, isNew: false }))
+  await createPeople(act, made, matches.holders, context)
+  const housed = await housePeople(act, homeless, { old, placements }, context)
+  const asked = await listBeside(act, 'ragu', doubted)
+  await saveWork(act, impor, list, [...work, ...housed.work, ...asked])
+  await passWishes(act, [...made, ...old], context)
   await listPeople(
     act,
     old.map(({ individu_id }) => individu_id),
@@ -91,39 +107,23 @@ async function storeOnce(act: Act, due: readonly RowToStore[], context: BatchCon
   )
   await nameInFile(act, old, impor)
   const stored = { tersimpan: made.length, diperbarui: old.length }
-  const isi = { impor_id: impor.impor_id, sampai: due.at(-1)?.baris ?? 0, ...stored }
+  const isi = { impor_id: impor.impor_id, sampai: list.at(-1)?.baris ?? 0, ...stored }
   await recordAudit(act, {
     jenis: 'impor.store_people',
     kode_kabkota: impor.kode_kabkota,
     subject_id: null,
     isi,
   })
-  return stayed.map(({ simpan, individu_id, keluarga_id, isNew }) => ({
-    simpan,
-    individu_id,
-    isNew,
-    keluarga_id: familyOf.get(individu_id) ?? keluargaOf.get(simpan) ?? keluarga_id,
-    kode_kabkota: kabkotaOf(simpan),
-  }))
-}
-
-/** A row that is read again says nothing about the family of somebody who has left the row's family since. */
-async function withoutMoved(
-  act: Act,
-  rows: readonly Fresh[],
-  familyOf: ReadonlyMap<string, string>,
-  { earlier, impor }: BatchContext,
-): Promise<readonly Fresh[]> {
-  const reread = rows.filter(({ simpan }) => earlier.has(simpan))
-  if (reread.length === 0 || impor.sidik_lama === null) return rows
-  const { sidik_lama } = impor
-  const cards = await findNoKkBulk(
-    act,
-    reread.map(({ individu_id }) => individu_id),
-  )
-  return rows.filter(({ simpan, individu_id }) => {
-    if (!earlier.has(simpan) || cards.get(individu_id) === simpan.read.no_kk) return true
-    return familyOf.get(individu_id) === idsOf(sidik_lama, simpan.baris).keluarga_id
+  const held = new Set(housed.work.filter((one) => one.held).map(({ baris }) => baris))
+  return due.flatMap((simpan) => {
+    const {
+      individu_id,
+      keluarga_id,
+      kode_kabkota = '',
+    } = housed.members.get(simpan) ?? known.get(simpan) ?? {}
+    if (!individu_id || !keluarga_id) return []
+    const isElsewhere = placements.get(simpan)?.isElsewhere === true || held.has(simpan.baris)
+    return { simpan, individu_id, keluarga_id, kode_kabkota, isNew: !known.has(simpan), isElsewhere }
   })
 }
 
@@ -138,7 +138,7 @@ class Overtaken extends Error {
 async function createPeople(
   act: Act,
   made: readonly Fresh[],
-  holders: PeopleMatched['holders'],
+  holders: Matches['holders'],
   { impor: { terdaftar_sejak } }: BatchContext,
 ): Promise<void> {
   const people = made.map((row) => ({ ...personOf(row), terdaftar_sejak }))
@@ -173,6 +173,7 @@ async function withoutStored(
     rows.map((row) => row.orang),
     impor,
   )
+  if (rows.length === 0) return list
   const stored = new Set(rows.map((row) => row.individu_id))
   return list.filter(({ baris }) => !stored.has(idsOf(sidik_bi, baris).individu_id))
 }
@@ -194,7 +195,7 @@ async function listPeople(
 /** People who were here before read who opens this file, like those who came with it. */
 async function nameInFile(
   act: Act,
-  old: readonly Fresh[],
+  old: readonly About[],
   { sidik_bi }: BatchContext['impor'],
 ): Promise<void> {
   const berkas = berkasOf(idRange(sidik_bi, 0, 0)[0])

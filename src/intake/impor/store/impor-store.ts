@@ -10,8 +10,16 @@ import type { Susunan } from '../read/susunan.ts'
 import type { RefusalReason, Refusal } from '../read/refusal.ts'
 import type { CheckCounts, Tujuan } from '../check/check-types.ts'
 import { forgetConfirmed } from '../susunan/susunan-store.ts'
+import type { DifferenceKind, Differences } from '../../../core/perkara/differences.ts'
 
 export type Stage = 'disusun' | 'diperiksa' | 'ditinjau' | 'disimpan' | 'selesai' | 'ditolak' | 'ditarik'
+
+/** A file beside the register, as it was compared. */
+export interface Ringkasan {
+  counts: Differences['counts']
+  /** The first rows of each kind that are about nobody in the register. */
+  rows: Partial<Record<DifferenceKind, number[]>>
+}
 
 export interface Impor {
   impor_id: string
@@ -38,6 +46,10 @@ export interface Impor {
   jumlah_ditolak: number
   /** People who were in the register before, by NIK and name. */
   jumlah_tercatat: number
+  /** Null for a file that an earlier version has checked. */
+  ringkasan: Ringkasan | null
+  /** A person sent it on a page. */
+  lewat_halaman: boolean | null
   penolakan: RefusalReason | null
   penolakan_kolom: string | null
   penolakan_baris: number | null
@@ -72,6 +84,7 @@ export type NewImpor = Pick<
   | 'sidik_lama'
   | 'kunci_id'
   | 'nama_berkas'
+  | 'lewat_halaman'
   | 'tujuan'
   | 'asal'
   | 'terdaftar_sejak'
@@ -88,6 +101,11 @@ export type NewImpor = Pick<
 /** The subject whose key encrypts the file and its account. Earlier versions used the import's own, which also opens its audit entries. */
 export function fileKeyIdOf({ kunci_id, impor_id }: Impor): string {
   return kunci_id ?? impor_id
+}
+
+/** Its sender has said that it lists people who died or left. */
+export function isListOfGone({ susunan }: Pick<Impor, 'susunan'>): boolean {
+  return ['meninggal', 'pindah'].includes(susunan?.jawaban?.['daftar'] ?? '')
 }
 
 /** Has its check ended with a code for each row? */
@@ -202,12 +220,14 @@ export async function lockImpor(act: Act, impor: Impor): Promise<Pick<Impor, 'ta
 export interface Stored {
   tersimpan: number
   diperbarui: number
+  /** Rows that wait for an officer to say whom they mean. */
+  ditolak?: number
 }
 
 /** Moves the cursor, in the same transaction as the records before it. */
 export async function moveCursor(act: Act, impor: Impor, kursor: number, stored: Stored): Promise<void> {
   await sql`update impor set kursor = ${kursor}, jumlah_tersimpan = jumlah_tersimpan + ${stored.tersimpan},
-      jumlah_diperbarui = jumlah_diperbarui + ${stored.diperbarui}
+      jumlah_diperbarui = jumlah_diperbarui + ${stored.diperbarui}, jumlah_ditolak = jumlah_ditolak + ${stored.ditolak ?? 0}
     where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)
 }
 
@@ -218,8 +238,8 @@ export async function noteRead(act: Act, impor: Impor, jumlah: number): Promise<
 }
 
 /**
- * Marks the check as finished, after its codes are stored. Proposals are stored next; people of an existing register
- * only when an officer has seen the findings.
+ * Marks the check as finished, after its codes are stored. A register then waits for an officer, and so do
+ * proposals from a page that differ from the register.
  */
 export async function markChecked(
   act: Act,
@@ -227,7 +247,9 @@ export async function markChecked(
   { jumlah, ditolak, tercatat }: CheckCounts,
 ): Promise<void> {
   if (ditolak === jumlah) await forgetConfirmed(act, impor)
-  const tahap = impor.tujuan === 'usulan' ? 'disimpan' : 'ditinjau'
+  const { mungkin, ragu, berubah } = (await getImpor(act, impor.impor_id)).ringkasan?.counts ?? {}
+  const isShown = impor.lewat_halaman && (mungkin || ragu || berubah)
+  const tahap = impor.tujuan === 'usulan' && !isShown ? 'disimpan' : 'ditinjau'
   await sql`update impor set tahap = ${tahap}, jumlah = ${jumlah}, jumlah_ditolak = ${ditolak},
       jumlah_tercatat = ${tercatat}
     where impor_id = ${impor.impor_id} and kode_kabkota = ${impor.kode_kabkota}`.execute(act.tx)

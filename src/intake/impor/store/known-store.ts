@@ -3,7 +3,6 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { findAkarBulk, findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
-import { idRange, MOST_ROWS } from './row-ids.ts'
 
 /** The person who has claimed a NIK, as far as this officer may see them. */
 export interface Known {
@@ -75,34 +74,6 @@ export async function findOpenAmong(act: Act, perkara_ids: readonly string[]): P
     where p.perkara_id = any (${perkara_ids}::uuid[]) and p.tenggat is not null
     order by p.created_at, p.perkara_id limit 1`.execute(act.tx)
   return rows[0] ?? null
-}
-
-/** A person's village and normalised name. */
-export interface Named {
-  kode_desa: string
-  nama_norm: string
-}
-
-/**
- * People with one of these names in one of these villages, without those created from the same file. The caller picks
- * the pairs: with a join, the planner may expect one person in a table that is being filled, and compare everybody
- * with everybody.
- */
-export async function findNamesakes(
-  act: Act,
-  people: readonly Named[],
-  sidik_bi: Buffer,
-): Promise<(Named & { individu_id: string })[]> {
-  const [from, to] = idRange(sidik_bi, 0, MOST_ROWS)
-  const villages = [...new Set(people.map((one) => one.kode_desa))]
-  const names = [...new Set(people.map((one) => one.nama_norm))]
-  const { rows } = await sql<Named & { individu_id: string }>`
-    select individu_id, kode_desa, nama_norm from individu
-    where kode_desa = any (${villages}::text[]) and nama_norm collate "C" = any (${names}::text[])
-      and digabung is null and not individu_id between ${from} and ${to} and ${inRegency(act.tx)}`.execute(
-    act.tx,
-  )
-  return rows
 }
 
 /** The families of those who are in one, also by a record that was merged into theirs. */

@@ -1,7 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
-import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import { HUSBAND, KEPALA_KELUARGA, SPOUSE, WIFE } from '../../../core/penduduk/code-tables.ts'
 import { FamilyNumbers, type Member } from '../read/family-numbers.ts'
 import type { CardlessFamily, RowToStore } from '../read/facts.ts'
@@ -11,6 +10,7 @@ import { barisReader } from '../read/row.ts'
 import type { Impor } from './impor-store.ts'
 import { findKnown } from './known-store.ts'
 import { idsOf } from './row-ids.ts'
+import { isAlike } from '../compare/judge-person.ts'
 
 /** The numbered families of a whole file, by their rows: members may stand anywhere in it. */
 export async function readNumberedFamilies(
@@ -63,7 +63,7 @@ export async function findNumberedFamilies(
   const recordsOf = ({ sidik_bi }: CardlessFamily, { baris, nik, nama_lengkap }: Member) => {
     const holder = holders.get(nik)
     const named =
-      holder?.nama_lengkap && isLikeNama(holder.nama_lengkap, nama_lengkap) ? holder.individu_id : undefined
+      holder?.nama_lengkap && isAlike(holder.nama_lengkap, nama_lengkap) ? holder.individu_id : undefined
     return [matched.get(baris), idsOf(sidik_bi, baris).individu_id, named].filter((id) => id !== undefined)
   }
   const records = new Map(

@@ -1,6 +1,6 @@
 import { findFileKey } from '../../../platform/keys/file-content.ts'
 import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
-import { desaOfToday, type CardlessFamily, type RowToStore } from '../read/facts.ts'
+import { desaOfToday, individuOf, type CardlessFamily, type RowToStore } from '../read/facts.ts'
 import { type Header, readHeader } from '../read/header.ts'
 import type { ImporRun } from './impor-run.ts'
 import { MENDED_ROW } from './findings-store.ts'
@@ -10,23 +10,35 @@ import { FamilyNumbers } from '../read/family-numbers.ts'
 import { openUsulanFile } from '../read/open-file.ts'
 import { type ExtraColumns, readExtraColumns } from '../read/extra-columns.ts'
 import { barisReader } from '../read/row.ts'
+import { findKolom } from '../read/column-names.ts'
+import { withWishes } from '../read/wish.ts'
 
 const BATCH = 2_000
 const BATCH_MAX = 3_000
 
-/** A record as it stands in the file. */
-export type Unmasked = Omit<RowToStore, 'mask' | 'fakta'>
+/** A record as it stands in the file. Its reader sets the mask. */
+export type Unmasked = Omit<RowToStore, 'fakta'>
+
+/** Where a file has what. */
+export interface Columns {
+  header: Header
+  /** Columns that only a file of the existing register has. */
+  extra: ExtraColumns
+  /** The day of a death, or -1. */
+  diedAt: number
+}
 
 /** Reads records after the cursor, about BATCH at a time, and does not split a family whose rows follow each other. */
 export async function* readBatches(
   run: ImporRun,
   impor: Impor,
   source: FileSource,
-): AsyncGenerator<{ header: Header; extra: ExtraColumns; list: Unmasked[] }> {
+): AsyncGenerator<Columns & { list: Unmasked[] }> {
   const open = await openUsulanFile(source, { ...impor, wilayah: run.wilayah })
   let header: Header | null = null
   let extra: ExtraColumns = new Map()
   let read: ReturnType<typeof barisReader> | null = null
+  let diedAt = -1
   let list: Unmasked[] = []
   let numbers: FamilyNumbers | undefined
   let numberedFamilies = await findMendedCardlessFamily(run, impor)
@@ -35,6 +47,7 @@ export async function* readBatches(
       if (!header || !read) {
         header = readHeader(cells)
         extra = readExtraColumns(cells)
+        diedAt = cells.map(findKolom).indexOf('tanggal_meninggal')
         read = header && barisReader(header, impor.kamus, Number(impor.tanggal.slice(0, 4)))
         numbers = impor.tujuan === 'desil' ? undefined : new FamilyNumbers(cells)
         continue
@@ -42,16 +55,31 @@ export async function* readBatches(
       if (baris <= impor.kursor) continue
       const values = read(cells)
       if (isFull(list, values.no_kk, numberedFamilies?.get(baris))) {
-        yield { header, extra, list }
+        yield { header, extra, diedAt, list }
         list = []
       }
       if (!numberedFamilies && numbers?.numberOf(cells, values))
         numberedFamilies = await readNumberedFamilies(open, impor)
-      const row = { baris, cells, read: values, kode_desa: desaOfToday(values.kode_desa, run.wilayah) }
+      const row = {
+        baris,
+        mask: 0,
+        cells,
+        read: values,
+        kode_desa: desaOfToday(values.kode_desa, run.wilayah),
+      }
       const numbered = numberedFamilies?.get(baris)
       list.push(numbered ? { ...row, numbered } : row)
     }
-  if (header && list.length > 0) yield { header, extra, list }
+  if (header && list.length > 0) yield { header, extra, diedAt, list }
+}
+
+/** The records with their people's facts and wishes. */
+export function withFacts(
+  list: readonly Unmasked[],
+  { impor, header, extra }: Columns & { impor: Impor },
+): RowToStore[] {
+  const rows = list.map((row) => Object.assign(row, { fakta: individuOf(row, header, impor.tanggal) }))
+  return withWishes(rows, extra, impor.tanggal)
 }
 
 /** A corrected row stays in the numbered family of the row that it corrects. */

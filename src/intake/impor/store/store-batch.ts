@@ -14,13 +14,11 @@ import { enqueueKlaim } from '../../usulan/record-nik-elsewhere.ts'
 import { submitUsulan } from '../../usulan/submit-usulan.ts'
 import { BIT, changeMask } from '../read/codes.ts'
 import { type CardlessFamily, type RowToStore, hubunganOf, unlessNone, usulanOf } from '../read/facts.ts'
-import type { Header } from '../read/header.ts'
 import type { Stored } from './impor-store.ts'
 import { findFamilies } from './known-store.ts'
 import { findNumberedFamilies } from './numbered-families.ts'
 import type { About } from '../mend/mend-people.ts'
 import { type Fresh, type MatchContext, type Matched, matchRows } from './match-rows.ts'
-import type { ExtraColumns } from '../read/extra-columns.ts'
 import { recordAnomaliBulk } from '../check/record-anomali.ts'
 import { idRange, idsOf } from './row-ids.ts'
 import type { Earlier } from '../mend/find-earlier.ts'
@@ -28,11 +26,10 @@ import { mendUsulan, updateUsulan } from './update-usulan.ts'
 import { isSecretRow } from '../read/wish.ts'
 import { passWishes } from './pass-wishes.ts'
 import { withholdCase } from '../../../core/kabar/withheld.ts'
+import { noteProposed } from '../compare/note-work.ts'
+import type { Columns } from './read-batches.ts'
 
-export interface BatchContext extends MatchContext {
-  header: Header
-  /** Columns that only a file of the existing register has. */
-  extra: ExtraColumns
+export interface BatchContext extends MatchContext, Columns {
   /** What an earlier reading of the same file made of these rows. */
   earlier: ReadonlyMap<RowToStore, Earlier>
 }
@@ -52,7 +49,7 @@ export async function storeBatch(
   if (due.length === 0) return { tersimpan: 0, diperbarui: 0 }
   for (const kode of new Set(due.map(kabkotaOf))) requireDuty(act, kode)
   const reread = await mendUsulan(act, due, context)
-  const { fresh, again, later, holders } = await matchRows(
+  const { fresh, again, later, holders, people } = await matchRows(
     act,
     due.filter((simpan) => !context.earlier.has(simpan)),
     context,
@@ -69,6 +66,7 @@ export async function storeBatch(
     [...fresh, ...again.map(({ simpan, open }) => ({ ...open, simpan, isNew: false }))],
     context,
   )
+  await noteProposed(act, people, again, context)
   const more = await storeBatch(act, later, context)
   return { tersimpan: fresh.length + more.tersimpan, diperbarui: reread + again.length + more.diperbarui }
 }
@@ -194,7 +192,7 @@ export function personOf({ individu_id, simpan }: Fresh): NewIndividu {
 }
 
 /** A person is in one family at a time: people who already are in one stay there. */
-export async function newMembers(
+async function newMembers(
   act: Act,
   fresh: readonly Fresh[],
   { impor, keluargaOf }: Pick<BatchContext, 'impor'> & { keluargaOf: KeluargaOf },

@@ -20,14 +20,15 @@ import { joinFamilies } from '../mend/join-families.ts'
 import { weighFacts } from '../mend/mend-facts.ts'
 import { mendPeople } from '../mend/mend-people.ts'
 import { noteColumns, recordRalat } from '../mend/ralat-store.ts'
-import { findKnown, type Known, type OpenUsulan } from './known-store.ts'
+import { findKnown, type OpenUsulan } from './known-store.ts'
 import type { Again } from './match-rows.ts'
 import { rereadAnomaliBulk, renewAnomaliBulk } from '../check/record-anomali.ts'
 import type { BatchContext, KeluargaOf } from './store-batch.ts'
+import type { Holders } from '../compare/match-people.ts'
 
 interface Context extends BatchContext {
   keluargaOf: KeluargaOf
-  holders: ReadonlyMap<string, Known>
+  holders: Holders
 }
 
 /** A record about a person with an open proposal, and its new values. */

@@ -14,8 +14,8 @@ export interface Kept {
   named: readonly string[]
 }
 
-/** Entries of the audit that say only that somebody was read. */
-const READ = '\\.(open|open_foto|find|find_listed|list|export|trace_daftar)$'
+/** Entries of the audit that say only that somebody was read, or that a difference was closed. */
+const READ = '\\.(open|open_foto|find|find_listed|list|export|trace_daftar|decide_beda)$'
 /** These roles change people by files and jobs only. */
 const NO_HANDS: readonly string[] = ['sistem', 'mitra', 'admin_kabkota', 'pusdatin']
 

@@ -7,6 +7,9 @@ import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
 import { findFaktaBulk, findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { findIds, type Stored, uuids } from './find-reach.ts'
+import { findNoKkBulk, moveAnggotaBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { findBeda } from '../compare/beda-store.ts'
+import { findOpenUsulan } from '../store/known-store.ts'
 
 const BUKTI = 'Berkas impor ditarik kembali.'
 
@@ -47,6 +50,33 @@ export async function restoreFacts(act: Act, impor: Impor, list: readonly Change
   })
   const free = await withFreeNik(act, changes)
   if (free.length > 0) await changeIndividuBulk(act, free)
+}
+
+/** Undoes what a file of proposals changed about people whose proposal is still open. */
+export async function restoreProposed(act: Act, impor: Impor): Promise<void> {
+  const { impor_id, kode_kabkota, created_at: since, selesai_at, tanggal: dari } = impor
+  const found = await findBeda(act, sql`b.impor_id = ${impor_id} and b.hal in ('lengkap', 'mungkin', 'ragu')`)
+  const people = new Set(
+    (
+      await findOpenUsulan(
+        act,
+        found.map((one) => one.individu_id),
+      )
+    ).keys(),
+  )
+  if (people.size === 0) return
+  await restoreFacts(
+    act,
+    impor,
+    await findChanged(act, { impor, since, until: selesai_at ?? since, kode_kabkota }, people),
+  )
+  const cards = await findNoKkBulk(act, [...people])
+  const back = found.flatMap(({ individu_id, keluarga_id, semula: { hubungan_keluarga = null }, menjadi }) =>
+    keluarga_id && menjadi.no_kk && menjadi.no_kk === cards.get(individu_id)
+      ? { individu_id, keluarga_id, hubungan_keluarga, dari, kode_kabkota }
+      : [],
+  )
+  await moveAnggotaBulk(act, [...new Map(back.map((one) => [one.individu_id, one])).values()])
 }
 
 /** A fact that is no longer what the file wrote stays. */

@@ -24,6 +24,7 @@ import { findChanged, restoreFacts, restoreVoided } from './restore-people.ts'
 import { findTarik, isRunning, listTarik } from './tarik-store.ts'
 import { enqueueUnranked } from '../../../core/penduduk/unranked.ts'
 import { withdrawUploads } from '../../../core/penduduk/ubahan/uploads.ts'
+import { withdrawBeda } from '../compare/beda-store.ts'
 
 export const TAKE_BACK_JOB = 'impor.tarik'
 
@@ -43,6 +44,7 @@ export async function runTakeBack(deps: ActDeps, sistem: Actor, isi: unknown): P
   const impor = await run((act) => findImpor(act, isi.impor_id))
   const tarik = impor && (await run((act) => findTarik(act, impor)))
   if (!impor || !tarik || !isRunning(tarik)) return
+  await run((act) => withdrawBeda(act, impor.impor_id))
   for (const kode_kabkota of await run((act) => findRegencies(act, impor)))
     await undoRegency(run, impor, kode_kabkota)
   await run((act) => restoreVoided(act, impor))

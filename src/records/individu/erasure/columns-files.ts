@@ -17,10 +17,12 @@ export const FILES: Declarations = {
   bpjs_berkas: { custom: { columns: 'isi_enc' }, stays: 'sidik' },
   impor: {
     custom: { columns: 'nama_berkas rincian_enc' },
-    nobody: 'sidik_bi sidik_lama asal terdaftar_sejak susunan penolakan penolakan_kolom penolakan_teks',
+    nobody:
+      'sidik_bi sidik_lama asal terdaftar_sejak ringkasan susunan penolakan penolakan_kolom penolakan_teks',
   },
   impor_tarik: { mentions: { column: 'sebab', id: 'tarik_id' }, nobody: 'sidik_bi' },
   impor_baris: { stays: 'kode' },
+  impor_beda: { keyed: { records: 'isi_enc' } },
   impor_orang: { stays: 'berkas' },
   impor_ralat: { stays: 'kolom' },
   susunan: { mentions: { column: 'nama', id: 'susunan_id' }, nobody: 'judul_bi isi pintu layout' },

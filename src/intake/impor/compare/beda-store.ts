@@ -1,0 +1,191 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import type { Cell } from '../../../platform/keys/keys.ts'
+import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { dueAfter } from '../../../core/work/work.ts'
+import type { Impor } from '../store/impor-store.ts'
+import { type Beda, type Hal, WORK } from './beda.ts'
+
+const DUE_DAYS = 14
+
+/** The encrypted part. `keluarga_id`: where the person was. `tanggal` and `asal` are the file's. */
+type Content = Omit<Beda, 'baris' | 'hal' | 'person' | 'event'> &
+  Pick<Impor, 'tanggal' | 'asal'> & { keluarga_id: string | null }
+
+interface Row {
+  impor_id: string
+  baris: number
+  hal: Hal
+  individu_id: string
+  beda_id: string
+  tenggat: Date | null
+  hasil: 'sama' | 'lain' | 'diterapkan' | 'diabaikan' | 'dibatalkan' | null
+  pengganti_id: string | null
+  ditarik: boolean
+  kode_desa: string
+  kode_kabkota: string
+  /** Null for a sealed person. */
+  nama_lengkap: string | null
+  isOpen: boolean
+}
+
+export type StoredBeda = Row & Content
+
+/** The differences `b` with their people `i`. */
+export const WITH_PEOPLE = sql`impor_beda b join individu i on i.individu_id = b.individu_id and i.kode_kabkota = b.kode_kabkota`
+
+/** It waits for an officer. What was recorded on the person's own page meanwhile needs no second word. */
+export const IS_OPEN = sql`(b.tenggat is not null and b.pengganti_id is null and (b.ditarik or case b.hal
+  when 'ragu' then true
+  when 'hidup' then i.status_hidup in ('meninggal', 'pindah')
+  else i.status_hidup = 'hidup' end))`
+
+/** Replaces what an earlier comparison found in these rows. Answers and work stay. */
+export async function saveCompared(
+  act: Act,
+  impor: Impor,
+  rows: readonly { baris: number }[],
+  list: readonly Beda[],
+): Promise<void> {
+  await sql`delete from impor_beda where ${inRange(act, impor, rows)} and tenggat is null and hasil is null`.execute(
+    act.tx,
+  )
+  await insertBeda(act, impor, list, null)
+}
+
+/** Makes work of what storing these rows has left open. It takes the place of what older files said about the same. */
+export async function saveWork(
+  act: Act,
+  impor: Impor,
+  rows: readonly { baris: number }[],
+  list: readonly Beda[],
+): Promise<void> {
+  if (rows.length === 0) return
+  const { impor_id } = impor
+  const kinds = impor.tujuan === 'usulan' ? WORK : [...WORK, 'ragu']
+  await sql`delete from impor_beda where ${inRange(act, impor, rows)} and hasil is null
+    and baris = any (${rows.map(({ baris }) => baris)}::int[]) and hal = any (${kinds}::text[])`.execute(
+    act.tx,
+  )
+  if (list.length === 0) return
+  const newer = Map.groupBy(list, ({ person }) => person.individu_id)
+  const older = await findBeda(
+    act,
+    sql`b.individu_id = any (${[...newer.keys()]}::uuid[]) and b.impor_id <> ${impor_id}
+    and ${IS_OPEN} and not b.ditarik and b.hal <> 'ragu'`,
+  )
+  const replaced = older.filter(
+    (old) => old.tanggal <= impor.tanggal && newer.get(old.individu_id)?.some((one) => covers(one, old)),
+  )
+  if (replaced.length > 0)
+    await sql`update impor_beda set pengganti_id = ${impor_id}
+      where beda_id = any (${replaced.map((one) => one.beda_id)}::uuid[]) and ${inRegency(act.tx)}
+        and beda_id::text || baris::text = any (${replaced.map((one) => `${one.beda_id}${one.baris}`)}::text[])`.execute(
+      act.tx,
+    )
+  await insertBeda(act, impor, list, dueAfter(act.now, DUE_DAYS))
+}
+
+function covers(one: Beda, old: StoredBeda): boolean {
+  const isHeld = !old.held || JSON.stringify(old.held) === JSON.stringify(one.held)
+  return one.hal === old.hal && isHeld && Object.keys(old.menjadi).every((name) => name in one.menjadi)
+}
+
+async function insertBeda(
+  act: Act,
+  impor: Impor,
+  list: readonly Beda[],
+  tenggat: Date | null,
+): Promise<void> {
+  const { impor_id, tanggal, asal } = impor
+  const keys = await openSubjectKeys(
+    act,
+    list.map(({ person }) => person.individu_id),
+  )
+  const rows = list.flatMap(({ baris, hal, person, event, ...said }) => {
+    const { individu_id, kode_desa, keluarga_id } = person
+    const key = keys.get(individu_id)
+    if (!key) return []
+    // an event's text may hold a card's number
+    const name = event ? act.keystore.blindIndex('berkas', event).toString('hex') : `${baris} ${individu_id}`
+    const beda_id = uuidFrom(impor_id, hal, name)
+    const content: Content = { ...said, keluarga_id, tanggal, asal }
+    const isi_enc = act.keystore.encryptField(key, cellOf(beda_id), JSON.stringify(content))
+    const kode_kabkota = kode_desa.slice(0, 4)
+    return { impor_id, baris, hal, individu_id, beda_id, isi_enc, tenggat, kode_desa, kode_kabkota }
+  })
+  await insertRows(act.tx, 'impor_beda', rows, sql`do nothing`)
+}
+
+/** `rest`: a condition on `WITH_PEOPLE`, with any order and limit. Writes no audit entry. */
+export async function findBeda(act: Act, rest: RawBuilder<unknown>): Promise<StoredBeda[]> {
+  const { rows } = await sql<Row & { isi_enc: Buffer }>`
+    select b.*, i.nama_lengkap, ${IS_OPEN} as "isOpen" from ${WITH_PEOPLE}
+    where ${inRegency(act.tx, 'b')} and b.isi_enc is not null and ${rest}`.execute(act.tx)
+  const keys = await openSubjectKeys(
+    act,
+    rows.map((row) => row.individu_id),
+  )
+  return rows.flatMap(({ isi_enc, ...row }) => {
+    const key = keys.get(row.individu_id)
+    if (!key) return []
+    const content: Content = JSON.parse(act.keystore.decryptField(key, cellOf(row.beda_id), isi_enc))
+    return { ...row, ...content }
+  })
+}
+
+/** The numbers of those of these rows in which the comparison found anything. */
+export async function findDiffering(
+  act: Act,
+  impor: Impor,
+  list: readonly { baris: number }[],
+): Promise<Set<number>> {
+  const { rows } = await sql<{ baris: number }>`
+    select baris from impor_beda where ${inRange(act, impor, list)} and hal <> 'bantuan'`.execute(act.tx)
+  return new Set(rows.map(({ baris }) => baris))
+}
+
+/** The rows that are not stored until an officer says whom they mean, and those that one has left out. */
+export async function findWaitingRows({ tx }: Act, { impor_id }: Impor): Promise<Set<number>> {
+  const { rows } = await sql<{
+    baris: number
+  }>`select baris from impor_beda where impor_id = ${impor_id} and hal = 'ragu'
+    and (hasil is null or hasil = 'diabaikan') and ${inRegency(tx)}`.execute(tx)
+  return new Set(rows.map(({ baris }) => baris))
+}
+
+/** What an officer has said about who these rows mean. A row that is stored later has the answers of its first file. */
+export async function findAnswers(
+  { tx }: Act,
+  { impor_id, mengganti_id, mengganti_baris }: Impor,
+  barisList: readonly number[],
+): Promise<(baris: number, individu_id: string) => Row['hasil'] | undefined> {
+  const { rows } = await sql<Row>`select baris, individu_id, hasil from impor_beda
+    where (impor_id = ${impor_id} and baris = any (${barisList}::int[]) or impor_id = ${mengganti_id} and baris = ${mengganti_baris})
+      and hal = 'ragu' and hasil is not null and ${inRegency(tx)}`.execute(tx)
+  const keyOf = (baris: number, individu_id: string): string => `${mengganti_baris ?? baris} ${individu_id}`
+  const answers = new Map(rows.map((row) => [keyOf(row.baris, row.individu_id), row.hasil]))
+  return (baris, individu_id) => answers.get(keyOf(baris, individu_id))
+}
+
+/** The file is taken back: its open work ends, older work is open again, and a verifier is asked to undo what was applied. */
+export async function withdrawBeda({ tx, now }: Act, impor_id: string): Promise<void> {
+  await sql`update impor_beda
+    set ditarik = true, tenggat = case when hasil = 'diterapkan' then ${dueAfter(now, DUE_DAYS)}::timestamptz end
+    where impor_id = ${impor_id} and not ditarik and ${inRegency(tx)}`.execute(tx)
+  await sql`update impor_beda set pengganti_id = null
+    where tenggat is not null and pengganti_id = ${impor_id} and ${inRegency(tx)}`.execute(tx)
+}
+
+function inRange({ tx }: Act, { impor_id }: Impor, rows: readonly { baris: number }[]): RawBuilder<unknown> {
+  const numbers = rows.map(({ baris }) => baris)
+  const last = Math.max(0, ...numbers)
+  return sql`impor_id = ${impor_id} and baris between ${Math.min(last, ...numbers)} and ${last} and ${inRegency(tx)}`
+}
+
+function cellOf(beda_id: string): Cell {
+  return { table: 'impor_beda', column: 'isi_enc', id: beda_id }
+}

@@ -1,0 +1,45 @@
+import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
+import type { Rank } from '../../../core/penduduk/desil.ts'
+import type { Dwelling } from '../register/dwelling.ts'
+
+/** Life events and corrections, which a verifier applies as the file tells them. */
+export const APPLIED = ['keluarga', 'alamat', 'data', 'meninggal'] as const
+/** The others need what no row has, such as a moving letter, and are recorded on the person's page. */
+export const WORK = [...APPLIED, 'pindah', 'hidup', 'sendiri'] as const
+
+/** Storing itself completes a record (`lengkap`), notes aid (`bantuan`), and gives a new child to its parents (`anak`). */
+export type Hal = (typeof WORK)[number] | 'mungkin' | 'ragu' | 'lengkap' | 'bantuan' | 'anak'
+
+export interface Values extends Partial<IndividuFakta> {
+  no_kk?: string | null
+  hubungan_keluarga?: number | null
+  status?: string
+  tanggal_meninggal?: string
+  program?: readonly string[]
+  desil?: string
+}
+
+/** What a row says about a family that its person is not in yet. */
+export interface Held {
+  program: readonly string[]
+  desil: Rank | null
+  hunian: Dwelling | null
+}
+
+/** What one row says otherwise than the register. */
+export interface Beda {
+  baris: number
+  hal: Hal
+  person: { individu_id: string; kode_desa: string; keluarga_id: string | null }
+  semula: Values
+  menjadi: Values
+  /** The same text for the rows of one event. */
+  event?: string
+  /** For a family that no card names: a member of it, or its founder. */
+  bersama?: { individu_id: string; isFounder: boolean }
+  held?: Held
+}
+
+export function isWork(hal: Hal): hal is (typeof WORK)[number] {
+  return WORK.some((one) => one === hal)
+}

@@ -1,0 +1,204 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import type { DifferenceKind } from '../../../core/perkara/differences.ts'
+import type { FileKeys } from '../check/file-keys.ts'
+import { isGone } from '../mend/settle-left.ts'
+import { NOT_STORED } from '../read/codes.ts'
+import type { RowToStore } from '../read/facts.ts'
+import { isNameless } from '../read/row.ts'
+import { isSecretRow } from '../read/wish.ts'
+import { readPrograms } from '../register/aid.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import { findMasks, type Impor } from '../store/impor-store.ts'
+import { findOpenUsulan } from '../store/known-store.ts'
+import { Lanes } from '../store/lanes.ts'
+import { readBatches, withFacts } from '../store/read-batches.ts'
+import { type Beda, isWork } from './beda.ts'
+import { saveCompared } from './beda-store.ts'
+import { compareAid } from './compare-aid.ts'
+import { compareFamilies } from './compare-families.ts'
+import { hasAnybody } from './find-candidates.ts'
+import {
+  type FileContext,
+  findChanges,
+  isPlain,
+  listBeside,
+  listGone,
+  toFamilyChange,
+} from './find-changes.ts'
+import { findParents } from './find-parents.ts'
+import { type Matches, matchPeople } from './match-people.ts'
+import { hasCard } from './registered.ts'
+import { Summary } from './summary.ts'
+
+const LANES = 2
+
+/**
+ * Compares a file of people with the register, batch by batch, and saves only the differences and the counts.
+ * @param keys those of a check that is under way, which then need not ask the register about the same rows again
+ */
+export async function compareFile(
+  run: ImporRun,
+  impor: Impor,
+  source: FileSource,
+  keys?: FileKeys,
+): Promise<void> {
+  const summary = new Summary(['baru', 'sama', 'mungkin', 'berubah'])
+  const isEmpty = !(await run.act(hasAnybody))
+  const lanes = new Lanes(LANES)
+  for await (const { list, ...columns } of readBatches(run, { ...impor, kursor: 0 }, source)) {
+    const context = { impor, ...columns }
+    const masks = keys
+      ? null
+      : await run.act((act) => findMasks(act, impor, list[0]?.baris ?? 0, list.at(-1)?.baris ?? 0))
+    for (const row of list) row.mask = keys?.mask(keys.indexOf(row.baris)) ?? masks?.get(row.baris) ?? 0
+    const due = list.filter((row) => !(row.mask & NOT_STORED) || isGone(row))
+    if (isEmpty) {
+      for (const row of due) countUnknown(summary, row, context)
+      for (const { baris } of due) keys?.settle(keys.indexOf(baris), { isKnown: false, isHead: false })
+      continue
+    }
+    await lanes.add(new Set(), async () => {
+      const rows = withFacts(due, context)
+      const { matches, found } = await run.act((act) => compareBatch(act, rows, context))
+      count(summary, rows, matches, found, context)
+      if (keys) noteSettled(run, keys, rows, matches, impor)
+    })
+  }
+  await lanes.end()
+  await run.act((act) => summary.save(act, impor))
+}
+
+async function compareBatch(
+  act: Act,
+  rows: readonly RowToStore[],
+  context: FileContext,
+): Promise<{ matches: Matches; found: Beda[] }> {
+  const { impor } = context
+  const matches = await matchPeople(act, rows, context)
+  const known = [...matches.known].filter(isPlain).sort(([a], [b]) => a.baris - b.baris)
+  const here = known.filter(([row]) => !isGone(row))
+  const changes = [
+    ...(await findChanges(act, here, context)),
+    ...listGone(
+      known.filter(([row]) => isGone(row)),
+      context,
+    ),
+  ]
+  for (const [row, placement] of await compareFamilies(
+    act,
+    here.map(([one]) => one),
+    new Map(here),
+  )) {
+    const person = matches.known.get(row)
+    if (!person) continue
+    const { keluarga_id, individu_id, card, hubungan_keluarga } = person
+    // as `joinFamilies` does it; the ids that one row gives to a person and a family begin alike
+    const isJoined = placement.isElsewhere
+      ? card === null && keluarga_id?.slice(0, 13) === individu_id.slice(0, 13)
+      : hubungan_keluarga === null
+    const change = toFamilyChange(row, person, placement, context)
+    changes.push(isJoined && impor.tujuan === 'register' ? { ...change, hal: 'lengkap' } : change)
+  }
+  const probable = known
+    .filter(([row]) => matches.probable.has(row))
+    .map(([row, person]) => [row, [person]] as const)
+  const found = [
+    ...(await listBeside(act, 'mungkin', probable)),
+    ...(await listBeside(act, 'ragu', matches.doubted)),
+    ...joinCompleted(impor.tujuan === 'usulan' ? await withProposals(act, changes) : changes),
+  ]
+  if (impor.tujuan === 'register') {
+    found.push(
+      ...(await compareAid(
+        act,
+        known.filter(([, one]) => one.status_hidup === 'hidup'),
+        changes,
+        context,
+      )),
+    )
+    const fresh = rows.filter((row) => !matches.known.has(row) && !matches.doubted.has(row) && !isGone(row))
+    for (const [{ baris }, parent] of await findParents(act, fresh, context))
+      if (parent?.isSure) found.push({ baris, hal: 'anak', person: parent.person, semula: {}, menjadi: {} })
+  }
+  await saveCompared(act, impor, rows, found)
+  return { matches, found }
+}
+
+/** A file of proposals itself corrects those whose proposal is still open. */
+async function withProposals(act: Act, changes: readonly Beda[]): Promise<Beda[]> {
+  const open = await findOpenUsulan(
+    act,
+    changes.map(({ person }) => person.individu_id),
+  )
+  return changes.map((one) =>
+    open.has(one.person.individu_id) && !one.menjadi.status && !one.bersama
+      ? { ...one, hal: 'lengkap' }
+      : one,
+  )
+}
+
+/** One line for all that storing a row does itself. */
+function joinCompleted(changes: readonly Beda[]): Beda[] {
+  const completed = new Map<number, Beda>()
+  for (const { baris, hal, person, semula, menjadi } of changes.filter((one) => one.hal === 'lengkap')) {
+    const first = completed.get(baris)
+    completed.set(baris, {
+      baris,
+      hal,
+      person,
+      semula: { ...first?.semula, ...semula },
+      menjadi: { ...first?.menjadi, ...menjadi },
+    })
+  }
+  return [...changes.filter(({ hal }) => hal !== 'lengkap'), ...completed.values()]
+}
+
+function count(
+  summary: Summary,
+  rows: readonly RowToStore[],
+  matches: Matches,
+  found: readonly Beda[],
+  context: FileContext,
+): void {
+  const changed = new Set(
+    found.filter(({ hal }) => hal === 'lengkap' || isWork(hal)).map(({ baris }) => baris),
+  )
+  const kindOf = (row: RowToStore): DifferenceKind =>
+    changed.has(row.baris) ? 'berubah' : matches.probable.has(row) && !isSecretRow(row) ? 'mungkin' : 'sama'
+  for (const row of matches.known.keys()) summary.add(kindOf(row))
+  summary.add('ragu', matches.doubted.size)
+  summary.add('bantuan', found.filter(({ hal }) => hal === 'bantuan').length)
+  for (const row of rows)
+    if (!matches.known.has(row) && !matches.doubted.has(row)) countUnknown(summary, row, context)
+}
+
+function countUnknown(summary: Summary, row: Omit<RowToStore, 'fakta'>, { impor, extra }: FileContext): void {
+  const isNew = !isGone(row) && !isNameless(row.read.nama_lengkap)
+  summary.addRow(isNew ? 'baru' : 'tak_ada', row.baris)
+  if (isNew && impor.tujuan === 'register' && readPrograms(row.cells, extra).length > 0)
+    summary.addRow('bantuan', row.baris)
+}
+
+/** A register's misspelt name or other card is a difference, and no finding. Proposals keep the codes of KODE.md. */
+function noteSettled(
+  run: ImporRun,
+  keys: FileKeys,
+  rows: readonly RowToStore[],
+  matches: Matches,
+  { tujuan }: Impor,
+): void {
+  for (const row of rows) {
+    const [holder, person] = [matches.holders.get(row.read.nik), matches.known.get(row)]
+    const isOwn =
+      tujuan === 'register' && !!person?.nama_lengkap && person.individu_id === holder?.individu_id
+    const isAsked = tujuan === 'register' && matches.doubted.has(row)
+    if (holder && !isOwn && !isAsked) continue
+    const isHead =
+      isOwn &&
+      person.hubungan_keluarga === 1 &&
+      row.read.hubungan_keluarga === 1 &&
+      hasCard(run, person, row.read.no_kk)
+    keys.settle(keys.indexOf(row.baris), { isKnown: isOwn, isHead })
+  }
+}

@@ -1,0 +1,417 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { parse } from 'csv-parse/sync'
+import fc from 'fast-check'
+import { textOf } from '../../../../test/support/berkas-doors.ts'
+import {
+  appointSecondAdmin,
+  confirmChanges,
+  confirmNotes,
+  secondTakeBack,
+} from '../../../../test/support/catatan-bantuan.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/impor.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import {
+  act,
+  actor,
+  createRegency,
+  DESA,
+  type OfficerName,
+  runWithout,
+} from '../../../../test/support/regency.ts'
+import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
+import { DESIL_JOB, runDesil } from '../../../records/individu/copy-desil.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+await runWithout(regency)
+const { close, drain: drainImpor, form, get, submit, deps } = await createImporClient(regency)
+const office = createOfficeClient(regency)
+after(async () => {
+  await close()
+  await testDb.close()
+})
+
+type Row = Record<string, string>
+interface Line {
+  baris: number
+  hal: string
+  beda_id: string
+}
+
+const villages = [...deps.wilayah.values()]
+  .map(({ kode }) => kode)
+  .filter((kode) => /^3201\d{6}$/.test(kode) && kode !== DESA)
+const GIVEN = ['Sukirno', 'Darsinah', 'Wartini', 'Bambang']
+const SURNAMES = ['Harja', 'Mulyadi', 'Santosa', 'Wibowo', 'Kusuma', 'Pratiknyo', 'Lesmana', 'Gunawan']
+let [serial, minute] = [1001, 0]
+
+const read = async (text: string, ...values: unknown[]): Promise<Row[]> =>
+  (await testDb.owner.query(text, values)).rows
+const newCard = (): string => `320101010110${(serial += 2)}`
+const page = async (impor_id: string, who: OfficerName = 'agus'): Promise<string> =>
+  textOf((await get(`/petugas/impor/${impor_id}`, who)).body)
+const linesOf = async (impor_id: string): Promise<Line[]> =>
+  (await get(`/impor/${impor_id}/beda`, 'agus')).json().beda
+const tick = (): Promise<unknown> =>
+  testDb.setJam(new Date(Date.UTC(2026, 10, 10, 2, (minute += 1))).toISOString())
+
+function person(n: number, surname: string, family: Row): Row {
+  const [year, isMan] = [n < 2 ? 1980 + n : 2010 + n, n % 3 === 0]
+  return {
+    ...family,
+    nik: `320101${isMan ? 15 : 55}03${year % 100}${(serial += 2)}`,
+    nama_lengkap: `${GIVEN[n] ?? 'Nayla'} ${surname}`,
+    tanggal_lahir: `${year}-03-15`,
+    jenis_kelamin: isMan ? 'L' : 'P',
+    hubungan_keluarga: ['1', '3'][n] ?? '4',
+  }
+}
+
+/** Of the jobs that life events start, only the copy of a decile bears on these tests. */
+async function drain(): Promise<void> {
+  const queued = await read('select task_identifier as nama from graphile_worker.jobs')
+  const others = Object.fromEntries(queued.map(({ nama }) => [nama, () => {}]))
+  await drainImpor({ ...others, [DESIL_JOB]: (isi) => runDesil(deps, actor('sistem'), isi) })
+}
+
+async function post(who: OfficerName, path: string, input: object, status = 200): Promise<void> {
+  await tick()
+  const answer = await office(who, 'POST', `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })
+  assert.equal(answer.statusCode, status, answer.body)
+  await drain()
+}
+
+async function send(rows: readonly Row[], fields: Row = {}, who: OfficerName = 'agus'): Promise<string> {
+  await tick()
+  const head = [...new Set(rows.flatMap((row) => Object.keys(row)))]
+  const text = [head, ...rows.map((row) => head.map((name) => row[name] ?? ''))].map(csvLine).join('')
+  const sent = await form(
+    fileForm('warga.csv', text, { tujuan: 'register', asal: 'SIKS-NG', tanggal: '2026-11-01', ...fields }),
+    who,
+  )
+  const at = String(sent.headers.location)
+  if (at.endsWith('/kolom')) {
+    const answer = await submit(
+      at,
+      { ...fieldsOf((await get(at, who)).body), ...(fields.daftar && { daftar: fields.daftar }) },
+      who,
+    )
+    assert.equal(answer.statusCode, 303, textOf(answer.body))
+  }
+  await drain()
+  return /[0-9a-f-]{36}/.exec(at)?.[0] ?? assert.fail(sent.body)
+}
+
+async function store(rows: readonly Row[], fields: Row = {}): Promise<string> {
+  const impor_id = await send(rows, fields)
+  await post('agus', 'impor/approveImpor', { impor_id })
+  return impor_id
+}
+
+async function exported(kode_desa = ''): Promise<Row[]> {
+  const { body } = await office(
+    'agus',
+    'GET',
+    `/petugas/impor/register/ekspor.csv?kode_desa=${kode_desa}&bentuk=siks`,
+  )
+  return parse(body, { columns: true, bom: true })
+}
+
+/** Stores families of four in a village of their own, and returns its export. */
+async function settle(
+  families = 1,
+  kode_desa = villages.pop() ?? '',
+): Promise<[Row, Row, Row, Row, ...Row[]]> {
+  const rows = SURNAMES.slice(0, families).flatMap((surname, n) => {
+    const family = {
+      no_kk: newCard(),
+      kode_desa,
+      alamat: `Kp. Babakan RT ${n + 1} RW 2`,
+      pekerjaan: '1',
+      desil: '3',
+    }
+    return GIVEN.map((_, member) => person(member, surname, family))
+  })
+  await store(rows, { tanggal: '2026-10-01' })
+  const [a = {}, b = {}, c = {}, d = {}, ...others] = await exported(kode_desa)
+  return [a, b, c, d, ...others]
+}
+
+async function decide(impor_id: string, putusan_beda = 'diterapkan', status = 200): Promise<void> {
+  const open = await read(
+    "select distinct beda_id from impor_beda where impor_id = $1 and tenggat is not null and hal <> 'pindah'",
+    impor_id,
+  )
+  const beda_dipilih = open.map(({ beda_id }) => beda_id)
+  if (open.length > 0)
+    await post(
+      'budi',
+      'beda/decideBeda',
+      { beda_dipilih, putusan_beda, bukti: 'Sesuai kartu keluarga' },
+      status,
+    )
+}
+
+const only = (row: Row, ...names: string[]): Row =>
+  Object.fromEntries(['nama_lengkap', 'kode_desa', ...names].map((name) => [name, row[name] ?? '']))
+const aided = async ({ kode_desa }: Row): Promise<string[]> =>
+  (await exported(kode_desa)).filter(({ pkh }) => pkh).map(({ nama_lengkap = '' }) => nama_lengkap)
+const sorted = (rows: readonly Row[]): string[] =>
+  rows
+    .map((row) => Object.values(only(row, 'nik', 'no_kk', 'hubungan_keluarga', 'alamat', 'pekerjaan')).join())
+    .toSorted()
+
+/** What each event changes in the row of a family's nth member, and the difference that this is. */
+const EVENTS: Record<
+  string,
+  (n: number, at: { card: string; host: string; desa: string }) => [string, Row] | false
+> = {
+  nothing: () => false,
+  divorce: (n, { card }) =>
+    (n === 1 || n === 2) && ['keluarga', { no_kk: card, hubungan_keluarga: n === 1 ? '1' : '4' }],
+  fostering: (n, { host }) => n === 3 && ['keluarga', { no_kk: host, hubungan_keluarga: '9' }],
+  renumbering: (_, { card }) => ['keluarga', { no_kk: card }],
+  newHead: (n) => n < 2 && ['keluarga', { hubungan_keluarga: String(2 - n) }],
+  address: () => ['alamat', { alamat: 'Jl. Melati RT 9 RW 4' }],
+  village: (_, { desa }) => ['alamat', { kode_desa: desa }],
+  job: (n) => n === 0 && ['data', { pekerjaan: '9' }],
+  death: (n) => n === 3 && ['meninggal', { status_dasar: 'meninggal' }],
+  leaving: (n) => n === 2 && ['pindah', { status_dasar: 'pindah' }],
+}
+
+const SLIPS: Record<string, (nama: string, nik: string) => Row> = {
+  letter: (nama) => ({ nama_lengkap: `${nama.slice(0, -1)}e` }),
+  dropped: (nama) => ({ nama_lengkap: nama.slice(0, 2) + nama.slice(3) }),
+  initial: (nama) => ({ nama_lengkap: nama.replace(/ (.).*/, ' $1.') }),
+  short: (nama) => ({ nama_lengkap: nama.replace(/ .*/, '') }),
+  mask: (_, nik) => ({ nik: `${nik.slice(0, 6)}******${nik.slice(12)}` }),
+}
+
+test('an export with random life events and misspellings gives exactly those differences, and no twin', async () => {
+  const slip = fc.option(fc.constantFrom(...Object.keys(SLIPS)), { freq: 2 })
+  const family = fc.record({
+    event: fc.constantFrom(...Object.keys(EVENTS)),
+    slips: fc.tuple(slip, slip, slip, slip),
+    hasBaby: fc.boolean(),
+  })
+  const property = fc.asyncProperty(fc.array(family, { minLength: 4, maxLength: 4 }), async (families) => {
+    const before = await settle(families.length + 1)
+    const desa = villages.pop() ?? ''
+    const [truth, file] = [before.slice(0, 4), before.slice(0, 4)]
+    const expected: string[] = []
+    for (const [f, { event, slips, hasBaby }] of families.entries()) {
+      const at = { card: newCard(), host: before[0].no_kk ?? '', desa }
+      for (const [n, row] of before.slice(4 * f + 4, 4 * f + 8).entries()) {
+        const [hal, change] = EVENTS[event]?.(n, at) || []
+        truth.push({ ...row, ...change })
+        file.push({ ...row, ...change, ...SLIPS[slips[n] ?? '']?.(row.nama_lengkap ?? '', row.nik ?? '') })
+        for (const one of [hal, slips[n] && 'mungkin']) if (one) expected.push(`${file.length + 1} ${one}`)
+      }
+      const babies = hasBaby ? [person(16, SURNAMES[f] ?? '', truth.at(-3) ?? {})] : []
+      for (const list of [truth, file]) list.push(...babies)
+    }
+    const impor_id = await send(file)
+    const { ringkasan, beda } = (await get(`/impor/${impor_id}/beda`, 'agus')).json()
+    assert.deepEqual(beda.map(({ baris, hal }: Line) => `${baris} ${hal}`).toSorted(), expected.toSorted())
+    assert.equal(ringkasan.baru, truth.length - before.length)
+    await post('agus', 'impor/approveImpor', { impor_id })
+    await decide(impor_id)
+    assert.deepEqual(
+      sorted([...(await exported(before[0].kode_desa)), ...(await exported(desa))]),
+      sorted(truth),
+    )
+  })
+  await fc.assert(property, { seed: 72, numRuns: 6, endOnFailure: true })
+})
+
+test('a divorced woman’s aid and decile wait for a verifier and the head, never reach her husband, and leave with the file', async () => {
+  const before = await settle()
+  const [husband, wife, child, son] = before
+  const hers = { no_kk: newCard(), pkh: 'ya', desil: '1' }
+  const impor_id = await store([
+    { ...wife, ...hers, hubungan_keluarga: '1' },
+    { ...child, ...hers },
+    husband,
+    son,
+  ])
+  const beside = new RegExp(`Darsinah Harja Nomor KK: ${wife.no_kk} .* Nomor KK: ${hers.no_kk}`)
+  assert.match(await page(impor_id), beside)
+  assert.match(await page(`${impor_id}/beda`, 'hendra'), beside)
+  assert.match(
+    textOf((await office('budi', 'GET', '/petugas/beda')).body),
+    /Darsinah Harja, Wartini Harja.*tidak ikut: 2/,
+  )
+  await confirmChanges(regency)
+  assert.deepEqual(await exported(wife.kode_desa), before)
+  await decide(impor_id)
+  assert.deepEqual(await aided(wife), [])
+  await confirmChanges(regency)
+  assert.deepEqual(await aided(wife), ['Darsinah Harja', 'Wartini Harja'])
+  for (const { no_kk, desil } of await exported(wife.kode_desa))
+    assert.equal(desil, no_kk === hers.no_kk ? '1' : '3')
+  await appointSecondAdmin(regency)
+  await post('agus', 'impor/takeBackRegister', { impor_id, sebab_ditarik: 'Berkas yang keliru.' })
+  await secondTakeBack(office, impor_id)
+  await drain()
+  await decide(impor_id)
+  await confirmChanges(regency)
+  assert.deepEqual(await exported(wife.kode_desa), before)
+})
+
+test('a row in doubt waits beside the known name, and is stored with its aid by the answer, before or after the file', async () => {
+  const [, first, , , , second = {}, third = {}] = await settle(2)
+  const rows = [
+    { ...only(first, 'nik'), nama_lengkap: 'Mak Ijah', pkh: 'ya' },
+    { ...only(second), pkh: 'ya' },
+    only(third),
+  ]
+  const impor_id = await send(rows)
+  assert.match(await page(impor_id), /Perlu dipastikan orangnya 3 .*Baris 2: Mak Ijah Darsinah Harja/)
+  const ids = (await linesOf(impor_id)).map(({ beda_id }) => beda_id)
+  const answer = (n: number, orangnya: string): Promise<void> =>
+    post('agus', 'impor/answerImpor', { impor_id, baris_ragu: [ids[n]], orangnya })
+  await answer(0, 'sama')
+  await post('agus', 'impor/approveImpor', { impor_id })
+  await confirmNotes(regency)
+  assert.deepEqual([(await aided(first)).length, (await exported(first.kode_desa)).length], [4, 8])
+  assert.match((await get(`/impor/${impor_id}/hasil.csv`, 'agus')).body, /\n3,.*belum dipastikan/)
+  await answer(1, 'sama')
+  await answer(2, 'lain')
+  await confirmNotes(regency)
+  assert.deepEqual([(await aided(first)).length, (await exported(first.kode_desa)).length], [8, 9])
+})
+
+test('a newer file replaces open work, a take-back reopens it, and no file overrides a later correction', async () => {
+  const [head] = await settle()
+  const older = await store([{ ...head, alamat: 'Jl. Mawar' }])
+  const newer = await store([{ ...head, alamat: 'Jl. Kenanga' }], { tanggal: '2026-11-05' })
+  const waiting = async (): Promise<unknown> =>
+    (await office('budi', 'GET', '/petugas/beda')).body.match(/Mawar|Kenanga/g)
+  assert.deepEqual(await waiting(), ['Kenanga'])
+  await post('agus', 'impor/takeBackRegister', { impor_id: newer, sebab_ditarik: 'Berkas yang keliru.' })
+  assert.deepEqual(await waiting(), ['Mawar'])
+  const [who] = await read('select individu_id from impor_beda where impor_id = $1', older)
+  await post('budi', 'individu/correctIndividu', {
+    ...who,
+    alamat: 'Jl. Dahlia',
+    menurut: 'warga',
+    bukti: 'Katanya sendiri',
+    mulai: '2026-11-09',
+  })
+  await decide(older, 'diterapkan', 409)
+  await decide(older, 'diabaikan')
+  assert.equal(await waiting(), null)
+})
+
+test('the new card of the one member whom a list names can hold for her whole family', async () => {
+  const [, wife] = await settle()
+  const no_kk = newCard()
+  await decide(await store([{ ...only(wife, 'nik'), no_kk, pkh: 'ya' }]), 'sekeluarga')
+  await confirmChanges(regency)
+  assert.deepEqual(
+    (await exported(wife.kode_desa)).map((row) => `${row.no_kk} ${row.pkh}`),
+    GIVEN.map(() => `${no_kk} ya`),
+  )
+})
+
+test('a child whose row names one adult joins her by a verifier’s word; one that names nobody is work too', async () => {
+  const [, { kode_desa = '', nama_lengkap = '', no_kk }] = await settle()
+  const child = (surname: string): Row => only(person(14, surname, { kode_desa }), 'nik', 'tanggal_lahir')
+  await decide(await store([{ ...child('Putri'), nama_ibu_kandung: nama_lengkap }]))
+  assert.equal((await exported(kode_desa)).filter((row) => row.no_kk === no_kk).length, 5)
+  assert.match(
+    await page(await store([child('Sebatang')])),
+    /Nayla Sebatang .*Keluarganya perlu dicari: menunggu verifikator/,
+  )
+})
+
+test('no page of differences tells of a sealed person, whoever sent the file and whenever she was sealed', async () => {
+  const [, wife] = await settle()
+  const earlier = await store([{ ...wife, alamat: 'Jl. Rahasia' }])
+  const [{ individu_id = '' } = {}] = await read(
+    'select individu_id from impor_beda where impor_id = $1',
+    earlier,
+  )
+  await act(regency, 'budi', (own) =>
+    sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
+  )
+  const row = { ...wife, nama_lengkap: 'Darsina H.', alamat: 'Jl. Lain', no_kk: newCard() }
+  const pages = [
+    await page(`${earlier}/beda`),
+    await page(`${earlier}/beda`, 'hendra'),
+    (await office('budi', 'GET', '/petugas/beda')).body,
+  ]
+  for (const text of pages) assert.doesNotMatch(text, /Jl. Rahasia/)
+  for (const who of ['agus', 'ratna'] as const)
+    assert.deepEqual((await get(`/impor/${await send([row], {}, who)}/beda`, who)).json().beda, [])
+})
+
+test('proposals that differ from the register wait for their sender, and a misspelt name proposes the known person', async () => {
+  const [, wife] = await settle(1, DESA)
+  const impor_id = await send(
+    [{ ...only(wife, 'nik'), nama_lengkap: 'Darsinah Harjo', alamat: 'Jl. Baru' }],
+    { tujuan: 'usulan' },
+    'rina',
+  )
+  const proposed = (): Promise<Row[]> =>
+    read(
+      "select nama_lengkap from perkara join individu using (individu_id, kode_kabkota) where jenis = 'usulan'",
+    )
+  assert.match(await page(impor_id, 'rina'), /Darsinah Harjo Darsinah Harja.*Simpan usulannya/)
+  assert.deepEqual(await proposed(), [])
+  await post('rina', 'impor/confirmImpor', { impor_id })
+  assert.deepEqual(await proposed(), [{ nama_lengkap: 'Darsinah Harja' }])
+  assert.match(await page(impor_id, 'rina'), /Pindah alamat: menunggu verifikator/)
+})
+
+test('taking proposals back undoes what they changed about somebody who was proposed before', async () => {
+  const row = person(0, 'Diusulkan', { kode_desa: DESA, no_kk: newCard(), alamat: 'Jl. Lama' })
+  await send([row], { tujuan: 'usulan' }, 'rina')
+  const before = sorted(await exported(DESA))
+  const impor_id = await send(
+    [{ ...row, no_kk: newCard(), alamat: 'Jl. Keliru' }],
+    { tujuan: 'usulan' },
+    'rina',
+  )
+  await post('rina', 'impor/confirmImpor', { impor_id })
+  assert.match(sorted(await exported(DESA)).join(), /Keliru/)
+  await post('rina', 'impor/takeBackImpor', { impor_id })
+  assert.deepEqual(sorted(await exported(DESA)), before)
+})
+
+test('a file of deciles shows the old beside the new, and finds a family by a masked NIK', async () => {
+  const [, { nik = '', nama_lengkap = '' }, , , other = {}] = await settle(2)
+  const rows = [
+    { nik: `3201********${nik.slice(12)}`, nama_lengkap, desil: '7' },
+    { nik: other.nik ?? '', nama_lengkap: 'Sukirna Mulyadi', desil: '3' },
+  ]
+  assert.match(
+    await page(await send(rows, { tujuan: 'desil' })),
+    /Sama 1 Berubah 1 .*Sukirno Harja Desil: 3 Desil: 7/,
+  )
+})
+
+test('a list of the dead, even of the register’s own day, is one report for each known person, and adds nobody', async () => {
+  const before = await settle()
+  const [head] = before
+  const rows = [head, person(1, 'Asing', head)].map((row) => ({
+    ...only(row, 'nik'),
+    tanggal_meninggal: '2026-09-20',
+  }))
+  const impor_id = await send(rows, { tanggal: '2026-10-01', isi: 'pergi', daftar: 'meninggal' })
+  const shown = await page(impor_id)
+  assert.match(shown, /Berubah 1 Tidak ada di register 1 .*Sukirno Harja .*Meninggal/)
+  assert.doesNotMatch(shown, /mungkin rusak/)
+  await post('agus', 'impor/approveImpor', { impor_id })
+  await decide(impor_id)
+  assert.deepEqual(await exported(head.kode_desa), before)
+  const reports = await read(
+    'select sumber, tanggal_meninggal::text from kematian_keterangan where kode_desa = $1',
+    head.kode_desa,
+  )
+  assert.deepEqual(reports, [{ sumber: 'desa', tanggal_meninggal: '2026-09-20' }])
+})

@@ -1,0 +1,161 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { isMasked } from '../../../platform/lib/nik.ts'
+import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import { hashLahirNama } from '../../../core/penduduk/birth-name-key.ts'
+import { findKeluargaOfCards } from '../../../core/penduduk/keluarga-store.ts'
+import type { RowToStore } from '../read/facts.ts'
+import type { Impor } from '../store/impor-store.ts'
+import { idRange, MOST_ROWS } from '../store/row-ids.ts'
+import { isAlike } from './judge-person.ts'
+
+/** A row, and the id of somebody whom it may mean. */
+export type Pair = readonly [RowToStore, string]
+export type Search = (act: Act, rows: readonly RowToStore[], impor: Impor) => Promise<Pair[]>
+
+interface Found {
+  individu_id: string
+  nama_lengkap: string
+  key: string
+}
+
+/** The index is asked for each of these rows' names in each of their villages. */
+const NAMES_AT_ONCE = 200
+/** A day on which more of a village were born is a placeholder, and tells nobody apart. */
+const MOST_OF_A_DAY = 50
+
+/** Is there anybody in the session's region, or a NIK anywhere? */
+export async function hasAnybody({ tx }: Act): Promise<boolean> {
+  return (
+    (
+      await sql`(select individu_id from individu where ${inRegency(tx)} limit 1)
+    union all (select individu_id from nik_indeks limit 1)`.execute(tx)
+    ).rows.length > 0
+  )
+}
+
+/** Is there anybody in the session's region whom this file did not bring? */
+export async function hasOthers({ tx }: Act, { sidik_bi }: Impor): Promise<boolean> {
+  const [from, to] = idRange(sidik_bi, 0, MOST_ROWS)
+  const first = (side: RawBuilder<unknown>): RawBuilder<unknown> =>
+    sql`(select individu_id from individu where individu_id ${side} and ${inRegency(tx)} order by individu_id limit 1)`
+  const { rows } = await sql`${first(sql`< ${from}`)} union all ${first(sql`> ${to}`)}`.execute(tx)
+  return rows.length > 0
+}
+
+/** The members of each row's family card. */
+export const findOnCard: Search = async (act, list) => {
+  const rowsOf = Map.groupBy(
+    list.filter(({ read }) => read.no_kk_well_formed),
+    ({ read }) => read.no_kk,
+  )
+  const cards = rowsOf.size === 0 ? [] : await findKeluargaOfCards(act, [...rowsOf.keys()])
+  if (cards.length === 0) return []
+  const cardOf = new Map(cards.map(({ keluarga_id, no_kk }) => [keluarga_id, no_kk]))
+  const { rows } = await sql<{ individu_id: string; keluarga_id: string }>`
+    select individu_id, keluarga_id from anggota_keluarga
+    where keluarga_id = any (${[...cardOf.keys()]}::uuid[]) and sampai is null and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
+  return rows.flatMap(({ individu_id, keluarga_id }) =>
+    (rowsOf.get(cardOf.get(keluarga_id) ?? '') ?? []).map((row): Pair => [row, individu_id]),
+  )
+}
+
+/** Those with the row's name in its village, and those with its birth date whose name sounds the same. */
+export const findNamesakes: Search = async (act, list, impor) => {
+  const named = list.map((row) => {
+    const nama_norm = normOf(row)
+    return { row, nama_norm, hash: hashLahirNama(act.keystore, { ...row.fakta, nama_norm }) }
+  })
+  const hashes = named.flatMap(({ hash }) => (hash ? [hash] : []))
+  const born = await select(
+    act,
+    impor,
+    sql`encode(lahir_nama_bi, 'hex')`,
+    sql`lahir_nama_bi = any (${hashes}::bytea[])`,
+  )
+  const pairs = named.flatMap(({ row, hash }) => pair(row, born.get(hash?.toString('hex') ?? '')))
+  named.sort((a, b) => Number(a.row.kode_desa) - Number(b.row.kode_desa))
+  for (let at = 0; at < named.length; at += NAMES_AT_ONCE) {
+    const some = named.slice(at, at + NAMES_AT_ONCE)
+    const where = sql`${inVillages(some.map(({ row }) => row))} and ${isNamed(some.map((one) => one.nama_norm))}`
+    const found = await select(act, impor, sql`kode_desa || nama_norm`, where)
+    for (const { row, nama_norm } of some) pairs.push(...pair(row, found.get(row.kode_desa + nama_norm)))
+  }
+  return pairs
+}
+
+/** For rows without a whole NIK: other spellings in the village, with the same birth date unless some digits can tell. */
+export const findMisspelt: Search = async (act, list, impor) => {
+  const masked = list.filter(({ read }) => isMasked(read.nik))
+  const dated = list.filter(({ read, fakta }) => !read.nik_well_formed && fakta.tanggal_lahir !== null)
+  const pairs: Pair[][] = []
+  const alike = (row: RowToStore, found: readonly Found[] = []): Pair[] =>
+    pair(
+      row,
+      found.filter(({ nama_lengkap }) => isAlike(row.fakta.nama_lengkap, nama_lengkap)),
+    )
+  if (dated.length > 0) {
+    const where = sql`${inVillages(dated)} and tanggal_lahir = any (${dated.map(({ fakta }) => fakta.tanggal_lahir)}::date[])`
+    const found = await select(act, impor, sql`kode_desa || tanggal_lahir::text`, where)
+    for (const [day, born] of found) if (born.length > MOST_OF_A_DAY) found.delete(day)
+    pairs.push(dated.flatMap((row) => alike(row, found.get(`${row.kode_desa}${row.fakta.tanggal_lahir}`))))
+  }
+  for (const [kode_desa, own] of Map.groupBy(masked, (row) => row.kode_desa)) {
+    const villagers = (await select(act, impor, sql`kode_desa`, inVillages(own))).get(kode_desa) ?? []
+    const ends = villagers.flatMap((one) => listEnds(one.nama_lengkap).map((end) => ({ ...one, end })))
+    const byEnd = Map.groupBy(ends, ({ end }) => end)
+    for (const row of own)
+      pairs.push(
+        alike(
+          row,
+          listEnds(row.fakta.nama_lengkap).flatMap((end) => byEnd.get(end) ?? []),
+        ),
+      )
+  }
+  if (masked.length > 0) {
+    const elsewhere = await select(act, impor, sql`nama_norm`, isNamed(masked.map(normOf)))
+    pairs.push(masked.flatMap((row) => pair(row, elsewhere.get(normOf(row)))))
+  }
+  return pairs.flat()
+}
+
+/** A slip or a short form leaves the beginning or the end of a name as it is. */
+function listEnds(nama: string): string[] {
+  const { norm } = normalizeNama(nama)
+  return [`${norm.slice(0, 3)}-`, `-${norm.slice(-3)}`]
+}
+
+function normOf({ fakta }: RowToStore): string {
+  return normalizeNama(fakta.nama_lengkap).norm
+}
+
+function pair(row: RowToStore, found: readonly Found[] = []): Pair[] {
+  return found.map(({ individu_id }) => [row, individu_id])
+}
+
+export function inVillages(rows: readonly RowToStore[]): RawBuilder<unknown> {
+  return sql`kode_desa = any (${[...new Set(rows.map((row) => row.kode_desa))]}::text[])`
+}
+
+export function isNamed(norms: readonly string[]): RawBuilder<unknown> {
+  return sql`nama_norm collate "C" = any (${[...new Set(norms)]}::text[])`
+}
+
+/** Not the file's own people. No join picks the pairs: in a table that is being filled, it would compare everybody with everybody. */
+async function select(
+  { tx }: Act,
+  { sidik_bi }: Impor,
+  key: RawBuilder<unknown>,
+  where: RawBuilder<unknown>,
+): Promise<Map<string, Found[]>> {
+  const [from, to] = idRange(sidik_bi, 0, MOST_ROWS)
+  const { rows } = await sql<Found>`
+    select individu_id, nama_lengkap, ${key} as key from individu
+    where ${where} and nama_norm is not null and (individu_id between ${from} and ${to}) is false and ${inRegency(tx)}`.execute(
+    tx,
+  )
+  return Map.groupBy(rows, (row) => row.key)
+}

@@ -1,0 +1,99 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { isFullTanggal, readTanggal, toIso } from '../../../platform/lib/date.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { readGone } from '../read/extra-columns.ts'
+import type { RowToStore } from '../read/facts.ts'
+import { isSecretRow } from '../read/wish.ts'
+import { isFamilyAid, readPrograms } from '../register/aid.ts'
+import { readDesil } from '../register/desil.ts'
+import { isTold, readDwelling } from '../register/dwelling.ts'
+import type { BatchContext } from '../store/store-batch.ts'
+import type { Beda } from './beda.ts'
+import { compareFacts, pick } from './compare-facts.ts'
+import type { Placement } from './compare-families.ts'
+import type { Registered } from './registered.ts'
+
+export type FileContext = Pick<BatchContext, 'impor' | 'header' | 'extra' | 'diedAt'>
+type Known = Iterable<readonly [RowToStore, Registered]>
+
+/** A file has a sealed person where she fled from, and a secret row must reach no page. */
+export function isPlain([row, person]: readonly [RowToStore, Registered]): boolean {
+  return person.nama_lengkap !== null && !isSecretRow(row)
+}
+
+/** What these rows say otherwise about their people's facts, and who of them the register has as dead or gone. */
+export async function findChanges(act: Act, known: Known, context: FileContext): Promise<Beda[]> {
+  const plain = [...known].filter(isPlain)
+  if (plain.length === 0) return []
+  const facts = await findFaktaBulk(
+    act,
+    plain.map(([, person]) => person.individu_id),
+  )
+  return plain.flatMap(([row, person]): Beda[] => {
+    const { status_hidup: status, individu_id } = person
+    if (status !== 'hidup')
+      return [{ baris: row.baris, hal: 'hidup', person, semula: { status }, menjadi: { status: 'hidup' } }]
+    const stored = facts.get(individu_id)
+    return stored ? compareFacts(row, person, stored, context) : []
+  })
+}
+
+/** For rows that say that their person has died or left. */
+export function listGone(known: Known, { impor, extra, diedAt }: FileContext): Beda[] {
+  return [...known].flatMap(([row, person]): Beda[] => {
+    const status = readGone(row.cells, extra) ?? 'tiada'
+    const hal = status === 'meninggal' ? status : 'pindah'
+    // to her village a sealed person has left; only her death is news for her officer
+    if (
+      person.status_hidup !== 'hidup' ||
+      isSecretRow(row) ||
+      (hal === 'pindah' && person.nama_lengkap === null)
+    )
+      return []
+    const died = readTanggal(row.cells[diedAt]?.trim() ?? '', 0)
+    const day = hal === 'meninggal' &&
+      isFullTanggal(died) &&
+      toIso(died) <= impor.tanggal && { tanggal_meninggal: toIso(died) }
+    return [{ baris: row.baris, hal, person, semula: { status: 'hidup' }, menjadi: { status, ...day } }]
+  })
+}
+
+/** A row beside each person whom it may mean. */
+export async function listBeside(
+  act: Act,
+  hal: 'mungkin' | 'ragu',
+  rows: Iterable<readonly [RowToStore, readonly Registered[]]>,
+): Promise<Beda[]> {
+  const pairs = [...rows]
+    .flatMap(([row, people]) => people.map((person) => [row, person] as const))
+    .filter(isPlain)
+  if (pairs.length === 0) return []
+  const facts = await findFaktaBulk(
+    act,
+    pairs.map(([, person]) => person.individu_id),
+  )
+  const names = ['nama_lengkap', 'tanggal_lahir', 'kode_desa'] as const
+  return pairs.flatMap(([{ baris, fakta, read }, person]): Beda[] => {
+    const stored = facts.get(person.individu_id)
+    if (!stored) return []
+    // a name in a file must not be enough to learn somebody's NIK
+    const nik = stored.nik && (stored.nik === read.nik ? stored.nik : stored.nik.replace(/.(?=.{4})/g, '*'))
+    const menjadi = { ...pick(fakta, names), nik: read.nik || null }
+    return [{ baris, hal, person, semula: { ...pick(stored, names), nik }, menjadi }]
+  })
+}
+
+/** A change of family, with what the row says about the family that its person would enter. */
+export function toFamilyChange(
+  { baris, cells }: RowToStore,
+  person: Beda['person'],
+  { isElsewhere, ...placement }: Placement,
+  { impor, extra }: FileContext,
+): Beda {
+  const program = readPrograms(cells, extra).filter(isFamilyAid)
+  const [rank, dwelling] = [readDesil(cells, extra, impor), readDwelling(cells, extra)]
+  const held = { program, desil: rank?.desil ? rank : null, hunian: isTold(dwelling) ? dwelling : null }
+  const isHeld =
+    isElsewhere && impor.tujuan === 'register' && (program.length > 0 || !!held.desil || !!held.hunian)
+  return { baris, hal: 'keluarga', person, ...placement, ...(isHeld && { held }) }
+}

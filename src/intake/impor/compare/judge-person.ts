@@ -1,0 +1,121 @@
+import { fitsMask, isMasked, isWellFormed } from '../../../platform/lib/nik.ts'
+import { normalizeNama, phoneticTokens, sortedNama } from '../../../platform/lib/text/name.ts'
+import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import { strictNama } from '../../../platform/lib/text/strict-name.ts'
+import { type Fit, fitPeople } from '../../../records/linkage/fit-people.ts'
+import { openModelIndividu } from '../../../records/linkage/model-individu.ts'
+
+/** What tells people apart; null is unknown. A row's numbers may be masked. */
+export interface Ciri {
+  nama_lengkap: string
+  nik: string | null
+  no_kk: string | null
+  /** YYYY-MM-DD, or only a year. */
+  lahir: string | null
+  jenis_kelamin: string | null
+  nama_ibu_kandung: string | null
+  kode_desa: string
+}
+
+/** Is a row about this person? Yes; probably; only an officer can say; no. */
+export type Verdict = 'sama' | 'mungkin' | 'ragu' | 'lain'
+
+/** Null where one of the two does not say. */
+type Vote = boolean | null
+
+export function judgePerson(said: Ciri, stored: Ciri): Verdict {
+  const nik = compareNumbers(said.nik, stored.nik)
+  // only name and birth date together outweigh another NIK
+  if (
+    nik === false &&
+    !(said.lahir && said.lahir === stored.lahir && isSameName(said.nama_lengkap, stored.nama_lengkap))
+  )
+    return 'lain'
+  const card = compareNumbers(said.no_kk, stored.no_kk)
+  const { name, birth } = fit(said, stored)
+  const isOtherSex = compare(said.jenis_kelamin, stored.jenis_kelamin, Object.is) === false
+  if (nik && said.nik === stored.nik) {
+    if (name === 'same') return 'sama'
+    if (isAlike(said.nama_lengkap, stored.nama_lengkap))
+      return birth === 'other' || isOtherSex ? 'ragu' : 'mungkin'
+    return birth === 'other' ? 'lain' : 'ragu'
+  }
+  if (name === 'other') return 'lain'
+  const born =
+    birth === 'unknown' ? (said.lahir !== null && said.lahir === stored.lahir) || null : birth === 'same'
+  const votes = [nik, card, born, compare(said.nama_ibu_kandung, stored.nama_ibu_kandung, isAlike)]
+  const lead = votes.filter(Boolean).length - votes.filter((vote) => vote === false).length
+  const isNear = said.kode_desa === stored.kode_desa || card === true
+  const evidence = { nik, lead, isNear: isNear && !isOtherSex }
+  if (name === 'same') return judgeNamesake(said, stored, evidence)
+  // twins share card, day and mother, and often all letters but one
+  if (lead <= 0 || !(nik || born)) return 'lain'
+  const isTold = nik ? name === 'spelled' && isTelling(said.nik) : soundOf(said) === soundOf(stored)
+  return isTold && evidence.isNear ? 'mungkin' : 'ragu'
+}
+
+interface Evidence {
+  nik: Vote
+  /** How many more values agree than differ. A correction changes one, but another person differs in most. */
+  lead: number
+  isNear: boolean
+}
+
+function judgeNamesake(said: Ciri, stored: Ciri, { nik, lead, isNear }: Evidence): Verdict {
+  if (lead < 0) return 'lain'
+  const isMaskWeak = nik === true && !isTelling(said.nik)
+  const weight = isMaskWeak ? lead - 1 : lead
+  if (!isNear)
+    return weight > 1 ? 'mungkin' : weight > 0 || said.kode_desa === stored.kode_desa ? 'ragu' : 'lain'
+  if (listClues(said) === listClues(stored)) return 'sama'
+  return weight > 0 ? 'mungkin' : 'ragu'
+}
+
+/** The first six digits are a district's, which all neighbours share. */
+function isTelling(masked: string | null): boolean {
+  return /\d.*\d/.test(masked?.slice(6) ?? '')
+}
+
+function listClues({ nik, no_kk, lahir, nama_ibu_kandung }: Ciri): string {
+  const numbers = [nik, no_kk].map((number) => (isWellFormed(number ?? '') ? number : ''))
+  return [...numbers, lahir, strictNama(nama_ibu_kandung ?? '')].join()
+}
+
+function compare(one: string | null, other: string | null, agree: (a: string, b: string) => boolean): Vote {
+  return one && other ? agree(one, other) : null
+}
+
+function compareNumbers(said: string | null, stored: string | null): Vote {
+  if (!said || !stored || !isWellFormed(stored)) return null
+  if (isWellFormed(said)) return said === stored
+  return isMasked(said) ? fitsMask(said, stored) : null
+}
+
+type Named = Pick<Ciri, 'nama_lengkap' | 'lahir'>
+
+function fit(said: Named, stored: Named): Pick<Fit<Ciri>, 'name' | 'birth'> {
+  // most pairs are namesakes, and need no model
+  if (isSameName(said.nama_lengkap, stored.nama_lengkap)) {
+    if (said.lahir === null || stored.lahir === null) return { name: 'same', birth: 'unknown' }
+    if (said.lahir.length === 10 && stored.lahir.length === 10)
+      return { name: 'same', birth: said.lahir === stored.lahir ? 'same' : 'other' }
+  }
+  const wanted = { nama: said.nama_lengkap, lahir: said.lahir, kode_desa: null }
+  const [found] = fitPeople(openModelIndividu(), wanted, [{ ...stored, kode_desa: null }])
+  return found ?? { name: 'other', birth: 'unknown' }
+}
+
+/** The same name, but for titles, case and spaces. */
+export function isSameName(one: string, other: string): boolean {
+  return one === other || (strictNama(one) !== '' && strictNama(one) === strictNama(other))
+}
+
+/** The same name, another spelling of it, or a part. */
+export function isAlike(one: string, other: string): boolean {
+  if (isSameName(one, other) || isLikeNama(one, other)) return true
+  return fit({ nama_lengkap: one, lahir: null }, { nama_lengkap: other, lahir: null }).name !== 'other'
+}
+
+function soundOf({ nama_lengkap }: Ciri): string {
+  return sortedNama(phoneticTokens(normalizeNama(nama_lengkap).norm).join(' '))
+}

@@ -1,0 +1,196 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { birthOf } from '../../../core/penduduk/individu.ts'
+import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import type { RowToStore } from '../read/facts.ts'
+import { isNameless } from '../read/row.ts'
+import { isSecretRow } from '../read/wish.ts'
+import { findOpenUsulan } from '../store/known-store.ts'
+import { isOfFile } from '../store/row-ids.ts'
+import type { BatchContext } from '../store/store-batch.ts'
+import { findAnswers } from './beda-store.ts'
+import { findMisspelt, findNamesakes, findOnCard, hasOthers, type Pair } from './find-candidates.ts'
+import { type Ciri, isSameName, judgePerson, type Verdict } from './judge-person.ts'
+import { findRegistered, type Registered } from './registered.ts'
+
+/** Who has claimed a NIK, also where the officer may not see them. */
+export type Holders = ReadonlyMap<string, { individu_id: string }>
+
+/** A row that is in neither map is about somebody new. */
+export interface Matches {
+  known: Map<RowToStore, Registered>
+  /** The known rows that are only probably about their person. */
+  probable: Set<RowToStore>
+  /** Whom a row may mean. */
+  doubted: Map<RowToStore, Registered[]>
+  /** The doubted rows that an officer has said to leave out. */
+  skipped: Set<RowToStore>
+  holders: Holders
+}
+
+type Context = Pick<BatchContext, 'impor'> & Partial<Pick<BatchContext, 'earlier' | 'taken'>>
+
+interface Judged {
+  row: RowToStore
+  person: Registered
+  verdict: Verdict
+  isByNik: boolean
+}
+
+const MOST_ASKED = 5
+
+/** Finds whom each row means. Most are settled by NIK and name; each further search takes only the rows that are left. */
+export async function matchPeople(act: Act, list: readonly RowToStore[], context: Context): Promise<Matches> {
+  const { impor } = context
+  const matches = await matchByNik(act, list, context)
+  const open = (): RowToStore[] => list.filter((row) => !matches.known.has(row))
+  if (open().length === 0) return matches
+  const pairs = open().flatMap((row): Pair[] => {
+    const holder = matches.holders.get(row.read.nik)
+    return holder ? [[row, holder.individu_id]] : []
+  })
+  const isFirst = !(await hasOthers(act, impor))
+  const near = [...pairs, ...(await findOnCard(act, open(), impor))]
+  const judged = await judgePairs(act, near, context)
+  settle(matches, judged, ['sama'])
+  for (const search of isFirst ? [] : [findNamesakes, findMisspelt]) {
+    for (const one of await judgePairs(act, await search(act, open(), impor), context)) judged.push(one)
+    settle(matches, judged, ['sama', 'mungkin'])
+  }
+  settle(matches, judged, ['mungkin'])
+  await askAbout(act, matches, judged, context)
+  return matches
+}
+
+async function matchByNik(
+  act: Act,
+  list: readonly RowToStore[],
+  { impor, earlier }: Context,
+): Promise<Matches> {
+  const nikList = list.filter(({ read }) => read.nik_well_formed).map(({ read }) => read.nik)
+  const holders = new Map<string, { individu_id: string }>(await findNikOwners(act, nikList))
+  const idOf = (row: RowToStore): string | undefined =>
+    (earlier?.get(row) ?? holders.get(row.read.nik))?.individu_id
+  const people = await findRegistered(
+    act,
+    list.map(idOf).filter((id) => id !== undefined),
+  )
+  const known = new Map<RowToStore, Registered>()
+  for (const row of list) {
+    const person = people.get(idOf(row) ?? '')
+    if (!person || !isInRegency(row, person, impor)) continue
+    const { nama_lengkap } = row.read
+    // a sealed person has no name to compare, and the village would read her proposal
+    const isMeant =
+      person.nama_lengkap === null
+        ? impor.tujuan !== 'usulan'
+        : isSameName(nama_lengkap, person.nama_lengkap) || isNameless(nama_lengkap)
+    if (isMeant || earlier?.has(row)) known.set(row, person)
+  }
+  for (const [nik, holder] of holders) holders.set(nik, people.get(holder.individu_id) ?? holder)
+  return { known, probable: new Set(), doubted: new Map(), skipped: new Set(), holders }
+}
+
+/** A row of deciles may name no village. */
+function isInRegency(
+  { kode_desa }: RowToStore,
+  { kode_kabkota }: Registered,
+  { tujuan }: Context['impor'],
+): boolean {
+  return tujuan === 'desil' || kode_desa.startsWith(kode_kabkota)
+}
+
+async function judgePairs(act: Act, pairs: readonly Pair[], { impor, taken }: Context): Promise<Judged[]> {
+  if (pairs.length === 0) return []
+  const ids = [...new Set(pairs.map(([, id]) => id))]
+  const people = await findRegistered(act, ids)
+  const [facts, cards] = [await findFaktaBulk(act, ids), await findNoKkBulk(act, ids)]
+  const proposals = await findOpenUsulan(act, taken?.size ? ids : [])
+  const own = new Set(ids.filter((id) => isOfFile(impor.sidik_bi, id)))
+  return pairs.flatMap(([row, id]): Judged[] => {
+    const [person, fakta] = [people.get(id), facts.get(id)]
+    if (!person?.nama_lengkap || !fakta || !isInRegency(row, person, impor)) return []
+    const { nik, no_kk, nik_well_formed } = row.read
+    const said: Ciri = {
+      ...row.fakta,
+      kode_desa: row.kode_desa || fakta.kode_desa,
+      nik,
+      no_kk,
+      lahir: birthOf(row.fakta),
+    }
+    const stored: Ciri = { ...fakta, no_kk: cards.get(id) ?? null, lahir: birthOf(fakta) }
+    const isByNik = nik_well_formed && nik === fakta.nik
+    const takenBy = taken?.get(proposals.get(id)?.perkara_id ?? '') ?? row.baris
+    if (takenBy !== row.baris && !isByNik) return []
+    if (own.has(id) && (impor.tujuan === 'usulan' || !isRepeated(said, stored))) return []
+    const verdict = judgePerson(said, stored)
+    return verdict === 'lain' ? [] : [{ row, person, verdict, isByNik }]
+  })
+}
+
+/** Two rows of one file are two people, unless the second repeats the first. */
+function isRepeated(said: Ciri, stored: Ciri): boolean {
+  const hasTwoNik = said.nik?.length === 16 && stored.nik?.length === 16 && said.nik !== stored.nik
+  const isBornAlike = said.lahir !== null && said.lahir === stored.lahir
+  return !hasTwoNik && isBornAlike && isSameName(said.nama_lengkap, stored.nama_lengkap)
+}
+
+/** Gives rows the people whom no other row has. Of several who are only probable, none is chosen. */
+function settle({ known, probable }: Matches, judged: readonly Judged[], verdicts: readonly Verdict[]): void {
+  const open = Map.groupBy(
+    judged.filter(({ row }) => !known.has(row)),
+    ({ row }) => row,
+  )
+  if (open.size === 0) return
+  const taken = new Set([...known.values()].map((person) => person.individu_id))
+  for (const verdict of verdicts)
+    for (const [row, own] of open) {
+      const free = listPeople(
+        own.filter((one) => one.verdict === verdict && !taken.has(one.person.individu_id)),
+      )
+      const [person] = free
+      if (!person || known.has(row) || (verdict !== 'sama' && free.length > 1)) continue
+      known.set(row, person)
+      taken.add(person.individu_id)
+      if (verdict !== 'sama') probable.add(row)
+    }
+}
+
+/** Nobody is asked about a secret row, because the question would name its person. */
+async function askAbout(
+  act: Act,
+  matches: Matches,
+  judged: readonly Judged[],
+  { impor }: Context,
+): Promise<void> {
+  const { known, doubted } = matches
+  const left = judged.filter(({ row }) => !known.has(row) && !isSecretRow(row))
+  if (left.length === 0) return
+  const taken = new Set([...known.values()].map((person) => person.individu_id))
+  // a second row about somebody may be spelt otherwise, but a mere namesake is explained by the first
+  const open = left.filter(
+    ({ row, person, isByNik, verdict }) =>
+      isByNik ||
+      !taken.has(person.individu_id) ||
+      (verdict !== 'ragu' && (row.read.nik !== '' || row.fakta.tanggal_lahir !== null)),
+  )
+  const answerOf = await findAnswers(
+    act,
+    impor,
+    left.map(({ row }) => row.baris),
+  )
+  for (const [row, own] of Map.groupBy(open, (one) => one.row)) {
+    const people = listPeople(own).filter((person) => answerOf(row.baris, person.individu_id) !== 'lain')
+    const chosen = people.find((person) => answerOf(row.baris, person.individu_id) === 'sama')
+    if (people.some((person) => answerOf(row.baris, person.individu_id) === 'diabaikan'))
+      matches.skipped.add(row)
+    if (chosen) known.set(row, chosen)
+    else if (people.length > 0) doubted.set(row, people.slice(0, MOST_ASKED))
+  }
+}
+
+function listPeople(judged: readonly Judged[]): Registered[] {
+  const people = new Map(judged.map(({ person }) => [person.individu_id, person]))
+  return [...people.values()].sort((a, b) => a.individu_id.localeCompare(b.individu_id))
+}

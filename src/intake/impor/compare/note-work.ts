@@ -1,0 +1,61 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import type { RowToStore } from '../read/facts.ts'
+import type { BatchContext } from '../store/store-batch.ts'
+import { type Beda, isWork } from './beda.ts'
+import { saveWork } from './beda-store.ts'
+import { compareFamilies, type Placement } from './compare-families.ts'
+import { findChanges, isPlain, listBeside, listGone, toFamilyChange } from './find-changes.ts'
+import { matchPeople } from './match-people.ts'
+import type { Registered } from './registered.ts'
+import type { Matched } from '../store/match-rows.ts'
+
+/** What still differs once these rows are stored. */
+export async function findWork(
+  act: Act,
+  known: ReadonlyMap<RowToStore, Registered>,
+  placements: ReadonlyMap<RowToStore, Placement>,
+  context: BatchContext,
+): Promise<Beda[]> {
+  // a file that is only read again tells no news
+  const plain = [...known].filter((one) => isPlain(one) && !context.earlier.has(one[0]))
+  const moves = plain.flatMap(([row, person]) => {
+    const placement = placements.get(row)
+    return placement ? toFamilyChange(row, person, placement, context) : []
+  })
+  return [...moves, ...(await findChanges(act, plain, context)).filter(({ hal }) => isWork(hal))]
+}
+
+/** For known people who are proposed. An open proposal's row has corrected its person, unless no card names the family. */
+export async function noteProposed(
+  act: Act,
+  people: ReadonlyMap<RowToStore, Registered>,
+  again: Matched['again'],
+  context: BatchContext,
+): Promise<void> {
+  if (people.size === 0) return
+  const rows = [...people.keys()]
+  const updated = new Set(again.map(({ simpan }) => simpan.baris))
+  const work = await findWork(act, people, await compareFamilies(act, rows, people), context)
+  await saveWork(
+    act,
+    context.impor,
+    rows,
+    work.filter(({ baris, bersama }) => !updated.has(baris) || bersama),
+  )
+}
+
+/** Makes work of the rows that call somebody in the register dead or gone. A sealed person's reaches only her officer. */
+export async function noteGone(act: Act, rows: readonly RowToStore[], context: BatchContext): Promise<void> {
+  if (rows.length === 0) return
+  const { impor } = context
+  const { known, doubted } = await matchPeople(act, rows, { impor })
+  const asked = impor.tujuan === 'register' ? await listBeside(act, 'ragu', doubted) : []
+  await withScope(act, SCOPE.protected, async () => {
+    const unknown = rows.filter((row) => !known.has(row) && row.read.nik_well_formed)
+    const sealed = [...(await matchPeople(act, unknown, { impor })).known].filter(
+      ([, one]) => one.nama_lengkap === null,
+    )
+    await saveWork(act, impor, rows, [...listGone([...known, ...sealed], context), ...asked])
+  })
+}

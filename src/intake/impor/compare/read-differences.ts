@@ -1,0 +1,116 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import {
+  DIFFERENCE_KINDS,
+  type Difference,
+  type DifferenceKind,
+  type Differences,
+} from '../../../core/perkara/differences.ts'
+import type { Cell } from '../../../core/perkara/look.ts'
+import { tellRow } from '../account/account.ts'
+import { findAccount } from '../account/account-store.ts'
+import { openNames } from '../mend/tell-ralat.ts'
+import type { Impor } from '../store/impor-store.ts'
+import { type Hal, isWork, WORK } from './beda.ts'
+import { findBeda, type StoredBeda } from './beda-store.ts'
+import { formatValues, PRIVATE } from './tell-beda.ts'
+
+const LINES: Readonly<Partial<Record<DifferenceKind, readonly Hal[]>>> = {
+  ragu: ['ragu'],
+  berubah: [...WORK.filter((hal) => hal !== 'sendiri'), 'lengkap'],
+  bantuan: ['bantuan'],
+  mungkin: ['mungkin'],
+  baru: ['anak', 'sendiri'],
+}
+const FIRST_LINES = 20
+const PAGE_LINES = 200
+
+/** Only one kind, from a row on. */
+export interface Part {
+  jenis?: DifferenceKind
+  dari?: number
+}
+
+export interface Line extends Difference {
+  baris: number
+  hal?: Hal
+  beda_id?: string
+}
+
+export interface FileDifferences extends Differences {
+  lines: readonly Line[]
+}
+
+/** The differences about people in the register. Each name shown is logged. */
+export async function readDifferences(
+  act: Act,
+  impor: Impor,
+  { jenis, dari = 0 }: Part = {},
+): Promise<FileDifferences> {
+  const { impor_id, ringkasan } = impor
+  const most = jenis ? PAGE_LINES : FIRST_LINES
+  const more: Differences['more'] = {}
+  const found: (StoredBeda & { kind: DifferenceKind })[] = []
+  for (const kind of (jenis ? [jenis] : DIFFERENCE_KINDS).filter((one) => one in LINES)) {
+    const own = await findBeda(
+      act,
+      sql`b.impor_id = ${impor_id} and b.hal = any (${LINES[kind]}::text[]) and b.baris >= ${dari}
+      and i.protection_level = 'biasa' order by b.baris, b.hal, b.individu_id limit ${most + 1}`,
+    )
+    const next = own[most]?.baris
+    if (next) more[kind] = `/petugas/impor/${impor_id}/beda?jenis=${kind}&dari=${next}`
+    found.push(...own.filter(({ baris }) => baris !== next).map((one) => ({ ...one, kind })))
+  }
+  const counts = ringkasan?.counts ?? {}
+  if (found.length === 0) return { counts, lines: [] }
+  const names = await openNames(
+    act,
+    found.flatMap(({ individu_id, bersama }) => [individu_id, bersama?.individu_id ?? individu_id]),
+  )
+  const account = await findAccount(act, impor)
+  const lines = found.map((one): Line => {
+    const { kind, baris, hal, beda_id, semula, menjadi, nama_lengkap } = one
+    const place = say('beda.baris', { baris: tellRow(account, baris) })
+    const who = hal === 'anak' ? place : `${place}: ${menjadi.nama_lengkap ?? nama_lengkap}`
+    const [before, after] = [formatValues(semula, PRIVATE), formatAfter(one, names)]
+    return { kind, baris, hal, beda_id, who, before, after, effect: formatEffect(act, one, impor) }
+  })
+  return { counts, lines, more }
+}
+
+/** What the file says. A family without a card is named by a member. */
+export function formatAfter(
+  { menjadi, bersama, individu_id }: StoredBeda,
+  names: ReadonlyMap<string, { nama_lengkap: string }>,
+): string {
+  if (!bersama) return formatValues(menjadi)
+  const nama = bersama.individu_id === individu_id ? undefined : names.get(bersama.individu_id)?.nama_lengkap
+  const family = nama ? say('beda.bersama', { nama }) : bersama.isFounder && say('beda.keluarga_sendiri')
+  return [family, menjadi.hubungan_keluarga && formatValues(menjadi)].filter(Boolean).join(' · ')
+}
+
+function formatEffect({ actor }: Act, one: StoredBeda, { tahap, tujuan, impor_id }: Impor): Cell {
+  const { hal, hasil, held, isOpen, menjadi } = one
+  if (one.ditarik || tahap === 'ditarik')
+    return say(
+      isOpen
+        ? 'beda.akibat.batalkan'
+        : hasil === 'diterapkan'
+          ? 'beda.hasil.diterapkan'
+          : 'beda.hasil.dibatalkan',
+    )
+  if (hasil) return say(`beda.hasil.${hasil}`)
+  if (hal === 'ragu') {
+    const text = say(tujuan === 'usulan' ? 'beda.akibat.ragu_usulan' : 'beda.akibat.ragu')
+    const isAsked = (tahap === 'ditinjau' || isOpen) && actor.peran !== 'kepala_opd'
+    return isAsked ? { text, href: `/petugas/impor/answerImpor?impor_id=${impor_id}` } : text
+  }
+  if (hal === 'bantuan' && (menjadi.status || 'hubungan_keluarga' in menjadi))
+    return say('beda.akibat.bantuan_ikut')
+  if (!isWork(hal)) return say(`beda.akibat.${hal}`, { nama: one.nama_lengkap ?? '' })
+  if (one.tenggat !== null && !isOpen)
+    return say(one.pengganti_id ? 'beda.hasil.diganti' : 'beda.hasil.selesai')
+  const state = say(isOpen ? 'beda.akibat.menunggu' : 'beda.akibat.tugas', { hal: say(`beda.hal.${hal}`) })
+  return held ? `${state} ${say('beda.akibat.ditahan')}` : state
+}

@@ -1,0 +1,41 @@
+import { findWords, say, sayCode } from '../../../platform/lib/language.ts'
+import { CODE_WORDS } from '../../../core/penduduk/code-tables.ts'
+import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import type { Values } from './beda.ts'
+
+type Name = keyof Values
+
+/** No export has these, so a file's page does not quote them from the register. */
+export const PRIVATE: readonly string[] = ['disabilitas', 'hamil_sampai', 'telepon']
+const UNLABELLED: readonly Name[] = ['nama_lengkap', 'status', 'program']
+
+/** Values in words, each after its name. What is unknown is left out. */
+export function formatValues(values: Values, withheld: readonly string[] = []): string {
+  const parts = (Object.keys(values) as Name[]).flatMap((name) => {
+    const text = withheld.includes(name) ? say('beda.tertutup') : formatValue(name, values)
+    if (text === '' || name === 'presisi_tanggal') return []
+    const label = findWords([`beda.kolom.${name}`, `isi_kolom.${name}`]) ?? sayCode(name)
+    return UNLABELLED.includes(name) ? text : `${label}: ${text}`
+  })
+  return parts.join(' · ') || say('belum_ada')
+}
+
+function formatValue(name: Name, values: Values): string {
+  const value = values[name] ?? ''
+  if (value === '') return ''
+  if (name === 'program') return (values.program ?? []).map((one) => say(`nama_bantuan.${one}`)).join(', ')
+  if (typeof value === 'object')
+    return value.map((one) => sayCode(one)).join(', ') || say('sebutan.tidak_ada')
+  const text = String(value)
+  if (name === 'status') return say(`beda.status.${text}`)
+  if (name === 'kode_desa') return loadWilayah().nama(text)
+  if (name === 'hubungan_keluarga') return tellHubungan(Number(value))
+  if (name === 'tanggal_lahir' && values.presisi_tanggal !== 'hari') return text.slice(0, 4)
+  if (name === 'tanggal_lahir' || name === 'tanggal_meninggal' || name === 'hamil_sampai')
+    return formatTanggal(text)
+  if (name === 'status_kawin' || name === 'pendidikan' || name === 'pekerjaan')
+    return sayCode(CODE_WORDS[name][Number(value) - 1] ?? text)
+  return text
+}

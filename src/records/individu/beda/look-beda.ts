@@ -1,0 +1,140 @@
+import { type RawBuilder, sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import type { Cell, FindChoices, LookNoun } from '../../../core/perkara/look.ts'
+import { defineWork, type Work } from '../../../core/work/work.ts'
+import { APPLIED } from '../../../intake/impor/compare/beda.ts'
+import { findBeda, IS_OPEN, type StoredBeda, WITH_PEOPLE } from '../../../intake/impor/compare/beda-store.ts'
+import { formatAfter } from '../../../intake/impor/compare/read-differences.ts'
+import { formatValues } from '../../../intake/impor/compare/tell-beda.ts'
+import { openNames } from '../../../intake/impor/mend/tell-ralat.ts'
+import { caresFor } from '../case-team.ts'
+
+/** The rows of a file that tell one event. */
+export type EventRows = readonly [StoredBeda, ...StoredBeda[]]
+
+export const MOST_EVENTS = 50
+const PAGE = '/petugas/beda'
+
+export const bedaWork: Work = defineWork('beda', {
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: PAGE,
+  waiting: (act) =>
+    sql`select distinct b.tenggat as due, b.beda_id from ${WITH_PEOPLE} where ${isWaiting(act)}`,
+})
+
+/** Of somebody who was sealed since, a file has the place that she fled from. */
+function isWaiting(act: Act): RawBuilder<unknown> {
+  return sql`${IS_OPEN} and b.hal <> 'ragu' and ${inRegency(act.tx, 'b')}
+    and (i.protection_level = 'biasa' or b.hal = 'meninggal' and ${caresFor(act)})`
+}
+
+/** The first open events with a row that meets the condition. Deaths and families come before corrections. */
+export async function findEvents(act: Act, condition: RawBuilder<unknown>): Promise<EventRows[]> {
+  const { rows } = await sql<{
+    beda_id: string
+  }>`select b.beda_id from ${WITH_PEOPLE} where ${isWaiting(act)} and ${condition}
+    group by b.beda_id order by bool_or(b.hal in ('data', 'alamat')), min(b.tenggat), min(b.baris), b.beda_id limit ${MOST_EVENTS}`.execute(
+    act.tx,
+  )
+  const ids = rows.map(({ beda_id }) => beda_id)
+  if (ids.length === 0) return []
+  const found = await findBeda(
+    act,
+    sql`b.beda_id = any (${ids}::uuid[]) and ${isWaiting(act)} order by b.baris`,
+  )
+  return ids.flatMap((id): EventRows[] => {
+    const [first, ...others] = found.filter(({ beda_id }) => beda_id === id)
+    return first ? [[first, ...others]] : []
+  })
+}
+
+export const lookBeda: LookNoun = async (act, find) => {
+  const events = await describeEvents(act, find)
+  const rows = events.map(({ first, who, before, after, effect }): Cell[] => [
+    { text: who, href: `/petugas/individu/${first.individu_id}` },
+    before,
+    after,
+    effect,
+  ])
+  const columns = [
+    say('banding.siapa'),
+    say('banding.semula'),
+    say('banding.menjadi'),
+    say('beda.bila_diterapkan'),
+  ]
+  const isNarrowed = find !== '' && rows.length > 0 && act.actor.peran === 'verifikator'
+  const next = isNarrowed && {
+    next: { href: `${PAGE}/decideBeda?cari=${encodeURIComponent(find)}`, text: say('beda.putuskan_ini') },
+  }
+  return {
+    sections: [{ title: say('beda.menunggu'), columns, rows, ...next }],
+    hasMore: rows.length === MOST_EVENTS,
+  }
+}
+
+export const chooseBeda: FindChoices = async (act, _chosen, { cari } = {}) =>
+  (await describeEvents(act, typeof cari === 'string' ? cari : '')).map(
+    ({ first, who, before, after, effect }) => ({
+      value: first.beda_id,
+      text: say('beda.pilihan', { nama: who, semula: before, menjadi: after, akibat: effect }),
+    }),
+  )
+
+interface Described extends Record<'who' | 'before' | 'after' | 'effect', string> {
+  first: StoredBeda
+}
+
+async function describeEvents(act: Act, find: string): Promise<Described[]> {
+  const events = await findEvents(
+    act,
+    find === '' ? sql`true` : sql`strpos(i.nama_norm, ${normalizeNama(find).norm}) > 0`,
+  )
+  if (events.length === 0) return []
+  const all = events.flat()
+  const names = await openNames(
+    act,
+    all.flatMap(({ individu_id, bersama }) => [individu_id, bersama?.individu_id ?? individu_id]),
+  )
+  const { rows: members } = await sql<{ keluarga_id: string; individu_id: string }>`
+    select keluarga_id, individu_id from anggota_keluarga
+    where keluarga_id = any (${all.flatMap((one) => one.keluarga_id ?? [])}::uuid[]) and sampai is null and segel = 0 and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
+  return events.map((rows) => {
+    const [first] = rows
+    const list = (format: (row: StoredBeda) => string): string =>
+      [...new Set(rows.flatMap((row) => format(row).split(' · ')))].join(' · ')
+    const others = members.filter(
+      (one) =>
+        one.keluarga_id === first.keluarga_id && !rows.some((row) => row.individu_id === one.individu_id),
+    )
+    const source = [first.asal, formatTanggal(first.tanggal)].filter(Boolean).join(', ')
+    return {
+      first,
+      who: rows.map((row) => row.nama_lengkap ?? say('catatan_bantuan.tanpa_nama')).join(', '),
+      before: list((row) => formatValues(row.semula)),
+      after: `${list((row) => formatAfter(row, names))} (${source})`,
+      effect: formatEffect(rows, others.length),
+    }
+  })
+}
+
+function formatEffect(rows: EventRows, jumlah: number): string {
+  const [{ hal, ditarik, semula, menjadi, bersama }] = rows
+  if (ditarik) return say(hal === 'meninggal' ? 'beda.terap.batal_meninggal' : 'beda.terap.batal')
+  if (!APPLIED.some((one) => one === hal))
+    return say('beda.terap.di_halaman', { hal: say([`beda.hal.${hal}`]) })
+  const program = [...new Set(rows.flatMap(({ held }) => held?.program ?? []))]
+  const leaves = hal === 'alamat' || (bersama ? bersama.isFounder : semula.no_kk !== menjadi.no_kk)
+  const sentences = [
+    say([`beda.terap.${hal}`]),
+    leaves && jumlah > 0 && say('beda.terap.tinggal', { jumlah }),
+    program.length > 0 && say('beda.terap.bantuan', { bantuan: formatValues({ program }) }),
+  ]
+  return sentences.filter(Boolean).join(' ')
+}
