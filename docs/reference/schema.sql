@@ -1214,18 +1214,23 @@ create table tiket (
   dibuka timestamptz[] default '{}'::timestamptz[] not null,
   asal_id uuid,
   asal_pin_bi bytea,
+  lewat text,
+  kunci text,
   primary key (tiket, kode_kabkota),
   constraint tiket_kiriman unique (kiriman_id, sebagai, kode_kabkota),
   check ((starts_with(tiket, kode_kabkota) or (length(tiket) = 11))) not valid,
+  constraint tiket_lewat check ((lewat = any (array['langsung', 'telepon', 'desa']))) not valid,
   check ((pengusul = any (array['diri', 'keluarga', 'lain']))),
   check ((sebagai = any (array['pembuat', 'subjek', 'pendamping']))),
   constraint tiket_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
+create index tiket_asal on tiket (asal_id) where (asal_id is not null);
+create index tiket_kunci on tiket (kunci) where (kunci is not null);
 create index tiket_perkara_id on tiket (perkara_id);
 create policy lingkup on tiket using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(perkara_id));
-grant update (pin_bi, pin_sendiri, dibuka) on tiket to setara_nasional, setara_pekerja;
+grant update (pin_bi, pin_sendiri, dibuka, lewat, kunci) on tiket to setara_nasional, setara_pekerja;
 grant insert, select on tiket to setara_nasional, setara_pekerja, setara_petugas;
-grant update (pin_bi, pin_sendiri, dibuka, asal_id, asal_pin_bi) on tiket to setara_petugas;
+grant update (pin_bi, pin_sendiri, dibuka, asal_id, asal_pin_bi, lewat, kunci) on tiket to setara_petugas;
 
 create table catatan (
   catatan_id uuid not null,

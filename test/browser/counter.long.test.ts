@@ -97,7 +97,7 @@ test('a verifikator enters a family that the search did not find, and gets one r
   await budi.send()
   await budi.sees(
     'Tanda terima usulan Diterima di Dinas Sosial pada 10 November 2026',
-    /Wagiyem Masuk daftar.* Tole Masuk daftar.* Wagiyem Program Sembako \(BPNT\) Tiket 3201\S+, PIN \d{6}/,
+    /Tiket 3201\S+, PIN \d{6}.* Wagiyem Masuk daftar.* Tole Masuk daftar.* Wagiyem Program Sembako \(BPNT\)/,
   )
   await budi.page.emulateMedia({ media: 'print' })
   assert.doesNotMatch(await budi.page.innerText('body'), /Ctrl|Menunggu Anda|Buka halaman/)

@@ -77,7 +77,7 @@ test('Bu Sariyem reads the reason and until when she may answer, and answers', a
   await sariyem.open('/kasus')
   await sariyem.type('Tiket', letter?.tiket ?? '')
   await sariyem.type('PIN', letter?.pin ?? '')
-  await sariyem.press('Lihat usulan')
+  await sariyem.press('Buka bantuan saya')
   const page = await sariyem.read()
   assert.match(page, /Bantuan Anda jalan terus[\s\S]*15 Desember 2026[\s\S]*Ada mobil di halaman rumah Anda/)
   assert.match(page, /Program Sembako \(BPNT\) Menerima\s+Rp200\.000 per bulan\. Dibayar tiap bulan lewat/)

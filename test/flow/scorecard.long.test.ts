@@ -15,7 +15,7 @@ import { SmsDesk } from '../../src/channels/citizen/sms/answer-sms.ts'
 import { countSeptets, SMS_SEPTETS } from '../../src/channels/citizen/sms/gsm7.ts'
 import { openCase } from '../support/browser.ts'
 import { caseWeb } from '../support/case-web.ts'
-import { createCase, type TestCase } from '../support/cases.ts'
+import { createCase, handAtOffice, type TestCase } from '../support/cases.ts'
 import { createSampleApp } from '../support/citizen-app.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { playMonth } from '../support/ministry.ts'
@@ -47,7 +47,7 @@ const NAMES = [
 const nikOf = (nama: string) => `320101570861${String(NAMES.indexOf(nama) + 1).padStart(4, '0')}`
 const cases = new Map<string, TestCase>()
 for (const [at, nama] of NAMES.entries()) {
-  if (at < 3) cases.set(nama, await createCase(regency, nama, 'lolos'))
+  if (at < 3) cases.set(nama, await handAtOffice(regency, await createCase(regency, nama, 'lolos')))
   const { individu_id, keluarga_id } = cases.get(nama)?.warga ?? (await createCitizen(regency, nama))
   if (at >= 3) await listCitizen(regency, individu_id, '2026-10')
   const said = { individu_id, fakta: { nik: nikOf(nama) }, sumber: 'dukcapil', tanggal_sumber: '2026-11-01' }

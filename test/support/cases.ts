@@ -12,6 +12,7 @@ import { recordMusyawarah } from '../../src/benefits/verifikasi/record-musyawara
 import { recordVerifikasiLapangan } from '../../src/benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { confirmTidakLayak, verifyUsulan } from '../../src/benefits/verifikasi/verify-usulan.ts'
 import { act, actor, createCitizen, DESA, type OfficerName, type Regency, type Citizen } from './regency.ts'
+import { issuePin } from '../../src/core/perkara/tiket.ts'
 
 export type Jalur = 'desa' | 'langsung' | 'khusus' | 'kemensos'
 export type Status = string
@@ -89,6 +90,14 @@ export async function submitCase(
   )
   const { tiket = '', pin = '' } = made?.hasil ?? {}
   return { perkara_id, tiket, pin: pin ?? '', warga }
+}
+
+/** The social office hands the PIN itself, so that the ticket has more than a card's rights. */
+export async function handAtOffice(regency: Regency, kasus: TestCase): Promise<TestCase> {
+  const { perkara_id, tiket, pin, warga } = kasus
+  const perkara = { perkara_id, individu_id: warga.individu_id, kode_kabkota: tiket.slice(0, 4) }
+  await act(regency, 'budi', (a) => issuePin(a, usulan, perkara, { tiket, pin }))
+  return kasus
 }
 
 /** Each village has its own operator. */

@@ -109,6 +109,15 @@ const form = (tindakan: string, fields: HolderForm['fields'] = {}): HolderForm =
 const PLAIN = {
   audience: audienceOf(usulan.jenis, { sebagai: 'pembuat', pengusul: 'diri' }),
   part: {},
+  access: {
+    reach: 'case' as const,
+    isCard: false,
+    mayRate: true,
+    mayContest: true,
+    isPrivate: true,
+    isOwn: false,
+    isGone: false,
+  },
   jenis: usulan.jenis,
   isBrief: false,
   periode: '2026-11',

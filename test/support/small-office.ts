@@ -79,7 +79,7 @@ export async function openOffice(regency: Regency, hari: string) {
       [perkara_id],
     )
     return wordsOf(
-      await openCase(citizens, await act(regency, 'sistem', (a) => renewPin(a, perkara_id, rows[0]))),
+      await openCase(citizens, await act(regency, 'budi', (a) => renewPin(a, perkara_id, rows[0]))),
     )
   }
 

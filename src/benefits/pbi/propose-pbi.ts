@@ -12,6 +12,7 @@ import type { Family, Member } from '../../records/individu/open-family.ts'
 import { SUMBER_USULAN } from './details.ts'
 import { startPbi } from './start-pbi.ts'
 import { findInsured } from './tempat.ts'
+import { joinTickets } from '../../core/perkara/tiket.ts'
 
 /**
  * Proposes several members of a family for health insurance, all or none. `individu_id`: any member. Problems: keluarga.berubah,
@@ -43,6 +44,10 @@ export const proposePbi = defineOfficeAct('individu', 'proposePbi', {
           sumber_pbi,
         }
       }),
+    )
+    await joinTickets(
+      act,
+      verdicts.flatMap(({ hasil }) => hasil ?? []),
     )
     return members.map(({ individu_id, fakta: { nama_lengkap } }, at) => {
       const { tiket = null, pin = null } = verdicts[at]?.hasil ?? {}

@@ -5,7 +5,7 @@ import { after, test } from 'node:test'
 import { parquetReadObjects } from 'hyparquet'
 import { openCase } from '../../../test/support/browser.ts'
 import { caseWeb } from '../../../test/support/case-web.ts'
-import { createCase, type TestCase } from '../../../test/support/cases.ts'
+import { createCase, handAtOffice, type TestCase } from '../../../test/support/cases.ts'
 import { createSampleApp } from '../../../test/support/citizen-app.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { giveOwnTicket } from '../../../test/support/pelayanan.ts'
@@ -49,7 +49,8 @@ const nikOf = (nama: string) => `320101570861${String(NAMES.indexOf(nama) + 1).p
 const WITH_TICKET = ['Bu Sariyem', 'Pak Made', 'Mama Yohana']
 const cases = new Map<string, TestCase>()
 for (const nama of NAMES) {
-  if (WITH_TICKET.includes(nama)) cases.set(nama, await createCase(regency, nama, 'lolos'))
+  if (WITH_TICKET.includes(nama))
+    cases.set(nama, await handAtOffice(regency, await createCase(regency, nama, 'lolos')))
   const { individu_id, keluarga_id } = cases.get(nama)?.warga ?? (await createCitizen(regency, nama))
   if (!WITH_TICKET.includes(nama)) await listCitizen(regency, individu_id, '2026-10')
   await act(regency, 'sistem', (a) =>

@@ -197,9 +197,10 @@ test('who was refused for a wrong rank is told the new answer, and an appeal tha
     ['ditetapkan 2', 'lolos 2', 'tidak_ditetapkan 1'],
   )
   const perkara_id = perkaraOf('Yanti')
+  const held = await testDb.owner.query('select tiket from tiket where perkara_id = $1', [perkara_id])
   const holder: Holder = {
     ...{
-      tiket: '',
+      tiket: held.rows[0].tiket,
       perkara_id,
       akar_id: perkara_id,
       sebagai: 'pembuat',

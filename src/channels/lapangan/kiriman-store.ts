@@ -44,6 +44,7 @@ export interface KirimanRow {
 
 /** What goes back to who sent it. */
 export interface Balasan {
+  ikut?: readonly string[]
   kata?: string
   /** What the officer should know of a proposal. */
   pesan?: readonly string[]

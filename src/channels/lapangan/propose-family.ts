@@ -4,7 +4,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { HUBUNGAN, tickedKriteria } from '../../core/penduduk/keluarga.ts'
 import { pairWithHidden } from '../../core/penduduk/second-holder.ts'
 import { isGenuine, type Slip } from '../../core/perkara/slip.ts'
-import { handTiket, type Receipt } from '../../core/perkara/tiket.ts'
+import { joinTickets, handTiket, type Receipt } from '../../core/perkara/tiket.ts'
 import { newIndividuOf } from '../../intake/usulan/enter-individu.ts'
 import { proposeIndividu, type UsulIndividu } from '../../intake/usulan/propose-individu.ts'
 import { submitLapangan } from '../../intake/usulan/submit-lapangan.ts'
@@ -69,6 +69,8 @@ export async function proposeFamily(act: Act, terima_id: string, kiriman: Kirima
   await pairHidden(act, fresh)
   const handed = new Map(fresh.map((one) => [one, receipts.find((own) => own.perkara_id === one.perkara_id)]))
   if (holder && isOpen(holder)) handed.set(holder, await addTiket(act, holder, slip))
+  const joined = shown.filter((one) => !one.isHidden).flatMap((one) => handed.get(one) ?? [])
+  await joinTickets(act, joined)
   const tiket = [...handed].flatMap(([{ fakta, isHidden }, receipt]) =>
     // her ticket would show the household that she is protected
     receipt && !isHidden
@@ -89,7 +91,7 @@ export async function proposeFamily(act: Act, terima_id: string, kiriman: Kirima
   return {
     cases: fresh.map((one) => one.perkara_id),
     known: known.flatMap((one) => one?.individu_id ?? []),
-    balasan: { tiket, pesan },
+    balasan: { tiket, pesan, ...(joined.length > 1 && { ikut: joined.slice(1).map((one) => one.tiket) }) },
   }
 }
 

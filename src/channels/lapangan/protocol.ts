@@ -120,6 +120,8 @@ export interface TandaTerima {
   foto: { jumlah: number; diterima: readonly string[] }
   /** For the people of a disaster list or a proposal, once they are registered. */
   tiket: readonly { nama_lengkap: string; tiket: string; pin: string | null }[]
+  /** Those of the tickets that the family need not be given, because its first opens their cases too. */
+  ikut?: readonly string[]
 }
 
 /** An officer's own submission with its task, for a correction to begin from. */

@@ -65,7 +65,7 @@ export async function readReceipts(act: Act, list: readonly KirimanRow[]): Promi
   const arrived = Map.groupBy(rows, (row) => row.terima_id)
   const receipts: TandaTerima[] = []
   for (const row of list) {
-    const { kata, dibetulkan, pesan = [], tiket = [] } = await openBalasan(act, row)
+    const { kata, dibetulkan, pesan = [], tiket = [], ikut } = await openBalasan(act, row)
     const diterima = (arrived.get(row.terima_id) ?? []).map(({ sidik }) => sidik)
     receipts.push({
       kiriman_id: row.kiriman_id,
@@ -78,6 +78,7 @@ export async function readReceipts(act: Act, list: readonly KirimanRow[]): Promi
       ],
       foto: { jumlah: row.foto.length, diterima },
       tiket,
+      ...(ikut && { ikut }),
     })
   }
   return receipts

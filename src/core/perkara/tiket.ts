@@ -13,11 +13,15 @@ import type { Case } from './act.ts'
 import type { PerkaraRow } from './perkara-store.ts'
 import type { Kind } from './steps.ts'
 import { subjectOf } from './write-steps.ts'
+import { NEIGHBOURS } from '../../platform/db/protection.ts'
 
 /** The holder's relation to the case. */
 export type HolderKind = 'pembuat' | 'subjek' | 'pendamping'
 /** Whom the proposer proposes: themselves, a member of their own family, or somebody else. */
 export type Pengusul = 'diri' | 'keluarga' | 'lain'
+
+/** How a PIN reached its holder: from the social office or their own form, by a telephone, or through the village's hands. */
+export type Route = 'langsung' | 'telepon' | 'desa'
 
 export interface NewTiket {
   perkara_id: string
@@ -72,17 +76,53 @@ export async function handTiket(act: Act, list: readonly NewTiket[]): Promise<Re
         ...{ pengusul: one.pengusul ?? null, kode_kabkota: one.kode_kabkota },
         pin_bi: pin === null ? null : pinIndex(act.keystore, tiket, pin),
         pin_sendiri: act.actor.peran === one.sebagai,
+        lewat: pin === null ? 'langsung' : routeOf(act),
       }
     })
     // Usually all tickets are new. For a case that already has one, look it up.
     const written = await insertRows(act.tx, 'tiket', rows, sql`do nothing`)
     if (written === rows.length) for (const row of rows) known.set(keyOf(row), row.tiket)
-    else for (const [key, tiket] of await findTiket(act, missing)) known.set(key, tiket)
+    else {
+      for (const [key, tiket] of await findTiket(act, missing)) known.set(key, tiket)
+      if (routeOf(act) === 'desa') await markSeen(act, missing, known)
+    }
   }
   return list.map((one) => {
     const { perkara_id } = one
     return { perkara_id, tiket: known.get(keyOf(one)) ?? '', pin: pinOf(act.keystore, one) }
   })
+}
+
+function routeOf({ actor }: Act): Route {
+  return NEIGHBOURS.includes(actor.peran) ? 'desa' : 'langsung'
+}
+
+/** The village is shown the first PINs of tickets that exist, as in a letter. One that was changed since is not affected. */
+async function markSeen(
+  act: Act,
+  list: readonly NewTiket[],
+  known: ReadonlyMap<string, string>,
+): Promise<void> {
+  const seen = list.flatMap((one) => {
+    const pin = pinOf(act.keystore, one)
+    return pin === null ? [] : [pinIndex(act.keystore, known.get(keyOf(one)) ?? '', pin)]
+  })
+  await sql`update tiket set lewat = 'desa'
+    where tiket = any (${[...known.values()]}::text[]) and pin_bi = any (${seen}::bytea[]) and ${inRegency(act.tx)}`.execute(
+    act.tx,
+  )
+}
+
+export async function recordRoute({ tx }: Act, tiket: string, route: Route): Promise<void> {
+  await sql`update tiket set lewat = ${route} where tiket = ${tiket} and ${inRegency(tx)}`.execute(tx)
+}
+
+/** Makes the first ticket of a family's receipt the key to all its cases. The others keep working. */
+export async function joinTickets({ tx }: Act, receipt: readonly { tiket: string | null }[]): Promise<void> {
+  const all = receipt.flatMap(({ tiket }) => tiket ?? [])
+  if (all.length < 2) return
+  await sql`update tiket set kunci = ${all[0]}
+    where tiket = any (${all}::text[]) and kunci is null and ${inRegency(tx)}`.execute(tx)
 }
 
 function keyOf({ kiriman_id, sebagai }: Pick<NewTiket, 'kiriman_id' | 'sebagai'>): string {
@@ -135,6 +175,8 @@ export async function issuePin(
   const isHolder = ['pembuat', 'subjek'].includes(act.actor.peran)
   await sql`update tiket set pin_bi = ${pinIndex(act.keystore, tiket, pin)}, pin_sendiri = ${isHolder}
     where tiket = ${tiket} and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
+  // a PIN that the holder chooses changes no route: whoever saw the old one could have chosen it
+  if (!isHolder && act.actor.petugas_id !== null) await recordRoute(act, tiket, routeOf(act))
   const jenis = jenisOf(kind.jenis, 'issuePin')
   await recordAudit(act, { jenis, kode_kabkota, subject_id: subjectOf(kind, perkara), perkara_id, isi: {} })
   return { perkara_id, tiket, pin }

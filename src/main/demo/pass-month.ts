@@ -69,8 +69,8 @@ async function passMonth(scenery: Scenery, perkara_id: string): Promise<Receipt 
   await decide(setara, stage, individu_id)
   await pay(setara, stage, await read())
   const akses = uuidFrom('tur', individu_id, stage.periode)
-  const known = { individu_id, dikenal: 'Dikenal petugas desa.' }
-  const { hasil = null } = await stage.team.operator.take<Receipt>(akses, 'openAkses', known)
+  const known = { individu_id, dikenal: 'KTP-nya dilihat di Dinas Sosial.' }
+  const { hasil = null } = await stage.team.verifikator.take<Receipt>(akses, 'openAkses', known)
   return hasil
 }
 

@@ -3037,6 +3037,8 @@ export const COLUMNS = {
     dibuka: 'timestamp with time zone[]',
     asal_id: 'uuid',
     asal_pin_bi: 'bytea',
+    lewat: 'text',
+    kunci: 'text',
   },
   tiket_gagal: {
     tiket: 'text',

@@ -3292,6 +3292,8 @@ export interface Tiket {
   dibuka: Generated<Date[]>
   asal_id: string | null
   asal_pin_bi: Buffer | null
+  lewat: string | null
+  kunci: string | null
 }
 
 export interface TiketGagal {

@@ -56,9 +56,7 @@ async function readOwn(): Promise<string> {
   const { rows } = await owner.query('select perkara_id from perkara where individu_id = $1', [
     individuOf('Bu Banjir'),
   ])
-  return wordsOf(
-    await openCase(citizens, await act(regency, 'sistem', (a) => renewPin(a, rows[0].perkara_id))),
-  )
+  return wordsOf(await openCase(citizens, await act(regency, 'budi', (a) => renewPin(a, rows[0].perkara_id))))
 }
 
 test('the month’s list starts the job that finds them', async () => {

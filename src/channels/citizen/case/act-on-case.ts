@@ -10,7 +10,7 @@ import { readForm } from '../../../core/perkara/read-input.ts'
 import { issuePin } from '../../../core/perkara/tiket.ts'
 import type { Holder } from './holder.ts'
 import { readGranted } from './read-granted.ts'
-import { readTie } from './tie.ts'
+import { readAccess } from './access.ts'
 import { WORDS } from './own-case.ts'
 import { claimAnswers } from '../../../core/perkara/same-answers.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
@@ -47,6 +47,7 @@ export async function actOnCase(
   const isOpen = perkara.tenggat !== null || holder.pengusul === 'lain'
   switch (sent.tindakan) {
     case 'changePin': {
+      if (holder.key) throw new Problem('perkara.langkah_salah')
       const typed = sent.body['isi.pin']
       const pin = typeof typed === 'string' ? typed.replace(/[\s-]/g, '') : ''
       return { pin: (await issuePin(act, of.kind, perkara, { tiket: holder.tiket, pin })).pin }
@@ -96,9 +97,9 @@ export async function actOnCase(
 
 async function mayContestAid(act: Act, perkara: Perkara, holder: Holder, program: string): Promise<boolean> {
   const { shows } = audienceOf(perkara.jenis, holder)
-  // the village could read an appeal that stood on a card's page
-  if (perkara.jalur === 'kartu' || !shows.includes('contestAid')) return false
-  if (await readTie(act, perkara, holder)) return true
+  const { mayContest, reach } = await readAccess(act, perkara, holder)
+  if (!mayContest || !shows.includes('contestAid')) return false
+  if (reach !== 'case') return true
   const granted = shows.includes('aid') ? await readGranted(act, perkara) : null
   return granted?.aid.list.some((one) => one.program.program === program) ?? false
 }

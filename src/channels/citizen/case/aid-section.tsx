@@ -48,7 +48,7 @@ export function AidSection(props: Props) {
           ? kata.tercatat
           : fill(kata.kata, { bulan: formatPeriode(context.bahasa, aid.periode) })}
       </p>
-      {own.saya?.isCard && <p class="govuk-body">{saya.kartu}</p>}
+      {own.access?.isCard && <p class="govuk-body">{saya.kartu}</p>}
       {theirs.map((one) => (
         <AidCard {...props} one={one} />
       ))}
@@ -121,7 +121,7 @@ const WITHOUT_ADVICE: readonly string[] = ['program.masuk_kuota', 'program.terca
 
 function Reason({ bahasa, own, aid }: { bahasa: Bahasa; own: OwnCase; aid: ShownAid }) {
   const { program, isReceiving, alasan, nasihat, isProposed } = aid
-  if (own.saya?.isCard && alasan !== 'program.berakhir') return null
+  if (own.access?.isCard && alasan !== 'program.berakhir') return null
   const words = sayAlasan(bahasa, findAlasan(alasan, program.program))
   const criterion = isReceiving ? null : criterionOf(program, alasan)
   const stop = own.saya?.stops.find((one) => one.program === program.program && one.alasan !== alasan)

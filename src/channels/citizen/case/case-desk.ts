@@ -26,8 +26,10 @@ import type { NewFoto } from '../../../intake/usulan/read-foto.ts'
 import type { OwnCase } from './own-case.ts'
 import { rateAid } from './rate-aid.ts'
 import { readOwnCase } from './read-case.ts'
-import { readReportPart, reportMatter, type TypedReport } from './report-matter.ts'
+import { readReportPart, reportMatter, type SentReport, type TypedReport } from './report-matter.ts'
 import { readTicketUse } from './ticket-use.ts'
+import { readAccess } from './access.ts'
+import { findKeyedCases, type KeyedCase, lockReport } from './under-key.ts'
 
 /**
  * What the pages do with a case that was opened with a ticket. Each method is one transaction in the holder's own
@@ -49,7 +51,11 @@ export interface CaseDesk {
   /** Stores what a recipient says about their aid. False: they don't receive that programme, or may not answer for it. */
   rate(holder: Holder, said: Omit<Penilaian, 'keluarga_id'>): Promise<boolean>
   /** Begins a correction about the holder's own money, NIK, flag or rank. Null: what was typed is not enough. */
-  report(holder: Holder, typed: TypedReport): Promise<Receipt | null>
+  report(holder: Holder, typed: TypedReport): Promise<SentReport | null>
+  /** The other cases that this key opens, and whom it is about. */
+  listKeyed(key: Holder): Promise<{ subject: string; cases: readonly KeyedCase[] }>
+  /** False: the report was not sent with this key, or has another secret number. */
+  lockReport(key: Holder, perkara_id: string, secret: string): Promise<boolean>
   /** The file that proves these steps and places by the public log; '' when none is in it yet. */
   prove(shown: Shown): Promise<string>
   /** Hands a danger that the holder wrote of to an officer. False: no officer of the regency has it. */
@@ -62,25 +68,14 @@ export interface CaseDesk {
 export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDesk {
   const run = <T>(holder: Holder, fn: (act: Act) => Promise<T>) => runAct(deps, holderActor(holder), fn)
   return {
-    read: (holder, isOpening = false) =>
-      run(holder, async (act) => {
-        const perkara = await getRow(act, holder.akar_id)
-        const erased = await readErased(act, perkara, holder)
-        if (erased) return erased
-        // the page says the same as the notices, so they are marked as received
-        if (audienceOf(perkara.jenis, holder).isPerson) {
-          await reachKabar(act, [perkara])
-          await recordDiberitahu(act, [perkara.perkara_id])
-        }
-        const own = await dropPromises(act, perkara, await readOwnCase(act, holder, acts))
-        const known = { ...own, ...(await readReportPart(act, perkara, holder, own)) }
-        return {
-          ...known,
-          ...(await readPelayananPart(act, perkara, known)),
-          logged: holder.sebagai === 'pembuat' ? await findLogReceipt(act, holder.tiket) : null,
-          ticket: await readTicketUse(act, holder, isOpening),
-        }
+    read: (holder, isOpening = false) => run(holder, (act) => readPage(act, holder, acts, isOpening)),
+    listKeyed: (key) =>
+      run(key, async (act) => {
+        const perkara = await getRow(act, key.akar_id)
+        const cases = await findKeyedCases(act, perkara, key, await readAccess(act, perkara, key))
+        return { subject: perkara.individu_id ?? key.akar_id, cases }
       }),
+    lockReport: (key, perkara_id, secret) => run(key, (act) => lockReport(act, key, perkara_id, secret)),
     act: (holder, sent) =>
       run(holder, async (act) => {
         const done = await actOnCase(act, holder, acts, sent)
@@ -111,9 +106,35 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
   }
 }
 
+async function readPage(
+  act: Act,
+  holder: Holder,
+  acts: readonly CaseAct[],
+  isOpening: boolean,
+): Promise<OwnCase> {
+  const perkara = await getRow(act, holder.akar_id)
+  const erased = await readErased(act, perkara, holder)
+  if (erased) return erased
+  // the page says the same as the notices, so they are marked as received
+  if (audienceOf(perkara.jenis, holder).isPerson) {
+    await reachKabar(act, [perkara])
+    await recordDiberitahu(act, [perkara.perkara_id])
+  }
+  const own = await dropPromises(act, perkara, await readOwnCase(act, holder, acts))
+  const known = { ...own, ...(await readReportPart(act, perkara, holder, own)) }
+  const page = { ...known, ...(await readPelayananPart(act, perkara, known)) }
+  if (holder.key) return { ...page, isUnderKey: true }
+  return {
+    ...page,
+    keyed: own.access ? await findKeyedCases(act, perkara, holder, own.access) : [],
+    logged: holder.sebagai === 'pembuat' ? await findLogReceipt(act, holder.tiket) : null,
+    ticket: await readTicketUse(act, holder, isOpening),
+  }
+}
+
 async function readOwnRank(act: Act, holder: Holder, acts: readonly CaseAct[]): Promise<FamilyRank['rank']> {
   const own = await readOwnCase(act, holder, acts)
-  if (!own.isOwnTicket) return null
+  if (!own.access?.isOwn) return null
   const { peringkat } = await readReportPart(act, await getRow(act, holder.akar_id), holder, own)
   return peringkat?.rank ?? null
 }

@@ -16,6 +16,14 @@ export const TicketBody = Type.Object({
 const Session = Type.String({ maxLength: 400 })
 export const SessionBody = Type.Object({ sesi: Session })
 
+/** Opens a case under the key, or the reports with a secret number, or gives `laporan` one. With none, the key's own page. */
+export const KeyBody = Type.Object({
+  sesi: Session,
+  urusan: Type.Optional(Uuid),
+  laporan: Type.Optional(Uuid),
+  rahasia: Type.Optional(Type.String({ maxLength: 200 })),
+})
+
 /** The letter of the person, and what its page asks for. */
 export const SuratBody = Type.Object({
   sesi: Session,

@@ -1,4 +1,3 @@
-import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import {
@@ -7,15 +6,13 @@ import {
 } from '../../../platform/web/components/notification-banner/notification-banner.tsx'
 import type { FotoGalat } from '../../../intake/usulan/foto.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
-import { addressOf, fill, textOf, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
+import { fill, textOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { WAY_IN } from '../../../records/individu/akses.ts'
-import { TiketPin } from '../../../platform/web/ticket-pin.tsx'
 import { LogReceiptSection } from '../../../oversight/log/receipt-section.tsx'
 import { ProofSection } from './proof-section.tsx'
 import { KantorContact, KantorDesaSection } from '../help/kantor-pages.tsx'
-import { Voice } from '../help/voice.tsx'
 import { PelayananSection, ReferralState } from '../pelayanan/pelayanan-section.tsx'
 import { wordsOfAct } from './act-words.ts'
 import { ActionsSection, anchorOfForm, type FormOutcome } from './action-pages.tsx'
@@ -31,12 +28,10 @@ import { PenilaianBanner, type PenilaianOutcome, PenilaianSection } from './peni
 import { FotoSection } from './photo-section.tsx'
 import { isWaiting } from '../../../core/perkara/read-due.ts'
 import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
-import { readOutTicket } from './read-out-case.ts'
 import { ReasonSection } from './reason-section.tsx'
 import { RecordedSection } from './recorded-section.tsx'
 import { RankSection, ReportBanner, type ReportOutcome, ReportSection } from './report-section.tsx'
 import { RujukanSection } from './referral-sheet.tsx'
-import { SendAgain } from '../../../platform/web/send-again.tsx'
 import { RelatedSection, StatusSection } from './status-section.tsx'
 import { tellStep } from './step-words.ts'
 import { stepsAhead } from './steps-ahead.ts'
@@ -44,88 +39,7 @@ import { Fold } from './fold.tsx'
 import { SummarySection, TurnsSection } from './summary-section.tsx'
 import { SuratSection } from './surat-pages.tsx'
 import { LocalAidSection } from './local-aid-section.tsx'
-
-export interface TicketFault {
-  tiket?: boolean
-  pin?: boolean
-  /** The format is valid, but they open nothing. The page does not say which of the two is wrong. */
-  isUnknown?: boolean
-  /** The page was open for too long. */
-  isOver?: boolean
-}
-
-interface FormProps {
-  context: PageContext
-  /** Title of the page, and text of its button. */
-  kata: Pick<Words['kasus'], 'judul' | 'tombol'>
-  path: string
-  tiket?: string
-  fault?: TicketFault
-}
-
-/** Ticket and PIN. The PIN is never shown again. */
-export function TicketPage({ context, kata, path, tiket, fault = {} }: FormProps) {
-  const { umum, kasus, pendamping, jalan } = wordsIn(context.bahasa)
-  const list = [
-    ...(fault.isOver ? [{ text: kasus.tindakan.habis, href: '#tiket' }] : []),
-    ...(fault.isUnknown ? [{ text: kasus.tidakCocok, href: '#tiket' }] : []),
-    ...(fault.tiket ? [{ text: kasus.tiketGalat, href: '#tiket' }] : []),
-    ...(fault.pin ? [{ text: kasus.pinGalat, href: '#pin' }] : []),
-  ]
-  return (
-    <Page
-      context={context}
-      judul={kata.judul}
-      hasError={list.length > 0}
-      kembali={addressOf(context.bahasa, '/')}
-    >
-      {list.length > 0 && (
-        <ErrorSummary
-          title={fault.isUnknown ? kasus.tidakCocok : umum.galatJudul}
-          description={fault.isUnknown && `${kasus.tidakCocokKata} ${kasus.tidakCocokLangkah}`}
-          list={list}
-        />
-      )}
-      <h1 class="govuk-heading-l">{kata.judul}</h1>
-      {fault.isUnknown && <SendAgain context={context} />}
-      <p class="govuk-body">{kasus.pembuka}</p>
-      <Voice context={context} read={readOutTicket} />
-      <form method="post" action={addressOf(context.bahasa, path)} novalidate>
-        <TiketPin context={context} tiket={tiket} galat={fault} />
-        <Button>{kata.tombol}</Button>
-      </form>
-      {path === '/kasus' && fault.isUnknown && <p class="govuk-body">{jalan.mintaKartu}</p>}
-      {path === '/kasus' && <LostWays context={context} isTold={fault.isUnknown === true} />}
-      {path === '/kasus' && (
-        <p class="govuk-body">
-          <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, '/kasus/cabut')}>
-            {pendamping.cabut.judul}
-          </a>
-        </p>
-      )}
-    </Page>
-  )
-}
-
-/** How to get a new ticket or PIN. It is the same for everybody, whether they have a case or not. */
-function LostWays({ context, isTold }: { context: PageContext; isTold: boolean }) {
-  const { lupa } = wordsIn(context.bahasa).kasus
-  const nomor = context.service?.nomorSms ?? ''
-  return (
-    <details class="tindakan">
-      <summary>{lupa.judul}</summary>
-      <div class="tindakan__isi">
-        <p class="govuk-body">{lupa.kata}</p>
-        <ul class="govuk-list govuk-list--bullet">
-          {nomor !== '' && <li>{fill(lupa.sms, { nomor })}</li>}
-          <li>{lupa.desa}</li>
-          <li>{lupa.orang}</li>
-        </ul>
-        {!isTold && <SendAgain context={context} />}
-      </div>
-    </details>
-  )
-}
+import { KeyBanner, KeySection, type SecretOutcome } from './key-section.tsx'
 
 interface CaseProps {
   context: PageContext
@@ -144,11 +58,12 @@ export interface Outcome {
   report?: ReportOutcome
   foto?: FotoGalat | 'ada'
   penilaian?: PenilaianOutcome
+  secret?: SecretOutcome
 }
 
 /** The form has errors to correct. */
-export function isWrong({ form, foto, penilaian, report }: Outcome): boolean {
-  if (report?.receipt === null) return true
+export function isWrong({ form, foto, penilaian, report, secret }: Outcome): boolean {
+  if (report?.receipt === null || secret?.isDone === false) return true
   return form?.isDone === false || penilaian?.isDone === false || (foto !== undefined && foto !== 'ada')
 }
 
@@ -174,8 +89,9 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       hasError={isWrong(outcome)}
       isSave
     >
+      <KeyBanner {...forms} outcome={outcome.secret} />
       {form && <FormBanner context={context} form={form} own={own} />}
-      {report && <ReportBanner context={context} outcome={report} />}
+      {report && <ReportBanner {...shared} outcome={report} />}
       {foto && <FotoBanner context={context} foto={foto} />}
       {penilaian && <PenilaianBanner context={context} own={own} outcome={penilaian} />}
       <h1 class="govuk-heading-l">{saya ? words.judul : title}</h1>
@@ -188,7 +104,10 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
       <LocalAidSection {...forms} outcome={report} />
       {own.bantuan && <AidSection {...forms} aid={own.bantuan} outcome={outcome} />}
-      {!saya && !own.outside && own.audience.isPerson && <WayIn context={context} own={own} />}
+      <KeySection {...forms} outcome={outcome.secret} />
+      {!saya && !own.outside && !own.isUnderKey && own.audience.isPerson && (
+        <WayIn context={context} own={own} />
+      )}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
       {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
       <ReportSection {...forms} outcome={report} />
@@ -227,7 +146,11 @@ function Rest({ context, own, session, newId, outcome, alamat }: Required<CasePr
           <SuratSection {...shared} />
         </Fold>
       )}
-      <Fold title={saya.lipat.data} isFolded={isFolded && !own.saya?.isCard} isOpen={isRankWrong}>
+      <Fold
+        title={saya.lipat.data}
+        isFolded={isFolded && Boolean(own.recorded ?? own.peringkat)}
+        isOpen={isRankWrong}
+      >
         {own.recorded && <RecordedSection context={context} recorded={own.recorded} />}
         {own.peringkat && (
           <RankSection {...shared} own={own} newId={newId} outcome={report} peringkat={own.peringkat} />
@@ -254,7 +177,7 @@ function Rest({ context, own, session, newId, outcome, alamat }: Required<CasePr
         <ProofSection {...shared} own={own} />
       </Fold>
       {own.openings && (
-        <OpeningsSection context={context} openings={own.openings} isOfCase={!own.isOwnTicket} />
+        <OpeningsSection context={context} openings={own.openings} isOfCase={!own.access?.isOwn} />
       )}
       <Fold title={saya.lipat.kantor} isFolded={isFolded && (own.kantor ?? own.kantorDesa) !== null}>
         <KantorDesaSection context={context} kantor={own.kantorDesa} />
@@ -291,6 +214,8 @@ function State({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   const [referral] = shows.includes('referral') ? (own.pelayanan ?? []) : []
   if (referral) return <ReferralState context={context} referral={referral} />
   if (hidesStatus) return <OwnParagraphs bahasa={context.bahasa} own={own} />
+  if (own.access?.isGone && shows.includes('pastAid') && !shows.includes('notes'))
+    return <p class="govuk-body">{wordsIn(context.bahasa).jalan.kunci.pindah}</p>
   if (!shows.includes('recorded')) return <StatusSection context={context} own={own} />
   return <p class="govuk-body">{wordsOfStatus(context.bahasa, own).berikutnya}</p>
 }

@@ -18,13 +18,21 @@ import { drawQr, linkOf, printSurat } from '../../../records/individu/print-sura
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { RevokePage, RevokedPage } from '../../pendamping/receipt-pages.tsx'
-import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
+import { addressOf, BAHASA, type Bahasa } from '../../../platform/lib/words/words.ts'
 import { renderPage } from '../../../platform/web/page.tsx'
 import { watchBody } from '../danger/watch-form.tsx'
 import type { CaseDesk } from './case-desk.ts'
-import { ActionBody, FotoBody, readTicketPin, SessionBody, SuratBody, TicketBody } from './case-fields.ts'
-import { CasePage, isWrong, type Outcome, type TicketFault, TicketPage } from './case-pages.tsx'
-import { CaseSession, type TicketPin } from './case-session.ts'
+import {
+  ActionBody,
+  FotoBody,
+  KeyBody,
+  readTicketPin,
+  SessionBody,
+  SuratBody,
+  TicketBody,
+} from './case-fields.ts'
+import { CasePage, isWrong, type Outcome } from './case-pages.tsx'
+import { CaseSession, openSession, type TicketPin } from './case-session.ts'
 import type { Holder } from './holder.ts'
 import type { OwnCase } from './own-case.ts'
 import { PenilaianBody, readAnswers } from './penilaian-section.tsx'
@@ -37,6 +45,9 @@ import { SuratPage } from './surat-pages.tsx'
 import type { TicketLock } from './ticket-lock.ts'
 import { isBeforeExit, readRound } from '../../../platform/http/round.ts'
 import { addDesil } from '../../../records/individu/surat-terdaftar.ts'
+import { isPin } from '../../../core/perkara/tiket.ts'
+import { type TicketFault, WayInPage } from '../way-in/way-in-pages.tsx'
+import { WAY_IN } from '../../../records/individu/akses.ts'
 
 export interface CaseDeps {
   lock: TicketLock
@@ -61,7 +72,17 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
       pages.open(request, reply, request.body),
     )
     // a GET for the page of a sent form, for example after a reload
-    for (const part of ['tindakan', 'foto', 'pendamping', 'rujukan', 'surat', 'lapor', 'nilai', 'catatan'])
+    for (const part of [
+      'tindakan',
+      'foto',
+      'pendamping',
+      'rujukan',
+      'surat',
+      'lapor',
+      'nilai',
+      'catatan',
+      'urusan',
+    ])
       routes.get(`${path}/${part}`, async (_request, reply) => sendAnswer(reply, redirectAnswer(path)))
     routes.post(`${path}/tindakan`, { schema: { body: ActionBody } }, (request, reply) =>
       pages.act(request, reply, request.body),
@@ -79,6 +100,9 @@ export function addCaseRoutes(app: FastifyInstance, deps: CaseDeps): void {
     )
     routes.post(`${path}/lapor`, { schema: { body: ReportBody } }, (request, reply) =>
       pages.report(request, reply, request.body),
+    )
+    routes.post(`${path}/urusan`, { schema: { body: KeyBody } }, (request, reply) =>
+      pages.openUnderKey(request, reply, request.body),
     )
     routes.post(`${path}/surat`, { schema: { body: SuratBody } }, (request, reply) =>
       pages.showSurat(request, reply, request.body),
@@ -180,6 +204,35 @@ export class CasePages {
     return this.#show(request, reply, opened, { report: { receipt, typed } })
   }
 
+  async openUnderKey(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    { sesi, urusan, laporan, rahasia }: Static<typeof KeyBody>,
+  ): Promise<FastifyReply> {
+    const opened = await this.#open(request, reply, sesi)
+    if (opened === null) return reply
+    const { desk, lock } = this.#deps
+    const key = opened.holder.key ?? opened.holder
+    const home = { holder: key, ticket: { ...opened.ticket, urusan: undefined } }
+    const secret = rahasia?.replace(/[\s-]/g, '') ?? key.secret
+    if (laporan) {
+      const isFit = secret !== undefined && isPin(secret) && secret !== home.ticket.pin
+      const isDone = isFit && (await desk.lockReport(key, laporan, secret))
+      return this.#show(request, reply, home, { secret: { isDone, laporan } })
+    }
+    const { subject, cases } = await desk.listKeyed({ ...key, secret })
+    const isGuess = rahasia !== undefined
+    const allowed = !isGuess || lock.mayTrySecret(subject) ? cases : []
+    const holder = allowed.find((one) =>
+      isGuess ? one.isUnlocked : one.holder.perkara_id === urusan,
+    )?.holder
+    if (!holder) return this.#show(request, reply, home, isGuess ? { secret: { isDone: false } } : {})
+    return this.#show(request, reply, {
+      holder,
+      ticket: { ...home.ticket, secret, urusan: holder.perkara_id },
+    })
+  }
+
   /** What a recipient says about their aid. */
   async rate(request: FastifyRequest, reply: FastifyReply, { sesi, ...typed }: Static<typeof PenilaianBody>) {
     const opened = await this.#open(request, reply, sesi)
@@ -237,7 +290,7 @@ export class CasePages {
   /** Opens the case of a page's session, once per request. Null when the reader has to enter the ticket again. */
   async #open(request: FastifyRequest, reply: FastifyReply, sealed: string): Promise<Opened | null> {
     const ticket = this.#session.open(sealed, readRound(request))
-    const holder = ticket && (await this.#deps.lock.open(networkOf(request.ip), ticket.tiket, ticket.pin))
+    const holder = ticket && (await openSession(this.#deps, networkOf(request.ip), ticket))
     // the numbers are shown even when the session has ended
     await watchBody(request, async (said) => (holder ? this.#deps.desk.passOn(holder, said) : false))
     if (ticket && holder) return { ticket, holder }
@@ -294,16 +347,7 @@ export class CasePages {
 }
 
 function sendForm(request: FastifyRequest, reply: FastifyReply, tiket?: string, fault?: TicketFault) {
-  const context = { ...pageContext(request), path: '/kasus' }
-  const page = (
-    <TicketPage
-      context={context}
-      kata={wordsIn(context.bahasa).kasus}
-      path="/kasus"
-      {...(tiket !== undefined && { tiket })}
-      {...(fault !== undefined && { fault })}
-    />
-  )
+  const page = <WayInPage context={{ ...pageContext(request), path: WAY_IN }} tiket={tiket} fault={fault} />
   return sendAnswer(reply, htmlAnswer(renderPage(page), fault ? 422 : 200))
 }
 

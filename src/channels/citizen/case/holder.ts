@@ -11,6 +11,10 @@ export interface Holder {
   sebagai: HolderKind
   pengusul: Pengusul | null
   kode_kabkota: string
+  /** The ticket that was typed, if this case was opened from its page. */
+  key?: Holder
+  /** The secret number that has opened the reader's reports. */
+  secret?: string | undefined
 }
 
 /**

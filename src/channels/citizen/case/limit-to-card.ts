@@ -13,7 +13,7 @@ interface Page {
 
 /**
  * The village prints a card and sees its PIN, so a card tells what the family gets, when it was paid, and that aid has stopped or
- * is held. It gives no reason, and no amount that tells who counts for what. A new PIN changes nothing: the village could set it.
+ * is held. It gives no reason, and no amount that tells who counts for what. Every field that passes is named here.
  */
 export async function limitToCard(act: Act, tie: Tie, { saya, bantuan }: Page): Promise<Page> {
   const withheld = await findWithheld(act, tie)
@@ -25,12 +25,34 @@ export async function limitToCard(act: Act, tie: Tie, { saya, bantuan }: Page): 
       ([program, [newest]]) => newest && isHeld(newest) && stopped.every((one) => one.program !== program),
     )
     .map(([program]): Stop => ({ ...stopOf(program), isHeld: true }))
-  const list = (bantuan?.list ?? [])
-    .map((one) => limitAid(isTold(one.program) ? one : { ...one, isReceiving: false, payments: [] }))
-    .toSorted((a, b) => Number(b.isReceiving) - Number(a.isReceiving) || compareNames(a, b))
+  const list = (bantuan?.list ?? []).map((one) =>
+    isTold(one.program) ? one : { ...one, isReceiving: false, payments: [] },
+  )
   return {
-    saya: { ...saya, payments: listPaid(news), stops: [...stopped, ...held] },
-    bantuan: bantuan && { ...bantuan, list },
+    saya: {
+      reach: saya.reach,
+      isCard: true,
+      isProtected: saya.isProtected,
+      today: saya.today,
+      payments: listPaid(news),
+      local: saya.local ?? [],
+      stops: [...stopped, ...held],
+      turns: saya.turns,
+    },
+    bantuan: bantuan && limitList(bantuan, list),
+  }
+}
+
+/** These programmes as a card shows them. Their order would tell how near the family is to each. */
+export function limitList(aid: AidPart, list: readonly ShownAid[]): AidPart {
+  return {
+    periode: aid.periode,
+    isRecorded: aid.isRecorded,
+    contestUntil: aid.contestUntil,
+    isNewcomer: aid.isNewcomer === true,
+    list: list
+      .map(limitAid)
+      .toSorted((a, b) => Number(b.isReceiving) - Number(a.isReceiving) || compareNames(a, b)),
   }
 }
 
@@ -46,18 +68,36 @@ function limitAid(aid: ShownAid): ShownAid {
   const { program, isReceiving, jumlah, alasan, payments } = aid
   const plain = isReceiving ? 'program.tercatat' : 'kementerian.tidak_tercantum'
   return {
-    ...aid,
+    program,
+    isReceiving,
+    whose: aid.whose,
+    isAsked: aid.isAsked,
+    isProposed: aid.isProposed,
+    ...(aid.insured && { insured: aid.insured }),
+    ...(aid.isPlaceOnly && { isPlaceOnly: true }),
     jumlah: isReceiving && program.komponen.length === 0 ? jumlah : null,
     alasan: alasan === 'program.berakhir' ? alasan : plain,
     nasihat: [],
-    notes: [],
     decided: null,
     payments: listPaid(payments),
   }
 }
 
 function listPaid(payments: readonly Payment[]): Payment[] {
-  return payments.filter(({ keadaan }) => keadaan === 'dibayar').map((one) => ({ ...one, jumlah: null }))
+  return payments
+    .filter(({ keadaan }) => keadaan === 'dibayar')
+    .map((one) => ({
+      program: one.program,
+      periode: one.periode,
+      keadaan: one.keadaan,
+      tanggal: one.tanggal,
+      lewat: one.lewat,
+      jatuh_tempo: one.jatuh_tempo,
+      individu_id: one.individu_id,
+      keluarga_id: one.keluarga_id,
+      kata_pengirim: null,
+      jumlah: null,
+    }))
 }
 
 /** As on the village's page of the family: aid whose recipient is protected, or has left the regency, counts as hers. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { openCase, receiptOf } from '../../../../test/support/browser.ts'
+import { openCase } from '../../../../test/support/browser.ts'
 import { caseWeb } from '../../../../test/support/case-web.ts'
-import { createCase } from '../../../../test/support/cases.ts'
+import { createCase, handAtOffice } from '../../../../test/support/cases.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
@@ -47,7 +47,7 @@ interface Ticket {
   pin: string
 }
 
-/** The village's operator knows this person, and hands them a ticket. */
+/** A verifikator knows this person, and hands them a ticket. */
 async function ticketOf(nama: string): Promise<Ticket> {
   const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id: individuOf(nama) }
   const [made] = await act(regency, 'budi', (a) =>
@@ -133,7 +133,7 @@ test('a payment from before her ticket, and the flag that came after it, stand o
   assert.match(await text(sariyem, true), /ada ASN.*Rp600\.000.*Minta data pekerjaan diperbaiki/s)
 })
 
-test('"this is wrong" reaches the Dinas Sosial unseen by the village; its ticket opens the same page while her PIN stays', async () => {
+test('"this is wrong" reaches the Dinas Sosial unseen by the village, and stands under her key', async () => {
   const ticket = await ticketOf('Bu Sariyem')
   const { body, reader, press } = await openCase(app, ticket)
   const hidden = cardOf(body, 'PBI').matchAll(/type="hidden" name="([^"]+)" value="([^"]*)"/g)
@@ -142,21 +142,16 @@ test('"this is wrong" reaches the Dinas Sosial unseen by the village; its ticket
   assert.equal(empty.statusCode, 422)
   assert.match(empty.body, /href="#keliru-PBI".*id="keliru-PBI"/s)
   assert.equal((await reader.post('/kasus/lapor', { ...form, program: 'XYZ', isi: 'Apa.' })).statusCode, 409)
-  const made = receiptOf((await reader.post('/kasus/lapor', { ...form, isi: 'Ditolak di puskesmas.' })).body)
+  await reader.post('/kasus/lapor', { ...form, isi: 'Ditolak di puskesmas.' })
   assert.deepEqual((await owner.query("select jalur from perkara where jenis = 'perubahan'")).rows, [
     { jalur: 'laporan_khusus' },
   ])
   assert.match(
-    await summary(made),
+    await summary(ticket),
     /Rp600\.000.*Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026/,
   )
-  assert.doesNotMatch(
-    await summary(ticket),
-    /Perbaikan data/,
-    'the officer who handed it over knows this PIN',
-  )
   await press('changePin', { pin: '820461' })
-  assert.equal(await summary(made), '')
+  assert.match(await summary({ ...ticket, pin: '820461' }), /Perbaikan data/)
 })
 
 test('a report stands on the page that it was sent from when the PIN is her own', async () => {
@@ -254,9 +249,9 @@ test('a checked proposal that anybody could have sent reads the same for a recip
 })
 
 test('a granted proposal shows the payments, rank and letter that came of it, and none of earlier aid', async () => {
-  const kasus = await createCase(regency, 'Bu Halimah', 'lolos')
-  const known = await createCase(regency, 'Bu Dahulu', 'lolos')
-  const counter = await createCase(regency, 'Bu Loket', 'lolos')
+  const kasus = await handAtOffice(regency, await createCase(regency, 'Bu Halimah', 'lolos'))
+  const known = await handAtOffice(regency, await createCase(regency, 'Bu Dahulu', 'lolos'))
+  const counter = await handAtOffice(regency, await createCase(regency, 'Bu Loket', 'lolos'))
   await owner.query(`update perkara set kanal = 'loket' where perkara_id = $1`, [counter.perkara_id])
   const niks = {
     'Bu Halimah': '3201015708610002',
@@ -341,7 +336,7 @@ test('after a decided month a card gives no reason, no sum of PKH and no appeal,
   assert.equal(sent.statusCode, 409)
   const talk = { bahasa: 'id', nomor: '6280000000001', asal: 'uji' } as Talk
   const { jawab } = await startKeberatan(cases, talk, 'alasan', `${card.tiket} ${card.pin}`)
-  assert.match(jawab, /^Desa tahu PIN kartu ini/)
+  assert.match(jawab, /^Desa mungkin tahu PIN ini/)
 })
 
 test('an amount that only a sealed member explains is not told to those who stay', async () => {

@@ -78,7 +78,12 @@ test('only the person reads it: not the family, a neighbour or a companion who h
     const holder = { ...ticket, sebagai, pengusul }
     const { individu_id } = warga
     const found = await act(regency, holderActor(holder), (a) =>
-      readOpenings(a, { perkara_id, individu_id, jenis, status, kode_kabkota: '3201' }, holder),
+      readOpenings(
+        a,
+        { perkara_id, individu_id, jenis, status, kode_kabkota: '3201' },
+        holder,
+        sebagai === 'subjek',
+      ),
     )
     return (found ?? []).length > 0
   }
@@ -107,7 +112,7 @@ test('somebody who has never asked for anything gets a ticket of their own, and 
   const perkara_id = uuidFrom('akses', individu_id)
   const given = { perkara_id, peristiwa_id: uuidFrom(perkara_id), ke: 'diserahkan', individu_id } as const
   const open = () =>
-    act(regency, 'rina', (a) => openAkses.take(a, [{ ...given, dikenal: 'KTP-nya dilihat.' }]))
+    act(regency, 'budi', (a) => openAkses.take(a, [{ ...given, dikenal: 'KTP-nya dilihat.' }]))
   const [first] = await open()
   assert.deepEqual((await open())[0]?.hasil, first?.hasil, 'sent twice')
   await ask('budi', 'GET', `/petugas/individu/${individu_id}?keperluan=dilayani`)

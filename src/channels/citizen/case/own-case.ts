@@ -27,6 +27,8 @@ import type { Recorded } from './read-recorded.ts'
 import type { AmountNote } from '../../../benefits/penetapan/nilai/show-amounts.ts'
 import type { StillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
 import type { ShownLocal } from './read-local-aid.ts'
+import type { Access } from './access.ts'
+import type { KeyedCase } from './under-key.ts'
 
 /** A case as the holder of its ticket may see it, of any kind. */
 export interface OwnCase {
@@ -83,8 +85,11 @@ export interface OwnCase {
   saya?: MyAid | null
   /** Who opened the person's data. `nanti`: first an officer makes sure who asks. Null: the reader is somebody else. */
   openings: readonly Opening[] | 'nanti' | null
-  /** The ticket was given to the person, so `openings` are not only those of its own case. */
-  isOwnTicket?: boolean
+  /** An erased case has none. */
+  access?: Access
+  keyed?: readonly KeyedCase[]
+  /** It was opened from the page of another ticket. */
+  isUnderKey?: boolean
   /** On a ticket that an officer gave to somebody for their own data. */
   recorded?: Recorded | null
   /** The holder is known to be the person or their family, and may report in their name. */
@@ -143,7 +148,7 @@ export interface ShownAid extends Aid {
 /** What a tied ticket opens besides the programmes. */
 export interface MyAid {
   reach: Tie['reach']
-  /** The ticket is a household's card, whose PIN the village has seen. */
+  /** As in `Access`. */
   isCard?: boolean
   isProtected: boolean
   /** YYYY-MM-DD */

@@ -16,9 +16,13 @@ export interface Ratable {
   payee?: string
 }
 
-/** The aid that the reader may rate: what they receive. Of a contribution that is paid for them nothing arrives. With cards, a village could rate itself. */
-export function findRatable({ bantuan, saya }: Pick<OwnCase, 'bantuan' | 'saya'>): Ratable[] {
-  if (saya?.isCard) return []
+/** The aid that the reader may rate: what they receive. Of a contribution that is paid for them nothing arrives. */
+export function findRatable({
+  bantuan,
+  saya,
+  access,
+}: Pick<OwnCase, 'bantuan' | 'saya' | 'access'>): Ratable[] {
+  if (!access?.mayRate) return []
   const listed = (bantuan?.list ?? [])
     .filter(({ isReceiving, program }) => isReceiving && program.file.bentuk !== 'iuran')
     .map(({ program: { program, nama }, whose }) => ({ program, nama, whose }))

@@ -12,7 +12,7 @@ import { type Aid, type FamilyAid, findAid } from '../../../benefits/penetapan/f
 import { DTKS } from '../../../benefits/penetapan/rule.ts'
 import { findContested, findLastDay, isRefused } from '../../../oversight/keberatan/contest-aid.ts'
 import type { Holder } from './holder.ts'
-import { limitToCard } from './limit-to-card.ts'
+import { limitList, limitToCard } from './limit-to-card.ts'
 import type { AidPart, MyAid, Stop } from './own-case.ts'
 import { readGranted } from './read-granted.ts'
 import { readTurns } from './read-turns.ts'
@@ -25,6 +25,7 @@ import { isAwaitingGuardian } from '../../../core/kepesertaan/payee/unpayable.ts
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { readLocalAid } from './read-local-aid.ts'
+import type { Access } from './access.ts'
 
 interface Read {
   saya: MyAid | null
@@ -41,9 +42,10 @@ export async function readMyAid(
   perkara: Perkara,
   holder: Holder,
   { shows }: Audience,
+  access: Access,
 ): Promise<Read> {
-  const tie = await readTie(act, perkara, holder)
-  if (!tie) return shows.includes('aid') ? readResult(act, perkara) : NOTHING
+  const tie = await readTie(act, perkara, holder, access)
+  if (!tie) return shows.includes('aid') && !access.isGone ? readResult(act, perkara, access) : NOTHING
   return withTie(act, tie, async () => {
     const { reach, person, family } = tie
     // who proposed a member reads what came of it
@@ -56,7 +58,7 @@ export async function readMyAid(
     const bantuan = aid && (await completeAid(act, tie, aid, said))
     const saya = {
       reach,
-      isCard: perkara.jalur === 'kartu',
+      isCard: access.isCard,
       isProtected: person.isSealed || perkara.jalur === 'khusus',
       today: dateOf(act.now),
       payments: bantuan
@@ -64,7 +66,7 @@ export async function readMyAid(
         : said.filter(({ program }) => regencyOfCode(program) === null),
       local: await readLocalAid(act, tie, {
         mayReadPersonal,
-        card: perkara.jalur === 'kartu' ? perkara : null,
+        card: access.isCard ? perkara : null,
       }),
       stops: await findStops(act, tie, holder, bantuan),
       turns: await readTurns(act, tie, holder),
@@ -106,7 +108,7 @@ async function addArrears(act: Act, { family, person }: Tie, aid: AidPart): Prom
 }
 
 /** What an untied proposal's ticket reads: its own result, with the payments since it was sent. */
-async function readResult(act: Act, perkara: Perkara): Promise<Read> {
+async function readResult(act: Act, perkara: Perkara, { isCard }: Access): Promise<Read> {
   const granted = await readGranted(act, perkara)
   if (!granted || granted.aid.list.length + granted.places.length === 0) return NOTHING
   const { person, aid, places, isNewcomer } = granted
@@ -114,6 +116,7 @@ async function readResult(act: Act, perkara: Perkara): Promise<Read> {
   const ids = [...records, ...aid.list.flatMap(({ whose }) => whose)]
   const said = await findPayments(act, { ids, kode_kabkota }, periodeOf(perkara.created_at))
   const own = await completeAid(act, { person, cases: [perkara] }, aid, said)
+  if (isCard) return { ...NOTHING, bantuan: limitList({ ...own, isNewcomer }, [...places, ...own.list]) }
   const contestable = await findContestable(act, [perkara.akar_id], kode_kabkota, own)
   return { saya: null, bantuan: { ...own, list: [...places, ...own.list], isNewcomer }, contestable }
 }

@@ -19,7 +19,7 @@ import { findCriterion } from '../../../benefits/program/criterion.ts'
 import type { Usulan } from '../../../intake/usulan/details.ts'
 import type { Holder } from './holder.ts'
 import { contestForm, formsOf, type OwnCase, type Related } from './own-case.ts'
-import { hasSurat, isOwnTicket } from './own-surat.ts'
+import { hasSurat } from './own-surat.ts'
 import { readDue } from '../../../core/perkara/read-due.ts'
 import { readOpenings } from './read-openings.ts'
 import { readRecorded } from './read-recorded.ts'
@@ -31,6 +31,7 @@ import { readUsulanPart } from './read-usulan-part.ts'
 import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../core/perkara/standing.ts'
 import { type Audience, audienceOf, relationOf } from '../../../core/perkara/audience.ts'
 import { citeAt } from '../../../core/periode/law.ts'
+import { type Access, readAccess } from './access.ts'
 
 interface Step {
   jenis: string
@@ -57,10 +58,10 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const { jenis, periode, created_at, kode_kabkota } = perkara
   const isBrief = holder.pengusul === 'lain'
   const audience = audienceOf(jenis, holder)
-  const { shows } = audience
-  const hasUsulan = shows.includes('proposal')
+  const access = await readAccess(act, perkara, holder)
+  const hasUsulan = audience.shows.includes('proposal')
   const part = (await of.kind.citizen?.read?.(act, perkara, holder, of.kind)) ?? {}
-  const child = shows.includes('related') ? await findChild(act, perkara, acts, holder) : null
+  const child = audience.shows.includes('related') ? await findChild(act, perkara, acts, holder) : null
   const rujukan = hasUsulan && !isBrief ? await readRujukan(act, perkara, acts) : null
   const family = child ? [perkara, child.perkara] : [perkara]
   const history = await findSteps(act, family)
@@ -69,7 +70,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const shown = await findShown(act, perkara, own)
   const said = part.keepsReason ? own.findLast(({ alasan }) => alasan !== null) : last
   const told = said && audience.hears(said) ? said : null
-  const { saya, bantuan, contestable } = await readMyAid(act, perkara, holder, audience)
+  const { saya, bantuan, contestable } = await readMyAid(act, perkara, holder, audience, access)
   const contest = child && readContest(act, child.perkara, own)
   const isContestable = mayContest(of.kind, perkara, child, contest, last)
   const contestUntil = isContestable ? await findContestEnd(act, perkara) : null
@@ -91,15 +92,15 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     notes: await findNotes(act, perkara),
     ...(await readReason(act, perkara, audience, told)),
     words: told && (await openWords(act, of.kind, perkara, told)),
-    related: child && (await tellChild(act, child, history, contest)),
+    related: child && (await tellChild(act, child, history, contest, access)),
     forms: [
       ...formsOf(holder, audience, perkara, options, contestUntil !== null && !isPastContest),
       ...contestForm(perkara.perkara_id, contestable),
-    ].filter(({ tindakan }) => !part.isForADay || tindakan !== 'changePin'),
+    ].filter(({ tindakan }) => !(part.isForADay || holder.key) || tindakan !== 'changePin'),
     contestUntil,
     isPastContest,
     isMinistrys: (await findRemedy(act, perkara))?.peran === 'luar',
-    ...(await readAboutPerson(act, perkara, holder, audience)),
+    ...(await readAboutPerson(act, perkara, holder, audience, access)),
     kantor: await findKantor(act, kode_kabkota),
     kantorDesa: hasUsulan ? await findKantor(act, kode_kabkota, perkara.kode_desa) : null,
     usulan: hasUsulan ? await readUsulanPart(act, perkara, rujukan?.part ?? null) : null,
@@ -157,14 +158,15 @@ async function readAboutPerson(
   perkara: Perkara,
   holder: Holder,
   { shows }: Audience,
-): Promise<Pick<OwnCase, 'openings' | 'isOwnTicket' | 'recorded' | 'hasSurat'>> {
+  access: Access,
+): Promise<Pick<OwnCase, 'openings' | 'access' | 'recorded' | 'hasSurat'>> {
   // they say that the proposal is their own, while no officer has made sure of it
   const isUntold = shows.includes('proposal') && holder.sebagai === 'pembuat' && holder.pengusul === 'diri'
   return {
-    openings: (await readOpenings(act, perkara, holder)) ?? (isUntold ? 'nanti' : null),
-    isOwnTicket: await isOwnTicket(act, perkara, holder),
-    recorded: shows.includes('recorded') ? await readRecorded(act, perkara) : null,
-    hasSurat: await hasSurat(act, perkara, holder),
+    access,
+    openings: (await readOpenings(act, perkara, holder, access.isOwn)) ?? (isUntold ? 'nanti' : null),
+    recorded: shows.includes('recorded') && !access.isGone ? await readRecorded(act, perkara) : null,
+    hasSurat: !access.isGone && (await hasSurat(act, perkara, holder)),
   }
 }
 
@@ -225,10 +227,12 @@ async function tellChild(
   { perkara, kind, audience }: Child,
   history: readonly Step[],
   contest: Contest | null,
+  { isCard }: Access,
 ): Promise<Related> {
   const last = history.findLast((step) => step.stands && step.perkara_id === perkara.perkara_id)
   const { jenis, status, tenggat, created_at } = perkara
-  const words = last && audience.hears(last) ? await openWords(act, kind, perkara, last) : null
+  const isWithheld = isCard && contest?.isAboutAid
+  const words = last && !isWithheld && audience.hears(last) ? await openWords(act, kind, perkara, last) : null
   // nobody here can promise when the ministry answers
   const due = readDue(act.now, contest?.isMinistrys && status === 'diteruskan' ? null : tenggat)
   return {

@@ -12,7 +12,6 @@ import { RECEIVES } from '../../../benefits/penetapan/rule.ts'
 import { findOwnFamily, type OwnFamily } from '../../../benefits/program/own-family.ts'
 import type { ShownAid } from './own-case.ts'
 import { isDecided } from './own-surat.ts'
-import { isGone } from './tie.ts'
 
 const GRANTED: readonly string[] = ['ditetapkan', 'ditetapkan_daerah']
 /** A place in one of so many lists before the proposal's own is earlier aid. */
@@ -37,7 +36,8 @@ export async function readGranted(act: Act, perkara: Perkara): Promise<Granted |
   if (perkara.individu_id === null || !isDecided(act, perkara)) return null
   const [person] = await findRecordBulk(act, [perkara.individu_id])
   // whatever the form said, its sender may be the one from whom she hides
-  const aid = person && !isGone(person, perkara, { pengusul: 'keluarga' }) ? await findAid(act, person) : null
+  const isHiding = person?.isSealed && perkara.jalur !== 'khusus'
+  const aid = person && person.status_hidup !== 'pindah' && !isHiding ? await findAid(act, person) : null
   if (!person || !aid) return null
   const family = await findOwnFamily(act, person)
   const before = await findEarlier(act, perkara, family, aid)

@@ -13,7 +13,7 @@ import {
   openEntries,
 } from '../../office/bukaan/openings-store.ts'
 import type { Holder } from './holder.ts'
-import { isAskerKnown, isOwnTicket } from './own-surat.ts'
+import { isAskerKnown } from './own-surat.ts'
 
 /** Officers of a role who opened a person's data for a purpose on a day. */
 export interface Opening extends Omit<Opened, 'waktu' | 'petugas_id'> {
@@ -34,6 +34,7 @@ export async function readOpenings(
   act: Act,
   perkara: Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'jenis' | 'status' | 'kode_kabkota'>,
   holder: Pick<Holder, 'sebagai' | 'pengusul'>,
+  isWhole: boolean,
 ): Promise<Opening[] | null> {
   const { individu_id, kode_kabkota } = perkara
   if (individu_id === null || holder.pengusul === 'keluarga' || holder.pengusul === 'lain') return null
@@ -42,7 +43,6 @@ export async function readOpenings(
   const isFromOffice = hasUsulan && holder.sebagai === 'pembuat' && holder.pengusul === null
   if (!isFromOffice && !(await isAskerKnown(act, perkara, holder))) return null
   const records = (await findSeorangBulk(act, [individu_id])).get(individu_id) ?? [individu_id]
-  const isWhole = await isOwnTicket(act, perkara, holder)
   const seen = (await findOpeningEntries(act, records, kode_kabkota)).filter(
     ({ perkara_id }) => isWhole || perkara_id === perkara.perkara_id,
   )

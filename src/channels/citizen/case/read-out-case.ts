@@ -4,8 +4,8 @@ import { wordsOfAct } from './act-words.ts'
 
 /** What a voice reads of the page that asks for ticket and PIN. */
 export function readOutTicket(bahasa: AudioLanguage): string[] {
-  const { kasus } = wordsIn(bahasa)
-  return [kasus.pembuka, kasus.tiket, kasus.tiketPetunjuk, kasus.pin, kasus.pinPetunjuk]
+  const { jalan, kasus } = wordsIn(bahasa)
+  return [jalan.isi, kasus.tiket, kasus.tiketPetunjuk, kasus.pin, kasus.pinPetunjuk]
 }
 
 /** What a voice reads of the acts that somebody can take in their case: what each does, and what it asks. */

@@ -11,7 +11,6 @@ import { endOfDate } from '../../../core/periode/wib.ts'
 import { readDue } from '../../../core/perkara/read-due.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
-import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { findRecord } from '../../../records/individu/open-person.ts'
 import { findRankDue } from '../../../records/individu/unranked-store.ts'
 import { type FamilyRank, findFamilyRank } from '../../../records/individu/family-rank.ts'
@@ -19,7 +18,7 @@ import { requestPerubahan } from '../../../records/perubahan/submit-perubahan.ts
 import { type Holder, holderActor } from './holder.ts'
 import type { OwnCase } from './own-case.ts'
 import { isAskerKnown } from './own-surat.ts'
-import { isGone, readOrigin, recordOrigin } from './tie.ts'
+import { fileUnderKey } from './under-key.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { findAwaited } from '../../../core/penduduk/awaited.ts'
 import { isDisputed } from '../../../core/penduduk/bantahan-kematian.ts'
@@ -30,7 +29,7 @@ export const REPORTS = ['pembayaran', 'nik_dipakai', 'ditandai'] as const
 export const MAX_REPORT = 2_000
 const SENT_FROM_PAGE = 'Dikirim dari halaman kasusnya sendiri, dengan tiket dan PIN.'
 const SENT_WITH_CARD =
-  'Dikirim dengan kartu keluarga. Desa juga tahu PIN-nya: pastikan dulu siapa pengirimnya.'
+  'Dikirim dengan kartu keluarga atau tiket dari desa. Desa juga tahu PIN-nya: pastikan dulu siapa pengirimnya.'
 
 const Kriteria = Type.Enum([...KRITERIA_262])
 export const ReportBody = Type.Object({
@@ -49,7 +48,7 @@ export async function readReportPart(
   act: Act,
   perkara: PerkaraRow,
   holder: Holder,
-  own: Pick<OwnCase, 'saya' | 'bantuan' | 'recorded' | 'steps' | 'isBrief'>,
+  own: Pick<OwnCase, 'saya' | 'bantuan' | 'recorded' | 'steps' | 'isBrief' | 'access'>,
 ): Promise<{ mayReport: boolean; peringkat: FamilyRank | null } & Pick<OwnCase, 'rankDue' | 'death'>> {
   // before sending a visit, the officer made sure who asks
   const isVisited = !own.isBrief && own.steps.some(({ tindakan }) => tindakan === 'visitPerubahan')
@@ -58,9 +57,9 @@ export async function readReportPart(
   if (perkara.individu_id === null || !mayReport) return { mayReport: false, peringkat: null }
   const person = await findRecord(act, perkara.individu_id)
   // a form that vanished from an untied ticket would tell of the sealing
-  const isAway = own.saya ? isGone(person, perkara, holder) : person.status_hidup === 'pindah'
+  const isAway = holder.sebagai === 'subjek' ? own.access?.isGone : person.status_hidup === 'pindah'
   if (isAway) return { mayReport: false, peringkat: null }
-  const peringkat = mayRead && !own.saya?.isCard ? await findFamilyRank(act, person) : null
+  const peringkat = mayRead && !own.access?.isCard ? await findFamilyRank(act, person) : null
   const isAwaited = peringkat && !peringkat.rank?.desil && takesCases(act, person.kode_desa)
   const last = isAwaited ? await findRankDue(act, person) : null
   const death = await readDeath(act, person.individu_id)
@@ -78,23 +77,29 @@ async function readDeath(act: Act, individu_id: string): Promise<ShownDeath | nu
   return (await isDisputed(act, individu_id)) ? `${state}_dibantah` : state
 }
 
+export interface SentReport {
+  perkara_id: string
+  /** Others may hold the key, so its page shows the report only for a secret number, which is yet to be chosen. */
+  needsSecret: boolean
+}
+
 /**
- * Begins a correction about the person of the holder's case. It has a ticket of its own, so that it can be appealed
- * by itself. Null when what was typed is not enough. Problem perkara.langkah_salah: this holder may not report.
+ * Begins a correction about the person of the holder's case, under the holder's key.
+ * Null when what was typed is not enough. Problem perkara.langkah_salah: this holder may not report.
  */
 export async function reportMatter(
   deps: ActDeps,
   holder: Holder,
   { id, kolom, isi, program, keadaan = [] }: TypedReport,
   readOwn: (act: Act) => Promise<OwnCase>,
-): Promise<Receipt | null> {
+): Promise<SentReport | null> {
   const benar = isi.trim()
   const ticked = [keadaan].flat()
   if (kolom === undefined || benar.length > MAX_REPORT || (benar === '' && kolom !== 'desil')) return null
   // the same form sent twice is one case; with other words it is another
   const perkara_id = uuidFrom(holder.akar_id, id, kolom, benar, ticked.join())
   const actor = { ...holderActor(holder), peran: 'pembuat' as const, perkara: [perkara_id] }
-  const { fakta, origin, source, pengusul, local } = await runAct(deps, holderActor(holder), async (act) => {
+  const { fakta, access, pengusul, local } = await runAct(deps, holderActor(holder), async (act) => {
     const perkara = await getRow(act, holder.akar_id)
     const { individu_id } = perkara
     const own = await readOwn(act)
@@ -102,14 +107,14 @@ export async function reportMatter(
     const made = own.saya?.local?.find((one) => one.program === program)
     const isShown =
       program === undefined || made || own.bantuan?.list.some((one) => one.program.program === program)
-    if (individu_id === null || !mayReport || !isShown) throw new Problem('perkara.langkah_salah')
+    if (individu_id === null || !mayReport || !isShown || !own.access)
+      throw new Problem('perkara.langkah_salah')
     return {
       local: made,
       fakta: await findFakta(act, (await findRecord(act, individu_id)).individu_id),
-      origin: own.saya ? await readOrigin(act, holder) : undefined,
+      access: own.access,
       // the new ticket must not open more than this one
       pengusul: holder.pengusul ?? (own.saya?.reach === 'family' ? 'keluarga' : 'diri'),
-      source: own.saya?.isCard ? SENT_WITH_CARD : SENT_FROM_PAGE,
     }
   })
   const wish = {
@@ -122,7 +127,7 @@ export async function reportMatter(
     benar,
     salah: '',
     bukti: [
-      source,
+      access.isCard ? SENT_WITH_CARD : SENT_FROM_PAGE,
       ...(program ? [`Tentang: ${local ? sayLocalName('id', local) : sayProgram('id', program)}.`] : []),
     ].join(' '),
     isAboutAid: true,
@@ -130,7 +135,9 @@ export async function reportMatter(
   }
   return runAct(deps, actor, async (act) => {
     const [receipt = null] = await requestPerubahan(act, [wish])
-    if (receipt && origin) await recordOrigin(act, { ...holder, tiket: receipt.tiket }, origin)
-    return receipt
+    if (!receipt) return null
+    const key = holder.key ?? holder
+    await fileUnderKey(act, receipt.tiket, key, access)
+    return { perkara_id, needsSecret: !access.isPrivate && key.secret === undefined }
   })
 }

@@ -1,6 +1,5 @@
 import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
-import type { Receipt } from '../../../core/perkara/tiket.ts'
 import { tellSource } from '../../../records/individu/tell-facts.ts'
 import type { FamilyRank } from '../../../records/individu/family-rank.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
@@ -20,13 +19,13 @@ import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { tellAnswer } from '../../lapangan/check-answers.ts'
 import { INSTRUMEN } from '../../lapangan/instrumen.ts'
-import { LargeCode } from '../form/question-pages.tsx'
+import { SecretForm } from './key-section.tsx'
 import type { OwnCase } from './own-case.ts'
-import { REPORTS, type TypedReport } from './report-matter.ts'
+import { REPORTS, type SentReport, type TypedReport } from './report-matter.ts'
 
-/** A report that was sent: its ticket, or null with what was typed. */
+/** A report that was sent, or null with what was typed. */
 export interface ReportOutcome {
-  receipt: Receipt | null
+  receipt: SentReport | null
   typed: TypedReport
 }
 
@@ -220,9 +219,13 @@ function Story({ context, id, typed }: { context: PageContext; id: string; typed
   )
 }
 
-/** The new ticket, or a link to the field to correct. */
-export function ReportBanner({ context, outcome }: { context: PageContext; outcome: ReportOutcome }) {
-  const { kasus, usul, umum } = wordsIn(context.bahasa)
+/** Where the answer will be, or a link to the field to correct. */
+export function ReportBanner({
+  context,
+  session,
+  outcome,
+}: Pick<Props, 'context' | 'session'> & { outcome: ReportOutcome }) {
+  const { jalan, kasus, usul, umum } = wordsIn(context.bahasa)
   const { receipt, typed } = outcome
   if (receipt === null) {
     const story = { text: kasus.lapor.galat, href: `#${anchorOfStory(typed)}` }
@@ -237,14 +240,9 @@ export function ReportBanner({ context, outcome }: { context: PageContext; outco
     <NotificationBanner title={kasus.tindakan.selesai} titleLevel={2} isSuccess role="alert">
       <BannerHeading>{usul.koreksi.terimaJudul}</BannerHeading>
       <p class="govuk-body">
-        {kasus.lapor.selesai} {usul.koreksi.terimaKata}
+        {kasus.lapor.selesai} {!receipt.needsSecret && jalan.kunci.diSini}
       </p>
-      <SummaryList
-        rows={[
-          { key: usul.terimaTiket, value: <LargeCode kode={receipt.tiket} /> },
-          { key: usul.terimaPin, value: <strong class="kode">{receipt.pin}</strong> },
-        ]}
-      />
+      {receipt.needsSecret && <SecretForm context={context} session={session} laporan={receipt.perkara_id} />}
     </NotificationBanner>
   )
 }

@@ -12,6 +12,8 @@ export interface TicketLimits {
   triesPerNetwork: number
 }
 
+const SECRETS_A_DAY = 10
+
 export const TICKET_LIMITS: TicketLimits = { wrongPerTicket: 5, triesPerNetwork: 60 }
 
 /**
@@ -24,6 +26,7 @@ export class TicketLock {
   readonly #isAwaited: (slip: Slip) => Promise<boolean>
   readonly #wrong: RateLimit
   readonly #tries: RateLimit
+  readonly #secrets: RateLimit
 
   constructor(
     find: (tiket: string, pin: string) => Promise<Holder | null>,
@@ -35,6 +38,12 @@ export class TicketLock {
     this.#find = find
     this.#wrong = counts.createLimit('tiket.salah', { most: wrongPerTicket, window_ms: DAY_MS })
     this.#tries = counts.createLimit('tiket.asal', { most: triesPerNetwork, window_ms: HOUR_MS })
+    this.#secrets = counts.createLimit('tiket.rahasia', { most: SECRETS_A_DAY, window_ms: DAY_MS })
+  }
+
+  /** Counts by person, as the village can make more keys, and counts right numbers too, as it can send reports of its own. */
+  mayTrySecret(subject: string): boolean {
+    return this.#secrets.take(subject)
   }
 
   /** `from` is the network or telephone whose attempts are counted. Problems: batas.terlalu_sering; tiket.belum_tercatat for a slip that has no case yet, which is no wrong PIN. */

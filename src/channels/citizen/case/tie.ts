@@ -5,10 +5,11 @@ import { audienceOf } from '../../../core/perkara/audience.ts'
 import { IS_HANDED_OUTSIDE } from '../../../core/perkara/handed-outside.ts'
 import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import { isQuietSql } from '../../../core/perkara/quiet.ts'
-import { findRecordBulk, type Person } from '../../../records/individu/open-person.ts'
+import { findRecord, type Person } from '../../../records/individu/open-person.ts'
 import { findOwnFamily, type OwnFamily } from '../../../benefits/program/own-family.ts'
 import type { Holder } from './holder.ts'
 import { isOwnTicket } from './own-surat.ts'
+import type { Access } from './access.ts'
 
 /** Whom the holder of a ticket is known to be, and so which cases besides its own count for their page. */
 export interface Tie {
@@ -26,29 +27,30 @@ export type TiedCase = Pick<
 >
 
 /** Null for a ticket that shows its own case alone: anybody can type somebody else's name or NIK into a form. */
-export async function readTie(act: Act, perkara: PerkaraRow, holder: Holder): Promise<Tie | null> {
-  if (perkara.individu_id === null || !(await isTied(act, perkara, holder))) return null
-  const [person] = await findRecordBulk(act, [perkara.individu_id])
-  if (!person || isGone(person, perkara, holder)) return null
-  // the tickets of a family's proposals are handed to whichever member is there
-  const isAlone = holder.sebagai === 'subjek' ? holder.pengusul !== 'keluarga' : holder.pengusul === 'diri'
-  const reach = isAlone && holder.sebagai !== 'pendamping' ? 'person' : 'family'
+export async function readTie(
+  act: Act,
+  perkara: PerkaraRow,
+  holder: Holder,
+  { reach, isPrivate }: Access,
+): Promise<Tie | null> {
+  if (perkara.individu_id === null || reach === 'case') return null
+  const person = await findRecord(act, perkara.individu_id)
   const family = await findOwnFamily(act, person)
-  return { reach, person, family, cases: await findCases(act, holder, { reach, person, family }) }
+  return { reach, person, family, cases: await findCases(act, holder, { person, family }, isPrivate) }
 }
 
 /** Only the way in which a ticket reached its holder ties it. A form that passes its checks proves nothing about who sent it. */
-async function isTied(act: Act, perkara: PerkaraRow, holder: Holder): Promise<boolean> {
+export async function isTied(act: Act, perkara: PerkaraRow, holder: Holder): Promise<boolean> {
   const { shows, isPerson } = audienceOf(perkara.jenis, holder)
   if (shows.includes('pastAid') || (await isOwnTicket(act, perkara, holder))) return true
   return isPerson && (await hasOrigin(act, holder))
 }
 
-/** The ticket was made with a tied one, whose PIN is still the same. A card and a code end by themselves, so they pass nothing on. */
+/** An earlier version made this report's ticket with a tied one, whose PIN is still the same. A card and a code end by themselves, so they pass nothing on. */
 async function hasOrigin({ tx }: Act, { tiket, kode_kabkota }: Holder): Promise<boolean> {
   const { rows } = await sql<{ asal_id: string; asal_pin_bi: Buffer }>`
     select asal_id, asal_pin_bi from tiket
-    where tiket = ${tiket} and kode_kabkota = ${kode_kabkota} and asal_id is not null`.execute(tx)
+    where tiket = ${tiket} and kode_kabkota = ${kode_kabkota} and asal_pin_bi is not null`.execute(tx)
   const [origin] = rows
   if (!origin) return false
   const { rows: found } = await withScope({ tx }, SCOPE.allCases, () =>
@@ -59,15 +61,6 @@ async function hasOrigin({ tx }: Act, { tiket, kode_kabkota }: Holder): Promise<
   return found.length > 0
 }
 
-/** The record of who has moved away belongs to another office. To her family, a sealed person has moved away too. */
-export function isGone(
-  { status_hidup, isSealed }: Person,
-  { jalur }: Pick<PerkaraRow, 'jalur'>,
-  { pengusul }: Pick<Holder, 'pengusul'>,
-): boolean {
-  return status_hidup === 'pindah' || (isSealed && pengusul === 'keluarga' && jalur !== 'khusus')
-}
-
 /**
  * The village hands out tickets, so a case that is hidden from it is told only by its own. A report also stands on the page
  * that it was sent from, if nobody else was shown that PIN. All cases of a sealed person are protected.
@@ -75,11 +68,12 @@ export function isGone(
 async function findCases(
   { tx }: Act,
   { akar_id, tiket, kode_kabkota }: Holder,
-  { reach, person, family }: Omit<Tie, 'cases'>,
+  { person, family }: Pick<Tie, 'person' | 'family'>,
+  isPrivate: boolean,
 ): Promise<TiedCase[]> {
   const isSentFromHere = sql`exists (select from tiket t
-    join tiket o on o.pin_bi = t.asal_pin_bi and o.kode_kabkota = t.kode_kabkota
-    where t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and o.tiket = ${tiket} and o.pin_sendiri)`
+    join tiket o on (o.tiket = t.kunci or o.pin_bi = t.asal_pin_bi and o.pin_sendiri) and o.kode_kabkota = t.kode_kabkota
+    where t.perkara_id = p.perkara_id and t.kode_kabkota = p.kode_kabkota and o.tiket = ${tiket})`
   const isOrdinary = sql`'khusus' not in (right(p.jalur, 6), right(r.jalur, 6)) and p.segel = 0`
   const { rows } = await withScope({ tx }, SCOPE.allCases, () =>
     sql<TiedCase>`
@@ -88,7 +82,7 @@ async function findCases(
       where p.individu_id = any (${family.individuIds}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
         and not ${isQuietSql('p')}
         and (p.akar_id = ${akar_id} or ${person.isSealed ? sql`false` : isOrdinary}
-          or ${reach === 'person' ? isSentFromHere : sql`false`})
+          or ${isPrivate ? isSentFromHere : sql`false`})
       order by p.created_at desc, p.perkara_id`.execute(tx),
   )
   return rows
@@ -108,26 +102,4 @@ export function listOwnCases(
     (one) =>
       one.akar_id === akar_id || (reach === 'person' && person.records.includes(one.individu_id ?? '')),
   )
-}
-
-/** What a new ticket keeps of the tied one that it was made with. */
-export interface Origin {
-  asal_id: string
-  asal_pin_bi: Buffer
-}
-
-export async function readOrigin({ tx }: Act, { tiket, kode_kabkota }: Holder): Promise<Origin | undefined> {
-  const { rows } = await sql<Origin>`
-    select coalesce(asal_id, perkara_id) as asal_id, coalesce(asal_pin_bi, pin_bi) as asal_pin_bi from tiket
-    where tiket = ${tiket} and kode_kabkota = ${kode_kabkota}`.execute(tx)
-  return rows[0]
-}
-
-export async function recordOrigin(
-  { tx }: Act,
-  { tiket, kode_kabkota }: Pick<Holder, 'tiket' | 'kode_kabkota'>,
-  { asal_id, asal_pin_bi }: Origin,
-): Promise<void> {
-  await sql`update tiket set asal_id = ${asal_id}, asal_pin_bi = ${asal_pin_bi}
-    where tiket = ${tiket} and kode_kabkota = ${kode_kabkota} and asal_id is null`.execute(tx)
 }

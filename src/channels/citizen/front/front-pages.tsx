@@ -39,11 +39,6 @@ export function FrontPage({ context, more }: { context: PageContext; more: VNode
               {pilihan === 'kasus' ? jalan.judul : depan[pilihan].judul}
             </a>
             <p class="govuk-body">{depan[pilihan].kata}</p>
-            {pilihan === 'kasus' && (
-              <a class="govuk-link tautan-besar" href={to('/kasus')}>
-                {depan.kasus.judul}
-              </a>
-            )}
             {pilihan === 'usul' && (
               <a class="govuk-link tautan-besar" href={to('/pelayanan')}>
                 {wordsIn(context.bahasa).pelayanan.tautan}

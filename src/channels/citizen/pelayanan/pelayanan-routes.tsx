@@ -23,7 +23,7 @@ import { addressOf, BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/w
 import { findRecord } from '../../../records/individu/open-person.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
 import { SessionBody } from '../case/case-fields.ts'
-import { CaseSession } from '../case/case-session.ts'
+import { CaseSession, openSession } from '../case/case-session.ts'
 import { holderActor } from '../case/holder.ts'
 import type { TicketLock } from '../case/ticket-lock.ts'
 import { NOWHERE } from '../form/form.ts'
@@ -163,7 +163,7 @@ class AskPages {
   async #findKnown(request: FastifyRequest, sesi: string) {
     const { setara, lock, desk, now } = this.#deps
     const ticket = new CaseSession(setara.keystore, now).open(sesi, readRound(request))
-    const holder = ticket && (await lock.open(networkOf(request.ip), ticket.tiket, ticket.pin))
+    const holder = ticket && (await openSession({ lock, desk }, networkOf(request.ip), ticket))
     if (!holder || !(await desk.read(holder)).mayReport) return null
     return runAct(setara, holderActor(holder), async (act) => {
       const perkara = await getRow(act, holder.akar_id)

@@ -12,7 +12,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { findCatatan } from '../../../core/perkara/catatan.ts'
 import { findFaktaRiwayat } from '../../../core/penduduk/open-individu.ts'
 import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
-import { issuePin } from '../../../core/perkara/tiket.ts'
+import { recordRoute, issuePin } from '../../../core/perkara/tiket.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { CariDesa } from '../../../core/wilayah/village-search.ts'
@@ -46,6 +46,8 @@ import { findDialog, saveDialog, type SmsAnswered, type SmsRecord } from './sms-
 import { grantWish, readWish, sayOnWhatsapp } from './whatsapp-talk.ts'
 import { phoneOf, senderOf } from './sender.ts'
 import { sayUnopened } from './say-unopened.ts'
+import { findPhoneRoute } from '../way-in/phone-route.ts'
+import { readIssued } from '../case/read-issued.ts'
 
 export interface SmsDeps extends ActDeps {
   desa: CariDesa
@@ -273,6 +275,13 @@ export class SmsDesk {
       // somebody else may have the telephone
       if (await namesOther(act, perkara, asal)) return false
       await issuePin(act, usulan, perkara, { tiket, pin })
+      const { individu_id } = perkara
+      if (individu_id !== null && (await readIssued(act, found)).route !== 'desa')
+        await recordRoute(
+          act,
+          tiket,
+          await findPhoneRoute(act, { individu_id, kode_kabkota }, Buffer.from(asal, 'hex')),
+        )
       return true
     })
     return isOwn ? fill(sms.lupaJadi, { tiket }) : sms.lupaKosong

@@ -126,19 +126,36 @@ async function open(deps: KeberatanDeps, talk: Talk, draft: KeberatanDraft, text
     throw error
   }
   if (!holder) return { jawab: sms.tidakCocok, draft }
-  const own = await deps.desk.read(holder, true)
+  const [refused, own] = await findRefused(deps, holder)
   if (own.outside) return { jawab: sms.desaLuar, draft: null }
-  if (own.saya?.isCard) return { jawab: wordsIn(talk.bahasa).saya.sms.kartu, draft: null }
+  const isDecided = mayAppeal(own)
+  const hasOwnDecision = isDecided || own.reason !== null || own.related !== null
+  if (own.access?.isCard && (own.saya ?? own.bantuan) && !hasOwnDecision)
+    return { jawab: wordsIn(talk.bahasa).saya.sms.kartu, draft: null }
   if (draft.untuk === 'alasan') return { jawab: sayWhy(talk.bahasa, own, typed.rest), draft: null }
-  const isDecided = own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
   const programs = isDecided ? [] : programsOf(own)
   if (!isDecided && programs.length === 0) return { jawab: sayNothing(talk.bahasa, own), draft: null }
   return converseKeberatan(
     deps,
     talk,
-    { ...draft, opened: { holder, id: randomUUID() }, programs },
+    { ...draft, opened: { holder: refused, id: randomUUID() }, programs },
     typed.rest,
   )
+}
+
+/** A family has one key, so the decision that it means may be that of another case on its receipt. */
+async function findRefused({ desk }: KeberatanDeps, key: Holder): Promise<[Holder, OwnCase]> {
+  const own = await desk.read(key, true)
+  const others = mayAppeal(own) ? [] : (own.keyed ?? []).filter(({ isReport }) => !isReport)
+  for (const { holder } of others) {
+    const other = await desk.read(holder)
+    if (mayAppeal(other)) return [holder, other]
+  }
+  return [key, own]
+}
+
+function mayAppeal({ forms }: OwnCase): boolean {
+  return forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
 }
 
 function splitTicket(text: string): { tiket: string; pin: string; rest: string } | null {

@@ -69,7 +69,9 @@ async function open(
   try {
     const holder = await lock.open(asal, tiket, pin)
     if (!holder) return { ...ask(bahasa, { holder, programs: [], answers: [] }), jawab: sms.tidakCocok }
-    const programs = findRatable(await desk.read(holder, true)).map(({ program, nama }) => ({
+    const own = await desk.read(holder, true)
+    if (own.access?.isCard) return end(bahasa, wordsIn(bahasa).jalan.kunci.nilai)
+    const programs = findRatable(own).map(({ program, nama }) => ({
       program,
       nama,
     }))

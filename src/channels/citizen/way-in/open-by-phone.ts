@@ -8,7 +8,7 @@ import { findRecordBulk, type Person } from '../../../records/individu/open-pers
 import { type Holder, openTicket } from '../case/holder.ts'
 import type { CheckQuestion } from '../check/check.ts'
 import { SISTEM } from './code.ts'
-import { findPhoneOnRecord, isShared } from './phone-on-record.ts'
+import { findPhoneOnRecord } from './phone-on-record.ts'
 import { giveTicket } from './redeem-code.ts'
 import { countCode, findAsked } from './send-code.ts'
 
@@ -29,7 +29,7 @@ export async function openByPhone(
     const asked = { kode_masuk_id: uuid7(act.now), kode_kabkota: person.kode_kabkota }
     await insertRows(act.tx, 'kode_masuk', [asked])
     if (!(await countCode(act, asked, person, nomor))) return null
-    return giveTicket(act, person, asked, await isShared(act, person, nomor))
+    return giveTicket(act, person, asked, nomor)
   })
   return key && openTicket(deps, key.tiket, key.pin)
 }

@@ -9,6 +9,7 @@ import type { TicketPin } from '../case/case-session.ts'
 import { isSecret } from '../sms/carrier.ts'
 import { CODE_MINUTES, codeOf, type CodeRequest, MOST_WRONG, SISTEM } from './code.ts'
 import { findPhoneOnRecord, isShared } from './phone-on-record.ts'
+import { findPhoneRoute } from './phone-route.ts'
 
 /**
  * The ticket and PIN for a right code; they hold for a day. Null for every other, and the caller can't tell why. A wrong
@@ -29,7 +30,7 @@ export function redeemCode(deps: ActDeps, asked: CodeRequest, kode: string): Pro
     // she may have been sealed, or have asked for silence, since it was sent
     const nomor = await findPhoneOnRecord(act, person)
     if (nomor === null || !senderIndex(act.keystore, nomor).equals(pengirim_bi)) return null
-    return giveTicket(act, person, asked, await isShared(act, person, nomor))
+    return giveTicket(act, person, asked, nomor)
   })
 }
 
@@ -45,11 +46,15 @@ async function isLocked(act: Act, individu_id: string, { kode_kabkota }: CodeReq
 /** A person has one such case, so that she finds an appeal again with her next code. */
 export async function giveTicket(
   act: Act,
-  { individu_id, kode_kabkota }: Person,
+  person: Person,
   { kode_masuk_id: kiriman_id }: CodeRequest,
-  isFamily: boolean,
+  nomor: string,
 ): Promise<TicketPin> {
-  const perkara_id = uuidFrom('akses', isFamily ? 'keluarga' : 'diri', individu_id)
+  const { individu_id, kode_kabkota } = person
+  const route = await findPhoneRoute(act, person, senderIndex(act.keystore, nomor))
+  const isFamily = route === 'desa' || (await isShared(act, person, nomor))
+  const whose = isFamily ? 'keluarga' : 'diri'
+  const perkara_id = uuidFrom('akses', route === 'desa' ? route : whose, individu_id)
   const peristiwa_id = uuidFrom(perkara_id, 'openByCode')
   await openByCode.take(act, [{ perkara_id, peristiwa_id, ke: 'diserahkan', individu_id }])
   const holder = isFamily
@@ -59,7 +64,7 @@ export async function giveTicket(
   if (!receipt?.pin) throw new Error('a ticket without a PIN')
   const { tiket, pin } = receipt
   // nobody has seen this PIN, so the page need not ask for a new one
-  await sql`update tiket set pin_sendiri = true where tiket = ${tiket} and kode_kabkota = ${kode_kabkota}`.execute(
+  await sql`update tiket set pin_sendiri = true, lewat = ${route} where tiket = ${tiket} and kode_kabkota = ${kode_kabkota}`.execute(
     act.tx,
   )
   return { tiket, pin }

@@ -9,28 +9,83 @@ import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { WAY_IN } from '../../../records/individu/akses.ts'
 import { CODE_MINUTES, type CodeRequest, MOST_CODES } from './code.ts'
 import { CODE_PATH } from './offer.tsx'
+import { Voice } from '../help/voice.tsx'
+import { readOutTicket } from '../case/read-out-case.ts'
+import { SendAgain } from '../../../platform/web/send-again.tsx'
+import { LinkList } from '../../../platform/web/link-list.tsx'
 
-/** The ways into Bantuan saya. `tiket`: that of the card whose QR code led here. */
-export function WayInPage({ context, tiket }: { context: PageContext; tiket: string | null }): VNode {
-  const { jalan } = wordsIn(context.bahasa)
-  const to = (path: string): string => addressOf(context.bahasa, path)
+export interface TicketFault {
+  tiket?: boolean
+  pin?: boolean
+  /** The format is valid, but they open nothing. The page does not say which of the two is wrong. */
+  isUnknown?: boolean
+  /** The page was open for too long. */
+  isOver?: boolean
+}
+
+interface WayInProps {
+  context: PageContext
+  /** As it was typed, or from the QR code of a card. */
+  tiket?: string | undefined
+  fault?: TicketFault | undefined
+}
+
+/** The one way in, for every ticket, card and code. The PIN is never shown again. */
+export function WayInPage({ context, tiket, fault = {} }: WayInProps): VNode {
+  const { umum, kasus, pendamping, jalan } = wordsIn(context.bahasa)
+  const list = [
+    ...(fault.isOver ? [{ text: kasus.tindakan.habis, href: '#tiket' }] : []),
+    ...(fault.isUnknown ? [{ text: kasus.tidakCocok, href: '#tiket' }] : []),
+    ...(fault.tiket ? [{ text: kasus.tiketGalat, href: '#tiket' }] : []),
+    ...(fault.pin ? [{ text: kasus.pinGalat, href: '#pin' }] : []),
+  ]
   return (
-    <Page context={context} judul={jalan.judul} kembali={to('/')}>
-      <h1 class="govuk-heading-l">{jalan.judul}</h1>
-      {tiket === null && context.service?.hasSms && (
-        <p class="govuk-body">
-          <a class="govuk-link tautan-besar" href={to('/cek')}>
-            {jalan.tanpaKartu}
-          </a>
-        </p>
+    <Page
+      context={context}
+      judul={kasus.judul}
+      hasError={list.length > 0}
+      kembali={addressOf(context.bahasa, '/')}
+    >
+      {list.length > 0 && (
+        <ErrorSummary
+          title={fault.isUnknown ? kasus.tidakCocok : umum.galatJudul}
+          description={fault.isUnknown && `${kasus.tidakCocokKata} ${kasus.tidakCocokLangkah}`}
+          list={list}
+        />
       )}
-      <p class="govuk-body">{tiket === null ? jalan.isi : jalan.isiPin}</p>
-      <form method="post" action={to('/kasus')} novalidate>
-        <TiketPin context={context} tiket={tiket ?? undefined} />
+      <h1 class="govuk-heading-l">{kasus.judul}</h1>
+      {fault.isUnknown && <SendAgain context={context} />}
+      <p class="govuk-body">{tiket && list.length === 0 ? jalan.isiPin : jalan.isi}</p>
+      <Voice context={context} read={readOutTicket} />
+      <form method="post" action={addressOf(context.bahasa, '/kasus')} novalidate>
+        <TiketPin context={context} tiket={tiket} galat={fault} />
         <Button>{jalan.buka}</Button>
       </form>
+      {context.service?.hasSms && <LinkList context={context} links={[['/cek', jalan.tanpaKartu]]} />}
       <p class="govuk-body">{jalan.mintaKartu}</p>
+      <LostWays context={context} isTold={fault.isUnknown === true} />
+      <LinkList context={context} links={[['/kasus/cabut', pendamping.cabut.judul]]} />
     </Page>
+  )
+}
+
+/** How to get a new ticket or PIN. It is the same for everybody, whether they have a case or not. */
+function LostWays({ context, isTold }: { context: PageContext; isTold: boolean }) {
+  const { lupa } = wordsIn(context.bahasa).kasus
+  const nomor = context.service?.nomorSms ?? ''
+  return (
+    <details class="tindakan">
+      <summary>{lupa.judul}</summary>
+      <div class="tindakan__isi">
+        <p class="govuk-body">{lupa.kata}</p>
+        <ul class="govuk-list govuk-list--bullet">
+          {nomor !== '' && <li>{fill(lupa.sms, { nomor })}</li>}
+          <li>{lupa.desa}</li>
+          <li>{lupa.orang}</li>
+        </ul>
+        {!isTold && <SendAgain context={context} />}
+      </div>
+    </details>
   )
 }
 

@@ -54,7 +54,9 @@ export function addWayInRoutes(app: FastifyInstance, deps: WayInDeps): void {
   const codes = new CodePages(deps)
   for (const bahasa of BAHASA) {
     routes.get(addressOf(bahasa, WAY_IN), { schema: { querystring: CardQuery } }, async (request, reply) => {
-      const page = <WayInPage context={pageContext(request)} tiket={readTiket(request.query.kartu ?? '')} />
+      const page = (
+        <WayInPage context={pageContext(request)} tiket={readTiket(request.query.kartu ?? '') ?? undefined} />
+      )
       return sendAnswer(reply, htmlAnswer(renderPage(page)))
     })
     const path = addressOf(bahasa, CODE_PATH)

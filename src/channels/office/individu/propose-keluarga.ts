@@ -8,7 +8,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { FindChoices } from '../../../core/perkara/look.ts'
-import { handTiket } from '../../../core/perkara/tiket.ts'
+import { joinTickets, handTiket } from '../../../core/perkara/tiket.ts'
 import { chooseMembers, FamilyReceipt, lockFamily } from '../../../records/individu/family-usulan.ts'
 import type { Family, Member } from '../../../records/individu/open-family.ts'
 import { findUnlisted, proposePeople } from '../../../records/individu/propose-person.ts'
@@ -89,6 +89,7 @@ export async function handReceipt(
       }
     }),
   )
+  await joinTickets(act, tickets)
   return made.map(({ individu_id, nama_lengkap, program, created_at }, at) => {
     const { tiket = '', pin = null } = tickets[at] ?? {}
     return { individu_id, nama_lengkap, program, tanggal: dateOf(created_at), tiket, pin }

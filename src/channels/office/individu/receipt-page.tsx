@@ -26,6 +26,7 @@ export function showReceipt(frame: Frame, tickets: FamilyTickets): Shown {
       <div lang="id">
         <h1>{sheet.title}</h1>
         <p>{sheet.received}</p>
+        <h2>{sheet.key}</h2>
         <Sections sections={[sheet.tickets]} />
         {sheet.notes.map((text) => (
           <p>{text}</p>
@@ -45,17 +46,17 @@ function writeSheet({ officer }: Frame, tickets: FamilyTickets) {
   const isInsurance = tickets.every(({ program }) => program === 'PBI')
   const hasMeeting = isVillage && !tickets.some(({ tersegel }) => tersegel)
   const next = hasMeeting ? 'tanda_terima.lalu_desa' : 'tanda_terima.lalu_dinas'
-  const rows = tickets.map(({ nama_lengkap, program, tiket, pin }) => [
+  const rows = tickets.map(({ nama_lengkap, program }) => [
     nama_lengkap,
     program === 'DTKS' ? say('tanda_terima.daftar') : formatProgram(program),
-    `${say('tiket')} ${tiket}, ${say('pin')} ${pin ?? ''}`,
   ])
   return {
     title: say('tanda_terima'),
     received: say(isVillage ? 'tanda_terima.di_desa' : 'tanda_terima.di_dinas', { tanggal }),
+    key: `${say('tiket')} ${tickets[0]?.tiket}, ${say('pin')} ${tickets[0]?.pin ?? ''}`,
     tickets: {
       title: say('tanda_terima.isi'),
-      columns: [say('kolom.nama'), say('jenis.usulan'), say('tanda_terima.tiket')],
+      columns: [say('kolom.nama'), say('jenis.usulan')],
       rows,
     },
     notes: [

@@ -31,6 +31,7 @@ import {
 import { placeFamily } from './place-family.ts'
 import { handReceipt } from './propose-keluarga.ts'
 import { newIndividuOf } from '../../../intake/usulan/enter-individu.ts'
+import { joinTickets } from '../../../core/perkara/tiket.ts'
 
 const MOST_MEMBERS = 20
 const Sixteen = Type.String({ pattern: '^[0-9]{16}$' })
@@ -107,6 +108,7 @@ async function proposeSecretly(act: Act, typed: Typed): Promise<FamilyTickets> {
     }),
   )
   const receipts = await proposeIndividu(act, list)
+  await joinTickets(act, receipts)
   return list.map(({ perkara_id, fakta, program: asked }, n) => ({
     // the id that a new record gets: that of a known one would tell that it is known
     individu_id: newIndividuOf(perkara_id),

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
+import { LETTER_ONLY } from '../../../core/kabar/kabar-rules.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
@@ -117,7 +118,10 @@ export async function readNotices(
     left join anggota_keluarga m on m.individu_id = k.individu_id and m.kode_kabkota = k.kode_kabkota and m.sampai is null
     left join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     left join lateral (
-      select t.tiket, t.kiriman_id, t.pin_bi from tiket t
+      select t.kiriman_id, t.pin_bi, case
+        when t.kunci is not null and k.kode <> all (${LETTER_ONLY}::text[]) then t.kunci
+        when t.asal_id is null or t.pin_bi is not null then t.tiket end as tiket
+      from tiket t
       where t.perkara_id = k.perkara_id and t.kode_kabkota = k.kode_kabkota and t.pengusul is distinct from 'lain'
         and t.sebagai = case when p.jenis = any (${bySubjek}::text[]) then 'subjek' else 'pembuat' end
       order by t.created_at limit 1) t on true

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { direct } from '../../../../test/guards/guard.ts'
-import { openCase, Reader, receiptOf } from '../../../../test/support/browser.ts'
+import { openCase, Reader } from '../../../../test/support/browser.ts'
 import { storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFive, type Five, payFive } from '../../../../test/support/family-of-five.ts'
@@ -165,19 +165,6 @@ for (const [event, [happen, stays]] of Object.entries(EVENTS))
     assert.equal(Boolean(home?.kartu), stays)
     if (home) assert.ok(await opens(await issue(home.individu_id)), 'a new card')
   })
-
-test('a report that was sent with a card has a ticket that opens no aid, so nothing outlives the card', async () => {
-  const { reader, sesi } = await openCase(app, await issue((await createPaid(regency, 'Lapor')).of('Bapak')))
-  const sent = await reader.post('/kasus/lapor', {
-    sesi,
-    id: randomUUID(),
-    kolom: 'pembayaran',
-    isi: 'Dipotong.',
-  })
-  const report = await openCase(app, receiptOf(sent.body))
-  assert.equal(report.statusCode, 200)
-  assert.doesNotMatch(report.body, /id="saya"/)
-})
 
 test('a protected member makes no difference to a card that her case team prints, and gets none herself', async () => {
   const family = await createPaid(regency, 'Rahasia')

@@ -15,9 +15,13 @@ async function giveTicket(
   story: StoryName,
   { individu_id, nama_lengkap: nama }: Pick<Known, 'individu_id' | 'nama_lengkap'>,
 ): Promise<void> {
-  const { hasil } = await team.operator.take<Receipt>(uuidFrom('month', 'akses', individu_id), 'openAkses', {
-    ...{ individu_id, dikenal: 'KTP-nya dilihat di kantor desa.' },
-  })
+  const { hasil } = await team.verifikator.take<Receipt>(
+    uuidFrom('month', 'akses', individu_id),
+    'openAkses',
+    {
+      ...{ individu_id, dikenal: 'KTP-nya dilihat di Dinas Sosial.' },
+    },
+  )
   if (!hasil) throw new MonthBroken('akses tanpa tiket')
   const { tiket, pin } = hasil
   stories[story] = { nama, halaman: personPage(individu_id), tiket, pin }

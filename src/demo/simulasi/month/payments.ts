@@ -147,10 +147,10 @@ export async function rateAid(stage: Stage, rate: Saga['rate'], periode: string)
     const answers = { sampai: isPast || isInTime, utuh: isFull, tepat_waktu: isInTime, berguna }
     ratings.push({ perkara_id, program, keluarga_id, answers, kanal: 'web' })
   }
-  const dikenal = 'KTP-nya dilihat di kantor desa.'
+  const dikenal = 'KTP-nya dilihat di Dinas Sosial.'
   const tickets = [...holders].map(([perkara_id, individu_id]) => ({ perkara_id, individu_id, dikenal }))
-  // the village no longer finds a recipient who has left the regency since
-  const gone = await team.operator.takeEach('openAkses', tickets, 'individu.tidak_ada')
+  // the office no longer finds a recipient who has left the regency since
+  const gone = await team.verifikator.takeEach('openAkses', tickets, 'individu.tidak_ada')
   await rate(
     kode_kabkota,
     ratings.filter(({ perkara_id }) => !gone.includes(perkara_id)),

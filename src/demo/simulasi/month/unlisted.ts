@@ -28,7 +28,7 @@ export async function listByEvent(saga: Saga): Promise<void> {
   })
   const tiket = people.map((one) => one.tiket)
   const [first = ''] = tiket
-  const receipt = await team.operator.act<Receipt>('tiket', 'givePin', first, { tiket: first })
+  const receipt = await team.verifikator.act<Receipt>('tiket', 'givePin', first, { tiket: first })
   const halaman = await team.verifikator.find(first)
   stories.kejadian = { nama: IN_A_TENT[0]?.nama_lengkap ?? '', halaman, ...receipt }
   const cases = await Promise.all(tiket.map((one) => findCase(team.verifikator, one)))

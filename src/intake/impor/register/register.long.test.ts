@@ -126,6 +126,7 @@ test('somebody who was here before a file named them reads who opened it', async
         a,
         { ...holder, individu_id: joko?.individu_id, jenis: 'akses', status: 'diserahkan' },
         { sebagai: 'subjek', pengusul: null },
+        true,
       ),
     )
   const { at, impor_id } = await send([

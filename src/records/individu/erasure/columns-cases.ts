@@ -85,7 +85,7 @@ export const CASES: Declarations = {
     stays: 'hasil kunjungan jawaban',
   },
   jawaban_luar: underSubject('kata_enc'),
-  tiket: { stays: 'tiket pin_bi asal_pin_bi' },
+  tiket: { stays: 'tiket pin_bi asal_pin_bi kunci' },
   tiket_gagal: { stays: 'tiket' },
   kode_masuk: {
     expires: { columns: 'pengirim_bi', job: 'masuk.hapus', days: 31, what: 'permintaan kode SMS' },

@@ -102,7 +102,11 @@ export function Receipt({ note, overview }: { note: Note; overview: Overview }) 
         <p class="dim">{pesan}</p>
       ))}
       {receipt?.tiket.map(({ nama_lengkap, tiket, pin }) => (
-        <p>{`${nama_lengkap}: tiket ${tiket}${pin === null ? '' : `, PIN ${pin}`}`}</p>
+        <p>
+          {receipt.ikut?.includes(tiket)
+            ? `${nama_lengkap}: ikut tiket keluarganya`
+            : `${nama_lengkap}: tiket ${tiket}${pin === null ? '' : `, PIN ${pin}`}`}
+        </p>
       ))}
     </>
   )

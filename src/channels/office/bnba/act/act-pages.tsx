@@ -219,9 +219,9 @@ function formatOutcome(name: string, outcome: Outcome): string {
   return typeof outcome.why === 'string' ? say([outcome.why]) : describeProblem(outcome.why).pesan
 }
 
-function formatTicket({ nama_lengkap, program, tiket, pin }: Ticket): string {
+/** A family's first ticket opens all its proposals. */
+function formatTicket({ nama_lengkap, program, tiket, pin }: Ticket, at: number): string {
   const wanted = program && (program === 'DTKS' ? say('tanda_terima.daftar') : formatProgram(program))
-  return [nama_lengkap, wanted, `${say('tiket')} ${tiket}`, pin && `${say('pin')} ${pin}`]
-    .filter(Boolean)
-    .join(', ')
+  const key = at === 0 ? [`${say('tiket')} ${tiket}`, pin && `${say('pin')} ${pin}`] : []
+  return [nama_lengkap, wanted, ...key].filter(Boolean).join(', ')
 }

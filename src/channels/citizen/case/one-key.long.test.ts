@@ -1,0 +1,176 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { test } from 'node:test'
+import { hiddenOf, openCase, Reader, sesiOf } from '../../../../test/support/browser.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { act, DESA, DESA_LAIN, type OfficerName } from '../../../../test/support/regency.ts'
+import { mainOf, textOf } from '../../../../test/support/visitor.ts'
+import { createPaid, openSiteWithSms } from '../../../../test/support/way-in.ts'
+import { handTiket } from '../../../core/perkara/tiket.ts'
+import type { TicketPin } from './case-session.ts'
+
+const { testDb, regency, app, deliver } = await openSiteWithSms()
+const ask = createOfficeClient(regency)
+const WHY = { mulai: '2026-11-10', bukti: 'Kata orangnya.' }
+
+async function call<T = TicketPin>(who: OfficerName, path: string, input: object): Promise<T> {
+  const answer = await ask(who, 'POST', `/api/v1/${path}`, { peristiwa_id: randomUUID(), ...input })
+  assert.equal(answer.statusCode, 200, answer.body)
+  return answer.json().hasil
+}
+
+const give = (who: OfficerName, individu_id: string): Promise<TicketPin> =>
+  call(who, `perkara/${randomUUID()}/openAkses`, { individu_id, dikenal: 'KTP.' })
+const pageOf = async (key: TicketPin): Promise<string> => (await openCase(app, key)).body
+const wordsOf = (body: string): string => textOf(mainOf(body), ' ')
+const valuesOf = (body: string, name: string): string[] =>
+  [...body.matchAll(new RegExp(`name="${name}" value="([^"]+)"`, 'g'))].map(([, value = '']) => value)
+const send = async (page: string, part: string, fields: Record<string, string> = {}): Promise<string> =>
+  (await new Reader(app).post(`/kasus/${part}`, { sesi: sesiOf(page), ...fields })).body
+const report = (page: string): Promise<string> =>
+  send(page, 'lapor', { id: randomUUID(), kolom: 'pembayaran', isi: 'Dipotong ketua RT.' })
+
+async function assertRights(page: string, rights: 'full' | 'card'): Promise<void> {
+  const vote = {
+    sesi: sesiOf(page),
+    program: 'BPNT',
+    sampai: 'ya',
+    utuh: 'ya',
+    tepat_waktu: 'ya',
+    berguna: 'ya',
+  }
+  const { statusCode } = await new Reader(app).post('/kasus/nilai', vote)
+  const found = [
+    statusCode,
+    page.includes('Rp600.000'),
+    page.includes('id="desil"'),
+    page.includes('Minta dihubungi'),
+  ]
+  assert.deepEqual(found, rights === 'full' ? [200, true, true, false] : [422, false, false, true])
+}
+
+async function openByCode(nama_lengkap: string): Promise<string> {
+  const born = { kode_desa: DESA, hari: '2', bulan: '5', tahun: '1984', nama_lengkap }
+  const asked = await send('', 'kode', { tanya: Buffer.from(JSON.stringify(born)).toString('base64url') })
+  const [{ kode } = assert.fail('no SMS')] = await deliver()
+  return send('', 'kode/buka', {
+    kode,
+    kode_kabkota: '3201',
+    kode_masuk_id: valuesOf(asked, 'kode_masuk_id').join(),
+  })
+}
+
+for (const age of ['new', 'old'])
+  test(`the last office that handed the PIN decides the rights of ${age} tickets; changing it oneself does not`, async () => {
+    const check = async (key: TicketPin, rights: 'full' | 'card'): Promise<void> => {
+      if (age === 'old')
+        await testDb.owner.query('update tiket set lewat = null where tiket = $1', [key.tiket])
+      await assertRights(await pageOf(key), rights)
+    }
+    const mother = (await createPaid(regency, age)).of('Ibu')
+    await check(await give('budi', mother), 'full')
+    const { tiket, pin } = await give('rina', mother)
+    await (await openCase(app, { tiket, pin })).press('changePin', { pin: '820461' })
+    await check({ tiket, pin: '820461' }, 'card')
+    await check(await call('budi', 'tiket/givePin', { tiket }), 'full')
+    await check(await call('rina', 'tiket/givePin', { tiket }), 'card')
+  })
+
+test('a first PIN that the village prints again has a card’s rights from then on', async () => {
+  const key = await give('budi', (await createPaid(regency, 'Surat')).of('Ibu'))
+  const { rows } = await testDb.owner.query('select * from tiket where tiket = $1', [key.tiket])
+  await act(regency, 'rina', (a) => handTiket(a, rows))
+  await assertRights(await pageOf(key), 'card')
+})
+
+test('a telephone that the village typed has a card’s rights until a verifikator records it', async () => {
+  const individu_id = (await createPaid(regency, 'Sumarni')).of('Ibu')
+  const said = { individu_id, menurut: 'warga', telepon: '081200000001', ...WHY }
+  await call('rina', 'individu/correctIndividu', said)
+  await assertRights(await openByCode('Ibu Sumarni'), 'card')
+  await call('budi', 'individu/correctIndividu', said)
+  await assertRights(await openByCode('Ibu Sumarni'), 'full')
+})
+
+test('a report gives no ticket and opens under her own key, until the village replaces its PIN', async () => {
+  const key = await give('budi', (await createPaid(regency, 'Lapor')).of('Ibu'))
+  assert.doesNotMatch(await report(await pageOf(key)), /class="kode"|name="laporan"/)
+  const page = await pageOf(key)
+  const urusan = valuesOf(page, 'urusan').join()
+  const opened = await send(page, 'urusan', { urusan })
+  assert.match(opened, /Dipotong ketua RT/)
+  assert.match(await send(opened, 'urusan'), /id="saya"/)
+  const taken = await pageOf(await call('rina', 'tiket/givePin', { tiket: key.tiket }))
+  assert.doesNotMatch(await send(taken, 'urusan', { urusan }), /Dipotong ketua|Perbaikan data|name="urusan"/)
+})
+
+test('on a card a report leaves no trace, and opens by its secret number, also with the next card, ten times a day', async () => {
+  const individu_id = (await createPaid(regency, 'Kartu')).of('Bapak')
+  const print = async (): Promise<string> =>
+    pageOf(await call('rina', `perkara/${randomUUID()}/issueKartu`, { individu_id }))
+  const page = await print()
+  const laporan = valuesOf(await report(page), 'laporan').join()
+  assert.match(await send(page, 'urusan', { laporan, rahasia: '123456' }), /sulit ditebak, dan/)
+  assert.match(await send(page, 'urusan', { laporan, rahasia: '730158' }), /Tersimpan/)
+  assert.doesNotMatch(await send(page, 'urusan', { laporan, rahasia: '730159' }), /Tersimpan/)
+  assert.equal(wordsOf(await send(page, 'urusan', { urusan: laporan })), wordsOf(page))
+  const next = await print()
+  const opened = await send(next, 'urusan', { rahasia: '730 158' })
+  assert.match(opened, /Dipotong ketua RT/)
+  assert.doesNotMatch(opened, /Rp600/)
+  for (const rahasia of [...Array<string>(9).fill('730159'), '730158'])
+    assert.match(await send(next, 'urusan', { rahasia }), /belum membuka laporan/)
+})
+
+test('the first ticket from the counter opens and acts on the family’s other proposals, but not a sealed member’s', async () => {
+  const all = await call<(TicketPin & { individu_id: string })[]>('rina', 'individu/startKeluarga', {
+    kode_desa: DESA,
+    alamat: 'RT 1',
+    telepon: '081200000002',
+    program_keluarga: ['BPNT'],
+    anggota_keluarga: [
+      { nama_lengkap: 'Karto', tanggal_lahir: '1970-01-02', hubungan: 'kepala_keluarga' },
+      { nama_lengkap: 'Wagiyem', tanggal_lahir: '1975-03-04', hubungan: 'istri' },
+    ],
+  })
+  const [key = assert.fail(), wife = assert.fail()] = all
+  for (const one of all) assert.equal((await openCase(app, one)).statusCode, 200)
+  const page = await pageOf(key)
+  assert.match(wordsOf(page), /Juga dengan tiket ini.*lahir tahun 1975.*Sembako/)
+  const [urusan = ''] = valuesOf(page, 'urusan')
+  const hers = await send(page, 'urusan', { urusan })
+  await send(hers, 'tindakan', { ...hiddenOf(hers, 'addBukti'), 'isi.isi': 'Atapnya bocor.' })
+  const { rows } = await testDb.owner.query("select perkara_id from catatan where jenis = 'bukti'")
+  assert.deepEqual(rows, [{ perkara_id: urusan }])
+  assert.deepEqual(valuesOf(await pageOf(await give('budi', wife.individu_id)), 'urusan'), [urusan])
+  await call('budi', 'individu/sealIndividu', { individu_id: wife.individu_id, diminta_oleh: 'diri' })
+  assert.doesNotMatch(await pageOf(key), /tahun 1975/)
+  assert.equal(sesiOf(await send(hers, 'rujukan')), '')
+})
+
+test('an old ticket reads the same after a move and after sealing, and never "not listed"', async () => {
+  const ways: Record<string, (individu_id: string) => Promise<unknown>> = {
+    Jauh: (id) =>
+      testDb.owner.query(
+        "update individu set status_hidup = 'pindah', terdaftar_sejak = null where individu_id = $1",
+        [id],
+      ),
+    Dekat: (individu_id) =>
+      call('budi', 'individu/moveIndividu', { individu_id, kode_desa: DESA_LAIN, sekeluarga: false, ...WHY }),
+    Aman: (individu_id) => call('budi', 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' }),
+  }
+  const pages: string[] = []
+  for (const [nama, leave] of Object.entries(ways)) {
+    const mother = (await createPaid(regency, nama)).of('Ibu')
+    const key = await give('rina', mother)
+    await (await openCase(app, key)).press('changePin', { pin: '820461' })
+    await leave(mother)
+    pages.push(wordsOf(await pageOf({ ...key, pin: '820461' })))
+  }
+  for (const page of pages) assert.equal(page, pages[0])
+  assert.match(pages.join(), /^(?!.*belum terdaftar).*tidak berarti Anda dicoret/i)
+})
+
+test('both addresses are one way in', async () => {
+  assert.equal(mainOf((await app.inject('/kasus')).body), mainOf((await app.inject('/bantuan-saya')).body))
+})
