@@ -2517,7 +2517,7 @@ create policy baca on padan_individu for select using dalam_lingkup(kode_kabkota
 create policy tulis on padan_individu using likely((dalam_lingkup(kode_kabkota, null)
     and (current_user = 'setara_pekerja')));
 grant select on padan_individu to setara_nasional, setara_pekerja, setara_petugas;
-grant insert, update (pemadanan_id, versi, diperiksa_pada, kedaluwarsa,
+grant delete, insert, update (pemadanan_id, versi, diperiksa_pada, kedaluwarsa,
     tanggal_jawaban) on padan_individu to setara_pekerja;
 
 create table pemadanan_putaran (
@@ -4530,7 +4530,7 @@ create policy buat on padan_berkas for insert with check (dalam_lingkup(kode_kab
     and (peran_sesi() = 'kepala_opd') and (diterapkan = 0));
 create policy ubah on padan_berkas for update using likely((dalam_lingkup(kode_kabkota, null)
     and (current_user = 'setara_pekerja')));
-grant update (diterapkan) on padan_berkas to setara_pekerja;
+grant update (berkas, diterapkan) on padan_berkas to setara_pekerja;
 grant select on padan_berkas to setara_pekerja, setara_petugas;
 grant insert on padan_berkas to setara_petugas;
 
@@ -7114,6 +7114,41 @@ create policy lingkup on impor_beda using (dalam_lingkup(kode_kabkota, kode_desa
 grant delete, insert, select, update (isi_enc, tenggat, hasil, pengganti_id, ditarik) on impor_beda to setara_nasional,
     setara_pekerja, setara_petugas;
 
+create table unggahan (
+  unggahan_id uuid not null,
+  n bigint generated always as identity not null,
+  tindakan text not null,
+  anggaran_id uuid,
+  judul text not null,
+  banding jsonb,
+  semula jsonb not null,
+  diulang uuid[] not null,
+  petugas_id uuid not null,
+  peran text not null,
+  waktu timestamptz default jam() not null,
+  pengusul_id uuid,
+  penarik_id uuid,
+  tetap uuid[],
+  kode_kabkota text not null,
+  primary key (unggahan_id, kode_kabkota),
+  constraint unggahan_dua_orang check (((penarik_id is null) or (tindakan = 'uploadPenerima')
+      or ((pengusul_id is not null) and (pengusul_id <> penarik_id)))),
+  check ((tindakan = any (array['recordPeserta', 'recordBerkasBpjs', 'recordDaftarBpjs', 'recordDesil',
+      'recordBerkasPadan', 'uploadPenerima'])))
+);
+create policy baca on unggahan for select using (dalam_lingkup(kode_kabkota, null)
+    and likely((peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'pusdatin', 'menteri']))));
+create policy buat on unggahan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and (penarik_id is null));
+create policy selesai on unggahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
+    and (penarik_id is not null));
+create policy tarik on unggahan for update to setara_nasional, setara_petugas using (dalam_lingkup(kode_kabkota, null)
+    and (penarik_id is null)) with check ((penarik_id = petugas_sesi()) and ((tindakan = 'uploadPenerima')
+      or ((tetap is null) and (peran_sesi() = case peran when 'pusdatin' then 'menteri' else 'kepala_opd' end))));
+grant select on unggahan to setara_nasional, setara_pekerja, setara_petugas;
+grant insert, update (pengusul_id, penarik_id, tetap) on unggahan to setara_nasional, setara_petugas;
+grant update (tetap) on unggahan to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;
@@ -8347,3 +8382,27 @@ begin
     where d.program is not null or j.penerima >= 10 and j.program !~ '^D[0-9]+_[0-9]{4}_';
 end $$;
 -- may call it: setara_publik
+
+create or replace function tarik_unggahan(berkas uuid, kabkota text, fakta uuid[])
+    returns void language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  u record;
+  ids uuid[];
+begin
+  select x.tindakan, x.semula into u from public.unggahan x
+  where x.unggahan_id = berkas and x.kode_kabkota = kabkota and x.pengusul_id <> x.penarik_id and x.tetap is null;
+  if not found then
+    return;
+  end if;
+  if u.tindakan = 'recordDesil' then
+    ids := array(select jsonb_array_elements_text(u.semula)::uuid);
+    delete from public.desil d where d.kode_kabkota = kabkota and d.ubahan_id = any (ids);
+    return;
+  end if;
+  delete from public.kepesertaan f where f.kode_kabkota = kabkota and f.kepesertaan_id = any (fakta) and f.sumber = 'bpjs'
+    and (exists (select from public.catatan_bantuan c
+        where c.catatan_id = f.catatan_id and c.kode_kabkota = kabkota and c.bundel_id = berkas)
+      or exists (select from public.peristiwa e
+        where e.perkara_id = f.dasar_id and e.urutan = f.dasar_urutan and e.kode_kabkota = kabkota and e.acuan = berkas));
+end $$;
+-- may call it: setara_pekerja

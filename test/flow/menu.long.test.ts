@@ -18,8 +18,8 @@ const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]
   operator_desa: [21, 21],
   camat: [3, 2],
   petugas_lapangan: [11, 11],
-  verifikator: [22, 33],
-  kepala_opd: [23, 34],
+  verifikator: [23, 33],
+  kepala_opd: [24, 34],
   penandatangan: [3, 3],
   admin_kabkota: [12, 11],
   pengawas: [3, 3],
@@ -33,7 +33,7 @@ const PAGES: Readonly<Record<PeranPetugas, readonly [all: number, alone: number]
   petugas_faskes: [2, 2],
   pemilik_program: [2, 0],
   pusdatin: [27, 0],
-  menteri: [7, 0],
+  menteri: [8, 0],
 }
 
 for (const [way, luar, column] of [

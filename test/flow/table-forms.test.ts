@@ -72,7 +72,7 @@ test('the page names the rows that will be skipped, a format that is no table, a
     (await sendTable(app, 'ratna', DESIL, { ...SOURCE, tabel: Buffer.from(text) })).words
   assert.match(
     await wordsFor('No. KK;Desil\n3204091103159249;1\n3204091103159999;2'),
-    /1 baris dilewati, karena keluarganya tidak ada di register: baris 3\./,
+    /Tidak ada di register 1.*Baris 3: 3204091103159999/,
   )
   assert.match(await wordsFor('%PDF-1.7'), /adalah dokumen PDF.*simpan sebagai \.xlsx atau CSV/)
   assert.match(

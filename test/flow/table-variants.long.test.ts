@@ -97,7 +97,9 @@ test("a local programme's names", async () => {
   const show = (tabel: Buffer, part: RegExp) =>
     shown('budi', `anggaran/uploadPenerima?anggaran_id=${anggaran_id}`, { anggaran_id, tabel }, part)
   const clean = `nik,nama,jumlah,nama_bank,nomor_rekening\n${family.nik},Ahmad,300000,BRI,12345678`
-  await assertAlike(clean, /Ahmad 300000 BRI 12345678/, (tabel) => show(tabel, /\d{16} Ahmad \d+ BRI \d+/))
+  await assertAlike(clean, /Ahmad – Rp300\.000, BRI 12345678/, (tabel) =>
+    show(tabel, /Pak Ahmad – Rp[\d.]+, BRI \d+/),
+  )
   const book = new ExcelJS.Workbook()
   book.addWorksheet('Penerima').addRows([
     ['nik', 'nama_bank', 'nomor_rekening'],
@@ -138,12 +140,12 @@ test('BPJS’s answer, sent by one officer and recorded by two', async () => {
   const decided = { perkara_id, peristiwa_id: uuidFrom('reaktivasi Marni'), ke: 'didaftarkan_bpjs' } as const
   await act(regency, 'budi', (a) => decideReaktivasi.take(a, [decided]))
   const clean = `acuan,nik,status,keterangan\n${perkara_id}-2,,GAGAL,Nama berbeda`
-  const part = /\d baris data|dilewati|GAGAL Nama berbeda/g
-  await assertAlike(clean, /^\["1 baris data","GAGAL/, (jawaban_bpjs) =>
+  const part = /\d baris data|dilewati|GAGAL: Nama berbeda/g
+  await assertAlike(clean, /^\["GAGAL: Nama berbeda","1 baris data"\]/, (jawaban_bpjs) =>
     shown('budi', 'peserta/recordBerkasBpjs', { ...BOGOR, jawaban_bpjs }, part),
   )
   await runWithout(regency)
-  await assertAlike(clean, /^\["1 baris data","GAGAL/, (berkas_jawaban_bpjs) =>
+  await assertAlike(clean, /^\["GAGAL: Nama berbeda","1 baris data"\]/, (berkas_jawaban_bpjs) =>
     shown('budi', 'peserta/recordDaftarBpjs', { ...BOGOR, ...DOKUMEN, berkas_jawaban_bpjs }, part),
   )
 })

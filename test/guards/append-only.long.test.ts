@@ -94,6 +94,7 @@ const CHANGEABLE = [
   'delete kode_masuk', // when no limit counts it any more, by setara_pekerja
   'delete menunggu_desil', // a person who has a decile now or is no longer listed, by setara_pekerja
   'delete mitra_pesan', // messages of partners, by setara_pekerja when nobody can ask for them any more
+  'delete padan_individu', // its only answer was taken back, by setara_pekerja
   'delete paraf', // one's own initials that no step has used; the audit trail keeps them
   'delete pbi_tempat', // free places that no decree pays for; a place beside the quota that is no longer needed
   'delete penanggung', // she is no longer sealed here
@@ -172,7 +173,7 @@ const CHANGEABLE = [
   'update musyawarah', // a text about somebody who is erased, by setara_pekerja
   'update musyawarah_izin', // a text about somebody who is erased, by setara_pekerja
   'update musyawarah_kelompok', // a text about somebody who is erased, by setara_pekerja
-  'update padan_berkas', // how many of its answers have taken effect
+  'update padan_berkas', // how many of its answers have taken effect; its name, when it is taken back
   'update padan_individu', // the current result; each answer stays in pemadanan
   'update panggilan_balik', // the client's answer
   'update pasangan', // a new score; the judgement
@@ -234,6 +235,7 @@ const CHANGEABLE = [
   'update tindak_lanjut', // how a finding ended, once
   'update tugas_lintas', // the judgement of a pair across two regencies
   'update ubahan', // its note; its second officer, until a take-back
+  'update unggahan', // who took it back, once
   'update usul_daerah', // its preview, counted again
   'update usul_tindakan', // that the second officer completed it
   'update usulan', // the maker's message

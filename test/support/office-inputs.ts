@@ -46,6 +46,10 @@ import {
 } from './occasion.ts'
 import { CARE_INPUTS } from './care.ts'
 import { createBeda } from './second-file.ts'
+import { recordPeserta } from '../../src/benefits/pbi/record-peserta.ts'
+import { recordDesil } from '../../src/benefits/penetapan/record-desil.ts'
+import { recordBerkasPadan } from '../../src/records/padan/record-berkas-padan.ts'
+import { uploadPenerima } from '../../src/benefits/anggaran/upload-penerima.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
 
@@ -73,6 +77,10 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
   ...CARE_INPUTS,
   ...LAYOUT_INPUTS,
   ...JAWABAN_INPUTS,
+  takeBackBpjs: afterFile(recordPeserta, ['budi']),
+  takeBackDesil: afterFile(recordDesil, ['agus']),
+  takeBackPadan: afterFile(recordBerkasPadan, ['budi', 'hendra']),
+  takeBackPenerima: afterFile(uploadPenerima, ['budi']),
   ...SURVEI_INPUTS,
   ...LAPANGAN_INPUTS,
   ...PETUGAS_INPUTS,
@@ -366,4 +374,19 @@ export const OFFICE_INPUTS: Readonly<Record<string, Prepare>> = {
     ...{ ...BOGOR, tanggal: hari },
     peserta_bpjs: `nik\n${await patientOf(regency, periode)}`,
   }),
+}
+
+/** These officers have stored a file by this act. */
+function afterFile(
+  declared: Parameters<typeof sendOffice>[2] & { tindakan: string; fields: object },
+  officers: readonly Parameters<typeof sendOffice>[1][],
+): Prepare {
+  return async (at) => {
+    const unggahan_id = uuidFrom('unggahan', declared.tindakan, at.periode)
+    const all = { nomor_dokumen: '470/1', ...(await OFFICE_INPUTS[declared.tindakan]?.(at)) }
+    const sent = Object.fromEntries(Object.entries(all).filter(([name]) => name in declared.fields))
+    for (const who of officers)
+      await sendOffice(at.regency, who, declared, { ...sent, peristiwa_id: unggahan_id })
+    return { ...sent, unggahan_id }
+  }
 }

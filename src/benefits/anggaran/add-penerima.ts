@@ -38,8 +38,10 @@ export const addPenerima = defineOfficeAct('anggaran', 'addPenerima', {
   },
   async run(act, input) {
     const wanted = input.calon_dipilih.map((individu_id) => ({ individu_id }))
-    const refused = (await addNames(act, input, wanted)).find((why) => why !== null && why !== 'sudah_ada')
-    if (refused) throw refuse('calon_dipilih', `galat.calon_${refused}`)
+    const refused = (await addNames(act, input, wanted)).find(
+      (why) => typeof why === 'string' && why !== 'sudah_ada',
+    )
+    if (typeof refused === 'string') throw refuse('calon_dipilih', `galat.calon_${refused}`)
   },
 })
 
@@ -49,15 +51,15 @@ interface Sent {
   mulai_tahap?: number
 }
 
-/** Adds those who can be added. Returns for each why not, or null. */
-export async function addNames(act: Act, sent: Sent, wanted: readonly Wanted[]): Promise<(Refusal | null)[]> {
+/** Adds those who can be added. Returns what `judgeNames` does. */
+export async function addNames(act: Act, sent: Sent, wanted: readonly Wanted[]): Promise<(Nama | Refusal)[]> {
   const state = await lockDraft(act, sent.anggaran_id)
   const judged = await judgeNames(act, state, sent, wanted)
   const stored = new Set(state.draft.map(({ nama_id }) => nama_id))
   const names = judged.filter((one) => typeof one !== 'string').filter(({ nama_id }) => !stored.has(nama_id))
   await insertDraft(act, names)
   await recordAbout(act, state.anggaran, 'add_penerima', names)
-  return judged.map((one) => (typeof one === 'string' ? one : null))
+  return judged
 }
 
 /** For each the row that it would become, or why it can't. Stores nothing. */

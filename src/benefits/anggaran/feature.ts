@@ -12,6 +12,7 @@ import { recordTunai } from './record-tunai.ts'
 import { exportBank, exportTandaTerima } from './export-tahap.ts'
 import { uploadPenerima } from './upload-penerima.ts'
 import { exportKeputusan } from './export-keputusan.ts'
+import { takeBackPenerima } from './take-back-penerima.ts'
 
 export const feature: Feature = {
   acts: [
@@ -21,6 +22,7 @@ export const feature: Feature = {
     discardAnggaran,
     addPenerima,
     uploadPenerima,
+    takeBackPenerima,
     changePenerima,
     endPenerima,
     dropPenerima,

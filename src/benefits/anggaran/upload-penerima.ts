@@ -18,7 +18,6 @@ import { type Answered, openReading } from '../../core/table/table-act.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import {
   accountSection,
-  firstRowsSection,
   handAccount,
   handWrong,
   RINCIAN,
@@ -27,9 +26,16 @@ import {
   wrongSections,
 } from '../../core/perkara/tell-table.ts'
 import { addNames, judgeNames, NomorTahap, type Refusal, type Wanted } from './add-penerima.ts'
-import { findNameable, findResidents, IS_OFFERED } from './find-people.ts'
+import { findNameable, findResidents, IS_OFFERED, type Resident } from './find-people.ts'
 import { aboutAnggaran } from './look-anggaran.ts'
-import { lockDraft, OWNERS } from './own-anggaran.ts'
+import { lockDraft, OWNERS, type State } from './own-anggaran.ts'
+import { say } from '../../platform/lib/language.ts'
+import type { Nama } from '../../core/kepesertaan/keputusan.ts'
+import { openPayees, type Rekening } from '../../core/kepesertaan/open-payees.ts'
+import { type ComparedRow, lookComparison, summarizeRows } from '../../core/perkara/unggahan/compared-rows.ts'
+import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
+import { FAMILY_NAME_HEADINGS, findMeant } from '../../records/linkage/judge-name.ts'
+import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
 
 type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'
 type Row = ReadRow<Column>
@@ -42,7 +48,7 @@ const TABLE: TableKind<Column> = {
   others: ['no_kk', 'nama', 'jumlah', 'nama_bank', 'nomor_rekening'],
   instead: { nik: ['no_kk'] },
   headings: {
-    nama: 'namalengkap namapenerima namakpm namakepalakeluarga',
+    nama: FAMILY_NAME_HEADINGS,
     jumlah: 'nominal besaran nilai jumlahbantuan jumlahrp besaranrp',
     nama_bank: 'bank',
     nomor_rekening: 'rekening norekening norek',
@@ -64,7 +70,7 @@ const WHY: Readonly<Record<Skipped, string>> = {
 export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
   isFromRow: true,
   about: aboutAnggaran,
-  correction: { by: 'dropPenerima' },
+  correction: { by: 'takeBackPenerima' },
   oleh: OWNERS,
   fields: { anggaran_id: Uuid, tabel: TableField, mulai_tahap: Type.Optional(NomorTahap) },
   hands: Type.Object({
@@ -78,32 +84,42 @@ export const uploadPenerima = defineOfficeAct('anggaran', 'uploadPenerima', {
     const state = await lockDraft(act, input.anggaran_id)
     const { rows, wrong, account } = await readNames(act, input)
     const matched = await matchRows(act, state.anggaran, rows)
-    const judged = await judgeNames(act, state, input, [...matched.wanted.values()])
-    const skipped = tellRefused(
-      matched,
-      judged.map((one) => (typeof one === 'string' ? one : null)),
-    )
-    const cellsOf = (row: Row): string[] => [
-      row.nik || row.no_kk,
-      row.nama,
-      row.jumlah,
-      `${row.nama_bank} ${row.nomor_rekening}`,
-    ]
+    const judged = await judgeNames(act, state, input, listWanted(matched))
+    const compared = await compareNames(act, state, withOutcomes(matched, judged))
     return [
       ...wrongSections(wrong),
-      accountSection(account, skipped),
-      firstRowsSection(['NIK atau KK', 'Nama', 'Jumlah', 'Rekening'], rows, cellsOf),
+      ...(await lookComparison(act, summarizeRows(compared))),
+      accountSection(account),
     ]
   },
   async run(act, input) {
-    const { anggaran } = await lockDraft(act, input.anggaran_id)
+    const { peristiwa_id: unggahan_id, anggaran_id } = input
+    const { anggaran } = await lockDraft(act, anggaran_id)
+    if ((await findUnggahan(act, unggahan_id))?.penarik_id) return { dicatat: 0 }
     const { rows, wrong, account } = await readNames(act, input)
     const matched = await matchRows(act, anggaran, rows)
-    const refusals = await addNames(act, input, [...matched.wanted.values()])
-    const skipped = tellRefused(matched, refusals).join(' ')
-    const dicatat = refusals.filter((why) => why === null).length
+    const judged = await addNames(act, input, listWanted(matched))
+    const added = judged.filter((one) => typeof one !== 'string')
+    const outcomes = withOutcomes(matched, judged)
+    await insertUnggahan(act, {
+      unggahan_id,
+      tindakan: 'uploadPenerima',
+      anggaran_id,
+      judul: say('unggahan.penerima.judul', { jumlah: rows.length }),
+      semula: added.map(({ nama_id, individu_id }) => [nama_id, individu_id]),
+      diulang: outcomes.flatMap(({ why, person }) => (why === 'sudah_ada' && person?.individu_id) || []),
+      kode_kabkota: anggaran.kode_kabkota,
+    })
+    const skipped = Object.entries(WHY)
+      .flatMap(([why, text]) =>
+        tellSkipped(
+          outcomes.filter((row) => row.why === why),
+          text,
+        ),
+      )
+      .join(' ')
     return {
-      dicatat,
+      dicatat: added.length,
       ...(skipped && { tidak_ditambahkan: skipped }),
       ...handWrong(wrong),
       ...handAccount(account),
@@ -128,13 +144,11 @@ async function readNames(act: Act, sent: Answered & { tabel: string }): Promise<
   })
 }
 
-interface Matched {
-  wanted: Map<Row, Wanted>
-  skipped: [Row, Skipped][]
-}
+/** `why`: it adds nobody. For a stranger's name, `person` is the number's holder. */
+type Matched = Row & { person: Resident | undefined; isAlike: boolean; why: Skipped | null }
 
 /** A card stands for the member whom the row names, or else for the family's head. */
-async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Promise<Matched> {
+async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Promise<Matched[]> {
   const byNik = await findByNikBulk(
     act,
     rows.flatMap(({ nik }) => nik || []),
@@ -159,42 +173,76 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
     act,
     [...owners.values(), ...members].map((one) => one.individu_id),
   )
-  const matched: Matched = { wanted: new Map(), skipped: [] }
-  for (const row of rows) {
+  return rows.map((row) => {
     const people = row.nik
       ? [owners.get(byNik.get(row.nik)?.individu_id ?? '') ?? []].flat()
       : (byCard.get(row.no_kk) ?? [])
-    const words = wordsOf(row.nama)
-    const shared = ({ individu_id }: { individu_id: string }): number =>
-      words.intersection(wordsOf(facts.get(individu_id)?.nama_lengkap)).size
-    const [person] = people
-      .filter((one) => words.size === 0 || shared(one) > 0)
-      .toSorted((a, b) => shared(b) - shared(a))
-    const rekening = row.nomor_rekening
-      ? { bank: row.nama_bank, nomor: row.nomor_rekening.replaceAll(/\D/g, '') }
-      : null
-    if (person)
-      matched.wanted.set(row, {
-        individu_id: person.individu_id,
-        nilai: Number(row.jumlah) || undefined,
-        rekening,
-      })
-    else matched.skipped.push([row, people.length > 0 ? 'nama_lain' : 'tidak_ada'])
-  }
-  return matched
+    const named = people.map((one) => ({
+      ...one,
+      nama_lengkap: facts.get(one.individu_id)?.nama_lengkap ?? '',
+    }))
+    const { meant, isAlike } = findMeant(row.nama, named)
+    const isClear = isAlike ? meant.length === 1 : meant.length > 0
+    const why = people.length > 0 ? 'nama_lain' : 'tidak_ada'
+    return { ...row, person: meant[0] ?? people[0], isAlike, why: isClear ? null : why }
+  })
 }
 
-function wordsOf(nama = ''): Set<string> {
-  return new Set(nama.toLowerCase().match(/\p{L}{3,}/gu))
-}
-
-/** `refusals`: for each of `wanted`. */
-function tellRefused({ wanted, skipped }: Matched, refusals: readonly (Refusal | null)[]): string[] {
-  const all = [...skipped, ...[...wanted.keys()].map((row, at) => [row, refusals[at]] as const)]
-  return Object.entries(WHY).flatMap(([why, text]) =>
-    tellSkipped(
-      all.flatMap(([row, own]) => (own === why ? [row] : [])),
-      text,
-    ),
+function listWanted(rows: readonly Matched[]): Wanted[] {
+  return rows.flatMap((row) =>
+    row.person && !row.why ? { ...readTerms(row), individu_id: row.person.individu_id } : [],
   )
+}
+
+function readTerms({ jumlah, nama_bank, nomor_rekening }: Row): Omit<Wanted, 'individu_id'> {
+  const rekening = nomor_rekening ? { bank: nama_bank, nomor: nomor_rekening.replaceAll(/\D/g, '') } : null
+  return { nilai: Number(jumlah) || undefined, rekening }
+}
+
+/** `judged`: for each of `listWanted`. */
+function withOutcomes(rows: readonly Matched[], judged: readonly (Nama | Refusal)[]): Matched[] {
+  const outcomes = judged.values()
+  return rows.map((row) => {
+    const outcome = row.why ?? outcomes.next().value
+    return typeof outcome === 'string' ? { ...row, why: outcome } : row
+  })
+}
+
+/** The rows beside the decrees and the draft. A file changes no place that is there already. */
+async function compareNames(
+  act: Act,
+  { anggaran, signed, draft }: State,
+  rows: readonly Matched[],
+): Promise<ComparedRow[]> {
+  const names = [...signed.flatMap((one) => one.names), ...draft].filter(({ berjalan }) => berjalan)
+  const listed = new Map(names.map((one) => [one.individu_id, one]))
+  const placeOf = ({ person }: Matched): Nama | undefined => listed.get(person?.individu_id ?? '')
+  const payees = await openPayees(
+    act,
+    anggaran,
+    rows.flatMap((row) => placeOf(row) ?? []),
+  )
+  const format = (nilai: number | null | undefined, rekening: Rekening | null | undefined): string =>
+    formatRupiah(nilai ?? signed.at(-1)?.nilai ?? anggaran.nilai) +
+    (rekening ? `, ${rekening.bank} ${rekening.nomor}` : '')
+  return rows.map((row): ComparedRow => {
+    const { why, person } = row
+    const { nilai, rekening } = readTerms(row)
+    const said = { ...row, nomor: row.nik || row.no_kk, after: format(nilai, rekening) }
+    if (why === 'tidak_ada') return { ...said, kind: 'tak_ada', effect: say('unggahan.penerima.tidak_ada') }
+    const line = { ...said, individu_id: person?.individu_id }
+    if (why === null) return { ...line, kind: 'baru', movesAid: true, effect: say('unggahan.penerima.baru') }
+    if (why === 'nama_lain') return { ...line, kind: 'ragu' }
+    const old = why === 'sudah_ada' && placeOf(row)
+    if (!old) return { ...line, kind: 'berubah', effect: say(`unggahan.penerima.${why}`) }
+    const account = payees.get(old.nama_id)?.rekening
+    const [before, after] = [format(old.nilai, account), format(nilai ?? old.nilai, rekening ?? account)]
+    return {
+      ...line,
+      kind: before === after ? 'sama' : 'berubah',
+      before,
+      after,
+      effect: say('unggahan.penerima.beda'),
+    }
+  })
 }

@@ -3,7 +3,6 @@ import type { Account } from '../../platform/lib/formats/table-account.ts'
 import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { IndividuVersi } from '../../core/penduduk/individu.ts'
-import type { Section } from '../../core/perkara/look.ts'
 import {
   readRows,
   readTable,
@@ -14,12 +13,7 @@ import {
 } from '../../core/table/read-table.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { RowPlace } from '../../core/table/table-gather.ts'
-import {
-  accountSection,
-  firstRowsSection,
-  tellSkipped,
-  wrongSections,
-} from '../../core/perkara/tell-table.ts'
+import { NAME_HEADINGS } from '../../records/linkage/judge-name.ts'
 
 /** What BPJS is asked to do. */
 export type Change = 'TAMBAH' | 'HAPUS' | 'AKTIFKAN' | 'BAYI'
@@ -61,6 +55,7 @@ export interface AnswerRow extends Acuan, RowPlace {
   /** The row in error messages. */
   at: string
   nik: string
+  nama: string
   ke: (typeof STATUS)[keyof typeof STATUS]
   /** Why BPJS could not do it. */
   keterangan: string
@@ -77,7 +72,7 @@ export interface BpjsAnswer {
   account: Account
 }
 
-export type AnswerColumn = 'acuan' | 'nik' | 'status' | 'keterangan'
+export type AnswerColumn = 'acuan' | 'nik' | 'nama' | 'status' | 'keterangan'
 
 export function bpjsAnswerTable(field: string): TableKind<AnswerColumn> {
   const choices = Object.keys(STATUS).map((nilai) => ({
@@ -88,8 +83,10 @@ export function bpjsAnswerTable(field: string): TableKind<AnswerColumn> {
     field,
     door: 'jawaban_bpjs',
     columns: ['acuan', 'nik', 'status'],
-    others: ['keterangan'],
+    others: ['nama', 'keterangan'],
+    takesFirst: ['nama'],
     headings: {
+      nama: NAME_HEADINGS,
       acuan: 'noacuan nomoracuan',
       status: 'statuspeserta statuskepesertaan hasil',
       keterangan: 'ket alasan',
@@ -122,10 +119,10 @@ export async function readStoredAnswer(text: string): Promise<AnswerRow[]> {
 }
 
 function answerOf({ rows, wrong, account }: ReadTable<AnswerColumn>): BpjsAnswer {
-  const answers = rows.flatMap(({ at, baris, lembar, acuan, nik, status, keterangan }) => {
+  const answers = rows.flatMap(({ at, baris, lembar, acuan, nik, nama, status, keterangan }) => {
     const ke = findStatus(status)
     const [, perkara_id = '', urutan] = ACUAN.exec(acuan) ?? []
-    return ke ? [{ at, baris, lembar, perkara_id, urutan: Number(urutan), nik, ke, keterangan }] : []
+    return ke ? [{ at, baris, lembar, perkara_id, urutan: Number(urutan), nik, nama, ke, keterangan }] : []
   })
   return { rows: answers, wrong, account }
 }
@@ -135,7 +132,7 @@ function findStatus(text: string): AnswerRow['ke'] | undefined {
   return Object.entries(STATUS).find(([word]) => headingKey(word) === headingKey(text))?.[1]
 }
 
-function wordOf({ ke }: AnswerRow): string {
+export function wordOf({ ke }: AnswerRow): string {
   return Object.entries(STATUS).find(([, status]) => status === ke)?.[0] ?? ''
 }
 
@@ -143,17 +140,4 @@ function wordOf({ ke }: AnswerRow): string {
 export function writeBpjsAnswer(rows: readonly AnswerRow[]): string {
   const lines = rows.map((row) => [`${row.perkara_id}-${row.urutan}`, row.nik, wordOf(row), row.keterangan])
   return [['acuan', 'nik', 'status', 'keterangan'], ...lines].map(csvLine).join('')
-}
-
-/** An answer as it was understood. `waiting`: the cases that wait for one. */
-export function tellBpjsAnswer(
-  { rows, wrong, account }: BpjsAnswer,
-  waiting: ReadonlySet<string>,
-): Section[] {
-  const skipped = rows.filter(({ perkara_id }) => !waiting.has(perkara_id))
-  return [
-    ...wrongSections(wrong),
-    accountSection(account, tellSkipped(skipped, 'kasusnya tidak menunggu jawaban ini')),
-    firstRowsSection(['NIK', 'Status', 'Keterangan'], rows, (row) => [row.nik, wordOf(row), row.keterangan]),
-  ]
 }

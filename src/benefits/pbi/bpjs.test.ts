@@ -131,10 +131,8 @@ test('BPJS’s own list fills the ledger and ends nobody’s insurance; people w
     peserta_bpjs: `nama;nik\nPaiman;${NIK.paiman}\nOrang lain;3201010101010009`,
   }
   const hasil = await act(regency, 'budi', (a) => recordPeserta.run(a, sent, null))
-  const rincian =
-    '3 baris: 2 baris data, 1 judul.\nKolom yang dibaca: "nik".\nKolom berisi yang tidak dibaca: "nama".'
   const counts = { peserta_dicatat: 1, peserta_belum_tercatat: 1, baris_dilewati: 0 }
-  assert.deepEqual(hasil, { ...counts, keadaan_catatan: 'menunggu', rincian })
+  assert.deepEqual(hasil, { ...counts, keadaan_catatan: 'menunggu' })
   await confirmNotes(regency)
   assert.equal((await act(regency, 'budi', readLedger))[0]?.aktif, 2)
 })

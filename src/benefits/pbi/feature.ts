@@ -16,6 +16,8 @@ import { chooseUnanswered, recordSuratBpjs } from './record-surat-bpjs.ts'
 import { takePassedOn } from './take-passed-on.ts'
 import { linePbi } from './line-pbi.ts'
 import { exportBpjs } from './export-bpjs.ts'
+import { runTakeBack } from '../../core/perkara/unggahan/take-back-file.ts'
+import { planBpjs, TAKE_BACK_JOB, takeBackBpjs } from './take-back-bpjs.ts'
 
 export const feature: Feature = {
   exports: [exportBpjs],
@@ -26,6 +28,7 @@ export const feature: Feature = {
     recordDaftarBpjs,
     recordSuratBpjs,
     recordPeserta,
+    takeBackBpjs,
     proposePbi,
   ],
   lines: { pbi: linePbi },
@@ -46,6 +49,10 @@ export const feature: Feature = {
     },
   ],
   jobs: (deps, sistem) => ({
+    [TAKE_BACK_JOB]: {
+      about: 'Undoes a file from BPJS that was taken back.',
+      run: (isi) => runTakeBack(deps, sistem, isi, planBpjs),
+    },
     [PINDAH_JOB]: {
       about: 'Carries out agreed moves between regencies, also those that waited for an open case.',
       cron: '8 17 * * *',

@@ -18,6 +18,8 @@ import { pbi } from './steps.ts'
 import type { SumberPbi } from './details.ts'
 import { readLedger } from './tempat.ts'
 import { type Work, defineWork } from '../../core/work/work.ts'
+import { lookUnggahan } from '../../core/perkara/unggahan/look-unggahan.ts'
+import { BPJS_FILES } from './take-back-bpjs.ts'
 
 /** Hospitals see their own patients; the social office sees the ledger and the files for BPJS. */
 export async function lookPeserta(act: Act): Promise<Look> {
@@ -31,6 +33,9 @@ export async function lookPeserta(act: Act): Promise<Look> {
       ...dead,
       ...(await lookLedger(act)),
       ...(await lookLeaving(act)),
+      ...(seesProtected(act.actor)
+        ? [await lookUnggahan(act, BPJS_FILES, { mayBegin: peran === 'verifikator' })]
+        : []),
       ...(await lookFiles(act)),
     ],
   }

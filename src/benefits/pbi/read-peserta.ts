@@ -15,10 +15,11 @@ import {
 import { type Answered, openReading } from '../../core/table/table-act.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
+import { NAME_HEADINGS } from '../../records/linkage/judge-name.ts'
 
 export const PESERTA_FIELD = 'peserta_bpjs'
 
-type Column = 'nik' | 'status' | 'segmen' | 'tanggal_nonaktif' | 'keterangan'
+type Column = 'nik' | 'nama' | 'status' | 'segmen' | 'tanggal_nonaktif' | 'keterangan'
 
 // No number is in either: some of BPJS's programs write 0 for active, others 1.
 const ACTIVE = /^((peserta|masih)?aktif|active|ya|y|terdaftar)$/
@@ -57,8 +58,10 @@ function pesertaTable(): TableKind<Column> {
     door: 'peserta',
     grants: true,
     columns: ['nik'],
-    others: ['status', 'segmen', 'tanggal_nonaktif', 'keterangan'],
+    takesFirst: ['nama'],
+    others: ['nama', 'status', 'segmen', 'tanggal_nonaktif', 'keterangan'],
     headings: {
+      nama: NAME_HEADINGS,
       status: 'statuspeserta statuskepesertaan statusaktif statuskeaktifan statusbpjs statusjkn statuspbi',
       segmen: 'segmenpeserta segmenkepesertaan jenispeserta jeniskepesertaan',
       tanggal_nonaktif: 'tglnonaktif tmtnonaktif tanggalpenonaktifan',

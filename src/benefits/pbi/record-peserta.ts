@@ -2,31 +2,36 @@ import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { KodeKabkota, TableField, Tanggal } from '../../core/perkara/fields.ts'
 import {
   accountSection,
-  firstRowsSection,
   handAccount,
+  handMisnamed,
   handWrong,
+  MISNAMED,
   WRONG_ROWS,
   RINCIAN,
   tellSkipped,
   wrongSections,
 } from '../../core/perkara/tell-table.ts'
 import { openPeserta, PESERTA_FIELD, readPeserta } from './read-peserta.ts'
-import { findInsured, insureBeside, takePlaces } from './tempat.ts'
+import { insureBeside, takePlaces } from './tempat.ts'
 import { answerWaiting, MENUNGGU, noteKepesertaan } from '../../core/kepesertaan/note-kepesertaan.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { say, showIn } from '../../platform/lib/language.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { lookComparison, summarizeRows } from '../../core/perkara/unggahan/compared-rows.ts'
+import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
+import { comparePeserta } from './compare-peserta.ts'
 
 /**
  * BPJS's own list of whom the state insures in a regency: a table with the column `nik`. Once confirmed, it fills the
  * ledger when a regency begins, and adds who is missing later. It ends nobody's insurance. People who are not in the register are
- * counted, and so are those whom the list calls inactive. A wrong row is named, and the others are recorded. Problem masukan.tidak_sah.
+ * counted, and so are those whom the list calls inactive. A wrong row, or one with a stranger's name, is named, and the others are recorded. Problem masukan.tidak_sah.
  */
 export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
-  correction: { by: 'pbi/proposePenghapusan' },
+  correction: { by: 'takeBackBpjs' },
   oleh: ['verifikator', 'kepala_opd'],
   fields: {
     kode_kabkota: KodeKabkota,
@@ -39,6 +44,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     baris_dilewati: Type.Integer(),
     peserta_nonaktif: Type.Optional(Type.Integer()),
     ...MENUNGGU,
+    ...MISNAMED,
     ...WRONG_ROWS,
     ...RINCIAN,
   }),
@@ -50,32 +56,36 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
     },
   },
   async preview(act, input) {
-    const { rows, inactive, wrong, account, owners } = await readSent(act, input)
-    const unknown = rows.filter(({ nik }) => owners.get(nik)?.kode_kabkota !== input.kode_kabkota)
+    const { inactive, wrong, account, compared } = await readSent(act, input)
     return [
       ...wrongSections(wrong),
-      firstRowsSection(['NIK'], rows, ({ nik }) => [nik]),
-      accountSection(account, [
-        ...tellSkipped(inactive, 'menurut daftar ini bukan peserta PBI yang aktif'),
-        ...tellSkipped(unknown, 'orangnya tidak ada di register'),
-      ]),
+      ...(await lookComparison(act, summarizeRows(compared))),
+      accountSection(account, tellSkipped(inactive, 'menurut daftar ini bukan peserta PBI yang aktif')),
     ]
   },
   async run(act, input) {
     const { peristiwa_id: bundel_id, kode_kabkota, tanggal } = input
-    const { rows, inactive, wrong, account, owners } = await readSent(act, input)
-    const own = [...owners.values()].filter((one) => one.kode_kabkota === kode_kabkota)
-    const ids = [...new Set(own.map(({ individu_id }) => individu_id))]
-    const known = await findInsured(act, kode_kabkota, ids)
-    const fresh = ids.filter((id) => !known.has(id))
+    const { inactive, wrong, account, compared } = await readSent(act, input)
+    const active = compared.filter(({ isActive }) => isActive)
+    const { baru = [], sama = [], ragu = [], tak_ada = [] } = Object.groupBy(active, ({ kind }) => kind)
+    const isTakenBack = (await findUnggahan(act, bundel_id))?.penarik_id
+    const fresh = isTakenBack ? [] : [...new Set(baru.flatMap(({ individu_id }) => individu_id ?? []))]
     const said = { program: 'PBI', status: 'ikut', keluarga_id: null, sumber: 'bpjs' } as const
     const facts = fresh.map((individu_id) => {
       const kepesertaan_id = uuidFrom(bundel_id, individu_id)
       return { ...said, kepesertaan_id, individu_id, tanggal_sumber: tanggal, kode_kabkota }
     })
     await noteKepesertaan(act, { jenis: 'bpjs', bundel_id }, facts)
-    const [peserta_dicatat, peserta_belum_tercatat] = [fresh.length, rows.length - own.length]
-    const baris_dilewati = own.length - fresh.length + inactive.length + wrong.length
+    await insertUnggahan(act, {
+      unggahan_id: bundel_id,
+      tindakan: 'recordPeserta',
+      judul: say('unggahan.peserta.judul', { hari: formatTanggal(tanggal) }),
+      banding: summarizeRows(compared),
+      diulang: sama.flatMap(({ individu_id }) => individu_id ?? []),
+      kode_kabkota,
+    })
+    const [peserta_dicatat, peserta_belum_tercatat] = [fresh.length, tak_ada.length]
+    const baris_dilewati = compared.length - fresh.length - tak_ada.length + wrong.length
     const hasil = { peserta_dicatat, peserta_belum_tercatat, baris_dilewati }
     const isi = { ...hasil, tanggal }
     await recordAudit(act, { jenis: 'pbi.record_peserta', kode_kabkota, subject_id: null, isi })
@@ -83,6 +93,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
       ...hasil,
       ...(inactive.length > 0 && { peserta_nonaktif: inactive.length }),
       ...(await answerWaiting(act, bundel_id)),
+      ...handMisnamed(ragu),
       ...handWrong(wrong),
       ...handAccount(account),
     }
@@ -111,11 +122,5 @@ export async function seatPeserta(
 async function readSent(act: Act, input: Parameters<typeof readPeserta>[1] & { kode_kabkota: string }) {
   requireTugas(act, input.kode_kabkota)
   const read = await readPeserta(act, input)
-  return {
-    ...read,
-    owners: await findByNikBulk(
-      act,
-      read.rows.map(({ nik }) => nik),
-    ),
-  }
+  return { ...read, compared: await showIn('id', () => comparePeserta(act, input.kode_kabkota, read)) }
 }

@@ -72,6 +72,7 @@ export const pbi = defineKind('pbi', {
     { dari: ['didaftarkan_bpjs'], tindakan: 'deliverBpjs', oleh: { luar: 'bpjs' }, ke: { didaftarkan_bpjs: '' } },
     { dari: ['didaftarkan_bpjs'], tindakan: 'recordJawabanBpjs', oleh: SISTEM, ke: ANSWERS, dengan: 'bpjs' },
     { dari: ['didaftarkan_bpjs'], tindakan: 'recordJawabanBpjs', oleh: { luar: 'bpjs' }, ke: ANSWERS },
+    { dari: ['aktif', 'nonaktif', 'perlu_perbaikan'], tindakan: 'takeBackAnswer', oleh: SISTEM, ke: { didaftarkan_bpjs: '' } },
     { dari: ['perlu_perbaikan'], tindakan: 'repairPbi', oleh: { operator_desa: 'pengisi', verifikator: 'penilai' }, ke: { didaftarkan_bpjs: '' } },
     { dari: ['penghapusan_diusulkan'], tindakan: 'stopPenghapusan', oleh: PROPOSER, ke: { aktif: '' }, jalur: ['hapus'] },
     { dari: ['diusulkan', 'menunggu_pengesahan'], tindakan: 'stopPenghapusan', oleh: { ...PROPOSER, ...HEAD }, ke: { aktif: '' }, jalur: ['hapus'] },

@@ -25,6 +25,8 @@ import { type Named, readNamed, readRemarks } from './laporan/read-remarks.ts'
 import { RowBatches } from './laporan/row-batches.ts'
 import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from './receivers.ts'
+import { isMasked } from '../../platform/lib/nik.ts'
+import { readCodeCell } from '../../platform/lib/formats/cell-values.ts'
 
 /** The form's field with the file. */
 export const FILE_FIELD = 'berkas_pembayaran'
@@ -42,7 +44,7 @@ export const COLUMNS = [
 /** Who was paid, who instead, and who collected it. They are read only under a whole known heading. */
 const PEOPLE = ['nama_lengkap', 'nik_pengganti', 'nama_pengganti', 'nik_pengambil', 'nama_pengambil'] as const
 /** `tahap`: the number of a stage, in a file without the month. `tahun`: the year of a period that names none. */
-export type Column = (typeof COLUMNS)[number] | (typeof PEOPLE)[number] | 'tahap' | 'tahun'
+export type Column = (typeof COLUMNS)[number] | (typeof PEOPLE)[number] | 'tahap' | 'tahun' | 'no_kk'
 export const WAYS = ['bank', 'pos', 'desa', 'bpjs'] as const
 const MOST_RUPIAH = 100_000_000
 const LONGEST_STATUS = 100
@@ -108,6 +110,8 @@ export interface PaymentRow extends RowPlace {
   /** How many months it is for, from `periode` on. */
   jumlah_bulan: number | null
   nama?: string
+  /** Its NIK is masked: the card on which to look, and the row in error messages. */
+  masked?: { no_kk: string; at: string }
   pengambil?: Named
   /** Of a row that names a replacement: whom it was meant for. `nik` and `nama` are then the replacement's, or ''. */
   asal?: string
@@ -119,6 +123,8 @@ export interface PaymentRow extends RowPlace {
 interface Speaker {
   programs: Programs
   byNik: boolean
+  /** A masked NIK is looked up on the row's card. */
+  mayUnmask?: boolean
   answers: TableAnswers
 }
 
@@ -134,10 +140,10 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     field: FILE_FIELD,
     door: 'pembayaran',
     columns: ['nik', 'program', 'periode', 'keadaan', 'tanggal'],
-    others: ['jumlah', 'lewat', 'jatuh_tempo', 'jumlah_bulan', 'tahap', 'tahun', ...PEOPLE],
+    others: ['jumlah', 'lewat', 'jatuh_tempo', 'jumlah_bulan', 'tahap', 'tahun', 'no_kk', ...PEOPLE],
     headings: HEADINGS,
     nameOf: findPersonColumn,
-    takesFirst: 'nama_lengkap',
+    takesFirst: ['nama_lengkap', 'no_kk'],
     instead: { periode: ['tahap'] },
     forAll: { program: programs, periode: [], keadaan: states, tanggal: [] },
     words: {
@@ -201,6 +207,7 @@ export async function readPayments(
   }
   const { wrong, account } = await visitRows(reading, paymentTable(speaker.programs), rules, (cells) => {
     const row = readRow(cells, known)
+    if (hasMasked(cells, known)) row.masked = { no_kk: readCodeCell(cells.no_kk), at: cells.at }
     const remark = remarkOf(row)
     const said = {
       failure: remark?.failure,
@@ -264,11 +271,15 @@ function isBlank(cell: string): boolean {
   return /^[-–\s]*$/.test(cell)
 }
 
+function hasMasked({ nik, no_kk }: TableRow<Column>, { mayUnmask = false }: Speaker): boolean {
+  return mayUnmask && no_kk !== '' && isMasked(nik)
+}
+
 function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): void {
   const { nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
   const kode = findKeadaan(keadaan)
   const { program, period } = periodOf(row, known)
-  if (!/^[0-9]{16}$/.test(nik) && !isAcuan(nik)) fault('nik', 'galat.nik_acuan')
+  if (!/^[0-9]{16}$/.test(nik) && !isAcuan(nik) && !hasMasked(row, known)) fault('nik', 'galat.nik_acuan')
   else if (!known.byNik && !isAcuan(nik)) fault('nik', 'galat.tanpa_nik')
   if (program === '') fault('program', 'galat.kode_program')
   else if (!known.programs.own.includes(program)) fault('program', 'galat.program_lain')

@@ -29,6 +29,7 @@ import { openPrograms, type Programs, tellProgram } from './laporan/programs.ts'
 import { openFile, type SentFile, type StoredFile, storeFile } from './laporan/store-file.ts'
 import { FileFindings } from './laporan/sum-findings.ts'
 import { FILE_FIELD } from './read-payments.ts'
+import { lookDifferences } from '../../core/perkara/differences.ts'
 
 /** What every sender's answer may have besides its counts. */
 export const FILE_RESULT = {
@@ -182,9 +183,15 @@ const READ_AS = ['NIK atau acuan', 'Program', 'Bulan', 'Keadaan', 'Tanggal', 'Ju
 
 function formatTrial(tried: StoredFile, programs: Programs): Section[] {
   const { summary, wrong, account, findings, unknown, misnamed, dicatat, diralat, dibatalkan } = tried
+  const counts = {
+    baru: Math.max(0, dicatat - diralat),
+    sama: countKnown(tried),
+    mungkin: tried.unmasked,
+    ragu: misnamed.length,
+    berubah: diralat,
+    tak_ada: unknown.length,
+  }
   const sentences = [
-    say('lihat_laporan.akan_dicatat', { baru: dicatat, lama: countKnown(tried) }),
-    diralat > 0 && say('lihat_laporan.akan_diralat', { jumlah: diralat }),
     dibatalkan > 0 && say('lihat_laporan.tetap_batal', { jumlah: dibatalkan }),
     unknown.length > 0 &&
       say('lihat_laporan.tanpa_orang', {
@@ -200,6 +207,7 @@ function formatTrial(tried: StoredFile, programs: Programs): Section[] {
   }
   return [
     ...wrongSections(wrong),
+    ...lookDifferences({ counts, lines: [] }),
     ...(findings.length > 0 ? [found] : []),
     accountSection(
       account,

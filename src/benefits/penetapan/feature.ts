@@ -23,6 +23,8 @@ import { COMPARE_JOB } from '../../core/penduduk/ubahan/ubahan.ts'
 import { runComparison } from './ubahan/note-differences.ts'
 import { FORECAST_JOB, announceFalls } from './nilai/announce-falls.ts'
 import { exportLampiranDaerah } from './export-lampiran.ts'
+import { runTakeBack } from '../../core/perkara/unggahan/take-back-file.ts'
+import { lookDesil, planDesil, TAKE_BACK_JOB, takeBackDesil } from './take-back-desil.ts'
 
 export const feature: Feature<{ sampel_per_10000: number }> = {
   exports: [exportLampiranDaerah],
@@ -33,6 +35,7 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
     recordDaerah,
     repeatDaerah,
     recordDesil,
+    takeBackDesil,
     recordKuota,
     recordKuotaDecree,
     promiseBenih,
@@ -42,7 +45,13 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
     determineMonth,
     correctMonth,
   ],
-  nouns: { kuota: lookKuota, benih: lookBenih, daerah: lookDaerah, penetapan: lookPenetapan },
+  nouns: {
+    desil: lookDesil,
+    kuota: lookKuota,
+    benih: lookBenih,
+    daerah: lookDaerah,
+    penetapan: lookPenetapan,
+  },
   choices: { usul_daerah_id: chooseDaerah, kabkota_daftar: chooseList },
   work: [...DAERAH_WORK, DECISION_WORK],
   menu: [
@@ -55,6 +64,10 @@ export const feature: Feature<{ sampel_per_10000: number }> = {
     },
   ],
   jobs: (deps, sistem) => ({
+    [TAKE_BACK_JOB]: {
+      about: 'Deletes the deciles of a table that was taken back.',
+      run: (isi) => runTakeBack(deps, sistem, isi, planDesil),
+    },
     [SAMPLE_JOB]: {
       about: 'Advances matched proposals, and draws the university’s sample.',
       cron: '*/10 * * * *',

@@ -42,12 +42,12 @@ const readAll = async () => {
 }
 
 test('families of the regency get their desil, or none; families that are not in its register are counted and skipped', async () => {
-  const tabel = `\uFEFFdesil;nama;no_kk\n4;Sariyem;${ranked}\n;;${unranked}\n\n2;;${elsewhere}\n1;;3201011203150023\n`
+  const tabel = `\uFEFFdesil;pendata;no_kk\n4;Sariyem;${ranked}\n;;${unranked}\n\n2;;${elsewhere}\n1;;3201011203150023\n`
   assert.deepEqual(await send(tabel, 'v1'), {
     dicatat: 2,
     dilewati: 2,
     rincian:
-      '5 baris: 4 baris data, 1 judul.\nKolom yang dibaca: "desil", "no_kk".\nKolom berisi yang tidak dibaca: "nama".',
+      '5 baris: 4 baris data, 1 judul.\nKolom yang dibaca: "desil", "no_kk".\nKolom berisi yang tidak dibaca: "pendata".',
   })
   const stored = [
     [uuidFrom('keluarga', ranked), 4],

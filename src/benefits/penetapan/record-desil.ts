@@ -1,38 +1,49 @@
 import { Type } from 'typebox'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { storeAlsoProtected } from '../../platform/db/protection.ts'
-import { type Rank, readDesilCell } from '../../core/penduduk/desil.ts'
-import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
-import type { NewDesil } from '../../core/penduduk/keluarga.ts'
-import { findKeluargaOfCards } from '../../core/penduduk/keluarga-store.ts'
+import { seesProtected } from '../../platform/db/protection.ts'
+import { readDesilCell } from '../../core/penduduk/desil.ts'
+import { insertDeciles } from '../../core/penduduk/hunian-store.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { KodeKabkota, TableField, Tanggal } from '../../core/perkara/fields.ts'
 import { openSentTable, readRows, type TableKind } from '../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../core/table/table-act.ts'
 import {
   accountSection,
-  firstRowsSection,
   handAccount,
+  handMisnamed,
   handWrong,
+  MISNAMED,
   WRONG_ROWS,
   RINCIAN,
   tellSkipped,
   wrongSections,
 } from '../../core/perkara/tell-table.ts'
+import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { showIn } from '../../platform/lib/language.ts'
+import { markDeciles } from '../../core/penduduk/ubahan/uploads.ts'
+import {
+  type Comparison,
+  lookComparison,
+  readsPeople,
+  summarizeRows,
+} from '../../core/perkara/unggahan/compared-rows.ts'
+import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
+import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { FAMILY_NAME_HEADINGS } from '../../records/linkage/judge-name.ts'
+import { BATCH, type ComparedDesil, compareDesil, hideRanks, type Version } from './compare-desil.ts'
 
 const Nama = Type.String({ minLength: 1, maxLength: 40, pattern: '^\\S' })
-const BATCH = 5000
 
 /**
  * Stores the desil of a regency's families from an external source: a table with the columns `no_kk` and `desil`, 1 to
  * 10, a range such as 6-10, or empty when the source has no rank.
  * Each error has its row and column; unless wrong rows are to be skipped, nothing is then
- * stored. Families that are not in the register are skipped and counted. An existing version is not changed.
+ * stored. Families that are not in the register, and rows whose `nama` is no member's, are skipped and counted. An existing version is not changed.
  * Problem masukan.tidak_sah.
  */
 export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
-  correction: { by: 'recordDesil', text: 'versi' },
+  correction: { by: 'takeBackDesil', text: 'versi' },
   oleh: ['admin_kabkota', 'pusdatin'],
   fields: {
     kode_kabkota: KodeKabkota,
@@ -41,65 +52,86 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
     tanggal: Tanggal,
     tabel: TableField,
   },
-  hands: Type.Object({ dicatat: Type.Integer(), dilewati: Type.Integer(), ...WRONG_ROWS, ...RINCIAN }),
+  hands: Type.Object({
+    dicatat: Type.Integer(),
+    dilewati: Type.Integer(),
+    ...MISNAMED,
+    ...WRONG_ROWS,
+    ...RINCIAN,
+  }),
   table: { field: 'tabel', open: openDesil },
   async preview(act, input) {
-    const { kode_kabkota } = input
     const { rows, wrong, account } = await readDesil(act, input)
-    const known = new Set<string>()
-    for (let at = 0; at < rows.length; at += BATCH) {
-      const cards = rows.slice(at, at + BATCH).map(({ no_kk }) => no_kk)
-      for (const one of await findKeluargaOfCards(act, cards))
-        if (one.kode_kabkota === kode_kabkota) known.add(one.no_kk)
-    }
-    const unknown = rows.filter(({ no_kk }) => !known.has(no_kk))
+    const compared = await compareDesil(act, { ...input, sumber: input.sumber_desil }, rows)
+    const loaded = compared.filter(({ isLoaded }) => isLoaded)
     return [
       ...wrongSections(wrong),
-      accountSection(account, tellSkipped(unknown, 'keluarganya tidak ada di register')),
-      firstRowsSection(['No. KK', 'Desil'], rows, ({ no_kk, desil }) => [no_kk, desil || 'belum ada']),
+      ...(await lookComparison(act, summarize(readsPeople(act) ? compared : hideRanks(compared)))),
+      accountSection(account, tellSkipped(loaded, 'keluarganya sudah punya desil dari versi ini')),
     ]
   },
   async run(act, input) {
-    const { kode_kabkota, sumber_desil: sumber, versi, tanggal } = input
-    const { read, wrong, account } = await readDesil(act, input)
-    let dicatat = 0
-    for (let at = 0; at < read.length; at += BATCH) {
-      const desilOf = new Map(read.slice(at, at + BATCH))
-      dicatat += await storeAlsoProtected(act, async () => {
-        const rows = await findFamilies(act, kode_kabkota, desilOf)
-        return recordDesilBulk(
-          act,
-          rows.map((row) => ({ ...row, sumber, versi, tanggal })),
-        )
-      })
-    }
-    const hasil = { dicatat, dilewati: read.length - dicatat + wrong.length }
+    const { peristiwa_id: unggahan_id, kode_kabkota, sumber_desil: sumber, versi, tanggal } = input
+    const version = { sumber, versi, tanggal, kode_kabkota }
+    const { rows, wrong, account } = await readDesil(act, input)
+    if ((await findUnggahan(act, unggahan_id))?.penarik_id)
+      return { dicatat: 0, dilewati: rows.length + wrong.length }
+    const compare = (): Promise<ComparedDesil[]> => showIn('id', () => compareDesil(act, version, rows))
+    // the answer counts what its sender sees; protected families get their deciles all the same
+    const seen = await compare()
+    const all = seesProtected(act.actor) ? seen : await withScope(act, SCOPE.protected, compare)
+    const semula = await withScope(act, SCOPE.protected, () => storeRanks(act, version, [...seen, ...all]))
+    const judul = `${sumber} ${versi}, ${loadWilayah().nama(kode_kabkota)}`
+    await insertUnggahan(act, {
+      unggahan_id,
+      tindakan: 'recordDesil',
+      judul,
+      banding: summarize(all),
+      semula,
+      kode_kabkota,
+    })
+    const dicatat = seen.filter(({ rank }) => rank).length
+    const hasil = { dicatat, dilewati: rows.length - dicatat + wrong.length }
     const isi = { ...hasil, sumber, tanggal, versi }
     await recordAudit(act, { jenis: 'desil.record_desil', kode_kabkota, subject_id: null, isi })
-    return { ...hasil, ...handWrong(wrong), ...handAccount(account) }
+    const misnamed = seen.filter(({ kind }) => kind === 'ragu')
+    return { ...hasil, ...handMisnamed(misnamed), ...handWrong(wrong), ...handAccount(account) }
   },
 })
 
-type Family = Pick<NewDesil, 'keluarga_id' | 'desil' | 'desil_sampai' | 'kode_kabkota'>
+function summarize(rows: readonly ComparedDesil[]): Comparison {
+  return summarizeRows(rows.filter(({ isLoaded }) => !isLoaded))
+}
 
-async function findFamilies(
-  act: Act,
-  kode_kabkota: string,
-  desilOf: ReadonlyMap<string, Rank | null>,
-): Promise<Family[]> {
-  const found = await findKeluargaOfCards(act, [...desilOf.keys()])
-  return found
-    .filter((one) => one.kode_kabkota === kode_kabkota)
-    .map(({ no_kk, keluarga_id }) => ({ keluarga_id, desil: null, ...desilOf.get(no_kk), kode_kabkota }))
+/** Returns the uploads that wait for a second person. */
+async function storeRanks(act: Act, version: Version, rows: readonly ComparedDesil[]): Promise<string[]> {
+  const ranks = [
+    ...new Map(rows.flatMap(({ rank }) => (rank ? [[rank.keluarga_id, rank] as const] : []))).values(),
+  ]
+  const uploads: string[] = []
+  for (let at = 0; at < ranks.length; at += BATCH) {
+    const marked = await markDeciles(
+      act,
+      ranks.slice(at, at + BATCH).map((rank) => ({ ...rank, ...version })),
+    )
+    await insertDeciles(act, marked)
+    if (marked[0]?.ubahan_id) uploads.push(marked[0].ubahan_id)
+  }
+  return uploads
 }
 
 const RANKS = [...Array.from({ length: 10 }, (_, n) => String(n + 1)), '6-10']
 
-const TABLE: TableKind<'no_kk' | 'desil'> = {
+const TABLE: TableKind<'no_kk' | 'desil' | 'nama'> = {
   field: 'tabel',
   door: 'desil',
   columns: ['no_kk', 'desil'],
-  headings: { desil: 'desilkesejahteraan desilnasional desildtsen peringkatdesil' },
+  others: ['nama'],
+  takesFirst: ['nama'],
+  headings: {
+    nama: FAMILY_NAME_HEADINGS,
+    desil: 'desilkesejahteraan desilnasional desildtsen peringkatdesil',
+  },
   words: {
     desil: {
       choices: RANKS.map((nilai) => ({ nilai, label: nilai })),
@@ -119,9 +151,8 @@ async function openDesil(act: Act, sent: SentTable) {
   return openReading(act, await openSentTable(act, 'tabel', sent.tabel), TABLE, sent)
 }
 
-/** `read`: the table as [no_kk, desil]. */
 async function readDesil(act: Act, sent: SentTable) {
-  const table = await readRows(await openDesil(act, sent), TABLE, {
+  return readRows(await openDesil(act, sent), TABLE, {
     kinds: { no_kk: 'code' },
     skips: 'onRequest',
     unique: 'no_kk',
@@ -130,5 +161,4 @@ async function readDesil(act: Act, sent: SentTable) {
       if (!readDesilCell(desil)) fault('desil', 'galat.desil')
     },
   })
-  return { ...table, read: table.rows.map(({ no_kk, desil }) => [no_kk, readDesilCell(desil)] as const) }
 }

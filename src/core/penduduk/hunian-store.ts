@@ -24,7 +24,11 @@ export async function insertHunian(
 
 /** Stores welfare tenths from outside. An existing version is not changed. Writes no audit entry. */
 export async function recordDesilBulk(act: Act, rows: readonly NewDesil[]): Promise<number> {
-  const marked = await markDeciles(act, rows)
+  return insertDeciles(act, await markDeciles(act, rows))
+}
+
+/** Stores what `markDeciles` has returned. */
+export function insertDeciles(act: Act, marked: readonly NewDesil[]): Promise<number> {
   return insertRows(
     act.tx,
     'desil',

@@ -9,6 +9,7 @@ import { sayColumn } from '../table/table-columns.ts'
 import type { RowPlace } from '../table/table-gather.ts'
 import type { Reading } from '../table/table-reading.ts'
 import { tellColumn } from '../table/table-choose.ts'
+import { isMasked } from '../../platform/lib/nik.ts'
 
 export const FIRST_ROWS = 10
 const MOST_TOLD = 100
@@ -32,6 +33,13 @@ export const WRONG_ROWS = {
   jumlah_keliru: Type.Optional(Type.Integer()),
   baris_keliru: Type.Optional(Type.String()),
   isian_keliru: Type.Optional(Type.Record(Type.String(), Type.String())),
+}
+
+/** In what an act hands over: the rows that were left out because their name is a stranger's. */
+export const MISNAMED = { baris_nama_lain: Type.Optional(Type.String()) }
+
+export function handMisnamed(rows: readonly RowPlace[]): { baris_nama_lain?: string } {
+  return rows.length > 0 ? { baris_nama_lain: tellPlaces(rows) } : {}
 }
 
 /** What pages don't show of a result, because their preview has said it. */
@@ -58,7 +66,7 @@ export function wrongSections(wrong: readonly WrongRow[]): Section[] {
   if (wrong.length === 0) return []
   const alike = Map.groupBy(
     wrong.flatMap((row) => row.faults.map((fault) => ({ ...row, ...fault }))),
-    ({ column, galat }) => `${column} ${serializeFault(galat)}`,
+    ({ column, cell, galat }) => `${column} ${hasMask(column, cell)} ${serializeFault(galat)}`,
   )
   const rows = [...alike.values()].slice(0, MOST_TOLD).flatMap((same) =>
     same.slice(0, 1).map(({ column, cell, galat }) => {
@@ -67,12 +75,16 @@ export function wrongSections(wrong: readonly WrongRow[]): Section[] {
         tellPlaces(same),
         sayColumn({}, column),
         cell.slice(0, LONGEST_CELL) || '(kosong)',
-        say(key, values),
+        hasMask(column, cell) ? say('tabel.disamarkan') : say(key, values),
       ]
     }),
   )
   const title = `${formatAngka('id', wrong.length)} baris keliru akan dilewati`
   return [{ title, columns: ['Baris', 'Kolom', 'Contoh isinya', 'Yang perlu diperbaiki'], rows }]
+}
+
+function hasMask(column: string, cell: string): boolean {
+  return (column === 'nik' || column === 'no_kk') && isMasked(cell)
 }
 
 /** How the columns, words and sheets are read, for an officer who can't change it: the second one, or who signs. */

@@ -45,7 +45,7 @@ export interface RowRules<C extends string> {
    * this, it refuses the table.
    */
   skips?: 'always' | 'onRequest'
-  /** No two rows have the same cell here. Where they say different things, a skipping reader believes neither. */
+  /** No two rows have the same cell here. Where they differ in more than a name, a skipping reader believes neither. */
   unique?: NoInfer<C>
   /** `has`: whether the row's sheet has a column, or the sender gave it for all rows. */
   check(row: TableRow<C>, fault: Fault<C>, has: (column: C) => boolean): void
@@ -191,7 +191,8 @@ function faultRepeated<C extends string>(
   for (const [cell, same] of Map.groupBy(sound, ({ cells }) => cells[unique])) {
     if (same.length === 1) continue
     const isContrary =
-      isSkipping(reading, rules) && new Set(same.map(({ cells }) => JSON.stringify(cells))).size > 1
+      isSkipping(reading, rules) &&
+      new Set(same.map(({ cells }) => JSON.stringify({ ...cells, nama: '' }))).size > 1
     const galat = isContrary ? 'galat.dua_kali_lain' : 'galat.dua_kali'
     for (const { faults } of same.slice(isContrary ? 0 : 1)) faults.unshift({ column: unique, cell, galat })
   }

@@ -18,7 +18,7 @@ export interface Columns<C extends string> {
   /** Any of these does in place of a column that is needed. */
   instead?: Partial<Record<NoInfer<C>, readonly NoInfer<C>[]>>
   /** Of several columns with this meaning the first is read, because they say the same in different ways: a code and a name. */
-  takesFirst?: NoInfer<C>
+  takesFirst?: readonly NoInfer<C>[]
   /** A file may have these several times, each with its own cells. */
   many?: readonly NoInfer<C>[]
   /** What can be given once for a file that lacks the column, with its choices; none for a free text. */

@@ -138,7 +138,7 @@ function rowTaker<C extends string>(
   const findSetAside = setAsideJudge(surveyed, reading)
   const places = listColumns(wanted).map((column) => {
     const all = head.names.flatMap((name, n) => (name === column ? [n] : []))
-    return { column, at: column === wanted.takesFirst ? all.slice(0, 1) : all }
+    return { column, at: wanted.takesFirst?.includes(column) ? all.slice(0, 1) : all }
   })
   const blank = Object.fromEntries(places.map(({ column }) => [column, forAll[column] ?? '']))
   const present = places.filter(({ at }) => at.length > 0)

@@ -24,6 +24,7 @@ import { askMeaning, askPlace, chooseColumns, withPlaces } from './table-choose.
 import { findRelatives, isPersonal, splitHeading } from './table-relatives.ts'
 import { askSplits, DESCRIBES } from './table-splits.ts'
 import { seeColumn } from './table-tally.ts'
+import { holdsNames } from './table-names.ts'
 
 /** How a file is read: by its headings, by a layout, and by what the sender has answered. */
 export interface Reading<C extends string = string> extends TableReading<C> {
@@ -185,7 +186,7 @@ function chooseNames<C extends string>(
   )
   const rankOf = (n: number) => {
     if (said[n] !== undefined) return 2
-    if (names[n] === wanted.takesFirst) return 0
+    if (wanted.takesFirst?.some((one) => one === names[n])) return 0
     return Number(headingKey(headings[n] ?? '') === headingKey(names[n] ?? ''))
   }
   return names.map((name, n) => {
@@ -216,8 +217,10 @@ function findDoubts<C extends string>(
   // a page also asks about one that begins like an optional column, and its "not read" is kept
   const isPage = answers['saring'] === 'tanya' || answers[`kolom.${seen.place}`] === UNREAD
   if (doubts.length > 0 || !isPage) return doubts
+  // without the name, a stranger's row would pass under a known number
+  const isName = (one: C): boolean => (one === 'nama' || one === 'nama_lengkap') && holdsNames(seen)
   return others.filter(
-    (one) => one === guess.begins && !names.includes(one) && !verdict?.columns.includes(one),
+    (one) => (one === guess.begins || isName(one)) && !names.includes(one) && !verdict?.columns.includes(one),
   )
 }
 

@@ -84,6 +84,7 @@ import { lookPerubahanPage } from './look-perubahan-page.ts'
 import { lookUsulanPage } from './look-usulan-page.ts'
 import { passOnUsulan } from '../../records/perubahan/pass-on.ts'
 import { endStop, recordStop } from '../../benefits/kelayakan/catatan-berhenti.ts'
+import { takeBackAnswer } from '../../benefits/pbi/take-back-bpjs.ts'
 
 /** The acts on a proposal: one declaration for each act of its step table. */
 const USULAN = {
@@ -171,6 +172,7 @@ const PBI = {
   determine: determinePbi,
   sendBpjs,
   recordJawabanBpjs,
+  takeBackAnswer,
   repairPbi,
   closeDeceased: closeDeceasedPbi,
   reopenDeceased: reopenDeceasedPbi,

@@ -44,6 +44,8 @@ export const SCOPE = {
   notedFiles: (kabkota: string): Scope => ({ 'app.peran': 'sistem', 'app.kabkota': kabkota }),
   /** A verifier gives no deciles, but stores that of an approved file for the family that she has founded. It waits for the head. */
   heldDeciles: { 'app.peran': 'sistem' },
+  /** Whoever sends files may list them. The people in them may reach the answer only as the session sees them. */
+  storedFiles: { 'app.peran': 'sistem' },
   /** Erasure rewrites rows that nothing else may change. */
   erasure: { 'app.menghapus': 'ya' },
   /** A file of any regency may name the person who is erased. */

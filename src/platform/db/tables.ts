@@ -3390,6 +3390,24 @@ export interface Unduhan {
   kode_kabkota: string
 }
 
+export interface Unggahan {
+  unggahan_id: string
+  n: GeneratedAlways<string>
+  tindakan: string
+  anggaran_id: string | null
+  judul: string
+  banding: Json | null
+  semula: Json
+  diulang: string[]
+  petugas_id: string
+  peran: string
+  waktu: Generated<Date>
+  pengusul_id: string | null
+  penarik_id: string | null
+  tetap: string[] | null
+  kode_kabkota: string
+}
+
 export interface UsulDaerah {
   usul_daerah_id: string
   program: string
@@ -3752,6 +3770,7 @@ export interface DB {
   ubahan_catatan: UbahanCatatan
   ubahan_tahan: UbahanTahan
   unduhan: Unduhan
+  unggahan: Unggahan
   usul_daerah: UsulDaerah
   usul_tindakan: UsulTindakan
   usulan: Usulan

@@ -12,6 +12,8 @@ import { recordJawabanDukcapil, repairIndividu } from './repair-individu.ts'
 import { settleKematian, tellKematian } from './settle-kematian.ts'
 import { perbaikan } from './steps.ts'
 import { exportDaftarPadan } from './export-padan.ts'
+import { runTakeBack } from '../../core/perkara/unggahan/take-back-file.ts'
+import { planPadan, TAKE_BACK_JOB, takeBackPadan } from './take-back-padan.ts'
 
 /** The acts on a difference between the register and the civil registry. */
 const PERBAIKAN = {
@@ -26,9 +28,13 @@ const PERBAIKAN = {
 export const feature: Feature = {
   exports: [exportDaftarPadan],
   kinds: [withActs(perbaikan, PERBAIKAN, lookPerbaikan)],
-  acts: [tellKematian, referDesa, takeDaftarPadan, recordBerkasPadan],
+  acts: [tellKematian, referDesa, takeDaftarPadan, recordBerkasPadan, takeBackPadan],
   nouns: { pemadanan: lookBerkasPadan },
   jobs: (deps, sistem) => ({
+    [TAKE_BACK_JOB]: {
+      about: 'Undoes a file from the civil registry that was taken back.',
+      run: (isi) => runTakeBack(deps, sistem, isi, planPadan),
+    },
     [IDLE_JOB]: {
       about: 'Closes the repair tasks of people who are not matched any more.',
       run: (isi) => runIdle(deps, sistem, isi),

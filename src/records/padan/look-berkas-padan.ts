@@ -3,13 +3,16 @@ import type { Act } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Look, Section } from '../../core/perkara/look.ts'
 import { joinCurrent } from './pemadanan-store.ts'
+import { lookUnggahan } from '../../core/perkara/unggahan/look-unggahan.ts'
+import { PADAN_FILES } from './take-back-padan.ts'
 
 export const PEMADANAN_PAGE = '/petugas/pemadanan'
 const MOST = 24
 
 /** The lists that went to the local civil registry office, and the files that came back, newest first. */
 export async function lookBerkasPadan(act: Act): Promise<Look> {
-  return { sections: [await lookLists(act), await lookFiles(act)] }
+  const stored = await lookUnggahan(act, PADAN_FILES, { mayBegin: act.actor.peran === 'verifikator' })
+  return { sections: [await lookLists(act), await lookFiles(act), stored] }
 }
 
 interface ListRow {
@@ -54,12 +57,14 @@ interface FileRow {
   diterapkan: number
 }
 
+/** Without those that were taken back. */
 async function lookFiles({ tx }: Act): Promise<Section> {
   const { rows } = await sql<FileRow>`
     select c.nomor, c.tanggal, v.nama as pertama, k.nama as kedua, b.jumlah, b.diterapkan from padan_berkas b
     join pencatatan c on c.pencatatan_id = b.pencatatan_id and c.kode_kabkota = b.kode_kabkota
     join petugas v on v.petugas_id = c.petugas_kedua_id
     join petugas k on k.petugas_id = c.petugas_id
+    where b.berkas <> b.pencatatan_id::text
     order by c.waktu desc, c.pencatatan_id desc limit ${MOST}`.execute(tx)
   const tell = ({ nomor, tanggal, pertama, kedua, jumlah, diterapkan }: FileRow): Cell[] => [
     nomor,

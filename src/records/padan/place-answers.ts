@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { isLikeNama } from '../../platform/lib/text/name-similarity.ts'
 import { strictNama } from '../../platform/lib/text/strict-name.ts'
 import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import { findFaktaRiwayat } from '../../core/penduduk/open-individu.ts'
@@ -9,6 +8,7 @@ import { type Comparison, isUnderKtpAge, type StatusPadan } from './pemadanan.ts
 import { joinCurrent, type OrangRegister, openOrang, type Place } from './pemadanan-store.ts'
 import type { AnswerSheet } from './read-answer-file.ts'
 import type { ReadRow, RowFault } from './read-answer-row.ts'
+import { findMeant } from '../linkage/judge-name.ts'
 
 /** Why a row that could be read is not stored. */
 export type Refusal =
@@ -33,7 +33,12 @@ export interface FileAnswer extends Comparison {
 export interface PlacedRow {
   sheet: string
   baris: number
+  nik: string
+  nama: string
   outcome: FileAnswer | Refusal
+  person: Pick<Asked, 'individu_id' | 'status_padan'> | undefined
+  /** Its name is another spelling of the person's. */
+  isAlike: boolean
 }
 
 /** Somebody who was in a list before the letter's day. */
@@ -61,9 +66,12 @@ export async function placeAnswers(
   const asked = await findAsked(act, [...nikList, ...nikList.flatMap(roundedFrom)], letter)
   const placed: PlacedRow[] = []
   for (const row of rows) {
-    const { sheet, baris, nik, answer } = row
+    const { sheet, baris, nik, nama, answer } = row
     const refusal = typeof answer === 'string' ? answer : judgeRepeated(row, byNik.get(nik) ?? [])
-    placed.push({ sheet, baris, outcome: refusal ?? (await placeRow(act, row, asked, letter)) })
+    const outcome = refusal ?? (await placeRow(act, row, asked, letter))
+    const person = asked.get(nik)
+    const { meant, isAlike } = findMeant(nama, person ? [person.orang] : [])
+    placed.push({ sheet, baris, nik, nama, outcome, person, isAlike: isAlike && meant.length > 0 })
   }
   return placed
 }
@@ -95,7 +103,7 @@ async function placeRow(
   if (!isSameName && roundedFrom(nik).some((other) => asked.has(other))) return 'nik_rusak'
   if (!person) return nik.startsWith(kode_kabkota) ? 'tidak_ditanya' : 'daerah_lain'
   if (await hasChanged(act, person)) return 'data_berubah'
-  const isOther = nama !== '' && !isSameName && !isLikeNama(person.orang.nama_lengkap, nama)
+  const isOther = findMeant(nama, [person.orang]).meant.length === 0
   if (isOther && !ABOUT_DATA.includes(answer.status)) return 'nama_lain'
   if (answer.status === 'belum_rekam' && isUnderKtpAge(person.orang.tanggal_lahir, tanggal)) return 'anak'
   if ((person.tanggal_jawaban ?? '') > tanggal) return 'lebih_lama'

@@ -24,7 +24,10 @@ const PATTERNS = PHRASES.map(([words, remark]) => [new RegExp(`\\b(?:${words})\\
  * ditemukan" is about our account, and "Sesuai?" is no answer.
  */
 export function readRemark(text: string): Remark | null {
-  let left = text.toLowerCase().replace(/[\s,.;:()_-]+/g, ' ')
+  let left = text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/[\s,.;:()_-]+/g, ' ')
   const said: Remark[] = []
   for (const [pattern, remark] of PATTERNS) {
     const rest = left.replace(pattern, ' ')

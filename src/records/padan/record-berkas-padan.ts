@@ -17,7 +17,12 @@ import {
   readAnswerFile,
   wrongFile,
 } from './read-answer-file.ts'
-import { tellAnswerFile } from './tell-answer-file.ts'
+import { compareAnswer, tellAnswerFile } from './tell-answer-file.ts'
+import { say } from '../../platform/lib/language.ts'
+import { formatTanggal } from '../../core/periode/calendar.ts'
+import { lookComparison, summarizeRows } from '../../core/perkara/unggahan/compared-rows.ts'
+import { insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
+import { findCurrent } from './take-back-padan.ts'
 
 interface SentFile extends Answered {
   peristiwa_id: string
@@ -31,7 +36,7 @@ interface SentFile extends Answered {
  * pemadanan.berkas_sudah, pemadanan.tanpa_jawaban.
  */
 export const recordBerkasPadan = defineRecordedAct('pemadanan', 'recordBerkasPadan', {
-  correction: { final: 'jawaban_dukcapil' },
+  correction: { by: 'takeBackPadan' },
   pihak: 'dukcapil',
   fields: { [ANSWER_FIELD]: FileField(TABLE_FILES, 'rewritten') },
   table: { field: ANSWER_FIELD, open: openSent },
@@ -39,16 +44,32 @@ export const recordBerkasPadan = defineRecordedAct('pemadanan', 'recordBerkasPad
   tanda: async (act, input) => ({ jawaban: JSON.stringify((await readSent(act, input)).answers) }),
   async preview(act, input) {
     const { sheets, placed, answers } = await readSent(act, input)
-    return tellAnswerFile(sheets, placed, await countUnanswered(act, answers))
+    return [
+      ...(await lookComparison(act, summarizeRows(placed.flatMap(compareAnswer)))),
+      ...tellAnswerFile(sheets, placed, await countUnanswered(act, answers)),
+    ]
   },
   async run(act, input) {
     const { peristiwa_id: pencatatan_id, berkas_padan: berkas } = input
     const kode_kabkota = act.actor.kabkota.slice(0, 4)
     if ((await findRecorded(act, berkas)) === pencatatan_id) return
-    const { answers } = await readSent(act, input)
+    const { placed, answers } = await readSent(act, input)
     if (answers.length === 0) throw new Problem('pemadanan.tanpa_jawaban')
     const row = { pencatatan_id, berkas, jawaban: answers, jumlah: answers.length, kode_kabkota }
     await insertRows(act.tx, 'padan_berkas', [row])
+    await insertUnggahan(act, {
+      unggahan_id: pencatatan_id,
+      tindakan: 'recordBerkasPadan',
+      judul: say('unggahan.padan.judul', {
+        hari: formatTanggal(input.tanggal_dokumen),
+        jumlah: answers.length,
+      }),
+      semula: await findCurrent(act, kode_kabkota, answers),
+      diulang: placed.flatMap(
+        ({ outcome, person }) => (outcome === 'sudah_tercatat' && person?.individu_id) || [],
+      ),
+      kode_kabkota,
+    })
     await enqueue(act.tx, { nama: FILE_JOB, isi: { pencatatan_id, kode_kabkota }, key: pencatatan_id })
   },
 })

@@ -51,12 +51,12 @@ export interface PadanResult {
  * and an unread answer does not withdraw a difference, such as a death.
  *
  * `isCase`: the question came from proposals. Then each answer gets a history row, and the proposal itself is the
- * task.
+ * task. `isUndo`: the answer that stands was taken back, so anything replaces it.
  */
 export async function recordPadan(
   act: Act,
   results: readonly PadanResult[],
-  { isCase }: { isCase: boolean },
+  { isCase, isUndo }: { isCase: boolean; isUndo?: true },
 ): Promise<void> {
   const known = results.filter((hasil) => hasil.status !== 'layanan_gangguan')
   const kode_kabkota = known[0]?.kode_kabkota
@@ -66,7 +66,7 @@ export async function recordPadan(
   const open = await lockPerbaikan(act, kode_kabkota, ids)
   const before = await lockPadan(act, kode_kabkota, ids)
   const latest = [...new Map(known.map((hasil) => [hasil.individu_id, hasil])).values()]
-  const overruled = await findOverruled(act, latest, before)
+  const overruled = await findOverruled(act, isUndo ? [] : latest, before)
   await postponePadan(act, [...overruled])
   const people = latest.filter((hasil) => !overruled.has(hasil))
   const changed = people.filter((hasil) => isNews(hasil, before.get(hasil.individu_id)))
@@ -84,7 +84,8 @@ export async function recordPadan(
   await endRujukan(act, kode_kabkota, agreed)
   for (const hasil of changed) await tellOfDeath(act, hasil, before.get(hasil.individu_id))
   await closeTasks(act, open, [...fresh])
-  if (!isCase) await openTasks(act, kode_kabkota, standing)
+  const answered = isUndo ? standing.filter(({ status }) => status !== 'belum_dicek') : standing
+  if (!isCase) await openTasks(act, kode_kabkota, answered)
 }
 
 const REPLACED_BY_UNREAD: readonly StatusPadan[] = ['padan', 'belum_dicek', 'tanpa_dokumen']

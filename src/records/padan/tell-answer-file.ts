@@ -1,10 +1,12 @@
 import { textOf } from '../../platform/lib/words/words.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
-import type { StatusPadan } from './pemadanan.ts'
+import { ANSWERS_WITHOUT_NIK, type StatusPadan } from './pemadanan.ts'
 import type { PlacedRow, Refusal } from './place-answers.ts'
 import type { AnswerSheet } from './read-answer-file.ts'
 import type { AnswerColumn } from './read-answer-row.ts'
 import type { Remark } from './read-remark.ts'
+import { say } from '../../platform/lib/language.ts'
+import type { ComparedRow } from '../../core/perkara/unggahan/compared-rows.ts'
 
 const MOST_WORDS = 200
 
@@ -48,6 +50,23 @@ const UNREAD: Readonly<Record<NonNullable<AnswerSheet['unread']>, string>> = {
   dilewati: 'Petugas memilih untuk tidak membacanya.',
   tanpa_nik: 'Tidak ada kolom berjudul NIK.',
   tanpa_hasil: 'Tidak ada kolom jawaban. Bila ada, beri judul Hasil lalu kirim lagi.',
+}
+
+/** Answers that can stop aid: a programme may need a valid NIK, and a death needs only one more source. */
+const ABOUT_AID: readonly string[] = [...ANSWERS_WITHOUT_NIK, 'meninggal']
+
+/** A row beside the person's last answer; none for a row that says nothing about anybody. */
+export function compareAnswer({ sheet, nik, outcome, person, ...row }: PlacedRow): ComparedRow[] {
+  const line = { ...row, lembar: sheet, nomor: nik, individu_id: person?.individu_id, after: '' }
+  if (outcome === 'nama_lain') return [{ ...line, kind: 'ragu' }]
+  if (outcome === 'sudah_tercatat') return [{ ...line, kind: 'sama' }]
+  if (typeof outcome === 'string' || !person) return []
+  const [old, said] = [person.status_padan, outcome.status]
+  if (old === said) return [{ ...line, kind: 'sama' }]
+  const kind = old === 'belum_dicek' ? 'baru' : 'berubah'
+  const effect = say(said === 'padan' ? 'unggahan.padan.cocok' : 'unggahan.padan.beda')
+  const movesAid = ABOUT_AID.includes(old) || ABOUT_AID.includes(said)
+  return [{ ...line, kind, before: MEANINGS[old], after: MEANINGS[said], effect, movesAid }]
 }
 
 /** The file as it was understood: every row, sheet, column and word. `unanswered`: people of the last list whom it leaves out. */

@@ -8,7 +8,6 @@ import {
 } from './acts.ts'
 import { carryOutErasure, confirmErasure, weighErasure } from './erase-perubahan.ts'
 import { followPerubahan, followWaiting } from './follow-perubahan.ts'
-import { lookUnranked } from './look-matter.ts'
 import { movePerubahan } from './move-perubahan.ts'
 import { rankPerubahan, visitPerubahan } from './rank-perubahan.ts'
 import { checkPerubahan, grantPerubahan, settlePerubahan } from './settle-perubahan.ts'
@@ -41,7 +40,6 @@ export const PERUBAHAN = {
 
 export const feature: Feature = {
   acts: [startPerubahan],
-  nouns: { desil: lookUnranked },
   jobs: (deps, sistem) => ({
     // also started by each visit
     [FOLLOW_JOB]: {

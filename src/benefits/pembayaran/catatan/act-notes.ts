@@ -23,7 +23,8 @@ const NOT_BEING_ENDED = sql`not ${openPbi(sql`x.jalur = 'hapus'`)}`
 const BY_BIRTH = place(sql`x.kolom = 'kelahiran'`)
 
 const ANSWER: ActNote = {
-  stands: openPbi(sql`x.status = 'didaftarkan_bpjs'`),
+  stands: sql`${openPbi(sql`x.status = 'didaftarkan_bpjs'`)} and not exists (select x.n from unggahan x
+    where x.unggahan_id = c.bundel_id and x.kode_kabkota = c.kode_kabkota and x.penarik_id is not null)`,
   follow: ({ tx }, { bundel_id: berkas_id, kode_kabkota }) =>
     enqueue(tx, { nama: ANSWER_JOB, isi: { berkas_id, kode_kabkota }, key: berkas_id }),
 }

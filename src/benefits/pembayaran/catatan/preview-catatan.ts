@@ -14,6 +14,8 @@ import { describeBundles, type Bundle } from './tell-catatan.ts'
 import { isAboutAct } from './act-notes.ts'
 import { findNames, findVillages } from './find-names.ts'
 import { findPaid } from '../recorded/find-transfers.ts'
+import { lookSent } from '../../../core/perkara/unggahan/look-unggahan.ts'
+import { lookSentDeciles } from '../../penetapan/ubahan/look-uploads.ts'
 
 /** Names in one table of a page. A larger change is told by its counts too. */
 const MOST_NAMED = 200
@@ -38,7 +40,21 @@ export async function previewConfirm(act: Act, notes: readonly Catatan[]): Promi
   changes.push(...(await lookIdentities(act, notes)))
   changes.push(...lookActs(notes, 'disetujui'))
   const unchanged = { title: say('catatan_bantuan.akibat'), rows: [[say('catatan_bantuan.tanpa_perubahan')]] }
+  changes.unshift(...(await lookFiles(act, notes)))
   return [lookNotes(bundles), ...(changes.length > 0 ? changes : [unchanged]), ...earlier]
+}
+
+/** The differences that the senders of these notes' files saw. */
+async function lookFiles(act: Act, notes: readonly Catatan[]): Promise<Section[]> {
+  const files = notes.filter(({ individu_id, jenis }) => individu_id === null || jenis.startsWith('jawaban_'))
+  if (files.length === 0) return []
+  return [
+    ...(await lookSent(act, sql`unggahan_id = any (${files.map(({ bundel_id }) => bundel_id)}::uuid[])`)),
+    ...(await lookSentDeciles(
+      act,
+      sql`catatan_id = any (${files.map(({ catatan_id }) => catatan_id)}::uuid[])`,
+    )),
+  ]
 }
 
 export async function previewRefuse(act: Act, notes: readonly Catatan[]): Promise<Section[]> {

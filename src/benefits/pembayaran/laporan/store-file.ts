@@ -6,7 +6,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import type { TableQuestion } from '../../../platform/lib/formats/table-question.ts'
-import { wrongTable } from '../../../core/table/read-table.ts'
+import { refuseRows, wrongTable } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
@@ -35,6 +35,7 @@ import { openPrograms } from './programs.ts'
 import { addTouched, createSending, type Sending, signSending } from './sending.ts'
 import { type Outcome, storeReports } from './store-reports.ts'
 import { type FileFindings, sumFindings } from './sum-findings.ts'
+import { UNMASKERS, unmaskRows } from './unmask-rows.ts'
 
 export interface SentFile extends Answered {
   berkas_id: string
@@ -47,6 +48,8 @@ interface Tally {
   /** Rows that replaced a stored one, and rows of this very file that had been reversed or replaced. */
   diralat: number
   dibatalkan: number
+  /** Rows whose masked NIK was found on their card. */
+  unmasked: number
   unknown: RowPlace[]
   /** Rupiah that the unknown rows report as paid. */
   unknownPaid: number
@@ -77,7 +80,13 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
   const maySee = (kolom: string): boolean => act.actor.mitra?.kolom.includes(kolom) ?? true
   const programs = await openPrograms(act)
   const reading = await openFile(act, file)
-  const { batches, ...read } = await readPayments(act, reading, { programs, byNik: maySee('nik'), answers })
+  const mayUnmask = UNMASKERS.includes(act.actor.peran)
+  const { batches, ...read } = await readPayments(act, reading, {
+    programs,
+    byNik: maySee('nik'),
+    mayUnmask,
+    answers,
+  })
   if (read.summary.count === 0) throw wrongTable(FILE_FIELD, [[FILE_FIELD, 'galat.minItems']])
   const sending = createSending(act, {
     berkas_id,
@@ -92,7 +101,18 @@ export async function storeFile(act: Act, file: SentFile, isTrial = false): Prom
     isSamePerson: (row) => sending.mitra_id === null && isSamePerson(row, answers),
   }
   const tally = createTally()
-  for (const batch of batches) await storeBatch(act, batch, { sender, sending, tally })
+  for (const batch of batches) {
+    const { rows, wrong } = await unmaskRows(act, batch)
+    read.wrong.push(...wrong)
+    read.summary.count -= wrong.length
+    tally.unmasked += rows.filter(({ masked }) => masked).length
+    if (rows.length > 0) await storeBatch(act, rows, { sender, sending, tally })
+  }
+  refuseRows(
+    reading,
+    { field: FILE_FIELD, skips: 'onRequest' },
+    { sound: read.summary.count, wrong: read.wrong },
+  )
   const { named, differing, ...counts } = sortTally(tally, reading)
   if (!isTrial) {
     await signSending(act, sending)
@@ -112,6 +132,7 @@ function createTally(): Tally {
     dicatat: 0,
     diralat: 0,
     dibatalkan: 0,
+    unmasked: 0,
     unknown: [],
     unknownPaid: 0,
     named: [],

@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say, bahasaShown } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
@@ -12,6 +12,7 @@ import { tellDesil } from '../../../core/penduduk/desil.ts'
 import { findDeciles, findReplaced } from '../../../core/penduduk/ubahan/uploads.ts'
 import { findGroupPeople } from './group-people.ts'
 import { findUploadCutoff, waitsForSql } from './upload-store.ts'
+import { lookSent } from '../../../core/perkara/unggahan/look-unggahan.ts'
 
 const PAGES = { menteri: '/petugas/penetapan', kepala_opd: '/petugas/catatan_bantuan' } as const
 type Second = keyof typeof PAGES
@@ -83,9 +84,22 @@ export async function lookReranked(act: Act, second: Second, find: string): Prom
   })
   const columns = [say('nama'), say('ubahan.tanpa'), say('ubahan.dengan'), say('label.oleh')]
   const next = { text: say('ubahan.berikutnya'), href: rerankedHref(second, kode_kabkota, Number(page) + 1) }
+  const waiting = sql`kode_kabkota = ${kode_kabkota} and ${waitsForSql(act, second)}`
   return {
     sections: [
+      ...(second === 'menteri' && page === '0' ? await lookSentDeciles(act, waiting) : []),
       { title: say('ubahan.desil_berubah'), columns, rows, ...(found.length > PAGE_ROWS && { next }) },
     ],
   }
+}
+
+/** The differences of the tables that made the uploads with this condition on `ubahan`. */
+export async function lookSentDeciles(act: Act, which: RawBuilder<unknown>): Promise<Section[]> {
+  const { rows } = await sql<{
+    ubahan_id: string
+  }>`select ubahan_id from ubahan where hal = 'desil' and ${which}`.execute(act.tx)
+  return lookSent(
+    act,
+    sql`tindakan = 'recordDesil' and semula ?| ${rows.map(({ ubahan_id }) => ubahan_id)}::text[]`,
+  )
 }

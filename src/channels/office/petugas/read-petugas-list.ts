@@ -98,7 +98,7 @@ export async function openPetugasList(act: Act, sent: PetugasList) {
     columns: ['nama', 'desa'],
     others: ['kecamatan', 'peran', 'surel'],
     headings: HEADINGS,
-    takesFirst: 'desa',
+    takesFirst: ['desa'],
     missing: 'galat.kolom_petugas',
   }
   return { kind, reading: await openReading(act, Buffer.from(table), kind, sent) }

@@ -20,10 +20,12 @@ export const addToLocal = defineListAct({
       1,
     )
     const wanted = anggaran.unit === 'keluarga' ? [first] : people
-    const refusals = await addNames(act, { peristiwa_id, anggaran_id }, wanted)
+    const judged = await addNames(act, { peristiwa_id, anggaran_id }, wanted)
     return wanted.map(({ individu_id }, at): Outcome => {
-      const why = refusals[at]
-      return why ? { individu_id, why: `galat.calon_${why}` } : { individu_id, tickets: [] }
+      const why = judged[at]
+      return typeof why === 'string'
+        ? { individu_id, why: `galat.calon_${why}` }
+        : { individu_id, tickets: [] }
     })
   },
 })

@@ -13,6 +13,8 @@ import { Sections } from '../../../../core/perkara/sections.tsx'
 import { formatTerms } from './local-part.tsx'
 import { NextCard, readNext } from './next-card.tsx'
 import { readNames, type ShownName } from './read-names.ts'
+import { lookUnggahan } from '../../../../core/perkara/unggahan/look-unggahan.ts'
+import { NAME_FILES } from '../../../../benefits/anggaran/take-back-penerima.ts'
 
 /** The newest decrees that the page lists. */
 const MOST_DECREES = 50
@@ -28,6 +30,11 @@ export async function showNames(
   const [cari, halaman] = [query.cari?.trim() ?? '', Number(query.halaman ?? 1)]
   const next = await readNext(act, deps, state)
   const { drafted, signed, hasMore } = await readNames(act, state, cari, halaman)
+  const { anggaran_id } = anggaran
+  const files = await lookUnggahan(act, NAME_FILES, {
+    anggaran_id,
+    mayBegin: !frozen && isOwner(act, anggaran),
+  })
   const title = say('anggaran.penerima_sk')
   const body = (
     <div class="month">
@@ -45,7 +52,7 @@ export async function showNames(
           </a>
         </p>
       )}
-      <Sections sections={[lookDecrees(state)]} />
+      <Sections sections={[lookDecrees(state), files]} />
       <p class="row">
         {listActs(act, state).map(({ href, text }) => (
           <a class="button quiet" href={href}>

@@ -1,0 +1,333 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { tmpdir } from 'node:os'
+import { after, test } from 'node:test'
+import { createAnggaran } from '../../src/benefits/anggaran/create-anggaran.ts'
+import { decideReaktivasi } from '../../src/benefits/pbi/judge-pbi.ts'
+import { findReceives } from '../../src/core/kepesertaan/receives.ts'
+import { createJobs } from '../../src/main/assembly/job-list.ts'
+import { readConfig } from '../../src/main/settings/config.ts'
+import { compareRecorded } from '../../src/oversight/log/compare-rows.ts'
+import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
+import { signDraft, termsOf } from '../support/anggaran.ts'
+import { readCase, sendOffice } from '../support/cases.ts'
+import { confirmChanges, confirmNotes, noteChanges } from '../support/catatan-bantuan.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { createFamily, type Family } from '../support/jawaban.ts'
+import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
+import { askAgain, payFor, proposeEnd, step } from '../support/pbi.ts'
+import { act, createRegency, DESA, type OfficerName, runWithout } from '../support/regency.ts'
+import { sendTable } from '../support/table-form.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+await payFor(regency, 20)
+const app = createOfficeApp(doorsOf(regency))
+const ask = clientOf(app)
+const jobs = createJobs({ ...regency.setara, config: readConfig({ SETARA_DATA: tmpdir() }) })
+
+const BOGOR = { kode_kabkota: '3201' }
+const LETTER = { nomor_dokumen: '470/12/2026', tanggal_dokumen: '2026-11-10' }
+const WHY = { sebab_ditarik: 'Berkasnya tertukar.' }
+const csv = (...rows: string[]): Buffer => Buffer.from(`${rows.join('\n')}\n`)
+const store = (file: Buffer): Promise<string> => regency.setara.berkas.put(file, 'expires')
+const family = (nama: string, ...others: string[]): Promise<Family> =>
+  createFamily(regency, nama, DESA, { others })
+const idOf = ({ html }: { html: string }): string =>
+  /name="peristiwa_id" value="([^"]+)"/.exec(html)?.[1] ?? ''
+const valuesOf = async (text: string, ...values: unknown[]): Promise<unknown[]> =>
+  (await testDb.owner.query({ text, values, rowMode: 'array' })).rows.flat()
+
+/** Each officer sends the act, and the jobs about files run. Returns its id. */
+async function call(officers: OfficerName[], path: string, sent: object): Promise<string> {
+  const input = { peristiwa_id: randomUUID(), ...sent }
+  for (const who of officers) {
+    const answer = await ask(who, 'POST', `/api/v1/${path}`, input)
+    assert.equal(answer.statusCode, 200, answer.body)
+  }
+  await runJobs()
+  return input.peristiwa_id
+}
+
+/** They stay in the queue, so each call also repeats the earlier ones. */
+async function runJobs(): Promise<void> {
+  const { rows } =
+    await testDb.owner.query(`select split_part(key, ' ', 1) as nama, payload from graphile_worker._private_jobs
+    where key ~ '^(pbi|desil|pemadanan)[.](tarik|jawaban|berkas) ' order by id`)
+  for (const { nama, payload } of rows) await jobs[nama]?.run(payload, '1')
+}
+
+async function showApprover(bundel_id: unknown): Promise<string> {
+  const sent = { catatan_dipilih: String(bundel_id) }
+  return (await sendTable(app, 'hendra', '/petugas/catatan_bantuan/confirmCatatan', sent)).words
+}
+
+async function areInsured(...people: Family[]): Promise<boolean[]> {
+  const all = await act(regency, 'hendra', (own) => findReceives(own, { ...BOGOR, program: 'PBI' }))
+  return people.map((one) =>
+    all.some(
+      ({ individu_id, status, tanggal_sumber }) =>
+        individu_id === one.individu_id && status === 'ikut' && tanggal_sumber,
+    ),
+  )
+}
+
+test('members: both officers see the differences, a stranger’s name is held, and a take-back leaves what was built on', async () => {
+  const [plain, spelt, other] = [
+    await family('Sariyem'),
+    await family('Muhammad Yusuf'),
+    await family('Siti Aminah'),
+  ]
+  const [masked, inCase] = [await family('Warsito'), await family('Tukinem')]
+  const list = { ...BOGOR, tanggal: '2026-11-01' }
+  const peserta_bpjs = csv(
+    'NIK,Nama Peserta',
+    `${plain.nik},SARIYEM`,
+    `${spelt.nik},M. Yusup`,
+    `${other.nik},Siti Rohmah`,
+    `320101******${masked.nik?.slice(12)},Warsito`,
+    `${inCase.nik},`,
+    '3201010101010009,Orang Jauh',
+  )
+  const page = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', { ...list, peserta_bpjs })
+  assert.match(page.words, /1 baris keliru akan dilewati.* 5 NIK 320101\*/)
+  assert.match(await page.confirm(), /pemilik nomornya, pada baris nomor 4/)
+  const unggahan_id = idOf(page)
+  for (const words of [page.words, await showApprover(unggahan_id)]) {
+    assert.match(
+      words,
+      /Baru 3 Kemungkinan besar orang yang sama 1 Perlu dipastikan orangnya 1 Tidak ada di register 1 Bantuannya bisa berubah 3/,
+    )
+    assert.match(words, /Baris 4.*Siti Aminah.*Tidak disimpan.*Muhammad Yusuf M\. Yusup/)
+  }
+  assert.doesNotMatch(
+    String(await valuesOf('select u::text from unggahan u')),
+    /Yusu|Rohmah|Jauh|\b320101\d{10}/,
+  )
+  await confirmNotes(regency)
+  assert.deepEqual(await areInsured(plain, spelt, other, masked, inCase), [true, true, false, false, true])
+  await call(['budi'], 'peserta/recordPeserta', { ...list, peserta_bpjs: `nik\n${spelt.nik}` })
+  await proposeEnd(regency, inCase)
+  const asked = await sendTable(app, 'budi', `/petugas/peserta/takeBackBpjs?unggahan_id=${unggahan_id}`, {
+    unggahan_id,
+    ...WHY,
+  })
+  assert.match(asked.words, /1 orang kembali.*Sariyem 2 orang tidak diubah.*Muhammad Yusuf, Tukinem/)
+  await asked.confirm()
+  await runJobs()
+  assert.deepEqual(await areInsured(plain), [true])
+  await call(['hendra'], 'peserta/takeBackBpjs', { peristiwa_id: idOf(asked) })
+  assert.deepEqual(await areInsured(plain, spelt, inCase), [false, true, true])
+  assert.match((await ask('budi', 'GET', '/petugas/peserta')).body, /kecuali untuk Muhammad Yusuf, Tukinem/)
+  assert.deepEqual(await act(regency, 'sistem', (own) => compareRecorded(own, 'belum', '3201')), [])
+})
+
+test('a sealed member is insured, and neither officer reads her name from the register', async () => {
+  const { individu_id, nik } = await family('Ratmini Wulandari')
+  await sendOffice(regency, 'budi', sealIndividu, {
+    peristiwa_id: randomUUID(),
+    individu_id,
+    diminta_oleh: 'diri',
+  })
+  const sent = { ...BOGOR, tanggal: '2026-11-01', peserta_bpjs: csv('nik,nama', `${nik},Ratmini`) }
+  const page = await sendTable(app, 'sri', '/petugas/peserta/recordPeserta', sent)
+  assert.doesNotMatch(page.words, /Wulandari/)
+  await page.confirm()
+  assert.doesNotMatch(await showApprover(idOf(page)), /Ratmini/)
+  await confirmNotes(regency)
+  assert.deepEqual(await valuesOf('select kolom from pbi_tempat where individu_id = $1', individu_id), [
+    'kuota',
+  ])
+})
+
+test('deciles: the head sees old beside new and the administrator does not; two officers take a confirmed table back', async () => {
+  const [same, changed, other] = [
+    await family('Darsono'),
+    await family('Kasmin', 'Rukiyah'),
+    await family('Paiman'),
+  ]
+  const source = { ...BOGOR, sumber_desil: 'DTSEN', tanggal: '2026-11-01' }
+  await call(['agus'], 'desil/recordDesil', {
+    ...source,
+    versi: '1',
+    tabel: `no_kk,desil\n${same.no_kk},2\n${changed.no_kk},3`,
+  })
+  await confirmChanges(regency)
+  const tabel = csv(
+    'no_kk,nama,desil',
+    `${same.no_kk},Darsono,2`,
+    `${changed.no_kk},Rukiyah,9`,
+    `${changed.no_kk},Kasmin,9`,
+    `${other.no_kk},Sumarni,1`,
+  )
+  const page = await sendTable(app, 'agus', '/petugas/desil/recordDesil', { ...source, versi: '2', tabel })
+  assert.match(page.words, /Baru 2 Perlu dipastikan orangnya 1.*Rukiyah \d{16} – 9/)
+  assert.doesNotMatch(page.words, /Paiman|Sama 1|bisa berubah/)
+  await page.confirm()
+  await noteChanges(regency)
+  const [bundle] = await valuesOf(
+    'select bundel_id from catatan_bantuan join ubahan using (catatan_id) where pemutus_id is null and jumlah > 0',
+  )
+  assert.match(await showApprover(bundle), /Sama 1 Perlu dipastikan orangnya 1 Berubah 1.*Rukiyah 3 9/)
+  await confirmChanges(regency)
+  const stored = (): Promise<unknown[]> => valuesOf('select desil from desil order by 1')
+  assert.deepEqual(await stored(), [2, 2, 3, 9])
+  await call(['agus', 'hendra'], 'desil/takeBackDesil', { unggahan_id: idOf(page), ...WHY })
+  assert.deepEqual(await stored(), [2, 3])
+
+  const unggahan_id = await call(['ratna'], 'desil/recordDesil', {
+    ...source,
+    versi: '2',
+    tabel: `no_kk,desil\n${same.no_kk},7`,
+  })
+  const sent = { peristiwa_id: randomUUID(), unggahan_id, ...WHY }
+  assert.equal((await ask('agus', 'POST', '/api/v1/desil/takeBackDesil', sent)).statusCode, 422)
+  await assert.rejects(
+    valuesOf('update unggahan set pengusul_id = petugas_id, penarik_id = petugas_id'),
+    /unggahan_dua_orang/,
+  )
+  await valuesOf(`select tarik_unggahan($1, '3201', '{}')`, unggahan_id)
+  assert.deepEqual(await stored(), [2, 3, 7])
+  await call(['ratna', 'lestari'], 'desil/takeBackDesil', sent)
+  assert.deepEqual(await stored(), [2, 3])
+  assert.deepEqual(await valuesOf('select n from ubahan where pemutus_id is null and jumlah > 0'), [])
+})
+
+test('a village’s names: a shared word is no match, another amount is shown, and signed names outlast their file', async () => {
+  const [signed, other, drafted] = [
+    await family('Karsinah'),
+    await family('Sri Lestari'),
+    await family('Sutarjo'),
+  ]
+  const anggaran_id = randomUUID()
+  await sendOffice(regency, 'rina', createAnggaran, { ...termsOf(2026), peristiwa_id: anggaran_id })
+  const first = await call(['rina'], 'anggaran/uploadPenerima', { anggaran_id, tabel: `nik\n${signed.nik}` })
+  await signDraft(regency, 'rina', { anggaran_id })
+  const tabel = csv(
+    'nik,nama,jumlah',
+    `${signed.nik},Karsinah,450000`,
+    `${other.nik},Sri Mulyani,`,
+    `${drafted.nik},Soetardjo,`,
+  )
+  const page = await sendTable(app, 'rina', `/petugas/anggaran/uploadPenerima?anggaran_id=${anggaran_id}`, {
+    anggaran_id,
+    tabel,
+  })
+  assert.match(page.words, /Sri Lestari Sri Mulyani Tidak disimpan.*Karsinah Rp300\.000 Rp450\.000/)
+  await page.confirm()
+  const named = (): Promise<unknown[]> => valuesOf('select individu_id from anggaran_nama order by sk_id')
+  assert.deepEqual(await named(), [signed.individu_id, drafted.individu_id])
+  for (const unggahan_id of [idOf(page), first])
+    await call(['rina'], 'anggaran/takeBackPenerima', { anggaran_id, unggahan_id, ...WHY })
+  assert.deepEqual(await named(), [signed.individu_id])
+  assert.deepEqual(await valuesOf('select tetap from unggahan where unggahan_id = $1', first), [
+    [signed.individu_id],
+  ])
+})
+
+for (const isOutside of [false, true])
+  test(`BPJS’s answer is taken back, and the right one counts (BPJS ${isOutside ? 'outside' : 'here'})`, async () => {
+    if (isOutside) await runWithout(regency)
+    const people: Family[] = []
+    const cases: string[] = []
+    for (const nama of isOutside ? ['Jumirah', 'Sukardi', 'Ngadimin'] : ['Marsinah', 'Tarmuji', 'Wagiyo']) {
+      const person = await family(nama)
+      const id = await askAgain(regency, person)
+      await act(regency, 'budi', (own) =>
+        decideReaktivasi.take(own, [{ ...step(id), ke: 'didaftarkan_bpjs' }]),
+      )
+      people.push(person)
+      cases.push(id)
+    }
+    const send = async (...said: string[]): Promise<string> => {
+      const file = csv('acuan,nik,status,nama', ...said.map((cells, at) => `${cases[at]}-2,,${cells}`))
+      if (!isOutside)
+        return call(['agus'], 'peserta/recordBerkasBpjs', { ...BOGOR, jawaban_bpjs: String(file) })
+      return call(['budi', 'hendra'], 'peserta/recordDaftarBpjs', {
+        ...BOGOR,
+        ...LETTER,
+        berkas_jawaban_bpjs: await store(file),
+      })
+    }
+    const places = (): Promise<unknown[]> =>
+      valuesOf('select individu_id, perkara_id, kolom, aktif_sejak from pbi_tempat order by 1')
+    const before = await places()
+    const unggahan_id = await send('AKTIF,', 'NONAKTIF,', 'AKTIF,Bambang Hartono')
+    assert.deepEqual(await areInsured(...people), [true, false, false])
+    if (!isOutside) assert.match(await showApprover(unggahan_id), /Tarmuji Diminta aktif NONAKTIF/)
+    await call(['budi', 'hendra'], 'peserta/takeBackBpjs', { unggahan_id, ...WHY })
+    for (const id of cases) assert.equal((await readCase(regency, id)).status, 'didaftarkan_bpjs')
+    assert.deepEqual(await places(), before)
+    assert.deepEqual(await areInsured(...people), [false, false, false])
+    assert.ok(!(await ask('hendra', 'GET', '/petugas/catatan_bantuan')).body.includes(unggahan_id))
+    assert.deepEqual(
+      await valuesOf(
+        `select distinct status from kabar where perkara_id = any ($1) and kode in ('pbi.aktif', 'pbi.berakhir')`,
+        cases,
+      ),
+      ['batal'],
+    )
+    await send('AKTIF,', 'AKTIF,', 'AKTIF,')
+    assert.deepEqual(await areInsured(...people), [true, true, true])
+    assert.deepEqual(await act(regency, 'sistem', (own) => compareRecorded(own, 'belum', '3201')), [])
+  })
+
+test('the registry’s file is taken back: earlier answers return, later ones stay, and it can be recorded anew', async () => {
+  const [known, fresh, later] = [await family('Aminudin'), await family('Badriyah'), await family('Casmadi')]
+  await call(['budi'], 'pemadanan/takeDaftarPadan', { isi_padan: 'semua' })
+  const send = async (file: Buffer): Promise<string> =>
+    call(['budi', 'hendra'], 'pemadanan/recordBerkasPadan', { ...LETTER, berkas_padan: await store(file) })
+  const takeBack = (unggahan_id: string): Promise<string> =>
+    call(['budi', 'hendra'], 'pemadanan/takeBackPadan', { unggahan_id, ...WHY })
+  const ids = [known, fresh, later].map(({ individu_id }) => individu_id)
+  const answers = (): Promise<unknown[]> =>
+    valuesOf('select status_padan from individu where individu_id = any ($1) order by nama_lengkap', ids)
+  await send(csv('NIK,Hasil', `${known.nik},Sesuai`))
+  const wrong = csv('NIK,Hasil', `${known.nik},Ganda`, `${fresh.nik},Meninggal`, `${later.nik},Ganda`)
+  const page = await sendTable(app, 'budi', '/petugas/pemadanan/recordBerkasPadan', {
+    ...LETTER,
+    berkas_padan: wrong,
+  })
+  assert.match(page.words, /Baru 2 Berubah 1.*Aminudin Cocok Satu NIK, dua orang/)
+  const wrongId = await send(wrong)
+  const laterId = await send(csv('NIK,Hasil', `${later.nik},Ｓｅｓｕａｉ`))
+  await takeBack(wrongId)
+  assert.deepEqual(await answers(), ['padan', 'belum_dicek', 'padan'])
+  assert.deepEqual(
+    await valuesOf(`select jalur from perkara where jenis = 'perbaikan' and status = 'terbuka'`),
+    [],
+  )
+  assert.doesNotMatch((await ask('budi', 'GET', '/petugas/kematian')).body, /Badriyah/)
+  await takeBack(laterId)
+  assert.deepEqual(await answers(), ['padan', 'belum_dicek', 'belum_dicek'])
+  await send(wrong)
+  assert.deepEqual(await answers(), ['ganda', 'meninggal', 'ganda'])
+})
+
+test('payments: an unread column of names is asked about, and only the head has a masked NIK looked up on its card', async () => {
+  const [one, two] = [await family('Hadiyono'), await family('Ismiyati')]
+  const send = (who: OfficerName, ...rows: string[]): ReturnType<typeof sendTable> => {
+    const lines = rows.map((row) => `${row},BPNT,2026-11,dibayar,2026-11-05,200000`)
+    const berkas_pembayaran = csv('nik,nokk,Account Name,program,periode,keadaan,tanggal,jumlah', ...lines)
+    return sendTable(app, who, '/petugas/pembayaran/recordPembayaran', { berkas_pembayaran })
+  }
+  const rows = [
+    `${one.nik?.slice(0, 12)}****,${one.no_kk},Hadijono`,
+    `${two.nik?.slice(0, 12)}****,${two.no_kk},Sukaesih`,
+    `${two.nik},,Maryoto`,
+  ]
+  const asked = await send('agus', ...rows)
+  assert.ok(!asked.html.includes('name="dilihat"'))
+  assert.match(
+    (await asked.answer({ 'kolom.2': 'nama_lengkap' })).words,
+    /2 baris keliru.*Nomornya disamarkan/,
+  )
+  const page = await (await send('hendra', ...rows)).answer({ 'kolom.2': 'nama_lengkap' })
+  assert.match(
+    page.words,
+    /1 baris keliru.*Baru 1 Sama 0 Kemungkinan besar orang yang sama 1 Perlu dipastikan orangnya 1/,
+  )
+  await page.confirm()
+  assert.deepEqual(await valuesOf('select keluarga_id from pembayaran where berlaku'), [one.keluarga_id])
+})
