@@ -8,7 +8,7 @@ alter table impor add column lewat_halaman boolean;
 create table impor_beda (
   impor_id uuid not null,
   baris integer not null,
-  hal text not null check (hal in ('mungkin', 'ragu', 'lengkap', 'bantuan', 'anak',
+  hal text not null check (hal in ('baru', 'mungkin', 'ragu', 'lengkap', 'bantuan', 'anak',
     'keluarga', 'alamat', 'data', 'meninggal', 'pindah', 'hidup', 'sendiri')),
   individu_id uuid not null,
   beda_id uuid not null,                 -- shared by the rows of one event

@@ -8,6 +8,9 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { type Beda, type Hal, WORK } from './beda.ts'
+import { isSecretRow } from '../read/wish.ts'
+import { type Placed, readPrograms } from '../register/aid.ts'
+import type { BatchContext } from '../store/store-batch.ts'
 
 const DUE_DAYS = 14
 
@@ -53,6 +56,20 @@ export async function saveCompared(
   await sql`delete from impor_beda where ${inRange(act, impor, rows)} and tenggat is null and hasil is null`.execute(
     act.tx,
   )
+  await insertBeda(act, impor, list, null)
+}
+
+/** For the head, who can't read the file: its new people. Where most are new, only those that its sender was shown. */
+export async function saveNew(act: Act, placed: readonly Placed[], { impor, extra }: BatchContext): Promise<void> {
+  const { counts = {}, rows = {} } = impor.ringkasan ?? {}
+  const isFew = (counts.baru ?? 0) < (counts.sama ?? 0)
+  const shown = new Set(Object.values(rows).flat())
+  const list = placed
+    .filter(({ isNew, simpan }) => isNew && (isFew || shown.has(simpan.baris)) && !isSecretRow(simpan))
+    .map(({ simpan: { baris, cells, kode_desa }, individu_id, keluarga_id }): Beda => {
+      const menjadi = { kode_desa, program: readPrograms(cells, extra) }
+      return { baris, hal: 'baru', person: { individu_id, keluarga_id, kode_desa }, semula: {}, menjadi }
+    })
   await insertBeda(act, impor, list, null)
 }
 

@@ -8,7 +8,7 @@ export const APPLIED = ['keluarga', 'alamat', 'data', 'meninggal'] as const
 export const WORK = [...APPLIED, 'pindah', 'hidup', 'sendiri'] as const
 
 /** Storing itself completes a record (`lengkap`), notes aid (`bantuan`), and gives a new child to its parents (`anak`). */
-export type Hal = (typeof WORK)[number] | 'mungkin' | 'ragu' | 'lengkap' | 'bantuan' | 'anak'
+export type Hal = (typeof WORK)[number] | 'baru' | 'mungkin' | 'ragu' | 'lengkap' | 'bantuan' | 'anak'
 
 export interface Values extends Partial<IndividuFakta> {
   no_kk?: string | null

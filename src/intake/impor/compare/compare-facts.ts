@@ -9,6 +9,7 @@ import type { Beda, Values } from './beda.ts'
 import { isAlike } from './judge-person.ts'
 import type { Registered } from './registered.ts'
 import { AID_COLUMNS } from '../read/mark-words.ts'
+import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 
 type Name = keyof IndividuFakta
 
@@ -18,10 +19,12 @@ const PLACE: readonly Name[] = ['kode_desa', 'alamat']
 export function compareFacts(
   row: RowToStore,
   person: Registered,
-  stored: IndividuVersi,
+  known: IndividuVersi,
   context: Pick<BatchContext, 'impor' | 'header'>,
 ): Beda[] {
   const { baris, kode_desa } = row
+  // whether a row differs must not tell a village about somebody's health
+  const stored = NEIGHBOURS.includes(context.impor.peran) ? { ...known, disabilitas: [], hamil_sampai: null } : known
   const said =
     kode_desa !== stored.kode_desa && isVillageOfList(row, context)
       ? { ...row.fakta, kode_desa: stored.kode_desa }
@@ -40,7 +43,7 @@ export function compareFacts(
   const found = (hal: Beda['hal'], names: readonly Name[]): Beda[] =>
     names.length === 0
       ? []
-      : [{ baris, hal, person, semula: pick(stored, names), menjadi: pick(said, names) }]
+      : [{ baris, hal, person, semula: pick(known, names), menjadi: pick(said, names) }]
   const event = [person.keluarga_id ?? person.individu_id, said.kode_desa, said.alamat].join()
   const moved = found('alamat', others.some((name) => PLACE.includes(name)) ? PLACE : [])
   return [

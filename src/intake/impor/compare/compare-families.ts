@@ -4,7 +4,7 @@ import { findFamilyCards, findKeluargaByNoKkBulk } from '../../../core/penduduk/
 import { hubunganOf, type RowToStore } from '../read/facts.ts'
 import { isSecretRow } from '../read/wish.ts'
 import type { Beda } from './beda.ts'
-import { hasCard, type Registered } from './registered.ts'
+import { hashCard, type Registered } from './registered.ts'
 
 /** A row whose person the file has in another family or relation. */
 export interface Placement extends Pick<Beda, 'semula' | 'menjadi' | 'event' | 'bersama'> {
@@ -37,7 +37,8 @@ export async function compareFamilies(
     if (!home) continue
     for (const row of rows) {
       const person = known.get(row)
-      if (!person?.keluarga_id) continue
+      // a sealed person who has left keeps her own family, whatever card a file still has
+      if (!person?.keluarga_id || (person.nama_lengkap === null && person.card === null)) continue
       const hubungan = hubunganOf(row.read) ?? person.hubungan_keluarga
       const isElsewhere = !home.has(person)
       if (isElsewhere || hubungan !== person.hubungan_keluarga)
@@ -54,6 +55,7 @@ export async function compareFamilies(
     [...found.keys()].flatMap((row) => known.get(row)?.keluarga_id ?? []),
   )
   for (const [row, { semula }] of found) semula.no_kk = cards.get(known.get(row)?.keluarga_id ?? '') ?? null
+  if (waiting.length === 0) return found
   const there = await findKeluargaByNoKkBulk(
     act,
     waiting.map(([row]) => row.read.no_kk),
@@ -76,7 +78,8 @@ function findHome(
   const [first] = rows
   if (first?.read.no_kk_well_formed) {
     const { no_kk } = first.read
-    return { event: no_kk, has: (person) => hasCard(act, person, no_kk) }
+    const hashes = hashCard(act, no_kk)
+    return { event: no_kk, has: ({ card }) => hashes.includes(card) }
   }
   const placed = rows.filter((row) => known.get(row)?.keluarga_id && known.get(row)?.nama_lengkap)
   const lead = placed.find(({ read }) => isHead(read)) ?? placed[0]

@@ -28,7 +28,7 @@ import {
 } from './find-changes.ts'
 import { findParents } from './find-parents.ts'
 import { type Matches, matchPeople } from './match-people.ts'
-import { hasCard } from './registered.ts'
+import { hashCard } from './registered.ts'
 import { Summary } from './summary.ts'
 
 const LANES = 2
@@ -198,7 +198,7 @@ function noteSettled(
       isOwn &&
       person.hubungan_keluarga === 1 &&
       row.read.hubungan_keluarga === 1 &&
-      hasCard(run, person, row.read.no_kk)
+      hashCard(run, row.read.no_kk).includes(person.card)
     keys.settle(keys.indexOf(row.baris), { isKnown: isOwn, isHead })
   }
 }

@@ -415,3 +415,11 @@ test('a list of the dead, even of the register’s own day, is one report for ea
   )
   assert.deepEqual(reports, [{ sumber: 'desa', tanggal_meninggal: '2026-09-20' }])
 })
+
+test('the head sees a file’s new recipients, and a village learns nothing about health from what differs', async () => {
+  const row = person(1, 'Tunanetra', { kode_desa: DESA, no_kk: newCard() })
+  const impor_id = await store([{ ...row, disabilitas: 'netra', pkh: 'ya' }])
+  assert.match((await office('hendra', 'GET', '/petugas/catatan_bantuan')).body, new RegExp(`${impor_id}/beda`))
+  assert.match(await page(`${impor_id}/beda`, 'hendra'), /Darsinah Tunanetra .*PKH/)
+  assert.match(await page(await send([{ ...row, disabilitas: 'tidak' }], { tujuan: 'usulan' }, 'rina'), 'rina'), /Berubah 0/)
+})

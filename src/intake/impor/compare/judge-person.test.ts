@@ -57,7 +57,7 @@ test('one corrected value does not make another person, and a tie is asked about
 
 test('her twin sister is never taken for her', () => {
   assertVerdict('lain', { nama_lengkap: 'Siti Nur Alinah', nik: OTHER_NIK })
-  assertVerdict('ragu', { nama_lengkap: 'Siti Nur Alinah', nik: null })
+  assertVerdict('ragu', { nama_lengkap: 'Siti Nur Alinah', nik: null }, { nama_lengkap: 'Siti Nur Amina', nik: null, lahir: null })
 })
 
 test('a masked NIK counts by the digits that it shows', () => {

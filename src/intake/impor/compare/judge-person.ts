@@ -49,8 +49,8 @@ export function judgePerson(said: Ciri, stored: Ciri): Verdict {
   const evidence = { nik, lead, isNear: isNear && !isOtherSex }
   if (name === 'same') return judgeNamesake(said, stored, evidence)
   // twins share card, day and mother, and often all letters but one
-  if (lead <= 0 || !(nik || born)) return 'lain'
-  const isTold = nik ? name === 'spelled' && isTelling(said.nik) : soundOf(said) === soundOf(stored)
+  if (lead <= 0 || !(nik || born || (card && born === null))) return 'lain'
+  const isTold = nik ? name === 'spelled' && isTelling(said.nik) : born && soundOf(said) === soundOf(stored)
   return isTold && evidence.isNear ? 'mungkin' : 'ragu'
 }
 
@@ -107,7 +107,9 @@ function fit(said: Named, stored: Named): Pick<Fit<Ciri>, 'name' | 'birth'> {
 
 /** The same name, but for titles, case and spaces. */
 export function isSameName(one: string, other: string): boolean {
-  return one === other || (strictNama(one) !== '' && strictNama(one) === strictNama(other))
+  if (one === other) return true
+  const strict = strictNama(one)
+  return strict !== '' && strict === strictNama(other)
 }
 
 /** The same name, another spelling of it, or a part. */

@@ -51,10 +51,14 @@ export async function matchPeople(act: Act, list: readonly RowToStore[], context
     return holder ? [[row, holder.individu_id]] : []
   })
   const isFirst = !(await hasOthers(act, impor))
-  const near = [...pairs, ...(await findOnCard(act, open(), impor))]
+  const nameOf = new Map([...matches.known].map(([row, { individu_id }]) => [individu_id, row.read.nama_lengkap]))
+  // most members of a card have a row of their own
+  const isRival = ([{ read }, id]: Pair): boolean => isSameName(read.nama_lengkap, nameOf.get(id) ?? read.nama_lengkap)
+  const near = [...pairs, ...(await findOnCard(act, open(), impor)).filter(isRival)]
   const judged = await judgePairs(act, near, context)
   settle(matches, judged, ['sama'])
   for (const search of isFirst ? [] : [findNamesakes, findMisspelt]) {
+    if (open().length === 0) return matches
     for (const one of await judgePairs(act, await search(act, open(), impor), context)) judged.push(one)
     settle(matches, judged, ['sama', 'mungkin'])
   }

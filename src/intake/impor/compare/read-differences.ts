@@ -21,7 +21,7 @@ const LINES: Readonly<Partial<Record<DifferenceKind, readonly Hal[]>>> = {
   berubah: [...WORK.filter((hal) => hal !== 'sendiri'), 'lengkap'],
   bantuan: ['bantuan'],
   mungkin: ['mungkin'],
-  baru: ['anak', 'sendiri'],
+  baru: ['baru', 'anak', 'sendiri'],
 }
 const FIRST_LINES = 20
 const PAGE_LINES = 200
@@ -30,6 +30,8 @@ const PAGE_LINES = 200
 export interface Part {
   jenis?: DifferenceKind
   dari?: number
+  /** Also the people whom the file has brought in. */
+  withNew?: boolean
 }
 
 export interface Line extends Difference {
@@ -46,7 +48,7 @@ export interface FileDifferences extends Differences {
 export async function readDifferences(
   act: Act,
   impor: Impor,
-  { jenis, dari = 0 }: Part = {},
+  { jenis, dari = 0, withNew = false }: Part = {},
 ): Promise<FileDifferences> {
   const { impor_id, ringkasan } = impor
   const most = jenis ? PAGE_LINES : FIRST_LINES
@@ -56,7 +58,8 @@ export async function readDifferences(
     const own = await findBeda(
       act,
       sql`b.impor_id = ${impor_id} and b.hal = any (${LINES[kind]}::text[]) and b.baris >= ${dari}
-      and i.protection_level = 'biasa' order by b.baris, b.hal, b.individu_id limit ${most + 1}`,
+      and i.protection_level = 'biasa' and i.batal_id is null and (b.hal <> 'baru' or ${withNew}::boolean)
+      order by b.baris, b.hal, b.individu_id limit ${most + 1}`,
     )
     const next = own[most]?.baris
     if (next) more[kind] = `/petugas/impor/${impor_id}/beda?jenis=${kind}&dari=${next}`
@@ -73,7 +76,7 @@ export async function readDifferences(
     const { kind, baris, hal, beda_id, semula, menjadi, nama_lengkap } = one
     const place = say('beda.baris', { baris: tellRow(account, baris) })
     const who = hal === 'anak' ? place : `${place}: ${menjadi.nama_lengkap ?? nama_lengkap}`
-    const [before, after] = [formatValues(semula, PRIVATE), formatAfter(one, names)]
+    const [before, after] = [formatValues(semula, kind === 'berubah' ? PRIVATE : []), formatAfter(one, names)]
     return { kind, baris, hal, beda_id, who, before, after, effect: formatEffect(act, one, impor) }
   })
   return { counts, lines, more }

@@ -63,6 +63,7 @@ async function addFamilies(act: Act, people: readonly Registered[]): Promise<voi
   for (const one of people) one.card = cardOf.get(one.keluarga_id) ?? null
 }
 
-export function hasCard({ keystore }: Pick<Act, 'keystore'>, { card }: Registered, no_kk: string): boolean {
-  return keystore.blindIndexes('no_kk', no_kk).some((hash) => hash.toString('hex') === card)
+/** What `Registered.card` may be for this number. */
+export function hashCard({ keystore }: Pick<Act, 'keystore'>, no_kk: string): Registered['card'][] {
+  return keystore.blindIndexes('no_kk', no_kk).map((hash) => hash.toString('hex'))
 }

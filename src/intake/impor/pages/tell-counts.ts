@@ -16,6 +16,7 @@ const KNOWN = {
 export function countsOf(impor: Impor) {
   const { tahap, tujuan, jumlah_tersimpan, jumlah_diperbarui } = impor
   if (['disusun', 'diperiksa', 'ditolak'].includes(tahap)) return []
+  const doubted = tahap === 'ditinjau' && tujuan === 'register' ? (impor.ringkasan?.counts.ragu ?? 0) : 0
   const [made, old] = COUNTS[tujuan]
   const stored: [string, number][] = [
     [made, jumlah_tersimpan],
@@ -27,7 +28,7 @@ export function countsOf(impor: Impor) {
       ? [[KNOWN[tujuan], impor.jumlah_tercatat] as [string, number]]
       : []),
     ...(tahap === 'ditinjau' ? [] : stored),
-    ['Belum bisa disimpan', impor.jumlah_ditolak],
+    ['Belum bisa disimpan', impor.jumlah_ditolak + doubted],
   ]
   return rows.map(([key, value]) => ({ key, value: formatAngka('id', value) }))
 }

@@ -17,7 +17,7 @@ import { recordDwellings } from './dwelling.ts'
 import { recordJejak } from './jejak-store.ts'
 import { splitRepeated } from './split-repeated.ts'
 import { passWishes } from '../store/pass-wishes.ts'
-import { saveWork } from '../compare/beda-store.ts'
+import { saveNew, saveWork } from '../compare/beda-store.ts'
 import { listBeside } from '../compare/find-changes.ts'
 import { type Matches, matchPeople } from '../compare/match-people.ts'
 import { completeKnown } from './complete-known.ts'
@@ -51,6 +51,7 @@ export async function storePeople(
   }
   const placed = rounds.flat()
   const atHome = placed.filter(({ isElsewhere }) => !isElsewhere)
+  await saveNew(act, placed, context)
   await recordAid(act, placed, context)
   await recordDwellings(act, atHome, context)
   await recordRanks(act, desilOf(atHome, context), context.impor)

@@ -67,10 +67,9 @@ export const lookBeda: LookNoun = async (act, find) => {
     say('banding.menjadi'),
     say('beda.bila_diterapkan'),
   ]
-  const isNarrowed = find !== '' && rows.length > 0 && act.actor.peran === 'verifikator'
-  const next = isNarrowed && {
-    next: { href: `${PAGE}/decideBeda?cari=${encodeURIComponent(find)}`, text: say('beda.putuskan_ini') },
-  }
+  const ready = events.filter(({ first }) => !first.ditarik && APPLIED.some((one) => one === first.hal))
+  const query = new URLSearchParams([['cari', find], ...ready.map(({ first }) => ['beda_dipilih', first.beda_id])])
+  const next = rows.length > 0 && act.actor.peran === 'verifikator' && { next: { href: `${PAGE}/decideBeda?${query}`, text: say('beda.putuskan_ini') } }
   return {
     sections: [{ title: say('beda.menunggu'), columns, rows, ...next }],
     hasMore: rows.length === MOST_EVENTS,
