@@ -8,6 +8,7 @@ import type { Program } from './program.ts'
 import { readDecided } from './published-store.ts'
 import { mergeRange } from './say-rule.ts'
 import type { Constant, FactRef, Tree } from './tree.ts'
+import { listKriteria } from '../../core/penduduk/readable-kriteria.ts'
 
 /** What a refusal found not met: conditions of a programme, or the criteria of poverty (Kepmensos 262/HUK/2022). */
 export type Criterion =
@@ -47,12 +48,12 @@ export async function findCriterion(act: Act, refused: Refused): Promise<Criteri
 }
 
 /** Only what the visit of this very case saw: its ticket gives no right to what else the register holds. */
-async function findVisited({ tx }: Act, { perkara_id, kode_kabkota }: Refused): Promise<Criterion> {
+async function findVisited({ tx, actor }: Act, { perkara_id, kode_kabkota }: Refused): Promise<Criterion> {
   const { rows } = await sql<Partial<Kriteria262>>`
     select h.* from verifikasi v join hunian h on h.hunian_id = v.hunian_id and h.kode_kabkota = v.kode_kabkota
     where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} and v.jenis = 'lapangan'
     order by h.versi desc limit 1`.execute(tx)
-  const unmet = KRITERIA_262.filter((kode) => rows[0]?.[kode] === false)
+  const unmet = listKriteria(actor).filter((kode) => rows[0]?.[kode] === false)
   return { kriteria: unmet.length > 0 ? unmet : KRITERIA_262, isVisited: unmet.length > 0 }
 }
 

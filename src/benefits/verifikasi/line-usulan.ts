@@ -2,7 +2,6 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { noteEnglish, say } from '../../platform/lib/language.ts'
-import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
 import { formatShortTanggal } from '../../core/periode/calendar.ts'
 import type { Cell, Line, Lines, LookLines, Tone } from '../../core/perkara/look.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
@@ -13,6 +12,7 @@ import { formatFinding } from './look-tindak-lanjut.ts'
 import { findAbsent } from './tindak-lanjut-store.ts'
 import { findAdvice } from './temuan-store.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
+import { listKriteria } from '../../core/penduduk/readable-kriteria.ts'
 
 interface Row {
   perkara_id: string
@@ -57,7 +57,7 @@ export const lineUsulan: LookLines = async (act, perkara_ids, isOwnWork) => {
       ...(advised?.rekomendasi === 'layak' ? [tagOf(say('lihat_verifikasi.saran_layak'), 'good')] : []),
     ]
     const programs = Object.values(splitPrograms(row.program)).flat()
-    const cells = [programs.length > 0 ? programs : ['DTKS'], visit, [tellCriteria(row)], marks]
+    const cells = [programs.length > 0 ? programs : ['DTKS'], visit, [tellCriteria(act, row)], marks]
     const doubts = [...(line.doubts ?? []), ...listDoubts(row, advised)]
     if (finding) doubts.push(tagOf(formatFinding(finding), 'bad'))
     return [[row.perkara_id, { ...line, family: tellFamily(row), cells, doubts }]]
@@ -108,9 +108,10 @@ type Stored = Omit<Row, keyof Visit | 'anggota'> & {
 const NO_VISIT: Visit = { hasil: null, tanggal: null, oleh: null }
 
 async function readRows(act: Act, perkara_ids: readonly string[]): Promise<Row[]> {
+  const met = listKriteria(act.actor).map((kode) => sql`(${sql.ref(`h.${kode}`)} is true)::int`)
   const { rows } = await sql<Stored>`
     select p.perkara_id, p.individu_id, p.keluarga_id, p.kode_kabkota, p.kode_desa, u.program,
-      h.kriteria_262 as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
+      case when h.versi is not null then ${sql.join(met, sql` + `)} end as kriteria, coalesce(h.tanpa_tempat_tinggal, false) as tanpa_rumah,
       (select (array_agg(json_build_object('hasil', v.hasil, 'tanggal', v.kunjungan -> -1 ->> 'tanggal', 'oleh', g.nama)
           order by v.waktu desc))[1]
         from verifikasi v left join petugas g on g.petugas_id = v.petugas_id
@@ -166,9 +167,9 @@ function tellVisit({ hasil, tanggal, oleh }: Row): Cell[] {
   return [noteEnglish([tanggal && formatShortTanggal(tanggal), nama].filter(Boolean).join(', ')), ...met]
 }
 
-function tellCriteria({ tanpa_rumah, kriteria }: Row): string {
+function tellCriteria({ actor }: Act, { tanpa_rumah, kriteria }: Row): string {
   if (tanpa_rumah) return say('lihat_verifikasi.tanpa_rumah')
   return kriteria === null
     ? say('sebutan.belum')
-    : say('label.bagian_dari', { jumlah: kriteria, semua: KRITERIA_262.length })
+    : say('label.bagian_dari', { jumlah: kriteria, semua: listKriteria(actor).length })
 }

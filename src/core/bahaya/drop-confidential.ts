@@ -4,7 +4,7 @@ import { findDangers } from './find-dangers.ts'
 const NO_STORY = /^(?:nama|alamat|tempat|kode|anggota)/
 
 /**
- * A stored text without what tells of violence, despair or a wish for silence, as if it had not been written. In a stored
+ * A stored text without what tells of a danger, hunger among them, or of a wish for silence, as if it had not been written. In a stored
  * form (JSON) only such answers are emptied.
  */
 export function dropConfidential(text: string): string {
@@ -17,7 +17,7 @@ export function dropConfidential(text: string): string {
 function isConfidential(text: string): boolean {
   // a code of an option is one word
   if (!/\s/.test(text) && !/^kdrt\W*$/i.test(text)) return false
-  return findDangers(text).some((danger) => danger !== 'medical' && danger !== 'hunger')
+  return findDangers(text).length > 0
 }
 
 function isForm(text: string): boolean {

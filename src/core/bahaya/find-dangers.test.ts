@@ -114,5 +114,6 @@ test('violence is dropped from a text or a form, hunger is not', () => {
     JSON.stringify({ jawaban: { nama: { nama_lengkap: 'Siti Aminah' }, cara: { cerita } } })
   assert.equal(dropConfidential(form('Saya dipukuli suami')), form(''))
   assert.equal(dropConfidential('Saya ingin bunuh diri'), '')
-  assert.equal(dropConfidential(form('Kami belum makan dua hari')), form('Kami belum makan dua hari'))
+  assert.equal(dropConfidential(form('Kami belum makan dua hari')), form(''))
+  assert.equal(dropConfidential(form('Atap kami bocor')), form('Atap kami bocor'))
 })

@@ -62,6 +62,9 @@ export const KRITERIA_262 = [
 ] as const
 export type Kriteria262 = Record<(typeof KRITERIA_262)[number], boolean | null>
 
+/** What a family only tells, about food and money. The other criteria can be seen from the street. */
+export const CONFIDED: readonly string[] = ['khawatir_makan', 'pangan_lebih_separuh', 'tanpa_belanja_pakaian']
+
 /** A ticked box means yes. An empty box means unknown, not no. */
 export function tickedKriteria(ticked: readonly string[]): Kriteria262 {
   return Object.fromEntries(

@@ -83,7 +83,7 @@ export interface Catatan {
   isi: string
 }
 
-/** The notes of a case that this session may read, oldest first. The village's offices read none about violence or despair. */
+/** The notes of a case that this session may read, oldest first. The village's offices read none that tells of a danger. */
 export async function findCatatan(
   act: Act,
   kind: Pick<Kind, 'subject'>,

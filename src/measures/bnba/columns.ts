@@ -1,5 +1,5 @@
 import type { Actor } from '../../platform/db/transaction.ts'
-import { HEALTH_READERS, READERS, type Unit } from './conditions.ts'
+import { HEALTH_READERS, listHouseReaders, READERS, type Unit } from './conditions.ts'
 import { HOUSE_FACTS } from './house.ts'
 
 /** What a row holds under a column; null: not known. `sayCell` (words.ts) writes it for a reader. */
@@ -14,12 +14,11 @@ export interface Column {
 }
 
 const person = (type: Column['type'], roles = READERS): Column => ({ type, about: 'individu', roles })
-const family = (type: Column['type']): Column => ({ type, about: 'keluarga', roles: READERS })
+const family = (type: Column['type'], roles = READERS): Column => ({ type, about: 'keluarga', roles })
 
-const HOUSE = Object.fromEntries(HOUSE_FACTS.map((name) => [name, family('boolean')])) as Record<
-  (typeof HOUSE_FACTS)[number],
-  Column
->
+const HOUSE = Object.fromEntries(
+  HOUSE_FACTS.map((name) => [name, family('boolean', listHouseReaders(name))]),
+) as Record<(typeof HOUSE_FACTS)[number], Column>
 
 /** Every column of a list, in the order of a file. `sayColumn` gives its heading. */
 export const COLUMNS = {

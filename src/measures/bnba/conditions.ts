@@ -10,7 +10,8 @@ import type { Tree } from '../../benefits/program/tree.ts'
 import { HOUSE_ANSWERS, HOUSE_FACTS, type HouseFact, recordedName } from './house.ts'
 import { allOf, anyOf, type Clause, compare, type FactName, has, holds, type Test } from './list-facts.ts'
 import { readNumber } from './place.ts'
-import { asksHealth, INSURANCE, listReceivable, listRuled, overlookedBy } from './programs.ts'
+import { asksPrivate, INSURANCE, listReceivable, listRuled, overlookedBy } from './programs.ts'
+import { listKriteria } from '../../core/penduduk/readable-kriteria.ts'
 
 export type Unit = 'individu' | 'keluarga'
 export type Reader = Pick<Actor, 'peran' | 'tugas'>
@@ -22,6 +23,10 @@ export const UNKNOWN = 'tidak_diketahui'
 export const READERS: readonly string[] = PERAN_CARI
 /** Health is closed to the village. */
 export const HEALTH_READERS: readonly string[] = READERS.filter((peran) => !NEIGHBOURS.includes(peran))
+
+export function listHouseReaders(name: HouseFact): readonly string[] {
+  return READERS.filter((peran) => listKriteria({ peran }).includes(name))
+}
 
 interface Asking {
   unit: Unit
@@ -164,7 +169,7 @@ function eligible(answer: true | null): Condition {
     about: 'keluarga',
     roles: READERS,
     choices: (reader) =>
-      listRuled(reader).filter((kode) => HEALTH_READERS.includes(reader.peran) || !asksHealth(kode)),
+      listRuled(reader).filter((kode) => HEALTH_READERS.includes(reader.peran) || !asksPrivate(kode)),
     clauses: (codes, { programs }) =>
       codes.map((kode) =>
         programs.flatMap((one) => (one.program === kode ? { tree: overlookedBy(one), answer } : [])),
@@ -183,7 +188,10 @@ const SCHOOLS = ['sd', 'smp', 'sma', 'lain', 'tidak']
 const HOUSE = Object.fromEntries(
   HOUSE_FACTS.map((name) => [
     name,
-    yesNo('keluarga', YES_NO_UNKNOWN, () => holds(`hunian.${recordedName(name)}`)),
+    {
+      ...yesNo('keluarga', YES_NO_UNKNOWN, () => holds(`hunian.${recordedName(name)}`)),
+      roles: listHouseReaders(name),
+    },
   ]),
 ) as Record<HouseFact, Condition>
 

@@ -76,13 +76,16 @@ test('a filter that contradicts itself names both conditions', () => {
     read(address)
 })
 
-test('a village asks about listing, decile and aid in its own place, and nothing that tells of health', () => {
+test('a village asks about listing, decile and aid in its own place, and nothing that tells of health or hunger', () => {
   assert.equal(read('terdaftar=ya&desil=1&menerima=PKH&layak=BPNT&rt=2', 'rina').wilayah, DESA)
   for (const address of [
     'hamil=ya',
     'disabilitas=tidak',
     'rentan=ya',
     'sakit_menahun=ya',
+    'khawatir_makan=ya',
+    'pangan_lebih_separuh=tidak',
+    'tanpa_belanja_pakaian=tidak_diketahui',
     'layak=PKH',
     'mungkin_layak=PKH',
     'dilindungi=ya',
@@ -91,7 +94,9 @@ test('a village asks about listing, decile and aid in its own place, and nothing
   assert.equal(refusalOf(`wilayah=${DESA_LAIN}`, 'rina'), 'sesi.di_luar_wilayah wilayah')
   assert.equal(refusalOf('', 'gita'), 'sesi.peran_salah')
   const offered = [...listColumns(actor('rina')), ...listDimensions(actor('rina'), 'individu')]
-  assert.doesNotMatch(offered.join(), /hamil|disabilitas|rentan|sakit/)
+  assert.doesNotMatch(offered.join(), /hamil|disabilitas|rentan|sakit|makan|pangan|pakaian/)
+  read('khawatir_makan=ya', 'budi')
+  read('lantai_tanah=ya', 'rina')
 })
 
 test('a programme can read none of the facts that only a list may ask', () => {

@@ -3,8 +3,9 @@ import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/progra
 import { SERVED } from '../../benefits/program/load-programs.ts'
 import type { Program } from '../../benefits/program/program.ts'
 import { allOf, anyOf, has, not } from './list-facts.ts'
-import { isAboutHealth } from '../../benefits/program/facts-in.ts'
+import { askedIn, isAboutHealth } from '../../benefits/program/facts-in.ts'
 import type { Tree } from '../../benefits/program/tree.ts'
+import { CONFIDED } from '../../core/penduduk/keluarga.ts'
 
 export const INSURANCE = 'PBI'
 /** Stands for all programmes made by form: a regency has hundreds. */
@@ -32,10 +33,12 @@ export function listByUnit(unit: 'individu' | 'keluarga'): string[] {
   return [...named, ...ruled.map(({ program }) => program)]
 }
 
-/** Who is eligible by such a rule and has no other reason to be, is ill, disabled or pregnant. */
-export function asksHealth(kode: string): boolean {
+/** Who is eligible by such a rule and has no other reason to be, is ill, disabled, pregnant or short of food. */
+export function asksPrivate(kode: string): boolean {
   const rules = AID.filter(({ program }) => program === kode).flatMap(({ syarat }) => syarat)
-  return rules.some(isAboutHealth)
+  return rules.some(
+    (rule) => isAboutHealth(rule) || askedIn(rule.tree).some(({ name }) => CONFIDED.includes(name)),
+  )
 }
 
 /** The programme's own conditions and region hold, and they don't receive it. */

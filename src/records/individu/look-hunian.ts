@@ -1,8 +1,9 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
-import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
+import type { Kriteria262 } from '../../core/penduduk/keluarga.ts'
 import type { Section } from '../../core/perkara/look.ts'
+import { listKriteria } from '../../core/penduduk/readable-kriteria.ts'
 
 interface Home {
   keluarga_id: string | null
@@ -18,15 +19,16 @@ export async function lookHunian(
   { keluarga_id, kode_kabkota }: Home,
   before: Date | null = null,
 ): Promise<Section[]> {
+  const readable = listKriteria(act.actor)
   const { rows } = await sql<Kriteria262 & { tanggal_sumber: string }>`
-    select tanggal_sumber, ${sql.join(KRITERIA_262.map((kode) => sql.ref(kode)))} from hunian
+    select tanggal_sumber, ${sql.join(readable.map((kode) => sql.ref(kode)))} from hunian
     where keluarga_id = ${keluarga_id} and kode_kabkota = ${kode_kabkota}
       and (${before}::timestamptz is null or created_at < ${before}::timestamptz)
     order by versi desc limit 1`.execute(act.tx)
   const [seen] = rows
   if (!seen) return []
   const tell = (answer: boolean | null) =>
-    KRITERIA_262.filter((kode) => seen[kode] === answer).map((kode) => say(`isi_kolom.${kode}`))
+    readable.filter((kode) => seen[kode] === answer).map((kode) => say(`isi_kolom.${kode}`))
   const met = tell(true)
   const answers = [
     [say('lihat_individu.ya'), met.join('\n')],
@@ -38,7 +40,7 @@ export async function lookHunian(
     {
       title: say('lihat_individu.kriteria', {
         jumlah: met.length,
-        semua: KRITERIA_262.length,
+        semua: readable.length,
       }),
       rows: answers.filter(([, words]) => words !== ''),
     },
