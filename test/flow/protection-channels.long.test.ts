@@ -15,6 +15,7 @@ import { beginCase } from '../support/first-case.ts'
 import { createKeystoreForTest } from '../support/keystore.ts'
 import { createFieldClient, createWaitingFamily, MET } from '../support/lapangan.ts'
 import { act, actor, DESA, WINDOW_OPEN } from '../support/regency.ts'
+import { askForShelter } from '../support/pelayanan.ts'
 import { enterFamily, seal, type Sought, woman } from '../support/twin/people.ts'
 import { openRegister } from '../support/twin/registers.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
@@ -296,6 +297,16 @@ test('a secret request keeps only its own case from the stored number; all SMS s
     [await tell(her, null), await tell(her, own.perkara_id), await tell(her, other.perkara_id)],
     ['sms terkirim', 'sms terkirim', 'surat antre'],
   )
+  await seal(register, her)
+  assert.equal(await tell(her, null), 'surat antre')
+})
+
+test('a request for a safe house is kept from the stored number too, without her asking for secrecy', async () => {
+  const her = await enter('Sumarni Aman', 49)
+  const target = { individu_id: her.individu_id, kode_kabkota: '3201', nomor: '6281200000049' }
+  await act(register, 'sistem', (a) => saveTarget(a, [target]))
+  const perkara_id = await askForShelter(register, her.individu_id)
+  assert.deepEqual([await tell(her, null), await tell(her, perkara_id)], ['sms terkirim', 'surat antre'])
   await seal(register, her)
   assert.equal(await tell(her, null), 'surat antre')
 })

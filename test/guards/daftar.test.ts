@@ -4,6 +4,7 @@ import { after, test } from 'node:test'
 import pg from 'pg'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
+import { askForShelter } from '../support/pelayanan.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createCase } from '../support/cases.ts'
 import { act, actor, createRegency, createCitizen, DESA } from '../support/regency.ts'
@@ -143,6 +144,8 @@ test('never shows people who came by the special path, nor the person who receiv
     { [wati.individu_id]: sinta.warga.keluarga_id },
   )
   assert.deepEqual((await readNames()).slice(0, 1), ['Pak Ujang'], 'the straight path is no secret')
+  await askForShelter(regency, ujang.warga.individu_id)
+  assert.ok((await readNames()).includes('Pak Ujang'), 'a missing name would tell of his request')
   await assertHides('Kak Sinta', "where p.jalur = 'khusus'\n      union", 'where false\n      union')
   await assertHides('Bu Wati', "where p.jalur = 'khusus')", 'where false)')
 })

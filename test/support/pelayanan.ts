@@ -40,6 +40,17 @@ export async function askFor(
   return { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
 }
 
+/** A verifier records a request for a safe house. Returns the id of its case. */
+export async function askForShelter(regency: Regency, individu_id: string): Promise<string> {
+  const perkara_id = uuidFrom('tempat aman', individu_id)
+  const ids = { individu_id, perkara_id, peristiwa_id: perkara_id }
+  const said = { jenis_pelayanan: 'tempat_aman', kebutuhan: 'Dipukuli suami.', cara_setuju: 'lisan' } as const
+  await act(regency, 'budi', (a) =>
+    askPelayanan.take(a, [{ ...ids, ...said, boleh_dibagi: [], ke: 'diajukan' }]),
+  )
+  return perkara_id
+}
+
 /** The ticket for one's own data, as the counter hands it out. */
 export async function giveOwnTicket(regency: Regency, { individu_id }: Pick<Citizen, 'individu_id'>) {
   const id = uuidFrom('akses', individu_id)

@@ -49,7 +49,10 @@ export async function openPenghentian(act: RecordingAct, list: readonly Penghent
   await recordPenghentian.take(act, [...new Map(inputs.map((one) => [one.perkara_id, one])).values()])
 }
 
-/** Those of these people who came by the special path, and those of these families that have such a member. */
+/**
+ * Those of these people who came by the special path, and those of these families that have such a member. No other
+ * hidden case counts: the village would learn of it by the missing letter.
+ */
 export async function findHidden(
   act: Act,
   list: readonly Omit<Penghentian, 'kata'>[],
@@ -61,7 +64,7 @@ export async function findHidden(
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     left join anggota_keluarga a on a.individu_id = coalesce(i.digabung_ke, i.individu_id) and a.kode_kabkota = i.kode_kabkota
       and a.sampai is null
-    where p.kode_kabkota = ${first.kode_desa.slice(0, 4)} and right(p.jalur, 6) = 'khusus'
+    where p.kode_kabkota = ${first.kode_desa.slice(0, 4)} and p.jenis = 'usulan' and p.jalur = 'khusus' and p.tenggat is null
       and (coalesce(i.digabung_ke, i.individu_id) = any (${list.map((one) => one.individu_id)}::uuid[])
         or a.keluarga_id = any (${list.flatMap((one) => one.keluarga_id ?? [])}::uuid[]))`.execute(act.tx)
   return new Set(rows.flatMap(({ individu_id, keluarga_id }) => [individu_id, keluarga_id ?? individu_id]))

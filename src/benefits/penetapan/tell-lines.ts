@@ -11,8 +11,7 @@ const PEOPLE_AT_ONCE = 5_000
 /**
  * Sends one notice to each person for whom the list changes something: their listing, or a place that they get, lose or must have
  * examined. A place that they had by an imported file or a recorded answer is no change. Who had no place and gets none is told only
- * if they asked. People in `told` already got a notice about their case with the same text. Somebody with a case on the special path
- * hears it from their case team. Returns the number of notices.
+ * if they asked. People in `told` already got a notice about their case with the same text. Returns the number of notices.
  */
 export async function tellLines(
   act: Act,
@@ -29,8 +28,7 @@ export async function tellLines(
     sql`
     declare kabar_baru no scroll cursor for
     select distinct on (b.individu_id) b.individu_id, ${TOLD} as alasan, b.periode, b.kode_desa, b.kode_kabkota,
-      case when exists (select from perkara p where p.individu_id = b.individu_id and p.kode_kabkota = b.kode_kabkota
-        and right(p.jalur, 6) = 'khusus') then 'tim' else 'desa' end as pembawa
+      'desa' as pembawa
     from penetapan_butir b
     left join (
       select program, id, kode_kabkota, bool_or(hal = 'kembali') as is_held, bool_or(minta or keluar) as has_case

@@ -7,7 +7,8 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 import type { IndividuFakta } from '../penduduk/individu.ts'
 import { findFakta } from '../penduduk/open-individu.ts'
-import { saveTarget, stopOtherTarget } from './sms-target.ts'
+import { stopOtherTarget } from './sms-target.ts'
+import { saveToldTarget } from './withheld.ts'
 
 export const PHONE_JOB = 'kabar.telepon'
 
@@ -24,25 +25,21 @@ const Person = Type.Object({ individu_id: Type.String() })
 
 /**
  * Job kabar.telepon: who gets notices by SMS gets them on the new telephone, because a stranger may have the old number soon. They get
- * letters without a number; and also with a case on the special path, because they may hide from whoever told the new one.
+ * letters without a number; and also with a proposal on the special path, because they may hide from whoever told the new one.
  */
 export async function followPhone(setara: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   if (!Value.Check(Person, isi)) throw new Error('a job without a person')
   const { individu_id } = isi
   await runAct(setara, sistem, async (act) => {
-    const { rows } = await sql<{ kode_kabkota: string; isHidden: boolean }>`
-      select t.kode_kabkota, exists (select from perkara p where p.individu_id = t.individu_id
-        and p.kode_kabkota = t.kode_kabkota and right(p.jalur, 6) = 'khusus') as "isHidden"
-      from sms_tujuan t where t.individu_id = ${individu_id} and t.berhenti is null`.execute(act.tx)
+    const { rows } = await sql<{ kode_kabkota: string }>`
+      select t.kode_kabkota from sms_tujuan t where t.individu_id = ${individu_id} and t.berhenti is null`.execute(
+      act.tx,
+    )
     if (rows.length === 0) return
     const { telepon } = await findFakta(act, individu_id)
     const nomor = telepon === null ? null : readPhoneNumber(telepon)
-    if (nomor === null || rows.some(({ isHidden }) => isHidden))
-      await stopOtherTarget(act, individu_id, nomor)
-    else
-      await saveTarget(
-        act,
-        rows.map(({ kode_kabkota }) => ({ individu_id, kode_kabkota, nomor })),
-      )
+    for (const { kode_kabkota } of rows)
+      if (nomor === null || !(await saveToldTarget(act, { individu_id, kode_kabkota, nomor })))
+        await stopOtherTarget(act, individu_id, nomor)
   })
 }

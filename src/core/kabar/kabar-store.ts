@@ -1,8 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { findOnlyRegency, inRegency } from '../../platform/db/citus.ts'
+import { inRegency } from '../../platform/db/citus.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { runUnscoped } from '../../platform/db/scopes.ts'
 import { uuid7 } from '../../platform/lib/uuid.ts'
 import type { KodeKabar, Pembawa } from './kabar.ts'
 import { LETTER_ONLY, NEWS, SMS_ONLY } from './kabar-rules.ts'
@@ -36,7 +35,7 @@ interface Addressee {
 /**
  * The only function that creates notices, in the transaction of the act that they are about. People who asked for SMS
  * get an SMS; the others get a letter, which `pembawa` hands over, unless it is only news. The village never brings one to a
- * sealed person, nor to one with a case on the special path. Nobody writes to a child who was recorded by mistake.
+ * sealed person. Nobody writes to a child who was recorded by mistake.
  */
 export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<void> {
   if (list.length === 0) return
@@ -63,10 +62,6 @@ export async function insertKabar(act: Act, list: readonly NewKabar[]): Promise<
     })),
     sql`do nothing`,
   )
-  await hideFromVillage(
-    act,
-    told.map(({ individu_id }) => individu_id),
-  )
 }
 
 function chooseKanal(
@@ -79,25 +74,6 @@ function chooseKanal(
   const isForFamily = person?.isDead && kode !== 'individu.kabar_duka'
   const needsPaper = LETTER_ONLY.includes(kode) || corrects === 'letter' || isForFamily
   return person?.hasSms && !needsPaper ? 'sms' : 'surat'
-}
-
-/** Of these people, those with a case on the special path get all their waiting letters from their case team. */
-export async function hideFromVillage(act: Act, people: readonly string[]): Promise<void> {
-  if (people.length === 0) return
-  const regencies = await findAskedRegencies(act, people)
-  if (!regencies) return runUnscoped(act.tx, sql`select kabar_ke_tim(${people}::uuid[])`)
-  for (const kode of regencies)
-    await runUnscoped(act.tx, sql`select kabar_ke_tim_di(${kode}, ${people}::uuid[])`)
-}
-
-/** On Citus: where these people are, if not every worker is to be asked. */
-async function findAskedRegencies({ tx, actor }: Act, people: readonly string[]): Promise<string[] | null> {
-  const only = findOnlyRegency(tx)
-  if (only !== null) return [only]
-  if (!actor.reach) return null
-  const { rows } = await sql<{ kode_kabkota: string }>`
-    select distinct kode_kabkota from individu where individu_id = any (${people}::uuid[])`.execute(tx)
-  return rows.map(({ kode_kabkota }) => kode_kabkota)
 }
 
 /**

@@ -29,7 +29,8 @@ export function findAmountText(bahasa: Bahasa, alasan: string | null): string | 
 
 /**
  * Who brings a letter to somebody without a telephone: the village office, or the officers who work on the case. The
- * village never learns of a case on the special path, nor that somebody has objected.
+ * village never learns of a case on the special path, nor that somebody has objected. It keeps the person's other
+ * letters, because their absence would tell it of that case.
  */
 export type Pembawa = 'desa' | 'tim'
 

@@ -1,12 +1,11 @@
-import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { openJob, sealJob } from '../../platform/keys/sealed-job.ts'
-import { saveTarget, type SmsTarget } from './sms-target.ts'
-import { releaseCase } from './withheld.ts'
+import type { SmsTarget } from './sms-target.ts'
+import { releaseCase, saveToldTarget } from './withheld.ts'
 
 export const OFFER_JOB = 'kabar.telepon_usulan'
 
@@ -27,17 +26,12 @@ export async function offerPhone(
 }
 
 /**
- * Job kabar.telepon_usulan: notices by SMS go there from now on, unless the person has another case on the special path. They may hide from
+ * Job kabar.telepon_usulan: notices by SMS go there from now on, unless the person has another proposal on the special path. They may hide from
  * whoever typed the number, who does not learn it.
  */
 export async function takePhone(setara: ActDeps, sistem: Actor, isi: unknown): Promise<void> {
   const { perkara_id, ...target } = Value.Parse(Offer, openJob(setara.keystore, Value.Parse(Sealed, isi)))
   await runAct(setara, sistem, async (act) => {
-    const { rows } = await sql`
-      select from perkara where individu_id = ${target.individu_id} and kode_kabkota = ${target.kode_kabkota}
-        and akar_id <> ${perkara_id} and right(jalur, 6) = 'khusus' limit 1`.execute(act.tx)
-    if (rows.length > 0) return
-    await saveTarget(act, [target])
-    await releaseCase(act, { ...target, perkara_id })
+    if (await saveToldTarget(act, target, perkara_id)) await releaseCase(act, { ...target, perkara_id })
   })
 }

@@ -5,6 +5,7 @@ import { createCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { act, createCitizen, createRegency, DESA, WINDOW_OPEN } from '../../../test/support/regency.ts'
+import { seal } from '../../../test/support/twin/people.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { readConfig } from '../../main/settings/config.ts'
 import { createJobs } from '../../main/assembly/job-list.ts'
@@ -78,18 +79,13 @@ test('with an operator: after STOP, after the sixth refusal, and after a day wit
   await testDb.setJam(WINDOW_OPEN)
 })
 
-test('the village carries no letter to somebody on the special path, whatever it is about', async () => {
-  const { warga } = await createCase(regency, 'Sri Wahyuni', 'layak', 'khusus')
-  const { individu_id } = warga
-  await act(regency, 'budi', (budi) =>
-    saveTarget(budi, [{ individu_id, kode_kabkota: '3201', nomor: '62800000006' }]),
-  )
-  await tell(individu_id)
+test('the village carries no letter about a case on the special path', async () => {
+  await createCase(regency, 'Sri Wahyuni', 'tidak_layak', 'khusus')
   assert.doesNotMatch(await readLetters({}), /Sri Wahyuni/)
-  assert.match((await ask('budi', 'GET', '/petugas/kabar')).body, /Sri Wahyuni[^]*Ada perubahan pada data/)
+  assert.match((await ask('budi', 'GET', '/petugas/kabar')).body, /Sri Wahyuni/)
 })
 
-test('a letter that waits in the village leaves it when the person takes the special path', async () => {
+test('a letter that waits in the village stays when the person takes the special path, and leaves when she is sealed', async () => {
   const warga = await createCitizen(regency, 'Mbak Ayu')
   await tell(warga.individu_id)
   assert.match(await readLetters({}), /Mbak Ayu/)
@@ -109,7 +105,10 @@ test('a letter that waits in the village leaves it when the person takes the spe
       },
     ]),
   )
+  assert.match(await readLetters({}), /Mbak Ayu/)
+  await seal(regency, warga)
   assert.doesNotMatch(await readLetters({}), /Mbak Ayu/)
+  assert.match((await ask('budi', 'GET', '/petugas/kabar')).body, /Ada perubahan pada data/)
 })
 
 test('the form promises news by telephone only where an operator is configured', async () => {

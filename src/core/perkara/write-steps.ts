@@ -8,7 +8,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { WHOLE_NATION } from '../../platform/db/layanan.ts'
 import { findPembawa } from '../kabar/kabar.ts'
 import { daysOffSince, findHolidays, type Holiday } from '../periode/holidays.ts'
-import { hideFromVillage, insertKabar } from '../kabar/kabar-store.ts'
+import { insertKabar } from '../kabar/kabar-store.ts'
 import { createSubjectKeys, openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import type { JsonObject } from '../../platform/lib/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -116,10 +116,6 @@ async function insertPerkara(act: Act, taken: readonly Taken[], holidays: readon
     }
   })
   await insertRows(act.tx, 'perkara', rows)
-  await hideFromVillage(
-    act,
-    rows.flatMap(({ jalur, individu_id }) => (jalur.endsWith('khusus') ? (individu_id ?? []) : [])),
-  )
 }
 
 /**

@@ -4,7 +4,6 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { pointIndividu } from '../../core/penduduk/merged-store.ts'
-import { hideFromVillage } from '../../core/kabar/kabar-store.ts'
 import { setTersegel, undoTersegel } from '../../core/penduduk/seal.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
@@ -45,7 +44,6 @@ export async function mergeIndividu(
   await insertRows(act.tx, 'penggabungan', [row])
   await pointIndividu(act, lebur, { penggabungan_id, digabung_ke: individu_id_tujuan })
   await enqueuePassing(act, kode_kabkota)
-  await hideFromVillage(act, [individu_id_tujuan])
   await recordBoth(act, pasangan, 'individu.merge', { penggabungan_id, individu_id_tujuan })
 }
 

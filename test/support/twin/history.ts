@@ -217,7 +217,11 @@ async function openCases(register: Register, one: Sought): Promise<void> {
 }
 
 /** A refusal, whose letter waits for the village to bring it. */
-async function refuse(register: Register, perkara_id: string, usul: Record<string, unknown>): Promise<void> {
+export async function refuse(
+  register: Register,
+  perkara_id: string,
+  usul: Record<string, unknown>,
+): Promise<void> {
   await take(register, perkara_id, 'warga', submitUsulan, usul)
   await visit(register, perkara_id, 'asep')
   await verify(register, perkara_id, 'usul_tidak_layak')
@@ -233,7 +237,7 @@ async function openLaterCases(register: Register, { individu_id }: Sought): Prom
 }
 
 /** Everybody's family of today is among the poorest. */
-async function rank(register: Register, people: readonly Sought[]): Promise<void> {
+export async function rank(register: Register, people: readonly Sought[]): Promise<void> {
   const { rows } = await register.testDb.owner.query<{ keluarga_id: string }>(
     'select distinct keluarga_id from anggota_keluarga where individu_id = any ($1) and sampai is null',
     [people.map((one) => one.individu_id)],
@@ -249,7 +253,7 @@ export function paymentsOf(people: readonly Sought[], program: string, tanggal: 
   return `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${rows.join('')}`
 }
 
-async function pay(register: Register, people: readonly Sought[]): Promise<void> {
+export async function pay(register: Register, people: readonly Sought[]): Promise<void> {
   const berkas_pembayaran = await register.setara.berkas.put(
     Buffer.from(paymentsOf(people, 'BPNT', '2026-12-01')),
     'expires',

@@ -8,6 +8,11 @@ import { openRegister, type Register } from './registers.ts'
 
 export const PUBLIC = 'publik'
 
+interface Lives {
+  haveMoved?: boolean
+  live?: (register: Register, isReal: boolean) => Promise<Sought[]>
+}
+
 /** Two registers with the same keys, ids and clock. Only the first has protected people. */
 export class Twins {
   readonly real: Register
@@ -30,10 +35,12 @@ export class Twins {
     this.hidden = hidden
   }
 
-  static async open({ haveMoved = false } = {}): Promise<Twins> {
+  static async open({
+    haveMoved = false,
+    live = haveMoved ? liveAndVanish : liveHistory,
+  }: Lives = {}): Promise<Twins> {
     const keystore = createKeystoreForTest()
     const [real, twin] = [await openRegister(keystore), await openRegister(keystore)]
-    const live = haveMoved ? liveAndVanish : liveHistory
     const [hidden] = await Promise.all([live(real, true), live(twin, false)])
     return new Twins(real, twin, hidden, haveMoved)
   }

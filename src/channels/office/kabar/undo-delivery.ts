@@ -5,7 +5,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { KodeKabar } from '../../../core/kabar/kabar.ts'
-import { hideFromVillage } from '../../../core/kabar/kabar-store.ts'
+import { noteAbout } from '../../../platform/db/follow-protection.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Kata, Uuid } from '../../../core/perkara/fields.ts'
 import { CARRIERS, type Delivered } from './hand-kabar.ts'
@@ -50,11 +50,8 @@ export const undoHandKabar = defineOfficeAct('kabar', 'undoHandKabar', {
       update kabar set status = 'antre', sampai_pada = null, diserahkan_id = null
       where kabar_id = any (${rows.map((row) => row.kabar_id)}::uuid[]) and diserahkan_id is not null
       returning kabar_id, individu_id, perkara_id, kode_kabkota`.execute(act.tx)
-    // somebody may have taken the special path since
-    await hideFromVillage(
-      act,
-      reopened.rows.map((row) => row.individu_id),
-    )
+    // somebody may have been sealed since
+    for (const row of reopened.rows) noteAbout(act.tx, 'orang', row.individu_id, row.kode_kabkota)
     await recordAuditBulk(
       act,
       reopened.rows.map(({ kabar_id, individu_id, perkara_id, kode_kabkota }) => ({
