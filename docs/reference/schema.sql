@@ -1316,6 +1316,8 @@ create table usul_tindakan (
   untuk text generated always as (case when (sebab_penolakan is null) then coalesce((((perkara_id) || '/') || (urutan + 1)), '') else null end) stored,
   pengusul_id uuid,
   diusulkan_pada timestamptz,
+  sebab_enc bytea,
+  rahasia_enc bytea,
   primary key (usul_id, kode_kabkota),
   constraint usul_pengusul unique (usul_id, petugas_id, peran, kode_kabkota),
   unique (usul_id, petugas_id, tentang_id, berkas, kode_kabkota),
@@ -1346,8 +1348,8 @@ create policy hapus_orang on usul_tindakan for update to setara_pekerja using me
 create policy tolak on usul_tindakan for insert with check ((petugas_id = petugas_sesi()) and (peran = peran_sesi())
     and baru_saja(diambil_pada) and (sebab_penolakan is not null) and (pengusul_id <> petugas_id));
 grant insert, select on usul_tindakan to setara_nasional, setara_pekerja, setara_petugas;
-grant update (diambil_pada, sebab_penolakan) on usul_tindakan to setara_nasional, setara_petugas;
-grant update (isi, diambil_pada, sebab_penolakan) on usul_tindakan to setara_pekerja;
+grant update (diambil_pada, sebab_penolakan, sebab_enc) on usul_tindakan to setara_nasional, setara_petugas;
+grant update (isi, diambil_pada, sebab_penolakan, sebab_enc, rahasia_enc) on usul_tindakan to setara_pekerja;
 
 create table tiket_gagal (
   tiket text not null,
@@ -3218,6 +3220,7 @@ create table pindah (
   pihak_luar text,
   lembar_enc bytea,
   segel smallint default 0 not null,
+  daerah_enc bytea,
   primary key (pindah_id, kode_kabkota),
   constraint pindah_disetujui unique (pindah_id, setuju, kode_kabkota),
   constraint pindah_desa check (case when (sisi = 'asal') then (kode_desa is null) else (((kode_desa is not null)
@@ -3245,8 +3248,8 @@ create policy hapus_orang on pindah for update to setara_pekerja using menghapus
 create policy selesai on pindah for update using likely(((current_user = 'setara_pekerja')
     and (selesai_pada is null))) with check baru_saja(selesai_pada);
 grant select on pindah to setara_nasional, setara_pekerja, setara_petugas;
-grant update (individu_id, kode_kabkota_asal, kode_kabkota_tujuan, kode_desa, selesai_pada,
-    lembar_enc) on pindah to setara_pekerja;
+grant update (individu_id, kode_kabkota_asal, kode_kabkota_tujuan, kode_desa, selesai_pada, lembar_enc,
+    daerah_enc) on pindah to setara_pekerja;
 grant insert on pindah to setara_petugas;
 
 create table pindah_program (
@@ -5364,11 +5367,12 @@ create policy buat on kiriman for insert with check (dalam_lingkup(kode_kabkota,
       and ((petugas_id = petugas_sesi()) or dari_berkas));
 create policy hapus on kiriman for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
     and (tenggat is null));
+create policy hapus_orang on kiriman for update to setara_pekerja using menghapus();
 create policy ubah on kiriman for update using likely((dalam_lingkup(kode_kabkota, null) and (tenggat is not null)
     and (penelitian = oleh_peneliti()) and ((petugas_id = petugas_sesi()) or (peran_sesi() = 'verifikator')
       or penelitian))) with check (dalam_lingkup(kode_kabkota, null) and ((penyelesai_id is null)
       or ((penyelesai_id = petugas_sesi()) and ((peran_sesi() = 'verifikator') or penelitian))));
-grant update (balasan_enc) on kiriman to setara_pekerja;
+grant update (isi_enc, balasan_enc) on kiriman to setara_pekerja;
 grant select on kiriman to setara_pekerja, setara_petugas;
 grant insert, update (dari_berkas, tentang, isi_enc, balasan_enc, status, bagian, tanda, tenggat, penyelesai_id,
     selesai_pada) on kiriman to setara_petugas;
@@ -5628,9 +5632,11 @@ create policy baca on pelayanan for select using (dalam_lingkup(kode_kabkota, nu
     or (individu_id = any (individu_sesi()))));
 create policy buat on pelayanan for insert with check (dalam_lingkup(kode_kabkota, null)
     and perkara_tampak(perkara_id));
+create policy hapus_orang on pelayanan for update to setara_pekerja using menghapus();
 create policy kenali on pelayanan for update using likely((dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'verifikator') and (individu_id is null))) with check dalam_lingkup(kode_kabkota, null);
 grant select on pelayanan to setara_nasional, setara_pekerja, setara_petugas;
+grant update (isi_enc) on pelayanan to setara_pekerja;
 grant insert, update (individu_id) on pelayanan to setara_petugas;
 
 create table temuan_bukaan (
@@ -7645,12 +7651,14 @@ begin
       union all
       select r.calon from rekaman r
       join public.perkara p on p.individu_id = r.individu_id and p.kode_kabkota = kabkota
+        and p.jenis = 'usulan'
       where p.jalur = 'khusus'
       union all
       select c.individu_id from calon c
       join public.anggota_keluarga a
         on a.keluarga_id = c.keluarga_id and a.kode_kabkota = kabkota and a.sampai is null
       join public.perkara p on p.individu_id = a.individu_id and p.kode_kabkota = kabkota
+        and p.jenis = 'usulan'
       where p.jalur = 'khusus'),
     terima as materialized (
       select i.nama_lengkap, i.nama_norm, i.individu_id, c.program from calon c

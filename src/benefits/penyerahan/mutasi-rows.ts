@@ -8,6 +8,7 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { LISTING, lastFamilySql, type Mutasi, mutasiSql } from './mutasi-store.ts'
 import type { Penyerahan } from './penyerahan-store.ts'
 import type { LeavingRow } from './read-rows.ts'
+import { nameOthers } from '../../records/individu/other-regency.ts'
 
 /** No column names a home or a family card: leaving these out only for protected people would mark them. */
 export const MUTASI_COLUMNS = [
@@ -58,14 +59,13 @@ export async function readMutasiRows(
 }
 
 async function findReports(
-  { tx }: Act,
+  act: Act,
   { penyerahan_id, kode_kabkota }: Penyerahan,
   nomor_keluarga: number | null,
 ): Promise<Report[]> {
-  const ofMove = sql`from pindah p join wilayah w on w.kode = p.kode_kabkota_tujuan
-    where p.pindah_id = i.pindah_id and p.kode_kabkota = i.kode_kabkota`
-  const { rows } = await sql<Report>`
-    select m.individu_id, m.status_hidup, m.program, (select w.nama ${ofMove}) as tujuan,
+  const ofMove = sql`from pindah p where p.pindah_id = i.pindah_id and p.kode_kabkota = i.kode_kabkota`
+  const { rows } = await sql<Omit<Report, 'tujuan'> & { pindah_id: string | null }>`
+    select m.individu_id, m.status_hidup, m.program, i.pindah_id,
       case when m.status_hidup = 'pindah' then (select p.mulai ${ofMove}) when m.status_hidup = 'meninggal' then (
         select t.tanggal_meninggal from kematian k
         join kematian_keterangan t on t.individu_id = k.individu_id and t.kode_kabkota = k.kode_kabkota
@@ -78,8 +78,13 @@ async function findReports(
         order by least(o.hubungan_keluarga, 4), s.tanggal_lahir, s.individu_id limit 1) as penerus_id
     from ${mutasiSql(penyerahan_id, kode_kabkota)}
       and (${nomor_keluarga}::int is null or m.nomor_keluarga = ${nomor_keluarga})
-    order by m.nomor_keluarga`.execute(tx)
-  return rows
+    order by m.nomor_keluarga`.execute(act.tx)
+  const names = await nameOthers(
+    act,
+    kode_kabkota,
+    rows.flatMap((row) => row.pindah_id ?? []),
+  )
+  return rows.map((row) => ({ ...row, tujuan: names.get(row.pindah_id ?? '') ?? null }))
 }
 
 function formatRow(

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { createFieldOffice } from '../../../test/support/field-office.ts'
 import { createFieldClient } from '../../../test/support/lapangan.ts'
+import { eraseAll, Markers } from '../../../test/support/markers.ts'
 import { orang } from '../../../test/support/people.ts'
 import { act, actor, DESA, type OfficerName } from '../../../test/support/regency.ts'
 import { playSurvei } from '../../../test/support/survei.ts'
@@ -184,6 +185,39 @@ test('an invented slip chooses no ticket, and another regency’s village or the
   ]
   assert.deepEqual(new Set(refused.map(({ status }) => status)), new Set(['ditahan']))
   assert.equal(await count(`individu where nama_lengkap = 'Asing Tujuh'`), 0)
+})
+
+test('erasure takes her out of held and returned proposals; her grandchild’s goes on, and so does a namesake’s', async () => {
+  const markers = new Markers(regency)
+  const [nama, nik] = [markers.word('nama'), markers.keep('nik', '3201015505560077')]
+  const telepon = `0${markers.keep('telepon', '81277770001')}`
+  const her = orang(nama, { kode_desa: DESA, nik, telepon, tanggal_lahir: '1956-05-15' })
+  const other = orang('Tinah Senama', { kode_desa: DESA, nik: null, tanggal_lahir: '1956-05-15' })
+  await act(regency, 'sistem', (a) => createIndividuBulk(a, [her, other]))
+  const officer = await setOut('dewi')
+  const hold = async (anggota: Jawaban[], jawaban: Jawaban = {}) => {
+    const sent = { ...officer.write(anggota, jawaban), tanggal: '1970-01-01' }
+    assert.equal((await officer.send(sent)).status, 'ditahan')
+    return (await query('select terima_id from kiriman where kiriman_id = $1', sent.kiriman_id))[0].terima_id
+  }
+  const read = async (id: string) => (await ask('budi', 'GET', `/petugas/kiriman/lihat/${id}`)).body
+  const alone = await hold([person(nama, 70, 1, { nik })], { telepon })
+  const shared = await hold([person(nama, 68), person('Cucu Tinggal', 9, 6)], { telepon })
+  const namesake = await hold([person('Tinah Senama', 20)])
+  const terima_id = await hold([person('Salah Eja', 70, 1, { nik })])
+  const returned = {
+    peristiwa_id: randomUUID(),
+    terima_id,
+    putusan_kiriman: 'dikembalikan',
+    kata: `Ini ${nama}?`,
+  }
+  assert.equal((await ask('budi', 'POST', '/api/v1/kiriman/settleKiriman', returned)).statusCode, 200)
+  assert.equal(markers.in(await read(alone)).length, 3)
+  await eraseAll(regency, [her.individu_id, other.individu_id])
+  assert.deepEqual(await markers.find(), [])
+  assert.match(await read(alone), /sudah dihapus/)
+  assert.match(await read(shared), /Cucu Tinggal/)
+  assert.match(await read(namesake), /Tinah Senama/)
 })
 
 test('a family that the village’s own visitor proposed is on a colleague’s list', async () => {

@@ -8,6 +8,7 @@ import type { Dokumen } from './pencatatan.ts'
 import type { PerkaraRow } from './perkara-store.ts'
 import type { Kind } from './steps.ts'
 import { subjectOf } from './write-steps.ts'
+import { decryptRefusal, encryptRefusal, type StoredRefusal } from './usul-secrets.ts'
 
 /** The record of an outside party's step on one case, as a verifikator prepared it. */
 export interface Prepared {
@@ -36,7 +37,7 @@ export async function insertPrepared(
   { kind, tindakan }: Pick<CaseAct, 'kind' | 'tindakan'>,
   perkara: PerkaraRow,
   input: CaseInput,
-  refusal: object = {},
+  refusal: { sebab_penolakan?: string } = {},
 ): Promise<void> {
   const key = await getSubjectKey(act, subjectOf(kind, perkara))
   const row = {
@@ -52,6 +53,7 @@ export async function insertPrepared(
     tugas: requireTugas(act, perkara.kode_desa),
     kode_kabkota: perkara.kode_kabkota,
     ...refusal,
+    ...encryptRefusal(act, input.peristiwa_id, refusal.sebab_penolakan ?? null),
   }
   await insertRows(act.tx, 'usul_tindakan', [row])
 }
@@ -62,16 +64,17 @@ export async function findPrepared(
   kind: Pick<Kind, 'subject'>,
   perkara: OfCase,
 ): Promise<Prepared[]> {
-  const { rows } = await sql<Omit<Prepared, 'input'> & { isi_enc: Buffer }>`
+  const { rows } = await sql<Omit<Prepared, 'input'> & StoredRefusal & { isi_enc: Buffer }>`
     select u.usul_id, u.tindakan, u.urutan, u.petugas_id, g.nama, u.tugas, u.diambil_pada,
-      coalesce(u.diusulkan_pada, u.waktu) as waktu, u.sebab_penolakan, u.untuk, u.isi_enc, u.kode_kabkota
+      coalesce(u.diusulkan_pada, u.waktu) as waktu, u.sebab_penolakan, u.sebab_enc, u.untuk, u.isi_enc, u.kode_kabkota
     from usul_tindakan u join petugas g on g.petugas_id = coalesce(u.pengusul_id, u.petugas_id)
     where u.perkara_id = ${perkara.perkara_id} and u.kode_kabkota = ${perkara.kode_kabkota}
     order by u.urutan, u.waktu, u.diambil_pada nulls last`.execute(act.tx)
   if (rows.length === 0) return []
   const key = await getSubjectKey(act, subjectOf(kind, perkara))
-  return rows.map(({ isi_enc, ...row }) => ({
+  return rows.map(({ isi_enc, sebab_enc, ...row }) => ({
     ...row,
+    sebab_penolakan: decryptRefusal(act, { ...row, sebab_enc }),
     input: JSON.parse(act.keystore.decryptField(key, preparedCell(row.usul_id), isi_enc)),
   }))
 }

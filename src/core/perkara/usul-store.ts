@@ -5,6 +5,7 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import type { Proposer, Sent } from './act.ts'
+import { decryptUsul, encryptInput, encryptRefusal, type Secrets } from './usul-secrets.ts'
 
 export interface Usul extends Proposer {
   usul_id: string
@@ -22,15 +23,15 @@ export interface Usul extends Proposer {
   kode_kabkota: string
 }
 const COLUMNS = sql`usul_id, noun, tindakan, isi, petugas_id, peran, tugas, hari, waktu, sebab_penolakan, perkara_id,
-  diambil_pada, kode_kabkota`
+  diambil_pada, sebab_enc, rahasia_enc, kode_kabkota`
 
 /** What the first officer sent for an act that needs two officers, or null. */
 export async function findUsul(act: Act, usul_id: string): Promise<Usul | null> {
-  const { rows } = await sql<Usul>`
+  const { rows } = await sql<Usul & Secrets>`
     select ${COLUMNS} from usul_tindakan where usul_id::text = ${usul_id} and ${inReach(act.tx)}`.execute(
     act.tx,
   )
-  return rows[0] ?? null
+  return rows[0] ? decryptUsul(act, rows[0]) : null
 }
 
 /** The same, once no other answer to it is under way: a request is confirmed or withdrawn, never both. */
@@ -62,7 +63,8 @@ export async function proposeAct(act: Act, { noun, tindakan, input, place, origi
   const region = place ?? kode_kabkota
   const tugas = appointments.find((kode) => kode.startsWith(region) || region.startsWith(kode))
   requireDuty(act, kode_kabkota)
-  const sent = { usul_id: input.peristiwa_id, noun, tindakan, isi: input, ...origin }
+  const usul_id = input.peristiwa_id
+  const sent = { usul_id, noun, tindakan, ...encryptInput(act, usul_id, input), ...origin }
   await insertRows(act.tx, 'usul_tindakan', [{ ...sent, petugas_id, peran, tugas, kode_kabkota }])
 }
 
@@ -73,23 +75,24 @@ export async function proposeAct(act: Act, { noun, tindakan, input, place, origi
 export async function endUsul(
   act: Act,
   { usul_id, kode_kabkota }: Pick<Usul, 'usul_id' | 'kode_kabkota'>,
-  sebab_penolakan: string | null = null,
+  sebab: string | null = null,
 ): Promise<boolean> {
+  const { sebab_penolakan, sebab_enc } = encryptRefusal(act, usul_id, sebab)
   const { numAffectedRows } = await sql`
-    update usul_tindakan set diambil_pada = ${act.now}, sebab_penolakan = ${sebab_penolakan}
+    update usul_tindakan set diambil_pada = ${act.now}, sebab_penolakan = ${sebab_penolakan}, sebab_enc = ${sebab_enc}
     where usul_id = ${usul_id} and kode_kabkota = ${kode_kabkota} and diambil_pada is null`.execute(act.tx)
   return numAffectedRows === 1n
 }
 
 /** An officer's own proposals that were refused or taken back in the last two weeks, newest first. */
 export async function findRefusedUsul(act: Act): Promise<Usul[]> {
-  const { rows } = await sql<Usul>`
+  const { rows } = await sql<Usul & Secrets>`
     select usul_id, tindakan, isi, coalesce(pengusul_id, petugas_id) as petugas_id, coalesce(diusulkan_pada, waktu) as waktu,
-      sebab_penolakan, kode_kabkota from usul_tindakan
+      sebab_penolakan, sebab_enc, rahasia_enc, kode_kabkota from usul_tindakan
     where coalesce(pengusul_id, petugas_id) = ${act.actor.petugas_id} and sebab_penolakan is not null and perkara_id is null
       and diambil_pada > jam() - interval '14 days' and ${inReach(act.tx)}
     order by diambil_pada desc, usul_id limit 20`.execute(act.tx)
-  return rows
+  return rows.map((row) => decryptUsul(act, row))
 }
 
 /**
@@ -101,10 +104,10 @@ export async function findWaitingUsul(
   needsNation = true,
   acts?: readonly string[],
 ): Promise<Usul[]> {
-  const { rows } = await sql<Usul>`
+  const { rows } = await sql<Usul & Secrets>`
     select ${COLUMNS} from usul_tindakan
     where diambil_pada is null and perkara_id is null and ${needsNation ? inReach(act.tx) : inRegency(act.tx)}
       and ${acts ? sql`tindakan = any (${acts}::text[])` : sql`true`}
     order by peran = 'operator_desa', waktu desc, usul_id desc limit 100`.execute(act.tx)
-  return rows.toReversed()
+  return rows.toReversed().map((row) => decryptUsul(act, row))
 }

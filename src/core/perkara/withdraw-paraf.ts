@@ -96,7 +96,7 @@ async function deleteParaf(
   const [step] = steps
   if (step && 'sebab_penolakan' in input) {
     const asked = { perkara_id, peristiwa_id: uuidFrom(input.peristiwa_id, perkara_id), ke: step.ke }
-    const refusal = { ...rows[0], sebab_penolakan: input.sebab_penolakan, diambil_pada: act.now }
+    const refusal = { ...rows[0], sebab_penolakan: String(input.sebab_penolakan), diambil_pada: act.now }
     await insertPrepared(act, { kind, tindakan: step.tindakan }, perkara, asked, refusal)
   }
   await recordAudit(act, {

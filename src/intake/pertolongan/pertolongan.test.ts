@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
+import { sql } from 'kysely'
 import { assertGuard, DENIED, direct, policyPart } from '../../../test/guards/guard.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
@@ -14,8 +15,11 @@ import {
   type OfficerName,
   WINDOW_OPEN,
 } from '../../../test/support/regency.ts'
+import { enterFamily, HUSBAND, MOTHER } from '../../../test/support/twin/people.ts'
+import { recordPhone } from '../../../test/support/way-in.ts'
 import { eraseIndividu } from '../../records/individu/erase-individu.ts'
 import { canCallBack, MOST_CALL_BACKS, openPertolongan } from './open-pertolongan.ts'
+import { listPertolongan } from './pertolongan-store.ts'
 import { watchPertolongan } from './watch-pertolongan.ts'
 
 const testDb = await createTestDatabase()
@@ -182,7 +186,7 @@ test('officers are mailed of danger and again when it is overdue; after a day th
   assert.match(await pageOf('ratna'), /pengen mati/)
 })
 
-test('erasure deletes the requests that name the person', async () => {
+test('erasure deletes the person’s own requests', async () => {
   const { individu_id } = await createCitizen(regency, 'Sariyem Wulandari')
   await askForHelp(regency, 'tidak ada beras', { nama: 'Sariyem Wulandari', kode_wilayah: DESA })
   await askForHelp(regency, 'orang lain', { telepon: '62800000904' })
@@ -191,4 +195,31 @@ test('erasure deletes the requests that name the person', async () => {
     (await listRequests(regency)).map(({ content }) => content.pesan[0]?.kata),
     ['orang lain'],
   )
+})
+
+test('erasing a man leaves what others have reported about him, also from his telephone', async () => {
+  await enterFamily(regency, [HUSBAND, MOTHER])
+  await owner.query('update individu set terdaftar_sejak = null')
+  const telepon = '6281200000055'
+  await recordPhone(regency, HUSBAND.individu_id, telepon)
+  await askForHelp(regency, 'Kapan cair?', { telepon })
+  await askForHelp(regency, 'Jaya Suami sudah pindah')
+  await askForHelp(regency, 'Dulu Jaya Suami memukul', { telepon: '62800000911', bahaya: ['violence'] })
+  await owner.query(`update pertolongan set hasil = 'ditutup', selesai = jam(), petugas_id = $1`, [
+    regency.petugas.budi,
+  ])
+  await askForHelp(regency, 'Saya takut pulang', { telepon })
+  await askForHelp(regency, 'Saya dipukuli Jaya Suami', { bahaya: ['violence'] })
+  await askForHelp(regency, 'Tolong', { telepon: '62800000912', nama: 'Jaya Suami', bahaya: ['violence'] })
+  await askForHelp(regency, `NIK ${HUSBAND.nik}`, { telepon: '62800000913', nama: 'Bu Jaya Suami' })
+  await act(regency, 'sistem', (own) => eraseIndividu(own, HUSBAND.individu_id))
+  const left = await act(regency, 'sistem', (own) => listPertolongan(own, sql`true`))
+  assert.deepEqual(left.map(({ content }) => content.pesan[0]?.kata ?? '').toSorted(), [
+    'Dulu Jaya Suami memukul',
+    `NIK ${HUSBAND.nik}`,
+    'Saya dipukuli Jaya Suami',
+    'Saya takut pulang',
+    'Tolong',
+    '[dihapus] sudah pindah',
+  ])
 })

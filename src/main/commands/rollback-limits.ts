@@ -17,6 +17,8 @@ const LIMITS: Readonly<Record<string, string>> = {
     'Hanya di klaster Citus: versi lama tidak bisa membuka beranda admin dan halaman Kantor.',
   '0207-susulan.sql':
     'Versi lama tidak mengenal susulan, wali, dan perubahan yang menunggu petugas kedua. Tunda penetapan sampai diperbarui lagi.',
+  '0230-usul-terkunci.sql':
+    'Versi lama tidak bisa membaca alasan petugas dan daerah tujuan pindah. Tunda persetujuannya dan laporan pindah sampai diperbarui lagi.',
 }
 
 /** What the operator must know before leaving the version in this folder; '' when going back to it costs nothing. */

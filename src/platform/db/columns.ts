@@ -2590,6 +2590,7 @@ export const COLUMNS = {
     pihak_luar: 'text',
     lembar_enc: 'bytea',
     segel: 'smallint',
+    daerah_enc: 'bytea',
   },
   pindah_program: {
     individu_id: 'uuid',
@@ -3180,6 +3181,8 @@ export const COLUMNS = {
     untuk: 'text',
     pengusul_id: 'uuid',
     diusulkan_pada: 'timestamp with time zone',
+    sebab_enc: 'bytea',
+    rahasia_enc: 'bytea',
   },
   usulan: {
     perkara_id: 'uuid',

@@ -2804,6 +2804,7 @@ export interface Pindah {
   pihak_luar: string | null
   lembar_enc: Buffer | null
   segel: Generated<number>
+  daerah_enc: Buffer | null
 }
 
 export interface PindahProgram {
@@ -3445,6 +3446,8 @@ export interface UsulTindakan {
   untuk: GeneratedAlways<string | null>
   pengusul_id: string | null
   diusulkan_pada: Date | null
+  sebab_enc: Buffer | null
+  rahasia_enc: Buffer | null
 }
 
 export interface Usulan {

@@ -51,6 +51,7 @@ import { unpayableWork } from './unpayable-work.ts'
 import { unansweredWork } from './unanswered-work.ts'
 import { decideBeda } from './beda/decide-beda.ts'
 import { bedaWork, chooseBeda, lookBeda } from './beda/look-beda.ts'
+import { encryptStored } from './encrypt-stored.ts'
 
 async function deletePhotos(deps: ActDeps, sistem: Actor): Promise<void> {
   await deleteOldFoto(deps, sistem)
@@ -153,10 +154,14 @@ export const feature: Feature<unknown, { alamat: string }> = {
       run: (isi) => runUnranked(deps, sistem, isi),
     },
     'individu.hapus': {
-      about: 'Finishes erasures that waited for a complaint, or that an earlier version made.',
+      about:
+        'Finishes erasures that waited for a complaint, or that an earlier version made, and encrypts its reasons and moves.',
       cron: '55 17 * * *',
       atStart: true,
-      run: () => finishErasures(deps, sistem),
+      async run() {
+        await finishErasures(deps, sistem)
+        await encryptStored(deps, sistem)
+      },
     },
     [MEND_JOB]: {
       about:

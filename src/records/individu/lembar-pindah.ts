@@ -9,6 +9,7 @@ import type { Dokumen } from '../../core/perkara/pencatatan.ts'
 import { RECORDERS } from '../../core/perkara/steps.ts'
 import { findKeluarga } from './enter-keluarga.ts'
 import { findRecord, type Person } from './open-person.ts'
+import { nameOthers } from './other-regency.ts'
 
 /** What held for the people who move, on the day of the record. Their names are read when the sheet is printed. */
 export interface Lembar extends Pick<Dokumen, 'nomor_dokumen' | 'tanggal_dokumen'> {
@@ -66,20 +67,29 @@ export async function sealLembar(
 /** The sheet of a recorded move away that was not taken back. */
 export async function findLembar(act: Act, { records, kode_kabkota }: Person): Promise<StoredLembar | null> {
   const { rows } = await sql<
-    Omit<StoredLembar, keyof Lembar> & { pindah_id: string; individu_id: string; lembar_enc: Buffer }
+    Omit<StoredLembar, keyof Lembar | 'nama_tujuan'> & {
+      pindah_id: string
+      individu_id: string
+      lembar_enc: Buffer
+    }
   >`
-    select p.pindah_id, p.individu_id, p.lembar_enc, p.mulai, a.nama as nama_asal, t.nama as nama_tujuan
+    select p.pindah_id, p.individu_id, p.lembar_enc, p.mulai, a.nama as nama_asal
     from pindah p
     join individu i on i.individu_id = p.individu_id and i.kode_kabkota = p.kode_kabkota
     join wilayah a on a.kode = p.kode_kabkota_asal
-    join wilayah t on t.kode = p.kode_kabkota_tujuan
     where p.individu_id = any (${records}::uuid[]) and p.kode_kabkota = ${kode_kabkota} and p.lembar_enc is not null
       and (p.selesai_pada is null or i.pindah_id = p.pindah_id)
     order by p.waktu desc limit 1`.execute(act.tx)
   if (!rows[0]) return null
   const { pindah_id, individu_id, lembar_enc, ...move } = rows[0]
+  const nama_tujuan = (await nameOthers(act, kode_kabkota, [pindah_id])).get(pindah_id)
+  if (!nama_tujuan) return null
   const key = await getSubjectKey(act, individu_id)
-  return { ...move, ...JSON.parse(act.keystore.decryptField(key, cellOf(pindah_id), lembar_enc)) }
+  return {
+    ...move,
+    nama_tujuan,
+    ...JSON.parse(act.keystore.decryptField(key, cellOf(pindah_id), lembar_enc)),
+  }
 }
 
 /** On the person's page: the way to the sheet. */

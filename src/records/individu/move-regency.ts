@@ -17,6 +17,7 @@ import { requirePast } from './require-past.ts'
 import { Tersegel } from '../../core/perkara/protection-wish.ts'
 import { requireOffered, storeProtected } from './offer-protection.ts'
 import { enqueueComparison } from '../../core/penduduk/ubahan/ubahan.ts'
+import { decryptOther } from './other-regency.ts'
 
 /** Job: moves the people on whose move both regencies have agreed. */
 export const PINDAH_JOB = 'individu.pindah'
@@ -157,13 +158,13 @@ export async function findAnswering({ tx }: Act): Promise<string[]> {
 }
 
 const COLUMNS = sql`pindah_id, sisi, setuju, individu_id, sekeluarga, mulai, kode_kabkota_asal, kode_kabkota_tujuan,
-  kode_desa, hari, selesai_pada, petugas_kedua_id is not null as "isRecorded"`
+  daerah_enc, kode_desa, hari, selesai_pada, petugas_kedua_id is not null as "isRecorded"`
 
 /** What the two regencies have said about a move, the proposal first. */
-export async function findPindah({ tx }: Act, pindah_id: string): Promise<StoredPindah[]> {
+export async function findPindah(act: Act, pindah_id: string): Promise<StoredPindah[]> {
   const { rows } = await sql<StoredPindah>`
-    select ${COLUMNS} from pindah where pindah_id = ${pindah_id} order by waktu, sisi`.execute(tx)
-  return rows
+    select ${COLUMNS} from pindah where pindah_id = ${pindah_id} order by waktu, sisi`.execute(act.tx)
+  return rows.map((row) => decryptOther(act, row))
 }
 
 /** Moves that are not finished, oldest first: those that wait for an answer, and those that both regencies agreed on. */
@@ -178,10 +179,13 @@ export function findReachablePindah(act: Act): Promise<StoredPindah[][]> {
   return findOpenWhere(act, sql.join(conditions, sql` and `))
 }
 
-async function findOpenWhere({ tx }: Act, where: RawBuilder<unknown>): Promise<StoredPindah[][]> {
+async function findOpenWhere(act: Act, where: RawBuilder<unknown>): Promise<StoredPindah[][]> {
   const { rows } = await sql<StoredPindah>`
-    select ${COLUMNS} from pindah where selesai_pada is null and ${where} order by waktu, sisi`.execute(tx)
-  const moves = [...Map.groupBy(rows, (row) => row.pindah_id).values()]
+    select ${COLUMNS} from pindah where selesai_pada is null and ${where} order by waktu, sisi`.execute(
+    act.tx,
+  )
+  const opened = rows.map((row) => decryptOther(act, row))
+  const moves = [...Map.groupBy(opened, (row) => row.pindah_id).values()]
   return moves.filter((words) => words.every(({ setuju }) => setuju))
 }
 

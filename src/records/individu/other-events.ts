@@ -10,6 +10,7 @@ import type { Person } from './open-person.ts'
 import { findPeristiwa, type JenisPeristiwa, type Peristiwa } from './peristiwa-penting.ts'
 import { tellSource } from './tell-facts.ts'
 import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
+import { nameOthers } from './other-regency.ts'
 
 /** What changes a family changes everybody in it; the event stands with one of them. */
 const SHARED: readonly JenisPeristiwa[] = [
@@ -98,23 +99,27 @@ async function tellRecorded(act: Act, { records, kode_kabkota }: Person, before:
     pindah_id: string
     sisi: string
     mulai: string
-    nama: string
     isi: Dokumen
     isOpen: boolean
     hasLeft: boolean
     petugas: string
   }>`
-    select p.pindah_id, p.sisi, p.mulai, w.nama, u.isi, p.selesai_pada is null as "isOpen",
+    select p.pindah_id, p.sisi, p.mulai, u.isi, p.selesai_pada is null as "isOpen",
       coalesce(i.pindah_id = p.pindah_id, false) as "hasLeft", a.nama || ' dan ' || b.nama as petugas
     from individu i
     join pindah p on p.kode_kabkota = i.kode_kabkota and (p.individu_id = i.individu_id or p.pindah_id = i.pindah_id)
     join usul_tindakan u on u.usul_id = p.pindah_id and u.kode_kabkota = p.kode_kabkota
-    join wilayah w on w.kode = case when p.sisi = 'asal' then p.kode_kabkota_tujuan else p.kode_kabkota_asal end
     join petugas a on a.petugas_id = p.petugas_kedua_id
     join petugas b on b.petugas_id = p.petugas_id
     where i.individu_id = any (${records}::uuid[]) and i.kode_kabkota = ${kode_kabkota} and p.waktu < ${before}
     order by p.mulai desc`.execute(act.tx)
-  return rows.map(({ pindah_id, sisi, mulai, nama, isi, isOpen, hasLeft, petugas }): Cell[] => {
+  const names = await nameOthers(
+    act,
+    kode_kabkota,
+    rows.map((row) => row.pindah_id),
+  )
+  return rows.map(({ pindah_id, sisi, mulai, isi, isOpen, hasLeft, petugas }): Cell[] => {
+    const nama = names.get(pindah_id) ?? 'daerah lain'
     const text = `surat pindah ${isi.nomor_dokumen}, dicatat oleh ${petugas}`
     const hasFile = isi.berkas_dokumen !== undefined && RECORDERS.includes(act.actor.peran)
     const source = hasFile ? { text, href: `/petugas/dokumen/${pindah_id}` } : text

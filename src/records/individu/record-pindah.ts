@@ -16,6 +16,7 @@ import { tellChange } from './peristiwa-penting.ts'
 import { requirePast } from './require-past.ts'
 import { Tersegel } from '../../core/perkara/protection-wish.ts'
 import { storeProtected } from './offer-protection.ts'
+import { encryptOther } from './other-regency.ts'
 
 /** Other regencies are on the ministry's installation. Without it, the moving letter stands in for their word. */
 const RECORDED = { pihak: 'kementerian', oleh: ['kepala_opd'], kedua: 'verifikator' } as const
@@ -123,7 +124,7 @@ async function insertMove(
     pihak_luar: RECORDED.pihak,
     kode_kabkota,
   }
-  await insertRows(act.tx, 'pindah', [row])
+  await insertRows(act.tx, 'pindah', [encryptOther(act, row)])
   await createSubjectKeys(act, [{ subject_id: pindah_id, kode_kabkota }])
   const isi = { sisi: side.sisi, setuju: true, nomor_dokumen, tanggal_dokumen }
   await recordAudit(act, { jenis: 'individu.pindah', kode_kabkota, subject_id: pindah_id, isi })

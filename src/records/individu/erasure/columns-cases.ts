@@ -36,7 +36,7 @@ function inCase(table: string): Mentions {
 /** A family is proposed and visited together, so the texts in one member's case name the others. */
 function ofRelatives(column: string, id: string): Mentions {
   const rows = (traces: Traces) =>
-    sql`${isAmong('perkara_id', [...traces.relativesCases.keys()])} and ${inRegencies(traces)}`
+    sql`${isAmong('perkara_id', [...traces.relativesCases.keys(), ...traces.mentioning])} and ${inRegencies(traces)}`
   return { column, id, key: 'perkara_id', rows }
 }
 
@@ -63,7 +63,7 @@ export const CASES: Declarations = {
   },
   usul_tindakan: {
     ...underSubject('isi_enc'),
-    custom: { columns: 'isi sebab_penolakan', erase: eraseProposals },
+    custom: { columns: 'isi rahasia_enc sebab_penolakan sebab_enc', erase: eraseProposals },
     nobody: 'noun tindakan',
   },
   pencatatan: {
@@ -99,7 +99,15 @@ export const CASES: Declarations = {
     mentions: ofRelatives('isi_enc', 'perkara_id'),
     stays: 'kolom desil_semula',
   },
-  pelayanan: { keyed: { cases: 'isi_enc' } },
+  pelayanan: {
+    keyed: { cases: 'isi_enc' },
+    mentions: {
+      column: 'isi_enc',
+      id: 'perkara_id',
+      key: 'perkara_id',
+      rows: ({ mentioning }) => isAmong('perkara_id', mentioning),
+    },
+  },
   kelayakan: { stays: 'komponen_bi alasan' },
   pengaduan: { keyed: { cases: 'isi_enc' }, mentions: inCase('pengaduan') },
   sanggahan: {

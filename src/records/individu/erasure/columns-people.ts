@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { type Declarations, ERASED, inRegencies, isAmong, noHash, ofPerson } from './declare.ts'
 import { leaveAll } from './leave-all.ts'
+import { eraseFieldWork } from './erase-field-work.ts'
 
 /** The register: people, families, and what they receive. */
 export const PEOPLE: Declarations = {
@@ -58,6 +59,7 @@ export const PEOPLE: Declarations = {
       to: {
         kode_kabkota_asal: sql`case when sisi = 'asal' then kode_kabkota else ${NASIONAL} end`,
         kode_kabkota_tujuan: sql`case when sisi = 'asal' then ${NASIONAL} else kode_kabkota end`,
+        daerah_enc: null,
         kode_desa: sql`left(kode_desa, 4)`,
         selesai_pada: sql`coalesce(selesai_pada, waktu)`,
       },
@@ -145,7 +147,11 @@ export const PEOPLE: Declarations = {
   survei_cacah: { keyed: { surveyed: 'isi_enc' } },
   survei_jawaban: { keyed: { surveyed: 'isi_enc ciri_enc' }, stays: 'wilayah_lain' },
   tawaran: { keyed: { surveyed: 'isi_enc' } },
-  kiriman: { keyed: { fieldWork: 'isi_enc balasan_enc' }, stays: 'sidik foto bagian tanda' },
+  kiriman: {
+    keyed: { fieldWork: 'isi_enc balasan_enc' },
+    custom: { columns: 'isi_enc balasan_enc', erase: eraseFieldWork },
+    stays: 'sidik foto bagian tanda',
+  },
   kiriman_foto: { keyed: { fieldWork: 'isi_enc kecil_enc' }, stays: 'keterangan sidik' },
   tindak_lanjut: { keyed: { fieldWork: 'isi_enc kata_enc' } },
   temuan: { keyed: { fieldWork: 'isi_enc' } },

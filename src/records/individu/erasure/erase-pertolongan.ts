@@ -1,23 +1,52 @@
 import { sql } from 'kysely'
-import { listPertolongan } from '../../../intake/pertolongan/pertolongan-store.ts'
+import { dangersOf } from '../../../intake/pertolongan/pertolongan.ts'
+import {
+  listPertolongan,
+  type Pertolongan,
+  saveContent,
+} from '../../../intake/pertolongan/pertolongan-store.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Traces } from './find-traces.ts'
-import { blankMarks } from './marks.ts'
+import { blankMarks, hasOwnNumber, isOwnName } from './marks.ts'
 
-/** Deletes the requests for help that came with or became one of the person's cases, or have their number, or their name and village. */
-export async function erasePertolongan(act: Act, { marks, cases, villages }: Traces): Promise<void> {
-  const theirs = (await listPertolongan(act, sql`true`)).filter(({ content }) => {
-    const filings = (content.replies ?? []).flatMap(({ filing }) => filing ?? [])
-    if ([...content.pesan, ...filings].some(({ perkara_id = '' }) => cases.includes(perkara_id))) return true
-    const places = [
-      ...content.pesan.map((one) => one.kode_wilayah ?? ''),
-      ...filings.map((one) => one.kode_desa),
-    ]
-    const isNear = places.some((kode) => villages.includes(kode))
-    const text = JSON.stringify(content)
-    return blankMarks(text, marks, isNear) !== text
-  })
-  const ids = theirs.map((one) => one.pertolongan_id)
-  if (ids.length > 0)
-    await sql`delete from pertolongan where pertolongan_id = any (${ids}::uuid[])`.execute(act.tx)
+/**
+ * Deletes the person's own requests for help, and takes their name out of other people's that have ended. A request
+ * that waits or tells of danger stays whole until it expires, unless it is surely theirs: it may be a report about
+ * them, even from their telephone. A danger that waits always stays.
+ */
+export async function erasePertolongan(act: Act, traces: Traces): Promise<void> {
+  for (const request of await listPertolongan(act, sql`true`)) {
+    const { pertolongan_id, content, selesai } = request
+    const isDanger = dangersOf(content).length > 0
+    if (selesai === null && isDanger) continue
+    const sender = judgeSender(request, traces)
+    if ((selesai === null || isDanger) && sender !== 'surely') continue
+    if (sender === 'other') {
+      const text = JSON.stringify(content)
+      const blanked = blankMarks(text, traces.marks, isNear(request, traces))
+      if (blanked !== text) await saveContent(act, pertolongan_id, JSON.parse(blanked))
+    } else await sql`delete from pertolongan where pertolongan_id = ${pertolongan_id}`.execute(act.tx)
+  }
+}
+
+/** Whether the person sent it. Its words don't count. A family shares telephones and forms. */
+function judgeSender(request: Pertolongan, traces: Traces): 'surely' | 'probably' | 'other' {
+  const { marks, cases, relatives } = traces
+  const { pesan, replies = [] } = request.content
+  const filings = replies.flatMap(({ filing }) => filing ?? [])
+  const names = [
+    ...pesan.map(({ nama }) => nama),
+    ...filings.map(({ input }): unknown => Reflect.get(input, 'nama_lengkap')),
+  ].filter(Boolean)
+  if (!names.every((nama) => isOwnName(nama, marks))) return 'other'
+  const isTied =
+    pesan.some(({ telepon }) => hasOwnNumber(telepon, marks)) ||
+    [...pesan, ...filings].some(({ perkara_id = '' }) => cases.includes(perkara_id))
+  if (isTied) return names.length > 0 || relatives.length === 0 ? 'surely' : 'probably'
+  return names.length > 0 && !marks.hasNamesake && isNear(request, traces) ? 'surely' : 'other'
+}
+
+function isNear({ content: { pesan, replies = [] } }: Pertolongan, { villages }: Traces): boolean {
+  const places = [...pesan.map((one) => one.kode_wilayah), ...replies.map((one) => one.filing?.kode_desa)]
+  return places.some((kode = '') => villages.includes(kode))
 }

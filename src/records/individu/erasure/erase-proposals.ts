@@ -7,6 +7,7 @@ import { isUuidText } from '../../../core/perkara/read-input.ts'
 import { ERASED, isAmong } from './declare.ts'
 import type { Traces } from './find-traces.ts'
 import { blankMarks } from './marks.ts'
+import { decryptUsul, rewriteUsul, type Secrets } from '../../../core/perkara/usul-secrets.ts'
 
 /** The fields of audit entries without a subject that hold what an officer typed. No leaf of the log shows them. */
 const TYPED = ['sebab', 'keterangan', 'penegasan', 'dasar_jawaban', 'nomor']
@@ -28,17 +29,14 @@ interface Stored {
  * all others, the person's name and numbers are replaced.
  */
 export async function eraseProposals(act: Act, traces: Traces): Promise<void> {
-  const { rows } = await sql<Stored>`
-    select usul_id, isi, sebab_penolakan, diambil_pada, kode_kabkota from usul_tindakan
+  const { rows } = await sql<Stored & Secrets>`
+    select usul_id, isi, rahasia_enc, sebab_penolakan, sebab_enc, diambil_pada, kode_kabkota from usul_tindakan
     where ${isAmong('usul_id', traces.proposals)} or kode_kabkota = any (${regionsOf(traces)}::text[])`.execute(
     act.tx,
   )
-  for (const row of rows) {
+  for (const row of rows.map((one) => decryptUsul(act, one))) {
     const to = traces.proposals.includes(row.usul_id) ? strip(act, row) : blankUsul(row, traces)
-    if (JSON.stringify(to) === JSON.stringify(row)) continue
-    await sql`update usul_tindakan
-      set isi = ${JSON.stringify(to.isi)}::jsonb, sebab_penolakan = ${to.sebab_penolakan}, diambil_pada = ${to.diambil_pada}
-      where usul_id = ${row.usul_id} and kode_kabkota = ${row.kode_kabkota}`.execute(act.tx)
+    if (JSON.stringify(to) !== JSON.stringify(row)) await rewriteUsul(act, to)
   }
 }
 

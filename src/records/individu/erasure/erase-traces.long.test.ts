@@ -27,8 +27,12 @@ import { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.t
 import { carryOutPindah } from '../carry-out-pindah.ts'
 import { eraseIndividu, finishErasures } from '../erase-individu.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
-import { answerPindah, sendPindah } from '../move-regency.ts'
+import { answerPindah, findPindah, sendPindah } from '../move-regency.ts'
 import { recordPindahKeluar } from '../record-pindah.ts'
+import { encryptStored } from '../encrypt-stored.ts'
+import { findUsul } from '../../../core/perkara/usul-store.ts'
+import { requestPelayanan } from '../../../benefits/pelayanan/ask-pelayanan.ts'
+import { Markers } from '../../../../test/support/markers.ts'
 import { formatErased } from './format-erased.ts'
 
 const testDb = await createTestDatabase()
@@ -73,6 +77,20 @@ async function move(nama: string): Promise<[before: string, after: string]> {
   const pindah_id = await propose(individu_id, false)
   await agree(pindah_id)
   return [individu_id, arrivedIdOf(pindah_id, individu_id)]
+}
+
+/** As earlier versions stored a move to Yogyakarta, and its refusal. */
+async function storePlain(individu_id: string, sebab: string): Promise<void> {
+  await query(
+    `update usul_tindakan set isi = isi || '{"kode_kabkota_tujuan": "3471"}', rahasia_enc = null, sebab_enc = null,
+      sebab_penolakan = case when sebab_penolakan is not null then $2 end where tentang_id = $1`,
+    individu_id,
+    sebab,
+  )
+  await query(
+    `update pindah set kode_kabkota_tujuan = '3471', daerah_enc = null where individu_id = $1`,
+    individu_id,
+  )
 }
 
 test('erasure follows a move in both directions, but not to a regency that still serves her', async () => {
@@ -146,6 +164,27 @@ test('an open complaint about her case keeps its key until it has ended', async 
   assert.equal(await hasKey(perkara_id), false)
 })
 
+test('an ended request that no record was found for goes with its own person, not with one whom it mentions', async () => {
+  const markers = new Markers(regency)
+  const nama = markers.word('his name')
+  const { individu_id } = await createCitizen(regency, nama)
+  const asked = {
+    jenis_pelayanan: 'tempat_aman',
+    cara_setuju: 'sendiri',
+    boleh_dibagi: [],
+    kode_desa: DESA,
+  } as const
+  for (const said of [
+    { nama_lengkap: nama, kebutuhan: markers.word('his words') },
+    { nama_lengkap: 'Wartini', kebutuhan: `${nama} ${markers.word('her words')}` },
+  ]) {
+    const { perkara_id } = await requestPelayanan(regency.setara, randomUUID(), { ...asked, ...said })
+    await query('update perkara set tenggat = null where perkara_id = $1', perkara_id)
+  }
+  await erase(individu_id)
+  assert.deepEqual(await markers.findMissing(), ['his name', 'his words'])
+})
+
 test('whom an earlier version erased is erased whole at the next start; the rewrite differs from tampering', async () => {
   await runWithout(regency)
   const { individu_id, keluarga_id } = await createCitizen(regency, 'Bu Sariyem')
@@ -168,6 +207,7 @@ test('whom an earlier version erased is erased whole at the next start; the rewr
     sebab_penolakan: sebab,
   })
   // as that version wrote the refusal, and erased
+  await storePlain(individu_id, sebab)
   const entry = {
     jenis: 'usul_tindakan.refuse_usul',
     kode_kabkota: '3201',
@@ -202,4 +242,45 @@ test('whom an earlier version erased is erased whole at the next start; the rewr
     [true, false],
   )
   assert.match(formatErased(await erase(individu_id)).join('\n'), /0 kunci.*\nNamanya sudah tidak diketahui/)
+})
+
+test('a refusal’s reason and a move’s destination are encrypted, also those of an earlier version', async () => {
+  const { individu_id } = await createCitizen(regency, 'Bu Lari')
+  const [refused, taken] = [randomUUID(), randomUUID()]
+  const said = {
+    ...DOKUMEN_SAMPLE,
+    mulai: MOVE.mulai,
+    individu_id,
+    sekeluarga: false,
+    kode_kabkota_tujuan: '3471',
+  }
+  for (const peristiwa_id of [refused, taken])
+    await sendOffice(regency, 'budi', recordPindahKeluar, { ...said, peristiwa_id })
+  const sebab_penolakan = 'Suaminya mencarinya.'
+  await ask('hendra', 'POST', '/api/v1/usul_tindakan/refuseUsul', {
+    peristiwa_id: randomUUID(),
+    usul_id: refused,
+    sebab_penolakan,
+  })
+  const find = (rows: unknown) => JSON.stringify(rows).match(/mencarinya|"3471"/g)?.length ?? 0
+  const countPlain = async () =>
+    find([await query('select * from usul_tindakan'), await query('select * from pindah')])
+  const countRead = () =>
+    act(regency, 'sistem', async (a) =>
+      find([await findUsul(a, refused), await findUsul(a, taken), await findPindah(a, taken)]),
+    )
+  const upgrade = async () => {
+    await storePlain(individu_id, sebab_penolakan)
+    await encryptStored(regency.setara, actor('sistem'))
+  }
+  assert.deepEqual([await countPlain(), await countRead()], [0, 3])
+  await upgrade()
+  assert.equal(await countPlain(), 1, 'what waits can still be confirmed after a rollback')
+  await sendOffice(regency, 'hendra', recordPindahKeluar, { peristiwa_id: taken })
+  assert.equal(await countPlain(), 1)
+  await upgrade()
+  assert.deepEqual([await countPlain(), await countRead()], [0, 4])
+  await carryOut()
+  await erase(individu_id)
+  assert.equal(await countRead(), 0)
 })

@@ -15,6 +15,8 @@ export interface Traces {
   regencies: readonly string[]
   villages: readonly string[]
   cases: readonly string[]
+  /** Other people's requests that name them, and ended without being tied to a record. */
+  mentioning: readonly string[]
   /** A case that hangs on one of theirs is still open. */
   isWaiting: boolean
   /** Families to which nobody else has belonged, except people who are erased. */
@@ -49,7 +51,7 @@ export async function findTraces(act: Act, people: readonly Person[]): Promise<T
   const { families, emptied, relatives, lastMembers } = await findFamilies(act, where)
   const cards = [...(await findNoKkBulk(act, lastMembers)).values()]
   const marks = await findMarks(act, { facts, cards, records, relatives, villages })
-  const { cases, isWaiting } = await findCases(act, { ...where, families, villages, marks })
+  const { cases, mentioning, isWaiting } = await findCases(act, { ...where, families, villages, marks })
   const answers = await findAnswers(act, where)
   const moves = await findMoves(act, where)
   const named = [...records, ...cases, ...families]
@@ -70,6 +72,7 @@ export async function findTraces(act: Act, people: readonly Person[]): Promise<T
     ...moves,
     villages,
     cases,
+    mentioning,
     isWaiting,
     families,
     emptied,

@@ -1,6 +1,7 @@
 import type { Erased } from '../erase-individu.ts'
 import { formatErasedFiles } from '../files/erased-files.ts'
 import { ERASURE } from './columns.ts'
+import { KEPT_DAYS } from '../../../intake/pertolongan/pertolongan.ts'
 
 const NAME_SEARCH: Readonly<Record<Erased['nameSearch'], string>> = {
   done: 'Nama, NIK, dan teleponnya dihapus dari notulen, alasan petugas, aduan, sanggahan, dan catatan kasus keluarganya.',
@@ -23,6 +24,8 @@ export function formatErased({ kunci, files, elsewhere, isWaiting, nameSearch }:
     'Yang tetap tersimpan:',
     '- desanya, keputusan, pembayaran, dan catatan kerja petugas, tanpa nama',
     '- data dan riwayat orang lain, juga bila menyebutnya, misalnya sebagai nama ibu',
+    // always said, so that it does not tell whether somebody has reported the person
+    `- pesan warga yang belum ditangani atau tentang bahaya, bila ada, sampai ${KEPT_DAYS} hari sesudah ditangani`,
     '- salinan yang sudah dicetak, diunduh, atau dikirim ke pihak lain',
     ...(elsewhere.served > 0
       ? ['- datanya di kabupaten lain, karena di sana ia masih terdaftar atau kasusnya masih berjalan']

@@ -11,6 +11,7 @@ export interface Marks {
   names: RegExp | null
   /** Somebody of their village, or an officer, has the same name: alone, it does not mean them. */
   hasNamesake: boolean
+  birthYears: readonly number[]
 }
 
 interface Known {
@@ -44,7 +45,21 @@ export async function findMarks(
       and not ${isAmong('individu_id', records)}`.execute(tx)
   const { rows: officers } = await sql<{ nama: string }>`select nama from petugas`.execute(tx)
   const hasNamesake = [...neighbours, ...officers].some(({ nama }) => has(nama, names))
-  return { numbers: matchAny(numbers, '\\d'), names, hasNamesake }
+  const birthYears = facts.flatMap(({ tanggal_lahir }) =>
+    tanggal_lahir ? Number(tanggal_lahir.slice(0, 4)) : [],
+  )
+  return { numbers: matchAny(numbers, '\\d'), names, hasNamesake, birthYears }
+}
+
+/** Whether a field holds the person's name and no more: "Bu Jaya" and "istri Jaya" are somebody else. */
+export function isOwnName(nama: unknown, { names }: Marks): boolean {
+  return (
+    typeof nama === 'string' && names !== null && has(nama, names) && !/\p{L}/u.test(nama.replace(names, ''))
+  )
+}
+
+export function hasOwnNumber(text: unknown, { numbers }: Marks): boolean {
+  return typeof text === 'string' && has(text, numbers)
 }
 
 /**
@@ -68,7 +83,7 @@ function has(text: string, pattern: RegExp | null): boolean {
   return pattern !== null && text.replaceAll('\\n', ' ').search(pattern) >= 0
 }
 
-function isJson(text: string): boolean {
+export function isJson(text: string): boolean {
   try {
     return typeof JSON.parse(text) === 'object'
   } catch {
