@@ -19,18 +19,45 @@ export function readAnyText(pdf: Buffer): string[] {
   return (ways[0] ?? []).map((_, page) => ways.map((pages) => pages[page]).join('\n'))
 }
 
-function readFont(pdf: Buffer, font: number, order = font): string[] {
-  const streams = [...pdf.toString('latin1').matchAll(/stream\n([^]*?)\nendstream/g)].map(([, body = '']) =>
+/** All words of each page, in the order in which they were set, with single spaces. */
+export function readText(pdf: Buffer): string[] {
+  const found = pdf.toString('latin1').matchAll(/(?<=\n)(\d+) 0 obj\n([^]*?)\nendobj/g)
+  const objects = new Map([...found].map(([, id = '', body = '']) => [id, body]))
+  const follow = (from: string, name: string): string =>
+    objects.get(new RegExp(`/${name} (\\d+) 0 R`).exec(from)?.[1] ?? '') ?? ''
+  return [...objects.values()]
+    .filter((one) => /\/Type \/Page\b/.test(one))
+    .map((page) => {
+      const [content = ''] = readStreams(follow(page, 'Contents'))
+      const runs = [...content.matchAll(/\/(f\d+) [^[]*\[(.*)\] TJ/g)].map(([, font = '', run = '']) => {
+        const letters = readLetters(readStreams(follow(follow(page, font), 'ToUnicode')).join())
+        return readGlyphs(run)
+          .map((glyph) => letters.get(glyph))
+          .join('')
+      })
+      return runs.join(' ').replaceAll(/\s+/g, ' ')
+    })
+}
+
+function readStreams(text: string): string[] {
+  return [...text.matchAll(/stream\n([^]*?)\nendstream/g)].map(([, body = '']) =>
     body.startsWith('x') ? inflateSync(Buffer.from(body, 'latin1')).toString('latin1') : body,
   )
-  const table = streams.filter((one) => one.includes('beginbfchar'))[order] ?? ''
-  const letters = new Map(
+}
+
+function readLetters(table: string): Map<number, string> {
+  return new Map(
     [...table.matchAll(/<(\w{4})> <(\w+)>/g)].map(([, glyph = '', code = '']) => [
       Number.parseInt(glyph, 16),
       // a ligature stands for several letters
       Buffer.from(code, 'hex').swap16().toString('utf16le'),
     ]),
   )
+}
+
+function readFont(pdf: Buffer, font: number, order = font): string[] {
+  const streams = readStreams(pdf.toString('latin1'))
+  const letters = readLetters(streams.filter((one) => one.includes('beginbfchar'))[order] ?? '')
   const toWords = (run: string) =>
     readGlyphs(run)
       .map((glyph) => letters.get(glyph))

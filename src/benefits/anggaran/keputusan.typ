@@ -7,7 +7,7 @@
   Kode draf #isi.kode. Sidik #isi.sidik \
   Memuat data pribadi. Halaman #counter(page).display() dari #counter(page).final().first()
 ]))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 11pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 11pt, lang: "id", region: "ID")
 #show heading: set text(size: 13pt)
 #set table(stroke: 0.5pt, inset: 4pt)
 #set table.cell(breakable: false)

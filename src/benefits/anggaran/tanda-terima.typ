@@ -3,7 +3,7 @@
 #let kosong = "." * 40
 
 #set document(title: isi.judul, author: isi.kop.last(), date: none)
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
 #show heading: set text(size: 13pt)
 #set table.cell(breakable: false)
 

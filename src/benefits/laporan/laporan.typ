@@ -5,7 +5,7 @@
 #set page(paper: "a4", flipped: true, margin: (x: 1.5cm, top: 1.5cm, bottom: 1.8cm), footer: context text(size: 8.5pt)[
   #if isi.sementara [#strong[SEMENTARA.] ]#isi.judul #h(1fr) Halaman #counter(page).display() dari #counter(page).final().first()
 ])
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
 #show heading.where(level: 1): set text(size: 14pt)
 #show heading.where(level: 2): set text(size: 11.5pt)
 

@@ -4,7 +4,7 @@
 
 #set document(title: judul, author: isi.kantor, date: none)
 #set page(paper: "a4", margin: (x: 2.5cm, top: 2.2cm, bottom: 2cm))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 12pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 12pt, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.65em, spacing: 1em)
 #show heading.where(level: 1): set text(size: 19pt)
 #show heading.where(level: 2): set text(size: 13pt)

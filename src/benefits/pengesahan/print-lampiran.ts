@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import type { Act } from '../../platform/audit/act.ts'
-import { printable } from '../../platform/lib/formats/printable.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { nameOfKegiatan } from './pengesahan.ts'
@@ -62,12 +61,10 @@ export async function printLampiran<M extends Member>(
   const desa = [...villages.keys()].toSorted().map((kode) => {
     const families = villages.get(kode) ?? []
     return {
-      nama: printable(`${wilayah.nama(kode)}, ${wilayah.nama(kode.slice(0, 6))}`),
+      nama: `${wilayah.nama(kode)}, ${wilayah.nama(kode.slice(0, 6))}`,
       jumlah: countFamilies(families.flat()),
       keluarga: families.map((family, n) =>
-        [String(n + 1), formatMember(family[0]), formatOthers(family), lampiran.formatAsked(family)].map(
-          printable,
-        ),
+        [String(n + 1), formatMember(family[0]), formatOthers(family), lampiran.formatAsked(family)],
       ),
     }
   })
@@ -76,9 +73,9 @@ export async function printLampiran<M extends Member>(
   const isi = {
     judul: lampiran.judul,
     daerah: wilayah.nama(lampiran.kode_kabkota),
-    keterangan: [...lampiran.keterangan, ...part].map(printable),
+    keterangan: [...lampiran.keterangan, ...part],
     jumlah: countFamilies(members),
-    diambil: printable(`Diambil ${await findOwnName(act)}, ${formatTanggal(today)}`),
+    diambil: `Diambil ${await findOwnName(act)}, ${formatTanggal(today)}`,
     desa,
   }
   const bytes = renderPdf(TEMPLATE, { isi: JSON.stringify(isi) }, startOfDate(today))

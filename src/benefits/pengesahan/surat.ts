@@ -32,7 +32,7 @@ const TEMPLATE = readFileSync(new URL('surat.typ', import.meta.url), 'utf8')
 
 /**
  * The letter as a tagged PDF (PDF/UA-1, Indonesian), with its manifest attached. The same letter gives the same
- * bytes: the PDF's date is the letter's date, and its only font comes with the compiler. (The compiler also looks at
+ * bytes: the PDF's date is the letter's date, and its fonts come with the packages. (The compiler also looks at
  * fonts on the machine: with another version of Libertinus Serif the bytes may differ. This is why the printed file
  * is stored.)
  */

@@ -5,7 +5,7 @@
 #set page(paper: "a4", flipped: true, margin: 1.8cm, footer: context align(right, text(size: 9pt)[
   Memuat data pribadi. Halaman #counter(page).display() dari #counter(page).final().first()
 ]))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
 #show heading.where(level: 1): set text(size: 16pt)
 #show heading.where(level: 2): set text(size: 12pt)
 #set table(stroke: 0.5pt, inset: 5pt)

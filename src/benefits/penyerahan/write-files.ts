@@ -3,7 +3,6 @@ import { buffer } from 'node:stream/consumers'
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { csvLine } from '../../platform/lib/formats/csv-write.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { printable } from '../../platform/lib/formats/printable.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { scanType } from '../../platform/lib/formats/scan.ts'
 import { writeXlsx } from '../../platform/lib/formats/xlsx-write.ts'
@@ -124,7 +123,7 @@ async function printAnnex(
     const people = sumBy(families, (family) => groupPeople(family).length)
     return {
       surat: letter
-        ? printable(`Surat nomor ${nomor}, ${formatTanggal(letter.tanggal_surat)}`)
+        ? `Surat nomor ${nomor}, ${formatTanggal(letter.tanggal_surat)}`
         : 'Surat terdahulu',
       jumlah: formatFamilies(families.length, people),
       keluarga: families.map(describeFamily),
@@ -138,7 +137,7 @@ async function printAnnex(
       .map(asLeavingRow)
       .map(({ cells }) =>
         [cells.nama_lengkap, cells.nik || 'belum ada', cells.alasan, cells.program, cells.diminta].map(
-          (text) => printable(text),
+          (text) => text ?? '',
         ),
       ),
   }
@@ -174,14 +173,14 @@ function describeFamily(family: readonly LeavingRow[]) {
   return {
     nomor: String(family[0]?.nomor_keluarga ?? ''),
     kk: first.no_kk ?? '',
-    alamat: [...new Set(addresses)].map((text) => printable(text)),
+    alamat: [...new Set(addresses)],
     program: [...new Set(shared)].join(', '),
     orang: groupPeople(family).map((rows) =>
       [
         rows[0]?.cells.nama_lengkap,
         rows[0]?.cells.nik || 'belum ada',
         [...new Set(rows.map(formatOwn))].join('; '),
-      ].map((text) => printable(text)),
+      ].map((text) => text ?? ''),
     ),
   }
 }

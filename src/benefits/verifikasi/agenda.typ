@@ -6,7 +6,7 @@
 #set page(paper: "a4", margin: (x: 2cm, top: 1.8cm, bottom: 1.8cm), footer: context align(right, text(size: 9pt)[
   #isi.desa, dicetak #isi.tanggal, halaman #counter(page).display() dari #counter(page).final().first()
 ]))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 11pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 11pt, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.6em, spacing: 0.9em)
 #show heading.where(level: 1): set text(size: 16pt)
 #show heading.where(level: 2): set text(size: 12pt)

@@ -7,7 +7,7 @@
 #set page(paper: "a4", margin: (x: 2.2cm, top: 2cm, bottom: 2cm), footer: context align(right, text(size: 9pt)[
   Nomor #isi.nomor, halaman #counter(page).display() dari #counter(page).final().first()
 ]))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 11pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 11pt, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.6em, spacing: 0.9em)
 #show heading.where(level: 1): set text(size: 15pt)
 #show heading.where(level: 2): set text(size: 12pt)

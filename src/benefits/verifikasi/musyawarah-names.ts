@@ -1,6 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { printable } from '../../platform/lib/formats/printable.ts'
 import { findDissent } from './dissent.ts'
 import {
   countFamilies,
@@ -67,7 +66,7 @@ async function findNames(act: Act, kode_desa: string, where: RawBuilder<unknown>
     // one decision on a family stores the same dissent with each of its cases
     const said = family.flatMap(({ perkara_id }) => dissent.get(perkara_id) ?? [])
     const beda = [...new Map(said.map((one) => [`${one.siapa}\n${one.pendapat}`, one])).values()]
-    return { nama: printable(formatMember(family[0])), bersama: printable(formatOthers(family)), beda }
+    return { nama: formatMember(family[0]), bersama: formatOthers(family), beda }
   })
   return { jumlah: countFamilies(members), keluarga }
 }

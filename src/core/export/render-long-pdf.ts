@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { markTemplate } from '../../platform/lib/formats/demo-mark.ts'
+import type { PdfInputs } from '../../platform/lib/formats/render-pdf.ts'
 
 const CHILD = join(import.meta.dirname, 'render-pdf-child.ts')
 const LONGEST_MS = 120_000
@@ -13,7 +14,7 @@ let last: Promise<unknown> = Promise.resolve()
  * As `renderPdf`, in a process of its own, one document at a time. A table of a hundred pages takes seconds, in which the server
  * must answer others, and some hundred megabytes, which the compiler would keep.
  */
-export function renderLongPdf(template: string, inputs: Record<string, string>): Promise<Buffer> {
+export function renderLongPdf(template: string, inputs: PdfInputs): Promise<Buffer> {
   const input = JSON.stringify([markTemplate(template), inputs])
   const pdf = last.then(() => runChild(input))
   // its caller gets the failure

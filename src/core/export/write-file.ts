@@ -1,6 +1,5 @@
 import { extname } from 'node:path'
 import { csvLine } from '../../platform/lib/formats/csv-write.ts'
-import { printable } from '../../platform/lib/formats/printable.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
@@ -85,7 +84,7 @@ export async function writeFile(
       tabel.push({ nama: table.name, kolom: table.columns, baris })
     }
     const all = { ...(await print.data(run)), tabel }
-    const isi = JSON.stringify(all, (_, value) => (typeof value === 'string' ? printable(value) : value))
+    const isi = JSON.stringify(all)
     const isShort = sumBy(tabel, ({ baris }) => baris.length) <= SHORT_PDF_ROWS
     return isShort ? renderPdf(print.template, { isi }) : renderLongPdf(print.template, { isi })
   }

@@ -8,7 +8,7 @@
 #set page(paper: "a4", flipped: true, margin: (x: 1.5cm, top: 1.4cm, bottom: 1.4cm), footer: align(right, text(size: 9pt)[
   #isi.nama. Memuat data orang: simpan, lalu hancurkan sesudah dicatat.
 ]))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 11pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 11pt, lang: "id", region: "ID")
 #set par(leading: 0.6em, spacing: 0.8em)
 #show heading.where(level: 1): set text(size: 16pt)
 #set table(stroke: 0.5pt, inset: 5pt)

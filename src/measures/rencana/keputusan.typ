@@ -8,7 +8,7 @@
   Rancangan, belum berlaku. Bagian hukum memeriksa dasar hukumnya dan perubahannya.
   #h(1fr) #counter(page).display()
 ])
-#set text(font: "Libertinus Serif", fallback: false, size: 11pt, lang: "id", region: "ID")
+#set text(size: 11pt, lang: "id", region: "ID")
 #show heading.where(level: 1): set text(size: 13pt)
 #show heading.where(level: 2): set text(size: 12pt)
 #show heading.where(level: 3): set text(size: 11pt)

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { printable } from '../../platform/lib/formats/printable.ts'
 import { renderPdf } from '../../platform/lib/formats/render-pdf.ts'
 import { calendarOf, formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { findPlace } from '../../core/periode/periode-store.ts'
@@ -62,7 +61,7 @@ function describeRole(kedudukan: string, places: number, honor: string, names: r
     kedudukan,
     jumlah: formatAmount(places, 'orang'),
     honor,
-    baris: Array.from({ length }, (_, at) => printable(names[at])),
+    baris: Array.from({ length }, (_, at) => names[at] ?? ''),
     lebih: Math.max(0, names.length - places),
     kurang: Math.max(0, places - length),
   }

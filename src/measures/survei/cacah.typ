@@ -6,7 +6,7 @@
 #set page(paper: "a4", margin: 1.5cm, footer: align(right, text(size: 9pt)[
   #isi.pelaksana. Memuat data orang: simpan, lalu hancurkan sesudah dicatat.
 ]))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 11pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 11pt, lang: "id", region: "ID")
 #show heading.where(level: 1): set text(size: 16pt)
 #set table(stroke: 0.5pt, inset: 5pt)
 #show table.cell.where(y: 0): set text(weight: "bold")

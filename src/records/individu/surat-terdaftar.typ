@@ -3,7 +3,7 @@
 
 #set document(title: isi.judul, author: isi.kantor, date: none)
 #set page(paper: "a4", margin: (x: 2.5cm, top: 2.2cm, bottom: 2cm))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 13pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 13pt, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.65em, spacing: 1em)
 #show heading.where(level: 1): set text(size: 20pt)
 #show heading.where(level: 2): set text(size: 13pt)

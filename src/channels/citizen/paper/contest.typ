@@ -4,7 +4,7 @@
 
 #set document(title: isi.judul + " - Setara", author: "Setara", date: none)
 #set page(paper: "a4", margin: (x: 1.8cm, y: 1.6cm), footer: align(center, text(size: 0.8em)[#isi.judul #isi.nomor]))
-#set text(font: "Libertinus Serif", fallback: false, size: if besar { 18pt } else { 11pt }, lang: isi.bahasa)
+#set text(size: if besar { 18pt } else { 11pt }, lang: isi.bahasa)
 #set par(justify: false, leading: 0.55em, spacing: 0.8em)
 #show heading.where(level: 1): set text(size: 1.5em)
 #show heading.where(level: 2): set text(size: 1.05em)

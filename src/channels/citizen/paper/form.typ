@@ -7,7 +7,7 @@
 #let kotak = if besar { 10.2mm } else { 7.2mm }
 
 #set document(title: k.judul + " - Setara", author: "Setara", date: none)
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: ukuran, lang: isi.bahasa)
+#set text(number-width: "tabular", size: ukuran, lang: isi.bahasa)
 #set par(justify: false, leading: 0.55em, spacing: 0.8em)
 #show heading.where(level: 1): set text(size: 1.5em)
 #show heading.where(level: 2): set text(size: 1.05em)

@@ -3,7 +3,7 @@
 
 #set document(title: "Surat untuk warga", author: "Setara", date: none)
 #set page(paper: "a4", margin: (x: 2cm, top: 1.5cm, bottom: 1.5cm))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 14pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 14pt, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.65em, spacing: 1em)
 #show heading: set text(size: 17pt)
 

@@ -3,7 +3,7 @@
 
 #set document(title: "Kartu Bantuan saya", author: "Setara", date: none)
 #set page(paper: "a4", margin: 1cm)
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 11pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 11pt, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.5em, spacing: 0.7em)
 #show heading: set text(size: 14pt)
 

@@ -14,9 +14,7 @@
 #set page(paper: "a4", margin: (x: 2cm, top: 1.6cm, bottom: 1.6cm), footer: context align(right, text(size: 9pt)[
   halaman #counter(page).display() dari #counter(page).final().first()
 ]))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 11pt, lang: "id", region: "ID")
-// the font has no tick
-#show "✓": "tanda centang"
+#set text(number-width: "tabular", size: 11pt, lang: "id", region: "ID")
 #set par(justify: false, leading: 0.6em, spacing: 0.8em)
 #set table(stroke: 0.5pt, inset: 5pt)
 #show heading.where(level: 1): set text(size: 17pt)

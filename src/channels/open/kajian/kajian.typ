@@ -10,7 +10,7 @@
 #set page(paper: "a4", margin: (x: 1.8cm, top: 1.8cm, bottom: 2cm), footer: context text(size: 9pt)[
   #isi.kaki #h(1fr) #counter(page).display() / #counter(page).final().first()
 ])
-#set text(font: "Libertinus Serif", size: 10.5pt, number-width: "tabular", lang: isi.bahasa)
+#set text(size: 10.5pt, number-width: "tabular", lang: isi.bahasa)
 #set par(leading: 0.5em, spacing: 0.8em)
 #set table(stroke: (x: none, top: none, bottom: garis), inset: (x: 4pt, y: 4pt))
 #set table.cell(breakable: false)

@@ -14,7 +14,7 @@
 #set page(paper: "a4", flipped: isWide, margin: (x: 1.5cm, top: 1.6cm, bottom: 1.9cm), footer: context align(right, text(size: 8.5pt)[
   #isi.diambil Halaman #counter(page).display() dari #counter(page).final().first()
 ]))
-#set text(font: "Libertinus Serif", fallback: false, number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
+#set text(number-width: "tabular", size: 10.5pt, lang: "id", region: "ID")
 #show heading.where(level: 1): set text(size: 14pt)
 
 #align(center)[
