@@ -1389,6 +1389,8 @@ create table kabar (
   surat_id uuid,
   diserahkan_id uuid,
   segel smallint default 0 not null,
+  cetakan_dinas_id uuid,
+  dicetak_dinas timestamptz,
   primary key (kabar_id, kode_kabkota),
   check ((kanal = any (array['sms', 'surat', 'halaman']))) not valid,
   check ((pembawa = any (array['desa', 'tim']))),
@@ -1400,6 +1402,8 @@ create index kabar_antre on kabar (kode_kabkota, kanal, created_at) where (statu
 create index kabar_cetakan on kabar (cetakan_id) where (cetakan_id is not null);
 create index kabar_dicetak on kabar (kode_kabkota, kode_desa) where ((status = 'antre') and (kanal = 'surat')
     and (cetakan_id is not null));
+create index kabar_dinas on kabar (kode_kabkota, dicetak_dinas, created_at) where ((kanal = 'surat')
+    and (pembawa = 'desa'));
 create index kabar_diserahkan on kabar (kode_kabkota, sampai_pada) where (diserahkan_id is not null);
 create index kabar_giliran on kabar (kode_kabkota, (perkara_id is null), kode_desa, created_at)
     where ((status = 'antre') and (kanal = 'surat'));
@@ -1418,8 +1422,8 @@ create policy sampai on kabar for update using (dalam_lingkup(kode_kabkota, kode
 grant update (pembawa, status, sampai_pada) on kabar to setara_nasional;
 grant insert, select on kabar to setara_nasional, setara_pekerja, setara_petugas;
 grant update (kanal, pembawa, status, sampai_pada) on kabar to setara_pekerja;
-grant update (pembawa, status, sampai_pada, cetakan_id, dicetak_pada, surat_id,
-    diserahkan_id) on kabar to setara_petugas;
+grant update (pembawa, status, sampai_pada, cetakan_id, dicetak_pada, surat_id, diserahkan_id, cetakan_dinas_id,
+    dicetak_dinas) on kabar to setara_petugas;
 
 create table sms_tujuan (
   individu_id uuid not null,

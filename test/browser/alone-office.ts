@@ -164,6 +164,14 @@ export async function handLetters(site: Site): Promise<string[]> {
   return letters
 }
 
+/** Budi prints the office's letters for the villages. Returns their bold words. */
+export async function printDecisions(site: Site): Promise<string[]> {
+  const budi = await at(site, 'Budi')
+  await budi.go('Tugas', 'Kirim surat keputusan')
+  const [print] = /Cetak \d+ surat keputusan/.exec(await budi.read()) ?? assert.fail('no letter waits')
+  return readBoldText(await budi.download(print))
+}
+
 /** The ticket and PIN that stand in a letter to this person. */
 export function findTicket(letters: readonly string[], nama: string): Ticket {
   // in a letter of their own, or behind their name in the family's

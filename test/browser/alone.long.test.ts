@@ -15,6 +15,7 @@ import {
   endorse,
   findTicket,
   handLetters,
+  printDecisions,
   importRegister,
   invite,
   openPerson,
@@ -287,7 +288,7 @@ test('December: the ministry’s whole list of PKH has Maryam, and no longer Dar
   await reads(site, slamet, SENT)
   await reads(
     site,
-    findTicket(await handLetters(site), 'Darsih'),
+    findTicket(await printDecisions(site), 'Darsih'),
     'Status sekarang Dihentikan Kementerian Sosial',
     'Kementerian Sosial tidak menyebut alasannya.',
     'Anda boleh mengajukan keberatan sampai 19 Januari 2027.',

@@ -20,7 +20,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { playMonth } from '../support/ministry.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { step } from '../support/pbi.ts'
-import { readBoldText } from '../support/pdf-text.ts'
+import { readBoldText, readText } from '../support/pdf-text.ts'
 import { createPendampingForTest, dampingi, dampinganOf } from '../support/pendamping.ts'
 import { openPublicLog } from '../support/public-log.ts'
 import {
@@ -356,10 +356,10 @@ for (const [mode, luar, n] of [
       const unmet =
         /tidak ditemukan saat kunjungan: lantai rumah dari tanah atau semen kasar; tidak punya WC sendiri\./
       const letters = await office.inject({
-        url: '/petugas/kabar/surat.pdf',
-        headers: { authorization: `Bearer ${tokenOf('rina')}` },
+        url: '/petugas/kabar/surat.pdf?untuk=desa',
+        headers: { authorization: `Bearer ${tokenOf('budi')}` },
       })
-      assert.match(readBoldText(letters.rawPayload).join(' ').replace(/\s+/g, ' '), unmet)
+      assert.match(readText(letters.rawPayload).join(' '), unmet)
       await openOwn(kasus)
       await citizen.sees(unmet)
       await fits('refusal')

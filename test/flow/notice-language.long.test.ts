@@ -119,7 +119,8 @@ async function readSms(): Promise<string[]> {
 }
 
 async function printLetters(): Promise<Buffer> {
-  return (await ask('rina', 'GET', `/petugas/kabar/surat.pdf?cetakan=${uuid7(new Date())}`)).rawPayload
+  return (await ask('budi', 'GET', `/petugas/kabar/surat.pdf?untuk=desa&cetakan=${uuid7(new Date())}`))
+    .rawPayload
 }
 
 /** The language in which the next notice goes to this person's telephone. */
@@ -157,7 +158,7 @@ for (const [bahasa, phoned, written] of [
     for (const one of [bahasa, 'id'] as const)
       for (const text of [
         formatText(one, 'suratKabar.judul', { nama: written }),
-        sayKabar(one, 'usulan.tidak_layak'),
+        textOf(one, 'kasus.statusKata.tidak_layak.nama'),
         textOf(one, 'alasan.mampu.kata'),
       ])
         assert.ok(printed.includes(text.replaceAll(' ', '')), `${text} in ${printed}`)

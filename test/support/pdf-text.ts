@@ -29,7 +29,7 @@ export function readText(pdf: Buffer): string[] {
     .filter((one) => /\/Type \/Page\b/.test(one))
     .map((page) => {
       const [content = ''] = readStreams(follow(page, 'Contents'))
-      const runs = [...content.matchAll(/\/(f\d+) [^[]*\[(.*)\] TJ/g)].map(([, font = '', run = '']) => {
+      const runs = [...content.matchAll(/\/(f\d+) [^(]*(.*) T[Jj]/g)].map(([, font = '', run = '']) => {
         const letters = readLetters(readStreams(follow(follow(page, font), 'ToUnicode')).join())
         return readGlyphs(run)
           .map((glyph) => letters.get(glyph))

@@ -226,6 +226,7 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   permintaan: before('refusePermintaan'),
   luar: before('answerLuar'),
   kabar: before('handKabar'),
+  surat_keputusan: before('handKabar'),
   temuan: before('settleTindakLanjut'),
   kiriman: before('settleKiriman'),
   ponsel: ({ regency }) =>

@@ -63,9 +63,12 @@ export async function printLampiran<M extends Member>(
     return {
       nama: `${wilayah.nama(kode)}, ${wilayah.nama(kode.slice(0, 6))}`,
       jumlah: countFamilies(families.flat()),
-      keluarga: families.map((family, n) =>
-        [String(n + 1), formatMember(family[0]), formatOthers(family), lampiran.formatAsked(family)],
-      ),
+      keluarga: families.map((family, n) => [
+        String(n + 1),
+        formatMember(family[0]),
+        formatOthers(family),
+        lampiran.formatAsked(family),
+      ]),
     }
   })
   const today = dateOf(act.now)

@@ -122,9 +122,7 @@ async function printAnnex(
     const families = [...Map.groupBy(own, ({ nomor_keluarga }) => nomor_keluarga).values()]
     const people = sumBy(families, (family) => groupPeople(family).length)
     return {
-      surat: letter
-        ? `Surat nomor ${nomor}, ${formatTanggal(letter.tanggal_surat)}`
-        : 'Surat terdahulu',
+      surat: letter ? `Surat nomor ${nomor}, ${formatTanggal(letter.tanggal_surat)}` : 'Surat terdahulu',
       jumlah: formatFamilies(families.length, people),
       keluarga: families.map(describeFamily),
     }

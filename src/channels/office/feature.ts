@@ -68,6 +68,7 @@ import { invitePenelaah } from './stuck/invite-penelaah.ts'
 import { endAbsence, recordAbsence } from './kantor/record-absence.ts'
 import { chooseColleagues } from './kantor/look-absences.ts'
 import { anomaliesWork, unreferredWork } from './repair/board-store.ts'
+import { officeLettersWork } from './kabar/office-stack.ts'
 import { requestsWork, outsideWork, lettersWork } from './work/sources.ts'
 
 export const feature: Feature<unknown, OfficeDoors> = {
@@ -153,6 +154,7 @@ export const feature: Feature<unknown, OfficeDoors> = {
     requestsWork,
     outsideWork,
     lettersWork,
+    officeLettersWork,
   ],
   menu: [
     BULAN_SECTION,

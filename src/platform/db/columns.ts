@@ -946,6 +946,8 @@ export const COLUMNS = {
     surat_id: 'uuid',
     diserahkan_id: 'uuid',
     segel: 'smallint',
+    cetakan_dinas_id: 'uuid',
+    dicetak_dinas: 'timestamp with time zone',
   },
   kantor: {
     kantor_id: 'uuid',

@@ -1021,6 +1021,8 @@ export interface Kabar {
   surat_id: string | null
   diserahkan_id: string | null
   segel: Generated<number>
+  cetakan_dinas_id: string | null
+  dicetak_dinas: Date | null
 }
 
 export interface Kantor {

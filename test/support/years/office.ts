@@ -107,9 +107,13 @@ export class Office {
   }
 
   async get(nama: Officer, url: string): Promise<string> {
+    return (await this.download(nama, url)).toString()
+  }
+
+  async download(nama: Officer, url: string): Promise<Buffer> {
     const answer = await this.app.inject({ url, headers: { authorization: `Bearer ${TOKEN}${nama}` } })
     assert.ok(answer.statusCode === 200, `${url}: ${answer.body}`)
-    return answer.body
+    return answer.rawPayload
   }
 
   async query<T extends object>(text: string, ...values: unknown[]): Promise<T[]> {

@@ -11,7 +11,7 @@ export interface Cetakan {
 }
 
 /** The page offers so many; the next ones appear when these are recorded. */
-const MOST_PRINTS = 12
+export const MOST_PRINTS = 12
 
 /** The prints with letters that still wait for this officer, oldest first. */
 export async function listCetakan(act: Act): Promise<Cetakan[]> {
@@ -38,4 +38,17 @@ export async function recordCetakan(act: Act, cetakan_id: string, notices: reado
       where k.kabar_id = n.kabar_id and k.kode_kabkota = ${kode_kabkota} and k.status = 'antre'`.execute(
       act.tx,
     )
+}
+
+/** Notes that the social office has printed these notices with all that they say. */
+export async function recordOfficePrint(
+  act: Act,
+  cetakan_id: string,
+  notices: readonly Surat[],
+): Promise<void> {
+  for (const [kode_kabkota, own] of Map.groupBy(notices, (one) => one.kode_kabkota))
+    await sql`
+      update kabar set cetakan_dinas_id = ${cetakan_id}, dicetak_dinas = ${act.now}
+      where kabar_id = any (${own.map((one) => one.kabar_id)}::uuid[]) and kode_kabkota = ${kode_kabkota}
+        and dicetak_dinas is null`.execute(act.tx)
 }

@@ -9,6 +9,7 @@ import { KARTU_PAGE } from '../kartu/kartu-address.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Cetakan } from './cetakan-store.ts'
 import { type Delivery, formatAddressee, formatCetakan, formatSubjects } from './look-kabar.ts'
+import type { OfficeStack } from './office-stack.ts'
 import { MOST_LETTERS } from './surat.ts'
 import { LETTER_DAYS } from './waiting.ts'
 
@@ -20,6 +21,8 @@ interface Props {
   cetakan_id: string
   letters: readonly Letter[]
   prints: readonly Cetakan[]
+  /** With the id of its next print. */
+  stack: OfficeStack & { cetakan_id: string }
   /** False when it is known that all letters are printed. */
   hasUnprinted: boolean
   deliveries: readonly Delivery[]
@@ -32,7 +35,8 @@ interface Props {
 
 /** The letters of one print: print them, carry them, and record them at once. */
 export function KabarPage(props: Props): VNode {
-  const { letters, prints, deliveries } = props
+  const { letters, prints, deliveries, stack } = props
+  const hasStack = stack.jumlah + stack.prints.length > 0
   const recorded = deliveries.map(({ diserahkan_id, sampai_pada, jumlah }) => [
     formatMinute(sampai_pada),
     say('surat_jumlah', { jumlah }),
@@ -44,10 +48,36 @@ export function KabarPage(props: Props): VNode {
         <h1>{say('noun.kabar')}</h1>
         {props.hasKartu && <a href={KARTU_PAGE}>{say('menu.kartu')}</a>}
       </div>
+      {hasStack && <Stack {...stack} />}
       {prints.length > 0 && <Prints {...props} />}
-      {letters.length === 0 ? <p>{say('surat_habis')}</p> : <PrintForm {...props} />}
+      {letters.length === 0 ? !hasStack && <p>{say('surat_habis')}</p> : <PrintForm {...props} />}
       {recorded.length > 0 && <Sections sections={[{ title: say('surat_sudah_dicatat'), rows: recorded }]} />}
     </>
+  )
+}
+
+function Stack({ jumlah, prints, cetakan_id }: Props['stack']): VNode {
+  const href = `${KABAR_PDF}?untuk=desa&cetakan=`
+  return (
+    <section class="card">
+      <h2>{say('surat_dinas.judul')}</h2>
+      <p>{say('surat_dinas.petunjuk')}</p>
+      {jumlah > 0 && (
+        <p>
+          <a class="button" href={href + cetakan_id}>
+            {say('surat_dinas.cetak', { jumlah: Math.min(jumlah, MOST_LETTERS) })}
+          </a>
+        </p>
+      )}
+      {jumlah > MOST_LETTERS && <p class="dim">{say('surat_dinas.lebih')}</p>}
+      {prints.map((one) => (
+        <p>
+          <a href={href + one.cetakan_id}>
+            {say('surat_dinas.lagi', { kapan: formatMinute(one.dicetak_pada) })}
+          </a>
+        </p>
+      ))}
+    </section>
   )
 }
 
@@ -84,6 +114,9 @@ function PrintForm(props: Props): VNode {
     <form method="post" action={`${KABAR_PAGE}/handCetakan`} class="card">
       <input type="hidden" name="peristiwa_id" value={peristiwa_id} />
       <input type="hidden" name="cetakan_id" value={cetakan_id} />
+      {letters.some(({ first }) => first.isOpen && first.isPrintedByOffice) && (
+        <p>{say('surat_dinas.dicetak')}</p>
+      )}
       <p>
         <a class={isNew ? 'button' : undefined} href={`${KABAR_PDF}?cetakan=${cetakan_id}`}>
           {say(isNew ? 'cetak_surat' : 'cetak_surat_lagi', { jumlah })}

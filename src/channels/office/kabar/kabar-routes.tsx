@@ -12,11 +12,13 @@ import { listCetakan } from './cetakan-store.ts'
 import { CARRIERS, handKabar } from './hand-kabar.ts'
 import { KABAR_PAGE, KABAR_PDF, KabarPage } from './kabar-page.tsx'
 import { listDeliveries } from './look-kabar.ts'
-import { printKabar } from './print-kabar.ts'
+import { readOfficeStack } from './office-stack.ts'
+import { printForVillages, printKabar } from './print-kabar.ts'
 import { findPrinted, findUnprinted } from './surat.ts'
 import { isVillage } from './waiting.ts'
 
 const Query = Type.Object({ cetakan: Type.Optional(Uuid) })
+const PdfQuery = Type.Object({ ...Query.properties, untuk: Type.Optional(Type.Enum(['desa'])) })
 
 /** The letters that wait for an officer, one print at a time, and their PDF. */
 export function addKabarPages(scope: FastifyInstance, deps: OfficeDeps): void {
@@ -37,6 +39,7 @@ export function addKabarPages(scope: FastifyInstance, deps: OfficeDeps): void {
           cetakan_id={print?.cetakan_id ?? next}
           letters={await arrangeLetters(act, notices)}
           prints={prints}
+          stack={{ ...(await readOfficeStack(act)), cetakan_id: uuid7(act.now) }}
           hasUnprinted={asked !== undefined || unprinted.length > 0}
           deliveries={await listDeliveries(act)}
           hasVillages={!isVillage(act) || new Set(notices.map((one) => one.kode_desa)).size > 1}
@@ -51,9 +54,10 @@ export function addKabarPages(scope: FastifyInstance, deps: OfficeDeps): void {
   addOfficerRoute(scope, deps, {
     path: KABAR_PDF,
     peran: rolesOf(handKabar),
-    query: Query,
+    query: PdfQuery,
     async answer(act, { query }) {
-      const body = await printKabar(act, deps.wilayah, query.cetakan)
+      const print = query.untuk ? printForVillages : printKabar
+      const body = await print(act, deps.wilayah, query.cetakan)
       return { name: 'surat-warga.pdf', type: 'application/pdf', body }
     },
   })

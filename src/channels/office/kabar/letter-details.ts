@@ -1,53 +1,77 @@
-import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { KodeKabar } from '../../../core/kabar/kabar.ts'
-import { LETTER_ONLY } from '../../../core/kabar/kabar-rules.ts'
+import { describeOffice } from '../../../core/export/letterhead.ts'
+import { KABAR_RULES, LETTER_ONLY } from '../../../core/kabar/kabar-rules.ts'
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
-import { kelayakan } from '../../../benefits/kelayakan/steps.ts'
-import { pbi } from '../../../benefits/pbi/steps.ts'
-import { periodeOf } from '../../../core/periode/wib.ts'
-import { readSteps } from '../../../core/perkara/read-steps.ts'
 import { handTiket, issuePin, pinIndex, type Receipt } from '../../../core/perkara/tiket.ts'
-import { type Criterion, findCriterion } from '../../../benefits/program/criterion.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
-import { ALASAN_TIDAK_LAYAK } from '../../../intake/usulan/alasan.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
+import type { Letter } from './arrange-letters.ts'
+import { type LetterAid, type LetterLocal, readLetterAid, readLetterLocal } from './read-letter-aid.ts'
+import { type Outcome, readOutcomes } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
+import { PRINTERS } from './waiting.ts'
 
 /** What a letter says besides the texts of its notices. */
 export interface Details {
+  /** The social office prints it, so it may state what the village may not read. */
+  isByOffice: boolean
+  now: Date
   /** By ticket. */
   pins: ReadonlyMap<string, string | null>
-  /** By case. */
-  proposals: ReadonlyMap<string, { program: string | null; kata: string }>
   /** By notice. */
-  refusals: ReadonlyMap<string, Refusal>
+  outcomes: ReadonlyMap<string, Outcome>
+  /** By letter. */
+  aid: Map<string, LetterAid[]>
+  local: Map<string, LetterLocal[]>
+  /** By regency. */
+  offices: Map<string, { kop: readonly string[]; alamat: string }>
   /** By person. */
   languages: ReadonlyMap<string, Bahasa>
   /** The site at which a ticket is opened. */
   host: string | null
 }
 
-interface Refusal {
-  /** The reason's code, when an officer chose it. */
-  alasan: string | null
-  criterion: Criterion | null
-}
-
-/** A dead person's case is not opened to whoever gets the letter, so it has no PIN. */
-export async function readDetails(act: Act, notices: readonly Surat[]): Promise<Details> {
-  const living = notices.filter(({ isDead }) => !isDead)
-  const open = notices.filter(({ isOpen }) => isOpen)
-  return {
+/**
+ * Decides what a print may hold. The village's has a reason only where it starts the time to answer that reason, and neither
+ * reason nor PIN once the office has printed them. A dead person's case is not opened to whoever gets the letter, so it has no PIN.
+ */
+export async function readDetails(act: Act, letters: readonly Letter[]): Promise<Details> {
+  const isByOffice = PRINTERS.includes(act.actor.peran)
+  const notices = letters.flatMap((one) => one.notices)
+  const readable = notices.filter((one) => isByOffice || !one.isOpen || !one.isPrintedByOffice)
+  const stated = readable.filter(
+    ({ kode, isOpen, isDead }) =>
+      isOpen && KABAR_RULES[kode].closed && (isByOffice || KABAR_RULES[kode].kind === 'task' || (isDead && LETTER_ONLY.includes(kode))),
+  )
+  const details: Details = {
+    isByOffice,
+    now: act.now,
     host: act.asal?.origin.replace(/^https?:\/\//, '') ?? null,
     languages: await findBahasaBulk(
       act,
       notices.map(({ individu_id }) => individu_id),
     ),
-    pins: await findPins(act, living),
-    proposals: await readProposals(act, open),
-    refusals: await readRefusals(act, living),
+    pins: await findPins(
+      act,
+      readable.filter((one) => !one.isDead && (isByOffice || !opensReason(one))),
+    ),
+    outcomes: await readOutcomes(act, stated),
+    aid: new Map(),
+    local: new Map(),
+    offices: new Map(),
   }
+  for (const kode of new Set(notices.map(({ kode_kabkota }) => kode_kabkota)))
+    details.offices.set(kode, await describeOffice(act, kode))
+  for (const letter of isByOffice ? letters : []) {
+    details.aid.set(letter.surat_id, await readLetterAid(act, letter, details.outcomes))
+    details.local.set(letter.surat_id, await readLetterLocal(act, letter))
+  }
+  return details
+}
+
+/** The PIN of aid that has stopped would show the village why. */
+function opensReason({ kode, isOpen }: Surat): boolean {
+  return isOpen && LETTER_ONLY.includes(kode) && KABAR_RULES[kode].kind === 'decision'
 }
 
 /**
@@ -82,51 +106,4 @@ async function givePins(act: Act, letters: readonly Surat[]): Promise<Receipt[]>
     if (one.pin_bi === null || pinIndex(act.keystore, tiket, pin).equals(one.pin_bi)) given.push(first)
   }
   return given
-}
-
-/** So much of the officer's words fits on half a sheet. */
-const MOST_WORDS = 300
-
-/** What may end, and why in the officer's own words, so that somebody without a telephone knows what to answer. */
-async function readProposals(act: Act, letters: readonly Surat[]): Promise<Details['proposals']> {
-  const asked = letters.flatMap(({ kode, perkara_id, ...one }) =>
-    LETTER_ONLY.includes(kode) && perkara_id !== null
-      ? [{ ...one, perkara_id, isPbi: kode.startsWith('pbi.') }]
-      : [],
-  )
-  const { rows } = await sql<{ perkara_id: string; program: string }>`
-    select perkara_id, program from kelayakan
-    where perkara_id = any (${asked.map((one) => one.perkara_id)}::uuid[])`.execute(act.tx)
-  const targets = new Map(rows.map(({ perkara_id, program }) => [perkara_id, program]))
-  const found = new Map<string, { program: string | null; kata: string }>()
-  for (const one of asked) {
-    const steps = await readSteps(act, one.isPbi ? pbi : kelayakan, one)
-    const kata = steps.findLast(({ alasan }) => alasan !== null)?.kata ?? ''
-    const short = kata.length > MOST_WORDS ? `${kata.slice(0, MOST_WORDS)} …` : kata
-    found.set(one.perkara_id, { program: targets.get(one.perkara_id) ?? null, kata: short })
-  }
-  return found
-}
-
-const REFUSALS: readonly KodeKabar[] = [
-  'usulan.tidak_layak',
-  'pbi.ditolak',
-  'kelayakan.berhenti',
-  'penetapan.hasil',
-]
-
-/** Why a case was refused, and by which criterion: who gets a letter may have no way to open the case's page. */
-async function readRefusals(act: Act, letters: readonly Surat[]): Promise<Details['refusals']> {
-  const found = new Map<string, Refusal>()
-  for (const { kabar_id, kode, perkara_id, kode_kabkota, alasan, created_at, isOpen } of letters) {
-    if (!isOpen || perkara_id === null || alasan === null || !REFUSALS.includes(kode)) continue
-    const criterion = await findCriterion(act, {
-      perkara_id,
-      kode_kabkota,
-      alasan,
-      periode: periodeOf(created_at),
-    })
-    found.set(kabar_id, { alasan: Object.hasOwn(ALASAN_TIDAK_LAYAK, alasan) ? alasan : null, criterion })
-  }
-  return found
 }

@@ -12,6 +12,7 @@ import { type Cetakan, listCetakan } from './cetakan-store.ts'
 import { findPrinted, findSurat, MOST_LETTERS, readNotices, type Surat } from './surat.ts'
 import { isUndoable } from './undo-delivery.ts'
 import { NOTICES } from './waiting.ts'
+import { sayOpenly } from './write-messages.ts'
 
 /** Single notices as options, to tick after they were handed over. Somebody may have two of one day, so each has its first sentence. */
 export async function chooseKabar(act: Act): Promise<Choice[]> {
@@ -103,8 +104,9 @@ function formatLetter(letter: Letter): string {
   return `${formatAddressee(letter)}: ${formatSubjects(letter)}`
 }
 
-function formatSubject({ kode, alasan }: Surat): string {
-  return sayKabar('id', kode, alasan).split('.')[0] ?? ''
+function formatSubject(notice: Surat): string {
+  const text = notice.isOpen ? sayOpenly('id', notice) : sayKabar('id', notice.kode, notice.alasan)
+  return text.split('.')[0] ?? ''
 }
 
 /** A sealed person is in no list by name: the code of the case is enough for who works on it. */

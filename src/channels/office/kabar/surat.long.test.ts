@@ -48,9 +48,9 @@ function notify(people: readonly string[], kode: KodeKabar, kode_desa = DESA): P
 /** The words of the letters that wait for an officer. */
 function readLetters(who: OfficerName) {
   return act(regency, who, async (a) => {
-    const notices = await findSurat(a)
-    const details = await readDetails(a, notices)
-    return (await arrangeLetters(a, notices)).flatMap((one) => writeLetter(one, details, wilayah))
+    const letters = await arrangeLetters(a, await findSurat(a))
+    const details = await readDetails(a, letters)
+    return letters.flatMap((one) => writeLetter(one, details, wilayah))
   })
 }
 
@@ -87,10 +87,12 @@ test('a family of five gets one letter that says its news once, and hints at no 
     ['Kabar untuk keluarga Karto', 'Kabar untuk Sumi', []],
   )
   assert.deepEqual(
-    shared?.kabar.map(({ kata, nama }) => [kata, nama?.split(/, (?:dan )?/).toSorted()]),
+    shared?.kabar
+      .filter(({ nama }) => nama)
+      .map(({ kata, nama }) => [kata, nama?.split(/, (?:dan )?/).toSorted()]),
     [[sayKabar('id', 'penetapan.hasil'), ['Karto', 'Sumi', 'Tono', 'Wati']]],
   )
-  assert.equal(own?.kabar[0]?.kata, sayKabar('id', 'pbi.ditolak'))
+  assert.match(own?.kabar[0]?.kata ?? '', /^Ada keputusan untuk Anda\./)
   assert.deepEqual([await count(), await count('sri')], [2, 1])
   const { body, pages } = await print()
   assert.match(body, /Cetak 2 surat[^]*Keluarga Karto[^]*kabar untuk 4 orang/)
@@ -123,7 +125,7 @@ test('a proposal to end aid is translated with its reason; the officer’s own w
     /^The reason: .* in Indonesian: .* You may answer on the back/,
   )
   assert.match(indonesian?.kabar[0]?.alasan ?? '', /^Alasannya: .* Anda boleh menjawab di balik surat ini/)
-  assert.match(english?.tiket ?? '', /^Your ticket: .* PIN: /)
+  assert.match(english?.tiket.join('') ?? '', /^Your ticket: .* PIN: /)
 })
 
 test('news never waits on paper, also where an earlier version stored it as a letter', async () => {

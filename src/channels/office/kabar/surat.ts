@@ -32,6 +32,9 @@ export interface Surat {
   /** It shares no letter with another person's notices. */
   isPrivate: boolean
   isDead: boolean
+  /** It is in a print whose delivery can be recorded. */
+  isPrinted: boolean
+  isPrintedByOffice: boolean
   /** Null for a sealed person. */
   nama_lengkap: string | null
   tanggal_lahir: string | null
@@ -51,12 +54,16 @@ export interface Surat {
 
 /** The notices of the first letters that wait for this officer, printed or not, as letters of this print. */
 export async function findSurat(act: Act, cetakan_id = ''): Promise<Surat[]> {
-  return readNotices(act, await pickNotices(act, sql`true`), letterIdSql(sql`${cetakan_id}`))
+  return readNotices(act, await pickNotices(act, waitsFor(act)), letterIdSql(sql`${cetakan_id}`))
 }
 
 /** The same of those that nobody has printed yet. */
 export async function findUnprinted(act: Act, cetakan_id: string): Promise<Surat[]> {
-  return readNotices(act, await pickNotices(act, sql`not ${IS_PRINTED}`), letterIdSql(sql`${cetakan_id}`))
+  return readNotices(
+    act,
+    await pickNotices(act, sql`not ${IS_PRINTED} and ${waitsFor(act)}`),
+    letterIdSql(sql`${cetakan_id}`),
+  )
 }
 
 /** The notices of a print that still wait. `isAgain`: for printing again, by the households of today. */
@@ -78,9 +85,9 @@ interface Picked {
  * The notices of at most MOST_LETTERS whole letters, village by village. Those about a case come before monthly results, because
  * the time to answer runs. Reads a fixed number of rows, however many wait.
  */
-async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise<string[]> {
+export async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise<string[]> {
   const waiting = sql`select k.kabar_id, k.individu_id, ${LETTER_KEY} as letter from ${NOTICES}
-    where ${which} and ${waitsFor(act)}`
+    where ${which}`
   const { rows } = await sql<Picked>`
     ${waiting} order by k.perkara_id is null, k.kode_desa, k.created_at limit ${MOST_NOTICES}`.execute(act.tx)
   const letters = new Set([...new Set(rows.map(({ letter }) => letter))].slice(0, MOST_LETTERS))
@@ -112,6 +119,7 @@ export async function readNotices(
     select k.kabar_id, ${letterId} as surat_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota,
       ${VILLAGE_NAME} as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
       ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
+      ${IS_PRINTED} as "isPrinted", k.dicetak_dinas is not null as "isPrintedByOffice",
       coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile"
     from ${NOTICES}
     ${joinVillage(sql`k.kode_desa`)}
@@ -146,14 +154,17 @@ export const MOST_COUNTED = 1_000
 /** The notices that are read to count so many letters: first enough for monthly results, and then enough for large families. */
 const COUNTED_NOTICES = [1.5 * MOST_COUNTED, 8 * MOST_COUNTED]
 
-/** How many letters wait for this officer, up to MOST_COUNTED. */
-export async function countSurat(act: Act): Promise<number> {
+/** How many letters wait for this officer, up to MOST_COUNTED. A notice that `isPrinted` counts with the letter of its print. */
+export async function countSurat(
+  act: Act,
+  { which, isPrinted } = { which: waitsFor(act), isPrinted: IS_PRINTED },
+): Promise<number> {
   let letters = 0
   for (const most of COUNTED_NOTICES) {
     const { rows } = await sql<Counted>`
-      select k.individu_id, k.kode_desa, case when ${IS_PRINTED} then k.surat_id::text
+      select k.individu_id, k.kode_desa, case when ${isPrinted} then k.surat_id::text
         when not ${IS_OPEN} or ${IS_PRIVATE} or i.status_hidup = 'meninggal' then ${LETTER_KEY} end as letter
-      from ${NOTICES} where ${waitsFor(act)} limit ${most}`.execute(act.tx)
+      from ${NOTICES} where ${which} limit ${most}`.execute(act.tx)
     letters = await countLetters(act, rows)
     if (letters >= MOST_COUNTED || rows.length < most) break
   }

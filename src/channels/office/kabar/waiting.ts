@@ -11,6 +11,9 @@ import { isWithin } from '../frame/queue-store.ts'
 /** A letter should reach the person within these days. After that it also waits for the head of the social office. */
 export const LETTER_DAYS = 7
 
+/** The roles of the social office whose print states a decision. */
+export const PRINTERS: readonly string[] = ['verifikator', 'kepala_opd']
+
 export const NOTICES = sql`kabar k join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota`
 
 /** Only a letter that the village office may bring says what it is about. */

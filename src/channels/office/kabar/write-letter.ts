@@ -1,37 +1,45 @@
 import { KABAR_RULES, LETTER_ONLY } from '../../../core/kabar/kabar-rules.ts'
-import { sayKabar } from '../../../core/kabar/kabar.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { nameOfTarget } from '../../../benefits/kelayakan/look-kelayakan.ts'
-import { findAlasan } from '../../../benefits/program/alasan.ts'
-import { sayCriterion } from '../../../benefits/program/criterion.ts'
+import { DTKS } from '../../../benefits/penetapan/rule.ts'
+import { sayProgram } from '../../../benefits/program/program-name.ts'
+import { KEBERATAN_WORKDAYS } from '../../../oversight/keberatan/contest-aid.ts'
 import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
-import { addressOf, type Bahasa, findText, formatText } from '../../../platform/lib/words/words.ts'
+import { addressOf, type Bahasa, fill, formatText, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Details } from './letter-details.ts'
 import type { Surat } from './surat.ts'
+import {
+  isForecast,
+  joinSentences,
+  type Message,
+  NO_MESSAGE,
+  sayOpenly,
+  writeAid,
+  writeDecision,
+  writeLocal,
+} from './write-messages.ts'
 
-/** One thing that a letter says. */
-interface Message {
-  kata: string
-  /** The programme that may end. */
-  tentang: string | null
-  /** Why it may end, for somebody who may answer. */
-  alasan: string | null
-  penolakan: string | null
-}
-
-/** The data of one letter in one language, in kabar.typ. */
+/** The data of one letter in one language, in kabar.typ. Only `judul`, `tempat` and `lipat` show when it is folded. */
 interface Written {
   bahasa: Bahasa
   judul: string
   tempat: string
-  /** `nama` is null in a letter to one person. */
+  lipat: string
+  /** The social office, and its address. */
+  kop: readonly string[]
+  alamat: string
+  tanggal: string
+  /** `nama` is null for what concerns all its readers. */
   kabar: (Message & { nama: string | null })[]
-  tiket: string | null
+  /** Plain and bold parts in turn. */
+  tiket: string[]
   tanya: string
   /** Says that the Indonesian text counts; null in that text. */
   terjemahan: string | null
 }
+
+/** Stands around a bold part until its sentence is formatted. */
+const BOLD = '\u0001'
 
 /** A letter in each language of its people, and last in Indonesian: an officer carries it, and it may start a legal time limit. */
 export function writeLetter(letter: Letter, details: Details, wilayah: WilayahList): Written[] {
@@ -40,97 +48,119 @@ export function writeLetter(letter: Letter, details: Details, wilayah: WilayahLi
   return [...languages, 'id' as const].map((bahasa) => writeIn(bahasa, letter, details, wilayah))
 }
 
-/**
- * The same message for several people is said once, with their names. What a case team brings says neither what it is about nor
- * where the person lives, and never sends anybody to the village office.
- */
+/** What a case team brings says neither what it is about nor where the person lives, and never sends anybody to the village office. */
 function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: WilayahList): Written {
+  const { suratKabar: words } = wordsIn(bahasa)
   const { first, notices, isForFamily, alamat } = letter
   const desa = first.isOpen ? wilayah.path(first.kode_desa).slice(-2).toReversed() : []
+  const office = first.isOpen ? details.offices.get(first.kode_kabkota) : undefined
   const newest = new Date(Math.max(...notices.map(({ created_at }) => created_at.getTime())))
-  const said = notices.map((notice) => ({ notice, message: writeMessage(bahasa, notice, details) }))
-  const same = Map.groupBy(said, ({ message }) => JSON.stringify(message))
-  const ask = notices.every(({ isDead }) => isDead) ? 'tanyaKeluarga' : 'tanya'
+  const said = [...writeNotices(bahasa, letter, details), ...writePrograms(bahasa, letter, details)]
+  const advice = first.isOpen ? listAdvice(bahasa, letter, details, said) : []
+  const carrier = first.isOpen ? 'desa' : 'tim'
+  const ask = notices.every(({ isDead }) => isDead)
+    ? words.tanyaKeluarga[carrier]
+    : words.tanya[first.isOpen && details.isByOffice ? 'dinas' : carrier]
   return {
     bahasa,
-    judul: formatText(bahasa, `suratKabar.${isForFamily ? 'judulKeluarga' : 'judul'}`, {
-      nama: formatName(bahasa, first),
-    }),
-    tempat: [alamat, ...desa, formatTanggalOf(bahasa, newest)].filter(Boolean).join(', '),
-    kabar: [...same.values()].flatMap(([one, ...others]) => {
-      if (!one) return []
-      const people = new Map(
-        [one, ...others].map(({ notice }) => [notice.individu_id, formatName(bahasa, notice)]),
-      )
-      return [
-        { ...one.message, nama: isForFamily ? new Intl.ListFormat(bahasa).format(people.values()) : null },
-      ]
-    }),
-    tiket: writeTickets(bahasa, letter, details),
-    tanya: joinSentences(
-      formatText(bahasa, `suratKabar.${ask}.${first.isOpen ? 'desa' : 'tim'}`),
-      formatText(bahasa, 'suratKabar.gratis'),
-    ),
-    terjemahan: bahasa === 'id' ? null : formatText(bahasa, 'suratKabar.terjemahan'),
+    judul: fill(isForFamily ? words.judulKeluarga : words.judul, { nama: formatName(bahasa, first) }),
+    tempat: [alamat?.replaceAll(/\s+/g, ' '), ...desa].filter(Boolean).join(', '),
+    lipat: words.lipat,
+    kop: office?.kop ?? [],
+    alamat: office?.alamat ?? '',
+    tanggal: formatTanggalOf(bahasa, details.isByOffice ? details.now : newest),
+    kabar: [...said, ...advice.map((kata) => ({ ...NO_MESSAGE, nama: null, kata }))],
+    tiket: writeTickets(bahasa, letter, details)?.split(BOLD) ?? [],
+    tanya: joinSentences(ask, words.gratis),
+    terjemahan: bahasa === 'id' ? null : words.terjemahan,
   }
 }
 
-function writeMessage(bahasa: Bahasa, notice: Surat, { proposals, refusals }: Details): Message {
-  const { kode, isOpen, isDead, perkara_id, kabar_id, alasan } = notice
-  const plain = { tentang: null, alasan: null, penolakan: null }
+/** The same message for several people is said once, with their names. */
+function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details: Details): Written['kabar'] {
+  const said = notices
+    .map((notice) => ({ notice, message: writeMessage(bahasa, notice, details) }))
+    .filter(({ message }) => Object.values(message).some(Boolean))
+  return [...Map.groupBy(said, ({ message }) => JSON.stringify(message)).values()].flatMap((same) => {
+    const people = new Map(same.map(({ notice }) => [notice.individu_id, formatName(bahasa, notice)]))
+    const nama = isForFamily ? new Intl.ListFormat(bahasa).format(people.values()) : null
+    return same.slice(0, 1).map(({ message }) => ({ ...message, nama }))
+  })
+}
+
+function writeMessage(bahasa: Bahasa, notice: Surat, { outcomes, aid, isByOffice }: Details): Message {
+  const { kode, isOpen, isDead, kabar_id, surat_id } = notice
   if (!isOpen)
-    return { ...plain, kata: formatText(bahasa, `suratKabar.${isDead ? 'netralKeluarga' : 'netral'}`) }
-  const ending = LETTER_ONLY.includes(kode) ? proposals.get(perkara_id ?? '') : undefined
-  const tentang = ending?.program ? writeProgram(bahasa, ending.program) : null
+    return { ...NO_MESSAGE, kata: formatText(bahasa, `suratKabar.${isDead ? 'netralKeluarga' : 'netral'}`) }
+  const outcome = outcomes.get(kabar_id)
   if (isDead)
     return {
-      ...plain,
-      tentang,
+      ...NO_MESSAGE,
+      hasil: outcome?.programs.map((one) => sayProgram(bahasa, one)).join(', ') || null,
       kata: formatText(bahasa, `kabarKeluarga.${KABAR_RULES[kode].toFamily ?? 'putusan'}`),
     }
-  const refusal = refusals.get(kabar_id)
-  const penolakan = joinSentences(
-    refusal?.alasan && writeAlasan(bahasa, refusal.alasan),
-    refusal?.criterion && sayCriterion(refusal.criterion, (key) => findText(bahasa, key)),
-  )
-  return {
-    kata: sayKabar(bahasa, kode, alasan),
-    tentang,
-    alasan: ending && alasan !== null ? writeEnding(bahasa, alasan, ending.kata) : null,
-    penolakan: penolakan || null,
+  if (!isByOffice && !outcome) return { ...NO_MESSAGE, kata: sayOpenly(bahasa, notice) }
+  return writeDecision(bahasa, notice, outcome, aid.get(surat_id) ?? [])
+}
+
+/** A programme that a case in this letter was refused is not refused a second time. */
+function writePrograms(bahasa: Bahasa, letter: Letter, { aid, local, outcomes }: Details): Written['kabar'] {
+  const { surat_id, notices, isForFamily } = letter
+  const refusedTo = (owner: Surat | null): string[] =>
+    notices
+      .filter((one) => one.alasan !== null && !one.isDead && (owner ?? one).individu_id === one.individu_id)
+      .flatMap(({ kabar_id }) => outcomes.get(kabar_id)?.programs ?? [])
+  return [
+    ...(aid.get(surat_id) ?? [])
+      .filter(({ isReceiving, program, owner }) => isReceiving || !refusedTo(owner).includes(program.program))
+      .map((one) => ({
+        ...writeAid(bahasa, one),
+        nama: isForFamily && one.owner ? formatName(bahasa, one.owner) : null,
+      })),
+    ...(local.get(surat_id) ?? []).map((one) => ({ ...writeLocal(bahasa, one), nama: null })),
+  ]
+}
+
+/** What is said once, however many programmes or people it holds for. */
+function listAdvice(bahasa: Bahasa, letter: Letter, details: Details, said: readonly Message[]): string[] {
+  const { suratKabar: words } = wordsIn(bahasa)
+  const notices = letter.notices.filter(({ isDead }) => !isDead)
+  const { outcomes, isByOffice } = details
+  if (!isByOffice) {
+    const closed = notices.filter(
+      (one) => KABAR_RULES[one.kode].closed && !outcomes.has(one.kabar_id) && !isForecast(one),
+    )
+    const hasLimit = closed.some(({ kode }) => !/^(anggaran|keberatan)\./.test(kode))
+    const limit = hasLimit && fill(words.keberatan.umum, { hari: KEBERATAN_WORKDAYS })
+    return closed.length > 0 ? [joinSentences(words.tertutup, limit)] : []
   }
-}
-
-function writeProgram(bahasa: Bahasa, program: string): string {
-  const name = findTranslation(bahasa, `program.${program}`) ?? nameOfTarget(program)
-  return formatText(bahasa, 'suratKabar.tentang', { program: bold(name) })
-}
-
-/** `kata`: the officer's own words. */
-function writeEnding(bahasa: Bahasa, alasan: string, kata: string): string {
-  return joinSentences(
-    formatText(bahasa, 'suratKabar.alasan', { alasan: writeAlasan(bahasa, alasan) }),
-    kata.trim() && formatText(bahasa, 'suratKabar.kataPetugas', { kata: kata.trimEnd() }),
-    formatText(bahasa, 'suratKabar.jawab'),
+  const gets = details.aid
+    .get(letter.surat_id)
+    ?.some((one) => one.isReceiving && one.program.file.bentuk !== 'iuran')
+  const results = notices.filter(({ kode }) => kode === 'penetapan.hasil')
+  const isListed = results.some(({ alasan, kabar_id }) =>
+    alasan === null ? outcomes.get(kabar_id)?.programs.includes(DTKS) : alasan === 'dtks.ditetapkan',
   )
-}
-
-function writeAlasan(bahasa: Bahasa, alasan: string): string {
-  const { kode, kata } = findAlasan(alasan)
-  return findTranslation(bahasa, `alasan.${kode}.kata`) ?? kata
-}
-
-/** The Indonesian letter quotes the rule or the programme's own file, and so does a translation that the catalogue lacks. */
-function findTranslation(bahasa: Bahasa, key: string): string | undefined {
-  return bahasa === 'id' ? undefined : findText(bahasa, key)
+  return [
+    gets || said.some(({ jumlah }) => jumlah) ? words.ambil : isListed && words.terdaftar,
+    results.length > 0 && letter.isForFamily && words.perorangan,
+    said.some(({ keberatan }) => keberatan) && words.keberatan.cara,
+  ].filter((one) => one !== false)
 }
 
 function writeTickets(
   bahasa: Bahasa,
   { notices, isForFamily }: Letter,
-  { pins, host }: Details,
+  { pins, host, isByOffice }: Details,
 ): string | null {
-  const holders = new Map(notices.flatMap((one) => (one.tiket && !one.isDead ? [[one.tiket, one]] : [])))
+  const holders = new Map<string, Surat>()
+  for (const one of notices) {
+    const { tiket, kode, isDead, isFromFile, isPrintedByOffice } = one
+    if (!tiket || isDead || holders.has(tiket)) continue
+    // a new ticket is of no use without the PIN, which only the office's letter may have
+    const isNew = LETTER_ONLY.includes(kode) || (isFromFile && isPrintedByOffice && !isByOffice)
+    if (pins.has(tiket) || !isNew) holders.set(tiket, one)
+  }
   if (holders.size === 0) return null
   const isOwn = holders.size === 1 && !isForFamily
   const hasPin = [...holders.keys()].map((tiket) => Boolean(pins.get(tiket)))
@@ -156,11 +186,6 @@ function formatName(bahasa: Bahasa, { nama_lengkap, isDead }: Surat): string {
   return isDead ? formatText(bahasa, 'suratKabar.mendiang', { nama }) : nama
 }
 
-/** kabar.typ prints what stands between two of these control characters in bold. */
 function bold(text: string): string {
-  return `\u0001${text}\u0001`
-}
-
-function joinSentences(...sentences: readonly (string | false | null | undefined)[]): string {
-  return sentences.filter(Boolean).join(' ')
+  return BOLD + text.replaceAll(BOLD, '') + BOLD
 }

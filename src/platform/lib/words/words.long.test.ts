@@ -115,7 +115,6 @@ test('a text is found by its full name and by the parts of its name; numbered te
 test('Indonesian sentences have at most fifteen words', () => {
   const long = PUBLIC.filter(([key]) => !/^(alasan|masalah)/.test(key)) // test/readability.test.ts checks the texts of rules
     .filter(([key]) => !/^indikator\.(\w+\.cara|label\.(aturan|tidak_ditanya))/.test(key)) // methods, for researchers
-    .filter(([key]) => key !== 'kabar.penetapan.hasil') // sixteen words, within the limit of test/readability.test.ts
     .flatMap(([key, text]) =>
       text
         .replaceAll(/\{\w+, select, tanpa \{\} other \{(.*?\})\}\}/g, (_, part) => `. ${part}.`) // an optional part counts alone

@@ -1,0 +1,204 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { writeFileSync } from 'node:fs' //DBG
+import { after, afterEach, test } from 'node:test'
+import { decreeFor, signDraft } from '../../../../test/support/anggaran.ts'
+import { createCase, sendOffice } from '../../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createAnswerDesk, createFamily, nextNik, nextVillage } from '../../../../test/support/jawaban.ts'
+import { createRecipient, examine, propose } from '../../../../test/support/kelayakan.ts'
+import { playMonth, send } from '../../../../test/support/ministry.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { readText } from '../../../../test/support/pdf-text.ts'
+import { act, createRegency, DESA, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
+import { seal } from '../../../../test/support/twin/people.ts'
+import { endPenerima } from '../../../benefits/anggaran/change-penerima.ts'
+import { openTahapDesa } from '../../../benefits/anggaran/open-tahap.ts'
+import { recordKuota } from '../../../benefits/penetapan/record-kuota.ts'
+import type { KodeKabar } from '../../../core/kabar/kabar.ts'
+import { codesWhere } from '../../../core/kabar/kabar-rules.ts'
+import { insertKabar } from '../../../core/kabar/kabar-store.ts'
+import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency)
+const { owner } = testDb
+afterEach(() => owner.query("update kabar set status = 'batal', sampai_pada = null"))
+
+let dbg = 0 //DBG
+async function print(who: OfficerName, query = ''): Promise<string[]> {
+  const { statusCode, rawPayload } = await ask(who, 'GET', `/petugas/kabar/surat.pdf${query}`)
+  assert.equal(statusCode, 200)
+  writeFileSync(`/tmp/letter/o/${(dbg += 1)}-${who}.pdf`, rawPayload) //DBG
+  return readText(rawPayload)
+}
+
+/** A verifier presses the page's button, twice. */
+async function printAtOffice(): Promise<string[]> {
+  const { body } = await ask('budi', 'GET', '/petugas/kabar')
+  writeFileSync(`/tmp/letter/o/page${dbg}.html`, body) //DBG
+  const [, id] = /class="button" href="[^"]*untuk=desa&amp;cetakan=([\w-]+)/.exec(body) ?? assert.fail(body)
+  const sheets = await print('budi', `?untuk=desa&cetakan=${id}`)
+  assert.deepEqual(await print('budi', `?untuk=desa&cetakan=${id}`), sheets)
+  assert.doesNotMatch((await ask('budi', 'GET', '/petugas')).body, /Kirim surat keputusan/)
+  assert.ok(
+    sheets.every((one) => one.startsWith('Kabar untuk ')),
+    'each letter is one sheet',
+  )
+  return sheets
+}
+
+function letterTo(sheets: readonly string[], nama: string): string {
+  return sheets.find((one) => one.startsWith(`Kabar untuk ${nama} `)) ?? assert.fail(sheets.join('\n'))
+}
+
+/** Rina records the delivery of the print that her page shows. */
+async function deliver(): Promise<void> {
+  const { body } = await ask('rina', 'GET', '/petugas/kabar')
+  const sent = { peristiwa_id: randomUUID(), cetakan_id: /name="cetakan_id" value="([\w-]+)/.exec(body)?.[1] }
+  assert.match((await ask('rina', 'POST', '/api/v1/kabar/handCetakan', sent)).body, /"diserahkan":[1-9]/)
+}
+
+/** Somebody whose proposal has passed all checks. The poorest is old enough for PKH. */
+async function createPassed(nama: string, program: string | null, desil: number | null, desa = DESA) {
+  const { perkara_id, warga } = await createCase(regency, nama, 'lolos', 'langsung', desa)
+  const fakta = { nik: nextNik(), tanggal_lahir: desil === 1 ? '1950-01-02' : '1990-01-02' }
+  const said = { individu_id: warga.individu_id, fakta, sumber: 'dukcapil', tanggal_sumber: '2026-11-01' }
+  await act(regency, 'sistem', (a) => changeIndividu(a, said))
+  if (program)
+    await owner.query("update usulan set jenis_usulan = 'bansos', program = $2 where perkara_id = $1", [
+      perkara_id,
+      program,
+    ])
+  if (desil)
+    await owner.query(
+      `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)
+       values ($1, 'DTSEN', '1', '2026-10-01', $2, '3201')`,
+      [uuidFrom('keluarga', nama), desil],
+    )
+  return fakta.nik
+}
+
+test('a refusal’s reason is in the office’s letter alone, whose delivery the village records', async () => {
+  await createCase(regency, 'Bu Siti', 'tidak_layak')
+  assert.match((await ask('budi', 'GET', '/petugas')).body, /Kirim surat keputusan/)
+  assert.deepEqual(await print('rina', '?untuk=desa'), ['Tidak ada surat yang menunggu diserahkan.'])
+  assert.match(
+    letterTo(await printAtOffice(), 'Bu Siti'),
+    /KABUPATEN BOGOR DINAS SOSIAL.*Belum memenuhi syarat Alasannya: .*30 hari kerja.*sampai 22 Desember 2026.*lisan/,
+  )
+  assert.match((await ask('rina', 'GET', '/petugas/kabar')).body, /Antarkan tanpa membukanya/)
+  await deliver()
+  await createCase(regency, 'Bu Tini', 'tidak_layak')
+  assert.doesNotMatch(letterTo(await print('rina'), 'Bu Tini'), /Alasannya|syarat/)
+})
+
+test('the village can’t print again the PIN and the reason that the office has closed in a letter', async () => {
+  await createRecipient(regency, 'Bu Ruth')
+  await propose(regency, await examine(regency, 'Bu Ruth'))
+  assert.match(letterTo(await printAtOffice(), 'Bu Ruth'), /Sembako.*14 hari.*Alasannya: .*PIN: \d{6}/)
+  assert.doesNotMatch(letterTo(await print('rina'), 'Bu Ruth'), /Alasannya|PIN: /)
+})
+
+test('a local programme’s letter has the decree’s amount, and a day only once the round is opened', async () => {
+  const painem = await createFamily(regency, 'Painem 🙏', DESA, { head: { alamat: '\uf0b7 ꦏꦿꦗꦤ꧀ مسجد RT 1' } })
+  const [tono, wati] = [await createFamily(regency, 'Tono', DESA), await createFamily(regency, 'Wati', DESA)]
+  const late = { bulan_pertama: 11, jumlah_tahap: 2 }
+  const blt = await decreeFor(regency, 'rina', [painem, wati], { ...late, nama_program: 'BLT Kita' })
+  await decreeFor(regency, 'budi', [tono], { ...late, nama_program: 'Beras Kusta', barang: 'beras 10 kg' })
+  const { anggaran_id } = blt
+  await sendOffice(regency, 'rina', openTahapDesa, {
+    anggaran_id,
+    peristiwa_id: randomUUID(),
+    nomor_tahap: 1,
+  })
+  await seal(regency, wati)
+  const seen = (await print('rina')).join() + (await ask('rina', 'GET', '/petugas/kabar')).body
+  assert.doesNotMatch(seen, /Rp\d|Kusta|sebagai penerima|Wati/)
+  const sheets = await printAtOffice()
+  assert.equal(sheets.length, 2)
+  assert.match(
+    letterTo(sheets, 'Painem 🙏'),
+    /BLT Kita Rp300\.000 untuk November 2026.*tunai\. Batas penyalurannya \d.*sampai Desember 2026.*tidak boleh dipotong/,
+  )
+  assert.match(letterTo(sheets, 'Tono'), /Beras Kusta beras 10 kg untuk November 2026/)
+  assert.doesNotMatch(letterTo(sheets, 'Tono'), /Rp|Batas penyaluran/)
+  const ending = { anggaran_id, peristiwa_id: randomUUID(), tercantum_id: painem.individu_id, mulai_tahap: 2 }
+  await sendOffice(regency, 'rina', endPenerima, ending)
+  await signDraft(regency, 'rina', blt)
+  assert.match(letterTo(await printAtOffice(), 'Painem 🙏'), /dihentikan.*BLT Kita.*sampai November 2026/)
+})
+
+test('without the ministry a letter quotes its reason, and invents no amount', async () => {
+  const desa = nextVillage()
+  const [granted, refused] = [
+    await createPassed('Bu Ani', 'PKH', null, desa),
+    await createPassed('Bu Eni', 'PKH', null, desa),
+  ]
+  const stopped = await createFamily(regency, 'Pak Darno', desa, { program: 'PKH' })
+  await runWithout(regency)
+  const rows = [
+    `${granted},YA,`,
+    `${refused},Ditolak,Terindikasi ASN`,
+    `${stopped.nik},TIDAK,Graduasi mandiri`,
+  ]
+  await createAnswerDesk(regency).apply(['nik,status,alasan', ...rows].join('\n'), desa, {
+    cakupan: 'sebagian',
+  })
+  assert.doesNotMatch((await print('yanto')).join(), /ASN|Graduasi|PKH|PIN: /)
+  const sheets = await printAtOffice()
+  await runWithout(regency, [])
+  assert.match(letterTo(sheets, 'Bu Ani'), /\(PKH\): Menerima Jumlahnya belum bisa.*bank atau kantor pos/)
+  assert.doesNotMatch(sheets.join(), /Rp\d/)
+  assert.match(
+    letterTo(sheets, 'Bu Eni'),
+    /\(PKH\): Tidak disetujui Kementerian Sosial.*Terindikasi ASN.*22 Desember/,
+  )
+  assert.match(letterTo(sheets, 'Pak Darno'), /\(PKH\).*menghentikan.*Graduasi mandiri.*22 Desember.*PIN: \d{6}/)
+})
+
+test('a month’s winner and loser look alike to the village, and its letter does not replace the office’s', async () => {
+  await createPassed('Bu Menang', 'PKH', 1)
+  await createPassed('Bu Kalah', 'PKH', 9)
+  await createPassed('Bu Tunggu', null, null)
+  const periode = '2026-11'
+  await send(regency, 'ratna', recordKuota, {
+    program: 'PKH',
+    kode_kabkota: '3201',
+    periode,
+    jumlah: 9,
+    dasar: 'SK 9/2026',
+  })
+  await playMonth(regency, { periode, benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 19 })
+  const short = await print('rina')
+  const insideOf = (nama: string): string =>
+    /PEMERINTAH.*Tiket/.exec(letterTo(short, nama))?.[0] ?? assert.fail(nama)
+  assert.equal(insideOf('Bu Menang'), insideOf('Bu Kalah'))
+  await deliver()
+  const sheets = await printAtOffice()
+  const winner = letterTo(sheets, 'Bu Menang')
+  assert.match(winner, /\(BPNT\): Menerima Rp200\.000 untuk November 2026/)
+  assert.match(winner, /\(PKH\): Menerima Rp600\.000 untuk .*Rp2\.400\.000 per tahun/)
+  assert.match(
+    letterTo(sheets, 'Bu Kalah'),
+    /\(PKH\): Tidak disetujui.*lebih mampu.*Batas mengajukan keberatan: \d/,
+  )
+  assert.match(letterTo(sheets, 'Bu Tunggu'), /Ini bukan penolakan.*Terdaftar belum tentu/)
+  assert.doesNotMatch(letterTo(sheets, 'Bu Kalah') + letterTo(sheets, 'Bu Tunggu'), /Rp\d|: Menerima/)
+})
+
+test('a reason whose text is gone stops no print, whatever the notice', async () => {
+  const { perkara_id, warga } = await createCase(regency, 'Pak Lama')
+  const about = { ...warga, perkara_id, pembawa: 'desa', periode: '2026-11', kode_kabkota: '3201' } as const
+  const codes = codesWhere(({ closed }) => closed !== undefined) as KodeKabar[]
+  await act(regency, 'sistem', (a) =>
+    insertKabar(
+      a,
+      codes.map((kode) => ({ ...about, kode, alasan: 'program.hilang' })),
+    ),
+  )
+  letterTo(await printAtOffice(), 'Pak Lama')
+})
