@@ -343,18 +343,14 @@ test('Maryam reads that her money was paid', async () => {
   await sri.page.locator('main details:has(a[href*="openAkses"]) summary').click()
   await sri.go('Beri tiket')
   await sri.send({ dikenal: 'KTP-nya dilihat.' })
-  await reads(
-    site,
-    await readTicket(sri),
-    'Uangnya sudah dibayarkan. Rp600.000 untuk Desember 2026, lewat kantor pos',
-  )
+  await reads(site, await readTicket(sri), 'Rp600.000 untuk Desember 2026, lewat kantor pos')
 })
 
 test('the ministry’s last answers end Karto’s aid and refuse Slamet, in its own words; no case waits', async () => {
   const file = `NIK,Nama,Status,Alasan\n${NIK.karto},Karto,Dihentikan,Usulan daerah\n`
   const about = { cakupan: 'sebagian', program_jawaban: 'BPNT', tanggal_jawaban: '2026-12-20' }
   await recordAnswer(site, await compareAnswer(site, file, about), '13/HUK/2026')
-  await reads(site, karto, 'Sudah berakhir', 'memberi alasan ini: Usulan daerah', '(BPNT) Belum menerima')
+  await reads(site, karto, 'Sudah berakhir', 'memberi alasan ini: Usulan daerah', '(BPNT) Berhenti')
   const answer = {
     program_jawaban: 'DTKS',
     isi_jawaban: 'ditolak',

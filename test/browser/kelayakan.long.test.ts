@@ -80,7 +80,7 @@ test('Bu Sariyem reads the reason and until when she may answer, and answers', a
   await sariyem.press('Buka bantuan saya')
   const page = await sariyem.read()
   assert.match(page, /Bantuan Anda jalan terus[\s\S]*15 Desember 2026[\s\S]*Ada mobil di halaman rumah Anda/)
-  assert.match(page, /Program Sembako \(BPNT\) Menerima\s+Rp200\.000 per bulan\. Dibayar tiap bulan lewat/)
+  assert.match(page, /Program Sembako \(BPNT\) Menerima\s+Rp200\.000 per bulan\./)
   await sariyem.type('Jawaban Anda', 'Itu mobil tetangga. Ia parkir di halaman saya.')
   await sariyem.press('Kirim jawaban')
   assert.match(await sariyem.read(), /Jawaban Anda sudah kami terima/)

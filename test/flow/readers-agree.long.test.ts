@@ -105,7 +105,7 @@ async function askPartner(individu_id: string): Promise<string> {
 async function assertPaid(family: Five, nama: string, periode: string): Promise<void> {
   const ibu = family.of('Ibu')
   assert.ok((await readPaymentList(ask, 'BPNT', periode)).includes(`${nama} ${nikList.get(ibu)}`))
-  assert.match(await readOwnPage(ibu), /Sembako Rp200\.000 per bulan.*Rp600\.000/)
+  assert.match(await readOwnPage(ibu), /Sembako Rp200\.000 .*Rp600\.000/)
   for (const who of ['sri', 'rina'] as const)
     assert.match(await readFamilyPage(ibu, who), new RegExp(`\\(BPNT\\) ${nama} menerima`))
   assert.match(await askPartner(ibu), /BPNT/)

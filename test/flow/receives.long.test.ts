@@ -188,7 +188,7 @@ test('after a later file with TIDAK she has a letter and a case with the ministr
   assert.equal((await ask('rina', 'GET', '/petugas/kabar/surat.pdf')).statusCode, 200)
   const page = await readCase('Sariyem')
   assert.match(page, /Dihentikan Kementerian Sosial.*memberi alasan ini: Graduasi &lt;b(&gt;|>)alamiah/)
-  assert.match(page, /Belum menerima Kementerian Sosial menghentikan bantuan ini/)
+  assert.match(page, /Berhenti Kementerian Sosial menghentikan bantuan ini/)
   const counter = {
     perkara_id: uuidFrom('akses'),
     peristiwa_id: uuidFrom('beri'),
@@ -297,7 +297,7 @@ test('a proposal shows the recorded refusal with its reason, then the appeal, th
   assert.match(await read(), /Kementerian Sosial mengabulkannya\. Bantuan mengikuti daftar penerima/)
   assert.doesNotMatch(await read(), /Disetujui Kementerian|Tidak disetujui Kementerian|Menerima/)
   await desk.record(await desk.type(individu_id, 'PKH', 'menerima'))
-  assert.match(await read(), /Disetujui Kementerian Sosial.*\(PKH\) Menerima/)
+  assert.match(await read(), /\(PKH\) Menerima.*Disetujui Kementerian Sosial/)
 })
 
 test('an approval that was taken back is no decision in the public figures', async () => {

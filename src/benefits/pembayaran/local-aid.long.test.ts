@@ -127,8 +127,13 @@ test('a recipient is told, and reads name, amount and payment; a draft says noth
   )
   assert.deepEqual(told.rows, [{ individu_id: sari.individu_id, kanal: 'sms' }])
   const page = await ownPage(sari)
-  assert.match(page, /Bantuan keluarga: .*BLT Kita, Rp300\.000 untuk November 2026/)
-  assert.match(page, /Beras Kusta, beras 10 kg untuk November 2026/)
+  assert.match(page, /BLT Kita Rp300\.000 untuk Desember 2026\. Lewat kantor desa/)
+  assert.match(page, /Hak Dibayar November 2026 Rp300\.000 Rp300\.000 10 November 2026/)
+  assert.match(
+    await ownPage(wati),
+    /Rp300\.000 untuk November 2026\. Lewat kantor desa\. Jadwalnya paling lambat/,
+  )
+  assert.match(page, /Beras Kusta beras 10 kg untuk November 2026/)
   assert.match(page, /Pembayaran terakhir: BLT Kita, Rp300\.000/)
   assert.doesNotMatch(page, /D3201|Perlu bantuan\? Anda boleh/)
   const { tiket, pin } = await ticketOf(sari)
@@ -143,7 +148,7 @@ test('a card has neither name nor code of a regency’s programme for families',
   const umi = await createFamily(regency, 'Umi', DESA)
   const { program } = await decreeFor(regency, 'budi', [umi], { ...late, nama_program: 'Keluarga TBC' })
   const { body } = await openCase(app, await ticketOf(umi, true))
-  assert.match(plain(body), /Bantuan keluarga: Bantuan daerah\./)
+  assert.match(plain(body), /Bantuan daerah : Jumlahnya belum/)
   assert.ok(!body.includes(program) && !body.includes('TBC'))
 })
 
@@ -197,7 +202,7 @@ test('one person twice on a list is work, and keeps her aid merged and unmerged'
   assert.match(await familyPage('budi', tono), /tercantum dua kali/)
   await unmergePasangan(regency, pair)
   assert.equal(await countWork(), 0)
-  for (const one of [tono, twin]) assert.match(await ownPage(one), /Bantuan keluarga: BLT Kita/)
+  for (const one of [tono, twin]) assert.match(await ownPage(one), /BLT Kita Rp300\.000 untuk/)
 })
 
 test('a sealed payee takes her place out of sight, and hears of its end from her team', async () => {

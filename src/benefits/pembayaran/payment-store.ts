@@ -20,6 +20,8 @@ export interface Payment extends Pick<PaymentRow, Said> {
   /** The person, or their family: one of them is null. */
   individu_id: string | null
   keluarga_id: string | null
+  /** How many months it is for, if it says so. */
+  jumlah_bulan?: number | null
   /** Its programme, if that was made by form. */
   local?: Pick<Anggaran, 'nama' | 'barang'>
 }
@@ -32,8 +34,8 @@ export async function findPayments(
 ): Promise<Payment[]> {
   const news = sql`program, periode, keadaan, kata_pengirim, tanggal, jumlah, individu_id, keluarga_id`
   const { rows } = await sql<Payment>`
-    select ${news}, lewat, max(jatuh_tempo) as jatuh_tempo from (
-      select ${news}, ulangan, jatuh_tempo, waktu, pembayaran_id,
+    select ${news}, lewat, max(jatuh_tempo) as jatuh_tempo, max(jumlah_bulan) as jumlah_bulan from (
+      select ${news}, ulangan, jatuh_tempo, jumlah_bulan, waktu, pembayaran_id,
         coalesce(lewat, min(lewat) over (partition by ${news}, ulangan)) as lewat
       from pembayaran
       where kode_kabkota = ${kode_kabkota} and (periode >= ${since} or to_char(tanggal, 'YYYY-MM') >= ${since})

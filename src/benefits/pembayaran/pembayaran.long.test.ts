@@ -139,18 +139,18 @@ test('every status of SIKS-NG is stored and has its own words; the same file, as
 
 test('the person reads how much, when, through whom, and what to do; the register knows who takes part', async () => {
   const pakMade = RECEIVING[3] ?? ''
-  assert.match(await read(pakMade), /Program ini belum memberi kabar tentang uangnya/)
+  assert.match(await read(pakMade), /November 2026 (Rp200\.000 )?Belum ada kabar/)
   const row = (keadaan: string, tanggal: string, jumlah = '') =>
     `${nikOf(pakMade)};BPNT;2026-11;${keadaan};${tanggal};${jumlah};pos`
   await upload([HEAD, row('dibayar', '2026-11-18', '400000')].join('\n'))
   assert.match(
     await read(pakMade),
-    /Uangnya sudah dibayarkan\. Rp400\.000 untuk November 2026, lewat kantor pos, 18 November 2026\./,
+    /Sembako, Rp400\.000 untuk November 2026, lewat kantor pos, 18 November 2026\./,
   )
   await upload([HEAD, row('TIDAK LAYAK GIS', '2026-11-20')].join('\n'), 'ratna')
   assert.match(
     await read(pakMade, '/en/kasus'),
-    /Not paid, after a visit to the home\. Aid for November 2026, through the post office, news of/,
+    /There is a problem .*November 2026 .*Not paid, after a visit to the home/,
   )
   assert.match(
     (await openCase(app, kasusOf(pakMade))).body,

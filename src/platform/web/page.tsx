@@ -138,7 +138,7 @@ export function Page(props: PageProps): VNode {
             {props.children}
           </main>
         </div>
-        <Footer context={context} />
+        <Footer context={context} isBrief={props.isSave === true} />
         <script type="module" src={OFFLINE.path} />
       </body>
     </html>
@@ -237,8 +237,10 @@ function Contact({ context }: { context: PageContext }) {
   )
 }
 
+const ON_OWN_PAGE = ['/', '/usul', '/aduan', '/berhenti', '/bantuan', '/bantuan/data']
+
 /** Help is at the same place on every page (WCAG 3.2.6). */
-function Footer({ context }: { context: PageContext }) {
+function Footer({ context, isBrief }: { context: PageContext; isBrief: boolean }) {
   const { umum, bantuan, pendamping, petugas } = wordsIn(context.bahasa)
   const links = [
     { href: '/', text: umum.depan },
@@ -255,7 +257,7 @@ function Footer({ context }: { context: PageContext }) {
     { href: '/pendamping', text: pendamping.kaki },
     { href: '/petugas/masuk', text: petugas.tombolKaki },
     { href: '/bantuan/aksesibilitas', text: umum.aksesibilitasKaki },
-  ]
+  ].filter(({ href }) => !isBrief || ON_OWN_PAGE.includes(href))
   return (
     <footer class="kaki">
       <div class="govuk-width-container">

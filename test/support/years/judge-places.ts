@@ -139,6 +139,7 @@ function judgeFamily(judged: Judged, family: Family, program: Program): Place | 
     payee,
     toddlers,
     jumlah: line.jumlah,
+    instalment: program === 'PKH' ? row?.jumlah_tahap : row?.jumlah,
     tempat_id: entry?.tempat_id,
   }
   if (row) for (const text of judgeAmount(judged, place, { inherited, sources })) fault(text)

@@ -102,13 +102,14 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
     if (hasSealed(story)) tickets.delete(reader.individu_id)
     const page = await readOwnPage(reader)
     const cardOf = (program: string): string =>
-      plain(new RegExp(`id="bantuan-${program}">(.*?)</p>`, 's').exec(page)?.[1] ?? '')
+      plain(new RegExp(`id="bantuan-${program}">(.*?)(</p>|<form)`, 's').exec(page)?.[1] ?? '')
     compare(
       story,
       family,
       'the citizen’s page',
-      PROGRAMS.filter((one) => cardOf(one).includes(' Menerima ')),
+      PROGRAMS.filter((one) => / (Menerima|Ada kendala) /.test(cardOf(one))),
     )
+    for (const text of judgeBook(story, places, page)) noteFault(story, `the page of ${reader.nama} ${text}`)
     for (const { program } of places) {
       const shown = /Rp([\d.]+)/.exec(cardOf(program))?.[1]?.replaceAll('.', '')
       const mayHide = program === 'PKH' && couldTell(story, family, office.periode)
@@ -121,6 +122,27 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
           `the page of ${reader.nama} shows ${shown ? `Rp${shown}` : 'no amount'} for ${program}`,
         )
     }
+  }
+}
+
+/** The newest period of each programme is owed what the bank's list pays for it, and the first screen has the unpaid amount. */
+function* judgeBook(story: Story, places: readonly Place[], page: string): Generator<string> {
+  const top = plain(/<section id="saya".*?<\/section>/s.exec(page)?.[0] ?? '')
+  for (const { program, instalment, periode, family } of places) {
+    if (instalment === undefined || instalment === 0) continue
+    const [card = ''] = page.split(`id="bantuan-${program}"`)[1]?.split('</details>') ?? []
+    const [, months, owed, paid] = /"rowgroup">([^<]*)<\/th><td>(Rp[\d.]+)<\/td><td>([^<]*)/.exec(card) ?? []
+    const shown = owed ? Number(owed.replaceAll(/\D/g, '')) : null
+    // PKH's periods may have counted somebody who has gone since
+    const mayHide =
+      couldTell(story, family, periode) || (program === 'PKH' && (hasSealed(story) || story.leftIn))
+    // a rise that waited, or a second place that has joined, is owed besides
+    const mayAdd =
+      places.filter((one) => one.program === program).length > 1 || (program === 'PKH' && story.changedIn)
+    const isRight = shown === null ? mayHide : mayAdd && instalment !== null && shown > instalment
+    if (shown !== instalment && !isRight) yield `owes ${shown} of ${program}, and the list ${instalment}`
+    if (paid === 'Belum ada kabar' && !top.includes(`${owed} untuk ${months}`) && !top.includes('tetap hak'))
+      yield `does not begin with the ${owed} of ${program}`
   }
 }
 

@@ -55,6 +55,8 @@ export interface Place {
   /** Null: nobody could be paid. */
   payee: Person | null
   jumlah: number | null
+  /** What the bank's list pays for this month or quarter. */
+  instalment?: number | null | undefined
 }
 
 /** A month of a place that no list has paid. */

@@ -2,21 +2,20 @@ import { KEADAAN } from '../../../benefits/pembayaran/keadaan.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { criterionOf } from '../../../benefits/program/criterion.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
-import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { ActionForm, type FormOutcome } from './action-pages.tsx'
 import { Fold } from './fold.tsx'
 import type { AidPart, OwnCase, ShownAid } from './own-case.ts'
-import { PaymentPart } from './payment-part.tsx'
+import { isCash, isHeld, openAccount } from './account.ts'
+import { BookPart, StateTag } from './book-part.tsx'
 import { sayAlasan, saySyarat } from './reason-words.ts'
 import type { TypedReport } from './report-matter.ts'
 import { AidReportForm, type ReportOutcome } from './report-section.tsx'
-import { isCash, isHeld, splitAid } from './summary.ts'
-import { sayAmount, sayStop, sayStopped } from './summary-words.ts'
+import { splitAid } from './summary.ts'
+import { sayAdvice, sayAmount, sayStop } from './summary-words.ts'
 import { formatAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
-import { ArrearsPart } from './arrears-part.tsx'
 
 interface Props {
   context: PageContext
@@ -42,13 +41,13 @@ export function AidSection(props: Props) {
     report?.receipt === null ? report.typed.program : form?.isDone === false && form.typed['isi.program']
   return (
     <section id="bantuan">
-      <h2 class="govuk-heading-m">{kata.judul}</h2>
-      <p class="govuk-body">
+      <h2 class="govuk-visually-hidden">{kata.judul}</h2>
+      <p class="govuk-body-s">
         {aid.isRecorded
           ? kata.tercatat
           : fill(kata.kata, { bulan: formatPeriode(context.bahasa, aid.periode) })}
       </p>
-      {own.access?.isCard && <p class="govuk-body">{saya.kartu}</p>}
+      {own.access?.isCard && <p class="govuk-body-s">{saya.kartu}</p>}
       {theirs.map((one) => (
         <AidCard {...props} one={one} />
       ))}
@@ -66,35 +65,24 @@ export function AidSection(props: Props) {
 function AidCard(props: Props & { one: ShownAid }) {
   const { context, own, one } = props
   const { bahasa } = context
-  const { bantuan: kata } = wordsIn(bahasa).kasus
-  const { program, isReceiving, alasan, payments, notes = [] } = one
-  const stop = own.saya?.isCard && own.saya.stops.find((each) => each.program === program.program)
+  const { program, isReceiving, alasan, notes = [] } = one
+  const account = openAccount(one, own)
   return (
     <div class="kartu kartu--bantuan" id={anchorOfAid(program.program)}>
       <h3 class="govuk-heading-s">
         {sayProgram(bahasa, program.program)}{' '}
-        {alasan !== 'program.berakhir' && (
-          <Tag classes={isReceiving ? 'tanda--baik' : undefined}>
-            {isReceiving ? kata.terima : kata.belum}
-          </Tag>
-        )}
+        {alasan !== 'program.berakhir' && <StateTag bahasa={bahasa} account={account} />}
       </h3>
-      {isReceiving && <Worth bahasa={bahasa} aid={one} />}
+      {isReceiving && account.isGiven && <Worth bahasa={bahasa} aid={one} />}
       {isReceiving && notes.length > 0 && <p class="govuk-body">{formatAmountNotes(bahasa, notes)}</p>}
-      <Reason bahasa={bahasa} own={own} aid={one} />
-      {stop && <p class="govuk-body">{sayStopped(bahasa, stop)}</p>}
-      {!one.isPlaceOnly && ((isReceiving && !stop) || payments.length > 0) && (
-        <PaymentPart bahasa={bahasa} program={program.program} payments={payments} />
-      )}
-      {one.arrears?.map((owed) => (
-        <ArrearsPart bahasa={bahasa} owed={owed} />
-      ))}
+      {account.state !== 'kendala' && <Reason bahasa={bahasa} own={own} aid={one} />}
+      <BookPart {...props} account={account} />
       <WrongForm {...props} />
     </div>
   )
 }
 
-/** How much, how often, and through whom. Nobody should wait for the money of a premium or of goods. */
+/** The rate. Nobody should wait for the money of a premium or of goods. */
 function Worth({ bahasa, aid }: { bahasa: Bahasa; aid: ShownAid }) {
   const { kasus, saya } = wordsIn(bahasa)
   const { bantuan: kata } = kasus
@@ -109,30 +97,23 @@ function Worth({ bahasa, aid }: { bahasa: Bahasa; aid: ShownAid }) {
         {penyaluran && fill(saya.bentuk.lewat, { lewat })}
       </p>
     )
-  return (
-    <p class="govuk-body">
-      {amount && <strong>{amount}.</strong>} {penyaluran && fill(kata.bayar[penyaluran.irama], { lewat })}
-    </p>
-  )
+  return amount ? <p class="govuk-body">{amount}.</p> : null
 }
 
-/** These say what to do in the words of money, or that nothing is to do. */
-const WITHOUT_ADVICE: readonly string[] = ['program.masuk_kuota', 'program.tercatat']
+/** These say no more than the tag. */
+const PLAIN: readonly string[] = ['program.masuk_kuota', 'program.tercatat']
 
 function Reason({ bahasa, own, aid }: { bahasa: Bahasa; own: OwnCase; aid: ShownAid }) {
-  const { program, isReceiving, alasan, nasihat, isProposed } = aid
-  if (own.access?.isCard && alasan !== 'program.berakhir') return null
+  const { program, isReceiving, alasan } = aid
+  if (PLAIN.includes(alasan) || (own.access?.isCard && alasan !== 'program.berakhir')) return null
   const words = sayAlasan(bahasa, findAlasan(alasan, program.program))
   const criterion = isReceiving ? null : criterionOf(program, alasan)
   const stop = own.saya?.stops.find((one) => one.program === program.program && one.alasan !== alasan)
   const said = stop && sayStop(bahasa, stop)
-  const advice = isProposed
-    ? [wordsIn(bahasa).saya.diusulkan]
-    : nasihat.map((kode) => sayAlasan(bahasa, findAlasan(kode)).ubah)
   return (
     <>
       <p class="govuk-body" lang={words.lang}>
-        {words.kata} {!WITHOUT_ADVICE.includes(alasan) && advice.length === 0 && words.ubah}
+        {words.kata} {sayAdvice(bahasa, aid)}
       </p>
       {said && (
         <p class="govuk-body">
@@ -140,7 +121,6 @@ function Reason({ bahasa, own, aid }: { bahasa: Bahasa; own: OwnCase; aid: Shown
         </p>
       )}
       {criterion && <p class="govuk-body">{saySyarat(bahasa, criterion)}</p>}
-      {advice.length > 0 && <p class="govuk-body">{advice.join(' ')}</p>}
     </>
   )
 }

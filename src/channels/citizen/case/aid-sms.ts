@@ -3,10 +3,19 @@ import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from '../sms/gsm7.ts'
 import type { OwnCase } from './own-case.ts'
-import { sayPaymentStatus } from './payment-part.tsx'
+import { sayPaymentStatus } from './payment-words.ts'
 import { type Summary, summarise } from './summary.ts'
 import { sayNext } from './summary-section.tsx'
-import { formatRupiah, sayLocalName, sayOwed, sayShortProgram, sayStop, sayStopped } from './summary-words.ts'
+import {
+  formatRupiah,
+  sayArrear,
+  sayName,
+  sayWorth,
+  sayOwed,
+  sayShortProgram,
+  sayStop,
+  sayStopped,
+} from './summary-words.ts'
 
 /**
  * The reply to STATUS with the first screen of "Bantuan saya": all of it on WhatsApp, and by SMS what fits into one.
@@ -20,7 +29,7 @@ export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWh
     const isGranted = own.usulan !== null && own.status.startsWith('ditetapkan')
     return isGranted && !hasPayments && (isWhatsapp || fits(led)) ? toGsm7(led) : status
   }
-  const summary = summarise(own.saya, own)
+  const summary = summarise(own)
   const { next } = summary
   const isAboutCase =
     (next.about === 'appeal' && own.contestUntil !== null) || (next.about === 'case' && next.isHere)
@@ -28,14 +37,15 @@ export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWh
   const facts = listFacts(bahasa, summary)
   if (isWhatsapp) {
     const ahead = summary.gets === null && next.about === 'nothing' ? [] : [sayNext(bahasa, summary)]
-    return [status, ...flags.map(([whole]) => whole), ...facts, ...ahead].join('\n')
+    return [status, ...[...flags, ...facts].map(([whole]) => whole), ...ahead].join('\n')
   }
   // the way to answer or to appeal must not give way to anything
   const isEssential =
     (isAboutCase && (next.about === 'appeal' || next.party === 'anda')) || own.related !== null
   const name = own.audience.shows.includes('notes') ? `${wordsOfStatus(bahasa, own).nama}.` : ''
-  const owed = 'party' in next && !(isAboutCase && isEssential) ? [sayOwed(bahasa, next)] : []
-  const rest = [...flags, ...[...facts.slice(0, 1), ...owed, ...facts.slice(1)].map((one) => [one])]
+  const why = next.about === 'rank' ? [sayNext(bahasa, summary).trim()] : []
+  const owed = 'party' in next && !(isAboutCase && isEssential) ? [[...why, sayOwed(bahasa, next)]] : []
+  const rest = [...flags, ...facts.slice(0, 1), ...owed, ...facts.slice(1)]
   const whole = [status, ...rest.map(([first]) => first)].join(' ')
   return fits(whole) ? toGsm7(whole) : pack(isEssential ? status : name, rest)
 }
@@ -43,8 +53,8 @@ export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWh
 /** Why aid has not come, as far as the register knows. No reason is left out to save an SMS. */
 export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
   if (!own.saya || own.saya.isProtected || own.outside) return null
-  const summary = summarise(own.saya, own)
-  const said = [...listFlags(bahasa, summary).map(([whole]) => whole), ...listFacts(bahasa, summary)]
+  const summary = summarise(own)
+  const said = [...listFlags(bahasa, summary), ...listFacts(bahasa, summary)].map(([whole]) => whole)
   const { next, paid, held, stops } = summary
   const isExplained = held.length + stops.length > 0
   if ('party' in next) said.push(isExplained ? sayOwed(bahasa, next) : sayNext(bahasa, summary))
@@ -70,23 +80,30 @@ function listFlags(bahasa: Bahasa, { held, stops, local }: Summary): string[][] 
   ]
 }
 
-function listFacts(bahasa: Bahasa, { gets, local, paid }: Summary): string[] {
+/** Each fact in its wordings, the longest first. */
+function listFacts(bahasa: Bahasa, { gets, local, paid, held, stops, arrears }: Summary): string[][] {
   const { sms } = wordsIn(bahasa).saya
   if (gets === null) return []
-  const program = [
-    ...gets.map((one) => sayShortProgram(bahasa, one.program.program)),
-    ...local.filter(({ isReceiving }) => isReceiving).map((one) => sayLocalName(bahasa, one)),
-  ].join(', ')
-  const facts = [program ? fill(sms.dapat, { program }) : sms.belumAda]
+  const given = (['whole', 'isi', null] as const).map((part) => {
+    const named = gets.map((one) =>
+      `${sayName(bahasa, one)} ${(part && sayWorth(bahasa, one)?.[part]) ?? ''}`.trim(),
+    )
+    return fill(sms.dapat, { program: named.join(', ') })
+  })
+  const none = held.length + stops.length > 0 ? [] : [[sms.belumAda]]
+  const facts = [
+    ...(gets.length > 0 ? [given] : none),
+    ...arrears.map((one) => [`${sayShortProgram(bahasa, one.program)}: ${sayArrear(bahasa, one)}`]),
+  ]
   if (paid === null) return facts
-  if (paid === 'unknown') return [...facts, sms.tanpaKabar]
+  if (paid === 'unknown') return [...facts, [sms.tanpaKabar]]
   const what = [
     sayShortProgram(bahasa, paid.program, local),
     paid.jumlah === null ? '' : formatRupiah(paid.jumlah),
   ]
   return [
     ...facts,
-    fill(sms.terakhir, { apa: what.join(' ').trim(), tanggal: formatTanggal(bahasa, paid.tanggal) }),
+    [fill(sms.terakhir, { apa: what.join(' ').trim(), tanggal: formatTanggal(bahasa, paid.tanggal) })],
   ]
 }
 

@@ -82,6 +82,8 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   const forms = { ...shared, own, newId }
   // a ticket that was made only to open this page has no case to tell of
   const hasCase = !saya || own.audience.shows.includes('notes') || own.audience.hidesStatus === true
+  const state = hasCase && <OwnState context={context} own={own} title={title} />
+  const isPast = own.bantuan !== null && isGranted(own)
   return (
     <Page
       context={{ ...context, path: '/kasus' }}
@@ -96,14 +98,15 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {penilaian && <PenilaianBanner context={context} own={own} outcome={penilaian} />}
       <h1 class="govuk-heading-l">{saya ? words.judul : title}</h1>
       {!report?.receipt && <AliveSection {...forms} />}
-      {saya && <SummarySection bahasa={bahasa} own={own} saya={saya} />}
-      {hasCase && <OwnState context={context} own={own} title={title} />}
+      {(saya || isPast) && <SummarySection bahasa={bahasa} own={own} />}
+      {!isPast && state}
       <ReasonSection context={context} own={own} />
       {own.part.isErasure && isWaiting(own) && <ErasureFacts context={context} />}
       {own.related && <RelatedSection context={context} related={own.related} />}
       {saya && <TurnsSection bahasa={bahasa} saya={saya} />}
       <LocalAidSection {...forms} outcome={report} />
       {own.bantuan && <AidSection {...forms} aid={own.bantuan} outcome={outcome} />}
+      {isPast && state}
       <KeySection {...forms} outcome={outcome.secret} />
       {!saya && !own.outside && !own.isUnderKey && own.audience.isPerson && (
         <WayIn context={context} own={own} />
@@ -196,15 +199,18 @@ function Rest({ context, own, session, newId, outcome, alamat }: Required<CasePr
 function OwnState({ context, own, title }: Pick<CaseProps, 'context' | 'own'> & { title: string }) {
   const state = <State context={context} own={own} />
   if (!own.saya) return state
-  const isGranted = own.usulan !== null && own.status.startsWith('ditetapkan')
   return (
-    <Fold title={`${title}: ${wordsOfStatus(context.bahasa, own).nama}`} isFolded={isGranted}>
+    <Fold title={`${title}: ${wordsOfStatus(context.bahasa, own).nama}`} isFolded={isGranted(own)}>
       <section>
         <h2 class="govuk-heading-m">{title}</h2>
         {state}
       </section>
     </Fold>
   )
+}
+
+function isGranted({ usulan, status }: OwnCase): boolean {
+  return usulan !== null && status.startsWith('ditetapkan')
 }
 
 /** Where the case stands. A ticket that only opens the reader's data has nothing to wait for. */

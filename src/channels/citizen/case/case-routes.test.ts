@@ -49,8 +49,8 @@ test('a refusal gives the reason, the law, what would change it, and how to obje
 test('a person in the register sees that, which aid the family gets, how much, and what to do about a mistake', async () => {
   const { body } = await ask(LISTED_TICKET, SAMPLE_PIN)
   assert.match(body, /Disetujui Kementerian Sosial/)
-  assert.match(body, /Keluarga Anda masuk daftar penerima bulan ini\./)
-  assert.match(body, /<strong>Rp5\.400\.000 per tahun\.<\/strong>/)
+  assert.match(body, /<b>Rp200\.000<\/b> per bulan/)
+  assert.match(body, /Rp5\.400\.000 per tahun/)
   assert.doesNotMatch(body, /Rp0/)
   assert.match(body, /href="\/usul\?untuk=diri&amp;minta=perubahan"/)
   assert.match(body, /2 dari 10, menurut DTSEN,/)

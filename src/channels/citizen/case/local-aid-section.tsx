@@ -1,13 +1,13 @@
-import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { anchorOfAid } from './aid-section.tsx'
 import type { OwnCase } from './own-case.ts'
-import { PaymentPart } from './payment-part.tsx'
+import { openLocalAccount } from './account.ts'
+import { BookPart, StateTag } from './book-part.tsx'
 import type { ShownLocal } from './read-local-aid.ts'
 import { AidReportForm, type ReportOutcome } from './report-section.tsx'
-import { sayLocalName, sayLocalWorth } from './summary-words.ts'
+import { sayLocalName } from './summary-words.ts'
 
 interface Props {
   context: PageContext
@@ -23,7 +23,7 @@ export function LocalAidSection(props: Props) {
   if (local.length === 0) return null
   return (
     <section id="bantuan-setempat">
-      <h2 class="govuk-heading-m">{wordsIn(props.context.bahasa).saya.setempat.judul}</h2>
+      <h2 class="govuk-visually-hidden">{wordsIn(props.context.bahasa).saya.setempat.judul}</h2>
       {local.map((aid) => (
         <LocalCard {...props} aid={aid} />
       ))}
@@ -33,21 +33,16 @@ export function LocalAidSection(props: Props) {
 
 function LocalCard({ own, aid, ...form }: Props & { aid: ShownLocal }) {
   const { bahasa } = form.context
-  const { kasus, saya } = wordsIn(bahasa)
-  const { program, isReceiving, isCash, payments, writtenOff } = aid
-  const worth = sayLocalWorth(bahasa, aid)
-  const months = writtenOff.map((month) => formatPeriode(bahasa, month)).join(', ')
+  const { saya } = wordsIn(bahasa)
+  const { program, isReceiving, isCash } = aid
+  const account = openLocalAccount(aid)
   return (
     <div class="kartu kartu--bantuan" id={anchorOfAid(program)}>
       <h3 class="govuk-heading-s">
-        {sayLocalName(bahasa, aid)} {isReceiving && <Tag classes="tanda--baik">{kasus.bantuan.terima}</Tag>}
+        {sayLocalName(bahasa, aid)} {isReceiving && <StateTag bahasa={bahasa} account={account} />}
       </h3>
-      <p class="govuk-body">
-        {worth && <strong>{worth}.</strong>}{' '}
-        {fill(saya.setempat.sampai, { bulan: formatPeriode(bahasa, aid.until) })}
-      </p>
-      <PaymentPart bahasa={bahasa} program={program} payments={payments} isMoney={isCash} />
-      {months && <p class="govuk-body">{fill(saya.setempat.gugur, { bulan: months })}</p>}
+      <p class="govuk-body">{fill(saya.setempat.sampai, { bulan: formatPeriode(bahasa, aid.until) })}</p>
+      <BookPart {...form} own={own} account={account} />
       {own.mayReport && (
         <AidReportForm {...form} program={program} kolom={isCash ? 'pembayaran' : 'lainnya'} />
       )}

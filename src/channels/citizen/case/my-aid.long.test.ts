@@ -17,6 +17,7 @@ import {
   listCitizen,
   runWithout,
 } from '../../../../test/support/regency.ts'
+import { readPaymentList } from '../../../../test/support/payment-list.ts'
 import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { recordKuota } from '../../../benefits/penetapan/record-kuota.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
@@ -48,9 +49,9 @@ interface Ticket {
 }
 
 /** A verifikator knows this person, and hands them a ticket. */
-async function ticketOf(nama: string): Promise<Ticket> {
+async function ticketOf(nama: string, at = regency): Promise<Ticket> {
   const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id: individuOf(nama) }
-  const [made] = await act(regency, 'budi', (a) =>
+  const [made] = await act(at, 'budi', (a) =>
     openAkses.take(a, [{ ...ids, ke: 'diserahkan', dikenal: 'KTP-nya dilihat.' }]),
   )
   return { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
@@ -102,12 +103,15 @@ await createRecipient(regency, 'Bu Sariyem')
 await change('Bu Sariyem', { nik: NIK })
 await insure('Bu Sariyem')
 const sariyem = await ticketOf('Bu Sariyem')
+// she has no decile
+const flooded = await createCase(regency, 'Mbah Banjir', 'lolos')
 
 test('before any month is decided here, a recipient reads her aid, and that no payment is known', async () => {
   const { body } = await openCase(app, sariyem)
   assert.match(body, /<h1[^>]*>Bantuan saya</)
   assert.match(summaryOf(body), /Sembako Rp200\.000 per bulan/)
-  assert.match(summaryOf(body), /Pembayaran terakhir: Belum kami ketahui\..*Tanggalnya belum kami ketahui/)
+  assert.match(summaryOf(body), /Tanggalnya belum kami ketahui/)
+  assert.match(plain(cardOf(body, 'BPNT')), /Untuk Dibayar November 2026 Belum ada kabar Lapor/)
   assert.ok(body.indexOf('Program lain') < body.indexOf('id="bantuan-PIP"'), 'school money is folded')
   assert.ok(body.indexOf('Program lain') > body.indexOf('id="bantuan-PBI"'))
   assert.match(await text(sariyem), /Sembako.*Belum ada kabar pembayaran/)
@@ -116,9 +120,9 @@ test('before any month is decided here, a recipient reads her aid, and that no p
 test('a premium has no amount, and nobody is asked whether it arrived', async () => {
   await report('PBI;2026-10;dibayar;2026-10-05;42000;')
   const { body } = await openCase(app, sariyem)
-  assert.match(plain(cardOf(body, 'PBI')), /Menerima Negara membayar iurannya.*sudah disalurkan/)
-  assert.doesNotMatch(plain(cardOf(body, 'PBI')), /Rp|sampai|Uangnya/)
-  assert.match(summaryOf(body), /Pembayaran terakhir: Belum kami ketahui/)
+  assert.match(plain(cardOf(body, 'PBI')), /Menerima Negara membayar iurannya/)
+  assert.doesNotMatch(plain(cardOf(body, 'PBI')), /Rp|sampai|Uangnya|Lapor/)
+  assert.doesNotMatch(summaryOf(body), /Pembayaran terakhir/)
 })
 
 test('a payment from before her ticket, and the flag that came after it, stand on the first screen and in the SMS', async () => {
@@ -127,8 +131,11 @@ test('a payment from before her ticket, and the flag that came after it, stand o
   await report('BPNT;2026-10;EXCLUDE PEKERJAAN;2026-10-20;;')
   assert.match(
     await summary(sariyem),
-    /^Sembako: Tidak dibayar: tercatat ada ASN.*Ini keliru.*Rp600\.000 untuk Juli 2026, lewat kantor pos.*Giliran Anda/,
+    /^Sembako: Tidak dibayar: tercatat ada ASN.*Ini keliru.*Giliran Anda.*Rp600\.000 untuk Juli 2026, lewat kantor pos/,
   )
+  const { body } = await openCase(app, sariyem)
+  assert.match(plain(cardOf(body, 'BPNT')), /\(BPNT\) Ada kendala/)
+  assert.doesNotMatch(plain(body) + (await text(sariyem, true)), /Rp200\.000/)
   assert.match(await text(sariyem), /Sembako: Tidak dibayar: tercatat ada ASN/)
   assert.match(await text(sariyem, true), /ada ASN.*Rp600\.000.*Minta data pekerjaan diperbaiki/s)
 })
@@ -148,7 +155,7 @@ test('"this is wrong" reaches the Dinas Sosial unseen by the village, and stands
   ])
   assert.match(
     await summary(ticket),
-    /Rp600\.000.*Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026/,
+    /Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026.*Rp600\.000/,
   )
   await press('changePin', { pin: '820461' })
   assert.match(await summary({ ...ticket, pin: '820461' }), /Perbaikan data/)
@@ -245,7 +252,7 @@ test('a checked proposal that anybody could have sent reads the same for a recip
   assert.match(known ?? '', /^(?!.*(Sembako|Rp600)).*minta kartu di kantor desa.*Lihat bantuan saya/)
   const { reader, sesi } = await openCase(app, sent[0] ?? assert.fail())
   assert.equal((await reader.post('/kasus/surat', { sesi, cara: 'lihat' })).statusCode, 409)
-  assert.match(await summary(await ticketOf('Bu Lama')), /Sembako.*Rp600\.000.*Menunggu jawaban Anda/)
+  assert.match(await summary(await ticketOf('Bu Lama')), /Sembako.*Menunggu jawaban Anda.*Rp600\.000/)
 })
 
 test('a granted proposal shows the payments, rank and letter that came of it, and none of earlier aid', async () => {
@@ -277,7 +284,10 @@ test('a granted proposal shows the payments, rank and letter that came of it, an
   await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 19 })
   for (const nik of Object.values(niks)) await report('PKH;2026-11;dibayar;2026-11-20;600000;pos', nik)
   const { body } = await openCase(app, kasus)
-  assert.match(plain(cardOf(body, 'PKH')), /Menerima Rp2\.400\.000 per tahun.*Rp600\.000 untuk November/)
+  assert.match(
+    plain(cardOf(body, 'PKH')),
+    /Menerima Rp2\.400\.000 per tahun.*Oktober–Desember 2026 Rp600\.000/,
+  )
   assert.match(mainOf(body), /Surat keterangan terdaftar.*1 dari 10/s)
   assert.doesNotMatch(mainOf(body), /id="saya"/)
   assert.doesNotMatch(await text(kasus), /PKH|Rp|minta kartu/)
@@ -309,7 +319,7 @@ test('a granted proposal shows the payments, rank and letter that came of it, an
   assert.doesNotMatch((await openCase(app, { ...counter, pin: '640273' })).body, /id="saya"|Rp600/)
 
   const own = await ticketOf('Bu Halimah')
-  assert.match(await summary(own), /PKH Rp2\.400\.000 per tahun.*Rp600\.000/)
+  assert.match(await summary(own), /PKH Rp600\.000 per tiga bulan\. Tahap berikutnya: Januari–Maret 2027/)
   const letterOf = async (ticket: Ticket) => {
     const { reader, sesi } = await openCase(app, ticket)
     return plain(mainOf((await reader.post('/kasus/surat', { sesi, cara: 'lihat' })).body))
@@ -320,12 +330,51 @@ test('a granted proposal shows the payments, rank and letter that came of it, an
   assert.match(await letterOf(sariyem), /Lahir 17 Agustus 1961 Diterbitkan/)
 })
 
+test('each period says what is owed and paid, net of what came back, and the SMS agrees', async () => {
+  const own = await ticketOf('Bu Halimah')
+  const read = async () => plain(cardOf((await openCase(app, own)).body, 'BPNT'))
+  assert.match(await read(), /Untuk Hak Dibayar November 2026 Rp200\.000 Belum ada kabar/)
+  for (const said of [await summary(own), await text(own)])
+    assert.match(said, /Sembako Rp200\.000 untuk November/)
+  await report('BPNT;2026-11;dibayar;2026-11-17;150000;pos', '3201015708610002')
+  assert.match(await read(), /Rp200\.000 Rp150\.000 17 November 2026, lewat kantor pos/)
+  for (const said of [await summary(own), await text(own)])
+    assert.match(said, /Sembako Rp50\.000 untuk November/)
+  await report('BPNT;2026-11;dibayar;2026-11-18;80000;pos', '3201015708610002')
+  await report('BPNT;2026-11;dikembalikan;2026-11-19;30000;pos', '3201015708610002')
+  assert.match(
+    await read(),
+    /Menerima .*Rp200\.000 Rp200\.000 18 November/,
+    'the refund of an excess is no failure',
+  )
+})
+
+test('"I did not get this" reaches a verifier with its programme and period, once for each', async () => {
+  await report('BPNT;2026-09;dibayar;2026-09-17;200000;pos', '3201015708610002')
+  const { body, reader } = await openCase(app, await ticketOf('Bu Halimah'))
+  const [book = ''] = cardOf(body, 'BPNT').split('</form>')
+  const fields = [...book.matchAll(/name="([^"]+)" value="([^"]*)"/g)].map(([, name = '', value = '']) => [
+    name,
+    value,
+  ])
+  const buttons = fields.filter(([name]) => name === 'isi')
+  for (const button of [...buttons, ...buttons])
+    await reader.post('/kasus/lapor', Object.fromEntries([...fields, button]))
+  const { rows } = await owner.query(
+    "select perkara_id from perkara where jalur = 'laporan_khusus' and individu_id = $1",
+    [individuOf('Bu Halimah')],
+  )
+  const pages = await Promise.all(rows.map((one) => ask('budi', 'GET', `/petugas/kasus/${one.perkara_id}`)))
+  const months = pages.map((page) => /tidak menerima Sembako untuk (\w+)/.exec(page.body)?.[1] ?? '')
+  assert.deepEqual(months.toSorted(), ['November', 'September'])
+})
+
 test('after a decided month a card gives no reason, no sum of PKH and no appeal, also by SMS', async () => {
   const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah') }
   const [made] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
   const card = { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
   const { body, reader, sesi } = await openCase(app, card)
-  assert.match(summaryOf(body), /PKH[;.]/)
+  assert.match(summaryOf(body), /PKH : Jumlahnya belum/)
   assert.match(plain(cardOf(body, 'PIP')), /Belum menerima Ini keliru/)
   const keberatan = { sesi, id: randomUUID(), perkara_id: ids.perkara_id, tindakan: 'contestAid', ke: '' }
   const sent = await reader.post('/kasus/tindakan', {
@@ -342,10 +391,10 @@ test('after a decided month a card gives no reason, no sum of PKH and no appeal,
 test('an amount that only a sealed member explains is not told to those who stay', async () => {
   await join('Mas Halim', 'Bu Halimah', '1990-01-01')
   const halim = await ticketOf('Mas Halim')
-  assert.match(await summary(halim), /PKH Rp2\.400\.000/)
+  assert.match(await summary(halim), /PKH Rp600\.000/)
   const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah'), diminta_oleh: 'diri' }
   await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
-  assert.match(await summary(halim), /PKH[;.]/)
+  assert.match(await summary(halim), /PKH : Jumlahnya belum/)
 })
 
 test('she reads who collects her aid, or that it is brought; no other member, no card, and no sealed name', async () => {
@@ -369,13 +418,45 @@ test('she reads who collects her aid, or that it is brought; no other member, no
     { tiket: card?.hasil?.tiket ?? '', pin: card?.hasil?.pin ?? '' },
     await ticketOf('Mas Cucu'),
   ])
-    assert.match(await summary(other), /^(?!.*ditunjuk).*Bantuan keluarga/)
+    assert.match(await summary(other), /^(?!.*ditunjuk).*Berikutnya/)
   const sealing = { peristiwa_id: randomUUID(), individu_id: wakil_id, diminta_oleh: 'diri' }
   await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
   assert.doesNotMatch(await summary(own), /Cucu|ditunjuk|diantar/)
 })
 
+test('who is listed without PKH reads no approval, and first of all that her decile is late', async () => {
+  await owner.query(`update usulan set jenis_usulan = 'bansos', program = 'PKH' where perkara_id = $1`, [
+    flooded.perkara_id,
+  ])
+  const { body } = await openCase(app, flooded)
+  assert.match(plain(body), /\(PKH\) Belum menerima.*Status sekarang Baru masuk daftar/)
+  assert.match(await text(flooded), /^Baru masuk daftar/)
+  await testDb.setJam('2026-12-29T09:00:00+07:00')
+  const own = await ticketOf('Mbah Banjir')
+  for (const said of [await summary(own), await text(own)])
+    assert.match(said, /^(?!.*keberatan).*Peringkat \(desil\).*sudah terlambat/)
+})
+
 test('a regency on its own tells the same of a recorded recipient', async () => {
   await runWithout(regency)
   assert.match(await summary(sariyem), /ada ASN.*Jaminan kesehatan.*Rp600\.000 untuk Juli 2026/)
+})
+
+test('the month before the first recorded list is owed to nobody, and an unknown amount is not stated', async () => {
+  const alone = await createRegency(await createTestDatabase())
+  const site = createSampleApp({ cases: caseWeb(alone.setara) })
+  try {
+    await runWithout(alone)
+    await createRecipient(alone, 'Bu Catat')
+    await giveAid(alone, 'Bu Catat', 'PKH')
+    await alone.testDb.setJam('2027-01-10T09:00:00+07:00')
+    for (const program of ['BPNT', 'PKH'])
+      await readPaymentList(createOfficeClient(alone), program, '2027-01')
+    const { body } = await openCase(site, await ticketOf('Bu Catat', alone))
+    assert.match(plain(cardOf(body, 'BPNT')), /^(?!.*2026).*Januari 2027 Rp200\.000 Belum ada kabar/)
+    assert.match(plain(cardOf(body, 'PKH')), /^(?!.*(2026|Rp)).*Januari–Maret 2027 Belum ada kabar/)
+  } finally {
+    await site.close()
+    await alone.testDb.close()
+  }
 })

@@ -10,6 +10,7 @@ import type { Audience } from '../../../core/perkara/audience.ts'
 import type { OwnPart } from '../../../core/perkara/citizen.ts'
 import { pageOf } from '../../../core/perkara/citizen-texts.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
+import type { LedgerRow } from '../../../benefits/pembayaran/passbook.ts'
 import type { Aid, FamilyAid } from '../../../benefits/penetapan/find-aid.ts'
 import type { Criterion } from '../../../benefits/program/criterion.ts'
 import type { FamilyRank } from '../../../records/individu/family-rank.ts'
@@ -141,6 +142,7 @@ export interface ShownAid extends Aid {
   isProposed: boolean
   /** Not on a card, whose PIN the village has seen. */
   arrears?: readonly StillOwed[]
+  ledger?: readonly LedgerRow[]
   /** This ticket reads no payment of it. */
   isPlaceOnly?: true
 }

@@ -15,11 +15,11 @@ import type { Holder } from './holder.ts'
 import { limitList, limitToCard } from './limit-to-card.ts'
 import type { AidPart, MyAid, Stop } from './own-case.ts'
 import { readGranted } from './read-granted.ts'
+import { isCash } from './account.ts'
 import { readTurns } from './read-turns.ts'
 import { listOwnCases, readTie, type Tie, withTie } from './tie.ts'
 import { findAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
-import { listStillOwed, findOwnBalances } from '../../../benefits/pembayaran/susulan/still-owed.ts'
-import type { Payee } from '../../../benefits/pembayaran/susulan/susulan-store.ts'
+import { findPassbook } from '../../../benefits/pembayaran/passbook.ts'
 import { findKuasaOfRecords } from '../../../core/kepesertaan/payee/kuasa.ts'
 import { isAwaitingGuardian } from '../../../core/kepesertaan/payee/unpayable.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
@@ -80,7 +80,7 @@ export async function readMyAid(
     const isWaiting = reach === 'person' && (await isAwaitingGuardian(act, child))
     return {
       saya: { ...saya, handover, isAwaitingGuardian: isWaiting },
-      bantuan: bantuan && (await addArrears(act, tie, bantuan)),
+      bantuan: bantuan && (await addLedger(act, tie, bantuan)),
       contestable,
     }
   })
@@ -94,16 +94,16 @@ async function findHandover(act: Act, { person }: Tie): Promise<MyAid['handover'
   return kuasa?.cara_terima === 'diantar' ? { nama: null } : undefined
 }
 
-async function addArrears(act: Act, { family, person }: Tie, aid: AidPart): Promise<AidPart> {
-  const isTheirs = ({ program }: Aid, { individu_id }: Payee): boolean =>
-    program.unit !== 'individu' || person.records.includes(individu_id)
-  const owed = listStillOwed(await findOwnBalances(act, family), ({ program, place }) =>
-    aid.list.some((one) => one.program.program === program && isTheirs(one, place)),
-  )
-  const list = aid.list.map((one) => ({
-    ...one,
-    arrears: owed.filter(({ program }) => program === one.program.program),
-  }))
+async function addLedger(act: Act, { family, person }: Tie, aid: AidPart): Promise<AidPart> {
+  const { ledger, arrears } = await findPassbook(act, family, aid.list, person.records)
+  const list = aid.list.map((one) => {
+    const isOwn = ({ program }: { program: string }): boolean => program === one.program.program
+    return {
+      ...one,
+      ledger: isCash(one.program.program) ? ledger.filter(isOwn) : [],
+      arrears: arrears.filter(isOwn),
+    }
+  })
   return { ...aid, list }
 }
 

@@ -27,6 +27,7 @@ import { readRujukan } from './read-rujukan.ts'
 import { findShown } from '../../../benefits/pengesahan/shown-status.ts'
 import { readMyAid } from './read-aid.ts'
 import { dueOf } from './read-turns.ts'
+import { isOnlyListed } from './summary.ts'
 import { readUsulanPart } from './read-usulan-part.ts'
 import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../core/perkara/standing.ts'
 import { type Audience, audienceOf, relationOf } from '../../../core/perkara/audience.ts'
@@ -77,7 +78,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const isPastContest = contestUntil !== null && contestUntil < dateOf(act.now)
   const options = listOptions(act, rujukan ? [...family, rujukan.perkara] : family, acts)
   const due = audience.hasDue && shown.hasDue ? dueOf(act, perkara) : null
-  return {
+  return nameListing({
     jenis,
     audience,
     part,
@@ -107,7 +108,12 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     bantuan,
     saya,
     ...part.answer,
-  }
+  })
+}
+
+/** "Approved" would be read as approval of the aid. */
+function nameListing(own: OwnCase): OwnCase {
+  return isOnlyListed(own) ? { ...own, part: { ...own.part, statusTexts: 'kasus.terdaftarSaja' } } : own
 }
 
 /** The steps that the holder reads. One that was taken back is left out; who could read it reads that a step was taken back. */

@@ -104,7 +104,8 @@ async function findPlaces(act: Act, perkara: Perkara, received: readonly Aid[]):
 function tellPlace({ program, jumlah, decided, whose }: Aid): ShownAid {
   return {
     program,
-    jumlah,
+    // a sum by members would tell a stranger who lives there
+    jumlah: program.komponen.length === 0 ? jumlah : null,
     decided,
     whose,
     isReceiving: true,

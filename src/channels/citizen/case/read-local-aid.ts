@@ -2,6 +2,8 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { findLocalAid, type LocalAid, pickRound } from '../../../core/kepesertaan/local-aid.ts'
 import { addPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import { findLocalPayments, findWrittenOff } from '../../../benefits/pembayaran/local-payments.ts'
+import { type LedgerRow, MONTHS_SHOWN } from '../../../benefits/pembayaran/passbook.ts'
+import { findTahap } from '../../../core/kepesertaan/anggaran.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import type { Tie } from './tie.ts'
 
@@ -20,11 +22,14 @@ export interface ShownLocal extends Pick<LocalAid, 'individu_id' | 'isReceiving'
   /** The last month that the decrees give. */
   until: string
   payments: readonly Payment[]
-  writtenOff: readonly string[]
+  /** The opened rounds. */
+  ledger: readonly LedgerRow[]
+  /** This month's round and the later ones, opened or not. */
+  ahead: readonly LedgerRow[]
+  /** Null: in cash, at a place that the decree does not name. */
+  lewat: 'bank' | 'desa' | null
 }
 
-/** Aid that is over stays on the page so long. */
-const MONTHS_SHOWN = 12
 /** In place of a code, which would stand in the page's links and forms, and leads to the name. */
 const UNNAMED = 'SETEMPAT'
 
@@ -60,10 +65,31 @@ export async function readLocalAid(
       months: round.months,
       until,
       payments: card ? paid.map((one) => ({ ...one, program, jumlah: null })) : payments,
-      writtenOff: isNamed ? await findWrittenOff(act, aid) : [],
+      ...(isNamed ? await readRounds(act, aid) : { ledger: [], ahead: [], lewat: null }),
     })
   }
   return joinPayees(shown)
+}
+
+async function readRounds(act: Act, aid: LocalAid): Promise<Pick<ShownLocal, 'ledger' | 'ahead' | 'lewat'>> {
+  const { program, barang, lewat, kode_desa } = aid.anggaran
+  const opened = await findTahap(act, aid.anggaran)
+  const writtenOff = await findWrittenOff(act, aid)
+  const rounds = aid.rounds.map(({ months, jumlah }) => ({
+    program,
+    months,
+    owed: barang === null ? jumlah : null,
+  }))
+  return {
+    ledger: rounds.flatMap((round) => {
+      const tahap = opened.find(({ periode }) => periode === round.months[0])
+      return tahap
+        ? { ...round, due: tahap.jatuh_tempo, isWrittenOff: writtenOff.includes(tahap.periode) }
+        : []
+    }),
+    ahead: rounds.filter(({ months }) => months.some((month) => month >= periodeOf(act.now))),
+    lewat: lewat === 'bank' ? lewat : kode_desa === null ? null : 'desa',
+  }
 }
 
 /** A family whose payee was replaced has one card, that of its newest payee. */
@@ -73,7 +99,8 @@ function joinPayees(shown: readonly ShownLocal[]): ShownLocal[] {
     const payments = newest
       .flatMap((one) => one.payments)
       .toSorted((a, b) => b.tanggal.localeCompare(a.tanggal))
-    const writtenOff = own.flatMap((one) => one.writtenOff).toSorted()
-    return newest.slice(0, 1).map((one) => ({ ...one, payments, writtenOff }))
+    const ledger = own.flatMap((one) => one.ledger)
+    const ahead = newest.toReversed().flatMap((one) => one.ahead)
+    return newest.slice(0, 1).map((one) => ({ ...one, payments, ledger, ahead }))
   })
 }

@@ -11,6 +11,7 @@ import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { BEFORE_LETTER, type OwnCase, type Related } from './own-case.ts'
 import { listOwnRows, OwnParagraphs } from './own-part.tsx'
+import { isOnlyListed } from './summary.ts'
 import { toneOf } from './status-tone.ts'
 
 /** The status of the case, the next step with its due date, and what the reader has to do. */
@@ -25,7 +26,10 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
     <>
       <SummaryList
         rows={[
-          { key: kata.status, value: <Tag classes={toneOf(own.status)}>{status.nama}</Tag> },
+          {
+            key: kata.status,
+            value: <Tag classes={isOnlyListed(own) ? undefined : toneOf(own.status)}>{status.nama}</Tag>,
+          },
           ...(usulan
             ? [
                 {

@@ -1,20 +1,24 @@
 import { wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
-import { formatTanggal, formatTanggalOf } from '../../../platform/lib/words/format.ts'
+import { findAlasan } from '../../../benefits/program/alasan.ts'
+import { formatMonths, formatTanggal, formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
+import type { Account } from './account.ts'
 import { anchorOfAid } from './aid-section.tsx'
-import type { MyAid, OwnCase, ShownAid, Stop } from './own-case.ts'
-import { findPaymentWords, sayPayment, sayPaymentStatus } from './payment-part.tsx'
+import type { MyAid, OwnCase, Stop } from './own-case.ts'
+import { findPaymentWords, sayPayment, sayPaymentStatus } from './payment-words.ts'
+import { sayAlasan } from './reason-words.ts'
 import { REPORT } from './report-section.tsx'
-import { isCash, type Summary, summarise } from './summary.ts'
+import { type Summary, summarise } from './summary.ts'
 import {
-  sayAmount,
-  sayLocalName,
-  sayLocalWorth,
+  sayAdvice,
+  sayArrear,
+  sayName,
   sayOwed,
   sayShortProgram,
   sayStop,
   sayStopped,
   sayTitle,
+  sayWorth,
 } from './summary-words.ts'
 
 interface Props {
@@ -23,17 +27,12 @@ interface Props {
   saya: MyAid
 }
 
-/** The first screen: what stopped the aid, what the family gets, the last payment, and the next step. */
-export function SummarySection({ bahasa, own, saya }: Props) {
+/** The first screen: what holds aid back, what the family gets and when, and the next step. */
+export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
   const { saya: kata } = wordsIn(bahasa)
-  const summary = summarise(saya, own)
-  const { gets, local, held, stops, paid } = summary
-  const given = [
-    ...(gets ?? []).map((one) => sayGets(bahasa, one)),
-    ...local
-      .filter(({ isReceiving }) => isReceiving)
-      .map((one) => [sayLocalName(bahasa, one), sayLocalWorth(bahasa, one)].filter(Boolean).join(', ')),
-  ]
+  const { saya } = own
+  const summary = summarise(own)
+  const { gets, local, held, stops, paid, arrears } = summary
   const wrong = (name: string) => {
     const hasCard =
       own.bantuan?.list.some(({ program }) => program.program === name) ||
@@ -45,11 +44,11 @@ export function SummarySection({ bahasa, own, saya }: Props) {
     )
   }
   return (
-    <section id="saya" class="saya">
+    <section id={saya ? 'saya' : 'hasil'} class="saya">
       {held.map((one) => (
         <p class="saya__tanda">
           <strong>{sayShortProgram(bahasa, one.program, local)}:</strong> {sayPaymentStatus(bahasa, one)}{' '}
-          {fill(kata.kabar, { tanggal: formatTanggal(bahasa, one.tanggal) })} {wrong(one.program)}
+          {wrong(one.program)}
         </p>
       ))}
       {stops.map((one) => (
@@ -58,33 +57,75 @@ export function SummarySection({ bahasa, own, saya }: Props) {
           {wrong(one.program)}
         </p>
       ))}
-      {gets && (
+      {gets?.length === 0 && held.length + stops.length === 0 && (
         <p>
-          <strong>{kata.dapat}</strong> {given.length > 0 ? `${given.join('; ')}.` : kata.belumAda}
+          <b>{saya ? kata.sms.belumAda : kata.belumAda}</b>
         </p>
       )}
-      {saya.handover && (
+      {gets?.map((account) => (
+        <Given bahasa={bahasa} account={account} today={saya?.today ?? ''} />
+      ))}
+      <NextStep bahasa={bahasa} summary={summary} />
+      {arrears.map((one) => (
+        <p>
+          <strong>{sayShortProgram(bahasa, one.program)}:</strong> {sayArrear(bahasa, one)}
+        </p>
+      ))}
+      {saya?.handover && (
         <p>{saya.handover.nama === null ? kata.diantar : fill(kata.wakil, { nama: saya.handover.nama })}</p>
       )}
-      {saya.isAwaitingGuardian && summary.next.about !== 'guardian' && <p>{kata.tungguWali}</p>}
-      {paid && (
+      {saya?.isAwaitingGuardian && summary.next.about !== 'guardian' && <p>{kata.tungguWali}</p>}
+      {paid && paid !== 'unknown' && (
         <p>
-          <strong>{kata.terakhir}</strong>{' '}
-          {paid === 'unknown'
-            ? kata.tanpaKabar
-            : `${sayShortProgram(bahasa, paid.program, local)}, ${sayPayment(bahasa, paid)}`}
+          <strong>{kata.terakhir}</strong> {sayShortProgram(bahasa, paid.program, local)},{' '}
+          {sayPayment(bahasa, paid)}
         </p>
       )}
-      <NextStep bahasa={bahasa} summary={summary} />
     </section>
   )
 }
 
-function sayGets(bahasa: Bahasa, aid: ShownAid): string {
-  const program = sayShortProgram(bahasa, aid.program.program)
-  if (aid.insured && aid.insured.dari > 1)
-    return fill(wordsIn(bahasa).saya.dijamin, { program, ...aid.insured })
-  return [program, isCash(aid.program.program) && sayAmount(bahasa, aid)].filter(Boolean).join(' ')
+function Given({ bahasa, account, today }: { bahasa: Bahasa; account: Account; today: string }) {
+  const { saya: kata, kasus } = wordsIn(bahasa)
+  const { aid, isCash, held } = account
+  const worth = sayWorth(bahasa, account)
+  const [before, ...after] = worth?.whole.split(worth.isi) ?? []
+  const insured = aid?.insured && aid.insured.dari > 1 && fill(kata.dijamin, aid.insured)
+  return (
+    <p>
+      <strong>{sayName(bahasa, account)}</strong>
+      {worth ? (
+        <strong>
+          {' '}
+          {before}
+          <b>{worth.isi}</b>
+          {after.join(worth.isi)}.
+        </strong>
+      ) : (
+        `: ${isCash ? kata.tanpaJumlah : `${insured || kasus.bantuan[account.state]}.`}`
+      )}{' '}
+      {isCash && !held && sayWhen(bahasa, account, today)}
+    </p>
+  )
+}
+
+/** For which period the next payment is, where, and by when. */
+function sayWhen(bahasa: Bahasa, { aid, local, coming }: Account, today: string): string {
+  const { saya, kasus } = wordsIn(bahasa)
+  const { bayar } = saya
+  if (local && !coming) return local.ahead.length > 0 ? bayar.terakhir : ''
+  const ways = local?.lewat ? [local.lewat] : (aid?.program.file.penyaluran?.lewat ?? [])
+  const lewat = ways.map((way) => kasus.bantuan.lewat[way]).join(` ${kasus.bantuan.atau} `)
+  const due = coming?.due
+  return [
+    coming?.jumlah === null && fill(bayar.tahap, { bulan: formatMonths(bahasa, coming.months) }),
+    lewat && fill(bayar.lewat, { lewat }),
+    due
+      ? fill(due < today ? bayar.terlambat : bayar.sampai, { tanggal: formatTanggal(bahasa, due) })
+      : bayar.tanpaTanggal,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }
 
 function StopReason({ bahasa, stop }: { bahasa: Bahasa; stop: Stop }) {
@@ -101,12 +142,9 @@ function StopReason({ bahasa, stop }: { bahasa: Bahasa; stop: Stop }) {
 function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   const { saya: kata, umum } = wordsIn(bahasa)
   if (summary.gets === null && summary.next.about === 'nothing') return null
-  const mayPropose =
-    summary.next.about === 'nothing' &&
-    summary.gets?.length === 0 &&
-    !summary.local.some(({ isReceiving }) => isReceiving)
+  const mayPropose = summary.next.about === 'nothing' && summary.gets?.length === 0
   return (
-    <p>
+    <p class="saya__langkah">
       <strong>{kata.berikutnya}</strong> {sayNext(bahasa, summary)}{' '}
       {mayPropose && (
         <a class="govuk-link" href={addressOf(bahasa, '/usul')}>
@@ -117,7 +155,7 @@ function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
   )
 }
 
-export function sayNext(bahasa: Bahasa, { next, gets, local, paid }: Summary): string {
+export function sayNext(bahasa: Bahasa, { next, gets, stops }: Summary): string {
   const { saya: kata } = wordsIn(bahasa)
   switch (next.about) {
     case 'case': {
@@ -133,13 +171,27 @@ export function sayNext(bahasa: Bahasa, { next, gets, local, paid }: Summary): s
     }
     case 'appeal':
       return fill(kata.keberatan, { tanggal: formatTanggal(bahasa, next.until) })
+    case 'rank':
+      return `${kata.peringkat} ${sayOwed(bahasa, next)} ${next.isLate ? kata.tanyaDinas : ''}`
+    case 'program': {
+      const { aid, until } = next
+      const { program } = aid.program
+      // a stop's reason stands above
+      const isTold = stops.some((one) => one.program === program)
+      const why = isTold ? [] : [sayAlasan(bahasa, findAlasan(aid.alasan, program)).kata]
+      const step = until
+        ? fill(kata.keberatan, { tanggal: formatTanggal(bahasa, until) })
+        : sayAdvice(bahasa, aid)
+      return [`${sayShortProgram(bahasa, program)} –`, ...why, step].join(' ')
+    }
+    case 'collect':
+      return kata.ambil
     case 'reason':
       return kata.tanyaSebab
     case 'guardian':
       return kata.tungguWali
     case 'nothing':
-      if (!gets?.length && !local.some(({ isReceiving }) => isReceiving)) return kata.bolehUsul
-      return paid === null ? kata.tanpaTugas : kata.bayarBerikut
+      return gets?.length ? kata.tanpaTugas : kata.bolehUsul
   }
 }
 

@@ -2,8 +2,15 @@ import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { pageOf } from '../../../core/perkara/citizen-texts.ts'
 import type { Due } from '../../../core/perkara/read-due.ts'
-import { formatAngka, formatPeriode, formatTanggalOf } from '../../../platform/lib/words/format.ts'
+import {
+  formatAngka,
+  formatMonths,
+  formatPeriode,
+  formatTanggalOf,
+} from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, textOf, wordsIn } from '../../../platform/lib/words/words.ts'
+import type { StillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
+import type { Account } from './account.ts'
 import type { Party, ShownAid, Stop, Turn } from './own-case.ts'
 import { sayAlasan } from './reason-words.ts'
 import type { ShownLocal } from './read-local-aid.ts'
@@ -20,12 +27,36 @@ export function sayLocalName(bahasa: Bahasa, { nama }: ShownLocal): string {
   return nama ?? wordsIn(bahasa).saya.setempat.nama
 }
 
-/** `Rp300.000 untuk November 2026`, or the goods in its place. */
-export function sayLocalWorth(bahasa: Bahasa, { barang, jumlah, months }: ShownLocal): string | null {
-  const isi = barang ?? (jumlah === null ? null : formatRupiah(jumlah))
-  const ends = [...new Set([...months.slice(0, 1), ...months.slice(-1)])]
-  const bulan = ends.map((month) => formatPeriode(bahasa, month)).join(' – ')
-  return isi && fill(wordsIn(bahasa).saya.setempat.untuk, { isi, bulan })
+export function sayName(bahasa: Bahasa, { program, local }: Account): string {
+  return local ? sayLocalName(bahasa, local) : sayShortProgram(bahasa, program)
+}
+
+/** `Rp600.000 untuk Oktober–Desember 2026` of the next payment, or else `Rp600.000 per tiga bulan`. Goods stand for an amount. */
+export function sayWorth(bahasa: Bahasa, account: Account): { isi: string; whole: string } | null {
+  const { saya, kasus } = wordsIn(bahasa)
+  const { local, coming, rate, isCash } = account
+  const { jumlah, months = [] } = coming ?? local ?? {}
+  const isi = isCash ? jumlah && formatRupiah(jumlah) : local?.barang
+  if (isi) return { isi, whole: fill(saya.setempat.untuk, { isi, bulan: formatMonths(bahasa, months) }) }
+  if (!isCash || !rate) return null
+  const each = formatRupiah(rate.jumlah)
+  return { isi: each, whole: fill(kasus.bantuan.per[rate.per], { jumlah: each }) }
+}
+
+/** The months of a programme that are still owed, and how far their payment is. */
+export function sayArrear(bahasa: Bahasa, { months, jumlah, keadaan }: StillOwed): string {
+  const { susulan: kata } = wordsIn(bahasa).kasus.bantuan
+  const bulan = months.map((month) => formatPeriode(bahasa, month)).join(', ')
+  const worth = jumlah === null ? [] : [fill(kata.nilai, { jumlah: formatRupiah(jumlah) })]
+  return [fill(kata.hak, { bulan }), ...worth, kata[keadaan]].join(' ')
+}
+
+/** What they can do about a programme that gives them nothing. */
+export function sayAdvice(bahasa: Bahasa, { program, alasan, nasihat, isProposed }: ShownAid): string {
+  if (isProposed) return wordsIn(bahasa).saya.diusulkan
+  const reasons =
+    nasihat.length > 0 ? nasihat.map((kode) => findAlasan(kode)) : [findAlasan(alasan, program.program)]
+  return reasons.map((reason) => sayAlasan(bahasa, reason).ubah).join(' ')
 }
 
 export function formatRupiah(jumlah: number): string {

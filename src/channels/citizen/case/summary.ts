@@ -1,15 +1,18 @@
 import { KEADAAN } from '../../../benefits/pembayaran/keadaan.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
-import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
+import { namesProgram } from '../../../intake/usulan/family-program.ts'
+import type { StillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
 import { endOfDate, lastOf } from '../../../core/periode/wib.ts'
 import type { Due } from '../../../core/perkara/read-due.ts'
-import type { AidPart, MyAid, OwnCase, Party, ShownAid, Stop, Turn } from './own-case.ts'
+import { type Account, isCashPayment, isHeld, openAccount, openLocalAccount } from './account.ts'
+import type { AidPart, OwnCase, Party, ShownAid, Stop, Turn } from './own-case.ts'
 import type { ShownLocal } from './read-local-aid.ts'
 
 /** The first screen of "Bantuan saya", and its SMS. */
 export interface Summary {
   /** Null: the register has nobody alive in the family, so it tells no aid. */
-  gets: readonly ShownAid[] | null
+  gets: readonly Account[] | null
+  arrears: readonly StillOwed[]
   /** What programmes made by form give them, or gave lately. */
   local: readonly ShownLocal[]
   /** The newest news of each programme that holds its money back. */
@@ -24,54 +27,112 @@ export type Next =
   | ({ about: 'case' } & Turn)
   | ({ about: 'payment'; payment: Payment; party: Party } & Due)
   | { about: 'appeal'; until: string }
+  | ({ about: 'rank'; party: Party } & Due)
+  | { about: 'program'; aid: ShownAid; until: string | null }
+  | { about: 'collect' }
   | { about: 'reason' }
   | { about: 'guardian' }
   | { about: 'nothing' }
 
-export function summarise(saya: MyAid, own: Pick<OwnCase, 'bantuan' | 'forms' | 'contestUntil'>): Summary {
-  const { turns, local = [] } = saya
-  const payments = [...saya.payments, ...local.flatMap((one) => one.payments)].toSorted((a, b) =>
-    b.tanggal.localeCompare(a.tanggal),
-  )
-  const listed = own.bantuan?.list.filter(({ isReceiving, insured }) => isReceiving || insured?.jumlah)
-  const gets = listed ?? (local.some(({ isReceiving }) => isReceiving) ? [] : null)
-  const newest = [...Map.groupBy(payments, ({ program }) => program).values()].flatMap(([one]) => one ?? [])
-  const held = newest.filter(isHeld)
-  const paid = payments.find((one) => one.keadaan === 'dibayar' && isCashPayment(one))
-  const isPayable =
-    gets?.some(({ program }) => isCash(program.program)) || local.some((one) => one.isReceiving && one.isCash)
-  const moving = newest.filter(
-    (one) => isCash(one.program) && gets?.some(({ program }) => program.program === one.program),
-  )
-  const cases = turns.map((turn): Next & Turn => ({ about: 'case', ...turn }))
-  const mayContest = own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
-  const mayContestAid = own.forms.some(({ tindakan }) => tindakan === 'contestAid')
-  // what the reader must do comes first; a request of theirs may be the answer to a held payment
-  const next = [
-    ...cases.filter(({ party }) => party === 'anda'),
-    ...cases.filter(({ isHere }) => isHere),
-    ...(mayContest && own.contestUntil ? [{ about: 'appeal', until: own.contestUntil } as const] : []),
-    ...cases.filter(({ isOwn }) => isOwn),
-    ...held.map((one) => awaitPayment(one, 'anda', saya.today)),
-    ...(saya.isCard && saya.stops.length > 0 ? [{ about: 'reason' } as const] : []),
-    ...(saya.isAwaitingGuardian ? [{ about: 'guardian' } as const] : []),
-    ...cases,
-    ...moving.flatMap((one) => {
-      const party = KEADAAN[one.keadaan].next
-      return party === 'program' || party === 'bank' ? [awaitPayment(one, party, saya.today)] : []
-    }),
-    ...(mayContestAid && own.bantuan && !gets?.length
-      ? [{ about: 'appeal', until: own.bantuan.contestUntil } as const]
-      : []),
+export function summarise(own: OwnCase): Summary {
+  const { saya, bantuan } = own
+  const { local = [], stops = [] } = saya ?? {}
+  const list = bantuan?.list ?? []
+  const accounts = [...list.map((aid) => openAccount(aid, own)), ...local.map(openLocalAccount)]
+  const given = accounts
+    .filter(({ isGiven }) => isGiven)
+    .toSorted((a, b) => Number(b.isCash) - Number(a.isCash))
+  // who is recorded as dead has reports, and no programme
+  const unlisted = bantuan ? [] : (saya?.payments ?? [])
+  const held = [
+    ...accounts.flatMap((one) => one.held ?? []),
+    ...[...Map.groupBy(unlisted, ({ program }) => program).values()]
+      .flatMap(([one]) => one ?? [])
+      .filter(isHeld),
   ]
+  const paid = [...unlisted, ...[...list, ...local].flatMap(({ payments }) => payments)]
+    .toSorted((a, b) => b.tanggal.localeCompare(a.tanggal))
+    .find((one) => one.keadaan === 'dibayar' && isCashPayment(one))
   return {
-    gets,
+    gets: bantuan || given.length > 0 ? given : null,
+    arrears: list.flatMap(({ arrears = [] }) => arrears),
     local,
     held,
-    stops: saya.stops.filter(({ program }) => held.every((one) => one.program !== program)),
-    paid: paid ?? (isPayable ? 'unknown' : null),
-    next: next[0] ?? { about: 'nothing' },
+    stops: stops.filter(({ program }) => held.every((one) => one.program !== program)),
+    paid: paid ?? (given.some(({ isCash }) => isCash) ? 'unknown' : null),
+    next: chooseNext(own, given, held),
   }
+}
+
+/** What the reader must do comes first, then what keeps aid from the family, then what only takes its course. */
+function chooseNext(own: OwnCase, given: readonly Account[], held: readonly Payment[]): Next {
+  const { saya, rankDue, contestUntil } = own
+  const { turns = [], stops = [], today = '' } = saya ?? {}
+  const cases = turns.map((turn): Next & Turn => ({ about: 'case', ...turn }))
+  const cash = given.filter(({ isCash }) => isCash)
+  const needsRank =
+    cash.every(({ local }) => local) ||
+    own.bantuan?.list.some(({ alasan }) => alasan === 'program.menunggu_desil')
+  const party = own.luar?.includes('kementerian') ? 'dinas' : 'kementerian'
+  const rank = needsRank && rankDue ? ({ about: 'rank', party, ...rankDue } as const) : null
+  const mayContest = own.forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
+  const missing = findMissing(own)
+  const isStopped = stops.some(({ program }) => program === missing?.aid.program.program)
+  const ranked: (Next | false | null | undefined)[] = [
+    cases.find((one) => one.party === 'anda'),
+    cases.find(({ isHere }) => isHere),
+    mayContest && contestUntil !== null && { about: 'appeal', until: contestUntil },
+    rank?.isLate && held.length === 0 && rank,
+    // a request of theirs may be the answer to a held payment
+    cases.find(({ isOwn }) => isOwn),
+    held[0] && awaitPayment(held[0], 'anda', today),
+    own.access?.isCard && stops.length > 0 && { about: 'reason' },
+    saya?.isAwaitingGuardian && { about: 'guardian' },
+    cases[0],
+    rank,
+    (isStopped || cash.length === 0) && missing,
+    ...cash.map(({ aid }) => {
+      const [newest] = saya && aid ? aid.payments : []
+      const next = newest && KEADAAN[newest.keadaan].next
+      return newest && (next === 'program' || next === 'bank') && awaitPayment(newest, next, today)
+    }),
+    cash.length > 0 && !saya?.handover && { about: 'collect' },
+  ]
+  return ranked.find(Boolean) || { about: 'nothing' }
+}
+
+/** Of the programmes that concern the family and give it nothing, the one that matters most. */
+function findMissing({ saya, access, bantuan, forms }: OwnCase): Extract<Next, { about: 'program' }> | null {
+  if (!bantuan || access?.isCard) return null
+  const stops = saya?.stops ?? []
+  const missing = splitAid(bantuan, stops)[0].filter(
+    ({ isReceiving, alasan }) => !isReceiving && alasan !== 'program.berakhir',
+  )
+  const aid =
+    missing.find(({ program }) => stops.some((one) => one.program === program.program)) ??
+    missing.find(({ isAsked }) => isAsked) ??
+    missing.find(({ program, decided }) => decided && !program.isPersonal) ??
+    missing.find(({ program }) => !program.isPersonal)
+  if (!aid) return null
+  const offered: { enum?: readonly string[] } =
+    forms.find(({ tindakan }) => tindakan === 'contestAid')?.fields['program'] ?? {}
+  return {
+    about: 'program',
+    aid,
+    until: offered.enum?.includes(aid.program.program) ? bantuan.contestUntil : null,
+  }
+}
+
+/** A granted proposal has put them on the register, and has not brought all the aid that it asked for. */
+export function isOnlyListed({ status, usulan, bantuan, saya }: OwnCase): boolean {
+  if (status !== 'ditetapkan' || !usulan?.program || !bantuan) return false
+  return bantuan.list.some(
+    ({ program: { program }, isReceiving, alasan }) =>
+      namesProgram(usulan.program, program) &&
+      !isReceiving &&
+      alasan !== 'program.menunggu_bpjs' &&
+      !saya?.stops.some((one) => one.program === program),
+  )
 }
 
 function awaitPayment(payment: Payment, party: Party, today: string): Next {
@@ -84,21 +145,6 @@ function awaitPayment(payment: Payment, party: Party, today: string): Next {
     due: day === null || isLate ? null : lastOf(endOfDate(day)),
     isLate,
   }
-}
-
-/** A status that we don't know may be a flag too. */
-export function isHeld({ keadaan }: Payment): boolean {
-  return KEADAAN[keadaan].next === 'orangnya' || keadaan === 'lain'
-}
-
-/** Money reaches the family, in hand or on a card. A premium, goods and a subsidy are not money that could go missing. */
-export function isCash(program: string): boolean {
-  const bentuk = PROGRAMS.findLast((one) => one.program === program)?.file.bentuk
-  return bentuk === 'uang' || bentuk === 'belanja'
-}
-
-export function isCashPayment({ program, local }: Payment): boolean {
-  return local ? local.barang === null : isCash(program)
 }
 
 /** Reasons which say that a programme is meant for other people, or that nothing is known of it here. */
@@ -118,9 +164,9 @@ export function splitAid(
   { list }: AidPart,
   stops: readonly Stop[],
 ): [theirs: ShownAid[], others: ShownAid[]] {
-  const isTheirs = ({ program, isAsked, payments, alasan, insured, arrears = [] }: ShownAid) =>
+  const isTheirs = ({ program, isAsked, payments, alasan, insured, arrears = [], ledger = [] }: ShownAid) =>
     isAsked ||
-    arrears.length > 0 ||
+    arrears.length + ledger.length > 0 ||
     payments.length > 0 ||
     Boolean(insured?.jumlah) ||
     !NOT_THEIRS.includes(alasan) ||

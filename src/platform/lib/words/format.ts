@@ -56,6 +56,17 @@ export function formatPeriode(bahasa: Bahasa, periode: string): string {
   })
 }
 
+/** Consecutive months as text, "Oktober–Desember 2026". */
+export function formatMonths(bahasa: Bahasa, months: readonly string[]): string {
+  const [first = '', last = first] = [months[0], months.at(-1)]
+  if (first === last) return formatPeriode(bahasa, first)
+  const isOneYear = first.slice(0, 4) === last.slice(0, 4)
+  const from = isOneYear
+    ? formatMoment(bahasa, new Date(`${first}-01T00:00:00Z`), { month: 'long' })
+    : formatPeriode(bahasa, first)
+  return `${from}–${formatPeriode(bahasa, last)}`
+}
+
 function getDateFormat(bahasa: Bahasa, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const key = bahasa + JSON.stringify(options)
   // English dates start with the day, as on Indonesian documents

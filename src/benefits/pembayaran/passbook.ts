@@ -1,0 +1,83 @@
+import { sql } from 'kysely'
+import type { Act } from '../../platform/audit/act.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
+import { IS_NO_BASELINE } from '../../core/kepesertaan/hak/rounds.ts'
+import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
+import type { Aid } from '../penetapan/find-aid.ts'
+import { listMonthsFrom, listPeriod } from '../penetapan/owed-months.ts'
+import type { OwnFamily } from '../program/own-family.ts'
+import type { Claim } from './susulan/claims.ts'
+import { findOwnBalances, listStillOwed, type ShownBalance, type StillOwed } from './susulan/still-owed.ts'
+
+/** What one programme owes a household for one period. An amount is null where it is unknown, or could tell of somebody who hides. */
+export interface LedgerRow {
+  program: string
+  months: readonly string[]
+  owed: number | null
+  /** Missing where only the period's own reports say it. `paid` is net of what came back. */
+  settled?: { paid: number | null; isPaid: boolean }
+  /** YYYY-MM-DD */
+  due?: string
+  isWrittenOff?: boolean
+}
+
+export const MONTHS_SHOWN = 12
+
+/** The last year's periods of this aid, and any older one with an arrear, newest first. `records`: the reader's own. */
+export async function findPassbook(
+  act: Act,
+  family: OwnFamily,
+  list: readonly Aid[],
+  records: readonly string[],
+): Promise<{ ledger: LedgerRow[]; arrears: StillOwed[] }> {
+  const months = listMonthsFrom(addPeriode(periodeOf(act.now), 1 - MONTHS_SHOWN), MONTHS_SHOWN)
+  const balances = await findOwnBalances(act, family, months)
+  if (balances.length === 0) return { ledger: [], arrears: [] }
+  const mayRead = (claim: Claim): boolean => {
+    const aid = list.find(({ program }) => program.program === claim.program)
+    if (!aid) return false
+    if (aid.program.unit === 'individu') return records.includes(claim.place.individu_id)
+    if (!claim.isLine || claim.isPersonal || records.includes(claim.individu_id)) return true
+    // not what a wife's former family got, nor what goes to a payee who has left
+    return aid.whose.includes(claim.keluarga_id) && aid.alasan !== 'program.menunggu_penerima'
+  }
+  const firsts = await findFirstMonths(act, family.kode_kabkota)
+  const isOwed = ({ program, periode, isLine }: Claim): boolean =>
+    !isLine || periode >= (firsts.get(program) ?? '9999-12')
+  const own = balances.filter(
+    ({ claims, owed, cancelled, isWhole }) =>
+      isWhole && owed !== cancelled && claims.some(isOwed) && claims.every(mayRead),
+  )
+  const periods = Map.groupBy(
+    own,
+    (one) => `${listPeriod(one.program, one.months[0] ?? '')[0]} ${one.program}`,
+  )
+  const ledger = [...periods]
+    .toSorted(([a], [b]) => b.localeCompare(a))
+    .map(([, places]) => sumPlaces(places))
+  return { ledger, arrears: listStillOwed(balances, mayRead) }
+}
+
+/** By programme, the first month that the ledger owes anybody. */
+async function findFirstMonths({ tx }: Act, kode_kabkota: string): Promise<Map<string, string>> {
+  const { rows } = await sql<{ program: string; periode: string }>`
+    select program, left(min(periode), 7) as periode from putaran
+    where kode_kabkota = ${kode_kabkota} and ${sql.raw(IS_NO_BASELINE)} group by program`.execute(tx)
+  return new Map(rows.map(({ program, periode }) => [program, periode]))
+}
+
+/** A household can have several places in a period, such as one for each pupil. */
+function sumPlaces(places: readonly ShownBalance[]): LedgerRow {
+  const mayTell = places.every(({ mayTellAmounts }) => mayTellAmounts)
+  const isKnown = mayTell && places.every(({ owed }) => owed !== null)
+  const paid = sumBy(places, (one) => one.paid - one.returned)
+  return {
+    program: places[0]?.program ?? '',
+    months: [...new Set(places.flatMap(({ months }) => months))].toSorted(),
+    owed: isKnown ? sumBy(places, ({ owed, cancelled }) => (owed ?? 0) - cancelled) : null,
+    settled: {
+      paid: mayTell && paid > 0 ? paid : null,
+      isPaid: isKnown ? places.every(({ outstanding }) => outstanding === 0) : paid > 0,
+    },
+  }
+}
