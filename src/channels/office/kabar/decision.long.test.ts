@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { writeFileSync } from 'node:fs' //DBG
 import { after, afterEach, test } from 'node:test'
 import { decreeFor, signDraft } from '../../../../test/support/anggaran.ts'
 import { createCase, sendOffice } from '../../../../test/support/cases.ts'
@@ -28,18 +27,15 @@ const ask = createOfficeClient(regency)
 const { owner } = testDb
 afterEach(() => owner.query("update kabar set status = 'batal', sampai_pada = null"))
 
-let dbg = 0 //DBG
 async function print(who: OfficerName, query = ''): Promise<string[]> {
   const { statusCode, rawPayload } = await ask(who, 'GET', `/petugas/kabar/surat.pdf${query}`)
   assert.equal(statusCode, 200)
-  writeFileSync(`/tmp/letter/o/${(dbg += 1)}-${who}.pdf`, rawPayload) //DBG
   return readText(rawPayload)
 }
 
 /** A verifier presses the page's button, twice. */
 async function printAtOffice(): Promise<string[]> {
   const { body } = await ask('budi', 'GET', '/petugas/kabar')
-  writeFileSync(`/tmp/letter/o/page${dbg}.html`, body) //DBG
   const [, id] = /class="button" href="[^"]*untuk=desa&amp;cetakan=([\w-]+)/.exec(body) ?? assert.fail(body)
   const sheets = await print('budi', `?untuk=desa&cetakan=${id}`)
   assert.deepEqual(await print('budi', `?untuk=desa&cetakan=${id}`), sheets)
@@ -157,7 +153,10 @@ test('without the ministry a letter quotes its reason, and invents no amount', a
     letterTo(sheets, 'Bu Eni'),
     /\(PKH\): Tidak disetujui Kementerian Sosial.*Terindikasi ASN.*22 Desember/,
   )
-  assert.match(letterTo(sheets, 'Pak Darno'), /\(PKH\).*menghentikan.*Graduasi mandiri.*22 Desember.*PIN: \d{6}/)
+  assert.match(
+    letterTo(sheets, 'Pak Darno'),
+    /\(PKH\).*menghentikan.*Graduasi mandiri.*22 Desember.*PIN: \d{6}/,
+  )
 })
 
 test('a month’s winner and loser look alike to the village, and its letter does not replace the office’s', async () => {

@@ -41,7 +41,9 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
   const readable = notices.filter((one) => isByOffice || !one.isOpen || !one.isPrintedByOffice)
   const stated = readable.filter(
     ({ kode, isOpen, isDead }) =>
-      isOpen && KABAR_RULES[kode].closed && (isByOffice || KABAR_RULES[kode].kind === 'task' || (isDead && LETTER_ONLY.includes(kode))),
+      isOpen &&
+      KABAR_RULES[kode].closed &&
+      (isByOffice || KABAR_RULES[kode].kind === 'task' || (isDead && LETTER_ONLY.includes(kode))),
   )
   const details: Details = {
     isByOffice,

@@ -26,7 +26,11 @@ export interface LetterAid extends Aid {
 }
 
 /** A refusal for these reasons is told only to a family that asked. */
-const FOR_OTHERS: readonly string[] = ['program.sudah_menerima', 'program.tanpa_komponen', 'program.belum_terdaftar']
+const FOR_OTHERS: readonly string[] = [
+  'program.sudah_menerima',
+  'program.tanpa_komponen',
+  'program.belum_terdaftar',
+]
 
 /** What the month's results in a letter mean for the household. A family's letter has one adult's programme only if it was proposed. */
 export async function readLetterAid(
@@ -53,7 +57,9 @@ export async function readLetterAid(
     const told = aid.list.filter((one) => {
       const isAsked = askedIn(isOwnMatter(one) ? own : results).includes(one.program.program)
       const mayTell = isOwnMatter(one) ? isAsked || !isForFamily : isFirst
-      const isNews = (!one.program.isPersonal && !FOR_OTHERS.includes(one.alasan)) || results.some(({ alasan }) => alasan === one.alasan)
+      const isNews =
+        (!one.program.isPersonal && !FOR_OTHERS.includes(one.alasan)) ||
+        results.some(({ alasan }) => alasan === one.alasan)
       return mayTell && (isAsked || one.isReceiving || (one.decided !== null && isNews))
     })
     found.push(...(await completeAid(act, person, notice, told)))

@@ -94,7 +94,11 @@ interface Reason {
   criterion: Criterion | null
 }
 
-function writeReason(bahasa: Bahasa, { alasan, kata, criterion, isProposed }: Reason, program?: string): string {
+function writeReason(
+  bahasa: Bahasa,
+  { alasan, kata, criterion, isProposed }: Reason,
+  program?: string,
+): string {
   const reason = alasan === null ? undefined : sayReason(bahasa, alasan, program)
   const line = kata?.replaceAll(/\s+/g, ' ').replace(/\.$/, '')
   const quoted = line && `“${line.slice(0, MOST_CHARACTERS)}${line.length > MOST_CHARACTERS ? ' …' : ''}”.`
