@@ -20,7 +20,7 @@ function underSubject(columns: string): Reach {
   return { keyed: { records: columns, cases: columns } }
 }
 
-/** The text of a case about somebody else. */
+/** The text of a case about somebody else. An open complaint keeps a bare name, or the accused could empty it by erasure. */
 function inCase(table: string): Mentions {
   return {
     column: 'isi_enc',
@@ -29,7 +29,8 @@ function inCase(table: string): Mentions {
     near: ({
       villages,
     }) => sql`exists (select from perkara p where p.perkara_id = ${sql.table(table)}.perkara_id
-      and p.kode_kabkota = ${sql.table(table)}.kode_kabkota and p.kode_desa = any (${villages}::text[]))`,
+      and p.kode_kabkota = ${sql.table(table)}.kode_kabkota and p.kode_desa = any (${villages}::text[])
+      and (p.jenis <> 'pengaduan' or p.tenggat is null))`,
   }
 }
 

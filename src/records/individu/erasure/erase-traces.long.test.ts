@@ -164,6 +164,26 @@ test('an open complaint about her case keeps its key until it has ended', async 
   assert.equal(await hasKey(perkara_id), false)
 })
 
+test('an open complaint keeps the name of whom it accuses; an ended one does not', async () => {
+  const markers = new Markers(regency)
+  for (const state of ['open', 'ended']) {
+    const [nama, perkara_id] = [markers.word(state), randomUUID()]
+    const { individu_id } = await createCitizen(regency, nama)
+    const said = {
+      kanal: 'web',
+      kode_desa: DESA,
+      jenis_pengaduan: 'suap',
+      isi: `${nama} meminta uang.`,
+    } as const
+    await act(regency, { ...actor('warga'), perkara: [perkara_id] }, (a) =>
+      submitPengaduan.take(a, [{ ...said, perkara_id, peristiwa_id: perkara_id, ke: 'diterima' }]),
+    )
+    if (state === 'ended') await query('update perkara set tenggat = null where perkara_id = $1', perkara_id)
+    await erase(individu_id)
+  }
+  assert.deepEqual(await markers.findMissing(), ['ended'])
+})
+
 test('an ended request that no record was found for goes with its own person, not with one whom it mentions', async () => {
   const markers = new Markers(regency)
   const nama = markers.word('his name')
