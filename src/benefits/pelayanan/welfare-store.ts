@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
 import { type Rank, tellDesil } from '../../core/penduduk/desil.ts'
-import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
+import { type Kriteria262 } from '../../core/penduduk/keluarga.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Cell } from '../../core/perkara/look.ts'
 import type { Act } from '../../platform/audit/act.ts'
@@ -10,6 +10,7 @@ import { tellSource } from '../../records/individu/tell-facts.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 import { standsSql } from '../../core/perkara/standing.ts'
 import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
+import { listKriteria } from '../../core/penduduk/readable-kriteria.ts'
 
 /** One dated fact about a family's welfare. */
 export interface Fact<Said extends Cell = Cell> {
@@ -38,7 +39,7 @@ function ofFamily(whose: Whose) {
 }
 
 /** Every ranking, and every time that the home's criteria were recorded. Oldest first, like all facts here. */
-export async function findRanks({ tx }: Act, whose: Whose): Promise<Fact<string>[]> {
+export async function findRanks({ tx, actor }: Act, whose: Whose): Promise<Fact<string>[]> {
   const { rows: ranks } = await sql<Rank & { tanggal: string; sumber: string }>`
     select desil, desil_sampai, tanggal, sumber from desil where ${ofFamily(whose)} order by tanggal, versi`.execute(
     tx,
@@ -50,7 +51,7 @@ export async function findRanks({ tx }: Act, whose: Whose): Promise<Fact<string>
     return { hari: rank.tanggal, hal: 'Peringkat', isi, sumber: tellSource(rank.sumber) }
   })
   const seen = homes.flatMap((home) => {
-    const asked = KRITERIA_262.filter((kode) => home[kode] !== null)
+    const asked = listKriteria(actor).filter((kode) => home[kode] !== null)
     const isi = `Memenuhi ${asked.filter((kode) => home[kode]).length} dari ${asked.length} kriteria yang ditanyakan`
     const fact = { hari: home.tanggal_sumber, hal: 'Keadaan rumah', isi, sumber: tellSource(home.sumber) }
     return asked.length > 0 ? [fact] : []

@@ -116,8 +116,10 @@ export async function requestPerubahan(act: Act, list: readonly Koreksi[]): Prom
       { ...wish, isAboutAid, hasMoved: hasMoved || (wish.rincian?.ikut ?? 'tidak') !== 'tidak' },
       person,
     )
-    const nomor = readPhoneNumber(fakta.telepon ?? '')
-    if (person && isSecret(wish))
+    // a report from her page names no number: its facts are the register's
+    const nomor = isAboutAid ? null : readPhoneNumber(fakta.telepon ?? '')
+    const isReport = isAboutAid || (jalur === 'laporan_khusus' && wish.kanal !== 'sms')
+    if (person && (isSecret(wish) || isReport))
       await withholdCase(act, { perkara_id, individu_id: person.individu_id, nomor })
     inputs.push({
       ...wish,

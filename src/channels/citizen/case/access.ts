@@ -6,6 +6,7 @@ import type { Holder } from './holder.ts'
 import { isOwnTicket } from './own-surat.ts'
 import { readIssued } from './read-issued.ts'
 import { isTied } from './tie.ts'
+import { findPembawa } from '../../../core/kabar/kabar.ts'
 
 /** What a key opens besides its own case. Pages and SMS never ask how it was issued. */
 export interface Access {
@@ -19,6 +20,8 @@ export interface Access {
   isPrivate: boolean
   /** It reads who opened the person's data, and may put the rank on the proof letter. */
   isOwn: boolean
+  /** The village can give itself this key, so it shows no secret appeal or complaint below its case. */
+  hidesSecrets: boolean
   /** Its person has moved, or must look so. */
   isGone: boolean
 }
@@ -46,6 +49,7 @@ export async function readAccess(act: Act, perkara: PerkaraRow, holder: Holder):
     reach: hasTie ? (isAlone ? 'person' : 'family') : 'case',
     isPrivate: rights.isPrivate && isAlone && isUnseen,
     isOwn: !rights.isCard && (await isOwnTicket(act, perkara, holder)),
+    hidesSecrets: rights.isCard && findPembawa(perkara) === 'desa',
     isGone,
   }
 }

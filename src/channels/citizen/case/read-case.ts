@@ -33,6 +33,7 @@ import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../core/perkara/standin
 import { type Audience, audienceOf, relationOf } from '../../../core/perkara/audience.ts'
 import { citeAt } from '../../../core/periode/law.ts'
 import { type Access, readAccess } from './access.ts'
+import { IS_SECRET } from './tie.ts'
 
 interface Step {
   jenis: string
@@ -62,7 +63,9 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const access = await readAccess(act, perkara, holder)
   const hasUsulan = audience.shows.includes('proposal')
   const part = (await of.kind.citizen?.read?.(act, perkara, holder, of.kind)) ?? {}
-  const child = audience.shows.includes('related') ? await findChild(act, perkara, acts, holder) : null
+  const child = audience.shows.includes('related')
+    ? await findChild(act, perkara, acts, holder, access)
+    : null
   const rujukan = hasUsulan && !isBrief ? await readRujukan(act, perkara, acts) : null
   const family = child ? [perkara, child.perkara] : [perkara]
   const history = await findSteps(act, family)
@@ -202,12 +205,13 @@ async function findChild(
   { akar_id, kode_kabkota }: Perkara,
   acts: readonly CaseAct[],
   holder: Holder,
+  { hidesSecrets }: Access,
 ): Promise<Child | null> {
   const readable = listCitizenKinds(({ audiences }) => relationOf(holder) in audiences)
   const { rows } = await sql<{ perkara_id: string }>`
-    select perkara_id from perkara
+    select perkara_id from perkara p
     where akar_id = ${akar_id} and akar_id <> perkara_id and kode_kabkota = ${kode_kabkota}
-      and jenis = any (${readable}::text[])
+      and jenis = any (${readable}::text[]) and not (${hidesSecrets} and ${IS_SECRET})
     order by status = 'ditarik', created_at desc limit 1`.execute(act.tx)
   if (!rows[0]) return null
   const { perkara, of } = await getPerkara(act, acts, rows[0].perkara_id)

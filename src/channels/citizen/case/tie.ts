@@ -26,17 +26,21 @@ export type TiedCase = Pick<
   'perkara_id' | 'akar_id' | 'jenis' | 'status' | 'individu_id' | 'tenggat'
 >
 
+/** The village does not see case `p`. */
+export const IS_SECRET = sql`(right(p.jalur, 6) = 'khusus' or p.jenis = 'pengaduan')`
+
 /** Null for a ticket that shows its own case alone: anybody can type somebody else's name or NIK into a form. */
 export async function readTie(
   act: Act,
   perkara: PerkaraRow,
   holder: Holder,
-  { reach, isPrivate }: Access,
+  access: Access,
 ): Promise<Tie | null> {
+  const { reach } = access
   if (perkara.individu_id === null || reach === 'case') return null
   const person = await findRecord(act, perkara.individu_id)
   const family = await findOwnFamily(act, person)
-  return { reach, person, family, cases: await findCases(act, holder, { person, family }, isPrivate) }
+  return { reach, person, family, cases: await findCases(act, holder, { person, family }, access) }
 }
 
 /** Only the way in which a ticket reached its holder ties it. A form that passes its checks proves nothing about who sent it. */
@@ -69,7 +73,7 @@ async function findCases(
   { tx }: Act,
   { akar_id, tiket, kode_kabkota }: Holder,
   { person, family }: Pick<Tie, 'person' | 'family'>,
-  isPrivate: boolean,
+  { isPrivate, hidesSecrets }: Access,
 ): Promise<TiedCase[]> {
   const isSentFromHere = sql`exists (select from tiket t
     join tiket o on (o.tiket = t.kunci or o.pin_bi = t.asal_pin_bi and o.pin_sendiri) and o.kode_kabkota = t.kode_kabkota
@@ -80,7 +84,7 @@ async function findCases(
       select p.perkara_id, p.akar_id, p.jenis, p.status, p.individu_id, p.tenggat
       from perkara p join perkara r on r.perkara_id = p.akar_id and r.kode_kabkota = p.kode_kabkota
       where p.individu_id = any (${family.individuIds}::uuid[]) and p.kode_kabkota = ${kode_kabkota}
-        and not ${isQuietSql('p')}
+        and not ${isQuietSql('p')} and not (${hidesSecrets} and ${IS_SECRET})
         and (p.akar_id = ${akar_id} or ${person.isSealed ? sql`false` : isOrdinary}
           or ${isPrivate ? isSentFromHere : sql`false`})
       order by p.created_at desc, p.perkara_id`.execute(tx),
