@@ -1402,11 +1402,11 @@ create index kabar_antre on kabar (kode_kabkota, kanal, created_at) where (statu
 create index kabar_cetakan on kabar (cetakan_id) where (cetakan_id is not null);
 create index kabar_dicetak on kabar (kode_kabkota, kode_desa) where ((status = 'antre') and (kanal = 'surat')
     and (cetakan_id is not null));
-create index kabar_dinas on kabar (kode_kabkota, dicetak_dinas, created_at) where ((kanal = 'surat')
-    and (pembawa = 'desa'));
 create index kabar_diserahkan on kabar (kode_kabkota, sampai_pada) where (diserahkan_id is not null);
 create index kabar_giliran on kabar (kode_kabkota, (perkara_id is null), kode_desa, created_at)
     where ((status = 'antre') and (kanal = 'surat'));
+create index kabar_keputusan on kabar (kode_kabkota, dicetak_dinas, created_at) where ((pembawa = 'desa')
+    and (kanal <> 'halaman') and (kode !~~ 'pembayaran.%'));
 create index kabar_orang on kabar (individu_id);
 create index kabar_surat on kabar (kode_desa, created_at) where ((status = 'antre') and (kanal = 'surat'));
 create index kabar_tim on kabar (kode_kabkota, created_at) where ((status = 'antre') and (kanal = 'surat')
@@ -7110,8 +7110,8 @@ create table impor_beda (
   kode_kabkota text not null,
   segel smallint default 0 not null,
   primary key (impor_id, baris, hal, individu_id, kode_kabkota),
-  check ((hal = any (array['mungkin', 'ragu', 'lengkap', 'bantuan', 'anak', 'keluarga', 'alamat', 'data', 'meninggal',
-      'pindah', 'hidup', 'sendiri']))),
+  check ((hal = any (array['baru', 'mungkin', 'ragu', 'lengkap', 'bantuan', 'anak', 'keluarga', 'alamat', 'data',
+      'meninggal', 'pindah', 'hidup', 'sendiri']))),
   check ((hasil = any (array['sama', 'lain', 'diterapkan', 'diabaikan', 'dibatalkan']))),
   check (kode_desa ~ '^[0-9]{10}$')
 );

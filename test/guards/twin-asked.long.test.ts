@@ -8,7 +8,7 @@ import { createPublicParts } from '../../src/main/assembly/citizen.ts'
 import { NEIGHBOURS } from '../../src/platform/db/protection.ts'
 import { normalizeNama } from '../../src/platform/lib/text/name.ts'
 import { tellChange } from '../../src/records/individu/peristiwa-penting.ts'
-import { Reader } from '../support/browser.ts'
+import { openCase, Reader } from '../support/browser.ts'
 import { act, actor, DESA } from '../support/regency.ts'
 import { liveAndAsk, OLD_PHONE } from '../support/twin/asked.ts'
 import { MOTHER, seal } from '../support/twin/people.ts'
@@ -16,6 +16,10 @@ import { askBySms, pathsOf } from '../support/twin/posts.ts'
 import { findIds, listRoutes, namesIn, readAll, VALUES } from '../support/twin/reads.ts'
 import type { Register } from '../support/twin/registers.ts'
 import { Twins } from '../support/twin/twins.ts'
+import { renewPin } from '../../src/channels/citizen/paper/give-pin.ts'
+import { uuidFrom } from '../../src/platform/lib/uuid.ts'
+import { readText } from '../support/pdf-text.ts'
+import { mainOf, textOf } from '../support/visitor.ts'
 
 // In one register two women have asked for a safe house, reported and complained, and one has told of hunger. Nobody is
 // sealed yet. Neither the village nor whoever holds her telephone can tell the registers apart.
@@ -38,6 +42,16 @@ test('her letters still wait in the village; only the social office sees a diffe
     await twins.ask('verifikator', { url })
     assert.equal(twins.takeDifferences().length, 1, url)
   }
+})
+
+test('the closed letters that the village carries are the same, inside too', async () => {
+  const url = `/petugas/kabar/surat.pdf?untuk=desa&cetakan=${uuidFrom('cetakan')}`
+  const { rawPayload } = await twins.ask('verifikator', { url })
+  assert.match(
+    readText(rawPayload).join('\n'),
+    new RegExp(`untuk keluarga .*${MOTHER.nama_lengkap}.*Alasannya`),
+  )
+  assertSame()
 })
 
 for (const role of NEIGHBOURS)
@@ -63,6 +77,18 @@ for (const role of NEIGHBOURS)
     await readAll(twins, role, paths, params)
     assertSame()
   })
+
+test('a new PIN that the village takes for her case opens no secret appeal', async () => {
+  const [real, twin] = await twins.both(async (register) => {
+    const key = await act(register, 'rina', (a) => renewPin(a, uuidFrom('ditolak', MOTHER.individu_id)))
+    return textOf(mainOf((await openCase(register.app, key)).body), ' ')
+  })
+  assert.match(real, /Belum memenuhi syarat/)
+  // openings at the same moment have no order
+  const sorted = (page: string): string => page.split(' ').toSorted().join(' ')
+  twins.compare('her case', sorted(real), sorted(twin))
+  assertSame()
+})
 
 /** Its notices, the answers to its questions, and the page that its code opens. */
 async function useOldPhone(register: Register): Promise<string[]> {

@@ -66,7 +66,7 @@ export const KABAR_RULES: Readonly<Record<KodeKabar, KabarRule>> = {
   'perubahan.diubah': { kind: 'decision', isPrivate: false, during: ['diubah'] },
   'perubahan.menunggu_dukcapil': { kind: 'task', isPrivate: false, during: ['menunggu_dukcapil'] },
   // it stands for many answers, among them those that may be appealed
-  'perubahan.kabar': { kind: 'decision', isPrivate: true, during: ANSWERED },
+  'perubahan.kabar': { kind: 'decision', isPrivate: true, closed: 'reason', during: ANSWERED },
   'perubahan.ditolak': { kind: 'decision', isPrivate: false, closed: 'reason', during: ['ditolak'] },
   // the only way in which somebody learns of a change that they did not ask for
   'individu.berubah': { kind: 'decision', isPrivate: false, during: null },

@@ -67,6 +67,11 @@ export function handTiketAs(sebagai: HolderKind): (act: Act, cases: readonly Cas
  */
 export async function handTiket(act: Act, list: readonly NewTiket[]): Promise<Receipt[]> {
   const known = new Map<string, string>()
+  const receiptOf = (one: NewTiket): Receipt => ({
+    perkara_id: one.perkara_id,
+    tiket: known.get(keyOf(one)) ?? '',
+    pin: pinOf(act.keystore, one),
+  })
   for (let missing = list; missing.length > 0; missing = missing.filter((one) => !known.has(keyOf(one)))) {
     const rows = missing.map((one) => {
       const tiket = (missing === list ? one.wanted : undefined) ?? createTiket(one.kode_kabkota)
@@ -84,33 +89,23 @@ export async function handTiket(act: Act, list: readonly NewTiket[]): Promise<Re
     if (written === rows.length) for (const row of rows) known.set(keyOf(row), row.tiket)
     else {
       for (const [key, tiket] of await findTiket(act, missing)) known.set(key, tiket)
-      if (routeOf(act) === 'desa') await markSeen(act, missing, known)
+      if (routeOf(act) === 'desa') await markSeen(act, missing.map(receiptOf))
     }
   }
-  return list.map((one) => {
-    const { perkara_id } = one
-    return { perkara_id, tiket: known.get(keyOf(one)) ?? '', pin: pinOf(act.keystore, one) }
-  })
+  return list.map(receiptOf)
 }
 
 function routeOf({ actor }: Act): Route {
   return NEIGHBOURS.includes(actor.peran) ? 'desa' : 'langsung'
 }
 
-/** The village is shown the first PINs of tickets that exist, as in a letter. One that was changed since is not affected. */
-async function markSeen(
-  act: Act,
-  list: readonly NewTiket[],
-  known: ReadonlyMap<string, string>,
-): Promise<void> {
-  const seen = list.flatMap((one) => {
-    const pin = pinOf(act.keystore, one)
-    return pin === null ? [] : [pinIndex(act.keystore, known.get(keyOf(one)) ?? '', pin)]
-  })
+/** These PINs pass through the village's hands. A ticket whose PIN was changed since is not affected. */
+export async function markSeen({ tx, keystore }: Act, list: readonly Receipt[]): Promise<void> {
+  const seen = list.flatMap(({ tiket, pin }) => (pin === null ? [] : [pinIndex(keystore, tiket, pin)]))
+  if (seen.length === 0) return
   await sql`update tiket set lewat = 'desa'
-    where tiket = any (${[...known.values()]}::text[]) and pin_bi = any (${seen}::bytea[]) and ${inRegency(act.tx)}`.execute(
-    act.tx,
-  )
+    where tiket = any (${list.map(({ tiket }) => tiket)}::text[]) and pin_bi = any (${seen}::bytea[])
+      and ${inRegency(tx)}`.execute(tx)
 }
 
 export async function recordRoute({ tx }: Act, tiket: string, route: Route): Promise<void> {

@@ -78,7 +78,7 @@ export function openLocalAccount(local: ShownLocal): Account {
 }
 
 /** A failure that was made good, or the refund of an excess, holds nothing back. */
-function findHeld([newest]: readonly Payment[], rows: readonly BookRow[]): Payment | null {
+export function findHeld([newest]: readonly Payment[], rows: readonly BookRow[]): Payment | null {
   if (!newest || !isHeld(newest)) return null
   const isSettled = rows.every(
     ({ news, owed, isPaid }) => !news.includes(newest) || (owed !== null && isPaid),

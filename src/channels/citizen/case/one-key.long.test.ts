@@ -3,11 +3,25 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { hiddenOf, openCase, Reader, sesiOf } from '../../../../test/support/browser.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { act, DESA, DESA_LAIN, type OfficerName } from '../../../../test/support/regency.ts'
+import {
+  act,
+  actor,
+  DESA,
+  DESA_LAIN,
+  type OfficerName,
+  runWithout,
+} from '../../../../test/support/regency.ts'
 import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { createPaid, openSiteWithSms } from '../../../../test/support/way-in.ts'
 import { handTiket } from '../../../core/perkara/tiket.ts'
 import type { TicketPin } from './case-session.ts'
+import { sendOffice } from '../../../../test/support/cases.ts'
+import { readText } from '../../../../test/support/pdf-text.ts'
+import { DOKUMEN_SAMPLE } from '../../../../test/support/without.ts'
+import { sendLetters } from '../../../core/kabar/send-letters.ts'
+import { saveTarget } from '../../../core/kabar/sms-target.ts'
+import { carryOutPindah } from '../../../records/individu/carry-out-pindah.ts'
+import { recordPindahKeluar } from '../../../records/individu/record-pindah.ts'
 
 const { testDb, regency, app, deliver } = await openSiteWithSms()
 const ask = createOfficeClient(regency)
@@ -122,6 +136,32 @@ test('on a card a report leaves no trace, and opens by its secret number, also w
     assert.match(await send(next, 'urusan', { rahasia }), /belum membuka laporan/)
 })
 
+test('the answer to a report comes in a letter from the office, never by the village or the stored telephone', async () => {
+  const print = async (who: OfficerName): Promise<string> =>
+    readText((await ask(who, 'GET', '/petugas/kabar/surat.pdf')).rawPayload).join('\n')
+  for (const [nama, isi] of Object.entries({ Potong: 'Dipotong ketua RT.', Takut: 'Saya dipukul suami.' })) {
+    const individu_id = (await createPaid(regency, nama)).of('Ibu')
+    await act(regency, 'sistem', (a) =>
+      saveTarget(a, [{ individu_id, kode_kabkota: '3201', nomor: '6281200000009' }]),
+    )
+    const sent = await send(await pageOf(await give('rina', individu_id)), 'lapor', {
+      id: randomUUID(),
+      kolom: 'pembayaran',
+      isi,
+    })
+    await call('budi', `perkara/${valuesOf(sent, 'laporan').join()}/tracePerubahan`, {
+      ke: 'dijawab',
+      kata: `Uang ${nama} dikembalikan.`,
+    })
+  }
+  await sendLetters(regency.setara, actor('sistem'), { hasSms: true, hasWhatsapp: false })
+  const letters = await print('budi')
+  assert.match(letters, /Ibu Potong.*DINAS SOSIAL.*Sudah dijawab.*Uang Potong dikembalikan.*22 Desember 2026/)
+  assert.match(letters, /Ibu Takut.*Ada kabar untuk Anda/)
+  assert.doesNotMatch(letters, /Uang Takut|kantor desa/)
+  assert.doesNotMatch(await print('rina'), /Potong|Takut/)
+})
+
 test('the first ticket from the counter opens and acts on the family’s other proposals, but not a sealed member’s', async () => {
   const all = await call<(TicketPin & { individu_id: string })[]>('rina', 'individu/startKeluarga', {
     kode_desa: DESA,
@@ -150,11 +190,15 @@ test('the first ticket from the counter opens and acts on the family’s other p
 
 test('an old ticket reads the same after a move and after sealing, and never "not listed"', async () => {
   const ways: Record<string, (individu_id: string) => Promise<unknown>> = {
-    Jauh: (id) =>
-      testDb.owner.query(
-        "update individu set status_hidup = 'pindah', terdaftar_sejak = null where individu_id = $1",
-        [id],
-      ),
+    Jauh: async (individu_id) => {
+      const peristiwa_id = randomUUID()
+      const move = { individu_id, mulai: WHY.mulai, sekeluarga: false, kode_kabkota_tujuan: '3471' }
+      await runWithout(regency)
+      await sendOffice(regency, 'budi', recordPindahKeluar, { ...DOKUMEN_SAMPLE, ...move, peristiwa_id })
+      await sendOffice(regency, 'hendra', recordPindahKeluar, { peristiwa_id })
+      await carryOutPindah(regency.setara, actor('sistem'), async () => {})
+      await runWithout(regency, [])
+    },
     Dekat: (individu_id) =>
       call('budi', 'individu/moveIndividu', { individu_id, kode_desa: DESA_LAIN, sekeluarga: false, ...WHY }),
     Aman: (individu_id) => call('budi', 'individu/sealIndividu', { individu_id, diminta_oleh: 'diri' }),

@@ -2,14 +2,22 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, afterEach, test } from 'node:test'
 import { decreeFor, signDraft } from '../../../../test/support/anggaran.ts'
-import { createCase, sendOffice } from '../../../../test/support/cases.ts'
+import { createCase, holderOf, sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createAnswerDesk, createFamily, nextNik, nextVillage } from '../../../../test/support/jawaban.ts'
-import { createRecipient, examine, propose } from '../../../../test/support/kelayakan.ts'
+import { createRecipient, examine, propose, take } from '../../../../test/support/kelayakan.ts'
 import { playMonth, send } from '../../../../test/support/ministry.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { readText } from '../../../../test/support/pdf-text.ts'
-import { act, createRegency, DESA, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
+import {
+  act,
+  appointElsewhere,
+  createCitizen,
+  createRegency,
+  DESA,
+  type OfficerName,
+  runWithout,
+} from '../../../../test/support/regency.ts'
 import { seal } from '../../../../test/support/twin/people.ts'
 import { endPenerima } from '../../../benefits/anggaran/change-penerima.ts'
 import { openTahapDesa } from '../../../benefits/anggaran/open-tahap.ts'
@@ -19,6 +27,13 @@ import { codesWhere } from '../../../core/kabar/kabar-rules.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { saveTarget } from '../../../core/kabar/sms-target.ts'
+import { createFive, payFive } from '../../../../test/support/family-of-five.ts'
+import { createInsured, proposeEnd } from '../../../../test/support/pbi.ts'
+import { askFor } from '../../../../test/support/pelayanan.ts'
+import { closePelayanan } from '../../../benefits/pelayanan/acts.ts'
+import { decideKeberatan, reviewKeberatan } from '../../../oversight/keberatan/decide-keberatan.ts'
+import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())
@@ -96,7 +111,75 @@ test('the village can’t print again the PIN and the reason that the office has
   await createRecipient(regency, 'Bu Ruth')
   await propose(regency, await examine(regency, 'Bu Ruth'))
   assert.match(letterTo(await printAtOffice(), 'Bu Ruth'), /Sembako.*14 hari.*Alasannya: .*PIN: \d{6}/)
-  assert.doesNotMatch(letterTo(await print('rina'), 'Bu Ruth'), /Alasannya|PIN: /)
+  const { rows } = await owner.query("select lewat from tiket where sebagai = 'subjek'")
+  assert.deepEqual(rows, [{ lewat: 'desa' }], 'its carrier can open it, so the PIN has a card’s rights')
+  assert.doesNotMatch(letterTo(await print('rina'), 'Bu Ruth'), /Alasannya|PIN: |30 hari/)
+})
+
+test('a decision that went by SMS gets its letter too', async () => {
+  const sari = await createFamily(regency, 'Sari', DESA)
+  const phone = { individu_id: sari.individu_id, kode_kabkota: '3201', nomor: '6281200000009' }
+  await act(regency, 'sistem', (a) => saveTarget(a, [phone]))
+  await decreeFor(regency, 'rina', [sari], { bulan_pertama: 11, jumlah_tahap: 2, nama_program: 'BLT Lain' })
+  assert.doesNotMatch((await print('rina')).join(), /Sari/)
+  assert.match(letterTo(await printAtOffice(), 'Sari'), /BLT Lain Rp300\.000/)
+})
+
+test('the letter of a request that the village took gives its answer, or the reason of its refusal', async () => {
+  const post = async (who: OfficerName, path: string, input: object): Promise<void> => {
+    const { statusCode, body } = await ask(who, 'POST', `/api/v1/${path}`, {
+      peristiwa_id: randomUUID(),
+      ...input,
+    })
+    assert.equal(statusCode, 200, body)
+  }
+  const start = async (nama: string): Promise<string> => {
+    const [{ individu_id }, peristiwa_id] = [await createFamily(regency, nama, DESA), randomUUID()]
+    await post('rina', 'individu/startPerubahan', {
+      peristiwa_id,
+      individu_id,
+      kanal: 'loket',
+      kolom: 'lainnya',
+      benar: 'Anak saya dua.',
+    })
+    return uuidFrom('perkara', peristiwa_id)
+  }
+  const [answered, refused] = [await start('Jumi'), await start('Tuti')]
+  await post('budi', `perkara/${answered}/tracePerubahan`, { ke: 'dijawab', kata: 'Keduanya tercatat.' })
+  assert.doesNotMatch(letterTo(await print('rina'), 'Jumi'), /Keduanya/)
+  assert.match(letterTo(await printAtOffice(), 'Jumi'), /Sudah dijawab.*Keduanya tercatat.*22 Desember/)
+  await post('budi', `perkara/${refused}/checkPerubahan`, { ke: 'usul_ditolak', kata: 'Diperiksa.' })
+  await post('hendra', `perkara/${refused}/confirmPerubahan`, { ke: 'ditolak', kata: 'Ia ikut neneknya.' })
+  assert.match(letterTo(await printAtOffice(), 'Tuti'), /Tidak diubah.*ikut neneknya.*22 Desember/)
+})
+
+test('an appeal, a referral, an ending of insurance and a held payment each have their letter', async () => {
+  const head = await appointElsewhere(regency, 'nurul', '3201', 'kepala_opd')
+  for (const [alasan, ke] of Object.entries({ kabul: 'dikabulkan', tolak: 'ditolak' })) {
+    const [{ perkara_id: akar_id }, id] = [
+      await createCase(regency, `Bu ${alasan}`, 'tidak_layak'),
+      randomUUID(),
+    ]
+    await take(regency, id, holderOf(akar_id), submitKeberatan, { akar_id, kanal: 'web', isi: 'Keliru.' })
+    await take(regency, id, 'sri', reviewKeberatan, { alasan })
+    await take(regency, id, head, decideKeberatan, { ke, kata: `Sebab ${alasan}.` })
+  }
+  const referral = randomUUID()
+  await askFor(regency, referral, await createCitizen(regency, 'Pak Roda'), 'alat_bantu')
+  await take(regency, referral, 'budi', closePelayanan, { kata: 'Kursi roda habis.' })
+  await proposeEnd(regency, await createInsured(regency, 'Pak Sehat'))
+  const held = await createFive(regency, 'Tahan', { desil: 1 })
+  await payFive(regency, held, 'BPNT', ['exclude'])
+  const place = { kode_desa: DESA, kode_kabkota: '3201', periode: '2026-11' }
+  await act(regency, 'sistem', (a) =>
+    insertKabar(a, [{ ...place, individu_id: held.of('Ibu'), kode: 'penetapan.hasil', pembawa: 'desa' }]),
+  )
+  const sheets = await printAtOffice()
+  assert.match(letterTo(sheets, 'Bu kabul'), /dikabulkan.*Sebab kabul/)
+  assert.match(letterTo(sheets, 'Bu tolak'), /^(?!.*30 hari).*Ombudsman.*Sebab tolak/)
+  assert.match(letterTo(sheets, 'Pak Roda'), /Kursi roda habis/)
+  assert.match(letterTo(sheets, 'Pak Sehat'), /diusulkan berhenti.*14 hari.*Alasannya: /)
+  assert.match(letterTo(sheets, 'Ibu Tahan'), /^(?!.*(Rp\d|mengambil)).*\(BPNT\): Ada kendala/)
 })
 
 test('a local programme’s letter has the decree’s amount, and a day only once the round is opened', async () => {
@@ -185,7 +268,10 @@ test('a month’s winner and loser look alike to the village, and its letter doe
     letterTo(sheets, 'Bu Kalah'),
     /\(PKH\): Tidak disetujui.*lebih mampu.*Batas mengajukan keberatan: \d/,
   )
-  assert.match(letterTo(sheets, 'Bu Tunggu'), /Ini bukan penolakan.*Terdaftar belum tentu/)
+  assert.match(
+    letterTo(sheets, 'Bu Tunggu'),
+    /\(DTSEN\): Terdaftar .*Ini bukan penolakan.*Terdaftar belum tentu/,
+  )
   assert.doesNotMatch(letterTo(sheets, 'Bu Kalah') + letterTo(sheets, 'Bu Tunggu'), /Rp\d|: Menerima/)
 })
 

@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { describeOffice } from '../../../core/export/letterhead.ts'
 import { KABAR_RULES, LETTER_ONLY } from '../../../core/kabar/kabar-rules.ts'
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
-import { handTiket, issuePin, pinIndex, type Receipt } from '../../../core/perkara/tiket.ts'
+import { handTiket, issuePin, markSeen, pinIndex, type Receipt } from '../../../core/perkara/tiket.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import type { Letter } from './arrange-letters.ts'
@@ -10,6 +10,7 @@ import { type LetterAid, type LetterLocal, readLetterAid, readLetterLocal } from
 import { type Outcome, readOutcomes } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
 import { PRINTERS } from './waiting.ts'
+import { findAnswers } from './find-answers.ts'
 
 /** What a letter says besides the texts of its notices. */
 export interface Details {
@@ -57,7 +58,7 @@ export async function readDetails(act: Act, letters: readonly Letter[]): Promise
       act,
       readable.filter((one) => !one.isDead && (isByOffice || !opensReason(one))),
     ),
-    outcomes: await readOutcomes(act, stated),
+    outcomes: await readOutcomes(act, [...stated, ...(await findAnswers(act, notices))]),
     aid: new Map(),
     local: new Map(),
     offices: new Map(),
@@ -86,8 +87,14 @@ async function findPins(act: Act, letters: readonly Surat[]): Promise<ReadonlyMa
       ? [{ perkara_id, kiriman_id, kode_kabkota, sebagai: 'subjek' as const }]
       : [],
   )
-  const first = await handTiket(act, list)
-  return new Map([...first, ...(await givePins(act, letters))].map(({ tiket, pin }) => [tiket, pin]))
+  const printed = [...(await handTiket(act, list)), ...(await givePins(act, letters))]
+  // whoever carries a closed letter can open it
+  const carried = new Set(letters.filter(({ isOpen }) => isOpen).map(({ perkara_id }) => perkara_id))
+  await markSeen(
+    act,
+    printed.filter(({ perkara_id }) => carried.has(perkara_id)),
+  )
+  return new Map(printed.map(({ tiket, pin }) => [tiket, pin]))
 }
 
 /** Who was proposed in a file gets the PIN with the first letter; printed again, it is the same, until the person changes it. */

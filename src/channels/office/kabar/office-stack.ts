@@ -9,10 +9,13 @@ import { countSurat, pickNotices, readNotices, type Surat } from './surat.ts'
 import { IS_OPEN, LETTER_DAYS, letterIdSql, NOTICES, PRINTERS } from './waiting.ts'
 
 // The decisions that the social office prints and folds shut, for the village to carry. They wait for that even when the
-// village has handed over its own letter: whoever pays out must not be able to keep the amount from a family.
+// village has handed over its own letter, or an SMS has gone: neither has the amount, and the telephone may be the village's.
+// Whoever pays out must not be able to keep the amount from a family.
 
 /** An older decision is no news any more. */
 const STACK_DAYS = 90
+/** As in the index kabar_keputusan. */
+const IS_INDEXED = sql`k.kanal <> 'halaman' and k.kode not like 'pembayaran.%'`
 
 export const officeLettersWork: Work = defineWork('surat_keputusan', {
   owners: ['verifikator'],
@@ -20,7 +23,7 @@ export const officeLettersWork: Work = defineWork('surat_keputusan', {
   href: '/petugas/kabar',
   async waiting(act) {
     const { rows } = await sql<{ created_at: Date }>`
-      select k.created_at from ${NOTICES} where ${isUnprinted(act)} order by k.created_at limit 1`.execute(
+      select k.created_at from ${NOTICES} where ${isUnprinted(act)} order by k.dicetak_dinas, k.created_at limit 1`.execute(
       act.tx,
     )
     const [oldest] = rows
@@ -67,7 +70,7 @@ function isLatelyPrinted(act: Act): RawBuilder<unknown> {
 
 /** Of the notices about amounts, all but a fall are forecasts. */
 function isDecision({ actor }: Act): RawBuilder<unknown> {
-  return sql`k.kode_kabkota in (${sql.join(actor.kabkota.split(','))}) and k.kanal = 'surat' and ${IS_OPEN}
+  return sql`k.kode_kabkota in (${sql.join(actor.kabkota.split(','))}) and ${IS_OPEN} and ${IS_INDEXED}
     and k.status <> 'batal' and i.status_hidup = 'hidup' and i.dihapus_pada is null
     and k.kode = any (${codesWhere(({ closed }) => closed !== undefined)}::text[])
     and coalesce(k.alasan = 'nilai.turun' or k.alasan not like 'nilai.%', true) and not ${isOvertakenSql('k')}`

@@ -13,6 +13,9 @@ import { findLastDay, isRefused } from '../../../oversight/keberatan/contest-aid
 import type { Letter } from './arrange-letters.ts'
 import type { Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
+import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
+import { findHeld } from '../../citizen/case/account.ts'
+import { listBookRows } from '../../citizen/case/book-rows.ts'
 
 /** A programme in a letter, read as the family's own page reads it. */
 export interface LetterAid extends Aid {
@@ -20,6 +23,8 @@ export interface LetterAid extends Aid {
   owner: Surat | null
   /** The ledger's period that is running. */
   period: LedgerRow | undefined
+  /** The newest news of its money, if that holds it back. */
+  held: Payment | null
   notes: readonly AmountNote[]
   /** The last day to contest a refusal, unless it is past. */
   until: string | null
@@ -83,16 +88,19 @@ async function completeAid(
     received.length > 0
       ? await findPassbook(act, await findOwnFamily(act, person), received, person.records)
       : null
+  const ids = received.flatMap(({ whose }) => [...whose, ...person.records])
+  const said = ids.length > 0 ? await findPayments(act, { ids, kode_kabkota: person.kode_kabkota }) : []
   const completed: LetterAid[] = []
   for (const one of list) {
     const until =
       isRefused(one) && one.decided && (await findLastDay(act, person.kode_kabkota, one.decided.waktu))
+    const isOwn = ({ program }: { program: string }): boolean => program === one.program.program
+    const [ledger, payments] = [passbook?.ledger.filter(isOwn) ?? [], said.filter(isOwn)]
     completed.push({
       ...one,
       owner: isOwnMatter(one) ? notice : null,
-      period: passbook?.ledger.find(
-        ({ program, months }) => program === one.program.program && months.includes(periodeOf(act.now)),
-      ),
+      period: ledger.find(({ months }) => months.includes(periodeOf(act.now))),
+      held: findHeld(payments, listBookRows(ledger, payments)),
       notes: notesOf(one),
       until: until && until >= dateOf(act.now) ? until : null,
     })

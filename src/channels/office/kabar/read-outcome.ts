@@ -17,6 +17,7 @@ import type { Surat } from './surat.ts'
 export interface Outcome {
   jenis: string
   status: string
+  created_at: Date
   /** The programmes that the case names. */
   programs: readonly string[]
   alasan: string | null
@@ -46,6 +47,7 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
     found.set(notice.kabar_id, {
       jenis: perkara.jenis,
       status: perkara.status,
+      created_at: perkara.created_at,
       programs: [...family, ...own.map((one) => one.toUpperCase())],
       appeal: KABAR_RULES[notice.kode].kind === 'decision' ? await findAppeal(act, perkara) : null,
       ...(await readReason(act, perkara, notice)),
@@ -55,9 +57,18 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
 }
 
 async function findAppeal(act: Act, perkara: PerkaraRow): Promise<Outcome['appeal']> {
-  if (!(await findRemedy(act, perkara))) return null
+  if (!(await findRemedy(act, perkara)) || (await isContested(act, perkara))) return null
   const told = await findTold(act, perkara)
   return { until: await findLastDay(act, perkara.kode_kabkota, told ?? act.now), isRunning: told !== null }
+}
+
+/** A decision is contested once. A secret appeal must change nothing in the letter. */
+async function isContested({ tx }: Act, { perkara_id, urutan, kode_kabkota }: PerkaraRow): Promise<boolean> {
+  const { rows } = await sql`
+    select 1 from keberatan b join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+    where b.akar_id = ${perkara_id} and b.kode_kabkota = ${kode_kabkota} and b.atas_urutan = ${urutan} and b.berlaku
+      and b.program is null and right(p.jalur, 6) <> 'khusus'`.execute(tx)
+  return rows.length > 0
 }
 
 /** The reason for an ending was given when it was proposed, some steps before its notice. */

@@ -27,8 +27,9 @@ export interface Surat {
   kode_kabkota: string
   /** The village's name. */
   desa: string
-  /** Only a letter that the village office may bring says what it is about. */
+  /** The village office brings it. */
   isOpen: boolean
+  isSealed: boolean
   /** It shares no letter with another person's notices. */
   isPrivate: boolean
   isDead: boolean
@@ -119,7 +120,7 @@ export async function readNotices(
     select k.kabar_id, ${letterId} as surat_id, k.individu_id, k.perkara_id, k.kode, k.created_at, k.kode_desa, k.kode_kabkota,
       ${VILLAGE_NAME} as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
       ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
-      ${IS_PRINTED} as "isPrinted", k.dicetak_dinas is not null as "isPrintedByOffice",
+      i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.dicetak_dinas is not null as "isPrintedByOffice",
       coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile"
     from ${NOTICES}
     ${joinVillage(sql`k.kode_desa`)}

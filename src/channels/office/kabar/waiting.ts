@@ -16,7 +16,7 @@ export const PRINTERS: readonly string[] = ['verifikator', 'kepala_opd']
 
 export const NOTICES = sql`kabar k join individu i on i.individu_id = k.individu_id and i.kode_kabkota = k.kode_kabkota`
 
-/** Only a letter that the village office may bring says what it is about. */
+/** The village office brings it. */
 export const IS_OPEN = sql`(k.pembawa = 'desa' and i.protection_level = 'biasa')`
 
 /** The notice waits on paper, for whichever officer. */
@@ -25,7 +25,8 @@ export const IS_WAITING = sql`k.kanal = 'surat' and k.status = 'antre' and k.kod
 
 /**
  * A notice is also private by its case: health, an objection and what follows from it, somebody's own wish to leave, and a case
- * with an appeal, which its ticket would open to the household. So is a kind that is not named here.
+ * with an appeal, which its ticket would open to the household. So is a kind that is not named here. A secret appeal does
+ * not count: the village would see that the office has printed her letter apart.
  */
 export const IS_PRIVATE = sql`(k.kode = any (${codesWhere(({ isPrivate }) => isPrivate)}::text[])
   or k.perkara_id is not null and coalesce((
@@ -35,7 +36,7 @@ export const IS_PRIVATE = sql`(k.kode = any (${codesWhere(({ isPrivate }) => isP
         select y.program = 'PBI' or y.komponen_bi is not null or y.sumber_kelayakan = 'sanggahan' from kelayakan y
         where y.perkara_id = c.perkara_id and y.kode_kabkota = c.kode_kabkota), true)
       or (select count(*) > 0 from perkara b where b.akar_id = c.perkara_id and b.akar_id <> b.perkara_id
-        and b.kode_kabkota = c.kode_kabkota and b.jenis = 'keberatan')
+        and b.kode_kabkota = c.kode_kabkota and b.jenis = 'keberatan' and right(b.jalur, 6) <> 'khusus')
     from perkara c where c.perkara_id = k.perkara_id and c.kode_kabkota = k.kode_kabkota), false))`
 
 /** The family of today, or the one that a dead person has left. */

@@ -38,6 +38,9 @@ interface Written {
   terjemahan: string | null
 }
 
+/** Decisions that have no time to appeal, or not always. */
+const NO_LIMIT = /^(anggaran\.|keberatan\.|perubahan\.kabar)/
+
 /** Stands around a bold part until its sentence is formatted. */
 const BOLD = '\u0001'
 
@@ -48,15 +51,17 @@ export function writeLetter(letter: Letter, details: Details, wilayah: WilayahLi
   return [...languages, 'id' as const].map((bahasa) => writeIn(bahasa, letter, details, wilayah))
 }
 
-/** What a case team brings says neither what it is about nor where the person lives, and never sends anybody to the village office. */
+/** What a case team brings does not say where the person lives, nor what it is about, unless it answers a report. */
 function writeIn(bahasa: Bahasa, letter: Letter, details: Details, wilayah: WilayahList): Written {
   const { suratKabar: words } = wordsIn(bahasa)
   const { first, notices, isForFamily, alamat } = letter
   const desa = first.isOpen ? wilayah.path(first.kode_desa).slice(-2).toReversed() : []
-  const office = first.isOpen ? details.offices.get(first.kode_kabkota) : undefined
+  const isStated = first.isOpen || notices.some(({ kabar_id }) => details.outcomes.has(kabar_id))
+  const office = isStated ? details.offices.get(first.kode_kabkota) : undefined
   const newest = new Date(Math.max(...notices.map(({ created_at }) => created_at.getTime())))
   const said = [...writeNotices(bahasa, letter, details), ...writePrograms(bahasa, letter, details)]
   const advice = first.isOpen ? listAdvice(bahasa, letter, details, said) : []
+  if (said.some(({ keberatan }) => keberatan)) advice.push(words.keberatan[first.isOpen ? 'cara' : 'caraTim'])
   const carrier = first.isOpen ? 'desa' : 'tim'
   const ask = notices.every(({ isDead }) => isDead)
     ? words.tanyaKeluarga[carrier]
@@ -90,9 +95,9 @@ function writeNotices(bahasa: Bahasa, { notices, isForFamily }: Letter, details:
 
 function writeMessage(bahasa: Bahasa, notice: Surat, { outcomes, aid, isByOffice }: Details): Message {
   const { kode, isOpen, isDead, kabar_id, surat_id } = notice
-  if (!isOpen)
-    return { ...NO_MESSAGE, kata: formatText(bahasa, `suratKabar.${isDead ? 'netralKeluarga' : 'netral'}`) }
   const outcome = outcomes.get(kabar_id)
+  if (!isOpen && !outcome)
+    return { ...NO_MESSAGE, kata: formatText(bahasa, `suratKabar.${isDead ? 'netralKeluarga' : 'netral'}`) }
   if (isDead)
     return {
       ...NO_MESSAGE,
@@ -110,13 +115,20 @@ function writePrograms(bahasa: Bahasa, letter: Letter, { aid, local, outcomes }:
     notices
       .filter((one) => one.alasan !== null && !one.isDead && (owner ?? one).individu_id === one.individu_id)
       .flatMap(({ kabar_id }) => outcomes.get(kabar_id)?.programs ?? [])
+  const programs = (aid.get(surat_id) ?? [])
+    .filter(({ isReceiving, program, owner }) => isReceiving || !refusedTo(owner).includes(program.program))
+    .map((one) => ({
+      ...writeAid(bahasa, one),
+      nama: isForFamily && one.owner ? formatName(bahasa, one.owner) : null,
+    }))
+  // a reason that holds for several programmes is said once
+  const alike = Map.groupBy(programs, (one) =>
+    one.kata ? one : [one.nama, one.alasan, one.keberatan].join(),
+  )
   return [
-    ...(aid.get(surat_id) ?? [])
-      .filter(({ isReceiving, program, owner }) => isReceiving || !refusedTo(owner).includes(program.program))
-      .map((one) => ({
-        ...writeAid(bahasa, one),
-        nama: isForFamily && one.owner ? formatName(bahasa, one.owner) : null,
-      })),
+    ...[...alike.values()].flatMap((same) =>
+      same.slice(0, 1).map((one) => ({ ...one, hasil: same.map(({ hasil }) => hasil).join('\n') })),
+    ),
     ...(local.get(surat_id) ?? []).map((one) => ({ ...writeLocal(bahasa, one), nama: null })),
   ]
 }
@@ -130,13 +142,13 @@ function listAdvice(bahasa: Bahasa, letter: Letter, details: Details, said: read
     const closed = notices.filter(
       (one) => KABAR_RULES[one.kode].closed && !outcomes.has(one.kabar_id) && !isForecast(one),
     )
-    const hasLimit = closed.some(({ kode }) => !/^(anggaran|keberatan)\./.test(kode))
+    const hasLimit = closed.some(({ kode }) => KABAR_RULES[kode].kind === 'decision' && !NO_LIMIT.test(kode))
     const limit = hasLimit && fill(words.keberatan.umum, { hari: KEBERATAN_WORKDAYS })
     return closed.length > 0 ? [joinSentences(words.tertutup, limit)] : []
   }
   const gets = details.aid
     .get(letter.surat_id)
-    ?.some((one) => one.isReceiving && one.program.file.bentuk !== 'iuran')
+    ?.some((one) => one.isReceiving && !one.held && one.program.file.bentuk !== 'iuran')
   const results = notices.filter(({ kode }) => kode === 'penetapan.hasil')
   const isListed = results.some(({ alasan, kabar_id }) =>
     alasan === null ? outcomes.get(kabar_id)?.programs.includes(DTKS) : alasan === 'dtks.ditetapkan',
@@ -144,7 +156,6 @@ function listAdvice(bahasa: Bahasa, letter: Letter, details: Details, said: read
   return [
     gets || said.some(({ jumlah }) => jumlah) ? words.ambil : isListed && words.terdaftar,
     results.length > 0 && letter.isForFamily && words.perorangan,
-    said.some(({ keberatan }) => keberatan) && words.keberatan.cara,
   ].filter((one) => one !== false)
 }
 

@@ -1,9 +1,14 @@
-import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
+import {
+  formatAngka,
+  formatPeriode,
+  formatTanggal,
+  formatTanggalOf,
+} from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, formatText, wordsIn } from '../../../platform/lib/words/words.ts'
 import { KABAR_RULES } from '../../../core/kabar/kabar-rules.ts'
 import { findAmountText, sayKabar } from '../../../core/kabar/kabar.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
-import { pageOf } from '../../../core/perkara/citizen-texts.ts'
+import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 import { ALASAN } from '../../../intake/usulan/alasan.ts'
 import { formatAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
@@ -14,6 +19,8 @@ import { KEBERATAN_WORKDAYS } from '../../../oversight/keberatan/contest-aid.ts'
 import type { LetterAid, LetterLocal } from './read-letter-aid.ts'
 import { ENDINGS, type Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
+import { DTKS } from '../../../benefits/penetapan/rule.ts'
+import { sayPaymentStatus } from '../../citizen/case/payment-words.ts'
 
 /** One thing that a letter says, in the order of kabar.typ. */
 export interface Message {
@@ -51,6 +58,10 @@ export function writeDecision(
 ): Message {
   const whole = sayKabar(bahasa, kode, alasan)
   const isSaidBelow = kode === 'penetapan.hasil' && aid.length > 0 && !findAmountText(bahasa, alasan)
+  if (kode.startsWith('anggaran.')) {
+    const [hasil = null, ...rest] = splitSentences(whole)
+    return { ...NO_MESSAGE, hasil, kata: joinSentences(...rest) }
+  }
   if (!outcome) {
     const listing = alasan?.startsWith('dtks.') ? sayReason(bahasa, alasan)?.kata : undefined
     return { ...NO_MESSAGE, kata: listing ?? (isSaidBelow ? null : whole) }
@@ -62,22 +73,39 @@ export function writeDecision(
     return NO_MESSAGE
   // an ending may be of one part only, so its programme is named without a verdict
   const result = during?.includes(status) && !ENDINGS.test(kode) ? nameStatus(bahasa, outcome) : undefined
-  const about = programs.map((one) => sayProgram(bahasa, one)).join(', ')
+  const about = kode.startsWith('perubahan.')
+    ? formatText(bahasa, 'suratKabar.laporan', { tanggal: formatTanggalOf(bahasa, outcome.created_at) })
+    : programs.map((one) => sayProgram(bahasa, one)).join(', ')
+  const reason = writeReason(bahasa, { ...outcome, isProposed: kind === 'task' }, programs[0])
+  const keberatan =
+    appeal &&
+    formatText(bahasa, `suratKabar.keberatan.${appeal.isRunning ? 'sampai' : 'sejak'}`, {
+      hari: KEBERATAN_WORKDAYS,
+      tanggal: formatTanggal(bahasa, appeal.until),
+    })
+  // the notice is written for an SMS, which sends its reader to the ticket for the reason
+  const news = splitSentences(whole).filter(
+    (one) => !(reason && one.includes('PIN')) && !keberatan?.includes(one),
+  )
+  const next =
+    jenis === 'perubahan' && result ? wordsOfStatus(bahasa, outcome).berikutnya : joinSentences(...news)
   return {
     hasil: [about, result].filter(Boolean).join(': ') || null,
     jumlah: null,
-    kata: result && jenis === 'usulan' ? null : whole,
-    alasan: writeReason(bahasa, { ...outcome, isProposed: kind === 'task' }, programs[0]),
-    keberatan:
-      appeal &&
-      formatText(bahasa, `suratKabar.keberatan.${appeal.isRunning ? 'sampai' : 'sejak'}`, {
-        hari: KEBERATAN_WORKDAYS,
-        tanggal: formatTanggal(bahasa, appeal.until),
-      }),
+    kata: result && jenis === 'usulan' ? null : next,
+    alasan: reason,
+    keberatan,
   }
 }
 
-function nameStatus(bahasa: Bahasa, { jenis, status }: Outcome): string | undefined {
+function splitSentences(text: string): string[] {
+  return text.split(/(?<=\.) /)
+}
+
+function nameStatus(bahasa: Bahasa, { jenis, status, programs }: Outcome): string | undefined {
+  // "approved" would read as aid
+  if (status === 'ditetapkan' && programs.join() === DTKS)
+    return formatText(bahasa, 'cek.jawaban.terdaftar.judul')
   return pageOf(jenis)
     .statusTexts.map((group) => findText(bahasa, `${group}.${status}.nama`))
     .find(Boolean)
@@ -133,11 +161,18 @@ function sayReason(
 /** Whether the household gets a programme: how much and through whom, or why not. */
 export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
   const { kasus, suratKabar } = wordsIn(bahasa)
-  const { program, isReceiving, alasan, decided, until, notes } = aid
+  const { program, isReceiving, alasan, decided, until, notes, held } = aid
   const hasil = `${sayProgram(bahasa, program.program)}: ${kasus.bantuan[isReceiving ? 'terima' : 'belum']}`
   const source = decided
     ? fill(suratKabar.daftar, { bulan: formatPeriode(bahasa, monthOf(decided.periode)) })
     : alasan === 'program.tercatat' && kasus.bantuan.tercatat
+  if (isReceiving && held)
+    return {
+      ...NO_MESSAGE,
+      hasil: `${sayProgram(bahasa, program.program)}: ${formatText(bahasa, 'kasus.bantuan.kendala')}`,
+      kata: suratKabar.tertahan,
+      alasan: `${formatPeriode(bahasa, held.periode)}: ${sayPaymentStatus(bahasa, held)}`,
+    }
   if (isReceiving)
     return {
       ...NO_MESSAGE,
