@@ -29,9 +29,14 @@ export function readRupiah(text: string | undefined): number | null {
 /** The office's letter names the programmes that the lists pay, with the ledger's rate and what the period is owed. */
 export function* judgeLetter(letter: string, expect: Expect): Generator<string> {
   for (const program of PROGRAMS) {
-    const { places, mayHide, owed } = expect(program)
+    const { places, mayHide, owed, isHeld } = expect(program)
     const said = new RegExp(`\\(${program}\\): Menerima (.*?)Dibayar`).exec(letter)?.[1]
     if (places.length === 0) continue
+    if (isHeld) {
+      if (!letter.includes(`(${program}): Ada kendala`))
+        yield `letter hides that ${program} is held: ${letter}`
+      continue
+    }
     const rate = readRupiah(said?.match(/Rp[\d.]+(?= per )/)?.[0])
     const period = readRupiah(said?.match(/Rp[\d.]+(?= untuk )/)?.[0])
     const isRate = places.some(({ jumlah }) => jumlah === rate) || (rate === null && mayHide)

@@ -15,6 +15,14 @@ import {
   regencyOf,
   type Story,
 } from './story.ts'
+import {
+  createLetterReader,
+  type Expected,
+  judgeLetter,
+  judgeSms,
+  readRupiah,
+  readSms,
+} from './judge-letters.ts'
 
 /** BNBA and the partner's search say of each family what the payment lists say, and name nobody who is dead or sealed. */
 export function judgeLists({ story, bnba, partner }: Judged): void {
@@ -72,9 +80,10 @@ function compare(story: Story, family: Family, reader: string, said: readonly st
 
 type Ticket = Parameters<typeof openCase>[1]
 
-/** Returns what compares a family's page at the counter, and its payee's own page, with the payment lists. */
+/** Returns what compares a family's page at the counter, and its payee's own page, letter and SMS, with the payment lists. */
 export function createPageJudge(office: Office): (story: Story, family: Family) => Promise<void> {
   const tickets = new Map<string, Ticket>()
+  const readLetter = createLetterReader(office)
 
   async function readOwnPage({ individu_id, family }: Person): Promise<string> {
     const { verifier } = officersOf(regencyOf(family))
@@ -110,6 +119,21 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
       PROGRAMS.filter((one) => / (Menerima|Ada kendala) /.test(cardOf(one))),
     )
     for (const text of judgeBook(story, places, page)) noteFault(story, `the page of ${reader.nama} ${text}`)
+    const ticket = tickets.get(reader.individu_id)
+    // what is sent to a sealed person says nothing
+    if (ticket && !reader.isSealed) {
+      const expect = (program: string): Expected => ({
+        places: places.filter((one) => one.program === program),
+        mayHide: program === 'PKH' && couldTell(story, family, office.periode),
+        owed: listOwed(page, program),
+        isHeld: cardOf(program).includes(' Ada kendala '),
+      })
+      const faults = [
+        ...judgeLetter(await readLetter(reader), expect),
+        ...judgeSms(await readSms(office, ticket), expect),
+      ]
+      for (const text of faults) noteFault(story, `to ${reader.nama}, the ${text}`)
+    }
     for (const { program } of places) {
       const shown = /Rp([\d.]+)/.exec(cardOf(program))?.[1]?.replaceAll('.', '')
       const mayHide = program === 'PKH' && couldTell(story, family, office.periode)
@@ -123,6 +147,11 @@ export function createPageJudge(office: Office): (story: Story, family: Family) 
         )
     }
   }
+}
+
+function listOwed(page: string, program: string): (number | null)[] {
+  const [card = ''] = page.split(`id="bantuan-${program}"`)[1]?.split('id="bantuan-') ?? []
+  return [...card.matchAll(/"rowgroup">[^<]*<\/th><td>(Rp[\d.]+)?/g)].map(([, owed]) => readRupiah(owed))
 }
 
 /** The newest period of each programme is owed what the bank's list pays for it, and the first screen has the unpaid amount. */
