@@ -39,6 +39,7 @@ export const akses = defineKind('akses', {
       pembuat: person(['related', 'pastAid', 'contestAid']),
     },
     hasCounterPin: true,
+    isKeyOnly: true,
     read: (_act, { jalur }) => ({ isForADay: jalur === 'telepon' }),
   },
   // biome-ignore format: one row of the table, one line

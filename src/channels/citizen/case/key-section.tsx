@@ -97,7 +97,7 @@ function nameCase(
 ): string {
   const { kunci } = wordsIn(bahasa).jalan
   if (isReport) return fill(kunci.laporan, { tanggal: formatTanggalOf(bahasa, created_at) })
-  if (program !== null && jenis === 'usulan') return sayProgram(bahasa, program)
+  if (program !== null) return sayProgram(bahasa, program)
   if (isOwn) return `${textOf(bahasa, pageOf(jenis).title)}, ${formatTanggalOf(bahasa, created_at)}`
   return tahun === null ? kunci.anggotaLain : fill(kunci.anggota, { tahun })
 }

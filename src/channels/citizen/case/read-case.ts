@@ -33,7 +33,7 @@ import { DEATH_STEPS, standsSql, TAKE_BACK } from '../../../core/perkara/standin
 import { type Audience, audienceOf, relationOf } from '../../../core/perkara/audience.ts'
 import { citeAt } from '../../../core/periode/law.ts'
 import { type Access, readAccess } from './access.ts'
-import { IS_SECRET } from './tie.ts'
+import { IS_SECRET } from '../../../core/perkara/secret.ts'
 
 interface Step {
   jenis: string

@@ -8,6 +8,7 @@ import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import type { Route } from '../../../core/perkara/tiket.ts'
 import { openEntries } from '../../office/bukaan/openings-store.ts'
 import type { Holder } from './holder.ts'
+import { pageOf } from '../../../core/perkara/citizen-texts.ts'
 
 /** How a ticket came to its holder. */
 interface Issued {
@@ -42,7 +43,7 @@ export function readIssued(
     return {
       route: await findRoute(act, row),
       isShared: row.kunci !== null && row.asal_id === null,
-      isUnseen: row.jenis === 'akses' || (row.pin_sendiri === true && row.kanal !== 'pendamping'),
+      isUnseen: pageOf(row.jenis).isKeyOnly ?? (row.pin_sendiri === true && row.kanal !== 'pendamping'),
     }
   })
 }
@@ -52,7 +53,7 @@ async function findRoute(act: Act, row: Row): Promise<Route> {
   if (row.jalur === 'kartu' || row.lewat === 'desa') return 'desa'
   if (row.jalur === 'telepon') return row.lewat ?? 'desa'
   const mayBeInLetter =
-    row.lewat === null && row.jenis !== 'akses' && (row.sebagai === 'subjek' || row.kanal === 'impor')
+    row.lewat === null && !pageOf(row.jenis).isKeyOnly && (row.sebagai === 'subjek' || row.kanal === 'impor')
   const { rows: entries } = await sql<AuditRow>`
     select * from audit
     where perkara_id = ${row.perkara_id} and kode_kabkota = ${row.kode_kabkota} and petugas_id is not null

@@ -10,6 +10,7 @@ import { findOwnFamily, type OwnFamily } from '../../../benefits/program/own-fam
 import type { Holder } from './holder.ts'
 import { isOwnTicket } from './own-surat.ts'
 import type { Access } from './access.ts'
+import { IS_SECRET } from '../../../core/perkara/secret.ts'
 
 /** Whom the holder of a ticket is known to be, and so which cases besides its own count for their page. */
 export interface Tie {
@@ -25,9 +26,6 @@ export type TiedCase = Pick<
   PerkaraRow,
   'perkara_id' | 'akar_id' | 'jenis' | 'status' | 'individu_id' | 'tenggat'
 >
-
-/** The village does not see case `p`. */
-export const IS_SECRET = sql`(right(p.jalur, 6) = 'khusus' or p.jenis = 'pengaduan')`
 
 /** Null for a ticket that shows its own case alone: anybody can type somebody else's name or NIK into a form. */
 export async function readTie(

@@ -10,6 +10,7 @@ import { findShown } from '../../../benefits/pengesahan/shown-status.ts'
 import type { Access } from './access.ts'
 import type { Holder } from './holder.ts'
 import { isQuietSql } from '../../../core/perkara/quiet.ts'
+import { pageOf } from '../../../core/perkara/citizen-texts.ts'
 
 /** Another case that a key opens: one of the family's receipt, the person's own, or a report that was sent from its page. */
 export interface KeyedCase extends Pick<PerkaraRow, 'jenis' | 'status' | 'created_at'> {
@@ -36,7 +37,7 @@ export function findKeyedCases(
   return withScope(act, SCOPE.allCases, async () => {
     const reports = access.isPrivate || key.secret ? await findReports(act, perkara, key, access) : []
     const open = reports.filter((one) => isUnlocked(one) || (access.isPrivate && one.kunci === key.tiket))
-    const isFromOffice = access.isPrivate && access.reach === 'person' && perkara.jenis === 'akses'
+    const isFromOffice = access.isPrivate && access.reach === 'person' && pageOf(perkara.jenis).isKeyOnly
     const others = await (isFromOffice ? findPersonal : findSiblings)(act, perkara, key)
     const cases: KeyedCase[] = []
     for (const row of [...open, ...others]) {

@@ -128,7 +128,7 @@ async function open(deps: KeberatanDeps, talk: Talk, draft: KeberatanDraft, text
   if (!holder) return { jawab: sms.tidakCocok, draft }
   const [refused, own] = await findRefused(deps, holder)
   if (own.outside) return { jawab: sms.desaLuar, draft: null }
-  const isDecided = mayAppeal(own)
+  const isDecided = mayContest(own)
   const hasOwnDecision = isDecided || own.reason !== null || own.related !== null
   if (own.access?.isCard && (own.saya ?? own.bantuan) && !hasOwnDecision)
     return { jawab: wordsIn(talk.bahasa).saya.sms.kartu, draft: null }
@@ -146,15 +146,15 @@ async function open(deps: KeberatanDeps, talk: Talk, draft: KeberatanDraft, text
 /** A family has one key, so the decision that it means may be that of another case on its receipt. */
 async function findRefused({ desk }: KeberatanDeps, key: Holder): Promise<[Holder, OwnCase]> {
   const own = await desk.read(key, true)
-  const others = mayAppeal(own) ? [] : (own.keyed ?? []).filter(({ isReport }) => !isReport)
+  const others = mayContest(own) ? [] : (own.keyed ?? []).filter(({ isReport }) => !isReport)
   for (const { holder } of others) {
     const other = await desk.read(holder)
-    if (mayAppeal(other)) return [holder, other]
+    if (mayContest(other)) return [holder, other]
   }
   return [key, own]
 }
 
-function mayAppeal({ forms }: OwnCase): boolean {
+function mayContest({ forms }: OwnCase): boolean {
   return forms.some(({ tindakan }) => tindakan === 'submitKeberatan')
 }
 

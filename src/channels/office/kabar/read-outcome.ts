@@ -25,7 +25,7 @@ export interface Outcome {
   kata: string | null
   criterion: Criterion | null
   /** The last day for an appeal. Until the notice has arrived, it is the earliest that this day can be. */
-  appeal: { until: string; isRunning: boolean } | null
+  limit: { until: string; isRunning: boolean } | null
 }
 
 /** By notice. */
@@ -49,14 +49,14 @@ export async function readOutcomes(act: Act, notices: readonly Surat[]): Promise
       status: perkara.status,
       created_at: perkara.created_at,
       programs: [...family, ...own.map((one) => one.toUpperCase())],
-      appeal: KABAR_RULES[notice.kode].kind === 'decision' ? await findAppeal(act, perkara) : null,
+      limit: KABAR_RULES[notice.kode].kind === 'decision' ? await findTimeLimit(act, perkara) : null,
       ...(await readReason(act, perkara, notice)),
     })
   }
   return found
 }
 
-async function findAppeal(act: Act, perkara: PerkaraRow): Promise<Outcome['appeal']> {
+async function findTimeLimit(act: Act, perkara: PerkaraRow): Promise<Outcome['limit']> {
   if (!(await findRemedy(act, perkara)) || (await isContested(act, perkara))) return null
   const told = await findTold(act, perkara)
   return { until: await findLastDay(act, perkara.kode_kabkota, told ?? act.now), isRunning: told !== null }

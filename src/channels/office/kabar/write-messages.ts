@@ -66,7 +66,7 @@ export function writeDecision(
     const listing = alasan?.startsWith('dtks.') ? sayReason(bahasa, alasan)?.kata : undefined
     return { ...NO_MESSAGE, kata: listing ?? (isSaidBelow ? null : whole) }
   }
-  const { jenis, status, programs, appeal } = outcome
+  const { jenis, status, programs, limit } = outcome
   const { kind, during } = KABAR_RULES[kode]
   // the programme's own paragraph says whether a granted or waiting proposal has a place
   if (isSaidBelow && alasan === null && aid.some(({ program }) => programs.includes(program.program)))
@@ -78,10 +78,10 @@ export function writeDecision(
     : programs.map((one) => sayProgram(bahasa, one)).join(', ')
   const reason = writeReason(bahasa, { ...outcome, isProposed: kind === 'task' }, programs[0])
   const keberatan =
-    appeal &&
-    formatText(bahasa, `suratKabar.keberatan.${appeal.isRunning ? 'sampai' : 'sejak'}`, {
+    limit &&
+    formatText(bahasa, `suratKabar.keberatan.${limit.isRunning ? 'sampai' : 'sejak'}`, {
       hari: KEBERATAN_WORKDAYS,
-      tanggal: formatTanggal(bahasa, appeal.until),
+      tanggal: formatTanggal(bahasa, limit.until),
     })
   // the notice is written for an SMS, which sends its reader to the ticket for the reason
   const news = splitSentences(whole).filter(
