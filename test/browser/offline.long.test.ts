@@ -7,8 +7,7 @@ import { INCOMPLETE_TICKET, SAMPLE_PIN, REFUSED_TICKET } from '../support/sample
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { createRegency } from '../support/regency.ts'
-import { Reader } from '../support/browser.ts'
-import { submit, USUL_UJI, useCookies, waitForEmptyQueue } from './states.ts'
+import { submit } from './states.ts'
 
 let testDb: TestDatabase
 let app: FastifyInstance
@@ -34,13 +33,6 @@ async function openInstalled(): Promise<Page> {
   await page.evaluate('navigator.serviceWorker.ready.then(() => undefined)')
   await page.waitForFunction('navigator.serviceWorker.controller !== null')
   return page
-}
-
-async function countUsulan(): Promise<number> {
-  const { rows } = await testDb.owner.query<{ n: number }>(
-    "select count(*)::int as n from perkara where jenis = 'usulan'",
-  )
-  return rows[0]?.n ?? -1
 }
 
 test('installable: a manifest with a name, a start and an icon', async () => {
@@ -76,29 +68,6 @@ test('offline, help pages can be read, other pages say that there is no connecti
   await page.context().close()
 })
 
-test('a form sent offline waits on the telephone, is sent once when the connection is back, and gives one case', async () => {
-  const reader = new Reader(app)
-  await reader.post('/usul/mulai')
-  for (const [nama, fields] of Object.entries(USUL_UJI)) await reader.post(`/usul/${nama}`, fields)
-  const page = await openInstalled()
-  await useCookies(page.context(), base, reader.cookieHeader())
-  await page.goto(`${base}/usul/periksa`)
-  const earlier = await countUsulan()
-  await page.context().setOffline(true)
-  await submit(page, 'form[action="/usul/kirim"]')
-  assert.match(await page.locator('h1').innerText(), /Tersimpan di ponsel ini/)
-  assert.equal(await countUsulan(), earlier)
-  await page.context().setOffline(false)
-  for (let at = 0; at < 3; at++) {
-    await page.goto(`${base}/bantuan`)
-    await waitForEmptyQueue(page)
-  }
-  assert.equal(await countUsulan(), earlier + 1)
-  await page.goto(`${base}/usul/tanda-terima`)
-  assert.match(await page.locator('h1').innerText(), /Usulan sudah terkirim/)
-  await page.context().close()
-})
-
 test('on the page of a case, text waits for the connection; a new PIN does not', async () => {
   const page = await openInstalled()
   const send = async (field: string, typed: string) => {
@@ -111,10 +80,11 @@ test('on the page of a case, text waits for the connection; a new PIN does not',
     await page.fill(field, typed)
     await submit(page, `form:has(${field})`)
     const title = await page.locator('h1').innerText()
+    await page.goto(`${base}/bantuan`)
     await page.context().setOffline(false)
     return title
   }
-  assert.match(await send('#isi-addBukti-isi', 'Saya juga merawat dua cucu.'), /Tersimpan di ponsel ini/)
+  assert.match(await send('#isi-addBukti-isi', 'Saya juga merawat dua cucu.'), /Menunggu sinyal/)
   assert.match(await send('#isi-changePin-pin', '730518'), /Sambungan terputus/)
   await page.context().close()
 })
@@ -130,8 +100,12 @@ test('one’s own case is saved only on request, without its forms, and deleted 
   await page.getByRole('button', { name: 'Simpan di ponsel ini' }).click()
   await page.getByRole('button', { name: 'Sudah tersimpan' }).waitFor()
   await page.context().setOffline(true)
-  await page.goto(`${base}/tersimpan`)
-  assert.match(await page.locator('main').innerText(), /Belum memenuhi syarat/)
+  for (const path of ['/', '/bantuan-saya']) {
+    await page.goto(base + path)
+    await page.getByRole('link', { name: 'Buka halaman yang Anda simpan' }).click()
+    await page.waitForURL('**/tersimpan')
+  }
+  assert.match(await page.locator('main').innerText(), /salinan tanggal \d.*Belum memenuhi syarat/s)
   assert.equal(await page.locator('main form').count(), 0)
   assert.doesNotMatch(await page.content(), new RegExp(`${REFUSED_TICKET}|name="sesi"`))
   await page.getByRole('button', { name: 'Hapus dari ponsel ini' }).click()

@@ -67,3 +67,23 @@ test('an exit without a connection is carried out before the next reader sees th
   assert.equal((await page.goto(`${base}/usul/periksa`))?.status(), 404)
   await page.context().close()
 })
+
+test('a request that waits is sent after an exit, and leaves no ticket on the telephone', async () => {
+  const count = async () => (await testDb.owner.query('select from perkara')).rows.length
+  const before = await count()
+  const page = await openInstalled()
+  await page.context().setOffline(true)
+  await page.goto(`${base}/kunjungi`)
+  await page.check('#untuk')
+  await page.fill('#nama_lengkap', 'Painem')
+  await page.fill('#desa', 'Pondok Rajeg')
+  await page.keyboard.press('Enter')
+  await page.waitForURL('**/luring/tersimpan')
+  await page.click('.govuk-exit-this-page__button')
+  await page.waitForURL(base + AWAY)
+  await page.context().setOffline(false)
+  await page.goto(`${base}/kunjungi`)
+  assert.equal(await count(), before + 1)
+  assert.equal(await page.evaluate("caches.has('setara-tersimpan')"), false)
+  await page.context().close()
+})

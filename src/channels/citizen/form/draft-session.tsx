@@ -214,7 +214,7 @@ export class FormPages {
     if (!draft || kode === null) return this.#lost(request, reply)
     const elsewhere = this.#elsewhere(draft, nama)
     if (elsewhere) return this.#go(request, reply, elsewhere)
-    // a form that was filled in for one question only, for example while offline, answers only this one
+    // a form that was filled in for one question only answers only this one
     const sent = this.#page(draft, nama).filter(
       (one) => one.nama === nama || typed[PAGE]?.split(',').includes(one.nama),
     )

@@ -149,7 +149,6 @@ export function QuestionPage(props: QuestionProps) {
         method="post"
         action={addressOf(context.bahasa, path)}
         novalidate
-        data-antre="ya"
         autocomplete={context.hasExit ? 'off' : undefined}
       >
         {props.children}

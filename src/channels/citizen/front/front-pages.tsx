@@ -3,6 +3,7 @@ import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { DIAL } from '../../../platform/web/dial.ts'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
+import { SavedLink } from './offline-pages.tsx'
 import { Sentence } from '../../../platform/web/sentence.tsx'
 import { WAY_IN } from '../../../records/individu/akses.ts'
 
@@ -28,6 +29,7 @@ export function FrontPage({ context, more }: { context: PageContext; more: VNode
   return (
     <Page context={context} judul={depan.judul}>
       <h1 class="govuk-heading-xl">{depan.judul}</h1>
+      <SavedLink bahasa={context.bahasa} />
       <p class="govuk-body-l">{depan.pembuka}</p>
       <p class="govuk-body">
         <strong>{umum.gratis}</strong>

@@ -3,8 +3,9 @@ import { YEAR_S } from '../../../platform/lib/duration.ts'
 import { htmlAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { addressOf, BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
-import { Page, type PageContext, renderPage } from '../../../platform/web/page.tsx'
+import { renderPage } from '../../../platform/web/page.tsx'
 import { OFFLINE } from '../../../platform/web/client/offline.ts'
+import { OfflinePage } from './offline-pages.tsx'
 
 const HOUR_S = 3600
 
@@ -55,50 +56,7 @@ export function addOfflineRoutes(app: FastifyInstance): void {
       ['/tersimpan', 'kosong'],
     ] as const)
       app.get(addressOf(bahasa, path), async (request, reply) =>
-        sendAnswer(reply, htmlAnswer(renderPage(<LuringPage context={pageContext(request)} isi={key} />))),
+        sendAnswer(reply, htmlAnswer(renderPage(<OfflinePage context={pageContext(request)} isi={key} />))),
       )
   }
-}
-
-function LuringPage({
-  context,
-  isi,
-}: {
-  context: PageContext
-  isi: 'luring' | 'antre' | 'penuh' | 'ditolak' | 'kosong'
-}) {
-  const { judul, kata } = wordsIn(context.bahasa).ponsel[isi]
-  return (
-    <Page context={context} judul={judul}>
-      <h1 class="govuk-heading-l">{judul}</h1>
-      <p class="govuk-body">{kata}</p>
-      <p class="govuk-body">
-        <a class="govuk-link tautan-besar" href={addressOf(context.bahasa, '/bantuan')}>
-          {wordsIn(context.bahasa).bantuan.judul}
-        </a>
-      </p>
-      {isi === 'ditolak' && <RefusedForm context={context} />}
-    </Page>
-  )
-}
-
-/** The module of every page fills this in for each kept form that was refused. */
-function RefusedForm({ context }: { context: PageContext }) {
-  const { ditolak, hapus } = wordsIn(context.bahasa).ponsel
-  return (
-    <template>
-      <form method="post" class="govuk-inset-text" data-ditolak>
-        <h2 class="govuk-heading-m">{ditolak.judul}</h2>
-        <p class="govuk-body">{ditolak.kata}</p>
-        <details class="tindakan">
-          <summary>{ditolak.tulisan}</summary>
-          <p class="govuk-body" />
-        </details>
-        <button class="govuk-button">{ditolak.kirim}</button>{' '}
-        <button type="button" class="govuk-button tombol-kedua">
-          {hapus}
-        </button>
-      </form>
-    </template>
-  )
 }

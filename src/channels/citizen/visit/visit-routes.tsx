@@ -1,7 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { Type } from 'typebox'
-import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
+import { htmlAnswer, jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { createCode, readCode } from '../../../platform/lib/crockford.ts'
@@ -31,6 +31,8 @@ const Body = Type.Object({
   bahaya: Type.Optional(Type.Union([Short, Type.Array(Short, { maxItems: 10 })])),
   nama_pilihan: Type.Optional(Type.String({ maxLength: 200 })),
   ...ROUND_FIELD,
+  /** Sent later by the service worker, which keeps the ticket. A cookie would replace that of an open form. */
+  tertunda: Type.Optional(Short),
   nama_lengkap: Type.String({ maxLength: 200, default: '' }),
   desa: Type.String({ maxLength: 200, default: '' }),
   alamat: Type.String({ maxLength: 400, default: '' }),
@@ -43,7 +45,7 @@ const AN_HOUR = 120
 export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCounts }: VisitDeps): void {
   const limit = sharedCounts.createLimit('kunjungi', { most: AN_HOUR, window_ms: HOUR_MS })
   const danger = form.createWatch(sharedCounts, 'kunjungi')
-  const send = async (request: FastifyRequest, reply: FastifyReply, typed: TypedVisit & { kode: string }) => {
+  const send = async (request: FastifyRequest, reply: FastifyReply, typed: TypedVisit & { kode: string; tertunda?: string }) => {
     const kode = readCode(typed.kode) ?? createCode()
     const read = readVisit(form.spec.questions, typed, (cari) =>
       tempat.searchTyped(pageContext(request), cari),
@@ -64,8 +66,9 @@ export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCount
       return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
     }
     takeOrRefuse(limit, request.ip)
-    setFormCookie(request, reply, form.spec.kind, kode, read.answers)
-    await form.sendWhole(kode, { ...read.answers, ...mark }, context.bahasa)
+    if (!typed.tertunda) setFormCookie(request, reply, form.spec.kind, kode, read.answers)
+    const receipt = await form.sendWhole(kode, { ...read.answers, ...mark }, context.bahasa)
+    if (typed.tertunda && receipt) return sendAnswer(reply, jsonAnswer({ tiket: receipt.tiket, pin: receipt.pin }))
     return sendAnswer(reply, redirectAnswer(addressOf(context.bahasa, '/usul/tanda-terima')))
   }
   for (const bahasa of BAHASA) {

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { VERSI } from '../../lib/version.ts'
 import { minify } from '../bundler.ts'
 import { STYLE } from '../css/stylesheet.ts'
 
@@ -21,11 +22,10 @@ export interface OfflineFiles {
   icon: string
 }
 
+/** Kept in Indonesian, and in each language that the reader has used. */
+const TRANSLATED = ['/', '/kunjungi', '/luring', '/luring/tersimpan', '/luring/penuh', '/luring/ditolak']
 const KEPT_PAGES = [
-  '/',
-  '/luring',
-  '/luring/tersimpan',
-  '/luring/penuh',
+  ...TRANSLATED,
   '/surat',
   ...['', '/cara-kerja', '/hak', '/istilah', '/mudah/cara-kerja', '/mudah/hak', '/mudah/istilah'].map(
     (path) => `/bantuan${path}`,
@@ -52,8 +52,8 @@ function readOfflineFiles(): OfflineFiles {
   const { path: cariPath, module: cari } = readModule('cari', 'village-search.js')
   const { path: kerjaPath, module: kerja } = readModule('kerja', 'proof-of-work.js')
   const keep = JSON.stringify([...KEPT_PAGES, STYLE.path, path, SURAT_SCRIPT.path])
-  const body = read('sw.js')
-  const worker = `self.KEEP = ${keep}\nself.VERSI = '${fingerprint(keep + body)}'\nself.EXIT = ${JSON.stringify(EXIT)}\n${body}`
+  const body = `self.TRANSLATED = ${JSON.stringify(TRANSLATED)}\n${minify(read('sw.js'), { loader: 'js' })}`
+  const worker = `self.KEEP = ${keep}\nself.VERSI = '${fingerprint(VERSI + keep + body)}'\nself.EXIT = ${JSON.stringify(EXIT)}\n${body}`
   return { path, module, cariPath, cari, kerjaPath, kerja, worker, icon: ICON }
 }
 

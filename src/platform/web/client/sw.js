@@ -1,16 +1,23 @@
-// The service worker: help pages that can be read offline, and forms that are sent when the connection is back. Its
-// URL never changes, so the server writes a new first line whenever the cached files change; the line holds their
-// fingerprint.
+// The service worker: pages that open offline, and whole forms that are sent when the connection is back. Its URL never
+// changes, so the server writes a new first line whenever the cached files change; the line holds their fingerprint.
 const KEEP = self.KEEP
 const CACHE = `setara-${self.VERSI}`
+/** What belongs to the reader: the saved case, news of sent forms, the round. The quick exit deletes it. */
 const SAVED = 'setara-tersimpan'
 const LINGUAL = /^\/(?:en|jv|su)(?=\/|$)/
-const QUEUED = /^\/(?:usul|sanggah|aduan)\/(?!keluar|mulai|lanjut)[a-z_-]+$|^\/kasus\/tindakan$/
+const NEWS = '/kabar/'
+const VISIT = '/kunjungi'
+const WAY_IN = /^\/(?:kasus|bantuan-saya)$/
+const FORMS = /^\/(?:usul|sanggah|aduan|berhenti|kunjungi|kasus|bantuan-saya)(?:\/|$)/
+const FORM_TYPE = 'application/x-www-form-urlencoded'
 /** Acts on the page of a case that may be sent later. A new PIN or a withdrawal may not. */
 const MAY_WAIT = /^(?:addBukti|completeUsulan|answerSanggahan|submitKeberatan|reopenPengaduan|sayUnfinished)$/
-const WITH_DRAFT = /^\/(?:usul|sanggah|aduan|berhenti)(?:\/|$)/
+const WITH_DRAFT = /^\/(usul|sanggah|aduan|berhenti)(?:\/|$)/
 /** Statuses that say nothing about the form. */
 const LATER = [408, 429]
+const CROCKFORD = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
+
+let sending = Promise.resolve()
 
 self.addEventListener('install', (event) => {
   event.waitUntil(
@@ -35,9 +42,9 @@ self.addEventListener('fetch', (event) => {
   const { request } = event
   const url = new URL(request.url)
   if (url.origin !== self.location.origin) return
-  const path = url.pathname.replace(LINGUAL, '') || '/'
-  if (request.method === 'POST' && request.mode === 'navigate' && QUEUED.test(path))
-    event.respondWith(sendOrQueue(request))
+  const path = pathOf(url)
+  const isForm = request.mode === 'navigate' && request.headers.get('content-type') === FORM_TYPE
+  if (request.method === 'POST' && isForm && FORMS.test(path)) event.respondWith(sendOrKeep(request, path))
   else if (request.method !== 'GET') return
   else if (path === self.EXIT.path) event.respondWith(leave(event))
   else if (path === '/tersimpan') event.respondWith(fromSaved(request))
@@ -47,12 +54,44 @@ self.addEventListener('fetch', (event) => {
 })
 
 self.addEventListener('message', (event) => {
-  if (event.data === 'kirim') event.waitUntil(sendQueue().then(() => tellRefused(event.source)))
-  else if (event.data.hapus) event.waitUntil(remove(event.data.hapus))
+  const { data } = event
+  if (data.hapus) event.waitUntil(data.isNews ? removeNews(data.hapus) : remove(data.hapus))
+  else event.waitUntil(sendQueue().then(() => data.from && tell(event.source, data.from)))
 })
 
+// Some browsers wake the worker when the connection is back, and try again if this fails.
+self.addEventListener('sync', (event) => {
+  event.waitUntil(
+    sendQueue().then(async () => {
+      if ((await all()).some(({ isRefused }) => !isRefused)) throw new Error('forms still wait')
+    }),
+  )
+})
+
+function pathOf(url) {
+  return new URL(url).pathname.replace(LINGUAL, '') || '/'
+}
+
+function inLanguageOf(url, path) {
+  const [language] = LINGUAL.exec(new URL(url).pathname) ?? []
+  return language ? language + path.replace(/\/$/, '') : path
+}
+
+/** A kept page in the language of `url`, or else in Indonesian. */
+async function findPage(url, path) {
+  const cache = await caches.open(CACHE)
+  return (await cache.match(inLanguageOf(url, path))) ?? cache.match(path)
+}
+
+/** The page with another text, under the same security headers. */
+async function rewrite(page, change) {
+  const headers = new Headers(page.headers)
+  for (const name of ['content-length', 'content-encoding']) headers.delete(name)
+  return new Response(change(await page.text()), { headers })
+}
+
 /**
- * The quick exit also removes the saved case and the refused forms. Forms that still wait are sent first, because the exit
+ * The quick exit also removes the saved case, tickets and refused forms. Forms that still wait are sent first, because the exit
  * ends the cookie that they need: it then waits behind them, as it does without a connection.
  */
 async function leave(event) {
@@ -76,81 +115,189 @@ function isExit({ url }) {
   return new URL(url).pathname === self.EXIT.path
 }
 
-/** The page from the network. Offline: the cached help page, or else the page that says there is no connection. */
+/** The page from the network. Offline: the kept page, or else the page that says there is no connection. */
 async function fromNetwork(request, path) {
   try {
-    if (WITH_DRAFT.test(path)) await finishExit()
+    if (FORMS.test(path)) await finishExit()
     const answer = await fetch(request)
-    if (answer.ok && (path === '/' || path.startsWith('/bantuan')))
-      await (await caches.open(CACHE)).put(request.url, answer.clone())
+    if (answer.ok && /^\/(?:$|bantuan(?:\/|$))/.test(path))
+      await keep(CACHE, request.url, answer.clone()).catch(() => null)
     return answer
   } catch {
-    // the address of a scanned letter has its text behind the question mark, which the kept page reads
-    const kept = path === '/surat' ? '/surat' : request.url
-    return (await caches.match(kept)) ?? (await caches.match('/luring'))
+    const kept =
+      path === VISIT
+        ? await openVisit(request.url).catch(() => null)
+        : await caches.match(request.url, { cacheName: CACHE })
+    // a scanned letter has its text behind the question mark, which the kept page reads
+    return kept ?? findPage(request.url, path !== VISIT && KEEP.includes(path) ? path : '/luring')
   }
 }
 
-async function fromSaved(request) {
-  return (
-    (await caches.match('/tersimpan', { cacheName: SAVED })) ??
-    fetch(request).catch(() => caches.match('/luring'))
+/** Each opening needs a code of its own: the server takes two requests with one code for the same. */
+async function openVisit(url) {
+  const round = await readRound()
+  return rewrite(await findPage(url, VISIT), (html) =>
+    html
+      .replace(/name="kode"[^>]*/, `name="kode" value="${createCode()}" data-luring`)
+      .replace(/name="putaran"[^>]*/, `name="putaran" value="${round}"`),
   )
 }
 
-/**
- * Sends the form, or keeps it on this telephone and sends it when the connection is back. It is the same form, so it
- * becomes the same case.
- */
-async function sendOrQueue(request) {
-  const form = { url: request.url, body: await request.clone().text() }
-  const answer = await fetch(request).catch(() => null)
+/** As `createCode` in crockford.ts. */
+function createCode() {
+  const digits = [...crypto.getRandomValues(new Uint8Array(10))].map((byte) => byte % 32)
+  const check = digits.reduce((value, digit) => (value * 32 + digit) % 37, 0)
+  return check < 32 ? [...digits, check].map((digit) => CROCKFORD[digit]).join('') : createCode()
+}
+
+/** Stands in for the server's round (round.ts) on forms that the worker hands out. The quick exit ends it too. */
+async function readRound() {
+  const known = await findRound()
+  if (known) return known
+  const round = createCode()
+  await keep(SAVED, '/putaran', new Response(round))
+  return round
+}
+
+async function findRound() {
+  return (await caches.match('/putaran', { cacheName: SAVED }))?.text()
+}
+
+async function fromSaved(request) {
+  const saved = await caches.match('/tersimpan', { cacheName: SAVED })
+  if (!saved) return fetch(request).catch(() => findPage(request.url, '/luring'))
+  // the copy outlives the style sheet and the module of its release
+  const current = (_old, name) => KEEP.find((path) => path.startsWith(name))
+  return rewrite(saved, (html) => html.replace(/(\/(?:gaya|ponsel)-)[\w-]+\.(?:css|js)/g, current))
+}
+
+/** Without a connection a whole form waits on this telephone. Any other stays in the open page, to be sent again. */
+async function sendOrKeep(request, path) {
+  const { url } = request
+  const typed = await request.clone().text()
+  const fields = new URLSearchParams(typed)
+  const isOwn = path === VISIT && fields.get('putaran') === (await findRound())
+  if (isOwn) fields.delete('putaran')
+  const form = { url, body: String(fields) }
+  const answer = await (isOwn ? post(url, fields, 'manual') : fetch(request).catch(() => null))
   if (answer !== null) {
     // the answer must reach the reader, also when the storage can't be read
     if (isAccepted(answer)) await forget(form).catch(() => null)
     return answer
   }
-  const tindakan = new URLSearchParams(form.body).get('tindakan')
-  if (tindakan !== null && !MAY_WAIT.test(tindakan)) return caches.match('/luring')
-  try {
-    await put(form)
-    return await caches.match('/luring/tersimpan')
-  } catch {
-    return caches.match('/luring/penuh')
-  }
+  if (WAY_IN.test(path)) return findPage(url, '/luring')
+  const id = mayWait(path, fields) ? await put(form).catch(() => null) : null
+  if (id === null) return offerAgain(url, typed)
+  await forget({ ...form, id }).catch(() => null)
+  void self.registration.sync?.register('kirim').catch(() => null)
+  return Response.redirect(inLanguageOf(url, '/luring/tersimpan'), 303)
+}
+
+/** A request that asks for secrecy, or ticks violence, must leave nothing on the telephone. */
+function mayWait(path, fields) {
+  if (path !== VISIT) return path === '/kasus/tindakan' && MAY_WAIT.test(fields.get('tindakan'))
+  return (fields.get('tersegel') ?? 'tidak') === 'tidak' && !fields.getAll('bahaya').includes('violence')
+}
+
+async function offerAgain(url, body) {
+  const quote = (text) => text.replace(/[&"<]/g, (sign) => `&#${sign.codePointAt(0)};`)
+  const fields = [...new URLSearchParams(body)].map(
+    ([name, value]) => `<input type="hidden" name="${quote(name)}" value="${quote(value)}">`,
+  )
+  return rewrite(await findPage(url, '/luring/penuh'), (html) =>
+    html.replace('<form method="post" hidden>', () => `<form method="post">${fields.join('')}`),
+  )
+}
+
+function post(url, body, redirect = 'follow') {
+  const headers = { 'content-type': FORM_TYPE, accept: 'text/html' }
+  return fetch(url, { method: 'POST', body, headers, redirect }).catch(() => null)
+}
+
+/** One run at a time: every open page asks for one. */
+function sendQueue() {
+  sending = sending.then(sendWaiting).catch(() => null)
+  return sending
 }
 
 /**
- * Sends the kept forms in the order in which they were written. A form is removed only when the server has accepted it.
- * One that it refused stays until the reader has seen it, and holds up no other.
+ * Sends the kept forms in the order in which they were written. A form is removed only when the server has accepted it and
+ * its news is kept. One that it refused stays until the reader has seen it, and holds up no other.
  */
-async function sendQueue() {
+async function sendWaiting() {
   for (const form of (await all()).filter(({ isRefused }) => !isRefused)) {
-    const headers = { 'content-type': 'application/x-www-form-urlencoded', accept: 'text/html' }
-    const sent = { method: 'POST', body: form.body, headers, credentials: 'same-origin' }
-    const answer = await fetch(form.url, sent).catch(() => null)
+    const answer = await post(form.url, pathOf(form.url) === VISIT ? `${form.body}&tertunda=ya` : form.body)
     if (answer === null || answer.status >= 500 || LATER.includes(answer.status)) return
-    await (isAccepted(answer) ? remove(form.id) : put({ ...form, isRefused: true }))
-    // nobody after her may read what was refused
-    if (isExit(form)) for (const { id, isRefused } of await all()) if (isRefused) await remove(id)
+    const news = answer.ok ? await readNews(form, answer) : null
+    // nobody after her may read a ticket, or what was refused
+    const hasLeft = (await all()).some((one) => isExit(one) && one.id >= form.id)
+    if (news && !hasLeft) await keep(SAVED, NEWS + news.id, new Response(JSON.stringify(news)))
+    await (news || hasLeft ? remove(form.id) : put({ ...form, isRefused: true }))
   }
+}
+
+/** What came of a form; null if nothing did. */
+async function readNews({ id, url, body }, answer) {
+  const path = pathOf(url)
+  if (path === VISIT) {
+    if (answer.redirected) return null
+    return { id, kind: 'tiket', nama: new URLSearchParams(body).get('nama_lengkap'), ...(await answer.json()) }
+  }
+  const [, draft] = WITH_DRAFT.exec(path) ?? []
+  if (!draft) return { id, kind: 'sampai' }
+  // Earlier workers kept single pages of a long form. Those reach the draft, which may still have to be finished.
+  const href = inLanguageOf(url, `/${draft}/periksa`)
+  if (!answer.url.endsWith('/tanda-terima')) return { id: draft, kind: 'separuh', href }
+  return path.endsWith('/kirim') ? { id: draft, kind: 'selesai', href } : null
 }
 
 function isAccepted(answer) {
   return answer.ok || answer.type === 'opaqueredirect'
 }
 
-async function tellRefused(page) {
-  const refused = (await all()).filter(({ isRefused }) => isRefused)
+/** Tells a page what this telephone keeps, and fetches the offline pages of its language. */
+async function tell(page, url) {
+  const cache = await caches.open(CACHE)
+  if (!(await cache.match(inLanguageOf(url, VISIT))))
+    await cache.addAll(self.TRANSLATED.map((path) => inLanguageOf(url, path))).catch(() => null)
+  const forms = await all()
+  const list = await listNews()
+  for (const form of forms.filter(({ isRefused }) => isRefused)) {
+    const fields = new URLSearchParams(form.body)
+    if (pathOf(form.url) === VISIT && !fields.has('putaran')) fields.set('putaran', await readRound())
+    list.push({ ...form, body: String(fields), kind: 'ditolak' })
+  }
+  const sinceExit = forms.slice(forms.map(isExit).lastIndexOf(true) + 1)
+  if (sinceExit.some(({ isRefused }) => !isRefused)) list.push({ kind: 'antre' })
+  const templates = await (await findPage(url, '/luring/ditolak')).text()
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker's client takes none
-  if (refused.length > 0) page.postMessage({ refused })
+  page.postMessage({ list, templates })
 }
 
-/** Removes the kept copies of a form that is sent again. */
-async function forget({ url, body }) {
-  const plain = (text) => String(new URLSearchParams(text))
-  for (const kept of await all())
-    if (kept.url === url && plain(kept.body) === plain(body)) await remove(kept.id)
+async function listNews() {
+  if (!(await caches.has(SAVED))) return []
+  const saved = await caches.open(SAVED)
+  const keys = (await saved.keys()).filter(({ url }) => pathOf(url).startsWith(NEWS))
+  return Promise.all(keys.map(async (key) => (await saved.match(key)).json()))
+}
+
+async function removeNews(id) {
+  if (await caches.has(SAVED)) await (await caches.open(SAVED)).delete(NEWS + id)
+}
+
+async function keep(name, key, answer) {
+  await (await caches.open(name)).put(key, answer)
+}
+
+/** Removes the other kept copies of a form that is sent again, and the news of a draft that goes on. */
+async function forget(form) {
+  const keyOf = ({ url, body }) => {
+    const fields = new URLSearchParams(body)
+    return pathOf(url) === VISIT ? fields.get('kode') : `${url} ${fields}`
+  }
+  for (const kept of await all()) if (kept.id !== form.id && keyOf(kept) === keyOf(form)) await remove(kept.id)
+  const [, draft] = WITH_DRAFT.exec(pathOf(form.url)) ?? []
+  if (draft) await removeNews(draft)
 }
 
 /** Resolves after the commit: a request succeeds before the browser finds that the storage is full. */
