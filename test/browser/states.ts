@@ -42,20 +42,24 @@ const ADUAN_UJI: FormAnswers = {
   cerita: { cerita: 'Bantuan dipotong Rp50.000.' },
 }
 
+const FORMS = Object.entries({ '/usul': USUL_UJI, '/sanggah': SANGGAH_UJI, '/aduan': ADUAN_UJI })
+export const FORM_STEPS: readonly string[] = FORMS.flatMap(([dasar, isi]) => [dasar, ...Object.keys(isi).map((nama) => `${dasar}/${nama}`)])
+
+export async function fillForms(app: FastifyInstance): Promise<Reader> {
+  const filled = new Reader(app)
+  for (const [dasar, isi] of FORMS) {
+    await filled.post(`${dasar}/mulai`)
+    for (const [nama, fields] of Object.entries(isi)) await filled.post(`${dasar}/${nama}`, fields)
+  }
+  return filled
+}
+
 /**
  * Prepares forms that are filled in but not sent, one sent form, and a case of each kind, for the pages that need
  * them.
  */
 export async function preparePages(app: FastifyInstance, regency: Regency) {
-  const filled = new Reader(app)
-  for (const [dasar, isi] of [
-    ['/usul', USUL_UJI],
-    ['/sanggah', SANGGAH_UJI],
-    ['/aduan', ADUAN_UJI],
-  ] as const) {
-    await filled.post(`${dasar}/mulai`)
-    for (const [nama, fields] of Object.entries(isi)) await filled.post(`${dasar}/${nama}`, fields)
-  }
+  const filled = await fillForms(app)
   const sent = new Reader(app)
   await fillQuestions(sent, '/usul', { ...USUL_UJI, nama: { nama_lengkap: 'Ponirah' } })
   await insertAngka(regency)

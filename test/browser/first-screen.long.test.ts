@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { addressOf, BAHASA } from '../../src/platform/lib/words/words.ts'
+import { openChromium } from '../support/chromium.ts'
+import { createSampleApp } from '../support/citizen-app.ts'
+import { createTestDatabase } from '../support/database.ts'
+import { createRegency } from '../support/regency.ts'
+import { fillForms, FORM_STEPS, useCookies } from './states.ts'
+
+const testDb = await createTestDatabase()
+const app = createSampleApp({ setara: (await createRegency(testDb)).setara })
+const base = await app.listen({ port: 0 })
+const browser = await openChromium()
+after(async () => {
+  await browser.close()
+  await app.close()
+  await testDb.close()
+})
+
+const SCREEN = { width: 360, height: 640 }
+const OTHERS = ['/kunjungi', '/cek', '/cek?wilayah=3201011003', '/bantuan-saya', '/berhenti', '/usul/lanjut', '/usul/tempat?ganti=ya', '/usul?untuk=diri&minta=perubahan', '/usul?keliru=pindah']
+
+test('at 360 px every step shows a whole field on its first screen, in every language', async () => {
+  const context = await browser.newContext({ viewport: SCREEN, serviceWorkers: 'block' })
+  await useCookies(context, base, (await fillForms(app)).cookieHeader())
+  const page = await context.newPage()
+  const below: string[] = []
+  for (const bahasa of BAHASA)
+    for (const path of [...FORM_STEPS, ...OTHERS]) {
+      await page.goto(base + addressOf(bahasa, path))
+      const bottom: number = await page.evaluate(`[...document.querySelectorAll('main :is(input, select, textarea)')]
+        .find((field) => field.checkVisibility())?.getBoundingClientRect().bottom ?? Infinity`)
+      if (bottom > SCREEN.height) below.push(`${page.url().slice(base.length)} ${Math.round(bottom)}`)
+    }
+  assert.equal(below.join('\n'), '')
+})
