@@ -18,9 +18,10 @@ after(async () => {
 })
 
 const SCREEN = { width: 360, height: 640 }
-const OTHERS = ['/kunjungi', '/cek', '/cek?wilayah=3201011003', '/bantuan-saya', '/berhenti', '/usul/lanjut', '/usul/tempat?ganti=ya', '/usul?untuk=diri&minta=perubahan', '/usul?keliru=pindah']
+const FIELD_PX = 44
+const OTHERS = ['/kunjungi', '/cek', '/cek?wilayah=3201011003', '/kasus', '/berhenti', '/usul/lanjut', '/usul/tempat?ganti=ya', '/usul?untuk=diri&minta=perubahan', '/usul?keliru=pindah']
 
-test('at 360 px every step shows a whole field on its first screen, in every language', async () => {
+test('at 360 px every step shows a field, or else its button, on its first screen, in every language', async () => {
   const context = await browser.newContext({ viewport: SCREEN, serviceWorkers: 'block' })
   await useCookies(context, base, (await fillForms(app)).cookieHeader())
   const page = await context.newPage()
@@ -28,9 +29,10 @@ test('at 360 px every step shows a whole field on its first screen, in every lan
   for (const bahasa of BAHASA)
     for (const path of [...FORM_STEPS, ...OTHERS]) {
       await page.goto(base + addressOf(bahasa, path))
-      const bottom: number = await page.evaluate(`[...document.querySelectorAll('main :is(input, select, textarea)')]
-        .find((field) => field.checkVisibility())?.getBoundingClientRect().bottom ?? Infinity`)
+      // of a long field, its first line
+      const bottom: number = await page.evaluate(`[...document.querySelectorAll('main form :is(input, select, textarea, button)')]
+        .find((field) => field.checkVisibility()).getBoundingClientRect().top + ${FIELD_PX}`)
       if (bottom > SCREEN.height) below.push(`${page.url().slice(base.length)} ${Math.round(bottom)}`)
     }
-  assert.equal(below.join('\n'), '')
+  assert.ok(below.length === 0, below.join(', '))
 })

@@ -59,7 +59,7 @@ export function StartPage(props: StartProps) {
   return (
     <Page context={context} judul={judul} kembali={addressOf(context.bahasa, '/')}>
       <h1 class="govuk-heading-l">{judul}</h1>
-      {pembuka && <p class="govuk-body-l">{pembuka}</p>}
+      {pembuka && <p class="govuk-body">{pembuka}</p>}
       <ServedNote context={context} />
       <ul class="govuk-list govuk-list--bullet">
         {kata.perluDaftar.map((satu) => (
