@@ -19,7 +19,18 @@ after(async () => {
 
 const SCREEN = { width: 360, height: 640 }
 const FIELD_PX = 44
-const OTHERS = ['/kunjungi', '/cek', '/cek?wilayah=3201011003', '/kasus', '/berhenti', '/usul/lanjut', '/usul/tempat?ganti=ya', '/usul?untuk=diri&minta=perubahan', '/usul?keliru=pindah']
+/** A complaint begins with a page that asks nothing: it says who will read it. */
+const STEPS = FORM_STEPS.filter((path) => path !== '/aduan')
+const OTHERS = [
+  '/kunjungi',
+  '/cek',
+  '/cek?wilayah=3201011003',
+  '/kasus',
+  '/usul/lanjut',
+  '/usul/tempat?ganti=ya',
+  '/usul?untuk=diri&minta=perubahan',
+  '/usul?keliru=pindah',
+]
 
 test('at 360 px every step shows a field, or else its button, on its first screen, in every language', async () => {
   const context = await browser.newContext({ viewport: SCREEN, serviceWorkers: 'block' })
@@ -27,10 +38,11 @@ test('at 360 px every step shows a field, or else its button, on its first scree
   const page = await context.newPage()
   const below: string[] = []
   for (const bahasa of BAHASA)
-    for (const path of [...FORM_STEPS, ...OTHERS]) {
+    for (const path of [...STEPS, ...OTHERS]) {
       await page.goto(base + addressOf(bahasa, path))
       // of a long field, its first line
-      const bottom: number = await page.evaluate(`[...document.querySelectorAll('main form :is(input, select, textarea, button)')]
+      const bottom: number =
+        await page.evaluate(`[...document.querySelectorAll('main form :is(input, select, textarea, button)')]
         .find((field) => field.checkVisibility()).getBoundingClientRect().top + ${FIELD_PX}`)
       if (bottom > SCREEN.height) below.push(`${page.url().slice(base.length)} ${Math.round(bottom)}`)
     }

@@ -197,10 +197,7 @@ test('when the storage is full, the page does not say that the form is kept', as
   const devtools = await page.context().newCDPSession(page)
   await devtools.send('Storage.overrideQuotaForOrigin', { origin: base, [BYTES_ALLOWED]: 1 })
   await page.context().setOffline(true)
-  assert.equal(
-    await sendBukti(page, randomBytes(50_000).toString('hex')),
-    AGAIN,
-  )
+  assert.equal(await sendBukti(page, randomBytes(50_000).toString('hex')), AGAIN)
   await devtools.send('Storage.overrideQuotaForOrigin', { origin: base })
   await page.context().close()
 })

@@ -69,7 +69,8 @@ test('an exit without a connection is carried out before the next reader sees th
 })
 
 test('a request that waits is sent after an exit, and leaves no ticket on the telephone', async () => {
-  const count = async () => (await testDb.owner.query("select from perkara where jenis = 'usulan'")).rows.length
+  const count = async () =>
+    (await testDb.owner.query("select from perkara where jenis = 'usulan'")).rows.length
   const before = await count()
   const page = await openInstalled()
   await page.context().setOffline(true)

@@ -43,7 +43,10 @@ const ADUAN_UJI: FormAnswers = {
 }
 
 const FORMS = Object.entries({ '/usul': USUL_UJI, '/sanggah': SANGGAH_UJI, '/aduan': ADUAN_UJI })
-export const FORM_STEPS: readonly string[] = FORMS.flatMap(([dasar, isi]) => [dasar, ...Object.keys(isi).map((nama) => `${dasar}/${nama}`)])
+export const FORM_STEPS: readonly string[] = FORMS.flatMap(([dasar, isi]) => [
+  dasar,
+  ...Object.keys(isi).map((nama) => `${dasar}/${nama}`),
+])
 
 export async function fillForms(app: FastifyInstance): Promise<Reader> {
   const filled = new Reader(app)

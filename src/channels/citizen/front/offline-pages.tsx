@@ -124,7 +124,15 @@ function Notices({ bahasa }: { bahasa: Bahasa }): VNode {
   )
 }
 
-function Notice({ kind, title, children }: { kind: string; title: string; children: ComponentChildren }): VNode {
+function Notice({
+  kind,
+  title,
+  children,
+}: {
+  kind: string
+  title: string
+  children: ComponentChildren
+}): VNode {
   return (
     <template id={kind}>
       <form method="post" class="govuk-inset-text" data-kiriman={kind}>

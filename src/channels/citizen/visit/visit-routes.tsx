@@ -45,7 +45,11 @@ const AN_HOUR = 120
 export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCounts }: VisitDeps): void {
   const limit = sharedCounts.createLimit('kunjungi', { most: AN_HOUR, window_ms: HOUR_MS })
   const danger = form.createWatch(sharedCounts, 'kunjungi')
-  const send = async (request: FastifyRequest, reply: FastifyReply, typed: TypedVisit & { kode: string; tertunda?: string }) => {
+  const send = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    typed: TypedVisit & { kode: string; tertunda?: string },
+  ) => {
     const kode = readCode(typed.kode) ?? createCode()
     const read = readVisit(form.spec.questions, typed, (cari) =>
       tempat.searchTyped(pageContext(request), cari),
@@ -68,7 +72,8 @@ export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCount
     takeOrRefuse(limit, request.ip)
     if (!typed.tertunda) setFormCookie(request, reply, form.spec.kind, kode, read.answers)
     const receipt = await form.sendWhole(kode, { ...read.answers, ...mark }, context.bahasa)
-    if (typed.tertunda && receipt) return sendAnswer(reply, jsonAnswer({ tiket: receipt.tiket, pin: receipt.pin }))
+    if (typed.tertunda && receipt)
+      return sendAnswer(reply, jsonAnswer({ tiket: receipt.tiket, pin: receipt.pin }))
     return sendAnswer(reply, redirectAnswer(addressOf(context.bahasa, '/usul/tanda-terima')))
   }
   for (const bahasa of BAHASA) {

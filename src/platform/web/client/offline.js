@@ -11,7 +11,8 @@ const isFirst = document.querySelector('link[rel=stylesheet]') === null
 if ('serviceWorker' in navigator && (!isFirst || navigator.serviceWorker.controller)) {
   const ready = navigator.serviceWorker.register('/sw.js').then(() => navigator.serviceWorker.ready)
   // An earlier worker ignores this message: it would send half forms and tell nobody.
-  const send = () => void ready.then((registration) => registration.active?.postMessage({ from: location.href }))
+  const send = () =>
+    void ready.then((registration) => registration.active?.postMessage({ from: location.href }))
   navigator.serviceWorker.addEventListener('message', ({ data }) => showKept(data))
   navigator.serviceWorker.addEventListener('controllerchange', send)
   addEventListener('online', send)
@@ -34,7 +35,8 @@ function requireOffline(event) {
 function showKept({ list, templates }) {
   const main = document.querySelector('main')
   if (location.pathname.endsWith('/luring/tersimpan')) {
-    if (list.every(({ kind }) => kind !== 'antre')) location.replace(document.querySelector('.kepala__nama').href)
+    if (list.every(({ kind }) => kind !== 'antre'))
+      location.replace(document.querySelector('.kepala__nama').href)
     return
   }
   if (shownKept === JSON.stringify(list)) return

@@ -241,7 +241,12 @@ async function readNews({ id, url, body }, answer) {
   const path = pathOf(url)
   if (path === VISIT) {
     if (answer.redirected) return null
-    return { id, kind: 'tiket', nama: new URLSearchParams(body).get('nama_lengkap'), ...(await answer.json()) }
+    return {
+      id,
+      kind: 'tiket',
+      nama: new URLSearchParams(body).get('nama_lengkap'),
+      ...(await answer.json()),
+    }
   }
   const [, draft] = WITH_DRAFT.exec(path) ?? []
   if (!draft) return { id, kind: 'sampai' }
@@ -295,7 +300,8 @@ async function forget(form) {
     const fields = new URLSearchParams(body)
     return pathOf(url) === VISIT ? fields.get('kode') : `${url} ${fields}`
   }
-  for (const kept of await all()) if (kept.id !== form.id && keyOf(kept) === keyOf(form)) await remove(kept.id)
+  for (const kept of await all())
+    if (kept.id !== form.id && keyOf(kept) === keyOf(form)) await remove(kept.id)
   const [, draft] = WITH_DRAFT.exec(pathOf(form.url)) ?? []
   if (draft) await removeNews(draft)
 }
