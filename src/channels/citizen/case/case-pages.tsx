@@ -83,7 +83,10 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   // a ticket that was made only to open this page has no case to tell of
   const hasCase = !saya || own.audience.shows.includes('notes') || own.audience.hidesStatus === true
   const state = hasCase && <OwnState context={context} own={own} title={title} />
-  const isPast = own.bantuan !== null && isGranted(own)
+  // a finished case that has nothing to explain gives way to the book
+  const isSettled =
+    Boolean(saya) && !isWaiting(own) && !own.reason && !own.related && own.contestUntil === null
+  const isPast = own.bantuan !== null && (isGranted(own) || isSettled)
   return (
     <Page
       context={{ ...context, path: '/kasus' }}
@@ -108,9 +111,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {own.bantuan && <AidSection {...forms} aid={own.bantuan} outcome={outcome} />}
       {isPast && state}
       <KeySection {...forms} outcome={outcome.secret} />
-      {!saya && !own.outside && !own.isUnderKey && own.audience.isPerson && (
-        <WayIn context={context} own={own} />
-      )}
+      {own.jenis !== 'perubahan' && <WayIn context={context} own={own} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
       {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
       <ReportSection {...forms} outcome={report} />
@@ -125,9 +126,10 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
 /** Leads from an untied ticket to the person's aid. */
 function WayIn({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   const { saya, jalan } = wordsIn(context.bahasa)
+  if (own.saya || own.outside || own.isUnderKey || !own.audience.isPerson) return null
   return (
     <>
-      {own.mayReport && (
+      {(own.mayReport || own.jenis === 'perubahan') && (
         <p class="govuk-body">{context.service?.hasSms ? saya.tiketLain : saya.tiketLainTanpaSms}</p>
       )}
       <LinkList context={context} links={[[WAY_IN, jalan.judul]]} />
@@ -222,7 +224,12 @@ function State({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   if (hidesStatus) return <OwnParagraphs bahasa={context.bahasa} own={own} />
   if (own.access?.isGone && shows.includes('pastAid') && !shows.includes('notes'))
     return <p class="govuk-body">{wordsIn(context.bahasa).jalan.kunci.pindah}</p>
-  if (!shows.includes('recorded')) return <StatusSection context={context} own={own} />
+  if (!shows.includes('recorded'))
+    return (
+      <StatusSection context={context} own={own}>
+        {own.jenis === 'perubahan' && <WayIn context={context} own={own} />}
+      </StatusSection>
+    )
   return <p class="govuk-body">{wordsOfStatus(context.bahasa, own).berikutnya}</p>
 }
 

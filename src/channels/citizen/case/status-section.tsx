@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import { SummaryList } from '../../../platform/web/components/summary-list/summary-list.tsx'
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
@@ -14,8 +15,16 @@ import { listOwnRows, OwnParagraphs } from './own-part.tsx'
 import { isOnlyListed } from './summary.ts'
 import { toneOf } from './status-tone.ts'
 
-/** The status of the case, the next step with its due date, and what the reader has to do. */
-export function StatusSection({ context, own }: { context: PageContext; own: OwnCase }) {
+/** The status of the case, the next step with its due date, and what the reader has to do. Its details come last. */
+export function StatusSection({
+  context,
+  own,
+  children,
+}: {
+  context: PageContext
+  own: OwnCase
+  children?: ComponentChildren
+}) {
   const { bahasa } = context
   const { kasus: kata } = wordsIn(bahasa)
   const status = wordsOfStatus(bahasa, own)
@@ -30,6 +39,25 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
             key: kata.status,
             value: <Tag classes={isOnlyListed(own) ? undefined : toneOf(own.status)}>{status.nama}</Tag>,
           },
+        ]}
+      />
+      <h2 class="govuk-heading-m">{kata.berikutnya}</h2>
+      <p class="govuk-body">{own.isBrief ? kata.tindakan.ringkas : sayNext(bahasa, own)}</p>
+      <Deadline
+        bahasa={bahasa}
+        of={own}
+        label={BEFORE_LETTER.includes(own.status) ? kata.tindakan.batas : undefined}
+      />
+      <Deadline bahasa={bahasa} of={{ due: own.end ?? null, isLate: false }} label={kata.perkara.selesai} />
+      <OwnParagraphs bahasa={bahasa} own={own} />
+      {own.status === 'perlu_dilengkapi' && own.words !== null && (
+        <InsetText>
+          <strong>{kata.diminta}:</strong> <span lang="id">{own.words}</span>
+        </InsetText>
+      )}
+      {children}
+      <SummaryList
+        rows={[
           ...(usulan
             ? [
                 {
@@ -47,20 +75,6 @@ export function StatusSection({ context, own }: { context: PageContext; own: Own
           ...(rujukan ? [{ key: kata.tindakan.rujukan, value: rujukan }] : []),
         ]}
       />
-      <h2 class="govuk-heading-m">{kata.berikutnya}</h2>
-      <p class="govuk-body">{own.isBrief ? kata.tindakan.ringkas : sayNext(bahasa, own)}</p>
-      <Deadline
-        bahasa={bahasa}
-        of={own}
-        label={BEFORE_LETTER.includes(own.status) ? kata.tindakan.batas : undefined}
-      />
-      <Deadline bahasa={bahasa} of={{ due: own.end ?? null, isLate: false }} label={kata.perkara.selesai} />
-      <OwnParagraphs bahasa={bahasa} own={own} />
-      {own.status === 'perlu_dilengkapi' && own.words !== null && (
-        <InsetText>
-          <strong>{kata.diminta}:</strong> <span lang="id">{own.words}</span>
-        </InsetText>
-      )}
     </>
   )
 }

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 import { findAlasan } from '../../../benefits/program/alasan.ts'
 import { formatMonths, formatTanggal, formatTanggalOf } from '../../../platform/lib/words/format.ts'
@@ -87,9 +88,10 @@ export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
 
 function Given({ bahasa, account, today }: { bahasa: Bahasa; account: Account; today: string }) {
   const { saya: kata, kasus } = wordsIn(bahasa)
-  const { aid, isCash, held } = account
+  const { aid, isCash, held, coming } = account
   const worth = sayWorth(bahasa, account)
   const [before, ...after] = worth?.whole.split(worth.isi) ?? []
+  const period = coming && formatMonths(bahasa, coming.months)
   const insured = aid?.insured && aid.insured.dari > 1 && fill(kata.dijamin, aid.insured)
   return (
     <p>
@@ -99,14 +101,21 @@ function Given({ bahasa, account, today }: { bahasa: Bahasa; account: Account; t
           {' '}
           {before}
           <b>{worth.isi}</b>
-          {after.join(worth.isi)}.
+          {enlarge(`${after.join(worth.isi)}.`, period)}
         </strong>
       ) : (
-        `: ${isCash ? kata.tanpaJumlah : `${insured || kasus.bantuan[account.state]}.`}`
+        `: ${isCash ? `${kata.tanpaJumlah} ${kata.tanyaDinas}` : `${insured || kasus.bantuan[account.state]}.`}`
       )}{' '}
-      {isCash && !held && sayWhen(bahasa, account, today)}
+      {isCash && !held && enlarge(sayWhen(bahasa, account, today), period)}
     </p>
   )
+}
+
+/** The text with the period that ends one of its sentences in large type. */
+function enlarge(text: string, period: string | null): ComponentChildren {
+  // a day's date ends with a month too
+  const [, before, after] = (period && new RegExp(`^(.*?\\D )${period}\\.(.*)$`).exec(text)) || []
+  return before === undefined ? text : [before, <b class="saya__tahap">{period}.</b>, after]
 }
 
 /** For which period the next payment is, where, and by when. */
@@ -178,7 +187,8 @@ export function sayNext(bahasa: Bahasa, { next, gets, stops }: Summary): string 
       const { program } = aid.program
       // a stop's reason stands above
       const isTold = stops.some((one) => one.program === program)
-      const why = isTold ? [] : [sayAlasan(bahasa, findAlasan(aid.alasan, program)).kata]
+      const lack = gets?.length ? [`${wordsIn(bahasa).kasus.bantuan.belum}.`] : []
+      const why = isTold ? [] : [...lack, sayAlasan(bahasa, findAlasan(aid.alasan, program)).kata]
       const step = until
         ? fill(kata.keberatan, { tanggal: formatTanggal(bahasa, until) })
         : sayAdvice(bahasa, aid)
