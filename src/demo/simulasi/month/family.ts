@@ -1,6 +1,7 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Known } from '../cast.ts'
+import { MonthBroken } from './client.ts'
 import { neighbourOf } from './officers.ts'
 import type { Saga, Stage, StoryName } from './stage.ts'
 import { type Receipt, Visitor } from './visitor.ts'
@@ -42,6 +43,24 @@ export function tellOffice(
   return team.operator.act('individu', 'startPerubahan', `${individu_id} ${said.kolom}`, asked)
 }
 
+/** A verifier's ticket opens the person's own data and the amounts, which one from the village does not. */
+export async function giveTicket(
+  { team, stories }: Saga,
+  story: StoryName,
+  { individu_id, nama_lengkap: nama }: Pick<Known, 'individu_id' | 'nama_lengkap'>,
+): Promise<void> {
+  const { hasil } = await team.verifikator.take<Receipt>(
+    uuidFrom('month', 'akses', individu_id),
+    'openAkses',
+    {
+      individu_id, dikenal: 'KTP-nya dilihat di Dinas Sosial.',
+    },
+  )
+  if (!hasil) throw new MonthBroken('akses tanpa tiket')
+  const { tiket, pin } = hasil
+  stories[story] = { nama, halaman: personPage(individu_id), tiket, pin }
+}
+
 async function tellChange(saga: Saga, story: StoryName, who: Known, benar: string): Promise<void> {
   const receipt = await tellOffice(saga, who, { kolom: story === 'pindah' ? 'pindah' : 'keluarga', benar })
   saga.stories[story] = { nama: who.nama_lengkap, halaman: personPage(who.individu_id), ...receipt }
@@ -72,6 +91,7 @@ export async function mourn(saga: Saga): Promise<void> {
     bukti: 'Melihat makamnya, dan bertemu ketua RT.',
   })
   await settleCorrections(saga)
+  await giveTicket(saga, 'janda', heir)
 }
 
 export async function marry(saga: Saga): Promise<void> {

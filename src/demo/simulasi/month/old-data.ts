@@ -1,31 +1,10 @@
 import { addDays } from '../../../platform/lib/date.ts'
-import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { Known } from '../cast.ts'
-import { MonthBroken } from './client.ts'
-import { personPage } from './family.ts'
+import { giveTicket } from './family.ts'
 import { OFFICERS } from './officers.ts'
 import { referToPenyedia } from './pelayanan.ts'
-import type { Saga, StoryName } from './stage.ts'
-import type { Receipt } from './visitor.ts'
+import type { Saga } from './stage.ts'
 import { dwellingOf } from './visits.ts'
-
-/** Somebody who has never asked for anything gets a ticket, with which they see their own data. */
-async function giveTicket(
-  { team, stories }: Saga,
-  story: StoryName,
-  { individu_id, nama_lengkap: nama }: Pick<Known, 'individu_id' | 'nama_lengkap'>,
-): Promise<void> {
-  const { hasil } = await team.verifikator.take<Receipt>(
-    uuidFrom('month', 'akses', individu_id),
-    'openAkses',
-    {
-      ...{ individu_id, dikenal: 'KTP-nya dilihat di Dinas Sosial.' },
-    },
-  )
-  if (!hasil) throw new MonthBroken('akses tanpa tiket')
-  const { tiket, pin } = hasil
-  stories[story] = { nama, halaman: personPage(individu_id), tiket, pin }
-}
 
 /** A field officer visits the families of a village whose data are old, and writes down what has changed in one of them. */
 export async function visitOldData(saga: Saga): Promise<void> {
