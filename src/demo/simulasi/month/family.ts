@@ -53,7 +53,8 @@ export async function giveTicket(
     uuidFrom('month', 'akses', individu_id),
     'openAkses',
     {
-      individu_id, dikenal: 'KTP-nya dilihat di Dinas Sosial.',
+      individu_id,
+      dikenal: 'KTP-nya dilihat di Dinas Sosial.',
     },
   )
   if (!hasil) throw new MonthBroken('akses tanpa tiket')

@@ -43,9 +43,13 @@ function showKept({ list, templates }) {
   shownKept = JSON.stringify(list)
   const page = new DOMParser().parseFromString(templates, 'text/html')
   for (const old of main.querySelectorAll('[data-kiriman]')) old.remove()
-  const notices = list.map((one) => fillNotice(page.getElementById(one.kind).content.firstElementChild, one))
-  // a form keeps the first screen
-  if (main.querySelector('form') && !main.querySelector('.pilihan')) main.append(...notices)
+  // elsewhere "it has arrived" would be read of the form at hand
+  const isFront = location.pathname === document.querySelector('.kepala__nama').pathname
+  const notices = list
+    .filter(({ kind }) => isFront || ['antre', 'ditolak', 'separuh'].includes(kind))
+    .map((one) => fillNotice(page.getElementById(one.kind).content.firstElementChild, one))
+  // a form and the saved page keep their first screen
+  if (!isFront && (main.querySelector('form') || main.dataset.simpan)) main.append(...notices)
   else main.prepend(...notices)
 }
 
@@ -102,7 +106,7 @@ function copyOf() {
   const copy = document.documentElement.cloneNode(true)
   for (const book of copy.querySelectorAll('.buku')) book.closest('form').replaceWith(book)
   for (const element of copy.querySelectorAll(
-    'main form, main details, main button, #kunci, .govuk-notification-banner, .govuk-language-navigation',
+    'main form, main details, main button, #kunci, .suara, .govuk-notification-banner, .govuk-language-navigation',
   ))
     if (!element.querySelector('.buku')) element.remove()
   const day = new Date().toLocaleDateString([copy.lang, 'id'], { dateStyle: 'long' })

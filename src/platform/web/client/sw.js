@@ -297,6 +297,7 @@ async function keep(name, key, answer) {
 /** Removes the other kept copies of a form that is sent again, and the news of a draft that goes on. */
 async function forget(form) {
   const keyOf = ({ url, body }) => {
+    if (WITH_DRAFT.test(pathOf(url))) return pathOf(url)
     const fields = new URLSearchParams(body)
     return pathOf(url) === VISIT ? fields.get('kode') : `${url} ${fields}`
   }
