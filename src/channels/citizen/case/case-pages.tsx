@@ -83,9 +83,8 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   // a ticket that was made only to open this page has no case to tell of
   const hasCase = !saya || own.audience.shows.includes('notes') || own.audience.hidesStatus === true
   const state = hasCase && <OwnState context={context} own={own} title={title} />
-  // a finished case that has nothing to explain gives way to the book
-  const isSettled =
-    Boolean(saya) && !isWaiting(own) && !own.reason && !own.related && own.contestUntil === null
+  // a finished correction that has nothing to explain gives way to the book
+  const isSettled = own.jenis === 'perubahan' && !isWaiting(own) && !own.reason && !own.related
   const isPast = own.bantuan !== null && (isGranted(own) || isSettled)
   return (
     <Page

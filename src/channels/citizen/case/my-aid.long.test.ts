@@ -431,7 +431,7 @@ test('who is listed without PKH reads no approval, and first of all that her dec
   const { body } = await openCase(app, flooded)
   assert.match(plain(body), /\(PKH\) Belum menerima.*Status sekarang Baru masuk daftar/)
   assert.match(await text(flooded), /^Baru masuk daftar/)
-  await testDb.setJam('2026-12-29T09:00:00+07:00')
+  await testDb.setJam('2027-01-04T09:00:00+07:00')
   const own = await ticketOf('Mbah Banjir')
   for (const said of [await summary(own), await text(own)])
     assert.match(said, /^(?!.*keberatan).*Peringkat \(desil\).*sudah terlambat/)

@@ -59,9 +59,7 @@ export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
         </p>
       ))}
       {gets?.length === 0 && held.length + stops.length === 0 && (
-        <p>
-          <b>{saya ? kata.sms.belumAda : kata.belumAda}</b>
-        </p>
+        <h2>{saya ? kata.sms.belumAda : kata.belumAda}</h2>
       )}
       {gets?.map((account) => (
         <Given bahasa={bahasa} account={account} today={saya?.today ?? ''} />
