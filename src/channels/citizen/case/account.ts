@@ -1,9 +1,9 @@
-import { FAILED, KEADAAN, saysCardKept } from '../../../benefits/pembayaran/keadaan.ts'
+import { KEADAAN, saysCardKept } from '../../../benefits/pembayaran/keadaan.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import { listPeriod, MONTHS_IN } from '../../../benefits/penetapan/owed-months.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
 import { nextPeriode } from '../../../core/periode/wib.ts'
-import { type BookRow, listBookRows } from './book-rows.ts'
+import { type BookRow, findHeld, listBookRows } from '../../../benefits/pembayaran/book-rows.ts'
 import type { OwnCase, ShownAid } from './own-case.ts'
 import type { ShownLocal } from './read-local-aid.ts'
 
@@ -77,15 +77,6 @@ export function openLocalAccount(local: ShownLocal): Account {
   }
 }
 
-/** A failure that was made good, or the refund of an excess, holds nothing back. */
-export function findHeld([newest]: readonly Payment[], rows: readonly BookRow[]): Payment | null {
-  if (!newest || !isHeld(newest)) return null
-  const isSettled = rows.every(
-    ({ news, owed, isPaid }) => !news.includes(newest) || (owed !== null && isPaid),
-  )
-  return FAILED.includes(newest.keadaan) && isSettled ? null : newest
-}
-
 function isDoubt({ keadaan, kata_pengirim }: Payment): boolean {
   if (keadaan === 'lain') return !saysCardKept(kata_pengirim ?? '')
   return keadaan === 'exclude' || KEADAAN[keadaan].isServed === false
@@ -113,11 +104,6 @@ function findRate({ program: { file, komponen }, jumlah }: ShownAid): Account['r
   const named = komponen.length > 0 ? 'tahun' : (file.jumlah?.per ?? 'tahun')
   const per = file.penyaluran?.irama ?? named
   return { jumlah: Math.round((jumlah * MONTHS_IN[per]) / MONTHS_IN[named]), per }
-}
-
-/** A status that we don't know may be a flag too. */
-export function isHeld({ keadaan }: Payment): boolean {
-  return KEADAAN[keadaan].next === 'orangnya' || keadaan === 'lain'
 }
 
 /** Money reaches the family, in hand or on a card. A premium, goods and a subsidy are not money that could go missing. */

@@ -8,7 +8,7 @@ import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts
 import { ActionForm, type FormOutcome } from './action-pages.tsx'
 import { Fold } from './fold.tsx'
 import type { AidPart, OwnCase, ShownAid } from './own-case.ts'
-import { isCash, isHeld, openAccount } from './account.ts'
+import { isCash, openAccount } from './account.ts'
 import { BookPart, StateTag } from './book-part.tsx'
 import { sayAlasan, saySyarat } from './reason-words.ts'
 import type { TypedReport } from './report-matter.ts'
@@ -16,6 +16,7 @@ import { AidReportForm, type ReportOutcome } from './report-section.tsx'
 import { splitAid } from './summary.ts'
 import { sayAdvice, sayAmount, sayStop } from './summary-words.ts'
 import { formatAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
+import { isHeld } from '../../../benefits/pembayaran/book-rows.ts'
 
 interface Props {
   context: PageContext

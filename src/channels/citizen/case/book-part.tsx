@@ -4,7 +4,7 @@ import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/wor
 import { Tag } from '../../../platform/web/components/tag/tag.tsx'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import type { Account } from './account.ts'
-import type { BookRow } from './book-rows.ts'
+import type { BookRow } from '../../../benefits/pembayaran/book-rows.ts'
 import { Fold } from './fold.tsx'
 import type { OwnCase } from './own-case.ts'
 import { findPaymentWords, sayPaymentStatus } from './payment-words.ts'

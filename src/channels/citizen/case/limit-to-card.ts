@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
 import type { AidPart, MyAid, ShownAid, Stop } from './own-case.ts'
-import { isHeld } from './account.ts'
+import { isHeld } from '../../../benefits/pembayaran/book-rows.ts'
 import type { Tie } from './tie.ts'
 import { findFollowed } from '../../../core/kepesertaan/follow-payees.ts'
 

@@ -13,9 +13,8 @@ import { findLastDay, isRefused } from '../../../oversight/keberatan/contest-aid
 import type { Letter } from './arrange-letters.ts'
 import type { Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
-import { findPayments, type Payment } from '../../../benefits/pembayaran/payment-store.ts'
-import { findHeld } from '../../citizen/case/account.ts'
-import { listBookRows } from '../../citizen/case/book-rows.ts'
+import { findPayments } from '../../../benefits/pembayaran/payment-store.ts'
+import { findHeld, listBookRows } from '../../../benefits/pembayaran/book-rows.ts'
 
 /** A programme in a letter, read as the family's own page reads it. */
 export interface LetterAid extends Aid {
@@ -23,8 +22,8 @@ export interface LetterAid extends Aid {
   owner: Surat | null
   /** The ledger's period that is running. */
   period: LedgerRow | undefined
-  /** The newest news of its money, if that holds it back. */
-  held: Payment | null
+  /** Its money is held back. The bank's words for why stay behind the key. */
+  isHeld: boolean
   notes: readonly AmountNote[]
   /** The last day to contest a refusal, unless it is past. */
   until: string | null
@@ -100,7 +99,7 @@ async function completeAid(
       ...one,
       owner: isOwnMatter(one) ? notice : null,
       period: ledger.find(({ months }) => months.includes(periodeOf(act.now))),
-      held: findHeld(payments, listBookRows(ledger, payments)),
+      isHeld: findHeld(payments, listBookRows(ledger, payments)) !== null,
       notes: notesOf(one),
       until: until && until >= dateOf(act.now) ? until : null,
     })

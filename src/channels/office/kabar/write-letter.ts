@@ -148,7 +148,7 @@ function listAdvice(bahasa: Bahasa, letter: Letter, details: Details, said: read
   }
   const gets = details.aid
     .get(letter.surat_id)
-    ?.some((one) => one.isReceiving && !one.held && one.program.file.bentuk !== 'iuran')
+    ?.some((one) => one.isReceiving && !one.isHeld && one.program.file.bentuk !== 'iuran')
   const results = notices.filter(({ kode }) => kode === 'penetapan.hasil')
   const isListed = results.some(({ alasan, kabar_id }) =>
     alasan === null ? outcomes.get(kabar_id)?.programs.includes(DTKS) : alasan === 'dtks.ditetapkan',

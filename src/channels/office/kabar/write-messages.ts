@@ -20,7 +20,6 @@ import type { LetterAid, LetterLocal } from './read-letter-aid.ts'
 import { ENDINGS, type Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
 import { DTKS } from '../../../benefits/penetapan/rule.ts'
-import { sayPaymentStatus } from '../../citizen/case/payment-words.ts'
 
 /** One thing that a letter says, in the order of kabar.typ. */
 export interface Message {
@@ -161,17 +160,16 @@ function sayReason(
 /** Whether the household gets a programme: how much and through whom, or why not. */
 export function writeAid(bahasa: Bahasa, aid: LetterAid): Message {
   const { kasus, suratKabar } = wordsIn(bahasa)
-  const { program, isReceiving, alasan, decided, until, notes, held } = aid
+  const { program, isReceiving, alasan, decided, until, notes, isHeld } = aid
   const hasil = `${sayProgram(bahasa, program.program)}: ${kasus.bantuan[isReceiving ? 'terima' : 'belum']}`
   const source = decided
     ? fill(suratKabar.daftar, { bulan: formatPeriode(bahasa, monthOf(decided.periode)) })
     : alasan === 'program.tercatat' && kasus.bantuan.tercatat
-  if (isReceiving && held)
+  if (isReceiving && isHeld)
     return {
       ...NO_MESSAGE,
       hasil: `${sayProgram(bahasa, program.program)}: ${formatText(bahasa, 'kasus.bantuan.kendala')}`,
       kata: suratKabar.tertahan,
-      alasan: `${formatPeriode(bahasa, held.periode)}: ${sayPaymentStatus(bahasa, held)}`,
     }
   if (isReceiving)
     return {

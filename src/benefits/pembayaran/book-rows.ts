@@ -1,10 +1,10 @@
-import { FAILED } from '../../../benefits/pembayaran/keadaan.ts'
-import type { LedgerRow } from '../../../benefits/pembayaran/passbook.ts'
-import type { Payment } from '../../../benefits/pembayaran/payment-store.ts'
-import { listRowMonths } from '../../../benefits/pembayaran/row-months.ts'
-import { shareOf } from '../../../benefits/pembayaran/stored-reports.ts'
-import { listMonthsFrom } from '../../../benefits/penetapan/owed-months.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
+import { FAILED, KEADAAN } from './keadaan.ts'
+import type { LedgerRow } from './passbook.ts'
+import type { Payment } from './payment-store.ts'
+import { listRowMonths } from './row-months.ts'
+import { shareOf } from './stored-reports.ts'
+import { listMonthsFrom } from '../penetapan/owed-months.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 
 type Settled = NonNullable<LedgerRow['settled']>
 
@@ -45,4 +45,18 @@ function sumReports({ months, owed }: LedgerRow, news: readonly Payment[]): Sett
     else if (FAILED.includes(keadaan)) net = share === null ? 0 : Math.max(net - share, 0)
   }
   return { paid: net > 0 && net < Infinity ? net : null, isPaid: net > 0 && net >= (owed ?? 0) }
+}
+
+/** A failure that was made good, or the refund of an excess, holds nothing back. */
+export function findHeld([newest]: readonly Payment[], rows: readonly BookRow[]): Payment | null {
+  if (!newest || !isHeld(newest)) return null
+  const isSettled = rows.every(
+    ({ news, owed, isPaid }) => !news.includes(newest) || (owed !== null && isPaid),
+  )
+  return FAILED.includes(newest.keadaan) && isSettled ? null : newest
+}
+
+/** A status that we don't know may be a flag too. */
+export function isHeld({ keadaan }: Payment): boolean {
+  return KEADAAN[keadaan].next === 'orangnya' || keadaan === 'lain'
 }
