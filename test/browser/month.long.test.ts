@@ -275,6 +275,7 @@ test('Siti corrects a name that differs from the civil registry', async () => {
 
 test('Yusuf and Asep let Yohana go on without a NIK', async () => {
   const yusuf = await office.at('Yusuf')
+  await yusuf.press('Urus usulan yang menunggu NIK')
   await yusuf.press('Mulai dari yang paling mendesak')
   assert.match(await yusuf.read(), /Yohana/)
   await yusuf.mark(/^Lanjutkan tanpa NIK/)
