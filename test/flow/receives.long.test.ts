@@ -173,6 +173,22 @@ const without = (...names: string[]) => RECEIVING.filter((nama) => !names.includ
 const lettersTo = async (nama: string) =>
   (await act(regency, 'rina', findSurat)).filter((one) => one.nama_lengkap === nama).map(({ kode }) => kode)
 
+/** With a verifier's ticket: that of a letter which the village printed gives no amount. */
+async function readOwnPage(nama: string): Promise<string> {
+  const { individu_id } = await personOf(nama)
+  const counter = {
+    perkara_id: crypto.randomUUID(),
+    peristiwa_id: crypto.randomUUID(),
+    dikenal: 'KTP-nya dilihat.',
+  }
+  const [handed] = await act(regency, 'budi', (a) =>
+    openAkses.take(a, [{ ...counter, individu_id, ke: 'diserahkan' }]),
+  )
+  return plain(
+    (await openCase(app, { tiket: handed?.hasil?.tiket ?? '', pin: handed?.hasil?.pin ?? '' })).body,
+  )
+}
+
 test('after the administrator’s import a PKH recipient is found on /cek, and somebody without aid is not', async () => {
   assert.match(await importRegister('2026-10-01'), /Tanda TIDAK di sini tidak menghentikan bantuan/)
   assert.deepEqual([await check('Sariyem'), await check('Fransiska')], ['Terdaftar', 'Belum ditemukan'])
@@ -188,24 +204,11 @@ test('after a later file with TIDAK she has a letter and a case with the ministr
   assert.equal((await ask('rina', 'GET', '/petugas/kabar/surat.pdf')).statusCode, 200)
   const page = await readCase('Sariyem')
   assert.match(page, /Dihentikan Kementerian Sosial.*memberi alasan ini: Graduasi &lt;b(&gt;|>)alamiah/)
-  assert.match(page, /Berhenti Kementerian Sosial menghentikan bantuan ini/)
-  const counter = {
-    perkara_id: uuidFrom('akses'),
-    peristiwa_id: uuidFrom('beri'),
-    dikenal: 'Warga desa ini.',
-  }
-  const { individu_id } = await personOf('Sariyem')
-  const [handed] = await act(regency, 'rina', (a) =>
-    openAkses.take(a, [{ ...counter, individu_id, ke: 'diserahkan' }]),
-  )
-  const { body } = await openCase(app, { tiket: handed?.hasil?.tiket ?? '', pin: handed?.hasil?.pin ?? '' })
-  assert.match(
-    plain(body),
-    /Bantuan saya PKH berhenti\..{0,60}Graduasi/,
-    'her other ticket opens with the flag',
-  )
+  const own = await readOwnPage('Sariyem')
+  assert.match(own, /Berhenti Kementerian Sosial menghentikan bantuan ini/)
+  assert.match(own, /Bantuan saya PKH berhenti\..{0,60}Graduasi/, 'her other ticket opens with the flag')
   assert.match(page, /Dinas Sosial memeriksa, lalu meneruskannya\. Kementerian Sosial yang memutuskan/)
-  assert.match(page, /Menyiapkan daftar penerima bantuan/, 'she reads that a list with her in it was taken')
+  assert.match(own, /Menyiapkan daftar penerima bantuan/, 'she reads that a list with her in it was taken')
   await assertReceiving(without('Sariyem'), 'Sariyem')
 })
 
@@ -216,8 +219,8 @@ test('a late payment reaches the case page, and neither it nor an old register g
   })
   await importRegister('2026-11-09')
   assert.match(
-    await readCase('Sariyem'),
-    /menghentikan bantuan ini.*Rp600\.000 untuk Juli 2026, lewat kantor pos/,
+    await readOwnPage('Sariyem'),
+    /Rp600\.000 untuk Juli 2026, lewat kantor pos.*menghentikan bantuan ini/,
   )
   await assertReceiving(without('Sariyem'), 'Sariyem')
 })

@@ -221,8 +221,8 @@ test('a sealed payee takes her place out of sight, and hears of its end from her
   })
   await signDraft(regency, 'rina', blt)
   assert.ok((await noticesOf(wati)).includes('anggaran.berhenti tim'))
-  // her report is a case that the village may not see, so the office brings her letters
-  assert.ok((await noticesOf(sari)).includes('anggaran.berubah tim'))
+  // her report is a case that the village may not see, and a missing letter would tell of it
+  assert.ok((await noticesOf(sari)).includes('anggaran.berubah desa'))
   assert.deepEqual([await noticesOf(husband), await noticesOf(tono)], [[], ['anggaran.masuk desa']])
   const unsealing = { peristiwa_id: randomUUID(), individu_id: wati.individu_id, diminta_oleh: 'diri' }
   for (const nama of ['budi', 'hendra'] as const) await sendOffice(regency, nama, unsealIndividu, unsealing)

@@ -16,6 +16,7 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
   if (!words && officer === null) return null
   // the text is the ministry's own, and no officer's explanation
   const isQuoted = own.reason?.kode === 'kementerian.beralasan'
+  const isTooLate = own.isPastContest && own.reason && /keberatan/.test(sayAlasan('id', own.reason).ubah)
   return (
     <>
       <section>
@@ -34,7 +35,7 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
         {own.reason && words && (
           <SummaryList
             rows={[
-              { key: kata.ubah, value: <span lang={words.lang}>{words.ubah}</span> },
+              ...(isTooLate ? [] : [{ key: kata.ubah, value: <span lang={words.lang}>{words.ubah}</span> }]),
               { key: kata.dasar, value: <span lang="id">{own.reason.dasar}</span> },
             ]}
           />
