@@ -26,6 +26,8 @@ export interface CitizenPage<D = unknown> {
   toldTo?: 'family' | 'person'
   /** An officer at the counter may give a new PIN. False where the office must not be able to open the case. */
   hasCounterPin: boolean
+  /** The case decides no aid, so the aid, or the way to it, stands above its details. */
+  isAboutData?: boolean
   /** The case exists only to hand somebody a ticket, whose PIN is in no letter and on no family's receipt. */
   isKeyOnly?: true
   /** By final status: the acts that begin a new case under the same ticket, with their fields. */

@@ -103,7 +103,7 @@ export function Page(props: PageProps): VNode {
       data-berhenti={kata.ponsel.berhenti}
       {...(props.isSave && {
         'data-simpan': kata.ponsel.simpan,
-        'data-salinan': kata.ponsel.salinan,
+        'data-salinan': fill(kata.ponsel.salinan, { tanggal: '{}' }),
         'data-hapus': kata.ponsel.hapus,
         'data-tersimpan': kata.ponsel.tersimpan,
         'data-terhapus': kata.ponsel.terhapus,

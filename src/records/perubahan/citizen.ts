@@ -21,6 +21,7 @@ export const citizen: CitizenPage<Perubahan> = {
   },
   toldTo: 'person',
   hasCounterPin: true,
+  isAboutData: true,
   read: readCorrection,
 }
 

@@ -43,8 +43,7 @@ export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWh
   const isEssential =
     (isAboutCase && (next.about === 'appeal' || next.party === 'anda')) || own.related !== null
   const name = own.audience.shows.includes('notes') ? `${wordsOfStatus(bahasa, own).nama}.` : ''
-  const why = next.about === 'rank' ? [sayNext(bahasa, summary).trim()] : []
-  const owed = 'party' in next && !(isAboutCase && isEssential) ? [[...why, sayOwed(bahasa, next)]] : []
+  const owed = isAboutCase && isEssential ? [] : [listTurn(bahasa, summary)].filter((one) => one.length > 0)
   const rest = [...flags, ...facts.slice(0, 1), ...owed, ...facts.slice(1)]
   const whole = [status, ...rest.map(([first]) => first)].join(' ')
   return fits(whole) ? toGsm7(whole) : pack(isEssential ? status : name, rest)
@@ -61,6 +60,15 @@ export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
   else if (next.about === 'guardian') said.push(sayNext(bahasa, summary))
   else if (!isExplained && paid !== null && paid !== 'unknown') said.push(wordsIn(bahasa).sms.cairBerikut)
   return said.length === 0 ? null : toGsm7([...said, wordsIn(bahasa).sms.cairLagi].join(' '))
+}
+
+/** Whose turn it is, the longest wording first. A late rank is named, or it would be read as a late payment. */
+function listTurn(bahasa: Bahasa, summary: Summary): string[] {
+  const { next } = summary
+  if (!('party' in next)) return []
+  const owed = sayOwed(bahasa, next)
+  const { peringkat } = wordsIn(bahasa).saya
+  return next.about === 'rank' ? [sayNext(bahasa, summary).trim(), `${peringkat} ${owed}`, peringkat] : [owed]
 }
 
 /** Each flag with its reason, and without. */

@@ -84,7 +84,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   const hasCase = !saya || own.audience.shows.includes('notes') || own.audience.hidesStatus === true
   const state = hasCase && <OwnState context={context} own={own} title={title} />
   // a finished correction that has nothing to explain gives way to the book
-  const isSettled = own.jenis === 'perubahan' && !isWaiting(own) && !own.reason && !own.related
+  const isSettled = pageOf(own.jenis).isAboutData && !isWaiting(own) && !own.reason && !own.related
   const isPast = own.bantuan !== null && (isGranted(own) || isSettled)
   return (
     <Page
@@ -110,7 +110,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
       {own.bantuan && <AidSection {...forms} aid={own.bantuan} outcome={outcome} />}
       {isPast && state}
       <KeySection {...forms} outcome={outcome.secret} />
-      {own.jenis !== 'perubahan' && <WayIn context={context} own={own} />}
+      {!pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}
       {own.usulan && <RujukanSection {...shared} rujukan={own.usulan.rujukan} />}
       {own.usulan && <PendampingSection {...shared} pendamping={own.usulan.pendamping} />}
       <ReportSection {...forms} outcome={report} />
@@ -128,7 +128,7 @@ function WayIn({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   if (own.saya || own.outside || own.isUnderKey || !own.audience.isPerson) return null
   return (
     <>
-      {(own.mayReport || own.jenis === 'perubahan') && (
+      {(own.mayReport || pageOf(own.jenis).isAboutData) && (
         <p class="govuk-body">{context.service?.hasSms ? saya.tiketLain : saya.tiketLainTanpaSms}</p>
       )}
       <LinkList context={context} links={[[WAY_IN, jalan.judul]]} />
@@ -226,7 +226,7 @@ function State({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   if (!shows.includes('recorded'))
     return (
       <StatusSection context={context} own={own}>
-        {own.jenis === 'perubahan' && <WayIn context={context} own={own} />}
+        {pageOf(own.jenis).isAboutData && <WayIn context={context} own={own} />}
       </StatusSection>
     )
   return <p class="govuk-body">{wordsOfStatus(context.bahasa, own).berikutnya}</p>

@@ -92,22 +92,7 @@ function Notices({ bahasa }: { bahasa: Bahasa }): VNode {
         </p>
       </Notice>
       <Notice kind="tiket" title={ponsel.sampai}>
-        <details class="tindakan">
-          <summary>{ponsel.tiket}</summary>
-          <div class="tindakan__isi">
-            <p class="govuk-body" data-isi="nama" />
-            <p class="govuk-body">
-              {usul.terimaTiket} <strong class="kode" data-isi="tiket" />
-            </p>
-            <p class="govuk-body">
-              {usul.terimaPin} <strong class="kode" data-isi="pin" />
-            </p>
-            <p class="govuk-body">
-              {usul.terimaKata} {usul.terimaJaga}
-            </p>
-            {remove}
-          </div>
-        </details>
+        <Ticket bahasa={bahasa}>{remove}</Ticket>
       </Notice>
       <Notice kind="sampai" title={ponsel.sampai}>
         {remove}
@@ -121,6 +106,28 @@ function Notices({ bahasa }: { bahasa: Bahasa }): VNode {
         {remove}
       </Notice>
     </>
+  )
+}
+
+function Ticket({ bahasa, children }: { bahasa: Bahasa; children: ComponentChildren }): VNode {
+  const { ponsel, usul } = wordsIn(bahasa)
+  return (
+    <details class="tindakan">
+      <summary>{ponsel.tiket}</summary>
+      <div class="tindakan__isi">
+        <p class="govuk-body" data-isi="nama" />
+        <p class="govuk-body">
+          {usul.terimaTiket} <strong class="kode" data-isi="tiket" />
+        </p>
+        <p class="govuk-body">
+          {usul.terimaPin} <strong class="kode" data-isi="pin" />
+        </p>
+        <p class="govuk-body">
+          {usul.terimaKata} {usul.terimaJaga}
+        </p>
+        {children}
+      </div>
+    </details>
   )
 }
 

@@ -110,7 +110,7 @@ function copyOf() {
   ))
     if (!element.querySelector('.buku')) element.remove()
   const day = new Date().toLocaleDateString([copy.lang, 'id'], { dateStyle: 'long' })
-  const dated = { className: 'govuk-body-s', textContent: `${kata.salinan} ${day}.` }
+  const dated = { className: 'govuk-body-s', textContent: kata.salinan.replace('{}', day) }
   copy.querySelector('main').prepend(Object.assign(document.createElement('p'), dated))
   copy.querySelector('main').dataset.simpan = 'hapus'
   return `<!doctype html>${copy.outerHTML}`
