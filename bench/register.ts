@@ -39,7 +39,7 @@ export async function bench(people = PEOPLE): Promise<BenchRow[]> {
     await writeRegister(path, Math.round(people / PEOPLE_PER_FAMILY), true)
     return [
       rowOf(people, first),
-      laterRowOf(first, await importRegister(testDb, dir, path, false, '2026-12-21')),
+      laterRowOf(people, first, await importRegister(testDb, dir, path, false, '2026-12-21')),
     ]
   } finally {
     await testDb.close()
@@ -77,9 +77,13 @@ export async function importRegister(
   return JSON.parse(await text(child.stdout))
 }
 
-function laterRowOf(first: RegisterRun, { checked, all, people, peak_mib }: RegisterRun): BenchRow {
+function laterRowOf(
+  size: number,
+  first: RegisterRun,
+  { checked, all, people, peak_mib }: RegisterRun,
+): BenchRow {
   return {
-    nama: 'The same register with 2 % changed',
+    nama: `Existing register, ${printCount(size)} people, 2% changed`,
     hasil: `${checked.toFixed(1)} s to check and compare, ${(all - checked).toFixed(1)} s to store; ${printCount(people)} new people; ${Math.round(peak_mib)} MiB`,
     lantai: `first import ${first.all.toFixed(1)} s`,
     ratio: checked / first.all,
