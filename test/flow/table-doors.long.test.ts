@@ -303,6 +303,13 @@ test('a column of end dates has one order, in BPJS’s list and in the ministry�
   assert.equal((await countsOf(id))?.berhenti, 1)
 })
 
+test('of a list with the month first, only who is insured until December is recorded', async () => {
+  const before = { name: 'awal.csv', bytes: sampleFile('../berkas-3/awal/23.csv') }
+  await desk.send('register', before, { wilayah: BANYUMAS, tanggal: '2026-10-01' })
+  await (await sendMembers(sampleFile('../berkas-3/23-bpjs-bulan-dulu.csv'))).confirm()
+  assert.deepEqual(await findInsured('../../berkas-3/awal/23'), ['RIZKI REKAHARJA'])
+})
+
 test('an act’s page asks about a column that divides its list, and shows the rows that it leaves out', async () => {
   const page = await sendMembers(csv(['NIK', 'Cek'], [DASIM, 'ok'], [SARWO, 'ragu'], [WARSIM, 'ok']))
   assert.match(page.words, /Jawab dulu.*Kolom "Cek" membagi daftar ini.* ok \(2×\) · ragu/)

@@ -89,6 +89,15 @@ test('DTSEN’s persons have their relations, address and PBI, and the page name
   assert.deepEqual(new Set(of('hubungan')), new Set(FAMILY))
 })
 
+test('in a short list with the codes of DTKS, 2 is the wife and 3 the child', async () => {
+  const { of, asked } = await send('10-kode-hubungan-dtks.csv', { kamus: 'dtks' })
+  assert.deepEqual(asked, ['kamus'])
+  assert.deepEqual(
+    of('hubungan'),
+    FAMILY.slice(0, 3).flatMap((hubungan) => [hubungan, hubungan]),
+  )
+})
+
 const dtsen = (relations: readonly string[]) => {
   const { kk, nik, nama, lahir } = family()
   return {
