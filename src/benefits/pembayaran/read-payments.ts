@@ -21,7 +21,7 @@ import { doubtStatus } from './doubt-status.ts'
 import { CARD_KEPT, CODES, FAILED, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from './keadaan.ts'
 import { applyRemark, askAboutRemarks, type Remarked } from './laporan/apply-remarks.ts'
 import { chooseProgram, namesRound, type Programs, readRound } from './laporan/programs.ts'
-import { type Named, readNamed, readRemarks } from './laporan/read-remarks.ts'
+import { type Named, readNamed, readRemarks, tellNameColumns } from './laporan/read-remarks.ts'
 import { RowBatches } from './laporan/row-batches.ts'
 import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from './receivers.ts'
@@ -209,10 +209,14 @@ export async function readPayments(
     const row = readRow(cells, known)
     if (hasMasked(cells, known)) row.masked = { no_kk: readCodeCell(cells.no_kk), at: cells.at }
     const remark = remarkOf(row)
+    // beside the recipient's own name, the account's holder is who got the money
+    const holder = row.nama && !remark?.holder?.includes('*') ? remark?.holder : undefined
+    row.nama ||= remark?.holder ?? ''
     const said = {
       failure: remark?.failure,
       replacement: readNamed(cells.nik_pengganti, cells.nama_pengganti) ?? readNamed(remark?.replacement),
-      collector: readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark?.collector),
+      collector:
+        readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark?.collector ?? holder),
     }
     applyRemark(row, said, speaker, remarked)
     notePeriod(periods, writtenPeriod(cells, known), row)
@@ -226,7 +230,7 @@ export async function readPayments(
   for (const [kata, count] of summary.words) account.words.push({ kolom: 'keadaan', kata, rows: count })
   if (account.words.length > 0) account.notes.push(KEPT)
   if (account.words.some(({ kata }) => saysPaid(kata))) account.notes.push(NO_AMOUNT)
-  account.notes.push(...periods.values())
+  account.notes.push(...periods.values(), ...tellNameColumns(reading))
   const questions = askAboutRemarks(remarked, speaker.answers, account.notes)
   return { batches: fillDays(rows.read(), hari), summary, wrong, account, questions }
 }

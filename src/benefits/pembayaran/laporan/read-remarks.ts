@@ -1,6 +1,8 @@
 import { createAccount } from '../../../platform/lib/formats/table-account.ts'
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { say } from '../../../platform/lib/language.ts'
 import { type RowPlace, walkSheets } from '../../../core/table/table-gather.ts'
+import { holdsNames } from '../../../core/table/table-names.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 
 /** What the cells of a row say that no column reads. */
@@ -10,6 +12,8 @@ export interface Remark {
   /** Whom it went to instead, and who collected it. */
   replacement?: string
   collector?: string
+  /** Whose account it went to. */
+  holder?: string
 }
 
 const FAILED =
@@ -31,6 +35,26 @@ const ASKS_PAID = /cair|salur|bayar|transaksi|transfer|realisasi|berhasil|sukses
 const YES = /^(ya|y|yes|true|v|✓)$/i
 const NO = /^(tidak|tdk|belum|blm|t|n|no|false)$/i
 
+const OF_PAYEE = /account|^acct?|rekening|rek$|tabungan|nasabah|benef|payee|recipient|customer|holder/
+const OF_PAYER = /deb[ei]t|source|sender|sumber|pengirim|asal|branch|cabang|bankname|bank$|type|jenis/
+
+/** The headings of unread columns with people's names. */
+function listNameColumns({ columns }: Reading): { payees?: string[]; others?: string[] } {
+  const unread = columns.filter((one) => one.sebagai === '' && holdsNames(one))
+  return Object.groupBy(
+    unread.map(({ judul }) => judul),
+    (judul) => (OF_PAYEE.test(headingKey(judul)) && !OF_PAYER.test(headingKey(judul)) ? 'payees' : 'others'),
+  )
+}
+
+/** Says which of these were compared with the register. A page asks about them, but a program only gets this. */
+export function tellNameColumns(reading: Reading): string[] {
+  const { payees = [], others = [] } = listNameColumns(reading)
+  if (payees.length > 0) return payees.map((judul) => say('tabel.pembayaran.nama.rekening', { judul }))
+  if (reading.columns.some(({ sebagai }) => sebagai === 'nama_lengkap')) return []
+  return others.map((judul) => say('tabel.pembayaran.nama.tak_dibaca', { judul }))
+}
+
 /** Returns a function that gives the remark of a row. A list without a status is asked about such a column instead. */
 export async function readRemarks(reading: Reading): Promise<(row: RowPlace) => Remark | undefined> {
   const remarks = new Map<string, Remark>()
@@ -40,15 +64,20 @@ export async function readRemarks(reading: Reading): Promise<(row: RowPlace) => 
       !NO_REMARK.test(headingKey(judul)) &&
       (ASKS_RETURNED.test(headingKey(judul)) || words.some(({ text }) => /\D/.test(text))),
   )
-  if (!hasText) return () => undefined
+  const payees = new Set(listNameColumns(reading).payees?.map(headingKey))
+  if (!hasText && payees.size === 0) return () => undefined
   for await (const { one, head, batches } of walkSheets(reading, createAccount(reading.survey.file.format))) {
     const lembar = reading.sheets.length > 1 ? one.sheet.nama : ''
     const keys = head?.headings.map(headingKey) ?? []
     const isUnread = (n: number): boolean => !head?.names[n] && !NO_REMARK.test(keys[n] ?? '')
+    const read = (cell: string, n: number): Remark | null => {
+      if (payees.has(keys[n] ?? '')) return readCell(cell, '') ?? { holder: cell }
+      return isUnread(n) ? readCell(cell, keys[n] ?? '') : null
+    }
     for await (const batch of batches)
       for (const { baris, cells } of head ? batch : [])
         for (const [n, cell] of cells.entries()) {
-          const said = cell !== '' && isUnread(n) ? readCell(cell.trim(), keys[n] ?? '') : null
+          const said = cell === '' ? null : read(cell.trim(), n)
           if (!said || (said.failure && !head?.names.includes('keadaan'))) continue
           remarks.set(`${baris} ${lembar}`, { ...said, ...remarks.get(`${baris} ${lembar}`) })
         }
