@@ -27,7 +27,7 @@ create index impor_beda_peristiwa on impor_beda (beda_id);
 create index impor_beda_tenggat on impor_beda (tenggat) where tenggat is not null;
 alter table impor_beda enable row level security;
 create policy lingkup on impor_beda using (dalam_lingkup(kode_kabkota, kode_desa)
-  and peran_sesi() in ('operator_desa', 'verifikator', 'kepala_opd', 'admin_kabkota', 'pusdatin', 'sistem'));
+  and likely(peran_sesi() in ('operator_desa', 'verifikator', 'kepala_opd', 'admin_kabkota', 'pusdatin', 'sistem')));
 grant select, insert, delete, update (isi_enc, tenggat, hasil, pengganti_id, ditarik) on impor_beda
   to setara_petugas, setara_nasional, setara_pekerja;
 select pasang_segel('impor_beda');

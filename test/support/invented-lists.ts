@@ -22,7 +22,8 @@ export function inventFamilies(count = 2) {
   return Array.from({ length: count }, () => {
     cards += 1
     const serial = String(cards * 10 + 1).padStart(4, '0')
-    const clan = `Rek${String(cards).replace(/\d/g, (digit) => 'abcdefghij'[Number(digit)] ?? '')}`
+    // no j: "dj" is an old spelling of it
+    const clan = `Rek${String(cards).replace(/\d/g, (digit) => 'abcdefghim'[Number(digit)] ?? '')}`
     return MEMBERS.map(([nama, tanggal_lahir, jenis_kelamin, hubungan_keluarga, status_kawin]) => {
       const [year = '', month = '', day = ''] = tanggal_lahir.split('-')
       return {

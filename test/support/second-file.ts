@@ -19,7 +19,7 @@ export async function createBeda(
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
   let impor_id = ''
   for (const cells of ['Tarsinah Beda,RT 1', hal === 'ragu' ? 'Komariah,RT 1' : 'Tarsinah Beda,RT 2']) {
-    const text = `nik,nama_lengkap,alamat,kode_desa\n320101470771${7000 + serial},${cells},${DESA}\n`
+    const text = `nik,nama_lengkap,alamat,kode_desa\n320101470771${String(serial + 10).repeat(2)},${cells},${DESA}\n`
     const file = { chunks: Readable.from([Buffer.from(text)]), nama_berkas: 'warga.csv', asal: 'SIKS-NG' }
     const impor = await runImpor(deps, actor('agus'), { ...file, tujuan: 'register' })
     impor_id = impor.impor_id

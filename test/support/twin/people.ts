@@ -90,10 +90,11 @@ export async function enterProtected(regency: Regency, one: Sought): Promise<Sou
 export async function moveAway(
   regency: Regency,
   { individu_id }: Pick<Sought, 'individu_id'>,
+  mulai = '2026-12-01',
 ): Promise<void> {
   const pindah_id = uuidFrom('pindah', individu_id)
   const bukti = 'Surat pindah.'
-  const move = { individu_id, sekeluarga: false, kode_kabkota_tujuan: '3301', mulai: '2026-12-01', bukti }
+  const move = { individu_id, sekeluarga: false, kode_kabkota_tujuan: '3301', mulai, bukti }
   await sendOffice(regency, 'budi', sendPindah, { ...move, peristiwa_id: pindah_id })
   const tarno = {
     ...actor('budi'),

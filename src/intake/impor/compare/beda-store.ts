@@ -60,7 +60,11 @@ export async function saveCompared(
 }
 
 /** For the head, who can't read the file: its new people. Where most are new, only those that its sender was shown. */
-export async function saveNew(act: Act, placed: readonly Placed[], { impor, extra }: BatchContext): Promise<void> {
+export async function saveNew(
+  act: Act,
+  placed: readonly Placed[],
+  { impor, extra }: BatchContext,
+): Promise<void> {
   const { counts = {}, rows = {} } = impor.ringkasan ?? {}
   const isFew = (counts.baru ?? 0) < (counts.sama ?? 0)
   const shown = new Set(Object.values(rows).flat())
@@ -186,6 +190,27 @@ export async function findAnswers(
   const keyOf = (baris: number, individu_id: string): string => `${mengganti_baris ?? baris} ${individu_id}`
   const answers = new Map(rows.map((row) => [keyOf(row.baris, row.individu_id), row.hasil]))
   return (baris, individu_id) => answers.get(keyOf(baris, individu_id))
+}
+
+/** The rows of files that were taken to mean these people, however they write them. */
+export async function findMatchedRows(
+  { tx }: Act,
+  ids: readonly string[],
+): Promise<Pick<Row, 'impor_id' | 'baris'>[]> {
+  const { rows } = await sql<Pick<Row, 'impor_id' | 'baris'>>`select impor_id, baris from impor_beda
+    where individu_id = any (${ids}::uuid[]) and (hal = 'mungkin' or hasil = 'sama')`.execute(tx)
+  return rows
+}
+
+/** For erased rows: one in doubt is quoted under the key of each person whom it might have meant. */
+export async function eraseBeda(
+  { tx }: Act,
+  { impor_id }: Impor,
+  barisList: readonly number[],
+): Promise<void> {
+  await sql`delete from impor_beda where impor_id = ${impor_id} and baris = any (${barisList}::int[])`.execute(
+    tx,
+  )
 }
 
 /** The file is taken back: its open work ends, older work is open again, and a verifier is asked to undo what was applied. */

@@ -24,7 +24,9 @@ export function compareFacts(
 ): Beda[] {
   const { baris, kode_desa } = row
   // whether a row differs must not tell a village about somebody's health
-  const stored = NEIGHBOURS.includes(context.impor.peran) ? { ...known, disabilitas: [], hamil_sampai: null } : known
+  const stored = NEIGHBOURS.includes(context.impor.peran)
+    ? { ...known, disabilitas: [], hamil_sampai: null }
+    : known
   const said =
     kode_desa !== stored.kode_desa && isVillageOfList(row, context)
       ? { ...row.fakta, kode_desa: stored.kode_desa }
@@ -41,9 +43,7 @@ export function compareFacts(
   if (said.disabilitas?.length === 0 && stored.disabilitas?.length && !added.includes('disabilitas'))
     others.push('disabilitas')
   const found = (hal: Beda['hal'], names: readonly Name[]): Beda[] =>
-    names.length === 0
-      ? []
-      : [{ baris, hal, person, semula: pick(known, names), menjadi: pick(said, names) }]
+    names.length === 0 ? [] : [{ baris, hal, person, semula: pick(known, names), menjadi: pick(said, names) }]
   const event = [person.keluarga_id ?? person.individu_id, said.kode_desa, said.alamat].join()
   const moved = found('alamat', others.some((name) => PLACE.includes(name)) ? PLACE : [])
   return [

@@ -1,5 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import { fitsMask, isMasked } from '../../../platform/lib/nik.ts'
+import { HUBUNGAN, MARITAL } from '../../../core/penduduk/keluarga.ts'
 import { findFamilyCards, findKeluargaByNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
 import { hubunganOf, type RowToStore } from '../read/facts.ts'
 import { isSecretRow } from '../read/wish.ts'
@@ -25,15 +26,16 @@ export async function compareFamilies(
 ): Promise<Map<RowToStore, Placement>> {
   const found = new Map<RowToStore, Placement>()
   if (known.size === 0) return found
+  const parted = await findParted(act, known)
   const families = Map.groupBy(list, (row) =>
-    row.read.no_kk_well_formed ? row.read.no_kk : (row.numbered ?? row),
+    row.read.no_kk_well_formed ? row.read.no_kk : (row.numbered ?? parted.get(row) ?? row),
   )
   const headRows = new Map<string | null, RowToStore>()
   for (const [row, person] of known)
     if (isHead(person) && isHead(row.read)) headRows.set(person.keluarga_id, row)
   const waiting: [RowToStore, Placement][] = []
   for (const rows of families.values()) {
-    const home = findHome(act, rows, known, headRows)
+    const home = findHome(act, rows, known, { headRows, parted })
     if (!home) continue
     for (const row of rows) {
       const person = known.get(row)
@@ -63,6 +65,33 @@ export async function compareFamilies(
   return new Map([...found, ...waiting.filter(([row]) => !there.has(row.read.no_kk))])
 }
 
+/**
+ * Rows without a whole card that still say that their person is in another family: by a masked card that does not fit, or
+ * as a spouse who is divorced. Those who leave together get the same text.
+ */
+async function findParted(act: Act, known: Known): Promise<Map<RowToStore, string>> {
+  const cardless = [...known].filter(
+    ([row, person]) => !row.read.no_kk_well_formed && !row.numbered && person.nama_lengkap !== null,
+  )
+  const masked = cardless.flatMap(
+    ([{ read }, { keluarga_id }]) => (isMasked(read.no_kk) && keluarga_id) || [],
+  )
+  const cards = masked.length > 0 ? await findFamilyCards(act, masked) : null
+  const parted = cardless.filter(([{ read }, { keluarga_id, hubungan_keluarga }]) => {
+    const card = cards?.get(keluarga_id ?? '')
+    if (card && isMasked(read.no_kk) && !fitsMask(read.no_kk, card)) return true
+    const isSpouse = hubungan_keluarga === HUBUNGAN.istri || hubungan_keluarga === HUBUNGAN.suami
+    return isSpouse && read.status_kawin === MARITAL.cerai_hidup
+  })
+  return new Map(parted.map(([row, { keluarga_id }]) => [row, `${keluarga_id} ${row.read.no_kk}`]))
+}
+
+interface Signs {
+  /** By family, the row of its head. */
+  headRows: ReadonlyMap<string | null, RowToStore>
+  parted: ReadonlyMap<RowToStore, string>
+}
+
 interface Home extends Pick<Beda, 'bersama'> {
   event: string
   has(person: Registered): boolean
@@ -73,7 +102,7 @@ function findHome(
   act: Act,
   rows: readonly RowToStore[],
   known: Known,
-  headRows: ReadonlyMap<string | null, RowToStore>,
+  { headRows, parted }: Signs,
 ): Home | null {
   const [first] = rows
   if (first?.read.no_kk_well_formed) {
@@ -86,7 +115,9 @@ function findHome(
   const anchor = lead && known.get(lead)
   if (!anchor) return null
   const { individu_id, keluarga_id } = anchor
-  const isFounder = isHead(lead.read) && !isHead(anchor) && !rows.includes(headRows.get(keluarga_id) ?? lead)
+  const isSecondHead =
+    isHead(lead.read) && !isHead(anchor) && !rows.includes(headRows.get(keluarga_id) ?? lead)
+  const isFounder = isSecondHead || parted.has(lead)
   return {
     event: individu_id,
     bersama: { individu_id, isFounder },

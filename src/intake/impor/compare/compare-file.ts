@@ -95,7 +95,9 @@ async function compareBatch(
     const { keluarga_id, individu_id, card, hubungan_keluarga } = person
     // as `joinFamilies` does it; the ids that one row gives to a person and a family begin alike
     const isJoined = placement.isElsewhere
-      ? card === null && keluarga_id?.slice(0, 13) === individu_id.slice(0, 13)
+      ? (row.read.no_kk_well_formed || !!row.numbered) &&
+        card === null &&
+        keluarga_id?.slice(0, 13) === individu_id.slice(0, 13)
       : hubungan_keluarga === null
     const change = toFamilyChange(row, person, placement, context)
     changes.push(isJoined && impor.tujuan === 'register' ? { ...change, hal: 'lengkap' } : change)
@@ -112,7 +114,7 @@ async function compareBatch(
     found.push(
       ...(await compareAid(
         act,
-        known.filter(([, one]) => one.status_hidup === 'hidup'),
+        known.filter(([row, one]) => one.status_hidup === 'hidup' || !isGone(row)),
         changes,
         context,
       )),

@@ -16,14 +16,18 @@ import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
   act,
   actor,
+  appointElsewhere,
   createRegency,
   DESA,
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
+import { moveAway } from '../../../../test/support/twin/people.ts'
 import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { DESIL_JOB, runDesil } from '../../../records/individu/copy-desil.ts'
+import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
+import { eraseUnrecorded } from '../../../records/individu/files/erase-files.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -40,6 +44,7 @@ interface Line {
   baris: number
   hal: string
   beda_id: string
+  semula: string
 }
 
 const villages = [...deps.wilayah.values()]
@@ -419,7 +424,137 @@ test('a list of the dead, even of the register’s own day, is one report for ea
 test('the head sees a file’s new recipients, and a village learns nothing about health from what differs', async () => {
   const row = person(1, 'Tunanetra', { kode_desa: DESA, no_kk: newCard() })
   const impor_id = await store([{ ...row, disabilitas: 'netra', pkh: 'ya' }])
-  assert.match((await office('hendra', 'GET', '/petugas/catatan_bantuan')).body, new RegExp(`${impor_id}/beda`))
+  assert.match(
+    (await office('hendra', 'GET', '/petugas/catatan_bantuan')).body,
+    new RegExp(`${impor_id}/beda`),
+  )
   assert.match(await page(`${impor_id}/beda`, 'hendra'), /Darsinah Tunanetra .*PKH/)
-  assert.match(await page(await send([{ ...row, disabilitas: 'tidak' }], { tujuan: 'usulan' }, 'rina'), 'rina'), /Berubah 0/)
+  assert.match(
+    await page(await send([{ ...row, disabilitas: 'tidak' }], { tujuan: 'usulan' }, 'rina'), 'rina'),
+    /Berubah 0/,
+  )
+})
+
+const mistype = (number = '', at = 15): string =>
+  number.slice(0, at) + ((Number(number[at]) + 1) % 10) + number.slice(at + 1)
+const mask = (number = ''): string => `${number.slice(0, 6)}******${number.slice(12)}`
+
+/** A second file's row about a wife, which gives PKH, and its difference. */
+const HELD: Record<string, [hal: string, rowOf: (wife: Row, husband: Row) => Row]> = {
+  'a wrong digit in her NIK': ['ragu', (wife) => ({ ...only(wife), nik: mistype(wife.nik) })],
+  'two swapped digits': ['ragu', (wife) => ({ ...only(wife), nik: `320110${wife.nik?.slice(6)}` })],
+  'a wrong digit and a new card': ['ragu', (wife) => ({ ...wife, nik: mistype(wife.nik), no_kk: newCard() })],
+  'a wrong digit and a wrong letter': [
+    'ragu',
+    (wife) => ({ ...wife, nik: mistype(wife.nik, 5), nama_lengkap: 'Darsimah Harja' }),
+  ],
+  'another NIK on her card': ['ragu', (wife) => ({ ...only(wife, 'no_kk'), nik: '3201024107799123' })],
+  'her husband’s NIK': ['ragu', (wife, { nik = '' }) => ({ ...only(wife), nik })],
+  'only a misspelt name': ['ragu', (wife) => ({ ...only(wife), nama_lengkap: 'Darsimah Harja' })],
+  'a nickname on her card': ['ragu', (wife) => ({ ...wife, nik: '', nama_lengkap: 'Mak Ijah' })],
+  'a masked name and NIK': [
+    'ragu',
+    (wife) => ({ ...only(wife), nik: mask(wife.nik), nama_lengkap: 'D******H H***A' }),
+  ],
+  'a divorce without a card': ['keluarga', (wife) => ({ ...only(wife, 'nik'), status_kawin: 'cerai hidup' })],
+  'a new card that is masked': ['keluarga', (wife) => ({ ...only(wife, 'nik'), no_kk: mask(newCard()) })],
+}
+
+for (const [name, [hal, rowOf]] of Object.entries(HELD))
+  test(`${name} makes no twin, and her aid waits for an officer`, async () => {
+    const [husband, wife] = await settle()
+    const impor_id = await store([{ ...rowOf(wife, husband), pkh: 'ya' }])
+    await confirmNotes(regency)
+    assert.deepEqual([(await exported(wife.kode_desa)).length, await aided(wife)], [4, []])
+    const own = (await linesOf(impor_id)).filter((line) => line.hal === hal)
+    const baris_ragu = own.filter(({ semula }) => semula.includes('Darsinah')).map(({ beda_id }) => beda_id)
+    if (hal === 'ragu') await post('agus', 'impor/answerImpor', { impor_id, baris_ragu, orangnya: 'sama' })
+    for (const work of await read(
+      "select impor_id from impor_beda where kode_desa = $1 and hal = 'keluarga'",
+      wife.kode_desa,
+    ))
+      await decide(work.impor_id ?? '')
+    await confirmChanges(regency)
+    const names = await aided(wife)
+    assert.ok(names.includes('Darsinah Harja'))
+    assert.equal(names.length, /new card|divorce/.test(name) ? 1 : 4)
+    assert.equal((await exported(wife.kode_desa)).length, 4)
+  })
+
+test('twins stay two people, and one’s name under the other’s NIK is asked about', async () => {
+  const [, , twin] = await settle()
+  const sister = { ...twin, nik: mistype(twin.nik), nama_lengkap: 'Wartina Harja' }
+  await store([sister])
+  assert.equal((await exported(twin.kode_desa)).length, 5)
+  const mixed = await send([{ ...only(sister), nik: twin.nik ?? '', pbi: 'ya' }])
+  assert.deepEqual(
+    (await linesOf(mixed)).map(({ hal }) => hal),
+    ['ragu', 'ragu'],
+  )
+})
+
+test('a masked card that fits changes nothing, and a child who moves alone takes no aid from her parents', async () => {
+  const [[head, , child], [{ no_kk = '', kode_desa = '' }]] = [await settle(), await settle()]
+  const moved = { ...child, no_kk, kode_desa, hubungan_keluarga: '6' }
+  await decide(await store([{ ...head, nik: mask(head.nik), no_kk: mask(head.no_kk), pkh: 'ya' }, moved]))
+  await confirmChanges(regency)
+  assert.deepEqual([(await aided(head)).length, await aided(moved)], [3, []])
+  assert.equal((await exported(kode_desa)).filter((row) => row.no_kk === no_kk).length, 5)
+})
+
+test('aid in the row of somebody who has died is among the differences', async () => {
+  const [head] = await settle()
+  await read(
+    "update individu set status_hidup = 'meninggal' where kode_desa = $1 and nama_lengkap = $2",
+    head.kode_desa,
+    head.nama_lengkap,
+  )
+  assert.deepEqual(
+    (await linesOf(await store([{ ...head, pkh: 'ya' }]))).map(({ hal }) => hal),
+    ['hidup', 'bantuan'],
+  )
+})
+
+test('erasure reaches a row that was only matched, and one that stands beside somebody else', async () => {
+  const [head, wife] = await settle()
+  const nik = mistype(head.nik)
+  const impor_id = await store([
+    { ...only(wife), nik: mask(wife.nik), nama_lengkap: 'Darsimah Harja' },
+    { ...only(head), nik },
+  ])
+  const shown = async (): Promise<string> =>
+    (await page(impor_id)) + (await get(`/impor/${impor_id}/hasil.csv`, 'agus')).body
+  const [{ individu_id = '' } = {}] = await read(
+    'select individu_id from impor_beda where impor_id = $1 order by baris',
+    impor_id,
+  )
+  assert.match(await page(impor_id), new RegExp(`${nik}.*Darsimah`))
+  await act(regency, 'sistem', (own) => eraseIndividu(own, individu_id))
+  await act(regency, 'sistem', (own) => eraseUnrecorded(own, { nik }))
+  assert.doesNotMatch(await shown(), new RegExp(`${nik}|Darsi`))
+  assert.deepEqual(await read('select from impor_beda where impor_id = $1', impor_id), [])
+})
+
+test('a village’s files say the same of a woman who is sealed as of one who has moved away', async () => {
+  await appointElsewhere(regency, 'tarno', '3301')
+  const seen: unknown[] = []
+  for (const surname of ['Tersembunyi', 'Merantau']) {
+    const row = person(1, surname, { kode_desa: DESA, no_kk: newCard(), alamat: 'Jl. Lama' })
+    await store([row])
+    const propose = (one: Row): Promise<string> => send([one], { tujuan: 'usulan' }, 'rina')
+    const files = [await propose({ ...row, alamat: 'Jl. Lain' })]
+    const [{ individu_id = '' } = {}] = await read(
+      'select individu_id from impor_beda where impor_id = $1',
+      files[0],
+    )
+    if (surname === 'Merantau') await moveAway(regency, { individu_id }, '2026-11-10')
+    else
+      await act(regency, 'budi', (own) =>
+        sealIndividu(own, { individu_id, sumber: 'petugas', tanggal_sumber: '2026-11-10' }),
+      )
+    for (const one of [{ ...row, nik: mask(row.nik) }, row]) files.push(await propose(one))
+    const answers = await Promise.all(files.map((id) => get(`/impor/${id}/beda`, 'rina')))
+    seen.push(answers.map(({ body }) => body.replaceAll(surname, '').replace(/[\da-f-]{16,}/g, '')))
+  }
+  assert.deepEqual(seen[0], seen[1])
 })

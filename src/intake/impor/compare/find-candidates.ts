@@ -3,12 +3,13 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { isMasked } from '../../../platform/lib/nik.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
+import { isOneSlip, isSwap } from '../../../platform/lib/text/name-similarity.ts'
 import { hashLahirNama } from '../../../core/penduduk/birth-name-key.ts'
 import { findKeluargaOfCards } from '../../../core/penduduk/keluarga-store.ts'
 import type { RowToStore } from '../read/facts.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { idRange, MOST_ROWS } from '../store/row-ids.ts'
-import { isAlike } from './judge-person.ts'
+import { isAlike, readNameMask } from './judge-person.ts'
 
 /** A row, and the id of somebody whom it may mean. */
 export type Pair = readonly [RowToStore, string]
@@ -87,10 +88,13 @@ export const findNamesakes: Search = async (act, list, impor) => {
   return pairs
 }
 
-/** For rows without a whole NIK: other spellings in the village, with the same birth date unless some digits can tell. */
+/** For rows without a whole NIK: other spellings in the village, with the same birth date unless the row has none or some digits can tell. */
 export const findMisspelt: Search = async (act, list, impor) => {
   const masked = list.filter(({ read }) => isMasked(read.nik))
   const dated = list.filter(({ read, fakta }) => !read.nik_well_formed && fakta.tanggal_lahir !== null)
+  const bare = list.filter(
+    ({ read, fakta }) => !read.nik_well_formed && !read.no_kk_well_formed && fakta.tanggal_lahir === null,
+  )
   const pairs: Pair[][] = []
   const alike = (row: RowToStore, found: readonly Found[] = []): Pair[] =>
     pair(
@@ -103,23 +107,42 @@ export const findMisspelt: Search = async (act, list, impor) => {
     for (const [day, born] of found) if (born.length > MOST_OF_A_DAY) found.delete(day)
     pairs.push(dated.flatMap((row) => alike(row, found.get(`${row.kode_desa}${row.fakta.tanggal_lahir}`))))
   }
-  for (const [kode_desa, own] of Map.groupBy(masked, (row) => row.kode_desa)) {
+  for (const [kode_desa, own] of Map.groupBy(new Set([...masked, ...bare]), (row) => row.kode_desa)) {
     const villagers = (await select(act, impor, sql`kode_desa`, inVillages(own))).get(kode_desa) ?? []
     const ends = villagers.flatMap((one) => listEnds(one.nama_lengkap).map((end) => ({ ...one, end })))
     const byEnd = Map.groupBy(ends, ({ end }) => end)
-    for (const row of own)
-      pairs.push(
-        alike(
-          row,
-          listEnds(row.fakta.nama_lengkap).flatMap((end) => byEnd.get(end) ?? []),
-        ),
-      )
+    for (const row of own) {
+      const { nama_lengkap } = row.fakta
+      const mask = readNameMask(nama_lengkap)
+      const near = listEnds(nama_lengkap).flatMap((end) => byEnd.get(end) ?? [])
+      if (mask)
+        pairs.push(
+          pair(
+            row,
+            villagers.filter((one) => mask.test(one.nama_lengkap)),
+          ),
+        )
+      else if (isMasked(row.read.nik)) pairs.push(alike(row, near))
+      else
+        pairs.push(
+          pair(
+            row,
+            near.filter((one) => isOneApart(nama_lengkap, one.nama_lengkap)),
+          ),
+        )
+    }
   }
   if (masked.length > 0) {
     const elsewhere = await select(act, impor, sql`nama_norm`, isNamed(masked.map(normOf)))
     pairs.push(masked.flatMap((row) => pair(row, elsewhere.get(normOf(row)))))
   }
   return pairs.flat()
+}
+
+function isOneApart(one: string, other: string): boolean {
+  if (Math.abs(one.length - other.length) > 1) return false
+  const [a, b] = [one.toUpperCase(), other.toUpperCase()]
+  return isOneSlip(a, b) || isSwap(a, b)
 }
 
 /** A slip or a short form leaves the beginning or the end of a name as it is. */

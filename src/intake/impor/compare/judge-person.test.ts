@@ -52,12 +52,22 @@ test('one corrected value does not make another person, and a tie is asked about
     { nik: null, no_kk: '3204010101100002' },
   )
   assertVerdict('ragu', BARE, { nik: OTHER_NIK, no_kk: '3204010101100002' })
-  assertVerdict('lain', { ...BARE, nik: OTHER_NIK }, { ...BARE, lahir: '1971-02-03' })
+  assertVerdict('ragu', { ...BARE, nik: OTHER_NIK })
+  assertVerdict(
+    'lain',
+    { ...BARE, nik: '3204014302710003' },
+    { nik: OTHER_NIK, lahir: '1971-02-03' },
+    { ...BARE, lahir: '1971-02-03' },
+  )
 })
 
 test('her twin sister is never taken for her', () => {
   assertVerdict('lain', { nama_lengkap: 'Siti Nur Alinah', nik: OTHER_NIK })
-  assertVerdict('ragu', { nama_lengkap: 'Siti Nur Alinah', nik: null }, { nama_lengkap: 'Siti Nur Amina', nik: null, lahir: null })
+  assertVerdict(
+    'ragu',
+    { nama_lengkap: 'Siti Nur Alinah', nik: null },
+    { nama_lengkap: 'Siti Nur Amina', nik: null, lahir: null },
+  )
 })
 
 test('a masked NIK counts by the digits that it shows', () => {

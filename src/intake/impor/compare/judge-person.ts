@@ -1,6 +1,6 @@
 import { fitsMask, isMasked, isWellFormed } from '../../../platform/lib/nik.ts'
 import { normalizeNama, phoneticTokens, sortedNama } from '../../../platform/lib/text/name.ts'
-import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
+import { isLikeNama, isOneSlip, isSwap } from '../../../platform/lib/text/name-similarity.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import { type Fit, fitPeople } from '../../../records/linkage/fit-people.ts'
 import { openModelIndividu } from '../../../records/linkage/model-individu.ts'
@@ -23,7 +23,36 @@ export type Verdict = 'sama' | 'mungkin' | 'ragu' | 'lain'
 /** Null where one of the two does not say. */
 type Vote = boolean | null
 
+/** A NIK's digits before its serial number: district and birth date. Twins share them. */
+const BEFORE_SERIAL = 12
+
 export function judgePerson(said: Ciri, stored: Ciri): Verdict {
+  const verdict = weighClues(said, stored)
+  return verdict === 'lain' && mayBeMistyped(said, stored) ? 'ragu' : verdict
+}
+
+/** Whether a slip in the NIK or name, or a nickname, would explain why a row differs from a neighbour or relative. */
+function mayBeMistyped(said: Ciri, stored: Ciri): boolean {
+  const card = compareNumbers(said.no_kk, stored.no_kk)
+  if (!card && said.kode_desa !== stored.kode_desa) return false
+  if (compare(said.jenis_kelamin, stored.jenis_kelamin, Object.is) === false) return false
+  const [written, own] = [said.nik ?? '', stored.nik ?? '']
+  const isOtherNik = compareNumbers(written, own) === false
+  const isSlip = isOtherNik && (isOneSlip(written, own) || isSwap(written, own))
+  if (isOtherNik && !isSlip && !card) return false
+  const { name, birth } = fit(said, stored)
+  if (birth === 'other' || birth === 'near') return false
+  if (compare(said.nama_ibu_kandung, stored.nama_ibu_kandung, isAlike) === false) return false
+  if (isOtherNik)
+    return (
+      name === 'same' || (name === 'spelled' && isSlip && !own.startsWith(written.slice(0, BEFORE_SERIAL)))
+    )
+  if (card !== null) return card && birth === 'same'
+  // single names of one village often differ in one letter
+  return name === 'spelled' && (said.nama_lengkap.includes(' ') || soundOf(said) === soundOf(stored))
+}
+
+function weighClues(said: Ciri, stored: Ciri): Verdict {
   const nik = compareNumbers(said.nik, stored.nik)
   // only name and birth date together outweigh another NIK
   if (
@@ -102,7 +131,18 @@ function fit(said: Named, stored: Named): Pick<Fit<Ciri>, 'name' | 'birth'> {
   }
   const wanted = { nama: said.nama_lengkap, lahir: said.lahir, kode_desa: null }
   const [found] = fitPeople(openModelIndividu(), wanted, [{ ...stored, kode_desa: null }])
-  return found ?? { name: 'other', birth: 'unknown' }
+  const { name = 'other', birth = 'unknown' } = found ?? {}
+  return { name: readNameMask(said.nama_lengkap)?.test(stored.nama_lengkap) ? 'part' : name, birth }
+}
+
+/** The names that `S**I A****H` may stand for; null for a name that is not masked. */
+export function readNameMask(nama: string): RegExp | null {
+  if (!nama.includes('**')) return null
+  const [first, ...others] = nama.split(/\*+/).map((part) => part.replace(/[^\p{L} ]/gu, '.'))
+  const last = others.pop()
+  // each part is taken where it first stands, so that no cell makes the search go back
+  const middle = others.map((part, n) => `(?=(.*?${part}))\\${n + 1}`).join('')
+  return new RegExp(`^${first}${middle}.*${last}$`, 'iu')
 }
 
 /** The same name, but for titles, case and spaces. */

@@ -51,15 +51,22 @@ export async function matchPeople(act: Act, list: readonly RowToStore[], context
     return holder ? [[row, holder.individu_id]] : []
   })
   const isFirst = !(await hasOthers(act, impor))
-  const nameOf = new Map([...matches.known].map(([row, { individu_id }]) => [individu_id, row.read.nama_lengkap]))
+  const nameOf = new Map(
+    [...matches.known].map(([row, { individu_id }]) => [individu_id, row.read.nama_lengkap]),
+  )
   // most members of a card have a row of their own
-  const isRival = ([{ read }, id]: Pair): boolean => isSameName(read.nama_lengkap, nameOf.get(id) ?? read.nama_lengkap)
+  const isRival = ([{ read }, id]: Pair): boolean =>
+    isSameName(read.nama_lengkap, nameOf.get(id) ?? read.nama_lengkap)
   const near = [...pairs, ...(await findOnCard(act, open(), impor)).filter(isRival)]
   const judged = await judgePairs(act, near, context)
   settle(matches, judged, ['sama'])
+  const disputed = new Set(
+    judged.filter((one) => one.isByNik && one.verdict === 'ragu').map(({ row }) => row),
+  )
   for (const search of isFirst ? [] : [findNamesakes, findMisspelt]) {
     if (open().length === 0) return matches
-    for (const one of await judgePairs(act, await search(act, open(), impor), context)) judged.push(one)
+    for (const one of await judgePairs(act, await search(act, open(), impor), context, disputed))
+      judged.push(one)
     settle(matches, judged, ['sama', 'mungkin'])
   }
   settle(matches, judged, ['mungkin'])
@@ -105,7 +112,13 @@ function isInRegency(
   return tujuan === 'desil' || kode_desa.startsWith(kode_kabkota)
 }
 
-async function judgePairs(act: Act, pairs: readonly Pair[], { impor, taken }: Context): Promise<Judged[]> {
+/** `disputed`: rows whose NIK may be somebody else's. It does not speak against a namesake. */
+async function judgePairs(
+  act: Act,
+  pairs: readonly Pair[],
+  { impor, taken }: Context,
+  disputed?: ReadonlySet<RowToStore>,
+): Promise<Judged[]> {
   if (pairs.length === 0) return []
   const ids = [...new Set(pairs.map(([, id]) => id))]
   const people = await findRegistered(act, ids)
@@ -129,7 +142,9 @@ async function judgePairs(act: Act, pairs: readonly Pair[], { impor, taken }: Co
     if (takenBy !== row.baris && !isByNik) return []
     if (own.has(id) && (impor.tujuan === 'usulan' || !isRepeated(said, stored))) return []
     const verdict = judgePerson(said, stored)
-    return verdict === 'lain' ? [] : [{ row, person, verdict, isByNik }]
+    if (verdict !== 'lain') return [{ row, person, verdict, isByNik }]
+    const isAsked = disputed?.has(row) && judgePerson({ ...said, nik: null }, stored) !== 'lain'
+    return isAsked ? [{ row, person, verdict: 'ragu', isByNik }] : []
   })
 }
 
@@ -155,6 +170,11 @@ function settle({ known, probable }: Matches, judged: readonly Judged[], verdict
       )
       const [person] = free
       if (!person || known.has(row) || (verdict !== 'sama' && free.length > 1)) continue
+      // under her twin's NIK, a name looks like a misspelling
+      const hasName = (one: Registered): boolean => isSameName(row.read.nama_lengkap, one.nama_lengkap ?? '')
+      const isContested =
+        !hasName(person) && own.some((one) => hasName(one.person) && !taken.has(one.person.individu_id))
+      if (isContested && verdict !== 'sama') continue
       known.set(row, person)
       taken.add(person.individu_id)
       if (verdict !== 'sama') probable.add(row)

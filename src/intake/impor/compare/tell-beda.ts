@@ -8,7 +8,13 @@ import type { Values } from './beda.ts'
 type Name = keyof Values
 
 /** Sending a row must not be a way to read these from the register. */
-export const PRIVATE: readonly string[] = ['disabilitas', 'hamil_sampai', 'telepon', 'nik', 'nama_ibu_kandung']
+export const PRIVATE: readonly string[] = [
+  'disabilitas',
+  'hamil_sampai',
+  'telepon',
+  'nik',
+  'nama_ibu_kandung',
+]
 const UNLABELLED: readonly Name[] = ['nama_lengkap', 'status', 'program']
 
 /** Values in words, each after its name. What is unknown is left out. */

@@ -35,7 +35,10 @@ export function addBedaRoutes(app: FastifyInstance, deps: ActDeps): void {
       return (
         <Page context={context} judul={impor.nama_berkas} kembali={kembali}>
           <h1 lang="id">{impor.nama_berkas}</h1>
-          <Sections sections={lookDifferences(await readDifferences(act, impor, { ...query, withNew: true }))} isAlone />
+          <Sections
+            sections={lookDifferences(await readDifferences(act, impor, { ...query, withNew: true }))}
+            isAlone
+          />
           {act.actor.peran === HEAD && impor.susunan?.kolom.includes('desil') && (
             <a href={`${kembali}?cari=${act.actor.kabkota.slice(0, 4)}-0`}>{say('beda.semua_desil')}</a>
           )}

@@ -69,13 +69,13 @@ function lastVowel(word: string): string {
 }
 
 /** True when one letter is added, missing or different. */
-function isOneSlip(a: string, b: string): boolean {
+export function isOneSlip(a: string, b: string): boolean {
   const [restA, restB] = afterCommonStart(a, b)
   return restA.slice(1) === restB.slice(1) || restA.slice(1) === restB || restA === restB.slice(1)
 }
 
 /** True when two neighbouring letters are swapped. */
-function isSwap(a: string, b: string): boolean {
+export function isSwap(a: string, b: string): boolean {
   const [restA, restB] = afterCommonStart(a, b)
   return restA[0] === restB[1] && restA[1] === restB[0] && restA.slice(2) === restB.slice(2)
 }

@@ -67,9 +67,18 @@ export const lookBeda: LookNoun = async (act, find) => {
     say('banding.menjadi'),
     say('beda.bila_diterapkan'),
   ]
-  const ready = events.filter(({ first }) => !first.ditarik && APPLIED.some((one) => one === first.hal))
-  const query = new URLSearchParams([['cari', find], ...ready.map(({ first }) => ['beda_dipilih', first.beda_id])])
-  const next = rows.length > 0 && act.actor.peran === 'verifikator' && { next: { href: `${PAGE}/decideBeda?${query}`, text: say('beda.putuskan_ini') } }
+  // another NIK is as often the file's slip, so it is ticked by hand
+  const ready = events.filter(
+    ({ first }) => !first.ditarik && !first.semula.nik && APPLIED.some((one) => one === first.hal),
+  )
+  const query = new URLSearchParams([
+    ['cari', find],
+    ...ready.map(({ first }) => ['beda_dipilih', first.beda_id]),
+  ])
+  const next = rows.length > 0 &&
+    act.actor.peran === 'verifikator' && {
+      next: { href: `${PAGE}/decideBeda?${query}`, text: say('beda.putuskan_ini') },
+    }
   return {
     sections: [{ title: say('beda.menunggu'), columns, rows, ...next }],
     hasMore: rows.length === MOST_EVENTS,

@@ -5,6 +5,7 @@ import { searchBytes, searchPieces } from '../../../platform/lib/formats/search-
 import { readWhole } from '../../../platform/lib/formats/xlsx-package.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import type { Account } from '../../../intake/impor/account/account.ts'
+import { eraseBeda, findMatchedRows } from '../../../intake/impor/compare/beda-store.ts'
 import { findKolom } from '../../../intake/impor/read/column-names.ts'
 import { openAllRecords } from '../../../intake/impor/read/open-file.ts'
 import { MENDED_ROW } from '../../../intake/impor/store/findings-store.ts'
@@ -66,6 +67,9 @@ export async function eraseInImports(
   marks: Marks,
   done: ErasedFiles,
 ): Promise<void> {
+  // not in `listImports`: a shortened name must not become a mark
+  for (const { impor_id, baris } of await findMatchedRows(act, marks.ids))
+    imports.find(({ impor }) => impor.impor_id === impor_id)?.own.add(baris)
   const whole: SearchedImpor[] = []
   for (const one of imports)
     await search(act, one, marks).then(
@@ -143,6 +147,7 @@ async function rewrite(
         return left ? { ...record, cells: left } : { baris, cells: [] }
       })
   }
+  await eraseBeda(act, impor, [...own])
   await rewriteImporFile(act, impor, records, (account) => eraseInAccount(account, { own, erased }, marks))
 }
 
