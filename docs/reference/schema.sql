@@ -7119,8 +7119,8 @@ create index impor_beda_orang on impor_beda (individu_id);
 create index impor_beda_peristiwa on impor_beda (beda_id);
 create index impor_beda_tenggat on impor_beda (tenggat) where (tenggat is not null);
 create policy lingkup on impor_beda using (dalam_lingkup(kode_kabkota, kode_desa)
-    and (peran_sesi() = any (array['operator_desa', 'verifikator', 'kepala_opd', 'admin_kabkota', 'pusdatin', 'sistem']))
-      and segel_tampak(segel));
+    and likely((peran_sesi() = any (array['operator_desa', 'verifikator', 'kepala_opd', 'admin_kabkota', 'pusdatin',
+      'sistem']))) and segel_tampak(segel));
 grant delete, insert, select, update (isi_enc, tenggat, hasil, pengganti_id, ditarik) on impor_beda to setara_nasional,
     setara_pekerja, setara_petugas;
 
@@ -7130,7 +7130,7 @@ create table unggahan (
   tindakan text not null,
   anggaran_id uuid,
   judul text not null,
-  banding jsonb,
+  perbedaan jsonb,
   semula jsonb not null,
   diulang uuid[] not null,
   petugas_id uuid not null,

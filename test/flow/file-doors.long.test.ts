@@ -187,7 +187,7 @@ test('deciles: the head sees old beside new and the administrator does not; two 
     valuesOf('update unggahan set pengusul_id = petugas_id, penarik_id = petugas_id'),
     /unggahan_dua_orang/,
   )
-  await valuesOf(`select tarik_unggahan($1, '3201', '{}')`, unggahan_id)
+  await valuesOf(`select tarik_unggahan($1, '3201')`, unggahan_id)
   assert.deepEqual(await stored(), [2, 3, 7])
   await call(['ratna', 'lestari'], 'desil/takeBackDesil', sent)
   assert.deepEqual(await stored(), [2, 3])
@@ -330,4 +330,33 @@ test('payments: an unread column of names is asked about, and only the head has 
   )
   await page.confirm()
   assert.deepEqual(await valuesOf('select keluarga_id from pembayaran where berlaku'), [one.keluarga_id])
+})
+
+test('payments by API: a stranger’s account is no payment to the family, and unread names are told', async () => {
+  const send = async (headings: string, names: string): Promise<[string, number]> => {
+    const { nik, keluarga_id } = await createFamily(regency, headings, DESA, {
+      head: { nama_lengkap: 'Jumadi' },
+    })
+    const file = csv(
+      `nik,${headings},program,periode,keadaan,tanggal,jumlah`,
+      `${nik},${names},BPNT,2026-11,dibayar,2026-11-05,200000`,
+    )
+    const sent = { peristiwa_id: randomUUID(), berkas_pembayaran: await store(file) }
+    const { body } = await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)
+    return [
+      body,
+      (await valuesOf('select 1 from pembayaran where berlaku and keluarga_id = $1', keluarga_id)).length,
+    ]
+  }
+  for (const [headings, names, told, payments] of [
+    ['Bank Account Name', 'Maryoto', /"baris_nama_lain":"2"/, 0],
+    ['Nama di Buku Tabungan', 'Maryoto', /"baris_nama_lain":"2"/, 0],
+    ['BENEFICIARY_NAME', 'DJUMADI', /dibandingkan dengan register/, 1],
+    ['Nama,Bank Account Name', 'Jumadi,Maryoto', /pengambil_lain/, 1],
+    ['Debit Account Name', 'Dinas Sosial', /menurut nomornya saja/, 1],
+  ] as const) {
+    const [body, paid] = await send(headings, names)
+    assert.match(body, told)
+    assert.equal(paid, payments, headings)
+  }
 })

@@ -80,7 +80,7 @@ export const recordPeserta = defineOfficeAct('peserta', 'recordPeserta', {
       unggahan_id: bundel_id,
       tindakan: 'recordPeserta',
       judul: say('unggahan.peserta.judul', { hari: formatTanggal(tanggal) }),
-      banding: summarizeRows(compared),
+      perbedaan: summarizeRows(compared),
       diulang: sama.flatMap(({ individu_id }) => individu_id ?? []),
       kode_kabkota,
     })

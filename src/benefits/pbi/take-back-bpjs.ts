@@ -55,10 +55,10 @@ export async function keepAnswerFile(
   const { rows: semula } = await sql<Place>`select individu_id, perkara_id, kolom, aktif_sejak from pbi_tempat
     where individu_id = any (${awaited.map(({ known }) => known.individu_id)}::uuid[])
       and kode_kabkota = ${file.kode_kabkota}`.execute(act.tx)
-  const banding = showIn('id', () => compareAnswer(act, answer))
+  const perbedaan = showIn('id', () => compareAnswer(act, answer))
   await insertUnggahan(act, {
     ...file,
-    banding,
+    perbedaan,
     judul: say('unggahan.bpjs.judul', { jumlah: awaited.length }),
     semula,
   })

@@ -86,7 +86,7 @@ export const recordDesil = defineOfficeAct('desil', 'recordDesil', {
       unggahan_id,
       tindakan: 'recordDesil',
       judul,
-      banding: summarize(all),
+      perbedaan: summarize(all),
       semula,
       kode_kabkota,
     })

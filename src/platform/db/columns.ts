@@ -3136,7 +3136,7 @@ export const COLUMNS = {
     tindakan: 'text',
     anggaran_id: 'uuid',
     judul: 'text',
-    banding: 'jsonb',
+    perbedaan: 'jsonb',
     semula: 'jsonb',
     diulang: 'uuid[]',
     petugas_id: 'uuid',

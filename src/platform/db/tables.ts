@@ -3399,7 +3399,7 @@ export interface Unggahan {
   tindakan: string
   anggaran_id: string | null
   judul: string
-  banding: Json | null
+  perbedaan: Json | null
   semula: Json
   diulang: string[]
   petugas_id: string

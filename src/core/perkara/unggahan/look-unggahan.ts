@@ -54,8 +54,8 @@ export const chooseUnggahan: FindChoices = async (act, chosen = '') => {
 export async function lookSent(act: Act, which: RawBuilder<unknown>): Promise<Section[]> {
   const sections: Section[] = []
   for (const file of await listUnggahan(act, sql`(${which}) and penarik_id is null`)) {
-    const banding = await findComparison(act, file)
-    const [counts, ...lists] = banding ? await lookComparison(act, banding) : []
+    const perbedaan = await findComparison(act, file)
+    const [counts, ...lists] = perbedaan ? await lookComparison(act, perbedaan) : []
     if (counts) sections.push({ ...counts, title: `${counts.title}: ${formatUnggahan(file)}` }, ...lists)
   }
   return sections

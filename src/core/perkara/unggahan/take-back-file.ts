@@ -96,7 +96,10 @@ export interface Undo {
 
 const JobInput = Type.Object({ unggahan_id: Type.String(), kode_kabkota: Type.String() })
 
-/** The job of a take-back. `plan` writes nothing: on a cluster, the deletion must be its transaction's first write. */
+/**
+ * The job of a take-back. On a cluster, a deletion needs a transaction of its own. Deciles go first, since restoring counts
+ * what is left; facts go last, since `plan` reads them. A repeated job finishes what is open.
+ */
 export async function runTakeBack(
   setara: ActDeps,
   sistem: Actor,
@@ -111,12 +114,19 @@ export async function runTakeBack(
     const undo = await plan(act, file)
     const { facts = [], kept } = undo
     if (await announceRemoval(act, kode_kabkota, facts)) return true
-    await sql`select tarik_unggahan(${unggahan_id}, ${kode_kabkota}, ${facts}::uuid[])`.execute(act.tx)
     await undo.restore()
-    await sql`update unggahan set tetap = ${kept}::uuid[] where ${isFileSql(file)}`.execute(act.tx)
+    await sql`update unggahan set tetap = ${kept}::uuid[], fakta_ditarik = ${facts}::uuid[]
+      where ${isFileSql(file)}`.execute(act.tx)
     return false
   }
-  while (await runAct(setara, { ...sistem, kabkota: kode_kabkota }, step));
+  const remove = async (act: Act): Promise<void> => {
+    await holdLists(act, kode_kabkota)
+    await sql`select tarik_unggahan(${unggahan_id}, ${kode_kabkota})`.execute(act.tx)
+  }
+  const actor = { ...sistem, kabkota: kode_kabkota }
+  await runAct(setara, actor, remove)
+  while (await runAct(setara, actor, step));
+  await runAct(setara, actor, remove)
 }
 
 /** Tells the public log which facts may go. Returns whether it had to. */

@@ -26,7 +26,7 @@ export interface Unggahan {
 interface NewUnggahan extends Pick<Unggahan, 'unggahan_id' | 'tindakan' | 'judul' | 'kode_kabkota'> {
   anggaran_id?: string
   /** For a second officer who comes afterwards. */
-  banding?: Comparison
+  perbedaan?: Comparison
   /** What its own take-back needs. */
   semula?: readonly unknown[]
   /** People of whom it only repeats what is stored: an earlier file's take-back leaves them. */
@@ -39,10 +39,10 @@ const MOST = 24
 
 export async function insertUnggahan(act: Act, file: NewUnggahan): Promise<void> {
   const { unggahan_id, tindakan, anggaran_id = null, judul, semula = [], diulang = [], kode_kabkota } = file
-  const banding = file.banding ? JSON.stringify(await sealComparison(act, file, file.banding)) : null
+  const perbedaan = file.perbedaan ? JSON.stringify(await sealComparison(act, file, file.perbedaan)) : null
   await sql`insert into unggahan
-      (unggahan_id, tindakan, anggaran_id, judul, banding, semula, diulang, petugas_id, peran, waktu, kode_kabkota)
-    values (${unggahan_id}, ${tindakan}, ${anggaran_id}, ${judul}, ${banding}::jsonb, ${JSON.stringify(semula)}::jsonb,
+      (unggahan_id, tindakan, anggaran_id, judul, perbedaan, semula, diulang, petugas_id, peran, waktu, kode_kabkota)
+    values (${unggahan_id}, ${tindakan}, ${anggaran_id}, ${judul}, ${perbedaan}::jsonb, ${JSON.stringify(semula)}::jsonb,
       ${diulang}::uuid[], ${act.actor.petugas_id}, ${act.actor.peran}, ${act.now}, ${kode_kabkota})
     on conflict do nothing`.execute(act.tx)
 }
@@ -87,13 +87,13 @@ export async function findRepeated(act: Act, file: Unggahan, tindakan: string): 
 
 /** What its sender was shown, if it was kept and this role may read it. */
 export async function findComparison(act: Act, file: Key): Promise<Comparison | null> {
-  const { rows } = await sql<{ banding: Comparison | null }>`
-    select banding from unggahan where ${isFileSql(file)}`.execute(act.tx)
-  const banding = rows[0]?.banding
-  if (!banding) return null
-  const shown = await findShownNames(act, listAlike(banding))
+  const { rows } = await sql<{ perbedaan: Comparison | null }>`
+    select perbedaan from unggahan where ${isFileSql(file)}`.execute(act.tx)
+  const perbedaan = rows[0]?.perbedaan
+  if (!perbedaan) return null
+  const shown = await findShownNames(act, listAlike(perbedaan))
   const keys = await openSubjectKeys(act, [...shown.keys()])
-  return mapRows(banding, (row) => {
+  return mapRows(perbedaan, (row) => {
     const key = row.nama && keys.get(row.individu_id ?? '')
     const nama = key ? act.keystore.decryptField(key, cellOf(file), Buffer.from(row.nama, 'base64')) : ''
     return { ...row, nama }
@@ -101,9 +101,9 @@ export async function findComparison(act: Act, file: Key): Promise<Comparison | 
 }
 
 /** Of the file's names and numbers only a person's other spelling is kept, under that person's key, so that erasure reaches it. */
-async function sealComparison(act: Act, file: Key, banding: Comparison): Promise<Comparison> {
-  const keys = await openSubjectKeys(act, listAlike(banding))
-  return mapRows(banding, (row) => {
+async function sealComparison(act: Act, file: Key, perbedaan: Comparison): Promise<Comparison> {
+  const keys = await openSubjectKeys(act, listAlike(perbedaan))
+  return mapRows(perbedaan, (row) => {
     const { baris, lembar, kind, individu_id, after, before = '', movesAid = false, effect } = row
     const key = row.isAlike && kind !== 'ragu' && keys.get(individu_id ?? '')
     const nama = key ? act.keystore.encryptField(key, cellOf(file), row.nama).toString('base64') : ''
@@ -123,7 +123,7 @@ async function sealComparison(act: Act, file: Key, banding: Comparison): Promise
 }
 
 function cellOf({ unggahan_id }: Key): Cell {
-  return { table: 'unggahan', column: 'banding', id: unggahan_id }
+  return { table: 'unggahan', column: 'perbedaan', id: unggahan_id }
 }
 
 function listAlike({ lists }: Comparison): string[] {

@@ -26,8 +26,8 @@ export const FILES: Declarations = {
   impor_orang: { stays: 'berkas' },
   impor_ralat: { stays: 'kolom' },
   susunan: { mentions: { column: 'nama', id: 'susunan_id' }, nobody: 'judul_bi isi pintu layout' },
-  // a name in `banding` is encrypted with its person's key
-  unggahan: { stays: 'banding semula', nobody: 'judul' },
+  // a name in `perbedaan` is encrypted with its person's key
+  unggahan: { stays: 'perbedaan semula', nobody: 'judul' },
   padan_berkas: { stays: 'jawaban', nobody: 'berkas' },
   jawaban_kementerian: { nobody: 'bacaan berkas galat ringkasan versi' },
   jawaban_butir: { keyed: { records: 'kata_enc' }, stays: 'efek semula menjadi' },
