@@ -12,6 +12,7 @@ import {
 } from '../../../../test/support/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/impor.ts'
+import { reportDeath } from '../../../../test/support/kematian.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
   act,
@@ -503,12 +504,12 @@ test('a masked card that fits changes nothing, and a child who moves alone takes
 })
 
 test('aid in the row of somebody who has died is among the differences', async () => {
-  const [head] = await settle()
-  await read(
-    "update individu set status_hidup = 'meninggal' where kode_desa = $1 and nama_lengkap = $2",
-    head.kode_desa,
-    head.nama_lengkap,
+  const head = person(0, 'Mendiang', { kode_desa: DESA, no_kk: newCard() })
+  await store([head, person(1, 'Mendiang', head)])
+  const [{ individu_id = '' } = {}] = await read(
+    "select * from individu where nama_lengkap = 'Sukirno Mendiang'",
   )
+  await reportDeath(regency, individu_id)
   assert.deepEqual(
     (await linesOf(await store([{ ...head, pkh: 'ya' }]))).map(({ hal }) => hal),
     ['hidup', 'bantuan'],
