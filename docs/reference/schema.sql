@@ -7139,6 +7139,7 @@ create table unggahan (
   pengusul_id uuid,
   penarik_id uuid,
   tetap uuid[],
+  fakta_ditarik uuid[],
   kode_kabkota text not null,
   primary key (unggahan_id, kode_kabkota),
   constraint unggahan_dua_orang check (((penarik_id is null) or (tindakan = 'uploadPenerima')
@@ -7149,7 +7150,7 @@ create table unggahan (
 create policy baca on unggahan for select using (dalam_lingkup(kode_kabkota, null)
     and likely((peran_sesi() = any (array['sistem', 'verifikator', 'kepala_opd', 'pusdatin', 'menteri']))));
 create policy buat on unggahan for insert with check (dalam_lingkup(kode_kabkota, null) and baru_saja(waktu)
-    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and (penarik_id is null));
+    and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and (penarik_id is null) and (fakta_ditarik is null));
 create policy selesai on unggahan for update to setara_pekerja using (dalam_lingkup(kode_kabkota, null)
     and (penarik_id is not null));
 create policy tarik on unggahan for update to setara_nasional, setara_petugas using (dalam_lingkup(kode_kabkota, null)
@@ -7157,7 +7158,7 @@ create policy tarik on unggahan for update to setara_nasional, setara_petugas us
       or ((tetap is null) and (peran_sesi() = case peran when 'pusdatin' then 'menteri' else 'kepala_opd' end))));
 grant select on unggahan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (pengusul_id, penarik_id, tetap) on unggahan to setara_nasional, setara_petugas;
-grant update (tetap) on unggahan to setara_pekerja;
+grant update (tetap, fakta_ditarik) on unggahan to setara_pekerja;
 
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
@@ -8395,14 +8396,14 @@ begin
 end $$;
 -- may call it: setara_publik
 
-create or replace function tarik_unggahan(berkas uuid, kabkota text, fakta uuid[])
+create or replace function tarik_unggahan(berkas uuid, kabkota text)
     returns void language plpgsql security definer set search_path to 'pg_catalog', 'public' as $$
 declare
   u record;
   ids uuid[];
 begin
-  select x.tindakan, x.semula into u from public.unggahan x
-  where x.unggahan_id = berkas and x.kode_kabkota = kabkota and x.pengusul_id <> x.penarik_id and x.tetap is null;
+  select x.tindakan, x.semula, x.fakta_ditarik into u from public.unggahan x
+  where x.unggahan_id = berkas and x.kode_kabkota = kabkota and x.pengusul_id <> x.penarik_id;
   if not found then
     return;
   end if;
@@ -8411,7 +8412,11 @@ begin
     delete from public.desil d where d.kode_kabkota = kabkota and d.ubahan_id = any (ids);
     return;
   end if;
-  delete from public.kepesertaan f where f.kode_kabkota = kabkota and f.kepesertaan_id = any (fakta) and f.sumber = 'bpjs'
+  ids := u.fakta_ditarik;
+  if coalesce(cardinality(ids), 0) = 0 then
+    return;
+  end if;
+  delete from public.kepesertaan f where f.kode_kabkota = kabkota and f.kepesertaan_id = any (ids) and f.sumber = 'bpjs'
     and (exists (select from public.catatan_bantuan c
         where c.catatan_id = f.catatan_id and c.kode_kabkota = kabkota and c.bundel_id = berkas)
       or exists (select from public.peristiwa e

@@ -3145,6 +3145,7 @@ export const COLUMNS = {
     pengusul_id: 'uuid',
     penarik_id: 'uuid',
     tetap: 'uuid[]',
+    fakta_ditarik: 'uuid[]',
     kode_kabkota: 'text',
   },
   usul_daerah: {

@@ -3408,6 +3408,7 @@ export interface Unggahan {
   pengusul_id: string | null
   penarik_id: string | null
   tetap: string[] | null
+  fakta_ditarik: string[] | null
   kode_kabkota: string
 }
 
