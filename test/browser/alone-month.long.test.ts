@@ -299,7 +299,7 @@ test('each family gets one letter, and one press records them all', async (t) =>
   await reads(
     site,
     findTicket(letters, 'Nur Mawaddah Fadilah'),
-    'Status sekarang Disetujui Kementerian Sosial',
+    'Status sekarang Baru masuk daftar calon penerima',
   )
   const son = await reads(
     site,

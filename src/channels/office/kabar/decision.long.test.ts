@@ -39,6 +39,7 @@ const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
 const ask = createOfficeClient(regency)
+const answers = createAnswerDesk(regency)
 const { owner } = testDb
 afterEach(() => owner.query("update kabar set status = 'batal', sampai_pada = null"))
 
@@ -224,7 +225,7 @@ test('without the ministry a letter quotes its reason, and invents no amount', a
     `${refused},Ditolak,Terindikasi ASN`,
     `${stopped.nik},TIDAK,Graduasi mandiri`,
   ]
-  await createAnswerDesk(regency).apply(['nik,status,alasan', ...rows].join('\n'), desa, {
+  await answers.apply(['nik,status,alasan', ...rows].join('\n'), desa, {
     cakupan: 'sebagian',
   })
   assert.doesNotMatch((await print('yanto')).join(), /ASN|Graduasi|PKH|PIN: /)
@@ -240,6 +241,24 @@ test('without the ministry a letter quotes its reason, and invents no amount', a
     letterTo(sheets, 'Pak Darno'),
     /\(PKH\).*menghentikan.*Graduasi mandiri.*22 Desember.*PIN: \d{6}/,
   )
+})
+
+test('who asked for PKH and is only listed reads no approval', async () => {
+  const desa = nextVillage()
+  const nik = await createPassed('Bu Ina', null, null, desa)
+  await owner.query(
+    "update usulan set program = 'PKH' from perkara p where p.perkara_id = usulan.perkara_id and individu_id = $1",
+    [uuidFrom('individu', 'Bu Ina')],
+  )
+  await runWithout(regency)
+  await answers.apply(`nik,status\n${nik},YA`, desa, {
+    cakupan: 'sebagian',
+    program_jawaban: 'DTKS',
+  })
+  const letter = letterTo(await printAtOffice(), 'Bu Ina')
+  await runWithout(regency, [])
+  assert.match(letter, /\(DTSEN\): Terdaftar/)
+  assert.doesNotMatch(letter, /Disetujui|: Menerima/)
 })
 
 test('a month’s winner and loser look alike to the village, and its letter does not replace the office’s', async () => {
