@@ -167,7 +167,7 @@ export async function handLetters(site: Site): Promise<string[]> {
 /** Budi prints the office's letters for the villages. Returns their bold words. */
 export async function printDecisions(site: Site): Promise<string[]> {
   const budi = await at(site, 'Budi', 'verifikator')
-  await budi.go('Tugas', 'Kirim surat keputusan')
+  await budi.go('Tugas', 'Surat untuk diserahkan')
   const [print] = /Cetak \d+ surat keputusan/.exec(await budi.read()) ?? assert.fail('no letter waits')
   return readBoldText(await budi.download(print))
 }
