@@ -419,6 +419,50 @@ test('"paid" for the whole file does not pass over a column that says who was no
   )
 })
 
+const REPORT = ['NIK', 'Status', 'Tanggal', 'Nominal']
+const paidOn = (nik: string, day = '2026-10-21') => [nik, 'dibayar', day, '600000']
+const callReport = (file: Buffer, more: object = {}) =>
+  desk.call('hendra', 'pembayaran/recordPembayaran', 'berkas_pembayaran', file, {
+    bacaan: { 'semua.program': 'PKH', 'semua.periode': '2026-09', ...more },
+  })
+
+test('under "not collected" or "dead", a program’s rows pay and insure nobody', async () => {
+  const file = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO), [WARSIM, 'dikembalikan', '2026-10-21', ''])
+  assert.match((await callReport(file)).body.hasil.rincian, /1 di bagian yang tidak dibaca.*bagian\.3=ya/s)
+  assert.deepEqual((await takePayments()).map((row) => row[3]), ['dibayar', 'dikembalikan'])
+  await callReport(file, { 'bagian.3': 'ya' })
+  assert.equal((await takePayments()).length, 3)
+  const members = await callMembers(csv(['NIK'], [DASIM], ['Meninggal'], [SARWO]))
+  assert.match(members.body.hasil.rincian, /1 baris data.*1 di bagian yang tidak dibaca/)
+  const { id } = await callAnswer(csv(['NIK'], [DASIM], [WARSIM], ['Meninggal'], [SARWO]))
+  assert.equal((await countsOf(id))?.berhenti, undefined)
+  assert.equal((await countsOf(id))?.terdaftar, 2)
+})
+
+test('in a column with both orders, a date that fits both waits for an answer', async () => {
+  const file = csv(REPORT, paidOn(DASIM, '21/10/2026'), paidOn(SARWO, '10/22/2026'), paidOn(WARSIM, '10/09/2026'))
+  assert.match((await sendPayments(file)).words, /Urutan hari dan bulan di kolom "Tanggal" belum pasti/)
+  const daysOf = async (answers: object) => {
+    await callReport(file, { keliru: 'lewati', ...answers })
+    return (await takePayments()).map((row) => String(row[4])).toSorted()
+  }
+  assert.deepEqual(await daysOf({}), ['2026-10-21'])
+  assert.deepEqual(await daysOf({ 'semua.urutan.tanggal': 'bulan' }), ['2026-10-09', '2026-10-22'])
+})
+
+test('a report from a programme’s page is not asked for programme and month', async () => {
+  const berkas_pembayaran = csv(REPORT, paidOn(DASIM))
+  await (await sendTable(app, 'hendra', `${PAYMENTS}?program=PKH&periode=2026-10`, { berkas_pembayaran })).confirm()
+  assert.deepEqual((await takePayments())[0]?.slice(0, 2), ['PKH', '2026-10'])
+})
+
+test('a list of another kind is held, and shown the way to its form', async () => {
+  const page = await sendMembers(csv(['DAFTAR USULAN BARU'], ['NIK'], [DASIM]))
+  assert.match(page.words, /Jawab dulu.*tampak seperti daftar usulan/)
+  assert.match(page.html, /href="\/petugas\/impor\?isi=usulan"/)
+  await (await page.answer({ 'semua.daftar': 'ya' })).confirm()
+})
+
 test('the second officer sees the reading that the first chose, and can’t change it', async () => {
   const url = '/petugas/pemadanan/recordBerkasPadan'
   const berkas_padan = csv(['NIK', 'Kesan'], [DASIM, 'Sesuai'])

@@ -44,6 +44,7 @@ type Skipped = Refusal | 'nama_lain'
 const TABLE: TableKind<Column> = {
   field: 'tabel',
   grants: true,
+  mistakenFor: ['pembayaran', 'penduduk', 'pergi'],
   columns: ['nik'],
   others: ['no_kk', 'nama', 'jumlah', 'nama_bank', 'nomor_rekening'],
   instead: { nik: ['no_kk'] },

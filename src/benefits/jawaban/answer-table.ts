@@ -123,6 +123,15 @@ export function answerTable(scope: Scope): TableKind<Column> {
       },
     },
     verdict: verdictOf(scope),
+    against: AGAINST,
+    isOut(column, cell) {
+      if (column === 'status' || column === 'tanda_program') return isAgainst(markOf(cell, program))
+      return column === 'alasan'
+        ? isAgainst(readRemark(cell, isForFamily(program)))
+        : ENDS.some((one) => one === column)
+    },
+    dates: ['tanggal_nonaktif'],
+    mistakenFor: ['pembayaran', 'penduduk'],
     isFirstSheet: true,
     sampleRows: SAMPLE_ROWS,
     missing: (lacking) =>
@@ -162,7 +171,7 @@ function verdictOf(scope: Scope): Verdict<Column> {
   return {
     columns: STATUSES,
     others: ['alasan', 'program_usulan'],
-    against: AGAINST,
+    countsCards: true,
     scope: scope.program.toLowerCase(),
     doubt: (column, file) => doubtColumn(column, file, scope),
     effect(column, as, { names, meant }) {

@@ -1,7 +1,7 @@
 import { readCell, readOptionalCell } from '../../core/penduduk/cell.ts'
 import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
 import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
-import { setAsideJudge, type WalkedSheet, walkSheets } from '../../core/table/table-gather.ts'
+import { type WalkedSheet, walkSheets, SET_ASIDE } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import { wordParameter, wordReader } from '../../core/table/table-words.ts'
 import { findKolom } from '../../intake/impor/read/column-names.ts'
@@ -15,10 +15,10 @@ import {
   tellAccount,
 } from '../../platform/lib/formats/table-account.ts'
 import { type Head, HEAD_WITHIN } from '../../platform/lib/formats/table-head.ts'
-import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import { say } from '../../platform/lib/language.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
 import { findOrder } from '../../core/table/table-cells.ts'
+import { readFilled } from '../../platform/lib/formats/table-walk.ts'
 import { answerTable, type Column, wrongFile } from './answer-table.ts'
 import type { Jawaban, Layout } from './jawaban.ts'
 import { readColumns } from './read-columns.ts'
@@ -66,10 +66,10 @@ export async function* readRows(
   const account = createAccount(reading.survey.file.format)
   const damaged: Pass['damaged'] = { rows: 0 }
   try {
-    for await (const walked of walkSheets(reading, account)) {
-      const { one, head, batches } = walked
+    for (const walked of walkSheets(reading, account)) {
+      const { one, head } = walked
       if (head) yield* readSheet(walked, head, { reading, scope, layout, account, damaged })
-      else if ((await mayListPeople(batches)) || one.head?.names.some(Boolean))
+      else if ((await mayListPeople(readFilled(one.sheet), account)) || one.head?.names.some(Boolean))
         layout.lembar.push(one.sheet.nama)
     }
   } catch (error) {
@@ -85,19 +85,16 @@ async function* readSheet(
   head: Head<Column>,
   pass: Pass,
 ): AsyncGenerator<Row[]> {
-  const { reading, layout, account } = pass
-  const judge = rowJudge(head)
+  const { layout, account } = pass
   const readRow = readerOf(head, walked.forAll.status, pass)
-  const findSetAside = setAsideJudge(walked.one, reading)
   const unheaded = new Set<number>()
-  for await (const records of walked.batches)
+  for await (const records of readFilled(walked.one.sheet))
     yield records.flatMap((record) => {
-      const kind = judge(record)
-      if (kind === 'kosong') return []
+      const kind = walked.fateOf(record)
+      const aside = SET_ASIDE.find((one) => one === kind)
       // the end of a cut file can look like anything
-      const row = kind === 'isi' || record.isCut ? readRow(record) : null
-      if (!row) return countRow(account, kind === 'isi' ? 'catatan' : kind, record) ?? []
-      const aside = findSetAside(record)
+      const row = kind === 'isi' || aside || record.isCut ? readRow(record) : null
+      if (!row) return countRow(account, kind === 'isi' || aside ? 'catatan' : kind, record) ?? []
       countRow(account, aside ?? 'isi', record)
       for (const [n, cell] of record.cells.entries())
         if (!head.headings[n] && !head.names[n] && cell.trim() !== '') unheaded.add(n)
@@ -122,12 +119,13 @@ function tellAnswered({ wanted, columns, answers }: Reading<Column>): string[] {
   return forAll ? [say('tabel.jawaban.semua', { arti: labelOf('status', forAll) }), ...words] : words
 }
 
-/** A short cover without numbers is not about people. */
-async function mayListPeople(batches: AsyncIterable<FileRecord[]>): Promise<boolean> {
+/** Counts a sheet that is not read. A short cover without numbers is not about people. */
+async function mayListPeople(batches: AsyncIterable<FileRecord[]>, account: Account): Promise<boolean> {
   let rows = 0
   let hasNumber = false
   for await (const records of batches) {
     rows += records.length
+    for (const record of records) countRow(account, 'lembar_lain', record)
     hasNumber ||= records.some(({ cells }) => cells.some((cell) => /(\d[ .]?){11}|\dE\+?\d/i.test(cell)))
   }
   return hasNumber || rows > HEAD_WITHIN
@@ -148,7 +146,7 @@ function readerOf(
     if (used.includes(at)) addOnce(layout.dibaca, as)
     else addOnce(layout.tidak_dibaca, told)
   }
-  const order = findOrder(reading.columns.filter(({ sebagai }) => sebagai === 'tanggal_nonaktif')) ?? 'hari'
+  const order = findOrder(reading, 'tanggal_nonaktif')
   const markOf = saidReader(columns, { ...scope, forAll, order, readWord: wordReader(reading.answers) })
   return (record) => {
     const { baris, cells, isCut } = record

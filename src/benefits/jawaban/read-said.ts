@@ -15,7 +15,8 @@ interface RowSays {
 interface Saying extends Pick<Jawaban, 'program' | 'cakupan' | 'tanggal'> {
   /** The status that the sender gave for all rows. */
   forAll: string | undefined
-  order: DateOrder
+  /** Null: not known, so a day has come only if it has in both orders. */
+  order: DateOrder | null
   /** A word of a column as the sender mapped it. */
   readWord(column: string, word: string): string
 }
@@ -77,6 +78,7 @@ export function saidReader(columns: Columns, saying: Saying): (cells: readonly s
 function readEnd(cell: string | undefined, { tanggal, order }: Saying): Mark {
   const text = readOptionalCell(cell)
   if (text === '' || saysNone(text) || NO_DATE.test(text)) return 'kosong'
-  const day = readDateCell(text, order) ?? readDateCell(text, 'bulan') ?? readMonthCell(text)
-  return day !== null && day <= tanggal ? 'tidak' : 'tak_jelas'
+  const day = readDateCell(text, order ?? 'hari') ?? readDateCell(text, 'bulan') ?? readMonthCell(text)
+  const turned = order ? null : readDateCell(text, 'bulan')
+  return day !== null && day <= tanggal && (turned ?? day) <= tanggal ? 'tidak' : 'tak_jelas'
 }

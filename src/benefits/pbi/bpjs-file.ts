@@ -92,6 +92,7 @@ export function bpjsAnswerTable(field: string): TableKind<AnswerColumn> {
       keterangan: 'ket alasan',
     },
     words: { status: { choices, isKnown: (word) => findStatus(word) !== undefined } },
+    isOut: (column, cell) => column === 'status' && findStatus(cell) !== STATUS.AKTIF,
     missing: 'galat.kolom_bpjs',
   }
 }

@@ -50,6 +50,11 @@ function isOfState(word: string): boolean | null {
 
 const saysInactive = (text: string) => INACTIVE.test(headingKey(text))
 
+function isOut(column: Column | '', word: string): boolean {
+  if (column === 'status') return isActive(word) === false
+  return column === 'segmen' ? isOfState(word) === false : column === 'keterangan' && saysInactive(word)
+}
+
 function pesertaTable(): TableKind<Column> {
   const choicesOf = (...values: string[]) =>
     values.map((nilai) => ({ nilai, label: say(`tabel.peserta.arti.${nilai}`) }))
@@ -72,19 +77,16 @@ function pesertaTable(): TableKind<Column> {
       status: { choices: choicesOf('aktif', 'nonaktif'), isKnown: (word) => isActive(word) !== null },
       segmen: { choices: choicesOf('pbi', 'bukan_pbi'), isKnown: (word) => isOfState(word) !== null },
     },
+    against: AGAINST,
+    isOut: (column, cell) => isOut(column, cell) || (column === 'tanggal_nonaktif' && Boolean(readEnd(cell))),
+    dates: ['tanggal_nonaktif'],
+    mistakenFor: ['pembayaran', 'usulan', 'penduduk'],
     verdict: {
       columns: ['status', 'tanggal_nonaktif'],
       others: ['segmen'],
-      against: AGAINST,
       doubt: doubtColumn,
       effect({ words, filled }, as, { meant }) {
-        const isOut = (text: string) => {
-          if (as === 'status') return isActive(meant(text)) === false
-          return as === 'segmen'
-            ? isOfState(meant(text)) === false
-            : as === 'keterangan' && saysInactive(text)
-        }
-        const out = words.filter(({ text }) => isOut(text))
+        const out = words.filter(({ text }) => isOut(as, meant(text)))
         if (as === 'tanggal_nonaktif' && filled > 0) return say('tabel.peserta.terisi', { jumlah: filled })
         const kata = out
           .map(({ text }) => `"${text}"`)

@@ -2,10 +2,9 @@ import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import type { Verdict } from '../../core/table/table-columns.ts'
+import { UNPAID } from '../../core/table/table-titles.ts'
 import { findKeadaan } from './keadaan.ts'
 
-const UNPAID =
-  /\b(gagal|batal|retur|ditolak|reject(ed)?|failed|pending|tertunda|(ter|di)?blokir|dormant|exclude|dikembalikan|meninggal|wafat|(tidak|tdk|belum|blm) ?(di|ter)?(cair|salur|bayar|ambil|transaksi|berhasil|sukses|hadir)(kan)?)\b/i
 /** Under such a heading a bare no says the same. */
 const ABOUT_PAYING = /status|^sts|^ket|flag|hasil|realisasi|cair|salur|bayar|ambil|transaksi/
 const NO = /^(tidak|tdk|belum|blm|t|n|no|false)$/i

@@ -153,6 +153,9 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
       lewat: { choices: ways, isKnown: (word) => headingKey(word) === '' || findWay(word) !== null },
     },
     verdict: { ...doubtStatus<Column>('keadaan'), others: PEOPLE },
+    isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !saysPaid(cell),
+    dates: ['tanggal', 'jatuh_tempo'],
+    mistakenFor: ['usulan', 'penduduk', 'pergi'],
     missing: 'galat.kolom_pembayaran',
   }
 }

@@ -125,6 +125,7 @@ const RANKS = [...Array.from({ length: 10 }, (_, n) => String(n + 1)), '6-10']
 const TABLE: TableKind<'no_kk' | 'desil' | 'nama'> = {
   field: 'tabel',
   door: 'desil',
+  mistakenFor: ['pembayaran', 'pergi'],
   columns: ['no_kk', 'desil'],
   others: ['nama'],
   takesFirst: ['nama'],

@@ -9,6 +9,7 @@ import { walkRows } from './table-gather.ts'
 import { chooseReading } from './table-reading.ts'
 import { surveyTable } from './table-survey.ts'
 import { readTable } from './read-table.ts'
+import type { Columns } from './table-columns.ts'
 
 const read = (table: string | Buffer) =>
   readTable(table, {
@@ -170,4 +171,47 @@ test('a page asks about the rows under a title, and leaves out exactly those', a
     },
   )
   assert.equal(amounts, '13')
+})
+
+test('a program’s rows under a title that speaks against them are left out and named', async () => {
+  const amountsOf = async (...lines: string[]) => {
+    const body = lines.map((line) => (/^\d$/.test(line) ? `${NIK},,${line}` : line))
+    const table = { field: 'tabel', columns: ['nik', 'nama', 'jumlah'], missing: 'galat.required', check() {} }
+    const { rows, account } = await readTable(['nik,nama,jumlah', ...body].join('\n'), table)
+    assert.equal(account.notes.length > 0, account.rows.bagian_lain !== undefined)
+    return rows.map((row) => row['jumlah']).join('')
+  }
+  for (const title of ['B. Belum diambil', 'KPM MENINGGAL', 'II,Tidak layak', ',Pindah (2 orang)', 'Gagal salur:'])
+    assert.equal(await amountsOf('1', title, '2', ',Siti', '3', 'C. Susulan', '4'), '14', title)
+  for (const title of ['Penerima lama', 'Pengganti KPM meninggal', 'Rumah tidak layak huni', 'Pindah datang'])
+    assert.equal(await amountsOf('1', title, '2'), '12', title)
+  assert.equal(await amountsOf('1', 'Meninggal', 'Desa Satu', '2', 'Desa Dua', '3'), '1')
+  assert.equal(await amountsOf('Desa Satu', '1', 'Meninggal', '2', 'Desa Dua', '3'), '13')
+  assert.equal(await amountsOf('A. Meninggal', 'B. Susulan', '1'), '1')
+})
+
+async function askPage(wanted: Columns<string>, lines: readonly string[]): Promise<string[]> {
+  const survey = await surveyTable(Buffer.from(lines.join('\n')), wanted)
+  return chooseReading(survey, wanted, { saring: 'tanya' }).questions.map(({ parameter }) => parameter)
+}
+
+test('a page asks about every column that divides the list, and about a refusal far down', async () => {
+  const rows = ['ya', 'ya', 'bukan'].map((word) => NIK + `,${word}`.repeat(6))
+  assert.equal((await askPage({ columns: ['nik'] }, ['nik,a,b,c,d,e,f', ...rows])).length, 6)
+  const remarks = Array.from({ length: 60_000 }, (_, n) => `${NIK},kunjungan ${n}`)
+  const long = ['nik,catatan', ...remarks, `${NIK},TMS`]
+  assert.deepEqual(await askPage({ columns: ['nik'], sampleRows: 100 }, long), ['saring.1'])
+})
+
+test('a page asks about a column whose cells look like one that the door reads', async () => {
+  const words = { lewat: { choices: [], isKnown: (word: string) => word === 'pos' } }
+  const wanted = { columns: ['nik'], others: ['no_kk', 'jumlah', 'lewat'], words }
+  const lines = ['nik,a,b,c,d', `${NIK},3204090101100001,Rp600.000,pos,12`]
+  assert.deepEqual(await askPage(wanted, lines), ['kolom.1', 'kolom.2', 'kolom.3'])
+})
+
+test('under unknown headings, a first person without a NIK is not taken for the head', async () => {
+  const text = `DAFTAR\nOrang,Nomor,Kampung\nSiti,belum ada,Cibiru\nUjang,${NIK},Cibiru\n`
+  const { headings, sheets } = await surveyTable(Buffer.from(text), { columns: ['nik'] })
+  assert.deepEqual([headings, sheets[0]?.rows], [['Orang', 'Nomor', 'Kampung'], 2])
 })

@@ -3,6 +3,7 @@ import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import type { TableChoice } from '../../platform/lib/formats/table-question.ts'
 import { findWords } from '../../platform/lib/language.ts'
 import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
+import type { ListKind } from './table-titles.ts'
 
 /** What a kind of table has, in any order. The chooser, the questions and the API's parameters follow from it. */
 export interface Columns<C extends string> {
@@ -29,9 +30,17 @@ export interface Columns<C extends string> {
   verdict?: Verdict<NoInfer<C>>
   /** Standing on the list gives somebody aid, so a page must say which rows count where a column divides it. */
   grants?: boolean
+  /** A sheet's name or title that speaks against all who stand on it. Without a verdict's column, `forAll` of its first is asked. */
+  against?: RegExp
+  /** Does a filled cell say that its person gets nothing? Such a row agrees with a title like "Meninggal", and is read under it. */
+  isOut?(column: NoInfer<C> | '', cell: string): boolean
+  /** The columns of days, whose order of day and month is asked where a file has both. */
+  dates?: readonly NoInfer<C>[]
+  /** A page asks before it takes a list that looks like one of these. */
+  mistakenFor?: readonly ListKind[]
   /** Only the first sheet with the columns is read, unless the sender chooses others. */
   isFirstSheet?: boolean
-  /** The file is read as a stream, and the questions come from so many rows. */
+  /** The file may be larger than other forms take. The questions of such a file come from so many rows. */
   sampleRows?: number
 }
 
@@ -55,8 +64,8 @@ export interface Verdict<C extends string> {
   doubt(column: SeenColumn, file: { named: C | ''; names: readonly (C | '')[] }): readonly C[]
   /** What reading it so does, in a sentence with counts; '' for nothing that harms. `meant`: a word as the sender mapped it. */
   effect(column: SeenColumn, as: C, file: { names: readonly (C | '')[]; meant(word: string): string }): string
-  /** A sheet's name or title that speaks against all who stand on it. Without one of `columns`, `forAll` of the first is asked. */
-  against?: RegExp
+  /** `effect` counts families. */
+  countsCards?: boolean
   /** What an office keeps about these columns holds only for files with the same scope: one file may speak of several programmes. */
   scope?: string
 }

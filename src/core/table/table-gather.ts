@@ -1,18 +1,28 @@
 import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
-import { type Account, countRow, type RowFate } from '../../platform/lib/formats/table-account.ts'
+import {
+  type Account,
+  countRow,
+  type RowFate,
+  createAccount,
+} from '../../platform/lib/formats/table-account.ts'
 import type { Head } from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import { readFilled } from '../../platform/lib/formats/table-walk.ts'
 import { sum } from '../../platform/lib/sum.ts'
 import type { LeftOut } from '../../platform/lib/formats/table-reading.ts'
-import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
+import { say } from '../../platform/lib/language.ts'
+import { readCell, readOptionalCell } from '../penduduk/cell.ts'
 import { listColumns, namer } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
-import { READ, sectionParameter, SKIP } from './table-sheets.ts'
+import { READ, SKIP, AGREEING } from './table-sheets.ts'
 import { isStruck, type SurveyedSheet } from './table-survey.ts'
 import { splitJudge } from './table-splits.ts'
 import { RowTally } from './table-tally.ts'
+import { sectionParameter } from './table-titles.ts'
+import { type Section, sectionFollower } from './table-sections.ts'
+import { wordReader } from './table-words.ts'
+import { addFault } from './table-cells.ts'
 
 const MOST_NAMED = 20
 
@@ -32,23 +42,21 @@ export interface FoundRow<C extends string> extends RowPlace {
   faults?: [column: C, galat: FieldFault][]
 }
 
-/** A sheet and its records. `head` has the columns as they were chosen; null: the sheet is not read. */
+/** A sheet in one pass. `head` has the columns as they were chosen; null: the sheet is not read. */
 export interface WalkedSheet<C extends string> {
   one: SurveyedSheet<C>
   head: Head<C> | null
   /** What the sender gave for the columns that it lacks. */
   forAll: Partial<Record<C, string>>
-  batches: AsyncGenerator<FileRecord[]>
+  /** What becomes of a record. Call it for all, in their order. */
+  fateOf(this: void, record: FileRecord): RowFate
 }
 
-/**
- * Every sheet in turn. The caller counts the records of those that are read; the others' are counted here as they pass, so take all
- * `batches` of a sheet before the next.
- */
-export async function* walkSheets<C extends string>(
+/** Every sheet in turn. The caller counts a sheet's records in the account before it takes the next. */
+export function* walkSheets<C extends string>(
   reading: Reading<C>,
-  account: Account,
-): AsyncGenerator<WalkedSheet<C>> {
+  account: Account = createAccount(reading.survey.file.format),
+): Generator<WalkedSheet<C>> {
   for (const one of reading.survey.sheets) {
     const { sheet } = one
     const head =
@@ -57,37 +65,52 @@ export async function* walkSheets<C extends string>(
     for (const column of head ? lackingOn(one, reading) : [])
       forAll[column] = reading.answers[`semua.${column}`] ?? ''
     const before = sum(Object.values(account.rows))
-    yield { one, head, forAll, batches: head ? readFilled(sheet) : countUnread(one, account) }
+    const walked = { one, head, forAll }
+    yield { ...walked, fateOf: head ? fateJudge(walked, reading, account.notes) : () => 'lembar_lain' }
     const rows = sum(Object.values(account.rows)) - before
     account.sheets.push({ nama: sheet.nama, rows, isHidden: sheet.isHidden, isRead: head !== null })
   }
 }
 
-async function* countUnread(
-  { sheet }: SurveyedSheet<string>,
-  account: Account,
-): AsyncGenerator<FileRecord[]> {
-  for await (const batch of readFilled(sheet)) {
-    for (const record of batch) countRow(account, 'lembar_lain', record)
-    yield batch
-  }
-}
+/** The fates of rows that are about somebody, and are not read. */
+export const SET_ASIDE: readonly RowFate[] = ['bagian_lain', 'tersembunyi', 'dicoret', 'disaring']
 
-/** Returns a function that says why the sender does not want a row of data on this sheet read, or null. */
-export function setAsideJudge<C extends string>(
-  one: SurveyedSheet<C>,
+/** Returns a sheet's `fateOf`. `notes` gets a sentence for each title whose rows are left out. */
+export function fateJudge<C extends string>(
+  { one, forAll }: Pick<WalkedSheet<C>, 'one' | 'forAll'>,
   reading: Reading<C>,
-): (record: FileRecord) => RowFate | null {
-  const { answers } = reading
-  const isSplitOff = splitJudge(answers, namesOn(one, reading), one.places)
-  const skipped = one.sections.filter(
-    ({ baris }) => answers[sectionParameter(reading.survey, one, baris)] === SKIP,
-  )
+  notes: string[] = [],
+): (record: FileRecord) => RowFate {
+  const { answers, wanted, survey } = reading
+  const names = namesOn(one, reading)
+  const head = one.head ?? { baris: 0, last: 0, headings: [], names }
+  const [judge, follow] = [rowJudge({ ...head, names }), sectionFollower(head, one.label)]
+  const isSplitOff = splitJudge(answers, names, one.places)
+  const readWord = wordReader(answers)
+  const isOut = (column: C | '' = '', cell = ''): boolean =>
+    readOptionalCell(cell) !== '' && (wanted.isOut?.(column, readWord(column, readCell(cell))) ?? false)
+  const areAllOut = listColumns(wanted).some((column) => isOut(column, forAll[column]))
+  let noted: Section | undefined
+  const isHeld = (section: Section, { cells }: FileRecord): boolean => {
+    const parameter = sectionParameter(survey.sheets.indexOf(one), section.baris)
+    const said = answers[parameter] || (section.isAgainst ? AGREEING : READ)
+    const agrees = said === AGREEING && (areAllOut || cells.some((cell, n) => isOut(names[n], cell)))
+    if (said === READ || agrees) return false
+    if (section !== noted && section.rows > 0 && notes.length < MOST_NAMED) {
+      notes.push(say('tabel.bagian.ditahan', { baris: section.baris, parameter }))
+      noted = section
+    }
+    return true
+  }
   return (record) => {
-    if (skipped.some(({ baris, last }) => record.baris >= baris && record.baris <= last)) return 'bagian_lain'
+    const kind = judge(record)
+    const section = follow(record, kind)
+    if (kind !== 'isi') return kind === 'kosong' ? 'catatan' : kind
+    if (section.isAgainst && section.baris > 0 && section.rows === 0) return 'judul'
+    if (section.text !== '' && isHeld(section, record)) return 'bagian_lain'
     if (record.isHidden && answers['tersembunyi'] === SKIP) return 'tersembunyi'
     if (isStruck(record) && answers['dicoret'] !== READ) return 'dicoret'
-    return isSplitOff(record.cells) ? 'disaring' : null
+    return isSplitOff(record.cells) ? 'disaring' : 'isi'
   }
 }
 
@@ -95,18 +118,11 @@ export function setAsideJudge<C extends string>(
 export async function findLeftOut(reading: Reading): Promise<LeftOut> {
   const tally = new RowTally()
   const nameCard = namer({ columns: ['no_kk'] })
-  for (const one of reading.survey.sheets) {
-    const names = namesOn(one, reading)
-    const judge = one.head && reading.sheets.includes(one) ? rowJudge({ ...one.head, names }) : null
-    const findSetAside = setAsideJudge(one, reading)
+  for (const { one, fateOf } of walkSheets(reading)) {
     // a card that the door does not read is no NIK that was missed
-    const counted = names.map((name, n) => name || nameCard(one.head?.headings[n] ?? ''))
+    const counted = namesOn(one, reading).map((name, n) => name || nameCard(one.head?.headings[n] ?? ''))
     for await (const batch of readFilled(one.sheet)) {
-      for (const record of batch) {
-        const kind = judge?.(record) ?? 'lembar_lain'
-        if (kind !== 'kosong')
-          tally.see((kind === 'isi' && findSetAside(record)) || kind, record, one.sheet.nama, counted)
-      }
+      for (const record of batch) tally.see(fateOf(record), record, one.sheet.nama, counted)
       if (one.isSample && (batch.at(-1)?.baris ?? 0) > (reading.wanted.sampleRows ?? Infinity)) break
     }
   }
@@ -119,14 +135,23 @@ export async function walkRows<C extends string>(
   account: Account,
   visit: (row: FoundRow<C>) => void,
 ): Promise<void> {
-  for await (const walked of walkSheets(reading, account)) {
+  for (const walked of walkSheets(reading, account)) {
+    const { sheet } = walked.one
     const take = walked.head && rowTaker(walked, walked.head, reading, account)
-    for await (const batch of walked.batches)
-      if (take) for (const record of batch) take(record).forEach(visit)
+    for await (const batch of readFilled(sheet))
+      for (const record of batch) {
+        const fate = walked.fateOf(record)
+        countRow(account, fate, record)
+        if (take && fate === 'isi') visit(take(record))
+        if ((fate === 'dicoret' || fate === 'disaring') && (account.rows[fate] ?? 0) <= MOST_NAMED)
+          account.notes.push(
+            `Baris ${record.baris}${sheet.nama && ` (${sheet.nama})`} ${fate}, dan tidak dibaca.`,
+          )
+      }
   }
 }
 
-/** Returns a function that accounts for a record of this sheet, and returns it if it is data. */
+/** Accounts for the columns of a sheet, and returns a function that reads a row of data on it. */
 function rowTaker<C extends string>(
   { one: surveyed, forAll }: WalkedSheet<C>,
   head: Head<C>,
@@ -135,39 +160,24 @@ function rowTaker<C extends string>(
 ) {
   const { wanted } = reading
   const { sheet } = surveyed
-  const findSetAside = setAsideJudge(surveyed, reading)
   const places = listColumns(wanted).map((column) => {
     const all = head.names.flatMap((name, n) => (name === column ? [n] : []))
     return { column, at: wanted.takesFirst?.includes(column) ? all.slice(0, 1) : all }
   })
   const blank = Object.fromEntries(places.map(({ column }) => [column, forAll[column] ?? '']))
-  const present = places.filter(({ at }) => at.length > 0)
-  const given = places.flatMap(({ column, at }) => (at.length > 0 || column in forAll ? column : []))
-  const judge = rowJudge(head)
-  const countCells = cellCounter(
-    head,
-    sheet,
-    account,
-    (n) => places.find(({ at }) => at[0] === n)?.column ?? '',
+  const present = places.flatMap(({ column, at: [first, ...rivals] }) =>
+    first === undefined ? [] : { column, first, rivals },
   )
-  return (record: FileRecord): FoundRow<C>[] => {
-    const judged = judge(record)
-    const kind = (judged === 'isi' && findSetAside(record)) || judged
-    countRow(account, kind === 'kosong' ? 'catatan' : kind, record)
-    if ((kind === 'dicoret' || kind === 'disaring') && (account.rows[kind] ?? 0) <= MOST_NAMED)
-      account.notes.push(
-        `Baris ${record.baris}${sheet.nama && ` (${sheet.nama})`} ${kind}, dan tidak dibaca.`,
-      )
-    if (kind !== 'isi') return []
+  const given = places.flatMap(({ column, at }) => (at.length > 0 || column in forAll ? column : []))
+  countColumns(surveyed, account, (n) => places.find(({ at }) => at[0] === n)?.column ?? '')
+  return (record: FileRecord): FoundRow<C> => {
     const { baris, cells, isCut } = record
-    countCells(cells)
     if (isCut)
       account.notes.push(
         `Baris ${baris}, yang terakhir, lebih pendek dari yang lain. Periksa apakah berkasnya utuh.`,
       )
     const row: FoundRow<C> = { baris, lembar: sheet.nama, cells: { ...blank } as Record<C, string>, given }
-    for (const { column, at } of present) {
-      const [first = -1, ...rivals] = at
+    for (const { column, first, rivals } of present) {
       const text = forAll[column] ?? cells[first]?.trim() ?? ''
       row.cells[column] = text
       if (record.numbers?.includes(first)) row.numbers = [...(row.numbers ?? []), column]
@@ -181,27 +191,24 @@ function rowTaker<C extends string>(
       if (account.format === 'csv' && isSplitNumber(cells, first, head))
         addFault(row, column, 'galat.angka_terbelah')
     }
-    return [row]
+    return row
   }
 }
 
-/** Returns a function that adds a row's filled cells to the columns of the account. */
-function cellCounter(head: Head, sheet: TableSheet, account: Account, nameOf: (n: number) => string) {
-  const entries: Account['columns'] = []
-  const entryOf = (n: number) => {
-    const sebagai = nameOf(n)
-    const judul = head.headings[n] || `kolom ke-${n + 1}`
+function countColumns(
+  { head, sheet, places, tallies }: SurveyedSheet<string>,
+  { columns }: Account,
+  nameOf: (n: number) => string,
+): void {
+  for (const n of places.keys()) {
+    const [sebagai, filled] = [nameOf(n), tallies[n]?.filled ?? 0]
+    const judul = head?.headings[n] || `kolom ke-${n + 1}`
     const isHidden = sheet.hiddenColumns.includes(n)
-    const same = account.columns.find(
+    const same = columns.find(
       (one) => one.judul === judul && one.sebagai === sebagai && one.isHidden === isHidden,
     )
-    const entry = same ?? { judul, sebagai, filled: 0, isHidden }
-    if (!same) account.columns.push(entry)
-    return entry
-  }
-  for (const [n, heading] of head.headings.entries()) if (heading !== '') entries[n] = entryOf(n)
-  return (cells: readonly string[]): void => {
-    for (const [n, cell] of cells.entries()) if (cell.trim() !== '') (entries[n] ??= entryOf(n)).filled += 1
+    if (same) same.filled += filled
+    else if (head?.headings[n] || filled > 0) columns.push({ judul, sebagai, filled, isHidden })
   }
 }
 
@@ -212,8 +219,4 @@ function isSplitNumber(cells: readonly string[], at: number, { headings }: Head)
 
 function tellHeading({ headings }: Head, n: number): string {
   return `${headings[n] ?? ''} (kolom ke-${n + 1})`
-}
-
-export function addFault<C extends string>(row: FoundRow<C>, column: C, galat: FieldFault): void {
-  row.faults = [...(row.faults ?? []), [column, galat]]
 }

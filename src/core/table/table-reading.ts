@@ -21,10 +21,12 @@ import { askSections, askSetAside, askSheets, isAgainst } from './table-sheets.t
 import { type Survey, type SurveyedSheet } from './table-survey.ts'
 import { askWords, wordReader } from './table-words.ts'
 import { askMeaning, askPlace, chooseColumns, withPlaces } from './table-choose.ts'
-import { findRelatives, isPersonal, splitHeading } from './table-relatives.ts'
-import { askSplits, DESCRIBES } from './table-splits.ts'
+import { findRelatives, isPersonal } from './table-relatives.ts'
+import { askSplits } from './table-splits.ts'
 import { seeColumn } from './table-tally.ts'
-import { holdsNames } from './table-names.ts'
+import { type ListKind, suggestKind } from './table-titles.ts'
+import { askOrders } from './table-cells.ts'
+import { findAlike } from './table-likeness.ts'
 
 /** How a file is read: by its headings, by a layout, and by what the sender has answered. */
 export interface Reading<C extends string = string> extends TableReading<C> {
@@ -39,6 +41,8 @@ export interface Reading<C extends string = string> extends TableReading<C> {
   columns: readonly ReadColumn<C>[]
   /** The needed columns that nothing gives. */
   lacking: readonly C[]
+  /** It may belong to another form. */
+  looksLike: ListKind | null
   /** Everything that holds, answered or not. With these answers the file is read the same way again, whatever layouts exist by then. */
   answers: TableAnswers
 }
@@ -54,8 +58,8 @@ interface Guess<C extends string> {
   isKnown: boolean
   /** What a part of its heading says. */
   named: C | ''
-  /** What the first words of its heading name. */
-  begins: C | ''
+  /** It is about a relative. */
+  isOthers: boolean
 }
 
 /** `kept`: the office's own layouts, which stand over headings and named layouts. */
@@ -89,11 +93,14 @@ export function chooseReading<C extends string>(
   })
   const doubted = columns.flatMap((column) => askColumn(column, guesses[column.place], judging))
   const { lacking, questions: missing } = askLacking({ wanted, sheets, columns }, answers)
+  const looksLike = findOtherKind({ wanted, sheets, columns })
   const questions = [
+    ...askKind(looksLike, answers),
     ...chosen.questions,
     ...doubted,
     ...missing,
-    ...askSections(survey, sheets, answers),
+    ...askSections(survey, sheets, { hasStatus: 'isOut' in wanted, answers }),
+    ...askOrders(columns, wanted.dates ?? [], answers),
     ...askSetAside(sheets, answers),
     ...askParts({ wanted, columns }, guesses, answers),
     ...askWords({ wanted, columns }, [own, named], answers),
@@ -104,7 +111,39 @@ export function chooseReading<C extends string>(
     if (column.sebagai !== '') column.note = tellEffect(column, column.sebagai, mapped)
   const layout = { layout: own ?? named, isOwnLayout: own !== null }
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
-  return { wanted, survey, ...layout, sheets, columns, choices, lacking, questions, answers: pinned }
+  return {
+    wanted,
+    survey,
+    ...layout,
+    sheets,
+    columns,
+    choices,
+    lacking,
+    looksLike,
+    questions,
+    answers: pinned,
+  }
+}
+
+function findOtherKind({
+  wanted,
+  sheets,
+  columns,
+}: Pick<Reading, 'wanted' | 'sheets' | 'columns'>): ListKind | null {
+  const titles = sheets.flatMap((one) => one.titles).join('; ')
+  const kind = suggestKind(
+    titles,
+    columns.flatMap(({ judul, sebagai }) => (sebagai ? [] : judul)),
+  )
+  return kind && wanted.mistakenFor?.includes(kind) ? kind : null
+}
+
+/** Only a page asks. It shows the way to the other form too. */
+function askKind(kind: ListKind | null, answers: TableAnswers): TableQuestion[] {
+  if (kind === null || answers['saring'] !== 'tanya') return []
+  const teks = say('tabel.tanya.jenis', { kind })
+  const pilihan = [{ nilai: 'ya', label: say('tabel.jenis.tetap') }]
+  return [askQuestion({ tentang: 'lembar', parameter: 'semua.daftar', teks, pilihan, bawaan: null }, answers)]
 }
 
 function seeOnSheets(
@@ -139,8 +178,8 @@ function pin(
   questions: readonly TableQuestion[],
   answers: TableAnswers,
 ): TableAnswers {
-  // a word may first stand in a row that was not looked at
-  const standing = Object.entries(answers).filter(([name]) => name.startsWith('kata.') || name === 'keliru')
+  // a word or a title may first stand in a row that was not looked at
+  const standing = Object.entries(answers).filter(([name]) => /^(kata\.|bagian\.|keliru$)/.test(name))
   const held = columns.map(({ place, sebagai }) => [`kolom.${place}`, sebagai || UNREAD] as const)
   const said = questions.map(({ parameter, jawaban, bawaan }) => [parameter, jawaban ?? bawaan] as const)
   const all = [...new Map<string, string | null>([...standing, ...held, ...said])]
@@ -164,10 +203,12 @@ function guessColumns<C extends string>(
     const part = sheets.map(({ head, places }) => head?.names[places.indexOf(place)]).find(Boolean) ?? ''
     const named = relatives[place] && isPersonal(part) ? '' : part
     const isSafe = named !== '' && !found && !isVerdict(wanted, named)
-    const words =
-      relatives[place] || DESCRIBES.test(heading) ? [] : splitHeading(heading.replace(/^\P{L}+/u, ''))
-    const begins = words.map((_, n) => nameOf(words.slice(0, n + 1).join(' '))).findLast(Boolean) ?? ''
-    return { begins, name: whole || (isSafe ? named : ''), isKnown: found !== null, named }
+    return {
+      isOthers: relatives[place] !== '',
+      name: whole || (isSafe ? named : ''),
+      isKnown: found !== null,
+      named,
+    }
   })
 }
 
@@ -209,19 +250,16 @@ interface Judging<C extends string> {
 function findDoubts<C extends string>(
   seen: SeenColumn & { place: number },
   guess: Guess<C> | undefined,
-  { wanted: { verdict, others = [] }, names, answers }: Judging<C>,
+  { wanted, names, answers }: Judging<C>,
 ): readonly C[] {
+  const { verdict } = wanted
   const isOpen = guess?.name === '' && !guess.isKnown && (seen.filled > 0 || seen.isSample)
   if (!isOpen) return []
   const doubts = verdict?.doubt(seen, { named: guess.named, names }) ?? []
-  // a page also asks about one that begins like an optional column, and its "not read" is kept
+  // a page also asks about one that looks like an optional column, and its "not read" is kept
   const isPage = answers['saring'] === 'tanya' || answers[`kolom.${seen.place}`] === UNREAD
-  if (doubts.length > 0 || !isPage) return doubts
-  // without the name, a stranger's row would pass under a known number
-  const isName = (one: C): boolean => (one === 'nama' || one === 'nama_lengkap') && holdsNames(seen)
-  return others.filter(
-    (one) => (one === guess.begins || isName(one)) && !names.includes(one) && !verdict?.columns.includes(one),
-  )
+  if (doubts.length > 0 || !isPage || guess.isOthers) return doubts
+  return findAlike(seen, wanted).filter((one) => !names.includes(one) && !verdict?.columns.includes(one))
 }
 
 function tellEffect<C extends string>(

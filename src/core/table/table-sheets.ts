@@ -6,10 +6,10 @@ import {
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { type Columns, findLacking } from './table-columns.ts'
-import { mayBeList, type Survey, type SurveyedSheet } from './table-survey.ts'
+import { mayBeList, type Survey, type SurveyedSheet, ARCHIVE } from './table-survey.ts'
+import { findPlaceKind, sectionParameter } from './table-titles.ts'
 
-export const [READ, SKIP] = ['ya', 'tidak']
-const ARCHIVE = /(?<!\p{L})(arsip|lama|ditolak|tolak|batal|dihapus|backup|cadangan|archive|old)(?!\p{L})/iu
+export const [READ, SKIP, AGREEING] = ['ya', 'tidak', 'sesuai']
 
 /**
  * The sheets that are read, and a question for each where there are several. By default those that are visible and have the columns;
@@ -34,7 +34,7 @@ export function askSheets<C extends string>(
   )
   const isDoubted = (one: SurveyedSheet<C>) =>
     ARCHIVE.test(one.sheet.nama) ||
-    (isAgainst(one, wanted) && !wanted.verdict?.columns.some((column) => namesOf(one).includes(column)))
+    (isAgainst(one, wanted) && wanted.verdict?.columns.every((column) => !namesOf(one).includes(column)))
   const first = fitting.find((one) => !isDoubted(one))
   const defaultOf = (one: SurveyedSheet<C>) => {
     if (!fitting.includes(one)) return SKIP
@@ -57,8 +57,8 @@ export function askSheets<C extends string>(
 }
 
 /** Does its name or a title say that its people don't receive? */
-export function isAgainst<C extends string>(one: SurveyedSheet<C>, { verdict }: Columns<C>): boolean {
-  return [one.sheet.nama, ...one.titles].some((text) => verdict?.against?.test(text))
+export function isAgainst<C extends string>(one: SurveyedSheet<C>, { against }: Columns<C>): boolean {
+  return [one.sheet.nama, ...one.titles].some((text) => against?.test(text))
 }
 
 /** Hidden rows are read, and struck rows are not, unless the sender says otherwise. */
@@ -79,33 +79,34 @@ export function askSetAside(
 }
 
 const MOST_SECTIONS = 40
-const PLACE = /^(\w{1,4}[.)] )?(desa|kelurahan|kecamatan|dusun)\b[^;]*$/i
 
-export function sectionParameter(
-  { sheets }: Survey<string>,
-  one: SurveyedSheet<string>,
-  baris: number,
-): string {
-  const n = sheets.indexOf(one)
-  return n === 0 ? `bagian.${baris}` : `bagian.${baris}.${n}`
-}
-
-/** A page must say whether the rows under a title are read, unless all titles are places. A program's are, unless it answers. */
+/**
+ * A page must say whether the rows under a title are read, unless all titles are places. A program's are; but under a title that speaks
+ * against them, only those that say so themselves.
+ */
 export function askSections(
   survey: Survey<string>,
   sheets: readonly SurveyedSheet<string>[],
-  answers: TableAnswers,
+  { hasStatus, answers }: { hasStatus: boolean; answers: TableAnswers },
 ): TableQuestion[] {
-  const all = sheets.flatMap((one) =>
-    // the end of a sample's last section is not known
-    (one.isSample ? one.sections.slice(0, -1) : one.sections)
-      .filter(() => one.sections.some(({ text }) => !PLACE.test(text)))
-      .map((section) => ({ ...section, parameter: sectionParameter(survey, one, section.baris) })),
-  )
-  const bawaan = answers['saring'] === 'tanya' ? null : READ
-  return all.slice(0, MOST_SECTIONS).map(({ parameter, baris, text, rows }) => {
-    const teks = say('tabel.tanya.bagian', { baris, jumlah: rows })
-    return askReadOrSkip({ tentang: 'baris', parameter, teks, contoh: [text], bawaan }, answers)
+  const all = sheets.flatMap((one) => {
+    const titled = one.sections.filter(({ baris, isAgainst: isOut }) => baris > 0 || isOut)
+    const arePlaces = titled.every(
+      (section) => !section.isAgainst && findPlaceKind(section.text) && !section.text.includes(';'),
+    )
+    return arePlaces ? [] : titled.map((section) => ({ ...section, n: survey.sheets.indexOf(one) }))
+  })
+  const first = all.toSorted((a, b) => Number(b.isAgainst) - Number(a.isAgainst)).slice(0, MOST_SECTIONS)
+  return first.map((section) => {
+    const { n, baris, text, rows: jumlah } = section
+    const more =
+      section.isAgainst && hasStatus ? [{ nilai: AGREEING, label: say('tabel.bagian.sesuai') }] : []
+    const usual = section.isAgainst ? (more[0]?.nilai ?? SKIP) : READ
+    const bawaan = answers['saring'] === 'tanya' ? null : usual
+    const teks =
+      baris > 0 ? say('tabel.tanya.bagian', { baris, jumlah }) : say('tabel.tanya.bagian_lembar', { jumlah })
+    const parameter = sectionParameter(n, baris)
+    return askReadOrSkip({ tentang: 'baris', parameter, teks, contoh: [text], bawaan }, answers, more)
   })
 }
 
@@ -113,10 +114,12 @@ export function askSections(
 function askReadOrSkip(
   question: Omit<TableQuestion, 'jawaban' | 'pilihan'>,
   answers: TableAnswers,
+  more: TableQuestion['pilihan'] = [],
 ): TableQuestion {
   const pilihan = [
     { nilai: READ, label: say('tabel.dibaca') },
     { nilai: SKIP, label: say('tabel.tidak_dibaca') },
+    ...more,
   ]
   const asked = askQuestion({ ...question, pilihan }, answers)
   return answers[question.parameter] && asked.jawaban === null ? { ...asked, bawaan: null } : asked

@@ -24,8 +24,8 @@ interface Splitting {
 
 export const ALL_ROWS = 'semua'
 const MOST_PARTS = 5
-/** A file with more such columns is a questionnaire. */
-const MOST_ASKED = 4
+/** A file with more such columns is a questionnaire: their questions then have a default. */
+const MOST_REQUIRED = 4
 const LONGEST_WORD = 40
 const MOST_REMEMBERED = 10_000
 const FIT = 'layak|lolos|memenuhi|eligible|berhak|(di)?(setujui?|usulkan|rekomendasi(kan)?)'
@@ -59,9 +59,9 @@ export function askSplits(
   const unknown = splitting.filter(
     ({ column }) => !door.isExplained(column.place) && !DESCRIBES.test(splitHeading(column.judul).join(' ')),
   )
-  const few = unknown.filter(({ column }) => unknown.length <= MOST_ASKED || isAboutList(column))
+  const few = unknown.filter(({ column }) => unknown.length <= MOST_REQUIRED || isAboutList(column))
   const asked = splitting.filter(
-    (one) => few.includes(one) || one.refused.length > 0 || one.parameter in answers,
+    (one) => unknown.includes(one) || one.refused.length > 0 || one.parameter in answers,
   )
   return asked.map(({ column, parameter, parts, refused }) => {
     const plain = refused.filter(({ text }) => PLAIN_REFUSAL.test(looseKey(text)))
@@ -76,6 +76,7 @@ export function askSplits(
     ]
     const isPlain = door.grants && without.includes(plain) && isAboutList(column)
     const usual = (isPlain && choices[0]?.nilai) || ALL_ROWS
+    const mayHold = refused.length > 0 || few.some((one) => one.column === column)
     const question = {
       tentang: 'baris' as const,
       parameter,
@@ -85,7 +86,8 @@ export function askSplits(
         ...new Map(choices.map((one) => [one.nilai, one])).values(),
       ],
       // a wrong answer leaves it open: the sender did not mean the default
-      bawaan: answers[parameter] || door.mustAnswer(column.place, refused.length > 0) ? null : usual,
+      bawaan:
+        answers[parameter] || (mayHold && door.mustAnswer(column.place, refused.length > 0)) ? null : usual,
     }
     return askQuestion(question, answers)
   })

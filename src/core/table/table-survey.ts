@@ -1,18 +1,15 @@
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import type { TableFile } from '../../platform/lib/formats/table-file.ts'
-import {
-  findHead,
-  HEAD_WITHIN,
-  type Head,
-  headingKey,
-  readFirstRecords,
-} from '../../platform/lib/formats/table-head.ts'
+import { findHead, type Head, headingKey, readFirstRecords } from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { openTable, readFilled } from '../../platform/lib/formats/table-walk.ts'
-import { checkLimit } from '../../platform/lib/limits.ts'
+import { checkLimit, LIMITS } from '../../platform/lib/limits.ts'
 import { type Columns, findLacking, namer } from './table-columns.ts'
 import { ColumnTally } from './table-tally.ts'
+import { type FileColumn, guessHead, placeColumns } from './table-layout.ts'
+import { type Section, sectionFollower } from './table-sections.ts'
+import { textOf } from './table-titles.ts'
 
 /** What a file holds, before anybody has said how to read it. */
 export interface Survey<C extends string> {
@@ -31,15 +28,17 @@ export interface SurveyedSheet<C extends string> {
   /** For each of its columns, the place in the survey's `headings`. */
   places: number[]
   tallies: ColumnTally[]
-  /** Texts that stand alone on a row within the list, with the rows under each, up to `last`. */
-  sections: { baris: number; text: string; rows: number; last: number }[]
+  sections: Section[]
+  /** Its name, if that may set its people apart from those of the other sheets. */
+  label: string
   rows: number
   hidden: number
   struck: number
   isSample: boolean
 }
 
-const WITHIN_SECTION = /^(halaman|hal|page|dicetak|r[tw])\b/i
+export const ARCHIVE =
+  /(?<!\p{L})(arsip|lama|ditolak|tolak|batal|dihapus|backup|cadangan|archive|old)(?!\p{L})/iu
 const LONG_NUMBER = /(\d\D?){10}/
 
 /** Finds the head of every sheet and counts what its columns hold. Throws as `openTableFile`. */
@@ -47,74 +46,59 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
   const nameOf = namer(wanted)
   const file = await openTable(bytes, nameOf)
   const sheets: SurveyedSheet<C>[] = []
+  const sampleRows = (bytes.length > LIMITS.fileBytes && wanted.sampleRows) || Infinity
   let total = 0
   for (const sheet of file.sheets) {
     const first = await readFirstRecords(sheet)
     const head = findHead(first, nameOf, Math.max(1, wanted.columns.length)) ?? guessHead(first, nameOf)
-    const titles = first.filter(({ baris }) => baris < (head?.baris ?? 0)).map(({ cells }) => cells.join(' '))
+    const titles = first.filter(({ baris }) => baris < (head?.baris ?? 0)).map(textOf)
+    // these names have a question of their own
+    const isAsked = ARCHIVE.test(sheet.nama) || wanted.against?.test(sheet.nama)
+    const label = file.sheets.length > 1 && !isAsked ? sheet.nama : ''
     const counts = { rows: 0, hidden: 0, struck: 0, isSample: false }
-    const one: SurveyedSheet<C> = { sheet, head, titles, places: [], tallies: [], sections: [], ...counts }
-    const count = head && rowCounter(one, head)
+    const one: SurveyedSheet<C> = {
+      sheet,
+      head,
+      titles,
+      label,
+      places: [],
+      tallies: [],
+      sections: [],
+      ...counts,
+    }
+    const count = head && rowCounter(one, head, wanted)
     for await (const batch of readFilled(sheet)) {
       total += batch.length
       if (wanted.sampleRows === undefined) checkLimit('formRows', total)
-      one.isSample = !count || one.rows >= (wanted.sampleRows ?? Infinity)
+      one.isSample = !count || one.rows >= sampleRows
       if (count && !one.isSample) batch.forEach(count)
       else if (wanted.sampleRows !== undefined) break
     }
     sheets.push(one)
   }
-  return { file, sheets, headings: placeColumns(sheets, wanted) }
+  return { file, sheets, headings: joinSheets(sheets, wanted) }
 }
 
-/** Where too few headings are known: the widest row of texts above the first person, or no head at all. */
-function guessHead<C extends string>(
-  records: readonly FileRecord[],
-  nameOf: (heading: string) => C | '',
-): Head<C> | null {
-  const widthOf = ({ cells }: FileRecord) => cells.filter((cell) => /\p{L}/u.test(cell)).length
-  const person = records.find(({ cells }) => cells.some((cell) => /^\W{0,2}\d{16}\W?$/.test(cell)))
-  const above = records.slice(0, HEAD_WITHIN).filter(({ baris }) => baris < (person?.baris ?? Infinity))
-  const texts = above.filter(({ cells }) => !cells.some((cell) => LONG_NUMBER.test(cell)))
-  const widest = texts.toReversed().toSorted((a, b) => widthOf(b) - widthOf(a))[0]
-  const known = findHead(records, nameOf, 1)
-  const width = person?.cells.filter((cell) => cell.trim() !== '').length ?? 0
-  if (known && (!person || known.headings.filter(Boolean).length * 2 >= width)) return known
-  const row = widest && widthOf(widest) * 2 >= Math.max(width, 1) ? widest : undefined
-  const baris = row?.baris ?? (person ? person.baris - 1 : null)
-  if (baris === null) return known
-  const headings = (row?.cells ?? []).map((cell) => cell.replace(/\s+/g, ' ').trim())
-  return known ?? { baris, last: baris, headings, names: headings.map(nameOf) }
-}
-
-function rowCounter<C extends string>(one: SurveyedSheet<C>, head: Head<C>): (record: FileRecord) => void {
+function rowCounter<C extends string>(
+  one: SurveyedSheet<C>,
+  head: Head<C>,
+  wanted: Columns<C>,
+): (record: FileRecord) => void {
   const judge = rowJudge(head)
-  const cardAt = head.names.findIndex((name) => name === 'no_kk')
-  let title: { baris: number; text: string } | null = null
+  const follow = sectionFollower(head, one.label)
+  const cardAt = wanted.verdict?.countsCards ? head.names.findIndex((name) => name === 'no_kk') : -1
   return (record) => {
-    const { baris, cells } = record
     const kind = judge(record)
-    if (kind === 'isi' && cells.some((cell) => cell.length >= 10 && LONG_NUMBER.test(cell))) {
-      if (title) one.sections.push({ ...title, rows: 0, last: baris })
-      title = null
-      const section = one.sections.at(-1)
-      if (section) [section.rows, section.last] = [section.rows + 1, baris]
-    } else if (kind === 'isi' || kind === 'catatan') {
-      const [text = '', other] = cells.filter((cell) => cell.trim().length > 3)
-      const isTitle = kind === 'catatan' || (other === undefined && !/^\d+$/.test(cells[0] ?? ''))
-      if (isTitle && /\p{L}{2}/u.test(text) && !WITHIN_SECTION.test(text))
-        title = {
-          baris: title?.baris ?? baris,
-          text: [title?.text ?? [], text].flat().join('; ').slice(0, 200),
-        }
-    }
+    const section = follow(record, kind)
+    if (section.rows === 1 && section !== one.sections.at(-1)) one.sections.push(section)
     if (kind !== 'isi') return
     one.rows += 1
     if (record.isHidden) one.hidden += 1
     if (isStruck(record)) one.struck += 1
     const card = cardAt < 0 ? undefined : record.cells[cardAt] || `baris ${record.baris}`
-    for (const [n, cell] of record.cells.entries())
+    record.cells.forEach((cell, n) => {
       if (cell.trim() !== '') (one.tallies[n] ??= new ColumnTally()).see(cell, card)
+    })
   }
 }
 
@@ -132,22 +116,15 @@ export function mayBeList({ head, tallies }: SurveyedSheet<string>): boolean {
 }
 
 /** Columns of several sheets with the same heading are one. */
-function placeColumns<C extends string>(sheets: readonly SurveyedSheet<C>[], wanted: Columns<C>): string[] {
+function joinSheets<C extends string>(sheets: readonly SurveyedSheet<C>[], wanted: Columns<C>): string[] {
   const misfit = ({ sheet, head, rows }: SurveyedSheet<C>) =>
     findLacking(wanted, head?.names ?? []).length + (sheet.isHidden ? 100 : 0) + 1 / (rows + 2)
-  const byKey = new Map<string, number>()
-  const headings: string[] = []
+  const columns: FileColumn[] = []
   for (const one of sheets.toSorted((a, b) => misfit(a) - misfit(b))) {
-    const seen = new Map<string, number>()
-    const width = one.head ? Math.max(one.head.headings.length, one.tallies.length) : 0
-    for (let n = 0; n < width; n += 1) {
-      const heading = one.head?.headings[n] ?? ''
-      const text = headingKey(heading) || `#${n}`
-      seen.set(text, (seen.get(text) ?? 0) + 1)
-      const key = `${text} ${seen.get(text)}`
-      if (!byKey.has(key)) byKey.set(key, headings.push(heading) - 1)
-      one.places.push(byKey.get(key) ?? 0)
-    }
+    const length = one.head ? Math.max(one.head.headings.length, one.tallies.length) : 0
+    const headings = Array.from({ length }, (_, n) => one.head?.headings[n] ?? '')
+    const own = headings.map((heading, n) => ({ heading, key: headingKey(heading) || `#${n}`, name: '' }))
+    one.places = placeColumns(own, columns)
   }
-  return headings
+  return columns.map(({ heading }) => heading.replace(/\s+/g, ' ').trim())
 }

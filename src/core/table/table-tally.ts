@@ -4,6 +4,7 @@ import type { RowFate } from '../../platform/lib/formats/table-account.ts'
 import type { LeftOut, SeenColumn } from '../../platform/lib/formats/table-reading.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { readCell } from '../penduduk/cell.ts'
+import { speaksAgainst } from './table-titles.ts'
 
 /** A column with more different cells holds names or numbers, and the rest of them are not counted. */
 export const MOST_WORDS = 100
@@ -11,6 +12,7 @@ const MOST_QUOTED = 100
 const LONGEST_QUOTE = 200
 /** Sixteen digits with a day and a month in their place. A card's number looks the same. */
 const NIK = /(?<!\d)[1-9]\d{5}[0-7]\d[01]\d{7}(?!\d)/
+const MAY_BE_DATE = /^\d\d?\D/
 const CARD = /\bkk\b|kartu keluarga/i
 
 /** Counts what one column holds. */
@@ -26,9 +28,11 @@ export class ColumnTally {
     if (mostWords === 0) return
     let word = this.words.get(text)
     if (!word) {
-      const order = judgeDateOrder([text])
+      const order = MAY_BE_DATE.test(text) && judgeDateOrder([text])
       if (order === 'hari' || order === 'bulan') this.orders.add(order)
-      if (this.words.size >= mostWords) return
+      // a refusal may first stand after a hundred other remarks
+      const { size } = this.words
+      if (size >= mostWords && (size >= 2 * mostWords || !/[a-z]/i.test(text) || !speaksAgainst(text))) return
       this.words.set(text, (word = { rows: 0 }))
     }
     word.rows += 1

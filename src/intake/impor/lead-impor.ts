@@ -3,6 +3,9 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { readChunks } from '../../platform/lib/formats/csv-file.ts'
 import { checkLimit } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
+import type { Act } from '../../platform/audit/act.ts'
+import type { TableChoice } from '../../platform/lib/formats/table-question.ts'
+import { type Anggaran, listAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import { enqueueImpor } from './impor-jobs.ts'
 import { doorOf } from './list-kinds.ts'
 import { villageOf } from './read/open-file.ts'
@@ -14,6 +17,7 @@ import { saveSusunan } from './susunan/susunan-store.ts'
 
 /** The source of a file whose sender named none. */
 export const NO_SOURCE = 'berkas kiriman'
+export const PAYMENTS_FORM = '/petugas/pembayaran/recordPembayaran?berkas_pembayaran='
 /** A new file can't be in these stages yet: the officer has sent it before. */
 const CHECKED: readonly string[] = ['ditinjau', 'disimpan', 'selesai']
 
@@ -49,7 +53,7 @@ export async function leadFile(
   input: ImporInput,
 ): Promise<string> {
   const tujuan = mayTake(actor, kind) ? (doorOf(kind) ?? 'usulan') : 'usulan'
-  if (tujuan === 'pembayaran') return leadPayments(run, actor, input.chunks)
+  if (tujuan === 'pembayaran') return PAYMENTS_FORM + (await keepForForm(run, actor, input.chunks))
   const isOpen = doorOf(kind) !== tujuan || kind === 'penerima' || kind === 'pergi'
   const said = { ...input.said, ...(isOpen && { jenis: kind }) }
   const impor = await takeFile(run, actor, { ...input, tujuan, said }, true)
@@ -86,7 +90,35 @@ export async function leadImpor(run: ImporRun, actor: Actor, impor: Impor, kind:
   return next
 }
 
-async function leadPayments(
+/** The programmes made by form whose names this officer keeps, as kinds of lists. */
+export async function listLocalKinds(act: Act): Promise<TableChoice[]> {
+  const { peran, kabkota, tugas } = act.actor
+  const isOwn = ({ kode_desa, mendadak }: Anggaran): boolean =>
+    !mendadak &&
+    peran === (kode_desa ? 'operator_desa' : 'verifikator') &&
+    tugas.some((kode) => (kode_desa ?? kabkota).startsWith(kode))
+  return (await listAnggaran(act, kabkota))
+    .filter(isOwn)
+    .map(({ anggaran_id, nama, mulai }) => ({
+      nilai: anggaran_id,
+      label: `Penerima ${nama} (${mulai.slice(0, 4)})`,
+    }))
+}
+
+/** Returns the form of such a programme, with the file. Problem masukan.tidak_sah. */
+export async function leadLocal(
+  run: ImporRun,
+  actor: Actor,
+  kind: string,
+  chunks: AsyncIterable<Buffer>,
+): Promise<string> {
+  if (!(await run.act(listLocalKinds)).some(({ nilai }) => nilai === kind))
+    throw new Problem('masukan.tidak_sah', { isian: 'isi' })
+  return `/petugas/anggaran/uploadPenerima?anggaran_id=${kind}&tabel=${await keepForForm(run, actor, chunks)}`
+}
+
+/** Returns the name of the stored file. */
+async function keepForForm(
   { berkas }: ImporRun,
   actor: Actor,
   chunks: AsyncIterable<Buffer>,
@@ -99,6 +131,5 @@ async function leadPayments(
     checkLimit('fileBytes', bytes)
     pieces.push(chunk)
   }
-  const nama = await berkas.within(actor.kabkota).receive(Buffer.concat(pieces), 'expires')
-  return `/petugas/pembayaran/recordPembayaran?berkas_pembayaran=${nama}`
+  return berkas.within(actor.kabkota).receive(Buffer.concat(pieces), 'expires')
 }

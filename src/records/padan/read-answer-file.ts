@@ -7,13 +7,13 @@ import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import { readFilled } from '../../platform/lib/formats/table-walk.ts'
 import type { Problem } from '../../platform/lib/problem.ts'
 import { refuseFile, type TableKind, wrongTable } from '../../core/table/read-table.ts'
-import { setAsideJudge } from '../../core/table/table-gather.ts'
+import { fateJudge, SET_ASIDE } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import { type ColumnRole, roleOf } from './answer-columns.ts'
 import { LIST_MAX } from './daftar-padan.ts'
 import { PADAN_COLUMNS } from './pemadanan.ts'
 import { type AnswerColumn, DOUBT, type ReadRow, readAnswerRow } from './read-answer-row.ts'
-import { readFlag } from './read-remark.ts'
+import { readFlag, readRemark } from './read-remark.ts'
 
 /** The form's field with the file. */
 export const ANSWER_FIELD = 'berkas_padan'
@@ -57,6 +57,9 @@ export const ANSWER_TABLE: TableKind<Role> = {
   columns: ['nik'],
   others: ROLES.slice(1),
   many: ROLES,
+  against: DOUBT,
+  isOut: (_, cell) =>
+    !['sesuai', 'found', null].includes(readRemark(cell)) || readFlag(cell)?.sesuai === false,
   nameOf: (heading) => known(roleOf(heading)),
   missing: 'galat.padan_kolom',
   refuse: (error) => (error instanceof CsvFault ? wrongFile('galat.padan_csv') : null),
@@ -88,7 +91,10 @@ async function openSheets(reading: Reading<Role>): Promise<RawSheet[]> {
     }
     // a table may begin further down than the chooser looks, so only a sheet that it has recognised can be left out
     const left = sheet.isHidden ? 'tersembunyi' : one.head?.names.includes('nik') ? 'dilewati' : null
-    const aside = new Set(records.filter(setAsideJudge(one, reading)).map(({ baris }) => baris))
+    const fateOf = fateJudge({ one, forAll: {} }, reading)
+    const aside = new Set(
+      records.flatMap((record) => (SET_ASIDE.includes(fateOf(record)) ? record.baris : [])),
+    )
     sheets.push({ nama: sheet.nama, unread: reading.sheets.includes(one) ? null : left, records, aside })
   }
   return sheets

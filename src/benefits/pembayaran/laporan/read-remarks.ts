@@ -1,9 +1,9 @@
-import { createAccount } from '../../../platform/lib/formats/table-account.ts'
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { type RowPlace, walkSheets } from '../../../core/table/table-gather.ts'
-import { holdsNames } from '../../../core/table/table-names.ts'
+import { holdsNames } from '../../../core/table/table-likeness.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
+import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
 
 /** What the cells of a row say that no column reads. */
 export interface Remark {
@@ -66,19 +66,20 @@ export async function readRemarks(reading: Reading): Promise<(row: RowPlace) => 
   )
   const payees = new Set(listNameColumns(reading).payees?.map(headingKey))
   if (!hasText && payees.size === 0) return () => undefined
-  for await (const { one, head, batches } of walkSheets(reading, createAccount(reading.survey.file.format))) {
+  for (const { one, head } of walkSheets(reading)) {
+    if (!head) continue
     const lembar = reading.sheets.length > 1 ? one.sheet.nama : ''
-    const keys = head?.headings.map(headingKey) ?? []
-    const isUnread = (n: number): boolean => !head?.names[n] && !NO_REMARK.test(keys[n] ?? '')
+    const keys = head.headings.map(headingKey)
+    const isUnread = (n: number): boolean => !head.names[n] && !NO_REMARK.test(keys[n] ?? '')
     const read = (cell: string, n: number): Remark | null => {
       if (payees.has(keys[n] ?? '')) return readCell(cell, '') ?? { holder: cell }
       return isUnread(n) ? readCell(cell, keys[n] ?? '') : null
     }
-    for await (const batch of batches)
-      for (const { baris, cells } of head ? batch : [])
+    for await (const batch of readFilled(one.sheet))
+      for (const { baris, cells } of batch)
         for (const [n, cell] of cells.entries()) {
           const said = cell === '' ? null : read(cell.trim(), n)
-          if (!said || (said.failure && !head?.names.includes('keadaan'))) continue
+          if (!said || (said.failure && !head.names.includes('keadaan'))) continue
           remarks.set(`${baris} ${lembar}`, { ...said, ...remarks.get(`${baris} ${lembar}`) })
         }
   }

@@ -157,7 +157,9 @@ function findTable(request: FormRequest, { acts }: FormPage, sent: FormBody): Se
   const [declared] = acts
   if (!declared?.sentTable) return null
   const { field, open } = declared.sentTable
-  return sent[field] ? { ...readTableForm(sent, Buffer.isBuffer(request.body[field])), declared, open } : null
+  return sent[field]
+    ? { ...readTableForm(sent, Buffer.isBuffer(request.body[field]), request.query), declared, open }
+    : null
 }
 
 /** A table that can be opened comes back with its chooser, since another reading may mend it. Any other form comes back itself. */
@@ -174,7 +176,14 @@ async function showRefused(exchange: Exchange, again: Sent, table: SentTable | n
         const isAsking = reading.questions.some(isOpenQuestion)
         const rows = await tellFields(act, deps, [table.declared], table.plain)
         const refused = isAsking ? null : { sent: again, errors }
-        const shown = await showTable({ ...propsOf(table), reading, rows, list: [], isReady: false, refused })
+        const shown = await showTable({
+          ...propsOf(act, table),
+          reading,
+          rows,
+          list: [],
+          isReady: false,
+          refused,
+        })
         return { ...shown, status: isAsking ? undefined : 422 }
       },
     }),
@@ -182,8 +191,9 @@ async function showRefused(exchange: Exchange, again: Sent, table: SentTable | n
   return 'verdicts' in answer ? showForm(exchange, again) : sendAnswer(reply, answer)
 }
 
-function propsOf({ declared, plain, own, isChanged, wish }: SentTable) {
-  return { tindakan: declared.tindakan, body: plain, own, isChanged: isChanged && wish === null }
+function propsOf({ actor }: Act, { declared, plain, own, isChanged, wish }: SentTable) {
+  const file = String(plain[declared.sentTable?.field ?? ''])
+  return { actor, file, tindakan: declared.tindakan, body: plain, own, isChanged: isChanged && wish === null }
 }
 
 async function askToSign(
@@ -243,7 +253,7 @@ function previewList(
           rows: await tellFields(act, deps, [list], body),
           list: await tellList(act, list, body),
         }
-        return showTable({ ...propsOf(table), ...told, reading, isReady: true, refused: null })
+        return showTable({ ...propsOf(act, table), ...told, reading, isReady: true, refused: null })
       },
     })
   })

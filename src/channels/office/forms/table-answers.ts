@@ -21,9 +21,9 @@ export interface TableForm {
 
 /**
  * The chooser sends every column and question, so only what differs from the page is an answer. `isNewFile`: earlier answers were
- * about another file.
+ * about another file. `query`: a programme's page names the programme and month for a file that doesn't.
  */
-export function readTableForm(sent: FormBody, isNewFile: boolean): TableForm {
+export function readTableForm(sent: FormBody, isNewFile: boolean, query: TableAnswers): TableForm {
   const { bacaan = '', dijawab = bacaan, baca_lagi, kembali, ...rest } = sent
   const [shown = {}, before] = [bacaan, dijawab].map((text) => (isNewFile ? {} : readRecord(String(text))))
   const fields = Object.entries(rest)
@@ -36,6 +36,8 @@ export function readTableForm(sent: FormBody, isNewFile: boolean): TableForm {
   })
   // the page names the wrong rows before anything is stored, so it need not ask whether to skip them
   const own = {
+    ...(query['program'] && { 'semua.program': query['program'] }),
+    ...(query['periode'] && { 'semua.periode': query['periode'] }),
     ...withPlaces({ ...before }),
     ...withPlaces(Object.fromEntries(changes)),
     keliru: SKIP_WRONG,

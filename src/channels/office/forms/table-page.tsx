@@ -7,6 +7,11 @@ import type { Reading } from '../../../core/table/table-reading.ts'
 import { findLeftOut } from '../../../core/table/table-gather.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { Sections } from '../../../core/perkara/sections.tsx'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { STORED_NAME } from '../../../core/table/read-table.ts'
+import { mayTake, PAYMENTS_FORM } from '../../../intake/impor/lead-impor.ts'
+import { mayImport } from '../../../intake/impor/run-impor.ts'
+import { recordPembayaran } from '../../../benefits/pembayaran/record-pembayaran.ts'
 import { Again, type Sent } from './again.tsx'
 import { tellAct } from './button-words.ts'
 import { SentAgain, type Told } from './sign-page.tsx'
@@ -14,6 +19,9 @@ import type { FormBody } from './take-form.ts'
 
 interface TablePageProps extends Told {
   tindakan: string
+  actor: Actor
+  /** The name of the stored file, or a typed table. */
+  file: string
   /** The form without its answers. */
   body: FormBody
   reading: Reading
@@ -46,6 +54,7 @@ export async function showTable(props: TablePageProps): Promise<Shown> {
           })}{' '}
         {reading.isOwnLayout && <a href="/petugas/impor/susunan">{say('noun.susunan')}</a>}
       </p>
+      <OtherForm {...props} />
       {rows.length > 0 && <Sections sections={[{ title: say(tindakan), rows }]} />}
       <form method="post" enctype="multipart/form-data" autocomplete="off">
         <section class="card" aria-label={say('bacaan')}>
@@ -68,4 +77,18 @@ export async function showTable(props: TablePageProps): Promise<Shown> {
     </>
   )
   return { title: say(tindakan), body: content }
+}
+
+/** The way for a list that looks like another kind. */
+function OtherForm({ reading: { looksLike: kind, answers }, actor, file }: TablePageProps) {
+  if (kind === null || answers['semua.daftar']) return null
+  const isPayer = kind === 'pembayaran' && recordPembayaran.oleh.some((peran) => peran === actor.peran)
+  if (!isPayer && !mayImport(actor) && !mayTake(actor, kind))
+    return <p>{say('tabel.jenis.serahkan', { kind })}</p>
+  const href = isPayer ? PAYMENTS_FORM + (STORED_NAME.test(file) ? file : '') : `/petugas/impor?isi=${kind}`
+  return (
+    <p>
+      <a href={href}>{say('tabel.jenis.pindah')}</a>
+    </p>
+  )
 }

@@ -409,3 +409,11 @@ test('every row of the result has as many cells as its head, and an erased perso
   assert.deepEqual(erased.filter(Boolean), ['3', 'Data orang ini sudah dihapus.'])
   assert.ok(kept.includes(people[2]?.nik ?? ''))
 })
+
+test('so they do where the file’s other families have their cards', async () => {
+  const [cardless = [], ...others] = inventFamilies(4)
+  const tasks = `select from anomali_individu where 'A10' = any (kode)`
+  const before = (await desk.testDb.owner.query(tasks)).rows.length
+  await desk.send('register', csvOf(tableOf([...others.flat(), ...cardless.map(withoutCard)])))
+  assert.equal((await desk.testDb.owner.query(tasks)).rows.length, before + 2)
+})

@@ -62,13 +62,14 @@ export class Guard {
   readonly #remarked = new Map<number, number>()
   /** Rows of spouses and children without a card. */
   readonly #cardless: number[] = []
+  readonly #unnumbered = new Set<number>()
   /** Cards as numbers, because a text would keep the piece of the file that it was cut from. */
   readonly #menCards: number[] = []
   readonly #husbands = new Map<number, number[]>()
   readonly #cardlessMen = new Set<number>()
   readonly #fillers: number[] = []
   readonly #cards = new Map<number, Card>()
-  /** After `end`: the spouses and children without a family, when they are most of the file's. */
+  /** After `end`: the spouses and children without a family who stand below a head with their card empty. A faulty one has its own finding. */
   scattered: ReadonlySet<number> = new Set()
   #firstHead = Number.POSITIVE_INFINITY
   #heads = 0
@@ -108,7 +109,7 @@ export class Guard {
       return men.length > 1 ? men.filter((one) => one.hubungan_keluarga === HUSBAND) : []
     })
     const underHead = alone.filter((baris) => baris > this.#firstHead).length
-    if (underHead * 2 > this.#spouses + this.#children) this.scattered = new Set(alone)
+    this.scattered = new Set(alone.filter((baris) => this.#unnumbered.has(baris)))
     const isShared = ({ heads, jumlah }: Card) =>
       (heads > 1 && jumlah > 3) || heads > 2 || jumlah > LARGEST_FAMILY
     return {
@@ -147,6 +148,7 @@ export class Guard {
     if (isSpouse) this.#spouses += 1
     if (hubungan === CHILD) this.#children += 1
     if (!hasCard && (isSpouse || hubungan === CHILD)) this.#cardless.push(baris)
+    if (read.no_kk === '' && this.#heads > 0 && (isSpouse || hubungan === CHILD)) this.#unnumbered.add(baris)
     if (hubungan === KEPALA_KELUARGA) this.#heads += 1
     if (hubungan === KEPALA_KELUARGA && baris < this.#firstHead) this.#firstHead = baris
     if (hubungan !== HUSBAND && !(hubungan === KEPALA_KELUARGA && isMan(read))) return

@@ -15,7 +15,7 @@ import { type Refusal, tellRefusal } from '../read/refusal.ts'
 import { mayImport } from '../run-impor.ts'
 import type { RalatGroup } from '../mend/tell-ralat.ts'
 import { RalatSection } from './ralat-section.tsx'
-import { Astray, UploadForm } from './upload-form.tsx'
+import { Astray, UploadForm, type UploadProps } from './upload-form.tsx'
 import { findAstray } from '../lead-impor.ts'
 import type { Tarik } from '../take-back/tarik-store.ts'
 import { type TakeBack, TakeBackSection } from './take-back-section.tsx'
@@ -54,22 +54,20 @@ function tellState(impor: Impor, isLeft: boolean, tarik?: Tarik | null): string 
   return isStuck(impor) ? 'Terhenti karena gangguan' : STATE_WORDS[impor.tahap]
 }
 
-interface DaftarProps {
+interface DaftarProps extends Omit<UploadProps, 'at'> {
   context: PageContext
   baris: readonly Impor[]
   /** Files that are not stored whole, and whose officer has left. */
   left: readonly string[]
   tarikList: readonly Tarik[]
-  actor: Actor
-  hari: string
 }
 
 /** The upload form, and the uploaded files. */
-export function DaftarImporPage({ context, baris, left, tarikList, actor, hari }: DaftarProps) {
+export function DaftarImporPage({ context, baris, left, tarikList, ...form }: DaftarProps) {
   return (
     <Page context={context} judul={TITLE} kembali="/petugas">
       <h1 class="govuk-heading-l">{TITLE}</h1>
-      <UploadForm at={IMPOR} actor={actor} hari={hari} />
+      <UploadForm at={IMPOR} {...form} />
       <p class="govuk-body">
         <a class="govuk-link" href={`${IMPOR}/susunan`}>
           Susunan kolom yang dikenal kantor ini

@@ -25,7 +25,16 @@ import { previewFamilies } from '../account/preview-families.ts'
 import { openAccount } from '../account/open-account.ts'
 import { groupFindings, readRow, refuseSecret } from '../findings.ts'
 import { type Column, COLUMNS } from '../read/header.ts'
-import { findAstray, leadFile, leadImpor, mayTake, NO_SOURCE, takeFile } from '../lead-impor.ts'
+import {
+  findAstray,
+  leadFile,
+  leadImpor,
+  mayTake,
+  NO_SOURCE,
+  takeFile,
+  leadLocal,
+  listLocalKinds,
+} from '../lead-impor.ts'
 import { doorOf, KINDS } from '../list-kinds.ts'
 import { DaftarImporPage, IMPOR, ImporPage, mayRead } from './impor-pages.tsx'
 import type { ImporDeps, ImporRun } from '../store/impor-run.ts'
@@ -116,6 +125,8 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
     const said = kamus === 'dtks' ? { jawaban: { kamus } } : {}
     const actor = requireActor(request)
     const kind = readKind(fields, actor)
+    if (!doorOf(kind))
+      return sendAnswer(reply, redirectAnswer(await leadLocal(runOf(deps, request), actor, kind, chunks)))
     const isSourced = fields.has('isi') && mayTake(actor, kind)
     const purpose = readPurpose(
       isSourced
@@ -137,10 +148,9 @@ function addUpload(app: FastifyInstance, deps: ImporDeps): void {
   })
 }
 
-/** The form of earlier releases names a door. Problems: masukan.tidak_sah, sesi.peran_salah. */
+/** The form of earlier releases names a door. Problem sesi.peran_salah. */
 function readKind(fields: ReadonlyMap<string, string>, actor: Actor): string {
   const kind = fields.get('isi') ?? KINDS.find(({ door }) => door === fields.get('tujuan'))?.nilai ?? 'usulan'
-  if (!doorOf(kind)) throw new Problem('masukan.tidak_sah', { isian: 'isi' })
   if (!fields.has('isi') && !mayTake(actor, kind)) throw new Problem('sesi.peran_salah')
   return kind
 }
@@ -191,8 +201,10 @@ function addPages(app: FastifyInstance, deps: ImporDeps): void {
     path: IMPOR,
     peran: ({ actor }) => mayRead(actor),
     isIndonesian: true,
-    show: async (act, { context }) => (
+    show: async (act, { context, query }) => (
       <DaftarImporPage
+        local={await listLocalKinds(act)}
+        chosen={KINDS.find(({ nilai }) => nilai === query['isi'])?.nilai}
         context={context}
         baris={await listImpor(act, LISTED)}
         left={await findLeftImpor(act)}

@@ -2,6 +2,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
+import type { TableChoice } from '../../../platform/lib/formats/table-question.ts'
 import { mayTake } from '../lead-impor.ts'
 import { KINDS } from '../list-kinds.ts'
 
@@ -11,11 +12,14 @@ export interface UploadProps {
   actor: Actor
   /** Today, YYYY-MM-DD. */
   hari: string
+  chosen?: string | undefined
+  /** The office's own programmes. */
+  local?: readonly TableChoice[]
 }
 
 /** The one form for every list. The file is its last field, because it is stored while it arrives. */
-export function UploadForm({ at, actor, hari, chosen }: UploadProps & { chosen?: string }) {
-  const kinds = KINDS.filter(({ nilai }) => nilai !== 'usulan' || mayTake(actor, nilai))
+export function UploadForm({ at, actor, hari, chosen, local = [] }: UploadProps) {
+  const kinds = [...KINDS, ...local].filter(({ nilai }) => nilai !== 'usulan' || mayTake(actor, nilai))
   const isAdmin = mayTake(actor, 'penduduk')
   return (
     <form method="post" action={at} enctype="multipart/form-data">
@@ -25,7 +29,7 @@ export function UploadForm({ at, actor, hari, chosen }: UploadProps & { chosen?:
         hint={{
           text: isAdmin
             ? 'Bila judul berkasnya berkata lain, Anda ditanya lagi.'
-            : 'Selain usulan, berkasnya diteruskan kepada admin kabupaten atau kota.',
+            : `Selain usulan${local.length > 0 ? ' dan program Anda sendiri' : ''}, berkasnya diteruskan kepada admin kabupaten atau kota.`,
         }}
         items={kinds.map(({ nilai, label }) => ({
           value: nilai,

@@ -1,8 +1,8 @@
+import { isSetAside } from '../../../core/table/table-titles.ts'
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Kolom } from './column-names.ts'
 import { remarkFinder } from './gone-remarks.ts'
-import { isSetAside } from './titles.ts'
 
 const list = (text: string) => text.split(/\s*\|\s*/)
 const holds = (cell: string, heading = 'Keterangan', kolom: Kolom | '' = '', relation = 'anak') =>

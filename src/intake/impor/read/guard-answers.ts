@@ -20,7 +20,12 @@ export const GUARD = {
 } as const
 
 /** A person's row. `remarkAt`: the column that says that they are dead or gone. `waits`: their section says so. */
-export type PersonRecord = FileRecord & { remarkAt?: number; waits?: boolean; hasFiller?: boolean }
+export type PersonRecord = FileRecord & {
+  remarkAt?: number
+  waits?: boolean
+  hasFiller?: boolean
+  written?: FileRecord
+}
 
 /** `tunggu`: nobody has said whether the remark is true, so the row waits. */
 export type RemarkFate = 'tunggu' | 'pergi' | 'simpan'

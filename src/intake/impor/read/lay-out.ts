@@ -7,9 +7,16 @@ import {
   HEAD_WITHIN,
   headingKey,
   type NameOf,
+  readFirstRecords,
 } from '../../../platform/lib/formats/table-head.ts'
-import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
-import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import {
+  type FileColumn,
+  guessHead,
+  headAt,
+  isNumber,
+  LEAST_WIDTH,
+  placeColumns,
+} from '../../../core/table/table-layout.ts'
 import { findKolom, isReadable, type Kolom } from './column-names.ts'
 import { nameColumns } from './header.ts'
 import { findJoin, type Join, joinParent, type Sampled } from './join-parents.ts'
@@ -44,7 +51,6 @@ export interface SheetLayout {
 
 /** So many records of a sheet show what its columns are. */
 const SAMPLE = 1_000
-const LEAST_WIDTH = 3
 
 /**
  * Finds the lists of people in a file, and their columns. Throws what `explainFault` explains. `nameOf` reads a heading.
@@ -76,11 +82,15 @@ export async function layOut(
   const first = visible.find(({ head }) => head !== null)?.head
   if (first) for (const one of sampled) one.head ??= continueHead(first, one.sample)
   else takeLikelyHeads(visible.length > 0 ? visible : sampled, nameOf)
-  const columns: FileColumn[] = []
+  // an earlier version may have guessed another row, and its rows got codes and tickets
+  const read = stored?.lembar?.flatMap((n) => sampled[n] ?? []) ?? []
+  if (stored && !first && sampled.every(({ head }) => head?.baris !== stored.baris_judul))
+    for (const one of read) one.head = headAt(one.sample, stored.baris_judul, nameOf)
+  const columns: FileColumn<Kolom>[] = []
   const placed = sampled.map((one) => ({
     ...one,
     isUnsplit,
-    places: one.head ? place(one.head, one.sample, columns) : [],
+    places: one.head ? placeColumns(listSheetColumns(one.head, one.sample), columns) : [],
   }))
   return {
     format,
@@ -166,14 +176,8 @@ async function splitSheet(one: Sampled, nameOf: NameOf<Kolom>): Promise<Sampled[
   return strips ? all : [one]
 }
 
-async function sampleOf(sheet: TableSheet): Promise<FileRecord[]> {
-  const sample: FileRecord[] = []
-  for await (const batch of sheet.read()) {
-    for (const record of batch)
-      if (sample.length < SAMPLE && !isEmptyRecord(record.cells)) sample.push(record)
-    if (sample.length >= SAMPLE) break
-  }
-  return sample
+function sampleOf(sheet: TableSheet): Promise<FileRecord[]> {
+  return readFirstRecords(sheet, SAMPLE, ({ cells }) => isEmptyRecord(cells))
 }
 
 /** "No. KK : 32..." above a family has names of columns too. */
@@ -199,57 +203,25 @@ function takeLikelyHeads(
   for (const { one, head } of found) if (keyOf(head) === keyOf(found[0]?.head)) one.head = head
 }
 
+/** Plain text is no table: it has neither three columns, nor a known heading, nor a number. */
 function findLikelyHead(records: readonly FileRecord[], nameOf: NameOf<Kolom>): Head<Kolom> | null {
-  const named = findHead(records, nameOf)
-  if (named) return named
-  const isWide = (cells: readonly string[]) =>
-    cells.filter((cell) => cell.trim() !== '').length >= LEAST_WIDTH
-  const record = records
-    .slice(0, HEAD_WITHIN)
-    .find(({ cells }) => isWide(cells) || countNamed(cells, nameOf) > 0)
-  if (!record) return findNarrowHead(records)
-  // a row with a NIK is a person's: the list has no head
-  const [baris, headings] = record.cells.some(isNumber)
-    ? [record.baris - 1, record.cells.map(() => '')]
-    : [record.baris, record.cells]
-  return { baris, last: baris, headings, names: headings.map(nameOf) }
+  const isOfTable = ({ cells }: FileRecord) =>
+    cells.filter((cell) => cell.trim() !== '').length >= LEAST_WIDTH ||
+    cells.some((cell) => nameOf(cell) || isNumber(cell))
+  return (
+    findHead(records, nameOf) ??
+    (records.slice(0, HEAD_WITHIN).some(isOfTable) ? guessHead(records, nameOf) : null)
+  )
 }
 
-/** A list of NIKs alone, or with one more column, under any heading or none. */
-function findNarrowHead(records: readonly FileRecord[]): Head<Kolom> | null {
-  const at = records.slice(0, HEAD_WITHIN).findIndex(({ cells }) => cells.some(isNumber))
-  const [above, first] = [records[at - 1], records[at]]
-  if (!first) return null
-  const [baris, headings] = [
-    above?.baris ?? first.baris - 1,
-    first.cells.map((_, n) => above?.cells[n] ?? ''),
-  ]
-  return { baris, last: baris, headings, names: headings.map(() => '') }
-}
-
-function isNumber(cell: string | undefined): boolean {
-  return isSixteenDigits(readDigits(readOptionalCell(cell)))
-}
-
-interface FileColumn {
-  heading: string
-  name: Kolom | ''
-}
-
-/** Finds each column of a sheet among those of the sheets before it, by its heading or its meaning, or adds it. */
-function place(head: Head<Kolom>, sample: readonly FileRecord[], columns: FileColumn[]): number[] {
+/** The columns under a head, and those beyond it that the sample fills. */
+function listSheetColumns(
+  { headings, names }: Head<Kolom>,
+  sample: readonly FileRecord[],
+): FileColumn<Kolom>[] {
   const widths = sample.map(({ cells }) => cells.findLastIndex((cell) => cell.trim() !== '') + 1)
-  const own = Array.from({ length: Math.max(head.headings.length, ...widths) }, (_, n): FileColumn => {
-    return { heading: head.headings[n] ?? '', name: head.names[n] ?? '' }
+  return Array.from({ length: Math.max(headings.length, ...widths) }, (_, n) => {
+    const heading = headings[n] ?? ''
+    return { heading, key: headingKey(heading), name: names[n] ?? '' }
   })
-  const places = own.map(() => -1)
-  const match = (isSame: (one: FileColumn, other: FileColumn) => boolean) => {
-    for (const [n, one] of own.entries())
-      if (places[n] === -1)
-        places[n] = columns.findIndex((other, at) => isSame(one, other) && !places.includes(at))
-  }
-  match((one, other) => headingKey(one.heading) === headingKey(other.heading))
-  match((one, other) => one.name !== '' && one.name === other.name)
-  for (const [n, one] of own.entries()) if (places[n] === -1) places[n] = columns.push(one) - 1
-  return places
 }

@@ -33,6 +33,8 @@ export interface Reading {
   /** Null: the file has our own names of columns, and is read plainly. */
   susunan: Susunan | null
   wilayah: Pick<WilayahList, 'values' | 'nama'>
+  /** Somebody else's list: its titles place nobody, and each row comes with its cells as they are `written`. */
+  isForeign?: boolean
 }
 
 /** `dihapus_pada`: an erasure has replaced the file by its records. */
@@ -111,6 +113,7 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
       findDesa,
       tally,
       hasSheets,
+      isForeign: reading.isForeign ?? false,
       after: 0,
       ownDesa: villageOf(kode_wilayah),
     }
@@ -146,6 +149,7 @@ function hasSections({ pintu }: Susunan): boolean {
 
 interface Pass {
   ownDesa: string
+  isForeign: boolean
   layout: Layout
   susunan: Susunan
   kolom: Susunan['kolom']
@@ -176,6 +180,8 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
   const numbered = [kolom.indexOf('nik'), kolom.indexOf('no_kk'), desa].filter((at) => at >= 0)
+  // a card that is not read is no NIK that was missed
+  const counted = susunan.kolom.map((name, at) => name || (layout.names[at] === 'no_kk' ? 'no_kk' : ''))
   for await (const batch of one.sheet.read()) {
     const people: PersonRecord[] = []
     for (const record of batch) {
@@ -189,19 +195,20 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
       const { current: section, place } = sections
       const fate = kind !== 'isi' ? kind : section.meaning === 'lewati' ? 'bagian_lain' : fateOf(person)
       isCounted = fate === 'isi'
-      tally?.count(fate, baris, person, one.sheet.nama, susunan.kolom)
+      tally?.count(fate, baris, person, one.sheet.nama, counted)
       if (kind !== 'isi') continue
       section.jumlah += 1
       if (section.jumlah === 1 && hasSections(susunan)) tally?.sections.push(section)
       const { cells } = person
+      if (pass.isForeign) person.written = { ...person, cells: [...cells] }
       const remarkAt = findRemark(cells)
       if (remarkAt >= 0) person.remarkAt = remarkAt
-      if (susunan.lembar) readFormatted(person, numbered)
+      if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
       readWhole(cells)
       if (isCounted || fate === 'disaring') tally?.seeCells(cells)
       const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
       // a hidden row too: it may have the card number of the rows below
-      arrange(cells, place ? { ...rows.labels, ...place } : rows.labels)
+      arrange(cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
       arrangeFamily(person, baris)
       if (!isCounted) continue
       if (tally && hadNoCard && readOptionalCell(cells[card]) !== '') tally.carried += 1

@@ -1,9 +1,10 @@
 import type { NamedPlace } from '../../../core/wilayah/village-by-name.ts'
+import { findPlaceKind, sectionParameter } from '../../../core/table/table-titles.ts'
 import type { Kolom } from './column-names.ts'
 import type { Labels } from './labels.ts'
 import { AID_COLUMNS } from './mark-words.ts'
 import type { Susunan } from './susunan.ts'
-import { findPlaceKind, isGone, listNamedPlaces, readTitle, type Subject } from './titles.ts'
+import { isGone, listNamedPlaces, readTitle, type Subject } from './titles.ts'
 
 /** The people under one title: that of a sheet, or a row within its list. Titles with the same text are one section. */
 export interface Section {
@@ -124,7 +125,7 @@ export class Sections {
 
   #open(baris: number, text: string, subject: Subject | null, unanswered: string, outer: string): Section {
     const { n, nama: lembar, susunan } = this.#sheet
-    const parameter = n === 0 ? `bagian.${baris}` : `bagian.${baris}.${n}`
+    const parameter = sectionParameter(n, baris)
     const said = susunan.jawaban?.[parameter] ?? ''
     const meant = said === 'ikut' ? outer : MEANINGS.includes(said) ? said : unanswered
     const meaning = MEANINGS.includes(meant) ? meant : 'biasa'

@@ -3,21 +3,25 @@ import { type RowKind, rowJudge } from '../../../platform/lib/formats/table-rows
 import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import {
+  findLoneText,
+  findPlaceKind,
+  PAGE_NOTE,
+  textOf,
+  withoutCounter,
+} from '../../../core/table/table-titles.ts'
 import { findKolom } from './column-names.ts'
 import { type Labels, readLabels } from './labels.ts'
 import type { SheetLayout } from './lay-out.ts'
 import { readGoneMark } from './mark-words.ts'
 import { isEmptyRecord } from './row.ts'
-import { findPlaceKind, readTitle, withoutCounter } from './titles.ts'
+import { readTitle } from './titles.ts'
 
 /** An address so many rows above a card number is the family's; higher up it is the office's letterhead. */
 const BLOCK_ROWS = 3
 const LEAST_NUMBERS = 4
 const LEAST_NAMED = 3
 const DIGIT = /\d/
-const COUNTER = /^(?:[a-z]|[ivx]{2,5}|\d{1,5})[.)]?$/i
-const SUBTOTAL = /^\(?\d+ (?:orang|jiwa|kk|kpm)\)?$/i
-const PAGE_NOTE = /^(?:halaman|hal\b|page|dicetak|diunduh|tanggal cetak|sumber|lanjutan)/i
 const CARD_IN_TEXT = /^(?!.*nik).*(?:kk|keluarga)\b\D*(\d{16})(?!\d)/i
 const MOST_TITLES = 5
 
@@ -25,11 +29,6 @@ const MOST_TITLES = 5
 export function titleOf({ sample, head }: SheetLayout): string {
   const above = sample.filter(({ baris, cells }) => baris < (head?.baris ?? 0) && !readLabels(cells))
   return above.map(textOf).join('; ')
-}
-
-function textOf({ cells, merged }: FileRecord): string {
-  const own = new Set(cells.filter((_, n) => !merged?.includes(n)))
-  return [...own].join(' ').slice(0, 300).replace(/\s+/g, ' ').trim()
 }
 
 /** One pass over the records of a sheet: says which are people, and puts their cells into the columns of the file. */
@@ -193,25 +192,6 @@ export class SheetRows {
       ...own,
     )
   }
-}
-
-/** The only text of a row, besides a counter and a subtotal. A label may have its value behind it. */
-function findLoneText(
-  { cells, merged }: FileRecord,
-  names: readonly string[],
-): { text: string; at: number; counter: string } | null {
-  const filled = cells.map((cell, n) => (merged?.includes(n) ? '' : cell.trim()))
-  const [counter = ''] = COUNTER.exec(filled.find(Boolean) ?? '') ?? []
-  const texts = new Set(filled.filter((cell) => cell !== '' && cell !== counter && !SUBTOTAL.test(cell)))
-  const [text = ''] = texts
-  const at = filled.indexOf(text)
-  const isLabel =
-    !names[at] &&
-    (text.endsWith(':') ||
-      texts.has(':') ||
-      (at === 0 && findPlaceKind(text) === 'desa' && !cells[names.indexOf('nama_lengkap')]))
-  const isAlone = texts.size <= (isLabel ? 3 : 1) && /\p{L}{2}/u.test(text) && !/\d{10}/.test(filled.join())
-  return isAlone ? { text, at, counter } : null
 }
 
 /** The second row of a person whose cells are all merged, or a spare row under a merged card number. */

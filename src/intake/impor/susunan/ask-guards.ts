@@ -1,10 +1,11 @@
 import { askQuestion, isOpenQuestion } from '../../../platform/lib/formats/table-question.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { isSetAside } from '../../../core/table/table-titles.ts'
 import { type Account, tellRow } from '../account/account.ts'
 import { tellRows } from '../account/tell-account.ts'
 import type { Doubts } from '../check/guard.ts'
 import { GUARD } from '../read/guard-answers.ts'
-import { isGone, isSetAside } from '../read/titles.ts'
+import { isGone } from '../read/titles.ts'
 import type { Susunan } from '../read/susunan.ts'
 import type { Question } from './ask-impor.ts'
 

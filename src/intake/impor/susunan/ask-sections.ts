@@ -1,7 +1,7 @@
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import type { TableChoice } from '../../../platform/lib/formats/table-question.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { villageFinder } from '../../../core/wilayah/village-by-name.ts'
+import { suggestKind, withoutCounter } from '../../../core/table/table-titles.ts'
 import { tellMeaning, tellSection } from '../account/tell-account.ts'
 import { doorOf, KINDS } from '../list-kinds.ts'
 import { AID_COLUMNS } from '../read/mark-words.ts'
@@ -9,13 +9,12 @@ import { villageOf } from '../read/open-file.ts'
 import { cellOfMeaning, DAFTAR, type Section } from '../read/sections.ts'
 import { titleOf } from '../read/sheet-rows.ts'
 import { hasPlace } from '../read/susunan.ts'
-import { isGone, readTitle, type Subject, withoutCounter } from '../read/titles.ts'
+import { isGone, readTitle, type Subject } from '../read/titles.ts'
 import type { Asking, Question } from './ask-impor.ts'
 
 const MOST_ASKED = 40
 /** More titles of unknown meaning are groups, such as families, and hold no file. */
 const MOST_UNKNOWN = 8
-const PAID = /^(nominal|(jumlah|jml|tanggal|tgl|status)(di|pem|pen)?(bayar|salur|yalur|cair|transfer))/
 const PLAIN = { usulan: 'usulan', register: 'penduduk', desil: 'desil' } as const
 const GONE = ['meninggal', 'pindah', 'pergi']
 
@@ -68,8 +67,8 @@ function suggest({ layout, susunan, tujuan }: Asking): { subject: Subject | null
   // a column says it for each row
   if (titled !== null)
     return { subject: tujuan === 'register' && names.includes(titled) ? null : titled, title }
-  if (/buku induk|(data|daftar) penduduk(?! miskin)/i.test(title)) return { subject: 'penduduk', title }
-  if (layout.headings.some((judul) => PAID.test(headingKey(judul)))) return { subject: 'pembayaran', title }
+  const kind = suggestKind(title, layout.headings)
+  if (kind !== null) return { subject: kind, title }
   return { subject: names.includes('desil') && !names.includes('nama_lengkap') ? 'desil' : null, title }
 }
 

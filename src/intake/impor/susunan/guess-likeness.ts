@@ -1,6 +1,7 @@
 import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
 import { saysNone } from '../../../core/penduduk/cell.ts'
 import { splitHeading } from '../../../core/table/table-relatives.ts'
+import { findNames } from '../../../core/table/table-likeness.ts'
 import { findKolom, type Kolom } from '../read/column-names.ts'
 import { readDisabilitas } from '../read/disability-words.ts'
 import { AID_COLUMNS, readAidMark, saysEnded } from '../read/mark-words.ts'
@@ -15,7 +16,6 @@ export interface Likeness {
 
 /** Before a form's question: `grp_art/difabel`. */
 const GROUPS = /^([a-z0-9_]+\/)+(?=[a-z0-9_]+$)/
-const LONGEST_NAME = 6
 /** The words and numbers that forms put round a name, and that change nothing. */
 const FILLER =
   /^([a-z]?\d{1,3}([a-z]\d{0,2})?|[a-z]|[ivx]+|data|peserta|penerima|apa(kah)?|yang|saat|ini|sekarang|anggota|art|keluarga|rumah|tangga|bangunan|tempat|tinggal|utama|terluas|tertinggi|ditamatkan|sesuai|dengan|ktp|lengkap|digit)$/
@@ -41,7 +41,7 @@ export function findLikeness(
   const heading = words.join(' ')
   if (filled.length === 0 || COUNTED.test(heading)) return []
   const cells = [...new Set(filled)]
-  const names = findNames(words)
+  const names = findNames<Kolom>(words, (run) => (DISABILITY.test(run) ? 'disabilitas' : findKolom(run)))
   const named = [...Map.groupBy(names, ({ kolom }) => kolom)].flatMap(([kolom, runs]): Likeness[] => {
     const isIdle = (word: string): boolean =>
       FILLER.test(word) || (isWordColumn(kolom) && OF_WORDS.test(word)) || (isAid(kolom) && OF_AID.test(word))
@@ -67,21 +67,6 @@ export function findLikeness(
   const isNamed = named.some(({ kolom }) => kolom !== 'program_usulan')
   const all = isNamed ? named : [...named, ...byCells.map((kolom) => ({ kolom, isPlain: false }))]
   return all.filter(({ kolom }) => choices.includes(kolom))
-}
-
-/** The longest runs of words that are names of ours. */
-function findNames(words: readonly string[]): { kolom: Kolom; from: number; to: number }[] {
-  const names = []
-  for (let from = 0; from < words.length; from += 1)
-    for (let to = Math.min(words.length, from + LONGEST_NAME); to > from; to -= 1) {
-      const run = words.slice(from, to).join('')
-      const kolom = DISABILITY.test(run) ? 'disabilitas' : findKolom(run)
-      if (kolom === '') continue
-      names.push({ kolom, from, to })
-      from = to - 1
-      break
-    }
-  return names
 }
 
 /** Can at least this share of the different cells be read as `kolom`? */

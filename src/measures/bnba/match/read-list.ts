@@ -2,24 +2,24 @@ import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
 import { type Account, createAccount } from '../../../platform/lib/formats/table-account.ts'
 import { sourceOf } from '../../../platform/lib/formats/table-file.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
-import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
 import { checkLimit } from '../../../platform/lib/limits.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { arrangeColumns, cellsArranger } from '../../../intake/impor/read/arrange-cells.ts'
+import { arrangeColumns } from '../../../intake/impor/read/arrange-cells.ts'
 import { columnWords, type Kolom } from '../../../intake/impor/read/column-names.ts'
-import { type Layout, layOut, type SheetLayout } from '../../../intake/impor/read/lay-out.ts'
-import { SheetRows } from '../../../intake/impor/read/sheet-rows.ts'
-import type { Susunan } from '../../../intake/impor/read/susunan.ts'
+import { type Layout, layOut } from '../../../intake/impor/read/lay-out.ts'
 import { guessSusunan } from '../../../intake/impor/susunan/guess-susunan.ts'
 import type { LeftOut, TableReading } from '../../../platform/lib/formats/table-reading.ts'
 import { chooseColumns } from '../../../core/table/table-choose.ts'
 import { sayColumn } from '../../../core/table/table-columns.ts'
 import { MOST_WORDS } from '../../../core/table/table-tally.ts'
 import { Tally } from '../../../intake/impor/read/tally.ts'
+import { arrangeRecords } from '../../../intake/impor/read/open-file.ts'
+import type { PersonRecord } from '../../../intake/impor/read/guard-answers.ts'
+import { accountOf } from '../../../intake/impor/account/account.ts'
+import { isNumber } from '../../../core/table/table-layout.ts'
 import { findOwnColumns, nameListColumn, USED } from './list-columns.ts'
-import { hasRoundedNik, isNikCell, readWanted, type Wanted } from './read-wanted.ts'
+import { hasRoundedNik, readWanted, type Wanted } from './read-wanted.ts'
 
 /** Somebody else's list, as it was understood. */
 export interface OtherList {
@@ -55,12 +55,6 @@ export class NoPeople extends Problem {
   }
 }
 
-/** A row with the cells of the file, and the same in the import's own form. */
-interface ReadRow {
-  record: FileRecord
-  arranged: string[]
-}
-
 /** Reads a list in any format and layout that the import reads. Throws what `explainFault` explains, and cocok.tanpa_orang. */
 export async function readList(bytes: Buffer, reading: Reading): Promise<OtherList> {
   const layout = await layOut(sourceOf(bytes), nameListColumn)
@@ -70,15 +64,23 @@ export async function readList(bytes: Buffer, reading: Reading): Promise<OtherLi
   const guess = guessSusunan(layout, sent, said)
   if (!guess) throw new Problem('cocok.tanpa_orang', { isian: 'berkas' })
   // A village in the letterhead is the school's, and the officer's own says nothing about the pupils.
-  const susunan = { ...guess.susunan, kode_desa: '', blok: false, kk_turun: false }
+  const susunan = {
+    ...guess.susunan,
+    kode_desa: '',
+    blok: false,
+    kk_turun: false,
+    dijaga: false,
+    tersembunyi: true,
+  }
   const kolom = arrangeColumns(susunan, { hasNamedPlace: false, hasGoneMark: false })
   const account = createAccount(layout.format)
   const tally = new Tally()
   tally.mostWords = said.map(() => MOST_WORDS)
-  const read = await readRows(layout, { ...reading, susunan, kolom, account, tally })
+  const read = await readRows(arrangeRecords(layout, { ...reading, susunan, isForeign: true })(tally))
   if (read.length === 0) throw new Problem('cocok.tanpa_orang', { isian: 'berkas' })
   const width = Math.max(...read.map(({ record }) => record.cells.findLastIndex(isFilled) + 1))
   const columns = Array.from({ length: Math.max(width, layout.headings.length) }, (_, n) => n)
+  account.sheets = [...accountOf(layout, susunan, { tally, words: [], isWhole: true }).sheets]
   account.columns = columns.flatMap((n) => describeColumn(layout.headings[n], susunan.kolom[n], n))
   const isRounded = hasRoundedNik(read.map(({ arranged }) => arranged[kolom.indexOf('nik')] ?? ''))
   const choices = USED.map((nilai) => ({ nilai, label: sayColumn({}, nilai) }))
@@ -113,55 +115,20 @@ function isFilled(cell: string): boolean {
 /** Without a heading, the first column of sixteen digits. */
 function withUnnamedNik({ sheets, headings }: Layout, kolom: readonly (Kolom | '')[]): (Kolom | '')[] {
   const sample = sheets.find(({ head }) => head !== null)?.sample ?? []
-  const isNik = (n: number): boolean => sample.some(({ cells }) => isNikCell(cells[n] ?? ''))
+  const isNik = (n: number): boolean => sample.some(({ cells }) => isNumber(cells[n]))
   const at = kolom.includes('nik') ? -1 : headings.findIndex((text, n) => text === '' && isNik(n))
   return kolom.map((one, n) => (n === at ? 'nik' : one))
 }
 
-interface Pass extends Reading {
-  susunan: Susunan
-  kolom: Susunan['kolom']
-  account: Account
-  tally: Tally
-}
-
-async function readRows(layout: Layout, pass: Pass): Promise<ReadRow[]> {
-  const read: ReadRow[] = []
-  for (const [n, one] of layout.sheets.entries()) {
-    const { nama, isHidden } = one.sheet
-    const told = { nama, isHidden, rows: 0, isRead: pass.susunan.lembar?.includes(n) ?? false }
-    pass.account.sheets.push(told)
-    const readRow = told.isRead ? rowReader(layout, one, pass) : null
-    for await (const batch of readFilled(one.sheet))
-      for (const record of batch) {
-        told.rows += 1
-        if (!readRow) pass.tally.see('lembar_lain', record, nama, [])
-        const row = readRow?.(record)
-        if (row) checkLimit('matchRows', read.push(row), { isian: 'berkas' })
-      }
-  }
+/** `record`: a row with the cells of the file; `arranged`: the same in the import's own form. */
+async function readRows(
+  batches: AsyncIterable<PersonRecord[]>,
+): Promise<{ record: FileRecord; arranged: string[] }[]> {
+  const read = []
+  for await (const batch of batches)
+    for (const { written: record, cells: arranged } of batch)
+      if (record) checkLimit('matchRows', read.push({ record, arranged }), { isian: 'berkas' })
   return read
-}
-
-function rowReader(
-  { headings, names: known }: Layout,
-  sheet: SheetLayout,
-  { susunan, kolom, tally, wilayah, kode_wilayah }: Pass,
-): (record: FileRecord) => ReadRow | undefined {
-  const rows = new SheetRows(sheet)
-  const arrange = cellsArranger(kolom, susunan, { headings, findDesa: villageFinder(wilayah, kode_wilayah) })
-  // a card is not looked for, and is no NIK that was missed
-  const names = susunan.kolom.map((one, n) => one || (known[n] === 'no_kk' ? 'no_kk' : ''))
-  return (written) => {
-    const kind = rows.kindOf(written)
-    const record = rows.place(written, susunan.kolom.length)
-    if (kind !== 'kosong') tally.see(kind, record, sheet.sheet.nama, names)
-    if (kind !== 'isi') return undefined
-    tally.seeCells(record.cells)
-    const arranged = [...record.cells]
-    arrange(arranged, {})
-    return { record, arranged }
-  }
 }
 
 function describeColumn(

@@ -55,10 +55,6 @@ export function readWanted(record: FileRecord, context: RowContext): Wanted {
   }
 }
 
-export function isNikCell(cell: string): boolean {
-  return isSixteenDigits(readCodeCell(cell))
-}
-
 /** A CSV no longer shows that its NIKs were numbers, but then most of them end in 0. */
 export function hasRoundedNik(cells: readonly string[]): boolean {
   const numbers = cells.map(readCodeCell).filter(isSixteenDigits)

@@ -82,13 +82,17 @@ function isPerson<C extends string>({ cells }: FileRecord, nameOf: NameOf<C>): b
 }
 
 /** The records of a sheet in which its head is looked for. */
-export async function readFirstRecords(sheet: TableSheet): Promise<FileRecord[]> {
+export async function readFirstRecords(
+  sheet: TableSheet,
+  most: number = HEAD_WITHIN + HEAD_ROWS_MAX,
+  isBlank: (record: FileRecord) => boolean = isBlankRecord,
+): Promise<FileRecord[]> {
   let first: FileRecord[] = []
   for await (const batch of sheet.read()) {
-    first = first.concat(batch.filter((record) => !isBlankRecord(record)))
-    if (first.length >= HEAD_WITHIN + HEAD_ROWS_MAX) break
+    first = first.concat(batch.filter((record) => !isBlank(record)))
+    if (first.length >= most) break
   }
-  return first.slice(0, HEAD_WITHIN + HEAD_ROWS_MAX)
+  return first.slice(0, most)
 }
 
 function joinRows<C extends string>(rows: readonly FileRecord[], nameOf: NameOf<C>): Head<C> {

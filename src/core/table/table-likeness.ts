@@ -1,0 +1,59 @@
+import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
+import type { NameOf } from '../../platform/lib/formats/table-head.ts'
+import { findRelatives, splitHeading } from './table-relatives.ts'
+import { type Columns, namer } from './table-columns.ts'
+import { isNumber } from './table-layout.ts'
+import { DESCRIBES } from './table-splits.ts'
+
+const NAME = /^\p{L}[\p{L} .,'’()-]{2,}$/u
+const SAYS_NAME = /nama|name|\bnm/i
+const ABOUT_OTHER =
+  /alamat|tempat|dusun|desa|\bkel(urahan)?\b|\bkec|\bkab|\bpro[pv]|\bket|catatan|alasan|status|kerja|program|nama bank/i
+/** With fewer rows, any column has different cells. */
+const FEWEST_ROWS = 3
+const LONGEST_NAME = 6
+const RUPIAH = /^rp\W*\d|^[1-9]\d{1,2}[.,]?000$|^[1-9][.,]?\d{3}[.,]?000$/i
+
+/** Whether a column that is not read may hold the names of the rows' people: words that hardly repeat. */
+function holdsNames({ judul, words, rows, filled }: SeenColumn): boolean {
+  if (findRelatives([judul])[0] || ABOUT_OTHER.test(judul.replaceAll('_', ' '))) return false
+  const names = words.filter(({ text }) => NAME.test(text))
+  if (names.length * 2 <= words.length || filled * 2 < rows) return false
+  const commonest = words[0]?.rows ?? 0
+  if (SAYS_NAME.test(judul)) return commonest <= Math.max(1, filled / 2)
+  return filled >= FEWEST_ROWS && commonest <= Math.max(1, filled / 10)
+}
+
+/** The longest runs of words that are names of ours. */
+export function findNames<C extends string>(
+  words: readonly string[],
+  nameOf: NameOf<C>,
+): { kolom: C; from: number; to: number }[] {
+  const names = []
+  for (let from = 0; from < words.length; from += 1)
+    for (let to = Math.min(words.length, from + LONGEST_NAME); to > from; to -= 1) {
+      const kolom = nameOf(words.slice(from, to).join(''))
+      if (kolom === '') continue
+      names.push({ kolom, from, to })
+      from = to - 1
+      break
+    }
+  return names
+}
+
+/** The optional columns that an unread one looks like: by the first words of its heading, or by its cells. */
+export function findAlike<C extends string>(seen: SeenColumn, wanted: Columns<C>): C[] {
+  const heading = DESCRIBES.test(seen.judul) ? [] : splitHeading(seen.judul.replace(/^\P{L}+/u, ''))
+  const begins = findNames(heading, namer(wanted)).find(({ from }) => from === 0)?.kolom
+  const isMost = (test: (text: string) => boolean): boolean =>
+    seen.words.filter(({ text }) => test(text)).length * 2 > seen.words.length
+  return (wanted.others ?? []).filter((one) => {
+    const list = wanted.words?.[one]
+    if (one === begins) return true
+    // without the name, a stranger's row would pass under a known number
+    if (one === 'nama' || one === 'nama_lengkap') return holdsNames(seen)
+    if (one === 'no_kk') return !/nik|ktp|rek|kks/i.test(seen.judul) && isMost(isNumber)
+    if (one === 'jumlah') return isMost((text) => RUPIAH.test(text))
+    return list && !list.isFreeText && isMost((text) => /\p{L}/u.test(text) && list.isKnown(text))
+  })
+}
