@@ -12,6 +12,8 @@ import type { TableQuestion } from '../../src/platform/lib/formats/table-questio
 import { BANYUMAS, createDoorDesk, sampleFile } from '../support/door-desk.ts'
 import { sendTable } from '../support/table-form.ts'
 import { workbookOf } from '../support/workbook.ts'
+import { fileForm } from '../support/impor.ts'
+import { termsOf } from '../support/anggaran.ts'
 
 const desk = await createDoorDesk(['01', '02', '03', '04', '19'])
 after(() => desk.close())
@@ -484,4 +486,22 @@ test('the second officer sees the reading that the first chose, and can’t chan
     bacaan: { 'kolom.1': '-' },
   })
   assert.match(other.body, /perkara\.isi_lain/)
+})
+
+test('the one upload form leads the names of a local programme to its own form', async () => {
+  const terms = { peristiwa_id: randomUUID(), ...termsOf(2027) }
+  const made = await desk.ask('budi', 'POST', '/api/v1/anggaran/createAnggaran', terms)
+  assert.equal(made.statusCode, 200, made.body)
+  const verifier = await desk.officer('verifikator', BANYUMAS)
+  assert.match((await desk.doors.request(verifier, '/petugas/impor')).body, /Penerima Bantuan Uji/)
+  const upload = (isi: string) =>
+    desk.doors.request(verifier, '/petugas/impor', {
+      type: 'multipart/form-data; boundary=--batas',
+      payload: fileForm('nama.csv', `NIK\n${DASIM}\nMeninggal\n${SARWO}\n`, { isi }),
+    })
+  assert.equal((await upload(randomUUID())).statusCode, 422)
+  const page = await sendTable(app, 'budi', String((await upload(terms.peristiwa_id)).headers.location), {})
+  const read = await page.answer({ 'bagian.3': 'tidak' })
+  assert.match(read.words, /1 baris data.*1 di bagian yang tidak dibaca/)
+  await read.confirm()
 })

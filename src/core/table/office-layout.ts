@@ -3,12 +3,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { readLayout } from '../../platform/lib/formats/named-layout-file.ts'
-import {
-  type Door,
-  findLayout,
-  type FoundLayout,
-  type NamedLayout,
-} from '../../platform/lib/formats/named-layout.ts'
+import type { Door, NamedLayout } from '../../platform/lib/formats/named-layout.ts'
 import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import { kabkotaOf, wilayahOf } from '../wilayah/own-office.ts'
 import { draftLayout, type MappedHead } from './draft-layout.ts'
@@ -37,19 +32,7 @@ interface Kept extends Partial<Office> {
 
 const MOST_READ = 200
 
-/**
- * The layout of the acting officer's office that a head has; of equals the newest. It stands above the layouts that
- * come with the program: `(await findOfficeLayout(act, door, headings)) ?? findLayout(door, headings)`.
- */
-export async function findOfficeLayout(
-  act: Act,
-  door: Door,
-  headings: readonly string[],
-): Promise<FoundLayout | null> {
-  return findLayout(door, headings, await listDoorLayouts(act, door))
-}
-
-/** For a reader that meets its heads later, outside the transaction: the third argument of `findLayout`. */
+/** The third argument of `findLayout`. They stand above the layouts that come with the program; of equals the newest. */
 export async function listDoorLayouts(act: Act, door: Door, office = officeOf(act)): Promise<NamedLayout[]> {
   const kept = await listOfficeLayouts(act, office)
   return kept.flatMap(({ layout }) => (layout?.doors.includes(door) ? [layout] : []))

@@ -84,7 +84,7 @@ export function fateJudge<C extends string>(
   const { answers, wanted, survey } = reading
   const names = namesOn(one, reading)
   const head = one.head ?? { baris: 0, last: 0, headings: [], names }
-  const [judge, follow] = [rowJudge({ ...head, names }), sectionFollower(head, one.label)]
+  const [judge, follow] = [rowJudge({ ...head, names }), sectionFollower(head, one.label, wanted)]
   const isSplitOff = splitJudge(answers, names, one.places)
   const readWord = wordReader(answers)
   const isOut = (column: C | '' = '', cell = ''): boolean =>

@@ -50,6 +50,8 @@ export function findAlike<C extends string>(seen: SeenColumn, wanted: Columns<C>
   return (wanted.others ?? []).filter((one) => {
     const list = wanted.words?.[one]
     if (one === begins) return true
+    // a column of one programme is ticked with its name
+    if (list?.isKnown(seen.judul)) return false
     // without the name, a stranger's row would pass under a known number
     if (one === 'nama' || one === 'nama_lengkap') return holdsNames(seen)
     if (one === 'no_kk') return !/nik|ktp|rek|kks/i.test(seen.judul) && isMost(isNumber)

@@ -9,6 +9,7 @@ import {
   textOf,
   withoutCounter,
 } from './table-titles.ts'
+import type { Columns } from './table-columns.ts'
 
 /** The rows under a text that stands alone within a list. `baris` is 0 for what stands above the head. */
 export interface Section {
@@ -19,6 +20,7 @@ export interface Section {
   isAgainst: boolean
 }
 
+const NONE: Section = { baris: 0, text: '', rows: 0, isAgainst: false }
 const LONGEST_TEXT = 200
 /** A remark about the whole list, or a reference without its other cells. */
 const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
@@ -26,9 +28,11 @@ const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
 /** Returns a function that gives the section of each record of a sheet, in their order. `top`: the sheet's name, if it counts. */
 export function sectionFollower(
   { names, last }: Head,
-  top: string,
+  top: string, { columns }: Pick<Columns<string>, 'columns'>,
 ): (record: FileRecord, kind: RowKind) => Section {
   let current: Section = { baris: 0, text: top, rows: 0, isAgainst: speaksAgainst(top) }
+  // a list of places or of interviews moves no aid, and may have rows with one text
+  if (!columns.includes('nik') && !columns.includes('no_kk')) return () => NONE
   // "Meninggal", and right under it "Desa A": the next village is a part of it too
   let hasPlaces = current.isAgainst
   return (record, kind) => {

@@ -85,7 +85,7 @@ function rowCounter<C extends string>(
   wanted: Columns<C>,
 ): (record: FileRecord) => void {
   const judge = rowJudge(head)
-  const follow = sectionFollower(head, one.label)
+  const follow = sectionFollower(head, one.label, wanted)
   const cardAt = wanted.verdict?.countsCards ? head.names.findIndex((name) => name === 'no_kk') : -1
   return (record) => {
     const kind = judge(record)

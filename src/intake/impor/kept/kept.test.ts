@@ -13,7 +13,8 @@ import {
 import { createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
 import { act, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
 import { draftLayout } from '../../../core/table/draft-layout.ts'
-import { findOfficeLayout, keepOfficeLayout } from '../../../core/table/office-layout.ts'
+import { keepOfficeLayout, listDoorLayouts } from '../../../core/table/office-layout.ts'
+import { findLayout } from '../../../platform/lib/formats/named-layout.ts'
 import { layoutRoutes } from './layout-routes.tsx'
 
 const testDb = await createTestDatabase()
@@ -184,9 +185,9 @@ test('an office’s layout is that of one door, and not of a file with many othe
   const columns = ['nik', '', 'keadaan', 'jumlah'].map((name) => ({ as: name }))
   await act(regency, 'agus', async (own) => {
     await keepOfficeLayout(own, 'pembayaran', { headings, columns })
-    const found = await findOfficeLayout(own, 'pembayaran', ['No', ...headings.toReversed()])
+    const found = findLayout('pembayaran', ['No', ...headings.toReversed()], await listDoorLayouts(own, 'pembayaran'))
     assert.deepEqual(found?.columns, [null, ...columns.toReversed()])
-    assert.equal(await findOfficeLayout(own, 'peserta', headings), null)
-    assert.equal(await findOfficeLayout(own, 'pembayaran', [...headings, 'Desa', 'Bank']), null)
+    assert.equal(findLayout('peserta', headings, await listDoorLayouts(own, 'peserta')), null)
+    assert.equal(findLayout('pembayaran', [...headings, 'Desa', 'Bank'], await listDoorLayouts(own, 'pembayaran')), null)
   })
 })

@@ -88,7 +88,8 @@ const FILLER_CARD = /^(?!(\d)\1+$)\d{8}(\d)\2{7}$|^(?=\d{16}$)\d*123456789/
 
 /** Sixteen digits that were typed to fill the cell. One digit alone is a malformed number, with its own finding. */
 export function isFillerCard(no_kk: string): boolean {
-  return FILLER_CARD.test(no_kk)
+  // the pattern is slow, and most cards are spared it
+  return (no_kk[14] === no_kk[15] || no_kk.includes('6789')) && FILLER_CARD.test(no_kk)
 }
 
 export const SUMBER_USULAN = ['musdes', 'warga', 'pendamping', 'dinsos', 'kemensos'] as const

@@ -163,7 +163,7 @@ export class SheetRows {
   /** A card number on a row of its own is that of the people below it. */
   #readLoneCard(cells: readonly string[]): Labels | null {
     const [card, nama] = this.#lone
-    const first = this.#layout.isUnsplit ? '' : (cells[this.#running] ?? '')
+    const first = this.#layout.isUnsplit || this.#running < 0 ? '' : (cells[this.#running] ?? '')
     if (first.length >= 16 && !cells.some((cell) => cell !== first && /\d{15}/.test(cell))) {
       const number = CARD_IN_TEXT.exec(first.slice(0, 200))?.[1] ?? /^'?(\d{16})(?!\d)/.exec(first)?.[1]
       if (number && this.#layout.head?.names.includes('nik')) return { no_kk: number }
