@@ -436,9 +436,9 @@ test('under "not collected" or "dead", a program’s rows pay and insure nobody'
   assert.equal((await takePayments()).length, 3)
   const members = await callMembers(csv(['NIK'], [DASIM], ['Meninggal'], [SARWO]))
   assert.match(members.body.hasil.rincian, /1 baris data.*1 di bagian yang tidak dibaca/)
-  const { id } = await callAnswer(csv(['NIK'], [DASIM], [WARSIM], ['Meninggal'], [SARWO]))
-  assert.equal((await countsOf(id))?.berhenti, undefined)
-  assert.equal((await countsOf(id))?.terdaftar, 2)
+  const { id, status, body } = await callAnswer(csv(['NIK'], [DASIM], [WARSIM], ['Meninggal'], [SARWO]))
+  assert.equal(status, 200, JSON.stringify(body))
+  assert.deepEqual(await countsOf(id), { terdaftar: 2, menunggu: 1 })
 })
 
 test('in a column with both orders, a date that fits both waits for an answer', async () => {

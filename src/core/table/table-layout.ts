@@ -30,8 +30,8 @@ export function guessHead<C extends string>(
   const isPlaced =
     known && (!row || widest < LEAST_WIDTH || known.last === row.baris || known.baris === row.baris)
   if (isPlaced && (!row || known.headings.filter(Boolean).length >= least)) return known
-  const baris = row?.baris ?? (person && person.baris - 1)
-  return baris === undefined ? null : headAt(records, baris, nameOf)
+  if (row) return headAt(records, row.baris, nameOf)
+  return person ? headAt([person], person.baris - 1, nameOf) : null
 }
 
 /** One row as the head. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { sourceOf } from '../../../platform/lib/formats/table-file.ts'
+import { layOutStored } from '../read/lay-out.ts'
 import { proposeSusunan } from './propose-susunan.ts'
 import { askUnread } from './ask-unread.ts'
 
@@ -194,4 +195,11 @@ test('a relative’s columns are not the person’s', async () => {
   const read = []
   for (const [judul, cells] of cases) read.push([judul, cells, await readBehind(judul, cells, cells)])
   assert.deepEqual(read, cases)
+})
+
+test('a stored import keeps the head that was guessed for it', async () => {
+  const text = 'Pendataan,:,2026\nOrang,Nomor,Asal,Kerja\nSiti,3201014107800001,Bogor,tani\n'
+  const { susunan } = await see(text)
+  const { sheets } = await layOutStored(sourceOf(Buffer.from(text)), { ...susunan, baris_judul: 1 })
+  assert.deepEqual([susunan.baris_judul, sheets[0]?.head?.baris], [2, 1])
 })
