@@ -429,9 +429,17 @@ const callReport = (file: Buffer, more: object = {}) =>
   })
 
 test('under "not collected" or "dead", a program’s rows pay and insure nobody', async () => {
-  const file = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO), [WARSIM, 'dikembalikan', '2026-10-21', ''])
+  const file = csv(REPORT, paidOn(DASIM), ['Belum diambil'], paidOn(SARWO), [
+    WARSIM,
+    'dikembalikan',
+    '2026-10-21',
+    '',
+  ])
   assert.match((await callReport(file)).body.hasil.rincian, /1 di bagian yang tidak dibaca.*bagian\.3=ya/s)
-  assert.deepEqual((await takePayments()).map((row) => row[3]), ['dibayar', 'dikembalikan'])
+  assert.deepEqual(
+    (await takePayments()).map((row) => row[3]),
+    ['dibayar', 'dikembalikan'],
+  )
   await callReport(file, { 'bagian.3': 'ya' })
   assert.equal((await takePayments()).length, 3)
   const members = await callMembers(csv(['NIK'], [DASIM], ['Meninggal'], [SARWO]))
@@ -442,7 +450,12 @@ test('under "not collected" or "dead", a program’s rows pay and insure nobody'
 })
 
 test('in a column with both orders, a date that fits both waits for an answer', async () => {
-  const file = csv(REPORT, paidOn(DASIM, '21/10/2026'), paidOn(SARWO, '10/22/2026'), paidOn(WARSIM, '10/09/2026'))
+  const file = csv(
+    REPORT,
+    paidOn(DASIM, '21/10/2026'),
+    paidOn(SARWO, '10/22/2026'),
+    paidOn(WARSIM, '10/09/2026'),
+  )
   assert.match((await sendPayments(file)).words, /Urutan hari dan bulan di kolom "Tanggal" belum pasti/)
   const daysOf = async (answers: object) => {
     await callReport(file, { keliru: 'lewati', ...answers })
@@ -454,7 +467,9 @@ test('in a column with both orders, a date that fits both waits for an answer', 
 
 test('a report from a programme’s page is not asked for programme and month', async () => {
   const berkas_pembayaran = csv(REPORT, paidOn(DASIM))
-  await (await sendTable(app, 'hendra', `${PAYMENTS}?program=PKH&periode=2026-10`, { berkas_pembayaran })).confirm()
+  await (
+    await sendTable(app, 'hendra', `${PAYMENTS}?program=PKH&periode=2026-10`, { berkas_pembayaran })
+  ).confirm()
   assert.deepEqual((await takePayments())[0]?.slice(0, 2), ['PKH', '2026-10'])
 })
 

@@ -176,12 +176,23 @@ test('a page asks about the rows under a title, and leaves out exactly those', a
 test('a program’s rows under a title that speaks against them are left out and named', async () => {
   const amountsOf = async (...lines: string[]) => {
     const body = lines.map((line) => (/^\d$/.test(line) ? `${NIK},,${line}` : line))
-    const table = { field: 'tabel', columns: ['nik', 'nama', 'jumlah'], missing: 'galat.required', check() {} }
+    const table = {
+      field: 'tabel',
+      columns: ['nik', 'nama', 'jumlah'],
+      missing: 'galat.required',
+      check() {},
+    }
     const { rows, account } = await readTable(['nik,nama,jumlah', ...body].join('\n'), table)
     assert.equal(account.notes.length > 0, account.rows.bagian_lain !== undefined)
     return rows.map((row) => row['jumlah']).join('')
   }
-  for (const title of ['B. Belum diambil', 'KPM MENINGGAL', 'II,Tidak layak', ',Pindah (2 orang)', 'Gagal salur:'])
+  for (const title of [
+    'B. Belum diambil',
+    'KPM MENINGGAL',
+    'II,Tidak layak',
+    ',Pindah (2 orang)',
+    'Gagal salur:',
+  ])
     assert.equal(await amountsOf('1', title, '2', ',Siti', '3', 'C. Susulan', '4'), '14', title)
   for (const title of ['Penerima lama', 'Pengganti KPM meninggal', 'Rumah tidak layak huni', 'Pindah datang'])
     assert.equal(await amountsOf('1', title, '2'), '12', title)

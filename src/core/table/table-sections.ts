@@ -28,7 +28,8 @@ const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
 /** Returns a function that gives the section of each record of a sheet, in their order. `top`: the sheet's name, if it counts. */
 export function sectionFollower(
   { names, last }: Head,
-  top: string, { columns }: Pick<Columns<string>, 'columns'>,
+  top: string,
+  { columns }: Pick<Columns<string>, 'columns'>,
 ): (record: FileRecord, kind: RowKind) => Section {
   let current: Section = { baris: 0, text: top, rows: 0, isAgainst: speaksAgainst(top) }
   // a list of places or of interviews moves no aid, and may have rows with one text

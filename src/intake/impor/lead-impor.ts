@@ -97,12 +97,10 @@ export async function listLocalKinds(act: Act): Promise<TableChoice[]> {
     !mendadak &&
     peran === (kode_desa ? 'operator_desa' : 'verifikator') &&
     tugas.some((kode) => (kode_desa ?? kabkota).startsWith(kode))
-  return (await listAnggaran(act, kabkota))
-    .filter(isOwn)
-    .map(({ anggaran_id, nama, mulai }) => ({
-      nilai: anggaran_id,
-      label: `Penerima ${nama} (${mulai.slice(0, 4)})`,
-    }))
+  return (await listAnggaran(act, kabkota)).filter(isOwn).map(({ anggaran_id, nama, mulai }) => ({
+    nilai: anggaran_id,
+    label: `Penerima ${nama} (${mulai.slice(0, 4)})`,
+  }))
 }
 
 /** Returns the form of such a programme, with the file. Problem masukan.tidak_sah. */

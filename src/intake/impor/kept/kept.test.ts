@@ -185,9 +185,16 @@ test('an office’s layout is that of one door, and not of a file with many othe
   const columns = ['nik', '', 'keadaan', 'jumlah'].map((name) => ({ as: name }))
   await act(regency, 'agus', async (own) => {
     await keepOfficeLayout(own, 'pembayaran', { headings, columns })
-    const found = findLayout('pembayaran', ['No', ...headings.toReversed()], await listDoorLayouts(own, 'pembayaran'))
+    const found = findLayout(
+      'pembayaran',
+      ['No', ...headings.toReversed()],
+      await listDoorLayouts(own, 'pembayaran'),
+    )
     assert.deepEqual(found?.columns, [null, ...columns.toReversed()])
     assert.equal(findLayout('peserta', headings, await listDoorLayouts(own, 'peserta')), null)
-    assert.equal(findLayout('pembayaran', [...headings, 'Desa', 'Bank'], await listDoorLayouts(own, 'pembayaran')), null)
+    assert.equal(
+      findLayout('pembayaran', [...headings, 'Desa', 'Bank'], await listDoorLayouts(own, 'pembayaran')),
+      null,
+    )
   })
 })

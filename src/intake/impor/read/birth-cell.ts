@@ -57,7 +57,14 @@ const TWO_ORDERS = /^\s*(\d{1,2})[-/.](\d{1,2})[-/.]\d\d(\d\d)/
 /** A date with its day first. The column has one order, unless the row's NIK carries the date in the other. */
 export function orderBirth(text: string, isMonthFirst: boolean, nikCell = ''): string {
   // most rows: the NIK has the same month
-  if (!isMonthFirst && nikCell.length === 16 && text[3] === nikCell[8] && text[4] === nikCell[9] && text[2] === text[5]) return text
+  if (
+    !isMonthFirst &&
+    nikCell.length === 16 &&
+    text[3] === nikCell[8] &&
+    text[4] === nikCell[9] &&
+    text[2] === text[5]
+  )
+    return text
   const parts = TWO_ORDERS.exec(text)
   if (!parts) return text
   const [first, second] = [Number(parts[1]), Number(parts[2])]
