@@ -189,6 +189,7 @@ test('a program’s rows under a title that speaks against them are left out and
   for (const title of [
     'B. Belum diambil',
     'KPM MENINGGAL',
+    'Meninggal,,dicek',
     'II,Tidak layak',
     ',Pindah (2 orang)',
     'Gagal salur:',

@@ -8,6 +8,8 @@ import {
   speaksAgainst,
   textOf,
   withoutCounter,
+  findRunning,
+  findTitleBeside,
 } from './table-titles.ts'
 import type { Columns } from './table-columns.ts'
 
@@ -27,10 +29,12 @@ const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
 
 /** Returns a function that gives the section of each record of a sheet, in their order. `top`: the sheet's name, if it counts. */
 export function sectionFollower(
-  { names, last }: Head,
+  head: Head,
   top: string,
   { columns }: Pick<Columns<string>, 'columns'>,
 ): (record: FileRecord, kind: RowKind) => Section {
+  const { names, last } = head
+  const running = findRunning(head)
   let current: Section = { baris: 0, text: top, rows: 0, isAgainst: speaksAgainst(top) }
   // a list of places or of interviews moves no aid, and may have rows with one text
   if (!columns.includes('nik') && !columns.includes('no_kk')) return () => NONE
@@ -39,7 +43,10 @@ export function sectionFollower(
   return (record, kind) => {
     const { baris, cells } = record
     const mayBeTitle = kind !== 'jumlah' && !cells.some((cell) => cell.length === 16 && /^\d+$/.test(cell))
-    const lone = mayBeTitle && kind !== 'tanda_tangan' ? findLoneText(record, names) : null
+    const beside = mayBeTitle && kind === 'isi' && findTitleBeside(record, names, running)
+    const lone = beside
+      ? { at: -1, counter: '' }
+      : mayBeTitle && kind !== 'tanda_tangan' && findLoneText(record, names)
     if (!lone) {
       if (kind === 'isi') current.rows += 1
       return current

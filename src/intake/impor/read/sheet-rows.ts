@@ -9,6 +9,8 @@ import {
   PAGE_NOTE,
   textOf,
   withoutCounter,
+  findRunning,
+  findTitleBeside,
 } from '../../../core/table/table-titles.ts'
 import { findKolom } from './column-names.ts'
 import { type Labels, readLabels } from './labels.ts'
@@ -56,7 +58,7 @@ export class SheetRows {
     this.#places = places.every((at, n) => at === n) ? null : places
     this.#isPlain = isPlain
     this.#above = layout.sample.filter(({ baris }) => baris <= (head?.last ?? 0)).map(textOf)
-    this.#running = head?.headings.findIndex((judul) => /^(no|nomor)(urut)?$/.test(headingKey(judul))) ?? -1
+    this.#running = head ? findRunning(head) : -1
     this.#lone = [head?.names.indexOf('no_kk') ?? -1, head?.names.indexOf('nama_lengkap') ?? -1]
     this.#judge = !head
       ? () => 'catatan'
@@ -87,6 +89,13 @@ export class SheetRows {
       if (this.#isTitle(record, kind)) {
         this.#takeTitle(record.baris, textOf(record))
         return kind === 'isi' ? 'judul' : kind
+      }
+      const { head, isUnsplit } = this.#layout
+      const beside =
+        kind === 'isi' && head && !isUnsplit && findTitleBeside(record, head.names, this.#running)
+      if (beside) {
+        this.#takeTitle(record.baris, beside.trim())
+        return 'judul'
       }
     }
     if (kind === 'isi' && this.#block.length > 0) this.#block = []

@@ -203,3 +203,20 @@ test('a stored import keeps the head that was guessed for it', async () => {
   const { sheets } = await layOutStored(sourceOf(Buffer.from(text)), { ...susunan, baris_judul: 1 })
   assert.deepEqual([susunan.baris_judul, sheets[0]?.head?.baris], [2, 1])
 })
+
+test('a title holds its dead back in any column of running numbers, and beside a filled one', async () => {
+  const rows = [
+    'No,NIK,Nama,JK,Cek',
+    '1,3201014107800001,Siti,P,ok',
+    'B. Meninggal,,,,ok',
+    '1,3201010203010002,Budi,L,ok',
+  ]
+  const turned = rows.map((row) => row.split(',').slice(0, -1).toReversed().join())
+  for (const lines of [rows, turned]) {
+    const people = (await see(lines.join('\n'))).families.flatMap((family) => family.people)
+    assert.deepEqual(
+      people.map(({ nama, isResident }) => `${nama} ${isResident}`),
+      ['Siti true', 'Budi false'],
+    )
+  }
+})
