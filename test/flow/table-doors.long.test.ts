@@ -446,7 +446,9 @@ test('under "not collected" or "dead", a program’s rows pay and insure nobody'
   assert.match(members.body.hasil.rincian, /1 baris data.*1 di bagian yang tidak dibaca/)
   const { id, status, body } = await callAnswer(csv(['NIK'], [DASIM], [WARSIM], ['Meninggal'], [SARWO]))
   assert.equal(status, 200, JSON.stringify(body))
-  assert.deepEqual(await countsOf(id), { terdaftar: 2, menunggu: 1 })
+  const { ringkasan } = await asHead((act) => getJawaban(act, id))
+  assert.deepEqual([ringkasan?.jumlah.berhenti, ringkasan?.jumlah.hilang], [undefined, undefined])
+  assert.match(String(ringkasan?.rincian), /2 baris data.*1 di bagian yang tidak dibaca/)
 })
 
 test('in a column with both orders, a date that fits both waits for an answer', async () => {
