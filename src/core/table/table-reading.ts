@@ -73,10 +73,7 @@ export function chooseReading<C extends string>(
   const named = door ? findLayout(door, survey.headings) : null
   const own = door ? findLayout(door, survey.headings, kept) : null
   const plain = guessColumns(survey, wanted, named)
-  const guesses = plain.map((guess, n) => {
-    const as = own?.columns[n]?.as
-    return as === undefined ? guess : { ...guess, name: findColumn(wanted, as), isKnown: true }
-  })
+  const guesses = withOwnLayout(plain, own, wanted)
   const answers = withPlaces(sent)
   const names = chooseNames(survey, wanted, guesses, answers)
   const chosen = askSheets(survey, wanted, names, answers)
@@ -109,12 +106,12 @@ export function chooseReading<C extends string>(
   const mapped = { ...judging, readWord: wordReader(pinned) }
   for (const column of columns)
     if (column.sebagai !== '') column.note = tellEffect(column, column.sebagai, mapped)
-  const layout = { layout: own ?? named, isOwnLayout: own !== null }
   const choices = listColumns(wanted).map((nilai) => ({ nilai, label: sayColumn(wanted, nilai) }))
   return {
     wanted,
     survey,
-    ...layout,
+    layout: own ?? named,
+    isOwnLayout: own !== null,
     sheets,
     columns,
     choices,
@@ -209,6 +206,17 @@ function guessColumns<C extends string>(
       isKnown: found !== null,
       named,
     }
+  })
+}
+
+function withOwnLayout<C extends string>(
+  plain: readonly Guess<C>[],
+  own: FoundLayout | null,
+  wanted: Columns<C>,
+): Guess<C>[] {
+  return plain.map((guess, n) => {
+    const as = own?.columns[n]?.as
+    return as === undefined ? guess : { ...guess, name: findColumn(wanted, as), isKnown: true }
   })
 }
 

@@ -95,12 +95,13 @@ export const UNPAID =
   /\b(gagal|batal|retur|ditolak|reject(ed)?|failed|pending|tertunda|(ter|di)?blokir|dormant|exclude|dikembalikan|meninggal|wafat|(tidak|tdk|belum|blm) ?(di ?|ter|meng|men)?(cair|salur|bayar|ambil|t?erima|transaksi|berhasil|sukses|hadir)(kan)?)\b/i
 const DEPARTED =
   /\b(meninggal|wafat|mati|kematian|almarhum(ah)?|keluar|pindah(?! (datang|masuk))|(tidak|tdk) ditemukan)\b/i
+const AGAINST = new RegExp([REFUSED, REMOVED, UNPAID, DEPARTED].map(({ source }) => source).join('|'), 'i')
 /** These people receive because somebody else has died. */
 const SUCCESSORS = /pengganti|waris|santunan|yatim|janda/i
 
 /** Does a text say that its people get nothing: refused, dead, gone or not paid? */
 export function speaksAgainst(text: string): boolean {
-  return [REFUSED, REMOVED, UNPAID, DEPARTED].some((one) => one.test(text)) && !SUCCESSORS.test(text)
+  return AGAINST.test(text) && !SUCCESSORS.test(text)
 }
 
 export type ListKind = 'pembayaran' | 'usulan' | 'penduduk' | 'pergi'
