@@ -559,3 +559,11 @@ test('a village’s files say the same of a woman who is sealed as of one who ha
   }
   assert.deepEqual(seen[0], seen[1])
 })
+
+test('a death in a second register of the same date is a verifier’s work, and takes nobody out', async () => {
+  const before = await settle()
+  const [head, wife] = before
+  const impor_id = await store([head, { ...wife, status_dasar: 'meninggal' }], { tanggal: '2026-10-01' })
+  assert.match(await page(impor_id), /Darsinah Harja .*Kabar duka: menunggu verifikator/)
+  assert.deepEqual(await exported(head.kode_desa), before)
+})

@@ -8,6 +8,7 @@ import { BIT, kodeOf } from '../read/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { type Impor, isListOfGone } from '../store/impor-store.ts'
 import { findKnown, findOpenUsulan } from '../store/known-store.ts'
+import { isOfFile } from '../store/row-ids.ts'
 import type { Earlier } from './find-earlier.ts'
 import { type Hal, type Ralat, recordRalat } from './ralat-store.ts'
 import { isSameName } from '../compare/judge-person.ts'
@@ -77,7 +78,7 @@ function judge(
   return { baris, hal, kolom: '', individu_id, perkara_id: isOpen ? perkara_id : null, mayVoid }
 }
 
-/** The people whom these rows mean, by NIK and name. A file of the day of their record tells no news: it was misread. */
+/** The people whom these rows mean, by NIK and name. Whom the first reading stored from a file of the same day was misread. */
 async function findGone(act: Act, impor: Impor, gone: readonly Row[]): Promise<Left[]> {
   const nikList = gone.filter(({ read }) => read.nik_well_formed).map(({ read }) => read.nik)
   if (nikList.length === 0) return []
@@ -85,11 +86,15 @@ async function findGone(act: Act, impor: Impor, gone: readonly Row[]): Promise<L
   const ids = [...holders.values()].map((holder) => holder.individu_id)
   if (ids.length === 0) return []
   const [facts, proposals] = [await findFaktaBulk(act, ids), await findOpenUsulan(act, ids)]
+  const { rows: firstRead } = await sql<Pick<Impor, 'sidik_bi'>>`
+    select sidik_bi from impor where sidik_lama is null and tanggal = ${impor.tanggal}`.execute(act.tx)
   return gone.flatMap((row): Left[] => {
     const holder = holders.get(row.read.nik)
     if (!holder?.nama_lengkap || !isSameName(row.read.nama_lengkap, holder.nama_lengkap)) return []
     const { individu_id } = holder
-    const mayVoid = !isListOfGone(impor) && facts.get(individu_id)?.tanggal_sumber === impor.tanggal
+    const wasMisread = firstRead.some(({ sidik_bi }) => isOfFile(sidik_bi, individu_id))
+    const mayVoid =
+      wasMisread && !isListOfGone(impor) && facts.get(individu_id)?.tanggal_sumber === impor.tanggal
     const perkara_id = proposals.get(individu_id)?.perkara_id ?? null
     return [{ baris: row.baris, hal: 'pergi', kolom: '', individu_id, perkara_id, mayVoid }]
   })

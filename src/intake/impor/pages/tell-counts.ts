@@ -28,7 +28,8 @@ export function countsOf(impor: Impor) {
       ? [[KNOWN[tujuan], impor.jumlah_tercatat] as [string, number]]
       : []),
     ...(tahap === 'ditinjau' ? [] : stored),
-    ['Belum bisa disimpan', impor.jumlah_ditolak + doubted],
+    ['Belum bisa disimpan', impor.jumlah_ditolak],
   ]
+  if (doubted > 0) rows.push(['Menunggu jawaban Anda', doubted])
   return rows.map(([key, value]) => ({ key, value: formatAngka('id', value) }))
 }

@@ -312,7 +312,8 @@ test('a file of deciles, and a file that took somebody out as dead, are undone t
     nama_lengkap: `Ibu ${NAMES[n - 400]}`,
     desil: '2',
   }))
-  await store(rows)
+  // only what the first reading stored can be taken out
+  await read('update impor set sidik_lama = null where impor_id = $1', await store(rows))
   const before = await readFacts()
   const ranks = await store([{ ...rows[0], desil: '9' }], { tujuan: 'desil', tanggal: '2026-11-01' })
   assert.notDeepEqual(await readFacts(), before)
