@@ -133,11 +133,11 @@ export const JOURNEYS = {
   },
   async keberatan({ hands, person, regency }) {
     const { tiket, pin } = await createCase(regency, person.nama, 'tidak_layak', 'langsung')
-    const kata = await begin(hands, person, ({ depan }) => depan.kasus.judul)
+    const kata = await begin(hands, person, ({ jalan }) => jalan.judul)
     const act = kata.kasus.tindakan.aksi.submitKeberatan
     await hands.type(kata.kasus.tiket, tiket)
     await hands.type(kata.kasus.pin, pin)
-    await hands.press(kata.kasus.tombol)
+    await hands.press(kata.jalan.buka)
     await hands.unfold(act.judul)
     if (person.isHasty) await hands.press(act.tombol)
     await hands.type(act.label, 'Rumah itu bukan milik saya.')
