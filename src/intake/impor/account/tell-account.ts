@@ -163,12 +163,13 @@ export function tellRows(account: Account, { jumlah, baris }: Rows): string {
 function tellReading({ columns, carried, rows, doubts }: Account, susunan: Susunan | null): string[] {
   const filled = (kolom: string) => columns.find((one) => one.kolom === kolom)?.filled ?? 0
   const order = susunan?.bulan_dulu ? 'bulan dulu, seperti 12/31/1980' : 'hari dulu, seperti 31/12/1980'
+  const hasBirth = filled('tanggal_lahir') + filled('tempat_tanggal_lahir') > 0
   const isNumbered = filled('id_keluarga') > 0 || (susunan !== null && followsHead(susunan))
   const cardless =
     filled('no_kk') > 0 && !susunan?.blok && !isNumbered ? (rows.isi ?? 0) - filled('no_kk') - carried : 0
   return [
-    filled('tanggal_lahir') + filled('tempat_tanggal_lahir') > 0 &&
-      `Tanggal lahir dibaca ${order}${susunan?.pintu ? ', kecuali bila NIK di barisnya menunjukkan urutan lain' : ''}.`,
+    hasBirth && `Tanggal lahir dibaca ${order}.`,
+    hasBirth && susunan?.pintu && 'Bila NIK di barisnya menunjukkan urutan lain, urutan itu yang dipakai.',
     doubts?.fillers?.jumlah &&
       `Nomor KK ${n(doubts.fillers.jumlah)} orang hanya angka pengisi, dan dibaca kosong.`,
     susunan?.blok === true && 'Nomor KK dan alamat diambil dari baris di atas tiap keluarga (buku induk).',
