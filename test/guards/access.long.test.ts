@@ -339,9 +339,11 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/impor/register/ekspor.csv': { open: ALL },
   'GET /petugas/impor/:impor_id/tanda/:nama': { open: [] },
   'POST /petugas/impor/:impor_id/tanda/:nama': { open: ALL },
-  'GET /petugas/impor/:impor_id/kolom': { open: [] },
+  // only its sender can change a file's reading
+  'GET /petugas/impor/:impor_id/kolom': { open: ['operator_desa'] },
   'POST /petugas/impor/:impor_id/kolom': { open: ALL },
   'POST /petugas/impor/:impor_id/teruskan': { open: ALL },
+  'GET /petugas/beda': { open: ['verifikator', 'kepala_opd'] },
   'GET /petugas/giliran': { open: ['operator_desa', 'petugas_lapangan', 'verifikator', 'kepala_opd'] },
   'GET /petugas/impor/:impor_id/baris/:baris': { open: [] },
   'POST /petugas/impor/:impor_id/baris/:baris': { open: ALL },

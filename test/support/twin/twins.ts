@@ -134,6 +134,7 @@ const RANDOM_ID = /[0-9a-f]{8}-[0-9a-f]{4}-[47][0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{
 /** What is drawn at random or read from the machine's clock, and so differs between any two registers. */
 const CHANCE: readonly (readonly [RegExp, string])[] = [
   [RANDOM_ID, '<random id>'],
+  [/"beda_id":"[^"]*"/g, '<difference of an import with a random id>'],
   [/(?<=\b|%20)3201[ -]?[0-9A-Z]{4}[ -]?[0-9A-Z]{4}\b/g, '<ticket>'],
   [/name="kode" value="\w{11}"/g, '<code of a form>'],
   [/\b[0-9A-Z]{4}[‑-][0-9A-Z]{4}[‑-][0-9A-Z]{3}\b/g, '<number of a paper form>'],
