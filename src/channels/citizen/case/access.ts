@@ -20,7 +20,7 @@ export interface Access {
   isPrivate: boolean
   /** It reads who opened the person's data, and may put the rank on the proof letter. */
   isOwn: boolean
-  /** The village can give itself this key, so it shows no secret appeal or complaint below its case. */
+  /** The village can give itself this key, so it shows no secret appeal or complaint, and no decision's reason. */
   hidesSecrets: boolean
   /** Its person has moved, or must look so. */
   isGone: boolean

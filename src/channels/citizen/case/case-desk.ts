@@ -30,6 +30,7 @@ import { readReportPart, reportMatter, type SentReport, type TypedReport } from 
 import { readTicketUse } from './ticket-use.ts'
 import { readAccess } from './access.ts'
 import { findKeyedCases, type KeyedCase, lockReport } from './under-key.ts'
+import { hidesReason } from './close-reason.ts'
 
 /**
  * What the pages do with a case that was opened with a ticket. Each method is one transaction in the holder's own
@@ -115,8 +116,8 @@ async function readPage(
   const perkara = await getRow(act, holder.akar_id)
   const erased = await readErased(act, perkara, holder)
   if (erased) return erased
-  // the page says the same as the notices, so they are marked as received
-  if (audienceOf(perkara.jenis, holder).isPerson) {
+  // the page says the same as the notices, so they are marked as received; no time limit starts without the reason
+  if (audienceOf(perkara.jenis, holder).isPerson && !(await hidesReason(act, perkara, holder))) {
     await reachKabar(act, [perkara])
     await recordDiberitahu(act, [perkara.perkara_id])
   }

@@ -84,7 +84,8 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   const hasCase = !saya || own.audience.shows.includes('notes') || own.audience.hidesStatus === true
   const state = hasCase && <OwnState context={context} own={own} title={title} />
   // a finished correction that has nothing to explain gives way to the book
-  const isSettled = pageOf(own.jenis).isAboutData && !isWaiting(own) && !own.reason && !own.related
+  const isSettled =
+    pageOf(own.jenis).isAboutData && !isWaiting(own) && !own.reason && !own.isReasonClosed && !own.related
   const isPast = own.bantuan !== null && (isGranted(own) || isSettled)
   return (
     <Page

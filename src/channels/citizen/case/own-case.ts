@@ -72,6 +72,8 @@ export interface OwnCase {
   criterion?: Criterion | null
   /** What an officer wrote for this person with the last step: the reason, or what is missing. */
   words: string | null
+  /** There is a reason, which this key does not read. */
+  isReasonClosed?: boolean
   /** The newest appeal against a decision of this case, or the complaint that an objection was changed into. */
   related: Related | null
   forms: readonly HolderForm[]
@@ -120,6 +122,7 @@ export interface OwnCase {
 export interface Related
   extends Pick<OwnCase, 'jenis' | 'status' | 'due' | 'isLate' | 'created_at' | 'words' | 'isMinistrys'> {
   isKeberatan: boolean
+  isReasonClosed?: boolean
   /** An appeal against a decision that was recorded by mistake, and taken back since. */
   isMoot?: boolean
 }

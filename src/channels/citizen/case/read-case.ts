@@ -34,6 +34,7 @@ import { type Audience, audienceOf, relationOf } from '../../../core/perkara/aud
 import { citeAt } from '../../../core/periode/law.ts'
 import { type Access, readAccess } from './access.ts'
 import { IS_SECRET } from '../../../core/perkara/secret.ts'
+import { closeReason } from './close-reason.ts'
 
 interface Step {
   jenis: string
@@ -81,7 +82,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
   const isPastContest = contestUntil !== null && contestUntil < dateOf(act.now)
   const options = listOptions(act, rujukan ? [...family, rujukan.perkara] : family, acts)
   const due = audience.hasDue && shown.hasDue ? dueOf(act, perkara) : null
-  return nameListing({
+  const whole = nameListing({
     jenis,
     audience,
     part,
@@ -112,6 +113,7 @@ export async function readOwnCase(act: Act, holder: Holder, acts: readonly CaseA
     saya,
     ...part.answer,
   })
+  return closeReason(act, perkara, whole)
 }
 
 /** "Approved" would be read as approval of the aid. */
@@ -237,12 +239,12 @@ async function tellChild(
   { perkara, kind, audience }: Child,
   history: readonly Step[],
   contest: Contest | null,
-  { isCard }: Access,
+  { isCard, hidesSecrets }: Access,
 ): Promise<Related> {
   const last = history.findLast((step) => step.stands && step.perkara_id === perkara.perkara_id)
   const { jenis, status, tenggat, created_at } = perkara
-  const isWithheld = isCard && contest?.isAboutAid
-  const words = last && !isWithheld && audience.hears(last) ? await openWords(act, kind, perkara, last) : null
+  const isWithheld = hidesSecrets || (isCard && contest?.isAboutAid)
+  const words = last && audience.hears(last) ? await openWords(act, kind, perkara, last) : null
   // nobody here can promise when the ministry answers
   const due = readDue(act.now, contest?.isMinistrys && status === 'diteruskan' ? null : tenggat)
   return {
@@ -250,7 +252,8 @@ async function tellChild(
     status: audience.status(status, kind),
     ...due,
     created_at,
-    words,
+    words: isWithheld ? null : words,
+    isReasonClosed: Boolean(isWithheld) && words !== null,
     isKeberatan: contest !== null,
     ...contest,
   }

@@ -13,7 +13,7 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
   const { kasus: kata } = wordsIn(context.bahasa)
   const words = own.reason && sayAlasan(context.bahasa, own.reason)
   const officer = own.status === 'perlu_dilengkapi' ? null : own.words
-  if (!words && officer === null) return null
+  if (!words && officer === null && !own.isReasonClosed) return null
   // the text is the ministry's own, and no officer's explanation
   const isQuoted = own.reason?.kode === 'kementerian.beralasan'
   const isTooLate = own.isPastContest && own.reason && /keberatan/.test(sayAlasan('id', own.reason).ubah)
@@ -21,6 +21,7 @@ export function ReasonSection({ context, own }: { context: PageContext; own: Own
     <>
       <section>
         <h2 class="govuk-heading-m">{kata.alasan}</h2>
+        {own.isReasonClosed && <p class="govuk-body">{kata.alasanTertutup}</p>}
         {words && (officer === null || isQuoted || context.bahasa !== 'id') && (
           <p class="govuk-body" lang={words.lang}>
             {words.kata}

@@ -131,6 +131,7 @@ export function RelatedSection({ context, related }: { context: PageContext; rel
       />
       <p class="govuk-body">{related.isMoot ? perkara.keberatanDitarikKembali : status.berikutnya}</p>
       <Deadline bahasa={context.bahasa} of={related} />
+      {related.isReasonClosed && <p class="govuk-body">{wordsIn(context.bahasa).kasus.alasanTertutup}</p>}
       {related.words !== null && (
         <p class="govuk-body">
           <strong>{related.isMinistrys ? perkara.jawabanKementerian : perkara.penjelasan}:</strong>{' '}

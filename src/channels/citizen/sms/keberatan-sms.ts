@@ -191,6 +191,7 @@ function sayNothing(bahasa: Bahasa, { related, contestUntil }: OwnCase): string 
  * else's; here the holder has asked for it.
  */
 function sayWhy(bahasa: Bahasa, own: OwnCase, text: string): string {
+  if (own.isReasonClosed) return wordsIn(bahasa).saya.sms.kartu
   const { tanpaAlasan, panjang } = wordsIn(bahasa).sms.keberatan
   const refused = own.bantuan?.list.filter(isRefused) ?? []
   const named = chooseProgram(
