@@ -20,6 +20,8 @@ import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection-wish.
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { isSecret } from '../../platform/lib/form/protection-question.ts'
 import { withholdCase } from '../../core/kabar/withheld.ts'
+import { IS_SECRET } from '../../core/perkara/secret.ts'
+import { NEIGHBOURS } from '../../platform/db/protection.ts'
 
 /** Programmes about which a month decides. */
 const DECIDED = SERVED.filter(isDecidedMonthly).map(({ program }) => program)
@@ -62,11 +64,14 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
       jalur: `${isMinistrys ? 'kementerian' : 'daerah'}${isHidden ? '_khusus' : ''}`,
     }
   },
-  async check(act, { input: { akar_id, program } }) {
+  async check(act, { input: { akar_id, program, ...wish } }) {
     const decided = await getRow(act, akar_id)
     const month = program ? await findRefused(act, decided, program) : null
-    const first = await findFirst(act, decided, month)
-    if (first !== null) throw new Problem('keberatan.sudah_ada', { perkara_id: first })
+    // a refusal must neither tell of a secret appeal nor drop a wish for secrecy
+    const first = (await listEarlier(act, decided, month)).find(({ isHidden }) =>
+      isHidden ? !mayBeVillage(act, decided, month) : !isSecret(wish),
+    )
+    if (first) throw new Problem('keberatan.sudah_ada', { perkara_id: first.perkara_id })
     const told = month ? month.waktu : await findTold(act, decided)
     if (told !== null && dateOf(act.now) > (await findLastDay(act, decided.kode_kabkota, told)))
       throw new Problem('keberatan.lewat_waktu')
@@ -80,7 +85,12 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
       const about = { program: month?.program ?? null, periode: month?.periode ?? null }
       const key = await getSubjectKey(act, subjectOf(keberatan, perkara))
       const isi_enc = act.keystore.encryptField(key, textCell(perkara_id), input.isi)
-      const row = { perkara_id, akar_id, atas_urutan, atas, ...about, isi_enc, kode_kabkota }
+      // of two open appeals at the same moment, the second meets the first one's number in the index
+      const beside = (await listEarlier(act, decided, month)).findLast(
+        ({ isHidden }) => isHidden || isSecret(input),
+      )
+      const ulangan = beside ? beside.ulangan + 1 : 0
+      const row = { perkara_id, akar_id, atas_urutan, atas, ulangan, ...about, isi_enc, kode_kabkota }
       await insertRows(act.tx, 'keberatan', [row])
       const wishes = noteWish(perkara, input)
       if (wishes.length > 0) await recordCatatan(act, keberatan, wishes)
@@ -90,19 +100,33 @@ export const submitKeberatan = defineAct(keberatan, 'submitKeberatan', {
   },
 })
 
-/** The existing appeal against the current decision of a case; a withdrawn appeal does not count. */
-async function findFirst(
+interface Earlier {
+  perkara_id: string
+  ulangan: number
+  isHidden: boolean
+}
+
+/** The appeals against the current decision of a case, oldest first; a withdrawn appeal does not count. */
+async function listEarlier(
   act: Act,
-  { perkara_id, urutan }: PerkaraRow,
+  { perkara_id, urutan, kode_kabkota }: PerkaraRow,
   month: Decided | null,
-): Promise<string | null> {
-  const { rows } = await sql<{ perkara_id: string }>`
-    select perkara_id from keberatan
-    where akar_id = ${perkara_id} and atas_urutan = ${urutan} and berlaku
-      and program is not distinct from ${month?.program ?? null} and periode is not distinct from ${month?.periode ?? null}`.execute(
-    act.tx,
+): Promise<Earlier[]> {
+  const { rows } = await sql<Earlier>`
+    select b.perkara_id, b.ulangan, coalesce(${IS_SECRET}, true) as "isHidden"
+    from keberatan b left join perkara p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+    where b.akar_id = ${perkara_id} and b.kode_kabkota = ${kode_kabkota} and b.atas_urutan = ${urutan} and b.berlaku
+      and b.program is not distinct from ${month?.program ?? null} and b.periode is not distinct from ${month?.periode ?? null}
+    order by b.ulangan`.execute(act.tx)
+  return rows
+}
+
+/** The village can give itself the ticket of an ordinary case, though not one that contests a programme. */
+function mayBeVillage({ actor }: Act, { jalur }: PerkaraRow, month: Decided | null): boolean {
+  return (
+    NEIGHBOURS.includes(actor.peran) ||
+    (actor.petugas_id === null && month === null && !jalur.endsWith('khusus'))
   )
-  return rows[0]?.perkara_id ?? null
 }
 
 /** When the decision reached the person. Null when this is not known, so the deadline has not started. */

@@ -5,7 +5,7 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { recordCatatan } from '../../../core/perkara/catatan.ts'
-import { getPerkara, type Perkara } from '../../../core/perkara/perkara-store.ts'
+import { getPerkara, getRow, type Perkara } from '../../../core/perkara/perkara-store.ts'
 import { readForm } from '../../../core/perkara/read-input.ts'
 import { issuePin } from '../../../core/perkara/tiket.ts'
 import type { Holder } from './holder.ts'
@@ -93,6 +93,16 @@ export async function actOnCase(
       return {}
     }
   }
+}
+
+/** The words of a second appeal against one decision are kept with the first. */
+export async function addToAppeal(act: Act, perkara_id: string, sent: SentForm): Promise<void> {
+  const { isi = '' } = typedOf(WORDS, sent)
+  const perkara = await getRow(act, perkara_id)
+  const jenis = perkara.tenggat === null ? 'belum_selesai' : 'bukti'
+  await recordCatatan(act, submitKeberatan.kind, [
+    { catatan_id: uuidFrom(sent.id, isi), perkara, jenis, isi },
+  ])
 }
 
 async function mayContestAid(act: Act, perkara: Perkara, holder: Holder, program: string): Promise<boolean> {

@@ -14,7 +14,7 @@ import type { Penilaian } from '../../../measures/indikator/penilaian.ts'
 import { proveOwn, type Shown } from '../../../oversight/log/prove-own.ts'
 import { findLogReceipt } from '../../../oversight/log/receipt-store.ts'
 import { readPelayananPart } from '../pelayanan/read-own.ts'
-import { actOnCase, type SentForm } from './act-on-case.ts'
+import { actOnCase, addToAppeal, type SentForm } from './act-on-case.ts'
 import { dropPromises } from './drop-promises.ts'
 import { readErased } from './erased-case.ts'
 import { followBahasa } from './follow-bahasa.ts'
@@ -82,6 +82,11 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
         const done = await actOnCase(act, holder, acts, sent)
         if (sent.bahasa) await followBahasa(act, holder, sent.bahasa)
         return done
+      }).catch(async (error: unknown) => {
+        const first =
+          error instanceof Problem && error.code === 'keberatan.sudah_ada' && error.data['perkara_id']
+        if (typeof first === 'string') await run(holder, (act) => addToAppeal(act, first, sent))
+        throw error
       }),
     addFoto: (holder, foto) =>
       run(holder, async (act) => {

@@ -6,6 +6,7 @@ import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
   act,
   actor,
+  appointElsewhere,
   DESA,
   DESA_LAIN,
   type OfficerName,
@@ -15,13 +16,15 @@ import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { createPaid, openSiteWithSms } from '../../../../test/support/way-in.ts'
 import { handTiket } from '../../../core/perkara/tiket.ts'
 import type { TicketPin } from './case-session.ts'
-import { sendOffice } from '../../../../test/support/cases.ts'
+import { createCase, readCase, sendOffice } from '../../../../test/support/cases.ts'
 import { readText } from '../../../../test/support/pdf-text.ts'
 import { DOKUMEN_SAMPLE } from '../../../../test/support/without.ts'
 import { sendLetters } from '../../../core/kabar/send-letters.ts'
 import { saveTarget } from '../../../core/kabar/sms-target.ts'
 import { carryOutPindah } from '../../../records/individu/carry-out-pindah.ts'
 import { recordPindahKeluar } from '../../../records/individu/record-pindah.ts'
+import { createRecipient, examine, propose, take } from '../../../../test/support/kelayakan.ts'
+import { decideKeberatan, reviewKeberatan } from '../../../oversight/keberatan/decide-keberatan.ts'
 
 const { testDb, regency, app, deliver } = await openSiteWithSms()
 const ask = createOfficeClient(regency)
@@ -217,4 +220,91 @@ test('an old ticket reads the same after a move and after sealing, and never "no
 
 test('both addresses are one way in', async () => {
   assert.equal(mainOf((await app.inject('/kasus')).body), mainOf((await app.inject('/bantuan-saya')).body))
+})
+
+async function renewPin(who: OfficerName, perkara_id: string): Promise<TicketPin> {
+  const { rows } = await testDb.owner.query('select tiket from tiket where perkara_id = $1', [perkara_id])
+  return call(who, 'tiket/givePin', rows[0])
+}
+
+async function listAppeals(akar_id: string): Promise<string[]> {
+  const { rows } = await testDb.owner.query(
+    'select perkara_id from keberatan where akar_id = $1 order by ulangan',
+    [akar_id],
+  )
+  return rows.map(({ perkara_id }) => perkara_id)
+}
+
+const appeal = (page: string, fields: Record<string, string> = {}): Promise<string> =>
+  send(page, 'tindakan', {
+    ...hiddenOf(page, 'submitKeberatan'),
+    id: randomUUID(),
+    'isi.isi': 'Itu keliru.',
+    ...fields,
+  })
+const printClosed = async (): Promise<string> =>
+  readText((await ask('budi', 'GET', '/petugas/kabar/surat.pdf?untuk=desa')).rawPayload).join(' ')
+const head = await appointElsewhere(regency, 'nurul', '3201', 'kepala_opd')
+
+test('the village’s PIN reads no reason and starts no time limit, but appeals; the office’s letter and PIN give the reason', async () => {
+  const { perkara_id } = await createCase(regency, 'Bu Tolak', 'tidak_layak')
+  const key = await renewPin('rina', perkara_id)
+  const page = await pageOf(key)
+  assert.match(page, /alasannya tidak tampil/)
+  const told = await testDb.owner.query(
+    'select from kabar where perkara_id = $1 and sampai_pada is not null',
+    [perkara_id],
+  )
+  assert.equal(told.rowCount, 0)
+  const [, code = '', words = ''] =
+    /Bu Tolak.*?Alasannya: ([^.]+).*?“(.+?)”/.exec(await printClosed()) ?? assert.fail()
+  assert.deepEqual([page.includes(code), page.includes(words)], [false, false])
+  await appeal(page)
+  const [id = ''] = await listAppeals(perkara_id)
+  await take(regency, id, 'sri', reviewKeberatan, { alasan: 'tolak' })
+  await take(regency, id, head, decideKeberatan, { ke: 'ditolak', kata: 'Sawahnya luas.' })
+  assert.doesNotMatch(await pageOf(key), /Sawahnya/)
+  for (const x of [perkara_id, id])
+    console.log('DBG', code, words, wordsOf((await ask('rina', 'GET', `/petugas/perkara/${x}`)).body))
+  assert.match(await pageOf(await renewPin('budi', perkara_id)), new RegExp(`${words}.*Sawahnya`, 's'))
+})
+
+test('the reason of a proposed ending leaves the village’s PIN when the office has printed it', async () => {
+  await createRecipient(regency, 'Bu Henti')
+  const perkara_id = await examine(regency, 'Bu Henti')
+  await propose(regency, perkara_id)
+  const key = await renewPin('rina', perkara_id)
+  assert.doesNotMatch(await pageOf(key), /alasannya tidak tampil/)
+  await printClosed()
+  assert.match(await pageOf(key), /alasannya tidak tampil.*answerKelayakan/s)
+})
+
+test('a secret appeal changes no answer to another, by the village’s PIN or its counter, and all can be granted', async () => {
+  const answers: string[][] = []
+  for (const hasSecret of [false, true]) {
+    const { perkara_id: akar_id } = await createCase(regency, `Bu ${hasSecret}`, 'tidak_layak')
+    const page = await pageOf(await renewPin('rina', akar_id))
+    const secret = { 'isi.tersegel': 'sendiri' }
+    if (hasSecret) await appeal(page, secret)
+    await call('rina', `perkara/${randomUUID()}/submitKeberatan`, {
+      akar_id,
+      kanal: 'loket',
+      isi: 'Keliru.',
+      tersegel: 'sendiri',
+    })
+    answers.push(
+      [
+        await appeal(page, secret),
+        await appeal(page),
+        await appeal(page, { 'isi.isi': 'Motornya pinjaman.' }),
+      ].map(wordsOf),
+    )
+    const ids = await listAppeals(akar_id)
+    assert.equal(ids.length, hasSecret ? 4 : 3)
+    assert.match((await ask('sri', 'GET', `/petugas/perkara/${ids.at(-1)}`)).body, /Motornya pinjaman/)
+    for (const id of ids) await take(regency, id, 'sri', reviewKeberatan, { alasan: 'kabul' })
+    for (const id of ids) await take(regency, id, head, decideKeberatan, { ke: 'dikabulkan', kata: 'Benar.' })
+    assert.equal((await readCase(regency, akar_id)).status, 'layak')
+  }
+  assert.deepEqual(answers[0], answers[1])
 })
