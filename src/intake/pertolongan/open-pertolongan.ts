@@ -28,6 +28,8 @@ export interface Asked extends Pesan {
   form_id?: string
   /** WhatsApp's id for a sender whose number it hides. It joins their messages. */
   user_id?: string
+  /** A telephone sent it by itself, so nobody may be there to read a refusal. */
+  isUnattended?: true
 }
 
 /** Requests are read across regencies here, and nothing of what is read reaches the sender. */
@@ -77,7 +79,8 @@ async function takeAsked(act: Act, sent: Asked): Promise<Opened> {
   // Asked before the sender's own request is looked for, so that the answer does not tell whether there is one.
   const isPromised = isStaffed(desks, named) && (isUrgent || !(await isFull(act, kode_wilayah)))
   // a web form is told that it was not sent; an SMS is always stored
-  if (asked.kanal === 'web' && !isUrgent && !(isPromised && asked.telepon)) return { isPromised: false }
+  if (asked.kanal === 'web' && !isUrgent && !asked.isUnattended && !(isPromised && asked.telepon))
+    return { isPromised: false }
   const pengirim_bi = sourceOf(act, asked)
   const desk = { kode_wilayah, ditebak: told === undefined }
   const [open] = await listPertolongan(act, sql`pengirim_bi = ${pengirim_bi} and selesai is null for update`)
@@ -180,7 +183,7 @@ async function joinRequest(act: Act, open: Pertolongan, asked: Asked, desk: Desk
 /** The same words again replace the earlier ones. Beyond the limit a message goes, but not the dangers that it told of. */
 function addPesan(
   content: Content,
-  { pembaca: _reader, form_id: _form, user_id, ...sent }: Asked,
+  { pembaca: _reader, form_id: _form, isUnattended: _unattended, user_id, ...sent }: Asked,
   now: Date,
 ): Content {
   const half = MOST_CHARACTERS / 2

@@ -10,6 +10,7 @@ import { DANGERS, type Danger } from '../../../core/bahaya/danger.ts'
 import { findHarms } from '../../../core/bahaya/danger-rules.ts'
 import type { Raised } from './danger-notice.tsx'
 import { type PassOn, showRaised, watchWords } from './watch-form.tsx'
+import type { Bahasa } from '../../../platform/lib/words/words.ts'
 
 /** The answer under which a draft remembers its alarm. It is no question, so it never reaches the case. */
 const MARK = 'bahaya'
@@ -58,6 +59,14 @@ export class DraftWatch {
     if (raised === null) return MARK in answers ? { [MARK]: {} } : {}
     const { dangers, isPassed } = raised
     return { [MARK]: { dangers: dangers.join(), isPassed: String(isPassed) } }
+  }
+
+  /** Hands an officer a form that waited offline and can't become a case. False: no officer is known to have it. */
+  async passRefused({ form_id, answers }: Watched, kata: string, bahasa: Bahasa): Promise<boolean> {
+    const writer = readWriter(answers)
+    const sebab = writer.kode_wilayah ? 'lain' : 'tanpa_desa'
+    const asked = { ...writer, form_id, kata, bahasa, sebab, kanal: 'web', isUnattended: true } as const
+    return (await openPertolongan(this.#deps, asked)).isPromised
   }
 }
 

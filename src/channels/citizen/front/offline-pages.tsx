@@ -22,6 +22,7 @@ export function OfflinePage({ context, isi }: Props): VNode {
       <p class="govuk-body" data-menunggu={isi === 'antre' ? '' : undefined}>
         {kata}
       </p>
+      {isi === 'antre' && <p class="govuk-body">{ponsel.keluar}</p>}
       {isi === 'penuh' && (
         <form method="post" hidden>
           <button class="govuk-button">{ponsel.ditolak.kirim}</button>
@@ -79,11 +80,17 @@ function Notices({ bahasa }: { bahasa: Bahasa }): VNode {
   return (
     <>
       <Notice kind="ditolak" title={ditolak.judul}>
-        <p class="govuk-body">{ditolak.kata}</p>
+        <p class="govuk-body">
+          {ditolak.kata} {ditolak.keluar}
+        </p>
         <details class="tindakan">
           <summary>{ditolak.tulisan}</summary>
           <p class="govuk-body" data-isi="tulisan" />
         </details>
+        <button class="govuk-button">{ditolak.kirim}</button> {remove}
+      </Notice>
+      <Notice kind="diteruskan" title={ponsel.diteruskan.judul}>
+        <p class="govuk-body">{ponsel.diteruskan.kata}</p>
         <button class="govuk-button">{ditolak.kirim}</button> {remove}
       </Notice>
       <Notice kind="antre" title={antre.judul}>

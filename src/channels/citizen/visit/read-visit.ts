@@ -5,6 +5,7 @@ import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import type { Danger } from '../../../core/bahaya/danger.ts'
 import { FOR_WHOM } from '../propose/questions.ts'
 import { readProtection } from '../../../platform/lib/form/protection-question.ts'
+import { formatText } from '../../../platform/lib/words/words.ts'
 
 /** The fields of the page, as they were typed. */
 export interface TypedVisit {
@@ -94,4 +95,13 @@ export function answersSoFar(
     cara: { cerita },
     kabar: { telepon },
   }
+}
+
+/** For the officer who gets a request that could not be filed. A telephone that can't be read stays as typed. */
+export function formatRefused({ desa, telepon, cerita }: TypedVisit): string {
+  return formatText('id', 'kantor.kunjungan_tertunda', {
+    desa: desa || '-',
+    telepon: telepon || '-',
+    cerita,
+  }).trim()
 }

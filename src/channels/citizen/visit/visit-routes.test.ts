@@ -3,14 +3,17 @@ import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import { Reader, receiptOf } from '../../../../test/support/browser.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
-import { createRegency } from '../../../../test/support/regency.ts'
+import { createRegency, type Regency } from '../../../../test/support/regency.ts'
 import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
 
 let testDb: TestDatabase
+let regency: Regency
 let app: FastifyInstance
 before(async () => {
   testDb = await createTestDatabase()
-  app = createSampleApp({ setara: (await createRegency(testDb)).setara })
+  regency = await createRegency(testDb)
+  app = createSampleApp({ setara: regency.setara })
 })
 after(async () => {
   await app.close()
@@ -111,4 +114,23 @@ test('a village that is spelled alike is offered, not assumed; missing answers a
   const wrong = await reader.post('/kunjungi', { ...SARIYEM, kode: '', telepon: '12', desa: 'xyzxyz' })
   assert.match(wrong.body, /Desa ini belum kami temukan/)
   assert.match(wrong.body, /href="#telepon"/)
+})
+
+test('a refused request that waited offline reaches an officer once, also without a telephone', async () => {
+  const reader = new Reader(app)
+  for (const fault of [{ desa: 'Xqzw', telepon: '' }, { desa: 'Sukamaju' }, { telepon: '0812' }]) {
+    await testDb.owner.query('delete from pertolongan')
+    const typed = { ...SARIYEM, ...fault, kode: await openPage(reader), tertunda: 'ya' }
+    await reader.post('/kunjungi', typed)
+    assert.equal((await reader.post('/kunjungi', typed)).headers['setara-diteruskan'], 'ya', typed.desa)
+    const { rows } = await testDb.owner.query('select pertolongan_id from pertolongan')
+    assert.equal(rows.length, 1)
+    const { body } = await createOfficeClient(regency)(
+      'budi',
+      'GET',
+      `/petugas/pertolongan/${rows[0].pertolongan_id}`,
+    )
+    for (const said of [typed.nama_lengkap, typed.desa, typed.alamat, typed.telepon, typed.cerita])
+      assert.ok(body.includes(said), said)
+  }
 })

@@ -13,7 +13,7 @@ import { takeOrRefuse } from '../../../platform/http/rate-limit.ts'
 import type { Form } from '../form/form.ts'
 import type { PlaceChooser } from '../place/choose-place.tsx'
 import { isOutside } from '../place/outside-pages.tsx'
-import { answersSoFar, readTicked, readVisit, type TypedVisit } from './read-visit.ts'
+import { answersSoFar, formatRefused, readTicked, readVisit, type TypedVisit } from './read-visit.ts'
 import { VisitPage } from './visit-pages.tsx'
 import { isBeforeExit, ROUND_FIELD } from '../../../platform/http/round.ts'
 
@@ -40,6 +40,8 @@ const Body = Type.Object({
 })
 const EMPTY: TypedVisit = { nama_lengkap: '', desa: '', alamat: '', telepon: '', cerita: '' }
 const AN_HOUR = 120
+/** Tells sw.js that an officer has the refused request. */
+const PASSED = 'setara-diteruskan'
 
 /** GET and POST /kunjungi in each language: the shortest proposal, four questions on one page. */
 export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCounts }: VisitDeps): void {
@@ -58,7 +60,13 @@ export function addVisitRoutes(app: FastifyInstance, { form, tempat, sharedCount
     const answers = 'galat' in read ? answersSoFar(typed, kode_desa) : read.answers
     const mark = await danger.watch(request, { form_id: kode, answers, ticked: readTicked(typed) })
     const context = pageContext(request)
-    if (kode_desa !== undefined && isOutside(context, kode_desa)) {
+    const isAway = kode_desa !== undefined && isOutside(context, kode_desa)
+    if (typed.tertunda && (isAway || 'galat' in read)) {
+      takeOrRefuse(limit, request.ip)
+      const refused = { form_id: kode, answers: answersSoFar(typed, isAway ? '' : kode_desa) }
+      if (await danger.passRefused(refused, formatRefused(typed), context.bahasa)) reply.header(PASSED, 'ya')
+    }
+    if (isAway) {
       const daerah = tempat.nameRegency(kode_desa)
       const page = (
         <VisitPage context={context} typed={typed} kode={kode} galat={{ desa: 'luar' }} outside={daerah} />

@@ -46,7 +46,7 @@ function showKept({ list, templates }) {
   // elsewhere "it has arrived" would be read of the form at hand
   const isFront = location.pathname === document.querySelector('.kepala__nama').pathname
   const notices = list
-    .filter(({ kind }) => isFront || ['antre', 'ditolak', 'separuh'].includes(kind))
+    .filter(({ kind }) => isFront || ['antre', 'ditolak', 'diteruskan', 'separuh'].includes(kind))
     .map((one) => fillNotice(page.getElementById(one.kind).content.firstElementChild, one))
   // a form and the saved page keep their first screen
   if (!isFront && (main.querySelector('form') || main.dataset.simpan)) main.append(...notices)

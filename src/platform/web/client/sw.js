@@ -232,7 +232,8 @@ async function sendWaiting() {
     // nobody after her may read a ticket, or what was refused
     const hasLeft = (await all()).some((one) => isExit(one) && one.id >= form.id)
     if (news && !hasLeft) await keep(SAVED, NEWS + news.id, new Response(JSON.stringify(news)))
-    await (news || hasLeft ? remove(form.id) : put({ ...form, isRefused: true }))
+    const isPassed = answer.headers.has('setara-diteruskan')
+    await (news || hasLeft ? remove(form.id) : put({ ...form, isRefused: true, isPassed }))
   }
 }
 
@@ -270,7 +271,7 @@ async function tell(page, url) {
   for (const form of forms.filter(({ isRefused }) => isRefused)) {
     const fields = new URLSearchParams(form.body)
     if (pathOf(form.url) === VISIT && !fields.has('putaran')) fields.set('putaran', await readRound())
-    list.push({ ...form, body: String(fields), kind: 'ditolak' })
+    list.push({ ...form, body: String(fields), kind: form.isPassed ? 'diteruskan' : 'ditolak' })
   }
   const sinceExit = forms.slice(forms.map(isExit).lastIndexOf(true) + 1)
   if (sinceExit.some(({ isRefused }) => !isRefused)) list.push({ kind: 'antre' })
