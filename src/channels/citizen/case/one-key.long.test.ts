@@ -25,6 +25,8 @@ import { carryOutPindah } from '../../../records/individu/carry-out-pindah.ts'
 import { recordPindahKeluar } from '../../../records/individu/record-pindah.ts'
 import { createRecipient, examine, propose, take } from '../../../../test/support/kelayakan.ts'
 import { decideKeberatan, reviewKeberatan } from '../../../oversight/keberatan/decide-keberatan.ts'
+import { insertKabar } from '../../../core/kabar/kabar-store.ts'
+import { submitUsulan } from '../../../intake/usulan/submit-usulan.ts'
 
 const { testDb, regency, app, deliver } = await openSiteWithSms()
 const ask = createOfficeClient(regency)
@@ -307,4 +309,39 @@ test('a secret appeal changes no answer to another, by the village’s PIN or it
     assert.equal((await readCase(regency, akar_id)).status, 'layak')
   }
   assert.deepEqual(answers[0], answers[1])
+})
+
+test('the letter of a family from a file has one key, the same in each print, and a sealed member gets her own', async () => {
+  await testDb.owner.query("update kabar set status = 'batal', sampai_pada = null")
+  const family = await createPaid(regency, 'Berkas')
+  const asked = {
+    ke: 'diajukan',
+    kanal: 'impor',
+    pin: null,
+    jalur: 'desa',
+    jenis_usulan: 'masuk_dtks',
+    sumber_usulan: 'musdes',
+  } as const
+  const notice = { kode: 'usulan.belum_ditemui', pembawa: 'desa', kode_kabkota: '3201' } as const
+  for (const individu_id of [family.of('Bapak'), family.of('Ibu')]) {
+    const one = { perkara_id: randomUUID(), individu_id, kode_desa: DESA, periode: '2026-11' }
+    await act(regency, 'rina', (a) =>
+      submitUsulan.take(a, [
+        { ...asked, ...one, keluarga_id: family.keluarga_id, peristiwa_id: one.perkara_id },
+      ]),
+    )
+    await act(regency, 'sistem', (a) => insertKabar(a, [{ ...notice, ...one }]))
+  }
+  const print = async (who: OfficerName): Promise<TicketPin> => {
+    const text = readText((await ask(who, 'GET', '/petugas/kabar/surat.pdf')).rawPayload).join(' ')
+    assert.equal(text.match(/3201 \w{4} /g)?.length, 1, text)
+    const [, tiket = '', pin = ''] = /Tiket Anda: ([\w ]+)\. PIN: (\d{6})/.exec(text) ?? assert.fail(text)
+    return { tiket, pin }
+  }
+  const key = await print('rina')
+  assert.deepEqual(await print('rina'), key)
+  assert.equal(valuesOf(await pageOf(key), 'urusan').length, 1)
+  await call('budi', 'individu/sealIndividu', { individu_id: family.of('Ibu'), diminta_oleh: 'diri' })
+  assert.deepEqual(valuesOf(await pageOf(key), 'urusan'), [])
+  assert.notEqual((await print('budi')).tiket, key.tiket)
 })

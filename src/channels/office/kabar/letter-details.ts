@@ -2,7 +2,14 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { describeOffice } from '../../../core/export/letterhead.ts'
 import { KABAR_RULES, LETTER_ONLY } from '../../../core/kabar/kabar-rules.ts'
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
-import { handTiket, issuePin, markSeen, pinIndex, type Receipt } from '../../../core/perkara/tiket.ts'
+import {
+  handTiket,
+  issuePin,
+  joinTickets,
+  markSeen,
+  pinIndex,
+  type Receipt,
+} from '../../../core/perkara/tiket.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import type { Letter } from './arrange-letters.ts'
@@ -97,6 +104,26 @@ async function findPins(act: Act, letters: readonly Surat[]): Promise<ReadonlyMa
   return new Map(printed.map(({ tiket, pin }) => [tiket, pin]))
 }
 
+/** The proposals from a file that one letter is the first to tell of get one key, as on a receipt from the counter. */
+export async function shareKey(act: Act, letter: Letter): Promise<Letter> {
+  const fresh = letter.notices.filter(
+    (one) =>
+      one.isFromFile &&
+      one.isOpen &&
+      !one.isDead &&
+      !one.isJoined &&
+      one.tiket !== null &&
+      one.pin_bi === null,
+  )
+  const [key] = fresh
+  if (!key || fresh.every(({ tiket }) => tiket === key.tiket)) return letter
+  await joinTickets(act, fresh)
+  return {
+    ...letter,
+    notices: letter.notices.map((one) => (fresh.includes(one) ? { ...one, tiket: key.tiket } : one)),
+  }
+}
+
 /** Who was proposed in a file gets the PIN with the first letter; printed again, it is the same, until the person changes it. */
 async function givePins(act: Act, letters: readonly Surat[]): Promise<Receipt[]> {
   const byCase = new Map(
@@ -110,7 +137,8 @@ async function givePins(act: Act, letters: readonly Surat[]): Promise<Receipt[]>
   for (const first of await handTiket(act, [...byCase.values()])) {
     const { perkara_id, tiket, pin } = first
     const one = byCase.get(perkara_id)
-    if (!one || pin === null) continue
+    // a case under the family's key needs no PIN of its own
+    if (!one || pin === null || one.tiket !== tiket) continue
     if (one.pin_bi === null) await issuePin(act, usulan, one, { tiket, pin })
     if (one.pin_bi === null || pinIndex(act.keystore, tiket, pin).equals(one.pin_bi)) given.push(first)
   }

@@ -4,9 +4,9 @@ import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { arrangeLetters } from './arrange-letters.ts'
+import { arrangeLetters, type Letter } from './arrange-letters.ts'
 import { findLetterIds, recordCetakan, recordOfficePrint } from './cetakan-store.ts'
-import { readDetails } from './letter-details.ts'
+import { readDetails, shareKey } from './letter-details.ts'
 import { findOfficePrint } from './office-stack.ts'
 import { findPrinted, findSurat, findUnprinted, type Surat } from './surat.ts'
 import { writeLetter } from './write-letter.ts'
@@ -48,7 +48,8 @@ async function renderLetters(
     ...one,
     nama_lengkap: shownName(facts.get(one.individu_id) ?? { nama_lengkap: one.nama_lengkap ?? '' }),
   }))
-  const letters = await arrangeLetters(act, named)
+  const letters: Letter[] = []
+  for (const letter of await arrangeLetters(act, named)) letters.push(await shareKey(act, letter))
   const details = await readDetails(act, letters)
   if (details.isByOffice)
     await recordOfficePrint(

@@ -45,6 +45,8 @@ export interface Surat {
   alasan: string | null
   /** The person's ticket of the case, unless somebody outside the family made the proposal. */
   tiket: string | null
+  /** Its case has, or had, a key in common with others. */
+  isJoined: boolean
   /** What the ticket was made for: it gives the first PIN again. */
   kiriman_id: string | null
   /** The proposal came in a file, so that nobody has told the person a PIN. */
@@ -107,6 +109,10 @@ export async function pickNotices(act: Act, which: RawBuilder<unknown>): Promise
   return idsOf(whole.rows)
 }
 
+/** As in under-key.ts: a member's case leaves the family's key when she moves, is sealed, or chooses her own PIN. */
+const IS_UNDER_KEY = sql`(t.asal_id is not null or t.pin_sendiri is not true and (p.jalur = 'khusus'
+  or i.protection_level = 'biasa' and i.status_hidup <> 'pindah' and i.kode_desa = p.kode_desa))`
+
 /** These notices, oldest first. This is logged for each person. */
 export async function readNotices(
   act: Act,
@@ -121,14 +127,14 @@ export async function readNotices(
       ${VILLAGE_NAME} as desa, ${IS_OPEN} as "isOpen", i.status_hidup = 'meninggal' as "isDead", i.nama_lengkap,
       ${IS_PRIVATE} as "isPrivate", i.tanggal_lahir::text, m.hubungan_keluarga, k.alasan, t.tiket, t.kiriman_id, t.pin_bi,
       i.protection_level <> 'biasa' as "isSealed", ${IS_PRINTED} as "isPrinted", k.dicetak_dinas is not null as "isPrintedByOffice",
-      coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile"
+      coalesce(p.jenis = 'usulan' and p.kanal = 'impor', false) as "isFromFile", t.kunci is not null as "isJoined"
     from ${NOTICES}
     ${joinVillage(sql`k.kode_desa`)}
     left join anggota_keluarga m on m.individu_id = k.individu_id and m.kode_kabkota = k.kode_kabkota and m.sampai is null
     left join perkara p on p.perkara_id = k.perkara_id and p.kode_kabkota = k.kode_kabkota
     left join lateral (
-      select t.kiriman_id, t.pin_bi, case
-        when t.kunci is not null and k.kode <> all (${LETTER_ONLY}::text[]) then t.kunci
+      select t.kiriman_id, t.pin_bi, t.kunci, case
+        when t.kunci is not null and k.kode <> all (${LETTER_ONLY}::text[]) and ${IS_UNDER_KEY} then t.kunci
         when t.asal_id is null or t.pin_bi is not null then t.tiket end as tiket
       from tiket t
       where t.perkara_id = k.perkara_id and t.kode_kabkota = k.kode_kabkota and t.pengusul is distinct from 'lain'

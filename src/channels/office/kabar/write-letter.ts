@@ -173,7 +173,7 @@ function writeTickets(
     if (pins.has(tiket) || !isNew) holders.set(tiket, one)
   }
   if (holders.size === 0) return null
-  const isOwn = holders.size === 1 && !isForFamily
+  const isOwn = holders.size === 1 && (!isForFamily || notices.every(({ tiket }) => holders.has(tiket ?? '')))
   const hasPin = [...holders.keys()].map((tiket) => Boolean(pins.get(tiket)))
   const lines = [...holders].map(([tiket, holder]) =>
     formatText(bahasa, `suratKabar.${isOwn ? 'tiketAnda' : 'tiket'}${pins.get(tiket) ? 'Pin' : ''}`, {
