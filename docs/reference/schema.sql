@@ -1566,6 +1566,7 @@ create table keberatan (
   isi_enc bytea not null,
   berlaku boolean default true not null,
   kode_kabkota text not null,
+  ulangan integer default 0 not null,
   primary key (perkara_id, kode_kabkota),
   constraint keberatan_program check (((program is null) = (periode is null))),
   check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
@@ -1575,7 +1576,7 @@ create table keberatan (
       references perkara(perkara_id, akar_id, kode_kabkota)
 );
 create unique index keberatan_satu on keberatan (akar_id, atas_urutan, coalesce(program, ''), coalesce(periode, ''),
-    kode_kabkota) where berlaku;
+    ulangan, kode_kabkota) where berlaku;
 create policy lingkup on keberatan using (dalam_lingkup(kode_kabkota, null) and perkara_tampak(akar_id));
 create policy penelaah_baca on keberatan for select to setara_petugas using ditelaah_sesi(perkara_id);
 grant insert, select on keberatan to setara_nasional, setara_pekerja, setara_petugas;

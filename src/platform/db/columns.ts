@@ -984,6 +984,7 @@ export const COLUMNS = {
     isi_enc: 'bytea',
     berlaku: 'boolean',
     kode_kabkota: 'text',
+    ulangan: 'integer',
   },
   kebijakan: {
     kebijakan_id: 'uuid',

@@ -1062,6 +1062,7 @@ export interface Keberatan {
   isi_enc: Buffer
   berlaku: Generated<boolean>
   kode_kabkota: string
+  ulangan: Generated<number>
 }
 
 export interface Kebijakan {
