@@ -4,3 +4,13 @@ comment on column keberatan.ulangan is 'Above 0 for a further appeal against one
 drop index keberatan_satu;
 create unique index keberatan_satu
   on keberatan (akar_id, atas_urutan, coalesce(program, ''), coalesce(periode, ''), ulangan, kode_kabkota) where berlaku;
+
+-- A sender's own words for a payment's status, and officers' reasons for a reversal or a finding, are encrypted. The plain
+-- columns hold '[terkunci]'. No fingerprint covers them. A job encrypts stored rows.
+alter table pembayaran add column kata_pengirim_enc bytea;
+alter table pembayaran_batal add column keterangan_enc bytea;
+alter table pembayaran_putusan add column keterangan_enc bytea;
+grant update (kata_pengirim_enc) on pembayaran to setara_pekerja;
+grant update (keterangan_enc) on pembayaran_batal to setara_pekerja;
+grant update (keterangan_enc) on pembayaran_putusan to setara_pekerja;
+create index if not exists pembayaran_polos on pembayaran (kode_kabkota) where kata_pengirim <> '[terkunci]';

@@ -4321,6 +4321,7 @@ create table pembayaran (
   batal_id uuid,
   berlaku boolean default true not null,
   diputus_pada timestamptz,
+  kata_pengirim_enc bytea,
   primary key (pembayaran_id, kode_kabkota),
   constraint pembayaran_berlaku check (((batal_id is null) or (not berlaku))) not valid,
   constraint pembayaran_bulan check (((jumlah_bulan >= 1) and (jumlah_bulan <= 12))) not valid,
@@ -4351,6 +4352,7 @@ create index pembayaran_keluarga_id on pembayaran (keluarga_id, tanggal) where (
 create index pembayaran_menunggu on pembayaran (kode_kabkota) where ((putusan_susulan = 'menunggu')
     and (keadaan = any (array['gagal_omspan', 'dikembalikan'])));
 create index pembayaran_periode on pembayaran (program, periode, kode_kabkota);
+create index pembayaran_polos on pembayaran (kode_kabkota) where (kata_pengirim <> '[terkunci]');
 create index pembayaran_rentang on pembayaran (program, kode_kabkota, periode, jumlah_bulan) where (jumlah_bulan > 1);
 create policy baca on pembayaran for select using (dalam_lingkup(kode_kabkota, null) and dalam_program(program)
     and likely((berlaku or dengan_batal())) and segel_tampak(segel));
@@ -4369,7 +4371,7 @@ create policy ralat on pembayaran for update using (dalam_lingkup(kode_kabkota, 
       or ((peran_sesi() = any (array['operator_desa', 'camat'])) and program_desa_sesi(program, kode_kabkota))));
 grant update (berlaku) on pembayaran to setara_nasional;
 grant insert, select on pembayaran to setara_nasional, setara_pekerja, setara_petugas;
-grant update (kata_pengirim, berlaku) on pembayaran to setara_pekerja;
+grant update (kata_pengirim, berlaku, kata_pengirim_enc) on pembayaran to setara_pekerja;
 grant update (putusan_susulan, batal_id, berlaku, diputus_pada) on pembayaran to setara_petugas;
 
 create table penerima_berkas (
@@ -6775,6 +6777,7 @@ create table pembayaran_batal (
   program text,
   keterangan text,
   kode_kabkota text not null,
+  keterangan_enc bytea,
   primary key (batal_id, kode_kabkota),
   constraint pembayaran_batal_sekali unique (pulih_id, kode_kabkota),
   constraint pembayaran_batal_dua_orang check (petugas_pertama <> petugas_id),
@@ -6791,7 +6794,7 @@ create policy buat on pembayaran_batal for insert with check (dalam_lingkup(kode
       and program_desa_sesi(program, kode_kabkota))))));
 create policy hapus_orang on pembayaran_batal for update to setara_pekerja using menghapus();
 grant insert, select on pembayaran_batal to setara_nasional, setara_pekerja, setara_petugas;
-grant update (keterangan) on pembayaran_batal to setara_pekerja;
+grant update (keterangan, keterangan_enc) on pembayaran_batal to setara_pekerja;
 
 create table pembayaran_kiriman (
   kiriman_id uuid not null,
@@ -7045,6 +7048,7 @@ create table pembayaran_putusan (
   keterangan text,
   meliputi text,
   kode_kabkota text not null,
+  keterangan_enc bytea,
   primary key (putusan_id, kode_kabkota),
   constraint pembayaran_putusan_dua_orang check (petugas_pertama <> petugas_id),
   check ((hasil = any (array['sesuai', 'dibawa', 'gugur', 'dibuka', 'ditutup']))),
@@ -7066,7 +7070,7 @@ create policy buat on pembayaran_putusan for insert with check (dalam_lingkup(ko
       and (peran_sesi() = case when (hasil = 'ditutup') then 'operator_desa' else 'camat' end))));
 create policy hapus_orang on pembayaran_putusan for update to setara_pekerja using menghapus();
 grant select on pembayaran_putusan to setara_nasional, setara_pekerja, setara_petugas;
-grant update (keterangan) on pembayaran_putusan to setara_pekerja;
+grant update (keterangan, keterangan_enc) on pembayaran_putusan to setara_pekerja;
 grant insert on pembayaran_putusan to setara_petugas;
 
 create table rekonsiliasi (

@@ -4,6 +4,7 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { PaymentRow } from './read-payments.ts'
 import { type Anggaran, listAnggaran, regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
+import { openTexts } from '../../core/kepesertaan/payment-texts.ts'
 
 type Said =
   | 'program'
@@ -28,20 +29,22 @@ export interface Payment extends Pick<PaymentRow, Said> {
 
 /** What programmes said since a month about the aid of these people and families of one regency, newest first. News that was sent again with more columns is one. */
 export async function findPayments(
-  { tx }: Pick<Act, 'tx'>,
+  { tx, keystore }: Pick<Act, 'tx' | 'keystore'>,
   { ids, kode_kabkota }: { ids: readonly string[]; kode_kabkota: string },
   since = '',
 ): Promise<Payment[]> {
   const news = sql`program, periode, keadaan, kata_pengirim, tanggal, jumlah, individu_id, keluarga_id`
-  const { rows } = await sql<Payment>`
-    select ${news}, lewat, max(jatuh_tempo) as jatuh_tempo, max(jumlah_bulan) as jumlah_bulan from (
-      select ${news}, ulangan, jatuh_tempo, jumlah_bulan, waktu, pembayaran_id,
+  const { rows: stored } = await sql<Stored>`
+    select ${news}, lewat, max(jatuh_tempo) as jatuh_tempo, max(jumlah_bulan) as jumlah_bulan,
+      ulangan, kata_pengirim_enc, min(pembayaran_id::text) as pembayaran_id from (
+      select ${news}, ulangan, jatuh_tempo, jumlah_bulan, waktu, pembayaran_id, kata_pengirim_enc,
         coalesce(lewat, min(lewat) over (partition by ${news}, ulangan)) as lewat
       from pembayaran
       where kode_kabkota = ${kode_kabkota} and (periode >= ${since} or to_char(tanggal, 'YYYY-MM') >= ${since})
         and (individu_id = any (${ids}::uuid[]) or keluarga_id = any (${ids}::uuid[]))) p
-    group by ${news}, lewat, ulangan
+    group by ${news}, lewat, ulangan, kata_pengirim_enc
     order by tanggal desc, min(waktu) desc, min(pembayaran_id::text)`.execute(tx)
+  const rows = joinSame(openTexts({ keystore }, 'pembayaran', stored))
   const codes = rows.flatMap(({ program }) => (regencyOfCode(program) ? program : []))
   if (codes.length === 0) return rows
   const made = await listAnggaran({ tx }, kode_kabkota, sql`program = any (${codes}::text[])`)
@@ -51,20 +54,47 @@ export async function findPayments(
   })
 }
 
+type Stored = Payment & { pembayaran_id: string; ulangan: number; kata_pengirim_enc: Buffer | null }
+
+/** The database can't tell that two encrypted texts are the same. */
+function joinSame(rows: readonly Stored[]): Payment[] {
+  const joined = new Map<string, Payment>()
+  for (const {
+    pembayaran_id: _id,
+    kata_pengirim_enc: _enc,
+    ulangan,
+    jatuh_tempo,
+    jumlah_bulan,
+    ...news
+  } of rows) {
+    const key = JSON.stringify([news, ulangan])
+    const newer = joined.get(key)
+    // news keeps the place of its first report
+    joined.delete(key)
+    joined.set(key, {
+      ...news,
+      jatuh_tempo: newer?.jatuh_tempo ?? jatuh_tempo,
+      jumlah_bulan: newer?.jumlah_bulan ?? jumlah_bulan ?? null,
+    })
+  }
+  return [...joined.values()]
+}
+
 export type Replaced = Pick<Payment, 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal'>
 
 /** By the id of each of these corrections, what it has replaced. */
 export async function findReplaced(
-  act: Pick<Act, 'tx'>,
+  act: Pick<Act, 'tx' | 'keystore'>,
   ids: readonly string[],
 ): Promise<Map<string, Replaced>> {
   if (ids.length === 0) return new Map()
   const { rows } = await withScope(act, SCOPE.reversedReports, () =>
     sql<
       Replaced & { id: string }
-    >`select n.pembayaran_id as id, o.keadaan, o.kata_pengirim, o.jumlah, o.tanggal from pembayaran n
+    >`select n.pembayaran_id as id, o.keadaan, o.kata_pengirim, o.jumlah, o.tanggal, o.pembayaran_id, o.kata_pengirim_enc
+      from pembayaran n
       join pembayaran o on o.pembayaran_id = n.meralat[1] and o.kode_kabkota = n.kode_kabkota
       where n.pembayaran_id = any (${ids}::uuid[]) and ${inRegency(act.tx, 'n')}`.execute(act.tx),
   )
-  return new Map(rows.map((row) => [row.id, row]))
+  return new Map(openTexts(act, 'pembayaran', rows).map((row) => [row.id, row]))
 }

@@ -5,6 +5,7 @@ import type { Cut } from '../../core/kepesertaan/hak/entries.ts'
 import { addPeriode, readPeriode } from '../../core/periode/wib.ts'
 import { MONTHS_IN } from '../penetapan/owed-months.ts'
 import type { KodeKeadaan } from './keadaan.ts'
+import { openTexts } from '../../core/kepesertaan/payment-texts.ts'
 
 /** One thing that a programme said about a family or person. News that was sent again with more columns is one. */
 export interface StoredReport {
@@ -34,7 +35,7 @@ type Row = StoredReport & { pembayaran_id: string; ulangan: number; lewat: strin
 
 /** By holder: at least the reports that touch these months, in the order of the events. */
 export async function readReports(
-  { tx }: Pick<Act, 'tx'>,
+  { tx, keystore }: Pick<Act, 'tx' | 'keystore'>,
   { kode_kabkota, program }: Omit<Cut, 'periode'>,
   ids: readonly string[],
   months: readonly string[],
@@ -46,11 +47,11 @@ export async function readReports(
   const { rows } = await sql<Row>`
     select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
       keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan,
-      diputus_pada
+      diputus_pada, kata_pengirim_enc
     from (${of('keluarga_id')} union all ${of('individu_id')}) b
     where program = ${program} and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
       and (periode >= ${first} or jumlah_bulan > 1 or keadaan <> 'dibayar')`.execute(tx)
-  for (const row of rows) row.ids = [row.pembayaran_id]
+  for (const row of openTexts({ keystore }, 'pembayaran', rows)) row.ids = [row.pembayaran_id]
   const reports = new Map<string, StoredReport[]>()
   for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
     reports.set(id, own.length === 1 ? own : groupSame(own).flatMap(joinRows).toSorted(byTime))

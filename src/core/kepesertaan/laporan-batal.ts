@@ -3,6 +3,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertGuarded } from '../../platform/audit/ledger.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
+import { lockText, openTexts } from './payment-texts.ts'
 
 /** A row of `pembayaran_batal`. */
 export interface Batal {
@@ -23,7 +24,12 @@ type NewBatal = Pick<Batal, 'batal_id' | 'jenis' | 'kode_kabkota'> & Partial<Bat
 
 /** `ids`: the rows that will name it. */
 export async function insertBatal(act: Act, batal: NewBatal, ids: readonly string[]): Promise<void> {
-  const row = { ...batal, sidik: digestIds(ids), waktu: act.now }
+  const row = {
+    ...batal,
+    ...lockText(act, 'pembayaran_batal', batal.batal_id, batal.keterangan ?? null),
+    sidik: digestIds(ids),
+    waktu: act.now,
+  }
   await insertGuarded(act, 'pembayaran_batal', [row])
 }
 
@@ -46,7 +52,7 @@ export async function findStanding(
         select p.batal_id from pembayaran_batal p where p.pulih_id = b.batal_id and p.kode_kabkota = b.kode_kabkota)
       order by b.waktu desc, b.batal_id`.execute(act.tx),
   )
-  return rows
+  return openTexts(act, 'pembayaran_batal', rows)
 }
 
 /** The files with the same bytes as these, which are one file to an officer. */

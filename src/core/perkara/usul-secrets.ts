@@ -3,10 +3,12 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 
 /** Stands in a plain column for an encrypted text. */
-const LOCKED = '[terkunci]'
+export const LOCKED = '[terkunci]'
 /** The fields of a request about a person that hold an officer's reason, or where the person went or came from. */
 const SECRET_FIELD = '(sebab|alasan|bukti|keterangan|catatan|kata|kode_kabkota_)[a-z_]*'
 const IS_SECRET = new RegExp(`^${SECRET_FIELD}$`)
+/** A request with one of these fields is about a person, or about people's payments. */
+const PERSONAL = ['individu_id', 'keterangan_temuan', 'sebab_batal_laporan', 'sebab_pulih_laporan']
 
 type Keys = Pick<Act, 'keystore'>
 
@@ -48,7 +50,7 @@ export function encryptInput(
   const secret = Object.entries(input).filter(
     ([name, value]) => IS_SECRET.test(name) && typeof value === 'string',
   )
-  if (secret.length === 0 || !('individu_id' in input)) return { isi: input, rahasia_enc: null }
+  if (secret.length === 0 || !PERSONAL.some((name) => name in input)) return { isi: input, rahasia_enc: null }
   return {
     isi: { ...input, ...Object.fromEntries(secret.map(([name]) => [name, LOCKED])) },
     rahasia_enc: encrypt(act, usul_id, 'rahasia_enc', JSON.stringify(Object.fromEntries(secret))),
@@ -79,7 +81,7 @@ export async function encryptStoredUsul(act: Act): Promise<void> {
     select usul_id, isi, rahasia_enc, sebab_penolakan, sebab_enc, diambil_pada, kode_kabkota from usul_tindakan
     where (diambil_pada is not null or waktu < ${act.now}::timestamptz - interval '7 days')
       and (sebab_penolakan <> ${LOCKED}
-        or rahasia_enc is null and isi ? 'individu_id' and isi::text ~ ${`"${SECRET_FIELD}": "`})`.execute(
+        or rahasia_enc is null and isi ?| ${PERSONAL}::text[] and isi::text ~ ${`"${SECRET_FIELD}": "`})`.execute(
     act.tx,
   )
   for (const row of rows) await rewriteUsul(act, decryptUsul(act, row))

@@ -19,6 +19,8 @@ const LIMITS: Readonly<Record<string, string>> = {
     'Versi lama tidak mengenal susulan, wali, dan perubahan yang menunggu petugas kedua. Tunda penetapan sampai diperbarui lagi.',
   '0230-usul-terkunci.sql':
     'Versi lama tidak bisa membaca alasan petugas dan daerah tujuan pindah. Tunda persetujuannya dan laporan pindah sampai diperbarui lagi.',
+  '0236-rahasia-warga.sql':
+    'Versi lama tidak bisa membaca kata bank dan alasan pada pembayaran. Tunda laporan pembayaran, penutupan tahap, dan penghapusan data sampai diperbarui lagi.',
 }
 
 /** What the operator must know before leaving the version in this folder; '' when going back to it costs nothing. */

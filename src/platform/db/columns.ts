@@ -1778,6 +1778,7 @@ export const COLUMNS = {
     batal_id: 'uuid',
     berlaku: 'boolean',
     diputus_pada: 'timestamp with time zone',
+    kata_pengirim_enc: 'bytea',
   },
   pembayaran_batal: {
     batal_id: 'uuid',
@@ -1791,6 +1792,7 @@ export const COLUMNS = {
     program: 'text',
     keterangan: 'text',
     kode_kabkota: 'text',
+    keterangan_enc: 'bytea',
   },
   pembayaran_berkas: {
     berkas_id: 'uuid',
@@ -1843,6 +1845,7 @@ export const COLUMNS = {
     keterangan: 'text',
     meliputi: 'text',
     kode_kabkota: 'text',
+    keterangan_enc: 'bytea',
   },
   penahanan: {
     tempat_id: 'uuid',

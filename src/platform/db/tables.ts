@@ -1927,6 +1927,7 @@ export interface Pembayaran {
   batal_id: string | null
   berlaku: Generated<boolean>
   diputus_pada: Date | null
+  kata_pengirim_enc: Buffer | null
 }
 
 export interface PembayaranBatal {
@@ -1941,6 +1942,7 @@ export interface PembayaranBatal {
   program: string | null
   keterangan: string | null
   kode_kabkota: string
+  keterangan_enc: Buffer | null
 }
 
 export interface PembayaranBerkas {
@@ -1997,6 +1999,7 @@ export interface PembayaranPutusan {
   keterangan: string | null
   meliputi: string | null
   kode_kabkota: string
+  keterangan_enc: Buffer | null
 }
 
 export interface Penahanan {

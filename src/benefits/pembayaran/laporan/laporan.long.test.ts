@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import { after, test } from 'node:test'
+import { sql } from 'kysely'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createFamily, type Relative } from '../../../../test/support/jawaban.ts'
 import { reportDeath } from '../../../../test/support/kematian.ts'
@@ -11,6 +12,7 @@ import { createMitra, createMitraApp } from '../../../../test/support/mitra.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
 import {
   act,
+  actor,
   appointElsewhere,
   createRegency,
   DESA,
@@ -27,6 +29,9 @@ import { findPayments, findReplaced } from '../payment-store.ts'
 import { getOwnScheme } from '../reconcile/decide-findings.ts'
 import { idOf } from './match-stored.ts'
 import { findCollectors, recordCash, type Tick } from './record-cash.ts'
+import { findStanding } from '../../../core/kepesertaan/laporan-batal.ts'
+import { encryptStored } from '../../../records/individu/encrypt-stored.ts'
+import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -152,6 +157,47 @@ test('the page asks whether a differing row corrects or adds, and shows the find
   assert.deepEqual(await said('17a'), ['dibayar 10-21 6000000'])
   await byTwo('restoreLaporan', { batal_id })
   assert.deepEqual(await said('17a'), ['dibayar 10-21 600000'])
+})
+
+test('a bank’s words and an officer’s reason are encrypted, also stored ones, and erasure reaches them', async () => {
+  const { nik, keluarga_id, individu_id } = await addFamily('Wakidjan', { program: '' })
+  const row = `${nik},BPNT,2026-11,EXCLUDE JUDOL,2026-11-12,`
+  const words = async (): Promise<unknown[]> =>
+    (
+      await act(regency, 'hendra', (own) => findPayments(own, { ids: [keluarga_id], kode_kabkota: '3201' }))
+    ).map((one) => one.kata_pengirim)
+  const assertLocked = async (): Promise<void> => {
+    for (const table of ['pembayaran', 'pembayaran_batal', 'usul_tindakan', 'audit', 'rekonsiliasi'])
+      assert.doesNotMatch(JSON.stringify((await owner.query(`select * from ${table}`)).rows), /JUDOL/, table)
+  }
+  await upload(`${HEAD}\n${row}`)
+  assert.equal((await upload(`${HEAD}\n${row}`)).sudah_tercatat, 1)
+  await upload(`${HEAD},lewat\n${row},bank`)
+  assert.deepEqual(await words(), ['EXCLUDE JUDOL'])
+  const laporan_id = (await findRow('keluarga_id = $1', keluarga_id)).pembayaran_id
+  const reverse = (): Promise<string> =>
+    byTwo('reverseLaporan', { laporan_id, sebab_batal_laporan: 'Wakidjan tidak main JUDOL.' })
+  const first = await reverse()
+  await assertLocked()
+  await owner.query(
+    "update pembayaran set kata_pengirim = 'EXCLUDE JUDOL', kata_pengirim_enc = null where keluarga_id = $1",
+    [keluarga_id],
+  )
+  await owner.query(
+    "update pembayaran_batal set keterangan = 'JUDOL', keterangan_enc = null where batal_id = $1",
+    [first],
+  )
+  await encryptStored(regency.setara, actor('sistem'))
+  await assertLocked()
+  await byTwo('restoreLaporan', { batal_id: first })
+  assert.deepEqual(await words(), ['EXCLUDE JUDOL'])
+  const batal_id = await reverse()
+  await act(regency, 'sistem', (own) => eraseIndividu(own, individu_id))
+  assert.equal(await findRow('keluarga_id = $1 and kata_pengirim_enc is not null', keluarga_id), undefined)
+  const [batal] = await act(regency, 'hendra', (own) =>
+    findStanding(own, '3201', sql`b.batal_id = ${batal_id}`),
+  )
+  assert.equal(batal?.keterangan, '[dihapus] tidak main JUDOL.')
 })
 
 test('without an answer a differing row is an addition, and a later status is never a correction', async () => {

@@ -9,6 +9,7 @@ import { FAILED, type KodeKeadaan } from '../keadaan.ts'
 import type { PaymentRow } from '../read-payments.ts'
 import { groupSame, type StoredReport } from '../stored-reports.ts'
 import type { Sending } from './sending.ts'
+import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 
 /** A row, and whom it is about. */
 export interface Report {
@@ -123,7 +124,8 @@ async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]
   const query = sql<Stored>`
     select p.pembayaran_id, coalesce(p.individu_id, p.keluarga_id) as pemilik_id, coalesce(d.digabung_ke, p.disebut_id) as disebut_id,
       p.program, p.periode, p.keadaan, p.kata_pengirim, p.tanggal, p.jumlah, p.lewat, p.jatuh_tempo, p.jumlah_bulan, p.berkas_id,
-      p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku, coalesce(p.putusan_susulan <> 'menunggu', false) as "isDecided"
+      p.kata_pengirim_enc, p.baris, p.kiriman_id, p.mitra_id, p.ulangan, p.ditandai, p.berlaku,
+      coalesce(p.putusan_susulan <> 'menunggu', false) as "isDecided"
     from (${of('individu_id', people)} union all ${of('keluarga_id', families)}) p
     left join (select individu_id, digabung_ke, kode_kabkota from individu where kode_kabkota = ${kode_kabkota}) d
       on d.individu_id = p.disebut_id and d.kode_kabkota = p.kode_kabkota
@@ -131,7 +133,7 @@ async function findStored(act: Act, kode_kabkota: string, all: readonly Placed[]
       and p.periode = any (${distinct(({ report }) => report.row.periode)}::text[])
     order by p.waktu, p.ulangan, p.baris, p.pembayaran_id`
   return withScope(act, SCOPE.allReports, () =>
-    withPlan(act, 'byKeys', async () => (await query.execute(act.tx)).rows),
+    withPlan(act, 'byKeys', async () => openTexts(act, 'pembayaran', (await query.execute(act.tx)).rows)),
   )
 }
 

@@ -27,6 +27,7 @@ import {
 import { openPrograms, tellProgram } from './programs.ts'
 import { addTouched, lockReports, type Touched } from './sending.ts'
 import { refreshTouched } from './sum-findings.ts'
+import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 
 const BY_TWO = {
   isFromRow: true,
@@ -184,20 +185,21 @@ async function findMeant(act: Act, kode_kabkota: string, asked: Asked): Promise<
   return groupSame(theirs).find((same) => same.some(({ id }) => id === named.id)) ?? [named]
 }
 
-async function findRows({ tx }: Act, kode_kabkota: string, which: RawBuilder<unknown>): Promise<Row[]> {
+async function findRows(act: Act, kode_kabkota: string, which: RawBuilder<unknown>): Promise<Row[]> {
   const { rows } = await sql<Row>`
     select id, coalesce(individu_id, keluarga_id, id) as pemilik_id, program, periode, jumlah_bulan, keadaan, kata_pengirim, jumlah,
-      tanggal, lewat, ulangan, baris, "isDecided"
+      tanggal, lewat, ulangan, baris, "isDecided", kata_pengirim_enc
     from (
       select pembayaran_id as id, individu_id, keluarga_id, program, periode, jumlah_bulan, keadaan, kata_pengirim, jumlah, tanggal,
-        lewat, ulangan, baris, coalesce(putusan_susulan <> 'menunggu', false) as "isDecided", berkas_id, batal_id, berlaku
+        lewat, ulangan, baris, coalesce(putusan_susulan <> 'menunggu', false) as "isDecided", berkas_id, batal_id, berlaku,
+        kata_pengirim_enc
       from pembayaran where kode_kabkota = ${kode_kabkota}
       union all
       select lepas_id, null::uuid, null::uuid, program, periode, null::smallint, 'dibayar', null::text, jumlah, tanggal,
-        null::text, 0::smallint, baris, false, berkas_id, batal_id, batal_id is null
+        null::text, 0::smallint, baris, false, berkas_id, batal_id, batal_id is null, null::bytea
       from pembayaran_lepas where kode_kabkota = ${kode_kabkota}) r
-    where ${which} order by baris, id`.execute(tx)
-  return rows
+    where ${which} order by baris, id`.execute(act.tx)
+  return openTexts(act, 'pembayaran', rows, 'id')
 }
 
 async function changeReports(

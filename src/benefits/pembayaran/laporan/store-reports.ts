@@ -11,6 +11,7 @@ import { retractPayments, tellPayments } from '../tell-payments.ts'
 import { idOf, type Match, matchStored, type Placed, type Report } from './match-stored.ts'
 import { noteServed } from './note-served.ts'
 import { lockReports, type Sending } from './sending.ts'
+import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
 
 interface Held extends Placed {
   /** It is stored under a sealed person, and not under her family. */
@@ -113,7 +114,6 @@ function formatRow(act: Act, match: Outcome, sending: Sending): object {
     program: row.program,
     periode: row.periode,
     keadaan: row.keadaan,
-    kata_pengirim: row.kata_pengirim,
     tanggal: row.tanggal,
     jumlah: row.jumlah,
     lewat: row.lewat,
@@ -133,6 +133,7 @@ function formatRow(act: Act, match: Outcome, sending: Sending): object {
     kiriman_id: sending.kiriman_id,
     mitra_id: sending.mitra_id,
     kode_kabkota: one.kode_kabkota,
+    ...lockText(act, 'pembayaran', pembayaran_id, row.kata_pengirim),
   }
 }
 

@@ -11,6 +11,7 @@ import { findMoversDue } from '../paid-apart.ts'
 import { type Complaint, findComplaints } from './complaints.ts'
 import type { Resolution } from './line.ts'
 import { listPeriods, periodOf, type Scheme } from './scheme.ts'
+import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
 
 /** What holds for all lines of some periods of a programme. It is read once, and then serves any number of batches. */
 export interface Book {
@@ -86,17 +87,18 @@ export function openBook(act: Act, scheme: Scheme, months: Iterable<string>): Pr
 
 /** An answer for all of a kind may name many findings, so only those of these periods are read. */
 async function findResolutions(
-  { tx }: Act,
+  { tx, keystore }: Act,
   { kode_kabkota, program }: Scheme,
   periods: readonly string[],
 ): Promise<Resolution[]> {
   const { rows } = await sql<Omit<Resolution, 'meliputi'> & { meliputi: string | null }>`
-    select temuan_id, periode, jumlah_bulan, jenis, hasil, keterangan, meliputi, sampai, waktu from pembayaran_putusan
+    select temuan_id, periode, jumlah_bulan, jenis, hasil, keterangan, meliputi, sampai, waktu, putusan_id, keterangan_enc
+    from pembayaran_putusan
     where kode_kabkota = ${kode_kabkota} and program = ${program}
       and (temuan_id is not null or periode = any (${periods}::text[])) order by waktu, putusan_id`.execute(
     tx,
   )
-  return rows.map((row) => ({
+  return openTexts({ keystore }, 'pembayaran_putusan', rows).map((row) => ({
     ...row,
     meliputi: row.meliputi === null ? null : new Set(row.meliputi.split(' ')),
   }))

@@ -16,6 +16,7 @@ import { COMPLAINTS, FINDING_KINDS, type Finding, type FindingKind, isAmong, SHO
 import { recount, refreshTotals } from './recount.ts'
 import { findOwnScheme, periodOf, type Scheme } from './scheme.ts'
 import { selectVisible, walkLines } from './walk-lines.ts'
+import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
 
 export const KodeProgram = Type.String({ pattern: '^[A-Z][A-Z0-9_]{1,23}$' })
 
@@ -78,8 +79,8 @@ export const resolveTemuan = defineOfficeAct('pembayaran', 'resolveTemuan', {
     const meliputi = temuan_id === null && hasil !== 'dibuka' ? await listAll(act, scheme, input) : null
     const sampai = (await findUsul(act, putusan_id))?.waktu ?? act.now
     const by = { petugas_pertama: first?.petugas_id, petugas_id: act.actor.petugas_id }
-    const keterangan = input.keterangan_temuan
-    const row = { ...isi, ...by, meliputi, sampai, waktu: act.now, keterangan, kode_kabkota }
+    const reason = lockText(act, 'pembayaran_putusan', putusan_id, input.keterangan_temuan)
+    const row = { ...isi, ...by, meliputi, sampai, waktu: act.now, ...reason, kode_kabkota }
     await insertGuarded(act, 'pembayaran_putusan', [row])
     await recordAudit(act, { jenis: 'pembayaran.resolve_temuan', kode_kabkota, subject_id: null, isi })
     await refreshTotals(act, scheme, listMonthsFrom(span.periode, span.jumlah_bulan))

@@ -19,6 +19,7 @@ import { findUsul } from '../../../core/perkara/usul-store.ts'
 import { lockReports } from '../laporan/sending.ts'
 import { type Failure, findFailures } from './find-failures.ts'
 import { oweArrears } from '../../../core/kepesertaan/hak/arrears.ts'
+import { lockText } from '../../../core/kepesertaan/payment-texts.ts'
 
 /** An earlier release showed these months as owed and put them on no list, so the office may have paid them in another way. */
 const IS_UNDECIDED = sql`u.disusulkan is null and u.sampai >= u.dari`
@@ -88,11 +89,16 @@ export const decideSusulan = defineOfficeAct('penerima', 'decideSusulan', {
 })
 
 /** One for each report, which the year's account shows as its answered finding. */
-async function recordAnswers(act: Act, failures: readonly Failure[], answer: object): Promise<void> {
+async function recordAnswers(
+  act: Act,
+  failures: readonly Failure[],
+  answer: Record<string, unknown> & { keterangan: string },
+): Promise<void> {
   const sign = createSign(act.keystore)
   const reports = new Map(failures.flatMap((one) => one.reportIds.map((id) => [sign('temuan', id), one])))
   const rows = [...reports].map(([temuan_id, { program, dari, kode_kabkota }]) => ({
     ...answer,
+    ...lockText(act, 'pembayaran_putusan', temuan_id, answer.keterangan),
     putusan_id: temuan_id,
     temuan_id,
     jenis: 'gagal',

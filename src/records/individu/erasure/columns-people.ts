@@ -1,8 +1,10 @@
 import { sql } from 'kysely'
 import { NASIONAL } from '../../../platform/audit/entry.ts'
-import { type Declarations, ERASED, inRegencies, isAmong, noHash, ofPerson } from './declare.ts'
+import { type Declarations, type Reach, ERASED, inRegencies, isAmong, noHash, ofPerson } from './declare.ts'
 import { leaveAll } from './leave-all.ts'
 import { eraseFieldWork } from './erase-field-work.ts'
+import { PAYMENT_KEY } from '../../../core/kepesertaan/payment-texts.ts'
+import { eraseMentions } from './mentions.ts'
 
 /** The register: people, families, and what they receive. */
 export const PEOPLE: Declarations = {
@@ -114,12 +116,12 @@ export const PEOPLE: Declarations = {
     rewritten: {
       rows: (traces) => sql`kata_pengirim is not null and ${inRegencies(traces)}
         and (${isAmong('individu_id', traces.records)} or ${isAmong('keluarga_id', traces.families)})`,
-      to: { kata_pengirim: ERASED },
+      to: { kata_pengirim: ERASED, kata_pengirim_enc: null },
     },
   },
-  pembayaran_batal: { mentions: { column: 'keterangan', id: 'batal_id' } },
+  pembayaran_batal: reachReason('pembayaran_batal', 'batal_id'),
   pembayaran_berkas: { nobody: 'program' },
-  pembayaran_putusan: { mentions: { column: 'keterangan', id: 'putusan_id' } },
+  pembayaran_putusan: reachReason('pembayaran_putusan', 'putusan_id'),
   rekonsiliasi: { stays: 'isi' },
   anggaran: { nobody: 'nama barang sumber_dana' },
   anggaran_sk: {
@@ -155,4 +157,16 @@ export const PEOPLE: Declarations = {
   kiriman_foto: { keyed: { fieldWork: 'isi_enc kecil_enc' }, stays: 'keterangan sidik' },
   tindak_lanjut: { keyed: { fieldWork: 'isi_enc kata_enc' } },
   temuan: { keyed: { fieldWork: 'isi_enc' } },
+}
+
+/** An officer's reason about payments: plain in a row of an earlier version, and otherwise encrypted. */
+function reachReason(table: string, id: string): Reach {
+  const column = 'keterangan_enc'
+  return {
+    mentions: { column: 'keterangan', id },
+    custom: {
+      columns: column,
+      erase: (act, traces) => eraseMentions(act, traces, table, { column, id, key: PAYMENT_KEY }),
+    },
+  }
 }
