@@ -34,6 +34,7 @@ export const citizen: CitizenPage<Kelayakan> = {
   hasCounterPin: true,
   read: ({ now }, { status, rinci }) => ({
     keepsReason: !STAYS.includes(status),
+    isUnchanged: status === 'layak',
     rows: (bahasa) => [{ key: 'kasus.perkara.kelayakanTentang', value: sayTarget(bahasa, rinci) }],
     paragraphs: (bahasa, view) => listParagraphs(bahasa, view, rinci, dateOf(now)),
   }),

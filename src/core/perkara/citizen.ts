@@ -40,6 +40,8 @@ export interface CitizenPage<D = unknown> {
 
 /** The kind's own section, and what is different on the page of this one case. Plain data, so the kind needs no HTML. */
 export interface OwnPart {
+  /** It has ended and changed nothing, so its status says all. */
+  isUnchanged?: boolean
   /** Below the status, in the same list. */
   rows?(bahasa: Bahasa): readonly OwnRow[]
   /** Below the next step. */

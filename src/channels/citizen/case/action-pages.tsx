@@ -38,7 +38,7 @@ interface ActionsProps {
  * needs.
  */
 export function ActionsSection(props: ActionsProps) {
-  const { tindakan: words } = wordsIn(props.context.bahasa).kasus
+  const { tindakan: words, pinLain } = wordsIn(props.context.bahasa).kasus
   // that form stands under each programme
   const forms = props.forms.filter(({ tindakan }) => tindakan !== 'contestAid')
   const acts = forms.map(({ tindakan }) => tindakan)
@@ -47,7 +47,10 @@ export function ActionsSection(props: ActionsProps) {
       <h2 class="govuk-heading-m">{words.judul}</h2>
       <Voice context={props.context} read={(bahasa) => readOutActs(bahasa, acts)} />
       {forms.map((form) => (
-        <ActionForm {...props} form={form} />
+        <>
+          {form.tindakan === 'changePin' && props.ticket?.isHanded && <p class="govuk-body-s">{pinLain}</p>}
+          <ActionForm {...props} form={form} />
+        </>
       ))}
     </section>
   )
@@ -74,10 +77,9 @@ export function ActionForm(props: Omit<ActionsProps, 'forms'> & { form: HolderFo
   const typed = isWrong ? outcome.typed : {}
   const ticket = tindakan === 'changePin' ? props.ticket : undefined
   return (
-    <details class="tindakan" open={isWrong || URGENT.includes(tindakan) || ticket?.isHanded === true}>
+    <details class="tindakan" open={isWrong || URGENT.includes(tindakan)}>
       <summary>{about?.title ?? words.judul}</summary>
       <form method="post" action={addressOf(context.bahasa, '/kasus/tindakan')} autocomplete="off">
-        {ticket?.isHanded && <p class="govuk-body">{wordsIn(context.bahasa).kasus.pinLain}</p>}
         {ticket && <TicketOpenings context={context} ticket={ticket} />}
         {about && <p class="govuk-body">{about.lead}</p>}
         <p class="govuk-body">{words.petunjuk}</p>

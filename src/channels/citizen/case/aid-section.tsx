@@ -49,8 +49,8 @@ export function AidSection(props: Props) {
           : fill(kata.kata, { bulan: formatPeriode(context.bahasa, aid.periode) })}
       </p>
       {own.access?.isCard && <p class="govuk-body-s">{saya.kartu}</p>}
-      {theirs.map((one) => (
-        <AidCard {...props} one={one} />
+      {theirs.map((one, at) => (
+        <AidCard {...props} one={one} above={theirs.slice(0, at)} />
       ))}
       {others.length > 0 && (
         <Fold title={saya.lipat.program} isOpen={others.some(({ program }) => program.program === mistyped)}>
@@ -63,7 +63,7 @@ export function AidSection(props: Props) {
   )
 }
 
-function AidCard(props: Props & { one: ShownAid }) {
+function AidCard(props: Props & { one: ShownAid; above?: readonly ShownAid[] }) {
   const { context, own, one } = props
   const { bahasa } = context
   const { program, isReceiving, alasan, notes = [] } = one
@@ -76,7 +76,9 @@ function AidCard(props: Props & { one: ShownAid }) {
       </h3>
       {isReceiving && account.isGiven && <Worth bahasa={bahasa} aid={one} />}
       {isReceiving && notes.length > 0 && <p class="govuk-body">{formatAmountNotes(bahasa, notes)}</p>}
-      {account.state !== 'kendala' && <Reason bahasa={bahasa} own={own} aid={one} />}
+      {account.state !== 'kendala' && (
+        <Reason bahasa={bahasa} own={own} aid={one} above={props.above ?? []} />
+      )}
       <BookPart {...props} account={account} />
       <WrongForm {...props} />
     </div>
@@ -104,17 +106,39 @@ function Worth({ bahasa, aid }: { bahasa: Bahasa; aid: ShownAid }) {
 /** These say no more than the tag. */
 const PLAIN: readonly string[] = ['program.masuk_kuota', 'program.tercatat']
 
-function Reason({ bahasa, own, aid }: { bahasa: Bahasa; own: OwnCase; aid: ShownAid }) {
+function sayReason(bahasa: Bahasa, aid: ShownAid): string {
+  return `${sayAlasan(bahasa, findAlasan(aid.alasan, aid.program.program)).kata} ${sayAdvice(bahasa, aid)}`
+}
+
+/** A reason that holds for several programmes is said once. */
+function Reason({
+  bahasa,
+  own,
+  aid,
+  above,
+}: {
+  bahasa: Bahasa
+  own: OwnCase
+  aid: ShownAid
+  above: readonly ShownAid[]
+}) {
   const { program, isReceiving, alasan } = aid
   if (PLAIN.includes(alasan) || (own.access?.isCard && alasan !== 'program.berakhir')) return null
   const words = sayAlasan(bahasa, findAlasan(alasan, program.program))
   const criterion = isReceiving ? null : criterionOf(program, alasan)
   const stop = own.saya?.stops.find((one) => one.program === program.program && one.alasan !== alasan)
   const said = stop && sayStop(bahasa, stop)
+  const text = sayReason(bahasa, aid)
+  const same = above.find(
+    (one) =>
+      one.alasan === alasan && openAccount(one, own).state !== 'kendala' && sayReason(bahasa, one) === text,
+  )
   return (
     <>
-      <p class="govuk-body" lang={words.lang}>
-        {words.kata} {sayAdvice(bahasa, aid)}
+      <p class="govuk-body" lang={same ? undefined : words.lang}>
+        {same
+          ? fill(wordsIn(bahasa).saya.alasanSama, { program: sayProgram(bahasa, same.program.program) })
+          : text}
       </p>
       {said && (
         <p class="govuk-body">

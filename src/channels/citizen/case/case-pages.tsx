@@ -83,10 +83,7 @@ export function CasePage({ context, own, session, newId, outcome = {}, alamat = 
   // a ticket that was made only to open this page has no case to tell of
   const hasCase = !saya || own.audience.shows.includes('notes') || own.audience.hidesStatus === true
   const state = hasCase && <OwnState context={context} own={own} title={title} />
-  // a finished correction that has nothing to explain gives way to the book
-  const isSettled =
-    pageOf(own.jenis).isAboutData && !isWaiting(own) && !own.reason && !own.isReasonClosed && !own.related
-  const isPast = own.bantuan !== null && (isGranted(own) || isSettled)
+  const isPast = own.bantuan !== null && (isGranted(own) || isSettled(own))
   return (
     <Page
       context={{ ...context, path: '/kasus' }}
@@ -137,12 +134,12 @@ function WayIn({ context, own }: Pick<CaseProps, 'context' | 'own'>) {
   )
 }
 
-/** What few readers came for. On "Bantuan saya" it is folded. */
+/** What few readers came for. Below their aid it is folded. */
 function Rest({ context, own, session, newId, outcome, alamat }: Required<CaseProps>) {
   const { saya, bantuan } = wordsIn(context.bahasa)
   const { foto, report } = outcome
   const shared = { context, session }
-  const isFolded = Boolean(own.saya)
+  const isFolded = Boolean(own.saya ?? own.bantuan)
   const isRankWrong = report?.receipt === null && report.typed.kolom === 'desil'
   return (
     <>
@@ -200,15 +197,24 @@ function Rest({ context, own, session, newId, outcome, alamat }: Required<CasePr
 /** On "Bantuan saya" the case has a heading of its own. A proposal that was granted has said all in its status. */
 function OwnState({ context, own, title }: Pick<CaseProps, 'context' | 'own'> & { title: string }) {
   const state = <State context={context} own={own} />
-  if (!own.saya) return state
+  if (!own.saya && !(own.bantuan && isGranted(own))) return state
   return (
-    <Fold title={`${title}: ${wordsOfStatus(context.bahasa, own).nama}`} isFolded={isGranted(own)}>
+    <Fold
+      title={`${title}: ${wordsOfStatus(context.bahasa, own).nama}`}
+      isFolded={isGranted(own) || (own.part.isUnchanged === true && isSettled(own))}
+    >
       <section>
         <h2 class="govuk-heading-m">{title}</h2>
         {state}
       </section>
     </Fold>
   )
+}
+
+/** A finished correction or review that has nothing to explain gives way to the book. */
+function isSettled(own: OwnCase): boolean {
+  const isMinor = own.part.isUnchanged ?? pageOf(own.jenis).isAboutData ?? false
+  return isMinor && !isWaiting(own) && !own.reason && !own.isReasonClosed && !own.related
 }
 
 function isGranted({ usulan, status }: OwnCase): boolean {

@@ -5,6 +5,7 @@ import type { PerkaraRow } from '../../../core/perkara/perkara-store.ts'
 import type { OwnCase } from './own-case.ts'
 import { readAccess } from './access.ts'
 import type { Holder } from './holder.ts'
+import { findKind } from '../../../core/perkara/steps.ts'
 
 /** The statuses whose reason only the social office prints. */
 const DECIDED: readonly string[] = Object.values(KABAR_RULES).flatMap(({ closed, kind, during }) =>
@@ -26,8 +27,11 @@ export async function hidesReason(act: Act, perkara: PerkaraRow, holder: Holder)
 /** The village's own letter gives the reason of a proposed ending, to be answered, until the office has printed it. */
 async function isClosed(
   { tx }: Act,
-  { perkara_id, individu_id, kode_kabkota, status }: PerkaraRow,
+  { perkara_id, individu_id, kode_kabkota, jenis, status }: PerkaraRow,
 ): Promise<boolean> {
+  // kinds share the names of statuses, and no letter would bring the reason of an open notice
+  const kode = findKind(jenis)?.kabar?.[status]
+  if (kode && KABAR_RULES[kode].kind === 'decision') return KABAR_RULES[kode].closed !== undefined
   if (DECIDED.includes(status)) return true
   const { rows } = await sql<{ dicetak_dinas: Date | null }>`
     select dicetak_dinas from kabar

@@ -267,7 +267,7 @@ test('the village’s PIN reads no reason and starts no time limit, but appeals;
   await take(regency, id, head, decideKeberatan, { ke: 'ditolak', kata: 'Sawahnya luas.' })
   assert.doesNotMatch(await pageOf(key), /Sawahnya/)
   for (const x of [perkara_id, id])
-    console.log('DBG', code, words, wordsOf((await ask('rina', 'GET', `/petugas/perkara/${x}`)).body))
+    console.log('DBG', code, words, wordsOf((await ask('rina', 'GET', `/petugas/kasus/${x}`)).body))
   assert.match(await pageOf(await renewPin('budi', perkara_id)), new RegExp(`${words}.*Sawahnya`, 's'))
 })
 
@@ -303,7 +303,7 @@ test('a secret appeal changes no answer to another, by the village’s PIN or it
     )
     const ids = await listAppeals(akar_id)
     assert.equal(ids.length, hasSecret ? 4 : 3)
-    assert.match((await ask('sri', 'GET', `/petugas/perkara/${ids.at(-1)}`)).body, /Motornya pinjaman/)
+    assert.match((await ask('sri', 'GET', `/petugas/kasus/${ids.at(-1)}`)).body, /Motornya pinjaman/)
     for (const id of ids) await take(regency, id, 'sri', reviewKeberatan, { alasan: 'kabul' })
     for (const id of ids) await take(regency, id, head, decideKeberatan, { ke: 'dikabulkan', kata: 'Benar.' })
     assert.equal((await readCase(regency, akar_id)).status, 'layak')

@@ -138,7 +138,7 @@ export function RankSection(props: Props & { peringkat: FamilyRank }) {
           <p class="govuk-body">
             {own.luar?.includes('kementerian') ? kata.olehDinas : kata.olehKementerian}
           </p>
-          <Deadline bahasa={bahasa} of={own.rankDue} />
+          <Deadline bahasa={bahasa} of={own.rankDue} late={wordsIn(bahasa).pelayanan.terlambat} />
         </>
       )}
       <p class="govuk-body">

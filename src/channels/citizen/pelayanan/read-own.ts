@@ -30,14 +30,16 @@ export interface OwnReferral {
 export async function readPelayananPart(
   act: Act,
   perkara: PerkaraRow,
-  own: Pick<OwnCase, 'audience' | 'mayReport' | 'saya' | 'notes' | 'forms'>,
+  own: Pick<OwnCase, 'audience' | 'mayReport' | 'saya' | 'notes' | 'forms' | 'isReasonClosed'>,
 ): Promise<Partial<OwnCase>> {
   if (!own.audience.shows.includes('referral'))
     return own.mayReport && own.saya?.reach === 'person'
       ? { pelayanan: await readOfPerson(act, perkara) }
       : {}
   return {
-    pelayanan: await tellReferrals(act, [perkara]),
+    pelayanan: (await tellReferrals(act, [perkara])).map((one) =>
+      own.isReasonClosed ? { ...one, words: null } : one,
+    ),
     words: null,
     // a provider's answer counts when an officer has recorded it, and nobody would read a note on an ended case
     notes: own.notes.filter(({ jenis }) => jenis === 'bukti'),

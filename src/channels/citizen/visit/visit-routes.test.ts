@@ -128,7 +128,7 @@ test('a refused request that waited offline reaches an officer once, also withou
     const { body } = await createOfficeClient(regency)(
       'budi',
       'GET',
-      `/petugas/pertolongan/${rows[0].pertolongan_id}`,
+      `/petugas/pertolongan/answerPertolongan?pertolongan_id=${rows[0].pertolongan_id}`,
     )
     for (const said of [typed.nama_lengkap, typed.desa, typed.alamat, typed.telepon, typed.cerita])
       assert.ok(body.includes(said), said)
