@@ -21,6 +21,7 @@ import { kindOfDecided } from './grant-keberatan.ts'
 import { isForwarded, keberatan } from './steps.ts'
 import { textCell } from './submit-keberatan.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
+import { findCatatan } from '../../core/perkara/catatan.ts'
 
 /** The purpose for opening the person's data, as the person can read it. */
 const PURPOSE: Keperluan = 'keberatan'
@@ -46,13 +47,14 @@ export async function lookKeberatan(act: Act, perkara: Perkara): Promise<Look> {
   )
   const key = await getSubjectKey(act, subject_id)
   const said = rows.map(({ isi_enc }) => [act.keystore.decryptField(key, textCell(perkara_id), isi_enc)])
+  const added = (await findCatatan(act, keberatan, perkara)).map(({ isi }) => [isi])
   await recordAudit(act, { jenis: 'keberatan.open', kode_kabkota, perkara_id, subject_id, isi: {} })
   const advice =
     act.actor.peran === 'verifikator' && !isForwarded(perkara, act.luar) ? [] : await readAdvice(act, perkara)
   return {
     title: shownName(fakta),
     sections: [
-      { title: say('lihat_keberatan.disampaikan'), rows: said },
+      { title: say('lihat_keberatan.disampaikan'), rows: [...said, ...added] },
       ...advice,
       ...(await readDecision(act, perkara)),
     ],

@@ -266,8 +266,6 @@ test('the village’s PIN reads no reason and starts no time limit, but appeals;
   await take(regency, id, 'sri', reviewKeberatan, { alasan: 'tolak' })
   await take(regency, id, head, decideKeberatan, { ke: 'ditolak', kata: 'Sawahnya luas.' })
   assert.doesNotMatch(await pageOf(key), /Sawahnya/)
-  for (const x of [perkara_id, id])
-    console.log('DBG', code, words, wordsOf((await ask('rina', 'GET', `/petugas/kasus/${x}`)).body))
   assert.match(await pageOf(await renewPin('budi', perkara_id)), new RegExp(`${words}.*Sawahnya`, 's'))
 })
 
