@@ -2,8 +2,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import type { Cell } from '../../platform/keys/keys.ts'
-import { LOCKED } from '../perkara/usul-secrets.ts'
+import { type Cell, LOCKED } from '../../platform/keys/keys.ts'
 
 /** The installation's: a report may be a family's, and a reason may be about many people. */
 export const PAYMENT_KEY = ['pembayaran', ''] as const

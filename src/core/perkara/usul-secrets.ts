@@ -1,9 +1,8 @@
 // What a request of two officers says about a person is encrypted. Rows of earlier versions are read as they are.
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { LOCKED } from '../../platform/keys/keys.ts'
 
-/** Stands in a plain column for an encrypted text. */
-export const LOCKED = '[terkunci]'
 /** The fields of a request about a person that hold an officer's reason, or where the person went or came from. */
 const SECRET_FIELD = '(sebab|alasan|bukti|keterangan|catatan|kata|kode_kabkota_)[a-z_]*'
 const IS_SECRET = new RegExp(`^${SECRET_FIELD}$`)

@@ -67,6 +67,9 @@ export interface Keystore {
   fingerprints(): ReadonlyMap<string, Buffer>
 }
 
+/** Stands in a plain column for an encrypted text. */
+export const LOCKED = '[terkunci]'
+
 const KEY_VERSION = 1
 const HEAD = Buffer.of(KEY_VERSION)
 

@@ -96,7 +96,7 @@ export async function actOnCase(
 }
 
 /** The words of a second appeal against one decision are kept with the first. */
-export async function addToAppeal(act: Act, perkara_id: string, sent: SentForm): Promise<void> {
+export async function addToKeberatan(act: Act, perkara_id: string, sent: SentForm): Promise<void> {
   const { isi = '' } = typedOf(WORDS, sent)
   const perkara = await getRow(act, perkara_id)
   const jenis = perkara.tenggat === null ? 'belum_selesai' : 'bukti'

@@ -14,7 +14,7 @@ import type { Penilaian } from '../../../measures/indikator/penilaian.ts'
 import { proveOwn, type Shown } from '../../../oversight/log/prove-own.ts'
 import { findLogReceipt } from '../../../oversight/log/receipt-store.ts'
 import { readPelayananPart } from '../pelayanan/read-own.ts'
-import { actOnCase, addToAppeal, type SentForm } from './act-on-case.ts'
+import { actOnCase, addToKeberatan, type SentForm } from './act-on-case.ts'
 import { dropPromises } from './drop-promises.ts'
 import { readErased } from './erased-case.ts'
 import { followBahasa } from './follow-bahasa.ts'
@@ -85,7 +85,7 @@ export function createCaseDesk(deps: ActDeps, acts: readonly CaseAct[]): CaseDes
       }).catch(async (error: unknown) => {
         const first =
           error instanceof Problem && error.code === 'keberatan.sudah_ada' && error.data['perkara_id']
-        if (typeof first === 'string') await run(holder, (act) => addToAppeal(act, first, sent))
+        if (typeof first === 'string') await run(holder, (act) => addToKeberatan(act, first, sent))
         throw error
       }),
     addFoto: (holder, foto) =>

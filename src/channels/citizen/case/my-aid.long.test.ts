@@ -430,11 +430,15 @@ test('who is listed without PKH reads no approval, and first of all that her dec
   ])
   const { body } = await openCase(app, flooded)
   assert.match(plain(body), /\(PKH\) Belum menerima.*Status sekarang Baru masuk daftar/)
+  assert.match(body, /<summary>Usulan Anda: Baru masuk daftar.*<summary>Riwayat tiket ini/s)
   assert.match(await text(flooded), /^Baru masuk daftar/)
   await testDb.setJam('2027-01-04T09:00:00+07:00')
   const own = await ticketOf('Mbah Banjir')
   for (const said of [await summary(own), await text(own)])
     assert.match(said, /^(?!.*keberatan).*Peringkat \(desil\).*sudah terlambat/)
+  const { body: page } = await openCase(app, own)
+  assert.match(plain(page), /Peringkat kesejahteraan keluarga Anda belum ada.*Alasannya sama dengan/)
+  assert.doesNotMatch(page, /Tanyakan di kantor desa dengan tiket/)
 })
 
 test('a regency on its own tells the same of a recorded recipient', async () => {

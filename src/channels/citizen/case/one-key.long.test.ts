@@ -237,7 +237,7 @@ async function listAppeals(akar_id: string): Promise<string[]> {
   return rows.map(({ perkara_id }) => perkara_id)
 }
 
-const appeal = (page: string, fields: Record<string, string> = {}): Promise<string> =>
+const contest = (page: string, fields: Record<string, string> = {}): Promise<string> =>
   send(page, 'tindakan', {
     ...hiddenOf(page, 'submitKeberatan'),
     id: randomUUID(),
@@ -261,7 +261,7 @@ test('the village’s PIN reads no reason and starts no time limit, but appeals;
   const [, code = '', words = ''] =
     /Bu Tolak.*?Alasannya: ([^.]+).*?“(.+?)”/.exec(await printClosed()) ?? assert.fail()
   assert.deepEqual([page.includes(code), page.includes(words)], [false, false])
-  await appeal(page)
+  await contest(page)
   const [id = ''] = await listAppeals(perkara_id)
   await take(regency, id, 'sri', reviewKeberatan, { alasan: 'tolak' })
   await take(regency, id, head, decideKeberatan, { ke: 'ditolak', kata: 'Sawahnya luas.' })
@@ -285,7 +285,7 @@ test('a secret appeal changes no answer to another, by the village’s PIN or it
     const { perkara_id: akar_id } = await createCase(regency, `Bu ${hasSecret}`, 'tidak_layak')
     const page = await pageOf(await renewPin('rina', akar_id))
     const secret = { 'isi.tersegel': 'sendiri' }
-    if (hasSecret) await appeal(page, secret)
+    if (hasSecret) await contest(page, secret)
     await call('rina', `perkara/${randomUUID()}/submitKeberatan`, {
       akar_id,
       kanal: 'loket',
@@ -294,9 +294,9 @@ test('a secret appeal changes no answer to another, by the village’s PIN or it
     })
     answers.push(
       [
-        await appeal(page, secret),
-        await appeal(page),
-        await appeal(page, { 'isi.isi': 'Motornya pinjaman.' }),
+        await contest(page, secret),
+        await contest(page),
+        await contest(page, { 'isi.isi': 'Motornya pinjaman.' }),
       ].map(wordsOf),
     )
     const ids = await listAppeals(akar_id)
