@@ -290,7 +290,7 @@ test('December: the ministry’s whole list of PKH has Maryam, and no longer Dar
     site,
     findTicket(await printDecisions(site), 'Darsih'),
     'Status sekarang Dihentikan Kementerian Sosial',
-    'Kementerian Sosial tidak menyebut alasannya.',
+    'Baca di surat dari Dinas Sosial.',
     'Anda boleh mengajukan keberatan sampai 19 Januari 2027.',
   )
 })
@@ -350,7 +350,7 @@ test('the ministry’s last answers end Karto’s aid and refuse Slamet, in its 
   const file = `NIK,Nama,Status,Alasan\n${NIK.karto},Karto,Dihentikan,Usulan daerah\n`
   const about = { cakupan: 'sebagian', program_jawaban: 'BPNT', tanggal_jawaban: '2026-12-20' }
   await recordAnswer(site, await compareAnswer(site, file, about), '13/HUK/2026')
-  await reads(site, karto, 'Sudah berakhir', 'memberi alasan ini: Usulan daerah', '(BPNT) Berhenti')
+  await reads(site, karto, 'Sudah berakhir', 'alasannya tidak tampil', '(BPNT) Berhenti')
   const answer = {
     program_jawaban: 'DTKS',
     isi_jawaban: 'ditolak',

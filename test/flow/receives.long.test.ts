@@ -5,7 +5,7 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { findSurat } from '../../src/channels/office/kabar/surat.ts'
 import { countAngka } from '../../src/channels/open/angka/angka-store.ts'
 import { listRecipients } from '../../src/channels/open/daftar/daftar-store.ts'
-import { handTiket } from '../../src/core/perkara/tiket.ts'
+import { renewPin } from '../../src/channels/citizen/paper/give-pin.ts'
 import { openAkses } from '../../src/records/individu/akses.ts'
 import { actsOn, openCase, Reader } from '../support/browser.ts'
 import { createCase } from '../support/cases.ts'
@@ -117,17 +117,15 @@ async function takeBack(jawaban_id: string): Promise<void> {
   assert.equal(await desk.takeBack(jawaban_id), null)
 }
 
-/** The case of somebody's stop, with the ticket and the PIN of its letter. */
+/** The case of somebody's stop, with its ticket and a PIN from the social office. */
 async function stopOf(nama: string) {
-  const [row] = await query<{ perkara_id: string; kiriman_id: string }>(
-    'select perkara_id, kiriman_id from tiket join perkara using (perkara_id) where individu_id = $1 order by jenis desc',
+  const [row] = await query<{ perkara_id: string; tiket: string }>(
+    'select perkara_id, tiket from tiket join perkara using (perkara_id) where individu_id = $1 order by jenis desc',
     (await personOf(nama)).individu_id,
   )
   assert.ok(row, `${nama} has no case`)
-  const [receipt] = await act(regency, 'rina', (a) =>
-    handTiket(a, [{ ...row, sebagai: 'subjek', kode_kabkota: '3201' }]),
-  )
-  return { perkara_id: row.perkara_id, tiket: receipt?.tiket ?? '', pin: receipt?.pin ?? '' }
+  // the PIN in a letter that the village carries reads no reason
+  return act(regency, 'budi', (a) => renewPin(a, row.perkara_id, { tiket: row.tiket }))
 }
 const readCase = async (nama: string, path?: string) =>
   plain((await openCase(app, await stopOf(nama), path)).body)

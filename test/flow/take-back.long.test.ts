@@ -6,7 +6,16 @@ import { runRetraction } from '../../src/core/perkara/retract-notices.ts'
 import { submitKeberatan } from '../../src/oversight/keberatan/submit-keberatan.ts'
 import { openCase } from '../support/browser.ts'
 import { caseWeb } from '../support/case-web.ts'
-import { createCase, holderOf, readCase, step, verify, WELL_OFF, WORDS } from '../support/cases.ts'
+import {
+  createCase,
+  handAtOffice,
+  holderOf,
+  readCase,
+  step,
+  verify,
+  WELL_OFF,
+  WORDS,
+} from '../support/cases.ts'
 import { createSampleApp } from '../support/citizen-app.ts'
 import { beginCase } from '../support/first-case.ts'
 import { fillForm } from '../support/forms.ts'
@@ -169,7 +178,7 @@ test('the citizen reads that a step was taken back, but neither the wrong decisi
     ['rina', 'tidak_disepakati', 'daftar_awal'],
   ] as const
   for (const [who, status, before] of refusals) {
-    const kasus = await createCase(regency, `Bu Membaca ${who}`, status)
+    const kasus = await handAtOffice(regency, await createCase(regency, `Bu Membaca ${who}`, status))
     assert.ok((await openCase(site, kasus)).body.includes(WORDS))
     await takeBack(who, kasus.perkara_id, before)
     const { body } = await openCase(site, kasus)

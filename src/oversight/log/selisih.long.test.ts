@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { direct } from '../../../test/guards/guard.ts'
 import { openCase } from '../../../test/support/browser.ts'
-import { createCase, type TestCase } from '../../../test/support/cases.ts'
+import { createCase, handAtOffice, type TestCase } from '../../../test/support/cases.ts'
 import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
 import { runCommand } from '../../../test/support/command.ts'
 import { playList } from '../../../test/support/daerah.ts'
@@ -52,7 +52,7 @@ const query = async (text: string) => (await testDb.owner.query(text)).rows
 const NAMES = ['Siti Aminah', 'Wayan Sudana', 'Maria Goreti', 'Ujang', 'Rosmawati']
 const cases = new Map<string, TestCase>()
 for (const nama of NAMES) cases.set(nama, await createCase(regency, nama, 'lolos'))
-const refused = await createCase(regency, 'Halimah', 'tidak_layak')
+const refused = await handAtOffice(regency, await createCase(regency, 'Halimah', 'tidak_layak'))
 await query(`update individu set nik_bi = sha256(individu_id::text::bytea)`)
 await query(`insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)
   select keluarga_id, 'DTSEN', '2026-1', '2026-10-01', 1, '3201' from keluarga`)

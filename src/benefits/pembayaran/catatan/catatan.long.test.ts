@@ -135,10 +135,7 @@ test('who is taken off gets a letter, appeals from its ticket, and is back on th
     handTiket(a, [{ ...stop, sebagai: 'subjek', kode_kabkota: '3201' }]),
   )
   const open = () => openCase(app, { tiket: receipt?.tiket ?? '', pin: receipt?.pin ?? '' })
-  assert.match(
-    plain((await open()).body),
-    /Dicatat berhenti oleh Dinas Sosial.*tidak lagi menerima bantuan ini/,
-  )
+  assert.match(plain((await open()).body), /Dicatat berhenti oleh Dinas Sosial.*alasannya tidak tampil/)
   await (await open()).press('submitKeberatan', { isi: 'Saya masih memegang kartunya.' })
   const { rows } = await testDb.owner.query<{ perkara_id: string }>('select perkara_id from keberatan')
   const keberatan = `perkara/${rows[0]?.perkara_id}`

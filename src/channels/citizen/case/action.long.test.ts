@@ -28,7 +28,7 @@ after(async () => {
 })
 
 test('what an officer wrote for the person is shown with the reason, in the language of the page', async () => {
-  const kasus = await createCase(regency, 'Pak Wagiman', 'tidak_layak')
+  const kasus = await createCase(regency, 'Pak Wagiman', 'tidak_layak', 'langsung')
   const { body } = await openCase(app, kasus)
   assert.ok(body.includes(WORDS))
   assert.doesNotMatch(body, /belum memenuhi kriteria miskin/, 'said once')

@@ -13,6 +13,7 @@ import { pageOf, wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import type { OwnCase } from './own-case.ts'
 import type { KeyedCase } from './under-key.ts'
+import { isOnlyListed } from './summary.ts'
 
 /** What came of a secret number. `laporan`: it was chosen for this report; otherwise it was typed to open some. */
 export interface SecretOutcome {
@@ -48,7 +49,7 @@ export function KeySection(props: Props): VNode | null {
               <>
                 <p class="govuk-body" id={`kunci-${n}`}>
                   {nameCase(context.bahasa, one, access?.reach === 'person')}:{' '}
-                  <strong>{wordsOfStatus(context.bahasa, one).nama}</strong>
+                  <strong>{nameStatus(context.bahasa, one, own)}</strong>
                 </p>
                 <button
                   type="submit"
@@ -88,6 +89,13 @@ export function KeySection(props: Props): VNode | null {
       )}
     </>
   )
+}
+
+/** As on the case's own page: "approved" beside a programme would be read as aid. */
+function nameStatus(bahasa: Bahasa, one: KeyedCase, own: OwnCase): string {
+  return isOnlyListed({ ...own, status: one.status, usulan: one })
+    ? wordsIn(bahasa).kasus.terdaftarSaja.ditetapkan.nama
+    : wordsOfStatus(bahasa, one).nama
 }
 
 function nameCase(

@@ -438,6 +438,7 @@ test('who is listed without PKH reads no approval, and first of all that her dec
     assert.match(said, /^(?!.*keberatan).*Peringkat \(desil\).*sudah terlambat/)
   const { body: page } = await openCase(app, own)
   assert.match(plain(page), /Peringkat kesejahteraan keluarga Anda belum ada.*Alasannya sama dengan/)
+  assert.match(plain(page), /Juga dengan tiket ini .*\(PKH\): Baru masuk daftar/)
   assert.doesNotMatch(page, /Tanyakan di kantor desa dengan tiket/)
 })
 

@@ -125,7 +125,12 @@ function findMissing({ saya, access, bantuan, forms }: OwnCase): Extract<Next, {
 }
 
 /** A granted proposal has put them on the register, and has not brought all the aid that it asked for. */
-export function isOnlyListed({ status, usulan, bantuan, saya }: OwnCase): boolean {
+export function isOnlyListed({
+  status,
+  usulan,
+  bantuan,
+  saya,
+}: Pick<OwnCase, 'status' | 'bantuan' | 'saya'> & { usulan: { program: string | null } | null }): boolean {
   if (status !== 'ditetapkan' || !usulan?.program || !bantuan) return false
   return bantuan.list.some(
     ({ program: { program }, isReceiving, alasan }) =>
