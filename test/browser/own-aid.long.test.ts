@@ -141,6 +141,15 @@ test('the office comes in, and imports its register', async () => {
   await importRegister(site, 'warga.csv', REGISTER)
 })
 
+test('the form for every list hands a file of payments on to its own form', async () => {
+  const lilis = await at(site, 'Lilis', 'admin_kabkota')
+  await lilis.go('Warga', 'Impor daftar')
+  await lilis.enter({ isi: 'pembayaran' })
+  await lilis.attach('berkas', 'bayar.csv', `NIK,Tanggal Bayar\n${nikOf('Karto')},${TODAY}\n`)
+  await lilis.go('Kirim berkas')
+  assert.match(lilis.page.url(), /recordPembayaran\?berkas_pembayaran=/)
+})
+
 test("a regency's decree names five, and the first bank file leaves out who has died or has no account", async () => {
   const budi = await open('Budi', 'Buat program')
   await budi.sees('Jangan sebut nama orang')

@@ -169,7 +169,7 @@ function featureRoutes(
     alamat: config.alamat,
     sms: findSmsNumber(config),
     signIn: { db, keystore, asal, sharedCounts, instansi: readInstansi(config, keystore) },
-    impor: createImporDeps(setara, wilayah),
+    impor: createImporDeps(acts, wilayah),
     openModel: openModelIndividu,
     findMitra: openMitraDoor({ db, limit }),
   }
