@@ -86,7 +86,7 @@ test('members: both officers see the differences, a stranger’s name is held, a
     `${plain.nik},SARIYEM`,
     `${spelt.nik},M. Yusup`,
     `${other.nik},Siti Rohmah`,
-    `320101******${masked.nik?.slice(12)},Warsito`,
+    '320101**********,Warsito',
     `${inCase.nik},`,
     '3201010101010009,Orang Jauh',
   )
@@ -359,4 +359,42 @@ test('payments by API: a stranger’s account is no payment to the family, and u
     assert.match(body, told)
     assert.equal(paid, payments, headings)
   }
+})
+
+test('members and names: a masked NIK means the only person whom digits and name fit, and is never shown whole', async () => {
+  const [one, two, hidden] = [await family('Ponirah'), await family('Legiman'), await family('Rubiyem')]
+  const namesakes = [await family('Sumarni'), await family('SUMARNI')]
+  await sendOffice(regency, 'budi', sealIndividu, {
+    peristiwa_id: randomUUID(),
+    individu_id: hidden.individu_id,
+    diminta_oleh: 'diri',
+  })
+  const mask = `${one.nik?.slice(0, 12)}****`
+  const file = csv(
+    'nik,nama',
+    ...['Ponirah', 'LEGIMAN', 'Sumarni', 'Rubiyem', ''].map((nama) => `${mask},${nama}`),
+  )
+  const members = await sendTable(app, 'budi', '/petugas/peserta/recordPeserta', {
+    ...BOGOR,
+    tanggal: '2026-11-01',
+    peserta_bpjs: file,
+  })
+  const anggaran_id = randomUUID()
+  await sendOffice(regency, 'rina', createAnggaran, { ...termsOf(2027), peristiwa_id: anggaran_id })
+  const names = await sendTable(app, 'rina', `/petugas/anggaran/uploadPenerima?anggaran_id=${anggaran_id}`, {
+    anggaran_id,
+    tabel: file,
+  })
+  for (const page of [members, names]) {
+    assert.match(page.words, /Baru 2 Kemungkinan besar orang yang sama 2 /)
+    assert.match(page.words, /Nomornya disamarkan/)
+    assert.ok(!page.html.includes(one.nik ?? ''))
+    await page.confirm()
+  }
+  await confirmNotes(regency)
+  assert.deepEqual(await areInsured(one, two, ...namesakes), [true, true, false, false])
+  assert.deepEqual(
+    await valuesOf('select individu_id from anggaran_nama where anggaran_id = $1 order by 1', anggaran_id),
+    [one.individu_id, two.individu_id].toSorted(),
+  )
 })

@@ -36,10 +36,12 @@ import { type ComparedRow, lookComparison, summarizeRows } from '../../core/perk
 import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 import { FAMILY_NAME_HEADINGS, findMeant } from '../../records/linkage/judge-name.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
+import { isMasked } from '../../platform/lib/nik.ts'
+import { findUnmasked } from '../../records/linkage/unmask-nik.ts'
 
 type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'
 type Row = ReadRow<Column>
-type Skipped = Refusal | 'nama_lain'
+type Skipped = Refusal | 'nama_lain' | 'disamarkan'
 
 const TABLE: TableKind<Column> = {
   field: 'tabel',
@@ -62,6 +64,7 @@ const WHY: Readonly<Record<Skipped, string>> = {
   meninggal: 'orangnya tercatat meninggal',
   sudah_ada: 'orang atau keluarganya sudah ada di daftar',
   nama_lain: 'namanya lain dengan pemilik nomor itu',
+  disamarkan: 'NIK-nya disamarkan, dan orangnya tidak bisa dipastikan',
 }
 
 /**
@@ -137,7 +140,8 @@ async function readNames(act: Act, sent: Answered & { tabel: string }): Promise<
     kinds: { nik: 'code', no_kk: 'code', jumlah: 'number', nomor_rekening: 'account' },
     skips: 'onRequest',
     check({ nik, no_kk, jumlah, nama_bank, nomor_rekening }, fault) {
-      if (!/^\d{16}$/.test(nik || no_kk)) fault(nik || !no_kk ? 'nik' : 'no_kk', 'galat.enam_belas')
+      if (!/^\d{16}$/.test(nik || no_kk) && !isMasked(nik))
+        fault(nik || !no_kk ? 'nik' : 'no_kk', 'galat.enam_belas')
       if (!/^([1-9]\d{0,7})?$/.test(jumlah)) fault('jumlah', 'galat.jumlah_penerima')
       if (!/^(\d[\d .-]{3,32}\d)?$/.test(nomor_rekening)) fault('nomor_rekening', 'galat.nomor_rekening')
       if (nomor_rekening !== '' && nama_bank === '') fault('nama_bank', 'galat.required')
@@ -150,9 +154,11 @@ type Matched = Row & { person: Resident | undefined; isAlike: boolean; why: Skip
 
 /** A card stands for the member whom the row names, or else for the family's head. */
 async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Promise<Matched[]> {
+  const unmasked = await findUnmasked(act, rows)
+  const nikOf = (row: Row): string => (isMasked(row.nik) ? (unmasked.get(row) ?? '') : row.nik)
   const byNik = await findByNikBulk(
     act,
-    rows.flatMap(({ nik }) => nik || []),
+    rows.flatMap((row) => nikOf(row) || []),
   )
   const owners = await findNameable(
     act,
@@ -176,7 +182,7 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
   )
   return rows.map((row) => {
     const people = row.nik
-      ? [owners.get(byNik.get(row.nik)?.individu_id ?? '') ?? []].flat()
+      ? [owners.get(byNik.get(nikOf(row))?.individu_id ?? '') ?? []].flat()
       : (byCard.get(row.no_kk) ?? [])
     const named = people.map((one) => ({
       ...one,
@@ -184,8 +190,13 @@ async function matchRows(act: Act, anggaran: Anggaran, rows: readonly Row[]): Pr
     }))
     const { meant, isAlike } = findMeant(row.nama, named)
     const isClear = isAlike ? meant.length === 1 : meant.length > 0
-    const why = people.length > 0 ? 'nama_lain' : 'tidak_ada'
-    return { ...row, person: meant[0] ?? people[0], isAlike, why: isClear ? null : why }
+    const why = people.length > 0 ? 'nama_lain' : isMasked(row.nik) ? 'disamarkan' : 'tidak_ada'
+    return {
+      ...row,
+      person: meant[0] ?? people[0],
+      isAlike: isAlike || unmasked.has(row),
+      why: isClear ? null : why,
+    }
   })
 }
 
@@ -231,6 +242,7 @@ async function compareNames(
     const { nilai, rekening } = readTerms(row)
     const said = { ...row, nomor: row.nik || row.no_kk, after: format(nilai, rekening) }
     if (why === 'tidak_ada') return { ...said, kind: 'tak_ada', effect: say('unggahan.penerima.tidak_ada') }
+    if (why === 'disamarkan') return { ...said, kind: 'tak_ada', effect: say('tabel.disamarkan') }
     const line = { ...said, individu_id: person?.individu_id }
     if (why === null) return { ...line, kind: 'baru', movesAid: true, effect: say('unggahan.penerima.baru') }
     if (why === 'nama_lain') return { ...line, kind: 'ragu' }

@@ -5,7 +5,7 @@ import { findByNikBulk } from '../../core/penduduk/nik-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { ComparedRow } from '../../core/perkara/unggahan/compared-rows.ts'
 import { findMeant } from '../../records/linkage/judge-name.ts'
-import type { readPeserta } from './read-peserta.ts'
+import type { UnmaskedList } from './unmask-peserta.ts'
 import { findInsured } from './tempat.ts'
 
 export type ComparedMember = ComparedRow & { isActive: boolean }
@@ -14,9 +14,13 @@ export type ComparedMember = ComparedRow & { isActive: boolean }
 export async function comparePeserta(
   act: Act,
   kode_kabkota: string,
-  { rows, inactive }: Awaited<ReturnType<typeof readPeserta>>,
+  { rows, inactive, unmasked }: UnmaskedList,
 ): Promise<ComparedMember[]> {
-  const all = [...rows, ...inactive]
+  const all = [...rows, ...inactive].map((row) => ({
+    ...row,
+    nomor: row.nik,
+    nik: unmasked.get(row) ?? row.nik,
+  }))
   const owners = await findByNikBulk(
     act,
     all.map(({ nik }) => nik),
@@ -36,12 +40,13 @@ export async function comparePeserta(
   const [yes, no] = [say('unggahan.peserta.dijamin'), say('unggahan.peserta.tidak')]
   const none = say('unggahan.peserta.belum')
   const [added, stays] = [say('unggahan.peserta.baru'), say('unggahan.peserta.tetap')]
-  return all.map(({ baris, lembar, nik, nama }, at) => {
+  return all.map(({ baris, lembar, nomor, nik, nama }, at) => {
     const [individu_id, isActive] = [idOf(nik), at < rows.length]
-    const row = { baris, lembar, nomor: nik, nama, individu_id, isActive, after: isActive ? yes : no }
+    const row = { baris, lembar, nomor, nama, individu_id, isActive, after: isActive ? yes : no }
     if (individu_id === undefined) return { ...row, kind: 'tak_ada' }
-    const { isStranger, isAlike } = judgeName(individu_id, nama)
-    if (isStranger) return { ...row, kind: 'ragu' }
+    const name = judgeName(individu_id, nama)
+    const isAlike = name.isAlike || nomor !== nik
+    if (name.isStranger) return { ...row, kind: 'ragu' }
     if (insured.has(individu_id) === isActive) return { ...row, isAlike, kind: 'sama' }
     if (isActive) return { ...row, isAlike, kind: 'baru', before: none, effect: added, movesAid: true }
     return { ...row, isAlike, kind: 'berubah', before: yes, effect: stays }

@@ -16,6 +16,7 @@ import { type Answered, openReading } from '../../core/table/table-act.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
 import { NAME_HEADINGS } from '../../records/linkage/judge-name.ts'
+import { isMasked } from '../../platform/lib/nik.ts'
 
 export const PESERTA_FIELD = 'peserta_bpjs'
 
@@ -142,7 +143,7 @@ export async function readPeserta(
     skips: 'always',
     unique: 'nik',
     check({ nik, status, segmen, tanggal_nonaktif }, fault, has) {
-      if (!/^[0-9]{16}$/.test(nik)) fault('nik', 'galat.enam_belas')
+      if (!/^[0-9]{16}$/.test(nik) && !isMasked(nik)) fault('nik', 'galat.enam_belas')
       if (has('status') && isActive(status) === null) fault('status', 'galat.status_peserta')
       if (segmen !== '' && isOfState(segmen) === null) fault('segmen', 'galat.segmen_peserta')
       if (readEnd(tanggal_nonaktif) === undefined) fault('tanggal_nonaktif', 'galat.hari')

@@ -24,6 +24,7 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { lookComparison, summarizeRows } from '../../core/perkara/unggahan/compared-rows.ts'
 import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 import { comparePeserta } from './compare-peserta.ts'
+import { unmaskPeserta } from './unmask-peserta.ts'
 
 /**
  * BPJS's own list of whom the state insures in a regency: a table with the column `nik`. Once confirmed, it fills the
@@ -121,6 +122,6 @@ export async function seatPeserta(
 
 async function readSent(act: Act, input: Parameters<typeof readPeserta>[1] & { kode_kabkota: string }) {
   requireTugas(act, input.kode_kabkota)
-  const read = await readPeserta(act, input)
+  const read = await unmaskPeserta(act, await readPeserta(act, input))
   return { ...read, compared: await showIn('id', () => comparePeserta(act, input.kode_kabkota, read)) }
 }

@@ -7,6 +7,7 @@ import { TableProblem } from '../../platform/lib/formats/table-problem.ts'
 import { isOpenQuestion, type TableQuestion } from '../../platform/lib/formats/table-question.ts'
 import { XlsxFault } from '../../platform/lib/formats/xlsx-fault.ts'
 import { say } from '../../platform/lib/language.ts'
+import { isMasked } from '../../platform/lib/nik.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { type CellKind, cellReader } from './table-cells.ts'
 import type { Columns } from './table-columns.ts'
@@ -189,7 +190,7 @@ function faultRepeated<C extends string>(
   if (unique === undefined) return
   const sound = judged.filter(({ faults }) => faults.every(({ column }) => column !== unique))
   for (const [cell, same] of Map.groupBy(sound, ({ cells }) => cells[unique])) {
-    if (same.length === 1) continue
+    if (same.length === 1 || isMasked(cell)) continue
     const isContrary =
       isSkipping(reading, rules) &&
       new Set(same.map(({ cells }) => JSON.stringify({ ...cells, nama: '' }))).size > 1

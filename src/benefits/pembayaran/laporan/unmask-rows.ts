@@ -1,10 +1,6 @@
-import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { fitsMask } from '../../../platform/lib/nik.ts'
-import { findKeluargaOfCards } from '../../../core/penduduk/keluarga-store.ts'
-import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import type { WrongRow } from '../../../core/table/read-table.ts'
-import { findMeant } from '../../../records/linkage/judge-name.ts'
+import { findUnmasked } from '../../../records/linkage/unmask-nik.ts'
 import type { PaymentRow } from '../read-payments.ts'
 
 /** They may read NIKs. Any other sender could learn one digit by digit. */
@@ -15,35 +11,24 @@ export async function unmaskRows(
   act: Act,
   batch: readonly PaymentRow[],
 ): Promise<{ rows: readonly PaymentRow[]; wrong: WrongRow[] }> {
-  const cards = batch.flatMap(({ masked }) => masked?.no_kk ?? [])
-  if (cards.length === 0) return { rows: batch, wrong: [] }
-  const families = await findKeluargaOfCards(act, cards)
-  const cardOf = new Map(families.map(({ keluarga_id, no_kk }) => [keluarga_id, no_kk]))
-  const { rows: members } = await sql<{ keluarga_id: string; individu_id: string }>`
-    select distinct keluarga_id, individu_id from anggota_keluarga where keluarga_id = any (${[...cardOf.keys()]}::uuid[])`.execute(
-    act.tx,
+  // a replacement's row has another person's name
+  const asked = batch.flatMap((row) =>
+    row.masked?.no_kk && row.asal === undefined
+      ? { row, nik: row.nik, nama: row.nama ?? '', no_kk: row.masked.no_kk }
+      : [],
   )
-  const facts = await findFaktaBulk(
-    act,
-    members.map(({ individu_id }) => individu_id),
-  )
-  const byCard = Map.groupBy(members, ({ keluarga_id }) => cardOf.get(keluarga_id))
+  const found = new Map([...(await findUnmasked(act, asked))].map(([{ row }, nik]) => [row, nik]))
   const wrong: WrongRow[] = []
   const rows = batch.flatMap((row) => {
-    const { masked, baris, lembar, asal, nama = '' } = row
+    const { masked, baris, lembar, asal } = row
     if (!masked) return row
-    const written = asal ?? row.nik
-    const fitting = (byCard.get(masked.no_kk) ?? [])
-      .flatMap(({ individu_id }) => facts.get(individu_id) ?? [])
-      .filter(({ nik }) => nik !== null && fitsMask(written, nik))
-    const [nik, other] = new Set(findMeant(nama, fitting).meant.map((one) => one.nik))
-    // a replacement's row has another person's name
-    if (nik && !other && asal === undefined) return { ...row, nik }
+    const nik = found.get(row)
+    if (nik) return { ...row, nik }
     wrong.push({
       at: masked.at,
       baris,
       lembar,
-      faults: [{ column: 'nik', cell: written, galat: 'galat.nik_acuan' }],
+      faults: [{ column: 'nik', cell: asal ?? row.nik, galat: 'galat.nik_acuan' }],
     })
     return []
   })
