@@ -410,10 +410,11 @@ test('every row of the result has as many cells as its head, and an erased perso
   assert.ok(kept.includes(people[2]?.nik ?? ''))
 })
 
-test('so they do where the file’s other families have their cards', async () => {
-  const [cardless = [], ...others] = inventFamilies(4)
+test('so they do where the file’s other families have their cards, also above its first head', async () => {
+  const [above = [], below = [], ...others] = inventFamilies(8)
   const tasks = `select from anomali_individu where 'A10' = any (kode)`
   const before = (await desk.testDb.owner.query(tasks)).rows.length
-  await desk.send('register', csvOf(tableOf([...others.flat(), ...cardless.map(withoutCard)])))
-  assert.equal((await desk.testDb.owner.query(tasks)).rows.length, before + 2)
+  const people = [...above.toReversed().map(withoutCard), ...others.flat(), ...below.map(withoutCard)]
+  await desk.send('register', csvOf(tableOf(people)))
+  assert.equal((await desk.testDb.owner.query(tasks)).rows.length, before + 4)
 })

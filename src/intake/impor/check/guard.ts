@@ -69,7 +69,7 @@ export class Guard {
   readonly #cardlessMen = new Set<number>()
   readonly #fillers: number[] = []
   readonly #cards = new Map<number, Card>()
-  /** After `end`: the spouses and children without a family who stand below a head with their card empty. A faulty one has its own finding. */
+  /** After `end`: the spouses and children without a family whose card is empty, in a file that has heads. A faulty one has its own finding. */
   scattered: ReadonlySet<number> = new Set()
   #firstHead = Number.POSITIVE_INFINITY
   #heads = 0
@@ -109,7 +109,7 @@ export class Guard {
       return men.length > 1 ? men.filter((one) => one.hubungan_keluarga === HUSBAND) : []
     })
     const underHead = alone.filter((baris) => baris > this.#firstHead).length
-    this.scattered = new Set(alone.filter((baris) => this.#unnumbered.has(baris)))
+    this.scattered = new Set(alone.filter((baris) => this.#heads > 0 && this.#unnumbered.has(baris)))
     const isShared = ({ heads, jumlah }: Card) =>
       (heads > 1 && jumlah > 3) || heads > 2 || jumlah > LARGEST_FAMILY
     return {
@@ -148,7 +148,7 @@ export class Guard {
     if (isSpouse) this.#spouses += 1
     if (hubungan === CHILD) this.#children += 1
     if (!hasCard && (isSpouse || hubungan === CHILD)) this.#cardless.push(baris)
-    if (read.no_kk === '' && this.#heads > 0 && (isSpouse || hubungan === CHILD)) this.#unnumbered.add(baris)
+    if (read.no_kk === '' && (isSpouse || hubungan === CHILD)) this.#unnumbered.add(baris)
     if (hubungan === KEPALA_KELUARGA) this.#heads += 1
     if (hubungan === KEPALA_KELUARGA && baris < this.#firstHead) this.#firstHead = baris
     if (hubungan !== HUSBAND && !(hubungan === KEPALA_KELUARGA && isMan(read))) return
