@@ -9,7 +9,7 @@ import { findKeluargaOfCards } from '../../../core/penduduk/keluarga-store.ts'
 import type { RowToStore } from '../read/facts.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { idRange, MOST_ROWS } from '../store/row-ids.ts'
-import { isAlike, readNameMask } from './judge-person.ts'
+import { isAlike, listBirthDays, readNameMask } from './judge-person.ts'
 
 /** A row, and the id of somebody whom it may mean. */
 export type Pair = readonly [RowToStore, string]
@@ -137,6 +137,38 @@ export const findMisspelt: Search = async (act, list, impor) => {
     pairs.push(masked.flatMap((row) => pair(row, elsewhere.get(normOf(row)))))
   }
   return pairs.flat()
+}
+
+/** For rows with a NIK that may be mistyped or somebody's first: other spellings in the village, born that day or on no known day. */
+export const findUnderOtherNik: Search = async (act, list, impor) => {
+  const rows = list.filter(({ read }) => read.nik_well_formed)
+  if (rows.length === 0) return []
+  const daysOf = ({ kode_desa, read, fakta }: RowToStore): string[] =>
+    [...new Set([fakta.tanggal_lahir ?? [], listBirthDays(read.nik)].flat())].map((day) => kode_desa + day)
+  const endsOf = (kode_desa: string, nama: string): string[] => listEnds(nama).map((end) => kode_desa + end)
+  const ends = rows.flatMap(({ kode_desa, fakta }) => endsOf(kode_desa, fakta.nama_lengkap))
+  const hasDay = sql`presisi_tanggal = 'hari' and tanggal_lahir is not null`
+  const key = sql`kode_desa || case when ${hasDay} then tanggal_lahir::text else '' end`
+  const where = sql`${inVillages(rows)} and case when ${hasDay} then ${key} = any (${rows.flatMap(daysOf)}::text[])
+    else kode_desa || left(nama_norm, 3) || '-' = any (${ends}::text[]) or kode_desa || '-' || right(nama_norm, 3) = any (${ends}::text[]) end`
+  const found = await select(act, impor, key, where)
+  const undated = [...new Set(rows.map((row) => row.kode_desa))].flatMap(
+    (kode_desa) => found.get(kode_desa) ?? [],
+  )
+  const byEnd = Map.groupBy(
+    undated.flatMap((one) => endsOf(one.key, one.nama_lengkap).map((end) => ({ ...one, end }))),
+    ({ end }) => end,
+  )
+  return rows.flatMap((row) => {
+    const { nama_lengkap } = row.fakta
+    const born = daysOf(row).flatMap((day) => found.get(day) ?? [])
+    const near = endsOf(row.kode_desa, nama_lengkap).flatMap((end) => byEnd.get(end) ?? [])
+    const isClose = born.length > MOST_OF_A_DAY ? isOneApart : isAlike
+    return pair(row, [
+      ...born.filter((one) => isClose(nama_lengkap, one.nama_lengkap)),
+      ...near.filter((one) => isOneApart(nama_lengkap, one.nama_lengkap)),
+    ])
+  })
 }
 
 function isOneApart(one: string, other: string): boolean {

@@ -62,9 +62,10 @@ test('one corrected value does not make another person, and a tie is asked about
 })
 
 test('her twin sister is never taken for her', () => {
-  assertVerdict('lain', { nama_lengkap: 'Siti Nur Alinah', nik: OTHER_NIK })
+  assertVerdict('lain', { nama_lengkap: 'Komariah', nik: OTHER_NIK })
   assertVerdict(
     'ragu',
+    { nama_lengkap: 'Siti Nur Alinah', nik: OTHER_NIK },
     { nama_lengkap: 'Siti Nur Alinah', nik: null },
     { nama_lengkap: 'Siti Nur Amina', nik: null, lahir: null },
   )

@@ -1,9 +1,10 @@
-import { fitsMask, isMasked, isWellFormed } from '../../../platform/lib/nik.ts'
+import { fitsMask, isMasked, isWellFormed, nikBirth } from '../../../platform/lib/nik.ts'
 import { normalizeNama, phoneticTokens, sortedNama } from '../../../platform/lib/text/name.ts'
 import { isLikeNama, isOneSlip, isSwap } from '../../../platform/lib/text/name-similarity.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import { type Fit, fitPeople } from '../../../records/linkage/fit-people.ts'
 import { openModelIndividu } from '../../../records/linkage/model-individu.ts'
+import { isTelling } from '../../../records/linkage/unmask-nik.ts'
 
 /** What tells people apart; null is unknown. A row's numbers may be masked. */
 export interface Ciri {
@@ -23,9 +24,6 @@ export type Verdict = 'sama' | 'mungkin' | 'ragu' | 'lain'
 /** Null where one of the two does not say. */
 type Vote = boolean | null
 
-/** A NIK's digits before its serial number: district and birth date. Twins share them. */
-const BEFORE_SERIAL = 12
-
 export function judgePerson(said: Ciri, stored: Ciri): Verdict {
   const verdict = weighClues(said, stored)
   return verdict === 'lain' && mayBeMistyped(said, stored) ? 'ragu' : verdict
@@ -43,13 +41,23 @@ function mayBeMistyped(said: Ciri, stored: Ciri): boolean {
   const { name, birth } = fit(said, stored)
   if (birth === 'other' || birth === 'near') return false
   if (compare(said.nama_ibu_kandung, stored.nama_ibu_kandung, isAlike) === false) return false
-  if (isOtherNik)
-    return (
-      name === 'same' || (name === 'spelled' && isSlip && !own.startsWith(written.slice(0, BEFORE_SERIAL)))
-    )
+  // a twin looks the same, and only an officer can tell
+  if (isOtherNik) return name === 'same' || (name === 'spelled' && isSlip)
+  const isBornThen = birth === 'same' || listBirthDays(written).includes(stored.lahir ?? '')
+  if (isWellFormed(written) && name !== 'other' && isBornThen) return true
   if (card !== null) return card && birth === 'same'
   // single names of one village often differ in one letter
   return name === 'spelled' && (said.nama_lengkap.includes(' ') || soundOf(said) === soundOf(stored))
+}
+
+/** The days that a NIK may stand for: it names no century. */
+export function listBirthDays(nik: string): string[] {
+  const born = isWellFormed(nik) && nikBirth(nik)
+  if (!born) return []
+  const day = [born.tahun_dua_angka, born.bulan, born.hari]
+    .map((part) => String(part).padStart(2, '0'))
+    .join('-')
+  return [`19${day}`, `20${day}`]
 }
 
 function weighClues(said: Ciri, stored: Ciri): Verdict {
@@ -98,11 +106,6 @@ function judgeNamesake(said: Ciri, stored: Ciri, { nik, lead, isNear }: Evidence
     return weight > 1 ? 'mungkin' : weight > 0 || said.kode_desa === stored.kode_desa ? 'ragu' : 'lain'
   if (listClues(said) === listClues(stored)) return 'sama'
   return weight > 0 ? 'mungkin' : 'ragu'
-}
-
-/** The first six digits are a district's, which all neighbours share. */
-function isTelling(masked: string | null): boolean {
-  return /\d.*\d/.test(masked?.slice(6) ?? '')
 }
 
 function listClues({ nik, no_kk, lahir, nama_ibu_kandung }: Ciri): string {

@@ -10,7 +10,14 @@ import { findOpenUsulan } from '../store/known-store.ts'
 import { isOfFile } from '../store/row-ids.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { findAnswers } from './beda-store.ts'
-import { findMisspelt, findNamesakes, findOnCard, hasOthers, type Pair } from './find-candidates.ts'
+import {
+  findMisspelt,
+  findNamesakes,
+  findOnCard,
+  findUnderOtherNik,
+  hasOthers,
+  type Pair,
+} from './find-candidates.ts'
 import { type Ciri, isSameName, judgePerson, type Verdict } from './judge-person.ts'
 import { findRegistered, type Registered } from './registered.ts'
 
@@ -63,7 +70,7 @@ export async function matchPeople(act: Act, list: readonly RowToStore[], context
   const disputed = new Set(
     judged.filter((one) => one.isByNik && one.verdict === 'ragu').map(({ row }) => row),
   )
-  for (const search of isFirst ? [] : [findNamesakes, findMisspelt]) {
+  for (const search of isFirst ? [] : [findNamesakes, findMisspelt, findUnderOtherNik]) {
     if (open().length === 0) return matches
     for (const one of await judgePairs(act, await search(act, open(), impor), context, disputed))
       judged.push(one)
