@@ -85,7 +85,7 @@ test('the regency brings its old register in: findings first, then the people; t
   await press(page, 'button.send')
   await impor.drain()
   await page.reload()
-  const stored = /Orang baru\s+2[\s\S]*Belum bisa disimpan\s+1/
+  const stored = /Orang baru\s+2[\s\S]*Belum bisa disimpan\s+0\s+Meninggal atau pergi menurut berkas\s+1/
   assert.match(await read(page), stored)
   const address = page.url()
 

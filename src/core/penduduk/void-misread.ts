@@ -24,10 +24,8 @@ export async function voidMisread(
 ): Promise<Set<string>> {
   if (individuIds.length === 0 || act.actor.peran !== 'admin_kabkota') return new Set()
   const locked = await lockIndividuBulk(act, individuIds)
-  const known = await findKnownElsewhere(act, [...locked.keys()])
-  const rows = [...locked.values()].filter(
-    (row) => row.versi === 1 && row.sumber === 'impor' && !known.has(row.individu_id),
-  )
+  const voidable = await findVoidable(act, [...locked.keys()])
+  const rows = [...locked.values()].filter((row) => voidable.has(row.individu_id))
   const ids = rows.map((row) => row.individu_id)
   if (ids.length === 0) return new Set()
   await recordEvents(act, rows, hari)
@@ -42,12 +40,19 @@ export async function voidMisread(
   return new Set(ids)
 }
 
+/** Those of them whom `voidMisread` would take out now. */
+export async function findVoidable(act: Act, ids: readonly string[]): Promise<Set<string>> {
+  if (ids.length === 0 || act.actor.peran !== 'admin_kabkota') return new Set()
+  const known = await findKnownElsewhere(act, ids)
+  return new Set(ids.filter((id) => !known.has(id)))
+}
+
 async function findKnownElsewhere({ tx }: Act, ids: readonly string[]): Promise<Set<string>> {
   const known = new Set<string>()
   const whose = sql`any (${ids}::uuid[])`
   const questions = [
     sql`select individu_id from individu where individu_id = ${whose}
-      and (terdaftar_sejak is not null or digabung_ke is not null or status_hidup <> 'hidup')`,
+      and (versi <> 1 or sumber <> 'impor' or terdaftar_sejak is not null or digabung_ke is not null or status_hidup <> 'hidup')`,
     sql`select digabung_ke as individu_id from individu where digabung_ke = ${whose}`,
     ...[
       'perkara',

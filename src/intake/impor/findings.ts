@@ -45,7 +45,7 @@ export async function groupFindings(run: ImporRun, impor: Impor): Promise<Findin
   // such a list stores nobody's facts, and its rows are among the differences
   const counts = isListOfGone(impor)
     ? all.filter(({ kode }) => isUnstored(kode) && kode !== 'BUKAN_PENDUDUK')
-    : all
+    : all.filter(({ kode }) => !isIdle(kode, impor))
   if (counts.length === 0) return []
   const rows = await readExamples(
     run,
@@ -60,6 +60,14 @@ export async function groupFindings(run: ImporRun, impor: Impor): Promise<Findin
     return { ...CATALOGUE[kode], kode, jumlah, contoh }
   })
   return groups.toSorted((a, b) => weightOf(b) - weightOf(a) || b.jumlah - a.jumlah)
+}
+
+/** A list of known people need not repeat their facts: a column that it lacks is nothing to mend. */
+function isIdle(kode: Kode, { tujuan, ringkasan, susunan }: Impor): boolean {
+  const { kolom } = CATALOGUE[kode]
+  const isLacking =
+    (kolom === 'nama_ibu_kandung' || kolom === 'jenis_kelamin') && susunan?.kolom.includes(kolom) === false
+  return isLacking && tujuan === 'register' && ringkasan?.counts.baru === 0
 }
 
 /** Those of these rows that stand near the beginning; none of a file that was erased. */

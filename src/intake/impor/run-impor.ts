@@ -47,6 +47,7 @@ import type { Said } from './susunan/propose-susunan.ts'
 import { saveSusunan, forgetConfirmed } from './susunan/susunan-store.ts'
 import { settleSusunan } from './susunan/settle-susunan.ts'
 import { compareFile } from './compare/compare-file.ts'
+import { isGone } from './mend/settle-left.ts'
 
 export interface ImporInput {
   /** The file's bytes; the stream is read once. */
@@ -259,8 +260,12 @@ async function countRecords(
   keys: FileKeys,
 ): Promise<CheckCounts> {
   if (impor.tujuan === 'desil') return checkDesil(run, impor, source, keys)
-  if (isListOfGone(impor)) return summarize(keys, NOT_STORED & ~BIT.BUKAN_PENDUDUK)
-  return summarize(keys, impor.tujuan === 'register' ? NOT_STORED : undefined)
+  const counts = summarize(keys, impor.tujuan === 'register' ? NOT_STORED : undefined)
+  if (!isListOfGone(impor)) return counts
+  const gone = keys
+    .column('mask')
+    .filter((bits, i) => (bits & NOT_STORED) === BIT.BUKAN_PENDUDUK && isGone({ mask: keys.mask(i) }))
+  return { ...counts, ditolak: counts.ditolak - gone.length }
 }
 
 /**

@@ -42,7 +42,7 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   /** Rows whose NIK somebody else has too. Only the check knows. */
   holders?: Rows
   /** What the check says about the people; together they are `rows.isi`. */
-  people?: Readonly<Partial<Record<Outcome, number>>>
+  people?: Readonly<Partial<Record<Outcome | 'ragu', number>>>
 }
 
 /** A person's row is stored, or there is one reason why not. */

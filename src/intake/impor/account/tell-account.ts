@@ -12,8 +12,9 @@ import type { Susunan } from '../read/susunan.ts'
 import { type Account, type Outcome, tellRow } from './account.ts'
 
 const LEFT_OUT: readonly RowFate[] = ['judul', 'nomor', 'jumlah', 'tanda_tangan', 'catatan']
-const OUTCOMES: readonly (readonly [Outcome, string])[] = [
+const OUTCOMES: readonly (readonly [Outcome | 'ragu', string])[] = [
   ['disimpan', 'bisa disimpan'],
+  ['ragu', 'perlu dipastikan orangnya'],
   ['ditolak', 'belum lengkap atau belum dikenali'],
   ['luar_wilayah', 'di luar wilayah Anda'],
   ['bukan_penduduk', 'tidak disimpan karena statusnya'],

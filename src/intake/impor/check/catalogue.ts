@@ -216,7 +216,7 @@ export const CATALOGUE: Readonly<Record<Kode, CatalogueError>> = {
     kolom: 'status_dasar',
     expected: 'Orang yang masih hidup dan tinggal di sini.',
     tindakan:
-      'Menurut berkasnya orang ini sudah meninggal, pindah, atau hilang, jadi barisnya tidak disimpan. Bila ia tercatat di register, kabarnya menjadi tugas verifikator.',
+      'Menurut berkasnya orang ini sudah meninggal, pindah, atau hilang, jadi barisnya tidak disimpan. Bila ia tercatat di register, akibatnya disebut dalam perbandingan di halaman impor ini.',
   },
   TANPA_NOMOR: {
     kolom: 'nik',

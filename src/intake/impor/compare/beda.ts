@@ -38,6 +38,8 @@ export interface Beda {
   /** For a family that no card names: a member of it, or its founder. */
   bersama?: { individu_id: string; isFounder: boolean }
   held?: Held
+  /** Only a wrong reading brought the person in, so storing takes them out and makes no work. */
+  isMisread?: boolean
 }
 
 export function isWork(hal: Hal): hal is (typeof WORK)[number] {

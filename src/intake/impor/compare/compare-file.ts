@@ -1,8 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
-import type { DifferenceKind } from '../../../core/perkara/differences.ts'
 import type { FileKeys } from '../check/file-keys.ts'
-import { isGone } from '../mend/settle-left.ts'
+import { findMisread, isGone } from '../mend/settle-left.ts'
 import { NOT_STORED } from '../read/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isNameless } from '../read/row.ts'
@@ -28,7 +27,7 @@ import {
 } from './find-changes.ts'
 import { findParents } from './find-parents.ts'
 import { type Matches, matchPeople } from './match-people.ts'
-import { hashCard } from './registered.ts'
+import { hashCard, type Registered } from './registered.ts'
 import { Summary } from './summary.ts'
 
 const LANES = 2
@@ -78,13 +77,7 @@ async function compareBatch(
   const matches = await matchPeople(act, rows, context)
   const known = [...matches.known].filter(isPlain).sort(([a], [b]) => a.baris - b.baris)
   const here = known.filter(([row]) => !isGone(row))
-  const changes = [
-    ...(await findChanges(act, here, context)),
-    ...listGone(
-      known.filter(([row]) => isGone(row)),
-      context,
-    ),
-  ]
+  const changes = [...(await findChanges(act, here, context)), ...(await compareGone(act, known, context))]
   for (const [row, placement] of await compareFamilies(
     act,
     here.map(([one]) => one),
@@ -127,6 +120,16 @@ async function compareBatch(
   return { matches, found }
 }
 
+async function compareGone(
+  act: Act,
+  known: readonly [RowToStore, Registered][],
+  context: FileContext,
+): Promise<Beda[]> {
+  const gone = new Map(known.filter(([row]) => isGone(row)))
+  const misread = await findMisread(act, context.impor, [...gone.keys()])
+  return listGone(gone, context).map((one) => ({ ...one, isMisread: misread.has(one.person.individu_id) }))
+}
+
 /** A file of proposals itself corrects those whose proposal is still open. */
 async function withProposals(act: Act, changes: readonly Beda[]): Promise<Beda[]> {
   const open = await findOpenUsulan(
@@ -166,10 +169,14 @@ function count(
   const changed = new Set(
     found.filter(({ hal }) => hal === 'lengkap' || isWork(hal)).map(({ baris }) => baris),
   )
-  const kindOf = (row: RowToStore): DifferenceKind =>
-    changed.has(row.baris) ? 'berubah' : matches.probable.has(row) && !isSecretRow(row) ? 'mungkin' : 'sama'
-  for (const row of matches.known.keys()) summary.add(kindOf(row))
-  summary.add('ragu', matches.doubted.size)
+  for (const row of matches.known.keys()) {
+    const isProbable = matches.probable.has(row) && !isSecretRow(row)
+    // a row that stands in both tables counts in both
+    if (isProbable) summary.add('mungkin')
+    if (changed.has(row.baris)) summary.add('berubah')
+    else if (!isProbable) summary.add('sama')
+  }
+  for (const row of matches.doubted.keys()) summary.addDoubted(isGone(row))
   summary.add('bantuan', found.filter(({ hal }) => hal === 'bantuan').length)
   for (const row of rows)
     if (!matches.known.has(row) && !matches.doubted.has(row)) countUnknown(summary, row, context)
@@ -197,7 +204,8 @@ function noteSettled(
     const isAsked = tujuan === 'register' && matches.doubted.has(row)
     if (holder && !isOwn && !isAsked) continue
     const isHead =
-      isOwn &&
+      tujuan === 'register' &&
+      !!person?.nama_lengkap &&
       person.hubungan_keluarga === 1 &&
       row.read.hubungan_keluarga === 1 &&
       hashCard(run, row.read.no_kk).includes(person.card)

@@ -411,7 +411,7 @@ test('a list of the dead, even of the register’s own day, is one report for ea
   const impor_id = await send(rows, { tanggal: '2026-10-01', isi: 'pergi', daftar: 'meninggal' })
   const shown = await page(impor_id)
   assert.match(shown, /Berubah 1 Tidak ada di register 1 .*Sukirno Harja .*Meninggal/)
-  assert.doesNotMatch(shown, /mungkin rusak/)
+  assert.doesNotMatch(shown, /mungkin rusak|orang baru masuk/)
   await post('agus', 'impor/approveImpor', { impor_id })
   await decide(impor_id)
   assert.deepEqual(await exported(head.kode_desa), before)
@@ -449,6 +449,10 @@ const HELD: Record<string, [hal: string, rowOf: (wife: Row, husband: Row) => Row
     'ragu',
     (wife) => ({ ...wife, nik: mistype(wife.nik, 5), nama_lengkap: 'Darsimah Harja' }),
   ],
+  'a wrong serial digit and a wrong letter': [
+    'ragu',
+    (wife) => ({ ...wife, nik: mistype(wife.nik), nama_lengkap: 'Darsimah Harja' }),
+  ],
   'another NIK on her card': ['ragu', (wife) => ({ ...only(wife, 'no_kk'), nik: '3201024107799123' })],
   'her husband’s NIK': ['ragu', (wife, { nik = '' }) => ({ ...only(wife), nik })],
   'only a misspelt name': ['ragu', (wife) => ({ ...only(wife), nama_lengkap: 'Darsimah Harja' })],
@@ -485,7 +489,9 @@ for (const [name, [hal, rowOf]] of Object.entries(HELD))
 test('twins stay two people, and one’s name under the other’s NIK is asked about', async () => {
   const [, , twin] = await settle()
   const sister = { ...twin, nik: mistype(twin.nik), nama_lengkap: 'Wartina Harja' }
-  await store([sister])
+  const impor_id = await store([sister])
+  const baris_ragu = (await linesOf(impor_id)).map(({ beda_id }) => beda_id)
+  await post('agus', 'impor/answerImpor', { impor_id, baris_ragu, orangnya: 'lain' })
   assert.equal((await exported(twin.kode_desa)).length, 5)
   const mixed = await send([{ ...only(sister), nik: twin.nik ?? '', pbi: 'ya' }])
   assert.deepEqual(
@@ -566,4 +572,50 @@ test('a death in a second register of the same date is a verifier’s work, and 
   const impor_id = await store([head, { ...wife, status_dasar: 'meninggal' }], { tanggal: '2026-10-01' })
   assert.match(await page(impor_id), /Darsinah Harja .*Kabar duka: menunggu verifikator/)
   assert.deepEqual(await exported(head.kode_desa), before)
+})
+
+test('a misspelt name with a first or mistyped NIK and no card makes nobody new, whichever side has a birth date', async () => {
+  const [stored, sent]: [Row[], Row[]] = [[], []]
+  for (const hasNik of [false, true])
+    for (const known of ['1981-03-15', '1981', ''])
+      for (const said of ['1981-03-15', ''])
+        for (const nama_lengkap of ['Darsimah Wiryo', 'Tarsinah Wiryo']) {
+          const row = person(1, 'Wiryo', { kode_desa: villages.pop() ?? '', no_kk: newCard() })
+          stored.push({ ...row, tanggal_lahir: known, ...(!hasNik && { nik: '' }) })
+          sent.push({ ...only(row), nama_lengkap, nik: mistype(row.nik), tanggal_lahir: said })
+        }
+  assert.match(await page(await store(stored)), /Orang baru 24 /)
+  const stranger = only(person(0, 'Wiryo', stored[0] ?? {}), 'nik')
+  assert.match(await page(await store([...sent, stranger])), /Orang baru 1 .*Perlu dipastikan orangnya 24 /)
+})
+
+test('a page counts each row once, and alike before and after storing', async () => {
+  const [head, wife, child, son] = await settle()
+  const impor_id = await send([
+    { ...head, nik: mistype(head.nik) },
+    { ...only(wife), nik: mistype(wife.nik) },
+    { ...child, status_dasar: 'meninggal' },
+    { ...only(son), status_dasar: 'meninggal' },
+    { ...person(0, 'Jauh', {}), kode_desa: '3204052001' },
+  ])
+  const before = await page(impor_id)
+  assert.match(before, /1 dari 5 baris belum bisa disimpan/)
+  await post('agus', 'impor/approveImpor', { impor_id })
+  for (const shown of [before, await page(impor_id)]) {
+    assert.match(
+      shown,
+      /Belum bisa disimpan 1 Perlu dipastikan orangnya 2 Meninggal atau pergi menurut berkas 1 /,
+    )
+    assert.match(shown, /orang yang sama 1 Perlu dipastikan orangnya 2 Berubah 2 /)
+    assert.match(
+      shown,
+      /Dari 5 orang: 1 bisa disimpan, 2 perlu dipastikan orangnya, 1 di luar wilayah Anda, 1 tidak/,
+    )
+    assert.doesNotMatch(shown, /halaman orangnya|tepat satu kepala/)
+  }
+})
+
+test('a list of known people is not asked for the columns that it lacks', async () => {
+  const [head] = await settle()
+  assert.match(await page(await send([only(head, 'nik')])), /Tidak ada yang perlu diperbaiki/)
 })

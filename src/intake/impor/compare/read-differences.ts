@@ -104,6 +104,7 @@ function formatEffect({ actor }: Act, one: StoredBeda, { tahap, tujuan, impor_id
           : 'beda.hasil.dibatalkan',
     )
   if (hasil) return say(`beda.hasil.${hasil}`)
+  if (one.isMisread) return say('beda.akibat.salah_baca')
   if (hal === 'ragu') {
     const text = say(tujuan === 'usulan' ? 'beda.akibat.ragu_usulan' : 'beda.akibat.ragu')
     const isAsked = (tahap === 'ditinjau' || isOpen) && actor.peran !== 'kepala_opd'

@@ -19,6 +19,11 @@ export class Summary {
     if (jumlah > 0) counts[kind] = (counts[kind] ?? 0) + jumlah
   }
 
+  addDoubted(isGone: boolean): void {
+    this.add('ragu')
+    if (isGone) this.#ringkasan.doubtedGone = (this.#ringkasan.doubtedGone ?? 0) + 1
+  }
+
   /** For a row about nobody in the register, which a page can only read from the file. */
   addRow(kind: DifferenceKind, baris: number): void {
     this.add(kind)

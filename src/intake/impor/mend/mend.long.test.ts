@@ -14,6 +14,7 @@ import { settleSusunan } from '../susunan/settle-susunan.ts'
 import { openKept, resumeImpor, startImpor } from '../run-impor.ts'
 import { getImpor } from '../store/impor-store.ts'
 import { firstIdOf } from './mend-aid.ts'
+import { textOf } from '../../../../test/support/berkas-doors.ts'
 
 const desk = await createDesk()
 after(() => desk.close())
@@ -59,6 +60,19 @@ async function storeAsFirstRead(
       firstIdOf({ ...fact, tanggal_sumber: THEN }),
     )
   await testDb.setJam('2026-11-10T09:00:00+07:00')
+}
+
+/** The page of a register that is checked, and not stored yet. */
+async function previewRegister(text: string): Promise<string> {
+  const actor = await desk.officer('admin_kabkota')
+  const sent = await desk.doors.request(
+    actor,
+    `/impor/usulan?tujuan=register&asal=SIKS-NG&tanggal=${THEN}&kolom_benar=ya`,
+    { type: 'text/csv', payload: text },
+  )
+  const { impor_id } = sent.json()
+  await resumeImpor(deps, actor, await runAct(deps, actor, (act) => getImpor(act, impor_id)))
+  return textOf((await desk.doors.request(actor, `/petugas/impor/${impor_id}`)).body)
 }
 
 async function withPerson(
@@ -146,6 +160,9 @@ for (const [title, kode_desa, n, ending] of [
     const sent = file(rightRows(kode_desa, n))
     await storeAsFirstRead('register', sent, file(wrongRows(kode_desa, n)))
     await read("update individu set terdaftar_sejak = '2026-10' where nama_lengkap = 'Yoyoh Angsana'")
+    const preview = await previewRegister(sent + ending)
+    assert.match(preview, /Rukmini Trembesi Hidup dan tinggal di sini \w+ Dikeluarkan dari register/)
+    assert.match(preview, /Yoyoh Angsana Hidup.*Kabar duka: menjadi tugas verifikator/)
     const { text } = await desk.send(
       'register',
       { name: 'lagi.csv', bytes: sent + ending },

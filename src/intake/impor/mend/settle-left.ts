@@ -2,14 +2,14 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { isWellFormed } from '../../../platform/lib/nik.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { voidMisread } from '../../../core/penduduk/void-misread.ts'
+import { findVoidable, voidMisread } from '../../../core/penduduk/void-misread.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { BIT, kodeOf } from '../read/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { type Impor, isListOfGone } from '../store/impor-store.ts'
 import { findKnown, findOpenUsulan } from '../store/known-store.ts'
 import { isOfFile } from '../store/row-ids.ts'
-import type { Earlier } from './find-earlier.ts'
+import { type Earlier, findEarlier } from './find-earlier.ts'
 import { type Hal, type Ralat, recordRalat } from './ralat-store.ts'
 import { isSameName } from '../compare/judge-person.ts'
 
@@ -28,18 +28,7 @@ export async function settleLeft(
   left: readonly Earlier[],
 ): Promise<void> {
   if (impor.tujuan === 'desil') return
-  const rowOf = new Map(list.map((row) => [row.baris, row]))
-  // a proposal that has ended needs no withdrawal
-  const own = left.filter((one) => one.perkara_id === null || one.isOpen || isGone(rowOf.get(one.baris)))
-  const numbers = new Set(own.map((one) => one.baris))
-  const found = [
-    ...own.map((one) => judge(one, rowOf.get(one.baris))),
-    ...(await findGone(
-      act,
-      impor,
-      list.filter((row) => isGone(row) && !numbers.has(row.baris)),
-    )),
-  ]
+  const found = await findLeft(act, impor, list, left)
   if (found.length === 0) return
   const { rows: living } = await sql<{ individu_id: string }>`select individu_id from individu
     where individu_id = any (${found.map((one) => one.individu_id)}::uuid[]) and status_hidup = 'hidup'`.execute(
@@ -59,6 +48,43 @@ export async function settleLeft(
     impor,
     notes.filter(({ hal, perkara_id }) => hal !== 'pergi' || perkara_id !== null),
   )
+}
+
+/** Whom `settleLeft` would take out for these rows, which say that their people are gone. */
+export async function findMisread(act: Act, impor: Impor, gone: readonly Row[]): Promise<Set<string>> {
+  if (gone.length === 0 || impor.tujuan !== 'register') return new Set()
+  const numbers = gone.map(({ baris }) => baris)
+  const earlier = await findEarlier(act, impor, Math.min(...numbers), Math.max(...numbers))
+  const found = await findLeft(
+    act,
+    impor,
+    gone,
+    earlier.filter(({ baris }) => numbers.includes(baris)),
+  )
+  return findVoidable(
+    act,
+    found.filter(({ mayVoid }) => mayVoid).map((one) => one.individu_id),
+  )
+}
+
+async function findLeft(
+  act: Act,
+  impor: Impor,
+  list: readonly Row[],
+  left: readonly Earlier[],
+): Promise<Left[]> {
+  const rowOf = new Map(list.map((row) => [row.baris, row]))
+  // a proposal that has ended needs no withdrawal
+  const own = left.filter((one) => one.perkara_id === null || one.isOpen || isGone(rowOf.get(one.baris)))
+  const numbers = new Set(own.map((one) => one.baris))
+  return [
+    ...own.map((one) => judge(one, rowOf.get(one.baris))),
+    ...(await findGone(
+      act,
+      impor,
+      list.filter((row) => isGone(row) && !numbers.has(row.baris)),
+    )),
+  ]
 }
 
 /** Does the row say that its person has died or left? */

@@ -10,7 +10,7 @@ import { Findings } from './findings-section.tsx'
 import type { Account } from '../account/account.ts'
 import type { Family } from '../account/preview-families.ts'
 import { AccountSection, Families, RereadLink } from './account-section.tsx'
-import { type Impor, isOpen, isStuck, type Stage } from '../store/impor-store.ts'
+import { type Impor, isListOfGone, isOpen, isStuck, type Stage } from '../store/impor-store.ts'
 import { type Refusal, tellRefusal } from '../read/refusal.ts'
 import { mayImport } from '../run-impor.ts'
 import type { RalatGroup } from '../mend/tell-ralat.ts'
@@ -19,7 +19,7 @@ import { Astray, UploadForm, type UploadProps } from './upload-form.tsx'
 import { findAstray } from '../lead-impor.ts'
 import type { Tarik } from '../take-back/tarik-store.ts'
 import { type TakeBack, TakeBackSection } from './take-back-section.tsx'
-import { countsOf } from './tell-counts.ts'
+import { countRefused, countsOf } from './tell-counts.ts'
 import { type Differences, lookDifferences } from '../../../core/perkara/differences.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 
@@ -138,12 +138,11 @@ export function ImporPage(props: ImporProps) {
   const { context, impor, penolakan, isLeft, mayTakeBack, takeBack, isAgain } = props
   const { nama_berkas, tahap, impor_id } = impor
   const at = `${IMPOR}/${impor_id}`
+  const counts = countsOf(impor, props.account)
   return (
     <Page context={context} judul={nama_berkas} kembali={IMPOR}>
       <h1 class="govuk-heading-l">{nama_berkas}</h1>
-      <SummaryList
-        rows={[{ key: 'Keadaan', value: tellState(impor, isLeft, takeBack?.tarik) }, ...countsOf(impor)]}
-      />
+      <SummaryList rows={[{ key: 'Keadaan', value: tellState(impor, isLeft, takeBack?.tarik) }, ...counts]} />
       {!takeBack?.tarik?.menentukan && (
         <Said impor={impor} isAgain={isAgain} isWithoutMinistry={props.isWithoutMinistry} />
       )}
@@ -316,7 +315,8 @@ function Running({ impor, isLeft }: { impor: Impor; isLeft: boolean }) {
 /** When more than this share of a file can't be stored, something is wrong with the whole file. */
 const MANY = 0.1
 
-const IF_STORED: Readonly<Record<Impor['tujuan'], string>> = {
+const IF_STORED: Readonly<Record<Impor['tujuan'] | 'pergi', string>> = {
+  pergi: 'Bila disimpan, kabar tentang orang yang sudah tercatat menjadi tugas verifikator.',
   register:
     'Bila temuannya wajar, orang baru masuk register dan data yang kosong dilengkapi. Perubahan lain menjadi tugas verifikator.',
   desil: 'Bila temuannya wajar, desilnya dicatat pada keluarga yang sudah ada.',
@@ -325,18 +325,19 @@ const IF_STORED: Readonly<Record<Impor['tujuan'], string>> = {
 }
 
 /** What storing the file would do; nothing is stored before an officer says so. */
-function ApproveText({ impor, isForOther, mayOpenPeople: maySend }: ImporProps) {
-  const { impor_id, tujuan, terdaftar_sejak, jumlah, jumlah_ditolak } = impor
+function ApproveText({ impor, account, isForOther, mayOpenPeople: maySend }: ImporProps) {
+  const { impor_id, tujuan, terdaftar_sejak, jumlah } = impor
+  const refused = countRefused(impor, account)
   const isProposed = tujuan === 'usulan'
   return (
     <InsetText>
-      {jumlah_ditolak > jumlah * MANY && (
+      {refused > jumlah * MANY && (
         <p class="govuk-body">
-          {`${formatAngka('id', jumlah_ditolak)} dari ${formatAngka('id', jumlah)} baris belum bisa disimpan. Bila Anda tidak menduganya, berkasnya mungkin rusak: bandingkan dahulu dengan aslinya.`}
+          {`${formatAngka('id', refused)} dari ${formatAngka('id', jumlah)} baris belum bisa disimpan. Bila Anda tidak menduganya, berkasnya mungkin rusak: bandingkan dahulu dengan aslinya.`}
         </p>
       )}
       <p class="govuk-body">
-        {`Belum ada yang disimpan. ${IF_STORED[tujuan]}`}
+        {`Belum ada yang disimpan. ${IF_STORED[tujuan === 'register' && isListOfGone(impor) ? 'pergi' : tujuan]}`}
         {terdaftar_sejak !== null && ' Berkas ini juga menetapkan siapa yang ada dalam DTKS.'}
         {isForOther && ' Karena itu petugas lain yang menyimpannya. Ia melihatnya di halaman pertamanya.'}
       </p>

@@ -1,5 +1,6 @@
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Impor } from '../store/impor-store.ts'
+import type { Account } from '../account/account.ts'
 
 const COUNTS: Readonly<Record<Impor['tujuan'], readonly [string, string]>> = {
   usulan: ['Usulan baru', 'Sudah diusulkan, datanya diperbarui'],
@@ -13,10 +14,10 @@ const KNOWN = {
 } as const
 
 /** What an import has counted, in words; nothing while it is being checked. */
-export function countsOf(impor: Impor) {
+export function countsOf(impor: Impor, account: Account | null) {
   const { tahap, tujuan, jumlah_tersimpan, jumlah_diperbarui } = impor
   if (['disusun', 'diperiksa', 'ditolak'].includes(tahap)) return []
-  const doubted = tahap === 'ditinjau' && tujuan === 'register' ? (impor.ringkasan?.counts.ragu ?? 0) : 0
+  const { ragu, bukan_penduduk } = account?.people ?? {}
   const [made, old] = COUNTS[tujuan]
   const stored: [string, number][] = [
     [made, jumlah_tersimpan],
@@ -28,8 +29,17 @@ export function countsOf(impor: Impor) {
       ? [[KNOWN[tujuan], impor.jumlah_tercatat] as [string, number]]
       : []),
     ...(tahap === 'ditinjau' ? [] : stored),
-    ['Belum bisa disimpan', impor.jumlah_ditolak],
+    ['Belum bisa disimpan', countRefused(impor, account)],
   ]
-  if (doubted > 0) rows.push(['Menunggu jawaban Anda', doubted])
+  if (ragu) rows.push(['Perlu dipastikan orangnya', ragu])
+  if (bukan_penduduk && tujuan === 'register')
+    rows.push(['Meninggal atau pergi menurut berkas', bukan_penduduk])
   return rows.map(([key, value]) => ({ key, value: formatAngka('id', value) }))
+}
+
+/** The rows to be mended. In a register, those in doubt and those about the dead have counts of their own. */
+export function countRefused({ tujuan, jumlah_ditolak }: Impor, account: Account | null): number {
+  if (tujuan !== 'register' || !account?.people) return jumlah_ditolak
+  const { ditolak = 0, luar_wilayah = 0, menunggu = 0 } = account.people
+  return ditolak + luar_wilayah + menunggu
 }

@@ -19,6 +19,8 @@ export interface Ringkasan {
   counts: Differences['counts']
   /** The first rows of each kind that are about nobody in the register. */
   rows: Partial<Record<DifferenceKind, number[]>>
+  /** How many of the rows in doubt say that their person has died or left. */
+  doubtedGone?: number
 }
 
 export interface Impor {
@@ -105,7 +107,7 @@ export function fileKeyIdOf({ kunci_id, impor_id }: Impor): string {
 
 /** Its sender has said that it lists people who died or left. */
 export function isListOfGone({ susunan }: Pick<Impor, 'susunan'>): boolean {
-  return ['meninggal', 'pindah'].includes(susunan?.jawaban?.['daftar'] ?? '')
+  return ['meninggal', 'pindah', 'pergi'].includes(susunan?.jawaban?.['daftar'] ?? '')
 }
 
 /** Has its check ended with a code for each row? */
