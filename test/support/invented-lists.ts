@@ -17,6 +17,12 @@ export function restartFamilies(): void {
   cards = 0
 }
 
+/** With a check digit: these families share birth dates and have like names, so NIKs one slip apart would be asked about. */
+function nikSerialOf(n: number): string {
+  const [a, b] = [Math.floor(n / 81), Math.floor(n / 9)]
+  return [a, b, n, 4 * a + 2 * b + n].map((digit) => (digit % 9) + 1).join('')
+}
+
 /** Invented families of three that no other call has given, as rows of a clean file. */
 export function inventFamilies(count = 2) {
   return Array.from({ length: count }, () => {
@@ -28,7 +34,7 @@ export function inventFamilies(count = 2) {
       const [year = '', month = '', day = ''] = tanggal_lahir.split('-')
       return {
         no_kk: `320405010120${serial}`,
-        nik: `320405${jenis_kelamin === 'P' ? Number(day) + 40 : day}${month}${year.slice(2)}${serial}`,
+        nik: `320405${jenis_kelamin === 'P' ? Number(day) + 40 : day}${month}${year.slice(2)}${nikSerialOf(cards)}`,
         nama_lengkap: `${nama} ${clan}`,
         tempat_lahir: 'Bandung',
         tanggal_lahir,
