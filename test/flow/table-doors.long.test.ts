@@ -74,7 +74,7 @@ test('01: STATUS DISABILITAS = TIDAK stops nobody; an officer who names it is fi
   const page = await sendAnswer(sampleFile('01-jawaban-status-lain.xlsx'))
   assert.match(page.words, /tampak seperti SIKS-NG/)
   const named = await page.answer({ 'kolom.17': 'status' })
-  assert.match(named.words, /Pilihan Anda berubah.*"TIDAK" di sini menghentikan 3 keluarga/)
+  assert.match(named.words, /Pilihan Anda berubah.*"TIDAK" di sini menghentikan penerima di 3 baris/)
   assert.deepEqual(await rowsOf('select from jawaban_kementerian'), [])
   await page.confirm()
   assert.deepEqual(await countsOf(idOf(page)), { terdaftar: 3 })
@@ -90,12 +90,15 @@ test('a column that may be the answer is asked without a default; the office kee
   const refused = await callAnswer(file)
   assert.deepEqual([refused.status, parametersOf(refused.body)], [422, ['kolom.1']])
   const page = await sendAnswer(file)
-  assert.match(page.words, /Apa isi kolom "Status Akhir"\?.*"TIDAK" di sini menghentikan 1 keluarga/)
+  assert.match(page.words, /Apa isi kolom "Status Akhir"\?.*"TIDAK" di sini menghentikan penerima di 1 baris/)
   assert.doesNotMatch(page.html, /name="dilihat"| checked/)
   assert.match((await page.answer({ dilihat: 'ya' })).words, /Jawab dulu/)
   await (await page.answer({ 'kolom.1': 'status', baca_lagi: 'ya' })).confirm()
   assert.equal((await countsOf(idOf(page)))?.berhenti, 1)
-  assert.match((await sendAnswer(file)).words, /susunan yang disimpan kantor.*menghentikan 1 keluarga/)
+  assert.match(
+    (await sendAnswer(file)).words,
+    /susunan yang disimpan kantor.*menghentikan penerima di 1 baris/,
+  )
   assert.equal((await callAnswer(file, { program_jawaban: 'BPNT' })).status, 422)
 })
 

@@ -55,7 +55,6 @@ export const AGAINST =
   /non.?aktif|tidak (aktif|layak)|exclu|graduasi|ditolak|dihapus|dicoret|berhenti|dihentikan|meninggal|\bkeluar\b|dikeluarkan(?! (oleh|di|pada))/i
 /** A complete list of millions is compared by a job; the request looks at its beginning. */
 const SAMPLE_ROWS = 50_000
-const WORDS_TOLD = 3
 
 export const findProgram = programFinder(MINISTRY_PROGRAMS.map(({ program }) => program))
 
@@ -105,7 +104,7 @@ export function answerTable(scope: Scope): TableKind<Column> {
       return PLAIN.find((one) => one === kolom) ?? (REASON.test(headingKey(heading)) ? 'kata' : '')
     },
     instead: { nik: ['no_kk'], status: [...STATUSES, 'desil'] },
-    // `readColumns` says what two of them mean
+    // `readRows` says what two of them mean
     many: all,
     forAll: { status: choices.slice(0, 3) },
     words: {
@@ -171,34 +170,14 @@ function verdictOf(scope: Scope): Verdict<Column> {
   return {
     columns: STATUSES,
     others: ['alasan', 'program_usulan'],
-    countsCards: true,
     scope: scope.program.toLowerCase(),
     doubt: (column, file) => doubtColumn(column, file, scope),
-    effect(column, as, { names, meant }) {
-      const { program } = scope
-      const isSilent = as === 'tanda_program' && scope.cakupan === 'lengkap' && column.filled < column.rows
-      if (ENDS.some((one) => one === as))
-        return column.filled === 0 ? '' : say('tabel.jawaban.terisi', { jumlah: column.filled })
-      const read = (text: string): Mark => {
-        if (as === 'status' || as === 'tanda_program') return markOf(meant(text), program)
-        return as === 'alasan' && !hasStatus(names) ? readRemark(meant(text), isForFamily(program)) : 'ikut'
-      }
-      const stops = column.words.filter(({ text }) => isAgainst(read(text)))
-      return [
-        ...stops.slice(0, WORDS_TOLD).map((word) => tellStops(word, program)),
-        ...(stops.length > WORDS_TOLD
-          ? [say('tabel.jawaban.kata_lain', { jumlah: stops.length - WORDS_TOLD })]
-          : []),
-        ...(isSilent ? [say('tabel.jawaban.kosong', { jumlah: column.rows - column.filled })] : []),
-      ].join(' ')
+    effect({ rows, filled }, as, words) {
+      if (filled > 0 && ENDS.some((one) => one === as)) return say('tabel.jawaban.terisi', { jumlah: filled })
+      const isSilent = as === 'tanda_program' && scope.cakupan === 'lengkap' && filled < rows
+      return isSilent ? `${words} ${say('tabel.jawaban.kosong', { jumlah: rows - filled })}`.trim() : words
     },
   }
-}
-
-function tellStops({ text: kata, rows, cards }: SeenColumn['words'][number], program: string): string {
-  if (!isForFamily(program)) return say('tabel.jawaban.berhenti_orang', { kata, jumlah: rows })
-  if (cards === 0) return say('tabel.jawaban.berhenti_baris', { kata, jumlah: rows })
-  return say('tabel.jawaban.berhenti_keluarga', { kata, jumlah: cards })
 }
 
 /** A column whose heading or cells look like an answer, where reading it would change what a row says. */

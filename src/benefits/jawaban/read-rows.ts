@@ -1,10 +1,3 @@
-import { readCell, readOptionalCell } from '../../core/penduduk/cell.ts'
-import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
-import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
-import { type WalkedSheet, walkSheets, SET_ASIDE } from '../../core/table/table-gather.ts'
-import type { Reading } from '../../core/table/table-reading.ts'
-import { wordParameter, wordReader } from '../../core/table/table-words.ts'
-import { findKolom } from '../../intake/impor/read/column-names.ts'
 import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import { hasLostDigits, readCodeCell } from '../../platform/lib/formats/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
@@ -14,14 +7,21 @@ import {
   createAccount,
   tellAccount,
 } from '../../platform/lib/formats/table-account.ts'
-import { type Head, HEAD_WITHIN } from '../../platform/lib/formats/table-head.ts'
+import { type Head, HEAD_WITHIN, placesOf } from '../../platform/lib/formats/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
-import { findOrder } from '../../core/table/table-cells.ts'
 import { readFilled } from '../../platform/lib/formats/table-walk.ts'
-import { answerTable, type Column, wrongFile } from './answer-table.ts'
+import { readCell, readOptionalCell } from '../../core/penduduk/cell.ts'
+import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
+import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
+import { type WalkedSheet, walkSheets, SET_ASIDE } from '../../core/table/table-gather.ts'
+import type { Reading } from '../../core/table/table-reading.ts'
+import { wordParameter, wordReader } from '../../core/table/table-words.ts'
+import { findOrder } from '../../core/table/table-cells.ts'
+import { findKolom } from '../../intake/impor/read/column-names.ts'
+import { DTKS } from '../penetapan/rule.ts'
+import { answerTable, type Column, wrongFile, findProgram } from './answer-table.ts'
 import type { Jawaban, Layout } from './jawaban.ts'
-import { readColumns } from './read-columns.ts'
 import type { Mark } from './read-mark.ts'
 import { saidReader } from './read-said.ts'
 
@@ -86,7 +86,7 @@ async function* readSheet(
   pass: Pass,
 ): AsyncGenerator<Row[]> {
   const { layout, account } = pass
-  const readRow = readerOf(head, walked.forAll.status, pass)
+  const readRow = readerOf(checkHead(head, pass.scope.program), walked.forAll.status, pass)
   const unheaded = new Set<number>()
   for await (const records of readFilled(walked.one.sheet))
     yield records.flatMap((record) => {
@@ -131,30 +131,53 @@ async function mayListPeople(batches: AsyncIterable<FileRecord[]>, account: Acco
   return hasNumber || rows > HEAD_WITHIN
 }
 
+/** The head without the columns that only repeat a meaning. Problem masukan.tidak_sah. */
+function checkHead(head: Head<Column>, program: string): Head<Column> {
+  const { headings, names } = head
+  for (const column of ['nik', 'no_kk', 'desil', 'tanda_program'] as const) {
+    const [, second] = placesOf(head, column)
+    if (second) throw wrongFile({ key: 'galat.jawaban_kolom_ganda', tertulis: headings[second] ?? '' })
+  }
+  const about = headings.map(findProgram)
+  const other = about.find((one, at) => one !== '' && one !== DTKS && one !== program && names[at] === '')
+  const isNamed = names.some(
+    (name, at) =>
+      name === 'tanda_program' || name === 'program_usulan' || (name === 'status' && about[at] === program),
+  )
+  if (other && program !== DTKS && !isNamed)
+    throw wrongFile({ key: 'galat.jawaban_program_lain', tertulis: other })
+  // the head's name may stand beside the member's, and a guess would doubt every row
+  const isSpare = (name: Column | '', at: number): boolean =>
+    name === 'nama_lengkap'
+      ? placesOf(head, name).length > 1
+      : ['tanggal_lahir', 'kode_desa', 'program_usulan'].includes(name) && names.indexOf(name) < at
+  return { ...head, names: names.map((name, at) => (isSpare(name, at) ? '' : name)) }
+}
+
 function readerOf(
   head: Head<Column>,
   forAll: string | undefined,
   { reading, scope, layout, damaged }: Pass,
 ): (record: FileRecord) => Row | null {
-  const columns = readColumns(head, scope)
-  const used = Object.values(columns).flat()
+  const [nikAt, cardAt] = [head.names.indexOf('nik'), head.names.indexOf('no_kk')]
   for (const [at, name] of head.names.entries()) {
     const judul = readCell(head.headings[at] ?? '').slice(0, 60)
     // a long number is somebody's, and the layout is stored in clear
     const told = judul === '' || LONG_NUMBER.test(judul) ? '' : judul
     const as = `${told || `kolom ke-${at + 1}`} (${sayColumn(reading.wanted, name)})`
-    if (used.includes(at)) addOnce(layout.dibaca, as)
+    if (name !== '') addOnce(layout.dibaca, as)
     else addOnce(layout.tidak_dibaca, told)
   }
   const order = findOrder(reading, 'tanggal_nonaktif')
-  const markOf = saidReader(columns, { ...scope, forAll, order, readWord: wordReader(reading.answers) })
+  const markOf = saidReader(head, { ...scope, forAll, order, readWord: wordReader(reading.answers) })
   return (record) => {
     const { baris, cells, isCut } = record
-    const lost = [columns.nik, columns.no_kk].filter((at) => hasLostDigits(record, at))
+    const textOf = (column: Column): string => readOptionalCell(cells[head.names.indexOf(column)])
+    const lost = [nikAt, cardAt].filter((at) => hasLostDigits(record, at))
     const numberAt = (at: number) => (lost.includes(at) ? '' : readCodeCell(readOptionalCell(cells[at])))
-    const [nik, no_kk] = [numberAt(columns.nik), numberAt(columns.no_kk)]
+    const [nik, no_kk] = [numberAt(nikAt), numberAt(cardAt)]
     const hasNumber = lost.length > 0 || LONG_NUMBER.test(nik) || LONG_NUMBER.test(no_kk)
-    const nama_lengkap = readOptionalCell(cells[columns.nama_lengkap])
+    const nama_lengkap = textOf('nama_lengkap')
     const isNumbered = hasNumber || /^\d{3,}$/.test(nik || no_kk)
     if (isCut && (isNumbered || /^\d+$/.test(cells[0] ?? '')))
       throw wrongFile({ key: 'galat.jawaban_terpotong', tertulis: baris })
@@ -167,9 +190,9 @@ function readerOf(
       nik: isWellFormed(nik) ? nik : '',
       no_kk: isWellFormed(no_kk) ? no_kk : '',
       nama_lengkap,
-      tanggal_lahir: readOptionalCell(cells[columns.tanggal_lahir]),
-      kode_desa: readDigits(readOptionalCell(cells[columns.kode_desa])),
-      desil: readOptionalCell(cells[columns.desil]),
+      tanggal_lahir: textOf('tanggal_lahir'),
+      kode_desa: readDigits(textOf('kode_desa')),
+      desil: textOf('desil'),
       mark: said.mark,
       kata: said.kata,
     }

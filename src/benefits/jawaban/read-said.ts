@@ -1,8 +1,8 @@
-import { readCell, readOptionalCell, saysNone } from '../../core/penduduk/cell.ts'
 import { readDateCell, readMonthCell, type DateOrder } from '../../platform/lib/formats/cell-values.ts'
-import { markOf, namesProgram } from './answer-table.ts'
+import { type Head, placesOf } from '../../platform/lib/formats/table-head.ts'
+import { readCell, readOptionalCell, saysNone } from '../../core/penduduk/cell.ts'
+import { markOf, namesProgram, AGAINST, type Column } from './answer-table.ts'
 import { isForFamily, type Jawaban } from './jawaban.ts'
-import type { Columns } from './read-columns.ts'
 import { hasReason, isAgainst, joinMarks, type Mark, readRemark } from './read-mark.ts'
 
 /** What a row says about the programme, and why. `lacksStatus`: a status was due and is missing. */
@@ -28,8 +28,14 @@ const NOT_YET = /^(aktif|masih|ya$|(belum|tidak|tdk) (graduasi|non.?aktif|berhen
 const NO_DATE = /^(0000|1900|1970|9999)-|[-/.](0000|1900|1970|9999)\b/
 
 /** Returns a function that reads what the cells of a row say. */
-export function saidReader(columns: Columns, saying: Saying): (cells: readonly string[]) => RowSays {
-  const { own, status, reason, words, wordsAgainst, endDates, endReasons, program_usulan } = columns
+export function saidReader(head: Head<Column>, saying: Saying): (cells: readonly string[]) => RowSays {
+  const own = head.names.indexOf('tanda_program')
+  const program_usulan = head.names.indexOf('program_usulan')
+  const status = placesOf(head, 'status')
+  const [endDates, endReasons] = [placesOf(head, 'tanggal_nonaktif'), placesOf(head, 'alasan_nonaktif')]
+  const [reason, words] = [placesOf(head, 'alasan'), placesOf(head, 'kata')]
+  // under a heading such as "Alasan Ditolak"
+  const wordsAgainst = words.filter((at) => AGAINST.test(head.headings[at] ?? ''))
   const { program, cakupan, forAll, readWord } = saying
   const isFamily = isForFamily(program)
   const hasEnds = endDates.length + endReasons.length > 0

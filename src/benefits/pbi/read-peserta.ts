@@ -2,7 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { readDateCell } from '../../platform/lib/formats/cell-values.ts'
 import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
-import { sumBy } from '../../platform/lib/sum.ts'
+import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
 import { saysNone } from '../../core/penduduk/cell.ts'
 import {
   openSentTable,
@@ -14,7 +14,6 @@ import {
 } from '../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../core/table/table-act.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
-import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
 import { NAME_HEADINGS } from '../../records/linkage/judge-name.ts'
 import { isMasked } from '../../platform/lib/nik.ts'
 
@@ -86,17 +85,8 @@ function pesertaTable(): TableKind<Column> {
       columns: ['status', 'tanggal_nonaktif'],
       others: ['segmen'],
       doubt: doubtColumn,
-      effect({ words, filled }, as, { meant }) {
-        const out = words.filter(({ text }) => isOut(as, meant(text)))
-        if (as === 'tanggal_nonaktif' && filled > 0) return say('tabel.peserta.terisi', { jumlah: filled })
-        const kata = out
-          .map(({ text }) => `"${text}"`)
-          .slice(0, 3)
-          .join(', ')
-        return out.length === 0
-          ? ''
-          : say('tabel.peserta.akibat', { kata, jumlah: sumBy(out, ({ rows }) => rows) })
-      },
+      effect: ({ filled: jumlah }, as, words) =>
+        as === 'tanggal_nonaktif' && jumlah > 0 ? say('tabel.peserta.terisi', { jumlah }) : words,
     },
     missing: (lacking) => (lacking.includes('nik') ? 'galat.kolom_nik' : 'galat.tabel_bertanya'),
   }

@@ -1,10 +1,11 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { isDate } from '../../platform/lib/date.ts'
-import { readMonthCell } from '../../platform/lib/formats/cell-values.ts'
+import { readMonthCell, readCodeCell } from '../../platform/lib/formats/cell-values.ts'
 import type { Account } from '../../platform/lib/formats/table-account.ts'
 import { headingKey } from '../../platform/lib/formats/table-head.ts'
 import type { TableAnswers, TableQuestion } from '../../platform/lib/formats/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
+import { isMasked } from '../../platform/lib/nik.ts'
 import { dateOf, periodeOf } from '../../core/periode/wib.ts'
 import {
   type Fault,
@@ -17,16 +18,13 @@ import {
 import type { RowPlace } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import { FIRST_ROWS } from '../../core/perkara/tell-table.ts'
-import { doubtStatus } from './doubt-status.ts'
-import { CARD_KEPT, CODES, FAILED, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from './keadaan.ts'
 import { applyRemark, askAboutRemarks, type Remarked } from './laporan/apply-remarks.ts'
 import { chooseProgram, namesRound, type Programs, readRound } from './laporan/programs.ts'
-import { type Named, readNamed, readRemarks, tellNameColumns } from './laporan/read-remarks.ts'
+import { type Named, readNamed, tellNameColumns, remarkReader, saysUnpaid } from './laporan/read-remarks.ts'
 import { RowBatches } from './laporan/row-batches.ts'
+import { CARD_KEPT, CODES, FAILED, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from './keadaan.ts'
 import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
 import { isAcuan } from './receivers.ts'
-import { isMasked } from '../../platform/lib/nik.ts'
-import { readCodeCell } from '../../platform/lib/formats/cell-values.ts'
 
 /** The form's field with the file. */
 export const FILE_FIELD = 'berkas_pembayaran'
@@ -152,7 +150,11 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
       keadaan: { choices: states, isKnown: isStatusKnown },
       lewat: { choices: ways, isKnown: (word) => headingKey(word) === '' || findWay(word) !== null },
     },
-    verdict: { ...doubtStatus<Column>('keadaan'), others: PEOPLE },
+    verdict: {
+      columns: [],
+      others: PEOPLE,
+      doubt: (column, { names }) => (!names.includes('keadaan') && saysUnpaid(column) ? ['keadaan'] : []),
+    },
     isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !saysPaid(cell),
     dates: ['tanggal', 'jatuh_tempo'],
     mistakenFor: ['usulan', 'penduduk', 'pergi'],
@@ -202,16 +204,17 @@ export async function readPayments(
   }
   const periods = new Map<string, string>()
   const remarked: Remarked = { failed: [], replaced: [] }
-  const remarkOf = await readRemarks(reading)
+  const remarkOf = remarkReader(reading)
   const rules: RowRules<Column> = {
     kinds: KINDS,
     skips: 'onRequest',
     check: (row, fault) => checkRow(row, fault, known),
   }
-  const { wrong, account } = await visitRows(reading, paymentTable(speaker.programs), rules, (cells) => {
+  const kind = paymentTable(speaker.programs)
+  const { wrong, account } = await visitRows(reading, kind, rules, (cells, found) => {
     const row = readRow(cells, known)
     if (hasMasked(cells, known)) row.masked = { no_kk: readCodeCell(cells.no_kk), at: cells.at }
-    const remark = remarkOf(row)
+    const remark = found && remarkOf(found)
     // beside the recipient's own name, the account's holder is who got the money
     const holder = row.nama && !remark?.holder?.includes('*') ? remark?.holder : undefined
     row.nama ||= remark?.holder ?? ''

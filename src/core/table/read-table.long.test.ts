@@ -202,7 +202,7 @@ test('a program’s rows under a title that speaks against them are left out and
   assert.equal(await amountsOf('A. Meninggal', 'B. Susulan', '1'), '1')
 })
 
-async function askPage(wanted: Columns<string>, lines: readonly string[]): Promise<string[]> {
+async function askPage(wanted: Columns, lines: readonly string[]): Promise<string[]> {
   const survey = await surveyTable(Buffer.from(lines.join('\n')), wanted)
   return chooseReading(survey, wanted, { saring: 'tanya' }).questions.map(({ parameter }) => parameter)
 }

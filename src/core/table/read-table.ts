@@ -11,10 +11,9 @@ import { isMasked } from '../../platform/lib/nik.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { type CellKind, cellReader } from './table-cells.ts'
 import type { Columns } from './table-columns.ts'
-import { type RowPlace, walkRows } from './table-gather.ts'
-import { chooseReading, type Reading } from './table-reading.ts'
+import { type RowPlace, walkRows, type FoundRow } from './table-gather.ts'
+import { chooseReading, type Reading, listLacking } from './table-reading.ts'
 import { surveyTable } from './table-survey.ts'
-import { wordReader } from './table-words.ts'
 
 const MOST_FAULTS = 50
 /** The answer to the question `keliru`. */
@@ -83,34 +82,64 @@ export async function readRows<C extends string>(
   kind: TableKind<C>,
   rules: RowRules<C>,
 ): Promise<ReadTable<C>> {
-  const judged: Judged<C>[] = []
-  const account = await judgeRows(reading, kind, rules, (one) => judged.push(one))
-  faultRepeated(judged, reading, rules)
-  const wrong = judged.flatMap(({ row: { at, baris, lembar }, faults }) =>
-    faults.length > 0 ? { at, baris, lembar, faults } : [],
-  )
-  const rows = judged.flatMap(({ row, faults }) => (faults.length > 0 ? [] : [row]))
-  refuseRows(reading, { ...rules, field: kind.field }, { sound: rows.length, wrong })
-  return { rows, wrong, account }
+  const rows: ReadRow<C>[] = []
+  return { ...(await visitRows(reading, kind, rules, (row) => rows.push(row))), rows }
 }
 
-/** Like `readRows` for a long table, of which only what `visit` keeps stays in memory. */
+/** Like `readRows` for a long table: without `unique`, `visit` gets each row as it is found, and only what it keeps stays in memory. */
 export async function visitRows<C extends string>(
   reading: Reading<C>,
   kind: TableKind<C>,
-  rules: Omit<RowRules<C>, 'unique'>,
-  visit: (row: ReadRow<C>) => void,
+  rules: RowRules<C>,
+  visit: (row: ReadRow<C>, found: FoundRow<C> | null) => void,
 ): Promise<Omit<ReadTable<C>, 'rows'>> {
+  requireAnswered(reading, kind)
+  const account = createAccount(reading.survey.file.format)
+  const readCells = cellReader(reading, rules.kinds ?? {}, account)
   const wrong: WrongRow[] = []
-  let sound = 0
-  const account = await judgeRows(reading, kind, rules, ({ row, faults }) => {
-    if (faults.length > 0)
-      return void wrong.push({ at: row.at, baris: row.baris, lembar: row.lembar, faults })
-    sound += 1
-    visit(row)
-  })
+  const take = ({ baris, lembar, cells, faults }: Judged<C>, found: FoundRow<C> | null): void => {
+    const at = `${kind.field}${lembar && `.@${lembar.replaceAll('.', ' ')}`}.${baris - 1}`
+    if (faults.length > 0) wrong.push({ at, baris, lembar, faults })
+    else visit({ ...cells, at, baris, lembar }, found)
+  }
+  const held: Judged<C>[] = []
+  await walkRows(reading, account, (found) => {
+    const cells = readCells(found)
+    const all = new Map<C, FieldFault>()
+    rules.check(cells, (column, galat) => all.set(column, galat), found.has)
+    // the cause says more than the check of its effect
+    for (const [column, galat] of found.faults) all.set(column, galat)
+    const faults = [...all].map(([column, galat]) => ({ column, cell: found.cells[column], galat }))
+    const judged = {
+      baris: found.baris,
+      lembar: reading.sheets.length > 1 ? found.lembar : '',
+      cells,
+      faults,
+    }
+    if (rules.unique) held.push(judged)
+    else take(judged, found)
+  }).catch((error: unknown) => refuseFile(kind, error))
+  if (rules.unique) faultRepeated(held, rules.unique, isSkipping(reading, rules))
+  for (const judged of held) take(judged, null)
+  const sound = (account.rows.isi ?? 0) - wrong.length
   refuseRows(reading, { ...rules, field: kind.field }, { sound, wrong })
   return { wrong, account }
+}
+
+interface Judged<C extends string> extends RowPlace {
+  cells: Record<C, string>
+  faults: WrongRow['faults'][number][]
+}
+
+function faultRepeated<C extends string>(judged: readonly Judged<C>[], unique: C, skips: boolean): void {
+  const sound = judged.filter(({ faults }) => faults.every(({ column }) => column !== unique))
+  for (const [cell, same] of Map.groupBy(sound, ({ cells }) => cells[unique])) {
+    if (same.length === 1 || isMasked(cell)) continue
+    const versions = new Set(same.map(({ cells }) => JSON.stringify({ ...cells, nama: '' })))
+    const isContrary = skips && versions.size > 1
+    const galat = isContrary ? 'galat.dua_kali_lain' : 'galat.dua_kali'
+    for (const { faults } of same.slice(isContrary ? 0 : 1)) faults.unshift({ column: unique, cell, galat })
+  }
 }
 
 type Skipping = Pick<RowRules<string>, 'skips'>
@@ -133,70 +162,12 @@ function isSkipping({ answers }: Pick<Reading, 'answers'>, { skips }: Skipping):
 
 /** Problem masukan.tidak_sah, with the questions, while a column is missing or a question without a default is open. */
 export function requireAnswered<C extends string>(reading: Reading<C>, kind: TableKind<C>): void {
-  const { lacking, questions } = reading
+  const { questions } = reading
+  const lacking = listLacking(reading)
   const { field, missing } = kind
   if (lacking.length === 0 && !questions.some(isOpenQuestion)) return
   const galat = typeof missing === 'string' ? missing : missing(lacking)
   throw new TableProblem({ [field]: lacking.length > 0 ? galat : 'galat.tabel_bertanya' }, questions)
-}
-
-interface Judged<C extends string> {
-  cells: Record<C, string>
-  row: ReadRow<C>
-  faults: WrongRow['faults'][number][]
-}
-
-/** Reads and checks each row of data. */
-async function judgeRows<C extends string>(
-  reading: Reading<C>,
-  kind: TableKind<C>,
-  rules: RowRules<C>,
-  visit: (one: Judged<C>) => void,
-): Promise<Account> {
-  requireAnswered(reading, kind)
-  const account = createAccount(reading.survey.file.format)
-  const readCells = cellReader(reading, rules.kinds ?? {}, account)
-  const readWord = wordReader(reading.answers)
-  const worded = Object.keys(kind.words ?? {}) as C[]
-  await walkRows(reading, account, (one) => {
-    const { baris } = one
-    const lembar = reading.sheets.length > 1 ? one.lembar : ''
-    const sheet = lembar === '' ? [] : [`@${lembar.replaceAll('.', ' ')}`]
-    const cells = readCells(one)
-    for (const column of worded) cells[column] = readWord(column, cells[column])
-    const faults = new Map<C, FieldFault>()
-    rules.check(
-      cells,
-      (column, galat) => faults.set(column, galat),
-      (column) => one.given.includes(column),
-    )
-    // the cause says more than the check of its effect
-    for (const [column, galat] of one.faults ?? []) faults.set(column, galat)
-    visit({
-      cells,
-      row: { ...cells, at: [kind.field, ...sheet, baris - 1].join('.'), baris, lembar },
-      faults: [...faults].map(([column, galat]) => ({ column, cell: one.cells[column], galat })),
-    })
-  }).catch((error: unknown) => refuseFile(kind, error))
-  return account
-}
-
-function faultRepeated<C extends string>(
-  judged: readonly Judged<C>[],
-  reading: Reading<C>,
-  rules: RowRules<C>,
-): void {
-  const { unique } = rules
-  if (unique === undefined) return
-  const sound = judged.filter(({ faults }) => faults.every(({ column }) => column !== unique))
-  for (const [cell, same] of Map.groupBy(sound, ({ cells }) => cells[unique])) {
-    if (same.length === 1 || isMasked(cell)) continue
-    const isContrary =
-      isSkipping(reading, rules) &&
-      new Set(same.map(({ cells }) => JSON.stringify({ ...cells, nama: '' }))).size > 1
-    const galat = isContrary ? 'galat.dua_kali_lain' : 'galat.dua_kali'
-    for (const { faults } of same.slice(isContrary ? 0 : 1)) faults.unshift({ column: unique, cell, galat })
-  }
 }
 
 /** Each wrong cell by its name in error messages. */

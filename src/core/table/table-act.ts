@@ -22,7 +22,7 @@ export interface ActTable<I> {
 }
 
 /** One act opens its file several times: to ask, to show and to store it. */
-const surveys = new WeakMap<Act, { bytes: Buffer; survey: Survey<string> }>()
+const surveys = new WeakMap<Act, { bytes: Buffer; survey: Survey }>()
 
 /** How a table that an act got is read: by the sender's answers, the layouts of the office, and its headings. Problem masukan.tidak_sah. */
 export async function openReading<C extends string>(
@@ -38,12 +38,8 @@ export async function openReading<C extends string>(
   surveys.set(act, { bytes, survey })
   const isOfficer = act.actor.petugas_id !== null
   const kept = kind.door && isOfficer ? await listDoorLayouts(act, kind.door) : []
-  return chooseReading(
-    survey,
-    kind,
-    bacaan,
-    kept.flatMap((layout) => withinScope(layout, kind)),
-  )
+  const layouts = kept.flatMap((layout) => withinScope(layout, kind))
+  return chooseReading(survey, kind, bacaan, layouts)
 }
 
 /** Under a scope, a column that was declared not to be read is kept with this name. */
@@ -97,7 +93,7 @@ export async function keepReading<I extends object>(
 }
 
 /** Null for a column that nobody spoke about: should it hold a status next month, it is asked then. */
-function mapColumn(column: ReadColumn<string>, reading: Reading): FoundColumn | null {
+function mapColumn(column: ReadColumn, reading: Reading): FoundColumn | null {
   const { sebagai: as, guessed, words, place } = column
   if (as === '') return guessed === '' ? null : { as }
   const list = reading.wanted.words?.[as]

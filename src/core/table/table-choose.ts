@@ -1,6 +1,7 @@
 import type { TableAnswers, TableQuestion } from '../../platform/lib/formats/table-question.ts'
-import type { ChosenColumn } from '../../platform/lib/formats/table-reading.ts'
+import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 
 const SAMPLES = 4
 const LONGEST_SAMPLE = 40
@@ -66,4 +67,21 @@ export function tellColumn({ judul, place }: ChosenColumn): string {
 function quoteColumn({ words }: ChosenColumn): string[] {
   const first = words.slice(0, SAMPLES).map(({ text }) => text.slice(0, LONGEST_SAMPLE))
   return [first.join(' · ')]
+}
+
+/** The commonest of these cells, in quotes. */
+export function quoteWords(words: readonly Word[], most = SAMPLES): string {
+  const quoted = words.map(({ text }) =>
+    text ? `"${text.slice(0, LONGEST_SAMPLE)}"` : say('pratinjau.kosong'),
+  )
+  return quoted.slice(0, most).join(', ') + (words.length > most ? ', …' : '')
+}
+
+export function sumRows(words: readonly { rows: number }[]): number {
+  return sumBy(words, ({ rows }) => rows)
+}
+
+/** Adds to a count from a long file that only its beginning was looked at. */
+export function noteSample(text: string, { isSample, rows }: SeenColumn): string {
+  return text !== '' && isSample ? `${text} ${say('tabel.sebagian', { jumlah: rows })}` : text
 }

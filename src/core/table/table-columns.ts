@@ -6,7 +6,7 @@ import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
 import type { ListKind } from './table-titles.ts'
 
 /** What a kind of table has, in any order. The chooser, the questions and the API's parameters follow from it. */
-export interface Columns<C extends string> {
+export interface Columns<C extends string = string> {
   columns: readonly C[]
   /** Columns that may be missing; their cells are then ''. */
   others?: readonly C[]
@@ -62,10 +62,8 @@ export interface Verdict<C extends string> {
   others: readonly C[]
   /** What a column that is not read may be. It is then asked, without a default. `named`: what a part of its heading says. */
   doubt(column: SeenColumn, file: { named: C | ''; names: readonly (C | '')[] }): readonly C[]
-  /** What reading it so does, in a sentence with counts; '' for nothing that harms. `meant`: a word as the sender mapped it. */
-  effect(column: SeenColumn, as: C, file: { names: readonly (C | '')[]; meant(word: string): string }): string
-  /** `effect` counts families. */
-  countsCards?: boolean
+  /** What reading a column so does, in a sentence. `words`: the engine's own about the cells that are `isOut`, or ''. */
+  effect?(column: SeenColumn, as: C, words: string): string
   /** What an office keeps about these columns holds only for files with the same scope: one file may speak of several programmes. */
   scope?: string
 }
@@ -105,6 +103,6 @@ export function findLacking<C extends string>(wanted: Columns<C>, names: readonl
 }
 
 /** A column's name for officers. */
-export function sayColumn({ door }: Pick<Columns<string>, 'door'>, column: string): string {
+export function sayColumn({ door }: Pick<Columns, 'door'>, column: string): string {
   return findWords([`tabel.${door}.${column}`, `tabel.kolom.${column}`]) ?? column.replaceAll('_', ' ')
 }

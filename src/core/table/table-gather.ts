@@ -6,7 +6,7 @@ import {
   type RowFate,
   createAccount,
 } from '../../platform/lib/formats/table-account.ts'
-import type { Head } from '../../platform/lib/formats/table-head.ts'
+import { type Head, placesOf } from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import { readFilled } from '../../platform/lib/formats/table-walk.ts'
 import { sum } from '../../platform/lib/sum.ts'
@@ -22,7 +22,6 @@ import { RowTally } from './table-tally.ts'
 import { sectionParameter } from './table-titles.ts'
 import { type Section, sectionFollower } from './table-sections.ts'
 import { wordReader } from './table-words.ts'
-import { addFault } from './table-cells.ts'
 
 const MOST_NAMED = 20
 
@@ -35,11 +34,11 @@ export interface RowPlace {
 /** A row of data as it stands in the file. */
 export interface FoundRow<C extends string> extends RowPlace {
   cells: Record<C, string>
-  /** The columns that its sheet has, or that the sender gave for all rows. */
-  given: readonly C[]
-  /** The columns whose cell has the type number. */
-  numbers?: C[]
-  faults?: [column: C, galat: FieldFault][]
+  record: FileRecord
+  head: Head<C>
+  /** Has its sheet this column, or has the sender given it for all rows? */
+  has(this: void, column: C): boolean
+  faults: [column: C, galat: FieldFault][]
 }
 
 /** A sheet in one pass. `head` has the columns as they were chosen; null: the sheet is not read. */
@@ -161,14 +160,15 @@ function rowTaker<C extends string>(
   const { wanted } = reading
   const { sheet } = surveyed
   const places = listColumns(wanted).map((column) => {
-    const all = head.names.flatMap((name, n) => (name === column ? [n] : []))
+    const all = placesOf(head, column)
     return { column, at: wanted.takesFirst?.includes(column) ? all.slice(0, 1) : all }
   })
   const blank = Object.fromEntries(places.map(({ column }) => [column, forAll[column] ?? '']))
   const present = places.flatMap(({ column, at: [first, ...rivals] }) =>
     first === undefined ? [] : { column, first, rivals },
   )
-  const given = places.flatMap(({ column, at }) => (at.length > 0 || column in forAll ? column : []))
+  const has = (column: C): boolean => head.names.includes(column) || column in forAll
+  const nameOf = (n: number): string => `${head.headings[n] ?? ''} (kolom ke-${n + 1})`
   countColumns(surveyed, account, (n) => places.find(({ at }) => at[0] === n)?.column ?? '')
   return (record: FileRecord): FoundRow<C> => {
     const { baris, cells, isCut } = record
@@ -176,27 +176,22 @@ function rowTaker<C extends string>(
       account.notes.push(
         `Baris ${baris}, yang terakhir, lebih pendek dari yang lain. Periksa apakah berkasnya utuh.`,
       )
-    const row: FoundRow<C> = { baris, lembar: sheet.nama, cells: { ...blank } as Record<C, string>, given }
+    const own = { ...blank } as Record<C, string>
+    const faults: FoundRow<C>['faults'] = []
     for (const { column, first, rivals } of present) {
-      const text = forAll[column] ?? cells[first]?.trim() ?? ''
-      row.cells[column] = text
-      if (record.numbers?.includes(first)) row.numbers = [...(row.numbers ?? []), column]
-      const rival = rivals.find((n) => (cells[n]?.trim() ?? '') !== text)
+      own[column] = cells[first]?.trim() ?? ''
+      const rival = rivals.find((n) => (cells[n]?.trim() ?? '') !== own[column])
       if (rival !== undefined)
-        addFault(row, column, {
-          key: 'galat.kolom_ganda',
-          tertulis: tellHeading(head, first),
-          maksud: tellHeading(head, rival),
-        })
+        faults.push([column, { key: 'galat.kolom_ganda', tertulis: nameOf(first), maksud: nameOf(rival) }])
       if (account.format === 'csv' && isSplitNumber(cells, first, head))
-        addFault(row, column, 'galat.angka_terbelah')
+        faults.push([column, 'galat.angka_terbelah'])
     }
-    return row
+    return { baris, lembar: sheet.nama, cells: own, record, head, has, faults }
   }
 }
 
 function countColumns(
-  { head, sheet, places, tallies }: SurveyedSheet<string>,
+  { head, sheet, places, tallies }: SurveyedSheet,
   { columns }: Account,
   nameOf: (n: number) => string,
 ): void {
@@ -215,8 +210,4 @@ function countColumns(
 /** 8,450 without quotes, in the last column. */
 function isSplitNumber(cells: readonly string[], at: number, { headings }: Head): boolean {
   return at === headings.length - 1 && /\d$/.test(cells[at] ?? '') && /^\d[\d.]*$/.test(cells[at + 1] ?? '')
-}
-
-function tellHeading({ headings }: Head, n: number): string {
-  return `${headings[n] ?? ''} (kolom ke-${n + 1})`
 }

@@ -31,7 +31,7 @@ const NO_TITLE = /^(catatan|nb|note)\b|^\S*\d\S{7,}$/i
 export function sectionFollower(
   head: Head,
   top: string,
-  { columns }: Pick<Columns<string>, 'columns'>,
+  { columns }: Pick<Columns, 'columns'>,
 ): (record: FileRecord, kind: RowKind) => Section {
   const { names, last } = head
   const running = findRunning(head)

@@ -8,6 +8,7 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import { type Columns, findLacking } from './table-columns.ts'
 import { mayBeList, type Survey, type SurveyedSheet, ARCHIVE } from './table-survey.ts'
 import { findPlaceKind, sectionParameter } from './table-titles.ts'
+import type { Chosen } from './table-reading.ts'
 
 export const [READ, SKIP, AGREEING] = ['ya', 'tidak', 'sesuai']
 
@@ -62,20 +63,22 @@ export function isAgainst<C extends string>(one: SurveyedSheet<C>, { against }: 
 }
 
 /** Hidden rows are read, and struck rows are not, unless the sender says otherwise. */
-export function askSetAside(
-  sheets: readonly SurveyedSheet<string>[],
-  answers: TableAnswers,
+export function askMarked({ sheets, answers }: Chosen): TableQuestion[] {
+  const hidden = sumBy(sheets, (one) => one.hidden)
+  const struck = sumBy(sheets, (one) => one.struck)
+  return [...askRows('tersembunyi', hidden, READ, answers), ...askRows('dicoret', struck, SKIP, answers)]
+}
+
+/** Whether the rows with this mark are read, in a file that has some. */
+export function askRows(
+  parameter: 'tersembunyi' | 'dicoret',
+  jumlah: number,
+  bawaan: string,
+  answers: TableAnswers = {},
 ): TableQuestion[] {
-  const kinds = [
-    { parameter: 'tersembunyi', jumlah: sumBy(sheets, ({ hidden }) => hidden), bawaan: READ },
-    { parameter: 'dicoret', jumlah: sumBy(sheets, ({ struck }) => struck), bawaan: SKIP },
-  ]
-  return kinds
-    .filter(({ parameter, jumlah }) => jumlah > 0 || parameter in answers)
-    .map(({ parameter, jumlah, bawaan }) => {
-      const teks = say(`tabel.tanya.${parameter}`, { jumlah })
-      return askReadOrSkip({ tentang: 'baris', parameter, teks, bawaan }, answers)
-    })
+  if (jumlah === 0 && !(parameter in answers)) return []
+  const teks = say(`tabel.tanya.${parameter}`, { jumlah })
+  return [askReadOrSkip({ tentang: 'baris', parameter, teks, bawaan }, answers)]
 }
 
 const MOST_SECTIONS = 40
@@ -84,11 +87,7 @@ const MOST_SECTIONS = 40
  * A page must say whether the rows under a title are read, unless all titles are places. A program's are; but under a title that speaks
  * against them, only those that say so themselves.
  */
-export function askSections(
-  survey: Survey<string>,
-  sheets: readonly SurveyedSheet<string>[],
-  { hasStatus, answers }: { hasStatus: boolean; answers: TableAnswers },
-): TableQuestion[] {
+export function askSections({ survey, sheets, wanted, answers }: Chosen): TableQuestion[] {
   const all = sheets.flatMap((one) => {
     const titled = one.sections.filter(({ baris, isAgainst: isOut }) => baris > 0 || isOut)
     const arePlaces = titled.every(
@@ -100,7 +99,7 @@ export function askSections(
   return first.map((section) => {
     const { n, baris, text, rows: jumlah } = section
     const more =
-      section.isAgainst && hasStatus ? [{ nilai: AGREEING, label: say('tabel.bagian.sesuai') }] : []
+      section.isAgainst && wanted.isOut ? [{ nilai: AGREEING, label: say('tabel.bagian.sesuai') }] : []
     const usual = section.isAgainst ? (more[0]?.nilai ?? SKIP) : READ
     const bawaan = answers['saring'] === 'tanya' ? null : usual
     const teks =
@@ -111,9 +110,9 @@ export function askSections(
 }
 
 /** An answer that is neither leaves the question open: the sender did not mean the default. */
-function askReadOrSkip(
+export function askReadOrSkip(
   question: Omit<TableQuestion, 'jawaban' | 'pilihan'>,
-  answers: TableAnswers,
+  answers: TableAnswers = {},
   more: TableQuestion['pilihan'] = [],
 ): TableQuestion {
   const pilihan = [

@@ -4,15 +4,13 @@ import {
   type TableChoice,
   type TableQuestion,
 } from '../../platform/lib/formats/table-question.ts'
-import type { ChosenColumn, SeenColumn } from '../../platform/lib/formats/table-reading.ts'
+import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
-import { sumBy } from '../../platform/lib/sum.ts'
+import { oncePerCell } from '../../platform/lib/formats/cell-values.ts'
 import { looseKey, readCell } from '../penduduk/cell.ts'
-import { tellColumn } from './table-choose.ts'
+import { tellColumn, noteSample, quoteWords, sumRows } from './table-choose.ts'
 import { splitHeading } from './table-relatives.ts'
 import { hashWord } from './table-words.ts'
-
-type Part = Pick<SeenColumn['words'][number], 'text' | 'rows'>
 
 interface Splitting {
   /** Standing on the list gives somebody something. */
@@ -26,8 +24,6 @@ export const ALL_ROWS = 'semua'
 const MOST_PARTS = 5
 /** A file with more such columns is a questionnaire: their questions then have a default. */
 const MOST_REQUIRED = 4
-const LONGEST_WORD = 40
-const MOST_REMEMBERED = 10_000
 const FIT = 'layak|lolos|memenuhi|eligible|berhak|(di)?(setujui?|usulkan|rekomendasi(kan)?)'
 const REFUSAL = new RegExp(
   `^(tms$|(tidak|tdk|tak|non)(${FIT})(?!huni|pakai|minum)|(di)?(tolak|coret|batal|hapus)|gugur)`,
@@ -66,7 +62,7 @@ export function askSplits(
   return asked.map(({ column, parameter, parts, refused }) => {
     const plain = refused.filter(({ text }) => PLAIN_REFUSAL.test(looseKey(text)))
     const without = [plain, refused, ...parts.map((part) => [part])].filter(
-      (some) => some.length > 0 && countRows(some) < column.rows,
+      (some) => some.length > 0 && sumRows(some) < column.rows,
     )
     const choices = [
       ...without.map((some) => offerParts(column, 'tanpa', some)),
@@ -93,26 +89,17 @@ export function askSplits(
   })
 }
 
-function offerParts(column: SeenColumn, how: 'tanpa' | 'hanya', parts: readonly Part[]): TableChoice {
-  const kata = parts.map(({ text }) => (text ? `"${text.slice(0, LONGEST_WORD)}"` : say('pratinjau.kosong')))
-  const jumlah = how === 'tanpa' ? countRows(parts) : column.rows - countRows(parts)
-  const sample = column.isSample ? ` ${say('tabel.sebagian', { jumlah: column.rows })}` : ''
+function offerParts(column: SeenColumn, how: 'tanpa' | 'hanya', parts: readonly Word[]): TableChoice {
+  const jumlah = how === 'tanpa' ? sumRows(parts) : column.rows - sumRows(parts)
   return {
     nilai: [how, ...parts.map(({ text }) => hashWord(text))].join('.'),
-    label: say(`tabel.saring.${how}`, { kata: kata.join(', ') }),
-    akibat: say('tabel.saring.akibat', { jumlah }) + sample,
+    label: say(`tabel.saring.${how}`, { kata: quoteWords(parts, MOST_PARTS) }),
+    akibat: noteSample(say('tabel.saring.akibat', { jumlah }), column),
   }
 }
 
-function countRows(parts: readonly Part[]): number {
-  return sumBy(parts, ({ rows }) => rows)
-}
-
 /** The few values into which a column divides the rows, and those of them that refuse a row. Amounts, dates and names divide nothing. */
-function findParts(column: SeenColumn): {
-  parts: readonly Part[]
-  refused: readonly Part[]
-} {
+function findParts(column: SeenColumn): Record<'parts' | 'refused', readonly Word[]> {
   const { judul, words, rows, filled, isSample } = column
   const isVerdict = splitHeading(judul).some((word) => VERDICT.test(word))
   const refuses = (key: string): boolean => REFUSAL.test(key) || (isVerdict && NO.test(key))
@@ -139,13 +126,10 @@ export function splitJudge(
 ): (cells: readonly string[]) => boolean {
   const splits = places.flatMap((place, at) => {
     const [how, ...hashes] = answers[`saring.${place}`]?.split('.') ?? []
-    return hashes.length > 0 && !names[at] ? [{ at, how, hashes, known: new Map<string, boolean>() }] : []
+    const isOff = oncePerCell(
+      (cell) => how === (hashes.includes(hashWord(readCell(cell))) ? 'tanpa' : 'hanya'),
+    )
+    return hashes.length > 0 && !names[at] ? [{ at, isOff }] : []
   })
-  return (cells) =>
-    splits.some(({ at, how, hashes, known }) => {
-      const cell = cells[at] ?? ''
-      const isNamed = known.get(cell) ?? hashes.includes(hashWord(readCell(cell)))
-      if (known.size < MOST_REMEMBERED) known.set(cell, isNamed)
-      return how === (isNamed ? 'tanpa' : 'hanya')
-    })
+  return (cells) => splits.some(({ at, isOff }) => isOff(cells[at]))
 }

@@ -12,14 +12,14 @@ import { type Section, sectionFollower } from './table-sections.ts'
 import { textOf } from './table-titles.ts'
 
 /** What a file holds, before anybody has said how to read it. */
-export interface Survey<C extends string> {
+export interface Survey<C extends string = string> {
   file: TableFile
   sheets: SurveyedSheet<C>[]
   /** The headings of all sheets, each once, beginning with the sheet that fits best. `kolom.0` is the first. */
   headings: string[]
 }
 
-export interface SurveyedSheet<C extends string> {
+export interface SurveyedSheet<C extends string = string> {
   sheet: TableSheet
   /** Null for a sheet without a table. */
   head: Head<C> | null
@@ -79,14 +79,9 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
   return { file, sheets, headings: joinSheets(sheets, wanted) }
 }
 
-function rowCounter<C extends string>(
-  one: SurveyedSheet<C>,
-  head: Head<C>,
-  wanted: Columns<C>,
-): (record: FileRecord) => void {
+function rowCounter(one: SurveyedSheet, head: Head, wanted: Columns): (record: FileRecord) => void {
   const judge = rowJudge(head)
   const follow = sectionFollower(head, one.label, wanted)
-  const cardAt = wanted.verdict?.countsCards ? head.names.findIndex((name) => name === 'no_kk') : -1
   return (record) => {
     const kind = judge(record)
     const section = follow(record, kind)
@@ -95,9 +90,8 @@ function rowCounter<C extends string>(
     one.rows += 1
     if (record.isHidden) one.hidden += 1
     if (isStruck(record)) one.struck += 1
-    const card = cardAt < 0 ? undefined : record.cells[cardAt] || `baris ${record.baris}`
     record.cells.forEach((cell, n) => {
-      if (cell.trim() !== '') (one.tallies[n] ??= new ColumnTally()).see(cell, card)
+      if (cell.trim() !== '') (one.tallies[n] ??= new ColumnTally()).see(cell)
     })
   }
 }
@@ -110,7 +104,7 @@ export function isStruck({ cells, struck }: FileRecord): boolean {
 }
 
 /** Has it a known heading or a long number? A cover and a page of instructions have neither. */
-export function mayBeList({ head, tallies }: SurveyedSheet<string>): boolean {
+export function mayBeList({ head, tallies }: SurveyedSheet): boolean {
   const hasNumber = ({ words }: ColumnTally) => [...words.keys()].some((text) => LONG_NUMBER.test(text))
   return (head?.names.some(Boolean) ?? false) || tallies.some(hasNumber)
 }

@@ -1,10 +1,11 @@
 import { type DateOrder, judgeDateOrder, readCodeCell } from '../../platform/lib/formats/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import type { RowFate } from '../../platform/lib/formats/table-account.ts'
-import type { LeftOut, SeenColumn } from '../../platform/lib/formats/table-reading.ts'
+import type { LeftOut, SeenColumn, Word } from '../../platform/lib/formats/table-reading.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { readCell } from '../penduduk/cell.ts'
 import { speaksAgainst } from './table-titles.ts'
+import { sumRows } from './table-choose.ts'
 
 /** A column with more different cells holds names or numbers, and the rest of them are not counted. */
 export const MOST_WORDS = 100
@@ -18,10 +19,10 @@ const CARD = /\bkk\b|kartu keluarga/i
 /** Counts what one column holds. */
 export class ColumnTally {
   filled = 0
-  readonly words = new Map<string, { rows: number; cards?: Set<string> }>()
+  readonly words = new Map<string, Word>()
   readonly orders = new Set<DateOrder>()
 
-  see(cell: string, card?: string, mostWords: number = MOST_WORDS): void {
+  see(cell: string, mostWords: number = MOST_WORDS): void {
     const text = mostWords === 0 ? cell.trim() : readCell(cell)
     if (text === '') return
     this.filled += 1
@@ -33,10 +34,9 @@ export class ColumnTally {
       // a refusal may first stand after a hundred other remarks
       const { size } = this.words
       if (size >= mostWords && (size >= 2 * mostWords || !/[a-z]/i.test(text) || !speaksAgainst(text))) return
-      this.words.set(text, (word = { rows: 0 }))
+      this.words.set(text, (word = { text, rows: 0 }))
     }
     word.rows += 1
-    if (card !== undefined) (word.cards ??= new Set()).add(card)
   }
 }
 
@@ -45,12 +45,9 @@ export function seeColumn(
   tallies: readonly (ColumnTally | undefined)[],
   column: Pick<SeenColumn, 'judul' | 'rows' | 'isSample'>,
 ): SeenColumn {
-  const all = tallies.flatMap((one) => [...(one?.words ?? [])])
-  const words = [...Map.groupBy(all, ([text]) => text.toUpperCase()).values()].map((same) => ({
-    text: same[0]?.[0] ?? '',
-    rows: sumBy(same, ([, { rows }]) => rows),
-    cards: new Set(same.flatMap(([, { cards = [] }]) => [...cards])).size,
-  }))
+  const all = tallies.flatMap((one) => [...(one?.words.values() ?? [])])
+  const spellings = Map.groupBy(all, ({ text }) => text.toUpperCase())
+  const words = [...spellings.values()].map((same) => ({ text: same[0]?.text ?? '', rows: sumRows(same) }))
   return {
     ...column,
     filled: sumBy(tallies, (one) => one?.filled ?? 0),

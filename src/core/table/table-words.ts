@@ -1,14 +1,15 @@
 import { createHash } from 'node:crypto'
-import { codeReader, type FoundLayout } from '../../platform/lib/formats/named-layout.ts'
+import { codeReader } from '../../platform/lib/formats/named-layout.ts'
 import {
   askQuestion,
   type TableAnswers,
   type TableQuestion,
 } from '../../platform/lib/formats/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
-import type { ChosenColumn } from '../../platform/lib/formats/table-reading.ts'
+import { oncePerCell } from '../../platform/lib/formats/cell-values.ts'
 import { wordKey } from '../penduduk/cell.ts'
-import { type Columns, UNREAD } from './table-columns.ts'
+import { UNREAD } from './table-columns.ts'
+import type { Chosen } from './table-reading.ts'
 
 /** Of each column, so many unknown words are asked; the others stay unknown. */
 const MOST_ASKED = 20
@@ -16,35 +17,21 @@ const LONGEST_WORD = 100
 const HASH_DIGITS = 10
 
 /** A question for each word that is not known. Without an answer it stays as it is, or means what a layout says. */
-export function askWords<C extends string>(
-  { wanted, columns }: { wanted: Columns<C>; columns: readonly ChosenColumn<C>[] },
-  layouts: readonly (FoundLayout | null)[],
-  answers: TableAnswers,
-): TableQuestion[] {
+export function askWords({ wanted, columns, answers }: Chosen): TableQuestion[] {
   const names = columns.map(({ sebagai }) => sebagai)
-  const all = columns.flatMap(({ sebagai, judul, place, words: seen }) => {
-    const words = sebagai === '' ? undefined : wanted.words?.[sebagai]
+  const all = columns.flatMap(({ sebagai, judul, codes, words: seen }) => {
+    const words = wanted.words?.[sebagai]
     if (!words || words.isRead?.(names) === false) return []
-    const found = layouts.map((layout) => layout?.columns[place]).find((one) => one?.as === sebagai)
-    const readCode = codeReader(found?.codes ?? {})
+    const readCode = codeReader(codes)
+    const key = `tabel.${wanted.door}.biarkan`
+    const left = { nilai: UNREAD, label: say([`${key}.${sebagai}`, key, 'tabel.biarkan']) }
+    const pilihan = words.choices.length === 0 ? [] : [...words.choices, left]
     const unknown = seen.filter(({ text }) => text.length <= LONGEST_WORD && !words.isKnown(text))
     const questions = unknown.map(({ text, rows }) => {
-      const left = {
-        nilai: UNREAD,
-        label: say([
-          `tabel.${wanted.door}.biarkan.${sebagai}`,
-          `tabel.${wanted.door}.biarkan`,
-          'tabel.biarkan',
-        ]),
-      }
-      const question = {
-        tentang: 'kata' as const,
-        parameter: wordParameter(sebagai, text),
-        teks: say('tabel.tanya.kata', { kata: text, judul, jumlah: rows }),
-        pilihan: words.choices.length === 0 ? [] : [...words.choices, left],
-        bawaan: words.isKnown(readCode(text)) ? readCode(text) : UNREAD,
-      }
-      return askQuestion(question, answers)
+      const parameter = wordParameter(sebagai, text)
+      const teks = say('tabel.tanya.kata', { kata: text, judul, jumlah: rows })
+      const bawaan = words.isKnown(readCode(text)) ? readCode(text) : UNREAD
+      return askQuestion({ tentang: 'kata', parameter, teks, pilihan, bawaan }, answers)
     })
     return questions.filter(({ jawaban, bawaan }, n) => n < MOST_ASKED || (jawaban ?? bawaan) !== UNREAD)
   })
@@ -60,18 +47,10 @@ export function hashWord(word: string): string {
   return createHash('sha256').update(wordKey(word)).digest('hex').slice(0, HASH_DIGITS)
 }
 
-const MOST_REMEMBERED = 10_000
-
 /** Returns a function that gives a word as the sender has mapped it. */
 export function wordReader(answers: TableAnswers): (column: string, word: string) => string {
   const isMeant = ([name, value]: [string, string]) => name.startsWith('kata.') && value !== UNREAD
   const mapped = new Map(Object.entries(answers).filter(isMeant))
-  const known = new Map<string, string>()
-  return (column, word) => {
-    if (mapped.size === 0 || word === '') return word
-    const key = `${column} ${word}`
-    const meant = known.get(key) ?? (mapped.get(wordParameter(column, word)) || word)
-    if (known.size < MOST_REMEMBERED) known.set(key, meant)
-    return meant
-  }
+  const hashOf = oncePerCell(hashWord)
+  return (column, word) => (mapped.size > 0 && word && mapped.get(`kata.${column}.${hashOf(word)}`)) || word
 }

@@ -2,13 +2,13 @@ import type { FieldFault } from '../../platform/lib/field-fault.ts'
 import { hasLostDigits } from '../../platform/lib/formats/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
-import { findHead, headingKey } from '../../platform/lib/formats/table-head.ts'
+import { findHead, headingKey, readFirstRecords } from '../../platform/lib/formats/table-head.ts'
 import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
-import { readFilled } from '../../platform/lib/formats/table-walk.ts'
 import type { Problem } from '../../platform/lib/problem.ts'
-import { refuseFile, type TableKind, wrongTable } from '../../core/table/read-table.ts'
+import { type TableKind, wrongTable } from '../../core/table/read-table.ts'
 import { fateJudge, SET_ASIDE } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
+import type { SurveyedSheet } from '../../core/table/table-survey.ts'
 import { type ColumnRole, roleOf } from './answer-columns.ts'
 import { LIST_MAX } from './daftar-padan.ts'
 import { PADAN_COLUMNS } from './pemadanan.ts'
@@ -30,14 +30,6 @@ export interface AnswerSheet {
   rows: readonly (ReadRow & { baris: number })[]
   /** The numbers of the hidden rows, which are read like the others. */
   hidden: readonly number[]
-}
-
-interface RawSheet {
-  nama: string
-  unread: AnswerSheet['unread']
-  records: FileRecord[]
-  /** The numbers of the rows that the sender does not want read. */
-  aside: ReadonlySet<number>
 }
 
 type Role = Exclude<ColumnRole, 'lain'>
@@ -70,41 +62,37 @@ export async function readAnswerFile(reading: Reading<Role>): Promise<AnswerShee
   const byHand = reading.columns.filter(({ judul, sebagai, guessed }) => judul !== '' && sebagai !== guessed)
   const chosen = new Map(byHand.map(({ judul, sebagai }) => [headingKey(judul), sebagai || 'lain'] as const))
   const findRole: RoleOf = (heading) => chosen.get(headingKey(heading)) ?? roleOf(heading)
-  const sheets = await openSheets(reading).catch((error: unknown) => refuseFile(ANSWER_TABLE, error))
-  return sheets.map((sheet) => readSheet(sheet, findRole))
+  const sheets: AnswerSheet[] = []
+  let count = 0
+  for (const one of reading.survey.sheets) {
+    // the survey has refused a file that can't be read to its end
+    const records = await readFirstRecords(one.sheet, ROWS_MAX + 1)
+    count += records.length
+    if (count > ROWS_MAX) throw wrongFile('galat.padan_besar')
+    sheets.push(readSheet(one, records, reading, findRole))
+  }
+  return sheets
 }
 
 export function wrongFile(galat: FieldFault): Problem {
   return wrongTable(ANSWER_FIELD, [[ANSWER_FIELD, galat]])
 }
 
-async function openSheets(reading: Reading<Role>): Promise<RawSheet[]> {
-  let count = 0
-  const sheets: RawSheet[] = []
-  for (const one of reading.survey.sheets) {
-    const { sheet } = one
-    const records: FileRecord[] = []
-    for await (const batch of readFilled(sheet)) {
-      count += batch.length
-      if (count > ROWS_MAX) throw wrongFile('galat.padan_besar')
-      for (const record of batch) records.push(record)
-    }
-    // a table may begin further down than the chooser looks, so only a sheet that it has recognised can be left out
-    const left = sheet.isHidden ? 'tersembunyi' : one.head?.names.includes('nik') ? 'dilewati' : null
-    const fateOf = fateJudge({ one, forAll: {} }, reading)
-    const aside = new Set(
-      records.flatMap((record) => (SET_ASIDE.includes(fateOf(record)) ? record.baris : [])),
-    )
-    sheets.push({ nama: sheet.nama, unread: reading.sheets.includes(one) ? null : left, records, aside })
-  }
-  return sheets
-}
-
-function readSheet({ nama, unread: left, records, aside }: RawSheet, findRole: RoleOf): AnswerSheet {
+function readSheet(
+  one: SurveyedSheet<Role>,
+  records: readonly FileRecord[],
+  reading: Reading<Role>,
+  findRole: RoleOf,
+): AnswerSheet {
+  const { nama, isHidden } = one.sheet
   const unread = (why: AnswerSheet['unread']): AnswerSheet => {
     return { nama, unread: why, columns: [], others: records.map(({ baris }) => baris), rows: [], hidden: [] }
   }
-  if (left) return unread(left)
+  // a table may begin further down than the chooser looks, so only a sheet that it has recognised can be left out
+  if (!reading.sheets.includes(one) && (isHidden || one.head?.names.includes('nik')))
+    return unread(isHidden ? 'tersembunyi' : 'dilewati')
+  const fateOf = fateJudge({ one, forAll: {} }, reading)
+  const aside = new Set(records.flatMap((record) => (SET_ASIDE.includes(fateOf(record)) ? record.baris : [])))
   const starts = records.flatMap((record, n) => (isHeadings(record, findRole) ? [n] : []))
   if (starts.length === 0) return unread('tanpa_nik')
   // a sheet may hold several tables, each under its own headings
@@ -118,7 +106,7 @@ function readSheet({ nama, unread: left, records, aside }: RawSheet, findRole: R
     columns: [...new Map(columns.map((column) => [`${column.heading} ${column.isMark}`, column])).values()],
     others: records.map(({ baris }) => baris).filter((baris) => !read.has(baris)),
     rows,
-    hidden: records.filter((one) => one.isHidden && read.has(one.baris)).map(({ baris }) => baris),
+    hidden: records.filter((row) => row.isHidden && read.has(row.baris)).map(({ baris }) => baris),
   }
 }
 

@@ -7,6 +7,7 @@ import { FileField, TABLE_FILES } from '../../core/perkara/fields.ts'
 import { defineRecordedAct } from '../../core/perkara/pencatatan.ts'
 import { requireAnswered } from '../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../core/table/table-act.ts'
+import { listLacking } from '../../core/table/table-reading.ts'
 import { FILE_JOB } from './enqueue-padan.ts'
 import { joinCurrent } from './pemadanan-store.ts'
 import { type FileAnswer, type PlacedRow, placeAnswers } from './place-answers.ts'
@@ -90,7 +91,7 @@ async function readSent(
   const reading = await openSent(act, sent)
   const sheets = await readAnswerFile(reading)
   const isEmpty = sheets.every(({ columns }) => columns.length === 0)
-  if (isEmpty || reading.lacking.length === 0) requireAnswered(reading, ANSWER_TABLE)
+  if (isEmpty || listLacking(reading).length === 0) requireAnswered(reading, ANSWER_TABLE)
   if (isEmpty) throw wrongFile('galat.padan_kolom')
   const placed = await placeAnswers(act, sheets, { kode_kabkota: act.actor.kabkota.slice(0, 4), tanggal })
   const answers = placed.flatMap(({ outcome }) => (typeof outcome === 'string' ? [] : [outcome]))

@@ -1,9 +1,12 @@
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { type RowPlace, walkSheets } from '../../../core/table/table-gather.ts'
+import type { SeenColumn } from '../../../platform/lib/formats/table-reading.ts'
+import { oncePerCell } from '../../../platform/lib/formats/cell-values.ts'
 import { holdsNames } from '../../../core/table/table-likeness.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
-import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
+import type { FoundRow } from '../../../core/table/table-gather.ts'
+import { UNPAID } from '../../../core/table/table-titles.ts'
+import { findKeadaan } from '../keadaan.ts'
 
 /** What the cells of a row say that no column reads. */
 export interface Remark {
@@ -56,8 +59,7 @@ export function tellNameColumns(reading: Reading): string[] {
 }
 
 /** Returns a function that gives the remark of a row. A list without a status is asked about such a column instead. */
-export async function readRemarks(reading: Reading): Promise<(row: RowPlace) => Remark | undefined> {
-  const remarks = new Map<string, Remark>()
+export function remarkReader(reading: Reading): (row: FoundRow<string>) => Remark {
   const hasText = reading.columns.some(
     ({ sebagai, judul, words }) =>
       sebagai === '' &&
@@ -65,25 +67,29 @@ export async function readRemarks(reading: Reading): Promise<(row: RowPlace) => 
       (ASKS_RETURNED.test(headingKey(judul)) || words.some(({ text }) => /\D/.test(text))),
   )
   const payees = new Set(listNameColumns(reading).payees?.map(headingKey))
-  if (!hasText && payees.size === 0) return () => undefined
-  for (const { one, head } of walkSheets(reading)) {
-    if (!head) continue
-    const lembar = reading.sheets.length > 1 ? one.sheet.nama : ''
-    const keys = head.headings.map(headingKey)
-    const isUnread = (n: number): boolean => !head.names[n] && !NO_REMARK.test(keys[n] ?? '')
-    const read = (cell: string, n: number): Remark | null => {
-      if (payees.has(keys[n] ?? '')) return readCell(cell, '') ?? { holder: cell }
-      return isUnread(n) ? readCell(cell, keys[n] ?? '') : null
+  if (!hasText && payees.size === 0) return () => ({})
+  const keyOf = oncePerCell(headingKey)
+  return ({ record, head }) => {
+    let remark: Remark = {}
+    for (const [n, cell] of record.cells.entries()) {
+      const key = keyOf(head.headings[n])
+      if (cell === '' || (!payees.has(key) && (head.names[n] || NO_REMARK.test(key)))) continue
+      const text = cell.trim()
+      const said = payees.has(key) ? (readCell(text, '') ?? { holder: text }) : readCell(text, key)
+      if (said && (!said.failure || head.names.includes('keadaan'))) remark = { ...said, ...remark }
     }
-    for await (const batch of readFilled(one.sheet))
-      for (const { baris, cells } of batch)
-        for (const [n, cell] of cells.entries()) {
-          const said = cell === '' ? null : read(cell.trim(), n)
-          if (!said || (said.failure && !head.names.includes('keadaan'))) continue
-          remarks.set(`${baris} ${lembar}`, { ...said, ...remarks.get(`${baris} ${lembar}`) })
-        }
+    return remark
   }
-  return ({ baris, lembar }) => remarks.get(`${baris} ${lembar}`)
+}
+
+/** Under such a heading a bare no says that somebody was not paid. */
+const ABOUT_PAYING = /status|^sts|^ket|flag|hasil|realisasi|cair|salur|bayar|ambil|transaksi/
+
+/** Does a column say who was not paid? Then "paid" for all rows would be untrue. */
+export function saysUnpaid({ judul, words }: SeenColumn): boolean {
+  const isUnpaid = (word: string): boolean =>
+    UNPAID.test(word.replaceAll('_', ' ')) || (NO.test(word) && ABOUT_PAYING.test(headingKey(judul)))
+  return words.some(({ text }) => findKeadaan(text) !== 'dibayar' && isUnpaid(text))
 }
 
 function readCell(cell: string, heading: string): Remark | null {

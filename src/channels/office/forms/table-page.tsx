@@ -2,13 +2,13 @@ import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import { isOpenQuestion, type TableAnswers } from '../../../platform/lib/formats/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Chooser } from '../../../platform/web/table-preview.tsx'
-import { formatRecord } from '../../../core/perkara/read-input.ts'
-import type { Reading } from '../../../core/table/table-reading.ts'
-import { findLeftOut } from '../../../core/table/table-gather.ts'
-import type { Shown } from '../frame/add-page.tsx'
-import { Sections } from '../../../core/perkara/sections.tsx'
 import type { Actor } from '../../../platform/db/transaction.ts'
+import { formatRecord } from '../../../core/perkara/read-input.ts'
+import { type Reading, findOtherKind } from '../../../core/table/table-reading.ts'
+import { findLeftOut } from '../../../core/table/table-gather.ts'
+import { Sections } from '../../../core/perkara/sections.tsx'
 import { STORED_NAME } from '../../../core/table/read-table.ts'
+import type { Shown } from '../frame/add-page.tsx'
 import { mayTake, PAYMENTS_FORM } from '../../../intake/impor/lead-impor.ts'
 import { mayImport } from '../../../intake/impor/run-impor.ts'
 import { recordPembayaran } from '../../../benefits/pembayaran/record-pembayaran.ts'
@@ -80,8 +80,9 @@ export async function showTable(props: TablePageProps): Promise<Shown> {
 }
 
 /** The way for a list that looks like another kind. */
-function OtherForm({ reading: { looksLike: kind, answers }, actor, file }: TablePageProps) {
-  if (kind === null || answers['semua.daftar']) return null
+function OtherForm({ reading, actor, file }: TablePageProps) {
+  const kind = findOtherKind(reading)
+  if (kind === null || reading.answers['semua.daftar']) return null
   const isPayer = kind === 'pembayaran' && recordPembayaran.oleh.some((peran) => peran === actor.peran)
   if (!isPayer && !mayImport(actor) && !mayTake(actor, kind))
     return <p>{say('tabel.jenis.serahkan', { kind })}</p>

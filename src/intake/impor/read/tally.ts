@@ -42,7 +42,7 @@ export class Tally extends RowTally {
 
   seeCells(cells: readonly string[]): void {
     for (let n = 0; n < cells.length; n += 1)
-      (this.columns[n] ??= new ColumnTally()).see(cells[n] ?? '', undefined, this.mostWords[n] ?? 0)
+      (this.columns[n] ??= new ColumnTally()).see(cells[n] ?? '', this.mostWords[n] ?? 0)
   }
 
   /** The columns under these headings, read as `kolom`. */

@@ -132,3 +132,18 @@ export function hasLostDigits(
   // a program that writes all digits of a JavaScript number rounds those above 2^53 to even ones
   return text.endsWith('0') || (!Number.isSafeInteger(Number(text)) && /[2468]$/.test(text))
 }
+
+/** More than the days of a century. */
+const MOST_REMEMBERED = 50_000
+
+/** Most columns have few different cells, so each is read once. */
+export function oncePerCell<T>(read: (cell: string) => T): (cell?: string) => T {
+  const seen = new Map<string, T>()
+  return (cell = '') => {
+    const known = seen.get(cell)
+    if (known !== undefined) return known
+    const value = read(cell)
+    if (seen.size < MOST_REMEMBERED) seen.set(cell, value)
+    return value
+  }
+}

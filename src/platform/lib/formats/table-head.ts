@@ -199,3 +199,8 @@ function continuesHead<C extends string>(
     return isGroup || isMerged || hasNamedPart || nameOf(`${head.headings[column]} ${text}`) !== ''
   })
 }
+
+/** Where the columns with this name stand. */
+export function placesOf<C extends string>({ names }: Pick<Head<C>, 'names'>, column: NoInfer<C>): number[] {
+  return names.flatMap((name, at) => (name === column ? at : []))
+}

@@ -11,13 +11,15 @@ export interface TableReading<C extends string = string> {
   questions: readonly TableQuestion[]
 }
 
+export type Word = { text: string; rows: number }
+
 /** What a column of a file holds, in the rows that were looked at. */
 export interface SeenColumn {
   judul: string
   rows: number
   filled: number
-  /** Its most frequent cells first. `cards`: how many family cards have it, if the file names them. */
-  words: readonly { text: string; rows: number; cards: number }[]
+  /** Its most frequent cells first. */
+  words: readonly Word[]
   /** The orders of day and month that its dates show. */
   orders: readonly DateOrder[]
   /** The file has further rows. */
