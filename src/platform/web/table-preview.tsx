@@ -144,7 +144,7 @@ function Skipped({ rows, more, nik, sample }: LeftOut & { sample: number | undef
 }
 
 interface RowTableProps {
-  id: string
+  id?: string
   caption: string
   head: readonly string[]
   /** Groups of rows, such as families; a group with a title gets a row for it. */

@@ -2,8 +2,11 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findFileKey } from '../../../platform/keys/file-content.ts'
 import { getSubjectKey } from '../../../platform/keys/keys-store.ts'
-import { fileKeyIdOf, type Impor } from '../store/impor-store.ts'
+import { fileKeyIdOf, type Impor, isChecked } from '../store/impor-store.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import { withDoubted } from '../compare/count-people.ts'
 import type { Account } from './account.ts'
+import { tellImpor } from './tell-account.ts'
 
 const cellOf = ({ impor_id }: Impor) => ({ table: 'impor', column: 'rincian_enc', id: impor_id })
 
@@ -22,4 +25,15 @@ export async function findAccount(act: Act, impor: Impor): Promise<Account | nul
   if (!key) return null
   const account: Account = JSON.parse(act.keystore.decryptField(key, cellOf(impor), impor.rincian_enc))
   return account
+}
+
+/** The account of a checked file, and its sentences. Nothing for a file that still waits or was refused. */
+export async function openAccount(
+  run: ImporRun,
+  impor: Impor,
+  { isPage = false } = {},
+): Promise<{ account: Account | null; told: string[] }> {
+  const saved = isChecked(impor) ? await run.act((act) => findAccount(act, impor)) : null
+  const account = saved && withDoubted(saved, impor)
+  return { account, told: account ? tellImpor(account, { ...impor, wilayah: run.wilayah }, isPage) : [] }
 }

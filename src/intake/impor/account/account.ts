@@ -1,10 +1,10 @@
 import type { Account as TableAccount, RowFate } from '../../../platform/lib/formats/table-account.ts'
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { readDigits } from '../../../platform/lib/nik.ts'
-import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import type { LeftOut } from '../../../platform/lib/formats/table-reading.ts'
+import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { countRows, type Doubts, type Rows } from '../check/guard.ts'
-import { findKolom, type Kolom, PLACES } from '../read/column-names.ts'
+import { findKolom, type Kolom, PLACES, columnWords } from '../read/column-names.ts'
 import type { Layout } from '../read/lay-out.ts'
 import type { Susunan } from '../read/susunan.ts'
 import type { Tally } from '../read/tally.ts'
@@ -17,15 +17,7 @@ export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'
   /** The first rows of each kind. */
   examples: Partial<Record<RowFate, readonly number[]>>
   /** `after`: the rows of a sheet are numbered on from this number. `childless`: those of a parent sheet that have no members. */
-  sheets: readonly {
-    nama: string
-    rows: number
-    after: number
-    isHidden: boolean
-    isRead: boolean
-    isJoined?: boolean
-    childless?: Rows
-  }[]
+  sheets: (TableAccount['sheets'][number] & { after: number; childless?: Rows })[]
   /** The columns in which somebody has something. `kolom` is '' for one that is not read. */
   columns: readonly { place?: number; judul: string; kolom: Kolom | ''; filled: number; isHidden: boolean }[]
   words: readonly UnknownWord[]
@@ -131,4 +123,11 @@ export function placeRow(
 export function tellRow(account: Pick<Account, 'sheets'> | null, row: number): string {
   const { lembar, baris } = placeRow(account, row)
   return lembar === null ? String(baris) : `${baris} di lembar ${lembar}`
+}
+
+/** The part that every door's account has. */
+export function toTableAccount({ format, rows, hidden, sheets, columns }: Account): TableAccount {
+  const nameOf = (kolom: string, judul: string): string => (kolom === judul ? kolom : columnWords(kolom))
+  const named = columns.map((one) => ({ ...one, sebagai: nameOf(one.kolom, one.judul) }))
+  return { format, rows, hidden, sheets, columns: named, words: [], notes: [] }
 }

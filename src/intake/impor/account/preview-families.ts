@@ -3,12 +3,11 @@ import { fromIso } from '../../../platform/lib/date.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { CODE_WORDS, type RelationCodes } from '../../../core/penduduk/code-tables.ts'
 import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
-import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { checkBaris, desaReader } from '../check/check-row.ts'
 import { BIT } from '../read/codes.ts'
 import { columnWords } from '../read/column-names.ts'
 import { type ExtraColumns, isResident, readExtra, readExtraColumns } from '../read/extra-columns.ts'
-import { readAidMark } from '../read/mark-words.ts'
+import { readAidMark, isAid } from '../read/mark-words.ts'
 import { CODED, isWordColumn } from '../read/word-columns.ts'
 import { desaOfToday, hubunganOf, individuOf } from '../read/facts.ts'
 import { type PersonRecord, remarkFate } from '../read/guard-answers.ts'
@@ -17,6 +16,7 @@ import { readHeader } from '../read/header.ts'
 import type { ReadRecords } from '../read/open-file.ts'
 import { FamilyNumbers } from '../read/family-numbers.ts'
 import { barisReader, isNameless } from '../read/row.ts'
+import type { Sender } from '../susunan/ask-impor.ts'
 import { tellDesa } from './tell-account.ts'
 
 /** A family as it will be stored. */
@@ -27,13 +27,9 @@ export interface Family {
   people: { nama: string; isComplete: boolean; isResident: boolean; facts: [name: string, value: string][] }[]
 }
 
-interface Previewing {
+type Previewing = Omit<Sender, 'tujuan'> & {
   records: ReadRecords
   kamus: RelationCodes
-  tanggal: string
-  /** The region of the officer who sent the file. */
-  kode_wilayah: string
-  wilayah: WilayahList
   susunan: Susunan | null
 }
 
@@ -42,7 +38,6 @@ const FAMILIES = 2
 const MEMBERS = 10
 /** Members are looked for in so many rows. */
 const ROWS = 200
-const AID = ['bpnt', 'pkh', 'bst', 'blt_desa', 'pbi', 'pip'] as const
 
 /** The first families of a file, with the values that storing takes from their rows. */
 export async function previewFamilies(input: Previewing): Promise<Family[]> {
@@ -127,8 +122,7 @@ function tellExtra(cells: readonly string[], extra: ExtraColumns): [string, stri
     const cell = readExtra(cells, extra, kolom)
     if (!isWordColumn(kolom) || kolom === 'status_dasar' || cell === '' || !CODED[kolom].knows('siak')(cell))
       return []
-    const aid = AID.find((one) => one === kolom)
-    if (aid) return readAidMark(aid, cell) ? [['Menerima', columnWords(aid)]] : []
+    if (isAid(kolom)) return readAidMark(kolom, cell) ? [['Menerima', columnWords(kolom)]] : []
     return [[columnWords(kolom), cell]]
   })
 }

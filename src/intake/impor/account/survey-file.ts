@@ -1,45 +1,41 @@
-import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
-import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { ChosenColumn, LeftOut } from '../../../platform/lib/formats/table-reading.ts'
 import { MOST_WORDS } from '../../../core/table/table-tally.ts'
-import type { Tujuan } from '../check/check-types.ts'
 import { watchPeople } from '../check/guard.ts'
 import type { Layout } from '../read/lay-out.ts'
 import { arrangeRecords } from '../read/open-file.ts'
-import type { Susunan } from '../read/susunan.ts'
 import { UnknownWords } from '../read/words.ts'
 import { HARMFUL, type Kolom } from '../read/column-names.ts'
 import { Tally } from '../read/tally.ts'
+import type { Confirmed } from '../susunan/susunan-store.ts'
+import type { Guess } from '../susunan/guess-susunan.ts'
+import type { Sender } from '../susunan/ask-impor.ts'
 import { type Account, accountOf } from './account.ts'
 import { type Family, previewFamilies } from './preview-families.ts'
 
-/** What reading a file in one way gives. */
-export interface Survey {
+interface Proposal extends Confirmed {
+  layout: Layout
+  guess: Guess
+}
+
+/** A file read in one way, and what that gives. */
+export interface Waiting extends Proposal {
   account: Account
   families: readonly Family[]
   columns: readonly ChosenColumn<Kolom>[]
   leftOut: LeftOut
 }
 
-interface Surveying {
-  susunan: Susunan
-  kamus: RelationCodes
-  kode_wilayah: string
-  tanggal: string
-  tujuan: Tujuan
-  wilayah: WilayahList
-}
-
 /** So many people are read while the officer waits; the check counts the others. */
 const MOST_PEOPLE = 20_000
 
 /** Reads a file without the register and without its rules. */
-export async function surveyFile(layout: Layout, input: Surveying): Promise<Survey> {
+export async function surveyFile(proposal: Proposal, sent: Sender): Promise<Waiting> {
+  const { layout, susunan, kamus } = proposal
+  const input = { ...sent, susunan, kamus }
   const records = arrangeRecords(layout, input)
   const tally = new Tally()
-  tally.mostWords = input.susunan.kolom.map((one) =>
-    HARMFUL.some((harmful) => harmful === one) ? MOST_PEOPLE : MOST_WORDS,
-  )
+  const harmful: readonly string[] = HARMFUL
+  tally.mostWords = susunan.kolom.map((one) => (harmful.includes(one) ? MOST_PEOPLE : MOST_WORDS))
   let unknown: UnknownWords | null = null
   let watch: ReturnType<typeof watchPeople> = null
   let isWhole = true
@@ -48,18 +44,15 @@ export async function surveyFile(layout: Layout, input: Surveying): Promise<Surv
       unknown?.see(record.baris, record.cells)
       watch?.see(record)
       if (unknown) continue
-      unknown = new UnknownWords(record.cells, input.kamus, input.tujuan)
+      unknown = new UnknownWords(record.cells, kamus, input.tujuan)
       watch = watchPeople(record.cells, input)
     }
     isWhole = (tally.rows.isi ?? 0) < MOST_PEOPLE
     if (!isWhole) break
   }
-  const account = accountOf(layout, input.susunan, {
-    tally,
-    words: unknown?.list() ?? [],
-    doubts: watch?.end(),
-    isWhole,
-  })
-  const columns = tally.listColumns(layout.headings, input.susunan.kolom, !isWhole)
-  return { account, columns, leftOut: tally.leftOut, families: await previewFamilies({ ...input, records }) }
+  const words = unknown?.list() ?? []
+  const account = accountOf(layout, susunan, { tally, words, doubts: watch?.end(), isWhole })
+  const columns = tally.listColumns(layout.headings, susunan.kolom, !isWhole)
+  const families = await previewFamilies({ ...input, records })
+  return { ...proposal, account, columns, leftOut: tally.leftOut, families }
 }

@@ -1,15 +1,15 @@
 import { type RowFate, tellAccount } from '../../../platform/lib/formats/table-account.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { tellNikCount } from '../../../platform/lib/formats/table-reading.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Rows } from '../check/guard.ts'
 import { columnWords } from '../read/column-names.ts'
 import { followsHead } from '../read/guard-answers.ts'
 import { AID_COLUMNS } from '../read/mark-words.ts'
 import type { Section } from '../read/sections.ts'
 import type { Susunan } from '../read/susunan.ts'
-import { type Account, type Outcome, tellRow } from './account.ts'
+import { type Account, type Outcome, tellRow, toTableAccount } from './account.ts'
 
 const LEFT_OUT: readonly RowFate[] = ['judul', 'nomor', 'jumlah', 'tanda_tangan', 'catatan']
 const OUTCOMES: readonly (readonly [Outcome | 'ragu', string])[] = [
@@ -36,14 +36,8 @@ interface Told {
 export function tellImpor(account: Account, { susunan, tujuan, wilayah }: Told, isPage = false): string[] {
   const noun = tujuan === 'desil' ? 'baris desil' : 'orang'
   const nik = account.leftOut?.nik
-  const columns = (isPage ? [] : account.columns).map((one) => ({
-    ...one,
-    sebagai: one.kolom === '' || one.kolom === one.judul ? one.kolom : columnWords(one.kolom),
-  }))
-  const [rows = '', ...parts] = tellAccount(
-    { ...account, sheets: [...account.sheets], columns, words: [], notes: [] },
-    noun,
-  )
+  const columns = isPage ? [] : account.columns
+  const [rows = '', ...parts] = tellAccount(toTableAccount({ ...account, columns }), noun)
   return [
     account.isWhole ? rows : `Baru awal berkas yang dibaca. ${rows}`,
     ...tellPeople(account),
@@ -90,10 +84,8 @@ function tellLeftOut(account: Account): string[] {
   const { rows, examples } = account
   const tell = (what: string, fates: readonly RowFate[], least: number) => {
     const first = fates.flatMap((fate) => examples[fate] ?? []).sort((a, b) => a - b)
-    const more = first.length < sumBy(fates, (fate) => rows[fate] ?? 0) ? ', dan lainnya' : ''
-    return first.length < least
-      ? []
-      : [`${what}: baris ${first.map((baris) => tellRow(account, baris)).join(', ')}${more}.`]
+    const jumlah = sumBy(fates, (fate) => rows[fate] ?? 0)
+    return first.length < least ? [] : [`${what}: ${tellRows(account, { jumlah, baris: first })}.`]
   }
   return [
     ...tell('Judul dan baris lain yang bukan data', LEFT_OUT, 2),

@@ -4,8 +4,8 @@ import { addFeaturePage, addOfficerRoute } from '../../../platform/http/officer-
 import { type Door, listLayouts, type NamedLayout } from '../../../platform/lib/formats/named-layout.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Page } from '../../../platform/web/page.tsx'
+import { RowTable } from '../../../platform/web/table-preview.tsx'
 import type { Routes } from '../../../core/perkara/declare-feature.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { OfficeLayout } from '../../../core/table/office-layout.ts'
@@ -104,14 +104,7 @@ function Columns({ door, layout }: { door: Door; layout: NamedLayout }) {
   return (
     <details>
       <summary>{say('susunan.lihat', { jumlah: rows.length })}</summary>
-      <section class="geser" tabIndex={0} aria-label={title}>
-        <Table
-          caption={title}
-          captionClasses="govuk-visually-hidden"
-          head={columns.map((text) => ({ text }))}
-          rows={rows.map((row) => row.map((text) => ({ text })))}
-        />
-      </section>
+      <RowTable caption={title} head={columns} groups={[{ rows }]} />
     </details>
   )
 }

@@ -5,7 +5,7 @@ import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { OfficeLayout } from '../../../core/table/office-layout.ts'
 import { columnWords, kolomOf } from '../read/column-names.ts'
-import { AID_COLUMNS } from '../read/mark-words.ts'
+import { isAid } from '../read/mark-words.ts'
 
 /** At the ministry's answer, a column's name ends with the programme that it was mapped for. */
 const SCOPED =
@@ -40,7 +40,7 @@ function tellColumn(door: Door, column: LayoutColumn): { meaning: string; effect
   const within = (text: string) => (scope ? `${text} (${scope.toUpperCase()})` : text)
   if (as === '' || as === 'lain' || (isImport && !name))
     return { meaning: within(say('susunan.tidak_dibaca')), effect: say('susunan.akibat.tidak_dibaca') }
-  const kind = isImport && AID_COLUMNS.some((one) => one === as) ? 'bantuan' : as
+  const kind = isImport && isAid(as) ? 'bantuan' : as
   const effect = findWords([`susunan.akibat.${door}.${kind}`, `susunan.akibat.${kind}`]) ?? ''
   return { meaning: within(name ?? columnWords(as)), effect }
 }

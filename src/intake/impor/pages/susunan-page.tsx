@@ -7,9 +7,9 @@ import { Chooser } from '../../../platform/web/table-preview.tsx'
 import type { ChosenColumn } from '../../../platform/lib/formats/table-reading.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import { columnWords, type Kolom } from '../read/column-names.ts'
-import type { Waiting } from '../susunan/arrange-impor.ts'
 import type { Clue } from '../susunan/guess-columns.ts'
 import type { Stage } from '../store/impor-store.ts'
+import type { Waiting } from '../account/survey-file.ts'
 import { Families } from './account-section.tsx'
 
 interface SusunanProps {

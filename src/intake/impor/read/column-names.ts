@@ -2,29 +2,19 @@ import { headingKey } from '../../../platform/lib/formats/table-head.ts'
 import { PROTECTION_NAMES } from '../../../platform/lib/form/protection-question.ts'
 import { osaDistance } from '../../../platform/lib/text/similar-text.ts'
 import { type Column, COLUMNS } from './header.ts'
+import { AID_COLUMNS } from './mark-words.ts'
+import { DWELLING_COLUMNS } from './dwelling-words.ts'
+
+const PLACE_NAMES = ['nama_kabkota', 'nama_kecamatan', 'nama_desa'] as const
 
 /** Columns beside those of a proposal: where somebody lives by name, aid, dwelling, rank, a wish for secrecy. */
 export const REGISTER_COLUMNS = [
-  'nama_kabkota',
-  'nama_kecamatan',
-  'nama_desa',
+  ...PLACE_NAMES,
   'id_keluarga',
   'status_dasar',
   'desil',
-  'bpnt',
-  'pkh',
-  'bst',
-  'blt_desa',
-  'pbi',
-  'pip',
-  'lantai',
-  'dinding',
-  'atap',
-  'air',
-  'penerangan',
-  'daya',
-  'jamban',
-  'luas_lantai',
+  ...AID_COLUMNS,
+  ...DWELLING_COLUMNS,
   ...PROTECTION_NAMES,
 ] as const
 
@@ -48,15 +38,7 @@ export type Kolom = Column | (typeof REGISTER_COLUMNS)[number] | (typeof PART_CO
 export const KOLOM: readonly Kolom[] = [...COLUMNS, ...PART_COLUMNS, ...REGISTER_COLUMNS]
 
 /** Several columns of a file may say these, and all are read: BPNT beside Sembako, one column for each difficulty. */
-export const ADDED_UP: readonly (Kolom | '')[] = [
-  'disabilitas',
-  'bpnt',
-  'pkh',
-  'bst',
-  'blt_desa',
-  'pbi',
-  'pip',
-]
+export const ADDED_UP: readonly (Kolom | '')[] = ['disabilitas', ...AID_COLUMNS]
 /** A family's number may be that of its household with its own. */
 export const JOINED: readonly (Kolom | '')[] = [...ADDED_UP, 'id_keluarga']
 
@@ -182,23 +164,14 @@ export function isOwnName(judul: string): boolean {
 }
 
 /** Columns that say where somebody lives by name. */
-export const PLACES: readonly (Kolom | '')[] = ['nama_kabkota', 'nama_kecamatan', 'nama_desa']
+export const PLACES: readonly (Kolom | '')[] = PLACE_NAMES
 
 /** What the columns of a file can be, by its purpose. */
 export function kolomOf(tujuan: 'usulan' | 'register' | 'desil'): readonly Kolom[] {
   if (tujuan === 'register')
     return KOLOM.filter((kolom) => !['program_usulan', 'alasan', 'sumber_usulan'].includes(kolom))
   if (tujuan === 'desil') return ['nik', 'no_kk', 'nama_lengkap', 'desil', 'kode_desa']
-  return [
-    ...COLUMNS,
-    ...PART_COLUMNS,
-    'nama_kabkota',
-    'nama_kecamatan',
-    'nama_desa',
-    'id_keluarga',
-    'status_dasar',
-    ...PROTECTION_NAMES,
-  ]
+  return [...COLUMNS, ...PART_COLUMNS, ...PLACE_NAMES, 'id_keluarga', 'status_dasar', ...PROTECTION_NAMES]
 }
 
 /** A record must name a person, or a family and its rank. */

@@ -9,6 +9,7 @@ import {
   type NameOf,
   readFirstRecords,
 } from '../../../platform/lib/formats/table-head.ts'
+import { namedCounter } from '../../../platform/lib/formats/table-walk.ts'
 import {
   type FileColumn,
   guessHead,
@@ -35,10 +36,7 @@ export interface Layout {
   names: readonly (Kolom | '')[]
 }
 
-export interface SheetLayout {
-  sheet: TableSheet
-  /** Its first records that are not empty. */
-  sample: readonly FileRecord[]
+export interface SheetLayout extends Sampled {
   /** Null: the sheet is no list of people. */
   head: Head<Kolom> | null
   /** For each column of the sheet, the column of the file. */
@@ -61,19 +59,21 @@ export async function layOut(
   nameOf: NameOf<Kolom> = findKolom,
   stored: Susunan | null = null,
 ): Promise<Layout> {
-  const { format, sheets } = await openTableFile(source, (cells) => countNamed(cells, nameOf))
+  const { format, sheets } = await openTableFile(source, namedCounter(nameOf))
   const mayJoin = !stored?.lembar || stored.dijaga === true
   const isUnsplit = stored?.lembar !== undefined && stored.pintu === undefined
   const opened: Sampled[] = []
-  for (const asStored of sheets) {
-    const one = await openSheet(asStored, stored?.baris_judul, isUnsplit)
+  for (const sheet of sheets) {
+    const plain = await withSample(sheet)
+    const labels = findStackedLabels(plain.sample.slice(0, HEAD_WITHIN), isUnsplit)
+    const isStacked = labels && labels.baris !== stored?.baris_judul
+    const one = isStacked ? await withSample(unstackLabels(sheet)) : plain
     opened.push(...(isUnsplit ? [one] : await splitSheet(one, nameOf)))
   }
   const sampled: Omit<SheetLayout, 'places'>[] = []
   for (const one of opened) {
     const join = mayJoin ? findJoin(one, opened) : null
-    const sheet = join ? joinParent(one, join, nameOf) : one.sheet
-    const sample = join ? await sampleOf(sheet) : one.sample
+    const { sheet, sample } = join ? await withSample(joinParent(one, join, nameOf)) : one
     const head = findHead(withoutLabels(sample), nameOf)
     sampled.push({ sheet, sample, head: head && isReadable(head.names) ? head : null, ...(join && { join }) })
   }
@@ -130,9 +130,9 @@ function headOfParent(
  * Setara knew other layouts: its rows must stay those that got codes and tickets.
  */
 export async function layOutPlainly(source: FileSource, baris_judul?: number): Promise<Layout> {
-  const { format, sheets } = await openTableFile(source, countNamed)
+  const { format, sheets } = await openTableFile(source, namedCounter(findKolom))
   const sheet = sheets.find(({ isHidden }) => !isHidden) ?? sheets[0]
-  const sample = sheet ? await sampleOf(sheet) : []
+  const sample = sheet ? (await withSample(sheet)).sample : []
   const isHead = ({ baris, cells }: FileRecord, n: number) =>
     baris_judul === undefined
       ? nameColumns(cells).filter((kolom) => kolom !== '').length > Math.min(n, 1)
@@ -145,22 +145,6 @@ export async function layOutPlainly(source: FileSource, baris_judul?: number): P
   return { format, sheets: [{ sheet, sample, head, places: headings.map((_, n) => n) }], headings, names }
 }
 
-function countNamed(cells: readonly string[], nameOf: NameOf<Kolom> = findKolom): number {
-  return cells.filter((cell) => nameOf(cell) !== '').length
-}
-
-async function openSheet(
-  asStored: TableSheet,
-  baris_judul: number | undefined,
-  isUnsplit: boolean,
-): Promise<Sampled> {
-  const sample = await sampleOf(asStored)
-  const labels = findStackedLabels(sample.slice(0, HEAD_WITHIN), isUnsplit)
-  if (!labels || labels.baris === baris_judul) return { sheet: asStored, sample }
-  const sheet = unstackLabels(asStored)
-  return { sheet, sample: await sampleOf(sheet) }
-}
-
 /** One person in a row, and one fact in a cell. */
 async function splitSheet(one: Sampled, nameOf: NameOf<Kolom>): Promise<Sampled[]> {
   const head = findLikelyHead(
@@ -169,15 +153,14 @@ async function splitSheet(one: Sampled, nameOf: NameOf<Kolom>): Promise<Sampled[
   )
   const strips = head && splitStrips(one, head)
   const parted = head && !strips && splitCells(one, head, nameOf)
-  if (parted) return [{ sheet: parted, sample: await sampleOf(parted) }]
+  if (parted) return [await withSample(parted)]
   const all: Sampled[] = []
-  for (const sheet of strips ?? [])
-    all.push(...(await splitSheet({ sheet, sample: await sampleOf(sheet) }, nameOf)))
+  for (const sheet of strips ?? []) all.push(...(await splitSheet(await withSample(sheet), nameOf)))
   return strips ? all : [one]
 }
 
-function sampleOf(sheet: TableSheet): Promise<FileRecord[]> {
-  return readFirstRecords(sheet, SAMPLE, ({ cells }) => isEmptyRecord(cells))
+async function withSample(sheet: TableSheet): Promise<Sampled> {
+  return { sheet, sample: await readFirstRecords(sheet, SAMPLE, ({ cells }) => isEmptyRecord(cells)) }
 }
 
 /** "No. KK : 32..." above a family has names of columns too. */

@@ -1,59 +1,63 @@
 import { codeReader } from '../../../platform/lib/formats/named-layout.ts'
+import { oncePerCell } from '../../../platform/lib/formats/cell-values.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { JOINED } from './column-names.ts'
 import { readDisabilitas } from './disability-words.ts'
-import { AID_COLUMNS, type AidColumn, readAidMark, saysEnded } from './mark-words.ts'
+import { type AidColumn, readAidMark, saysEnded, isAid } from './mark-words.ts'
 import type { Susunan } from './susunan.ts'
+import { isWordColumn } from './word-columns.ts'
 
-type Step = (cells: string[]) => void
+export type Step = (cells: string[]) => void
 
-/** Puts our words in place of a layout's codes. Null when no column has a list. */
-export function codeStep({ kolom, kode = {} }: Susunan): Step | null {
-  const lists = kolom.flatMap((one, at) => {
-    const list = kode[at]
-    return list?.kolom === one ? [{ at, read: codeReader(list.daftar) }] : []
-  })
-  if (lists.length === 0) return null
+/** Changes the filled cells of each column that has a reader, in place. Null when none has. */
+export function columnStep(readers: readonly (((cell: string) => string) | false)[]): Step | null {
+  const places = readers.flatMap((read, at) => (read ? { at, read } : []))
+  if (places.length === 0) return null
   return (cells) => {
-    for (const { at, read } of lists) if (cells[at]) cells[at] = read(cells[at])
+    for (const { at, read } of places) if (cells[at]) cells[at] = read(cells[at])
   }
+}
+
+/** Puts our words in place of a layout's codes. */
+export function codeStep({ kolom, kode = {} }: Susunan): Step | null {
+  return columnStep(kolom.map((one, at) => kode[at]?.kolom === one && codeReader(kode[at].daftar)))
+}
+
+const WITH_POINT = /^(\d{1,4})[.,]00?$/
+const LONGEST_CODE = 7
+
+/** Programs for statistics write the code 2 as `2.0`. Three zeros may be a thousand, and stay. */
+export function dropPoint(cell: string): string {
+  return cell.length > 2 && cell.length <= LONGEST_CODE ? (WITH_POINT.exec(cell)?.[1] ?? cell) : cell
+}
+
+/** Does that to the columns of codes. A file that was checked without the guards keeps its reading. */
+export function wholeNumberStep({ kolom, dijaga = false }: Susunan): Step | null {
+  const isCoded = (one: string) => isWordColumn(one) || ['rt', 'rw', 'laki_laki', 'perempuan'].includes(one)
+  return columnStep(kolom.map((one) => dijaga && isCoded(one) && dropPoint))
 }
 
 /** Writes what several columns say about one thing into the first of them. Null when no column stands twice. */
 export function joinStep(kolom: Susunan['kolom']): Step | null {
   const groups = JOINED.flatMap((one) => {
-    const [first = -1, ...others] = kolom.flatMap((other, at) => (other === one ? [at] : []))
-    const aid = AID_COLUMNS.find((name) => name === one)
-    const join = aid
-      ? (said: string[]) => joinAid(aid, said)
-      : one === 'disabilitas'
-        ? joinDisability
-        : joinNumbers
-    return others.length > 0 ? [{ first, places: [first, ...others], join: remember(join) }] : []
+    const places = kolom.flatMap((other, at) => (other === one ? at : []))
+    const join = oncePerCell((key) => joinCells(one, key.split('\0').map(readOptionalCell).filter(Boolean)))
+    return places.length > 1 ? { first: kolom.indexOf(one), places, join } : []
   })
   if (groups.length === 0) return null
   return (cells) => {
     for (const { first, places, join } of groups)
-      if (first < cells.length) cells[first] = join(places.map((at) => cells[at] ?? ''))
+      if (first < cells.length) cells[first] = join(places.map((at) => cells[at]).join('\0'))
   }
 }
 
-const MOST_REMEMBERED = 10_000
 /** A family's number within its household has at most so many digits. */
 const LONGEST_PART = 2
 
-function remember(join: (said: string[]) => string): (cells: string[]) => string {
-  const seen = new Map<string, string>()
-  return (cells) => {
-    const key = cells.join('\0')
-    const word = seen.get(key) ?? join(cells.map(readOptionalCell).filter((cell) => cell !== ''))
-    if (seen.size < MOST_REMEMBERED) seen.set(key, word)
-    return word
-  }
-}
-
-/** A part alone is no family's number: it would join the first families of all households. */
-function joinNumbers(said: readonly string[]): string {
+function joinCells(kolom: string, said: readonly string[]): string {
+  if (isAid(kolom)) return joinAid(kolom, said)
+  if (kolom === 'disabilitas') return joinDisability(said)
+  // a part alone is no family's number: it would join the first families of all households
   return said.length > 1 || (said[0]?.length ?? 0) > LONGEST_PART ? said.join('-') : ''
 }
 

@@ -4,6 +4,10 @@ import { looseKey, saysNone, wordKey } from '../../../core/penduduk/cell.ts'
 export const AID_COLUMNS = ['bpnt', 'pkh', 'bst', 'blt_desa', 'pbi', 'pip'] as const
 export type AidColumn = (typeof AID_COLUMNS)[number]
 
+export function isAid(name: string | null): name is AidColumn {
+  return AID_COLUMNS.some((one) => one === name)
+}
+
 const NAMES: Readonly<Record<AidColumn, RegExp>> = {
   bpnt: /^(bpnt|(program)?sembako|bsp|bantuanpangannontunai)+$/,
   pkh: /^(pkh|programkeluargaharapan)+$/,

@@ -16,9 +16,9 @@ import { readLabels } from './labels.ts'
 import { isFillerCard, readGoneMark } from './mark-words.ts'
 import { listAnsweredColumns, Sections } from './sections.ts'
 import { SheetRows, titleOf } from './sheet-rows.ts'
-import type { Susunan } from './susunan.ts'
+import { type Susunan, villageOf } from './susunan.ts'
 import type { Tally } from './tally.ts'
-import { wholeNumberStep } from './whole-number.ts'
+import { wholeNumberStep } from './layout-cells.ts'
 
 /**
  * A head with our names, then the rows of people, in batches; it can be read several times. The rows of a later sheet
@@ -76,11 +76,6 @@ export async function layOutAs(
   }
 }
 
-/** The region itself if it is a village, else ''. */
-export function villageOf(kode_wilayah: string): string {
-  return kode_wilayah.length === 10 ? kode_wilayah : ''
-}
-
 /** A place as the account names it. */
 function placeKey({ desa, kecamatan }: NamedPlace): string {
   return kecamatan === '' ? desa : `${desa}, ${kecamatan}`
@@ -106,17 +101,7 @@ export function arrangeRecords(layout: Layout, reading: Reading & { susunan: Sus
     const findDesa = (place: NamedPlace) => chosen.get(placeKey(place)) ?? findByName(place)
     const hasSheets = lists.length > 1
     if (lists.length > 0) yield [{ baris: 0, cells: hasSheets ? [...head, 'lembar'] : head }]
-    const pass = {
-      layout,
-      susunan,
-      kolom,
-      findDesa,
-      tally,
-      hasSheets,
-      isForeign: reading.isForeign ?? false,
-      after: 0,
-      ownDesa: villageOf(kode_wilayah),
-    }
+    const pass = { ...reading, layout, kolom, findDesa, tally, hasSheets, after: 0 }
     for (const one of layout.sheets) {
       tally?.sheets.push({ rows: 0, after: pass.after })
       if (lists.includes(one)) yield* readList(one, pass)
@@ -147,9 +132,7 @@ function hasSections({ pintu }: Susunan): boolean {
   return pintu === 'usulan' || pintu === 'register'
 }
 
-interface Pass {
-  ownDesa: string
-  isForeign: boolean
+interface Pass extends Reading {
   layout: Layout
   susunan: Susunan
   kolom: Susunan['kolom']
@@ -164,8 +147,10 @@ interface Pass {
 async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRecord[]> {
   const { layout, susunan, kolom, tally, after } = pass
   const rows = new SheetRows(one, susunan.lembar === undefined)
-  const n = layout.sheets.indexOf(one)
-  const sections = new Sections({ ...pass, n, nama: one.sheet.nama, title: titleOf(one) })
+  const sections = new Sections(
+    { ...pass, n: layout.sheets.indexOf(one), nama: one.sheet.nama },
+    titleOf(one),
+  )
   const fateOf = fateJudge(susunan, tally)
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const readWhole = wholeNumberStep(susunan)
@@ -204,7 +189,7 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
       const remarkAt = findRemark(cells)
       if (remarkAt >= 0) person.remarkAt = remarkAt
       if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
-      readWhole(cells)
+      readWhole?.(cells)
       if (isCounted || fate === 'disaring') tally?.seeCells(cells)
       const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
       // a hidden row too: it may have the card number of the rows below

@@ -7,9 +7,8 @@ import {
   readDigits,
 } from '../../../platform/lib/nik.ts'
 import { readTanggal } from '../../../platform/lib/date.ts'
+import { oncePerCell } from '../../../platform/lib/formats/cell-values.ts'
 import { readCell, readOptionalCell } from '../../../core/penduduk/cell.ts'
-import type { Header } from './header.ts'
-import { isNoCardMark, isNoNikMark } from './mark-words.ts'
 import {
   pregnancyReader,
   hubunganReader,
@@ -19,6 +18,8 @@ import {
   occupationReader,
   educationReader,
 } from '../../../core/penduduk/code-tables.ts'
+import type { Header } from './header.ts'
+import { isNoCardMark, isNoNikMark } from './mark-words.ts'
 
 /** One record as the rules see it; numbers as in `code-tables.ts`, dates as in `lib/tanggal.ts`. */
 export interface Baris {
@@ -78,20 +79,9 @@ export function barisReader(header: Header, kamus: RelationCodes, thisYear: numb
   }
 }
 
-/** More than the days of a century. */
-const MOST_REMEMBERED = 50_000
-
 /** These columns have few different cells, so each is cleaned and read once. */
 function byRawCell(read: (cell: string) => number): (raw: string | undefined) => number {
-  const seen = new Map<string, number>()
-  return (raw) => {
-    if (!raw) return 0
-    const known = seen.get(raw)
-    if (known !== undefined) return known
-    const value = read(readOptionalCell(raw))
-    if (seen.size < MOST_REMEMBERED) seen.set(raw, value)
-    return value
-  }
+  return oncePerCell((raw) => (raw ? read(readOptionalCell(raw)) : 0))
 }
 
 function readNumber(raw = ''): string {

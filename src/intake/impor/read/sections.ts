@@ -2,9 +2,9 @@ import type { NamedPlace } from '../../../core/wilayah/village-by-name.ts'
 import { findPlaceKind, sectionParameter } from '../../../core/table/table-titles.ts'
 import type { Kolom } from './column-names.ts'
 import type { Labels } from './labels.ts'
-import { AID_COLUMNS } from './mark-words.ts'
-import type { Susunan } from './susunan.ts'
-import { isGone, listNamedPlaces, readTitle, type Subject } from './titles.ts'
+import { AID_COLUMNS, isAid } from './mark-words.ts'
+import { type Susunan, villageOf } from './susunan.ts'
+import { isGone, listNamedPlaces, readTitle, type Subject, GONE } from './titles.ts'
 
 /** The people under one title: that of a sheet, or a row within its list. Titles with the same text are one section. */
 export interface Section {
@@ -24,23 +24,14 @@ export interface Section {
 
 /** The parameter that says what the whole list is. */
 export const DAFTAR = 'daftar'
-const MEANINGS: readonly string[] = [
-  'biasa',
-  'tunggu',
-  'lewati',
-  'meninggal',
-  'pindah',
-  'pergi',
-  ...AID_COLUMNS,
-]
+const MEANINGS: readonly string[] = ['biasa', 'tunggu', 'lewati', ...GONE, ...AID_COLUMNS]
 const LONGEST_TEXT = 200
 
 /** The cell that an answer about a list or a section gives each of its rows. */
 export function cellOfMeaning(meaning: string, { pintu }: Susunan): readonly [Kolom, string] | null {
   if (isGone(meaning)) return ['status_dasar', meaning === 'pergi' ? '' : meaning]
-  const aid = AID_COLUMNS.find((one) => one === meaning)
-  if (!aid) return null
-  return pintu === 'usulan' ? ['program_usulan', aid.toUpperCase()] : [aid, 'ya']
+  if (!isAid(meaning)) return null
+  return pintu === 'usulan' ? ['program_usulan', meaning.toUpperCase()] : [meaning, 'ya']
 }
 
 /** The columns that the answers fill, which the file may lack. */
@@ -54,11 +45,10 @@ export function listAnsweredColumns(susunan: Susunan): Kolom[] {
 interface Sheet {
   n: number
   nama: string
-  title: string
   susunan: Susunan
   findDesa: (place: NamedPlace) => string
-  /** The sender's own village, or ''. */
-  ownDesa: string
+  /** The sender's region. */
+  kode_wilayah: string
 }
 
 /** Follows the titles of one sheet from top to bottom. */
@@ -76,8 +66,8 @@ export class Sections {
   #named: Labels | null = null
   #kecamatan = ''
 
-  constructor(sheet: Sheet) {
-    const { title, nama, susunan } = sheet
+  constructor(sheet: Sheet, title: string) {
+    const { nama, susunan } = sheet
     this.#sheet = sheet
     const subject = readTitle(title)
     const unanswered = isGone(subject) && susunan.pintu && susunan.pintu !== 'desil' ? 'tunggu' : 'biasa'
@@ -149,7 +139,7 @@ export class Sections {
     if (kode_desa !== '') this.#named = { kode_desa, nama_desa: '' }
     else if (kind === 'desa' && whole)
       this.#named = {
-        kode_desa: this.#sheet.ownDesa,
+        kode_desa: villageOf(this.#sheet.kode_wilayah),
         nama_desa: whole.desa,
         ...((whole.kecamatan || this.#kecamatan) && { nama_kecamatan: whole.kecamatan || this.#kecamatan }),
       }

@@ -58,3 +58,8 @@ export interface Susunan {
 export function hasPlace(kolom: Susunan['kolom']): boolean {
   return kolom.includes('kode_desa') || kolom.includes('nama_desa')
 }
+
+/** The region itself if it is a village, else ''. */
+export function villageOf(kode_wilayah: string): string {
+  return kode_wilayah.length === 10 ? kode_wilayah : ''
+}

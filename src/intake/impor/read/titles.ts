@@ -1,23 +1,22 @@
 import type { NamedPlace } from '../../../core/wilayah/village-by-name.ts'
-import { isSetAside, REMOVED, suggestKind, withoutCounter } from '../../../core/table/table-titles.ts'
+import {
+  isSetAside,
+  REMOVED,
+  suggestKind,
+  withoutCounter,
+  type ListKind,
+} from '../../../core/table/table-titles.ts'
 import { findKolom } from './column-names.ts'
 import { readGoneText } from './gone-remarks.ts'
 import { AID_COLUMNS, type AidColumn, namesAid } from './mark-words.ts'
 
 /** What a title suggests that its people are. `pergi`: dead or moved; `lewati`: not of today's list. It only chooses the question. */
-export type Subject =
-  | AidColumn
-  | 'meninggal'
-  | 'pindah'
-  | 'pergi'
-  | 'lewati'
-  | 'usulan'
-  | 'penduduk'
-  | 'pembayaran'
-  | 'desil'
+export type Subject = AidColumn | ListKind | (typeof GONE)[number] | 'lewati' | 'desil'
 
-export function isGone(subject: string | null | undefined): subject is 'meninggal' | 'pindah' | 'pergi' {
-  return subject === 'meninggal' || subject === 'pindah' || subject === 'pergi'
+export const GONE = ['meninggal', 'pindah', 'pergi'] as const
+
+export function isGone(subject: string | null | undefined): subject is (typeof GONE)[number] {
+  return GONE.some((one) => one === subject)
 }
 
 export function readTitle(title: string): Subject | null {

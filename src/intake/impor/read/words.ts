@@ -1,3 +1,4 @@
+import { oncePerCell } from '../../../platform/lib/formats/cell-values.ts'
 import { readOptionalCell, wordKey } from '../../../core/penduduk/cell.ts'
 import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
 import type { Tujuan } from '../check/check-types.ts'
@@ -7,6 +8,7 @@ import { readExtraColumns } from './extra-columns.ts'
 import { readHeader } from './header.ts'
 import { readPresence } from './mark-words.ts'
 import { CODED, isWordColumn, type WordColumn } from './word-columns.ts'
+import { type Step, columnStep } from './layout-cells.ts'
 
 /** What an officer says that a file's own words mean: column → word → a value of `choicesOf`. '' and '-' leave the cell empty. */
 export type WordMap = Partial<Record<WordColumn, Record<string, string>>>
@@ -25,19 +27,16 @@ export interface UnknownWord {
 const FIRST_ROWS = 20
 /** A column with more unknown words is not the column that it was taken for. Each row still gets its finding. */
 const MOST_WORDS = 200
-const MOST_REMEMBERED = 10_000
 const LONGEST_WORD = 100
 
 interface Watched {
-  kolom: WordColumn
   at: number
   /** Its bit in a row's own codes, when the check of the row tells already; else 0. */
   told: number
   /** Its bit among the word codes; else 0. */
   bit: number
-  knows: (cell: string) => boolean
   /** By the raw cell; null for one that is understood. */
-  seen: Map<string, UnknownWord | null>
+  judge: (raw: string) => UnknownWord | null
   unknown: Map<string, UnknownWord>
 }
 
@@ -51,9 +50,8 @@ export class UnknownWords {
     const isRead = (kolom: Kolom) => tujuan === undefined || kolomOf(tujuan).includes(kolom)
     this.#watched = places.flatMap(([kolom, at]): Watched[] => {
       if (at < 0 || !isWordColumn(kolom) || !isRead(kolom)) return []
-      const { kode, knows } = CODED[kolom]
-      const [told, bit] = [bits[kode] ?? 0, wordBitOf(kode)]
-      return [{ kolom, at, told, bit, knows: knows(kamus), seen: new Map(), unknown: new Map() }]
+      const { kode } = CODED[kolom]
+      return [{ at, told: bits[kode] ?? 0, bit: wordBitOf(kode), ...wordJudge(kolom, kamus) }]
     })
   }
 
@@ -66,8 +64,7 @@ export class UnknownWords {
     for (const column of this.#watched) {
       const raw = cells[column.at]
       if (!raw || (column.told !== 0 && !(mask & column.told))) continue
-      let word = column.seen.get(raw)
-      if (word === undefined) word = judge(column, raw)
+      const word = column.judge(raw)
       if (word === null) continue
       word.jumlah += 1
       if (word.baris.length < FIRST_ROWS) word.baris.push(baris)
@@ -82,16 +79,24 @@ export class UnknownWords {
   }
 }
 
-function judge({ kolom, knows, seen, unknown }: Watched, raw: string): UnknownWord | null {
-  const cell = readOptionalCell(raw)
-  let word: UnknownWord | null = null
-  if (cell !== '' && !knows(cell)) {
+function wordJudge(kolom: WordColumn, kamus: RelationCodes): Pick<Watched, 'judge' | 'unknown'> {
+  const knows = CODED[kolom].knows(kamus)
+  const unknown = new Map<string, UnknownWord>()
+  const judge = oncePerCell((raw) => {
+    const cell = readOptionalCell(raw)
+    if (cell === '' || knows(cell)) return null
     const kata = cell.slice(0, LONGEST_WORD)
-    word = unknown.get(keyOf(kata)) ?? { kolom, kata, jumlah: 0, baris: [], akibat: CODED[kolom].akibat }
+    const word = unknown.get(keyOf(kata)) ?? {
+      kolom,
+      kata,
+      jumlah: 0,
+      baris: [],
+      akibat: CODED[kolom].akibat,
+    }
     if (unknown.size < MOST_WORDS) unknown.set(keyOf(kata), word)
-  }
-  if (seen.size < MOST_REMEMBERED) seen.set(raw, word)
-  return word
+    return word
+  })
+  return { judge, unknown }
 }
 
 function keyOf(cell: string): string {
@@ -105,21 +110,13 @@ export function choicesOf(kolom: WordColumn): { value: string; label: string }[]
 }
 
 /** Replaces the mapped words in a row's cells, in place. Null when no word is mapped. */
-export function wordReplacer(
-  kolom: readonly (Kolom | '')[],
-  kata: WordMap,
-): ((cells: string[]) => void) | null {
-  const mapped = kolom.flatMap((one, at) => {
+export function wordReplacer(kolom: readonly (Kolom | '')[], kata: WordMap): Step | null {
+  const readers = kolom.map((one) => {
     const words = Object.entries((isWordColumn(one) && kata[one]) || {})
-    return words.length > 0 ? [{ at, to: new Map(words.map(([word, value]) => [keyOf(word), value])) }] : []
+    const meant = new Map(words.map(([word, value]) => [keyOf(word), value]))
+    return meant.size > 0 && ((cell: string) => meant.get(keyOf(cell)) ?? cell)
   })
-  if (mapped.length === 0) return null
-  return (cells) => {
-    for (const { at, to } of mapped) {
-      const value = cells[at] ? to.get(keyOf(cells[at])) : undefined
-      if (value !== undefined) cells[at] = value
-    }
-  }
+  return columnStep(readers)
 }
 
 /** Is this a word, not a number, for being alive, dead or gone? */

@@ -7,7 +7,8 @@ import {
 } from '../../../platform/lib/formats/table-question.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { getImpor, type Impor } from '../store/impor-store.ts'
-import { arrangeImpor, openWaiting, type Waiting } from './arrange-impor.ts'
+import type { Waiting } from '../account/survey-file.ts'
+import { arrangeImpor, openWaiting } from './arrange-impor.ts'
 import { askImpor } from './ask-impor.ts'
 import { ACCEPTS } from './ask-program.ts'
 

@@ -1,13 +1,12 @@
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
-import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import { isOpenQuestion } from '../../../platform/lib/formats/table-question.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { keepOfficeLayout, listDoorLayouts } from '../../../core/table/office-layout.ts'
-import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { readChunks } from '../../../platform/lib/formats/csv-file.ts'
-import { ALL_ROWS } from '../../../core/table/table-splits.ts'
+import { listDoorLayouts } from '../../../core/table/office-layout.ts'
+import { scopeOf } from '../../../core/wilayah/scope.ts'
 import { findAccount } from '../account/account-store.ts'
-import { type Survey, surveyFile } from '../account/survey-file.ts'
+import { surveyFile, type Waiting } from '../account/survey-file.ts'
 import { enqueueImpor } from '../impor-jobs.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { type Impor, lockImpor, markTakenBack, isChecked } from '../store/impor-store.ts'
@@ -17,17 +16,10 @@ import { type Layout, layOutStored } from '../read/lay-out.ts'
 import { recordOpening } from '../result-store.ts'
 import { askImpor } from './ask-impor.ts'
 import { ACCEPTS } from './ask-program.ts'
-import { type Guess, guessSusunan } from './guess-susunan.ts'
-import { mapHead } from './keep-mapping.ts'
-import { hashHead, lacksVillage } from './propose-susunan.ts'
+import { guessSusunan } from './guess-susunan.ts'
+import { lacksVillage } from './propose-susunan.ts'
 import { type Confirmed, saveSusunan } from './susunan-store.ts'
-import { findMeanings } from './ask-unread.ts'
-
-/** A file that waits for an officer, read in one way. */
-export interface Waiting extends Confirmed, Survey {
-  layout: Layout
-  guess: Guess
-}
+import { keepMapping } from './keep-mapping.ts'
 
 /**
  * Reads a file as it was proposed or confirmed, or as `change` makes of that. Problem impor.tidak_ada.
@@ -47,7 +39,7 @@ export async function openWaiting(
   // an earlier version has counted the columns of one sheet only
   const susunan = impor.susunan?.lembar ? impor.susunan : guess.susunan
   const confirmed = change({ susunan, kamus: impor.kamus }, layout)
-  const survey = await surveyFile(layout, { ...reading, ...confirmed })
+  const survey = await surveyFile({ ...confirmed, layout, guess }, reading)
   const whole =
     survey.account.isWhole || impor.tahap !== 'disusun'
       ? null
@@ -55,7 +47,7 @@ export async function openWaiting(
   // the check's doubts were about the columns that it read; it stops again if others give new ones
   const isSame = confirmed.kamus === impor.kamus && confirmed.susunan.kolom.join() === susunan.kolom.join()
   const account = whole && !isSame ? { ...whole, doubts: survey.account.doubts } : (whole ?? survey.account)
-  return { ...confirmed, ...survey, leftOut: account.leftOut ?? survey.leftOut, account, layout, guess }
+  return { ...survey, leftOut: account.leftOut ?? survey.leftOut, account }
 }
 
 /**
@@ -73,7 +65,7 @@ export async function arrangeImpor(
   const { petugas_id } = actor
   if (petugas_id === null) throw new Problem('impor.tidak_ada')
   const { susunan, kamus } = said
-  const { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar = [] } = susunan
+  const { kolom, bulan_dulu, kode_desa, lembar = [] } = susunan
   requireReadable(kolom)
   if (lembar.length === 0) throw new Problem('masukan.tidak_sah', { isian: 'lembar' })
   const isVillage = kode_desa === '' || (run.wilayah.isDesa(kode_desa) && scopeOf(actor)(kode_desa))
@@ -83,35 +75,14 @@ export async function arrangeImpor(
   const open = questions.find((one) => isOpenQuestion(one) && one.parameter !== ACCEPTS)
   if (open) throw new Problem('masukan.tidak_sah', { isian: open.parameter })
   const impor = sent.tahap === 'disusun' ? sent : await restart(run, actor, sent, said)
-  const { mapped, dipastikan } = keepAnswered(
-    { ...said, tujuan: impor.tujuan },
-    askImpor(said, { ...impor, wilayah: run.wilayah, isProgram: false }),
-  )
-  // sheets and hidden rows are judged anew for each file
-  const kept = {
-    baris_judul,
-    kolom,
-    bulan_dulu,
-    nama_bulan,
-    kode_desa,
-    lembar,
-    dipastikan,
-    impor_id: impor.impor_id,
-  }
-  const judul_bi = hashHead(run.keystore, said.layout)
+  const onPage = askImpor(said, { ...impor, wilayah: run.wilayah, isProgram: false })
   await run.act(async (act) => {
     if ((await lockImpor(act, impor)).tahap !== 'disusun') return
     await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
-    const { kode_wilayah, kode_kabkota } = impor
-    const row = { kode_wilayah, kode_kabkota, judul_bi, kamus, isi: kept }
-    await keepOfficeLayout(act, impor.tujuan, mapped, row)
-    const isi = { impor_id: impor.impor_id, kolom: [...kolom], bulan_dulu, kamus }
-    await recordAudit(act, {
-      jenis: 'impor.arrange',
-      kode_kabkota: impor.kode_kabkota,
-      subject_id: null,
-      isi,
-    })
+    await keepMapping(act, impor, said, onPage)
+    const { impor_id, kode_kabkota } = impor
+    const isi = { impor_id, kolom: [...kolom], bulan_dulu, kamus }
+    await recordAudit(act, { jenis: 'impor.arrange', kode_kabkota, subject_id: null, isi })
     await enqueueImpor(act, impor)
   })
   return impor
@@ -134,30 +105,6 @@ async function restart(run: ImporRun, actor: Actor, earlier: Impor, said: Waitin
   const impor = await startImpor(run, actor, { ...purpose, ...(asal && { asal }), chunks, said: { jawaban } })
   if (impor.susunan === null) await run.act((act) => saveSusunan(act, impor, said, 'disusun'))
   return impor
-}
-
-/** What a page would still ask was only a program's default: it is not kept as an officer's word. */
-function keepAnswered(said: Waiting & Pick<Impor, 'tujuan'>, onPage: readonly TableQuestion[]) {
-  const { kolom } = said.susunan
-  const open = onPage.filter(isOpenQuestion).map(({ parameter }) => parameter)
-  const parameters = kolom.map((one, n) => (one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`))
-  const isOpen = (n: number) => open.includes(parameters[n] ?? '')
-  // a file without numbers has said nothing about their list
-  const isSilent = (n: number) =>
-    parameters[n] === 'kamus' && !onPage.some(({ tentang }) => tentang === 'kamus')
-  const { headings, columns } = mapHead(said.layout.headings, said, said.guess)
-  const doubted = said.columns.filter(
-    (column) => findMeanings(column, said).length > 0 && !isOpen(column.place),
-  )
-  const unsplit = onPage.filter(({ jawaban }) => jawaban === ALL_ROWS)
-  return {
-    mapped: { headings, columns: columns.map((column, n) => (isOpen(n) ? null : column)) },
-    dipastikan: [
-      ...parameters.filter((_, n) => kolom[n] !== '' && !isOpen(n) && !isSilent(n)),
-      ...doubted.map(({ place }) => `isi.${place}`),
-      ...unsplit.map(({ parameter }) => parameter),
-    ],
-  }
 }
 
 function requireReadable(kolom: readonly (Kolom | '')[]): void {

@@ -1,92 +1,75 @@
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
-import { columnName } from '../../../platform/lib/formats/xlsx-write.ts'
-import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
+import type { Word } from '../../../platform/lib/formats/table-reading.ts'
 import { readDesilCell } from '../../../core/penduduk/desil.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { askMeaning, noteSample, quoteWords, sumRows } from '../../../core/table/table-choose.ts'
 import { hasUnreadColumns } from '../account/account.ts'
 import { findKolom, HARMFUL } from '../read/column-names.ts'
 import { readDisabilitas } from '../read/disability-words.ts'
 import { readPresence } from '../read/mark-words.ts'
 import type { Asking, Question } from './ask-impor.ts'
 
-type Counts = readonly (readonly [cell: string, rows: number])[]
-
 interface Meaning {
-  /** Completes "Apakah kolom X ...?". */
-  asks: string
-  yes: string
-  /** What not reading it does. */
-  without: string
+  means: string
   /** Headings that say nothing but this, as `headingKey` gives them. */
   plain: RegExp
   /** Bare numbers that mean the same in every list that we know, as `heading=number`. */
   coded: RegExp
   /** Whether a filled cell would do anything. */
   acts(cell: string): boolean
-  tell(counts: Counts): string
+  tell(counts: readonly Word[]): string
 }
 
 const NAMED = 4
-const LONGEST_CELL = 30
 /** Programmes for the poor end below it. */
 const FIRST_HIGH_DESIL = 6
 const NUMBER = /^\d+$/
-const ALIVE = 'Kolom ini tidak membuat siapa pun dianggap meninggal atau pergi.'
 
 const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
   status_dasar: {
-    asks: 'menyebut bahwa orang di baris itu sendiri sudah meninggal, pindah, atau hilang',
-    yes: 'Ya, status orang itu',
+    means: 'Menyebut bahwa orang di baris itu sendiri sudah meninggal, pindah, atau hilang',
     acts: (cell) => readPresence(cell) !== true,
-    without: ALIVE,
     plain:
       /^(status|sts|stat|ket|keterangan|catatan|kondisi|keadaan|keberadaan|mutasi|dasar|hidup|mati|meninggal|pindah|(ke)?penduduk(an)?|warga|orang|individu|anggota|art|kpm|penerima|saatini|sekarang|terkini)+$/,
     coded: /^status(dasar|hidup)=|keberadaan=0*[2356]$/,
     tell(counts) {
-      const gone = counts.filter(([cell]) => readPresence(cell) === false)
-      const unknown = total(counts) - total(gone)
+      const gone = counts.filter(({ text }) => readPresence(text) === false)
+      const unknown = sumRows(counts) - sumRows(gone)
       const held = unknown > 0 ? ` ${count(unknown)} orang dengan kata lain menunggu artinya.` : ''
       if (gone.length === 0) return `Tidak ada yang terbaca meninggal atau pergi.${held}`
-      return `${quote(gone)} di sini membuat ${count(total(gone))} orang dianggap meninggal atau pergi, dan tidak disimpan.${held}`
+      return `${quoteWords(gone)} di sini membuat ${count(sumRows(gone))} orang dianggap meninggal atau pergi, dan tidak disimpan.${held}`
     },
   },
   tanggal_meninggal: {
-    asks: 'berisi tanggal meninggalnya orang di baris itu sendiri',
-    yes: 'Ya, tanggal meninggal orang itu',
+    means: 'Berisi tanggal meninggalnya orang di baris itu sendiri',
     acts: (cell) => /[1-9]/.test(cell),
-    without: ALIVE,
     plain: /^(tanggal|tgl)(meninggal|kematian|wafat|mati)$/,
     coded: /./,
-    tell: (counts) => `${count(total(counts))} orang dianggap meninggal, dan tidak disimpan.`,
+    tell: (counts) => `${count(sumRows(counts))} orang dianggap meninggal, dan tidak disimpan.`,
   },
   disabilitas: {
-    asks: 'menyebut disabilitas orang di baris itu sendiri, bukan jumlah anggota keluarganya',
-    yes: 'Ya, disabilitas orang itu',
+    means: 'Menyebut disabilitas orang di baris itu sendiri, bukan jumlah anggota keluarganya',
     acts: (cell) => (readDisabilitas(cell) ?? []).length > 0,
-    without: 'Tidak ada yang mendapat disabilitas dari kolom ini.',
     plain: /^(status|kode|jenis|ragam|penyandang)*(disabilitas|difabel|cacat|kecacatan)(id)?$|^pnydngcct$/,
     coded: /jenis|ragam|cacat|cct/,
     tell(counts) {
-      const kinds = counts.slice(0, NAMED).map(([cell]) => {
-        return `${quote([[cell, 0]])} menjadi ${readDisabilitas(cell)?.join(' dan ').replaceAll('_', ' ')}`
-      })
-      const how =
-        kinds.length > 0 ? `: ${kinds.join(', ')}${counts.length > NAMED ? ', dan lainnya' : ''}` : ''
-      return `${count(total(counts))} orang dicatat sebagai penyandang disabilitas${how}.`
+      const kinds = counts
+        .slice(0, NAMED)
+        .map((word) => `${quoteWords([word])} menjadi ${readDisabilitas(word.text)?.join(' dan ')}`)
+      const how = kinds.join(', ').replaceAll('_', ' ') + (counts.length > NAMED ? ', dan lainnya' : '')
+      return `${count(sumRows(counts))} orang dicatat sebagai penyandang disabilitas${how && `: ${how}`}.`
     },
   },
   desil: {
-    asks: 'berisi desil kesejahteraan, dari 1 (termiskin) sampai 10',
-    yes: 'Ya, desil keluarganya',
+    means: 'Berisi desil kesejahteraan, dari 1 (termiskin) sampai 10',
     acts: (cell) => (readDesilCell(cell)?.desil ?? null) !== null,
-    without: 'Tidak ada desil yang dicatat dari kolom ini.',
     plain: /desil|^peringkatkesejahteraan/,
     coded: /./,
     tell(counts) {
-      const high = counts.filter(([cell]) => (readDesilCell(cell)?.desil ?? 0) >= FIRST_HIGH_DESIL)
-      return `${count(total(counts))} baris mendapat desil. ${count(total(high))} di antaranya desil ${FIRST_HIGH_DESIL} ke atas: bantuan yang dibatasi desil bisa berhenti.`
+      const high = counts.filter(({ text }) => (readDesilCell(text)?.desil ?? 0) >= FIRST_HIGH_DESIL)
+      return `${count(sumRows(counts))} baris mendapat desil. ${count(sumRows(high))} di antaranya desil ${FIRST_HIGH_DESIL} ke atas: bantuan yang dibatasi desil bisa berhenti.`
     },
   },
 }
@@ -97,27 +80,19 @@ const MEANINGS: Readonly<Record<(typeof HARMFUL)[number], Meaning>> = {
  */
 export function askColumns(asking: Asking): Question[] {
   const { columns, guess, isProgram } = asking
-  return columns.flatMap(({ sebagai, judul, words, rows: within, isSample }, n): Question[] => {
+  return columns.flatMap((column, n): Question[] => {
+    const { sebagai, judul, words, isSample } = column
     const kolom = HARMFUL.find((one) => one === sebagai)
     if (!kolom || isSettled(asking, n)) return []
-    const { asks, yes, without, acts, tell } = MEANINGS[kolom]
-    const counts: Counts = words.flatMap(({ text, rows }) =>
-      acts(readOptionalCell(text)) ? [[text, rows]] : [],
-    )
-    const part = isSample ? `Di ${count(within)} baris pertama: ` : ''
+    const { means, acts, tell } = MEANINGS[kolom]
+    const counts = words.filter(({ text }) => acts(readOptionalCell(text)))
     const isClear = (counts.length === 0 && !isSample) || guess.clues[n] === 'mirip'
-    return [
-      {
-        tentang: 'kolom',
-        parameter: `kolom.${n}`,
-        teks: `Apakah kolom ${columnName(n)}${judul ? `, "${judul}",` : ''} ${asks}?`,
-        pilihan: [
-          { nilai: kolom, label: yes, akibat: part + tell(counts) },
-          { nilai: UNREAD, label: 'Bukan, jangan dibaca', akibat: without },
-        ],
-        bawaan: isProgram && (isClear || isPlain(MEANINGS[kolom], judul, counts)) ? kolom : null,
-      },
-    ]
+    const question = askMeaning(column, [
+      { nilai: kolom, label: means, akibat: noteSample(tell(counts), column) },
+      { nilai: UNREAD, label: 'Hal lain, atau tentang orang lain: jangan dibaca' },
+    ])
+    const isSafe = isProgram && (isClear || isPlain(MEANINGS[kolom], judul, counts))
+    return [{ ...question, bawaan: isSafe ? kolom : null }]
   })
 }
 
@@ -143,20 +118,11 @@ export function isKnownColumn({ guess, susunan, layout, account }: Asking, n: nu
   return isAllOwn && !(hasUnreadColumns(account) && columns[n]?.filled.some((cell) => NUMBER.test(cell)))
 }
 
-function isPlain({ plain, coded }: Meaning, judul: string, counts: Counts): boolean {
+function isPlain({ plain, coded }: Meaning, judul: string, counts: readonly Word[]): boolean {
   const key = headingKey(judul)
-  return plain.test(key) && counts.every(([cell]) => !NUMBER.test(cell) || coded.test(`${key}=${cell}`))
-}
-
-function total(counts: Counts): number {
-  return sumBy(counts, ([, rows]) => rows)
+  return plain.test(key) && counts.every(({ text }) => !NUMBER.test(text) || coded.test(`${key}=${text}`))
 }
 
 function count(rows: number): string {
   return formatAngka('id', rows)
-}
-
-function quote(counts: Counts): string {
-  const named = counts.slice(0, NAMED).map(([cell]) => `"${cell.slice(0, LONGEST_CELL)}"`)
-  return `${named.join(', ')}${counts.length > NAMED ? ', dan lainnya' : ''}`
 }

@@ -32,7 +32,6 @@ export function askGuards(read: Read): Question[] {
   return [
     ...askSetAside(read),
     ...[askShared, askAlone, askHusbands, askRemarks].flatMap((ask) => (doubts ? ask(doubts, read) : [])),
-    ...askStruck(read),
     ...askOtherNiks(read),
   ]
 }
@@ -171,25 +170,6 @@ function askRemarks({ remarks, remarked }: Doubts, { account, susunan, layout }:
     }
   })
   return [...columns, ...rows]
-}
-
-function askStruck({ account }: Read): Question[] {
-  const { rows, examples, struck = 0 } = account
-  const jumlah = (rows.dicoret ?? 0) + struck
-  if (jumlah === 0) return []
-  return [
-    {
-      tentang: 'baris',
-      parameter: GUARD.struck,
-      teks: `${n(jumlah)} baris dicoret di berkas ini. Apakah orangnya ikut disimpan?`,
-      ...(examples.dicoret && { contoh: [tellRows(account, { jumlah, baris: examples.dicoret })] }),
-      pilihan: [
-        { nilai: 'tidak', label: 'Tidak dibaca', akibat: `${n(jumlah)} orang tidak disimpan.` },
-        { nilai: 'ya', label: 'Ikut dibaca', akibat: `${n(jumlah)} orang dibaca seperti yang lain.` },
-      ],
-      bawaan: 'tidak',
-    },
-  ]
 }
 
 /** A second column with the same heading may hold other people. */

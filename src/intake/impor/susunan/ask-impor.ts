@@ -4,9 +4,8 @@ import {
   type TableQuestion,
 } from '../../../platform/lib/formats/table-question.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import type { Tujuan } from '../check/check-types.ts'
 import { GUARD } from '../read/guard-answers.ts'
-import type { Waiting } from './arrange-impor.ts'
+import type { Waiting } from '../account/survey-file.ts'
 import { askColumns } from './ask-columns.ts'
 import { askGuards } from './ask-guards.ts'
 import { askProgram } from './ask-program.ts'
@@ -14,19 +13,15 @@ import { askReading, askVillage, askWords } from './ask-reading.ts'
 import { askRelations } from './ask-relations.ts'
 import { askUnread } from './ask-unread.ts'
 import { askDaftar, askSections } from './ask-sections.ts'
+import type { Sent } from './guess-susunan.ts'
 
 /** Who has sent a file, and for what. */
-export interface Sender {
-  tujuan: Tujuan
-  kode_wilayah: string
-  /** 'YYYY-MM-DD', the date of the file's data. */
-  tanggal: string
-  wilayah: WilayahList
-  /** It came by the API or the command line. What such a file says plainly needs no answer. */
-  isProgram: boolean
-}
+export type Sender = Sent & { wilayah: WilayahList }
 
-export type Asking = Waiting & Sender
+/** `isProgram`: it came by the API or the command line. What such a file says plainly needs no answer. */
+type Caller = Sender & { isProgram: boolean }
+
+export type Asking = Waiting & Caller
 export type Question = Omit<TableQuestion, 'jawaban'>
 
 /**
@@ -46,7 +41,7 @@ const ASKERS: readonly ((asking: Asking) => Question[])[] = [
 ]
 
 /** Everything that the sender of a file is asked, with the answers so far. */
-export function askImpor(waiting: Waiting, { tujuan, kode_wilayah, tanggal, wilayah, isProgram }: Sender) {
+export function askImpor(waiting: Waiting, { tujuan, kode_wilayah, tanggal, wilayah, isProgram }: Caller) {
   const asking = { ...waiting, tujuan, kode_wilayah, tanggal, wilayah, isProgram }
   const all = ASKERS.flatMap((ask) => ask(asking)).map((one) => askQuestion(one, waiting.susunan.jawaban))
   // two husbands mostly come from the wrong list of relations, so that is settled first

@@ -1,9 +1,9 @@
 import { readMonthFirst } from '../../../platform/lib/formats/cell-values.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { READ, SKIP, askReadOrSkip, askRows } from '../../../core/table/table-sheets.ts'
 import { splitBirth } from '../read/birth-cell.ts'
 import { columnWords } from '../read/column-names.ts'
-import { villageOf } from '../read/open-file.ts'
-import { hasPlace } from '../read/susunan.ts'
+import { hasPlace, villageOf } from '../read/susunan.ts'
 import { isWordColumn } from '../read/word-columns.ts'
 import { choicesOf } from '../read/words.ts'
 import { wordField } from './apply-answers.ts'
@@ -70,25 +70,19 @@ function askWord(kolom: string, kata: string, arti: string): Question {
   }
 }
 
-/** Sheets, hidden rows, card numbers and the order of dates, where the file has such. */
+/** Sheets, hidden and struck rows, card numbers and the order of dates, where the file has such. */
 export function askReading(asking: Asking): Question[] {
   const { layout, guess, susunan, account } = asking
   const lists = layout.sheets.flatMap(({ sheet, head }, n) => (head ? [{ ...sheet, n }] : []))
-  const sheets = (lists.length > 1 ? lists : []).map(
-    ({ nama, isHidden, n }): Question => ({
-      tentang: 'lembar',
-      parameter: `lembar.${n}`,
-      teks: `Lembar ${isHidden ? 'tersembunyi ' : ''}"${nama}"`,
-      ...noOrYes('tidak dibaca', 'dibaca', susunan.lembar?.includes(n)),
-    }),
-  )
+  const sheets = (lists.length > 1 ? lists : []).map(({ nama, isHidden, n }) => {
+    const teks = `Lembar ${isHidden ? 'tersembunyi ' : ''}"${nama}"`
+    const bawaan = susunan.lembar?.includes(n) ? READ : SKIP
+    return askReadOrSkip({ tentang: 'lembar', parameter: `lembar.${n}`, teks, bawaan })
+  })
+  const { rows, hidden, struck = 0 } = account
   const others: (Question | false)[] = [
-    (account.rows.tersembunyi ?? 0) + account.hidden > 0 && {
-      tentang: 'baris',
-      parameter: 'tersembunyi',
-      teks: 'Baris yang tersembunyi, misalnya oleh saringan',
-      ...noOrYes('tidak dibaca', 'ikut dibaca', susunan.tersembunyi),
-    },
+    ...askRows('tersembunyi', (rows.tersembunyi ?? 0) + hidden, susunan.tersembunyi ? READ : SKIP),
+    ...askRows('dicoret', (rows.dicoret ?? 0) + struck, SKIP),
     (guess.hasCardGaps || susunan.kk_turun === true) && {
       tentang: 'keluarga',
       parameter: 'kk_turun',

@@ -4,19 +4,17 @@ import { villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import { suggestKind, withoutCounter } from '../../../core/table/table-titles.ts'
 import { tellMeaning, tellSection } from '../account/tell-account.ts'
 import { doorOf, KINDS } from '../list-kinds.ts'
-import { AID_COLUMNS } from '../read/mark-words.ts'
-import { villageOf } from '../read/open-file.ts'
+import { AID_COLUMNS, isAid } from '../read/mark-words.ts'
 import { cellOfMeaning, DAFTAR, type Section } from '../read/sections.ts'
 import { titleOf } from '../read/sheet-rows.ts'
-import { hasPlace } from '../read/susunan.ts'
-import { isGone, readTitle, type Subject } from '../read/titles.ts'
+import { hasPlace, villageOf } from '../read/susunan.ts'
+import { isGone, readTitle, type Subject, GONE } from '../read/titles.ts'
 import type { Asking, Question } from './ask-impor.ts'
 
 const MOST_ASKED = 40
 /** More titles of unknown meaning are groups, such as families, and hold no file. */
 const MOST_UNKNOWN = 8
 const PLAIN = { usulan: 'usulan', register: 'penduduk', desil: 'desil' } as const
-const GONE = ['meninggal', 'pindah', 'pergi']
 
 /**
  * What the list is. On a page it must be answered when the file suggests something else than its door, or the sender has
@@ -34,8 +32,8 @@ export function askDaftar(asking: Asking): Question[] {
     ...others.map(({ nilai, label }) => ({ nilai, label })),
     ...own.map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) })),
   ]
-  const kind =
-    tujuan === 'register' ? subject : isGone(subject) ? 'pergi' : isAid(subject) ? 'penerima' : subject
+  const general = isGone(subject) ? 'pergi' : isAid(subject) ? 'penerima' : subject
+  const kind = tujuan === 'register' ? subject : general
   const suggested = all.find(({ nilai }) => nilai === kind && nilai !== PLAIN[tujuan])
   const hint = suggested
     ? ` Tampaknya: ${suggested.label}. Benarkah itu berlaku bagi semua orang di dalamnya?`
@@ -118,21 +116,15 @@ function askMeaning(section: Section, asking: Asking, mustBeKnown: boolean): Que
     susunan.jenis !== undefined &&
     subject === null &&
     account.sheets.filter((one) => one.rows > 0).length > 1
-  const unmarked = !isOfFile && subject !== null && tujuan === 'register' ? 'biasa' : 'ikut'
+  const hasOwnTitle = !isOfFile && subject !== null && tujuan === 'register'
+  const unmarked = hasOwnTitle || (meaning === 'biasa' && all[0]?.meaning === 'tunggu') ? 'biasa' : 'ikut'
+  const onPage = isOut ? 'tunggu' : isMarked || isOneOfMany ? null : unmarked
   return {
     tentang: 'baris',
     parameter,
     ...describe(section, asking, 'Siapa mereka?'),
     pilihan: values.map((nilai) => ({ nilai, label: tellMeaning(nilai, tujuan) })),
-    bawaan: isProgram
-      ? meaning
-      : isOut
-        ? 'tunggu'
-        : isMarked || isOneOfMany
-          ? null
-          : meaning === 'biasa' && all[0]?.meaning === 'tunggu'
-            ? 'biasa'
-            : unmarked,
+    bawaan: isProgram ? meaning : onPage,
   }
 }
 
@@ -145,8 +137,4 @@ function describe(
     teks: `${formatAngka('id', section.jumlah)} orang ${tellSection(account, section)}. ${question}`,
     ...(section.text && { contoh: [`"${section.text}"`] }),
   }
-}
-
-function isAid(subject: Subject | null): boolean {
-  return AID_COLUMNS.some((one) => one === subject)
 }

@@ -4,9 +4,9 @@ import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { hubunganReader, jenisKelaminReader, marriageReader } from '../../../core/penduduk/code-tables.ts'
 import { readBirth, splitBirth } from '../read/birth-cell.ts'
 import type { Kolom } from '../read/column-names.ts'
-import { dropPoint } from '../read/whole-number.ts'
 import { isStatusWord } from '../read/words.ts'
 import { readPresence } from '../read/mark-words.ts'
+import { dropPoint } from '../read/layout-cells.ts'
 
 export interface ColumnContext {
   isDesa(kode_desa: string): boolean

@@ -4,7 +4,7 @@ import { splitHeading } from '../../../core/table/table-relatives.ts'
 import { findNames } from '../../../core/table/table-likeness.ts'
 import { findKolom, type Kolom } from '../read/column-names.ts'
 import { readDisabilitas } from '../read/disability-words.ts'
-import { AID_COLUMNS, readAidMark, saysEnded } from '../read/mark-words.ts'
+import { AID_COLUMNS, readAidMark, saysEnded, isAid } from '../read/mark-words.ts'
 import { CODED, isWordColumn } from '../read/word-columns.ts'
 import { type Column, MOST_OF } from './column.ts'
 
@@ -101,8 +101,4 @@ function namesKind(kolom: Kolom, cell: string): boolean {
 /** Such a mark means the same under any programme. */
 function isYesOrNo(cell: string): boolean {
   return saysNone(cell) || AID_COLUMNS.every((kolom) => readAidMark(kolom, cell) !== null)
-}
-
-function isAid(kolom: Kolom): kolom is (typeof AID_COLUMNS)[number] {
-  return AID_COLUMNS.some((one) => one === kolom)
 }

@@ -1,8 +1,21 @@
-import type { MappedHead } from '../../../core/table/draft-layout.ts'
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { FoundColumn } from '../../../platform/lib/formats/named-layout.ts'
+import type { Keystore } from '../../../platform/keys/keys.ts'
+import { type TableQuestion, isOpenQuestion } from '../../../platform/lib/formats/table-question.ts'
+import { ALL_ROWS } from '../../../core/table/table-splits.ts'
+import { type Office, keepOfficeLayout } from '../../../core/table/office-layout.ts'
+import { wordKey } from '../../../core/penduduk/cell.ts'
 import type { Susunan } from '../read/susunan.ts'
 import { isWordColumn } from '../read/word-columns.ts'
+import type { Impor } from '../store/impor-store.ts'
+import type { ImporRun } from '../store/impor-run.ts'
+import { type Kolom, PART_COLUMNS } from '../read/column-names.ts'
+import type { Layout } from '../read/lay-out.ts'
+import type { Waiting } from '../account/survey-file.ts'
 import type { Guess } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
+import { findMeanings } from './ask-unread.ts'
 
 /** Numbers of the DTKS list, which an officer chooses with `kamus`. */
 const DTKS_RELATIONS = {
@@ -16,26 +29,84 @@ const DTKS_RELATIONS = {
   8: 'lainnya',
 }
 
-/** A confirmed arrangement as a mapped head. About a column that nobody proposed or chose, nothing was said. */
-export function mapHead(
-  headings: readonly string[],
-  { susunan, kamus }: Confirmed,
-  guess: Guess,
-): MappedHead {
-  const columns = susunan.kolom.map((as, n) => {
-    if (as === '') return guess.clues[n] === '' ? null : { as }
-    const relations = as === 'hubungan_keluarga' && kamus === 'dtks' ? DTKS_RELATIONS : {}
-    // with one number in the list, all others would be unknown
-    const words = Object.entries((isWordColumn(as) && susunan.kata?.[as]) || {}).filter(([word]) =>
-      /\p{L}/u.test(word),
-    )
-    const codes = { ...relations, ...listOf(susunan, n), ...Object.fromEntries(words) }
-    return Object.keys(codes).length > 0 ? { as, codes } : { as }
-  })
-  return { headings, columns }
+/**
+ * Keeps a confirmed arrangement for the office's next file: as a layout, and by the hash of its head for one that can't be a layout.
+ * What a page would still ask was only a program's default, and is not kept as an officer's word.
+ */
+export async function keepMapping(
+  act: Act,
+  impor: Impor,
+  said: Waiting,
+  onPage: readonly TableQuestion[],
+): Promise<void> {
+  const { impor_id, tujuan, kode_wilayah, kode_kabkota } = impor
+  const { layout, susunan, kamus } = said
+  const { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar } = susunan
+  const parameters = kolom.map((one, n) => (one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`))
+  const isOpen = (n: number) => onPage.some((one) => one.parameter === parameters[n] && isOpenQuestion(one))
+  // a file without numbers has said nothing about their list
+  const isSilent = (n: number) => parameters[n] === 'kamus' && !onPage.some((one) => one.tentang === 'kamus')
+  const doubted = said.columns.filter((column) => findMeanings(column, { ...said, tujuan }).length > 0)
+  const dipastikan = [
+    ...parameters.filter((_, n) => kolom[n] !== '' && !isOpen(n) && !isSilent(n)),
+    ...doubted.flatMap(({ place }) => (isOpen(place) ? [] : `isi.${place}`)),
+    ...onPage.flatMap(({ jawaban, parameter }) => (jawaban === ALL_ROWS ? parameter : [])),
+  ]
+  // sheets and hidden rows are judged anew for each file
+  const isi = { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar, dipastikan, impor_id }
+  const row = { kode_wilayah, kode_kabkota, judul_bi: hashHead(act.keystore, layout), kamus, isi }
+  const columns = kolom.map((_, n) => (isOpen(n) ? null : mapColumn(said, n)))
+  await keepOfficeLayout(act, tujuan, { headings: layout.headings, columns }, row)
 }
 
-function listOf({ kolom, kode }: Susunan, n: number) {
-  const list = kode?.[n]
-  return list?.kolom === kolom[n] ? list?.daftar : {}
+/** About a column that nobody proposed or chose, nothing was said. */
+function mapColumn({ susunan: { kolom, kode, kata }, kamus, guess }: Waiting, n: number): FoundColumn | null {
+  const as = kolom[n] ?? ''
+  if (as === '') return guess.clues[n] === '' ? null : { as }
+  const mapped = Object.entries((isWordColumn(as) && kata?.[as]) || {})
+  const codes = {
+    ...(as === 'hubungan_keluarga' && kamus === 'dtks' && DTKS_RELATIONS),
+    ...(kode?.[n]?.kolom === as && kode[n].daftar),
+    // with one number in the list, all others would be unknown
+    ...Object.fromEntries(mapped.filter(([word]) => /\p{L}/u.test(word))),
+  }
+  return { as, codes }
+}
+
+/** Returns a function that gives what officers of a region last confirmed for a head; null when nobody did. */
+export function knownFinder(run: ImporRun, { kode_wilayah, kode_kabkota }: Office) {
+  return async (layout: Layout): Promise<Confirmed | null> => {
+    const query = sql<Confirmed>`select isi as susunan, kamus from susunan
+      where judul_bi = ${hashHead(run.keystore, layout)} and kode_wilayah = ${kode_wilayah} and kode_kabkota = ${kode_kabkota}
+      order by waktu desc, susunan_id limit 1`
+    return (await run.act((act) => query.execute(act.tx))).rows[0] ?? null
+  }
+}
+
+/** Files with the same names in the same order have the same columns. */
+function hashHead(keystore: Keystore, { headings }: Layout): Buffer {
+  return keystore.blindIndex('berkas', JSON.stringify(headings.map(wordKey)))
+}
+
+/** An earlier version asked nothing of its own about harm. What was confirmed there still holds for programs, and a page asks once. */
+export function listConfirmed({ kolom, dipastikan }: Susunan, canAsk = false): readonly string[] {
+  return dipastikan ?? (canAsk ? [] : ['kamus', ...kolom.flatMap((one, n) => (one ? [`kolom.${n}`] : []))])
+}
+
+/** What was confirmed without a question about hamlets and the like gets these; with two names for one thing, we ask. */
+export function knownColumns(known: Susunan, { susunan, clues }: Guess): Susunan['kolom'] | null {
+  // an earlier version knew no layouts, and what was confirmed there was its guess
+  if (!known.dipastikan && clues.includes('layout')) {
+    const isFree = (one: Kolom | '' = '') =>
+      !susunan.kolom.some((other, at) => other === one && clues[at] === 'layout')
+    return susunan.kolom.map((one, n) =>
+      clues[n] === 'layout' ? one : (isFree(known.kolom[n]) && known.kolom[n]) || '',
+    )
+  }
+  if (known.lembar) return susunan.kolom.map((_, n) => known.kolom[n] ?? '')
+  if (clues.includes('dua')) return null
+  const isAdded = (one: string) => [...PART_COLUMNS, 'status_dasar'].includes(one)
+  return susunan.kolom.map(
+    (one, n) => known.kolom[n] || (isAdded(one) && !known.kolom.includes(one) ? one : ''),
+  )
 }

@@ -56,7 +56,7 @@ test('a page asks about each guessed column that can harm, with its effect, and 
     const { asked, open, tahap, preview, text } = await desk.sendPage('register', file)
     assert.deepEqual([asked, open, tahap], [['kolom.13'], ['kolom.13'], 'disusun'], judul)
     assert.match(preview, effect)
-    assert.match(text, /Belum dijawab: Apakah kolom N/)
+    assert.match(text, /Belum dijawab: Apa isi kolom/)
     everybody.push(...people)
   }
   assert.deepEqual(await storedOf(everybody), [])

@@ -2,12 +2,12 @@ import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
 import { isOpenQuestion } from '../../../platform/lib/formats/table-question.ts'
 import { listDoorLayouts } from '../../../core/table/office-layout.ts'
 import { hasOpenRows, hasUnreadColumns } from '../account/account.ts'
-import type { Layout } from '../read/lay-out.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { getImpor, type Impor, lockImpor } from '../store/impor-store.ts'
 import { askImpor } from './ask-impor.ts'
-import { hashHead, lacksVillage, type Plan, proposeSusunan, type Said } from './propose-susunan.ts'
-import { findConfirmed, saveSusunan } from './susunan-store.ts'
+import { lacksVillage, type Plan, proposeSusunan, type Said } from './propose-susunan.ts'
+import { saveSusunan } from './susunan-store.ts'
+import { knownFinder } from './keep-mapping.ts'
 
 /** How a file arrives. */
 export interface Sending {
@@ -49,10 +49,6 @@ export async function settleSusunan(
       await saveSusunan(act, impor, { susunan, kamus: plan.kamus }, waits ? 'disusun' : 'diperiksa')
     return getImpor(act, impor.impor_id)
   })
-}
-
-export function knownFinder(run: ImporRun, region: Pick<Impor, 'kode_wilayah' | 'kode_kabkota'>) {
-  return (layout: Layout) => run.act((act) => findConfirmed(act, region, hashHead(run.keystore, layout)))
 }
 
 /** Is anything left out, not understood, or read otherwise than it stands? A file of ranks has many other columns. */

@@ -10,18 +10,6 @@ export interface Confirmed {
   kamus: RelationCodes
 }
 
-/** What officers of this region last confirmed for a file with these names of columns; null when nobody did. */
-export async function findConfirmed(
-  act: Act,
-  impor: Pick<Impor, 'kode_wilayah' | 'kode_kabkota'>,
-  judul_bi: Buffer,
-): Promise<Confirmed | null> {
-  const { rows } = await sql<Confirmed>`select isi as susunan, kamus from susunan
-    where judul_bi = ${judul_bi} and kode_wilayah = ${impor.kode_wilayah} and kode_kabkota = ${impor.kode_kabkota}
-    order by waktu desc, susunan_id limit 1`.execute(act.tx)
-  return rows[0] ?? null
-}
-
 /** Sets how the file is read. `disusun`: it waits for an officer; `diperiksa`: its check can begin. */
 export async function saveSusunan(
   act: Act,

@@ -1,23 +1,23 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
-import { type Account, createAccount } from '../../../platform/lib/formats/table-account.ts'
+import type { Account } from '../../../platform/lib/formats/table-account.ts'
 import { sourceOf } from '../../../platform/lib/formats/table-file.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
 import { checkLimit } from '../../../platform/lib/limits.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { arrangeColumns } from '../../../intake/impor/read/arrange-cells.ts'
-import { columnWords, type Kolom } from '../../../intake/impor/read/column-names.ts'
-import { type Layout, layOut } from '../../../intake/impor/read/lay-out.ts'
-import { guessSusunan } from '../../../intake/impor/susunan/guess-susunan.ts'
 import type { LeftOut, TableReading } from '../../../platform/lib/formats/table-reading.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { chooseColumns } from '../../../core/table/table-choose.ts'
 import { sayColumn } from '../../../core/table/table-columns.ts'
 import { MOST_WORDS } from '../../../core/table/table-tally.ts'
+import { isNumber } from '../../../core/table/table-layout.ts'
+import { arrangeColumns } from '../../../intake/impor/read/arrange-cells.ts'
+import type { Kolom } from '../../../intake/impor/read/column-names.ts'
+import { type Layout, layOut } from '../../../intake/impor/read/lay-out.ts'
+import { guessSusunan } from '../../../intake/impor/susunan/guess-susunan.ts'
 import { Tally } from '../../../intake/impor/read/tally.ts'
 import { arrangeRecords } from '../../../intake/impor/read/open-file.ts'
 import type { PersonRecord } from '../../../intake/impor/read/guard-answers.ts'
-import { accountOf } from '../../../intake/impor/account/account.ts'
-import { isNumber } from '../../../core/table/table-layout.ts'
+import { accountOf, toTableAccount } from '../../../intake/impor/account/account.ts'
 import { findOwnColumns, nameListColumn, USED } from './list-columns.ts'
 import { hasRoundedNik, readWanted, type Wanted } from './read-wanted.ts'
 
@@ -73,15 +73,12 @@ export async function readList(bytes: Buffer, reading: Reading): Promise<OtherLi
     tersembunyi: true,
   }
   const kolom = arrangeColumns(susunan, { hasNamedPlace: false, hasGoneMark: false })
-  const account = createAccount(layout.format)
   const tally = new Tally()
   tally.mostWords = said.map(() => MOST_WORDS)
   const read = await readRows(arrangeRecords(layout, { ...reading, susunan, isForeign: true })(tally))
   if (read.length === 0) throw new Problem('cocok.tanpa_orang', { isian: 'berkas' })
   const width = Math.max(...read.map(({ record }) => record.cells.findLastIndex(isFilled) + 1))
   const columns = Array.from({ length: Math.max(width, layout.headings.length) }, (_, n) => n)
-  account.sheets = [...accountOf(layout, susunan, { tally, words: [], isWhole: true }).sheets]
-  account.columns = columns.flatMap((n) => describeColumn(layout.headings[n], susunan.kolom[n], n))
   const isRounded = hasRoundedNik(read.map(({ arranged }) => arranged[kolom.indexOf('nik')] ?? ''))
   const choices = USED.map((nilai) => ({ nilai, label: sayColumn({}, nilai) }))
   const list = {
@@ -94,7 +91,7 @@ export async function readList(bytes: Buffer, reading: Reading): Promise<OtherLi
       cells: columns.map((n) => record.cells[n] ?? ''),
       wanted: readWanted({ ...record, cells: arranged }, { ...reading, kolom, isRounded }),
     })),
-    account: { ...account, rows: tally.rows, hidden: tally.hidden },
+    account: toTableAccount(accountOf(layout, susunan, { tally, words: [], isWhole: true })),
     isOrderOpen: guess.isOrderOpen,
   }
   if (!said.includes('nik') && !said.includes('nama_lengkap')) throw new NoPeople(list)
@@ -129,14 +126,4 @@ async function readRows(
     for (const { written: record, cells: arranged } of batch)
       if (record) checkLimit('matchRows', read.push({ record, arranged }), { isian: 'berkas' })
   return read
-}
-
-function describeColumn(
-  heading: string | undefined,
-  kolom: string | undefined,
-  n: number,
-): Account['columns'] {
-  if (!heading && !kolom) return []
-  const judul = heading || `kolom ${n + 1}`
-  return [{ judul, sebagai: kolom ? columnWords(kolom) : '', filled: 1, isHidden: false }]
 }

@@ -5,7 +5,11 @@ import type { TableSheet } from './table-sheet.ts'
 
 /** `openTableFile` for bytes in memory, whose columns `nameOf` knows. */
 export function openTable(bytes: Buffer, nameOf: NameOf<string>): Promise<TableFile> {
-  return openTableFile(sourceOf(bytes), (cells) => cells.filter((cell) => nameOf(cell) !== '').length)
+  return openTableFile(sourceOf(bytes), namedCounter(nameOf))
+}
+
+export function namedCounter(nameOf: NameOf<string>): (cells: readonly string[]) => number {
+  return (cells) => cells.filter((cell) => nameOf(cell) !== '').length
 }
 
 /** The records of a sheet that are not blank, in batches. */
