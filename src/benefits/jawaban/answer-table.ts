@@ -171,6 +171,7 @@ function verdictOf(scope: Scope): Verdict<Column> {
     columns: STATUSES,
     others: ['alasan', 'program_usulan'],
     scope: scope.program.toLowerCase(),
+    tellOut: (counted) => say('tabel.jawaban.akibat', counted),
     doubt: (column, file) => doubtColumn(column, file, scope),
     effect({ rows, filled }, as, words) {
       if (filled > 0 && ENDS.some((one) => one === as)) return say('tabel.jawaban.terisi', { jumlah: filled })

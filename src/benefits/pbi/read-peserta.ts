@@ -84,6 +84,7 @@ function pesertaTable(): TableKind<Column> {
     verdict: {
       columns: ['status', 'tanggal_nonaktif'],
       others: ['segmen'],
+      tellOut: (counted) => say('tabel.peserta.akibat', counted),
       doubt: doubtColumn,
       effect: ({ filled: jumlah }, as, words) =>
         as === 'tanggal_nonaktif' && jumlah > 0 ? say('tabel.peserta.terisi', { jumlah }) : words,

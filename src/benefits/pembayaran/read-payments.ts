@@ -153,6 +153,7 @@ export function paymentTable({ choices: programs, find, local }: Programs): Tabl
     verdict: {
       columns: [],
       others: PEOPLE,
+      tellOut: (counted) => say('tabel.pembayaran.akibat', counted),
       doubt: (column, { names }) => (!names.includes('keadaan') && saysUnpaid(column) ? ['keadaan'] : []),
     },
     isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !saysPaid(cell),

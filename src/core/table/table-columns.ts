@@ -62,7 +62,9 @@ export interface Verdict<C extends string> {
   others: readonly C[]
   /** What a column that is not read may be. It is then asked, without a default. `named`: what a part of its heading says. */
   doubt(column: SeenColumn, file: { named: C | ''; names: readonly (C | '')[] }): readonly C[]
-  /** What reading a column so does, in a sentence. `words`: the engine's own about the cells that are `isOut`, or ''. */
+  /** What becomes of the `jumlah` rows whose cells `kata` are `isOut`, in a sentence. */
+  tellOut(counted: { kata: string; jumlah: number }): string
+  /** For a column that acts by being filled or empty. `words`: that sentence, or ''. */
   effect?(column: SeenColumn, as: C, words: string): string
   /** What an office keeps about these columns holds only for files with the same scope: one file may speak of several programmes. */
   scope?: string

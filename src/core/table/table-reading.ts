@@ -230,7 +230,7 @@ function tellEffect(column: SeenColumn, as: string, { wanted, columns, answers }
   const readWord = wordReader(answers)
   const out = column.words.filter(({ text }) => wanted.isOut?.(as, readWord(as, text)))
   const counted = { kata: quoteWords(out), jumlah: sumRows(out) }
-  const told = out.length === 0 ? '' : say(`tabel.${wanted.door}.akibat`, counted)
+  const told = out.length === 0 ? '' : wanted.verdict.tellOut(counted)
   return noteSample(wanted.verdict.effect?.(column, as, told) ?? told, column)
 }
 

@@ -12,13 +12,13 @@ import type { Sender } from '../susunan/ask-impor.ts'
 import { type Account, accountOf } from './account.ts'
 import { type Family, previewFamilies } from './preview-families.ts'
 
-interface Proposal extends Confirmed {
+interface Arranged extends Confirmed {
   layout: Layout
   guess: Guess
 }
 
 /** A file read in one way, and what that gives. */
-export interface Waiting extends Proposal {
+export interface Waiting extends Arranged {
   account: Account
   families: readonly Family[]
   columns: readonly ChosenColumn<Kolom>[]
@@ -29,8 +29,8 @@ export interface Waiting extends Proposal {
 const MOST_PEOPLE = 20_000
 
 /** Reads a file without the register and without its rules. */
-export async function surveyFile(proposal: Proposal, sent: Sender): Promise<Waiting> {
-  const { layout, susunan, kamus } = proposal
+export async function surveyFile(arranged: Arranged, sent: Sender): Promise<Waiting> {
+  const { layout, susunan, kamus } = arranged
   const input = { ...sent, susunan, kamus }
   const records = arrangeRecords(layout, input)
   const tally = new Tally()
@@ -54,5 +54,5 @@ export async function surveyFile(proposal: Proposal, sent: Sender): Promise<Wait
   const account = accountOf(layout, susunan, { tally, words, doubts: watch?.end(), isWhole })
   const columns = tally.listColumns(layout.headings, susunan.kolom, !isWhole)
   const families = await previewFamilies({ ...input, records })
-  return { ...proposal, account, columns, leftOut: tally.leftOut, families }
+  return { ...arranged, account, columns, leftOut: tally.leftOut, families }
 }

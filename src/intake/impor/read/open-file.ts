@@ -147,10 +147,8 @@ interface Pass extends Reading {
 async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRecord[]> {
   const { layout, susunan, kolom, tally, after } = pass
   const rows = new SheetRows(one, susunan.lembar === undefined)
-  const sections = new Sections(
-    { ...pass, n: layout.sheets.indexOf(one), nama: one.sheet.nama },
-    titleOf(one),
-  )
+  const n = layout.sheets.indexOf(one)
+  const sections = new Sections({ ...pass, n, nama: one.sheet.nama }, titleOf(one))
   const fateOf = fateJudge(susunan, tally)
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const readWhole = wholeNumberStep(susunan)

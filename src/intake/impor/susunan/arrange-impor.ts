@@ -19,7 +19,7 @@ import { ACCEPTS } from './ask-program.ts'
 import { guessSusunan } from './guess-susunan.ts'
 import { lacksVillage } from './propose-susunan.ts'
 import { type Confirmed, saveSusunan } from './susunan-store.ts'
-import { keepMapping } from './keep-mapping.ts'
+import { keepSusunan } from './keep-mapping.ts'
 
 /**
  * Reads a file as it was proposed or confirmed, or as `change` makes of that. Problem impor.tidak_ada.
@@ -79,7 +79,7 @@ export async function arrangeImpor(
   await run.act(async (act) => {
     if ((await lockImpor(act, impor)).tahap !== 'disusun') return
     await saveSusunan(act, impor, { susunan, kamus }, 'diperiksa')
-    await keepMapping(act, impor, said, onPage)
+    await keepSusunan(act, impor, said, onPage)
     const { impor_id, kode_kabkota } = impor
     const isi = { impor_id, kolom: [...kolom], bulan_dulu, kamus }
     await recordAudit(act, { jenis: 'impor.arrange', kode_kabkota, subject_id: null, isi })

@@ -33,7 +33,7 @@ const DTKS_RELATIONS = {
  * Keeps a confirmed arrangement for the office's next file: as a layout, and by the hash of its head for one that can't be a layout.
  * What a page would still ask was only a program's default, and is not kept as an officer's word.
  */
-export async function keepMapping(
+export async function keepSusunan(
   act: Act,
   impor: Impor,
   said: Waiting,
