@@ -83,3 +83,12 @@ test('a sheet is set aside by its name, and a village called Lama is not', () =>
   )
   assert.deepEqual(kept.filter(isSetAside), [])
 })
+
+test('a place in a book of changes holds who left, and not who came', () => {
+  const all = cases(`Pengurangan Pindah Ke=DEPOK | Pengurangan Meninggal=RUMAH
+    | Pengurangan Meninggal=- | Pindah Ke=tidak | Penambahan Datang Dari=GARUT`)
+  assert.deepEqual(
+    all.map((one) => holds(...one)),
+    [true, true, false, false, false],
+  )
+})

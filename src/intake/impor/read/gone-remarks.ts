@@ -56,6 +56,11 @@ const MARKED: readonly (readonly [heading: RegExp, mark: RegExp])[] = [
     /^(?:(?:non|tidak|tdk)[ _-]?aktif|keluar|tidak[ _]ada)$/i,
   ],
   [GONE_HEADING, MARK],
+  // a book of changes writes the place
+  [
+    /^(?:pengurangan (?:meninggal|pindah(?: ke)?)|pindah ke|meninggal di)$/,
+    /^(?!tidak|tdk|belum|nihil|null|kosong).*(?:\p{L}{2}|[1-9])/iu,
+  ],
   [HERE_HEADING, NO_MARK],
 ]
 /** The groups before a form's question: `grp_art/masih_hidup`. */

@@ -18,6 +18,7 @@ import {
   LEAST_WIDTH,
   placeColumns,
 } from '../../../core/table/table-layout.ts'
+import { findLoneText, withoutCounter } from '../../../core/table/table-titles.ts'
 import { findKolom, isReadable, type Kolom } from './column-names.ts'
 import { nameColumns } from './header.ts'
 import { findJoin, type Join, joinParent, type Sampled } from './join-parents.ts'
@@ -26,6 +27,8 @@ import { isEmptyRecord } from './row.ts'
 import { splitCells, splitStrips } from './split-sheet.ts'
 import { findStackedLabels, unstackLabels } from './stacked-labels.ts'
 import type { Susunan } from './susunan.ts'
+import { isAid } from './mark-words.ts'
+import { readTitle } from './titles.ts'
 
 /** Where things stand in a file. Its columns are those of all its lists together. */
 export interface Layout {
@@ -74,14 +77,14 @@ export async function layOut(
   for (const one of opened) {
     const join = mayJoin ? findJoin(one, opened) : null
     const { sheet, sample } = join ? await withSample(joinParent(one, join, nameOf)) : one
-    const head = findHead(withoutLabels(sample), nameOf)
+    const head = findHead(listHeadRows(sample, isUnsplit), nameOf)
     sampled.push({ sheet, sample, head: head && isReadable(head.names) ? head : null, ...(join && { join }) })
   }
   for (const one of sampled) one.head = headOfParent(one, sampled)
   const visible = sampled.filter(({ sheet }) => !sheet.isHidden)
   const first = visible.find(({ head }) => head !== null)?.head
   if (first) for (const one of sampled) one.head ??= continueHead(first, one.sample)
-  else takeLikelyHeads(visible.length > 0 ? visible : sampled, nameOf)
+  else takeLikelyHeads(visible.length > 0 ? visible : sampled, nameOf, isUnsplit)
   // an earlier version may have guessed another row, and its rows got codes and tickets
   const read = stored?.lembar?.flatMap((n) => sampled[n] ?? []) ?? []
   if (stored && !first && sampled.every(({ head }) => head?.baris !== stored.baris_judul))
@@ -148,7 +151,7 @@ export async function layOutPlainly(source: FileSource, baris_judul?: number): P
 /** One person in a row, and one fact in a cell. */
 async function splitSheet(one: Sampled, nameOf: NameOf<Kolom>): Promise<Sampled[]> {
   const head = findLikelyHead(
-    withoutLabels(one.sample),
+    listHeadRows(one.sample),
     (heading) => nameOf(heading) || nameOf(heading.split('/')[0] ?? ''),
   )
   const strips = head && splitStrips(one, head)
@@ -163,9 +166,15 @@ async function withSample(sheet: TableSheet): Promise<Sampled> {
   return { sheet, sample: await readFirstRecords(sheet, SAMPLE, ({ cells }) => isEmptyRecord(cells)) }
 }
 
-/** "No. KK : 32..." above a family has names of columns too. */
-function withoutLabels(sample: readonly FileRecord[]): FileRecord[] {
-  return sample.slice(0, 2 * HEAD_WITHIN).filter(({ cells }) => readLabels(cells) === null)
+/** The records among which a head is looked for. "No. KK : 32..." above a family has names of columns too, and so has "A. PKH". */
+function listHeadRows(sample: readonly FileRecord[], isUnsplit = false): FileRecord[] {
+  const isTitle = (record: FileRecord): boolean => {
+    const lone = !isUnsplit && !record.merged && findLoneText(record, [])
+    if (!lone) return false
+    const isMarked = lone.at === 0 || lone.counter !== '' || withoutCounter(lone.text) !== lone.text
+    return isMarked && isAid(readTitle(lone.text))
+  }
+  return sample.slice(0, 2 * HEAD_WITHIN).filter((one) => !readLabels(one.cells) && !isTitle(one))
 }
 
 /** A sheet without a head goes on with the list of another, if its first row has a NIK in the same column. */
@@ -177,9 +186,10 @@ function continueHead(head: Head<Kolom>, [first]: readonly FileRecord[]): Head<K
 function takeLikelyHeads(
   sheets: readonly Pick<SheetLayout, 'sample' | 'head'>[],
   nameOf: NameOf<Kolom>,
+  isUnsplit: boolean,
 ): void {
   const found = sheets
-    .map((one) => ({ one, head: findLikelyHead(withoutLabels(one.sample), nameOf) }))
+    .map((one) => ({ one, head: findLikelyHead(listHeadRows(one.sample, isUnsplit), nameOf) }))
     .filter(({ head }) => head !== null)
     .toSorted((a, b) => b.one.sample.length - a.one.sample.length)
   const keyOf = (head?: Head<Kolom> | null) => head?.headings.map(headingKey).join()

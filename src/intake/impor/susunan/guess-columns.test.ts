@@ -220,3 +220,14 @@ test('a title holds its dead back in any column of running numbers, and beside a
     )
   }
 })
+
+test('a programme’s title right under the head is a section, and names no column', async () => {
+  for (const head of ['No;NIK;Nama', 'No;KTP;Nama kpm'])
+    for (const title of ['A. Penerima Sembako', 'Sembako', 'II. BPNT']) {
+      const { susunan, account } = await see(
+        `${head}\n${title}\n1;3201014107800001;Siti Aminah\n`,
+        'register',
+      )
+      assert.deepEqual([susunan.kolom[0], account.doubts?.sections?.[0]?.subject], ['', 'bpnt'], title)
+    }
+})
