@@ -56,14 +56,16 @@ test('a remark about somebody else, an arrival or a thing holds nobody back', ()
 
 test('a no under a heading that asks who is alive or still here holds the row too', () => {
   const cases = (text: string) => list(text).map((one) => one.split('=').toReversed() as [string, string])
-  const gone = cases(`grp_art/masih_hidup=tidak | Masih Hidup?=0 | Hidup/Mati=M | Masih tinggal di desa ini=T
+  const gone = cases(`Pengurangan Pindah Ke=DEPOK | Pengurangan Meninggal=RUMAH
+    | grp_art/masih_hidup=tidak | Masih Hidup?=0 | Hidup/Mati=M | Masih tinggal di desa ini=T
     | Status Kependudukan=NON AKTIF | art/sudah_meninggal=ya`)
   assert.deepEqual(
     gone.filter((one) => !holds(...one)),
     [],
   )
   const here = cases(`grp_art/masih_hidup=ya | Hidup/Mati=H | Ayah masih hidup=tidak | ibu/masih_hidup=tidak
-    | Anak lahir hidup=0 | Masih sekolah=tidak | Status BPJS=NON AKTIF`)
+    | Anak lahir hidup=0 | Masih sekolah=tidak | Status BPJS=NON AKTIF
+    | Pengurangan Meninggal=- | Pindah Ke=tidak | Penambahan Datang Dari=GARUT`)
   assert.deepEqual(
     here.filter((one) => holds(...one)),
     [],
@@ -82,13 +84,4 @@ test('a sheet is set aside by its name, and a village called Lama is not', () =>
     'Sheet1 | DATA | Kebayoran Lama | Pasar Lama | Layak | Pindah Datang | Mutasi Masuk | Keluarga | Bakung | Lamajang | Usulan Baru',
   )
   assert.deepEqual(kept.filter(isSetAside), [])
-})
-
-test('a place in a book of changes holds who left, and not who came', () => {
-  const all = cases(`Pengurangan Pindah Ke=DEPOK | Pengurangan Meninggal=RUMAH
-    | Pengurangan Meninggal=- | Pindah Ke=tidak | Penambahan Datang Dari=GARUT`)
-  assert.deepEqual(
-    all.map((one) => holds(...one)),
-    [true, true, false, false, false],
-  )
 })

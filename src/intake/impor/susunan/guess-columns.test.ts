@@ -225,7 +225,7 @@ test('a programme’s title right under the head is a section, and names no colu
   for (const head of ['No;NIK;Nama', 'No;KTP;Nama kpm'])
     for (const title of ['A. Penerima Sembako', 'Sembako', 'II. BPNT']) {
       const { susunan, account } = await see(
-        `${head}\n${title}\n1;3201014107800001;Siti Aminah\n`,
+        `DAFTAR\nTAHUN 2026\n${head}\n${title}\n1;3201014107800001;Siti Aminah\n`,
         'register',
       )
       assert.deepEqual([susunan.kolom[0], account.doubts?.sections?.[0]?.subject], ['', 'bpnt'], title)

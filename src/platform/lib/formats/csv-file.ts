@@ -137,10 +137,12 @@ function firstRecords(piece: string, delimiter: string): string[][] {
   return records.filter((cells) => cells.some((cell) => NOT_BLANK.test(cell))).slice(0, FIRST_RECORDS)
 }
 
-/** The number of cells that most of these records have. */
+/** The number of cells that most of these records have. Titles may outnumber the rows of a short table. */
 function usualWidth(records: readonly string[][]): number {
   const groups = [...Map.groupBy(records, (cells) => cells.length)]
-  return groups.toSorted(([, one], [, other]) => other.length - one.length)[0]?.[0] ?? 0
+  const hasTable = groups.some(([width, same]) => width > 2 && same.length * 3 > records.length)
+  const rows = groups.filter(([width]) => width > 1 || !hasTable)
+  return rows.toSorted(([, one], [, other]) => other.length - one.length)[0]?.[0] ?? 0
 }
 
 /** The text of a file in pieces, without the byte order mark. */
