@@ -490,6 +490,7 @@ test('twins stay two people, and one’s name under the other’s NIK is asked a
   const [, , twin] = await settle()
   const sister = { ...twin, nik: mistype(twin.nik), nama_lengkap: 'Wartina Harja' }
   const impor_id = await store([sister])
+  assert.match((await linesOf(impor_id))[0]?.semula ?? '', /NIK: \d{6}\*{10}$/)
   const baris_ragu = (await linesOf(impor_id)).map(({ beda_id }) => beda_id)
   await post('agus', 'impor/answerImpor', { impor_id, baris_ragu, orangnya: 'lain' })
   assert.equal((await exported(twin.kode_desa)).length, 5)

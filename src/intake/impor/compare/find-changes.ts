@@ -76,8 +76,8 @@ export async function listBeside(
   return pairs.flatMap(([{ baris, fakta, read }, person]): Beda[] => {
     const stored = facts.get(person.individu_id)
     if (!stored) return []
-    // a name in a file must not be enough to learn somebody's NIK
-    const nik = stored.nik && (stored.nik === read.nik ? stored.nik : stored.nik.replace(/.(?=.{4})/g, '*'))
+    // a name in a file must not be enough to learn a NIK: village and birth date tell all but its last digits
+    const nik = stored.nik && (stored.nik === read.nik ? stored.nik : stored.nik.slice(0, 6).padEnd(16, '*'))
     const menjadi = { ...pick(fakta, names), nik: read.nik || null }
     return [{ baris, hal, person, semula: { ...pick(stored, names), nik }, menjadi }]
   })
