@@ -33,6 +33,8 @@ export interface Placed {
   holder_id: string
   /** Its id, unless another row has that. */
   plainId: string
+  /** The person or family whom that id is made of. */
+  apparentId: string
 }
 
 export interface Match<P extends Placed> {
@@ -62,7 +64,16 @@ export interface Stored
 const REPEATABLE: readonly KodeKeadaan[] = ['dibayar', 'dikembalikan']
 
 /** The same news about the same person or family has the same id. */
-export function idOf(pemilik_id: string, said: Said): string {
+export function idOf({ keystore }: Pick<Act, 'keystore'>, pemilik_id: string, said: Said): string {
+  const { keadaan, kata_pengirim } = said
+  if (keadaan === 'dibayar' || kata_pengirim === null) return unkeyedIdOf(pemilik_id, said)
+  // a copy of the database must not confirm a guess at why somebody was not paid
+  const keyed = keystore.blindIndex('berkas', kata_pengirim).toString('hex')
+  return unkeyedIdOf(pemilik_id, { ...said, kata_pengirim: keyed })
+}
+
+/** Earlier releases gave every row this id. */
+export function unkeyedIdOf(pemilik_id: string, said: Said): string {
   const { program, periode, keadaan, tanggal, jumlah, lewat } = said
   const content = [
     pemilik_id,
@@ -80,7 +91,7 @@ export function idOf(pemilik_id: string, said: Said): string {
 }
 
 /** The stored rows of a batch's holders. New ones join them as they are matched. */
-interface Pool {
+interface Pool extends Pick<Act, 'keystore'> {
   sending: Sending
   rows: Map<string, Stored[]>
   holders: Set<string>
@@ -97,6 +108,7 @@ export async function matchStored<P extends Placed>(
 ): Promise<Match<P>[]> {
   const stored = await findStored(act, kode_kabkota, all)
   const pool: Pool = {
+    keystore: act.keystore,
     sending,
     rows: Map.groupBy(stored, (one) => keyOf(one.pemilik_id, one)),
     holders: new Set(stored.map(({ pemilik_id }) => pemilik_id)),
@@ -152,15 +164,16 @@ function keyOf(holder_id: string, { program, periode }: Said): string {
  * What is stored about a report's holder. Where the sender seems to speak of somebody else, a sealed person's rows count only if they
  * came the same way, so that no count or question tells of her.
  */
-function listStored({ rows, holders }: Pool, { report, holder_id }: Placed): Stored[] {
+function listStored(pool: Pool, { report, holder_id }: Placed): Stored[] {
+  const { rows, holders } = pool
   const { row, one, whose, apparent } = report
   const seeming = apparent?.individu_id ?? apparent?.keluarga_id ?? holder_id
   const ids = [holder_id, one.individu_id, whose.keluarga_id, seeming].filter((id) => holders.has(id ?? ''))
   if (ids.length === 0) return []
-  const cameSo = (stored: Stored): boolean => {
-    const id = idOf(seeming, stored)
-    return [id, otherIdOf(id, stored)].includes(stored.pembayaran_id)
-  }
+  const cameSo = (stored: Stored): boolean =>
+    [idOf(pool, seeming, stored), unkeyedIdOf(seeming, stored)].some((id) =>
+      [id, otherIdOf(id, stored)].includes(stored.pembayaran_id),
+    )
   const isOpen = (id: string): boolean =>
     seeming === holder_id || id === seeming || (id === one.individu_id && !one.isSealed)
   return [...new Set(ids)]
@@ -203,10 +216,14 @@ function matchKnown<P extends Placed>(pool: Pool, placed: P, isExact: boolean): 
 }
 
 /** Erasure rewrites the sender's words, but not the id. */
-function saysSame(stored: Stored, { report: { row }, plainId }: Placed): boolean {
+function saysSame(stored: Stored, { report: { row }, plainId, apparentId }: Placed): boolean {
   const isAlike =
     stored.keadaan === row.keadaan && stored.tanggal === row.tanggal && stored.jumlah === row.jumlah
-  return isAlike && (stored.kata_pengirim === row.kata_pengirim || stored.pembayaran_id === plainId)
+  return (
+    isAlike &&
+    (stored.kata_pengirim === row.kata_pengirim ||
+      [plainId, unkeyedIdOf(apparentId, row)].includes(stored.pembayaran_id))
+  )
 }
 
 /** Money that went through another payer, or to another member of the family, is other money. */

@@ -65,8 +65,16 @@ async function placeReports(act: Act, reports: readonly Report[]): Promise<Held[
     const own = (isApart ? one.individu_id : (whose.individu_id ?? whose.keluarga_id)) ?? ''
     const payee = isApart ? undefined : payeeOf({ ...whose, program: row.program, periode: row.periode })
     // the id that the row would have without her, so that the sender's counts tell nothing
-    const plainId = idOf(apparent?.individu_id ?? apparent?.keluarga_id ?? own, row)
-    return { report, isApart, payee, plainId, holder_id: payee?.isShared ? payee.individu_id : own }
+    const apparentId = apparent?.individu_id ?? apparent?.keluarga_id ?? own
+    const plainId = idOf(act, apparentId, row)
+    return {
+      report,
+      isApart,
+      payee,
+      plainId,
+      apparentId,
+      holder_id: payee?.isShared ? payee.individu_id : own,
+    }
   })
   // others first: whether a member of the family is protected changes no count
   const rankOf = ({ report }: Held): number => 2 * Number(report.one.isSealed) + Number(report.doubt !== null)
