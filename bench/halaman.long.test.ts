@@ -15,8 +15,8 @@ import { IS_FULL } from '../test/support/pairwise.ts'
 const PROPOSED = 40
 /** The planner rightly reads a table of a few hundred pages whole. The added people fill 2,000. */
 const SMALL_TABLES = 1_500
-/** These count letters, findings and reviews up to a limit, which the small register does not reach. */
-const BOUNDED = / \/petugas(\/(tugas|perbaiki|bulan|desil|kabar)\b|$)/
+/** These count letters, findings, differences and reviews up to a limit, which the small register does not reach. */
+const BOUNDED = / \/petugas(\/(tugas|perbaiki|bulan|desil|kabar|beda)\b|$)/
 const UP_TO_LIMITS = 9_000
 const REPETITIONS = 3
 
