@@ -290,7 +290,7 @@ test('December: the ministry’s whole list of PKH has Maryam, and no longer Dar
     site,
     findTicket(await printDecisions(site), 'Darsih'),
     'Status sekarang Dihentikan Kementerian Sosial',
-    'Baca di surat dari Dinas Sosial.',
+    'alasannya tidak tampil',
     'Anda boleh mengajukan keberatan sampai 19 Januari 2027.',
   )
 })

@@ -120,6 +120,7 @@ const PLAIN = {
     isOwn: false,
     isGone: false,
     hidesSecrets: false,
+    hidesReason: false,
   },
   jenis: usulan.jenis,
   isBrief: false,

@@ -20,8 +20,10 @@ export interface Access {
   isPrivate: boolean
   /** It reads who opened the person's data, and may put the rank on the proof letter. */
   isOwn: boolean
-  /** The village can give itself this key, so it shows no secret appeal or complaint, and no decision's reason. */
+  /** The village can give itself this key, so it shows no secret appeal or complaint. */
   hidesSecrets: boolean
+  /** The village may know all that opens this case, so it shows no decision's reason. */
+  hidesReason: boolean
   /** Its person has moved, or must look so. */
   isGone: boolean
 }
@@ -44,12 +46,14 @@ export async function readAccess(act: Act, perkara: PerkaraRow, holder: Holder):
   const isFamilys = isShared || pengusul === 'keluarga'
   const isGone = person !== undefined && hasLeft(person, perkara, rights.isCard, isFamilys)
   const hasTie = person !== undefined && !isGone && (await isTied(act, perkara, holder))
+  const hidesSecrets = rights.isCard && findPembawa(perkara) === 'desa'
   return {
     ...rights,
     reach: hasTie ? (isAlone ? 'person' : 'family') : 'case',
     isPrivate: rights.isPrivate && isAlone && isUnseen,
     isOwn: !rights.isCard && (await isOwnTicket(act, perkara, holder)),
-    hidesSecrets: rights.isCard && findPembawa(perkara) === 'desa',
+    hidesSecrets,
+    hidesReason: hidesSecrets || (rights.isCard && !(await readIssued(act, holder)).isReport),
     isGone,
   }
 }

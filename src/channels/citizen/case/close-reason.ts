@@ -13,15 +13,15 @@ const DECIDED: readonly string[] = Object.values(KABAR_RULES).flatMap(({ closed,
 )
 const TO_ANSWER = codesWhere(({ closed, kind }) => closed !== undefined && kind === 'task')
 
-/** A key that the village can give itself reads no reason that the letters keep from the village. */
+/** A key that the village may know reads no reason that the letters keep from the village. */
 export async function closeReason(act: Act, perkara: PerkaraRow, own: OwnCase): Promise<OwnCase> {
-  if (!own.access?.hidesSecrets || (own.reason === null && own.words === null)) return own
+  if (!own.access?.hidesReason || (own.reason === null && own.words === null)) return own
   if (!(await isClosed(act, perkara))) return own
   return { ...own, reason: null, criterion: null, words: null, isReasonClosed: true }
 }
 
 export async function hidesReason(act: Act, perkara: PerkaraRow, holder: Holder): Promise<boolean> {
-  return (await isClosed(act, perkara)) && (await readAccess(act, perkara, holder)).hidesSecrets
+  return (await isClosed(act, perkara)) && (await readAccess(act, perkara, holder)).hidesReason
 }
 
 /** The village's own letter gives the reason of a proposed ending, to be answered, until the office has printed it. */

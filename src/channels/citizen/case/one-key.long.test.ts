@@ -269,6 +269,13 @@ test('the village’s PIN reads no reason and starts no time limit, but appeals;
   assert.match(await pageOf(await renewPin('budi', perkara_id)), new RegExp(`${words}.*Sawahnya`, 's'))
 })
 
+test('on the special path too, a PIN that the village saw reads no reason', async () => {
+  const kasus = await createCase(regency, 'Bu Khusus', 'tidak_layak', 'khusus')
+  assert.doesNotMatch(await pageOf(kasus), /alasannya tidak tampil/)
+  await testDb.owner.query("update tiket set lewat = 'desa' where tiket = $1", [kasus.tiket])
+  assert.match(await pageOf(kasus), /alasannya tidak tampil/)
+})
+
 test('the reason of a proposed ending leaves the village’s PIN when the office has printed it', async () => {
   await createRecipient(regency, 'Bu Henti')
   const perkara_id = await examine(regency, 'Bu Henti')

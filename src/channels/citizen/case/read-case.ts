@@ -239,11 +239,11 @@ async function tellChild(
   { perkara, kind, audience }: Child,
   history: readonly Step[],
   contest: Contest | null,
-  { isCard, hidesSecrets }: Access,
+  { isCard, hidesReason }: Access,
 ): Promise<Related> {
   const last = history.findLast((step) => step.stands && step.perkara_id === perkara.perkara_id)
   const { jenis, status, tenggat, created_at } = perkara
-  const isWithheld = hidesSecrets || (isCard && contest?.isAboutAid)
+  const isWithheld = hidesReason || (isCard && contest?.isAboutAid)
   const words = last && audience.hears(last) ? await openWords(act, kind, perkara, last) : null
   // nobody here can promise when the ministry answers
   const due = readDue(act.now, contest?.isMinistrys && status === 'diteruskan' ? null : tenggat)

@@ -17,6 +17,8 @@ interface Issued {
   isShared: boolean
   /** No letter, receipt or companion has shown its PIN to others. */
   isUnseen: boolean
+  /** It was sent from another key's page, and only its sender can open it. */
+  isReport: boolean
 }
 
 interface Row extends Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'kanal' | 'kode_kabkota'> {
@@ -43,6 +45,7 @@ export function readIssued(
     return {
       route: await findRoute(act, row),
       isShared: row.kunci !== null && row.asal_id === null,
+      isReport: row.asal_id !== null,
       isUnseen: pageOf(row.jenis).isKeyOnly ?? (row.pin_sendiri === true && row.kanal !== 'pendamping'),
     }
   })
