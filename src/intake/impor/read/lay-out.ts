@@ -62,9 +62,9 @@ export async function layOut(
   nameOf: NameOf<Kolom> = findKolom,
   stored: Susunan | null = null,
 ): Promise<Layout> {
-  const { format, sheets } = await openTableFile(source, namedCounter(nameOf))
-  const mayJoin = !stored?.lembar || stored.dijaga === true
   const isUnsplit = stored?.lembar !== undefined && stored.pintu === undefined
+  const { format, sheets } = await openTableFile(source, namedCounter(nameOf), isUnsplit)
+  const mayJoin = !stored?.lembar || stored.dijaga === true
   const opened: Sampled[] = []
   for (const sheet of sheets) {
     const plain = await withSample(sheet)
@@ -133,7 +133,7 @@ function headOfParent(
  * Setara knew other layouts: its rows must stay those that got codes and tickets.
  */
 export async function layOutPlainly(source: FileSource, baris_judul?: number): Promise<Layout> {
-  const { format, sheets } = await openTableFile(source, namedCounter(findKolom))
+  const { format, sheets } = await openTableFile(source, namedCounter(findKolom), true)
   const sheet = sheets.find(({ isHidden }) => !isHidden) ?? sheets[0]
   const sample = sheet ? (await withSample(sheet)).sample : []
   const isHead = ({ baris, cells }: FileRecord, n: number) =>

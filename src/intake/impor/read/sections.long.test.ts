@@ -55,6 +55,21 @@ test('people under a title that takes them out are not proposed, by page or by c
   }
 })
 
+const htmlOf = (people: readonly Member[]): string =>
+  `<table>${[HEAD, ...rowsOf(people)].map((row) => `<tr><td>${row.join('<td>')}`).join('')}</table>`
+
+test('a title between the tables of a web page takes its people out too', async () => {
+  for (const send of [desk.send, desk.sendPage]) {
+    const [living = [], dead = []] = inventFamilies(2)
+    const page = `<h2>Usulan</h2>${htmlOf(living)}<h3>Data kematian</h3>${htmlOf(dead)}`
+    await send('usulan', { name: 'daftar.xls', bytes: page }, OPERATOR)
+    assert.deepEqual(
+      [(await storedOf(living)).every(Boolean), (await storedOf(dead)).some(Boolean)],
+      [true, false],
+    )
+  }
+})
+
 test('a first title above the head is about its own people only', async () => {
   for (const send of [desk.send, desk.sendPage]) {
     const { file, heads } = listUnder([[], ['B. Usulan baru']], [['A. Meninggal']])

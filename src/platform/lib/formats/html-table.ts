@@ -9,21 +9,27 @@ type Attributes = Record<string, string>
 
 /**
  * Reads the tables of a web page, which many programs save as ".xls". As in Excel, they stand below each other on one sheet.
- * Throws FormatFault, also when the page ends inside a table, and LimitProblem.
+ * Each line of text around them is a row too, unless `isTablesOnly`. Throws FormatFault, also when the page ends inside a
+ * table, and LimitProblem.
  */
-export async function readHtmlTables(pieces: AsyncIterable<string>): Promise<TableSheet[]> {
-  const reader = new HtmlReader()
+export async function readHtmlTables(
+  pieces: AsyncIterable<string>,
+  isTablesOnly: boolean,
+): Promise<TableSheet[]> {
+  const reader = new HtmlReader(isTablesOnly)
   const parser = new Parser(reader)
   for await (const piece of pieces) parser.write(piece)
   if (reader.isInTable) throw new FormatFault('rusak', 'halaman web (HTML)')
   parser.end()
-  if (reader.baris === 0) throw new FormatFault('bukan_tabel', 'halaman web (HTML) tanpa tabel')
+  if (!reader.hasRows) throw new FormatFault('bukan_tabel', 'halaman web (HTML) tanpa tabel')
   reader.collector.endSheet('', false)
   return reader.collector.sheets
 }
 
 const BREAKS = ['br', 'p', 'div', 'li']
-const NOT_SHOWN = ['script', 'style']
+const NOT_SHOWN = ['script', 'style', 'title', 'xml']
+const ENDS_LINE = /^(br|p|div|li|h[1-6]|center|caption|table|tr|td|th)$/
+const LINE_CHARS_MAX = 2_000
 const HIDDEN = /display\s*:\s*none/i
 const STRIKES = ['s', 'strike', 'del']
 const LINE_THROUGH = /line-through/i
@@ -34,6 +40,10 @@ const STYLE_CHARS_MAX = 1_000_000
 class HtmlReader {
   readonly collector = new SheetCollector()
   baris = 0
+  hasRows = false
+  readonly #isTablesOnly: boolean
+  /** Text outside the rows, such as a title. */
+  #line = ''
   #tables = 0
   #depth = 0
   #record: FileRecord | null = null
@@ -49,6 +59,10 @@ class HtmlReader {
   #struckFrom = 0
   #isCellStruck = false
 
+  constructor(isTablesOnly: boolean) {
+    this.#isTablesOnly = isTablesOnly
+  }
+
   get isInTable(): boolean {
     return this.#tables > 0
   }
@@ -57,6 +71,7 @@ class HtmlReader {
     this.#depth += 1
     checkLimit('nesting', this.#depth)
     if (this.#struckFrom === 0 && this.#strikes(name, attributes)) this.#struckFrom = this.#depth
+    if (ENDS_LINE.test(name)) this.#closeLine()
     if (NOT_SHOWN.includes(name)) this.#isShown = false
     else if (BREAKS.includes(name)) this.ontext(' ')
     else if (name === 'table') {
@@ -73,6 +88,8 @@ class HtmlReader {
 
   ontext(text: string): void {
     if (!this.#isShown && this.#styles.length < STYLE_CHARS_MAX) this.#styles += text
+    if (this.#isShown && !this.#record && !this.#isTablesOnly)
+      this.#line = `${this.#line}${text}`.replace(/\s+/g, ' ').slice(0, LINE_CHARS_MAX)
     if (!this.#cell || !this.#isShown) return
     this.#text = appendText(this.#text, text, this.baris)
     this.#isCellStruck ||= this.#struckFrom > 0 && text.trim() !== ''
@@ -81,10 +98,23 @@ class HtmlReader {
   onclosetag(name: string): void {
     if (this.#struckFrom === this.#depth) this.#struckFrom = 0
     this.#depth -= 1
+    if (ENDS_LINE.test(name)) this.#closeLine()
     if (NOT_SHOWN.includes(name)) this.#closeUnshown(name)
     else if (name === 'td' || name === 'th') this.#closeCell()
     else if (name === 'tr' || name === 'table') this.#closeRow()
     if (name === 'table') this.#tables -= 1
+  }
+
+  onend(): void {
+    this.#closeLine()
+  }
+
+  #closeLine(): void {
+    const text = this.#line.trim()
+    this.#line = ''
+    if (text === '') return
+    this.baris += 1
+    this.collector.add({ baris: this.baris, cells: [text] })
   }
 
   #strikes(name: string, { style = '', class: classes }: Attributes): boolean {
@@ -106,6 +136,7 @@ class HtmlReader {
   #openRow(attributes: Attributes): void {
     this.#closeRow()
     this.baris += 1
+    this.hasRows = true
     this.#column = 0
     this.#record = { baris: this.baris, cells: [] }
     if (isHidden(attributes)) this.#record.isHidden = true

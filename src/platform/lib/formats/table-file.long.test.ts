@@ -108,6 +108,15 @@ test('a web page gives its tables, however carelessly it is written', async () =
   assert.equal((await refusalOf(page.slice(0, -20)))?.kode, 'rusak')
 })
 
+test('the text around a web page’s tables stands in rows of its own', async () => {
+  const page = `<html><head><title>Cetak</title></head><label>Desa: <b>Waru</b></label><h3>Warga</h3>
+    <table> <tr><td>Iis</table><p>Meninggal</p><table><caption>RT 2</caption><tr><td>Onah</table>Kepala desa`
+  assert.deepEqual(
+    (await read(page)).sheets[0]?.records.map(({ cells }) => cells.join()),
+    ['Desa: Waru', 'Warga', 'Iis', 'Meninggal', 'RT 2', 'Onah', 'Kepala desa'],
+  )
+})
+
 test('what is no table is refused with the name of its format and the way out', async () => {
   const compound = (stream: string) =>
     Buffer.concat([Buffer.from('d0cf11e0a1b11ae1', 'hex'), Buffer.from(`${stream}\0`, 'utf16le')])

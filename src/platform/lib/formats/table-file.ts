@@ -48,10 +48,12 @@ const OTHER_PACKAGES: readonly (readonly [part: string, format: string])[] = [
 /**
  * Opens a table file. Its format follows from its content, never from its name. `countKnown` counts the known headings in a
  * record, which shows the delimiter of a CSV. `explainFault` explains whatever this and the reading of a sheet throw.
+ * `isTablesOnly` numbers a web page's rows as earlier releases did, without the text around its tables.
  */
 export async function openTableFile(
   source: FileSource,
   countKnown: (cells: readonly string[]) => number,
+  isTablesOnly = false,
 ): Promise<TableFile> {
   const start = await readStart(source)
   if (start.startsWith(ROWS_START)) return openRowsFile(source)
@@ -67,7 +69,10 @@ export async function openTableFile(
     if (EXCEL_XML.test(text)) throw new FormatFault('bukan_tabel', 'XML Spreadsheet 2003 dari Excel')
     if (HTML.test(text)) {
       const { readHtmlTables } = await import('./html-table.ts')
-      return { format: 'html', sheets: await readHtmlTables(readText(withinLimit(source), encoding)) }
+      return {
+        format: 'html',
+        sheets: await readHtmlTables(readText(withinLimit(source), encoding), isTablesOnly),
+      }
     }
     if (/^\s*<\?xml/.test(text)) throw new FormatFault('bukan_tabel', 'teks XML')
   }
