@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import { LETTER_ONLY } from '../../../core/kabar/kabar-rules.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
+import { MOST_COUNTED } from '../../../core/petugas/home.ts'
 import { recordAuditBulk } from '../../../platform/audit/audit-store.ts'
 import type { KodeKabar } from '../../../core/kabar/kabar.ts'
 import { IS_OPEN, IS_PRINTED, IS_PRIVATE, LETTER_KEY, letterIdSql, NOTICES, waitsFor } from './waiting.ts'
@@ -156,8 +157,6 @@ export async function readNotices(
   return rows
 }
 
-/** Beyond this the exact number helps nobody, and it is counted for each first page. */
-export const MOST_COUNTED = 1_000
 /** The notices that are read to count so many letters: first enough for monthly results, and then enough for large families. */
 const COUNTED_NOTICES = [1.5 * MOST_COUNTED, 8 * MOST_COUNTED]
 
