@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { dangersOf } from '../../../intake/pertolongan/pertolongan.ts'
+import { dangersOf, type Filing } from '../../../intake/pertolongan/pertolongan.ts'
 import {
   listPertolongan,
   type Pertolongan,
@@ -18,15 +18,23 @@ export async function erasePertolongan(act: Act, traces: Traces): Promise<void> 
   for (const request of await listPertolongan(act, sql`true`)) {
     const { pertolongan_id, content, selesai } = request
     const isDanger = dangersOf(content).length > 0
-    if (selesai === null && isDanger) continue
-    const sender = judgeSender(request, traces)
-    if ((selesai === null || isDanger) && sender !== 'surely') continue
-    if (sender === 'other') {
-      const text = JSON.stringify(content)
-      const blanked = blankMarks(text, traces.marks, isNear(request, traces))
-      if (blanked !== text) await saveContent(act, pertolongan_id, JSON.parse(blanked))
-    } else await sql`delete from pertolongan where pertolongan_id = ${pertolongan_id}`.execute(act.tx)
+    const sender = selesai === null && isDanger ? 'other' : judgeSender(request, traces)
+    const staysWhole = (selesai === null || isDanger) && sender !== 'surely'
+    if (!staysWhole && sender !== 'other') {
+      await sql`delete from pertolongan where pertolongan_id = ${pertolongan_id}`.execute(act.tx)
+      continue
+    }
+    const replies = content.replies?.filter(({ filing }) => !filing || !isOwnFiling(filing, traces))
+    const rest = JSON.stringify({ ...content, replies })
+    const text = staysWhole ? rest : blankMarks(rest, traces.marks, isNear(request, traces))
+    if (text !== JSON.stringify(content)) await saveContent(act, pertolongan_id, JSON.parse(text))
   }
+}
+
+/** A form that an officer filled in for the person is theirs, also in a thread that others share. */
+function isOwnFiling({ input, perkara_id, kode_desa }: Filing, { marks, cases, villages }: Traces): boolean {
+  if (!isOwnName(Reflect.get(input, 'nama_lengkap'), marks)) return false
+  return cases.includes(perkara_id) || (!marks.hasNamesake && villages.includes(kode_desa))
 }
 
 /** Whether the person sent it. Its words don't count. A family shares telephones and forms. */
