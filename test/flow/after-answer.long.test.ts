@@ -214,6 +214,8 @@ test('the place in the ledger comes back when the stop is taken back, or the min
 
 test('an appeal against a recorded refusal of health insurance goes to its end', async () => {
   await answerCase(buruh, 'PBI', 'ditolak')
+  assert.match(await read(buruh), /alasannya tidak tampil/, 'the village has seen this PIN')
+  await testDb.owner.query("update tiket set lewat = 'langsung' where perkara_id = $1", [buruh])
   assert.match(await read(buruh), /Kementerian Sosial tidak menyebut alasannya/)
   await endKeberatan(await contest(buruh), 'dikabulkan')
   assert.match(await read(buruh), /Kementerian Sosial mengabulkannya/)

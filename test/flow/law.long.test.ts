@@ -164,8 +164,9 @@ test('a ticket that a hospital was handed shows its case alone; the village’s 
     const { body, reader, sesi } = await openCase(app, receipt)
     assert.match(body, /Menunggu jawaban BPJS/)
     assert.doesNotMatch(body, new RegExp(`${nama}|Pondok Rajeg`))
-    for (const part of ['id="saya"', 'id="bantuan"', '(desil)', '/kasus/surat', 'Siapa yang membuka'])
+    for (const part of ['id="saya"', 'id="bantuan"', '/kasus/surat', 'Siapa yang membuka'])
       assert.equal(body.includes(part), isTied, `${who} ${part}`)
+    assert.doesNotMatch(body, /\(desil\)/)
     const letter = await reader.post('/kasus/surat', { sesi, cara: 'pdf' })
     assert.equal(letter.statusCode === 200, isTied)
     await reader.post('/kasus/lapor', { sesi, id: randomUUID(), kolom: 'pembayaran', isi: 'Dipotong.' })
@@ -184,11 +185,14 @@ test('a stored ticket that was made with a hospital’s shows its case alone too
   const [{ tiket }] = (await testDb.owner.query('select tiket from tiket where asal_id = $1', [other.id]))
     .rows
   const given = await ask('budi', 'POST', '/api/v1/tiket/givePin', { peristiwa_id: randomUUID(), tiket })
+  const storeOrigin = (asal_id: string, origin: string) =>
+    testDb.owner.query(
+      'update tiket set asal_id = $1, asal_pin_bi = (select pin_bi from tiket where tiket = $2) where tiket = $3',
+      [asal_id, origin, tiket],
+    )
+  await storeOrigin(other.id, other.receipt.tiket)
   assert.match((await openCase(app, given.json().hasil)).body, /id="saya"/)
-  await testDb.owner.query(
-    'update tiket set asal_id = $1, asal_pin_bi = (select pin_bi from tiket where tiket = $2) where tiket = $3',
-    [id, receipt.tiket, tiket],
-  )
+  await storeOrigin(id, receipt.tiket)
   const { body, statusCode } = await openCase(app, given.json().hasil)
   assert.equal(statusCode, 200)
   assert.doesNotMatch(body, /id="saya"/)
@@ -218,7 +222,7 @@ test('insurance reads as received only once BPJS has said so', async () => {
   await grant('budi', id)
   const { body } = await openCase(app, receipt)
   assert.doesNotMatch(body, />Menerima<|Anda tercatat menerima/)
-  assert.match(body, /BPJS belum menyatakan/)
+  assert.match(body, /Menunggu jawaban BPJS/)
   await act(regency, 'sistem', (a) => confirmInsured(a, '3201', [individu_id], '2026-11-10'))
   assert.match((await openCase(app, receipt)).body, />Menerima</)
 })

@@ -219,7 +219,7 @@ test('a companion’s client gets the language of the consent', async () => {
   const ningsih = await createPendampingForTest(regency, 'Bu Ningsih')
   const receipt = await dampingi(regency, regency.setara.berkas, ningsih, dampinganOf('Lilis Suryani'))
   await refuse(receipt)
-  assert.match(readBoldText(await printLetters()).join(), /^Wartos kanggo Lilis Suryani/)
+  assert.match(readBoldText(await printLetters()).join(), /Wartos kanggo Lilis Suryani/)
 })
 
 test('every notice is translated, and keeps the time limits of the Indonesian text', () => {

@@ -16,6 +16,7 @@ import { addDaftarRoutes, type DaftarDeps } from '../../src/channels/open/daftar
 import { calendarOf } from '../../src/core/periode/calendar.ts'
 import { addCallBackRoutes } from '../../src/channels/citizen/call-back/call-back-routes.tsx'
 import { addCaseRoutes, type CaseDeps } from '../../src/channels/citizen/case/case-routes.tsx'
+import { addWayInRoutes } from '../../src/channels/citizen/way-in/way-in-routes.tsx'
 import { CheckLimits, type CheckLimitOptions } from '../../src/channels/citizen/check/check-limits.ts'
 import { StatusCheck } from '../../src/channels/citizen/check/check-store.ts'
 import { addCheckRoutes } from '../../src/channels/citizen/check/check-routes.tsx'
@@ -113,6 +114,7 @@ export function createSampleApp(options: SampleOptions = {}): FastifyInstance {
         addPengaduanRoutes(app, deps)
         addLeaveRoutes(app, deps)
         addPelayananRoutes(app, { ...deps, ...cases })
+        addWayInRoutes(app, { ...deps, ...cases })
       },
       (app) => addCaseRoutes(app, { ...cases, now }),
       (app) => addDaftarRoutes(app, { wilayah, sharedCounts, ...DAFTAR }),

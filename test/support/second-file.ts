@@ -5,6 +5,7 @@ import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { approveImpor } from '../../src/intake/impor/register/approve-impor.ts'
 import { resumeImpor, runImpor } from '../../src/intake/impor/run-impor.ts'
 import { createImporFiles } from '../../src/intake/impor/store/impor-files.ts'
+import { runTakeBack } from '../../src/intake/impor/take-back/run-take-back.ts'
 import { sendOffice } from './cases.ts'
 import { actor, DESA, type Regency } from './regency.ts'
 
@@ -16,6 +17,9 @@ export async function createBeda(
   hal: 'ragu' | 'alamat',
 ): Promise<{ impor_id: string; beda_id: string }> {
   serial += 1
+  // no register is stored while another is being taken back
+  const taken = await regency.testDb.owner.query('select impor_id from impor_tarik where selesai_at is null')
+  for (const one of taken.rows) await runTakeBack(regency.setara, actor('sistem'), one)
   const deps = { ...regency.setara, wilayah: loadWilayah(), files: createImporFiles(regency.setara.db) }
   let impor_id = ''
   for (const cells of ['Tarsinah Beda,RT 1', hal === 'ragu' ? 'Komariah,RT 1' : 'Tarsinah Beda,RT 2']) {

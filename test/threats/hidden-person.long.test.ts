@@ -127,7 +127,7 @@ test('a ticket that the village hands out does not tell it of a case that is hid
   assert.doesNotMatch(await read(hasil), /Membaca usulan Anda/)
   assert.match(await read(hasil), /Siapa yang membuka data Anda/)
   await ask('budi', 'GET', `/petugas/individu/${individu_id}?keperluan=dilayani`)
-  assert.match(await read(hasil), /Melayani Anda/, 'everything else')
+  assert.doesNotMatch(await read(hasil), /Melayani Anda/, 'a card names no opening')
 })
 
 test('a verifikator can’t enter somebody’s case team with their NIK alone: that takes two officers, and is told', async () => {

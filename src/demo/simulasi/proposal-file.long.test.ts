@@ -49,9 +49,9 @@ const check = async (options: Partial<UsulanFileOptions>, populasi = families) =
   return found
 }
 
-test('without added faults, only errors of the register itself are found: mothers’ names, and duplicate people', async () => {
+test('without added faults, only errors of the register itself are found: mothers’ names, families without a card, and duplicate people', async () => {
   const { per_kode, jumlah } = await check({ galat: 0 })
-  const expected = ['A04', 'A09', 'A13', 'A15', 'A17']
+  const expected = ['A04', 'A09', 'A10', 'A13', 'A15', 'A17']
   const hard = Object.keys(per_kode).filter((kode) => /^(A\d\d|DITOLAK)$/.test(kode))
   assert.deepEqual(
     hard.filter((kode) => !expected.includes(kode)),

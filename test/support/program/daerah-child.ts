@@ -262,7 +262,7 @@ test('a payment by the regency stands on the case page', async () => {
   const table = `nik,program,periode,keadaan,tanggal,jumlah,lewat\n${acuan},BERAS,2026-11,dibayar,2026-11-10,150000,desa\n`
   const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
   await send(regency, 'hendra', recordPembayaran, { berkas_pembayaran })
-  assert.match(await read(sariyem), /sudah disalurkan\. Bantuan November 2026/)
+  assert.match(await read(sariyem), /Disalurkan November 2026 Sudah 10 November 2026/)
 })
 
 test('a draft changes a number; the decided list stays as it was, and computing it again gives the same', async () => {

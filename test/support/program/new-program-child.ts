@@ -4,7 +4,7 @@ import { runAngka } from '../../../src/channels/open/angka/angka-jobs.ts'
 import { runPreview } from '../../../src/benefits/penetapan/preview-month.ts'
 import { openCase } from '../browser.ts'
 import { caseWeb } from '../case-web.ts'
-import { createCase } from '../cases.ts'
+import { createCase, handAtOffice } from '../cases.ts'
 import { createSampleApp } from '../citizen-app.ts'
 import { createTestDatabase } from '../database.ts'
 import { decideMonth, prepareMonth, writeLists } from '../ministry.ts'
@@ -24,7 +24,7 @@ const regency = await createRegency(testDb)
 const app = createSampleApp({ cases: caseWeb(regency.setara), publik: testDb.db.publik })
 const cases = []
 for (const [nama, lahir] of Object.entries(BORN)) {
-  cases.push({ nama, ...(await createCase(regency, nama, 'lolos')) })
+  cases.push({ nama, ...(await handAtOffice(regency, await createCase(regency, nama, 'lolos'))) })
   await testDb.owner.query('update individu set tanggal_lahir = $1 where individu_id = $2', [
     lahir,
     uuidFrom('individu', nama),

@@ -56,7 +56,11 @@ test('the home page counts the work that waits for this officer', async () => {
     await createCitizen(regency, 'Pak Selamet'),
   ]
   await createPasangan(regency, one.individu_id, other.individu_id)
-  const desk = { 'usulan terverifikasi_lapangan': 1, 'sanggahan diajukan': 1 }
+  const desk = {
+    'usulan terverifikasi_lapangan': 1,
+    'sanggahan diajukan': 1,
+    'Kirim surat keputusan ke desa': 1,
+  }
   const pairs = { 'Bandingkan catatan yang mungkin satu orang': 1, 'Bantu warga tanpa NIK mengurusnya': 4 }
   assert.deepEqual(await waits('sri'), { ...desk, 'keberatan diajukan': 1, ...pairs })
   assert.deepEqual(await waits('budi'), { ...desk, ...pairs }, 'he decided the case of the appeal')

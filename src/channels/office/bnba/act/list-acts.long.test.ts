@@ -133,7 +133,8 @@ test('families are proposed once, with their unlisted members, and not for what 
     said,
     /Dilakukan untuk 2 keluarga\. Tidak dilakukan untuk 1 .*Berkah Sudah menerima program itu/,
   )
-  assert.equal(said.match(/PIN \d/g)?.length, 3, 'one key for each family')
+  assert.equal(said.match(/PIN \d/g)?.length, 2, 'one key for each family')
+  assert.equal(await count('(select distinct coalesce(kunci, tiket) from tiket) k'), 2)
   assert.deepEqual([await count(`usulan where program = 'PKH'`), await count('usulan')], [2, 7])
 })
 
