@@ -50,6 +50,7 @@ test('Sri opens the examination from the person’s page', async () => {
 test('Budi proposes that she leaves, with a reason and words for her', async () => {
   const budi = await at('budi')
   await budi.press('Nilai kelayakan penerima')
+  await budi.press('Mulai dari yang paling mendesak')
   assert.match(await budi.read(), /Bu Sariyem[\s\S]*Program Sembako[\s\S]*jalan terus/)
   await budi.mark(/^Usulkan keluar/)
   await budi.type('Alasan', 'Belum memenuhi')

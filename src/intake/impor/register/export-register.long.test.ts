@@ -89,7 +89,7 @@ test('a village that was copied out and brought in elsewhere has the same people
   const people = fc.sample(person, { seed: 16, numRuns: 150 })
   const rows = people.map(({ nama, hasNik, lahir, rest: [sex, ibu, ...codes], alamat, aid }, n) => [
     ...[
-      sixteen(n - (n % 3)),
+      sixteen(3 + n - (n % 3)),
       hasNik ? sixteen(5_000 + n) : '',
       `${nama} ${'abcdefghij'[n % 10]}${'klmnopqrst'[Math.floor(n / 10) % 10]}`,
     ],

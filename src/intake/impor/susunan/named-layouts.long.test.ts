@@ -38,7 +38,10 @@ let families = 0
 function family() {
   families += 1
   const serial = String(1000 + families)
-  const surname = `REKA${'BCDFGHJKLMNPRSTW'[families % 16]}${'AIUEO'[families % 5]}NA`
+  // neighbours whose names are one letter apart would be asked about
+  const letter = 'BCDFGHJKLMNPRSTW'[families % 16]
+  const vowel = 'AIUEO'[families % 5]
+  const surname = `RE${letter}${vowel}${letter}${vowel}NA`
   const day = String(1 + (families % 28)).padStart(2, '0')
   return {
     kk: `330221010115${serial}`,
