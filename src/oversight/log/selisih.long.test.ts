@@ -51,7 +51,8 @@ const query = async (text: string) => (await testDb.owner.query(text)).rows
 // Five families that are alike, and three places.
 const NAMES = ['Siti Aminah', 'Wayan Sudana', 'Maria Goreti', 'Ujang', 'Rosmawati']
 const cases = new Map<string, TestCase>()
-for (const nama of NAMES) cases.set(nama, await createCase(regency, nama, 'lolos'))
+for (const nama of NAMES)
+  cases.set(nama, await handAtOffice(regency, await createCase(regency, nama, 'lolos')))
 const refused = await handAtOffice(regency, await createCase(regency, 'Halimah', 'tidak_layak'))
 await query(`update individu set nik_bi = sha256(individu_id::text::bytea)`)
 await query(`insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)

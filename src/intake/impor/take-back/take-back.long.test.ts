@@ -309,7 +309,7 @@ test('a file of deciles, and a file that took somebody out as dead, are undone t
   const rows = [401, 402].map((n) => ({
     no_kk: cardOf(n),
     nik: nikOf(n),
-    nama_lengkap: `Ibu ${NAMES[n - 400]}`,
+    nama_lengkap: n === 401 ? 'Ibu Komalasari' : 'Ibu Rohaya',
     desil: '2',
   }))
   // only what the first reading stored can be taken out
@@ -320,8 +320,9 @@ test('a file of deciles, and a file that took somebody out as dead, are undone t
   await noteChanges(regency)
   await sendOffice(regency, 'hendra', confirmCatatan, { catatan_dipilih: [ranks] })
   assert.match(await takeBack(ranks), /Petugas kedua/, 'since the head has confirmed it')
+  assert.ok(await personOf('Ibu Rohaya'))
   const dead = await store([{ ...rows[1], status_dasar: 'mati' }])
-  assert.equal(await personOf('Ibu Tuminah'), undefined)
+  assert.equal(await personOf('Ibu Rohaya'), undefined)
   await takeBack(dead)
   assert.deepEqual(await readFacts(), before)
 })
