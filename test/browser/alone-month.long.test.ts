@@ -293,18 +293,21 @@ test('each family gets one letter, and one press records them all', async (t) =>
     await rina.send()
   })
   assert.equal(letters.join().match(/Kabar untuk /g)?.length, families.length)
-  assert.equal(letters.join().match(/3201 \w{4} \w{4} \d{6}/g)?.length, peopleOf(families).length)
+  assert.equal(letters.join().match(/3201 \w{4} \w{4} \d{6}/g)?.length, families.length)
   await rina.go('Lanjut')
   assert.doesNotMatch(await rina.read(), /Cetak \d+ surat/)
-  await reads(
-    site,
-    findTicket(letters, 'Nur Mawaddah Fadilah'),
-    'Status sekarang Baru masuk daftar calon penerima',
-  )
+  const keyOf = (nama: string) => {
+    const names = families
+      .map(({ anggota }) => anggota.map((one) => one.nama_lengkap))
+      .find((members) => members.includes(nama))
+    return findTicket(letters, `(?:keluarga )?(?:${names?.join('|')})`)
+  }
+  await reads(site, keyOf('Nur Mawaddah Fadilah'), 'Status sekarang Baru masuk daftar calon penerima')
   const son = await reads(
     site,
-    findTicket(letters, 'Rendi Nurjaman'),
+    keyOf('Rendi Nurjaman'),
     'Status sekarang Belum memenuhi syarat',
+    /anggota yang lahir tahun \d{4}: Belum memenuhi syarat/,
   )
   assert.doesNotMatch(await son.read(), /Memenuhi syarat|Salah tandai/)
 })

@@ -48,7 +48,7 @@ export function KeySection(props: Props): VNode | null {
             {keyed.map((one, n) => (
               <>
                 <p class="govuk-body" id={`kunci-${n}`}>
-                  {nameCase(context.bahasa, one, access?.reach === 'person')}:{' '}
+                  {nameCase(context.bahasa, one, own)}:{' '}
                   <strong>{nameStatus(context.bahasa, one, own)}</strong>
                 </p>
                 <button
@@ -101,13 +101,19 @@ function nameStatus(bahasa: Bahasa, one: KeyedCase, own: OwnCase): string {
 function nameCase(
   bahasa: Bahasa,
   { isReport, created_at, jenis, program, tahun }: KeyedCase,
-  isOwn: boolean,
+  { access, usulan, keyed = [] }: OwnCase,
 ): string {
   const { kunci } = wordsIn(bahasa).jalan
   if (isReport) return fill(kunci.laporan, { tanggal: formatTanggalOf(bahasa, created_at) })
-  if (program !== null) return sayProgram(bahasa, program)
-  if (isOwn) return `${textOf(bahasa, pageOf(jenis).title)}, ${formatTanggalOf(bahasa, created_at)}`
-  return tahun === null ? kunci.anggotaLain : fill(kunci.anggota, { tahun })
+  const member = tahun === null ? kunci.anggotaLain : fill(kunci.anggota, { tahun })
+  const which =
+    access?.reach === 'person'
+      ? `${textOf(bahasa, pageOf(jenis).title)}, ${formatTanggalOf(bahasa, created_at)}`
+      : member
+  if (program === null) return which
+  // a file proposes each member for the same programme
+  const isRepeated = [usulan, ...keyed].filter((one) => one?.program === program).length > 1
+  return isRepeated ? `${sayProgram(bahasa, program)}. ${which}` : sayProgram(bahasa, program)
 }
 
 /** Above the page: the way back from a case under the key, and what came of a secret number. */
