@@ -103,11 +103,24 @@ async function openOwn({ tiket, pin }: Ticket): Promise<void> {
 }
 
 /** The ticket for one's own data, as the counter hands it out. */
-async function openOwnData({ individu_id }: Citizen): Promise<void> {
+async function openOwnData({ individu_id }: Citizen): Promise<Ticket> {
   const id = uuidFrom('akses', individu_id)
   const said = { perkara_id: id, peristiwa_id: id, individu_id, dikenal: 'KTP' }
   const [made] = await act(regency, 'budi', (a) => openAkses.take(a, [{ ...said, ke: 'diserahkan' }]))
-  await openOwn({ tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' })
+  const key = { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
+  await openOwn(key)
+  return key
+}
+
+/** A report from her own page has no receipt: it stands under her key. */
+async function findReport(key: Ticket): Promise<Ticket> {
+  const query = 'select tiket from tiket where kunci = $1 and asal_id is not null'
+  return (await testDb.owner.query(query, [key.tiket])).rows[0]
+}
+
+async function openReport(): Promise<void> {
+  await citizen.press(citizen.page.locator('#kunci button').first())
+  await citizen.unfoldParts()
 }
 
 async function sitAs(who: OfficerName, path: string): Promise<void> {
@@ -257,12 +270,12 @@ for (const [mode, luar, n] of [
     const source = { sumber: 'dtsen', tanggal_sumber: '2025-03-01', kode_kabkota: '3201' }
     await act(regency, 'sistem', (a) => recordHunian262(a, [{ ...seen, ...source }]))
     await rank(warga, 7, '2026-07-01')
-    await openOwnData(warga)
+    const key = await openOwnData(warga)
     await citizen.sees('7 dari 10', 'Tercatat tidak Lantai rumah dari tanah', 'Lantai: Keramik')
     await citizen.unfold('Desil tidak sesuai')
     await assertFit(citizen.page, 'own data')
     await answer({ keadaan: 'lantai_tanah', isi: 'Rumah keramik itu milik majikan.' })
-    const ticket = await readTicket()
+    const ticket = await findReport(key)
     const sent = { ...SURE, pengunjung_id: actor('asep').petugas_id ?? '' }
     await openAtDesk(ticket)
     await officer.sees('milik majikan', /Keadaannya, menurut orangnya Lantai tanah/, 'Desil 7')
@@ -278,12 +291,16 @@ for (const [mode, luar, n] of [
     if (n === 1) await officer.sees('menunggu peringkat baru: 1 keluarga', 'Lantai tanah')
     await rank(warga, 6, '2026-10-01')
     await followWaiting(setara, actor('sistem'))
-    await openOwn(ticket)
-    await citizen.sees('Menunggu peringkat baru', 'Tercatat ya Lantai rumah dari tanah', 'surat 460/12')
+    await openOwn(key)
+    await citizen.sees('Tercatat ya Lantai rumah dari tanah')
+    await openReport()
+    await citizen.sees('Menunggu peringkat baru', 'surat 460/12')
     await rank(warga, 2, '2026-11-10')
     await followWaiting(setara, actor('sistem'))
-    await openOwn(ticket)
-    await citizen.sees('Peringkat baru sudah ada', '2 dari 10')
+    await openOwn(key)
+    await citizen.sees('2 dari 10')
+    await openReport()
+    await citizen.sees('Peringkat baru sudah ada')
     assert.doesNotMatch(await citizen.read(), /(?<!minta )diperbaiki|Sekarang tertulis/)
   })
 
@@ -351,17 +368,18 @@ for (const [mode, luar, n] of [
   })
 
   test(`${mode}: a wrong flag is reported from the own page; an answer that changes nothing says so, and can be appealed`, async () => {
-    await openOwnData(await createCitizen(regency, named('Mbah Kromo')))
+    const key = await openOwnData(await createCitizen(regency, named('Mbah Kromo')))
     await citizen.unfold('Uang tidak sampai')
     await answer({ kolom: 'ditandai' })
     await citizen.sees('Ceritakan dulu')
     await answer({ isi: 'Saya disebut ikut judi online. Saya tidak punya HP.' })
-    const ticket = await readTicket()
+    const ticket = await findReport(key)
     await openAtDesk(ticket)
     await officer.sees('Keliru ditandai', 'dari halaman kasusnya sendiri')
     await assertFit(officer.page, 'report')
     await take('tracePerubahan.dijawab', { kata: 'Di register tidak ada tanda itu.' })
-    await openOwn(ticket)
+    await openOwn(key)
+    await openReport()
     await citizen.sees('Sudah dijawab', 'tidak ada tanda itu', 'Ajukan keberatan')
     assert.doesNotMatch(await citizen.read(), /(?<!minta )diperbaiki|Sekarang tertulis/)
   })
