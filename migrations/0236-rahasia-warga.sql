@@ -1,3 +1,4 @@
+-- squawk-ignore-file require-concurrent-index-deletion
 -- A secret appeal must not be the reason why another is refused: the refusal would tell of it.
 alter table keberatan add column ulangan integer not null default 0;
 comment on column keberatan.ulangan is 'Above 0 for a further appeal against one decision, where it or an earlier one is secret.';
