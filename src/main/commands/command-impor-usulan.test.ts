@@ -59,7 +59,7 @@ Siti Contoh,P,2,3201011001,hidup
 `,
   )
   const plain = await check(file, '--uji')
-  assert.match(plain.stdout, /--jawab "kolom.4=-": Bukan[\s\S]*--kamus dtks/)
+  assert.match(plain.stdout, /--jawab "kolom.4=-": Hal lain[\s\S]*--kamus dtks/)
   const json = await check(file, '--uji', '--json', '--jawab', 'kolom.4=-;kamus=dtks')
   assert.doesNotMatch(plain.stdout + json.stdout, /Contoh/)
   const { pertanyaan, kolom_berkas, laporan } = JSON.parse(json.stdout)
