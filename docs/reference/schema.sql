@@ -4027,6 +4027,7 @@ create policy buat on program_nilai for insert with check ((petugas_id = petugas
     and baru_saja(waktu));
 grant insert on program_nilai to setara_nasional;
 grant select on program_nilai to setara_nasional, setara_pekerja, setara_petugas;
+grant select (program_nilai_id, program, nama, nilai, mulai, waktu) on program_nilai to setara_publik;
 
 create table rancangan (
   rancangan_id uuid not null,
@@ -4040,6 +4041,7 @@ create table rancangan (
   waktu timestamptz default jam() not null,
   hari date generated always as ((waktu at time zone 'Asia/Jakarta')::date) stored not null,
   kode_wilayah text default '' not null,
+  dijaga_sejak timestamptz,
   primary key (rancangan_id),
   constraint rancangan_masa unique (rancangan_id, sampai),
   constraint rancangan_wilayah unique (rancangan_id, kode_wilayah),
@@ -4053,8 +4055,8 @@ create policy baca on rancangan for select using true;
 create policy buat on rancangan for insert with check ((petugas_id = petugas_sesi()) and baru_saja(waktu)
     and case when (kode_wilayah = '') then (peran_sesi() = 'pusdatin') else ((peran_sesi() = 'kepala_opd')
       and dalam_lingkup(kode_wilayah, null)) end);
+grant insert on rancangan to setara_nasional, setara_pekerja, setara_petugas;
 grant select on rancangan to setara_nasional, setara_pekerja, setara_petugas, setara_publik;
-grant insert on rancangan to setara_nasional, setara_petugas;
 
 create table tanggapan (
   tanggapan_id uuid not null,
@@ -4907,6 +4909,7 @@ create policy buat on angka_daerah for insert with check (dalam_lingkup(kode_kab
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu));
 grant select on angka_daerah to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on angka_daerah to setara_petugas;
+grant select (angka_daerah_id, program, nama, nilai, mulai, waktu, kode_kabkota) on angka_daerah to setara_publik;
 
 create table pengakuan (
   pengakuan_id uuid not null,
@@ -7165,6 +7168,36 @@ grant select on unggahan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert, update (pengusul_id, penarik_id, tetap) on unggahan to setara_nasional, setara_petugas;
 grant update (tetap, fakta_ditarik) on unggahan to setara_pekerja;
 
+create table rancangan_catatan (
+  catatan_id uuid not null,
+  program text not null,
+  urutan integer not null,
+  jenis text not null,
+  rancangan_id uuid,
+  putusan_id uuid,
+  isi text,
+  versi jsonb,
+  kode_wilayah text not null,
+  petugas_id uuid,
+  waktu timestamptz default jam() not null,
+  primary key (catatan_id),
+  constraint rancangan_catatan_urutan unique (program, urutan),
+  constraint rancangan_catatan_isi check ((((rancangan_id is not null) = (jenis = any (array['jawaban', 'ditarik'])))
+      and ((putusan_id is not null) = (jenis = 'sebab')) and ((versi is not null) = (jenis = 'berkas'))
+      and ((isi is null) = (jenis = 'berkas')))),
+  check (isi ~ '\S'),
+  check ((jenis = any (array['jawaban', 'ditarik', 'sebab', 'berkas']))),
+  check (program ~ '^[A-Z][A-Z0-9_]{1,23}$'),
+  constraint rancangan_catatan_pemilik foreign key (rancangan_id, kode_wilayah)
+      references rancangan(rancangan_id, kode_wilayah)
+);
+create policy baca on rancangan_catatan for select using true;
+create policy buat on rancangan_catatan for insert with check (baru_saja(waktu)
+    and case when (peran_sesi() = 'sistem') then (jenis = 'berkas') when (kode_wilayah = '') then ((petugas_id = petugas_sesi()) and ((peran_sesi() = 'menteri') or ((peran_sesi() = 'pusdatin') and (jenis <> 'sebab')))) else ((petugas_id = petugas_sesi()) and (peran_sesi() = any (array['kepala_opd', 'penandatangan'])) and dalam_lingkup(kode_wilayah, null)) end);
+grant insert, select on rancangan_catatan to setara_nasional, setara_pekerja, setara_petugas;
+grant select (catatan_id, program, urutan, jenis, rancangan_id, putusan_id, isi, versi, kode_wilayah,
+    waktu) on rancangan_catatan to setara_publik;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;
@@ -8428,3 +8461,17 @@ begin
         where e.perkara_id = f.dasar_id and e.urutan = f.dasar_urutan and e.kode_kabkota = kabkota and e.acuan = berkas));
 end $$;
 -- may call it: setara_pekerja
+
+create or replace function anggota_adat(ids uuid[], kabkota text[])
+    returns uuid[] language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  sendiri text[] := array(select k from unnest(kabkota) k where public.dalam_lingkup(k, null)
+    and public.peran_sesi() in ('pusdatin', 'menteri', 'penandatangan', 'kepala_opd', 'verifikator'));
+  anggota uuid[];
+begin
+  select array_agg(m.individu_id) into anggota from public.anggota_kelompok m
+  join public.kelompok g on g.kelompok_id = m.kelompok_id and g.kode_kabkota = m.kode_kabkota
+  where m.kode_kabkota = any (sendiri) and m.individu_id = any (ids) and m.sampai is null and g.jenis_kelompok = 'komunitas_adat';
+  return coalesce(anggota, '{}');
+end $$;
+-- may call it: setara_nasional, setara_petugas

@@ -12,6 +12,7 @@ await createCase(await createRegency(testDb), 'Siti Aminah', 'diajukan')
 
 /** Tables without personal data. */
 const PUBLIC = [
+  'public.angka_daerah', // published numbers, without their officers
   'public.batas_wilayah', // the shapes of regions
   'public.installation',
   'public.jendela_hari',
@@ -23,7 +24,9 @@ const PUBLIC = [
   'public.migrasi',
   'public.perpanjangan',
   'public.pihak_luar',
+  'public.program_nilai', // as angka_daerah
   'public.rancangan', // changes of programmes that anybody may comment on
+  'public.rancangan_catatan', // public replies and reasons
   'public.survei', // what a survey has announced
   'public.survei_terbitan', // its rounded estimates
   'public.wilayah',

@@ -124,3 +124,24 @@ test('no regency publishes numbers for the nation', async () => {
     grant('insert', 'program_nilai, penetapan, benih', 'setara_petugas'),
   )
 })
+
+test('only its own office answers a draft, and pusdatin alone lifts no hold', async () => {
+  const [{ rancangan_id }] = (await testDb.owner.query('select rancangan_id from rancangan')).rows
+  const note = (who: typeof menteri, more: object) => () => {
+    const row = { catatan_id: randomUUID(), program: 'PKH', urutan: 0, isi: 'a', kode_wilayah: '' }
+    return direct(testDb, who, [insert('rancangan_catatan', { ...row, petugas_id: who.petugas_id, ...more })])
+  }
+  const reply = { jenis: 'jawaban', rancangan_id }
+  const reason = { jenis: 'sebab', putusan_id: randomUUID() }
+  await note(pusdatin, reply)()
+  await note(menteri, reason)()
+  await assert.rejects(note(pusdatin, reason), DENIED)
+  await assert.rejects(note(actor('hendra'), reply), DENIED)
+  const key = 'rancangan_catatan_pemilik'
+  await assertGuard(
+    testDb,
+    note(actor('hendra'), { ...reply, kode_wilayah: '3201' }),
+    missingKey(key),
+    await constraint(testDb, 'rancangan_catatan', key),
+  )
+})

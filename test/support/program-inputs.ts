@@ -4,7 +4,7 @@ import { nextPeriode } from '../../src/core/periode/wib.ts'
 import { proposeAct } from '../../src/core/perkara/usul-store.ts'
 import { DAERAH_INPUTS } from './daerah.ts'
 import { FINDING_INPUTS } from './finding-inputs.ts'
-import { prepareMonth } from './ministry.ts'
+import { prepareMonth, send } from './ministry.ts'
 import { idOfMitra, IZIN } from './mitra.ts'
 import type { Occasion, Prepare } from './occasion.ts'
 import { createPenerima } from './recipients.ts'
@@ -12,6 +12,8 @@ import { act, createCitizen, DESA } from './regency.ts'
 import { SALINAN_INPUTS } from './salinan.ts'
 import { sendOffice } from './cases.ts'
 import { recordKepesertaan } from '../../src/records/individu/record-kepesertaan.ts'
+import { openRancangan } from '../../src/benefits/program/open-rancangan.ts'
+import { publishProgram } from '../../src/benefits/program/publish-program.ts'
 import { reportDeath } from './kematian.ts'
 
 const BOGOR = { kode_kabkota: '3201' }
@@ -23,6 +25,23 @@ async function noteOf({ regency, periode, hari }: Occasion, name: string) {
   const said = { program_bantuan: 'PKH', status_kepesertaan: 'ikut', mulai: hari, bukti: 'Kartunya.' }
   await sendOffice(regency, 'budi', recordKepesertaan, { peristiwa_id: keluarga_id, individu_id, ...said })
   return { catatan_dipilih: [keluarga_id] }
+}
+
+/** A draft of the ministry that is open to comments. `isDecided`: it is published already, without a reason. */
+async function draftOf({ regency, periode }: Occasion, isDecided: boolean) {
+  const angka_baru = `jumlah: ${periode.replace('-', '')}${Number(isDecided)}`
+  const change = { kode_program: 'PBI', periode: nextPeriode(periode), angka_baru }
+  const rancangan_id = uuidFrom('rancangan', angka_baru)
+  const asked = { sebab_rancangan: 'Biaya berobat naik.', tanggapan_sampai: `${periode}-28` }
+  await send(regency, 'ratna', openRancangan, { ...change, ...asked, peristiwa_id: rancangan_id })
+  if (isDecided)
+    for (const who of ['ratna', 'lestari'] as const)
+      await send(regency, who, publishProgram, { ...change, dasar: 'SK 9/2026' })
+  return {
+    rancangan_id,
+    jawaban_rancangan: 'Semua pendapat sudah dibaca.',
+    sebab_dini: 'Anggarannya mendesak.',
+  }
 }
 
 /** What the acts about programmes, monthly decisions and other systems need (office-inputs.ts). */
@@ -70,6 +89,8 @@ export const PROGRAM_INPUTS: Readonly<Record<string, Prepare>> = {
     },
     ...{ sebab_rancangan: 'Harga beras naik sejak tahun lalu.', tanggapan_sampai: `${periode}-25` },
   }),
+  answerRancangan: (at) => draftOf(at, false),
+  explainRancangan: (at) => draftOf(at, true),
   promiseBenih: ({ periode }) => ({ periode }),
   async openBenih({ regency, periode }) {
     await prepareMonth(regency, { ...MONTH, periode })

@@ -241,6 +241,8 @@ export const WORK_ITEMS: Readonly<Record<string, Make>> = {
   persetujuan_admin_kabkota: fileTakenBack('admin_kabkota'),
   persetujuan_pusdatin: fileTakenBack('pusdatin'),
   persetujuan_menteri: after('pusdatin', 'publishProgram'),
+  rancangan: before('answerRancangan'),
+  rancangan_dini: before('explainRancangan'),
   paraf_penarikan: takenBack(({ tindakan }) => tindakan === 'mergeUsulan'),
   pencatatan: takenBack(({ peran }) => peran === 'luar', DOKUMEN_SAMPLE),
   pengasuhan: before('recordPengasuhan'),

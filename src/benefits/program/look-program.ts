@@ -225,8 +225,8 @@ export function lookPublished(program: Program, published: readonly Published[])
     {
       title: kabkotaOf(program) === null ? 'Angka yang diubah Menteri' : 'Angka yang diubah',
       columns: ['Mulai', 'Yang diubah', 'Menjadi', 'Dasar'],
-      rows: published.map(({ mulai, nama, nilai, dasar, isRepair }) => [
-        `${formatPeriode(mulai.slice(0, 7))}${isRepair ? ', perbaikan' : ''}`,
+      rows: published.map(({ mulai, nama, nilai, dasar, isRepair, isHeld }) => [
+        `${formatPeriode(mulai.slice(0, 7))}${isRepair ? ', perbaikan' : ''}${isHeld ? ', masih ditahan' : ''}`,
         ...[artiOf.get(nama) ?? nama, formatAngka('id', nilai), dasar],
       ]),
     },

@@ -1,5 +1,5 @@
-import { hideSmall, SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
-import { sum, sumBy } from '../../platform/lib/sum.ts'
+import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import { rupiah } from './look-program.ts'
@@ -7,98 +7,148 @@ import type { Program } from './program.ts'
 import { type Group, GROUPS, type Simulated, type Simulation } from './simulate.ts'
 
 const GROUP_NAMES: Readonly<Record<Group, string>> = {
+  lansia: '60 tahun ke atas',
   disabilitas: 'Penyandang disabilitas',
-  lansia: '70 tahun ke atas',
+  kepala_perempuan: 'Perempuan kepala keluarga',
+  adat: 'Komunitas adat',
+  belum_ber_nik: 'Belum punya NIK',
   anak: 'Di bawah 6 tahun',
   hamil: 'Hamil',
 }
 const PER_YEAR = { bulan: 12, triwulan: 4, tahun: 1 } as const
+/** Smaller counts are hidden, zero too, so that no total proves a hidden one to be from 1 to 9. */
+const LEAST_SHOWN = 15
 
-const gains = ({ lama, baru }: Simulated) => lama !== 'ya' && baru === 'ya'
-const loses = ({ lama, baru }: Simulated) => lama === 'ya' && baru !== 'ya'
-const CLOSED = 'ditutup'
-const COLUMNS = ['Baru memenuhi syarat', 'Tidak lagi memenuhi syarat'] as const
+type Test = (row: Simulated) => boolean
+
+const gains: Test = ({ lama, baru }) => lama !== 'ya' && baru === 'ya'
+const loses: Test = ({ lama, baru }) => lama === 'ya' && baru !== 'ya'
+const stays: Test = ({ lama, baru }) => lama === 'ya' && baru === 'ya'
+const GAINS = 'Baru memenuhi syarat'
+const LOSES = 'Tidak lagi memenuhi syarat'
+const EFFECTS: readonly [title: string, test: Test][] = [
+  [LOSES, loses],
+  ['Bantuannya berkurang', (row) => stays(row) && row.baruRupiah < row.lamaRupiah],
+  [GAINS, gains],
+  ['Bantuannya bertambah', (row) => stays(row) && row.baruRupiah > row.lamaRupiah],
+]
 
 /**
- * Who would gain and lose by other rules, what it costs, and where. Counts from 1 to 9 are closed, and nothing beside them tells what they
- * are: two totals and their costs would.
+ * Who would gain and lose by other rules, how many of them receive aid today, what it costs, and where.
+ *
+ * Counts are rounded to tens, without the indicators' noise. Drafts count nested sets of people, and with noise the smaller set
+ * could get the larger number, which would prove that they differ by one or two.
  */
-export function lookSimulation(
-  program: Program,
-  { rows, weight }: Simulation,
-  namaOf: (kode: string) => string,
-): Section[] {
-  const tell = (count: number) => formatAngka('id', Math.round(count * weight))
+export function lookSimulation(simulation: Simulation, namaOf: (kode: string) => string): Section[] {
+  const { rows, before } = simulation
   const digits = new Set(rows.map(({ kode_kabkota }) => kode_kabkota.slice(0, 2))).size > 1 ? 2 : 4
   const regions = [...new Set(rows.map(({ kode_kabkota }) => kode_kabkota.slice(0, digits)))].toSorted()
-  const moves = [gains, loses].map((test) => {
-    const counts = regions.map(
-      (kode) => rows.filter((row) => row.kode_kabkota.startsWith(kode) && test(row)).length,
-    )
-    const list = [...counts, sum(counts)]
-    const hidden = hideSmall(list)
-    return {
-      isOpen: hidden.at(-1) === false,
-      cells: list.map((count, n) => (hidden[n] ? CLOSED : tell(count))),
-    }
-  })
-  const isFew = (answerOf: (row: Simulated) => Simulated['lama']) => {
-    const count = rows.filter((row) => answerOf(row) === 'ya').length
-    return count > 0 && count < SMALLEST
-  }
-  const asked = formatAngka('id', rows.length)
+  const unit = before.isPersonal ? 'Orang' : 'Keluarga'
   return [
+    lookMethod(simulation),
+    lookTotals(simulation),
     {
-      title:
-        weight === 1
-          ? `Dampaknya, dari semua ${asked} yang ditanya`
-          : `Dampaknya, diperkirakan dari ${asked} yang ditanya`,
-      columns: ['Ukuran', 'Aturan sekarang', 'Aturan baru'],
-      rows: lookTotals(program, { rows, weight }, tell).map(([name, before, after]) => [
-        ...[name, isFew(({ lama }) => lama) ? CLOSED : before],
-        isFew(({ baru }) => baru) || !moves.every(({ isOpen }) => isOpen) ? CLOSED : after,
-      ]),
+      title: 'Siapa yang berubah',
+      columns: ['Perubahan', unit],
+      rows: EFFECTS.map(([title, test]) => [title, formatCount(simulation, test)]),
     },
+    ...EFFECTS.filter(([, test]) => rows.filter(test).length >= LEAST_SHOWN).map(([title, test]) =>
+      lookGroups(simulation, { title, unit }, test),
+    ),
     {
-      title: 'Siapa yang berubah, menurut wilayah',
-      columns: ['Wilayah', ...COLUMNS],
-      rows: [...regions.map(namaOf), 'Semua'].map((nama, n) => [
-        nama,
-        ...moves.map(({ cells }) => cells[n] ?? ''),
-      ]),
-    },
-    {
-      title: 'Kelompok rentan di antaranya',
-      columns: ['Kelompok', ...COLUMNS],
-      rows: GROUPS.map((group) => [
-        GROUP_NAMES[group],
-        ...[gains, loses]
-          .map((test) => rows.filter((row) => row[group] && test(row)).length)
-          .map((count) => (count > 0 && count < SMALLEST ? CLOSED : tell(count))),
+      title: 'Menurut wilayah',
+      columns: ['Wilayah', GAINS, LOSES],
+      rows: regions.map((kode) => [
+        namaOf(kode),
+        ...[gains, loses].map((test) =>
+          formatCount(simulation, test, (row) => row.kode_kabkota.startsWith(kode)),
+        ),
       ]),
     },
   ]
 }
 
-function lookTotals(
-  { file }: Program,
-  { rows, weight }: Simulation,
-  tell: (count: number) => string,
-): [name: string, before: string, after: string][] {
-  const times = PER_YEAR[file.jumlah?.per ?? 'tahun'] * weight
-  const cost = (of: (row: Simulated) => number) => Math.round(sumBy(rows, (row) => of(row)) * times)
-  const [before, after] = [cost((row) => row.lamaRupiah), cost((row) => row.baruRupiah)]
-  const [was, is] = [rows.filter(({ lama }) => lama === 'ya'), rows.filter(({ baru }) => baru === 'ya')]
-  return [
-    ['Memenuhi syarat', tell(was.length), tell(is.length)],
-    ...(before + after > 0
-      ? [
-          ['Biaya setahun bila semuanya dilayani', rupiah(before), rupiah(after)] satisfies [
-            string,
-            string,
-            string,
-          ],
-        ]
-      : []),
+/** A draft stores this with its figures, so it stays true of them. */
+function lookMethod({ rows, weight, before }: Simulation): Section {
+  const asked = formatAngka('id', roundToTens(rows.length))
+  const counts =
+    weight === 1
+      ? `dibulatkan ke puluhan, supaya tidak ada yang dapat dikenali. “<${LEAST_SHOWN}” bisa juga nol.`
+      : `perkiraan dari contoh ${asked}. “Sedikit” berarti kurang dari ${LEAST_SHOWN} dalam contoh itu, bisa juga nol.`
+  const groups = before.isPersonal
+    ? 'seseorang dapat masuk beberapa kelompok.'
+    : 'keluarga dihitung bila salah satu anggotanya termasuk.'
+  return {
+    title: 'Cara membacanya',
+    rows: [
+      ['Angka', counts],
+      ['Kelompok', groups],
+    ],
+  }
+}
+
+function lookTotals(simulation: Simulation): Section {
+  const { before, after, weight } = simulation
+  const sides = ['lama', 'baru'] as const
+  const costs = [formatCost(simulation, before, 'lamaRupiah'), formatCost(simulation, after, 'baruRupiah')]
+  return {
+    title: weight === 1 ? 'Dampaknya, dari semua yang tercatat' : 'Dampaknya, diperkirakan dari contoh',
+    columns: ['Ukuran', 'Aturan lama', 'Aturan baru'],
+    rows: [
+      ['Memenuhi syarat', ...sides.map((side) => formatCount(simulation, (row) => row[side] === 'ya'))],
+      ...(largestAmount(before) > 0 ? [['Biaya setahun bila semuanya dilayani', ...costs]] : []),
+    ],
+  }
+}
+
+/** Of those who would come in it matters whether they get any aid; of the others, whether they get this one. */
+function lookGroups(
+  simulation: Simulation,
+  { title, unit }: { title: string; unit: string },
+  isAffected: Test,
+): Section {
+  const { program, file } = simulation.before
+  const isAny = isAffected === gains || file.bentuk === 'daftar'
+  const receives: Test = ({ menerima }) => (isAny ? menerima.length > 0 : menerima.includes(program))
+  const line = (name: string, isIn: Test): string[] => [
+    name,
+    formatCount(simulation, isAffected, isIn),
+    formatCount(simulation, isAffected, isIn, receives),
   ]
+  return {
+    title,
+    columns: ['Kelompok', unit, isAny ? 'Kini menerima bantuan apa pun' : 'Kini menerima program ini'],
+    rows: [
+      line('Semua', () => true),
+      ...GROUPS.map((group) => line(GROUP_NAMES[group], (row) => row[group])),
+    ],
+  }
+}
+
+function formatCount({ rows, weight }: Simulation, ...tests: Test[]): string {
+  const count = rows.filter((row) => tests.every((test) => test(row))).length
+  if (count < LEAST_SHOWN) return weight === 1 ? `<${LEAST_SHOWN}` : 'sedikit'
+  return formatAngka('id', roundToTens(roundToTens(count) * weight))
+}
+
+/** In tens of the largest amount: an exact cost, divided by the amount, would be the exact count. */
+function formatCost(
+  { rows, weight }: Simulation,
+  program: Program,
+  side: 'lamaRupiah' | 'baruRupiah',
+): string {
+  const amount = largestAmount(program)
+  const places = sumBy(rows, (row) => row[side]) / amount
+  if (places < LEAST_SHOWN || rows.filter((row) => row[side] > 0).length < LEAST_SHOWN) return 'ditutup'
+  return rupiah(
+    roundToTens(roundToTens(places) * weight) * amount * PER_YEAR[program.file.jumlah?.per ?? 'tahun'],
+  )
+}
+
+function largestAmount({ file: { jumlah, komponen = [] } }: Program): number {
+  return Math.max(jumlah?.nilai ?? 0, ...komponen.map((one) => one.jumlah))
+}
+
+function roundToTens(count: number): number {
+  return Math.round(count / SMALLEST) * SMALLEST
 }

@@ -13,6 +13,8 @@ import { lookSimulation } from './look-simulation.ts'
 import { type Numbers, numbersOf, withNumbers } from './numbers.ts'
 import type { Program } from './program.ts'
 import { CHANGE_FIELDS, requireChange } from './publish-program.ts'
+import { findUnheld } from './published-store.ts'
+import { noteFiles } from './rancangan/note-files.ts'
 import { simulate } from './simulate.ts'
 
 /**
@@ -22,14 +24,18 @@ import { simulate } from './simulate.ts'
 export const openRancangan = defineOfficeAct('program', 'openRancangan', {
   correction: { final: 'diumumkan' },
   oleh: ['pusdatin', 'kepala_opd'],
+  isClaimedLast: true,
   fields: {
     ...CHANGE_FIELDS,
     sebab_rancangan: Type.String({ minLength: 10, maxLength: 1000 }),
     tanggapan_sampai: Tanggal,
   },
   async run(act, { peristiwa_id: rancangan_id, sebab_rancangan: sebab, tanggapan_sampai: sampai, ...input }) {
-    const { program, numbers, kode_kabkota } = await requireChange(act, input)
+    const { program: inForce, numbers, kode_kabkota } = await requireChange(act, input)
     const { periode } = input
+    // a draft that goes back on a held decree starts from that decree
+    const isBack = sayChange(inForce, numbers) === ''
+    const program = (isBack && (await findUnheld(act, inForce.program, periode))) || inForce
     const mulai = `${periode}-01`
     if (sampai <= dateOf(act.now) || sampai >= mulai)
       throw new Problem('masukan.tidak_sah', {}, undefined, { tanggapan_sampai: 'galat.tanggapan_sampai' })
@@ -40,6 +46,7 @@ export const openRancangan = defineOfficeAct('program', 'openRancangan', {
       ...{ mulai, sampai, petugas_id: act.actor.petugas_id, waktu: act.now },
     }
     if ((await insertRows(act.tx, 'rancangan', [row], sql`do nothing`)) === 0) return
+    await noteFiles(act, program.program)
     const isi = { rancangan_id, program: program.program, nilai: numbers, periode, sampai }
     await recordAudit(act, {
       jenis: 'program.open',
@@ -67,5 +74,5 @@ async function countEffect(act: Act, program: Program, numbers: Numbers, periode
     select kode, nama from wilayah where tingkat <= 2`.execute(act.tx)
   const namaOf = new Map(rows.map(({ kode, nama }) => [kode, nama]))
   const simulation = await simulate(act, program, withNumbers(program, numbers), periode)
-  return lookSimulation(program, simulation, (kode) => namaOf.get(kode) ?? kode)
+  return lookSimulation(simulation, (kode) => namaOf.get(kode) ?? kode)
 }

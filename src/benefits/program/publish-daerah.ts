@@ -7,6 +7,7 @@ import { Dasar } from '../../core/perkara/fields.ts'
 import { defineRecordedAct } from '../../core/perkara/pencatatan.ts'
 import { findUsul } from '../../core/perkara/usul-store.ts'
 import { type Change, CHANGE_FIELDS, requireChange } from './publish-program.ts'
+import { EARLY_FIELDS, Held, lookEarly, settleEarly } from './rancangan/decide-early.ts'
 
 /**
  * Changes numbers of a regency's own programme: the head proposes it, and the regent publishes it. Lists that were decided before keep
@@ -17,12 +18,17 @@ export const publishDaerah = defineOfficeAct('daerah', 'publishDaerah', {
   oleh: ['penandatangan'],
   kedua: 'kepala_opd',
   dengan: 'bupati',
-  fields: { ...CHANGE_FIELDS, dasar: Dasar },
+  fields: { ...CHANGE_FIELDS, dasar: Dasar, ...EARLY_FIELDS },
+  about: lookEarly,
+  hands: Held,
   tanda: () => ({}),
   async check(act, input) {
     await requireChange(act, input)
   },
-  run: (act, input) => publish(act, input, input.dasar),
+  async run(act, input) {
+    await publish(act, input, input.dasar)
+    return settleEarly(act, input)
+  },
 })
 
 /** The same, from the decree of a regent who does not sign in. */
@@ -30,11 +36,16 @@ export const recordAngkaDaerah = defineRecordedAct('daerah', 'recordAngkaDaerah'
   correction: 'again',
   pihak: 'bupati',
   isFromRow: true,
-  fields: CHANGE_FIELDS,
+  fields: { ...CHANGE_FIELDS, ...EARLY_FIELDS },
+  about: lookEarly,
+  hands: Held,
   async check(act, input) {
     if (!(await isPublished(act, input.peristiwa_id))) await requireChange(act, input)
   },
-  run: (act, input) => publish(act, input, input.nomor_dokumen),
+  async run(act, input) {
+    await publish(act, input, input.nomor_dokumen)
+    return settleEarly(act, input)
+  },
 })
 
 async function publish(act: Act, input: Change & { peristiwa_id: string }, dasar: string): Promise<void> {

@@ -15,7 +15,8 @@ import { findTakenOver, isOwnProgram, kabkotaOf } from './daerah.ts'
 import { pickNewest, PROGRAMS, SERVED } from './load-programs.ts'
 import { type Numbers, readNumbers, writeNumbers } from './numbers.ts'
 import type { Program } from './program.ts'
-import { readPrograms } from './published-store.ts'
+import { findUnheld, readPrograms } from './published-store.ts'
+import { EARLY_FIELDS, Held, lookEarly, settleEarly } from './rancangan/decide-early.ts'
 
 /** Other numbers for a programme, one a line, from a month on. */
 export interface Change {
@@ -39,13 +40,20 @@ export const publishProgram = defineOfficeAct('program', 'publishProgram', {
   correction: 'again',
   oleh: ['menteri'],
   kedua: 'pusdatin',
-  fields: { ...CHANGE_FIELDS, dasar: Dasar },
+  fields: { ...CHANGE_FIELDS, dasar: Dasar, ...EARLY_FIELDS },
+  about: lookEarly,
+  hands: Held,
   tanda: () => ({}),
   async check(act, input) {
     await requireChange(act, input)
   },
-  async run(act, { peristiwa_id: program_nilai_id, dasar, ...input }, first) {
+  async run(act, input, first) {
     if (!first) throw new Error('proposed by nobody')
+    const { peristiwa_id: program_nilai_id, dasar } = input
+    const stored = await sql`select from program_nilai where program_nilai_id = ${program_nilai_id}`.execute(
+      act.tx,
+    )
+    if (stored.rows.length > 0) return settleEarly(act, input)
     const { numbers } = await requireChange(act, input)
     const { kode_program: program, periode } = input
     const perbaikan = periode <= periodeOf(act.now) ? periode : null
@@ -60,9 +68,10 @@ export const publishProgram = defineOfficeAct('program', 'publishProgram', {
       nilai,
       ...signed,
     }))
-    if ((await insertRows(act.tx, 'program_nilai', rows, sql`do nothing`)) === 0) return
+    await insertRows(act.tx, 'program_nilai', rows)
     const isi = { dasar, nilai: numbers, periode, program }
     await recordAudit(act, { jenis: 'program.publish', kode_kabkota: NASIONAL, subject_id: null, isi })
+    return settleEarly(act, input)
   },
 })
 
@@ -88,7 +97,10 @@ export async function requireChange(
   if (isNational && kode_kabkota !== null && (await findTakenOver(act, kode_kabkota)).includes(kode_program))
     throw refuse('kode_program', 'galat.milik_daerah')
   const numbers = readNumbers(program.file, angka_baru)
-  if (!numbers || writeNumbers(program.file, numbers) === '') throw refuse('angka_baru', 'galat.angka_baru')
+  // going back on a held decree is a change too
+  const unheld = (await findUnheld(act, kode_program, periode)) ?? program
+  if (!numbers || [program, unheld].every(({ file }) => writeNumbers(file, numbers) === ''))
+    throw refuse('angka_baru', 'galat.angka_baru')
   return { program, numbers, kode_kabkota: isNational ? null : kode_kabkota }
 }
 

@@ -9,8 +9,6 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Section } from '../../core/perkara/look.ts'
 
-const MOST = 200
-
 /** What somebody thinks of a change of a programme's numbers. `nama`: who says so, if they say it. */
 export interface Tanggapan {
   nama: string
@@ -35,32 +33,26 @@ export async function addTanggapan(act: Act, rancangan_id: string, { nama, isi }
   })
 }
 
-/** The drafts of a programme that were opened to everybody, newest first, and what people wrote. */
-export async function lookTanggapan(act: Act, program: string): Promise<Section[]> {
-  const { rows } = await sql<{ rancangan_id: string; angka_baru: string; sampai: string }>`
-    select rancangan_id, angka_baru, sampai from rancangan where program = ${program} order by waktu desc limit 5`.execute(
-    act.tx,
-  )
-  const { rows: written } = await sql<{
-    tanggapan_id: string
-    rancangan_id: string
-    isi_enc: Buffer
-    waktu: Date
-  }>`
-    select tanggapan_id, rancangan_id, isi_enc, waktu from tanggapan
-    where rancangan_id = any (${rows.map((row) => row.rancangan_id)}::uuid[]) order by waktu desc limit ${MOST}`.execute(
-    act.tx,
-  )
-  return rows.map(({ rancangan_id, angka_baru, sampai }) => ({
-    title: `Tanggapan sampai ${formatTanggal(sampai)}: ${angka_baru.replaceAll('\n', '; ')}`,
+/** What people wrote about a draft, newest first. `most`: null for all. */
+export async function lookTanggapan(act: Act, rancangan_id: string, most: number | null): Promise<Section> {
+  const { rows } = await sql<{ tanggapan_id: string; isi_enc: Buffer; waktu: Date }>`
+    select tanggapan_id, isi_enc, waktu from tanggapan where rancangan_id = ${rancangan_id}
+    order by waktu desc ${most === null ? sql`` : sql`limit ${most}`}`.execute(act.tx)
+  return {
+    title: rows.length === most ? `${most} tanggapan terbaru` : `Tanggapan yang masuk: ${rows.length}`,
     columns: ['Hari', 'Dari', 'Pendapatnya'],
-    rows: written
-      .filter((one) => one.rancangan_id === rancangan_id)
-      .map(({ tanggapan_id, isi_enc, waktu }) => {
-        const { nama, isi } = open(act, tanggapan_id, isi_enc)
-        return [formatTanggal(dateOf(waktu)), nama || 'tidak disebut', isi]
-      }),
-  }))
+    isWordy: true,
+    rows: rows.map(({ tanggapan_id, isi_enc, waktu }) => {
+      const { nama, isi } = open(act, tanggapan_id, isi_enc)
+      return [formatTanggal(dateOf(waktu)), nama || 'tidak disebut', isi]
+    }),
+  }
+}
+
+export async function hasTanggapanAfter({ tx }: Act, rancangan_id: string, waktu: Date): Promise<boolean> {
+  const { rows } = await sql`
+    select waktu from tanggapan where rancangan_id = ${rancangan_id} and waktu > ${waktu} limit 1`.execute(tx)
+  return rows.length > 0
 }
 
 function open(act: Act, tanggapan_id: string, isi_enc: Buffer): Tanggapan {

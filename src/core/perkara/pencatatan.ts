@@ -9,7 +9,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct, type OfficeInput, type Proposer } from './act.ts'
 import type { Correction } from './correction.ts'
 import { Dasar, FileField, Tanggal } from './fields.ts'
-import type { Section } from './look.ts'
+import type { LookAbout, Section } from './look.ts'
 import type { ActTable } from '../table/table-act.ts'
 import { todayOf } from '../periode/local-day.ts'
 
@@ -36,6 +36,7 @@ export function defineRecordedAct<F extends TProperties, R extends TSchema = TSc
     fields: F
     hands?: R
     isFromRow?: true
+    about?: LookAbout
     table?: ActTable<NoInfer<OfficeInput<F>>>
     /** As in `defineOfficeAct`: both officers sign what reaches far. */
     tanda?: (act: Act, input: RecordedInput<F>) => Promise<JsonObject> | JsonObject

@@ -35,6 +35,7 @@ export const ACT_ORDER: readonly string[] = [
   'proposeDaerah', 'previewDaerah', 'decideDaerah', 'recordDaerah', 'repeatDaerah', 'publishDaerah',
     'recordAngkaDaerah',
   'recordDesil', 'recordKuota', 'recordKuotaDecree', 'rankKeluarga', 'openRancangan', 'publishProgram',
+    'answerRancangan', 'explainRancangan',
   'promiseBenih', 'openBenih', 'previewMonth', 'repeatList', 'determineMonth', 'correctMonth', 'decideDaftar',
   'checkJawaban', 'typeJawaban', 'recordJawaban', 'takeBackJawaban', 'closeTugasJawaban',
   'confirmCatatan', 'refuseCatatan', 'recordPembayaran', 'takePenerima', 'decideSusulan', 'traceDaftar',

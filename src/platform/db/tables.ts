@@ -2911,6 +2911,21 @@ export interface Rancangan {
   waktu: Generated<Date>
   hari: GeneratedAlways<string>
   kode_wilayah: Generated<string>
+  dijaga_sejak: Date | null
+}
+
+export interface RancanganCatatan {
+  catatan_id: string
+  program: string
+  urutan: number
+  jenis: string
+  rancangan_id: string | null
+  putusan_id: string | null
+  isi: string | null
+  versi: Json | null
+  kode_wilayah: string
+  petugas_id: string | null
+  waktu: Generated<Date>
 }
 
 export interface RateCount {
@@ -3739,6 +3754,7 @@ export interface DB {
   putaran: Putaran
   ramalan: Ramalan
   rancangan: Rancangan
+  rancangan_catatan: RancanganCatatan
   rate_count: RateCount
   rekonsiliasi: Rekonsiliasi
   rencana: Rencana

@@ -19,6 +19,7 @@ import { runRepeat } from '../../../src/benefits/penetapan/repeat-list.ts'
 import { freezeBatch } from '../../../src/benefits/pengesahan/freeze-batch.ts'
 import { openRancangan } from '../../../src/benefits/program/open-rancangan.ts'
 import { addTanggapan } from '../../../src/benefits/program/tanggapan-store.ts'
+import { readDecided } from '../../../src/benefits/program/published-store.ts'
 import { publishProgram } from '../../../src/benefits/program/publish-program.ts'
 import { fillQuestions, type FormAnswers, openCase, Reader, receiptOf } from '../browser.ts'
 import { caseWeb } from '../case-web.ts'
@@ -297,6 +298,28 @@ test('the head opens a draft to comments, and reads them', async () => {
     addTanggapan(a, rancangan_id, { nama: '', isi: 'Kami setuju sekali.' }),
   )
   assert.match((await ask('hendra', 'GET', '/petugas/program/BERAS/aturan')).body, /Kami setuju sekali/)
+})
+
+test('a recorded decree about an open draft is held until the head publishes its reason', async () => {
+  const [{ rancangan_id }] = (await testDb.owner.query('select rancangan_id from rancangan')).rows
+  const change = Object.entries({ ...BERAS, periode: '2026-12', angka_baru: 'umur_min: 65' })
+  const record = '/petugas/daerah/recordAngkaDaerah'
+  await fillForm(office, 'budi', record, [...change, ...DECREE])
+  assert.match((await ask('hendra', 'GET', '/petugas/daerah')).body, /Bila terbit tanpa alasan/)
+  await fillForm(office, 'hendra', '/petugas/daerah', [], record)
+  const readAge = async () =>
+    (await act(regency, 'sistem', (a) => readDecided(a, { periode: '2026-12', kode_kabkota: '3201' }))).find(
+      ({ program }) => program === 'BERAS',
+    )?.file.parameter?.['umur_min']?.nilai
+  assert.equal(await readAge(), 70)
+  assert.match((await site.inject('/rancangan')).body, /belum berlaku/)
+  await fillForm(office, 'hendra', `/petugas/program/explainRancangan?rancangan_id=${rancangan_id}`, [
+    ['sebab_dini', 'APBD disahkan pekan ini.'],
+  ])
+  assert.equal(await readAge(), 65)
+  assert.match((await site.inject('/rancangan')).body, /Terbit sesuai rancangan.*APBD disahkan/s)
+  // the story goes on with the file's age
+  await testDb.owner.query("delete from angka_daerah where nama = 'umur_min'")
 })
 
 test('a correction answers a refusal again, and takes no place away', async () => {

@@ -8,7 +8,7 @@ import { PeriodeDaftar, Uuid } from '../../../core/perkara/fields.ts'
 import { findUsul } from '../../../core/perkara/usul-store.ts'
 import { findServed } from '../../../benefits/anggaran/own-anggaran.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'
-import { programAddress } from '../../../benefits/program/look-program.ts'
+import { programAddress, rulesAddress } from '../../../benefits/program/look-program.ts'
 import { findProgramOf } from './read-details.ts'
 
 /** The page of the programme that a form was about, or was opened from. A second officer sends only the request's id. */
@@ -24,6 +24,7 @@ export async function findLanding(
   if (!program) return undefined
   if (PROGRAMS.every((one) => one.program !== program) && !(await findAnggaran(act, program)))
     return undefined
+  if ('rancangan_id' in sent) return rulesAddress(program)
   const periode = Value.Check(PeriodeDaftar, sent['periode']) ? monthOf(sent['periode']) : undefined
   return programAddress(program, { periode })
 }

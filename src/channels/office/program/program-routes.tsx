@@ -26,7 +26,7 @@ import { publishDaerah, recordAngkaDaerah } from '../../../benefits/program/publ
 import { findLastDecided, publishProgram } from '../../../benefits/program/publish-program.ts'
 import { findPublished, readPrograms } from '../../../benefits/program/published-store.ts'
 import { simulate } from '../../../benefits/program/simulate.ts'
-import { lookTanggapan } from '../../../benefits/program/tanggapan-store.ts'
+import { lookDrafts } from '../../../benefits/program/rancangan/look-rancangan.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { hasPart, type OfficeDeps } from '../frame/office.ts'
 import { listPages } from '../frame/pages.ts'
@@ -125,10 +125,8 @@ function addRulePages(scope: FastifyInstance, deps: OfficeDeps): void {
       const periode = nextPeriode(periodeOf(act.now))
       const sections =
         chosen && change !== ''
-          ? lookSimulation(
-              program,
-              await simulate(act, program, withNumbers(program, chosen), periode),
-              (kode) => deps.wilayah.nama(kode),
+          ? lookSimulation(await simulate(act, program, withNumbers(program, chosen), periode), (kode) =>
+              deps.wilayah.nama(kode),
             )
           : []
       const decided = await findLastDecided(act, program.program)
@@ -148,7 +146,7 @@ async function readRules(
   const sections = await showIn('id', async () => [
     ...lookProgram(program, periodeOf(act.now), (place) => deps.wilayah.nama(place)),
     ...lookPublished(program, await findPublished(act, kode)),
-    ...(mayDraft(act, program) ? await lookTanggapan(act, kode) : []),
+    ...(await lookDrafts(act, kode)),
   ])
   return { program, sections, canDraft: mayDraft(act, program) && isOpen(program, act) }
 }

@@ -124,14 +124,11 @@ test('a family with a protected member shows neither amounts nor its members’ 
 })
 
 test('pusdatin tries other numbers, and nothing is stored; a few people are never counted out', async () => {
-  for (let n = 0; n < 12; n += 1) await createListed(`Keluarga ${n}`, 5)
-  await testDb.owner.query(`update individu set tanggal_lahir = '1950-08-17' where individu_id = $1`, [
-    ujang.individu_id,
-  ])
+  for (let n = 0; n < 16; n += 1) await createListed(`Keluarga ${n}`, 5)
   const tried = await read('ratna', '/petugas/program/BPNT/coba?desil_maks=5&jumlah=200.000')
-  assert.match(tried, /Memenuhi syarat 1?\d? ?ditutup|Memenuhi syarat \d+ 1\d/)
-  assert.match(tried, /Kabupaten Bogor 13 0/)
-  assert.match(tried, /70 tahun ke atas ditutup 0/, 'one old man among them')
+  assert.match(tried, /Memenuhi syarat &lt;15 20/)
+  assert.match(tried, /Kabupaten Bogor 20 &lt;15/)
+  assert.match(tried, /bantuan apa pun Semua 20 &lt;15 60 tahun ke atas 20/)
   assert.match(tried, /Usulkan kepada Menteri/)
   assert.match(await read('ratna', '/petugas/program/BPNT/coba?desil_maks=11'), /di luar batasnya/)
   assert.match(
@@ -139,8 +136,8 @@ test('pusdatin tries other numbers, and nothing is stored; a few people are neve
     /sama dengan yang berlaku sekarang/,
   )
   const few = await read('ratna', '/petugas/program/BPNT/coba?desil_maks=1')
-  assert.match(few, /Kabupaten Bogor 0 ditutup/)
-  assert.match(few, /Memenuhi syarat ditutup ditutup/, 'also how many it is today')
+  assert.match(few, /Kabupaten Bogor &lt;15 &lt;15/)
+  assert.match(few, /Memenuhi syarat &lt;15 &lt;15/, 'also how many it is today')
   assert.equal((await ask('budi', 'GET', '/petugas/program/BPNT/coba')).statusCode, 403)
   const { rows } = await testDb.owner.query('select from program_nilai')
   assert.equal(rows.length, 0)
@@ -164,7 +161,7 @@ test('anybody says what they think of a draft until its last day, and the minist
   await open('2026-11-11')
   const { body } = await page.inject('/rancangan')
   assert.match(body, /Peringkat tertinggi yang masih dilayani: dari 4 menjadi 5/)
-  assert.match(body, /Harga beras naik\.[^]*Kabupaten Bogor<\/th>[^]*?>13</)
+  assert.match(body, /Harga beras naik\.[^]*Kabupaten Bogor<\/th>[^]*?>20</)
   const rancangan_id = /name="rancangan_id" value="([^"]+)"/.exec(body)?.[1]
   const say = async (isi: string) => {
     const payload = { rancangan_id, nama: 'Yayasan Contoh', isi }
@@ -179,7 +176,7 @@ test('anybody says what they think of a draft until its last day, and the minist
   assert.ok((await findRequest(regency, afraid.isi))?.mendesak)
   await testDb.setJam('2026-11-12T00:00:00+07:00')
   assert.equal(await say('Terlambat.'), 404)
-  assert.doesNotMatch((await page.inject('/rancangan')).body, /Harga beras/)
+  assert.match((await page.inject('/rancangan')).body, /Rancangan sebelumnya.*Belum diputuskan/s)
   await testDb.setJam(WINDOW_OPEN)
 })
 

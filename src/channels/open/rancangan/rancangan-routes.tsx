@@ -15,8 +15,8 @@ import { renderPage } from '../../../platform/web/page.tsx'
 import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
 import { watchWords } from '../../citizen/danger/watch-form.tsx'
-import { RancanganPage } from './rancangan-pages.tsx'
-import { findOpenRancangan } from './rancangan-store.ts'
+import { RancanganPage, type Sent } from './rancangan-pages.tsx'
+import { readPublicDrafts } from './rancangan-store.ts'
 
 export interface RancanganDeps {
   setara: ActDeps
@@ -24,7 +24,10 @@ export interface RancanganDeps {
   sharedCounts: SharedCounts
 }
 
-const Query = Type.Object({ terkirim: Type.Optional(Type.String({ maxLength: 2 })) })
+const Query = Type.Object({
+  terkirim: Type.Optional(Type.String({ maxLength: 2 })),
+  rancangan_id: Type.Optional(Uuid),
+})
 const Body = Type.Object({
   rancangan_id: Uuid,
   nama: Type.String({ maxLength: 200, default: '' }),
@@ -34,7 +37,7 @@ const Body = Type.Object({
 const ANYBODY = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: NASIONAL, desa: '' } as const
 const AN_HOUR = 20
 
-/** GET and POST /rancangan in each language: changes of aid rules that are open to comments. */
+/** GET and POST /rancangan in each language: changes of aid rules to comment on, and what became of them. */
 export function addRancanganRoutes(
   app: FastifyInstance,
   { setara, publik, sharedCounts }: RancanganDeps,
@@ -44,33 +47,34 @@ export function addRancanganRoutes(
     const path = addressOf(bahasa, '/rancangan')
     const routes = app.withTypeProvider<TypeBoxTypeProvider>()
     routes.get(path, { schema: { querystring: Query } }, async (request, reply) => {
-      const list = await findOpenRancangan(publik)
-      const isSent = request.query.terkirim !== undefined
-      const page = <RancanganPage context={pageContext(request)} list={list} isSent={isSent} />
+      const { rancangan_id, terkirim } = request.query
+      const drafts = await readPublicDrafts(publik, rancangan_id)
+      const page = (
+        <RancanganPage context={pageContext(request)} drafts={drafts} isSent={terkirim !== undefined} />
+      )
       return sendAnswer(reply, htmlAnswer(renderPage(page)))
     })
     routes.post(path, { schema: { body: Body } }, async (request, reply) => {
       const { rancangan_id, nama, isi } = request.body
-      if (isi.trim() === '') {
-        const list = await findOpenRancangan(publik)
-        const page = (
-          <RancanganPage context={pageContext(request)} list={list} galat={{ rancangan_id, nama }} />
-        )
-        return sendAnswer(reply, htmlAnswer(renderPage(page), 422))
+      const drafts = await readPublicDrafts(publik, rancangan_id)
+      const show = (status: number, sent: Sent) => {
+        const page = <RancanganPage context={pageContext(request)} drafts={drafts} {...sent} />
+        return sendAnswer(reply, htmlAnswer(renderPage(page), status))
       }
+      const isOpen = drafts.whole.some((one) => one.isOpen)
+      if (isi.trim() === '') return show(422, isOpen ? { galat: { rancangan_id, nama } } : {})
       takeOrRefuse(limit, request.ip)
-      await runAct(setara, ANYBODY, (act) =>
-        addTanggapan(act, rancangan_id, { nama: nama.trim(), isi: isi.trim() }),
-      )
+      if (isOpen)
+        await runAct(setara, ANYBODY, (act) =>
+          addTanggapan(act, rancangan_id, { nama: nama.trim(), isi: isi.trim() }),
+        )
       const raised = await watchWords(request, isi, async (said) => {
         return (await openPertolongan(setara, { ...said, telepon: null, nama: nama.trim() })).isPromised
       })
-      if (!raised) return sendAnswer(reply, redirectAnswer(`${path}?terkirim=ya`))
+      if (!isOpen) return show(404, { late: isi })
       // the numbers to call would not outlast a redirect
-      const page = (
-        <RancanganPage context={pageContext(request)} list={await findOpenRancangan(publik)} isSent />
-      )
-      return sendAnswer(reply, htmlAnswer(renderPage(page)))
+      if (raised) return show(200, { isSent: true })
+      return sendAnswer(reply, redirectAnswer(`${path}?terkirim=ya&rancangan_id=${rancangan_id}`))
     })
   }
 }

@@ -1,25 +1,40 @@
 import type pg from 'pg'
+import { outageOf } from '../../../platform/db/outage.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
 import type { Section } from '../../../core/perkara/look.ts'
+import { type Consultation, readConsultations } from '../../../benefits/program/rancangan/outcome.ts'
+import type { Source } from '../../../benefits/program/rancangan/rancangan-store.ts'
 
-/** A change of a programme's numbers that anybody may comment on. */
-export interface Rancangan {
-  rancangan_id: string
-  program: string
-  /** One number a line, in Indonesian, as the reason and the effect are. */
-  angka_baru: string
-  sebab: string
+export interface WholeDraft extends Consultation {
   dampak: readonly Section[]
-  /** The first day from which it could count. */
-  mulai: string
-  /** The last day for comments. */
-  sampai: string
 }
 
-/** The drafts that are open today, the one that closes first on top. */
-export async function findOpenRancangan(publik: pg.Pool): Promise<Rancangan[]> {
-  const { rows } = await publik.query<Rancangan>(
-    `select rancangan_id, program, angka_baru, sebab, dampak, mulai, sampai from rancangan
-     where sampai >= (jam() at time zone 'Asia/Jakarta')::date order by sampai, rancangan_id`,
+export interface Drafts {
+  whole: readonly WholeDraft[]
+  listed: readonly Consultation[]
+  /** The page is about one draft. */
+  isOne: boolean
+}
+
+/** One draft; or the open ones, the first to close on top, and a list of the others. Problem halaman.tidak_ada. */
+export async function readPublicDrafts(publik: pg.Pool, rancangan_id?: string): Promise<Drafts> {
+  const source: Source = {
+    query: (text, values) => publik.query(text, values),
+    isInReach: (kode) => !outageOf(publik).isAway(kode),
+  }
+  const [clock] = (await publik.query<{ now: Date }>('select jam() as now')).rows
+  if (!clock) throw new Error('the database gave no time')
+  const all = await readConsultations(source, clock.now)
+  const isOne = rancangan_id !== undefined
+  const shown = all.filter((one) => (isOne ? one.rancangan_id === rancangan_id.toLowerCase() : one.isOpen))
+  if (isOne && shown.length === 0) throw new Problem('halaman.tidak_ada')
+  const { rows } = await publik.query<Pick<WholeDraft, 'rancangan_id' | 'dampak'>>(
+    'select rancangan_id, dampak from rancangan where rancangan_id = any ($1)',
+    [shown.map((one) => one.rancangan_id)],
   )
-  return rows
+  const dampakOf = new Map(rows.map((row) => [row.rancangan_id, row.dampak]))
+  const whole = shown
+    .map((one) => ({ ...one, dampak: dampakOf.get(one.rancangan_id) ?? [] }))
+    .toSorted((a, b) => a.sampai.localeCompare(b.sampai))
+  return { whole, listed: isOne ? [] : all.filter(({ isOpen }) => !isOpen), isOne }
 }

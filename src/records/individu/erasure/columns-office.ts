@@ -70,6 +70,7 @@ const NOBODY: Readonly<Record<string, string>> = {
   program_nilai: 'dasar',
   angka_daerah: 'dasar',
   rancangan: 'angka_baru sebab dampak',
+  rancangan_catatan: 'isi versi',
   kuota: 'dasar',
   benih: 'komitmen benih',
   pengesahan: 'akar kode_cek surat_hash nomor_surat sebab_bubar',
