@@ -1,6 +1,7 @@
 import { addDays } from '../../../platform/lib/date.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
 import { planYear, reportToBoard } from './board.ts'
+import { answerNarrowing, openNarrowing } from './consult.ts'
 import { everywhere, ordinaryMonth, reachOut } from './elsewhere.ts'
 import {
   askCorrection,
@@ -143,12 +144,14 @@ function lastDays(today: string): readonly Scene<Saga>[] {
     [ago(7), '14:00', 'adegan.kebijakan', reportToBoard],
     [ago(7), '14:00', '', planYear],
     [ago(6), '09:00', 'adegan.berkasTerbaru', sendLatest],
+    [ago(6), '09:00', '', openNarrowing],
     [ago(5), '09:00', 'adegan.daftarAwal', listMost],
     [ago(4), '09:00', 'adegan.musyawarahDesa', meetInMostVillages],
     [ago(3), '09:00', 'adegan.tanpaKuorum', meetWithoutQuorum],
     [ago(2), '14:00', 'adegan.kunjungan', visitMost],
     [ago(1), '09:00', 'adegan.verifikasiMulai', verifySome],
     [ago(1), '10:00', 'adegan.permintaan', askToday],
+    [ago(1), '10:00', 'adegan.tanggapan', answerNarrowing],
     [ago(1), '14:00', 'adegan.banyakDibuka', lookUpMany],
     [today, '00:10', '', everywhere((stage) => payLate(stage, firstMonthOf(today)))],
     [today, '00:10', 'adegan.rancangan', beginNext],

@@ -50,6 +50,11 @@ export class Visitor {
     })
   }
 
+  /** Comments on a draft rule, without a name. */
+  async comment(rancangan_id: string, isi: string): Promise<void> {
+    await this.#post('/rancangan', { rancangan_id, nama: '', isi })
+  }
+
   /** The status that the page of a case shows. */
   async readStatus({ tiket, pin }: Receipt, path = '/kasus'): Promise<string> {
     const page = await this.#post(path, { tiket, pin })
