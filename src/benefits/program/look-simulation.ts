@@ -15,6 +15,7 @@ const GROUP_NAMES: Readonly<Record<Group, string>> = {
   anak: 'Di bawah 6 tahun',
   hamil: 'Hamil',
 }
+const METHOD = 'Cara membacanya'
 const PER_YEAR = { bulan: 12, triwulan: 4, tahun: 1 } as const
 /** Smaller counts are hidden, zero too, so that no total proves a hidden one to be from 1 to 9. */
 const LEAST_SHOWN = 15
@@ -46,7 +47,7 @@ export function lookSimulation(simulation: Simulation, namaOf: (kode: string) =>
   const unit = before.isPersonal ? 'Orang' : 'Keluarga'
   return [
     lookMethod(simulation),
-    lookTotals(simulation),
+    ...lookTotals(simulation),
     {
       title: 'Siapa yang berubah',
       columns: ['Perubahan', unit],
@@ -79,7 +80,7 @@ function lookMethod({ rows, weight, before }: Simulation): Section {
     ? 'seseorang dapat masuk beberapa kelompok.'
     : 'keluarga dihitung bila salah satu anggotanya termasuk.'
   return {
-    title: 'Cara membacanya',
+    title: METHOD,
     rows: [
       ['Angka', counts],
       ['Kelompok', groups],
@@ -87,18 +88,22 @@ function lookMethod({ rows, weight, before }: Simulation): Section {
   }
 }
 
-function lookTotals(simulation: Simulation): Section {
+function lookTotals(simulation: Simulation): Section[] {
   const { before, after, weight } = simulation
-  const sides = ['lama', 'baru'] as const
-  const costs = [formatCost(simulation, before, 'lamaRupiah'), formatCost(simulation, after, 'baruRupiah')]
-  return {
+  const counts = {
     title: weight === 1 ? 'Dampaknya, dari semua yang tercatat' : 'Dampaknya, diperkirakan dari contoh',
-    columns: ['Ukuran', 'Aturan lama', 'Aturan baru'],
+    columns: ['Aturan', 'Memenuhi syarat'],
     rows: [
-      ['Memenuhi syarat', ...sides.map((side) => formatCount(simulation, (row) => row[side] === 'ya'))],
-      ...(largestAmount(before) > 0 ? [['Biaya setahun bila semuanya dilayani', ...costs]] : []),
+      ['Lama', formatCount(simulation, ({ lama }) => lama === 'ya')],
+      ['Baru', formatCount(simulation, ({ baru }) => baru === 'ya')],
     ],
   }
+  if (largestAmount(before) === 0) return [counts]
+  const rows = [
+    ['Lama', formatCost(simulation, before, 'lamaRupiah')],
+    ['Baru', formatCost(simulation, after, 'baruRupiah')],
+  ]
+  return [counts, { title: 'Bila semuanya dilayani', columns: ['Aturan', 'Biaya setahun'], rows }]
 }
 
 /** Of those who would come in it matters whether they get any aid; of the others, whether they get this one. */
@@ -143,6 +148,24 @@ function formatCost(
   return rupiah(
     roundToTens(roundToTens(places) * weight) * amount * PER_YEAR[program.file.jumlah?.per ?? 'tahun'],
   )
+}
+
+/** Earlier versions stored exact counts and costs. Their drafts now stand side by side, so those are rounded or left out. */
+export function roundEarlier(stored: readonly Section[]): readonly Section[] {
+  if (stored[0]?.title === METHOD) return stored
+  const round = (digits: string): string => {
+    const count = Number(digits.replaceAll('.', ''))
+    return count < LEAST_SHOWN ? 'ditutup' : `±${formatAngka('id', roundToTens(count))}`
+  }
+  return stored.map((section) => ({
+    ...section,
+    title: section.title.replace(/ [\d.]+ yang/, ' yang'),
+    rows: section.rows
+      .filter(([name]) => name !== 'Biaya setahun bila semuanya dilayani')
+      .map((row) =>
+        row.map((cell, n) => (n > 0 && typeof cell === 'string' ? cell.replace(/^[\d.]+$/, round) : cell)),
+      ),
+  }))
 }
 
 function largestAmount({ file: { jumlah, komponen = [] } }: Program): number {

@@ -121,7 +121,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       if (isWaiting) return { verdicts, next: async () => WAITING_PAGE }
       // the steps of a draft lead back to its names; a second officer's form names no programme
       const isOfDraft = declared.noun === 'anggaran' && 'anggaran_id' in { ...body, ...made }
-      if (OF_PROGRAM.includes(declared.noun) && !isOfDraft)
+      if ((OF_PROGRAM.includes(declared.noun) && !isOfDraft) || 'rancangan_id' in declared.fields)
         return { verdicts, next: async (own) => (await findLanding(own, { ...query, ...body })) ?? next }
       const thing = pageOfThing(declared.noun, { ...body, ...made })
       // back to the page that the form was opened from

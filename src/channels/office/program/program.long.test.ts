@@ -126,7 +126,7 @@ test('a family with a protected member shows neither amounts nor its members’ 
 test('pusdatin tries other numbers, and nothing is stored; a few people are never counted out', async () => {
   for (let n = 0; n < 16; n += 1) await createListed(`Keluarga ${n}`, 5)
   const tried = await read('ratna', '/petugas/program/BPNT/coba?desil_maks=5&jumlah=200.000')
-  assert.match(tried, /Memenuhi syarat &lt;15 20/)
+  assert.match(tried, /Memenuhi syarat Lama &lt;15 Baru 20/)
   assert.match(tried, /Kabupaten Bogor 20 &lt;15/)
   assert.match(tried, /bantuan apa pun Semua 20 &lt;15 60 tahun ke atas 20/)
   assert.match(tried, /Usulkan kepada Menteri/)
@@ -137,7 +137,7 @@ test('pusdatin tries other numbers, and nothing is stored; a few people are neve
   )
   const few = await read('ratna', '/petugas/program/BPNT/coba?desil_maks=1')
   assert.match(few, /Kabupaten Bogor &lt;15 &lt;15/)
-  assert.match(few, /Memenuhi syarat &lt;15 &lt;15/, 'also how many it is today')
+  assert.match(few, /Memenuhi syarat Lama &lt;15 Baru &lt;15/, 'also how many it is today')
   assert.equal((await ask('budi', 'GET', '/petugas/program/BPNT/coba')).statusCode, 403)
   const { rows } = await testDb.owner.query('select from program_nilai')
   assert.equal(rows.length, 0)

@@ -64,7 +64,7 @@ export function RancanganPage(props: { context: PageContext; drafts: Drafts } & 
       {!drafts.isOne && <p class="govuk-body-l">{kata.pembuka}</p>}
       {drafts.whole.length === 0 && <p class="govuk-body">{kata.kosong}</p>}
       {drafts.whole.map((draft) => (
-        <section class="kartu">
+        <section>
           <Proposal bahasa={bahasa} draft={draft} />
           <Outcome bahasa={bahasa} draft={draft} />
           {draft.isOpen && <CommentForm bahasa={bahasa} draft={draft} galat={galat} />}

@@ -2,6 +2,7 @@ import type pg from 'pg'
 import { outageOf } from '../../../platform/db/outage.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Section } from '../../../core/perkara/look.ts'
+import { roundEarlier } from '../../../benefits/program/look-simulation.ts'
 import { type Consultation, readConsultations } from '../../../benefits/program/rancangan/outcome.ts'
 import type { Source } from '../../../benefits/program/rancangan/rancangan-store.ts'
 
@@ -32,7 +33,7 @@ export async function readPublicDrafts(publik: pg.Pool, rancangan_id?: string): 
     'select rancangan_id, dampak from rancangan where rancangan_id = any ($1)',
     [shown.map((one) => one.rancangan_id)],
   )
-  const dampakOf = new Map(rows.map((row) => [row.rancangan_id, row.dampak]))
+  const dampakOf = new Map(rows.map((row) => [row.rancangan_id, roundEarlier(row.dampak)]))
   const whole = shown
     .map((one) => ({ ...one, dampak: dampakOf.get(one.rancangan_id) ?? [] }))
     .toSorted((a, b) => a.sampai.localeCompare(b.sampai))

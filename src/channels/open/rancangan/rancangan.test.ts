@@ -184,7 +184,15 @@ test('a draft of an earlier version shows what was published, which is not held 
   await setDay('11-11')
   // as the migration leaves it
   await owner.query('delete from rancangan_catatan')
-  await owner.query('update rancangan set dijaga_sejak = jam()')
+  const rows = [
+    ['Memenuhi syarat', '1.203', '12'],
+    ['Biaya setahun bila semuanya dilayani', 'Rp2.887.200.000', 'Rp180.000.000'],
+  ]
+  const dampak = [
+    { title: 'Dampaknya, dari semua 1.301 yang ditanya', columns: ['Ukuran', 'Lama', 'Baru'], rows },
+  ]
+  await owner.query('update rancangan set dijaga_sejak = jam(), dampak = $1', [JSON.stringify(dampak)])
+  assert.match(await readDraft(id), /semua yang ditanya .* syarat ±1\.200 ditutup Keputusannya/)
   await act(regency, 'sistem', (own) => noteFiles(own))
   assert.equal(await readLimit(), 3)
   assert.match(await readDraft(id), /Terbit sesuai rancangan.*10 November 2026.*Alasannya belum diumumkan/)
@@ -238,7 +246,7 @@ test('a draft says how many of those affected receive aid today, by group; one f
   const effect = await count('desil_maks: 3')
   assert.match(effect, /program ini Semua 40 30 60 tahun ke atas 40 30 Penyandang disabilitas <15 <15 /)
   assert.match(effect, /Perempuan kepala keluarga 20 <15 Komunitas adat 30 20 Belum punya NIK <15 <15/)
-  assert.match(effect, /Rp96\.000\.000 ditutup/, 'the cost of 40, not of 42')
+  assert.match(effect, /Rp96\.000\.000 Baru ditutup/, 'the cost of 40, not of 42')
   assert.equal(await count('desil_maks: 2'), effect)
   assert.match(await count('jumlah: 150000'), /Bantuannya berkurang Kelompok .* Semua 40 30/)
 })
