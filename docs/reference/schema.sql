@@ -4993,11 +4993,11 @@ create table indikator (
   kode_kabkota text not null,
   definisi smallint default 1 not null,
   primary key (periode, kode_wilayah, kode, program, kelompok, kode_kabkota),
-  constraint indikator_kelompok check (((kelompok = '') or (periode ~~ '%T%'))),
   check ((kode_wilayah ~ '^([0-9]{2}){0,2}$')),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2]|T[1-4])$')),
-  constraint indikator_puluhan check ((((bagian >= 0) and (bagian <= dari)) and ((bagian % 10) = 0)
-      and ((dari % 10) = 0)))
+  constraint indikator_puluhan check ((((bagian >= 0) and (bagian <= dari)) and ((((bagian % 10) = 0)
+      and ((dari % 10) = 0)) or (((bagian = 0) or ((bagian >= 10) and ((bagian % 4) = 1))) and ((dari = bagian)
+      or (((dari - bagian) >= 10) and (((dari - bagian) % 4) = 1))))))) not valid
 );
 create index indikator_tempat on indikator (kode_wilayah, periode);
 create policy baca on indikator for select using dalam_lingkup(kode_kabkota, null);
@@ -6237,8 +6237,9 @@ create table corong_berjalan (
   check ((diusulkan_pada ~ '^([0-9]{4}-T[1-4])?$')),
   check ((kode_wilayah ~ '^([0-9]{2}){0,2}$')),
   check ((periode ~ '^[0-9]{4}-(0[1-9]|1[0-2])$')),
-  constraint corong_berjalan_puluhan check ((((bagian >= 0) and (bagian <= dari)) and ((bagian % 10) = 0)
-      and ((dari % 10) = 0)))
+  constraint corong_berjalan_puluhan check ((((bagian >= 0) and (bagian <= dari)) and ((((bagian % 10) = 0)
+      and ((dari % 10) = 0)) or (((bagian = 0) or ((bagian >= 10) and ((bagian % 4) = 1))) and ((dari = bagian)
+      or (((dari - bagian) >= 10) and (((dari - bagian) % 4) = 1))))))) not valid
 );
 create index corong_berjalan_tempat on corong_berjalan (kode_wilayah, periode);
 create policy baca on corong_berjalan for select using dalam_lingkup(kode_kabkota, null);

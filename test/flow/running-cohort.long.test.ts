@@ -9,7 +9,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { actor, createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 
-// A new office: 23 people are proposed in November 2026, and 12 of them pass verification.
+// A new office: 50 people are proposed in November 2026, and 21 of them pass verification. Like 29, that is a count that no key shifts.
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
 const { app } = createWholeApp(regency)
@@ -17,7 +17,7 @@ after(async () => {
   await app.close()
   await testDb.close()
 })
-for (let n = 0; n < 23; n += 1) await createCase(regency, `Warga ${n}`, n < 12 ? 'layak' : 'diajukan')
+for (let n = 0; n < 50; n += 1) await createCase(regency, `Warga ${n}`, n < 21 ? 'layak' : 'diajukan')
 
 async function countOn(day: string): Promise<void> {
   await testDb.setJam(`${day}T00:25:00+07:00`)
@@ -44,16 +44,16 @@ test('a new office has a funnel after its first month, marked as unfinished on t
   await countOn('2026-12-01')
   assert.match(
     await readFunnel('2026-11'),
-    /So far, unfinished\. +People proposed in quarter 4 of 2026, up to the end of November 2026.* Proposed +20–38 +\w+ +10–19 /,
+    /So far, unfinished\. +People proposed in quarter 4 of 2026, up to the end of November 2026.* Proposed +50 +\w+ +21 \(42%\) /,
   )
-  assert.deepEqual(await readLines(), ['2026-11 corong_diverifikasi_berjalan 2026-T4 10 20'])
+  assert.deepEqual(await readLines(), ['2026-11 corong_diverifikasi_berjalan 2026-T4 21 50'])
 })
 
 test('a month is published once, and its lines are those whose hash goes into the log', async () => {
   await testDb.owner.query(`update perkara set created_at = '2025-11-10T09:00+07:00'`)
   await countOn('2026-12-02')
   await testDb.owner.query(`update perkara set created_at = '2026-11-10T09:00+07:00'`)
-  assert.deepEqual(await readLines(), ['2026-11 corong_diverifikasi_berjalan 2026-T4 10 20'])
+  assert.deepEqual(await readLines(), ['2026-11 corong_diverifikasi_berjalan 2026-T4 21 50'])
   const { claims } = await readClaims((await app.inject('/angka/indikator/3201/csv')).rawPayload)
   const logged = (await app.inject('/log/tabel/corong_berjalan/2026-11/3201')).body.trim().split('\n')
   const own = claims.filter(({ nama }) => nama === 'corong_berjalan').map(({ line }) => line)
@@ -66,7 +66,7 @@ test('the final funnel takes the place of the one so far, which earlier months k
   assert.match(await readFunnel('2027-06'), /quarter 4 of 2026, and how far they got in 180 days/)
   assert.match(await readFunnel('2026-11'), /unfinished/)
   assert.deepEqual(await readLines(), [
-    '2027-T2 corong_diverifikasi 2026-T4 10 20',
-    '2026-11 corong_diverifikasi_berjalan 2026-T4 10 20',
+    '2027-T2 corong_diverifikasi 2026-T4 21 50',
+    '2026-11 corong_diverifikasi_berjalan 2026-T4 21 50',
   ])
 })

@@ -223,10 +223,13 @@ test('a payment’s due date and months come with its file, and a wrong one is n
   await testDb.setJam('2026-12-01T00:25:00+07:00')
   await runIndikator(regency.setara, actor('sistem'))
   for (const kode of ['dibayar_penuh', 'dibayar_tepat'])
-    assert.deepEqual(await csvLines(kode, '2026-11'), [
-      ',,Semua orang,10,20,,34,100,sedikit',
-      'BPNT,,Semua orang,10,20,,34,95,sedikit',
-    ])
+    assert.match((await csvLines(kode, '2026-11')).join(' '), /^(,,Semua orang,,(17|21),,,,sedikit) BPNT\1$/)
+  const late = (await ask('hendra', 'GET', '/petugas/indikator/dibayar_tepat?periode=2026-11&wilayah=3201'))
+    .body
+  assert.deepEqual(
+    NAMES.filter((one) => late.includes(`>${one}<`)),
+    NAMES.slice(3, 11),
+  )
 })
 
 test('files and API have every indicator, and an unknown one has no number', async () => {
@@ -263,7 +266,7 @@ test('the head sees who is behind a figure, but nobody sealed; each of them can 
   assert.equal(rows.length, 8)
   assert.match(
     (await ask('gita', 'GET', '/petugas/indikator/dibayar_penuh')).body,
-    /wilayah=3201.*10 dari 20/s,
+    /wilayah=3201.*sekitar (17|21)/s,
   )
   assert.equal((await ask('hendra', 'GET', path.replace('3201', '3202'))).statusCode, 403)
   assert.equal((await ask('rina', 'GET', path)).statusCode, 403)
@@ -272,13 +275,13 @@ test('the head sees who is behind a figure, but nobody sealed; each of them can 
 test('payment news that comes after its month was counted is in the next, and every figure’s list opens', async () => {
   await testDb.setJam('2026-12-10T09:00:00+07:00')
   await upload(
-    NAMES.slice(4, 16).map((nama) => `${nikOf(nama)};BPNT;2026-10;dibayar;2026-11-02;200000;2026-10-31;1`),
+    NAMES.slice(4, 17).map((nama) => `${nikOf(nama)};BPNT;2026-10;dibayar;2026-11-02;200000;2026-10-31;1`),
   )
   await testDb.setJam('2027-01-01T00:25:00+07:00')
   await runIndikator(regency.setara, actor('sistem'))
   // the register knows nothing of October, so their amounts are neither right nor wrong
-  assert.doesNotMatch((await csvLines('dibayar_penuh', '2026-12'))[0] ?? '', /,10,/)
-  assert.equal((await csvLines('dibayar_tepat', '2026-12'))[0], ',,Semua orang,0,10,,0,100,sedikit')
+  assert.doesNotMatch((await csvLines('dibayar_penuh', '2026-12'))[0] ?? '', /,13,/)
+  assert.equal((await csvLines('dibayar_tepat', '2026-12'))[0], ',,Semua orang,,13,,,,sedikit')
   const groups = [
     'corong?kelompok=tunawisma',
     'corong?kelompok=kanal.sms',

@@ -1,7 +1,8 @@
 import { addPeriode } from '../../src/core/periode/periode.ts'
 import { STAGE_CODES } from '../../src/measures/indikator/indikator.ts'
 import { insertIndikator } from '../../src/measures/indikator/indikator-store.ts'
-import { addUp, type Stored } from '../../src/measures/indikator/publish.ts'
+import { addUp } from '../../src/measures/indikator/add-up.ts'
+import type { Stored } from '../../src/measures/indikator/publish.ts'
 import { finishedTriwulan } from '../../src/measures/indikator/triwulan.ts'
 import { act, type Regency } from './regency.ts'
 

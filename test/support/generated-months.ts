@@ -1,3 +1,4 @@
+import { createSecretKey } from 'node:crypto'
 import fc from 'fast-check'
 import { sum, sumBy } from '../../src/platform/lib/sum.ts'
 import { listPrograms } from '../../src/measures/indikator/bound.ts'
@@ -12,18 +13,21 @@ import {
 } from '../../src/measures/indikator/indikator.ts'
 import {
   type Counted,
-  publishCorong,
-  publishMonth,
-  publishRemoval,
   type Split,
-  type Stored,
-} from '../../src/measures/indikator/publish.ts'
+  sumCorong,
+  sumMonth,
+  sumSplit,
+  withTotals,
+} from '../../src/measures/indikator/exact.ts'
+import { publishFigures, type Stored } from '../../src/measures/indikator/publish.ts'
 import { spanOfVillages } from '../../src/measures/indikator/village-tree.ts'
 import { monthsOf } from '../../src/measures/indikator/triwulan.ts'
+import { publishCorong, publishRemoval } from './quarter-in-tens.ts'
 
 export const QUARTER = '2026-T4'
 export const MONTHS = monthsOf(QUARTER)
-export const MONTHLY = FIGURES.filter(({ kala }) => kala === 'bulan')
+export const SECRET = createSecretKey(Buffer.from('padi menguning'))
+const MONTHLY = FIGURES.filter(({ kala }) => kala === 'bulan')
 
 /** The exact counts of a regency's quarter, for every declared figure. */
 export interface Counts {
@@ -62,7 +66,7 @@ function drawRegency(kode: string, draw: Draw): Counts {
   const months = MONTHS.map((periode) => drawMonth(periode, desa, size, draw))
   const traits = () => KELOMPOK.filter(() => draw(2) === 0)
   const split = (program: string, hasil: number, jumlah: number, own: readonly string[]) =>
-    ['', ...own].map((kelompok) => ({ program, kelompok, hasil, jumlah }))
+    ['', ...own].map((kelompok) => ({ program, kelompok, hasil, jumlah, bulan: '2026-04', key: jumlah ** 2 }))
   const funnel = Array.from({ length: draw(20) }).flatMap(() =>
     split('', draw(4), drawCount(size, draw), [...traits(), KANAL[draw(3)] ?? '', JALUR[draw(2)] ?? '']),
   )
@@ -100,39 +104,47 @@ function drawMonth(periode: string, desa: readonly string[], size: number, draw:
     places.set(where, now)
     const other = drawCount(size, draw)
     if (aturan === 'terpisah') return [other, other + now]
-    if (aturan === 'per_penerima') return [draw(1), 1]
+    if (aturan === 'per_penerima') return [Math.min(other, 1), Math.min(other, 1)]
     if (aturan === 'selisih') return [other, other + partOf(now)]
     const whole = kode === 'ditinjau' || kode === 'dilaporkan' ? now : other
     return [partOf(whole), whole]
   }
   return MONTHLY.flatMap((one) =>
     listPrograms(one, periode).flatMap((program) =>
-      desa.map((kode_desa): Counted => {
+      desa.flatMap((kode_desa) => {
         const [bagian, dari] = pairOf(one, program + kode_desa)
-        return { kode: one.kode, program, kode_desa, bagian, dari, diketahui: dari }
+        return countPair({ kode: one.kode, program, kode_desa }, bagian, dari)
       }),
     ),
   )
 }
 
-/** A regency's rows, as the job makes them. */
-export function publishCounts({
-  kode: kode_wilayah,
-  desa,
-  months,
-  funnel,
-  proposals,
-  removals,
-}: Counts): Stored[] {
-  const monthly = MONTHS.flatMap((periode, at) =>
-    publishMonth({ periode, kode_wilayah }, months[at] ?? [], desa),
+export function countPair(
+  cell: Pick<Counted, 'kode' | 'program' | 'kode_desa'>,
+  part: number,
+  whole: number,
+): Counted[] {
+  return [part, whole - part].flatMap((dari, isRest) =>
+    dari === 0
+      ? []
+      : { ...cell, kelompok: '', bagian: isRest ? 0 : dari, dari, diketahui: 10, key: dari ** 2 },
   )
-  const quarter = { periode: QUARTER, kode_wilayah }
-  return [
-    ...monthly,
-    ...publishCorong(quarter, funnel, proposals),
-    ...publishRemoval(quarter, removals, monthly, desa),
-  ]
+}
+
+/** The quarter's rows, as the job makes them. */
+export function publishCounts(all: readonly Counts[]): Stored[] {
+  const exact = all.flatMap(({ kode: kode_wilayah, desa, months, funnel, removals }) => [
+    ...MONTHS.flatMap((periode, at) => sumMonth({ periode, kode_wilayah }, months[at] ?? [], desa)),
+    ...sumCorong({ periode: QUARTER, kode_wilayah, diusulkan_pada: '2026-T2' }, funnel),
+    ...sumSplit({ periode: QUARTER, kode_wilayah, kode: 'dikeluarkan' }, removals),
+  ])
+  return publishFigures(
+    SECRET,
+    withTotals(
+      exact,
+      all.map(({ kode }) => kode),
+    ),
+  )
 }
 
 /** A regency's rows as the last release stored them: each count the top of its villages, without bounds or health insurance. */

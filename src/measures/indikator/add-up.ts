@@ -1,4 +1,4 @@
-import { addExactly, addRounded, type Rounded } from '../../platform/lib/disclosure/add-shares.ts'
+import { addRounded, type Rounded } from '../../platform/lib/disclosure/add-shares.ts'
 import { boundsOf } from '../../platform/lib/disclosure/share.ts'
 import type { Stored } from './publish.ts'
 
@@ -6,11 +6,7 @@ type Bounded = Stored & Rounded
 
 const PROVINCE = 2
 
-/**
- * The regencies' figures with their totals, as they are published. All programmes together, their provinces and the nation are one tree,
- * which is rounded once where the rows bring their exact counts. One programme above the regency is a sum of published numbers: the same
- * counts would otherwise stand in two trees.
- */
+/** The regencies' figures in tens with their totals, as earlier versions added them up. */
 export function addUp(rows: readonly Stored[]): Stored[] {
   const bounded = rows.map((row) => ({ ...row, batas: row.batas ?? boundsOf(row.bagian, row.dari) }))
   const figures = Map.groupBy(bounded, ({ periode, kode, kelompok }) => `${periode} ${kode} ${kelompok}`)
@@ -24,26 +20,17 @@ export function addUp(rows: readonly Stored[]): Stored[] {
       ]
     })
     .filter(({ dari }) => dari > 0)
-    .map(withoutExact)
 }
 
-/** A row without a programme stands for all those that show nothing, unless the total is counted exactly. */
 function addPrograms(rows: readonly Bounded[]): Bounded[] {
-  const isPooled = rows.some(({ program, summand }) => program === '' && !summand)
-  const own = isPooled ? rows.filter(({ program, dari }) => program === '' || dari > 0) : rows
-  return add(own).map((row) => ({ ...row, program: '' }))
+  return add(rows).map((row) => ({ ...row, program: '' }))
 }
 
 /** A regency without a row of the programme may have a few in it. */
 function pick(rows: readonly Bounded[], program: string): Bounded[] {
   const none = rows.map((row) => ({ ...row, program, bagian: 0, dari: 0, batas: boundsOf(0, 0) }))
   const own = rows.filter((row) => row.program === program)
-  return [...own, ...none].slice(0, 1).map(withoutExact)
-}
-
-function withoutExact(row: Bounded): Bounded {
-  const { periode, kode, kode_wilayah, program, kelompok, bagian, dari, batas } = row
-  return { periode, kode, kode_wilayah, program, kelompok, bagian, dari, batas }
+  return [...own, ...none].slice(0, 1)
 }
 
 function withAbove(regencies: readonly Bounded[]): Bounded[] {
@@ -55,10 +42,5 @@ function withAbove(regencies: readonly Bounded[]): Bounded[] {
 
 /** One row with the total and the key of the first; none of none. */
 function add(rows: readonly Bounded[]): Bounded[] {
-  const [first] = rows
-  if (!first || rows.length === 1) return [...rows]
-  const summands = rows.flatMap(({ summand }) => summand ?? [])
-  if (summands.length < rows.length) return [{ ...first, ...addRounded(rows) }]
-  const summand = addExactly(summands)
-  return [{ ...first, bagian: summand.bagian, dari: summand.dari, batas: summand.batas, summand }]
+  return rows.slice(0, 1).map((first) => ({ ...first, ...addRounded(rows) }))
 }

@@ -118,7 +118,7 @@ test('October does not deny that September exists, and November does not deny Oc
 })
 
 test('the next month counts people with PBI-JKN as recipients, and expects no payment news about them', async () => {
-  for (let n = 0; n < 12; n += 1) await createInsured(regency, `Peserta ${'ABCDEFGHIJKL'[n]}`)
+  for (let n = 0; n < 13; n += 1) await createInsured(regency, `Peserta ${'ABCDEFGHIJKLM'[n]}`)
   await testDb.setJam('2026-12-01T00:25:00+07:00')
   await runIndikator(regency.setara, actor('sistem'))
   const all = await findNilai(testDb.db.publik, '3201')
@@ -126,7 +126,7 @@ test('the next month counts people with PBI-JKN as recipients, and expects no pa
     pickNilai(all, { kode, periode: '2026-11', program: 'PBI' })
   assert.deepEqual(
     [figureOf('ditinjau').dari, figureOf('dikeluarkan').dari, figureOf('dilaporkan').dari],
-    [10, 10, 0],
+    [13, 13, 0],
   )
   assert.equal(figureOf('ditinjau').terbit, undefined)
 })

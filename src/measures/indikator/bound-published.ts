@@ -1,7 +1,8 @@
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { addUp } from './add-up.ts'
-import { boundCorong, boundMonth, boundRemoval, type Cell, type Place } from './bound.ts'
+import { boundCorong, boundMonth, boundRemoval, type Cell } from './bound.ts'
+import type { Place } from './exact.ts'
 import { findStored } from './find-indikator.ts'
 import { FIGURES, findIndikator, STAGE_CODES } from './indikator.ts'
 import { findUnbounded, findVillages, insertBatas } from './indikator-store.ts'
@@ -60,7 +61,7 @@ export function boundEarlier(place: Place, stored: readonly Stored[], desa: read
     .filter(({ kode, program }) => findIndikator(kode)?.perProgram === (program !== ''))
     .map(({ kode, program, bagian, dari }): Cell => ({ kode, program, bagian, dari, lost: [lost, lost] }))
   const figures = FIGURES.filter(({ kala }) => kala === 'bulan')
-  return boundMonth(place, cells, { figures, lost: findUnseen(desa), isEarlier: true })
+  return boundMonth(place, cells, { figures, lost: findUnseen(desa) })
 }
 
 /** How many stopped at each stage, from how many reached it. */

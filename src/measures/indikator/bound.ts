@@ -1,5 +1,4 @@
 import { addRounded, type Pair, type Rounded } from '../../platform/lib/disclosure/add-shares.ts'
-import { spanOfTree } from '../../platform/lib/disclosure/floor-tree.ts'
 import {
   addSpans,
   boundApart,
@@ -11,24 +10,21 @@ import {
   tensOf,
 } from '../../platform/lib/disclosure/share.ts'
 import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
-import { sum, sumBy } from '../../platform/lib/sum.ts'
+import { sum } from '../../platform/lib/sum.ts'
 import { isDecidedMonthly, programsOf } from '../../benefits/program/load-programs.ts'
+import type { Place } from './exact.ts'
 import { type Indikator, JALUR, KANAL, KELOMPOK, type Key, STAGE_CODES, TAHAP } from './indikator.ts'
 import type { Stored } from './publish.ts'
 import { INSURANCE } from './rows/place-rows.ts'
 import { lastMonthIn, monthsOf } from './triwulan.ts'
 
-// What the exact counts behind a regency's figures can be, for a reader who knows the rules of publish.ts. It is worked out from the
-// published numbers, so it serves months that were published without bounds too, and tells nothing new about either.
-
-export type Place = Pick<Key, 'periode' | 'kode_wilayah'>
+// What the exact counts can be behind a month that an earlier version published in tens and without bounds. It is worked out from the
+// published numbers, so it tells nothing new. No new month comes here.
 
 /** A rounded figure of one programme. */
 export interface Cell extends Pick<Key, 'kode' | 'program'>, Pair {
   /** The most that rounding took from the part, and from the whole; under the rule `terpisah`, from the rest. */
   lost: readonly [number, number]
-  /** Its exact counts, in a month that is being counted. Only the tens of a sum of those that show nothing are told. */
-  unseen?: Pair
 }
 
 /** The programmes in which any regency may have somebody; '' for a figure that has none. */
@@ -42,14 +38,11 @@ export function listPrograms(
   return [...monthly.map(({ program }) => program), ...insured]
 }
 
-/**
- * A regency's monthly `figures`, also those that show nothing. `lost`: the most that rounding took from such a one. `isEarlier`: no
- * exact count is at hand.
- */
+/** A regency's monthly `figures`, also those that show nothing. `lost`: the most that rounding took from such a one. */
 export function boundMonth(
   place: Place,
   cells: readonly Cell[],
-  { figures, lost, isEarlier }: { figures: readonly Indikator[]; lost: number; isEarlier?: true },
+  { figures, lost }: { figures: readonly Indikator[]; lost: number },
 ): Stored[] {
   const rowsOf = (one: Indikator): (Stored & Rounded)[] => {
     const key = { ...place, kode: one.kode, kelompok: '' }
@@ -58,14 +51,10 @@ export function boundMonth(
     const empty = listPrograms(one, place.periode)
       .filter((program) => !shown.some((cell) => cell.program === program))
       .map((program): Cell => ({ ...key, program, ...noneOf(lost) }))
-    const rows = [...shown, ...empty].map((cell) => {
+    return [...shown, ...empty].map((cell) => {
       const { program, bagian, dari } = cell
       return { ...key, program, bagian, dari, batas: boundCell(one, cell, cells, lost) }
     })
-    if (!one.perProgram || isEarlier) return rows
-    const unseen = own.flatMap((cell) => (cell.dari === 0 && cell.unseen) || [])
-    const batas = boundUnseen(one, unseen, empty.length, lost)
-    return [...rows, { ...key, program: '', bagian: 0, dari: 0, batas }]
   }
   return figures.flatMap((one) => {
     if (one.aturan !== 'per_penerima') return rowsOf(one)
@@ -92,49 +81,24 @@ function boundCell({ aturan }: Indikator, cell: Cell, cells: readonly Cell[], un
   return boundSpans([least, most], whole)
 }
 
-/** All programmes that show nothing, together. Nine for each that could exist would make a small total's range far too wide. */
-function boundUnseen({ aturan }: Indikator, unseen: readonly Pair[], expected: number, lost: number): Bounds {
-  const spanOf = (count: (pair: Pair) => number): Span => {
-    const exact = sumBy(unseen, count)
-    // as a tree, so that their sum never shows that none of them is empty
-    const parts = Array.from({ length: Math.max(1, expected) }, (_, at) => ({
-      kode: String(at),
-      jumlah: Math.min(ROUNDING, Math.max(0, exact - ROUNDING * at)),
-    }))
-    const most = lost > ROUNDING ? lost * parts.length : spanOfTree({ kode: '', parts })[1]
-    return [0, exact > most ? floorTens(exact) + ROUNDING : most]
-  }
-  if (aturan === 'terpisah')
-    return boundApart(
-      spanOf(({ bagian }) => bagian),
-      spanOf(({ bagian, dari }) => dari - bagian),
-    )
-  return boundsOf(0, 0, spanOf(({ dari }) => dari)[1])
-}
-
 /** No complaint is a result too, so its whole is that of the month's recipients. */
 function boundPerRecipient(
   cell: Pick<Cell, 'bagian' | 'lost'>,
   paid: readonly (Stored & Rounded)[],
 ): Rounded {
-  const isPooled = paid.some(({ program }) => program === '')
-  const all = addRounded(paid.filter(({ program, dari }) => !isPooled || program === '' || dari > 0))
+  const all = addRounded(paid)
   const bagian = Math.min(cell.bagian, all.dari)
   const most = bagian === all.dari && bagian > 0 ? all.batas.whole[1] : bagian + cell.lost[0]
   return { bagian, dari: all.dari, batas: boundSpans([bagian, most], all.batas.whole) }
 }
 
 /** A regency's funnel from the published number who stopped at each stage, for everybody ('') and each group, channel and route. */
-export function boundCorong(
-  place: Place,
-  lines: ReadonlyMap<string, readonly number[]>,
-  given?: Span[],
-): Stored[] {
+export function boundCorong(place: Place, lines: ReadonlyMap<string, readonly number[]>): Stored[] {
   const outcomesOf = (kelompok: string) => TAHAP.map((_, at) => lines.get(kelompok)?.[at] ?? 0)
   const all = outcomesOf('')
   // it is at most the sum of three months' proposals, each rounded down
   const total = tensOf(sum(all), monthsOf(place.periode).length)
-  const ofAll = given ?? boundShared(all, total)
+  const ofAll = boundShared(all, total)
   const spans = new Map<string, Span[]>([['', ofAll]])
   for (const kelompok of KELOMPOK) spans.set(kelompok, boundWithin(outcomesOf(kelompok), all, ofAll))
   for (const ways of [KANAL, JALUR]) {

@@ -1,37 +1,70 @@
+import type { KeyObject } from 'node:crypto'
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { hashOf, KEYS } from '../../platform/lib/disclosure/cell-key.ts'
 import { nextPeriode, periodeOf } from '../../core/periode/wib.ts'
+import type { Counted, Split } from './exact.ts'
 import { FIGURES, KELOMPOK } from './indikator.ts'
-import type { Counted, Split } from './publish.ts'
-import { corongRows } from './rows/corong-rows.ts'
+import { cohortRows, corongRows, hasProposals } from './rows/corong-rows.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
 import { PUBLISHED_PROGRAM } from './rows/local-programs.ts'
 import type { Month } from './rows/month.ts'
+
+/** Rows that are alike. `flags` has a bit for each condition that holds of them. */
+interface Alike {
+  program: string
+  flags: number
+  jumlah: number
+  key: number
+}
 
 /** The exact counts of a regency's month, by village. Indicators that read the same rows share one pass over them. */
 export async function countMonth(act: Act, month: Month): Promise<Counted[]> {
   const isCurrent = nextPeriode(month.periode) === periodeOf(month.dihitung)
   const queries = FIGURES.flatMap(({ kode, kala, query }) =>
-    kala === 'bulan' && query && (isCurrent || !query.isCurrent) ? [{ kode, ...query }] : [],
+    kala === 'bulan' && query && (isCurrent || !query.isCurrent)
+      ? [{ kode, dari: 'true', diketahui: 'true', kelompok: [], ...query }]
+      : [],
   )
   const counted: Counted[] = []
   for (const [source, own] of Map.groupBy(queries, ({ rows }) => rows)) {
-    const counts = own.flatMap(({ dari = 'true', bagian, diketahui = 'true' }) =>
-      [bagian, 'true', diketahui].map(
-        (one) => sql`count(*) filter (where (${sql.raw(dari)}) and (${sql.raw(one)}))`,
-      ),
-    )
-    const { rows } = await sql<{ program: string; kode_desa: string; jumlah: number[] }>`
-      select ${PUBLISHED_PROGRAM} as program, kode_desa, array[${sql.join(counts)}]::int[] as jumlah
-      from (${await source(act, month)}) r group by 1, 2`.execute(act.tx)
-    for (const { program, kode_desa, jumlah } of rows)
-      for (const [at, { kode }] of own.entries()) {
-        const [bagian = 0, dari = 0, diketahui = 0] = jumlah.slice(3 * at)
-        counted.push({ kode, program, kode_desa, bagian, dari, diketahui })
+    const conditions = [
+      ...new Set(own.flatMap((one) => [one.dari, one.bagian, one.diketahui, ...one.kelompok])),
+    ]
+    const { rows } = await sql<Alike & { kode_desa: string }>`
+      select ${PUBLISHED_PROGRAM} as program, kode_desa, ${tallySql(act, conditions)}
+      from (${await source(act, month)}) r group by 1, 2, 3`.execute(act.tx)
+    for (const { program, kode_desa, flags, jumlah, key } of rows) {
+      const count = (condition: string): number => ((flags >> conditions.indexOf(condition)) & 1) * jumlah
+      for (const one of own.filter(({ dari }) => count(dari))) {
+        const [bagian, diketahui] = [count(one.bagian), count(one.diketahui)]
+        for (const kelompok of ['', ...one.kelompok.filter(count)])
+          counted.push({ kode: one.kode, program, kelompok, kode_desa, bagian, dari: jumlah, diketahui, key })
       }
+    }
   }
   return counted
 }
+
+/** No rotation replaces the key from which it is derived, and no table holds it. */
+export function secretOf({ keystore }: Pick<Act, 'keystore'>): KeyObject {
+  return keystore.sharedKey('sel', '')
+}
+
+/**
+ * The columns `flags`, `jumlah` and `key`. A record's key is a seeded hash of its id; a meeting has that of its village. The hash only
+ * tells sets of records apart: the noise is an HMAC of their sum.
+ */
+function tallySql(act: Act, conditions: readonly string[]): RawBuilder<unknown> {
+  const seed = sql`${hashOf(secretOf(act), 'seed')}::bigint`
+  const bits = conditions.map((one, at) => `case when ${one} then ${2 ** at} else 0 end`)
+  const hash = sql`coalesce(uuid_hash_extended(coalesce(individu_id, keluarga_id, perkara_id), ${seed}),
+    hashtextextended(kode_desa, ${seed}), 0)`
+  return sql`(${sql.raw(bits.join(' + '))})::int as flags, count(*)::int as jumlah,
+    (sum((${hash} & ${sql.lit(KEYS - 1)})::int) % ${sql.lit(KEYS)})::int as key`
+}
+
+const NO_WAYS = sql`array[]::text[]`
 
 /** The exact funnel that is counted with the month's quarter. */
 export async function countCorong(act: Act, month: Month): Promise<Split[]> {
@@ -39,10 +72,21 @@ export async function countCorong(act: Act, month: Month): Promise<Split[]> {
   return countSplit(act, month, await corongRows(act, month), { hasil: sql`tahap`, ways })
 }
 
+/** How far the people proposed in these quarters had come by the end of the month. */
+export async function countCohorts(act: Act, month: Month, quarters: readonly string[]): Promise<Split[]> {
+  const parts: RawBuilder<unknown>[] = []
+  for (const triwulan of quarters)
+    if (await hasProposals(act, month, triwulan)) parts.push(sql`(${await cohortRows(act, month, triwulan)})`)
+  if (parts.length === 0) return []
+  return countSplit(act, month, sql.join(parts, sql` union all `), { hasil: sql`tahap`, ways: NO_WAYS })
+}
+
 /** The exact removals of the month's quarter. */
 export async function countRemoval(act: Act, month: Month): Promise<Split[]> {
-  const rows = await quarterRemovalRows(act, month)
-  return countSplit(act, month, rows, { hasil: sql`is_keluar::int`, ways: sql`array[]::text[]` })
+  return countSplit(act, month, await quarterRemovalRows(act, month), {
+    hasil: sql`is_keluar::int`,
+    ways: NO_WAYS,
+  })
 }
 
 async function countSplit(
@@ -51,12 +95,11 @@ async function countSplit(
   source: RawBuilder<unknown>,
   by: { hasil: RawBuilder<unknown>; ways: RawBuilder<unknown> },
 ): Promise<Split[]> {
-  const counts = KELOMPOK.map((one) => sql`count(*) filter (where ${sql.ref(one)})`)
-  const { rows } = await sql<Omit<Split, 'kelompok'> & { ways: string[]; groups: number[] }>`
-    select program, ${by.hasil} as hasil, ${by.ways} as ways, count(*)::int as jumlah, array[${sql.join(counts)}]::int[] as groups
-    from (${await withKelompok(act, month, source, KELOMPOK)}) r group by 1, 2, 3`.execute(act.tx)
-  return rows.flatMap(({ program, hasil, ways, jumlah, groups }) => [
-    ...['', ...ways].map((kelompok) => ({ program, kelompok, hasil, jumlah })),
-    ...KELOMPOK.map((kelompok, at) => ({ program, kelompok, hasil, jumlah: groups[at] ?? 0 })),
-  ])
+  const { rows } = await sql<Alike & { hasil: number; hari: string; ways: string[] }>`
+    select ${PUBLISHED_PROGRAM} as program, ${by.hasil} as hasil, ${by.ways} as ways, hari, ${tallySql(act, KELOMPOK)}
+    from (${await withKelompok(act, month, source, KELOMPOK)}) r group by 1, 2, 3, 4, 5`.execute(act.tx)
+  return rows.flatMap(({ ways, flags, hari, ...row }) => {
+    const groups = KELOMPOK.filter((_, at) => (flags >> at) & 1)
+    return ['', ...ways, ...groups].map((kelompok) => ({ ...row, kelompok, bulan: hari.slice(0, 7) }))
+  })
 }

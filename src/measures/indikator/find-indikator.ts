@@ -4,6 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import {
   type Bounds,
   boundsOf,
+  isPerturbed,
   quotable,
   ROUNDING,
   roundShare,
@@ -15,7 +16,6 @@ import { addPeriode } from '../../core/periode/wib.ts'
 import { SERVED } from '../../benefits/program/load-programs.ts'
 import { findTerbitan } from '../survei/published-store.ts'
 import { readBerjalan } from './berjalan/berjalan-store.ts'
-import { type Berjalan, storedOf } from './berjalan/publish-berjalan.ts'
 import {
   findIndikator,
   INDIKATOR,
@@ -35,9 +35,8 @@ import type { Stored } from './publish.ts'
 import { addTriwulan, cohortOf, finishedTriwulan, isTriwulan, lastMonthIn, monthsOf } from './triwulan.ts'
 
 /**
- * `ada`: `persen` is within two points of the truth. `rentang`: only a range is sure. `di_bawah`: the part is under ten, so the share is
- * below `persen`. `sedikit`: the whole is under a hundred, so there is a range at best. `tidak_diketahui`: nothing was recorded, or the
- * whole is under ten; that is never 0 %.
+ * `ada`: there is a `persen`. `sedikit`: the whole is too small for one. `tidak_diketahui`: nothing was recorded, or the whole is hidden;
+ * that is never 0 %. Only months in tens have `rentang`, where only a range is sure, and `di_bawah`, where the share is below `persen`.
  */
 export type Keadaan = 'ada' | 'rentang' | 'di_bawah' | 'sedikit' | 'tidak_diketahui'
 
@@ -89,8 +88,8 @@ export async function findNilaiInside(
   return [...rows.map(nilaiOf), ...[...surveys, ...running.map(runningOf)].filter(isAsked)]
 }
 
-function runningOf(row: Berjalan): Nilai {
-  return { ...nilaiOf(storedOf(row)), diusulkan_pada: row.diusulkan_pada }
+function runningOf(row: Stored): Nilai {
+  return { ...nilaiOf(row), diusulkan_pada: row.diusulkan_pada ?? '' }
 }
 
 /** The counted figures among those, as they are stored. */
@@ -163,6 +162,10 @@ function shareIn(row: Stored): Nilai {
   const { kode, periode, kode_wilayah, program, kelompok, bagian, dari } = row
   const batas = row.batas ?? boundsOf(bagian, dari)
   const counts = { kode, periode, kode_wilayah, program, kelompok, bagian, dari, selang: null, batas }
+  if (isPerturbed(row))
+    return batas.part[0] + batas.rest[0] === 0
+      ? { ...counts, bagian: null, persen: null, keadaan: 'sedikit' }
+      : { ...counts, persen: roundShare((100 * bagian) / dari), keadaan: 'ada' }
   const { nilai, atas } = shareOf(bagian, dari, batas)
   if (dari < LEAST_WHOLE) return { ...counts, persen: null, keadaan: 'sedikit' }
   if (batas.part[1] < SMALLEST)
@@ -178,6 +181,8 @@ export function rangeOf({ keadaan, persen, selang, bagian, dari, batas }: Nilai)
   if (selang) return { nilai: persen, ...selang }
   if (bagian === null || batas === null) return null
   const { bawah, atas } = shareOf(bagian, dari, batas)
+  if (persen !== null && isPerturbed({ bagian, dari }))
+    return { nilai: persen, bawah, atas, margin: Math.ceil(Math.max(persen - bawah, atas - persen)) }
   if (keadaan === 'di_bawah') return { nilai: null, bawah, atas: persen ?? atas }
   return quotable({ nilai: persen, bawah, atas })
 }

@@ -1,12 +1,12 @@
 import { Readable } from 'node:stream'
-import { shareOf } from '../../platform/lib/disclosure/share.ts'
+import { isPerturbed, shareOf } from '../../platform/lib/disclosure/share.ts'
 import { csvLine } from '../../platform/lib/formats/csv-write.ts'
 import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { cohortCells, describeRunning } from './berjalan/berjalan-files.ts'
-import { areFormer } from './definisi.ts'
+import { type DefinisiOf, findDefinisi } from './definisi.ts'
 import { findNilai, findNilaiInside, type Nilai, pickNilai, type Reader } from './find-indikator.ts'
-import { FIGURES, findIndikator, INDIKATOR, REACHED } from './indikator.ts'
+import { DEFINISI, FIGURES, findIndikator, INDIKATOR, REACHED } from './indikator.ts'
 import { sayAturan, sayIndikator, sayLabel } from './indikator-words.ts'
 import { isTriwulan } from './triwulan.ts'
 
@@ -29,8 +29,8 @@ export interface Lines {
   lines: Line[]
   /** All its months were published before shares had bounds, so it keeps the form that it had then. */
   isEarlier: boolean
-  /** All its months were counted by the first definitions, so it keeps their words. */
-  isFormer: boolean
+  /** The newest definitions of its months, whose words it keeps. */
+  definisi: number
   /** Some of its lines have a correction. */
   isCorrected: boolean
 }
@@ -52,9 +52,10 @@ export async function findLines(
   const periods = (ralat === undefined ? all : corrected).flatMap(({ periode: one, batas }) =>
     batas ? one : [],
   )
-  const isFormer = await areFormer(from, periods)
+  const definisiOf = await findDefinisi(from)
+  const definisi = definisiOf(periods)
   if (ralat !== undefined)
-    return { lines: linesOf(corrected, names), isEarlier: false, isFormer, isCorrected: false }
+    return { lines: linesOf(corrected, names), isEarlier: false, definisi, isCorrected: false }
   const finished = all.filter((one) => one.diusulkan_pada === undefined)
   const counted = finished.filter(({ batas }) => batas !== null)
   const isEarlier = counted.length > 0 && counted.every(({ terbit }) => terbit)
@@ -63,9 +64,12 @@ export async function findLines(
   )
   const places = [...Map.groupBy(first, ({ kode_wilayah }) => kode_wilayah).values()]
   return {
-    lines: linesOf(places.flatMap(withUnknown), names),
+    lines: linesOf(
+      places.flatMap((own) => withUnknown(own, definisiOf)),
+      names,
+    ),
     isEarlier,
-    isFormer,
+    definisi,
     isCorrected: corrected.length > 0,
   }
 }
@@ -99,18 +103,21 @@ export function linesOf(all: readonly Nilai[], names: Names): Line[] {
     })
 }
 
-/** A counted figure has a range in place of a percentage, never beside one. */
+/** A perturbed figure has its range beside its percentage; one in tens, only in its place. */
 function rangeIn({ keadaan, bagian, dari, batas }: Nilai): Nilai['selang'] {
-  const isRange = keadaan === 'rentang' || keadaan === 'sedikit'
+  const isRange = keadaan === 'rentang' || keadaan === 'sedikit' || isPerturbed({ bagian, dari })
   return isRange && bagian !== null && batas !== null ? shareOf(bagian, dari, batas) : null
 }
 
-/** The figures of one place, with a line that says "unknown" for each of the 21 that a counted month lacks. */
-export function withUnknown(all: readonly Nilai[]): Nilai[] {
+/** The figures of one place, with a line that says "unknown" for each indicator that a counted month lacks. */
+export function withUnknown(all: readonly Nilai[], definisiOf: DefinisiOf = () => DEFINISI): Nilai[] {
   const surveys = all.filter(({ kode }) => findIndikator(kode)?.kala === 'survei')
   const counted = all.filter((one) => !surveys.includes(one))
   const missing = [...Map.groupBy(counted, ({ periode }) => periode)].flatMap(([periode, own]) =>
-    INDIKATOR.filter(({ kala }) => (kala === 'triwulan') === isTriwulan(periode))
+    INDIKATOR.filter(
+      ({ kala, sejak = 1 }) =>
+        (kala === 'triwulan') === isTriwulan(periode) && sejak <= definisiOf([periode]),
+    )
       .map(({ kode }) => pickNilai([...own, ...surveys], { kode, periode }))
       .filter(({ keadaan }) => keadaan === 'tidak_diketahui'),
   )
@@ -119,17 +126,17 @@ export function withUnknown(all: readonly Nilai[]): Nilai[] {
 }
 
 /** What each figure means, for those who read a file or the API. */
-export function describeAll(isEarlier = false, isFormer = isEarlier): object[] {
-  const described = FIGURES.map((one) => ({
+export function describeAll(isEarlier = false, definisi = DEFINISI): object[] {
+  const described = FIGURES.filter(({ sejak = 1 }) => sejak <= definisi).map((one) => ({
     nomor: one.nomor,
     indikator: one.kode,
     bidang: one.bidang,
     kala: one.kala,
     baik: one.baik,
-    ...sayIndikator('id', one.kode, isFormer),
-    pembulatan: sayAturan('id', one, isEarlier),
+    ...sayIndikator('id', one.kode, definisi === 1),
+    pembulatan: sayAturan('id', one, definisi, isEarlier),
   }))
-  return isEarlier ? described : [...described, ...describeRunning()]
+  return isEarlier ? described : [...described, ...describeRunning(definisi)]
 }
 
 export const FILE_TYPES = {
@@ -142,7 +149,7 @@ const WIDTHS = [10, 14, 28, 8, 22, 36, 12, 18, 28, 12, 12, 8, 8, 8, 16, 16]
 
 export function writeIndikator(
   jenis: keyof typeof FILE_TYPES,
-  { lines, isEarlier, isFormer }: Lines,
+  { lines, isEarlier, definisi }: Lines,
 ): string | Readable {
   const header = HEADER.filter((name) => !isEarlier || name !== 'diusulkan_pada')
   const rows = [header, ...lines.map((line) => header.map((name) => line[name]))]
@@ -153,7 +160,7 @@ export function writeIndikator(
       return Readable.from(writeXlsx({ nama: 'Indikator', widths: WIDTHS.slice(0, header.length), rows }))
     case 'json':
       return JSON.stringify({
-        indikator: describeAll(isEarlier, isFormer),
+        indikator: describeAll(isEarlier, definisi),
         nilai: lines.map((line) => Object.fromEntries(header.map((name) => [name, line[name]]))),
       })
   }

@@ -2,14 +2,17 @@ import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { nextPeriode, periodeOf, previousPeriode } from '../../core/periode/wib.ts'
-import { publishFinal, runBerjalan } from './berjalan/run-berjalan.ts'
+import { findCohorts } from './berjalan/berjalan-store.ts'
+import { runBerjalan } from './berjalan/run-berjalan.ts'
 import { boundPublished } from './bound-published.ts'
-import { countMonth, countRemoval } from './count-indikator.ts'
+import { countCorong, countMonth, countRemoval, secretOf } from './count-indikator.ts'
+import { type Exact, sumCorong, sumMonth, sumSplit, withTotals } from './exact.ts'
 import { findStored } from './find-indikator.ts'
 import { findCounted, findFirstMonth, findVillages, insertIndikator } from './indikator-store.ts'
-import { addUp, publishMonth, publishRemoval, type Stored } from './publish.ts'
+import { publishFigures, type Stored } from './publish.ts'
+import { RECIPIENTS } from './relations.ts'
 import { type Month } from './rows/month.ts'
-import { lastMonthIn, monthsOf, triwulanOf } from './triwulan.ts'
+import { cohortOf, lastMonthIn, triwulanOf } from './triwulan.ts'
 
 /** Regencies that are counted at the same time, as many as the monthly decision writes. */
 const AT_ONCE = 2
@@ -43,32 +46,43 @@ async function storeMonth(
     waiting: [...(await findVillages(act))],
     dihitung: act.now,
   }))
-  const rows: Stored[] = []
+  const regencies = waiting.map(([kode]) => kode)
+  const figures: Exact[] = []
   const work = async () => {
     for (let next = waiting.shift(); next; next = waiting.shift()) {
       const [kode_kabkota, desa] = next
       const month = { kode_kabkota, periode, dihitung, dihitung_lalu }
-      rows.push(...(await runAct(deps, sistem, (act) => publishKabkota(act, month, desa), 'repeatable read')))
+      figures.push(
+        ...(await runAct(deps, sistem, (act) => countKabkota(act, month, desa), 'repeatable read')),
+      )
     }
   }
   await Promise.all(Array.from({ length: AT_ONCE }, work))
-  await runAct(deps, sistem, (act) => insertIndikator(act, periode, addUp(rows), dihitung))
+  const earlier = await runAct(deps, sistem, (act) => findEarlier(act, periode))
+  const rows = publishFigures(secretOf(deps), withTotals(figures, regencies), earlier)
+  await runAct(deps, sistem, (act) => insertIndikator(act, periode, rows, dihitung))
   return dihitung
 }
 
-async function publishKabkota(act: Act, month: Month, desa: readonly string[]): Promise<Stored[]> {
+async function countKabkota(act: Act, month: Month, desa: readonly string[]): Promise<Exact[]> {
   const { periode, kode_kabkota: kode_wilayah } = month
   return withPlan(act, 'figures', async () => {
-    const monthly = publishMonth({ periode, kode_wilayah }, await countMonth(act, month), desa)
+    const monthly = sumMonth({ periode, kode_wilayah }, await countMonth(act, month), desa)
     const quarter = { periode: triwulanOf(periode), kode_wilayah }
     if (lastMonthIn(quarter.periode) !== periode) return monthly
-    const earlier: Stored[] = []
-    for (const one of monthsOf(quarter.periode).slice(0, 2))
-      earlier.push(...(await findStored(act, one, kode_wilayah, ['dikeluarkan'])))
     return [
       ...monthly,
-      ...(await publishFinal(act, month)),
-      ...publishRemoval(quarter, await countRemoval(act, month), [...earlier, ...monthly], desa),
+      ...sumCorong({ ...quarter, diusulkan_pada: cohortOf(quarter.periode) }, await countCorong(act, month)),
+      ...sumSplit({ ...quarter, kode: 'dikeluarkan' }, await countRemoval(act, month)),
     ]
   })
+}
+
+/** The published figures that count people of this month or its quarter. */
+async function findEarlier(act: Act, periode: string): Promise<Stored[]> {
+  const [before, triwulan] = [previousPeriode(periode), triwulanOf(periode)]
+  const last = await findStored(act, before, '', RECIPIENTS)
+  if (lastMonthIn(triwulan) !== periode) return last
+  const first = await findStored(act, previousPeriode(before), '', RECIPIENTS)
+  return [...first, ...last, ...(await findCohorts(act, [cohortOf(triwulan)]))]
 }

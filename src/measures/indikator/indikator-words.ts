@@ -1,8 +1,16 @@
-import { formatShare, formatSpan } from '../../platform/lib/disclosure/share.ts'
+import { formatShare, formatSpan, isPerturbed } from '../../platform/lib/disclosure/share.ts'
 import { formatAngka, formatPeriode } from '../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../platform/lib/words/words.ts'
 import { type Nilai, rangeOf } from './find-indikator.ts'
-import { findIndikator, INDIKATOR, type Indikator, type KodeIndikator, type Tepat } from './indikator.ts'
+import {
+  DEFINISI,
+  findIndikator,
+  INDIKATOR,
+  type Indikator,
+  type KodeIndikator,
+  LAST_IN_TENS,
+  type Tepat,
+} from './indikator.ts'
 
 interface Texts {
   nama: string
@@ -63,7 +71,14 @@ export function sayCounts(bahasa: Bahasa, nilai: Nilai): string {
     const bulan = formatPeriode(bahasa, periode)
     return fill(t.selang, { bulan, bawah: String(selang.bawah), atas: String(selang.atas) })
   }
-  if (bagian === null || batas === null) return ''
+  if (batas === null) return ''
+  if (bagian === null) return fill(t.sekitar, { dari: formatAngka(bahasa, dari) })
+  if (isPerturbed(nilai)) {
+    const counts = { bagian: formatAngka(bahasa, bagian), dari: formatAngka(bahasa, dari) }
+    if (bagian === 0) return fill(t.palingBanyak, { ...counts, bagian: batas.part[1] })
+    if (bagian === dari) return fill(t.hampirSemua, { ...counts, sisa: batas.rest[1] })
+    return fill(t.marjin, { ...counts, poin: rangeOf(nilai)?.margin ?? 0 })
+  }
   if (keadaan === 'ada' || keadaan === 'di_bawah')
     return fill(t.dari, {
       bagian: bagian === 0 ? sedikit : formatAngka(bahasa, bagian),
@@ -82,9 +97,15 @@ export function sayNeeded(bahasa: Bahasa, tepat: Tepat): string {
 }
 
 /** How a figure is rounded before anybody sees it. `isEarlier`: as the files of a month without bounds say it. */
-export function sayAturan(bahasa: Bahasa, { aturan, isAddedExactly }: Indikator, isEarlier = false): string {
+export function sayAturan(
+  bahasa: Bahasa,
+  { aturan, isAddedExactly }: Indikator,
+  definisi = DEFINISI,
+  isEarlier = false,
+): string {
   const rules = wordsIn(bahasa).indikator.label.aturan
   if (aturan === 'survei') return rules.survei
+  if (definisi > LAST_IN_TENS) return rules.sel
   const own = aturan === 'selisih' || aturan === 'tahap' ? [rules[aturan]] : []
   if (isEarlier) return [rules.umum, ...own].join(' ')
   return [isAddedExactly ? rules.sekali : rules.dijumlahkan, ...own].join(' ')

@@ -20,15 +20,16 @@ export { monthsOf, triwulanOf } from './triwulan.ts'
 
 /**
  * The definitions by which months are counted now; each is stored with its number. By the first, "paid in full" meant at least a
- * place's worth, and only a report gave a due date.
+ * place's worth, and only a report gave a due date. The first two rounded counts down to tens.
  */
-export const DEFINISI = 2
+export const DEFINISI = 3
+export const LAST_IN_TENS = 2
 
 /** The five T: aid is right in its target, amount, time, quality and administration. */
 export type Tepat = 'sasaran' | 'jumlah' | 'waktu' | 'kualitas' | 'administrasi'
 export type Bidang = Tepat | 'pembaruan' | 'kelompok'
 
-/** How exact counts become published ones (publish.ts). */
+/** How its counts are related, and were rounded down to tens (bound.ts). */
 export type Aturan = 'survei' | 'bagian' | 'terpisah' | 'per_penerima' | 'selisih' | 'tahap'
 
 /** What is counted: the rows for which `dari` holds, and of them those for which `bagian` does. Both are SQL about the rows' columns. */
@@ -36,6 +37,8 @@ export interface Query {
   rows: Rows
   dari?: string
   bagian: string
+  /** Boolean columns of the rows. Each gives a line of that name beside everybody's. */
+  kelompok?: readonly string[]
   /** The figure is unknown while this holds for fewer than ten. */
   diketahui?: string
   /** The rows keep no history, so only the month that has just ended is counted. */
@@ -55,10 +58,9 @@ export interface Indikator<Kode extends string = KodeIndikator> {
   baik: 'tinggi' | 'rendah' | null
   perProgram: boolean
   aturan: Aturan
-  /**
-   * Its totals are rounded once, from exact counts. Not for a count that is also published by village, or is a part or a difference of
-   * another figure's: two totals that were rounded apart could show what lies between them.
-   */
+  /** The first definitions that have it. The files of earlier months don't name it. */
+  sejak?: number
+  /** By the second definitions its totals were rounded once, as the files of those months say. */
   isAddedExactly?: true
   /** One of the two. */
   query?: Query

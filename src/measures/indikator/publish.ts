@@ -1,193 +1,177 @@
-import { floorPair, type Pair, type Summand } from '../../platform/lib/disclosure/add-shares.ts'
-import { type Bounds, boundsOf, ROUNDING, type Span } from '../../platform/lib/disclosure/share.ts'
-import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
-import { sum, sumBy } from '../../platform/lib/sum.ts'
-import { boundCorong, boundMonth, boundRemoval, type Cell, listPrograms, type Place } from './bound.ts'
-import { FIGURES, type Indikator, JALUR, KANAL, KELOMPOK, type Key, TAHAP } from './indikator.ts'
-import { findUnseen, spanOfVillages } from './village-tree.ts'
+import type { KeyObject } from 'node:crypto'
+import type { Pair } from '../../platform/lib/disclosure/add-shares.ts'
+import {
+  MOST_HIDDEN,
+  perturb,
+  type Perturbed,
+  STEP,
+  type Tally,
+} from '../../platform/lib/disclosure/cell-key.ts'
+import { ANY, findExposed, type Told } from '../../platform/lib/disclosure/find-exposed.ts'
+import {
+  boundApart,
+  type Bounds,
+  boundSpans,
+  boundsOf,
+  isPerturbed,
+} from '../../platform/lib/disclosure/share.ts'
+import { ENTRANTS, type Exact, type Figure, nameOf, type Side, SIDES, tallyOf } from './exact.ts'
+import { countOf, familyOf, listSums, listTens } from './relations.ts'
+import { isTriwulan } from './triwulan.ts'
 
-export { addUp } from './add-up.ts'
-
-// The rule behind all of this file: what is published of a regency's programmes is exactly true of another population, whose every count
-// is a whole ten. So no sum, difference or overlap of published numbers can show that a count lies between 1 and 9.
-// docs/reference/indicators.md says more.
-
-/** A figure: `bagian` of `dari`, both whole tens. One whose `dari` is 0 is not published, but widens the bounds of its totals. */
-export interface Stored extends Key, Pair {
-  /** What the exact counts can be. Without it: each was rounded down once. */
+/** A published figure: `bagian` of `dari`. */
+export interface Stored extends Figure, Pair {
+  /** What the exact counts can be. Without it: each was rounded down to tens. */
   batas?: Bounds
-  /** For totals that are rounded once. Never published. */
-  summand?: Summand
 }
 
-/** Exact counts of one figure in one village. Never published. */
-export interface Counted {
-  kode: string
-  program: string
-  kode_desa: string
-  bagian: number
-  dari: number
-  diketahui: number
+/** The lowest number that a whole of 50 can get. The exact whole decides nothing, or the threshold would tell it. */
+const LEAST_BASE = 49
+/** So many draws are tried before a count's step is doubled. */
+const DRAWS = 60
+const WIDEST_STEP = 64
+const LEVELS = [4, 2, 0]
+
+/** How often the count of some records was drawn again, and how often it was the largest of a proof. */
+interface Draws {
+  draw: number
+  strikes: number
+  result?: Perturbed | undefined
 }
 
-/** A regency's month as it may be published. `desa`: all its villages. A whole under ten looks like one of nobody. */
-export function publishMonth(place: Place, counted: readonly Counted[], desa: readonly string[]): Stored[] {
-  const byCode = Map.groupBy(counted, ({ kode }) => kode)
-  const byProgram = (kode: string) => Map.groupBy(byCode.get(kode) ?? [], ({ program }) => program)
-  const recipients = new Map(
-    [...byProgram('ditinjau')].map(([program, rows]) => [program, byVillages(rows, wholeOf, desa)[0]]),
-  )
-  const monthly = FIGURES.filter(({ kala }) => kala === 'bulan')
-  const cells = monthly
-    .filter((one) => !one.isAddedExactly)
-    .flatMap((one) =>
-      [...byProgram(one.kode)].map(
-        ([program, rows]): Cell => ({
-          kode: one.kode,
-          program,
-          ...roundPair(one, rows, desa, recipients.get(program)),
-          unseen: pairOf(rows),
-        }),
-      ),
-    )
-  return [
-    ...boundMonth(place, cells, {
-      figures: monthly.filter((one) => !one.isAddedExactly),
-      lost: findUnseen(desa),
-    }),
-    ...monthly.flatMap((one) => (one.isAddedExactly ? publishOnce(place, one, byProgram(one.kode)) : [])),
-  ]
+interface Noise {
+  secret: KeyObject
+  /** By count and cell key, so that the same records have one number wherever they stand. */
+  cells: Map<string, Draws>
 }
 
-const wholeOf = ({ dari }: Counted) => dari
-
-function pairOf(rows: readonly Counted[]): Pair {
-  return { bagian: sumBy(rows, (row) => row.bagian), dari: sumBy(rows, wholeOf) }
-}
-
-/** `recipients`: the programme's published recipients of the month. */
-function roundPair(
-  { aturan, query }: Indikator,
-  rows: readonly Counted[],
-  desa: readonly string[],
-  recipients: number | undefined,
-): Pick<Cell, 'bagian' | 'dari' | 'lost'> {
-  const lostOf = ([least, most]: Span) => most - least
-  if (aturan === 'terpisah') {
-    const part = byVillages(rows, (row) => row.bagian, desa)
-    const rest = byVillages(rows, (row) => row.dari - row.bagian, desa)
-    return { bagian: part[0], dari: part[0] + rest[0], lost: [lostOf(part), lostOf(rest)] }
-  }
-  const part = floorTens(sumBy(rows, (row) => row.bagian))
-  if (aturan === 'per_penerima') return { bagian: part, dari: 0, lost: [ROUNDING, 0] }
-  if (query?.diketahui !== undefined && floorTens(sumBy(rows, (row) => row.diketahui)) === 0)
-    return { bagian: 0, dari: 0, lost: [ROUNDING, ROUNDING] }
-  const whole = byVillages(rows, wholeOf, desa)
-  const [dari] = whole
-  // a list that shrinks from 110 to 100 beside "under ten removed" would say that 1 to 9 were
-  const fall = aturan === 'selisih' ? dari - (recipients ?? dari) : 0
-  const bagian = Math.min(dari, Math.max(part, fall))
-  return { bagian, dari, lost: [bagian === dari ? lostOf(whole) : ROUNDING, lostOf(whole)] }
-}
-
-function byVillages(
-  rows: readonly Counted[],
-  count: (row: Counted) => number,
-  desa: readonly string[],
-): Span {
-  return spanOfVillages(new Map(rows.map((row) => [row.kode_desa, count(row)])), desa)
-}
-
-/** A figure whose totals are rounded once: a row for each programme that could have one, with its exact counts. */
-function publishOnce(place: Place, one: Indikator, counted: ReadonlyMap<string, Counted[]>): Stored[] {
-  const expected = listPrograms(one, place.periode)
-  return [...new Set([...expected, ...counted.keys()])].map((program) => {
-    const rows = counted.get(program) ?? []
-    const own = floorPair(pairOf(rows))
-    const { bagian, dari } = own
-    // that a programme which nobody expects has a few must not show in any bound
-    const isStray = dari === 0 && !expected.includes(program)
-    const summand = isStray ? { ...own, batas: boundsOf(0, 0, 0) } : own
-    const key = { ...place, kode: one.kode, program: isStray ? '' : program, kelompok: '' }
-    return { ...key, bagian, dari, batas: summand.batas, summand }
+/**
+ * The figures as they may be published after `earlier`. Each count, totals too, gets the noise of its own cell key. Bounded noise can
+ * fall so that sums and differences prove a count of 1 to 9; the counts of such a proof are drawn again.
+ */
+export function publishFigures(
+  secret: KeyObject,
+  figures: readonly Exact[],
+  earlier: readonly Stored[] = [],
+): Stored[] {
+  const before = Map.groupBy(earlier, familyOf)
+  return [...Map.groupBy(figures, familyOf)].flatMap(([family, own]) => {
+    const noise = { secret, cells: new Map() }
+    const past = withHidden(before.get(family) ?? [], own)
+    // most proofs stay inside a regency, where a round is cheap
+    for (const length of LEVELS) {
+      const placeOf = ({ kode_wilayah }: Figure): string => kode_wilayah.slice(0, length)
+      const known = Map.groupBy(past, placeOf)
+      for (const [place, inside] of Map.groupBy(own, placeOf))
+        if (place.length === length) settle(noise, inside, known.get(place) ?? [])
+    }
+    return own
+      .filter(isPublished)
+      .map((one) => drawFigure(noise, one).row)
+      .filter(({ dari }) => dari > 0)
   })
 }
 
-/** How many of a group, channel or route ('' for everybody) had an outcome, exactly. Never published. */
-export interface Split {
-  program: string
-  kelompok: string
-  /** The furthest stage of the funnel; for removal 1, or 0 for a place that was kept. */
-  hasil: number
-  jumlah: number
+function isPublished({ kelompok }: Figure): boolean {
+  return kelompok !== ENTRANTS
 }
 
-/**
- * A regency's funnel as it may be published. `proposals`: those of the cohort in each month, which are published too. `given`: how many
- * of everybody stopped at each stage, where that is rounded already.
- */
-export function publishCorong(
-  place: Place,
-  counted: readonly Split[],
-  proposals: readonly number[],
-  given?: { all: number[]; spans: Span[] },
-): Stored[] {
-  const exact = (kelompok: string) =>
-    TAHAP.map((_, hasil) => countOf(counted, { program: '', kelompok, hasil }))
-  const total = Math.min(floorTens(sum(exact(''))), sum(proposals.map(floorTens)))
-  const all = given?.all ?? shareOut(exact(''), total)
-  const lines = new Map<string, number[]>([['', all]])
-  for (const kelompok of KELOMPOK) lines.set(kelompok, floorWithin(exact(kelompok), all))
-  for (const ways of [KANAL, JALUR]) {
-    const counts = ways.map(exact)
-    const byStage = all.map((whole, hasil) =>
-      shareOut(
-        counts.map((one) => one[hasil] ?? 0),
-        whole,
-      ),
-    )
-    for (const [at, way] of ways.entries())
-      lines.set(
-        way,
-        byStage.map((one) => one[at] ?? 0),
-      )
+/** That a figure had no line in an earlier month tells that it was small. Months have no channels, routes or removals by group. */
+function withHidden(earlier: readonly Stored[], figures: readonly Exact[]): Stored[] {
+  const monthly = figures.filter((one) =>
+    one.diusulkan_pada ? isPublished(one) && !one.kelompok.includes('.') : !isTriwulan(one.periode),
+  )
+  const hidden = [...new Set(earlier.map(({ periode }) => periode))].flatMap((periode) =>
+    monthly.map((one) => ({
+      ...figureOf(one),
+      periode,
+      bagian: 0,
+      dari: 0,
+      batas: boundsOf(0, 0, MOST_HIDDEN),
+    })),
+  )
+  return [...new Map([...hidden, ...earlier].map((one) => [nameOf(one), one])).values()]
+}
+
+function figureOf({ part: _part, rest: _rest, tens: _tens, ...figure }: Exact): Figure {
+  return figure
+}
+
+/** Draws again until nothing is proved that was not before. */
+function settle(noise: Noise, figures: readonly Exact[], earlier: readonly Stored[]): void {
+  const tens = listTens(figures)
+  const sums = [...listSums([...earlier, ...figures]), ...tens.sums]
+  const known = [...tens.facts, ...earlier.flatMap(listTold)]
+  const already = findExposed(known, sums)
+  for (;;) {
+    const drawn = new Map(figures.filter(isPublished).flatMap((one) => drawFigure(noise, one).facts))
+    const redrawn = new Set<Draws>()
+    for (const [name, proof] of findExposed([...known, ...drawn.keys()], sums)) {
+      const cells = [...proof]
+        .flatMap((told) => drawn.get(told) ?? [])
+        .toSorted((a, b) => b.count - a.count)
+        .map((tally) => drawsOf(noise, tally))
+      // a wider step costs the largest count the fewest points
+      const largest = cells.find((cell) => stepOf(cell) <= WIDEST_STEP)
+      if (already.has(name) || !largest || cells.some((cell) => redrawn.has(cell))) continue
+      largest.strikes += 1
+      for (const cell of cells) redrawn.add(Object.assign(cell, { draw: cell.draw + 1, result: undefined }))
+    }
+    if (redrawn.size === 0) return
   }
-  return boundCorong(place, lines, given?.spans)
 }
 
-/** A regency's removals in a quarter. Everybody's are the sum of `months`, as they were published. */
-export function publishRemoval(
-  place: Place,
-  counted: readonly Split[],
-  months: readonly Stored[],
-  desa: readonly string[] = [],
-): Stored[] {
-  return boundRemoval(place, months, findUnseen(desa), (program, kelompok, all) =>
-    floorWithin(
-      all.map((_, hasil) => countOf(counted, { program, kelompok, hasil })),
-      all,
-    ),
-  )
+function listTold(row: Stored): Told[] {
+  const { bagian, dari, batas } = row
+  const shown = { part: bagian, rest: dari - bagian, whole: dari }
+  return SIDES.flatMap((side) => {
+    const span = batas?.[side]
+    if (!span) return []
+    const isKeyed = isPerturbed(row) && span[1] - span[0] < 2 * STEP
+    return { name: countOf(row, side), span, shown: isKeyed ? shown[side] : undefined }
+  })
 }
 
-function countOf(counted: readonly Split[], { program, kelompok, hasil }: Omit<Split, 'jumlah'>): number {
-  const own = counted.filter(
-    (one) => one.program === program && one.kelompok === kelompok && one.hasil === hasil,
-  )
-  return sum(own.map(({ jumlah }) => jumlah))
+/** A figure's row, and all that it tells a reader. Beside a hidden part or rest stands the whole, which says nothing about it. */
+function drawFigure(noise: Noise, exact: Exact): { row: Stored; facts: [Told, Tally][] } {
+  const draw = (side: Side): Perturbed & { fact: [Told, Tally] } => {
+    const tally = tallyOf(exact, side)
+    const cell = drawsOf(noise, tally)
+    cell.result ??= perturb(noise.secret, tally, cell.draw, stepOf(cell))
+    const { shown, span } = cell.result
+    const told = { name: countOf(exact, side), span, shown: stepOf(cell) === STEP ? shown : undefined }
+    return { shown, span, fact: [told, tally] }
+  }
+  const [part, rest, whole] = [draw('part'), draw('rest'), draw('whole')]
+  const row = { ...figureOf(exact), bagian: 0, dari: whole.shown }
+  if (whole.shown < LEAST_BASE || part.shown + rest.shown === 0)
+    return { row: { ...row, batas: boundSpans([0, whole.span[1]], whole.span) }, facts: [whole.fact] }
+  if (part.shown === 0)
+    return { row: { ...row, batas: boundSpans(part.span, whole.span) }, facts: [part.fact, whole.fact] }
+  if (rest.shown === 0) {
+    const mirrored = boundSpans(rest.span, whole.span)
+    const batas = { ...mirrored, part: mirrored.rest, rest: mirrored.part }
+    return { row: { ...row, bagian: whole.shown, batas }, facts: [rest.fact, whole.fact] }
+  }
+  const base: Told = { name: whole.fact[0].name, span: [Math.min(whole.span[0], LEAST_BASE - STEP + 1), ANY] }
+  return {
+    row: {
+      ...row,
+      bagian: part.shown,
+      dari: part.shown + rest.shown,
+      batas: boundApart(part.span, rest.span),
+    },
+    facts: [part.fact, rest.fact, [base, whole.fact[1]]],
+  }
 }
 
-function floorWithin(counts: readonly number[], wholes: readonly number[]): number[] {
-  return counts.map((count, at) => Math.min(floorTens(count), wholes[at] ?? 0))
+function drawsOf({ cells }: Noise, { count, key }: Tally): Draws {
+  const id = `${count} ${key}`
+  const cell = cells.get(id) ?? { draw: 0, strikes: 0 }
+  cells.set(id, cell)
+  return cell
 }
 
-/**
- * The parts of a published `total`, rounded down; the largest takes up the difference. Otherwise a total of 40 over five parts that show
- * "under ten" would say that none of them is empty.
- */
-function shareOut(counts: readonly number[], total: number): number[] {
-  const shown = counts.map(floorTens)
-  for (const at of [...counts.keys()].toSorted((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0)))
-    shown[at] = Math.max(0, (shown[at] ?? 0) + total - sum(shown))
-  return shown
+function stepOf({ strikes }: Draws): number {
+  return STEP * 2 ** Math.floor(strikes / DRAWS)
 }

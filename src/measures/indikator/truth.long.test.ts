@@ -13,12 +13,11 @@ import {
 } from '../../../test/support/known-population.ts'
 import { act, actor, createRegency, runWithout } from '../../../test/support/regency.ts'
 import { storePopulation } from '../../../test/support/store-population.ts'
-import { countCohorts } from './berjalan/count-berjalan.ts'
-import { countCorong, countMonth, countRemoval } from './count-indikator.ts'
-import { findNilai, pickNilai } from './find-indikator.ts'
-import { FIGURES } from './indikator.ts'
+import { countCohorts, countCorong, countMonth, countRemoval } from './count-indikator.ts'
+import { findNilai, pickNilai, rangeOf } from './find-indikator.ts'
+import { FIGURES, triwulanOf } from './indikator.ts'
 import { runIndikator } from './indikator-jobs.ts'
-import type { Split } from './publish.ts'
+import type { Split } from './exact.ts'
 import { removalCandidates } from './rows/place-rows.ts'
 
 // December 2026 and its quarter are counted twice: by the program from the tables, and here from the population's plain facts.
@@ -272,28 +271,29 @@ for (const isRecorded of [false, true]) {
     const cohorts = await act(regency, 'sistem', (a) => countCohorts(a, month, ['2026-T3', '2026-T4']))
     const own = [listCorong('2026-07-01', '2026-09-30'), listCorong('2026-10-01', '2026-12-31')]
     assert.ok(own.flat().length > 0)
-    for (const [at, { reached }] of [...cohorts.values()].entries())
-      for (const [kelompok, counts] of reached) {
-        const stages = (own[at] ?? [])
-          .filter((key) => key.startsWith(` ${kelompok} `))
-          .map((key) => Number(key.at(-1)))
-        assert.deepEqual(
-          counts,
-          [0, 1, 2, 3, 4].map((stage) => stages.filter((one) => one >= stage).length),
-          kelompok,
-        )
-      }
+    for (const [at, triwulan] of ['2026-T3', '2026-T4'].entries())
+      assert.deepEqual(
+        tally(keysOf(cohorts.filter(({ bulan }) => triwulanOf(bulan) === triwulan))),
+        tally((own[at] ?? []).filter((key) => !key.includes('.'))),
+      )
   })
 
-  test(`${way}: the job publishes the tens of these counts, and what is unknown has no number`, async () => {
+  test(`${way}: the job publishes these counts within their margins, and what is unknown has no number`, async () => {
     await runIndikator(regency.setara, actor('sistem'))
     const all = await findNilai(testDb.db.publik, '3201')
-    const tens = (count = 0) => count - (count % 10)
-    for (const { kode, aturan } of FIGURES)
-      for (const { program, pair } of truth.filter((one) => one.kode === kode && aturan === 'bagian')) {
-        const { bagian, dari, keadaan } = pickNilai(all, { kode, periode: '2026-12', program })
-        assert.deepEqual([bagian, dari], pair[1] === 0 ? [null, 0] : pair.map(tens), `${kode} ${program}`)
-        assert.equal(keadaan === 'tidak_diketahui', pair[1] === 0)
+    for (const { kode } of FIGURES.filter(({ aturan }) => aturan !== 'per_penerima'))
+      for (const { program, pair } of truth.filter((one) => one.kode === kode)) {
+        const [part = 0, whole = 0] = pair
+        const nilai = pickNilai(all, { kode, periode: '2026-12', program })
+        const [{ bawah = 0, atas = 100 }, [least, most]] = [
+          { ...rangeOf(nilai) },
+          nilai.batas?.whole ?? [0, 12],
+        ]
+        assert.ok(
+          least <= whole && whole <= most && (whole < 50 || nilai.persen !== null),
+          `${kode} ${program}`,
+        )
+        assert.ok(bawah * whole <= 100 * part && 100 * part <= atas * whole, `${kode} ${program}`)
       }
     const unknown = FIGURES.filter(
       ({ kode }) => pickNilai(all, { kode, periode: '2026-12' }).keadaan === 'tidak_diketahui',

@@ -1,4 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { isOneSided } from '../../platform/lib/disclosure/share.ts'
+import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
 import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { findLimaT, findNilaiInside, type Nilai, pickNilai, rangeOf } from '../indikator/find-indikator.ts'
 import type { BoardBounds, BoardFigures, BoardLimaT } from './laporan.ts'
@@ -27,8 +29,11 @@ export async function findBoardFigures(act: Act, kode_wilayah: string): Promise<
           of(pickNilai(all, { kode, periode, kode_wilayah: place }))
         return { diperbarui: pick('diperbarui'), mutakhir: pick('mutakhir'), tertunda: pick('tanpa_putusan') }
       }
+      // a board of an earlier version takes only tens
       const shares = each(({ keadaan, bagian, dari }) =>
-        keadaan === 'tidak_diketahui' || bagian === null ? null : { part: bagian, whole: dari },
+        keadaan === 'tidak_diketahui'
+          ? null
+          : { part: floorTens(bagian ?? 0), whole: bagian === null ? 0 : floorTens(dari) },
       )
       const bounds = each(({ batas }) => batas && [...batas.part, ...batas.rest, ...batas.whole])
       if (place.length === 4 && Object.values(shares).some(Boolean))
@@ -59,5 +64,11 @@ export async function findBoardLimaT(
 
 function quote(nilai: Nilai): BoardLimaT['sasaran'] {
   if (nilai.keadaan === 'tidak_diketahui') return null
-  return { share: rangeOf(nilai), ...(nilai.selang && { survei: nilai.periode }) }
+  const range = rangeOf(nilai)
+  const share = range && {
+    nilai: isOneSided(range) ? null : range.nilai,
+    bawah: range.bawah,
+    atas: range.atas,
+  }
+  return { share, ...(nilai.selang && { survei: nilai.periode }) }
 }

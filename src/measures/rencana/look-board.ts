@@ -3,6 +3,7 @@ import { formatPeriode, formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
+import { findPerturbed } from '../../platform/lib/disclosure/cell-key.ts'
 import { nilaiOf } from '../indikator/find-indikator.ts'
 import { sayCounts, sayNilai } from '../indikator/indikator-words.ts'
 import { findBoardFigures, findBoardLimaT } from './board-figures.ts'
@@ -124,7 +125,8 @@ function tellShare(share: BoardFigures['diperbarui'], ends: readonly number[] | 
   const key = { kode: 'diperbarui', periode: '', kode_wilayah: '', program: '', kelompok: '' } as const
   const spanAt = (at: number) => [ends?.[at] ?? 0, ends?.[at + 1] ?? 0] as const
   const bounded = ends && { batas: { part: spanAt(0), rest: spanAt(2), whole: spanAt(4) } }
-  const nilai = nilaiOf({ ...key, bagian: share.part, dari: share.whole, ...bounded })
+  const pair = (bounded && findPerturbed(bounded.batas)) ?? { bagian: share.part, dari: share.whole }
+  const nilai = nilaiOf({ ...key, ...pair, ...bounded })
   return `${sayNilai('id', nilai)} (${sayCounts('id', nilai)})`
 }
 

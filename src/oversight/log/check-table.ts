@@ -18,6 +18,7 @@ const OTHERS = [
   'diusulkan_pada',
   'bawah',
   'atas',
+  'keadaan',
 ] as const
 type Row = Readonly<Record<(typeof COLUMNS | typeof OTHERS)[number], string>>
 
@@ -55,7 +56,9 @@ function claimOf({ periode, kode_wilayah, ...row }: Row): Claim[] {
   if (row.angka === 'penduduk') return []
   if (row.angka !== '')
     return [{ nama: 'angka', periode, kode_kabkota, line: [kode_wilayah, row.angka, row.jumlah].join() }]
-  const { indikator, program, kelompok, bagian, dari, persen } = row
+  const { indikator, program, kelompok, dari, persen } = row
+  // a small whole is published without its part
+  const bagian = row.bagian || (row.keadaan === 'sedikit' ? '0' : '')
   if (bagian === '' || dari === '') return []
   const exact = (100 * Number(bagian)) / Number(dari)
   // a percent that does not follow from its counts makes a line that no table has

@@ -80,17 +80,17 @@ function isMedian({ regencies, periode }: Recount, place: string, published: num
   })
 }
 
-/** A percentage is within two points of the truth, and a range contains it. */
+/** A count has one number from a base of 50, and its range contains the truth. A survey is within two points. */
 function checkShare(line: Line, things: readonly Thing[], recount: Recount): string | undefined {
   const { indikator, kode_wilayah, program, kelompok, bagian, dari, persen, bawah, atas } = line
   const own = things.filter((one) => (one.kelompok ?? '') === kelompok && [one.program, ''].includes(program))
   const part = own.filter(({ isPart }) => isPart).length
-  const truth = bagian === null ? estimate(line, recount) : (100 * part) / own.length
-  const isNear =
-    persen === null ? (bawah ?? 0) <= truth && truth <= (atas ?? -1) : Math.abs(persen - truth) <= 2
-  // a running group's count may stay above the truth
-  const isWhole = bagian === null || (dari ?? 0) <= own.length + (kelompok === '' ? 0 : 19)
-  if (isNear && isWhole) return undefined
+  const isSurvey = bagian === null && persen !== null
+  const truth = isSurvey ? estimate(line, recount) : (100 * part) / own.length
+  const isInside = persen === null ? own.length < 50 : (bawah ?? 101) <= truth && truth <= (atas ?? -1)
+  // a doubled step moves part and rest by up to 7 each
+  const isWhole = Math.abs((dari ?? 0) - own.length) <= 14
+  if (isSurvey ? Math.abs(persen - truth) <= 2 : isInside && isWhole) return undefined
   return `${indikator} ${kode_wilayah} ${program}${kelompok}: ${bagian}/${dari} ${persen ?? `${bawah}-${atas}`}, counted ${part}/${own.length} ${truth}`
 }
 

@@ -53,7 +53,7 @@ export function indikatorOperation({ wilayah }: OfficeDeps): Operation {
       if (ralat !== undefined && ralat !== 'ya') throw new Problem('masukan.tidak_sah', { isian: 'ralat' })
       const found = await findLines(act, wilayah, kode, { periode, ralat })
       if (found === null) throw new Problem('masukan.tidak_sah', { isian: 'wilayah' })
-      return { indikator: describeAll(found.isEarlier, found.isFormer), nilai: found.lines }
+      return { indikator: describeAll(found.isEarlier, found.definisi), nilai: found.lines }
     },
   }
 }

@@ -1,4 +1,4 @@
-import { formatShare, formatSpan, type Span } from '../../../platform/lib/disclosure/share.ts'
+import { formatShare, formatSpan, isOneSided, type Span } from '../../../platform/lib/disclosure/share.ts'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import {
@@ -152,7 +152,8 @@ function sayStage(bahasa: Bahasa, one: Baris, stage: (typeof TAHAP)[number]): st
     return sayAs(hasShares ? undefined : one.nilai?.diverifikasi?.batas?.whole)
   }
   const share = shareAt(one, stage)
-  const said = sayAs(share && count > 0 ? undefined : one.nilai?.[stage]?.batas?.part)
+  if (one.nilai?.[stage]?.bagian === null) return saySum(bahasa, 0)
+  const said = sayAs(share && count > 0 && !isOneSided(share) ? undefined : one.nilai?.[stage]?.batas?.part)
   return share ? `${said} (${formatShare(bahasa, share)})` : said
 }
 

@@ -286,15 +286,17 @@ function Months({ context, months, periode, kode }: AngkaProps) {
 
 /** What each number counts, from which records, and what it leaves out. */
 export function HowPage({ context }: { context: PageContext }) {
-  const { angka } = wordsIn(context.bahasa)
+  const { angka, indikator } = wordsIn(context.bahasa)
+  const [once, ...inTens] = angka.caraUmum
   return (
     <Page context={context} judul={angka.caraJudul} kembali={addressOf(context.bahasa, '/angka')}>
       <h1 class="govuk-heading-l">{angka.caraJudul}</h1>
-      {[...angka.caraUmum, ...angka.caraPersen].map((said) => (
+      {[once, indikator.label.aturan.sel, ...angka.caraPersen].map((said) => (
         <p class="govuk-body">{said}</p>
       ))}
       <Methods bahasa={context.bahasa} />
       <h2 class="govuk-heading-m">{angka.lainJudul}</h2>
+      <p class="govuk-body">{inTens.join(' ')}</p>
       <dl class="govuk-body">
         {Object.values(angka.cara).map(({ nama, kata }) => (
           <>

@@ -10,7 +10,7 @@ import { renderPage } from '../../../platform/web/page.tsx'
 import { addressOf, BAHASA, type Bahasa } from '../../../platform/lib/words/words.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
-import { areFormer } from '../../../measures/indikator/definisi.ts'
+import { findDefinisi } from '../../../measures/indikator/definisi.ts'
 import { findIndikator } from '../../../measures/indikator/indikator.ts'
 import { addBantuanRoutes } from '../bantuan/bantuan-routes.tsx'
 import { JENIS_BERKAS, writeAngka } from './angka-files.ts'
@@ -124,9 +124,9 @@ function addIndikatorRoute(app: FastifyInstance, deps: AngkaDeps, bahasa: Bahasa
       const wilayah = kode === NATION ? '' : kode
       if (!indikator || wilayah.length > KABKOTA) throw new Problem('halaman.tidak_ada')
       const props = await readPlace(deps, periode, wilayah, bahasa, [indikator.kode, 'mutakhir'])
-      const isFormer = await areFormer(deps.publik, [periode])
+      const definisi = (await findDefinisi(deps.publik))([periode])
       const page = (
-        <IndikatorPage context={pageContext(request)} {...props} indikator={indikator} isFormer={isFormer} />
+        <IndikatorPage context={pageContext(request)} {...props} indikator={indikator} definisi={definisi} />
       )
       return sendAnswer(reply, htmlAnswer(renderPage(page), 200, KEEP_S))
     })

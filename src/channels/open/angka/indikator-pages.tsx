@@ -79,11 +79,11 @@ function cellsOf(bahasa: Bahasa, nilai: Nilai) {
 }
 
 /** One indicator of a place: its figure, its months, its parts, and how it is counted. */
-export function IndikatorPage(props: IndikatorProps & { isFormer: boolean }) {
+export function IndikatorPage(props: IndikatorProps & { definisi: number }) {
   const { context, periode, kode, all, names, indikator } = props
   const { bahasa } = context
   const { t } = wordsIn(bahasa).angka
-  const { nama, arti, cara } = sayIndikator(bahasa, indikator.kode, props.isFormer)
+  const { nama, arti, cara } = sayIndikator(bahasa, indikator.kode, props.definisi === 1)
   const place = `${names.counted(kode)}, ${formatPeriode(bahasa, periode)}`
   const nilai = pickNilai(all, { kode: indikator.kode, periode })
   return (
@@ -111,7 +111,7 @@ export function IndikatorPage(props: IndikatorProps & { isFormer: boolean }) {
         <section>
           <h2>{t.cara}</h2>
           <p class="govuk-body">{cara}</p>
-          <p class="govuk-body">{sayAturan(bahasa, indikator)}</p>
+          <p class="govuk-body">{sayAturan(bahasa, indikator, props.definisi)}</p>
           {indikator.kala === 'survei' && <LinkList context={context} links={[['/survei', t.survei]]} />}
           <p class="govuk-body">{wordsIn(bahasa).angka.caraPersen[0]}</p>
           <IndikatorFiles bahasa={bahasa} kode={kode} all={all} />
@@ -245,7 +245,9 @@ export function Methods({ bahasa }: { bahasa: Bahasa }) {
         return (
           <>
             <h3 class="govuk-heading-s" id={indikator.kode}>{`${indikator.nomor}. ${nama}`}</h3>
-            <p class="govuk-body">{`${arti} ${cara} ${sayAturan(bahasa, indikator)}`}</p>
+            <p class="govuk-body">
+              {[arti, cara, indikator.kala === 'survei' ? sayAturan(bahasa, indikator) : []].flat().join(' ')}
+            </p>
           </>
         )
       })}

@@ -5,7 +5,7 @@ import { createTestDatabase } from '../../../../test/support/database.ts'
 import { act, createRegency } from '../../../../test/support/regency.ts'
 import { GENERATED, generateBatas } from '../../../demo/simulasi/generate-batas.ts'
 import { insertIndikator } from '../../../measures/indikator/indikator-store.ts'
-import { addUp } from '../../../measures/indikator/publish.ts'
+import { addUp } from '../../../measures/indikator/add-up.ts'
 import { insertBatas } from '../../../measures/peta/batas-store.ts'
 
 const testDb = await createTestDatabase()

@@ -199,7 +199,7 @@ test('people of a running cohort are still on their way: nobody is said to have 
   const place = { periode: '2026-05', diusulkan_pada: '2026-T2', kode_wilayah: '3201', kelompok: '' }
   const rows = STAGE_CODES.map((kode, at) => {
     const bagian = [900, 200, 100, 100][at] ?? 0
-    return { ...place, kode, bagian, dari: 1000, part: [bagian, bagian + 9], whole: [1000, 1009] } as const
+    return { ...place, kode, bagian, dari: 1000, program: '' }
   })
   await act(regency, 'sistem', (own) => insertBerjalan(own, place.periode, rows))
   await storeCounts(regency, place.periode)

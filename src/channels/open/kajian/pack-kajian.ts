@@ -34,11 +34,11 @@ export function packKajian(study: Study, pdf: Buffer): ZipEntry[] {
     tellCompared,
     tellGroups,
   ].map((tell) => markTable(tell(study)))
-  const { caraUmum, kajian } = wordsIn('id').angka
+  const { caraUmum, caraPersen, kajian } = wordsIn('id').angka
   const described = {
     name: `setara-kajian-${study.triwulan.toLowerCase()}-${study.kode || 'indonesia'}`,
     title: titleOf(study),
-    description: [...caraUmum, sayLabel('id', 'tidak_ditanya'), ...kajian.batas].join(' '),
+    description: [caraUmum[0], caraPersen[0], sayLabel('id', 'tidak_ditanya'), ...kajian.batas].join(' '),
     created: `${study.tanggal}T00:00:00+07:00`,
     licenses: [{ name: 'CC-BY-4.0' }],
     indikator: describeAll(),

@@ -1,6 +1,6 @@
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Nilai } from '../find-indikator.ts'
-import { findIndikator, type KodeIndikator, STAGE_CODES } from '../indikator.ts'
+import { findIndikator, type KodeIndikator, LAST_IN_TENS, STAGE_CODES } from '../indikator.ts'
 import { sayIndikator } from '../indikator-words.ts'
 import { cohortOf, isTriwulan } from '../triwulan.ts'
 
@@ -13,7 +13,8 @@ export function cohortCells({ kode, periode, diusulkan_pada }: Nilai) {
 }
 
 /** What the unfinished lines mean. */
-export function describeRunning(): object[] {
+export function describeRunning(definisi: number): object[] {
+  const rules = wordsIn('id').indikator.label.aturan
   return STAGE_CODES.map((kode) => {
     const { nomor, bidang, baik } = findIndikator(kode) ?? {}
     return {
@@ -25,7 +26,7 @@ export function describeRunning(): object[] {
       ...sayIndikator('id', kode),
       nama: nameOf(kode),
       cara: wordsIn('id').angka.corong.berkasBerjalan,
-      pembulatan: wordsIn('id').angka.corong.caraBerjalan,
+      pembulatan: definisi > LAST_IN_TENS ? rules.sel : rules.berjalan,
     }
   })
 }

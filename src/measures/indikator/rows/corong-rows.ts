@@ -50,16 +50,10 @@ export async function cohortRows(act: Act, month: Month, triwulan: string): Prom
   order by u.akar, u.created_at, u.perkara_id`
 }
 
-/** The cohort's proposals, month by month. */
-export async function countProposals(
-  { tx }: Act,
-  month: Month,
-  triwulan = finalOf(month),
-): Promise<number[]> {
-  const { rows } = await sql<{ jumlah: number }>`
-    select count(*)::int as jumlah from perkara p where ${isInCohort(month, triwulan)}
-    group by to_char(p.created_at at time zone 'Asia/Jakarta', 'YYYY-MM')`.execute(tx)
-  return rows.map(({ jumlah }) => jumlah)
+export async function hasProposals({ tx }: Act, month: Month, triwulan: string): Promise<boolean> {
+  const { rows } =
+    await sql`select p.perkara_id from perkara p where ${isInCohort(month, triwulan)} limit 1`.execute(tx)
+  return rows.length > 0
 }
 
 function dayOf(at: RawBuilder<unknown>) {

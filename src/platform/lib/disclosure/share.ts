@@ -13,11 +13,23 @@ export interface Bounds {
   whole: Span
 }
 
-/** A published share. The truth lies from `bawah` to `atas`. `nilai` is within two points of it; null: no one number is sure to be. */
+/** A published share. The truth lies from `bawah` to `atas`. `nilai` is within `margin` points of it, or else two; null: no one number is. */
 export interface Share {
   nilai: number | null
   bawah: number
   atas: number
+  /** Only of perturbed counts. */
+  margin?: number
+}
+
+/** Its part or its rest is hidden, so its 0 is not "nobody", nor its 100 "everybody". */
+export function isOneSided({ nilai, margin }: Share): boolean {
+  return margin !== undefined && (nilai === 0 || nilai === 100)
+}
+
+/** Counts that cell keys perturbed are odd, and those of earlier months whole tens. */
+export function isPerturbed({ bagian, dari }: { bagian: number | null; dari: number }): boolean {
+  return (bagian || dari) % 2 === 1
 }
 
 /** The most that rounding down to tens takes away. */
@@ -65,8 +77,10 @@ export function quotable(share: Share): Share | null {
   return share.atas - share.bawah > WIDEST ? null : share
 }
 
-/** "28%" or "76–100%"; without the unit for a share of a thousand. */
-export function formatShare(bahasa: Bahasa, { nilai, bawah, atas }: Share, unit = '%'): string {
+/** "28%", "≥89%" or "76–100%"; without the unit for a share of a thousand. */
+export function formatShare(bahasa: Bahasa, share: Share, unit = '%'): string {
+  const { nilai, bawah, atas } = share
+  if (isOneSided(share)) return (nilai === 0 ? `≤${atas}` : `≥${bawah}`) + unit
   return formatSpan(bahasa, nilai === null ? [bawah, atas] : [nilai, nilai]) + unit
 }
 
