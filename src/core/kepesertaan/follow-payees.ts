@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { arrayOf } from '../../platform/db/insert-rows.ts'
 import { findPenerima, HELD_HOMES } from '../penduduk/penerima.ts'
 import { isStillHereSql } from './hak/transfer.ts'
 import { isProgramBantuan, PROGRAM_BANTUAN } from './program-bantuan.ts'
@@ -87,7 +88,7 @@ export function bookedHomesSql(
   individuIds: readonly string[],
 ): RawBuilder<Omit<Home, 'isHeld'>> {
   return sql`select individu_id, keluarga_id from hak
-    where kode_kabkota = ${kode_kabkota} and individu_id = any (${individuIds}::uuid[]) and ${IS_IN_FILE}`
+    where kode_kabkota = ${kode_kabkota} and individu_id = any (${arrayOf('uuid', individuIds)}) and ${IS_IN_FILE}`
 }
 
 /** What the household receives, and of these other families only what is paid to one of its people. */

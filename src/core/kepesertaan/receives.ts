@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { arrayOf } from '../../platform/db/insert-rows.ts'
 import { PROGRAM_BANTUAN } from './program-bantuan.ts'
 import { nextPeriode } from '../periode/wib.ts'
 import { countedSql, isUndecidedSql } from '../penduduk/catatan-bantuan.ts'
@@ -142,7 +143,7 @@ const ANSWER = sql`case when b.pindah_id is not null or b.sumber in (${sql.join(
 /** The facts about aid that count, and whose record was not taken back. */
 function factsSql(asked: Asked): RawBuilder<unknown> {
   const { individuIds = [], keluargaIds = [] } = asked
-  const whose = sql`and (b.individu_id = any (${individuIds}::uuid[]) or b.keluarga_id = any (${keluargaIds}::uuid[]))`
+  const whose = sql`and (b.individu_id = any (${arrayOf('uuid', individuIds)}) or b.keluarga_id = any (${arrayOf('uuid', keluargaIds)}))`
   const counted = countedSql(
     assumedSql(asked),
     asked.before,
@@ -180,8 +181,8 @@ function wordsSql(asked: Asked): RawBuilder<unknown> {
 function linesSql(asked: Asked): RawBuilder<unknown> {
   const { individuIds = [], keluargaIds = [] } = asked
   const isPersonal = sql`b.program = any (${PERSONAL}::text[])`
-  const whose = sql`and b.keluarga_id = any (${[...keluargaIds, ...individuIds]}::uuid[])
-    and (not ${isPersonal} or b.individu_id = any (${individuIds}::uuid[]))`
+  const whose = sql`and b.keluarga_id = any (${arrayOf('uuid', [...keluargaIds, ...individuIds])})
+    and (not ${isPersonal} or b.individu_id = any (${arrayOf('uuid', individuIds)}))`
   // it decides nothing, but the planner weighs each id once for each year's partition that it can't rule out
   const untilMonth = asked.periode === undefined ? sql`` : sql`and b.periode < ${nextPeriode(asked.periode)}`
   return sql`
@@ -210,7 +211,7 @@ function insuredSql(asked: Asked): RawBuilder<unknown> {
       null::uuid, true, null::timestamptz, null::uuid, t.kode_kabkota
     from pbi_tempat t
     where ${within(asked, 't')} and t.individu_id is not null ${trueThen(asked, 't.aktif_sejak')}
-      ${isAboutSome(asked) ? sql`and t.individu_id = any (${individuIds}::uuid[])` : sql``}`
+      ${isAboutSome(asked) ? sql`and t.individu_id = any (${arrayOf('uuid', individuIds)})` : sql``}`
 }
 
 function isAboutSome({ individuIds, keluargaIds }: Asked): boolean {
