@@ -3,6 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { arrayOf, uuidsIn } from '../../platform/db/insert-rows.ts'
 import type { FaktaOrang } from '../../platform/db/tables.ts'
 import { BLOCK } from '../../platform/keys/block.ts'
+import { sumBy } from '../../platform/lib/sum.ts'
 import { monthOf } from '../../core/periode/periode.ts'
 import { openTold, type Told } from '../../core/penduduk/rentan.ts'
 import { isEdgeClass, levelOn } from '../program/school.ts'
@@ -20,6 +21,18 @@ export type Ciri = Pick<
   | 'sakit_menahun'
 >
 
+/** `ignoresSchool`: `jenjang_sekolah` will not be read. Only it needs the year of birth. */
+export type Opening = Pick<Scope, 'periode'> & { ignoresSchool?: boolean }
+
+/** Some people's SEALED_ROW and BIRTH_YEAR, each joined into one value in the same order. */
+export interface Packed {
+  isi: Buffer
+  lahir?: Buffer
+}
+
+export const SEALED_ROW = sql`uuid_send(i.individu_id) || i.rentan_enc`
+export const BIRTH_YEAR = sql`int2send(coalesce(date_part('year', i.tanggal_lahir), 0)::smallint)`
+
 /** Bytes of what is read of each: an id with a sealed value, and the year of birth. */
 const [PERSON, YEAR] = [2 * BLOCK, 2]
 
@@ -36,33 +49,30 @@ export async function openSealed(
   return (await openSealedOf(act, scope, within(scope, 'i'), () => true, from)).joins
 }
 
-/** The same for the people `i` who meet `whose`. Whose facts `matter` refuses is left out, as if nothing were known; `ids`: the others. */
+/** The same for the people `i` who meet `whose`. Whose facts `matter` refuses is left out, as if nothing were known; `ids`: the others, and `share` their part of all. */
 export async function openSealedOf(
   act: Pick<Act, 'tx' | 'keystore'>,
-  scope: Pick<Scope, 'periode'>,
+  scope: Opening,
   whose: RawBuilder<unknown>,
   matter: (ciri: Ciri) => boolean,
   from: RawBuilder<unknown> = sql`individu`,
-): Promise<{ joins: RawBuilder<unknown>; ids: RawBuilder<unknown> }> {
-  const { rows } = await sql<{ isi: Buffer; lahir: Buffer }>`
-    select string_agg(uuid_send(i.individu_id) || i.rentan_enc, '') as isi,
-      string_agg(int2send(coalesce(date_part('year', i.tanggal_lahir), 0)::smallint), '') as lahir
+): Promise<{ joins: RawBuilder<unknown>; ids: RawBuilder<unknown>; share: number }> {
+  const { rows } = await sql<Packed>`
+    select string_agg(${SEALED_ROW}, '') as isi ${scope.ignoresSchool ? sql`` : sql`, string_agg(${BIRTH_YEAR}, '') as lahir`}
     from ${from} i where ${whose} and i.rentan_enc is not null group by i.kode_desa`.execute(act.tx)
-  const { all, numberOf } = numberCiri(scope)
-  const told = new Map<number, Told>()
+  const { all, open } = createOpener(act, scope)
   const numbers: number[] = []
   const matters: boolean[] = []
-  const kept = rows.map(({ isi, lahir }) => {
+  const kept = rows.map((row) => {
+    const { isi } = row
     let end = 0
-    const see = (at: number, one: Told): void => {
-      const ciri = numberOf(one, lahir.readInt16BE((at / PERSON) * YEAR))
+    open(row, (ciri, at) => {
       if (!(matters[ciri] ??= matter(all[ciri] as Ciri))) return
       numbers.push(ciri)
       // every block is opened before the first is seen, so those that are kept can move up
       if (end < at) isi.copyWithin(end, at, at + BLOCK)
       end += PERSON
-    }
-    openTold(act.keystore, isi, see, told)
+    })
     return isi.subarray(0, end)
   })
   const ids = uuidsIn(kept, PERSON)
@@ -73,23 +83,36 @@ export async function openSealedOf(
       ${column('disabilitas_berat')}::boolean[], ${column('pekerjaan')}::smallint[], ${column('jenjang_sekolah')}::text[],
       ${column('kelas_ujung')}::boolean[], ${column('sakit_menahun')}::boolean[])
       r (ciri, hamil, disabilitas, disabilitas_berat, pekerjaan, jenjang_sekolah, kelas_ujung, sakit_menahun) on r.ciri = s.ciri`
-  return { joins, ids }
+  return { joins, ids, share: numbers.length / (sumBy(rows, ({ isi }) => isi.length / PERSON) || 1) }
+}
+
+interface Opener {
+  all: readonly Ciri[]
+  /** Calls `see` for each person, with their number in `all` and their place in `isi`. */
+  open(packed: Packed, see: (ciri: number, at: number) => void): void
 }
 
 /** Numbers what rules ask, worked out once for all who are alike: by what was told, and the year of birth (0: not known). */
-function numberCiri({ periode }: Pick<Scope, 'periode'>) {
+export function createOpener({ keystore }: Pick<Act, 'keystore'>, { periode }: Opening): Opener {
   const awal = `${monthOf(periode)}-01`
+  const year = Number(periode.slice(0, 4))
   const all: Ciri[] = []
+  const contents = new Map<number, Told>()
   const known = new Map<Told, Map<number, number>>()
   const numberOf = (told: Told, born: number): number => {
     const alike = known.get(told) ?? new Map<number, number>()
-    known.set(told, alike)
-    const umur = born === 0 ? null : Number(periode.slice(0, 4)) - born
-    const ciri = alike.get(born) ?? all.push(ciriOf(awal, told, umur)) - 1
-    alike.set(born, ciri)
-    return ciri
+    const ciri = alike.get(born)
+    if (ciri !== undefined) return ciri
+    known.set(told, alike.set(born, all.length))
+    return all.push(ciriOf(awal, told, born === 0 ? null : year - born)) - 1
   }
-  return { all, numberOf }
+  return {
+    all,
+    open({ isi, lahir }, see) {
+      const bornAt = (at: number): number => lahir?.readInt16BE((at / PERSON) * YEAR) ?? 0
+      openTold(keystore, isi, (at, told) => see(numberOf(told, bornAt(at)), at), contents)
+    },
+  }
 }
 
 function ciriOf(awal: string, told: Told, umur: number | null): Ciri {

@@ -11,7 +11,7 @@ import { listColumns } from './columns.ts'
 import { CONDITION_KEYS, type ConditionKey, conditionOf, listDimensions, type Unit } from './conditions.ts'
 import { describeBnba } from './describe.ts'
 import { type Filter, filterQuery, type Query, readFilter, UNITS } from './filter.ts'
-import { listBnba, readBnba } from './rows.ts'
+import { listCounted, readBnba } from './rows.ts'
 import { type Count, countBnba, type Level, listLevels } from './totals.ts'
 import { IS_FULL } from '../../../test/support/pairwise.ts'
 
@@ -51,9 +51,10 @@ function tryFilter(query: Query, nama: OfficerName): Filter | null {
 async function listAll(nama: OfficerName, filter: Filter, limit: number): Promise<string[]> {
   const ids: string[] = []
   for (let cursor: string | undefined; ; ) {
-    const { rows, next } = await act(regency, nama, (one) =>
-      listBnba(one, filter, { columns: [], after: cursor, limit }),
+    const { rows, next, total } = await act(regency, nama, (one) =>
+      listCounted(one, filter, { columns: [], after: cursor, limit }),
     )
+    assert.equal(total, byHand(nama, filter).length)
     ids.push(...rows.map(({ individu_id }) => individu_id))
     if (next === null) return ids
     cursor = next
@@ -108,6 +109,29 @@ test('each value of each condition counts the same people and families as a coun
       }
     }
   assert.deepEqual(unused, [], 'the population has somebody whom each programme overlooks')
+})
+
+test('a list that aid, decile or an encrypted fact narrows beforehand loses nobody', async () => {
+  const aid: Query[] = [{}, { bantuan: 'ya' }, { bantuan: 'tidak' }, { tidak_menerima: 'PBI' }]
+  const narrow: Query[] = [
+    ...['1', '2,4', '7,6-10', '1-2', '3-6'].map((desil) => ({ unit: 'keluarga', desil })),
+    ...['PKH', 'BPNT', 'PIP', 'BLT_DESA'].map((menerima) => ({ unit: 'keluarga', menerima })),
+    ...['sd', 'smp'].map((sekolah) => ({ sekolah })),
+  ]
+  for (const query of narrow)
+    for (const more of aid) {
+      const filter = tryFilter({ ...query, ...more }, 'hendra')
+      if (filter && byHand('hendra', filter).length > 0)
+        await checkTotals('hendra', filter, 'desa', 'menerima')
+    }
+})
+
+test('the page behind a village’s last name is empty, and still has its total', async () => {
+  const filter = readFilter({}, actor('rina'))
+  const ids = await listAll('rina', filter, 999)
+  const paging = { columns: [], after: `${DESA}.${ids.at(-1)}`, limit: 50 }
+  const page = await act(regency, 'rina', (one) => listCounted(one, filter, paging))
+  assert.deepEqual(page, { total: ids.length, rows: [], next: null })
 })
 
 const anyCondition = fc

@@ -1,7 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { arrayOf } from '../../platform/db/insert-rows.ts'
-import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
+import { byIdsSql } from '../../platform/db/by-ids.ts'
+import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { caresFor } from '../../records/individu/case-team.ts'
 import { HAS_NIK } from '../../benefits/program/facts-sql.ts'
 import { inStretch, type Stretch } from './stretches.ts'
@@ -16,6 +17,8 @@ export interface Circle {
    * the same in any register. Null: whole tables are read.
    */
   ids: { records: readonly string[]; families: readonly string[] } | null
+  /** The ids by which `inCircle` looks rows up, as parameters. Null: it names only the regency. */
+  keys: Record<'individu_id' | 'keluarga_id', RawBuilder<unknown>> | null
   /** The relation `g`: for each record of a merged person, what their other records add. Null: nobody is merged. */
   merged: RawBuilder<unknown> | null
 }
@@ -23,23 +26,40 @@ export interface Circle {
 /** Above so many people, looking each one up takes longer than reading a large regency. */
 const MOST_LOOKED_UP = 50_000
 
-/** The people of a stretch. `hasRelatives`: also the members of their families who live elsewhere. */
+interface Reach {
+  /** Also the members of their families who live elsewhere. */
+  hasRelatives: boolean
+  /** Nothing is asked about a family or its aid, so no family is looked up. */
+  isOfOneself?: boolean
+}
+
+/** The people of a stretch. */
 export async function findCircle(
   act: Act,
   stretch: Stretch,
-  { dilindungi, hasRelatives }: { dilindungi: boolean; hasRelatives: boolean },
+  { dilindungi, ...reach }: Reach & { dilindungi: boolean },
 ): Promise<Circle> {
   const { kode_kabkota, from, to, isWide } = stretch
   if (dilindungi) return findClients(act, kode_kabkota)
   if (!isWide) {
-    const { rows } = await sql<{ ids: string[] }>`
-      select coalesce(json_agg(individu_id), '[]') as ids from (
-        select individu_id from individu i where ${inStretch(stretch)} and digabung_ke is null
-        ${from === to ? sql`` : sql`limit ${MOST_LOOKED_UP}`}) i`.execute(act.tx)
-    const ids = rows[0]?.ids ?? []
-    if (from === to || ids.length < MOST_LOOKED_UP) return findAround(act, kode_kabkota, ids, hasRelatives)
+    const ids = await findIds(
+      act,
+      sql`select individu_id as id from individu i where ${inStretch(stretch)} and digabung_ke is null
+        ${from === to ? sql`` : sql`limit ${MOST_LOOKED_UP}`}`,
+    )
+    if (from === to || ids.length < MOST_LOOKED_UP) {
+      const circle = await findAround(act, kode_kabkota, ids, reach)
+      // their own rows are found sooner by the stretch
+      return reach.isOfOneself ? { ...circle, keys: null } : circle
+    }
   }
-  return { kode_kabkota, dilindungi, ids: null, merged: await findMerged(act, kode_kabkota, sql`true`) }
+  return {
+    kode_kabkota,
+    dilindungi,
+    ids: null,
+    keys: null,
+    merged: await findMerged(act, kode_kabkota, sql`true`),
+  }
 }
 
 /** The sealed people of a regency whose case team the officer is of. */
@@ -49,69 +69,99 @@ export async function findClients(act: Act, kode_kabkota: string): Promise<Circl
     where kode_kabkota = ${kode_kabkota} and protection_level = 'tersegel' and ${caresFor(act)}`.execute(
     act.tx,
   )
-  const clients = rows.map(({ individu_id }) => individu_id)
-  return { ...(await findAround(act, kode_kabkota, clients, false)), dilindungi: true }
+  const clients = await findRoots(
+    act,
+    rows.map(({ individu_id }) => individu_id),
+  )
+  return { ...(await findAround(act, kode_kabkota, clients, { hasRelatives: false })), dilindungi: true }
 }
 
-/** The circle of these people of one regency. */
+/** The circle of these people of one regency. None of the ids is a record that was merged into another. */
 export async function findAround(
   act: Act,
   kode_kabkota: string,
   individuIds: readonly string[],
-  hasRelatives: boolean,
+  { hasRelatives, isOfOneself }: Reach,
 ): Promise<Circle> {
-  const records = new Set<string>()
-  const merged = new Set<string>()
+  const records: string[][] = []
+  const merged: string[][] = []
   const families = new Set<string>()
-  const add = async (ids: readonly string[]): Promise<string[]> => {
-    if (ids.length === 0) return []
-    const people = [...(await findSeorangBulk(act, ids)).values()]
-    for (const [, ...others] of people) for (const id of others) merged.add(id)
-    for (const id of people.flat()) records.add(id)
-    const rows = await findMemberships(act, kode_kabkota, people.flat())
-    const now = rows.filter(([, , isNow]) => isNow)
-    const members = new Set(now.map(([individu_id]) => individu_id))
-    for (const [, keluarga_id] of rows) families.add(keluarga_id)
-    // somebody without a family has a decile under their own id
-    for (const id of people.flat()) if (!members.has(id)) families.add(id)
-    return [...new Set(now.map(([, keluarga_id]) => keluarga_id))]
+  const add = async (roots: readonly string[]): Promise<string[]> => {
+    if (roots.length === 0) return []
+    const others = await findMergedInto(act, kode_kabkota, roots)
+    const ids = [...roots, ...others]
+    merged.push(others)
+    records.push(ids)
+    if (isOfOneself) return []
+    const { present, other } = await findFamilies(act, kode_kabkota, ids)
+    for (const id of [...present, ...other]) families.add(id)
+    return present
   }
   const present = await add(individuIds)
   if (hasRelatives)
-    await add((await findMemberIds(act, kode_kabkota, present)).filter((id) => !records.has(id)))
-  const theirs = sql`i.individu_id = any (${uuids([...merged])})`
+    await add(await findRoots(act, await findRelatives(act, kode_kabkota, present, records.flat())))
+  const theirs = sql`i.individu_id = any (${uuids(merged.flat())})`
+  const ids = { records: records.flat(), families: [...families] }
   return {
     kode_kabkota,
     dilindungi: false,
-    ids: { records: [...records], families: [...families] },
-    merged: merged.size === 0 ? null : await findMerged(act, kode_kabkota, theirs),
+    ids,
+    keys: { individu_id: uuids(ids.records), keluarga_id: uuids(ids.families) },
+    merged: merged.flat().length === 0 ? null : await findMerged(act, kode_kabkota, theirs),
   }
 }
 
-type Membership = [individu_id: string, keluarga_id: string, isNow: boolean]
+async function findRoots(act: Act, ids: readonly string[]): Promise<string[]> {
+  const roots = await findAkarBulk(act, ids)
+  return [...new Set(ids.map((id) => roots.get(id) ?? id))]
+}
 
-async function findMemberships(
+/** The values of the column `id`. */
+export async function findIds({ tx }: Act, query: RawBuilder<unknown>): Promise<string[]> {
+  const { rows } = await sql<{
+    ids: string | null
+  }>`select string_agg(id::text, ',') as ids from (${query}) q`.execute(tx)
+  return splitIds(rows[0]?.ids)
+}
+
+const splitIds = (text: string | null | undefined): string[] => text?.split(',') ?? []
+
+async function findMergedInto(act: Act, kode_kabkota: string, ids: readonly string[]): Promise<string[]> {
+  const found = await findIds(
+    act,
+    sql`select individu_id as id from individu where kode_kabkota = ${kode_kabkota} and digabung_ke = any (${uuids(ids)})`,
+  )
+  return found.length === 0 ? [] : [...found, ...(await findMergedInto(act, kode_kabkota, found))]
+}
+
+/** `other`: former families, and the own id of who has none, under which their decile stands. */
+async function findFamilies(
   { tx }: Act,
   kode_kabkota: string,
   ids: readonly string[],
-): Promise<Membership[]> {
-  const { rows } = await sql<{ all: Membership[] | null }>`
-    select json_agg(json_build_array(individu_id, keluarga_id, sampai is null)) as all from anggota_keluarga
-    where kode_kabkota = ${kode_kabkota} and individu_id = any (${uuids(ids)})`.execute(tx)
-  return rows[0]?.all ?? []
-}
-
-async function findMemberIds(
-  { tx }: Act,
-  kode_kabkota: string,
-  families: readonly string[],
-): Promise<string[]> {
-  const { rows } = await sql<{ ids: string[] | null }>`
-    select json_agg(individu_id) as ids from anggota_keluarga
-    where kode_kabkota = ${kode_kabkota} and keluarga_id = any (${uuids(families)}) and sampai is null`.execute(
+): Promise<Record<'present' | 'other', string[]>> {
+  const asked = uuids(ids)
+  const { rows } = await sql<Record<'present' | 'other', string | null>>`
+    with a as (select individu_id, keluarga_id, sampai from ${byIdsSql('anggota_keluarga', 'individu_id', asked, kode_kabkota)} m)
+    select string_agg(id::text, ',') filter (where is_now) as present, string_agg(id::text, ',') filter (where not is_now) as other
+    from (select distinct keluarga_id as id, sampai is null as is_now from a
+      union all (select unnest(${asked}), false except select individu_id, false from a where sampai is null)) f`.execute(
     tx,
   )
-  return rows[0]?.ids ?? []
+  return { present: splitIds(rows[0]?.present), other: splitIds(rows[0]?.other) }
+}
+
+function findRelatives(
+  act: Act,
+  kode_kabkota: string,
+  families: readonly string[],
+  known: readonly string[],
+): Promise<string[]> {
+  return findIds(
+    act,
+    sql`select individu_id as id from anggota_keluarga where kode_kabkota = ${kode_kabkota}
+      and keluarga_id = any (${uuids(families)}) and sampai is null and individu_id <> all (${uuids(known)})`,
+  )
 }
 
 interface MergedRecord {
@@ -163,14 +213,12 @@ function uuids(ids: readonly (string | null)[]): RawBuilder<unknown> {
 
 /** The row of this table is in the circle: by its `individu_id`, its `keluarga_id`, or either. */
 export function inCircle(
-  { kode_kabkota, ids }: Circle,
+  { kode_kabkota, keys }: Circle,
   table: string,
   ...by: readonly ('individu_id' | 'keluarga_id')[]
 ): RawBuilder<unknown> {
   const regency = sql`${sql.ref(`${table}.kode_kabkota`)} = ${kode_kabkota}`
-  if (!ids || by.length === 0) return regency
-  const parts = by.map((column) => {
-    return sql`${sql.ref(`${table}.${column}`)} = any (${uuids(column === 'individu_id' ? ids.records : ids.families)})`
-  })
+  if (!keys || by.length === 0) return regency
+  const parts = by.map((column) => sql`${sql.ref(`${table}.${column}`)} = any (${keys[column]})`)
   return sql`${regency} and (${sql.join(parts, sql` or `)})`
 }

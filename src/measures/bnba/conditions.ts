@@ -231,6 +231,7 @@ export const CONDITIONS = {
   umur_sampai: ageLimit('<='),
   umur: choice('individu', [...AGES, UNKNOWN], ageGroup),
   jenis_kelamin: choice('individu', ['L', 'P', UNKNOWN], (value) => equals('individu.jenis_kelamin', value)),
+  kepala_keluarga: yesNo('individu', YES_NO_UNKNOWN, () => holds('individu.kepala_keluarga')),
   nik: yesNo('individu', YES_NO, () => holds('individu.ber_nik')),
   disabilitas: health(YES_NO_UNKNOWN, holds('individu.disabilitas')),
   disabilitas_berat: health(YES_NO_UNKNOWN, holds('individu.disabilitas_berat')),

@@ -72,7 +72,9 @@ export function findCircleOf(
   kode_kabkota: string,
   ids: readonly string[],
 ): Promise<Circle> {
-  return whose.dilindungi ? findClients(act, kode_kabkota) : findAround(act, kode_kabkota, ids, true)
+  return whose.dilindungi
+    ? findClients(act, kode_kabkota)
+    : findAround(act, kode_kabkota, ids, { hasRelatives: true })
 }
 
 /** The columns that are facts, as a filter sees them. */

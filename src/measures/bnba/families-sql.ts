@@ -72,6 +72,12 @@ export function isSummed(facts: ReadonlySet<string>): boolean {
   return [...facts].some((name) => name in SUMMED)
 }
 
+/** Whether these facts of a family follow from its head and those members who receive aid. */
+export function isOfHeadAndAid(facts: ReadonlySet<string>): boolean {
+  const known = ['individu_id', 'kode_desa', 'nama', 'wilayah', 'program', 'bantuan']
+  return [...facts].every((name) => !(name in SUMMED) || known.includes(name))
+}
+
 /** The columns of `orang` from which these facts of a family come. */
 export function listReadBy(facts: ReadonlySet<string>): string[] {
   const columns = [...facts].flatMap((name) => ['keluarga_id', ...(SUMMED[name]?.[0] ?? [])])

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { uuidsIn, arrayOf } from '../../platform/db/insert-rows.ts'
+import { arrayOf } from '../../platform/db/insert-rows.ts'
 import { type Asked, receivesSql, refusesSql } from '../../core/kepesertaan/receives.ts'
 import { startOfDate } from '../../core/periode/wib.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
@@ -26,7 +26,6 @@ export interface Holders {
   ids: RawBuilder<unknown>
 }
 
-const UUID_BYTES = 16
 const FOR_FAMILIES = listByUnit('keluarga')
 const FOR_PEOPLE = listByUnit('individu')
 
@@ -188,16 +187,16 @@ async function collect(
   const family = sql`(select a.keluarga_id from anggota_keluarga a
     where a.individu_id = h.individu_id and ${inCircle(circle, 'a')} and a.sampai is null)`
   // `offset 0`: under a row policy, an index is used for a plain column and not for an expression
-  const found = await sql<{ program: string; isFamily: boolean; ids: Buffer | null; payees: Buffer | null }>`
-    select h.program, ${isFamily} as "isFamily", string_agg(uuid_send(case when h.individu_id is null then h.keluarga_id
-      when ${isFamily} then coalesce(${family}, h.folded_id, h.individu_id) else h.individu_id end), '') as ids,
-      string_agg(uuid_send(h.penerima_id), '') as payees
+  const found = await sql<{ program: string; isFamily: boolean; ids: Buffer; payees: Buffer | null }>`
+    select h.program, ${isFamily} as "isFamily", array_send(array_remove(array_agg(case when h.individu_id is null then h.keluarga_id
+      when ${isFamily} then coalesce(${family}, h.folded_id, h.individu_id) else h.individu_id end), null)) as ids,
+      array_send(array_agg(h.penerima_id) filter (where h.penerima_id is not null)) as payees
     from (select h.program, h.keluarga_id, ${payee} as penerima_id, ${folded} offset 0) h
     group by 1, 2`.execute(tx)
   const holders: Holders[] = []
   for (const { ids, payees, ...kind } of found.rows) {
-    if (ids) holders.push({ ...kind, ids: uuidsIn([ids], UUID_BYTES) })
-    if (payees) holders.push({ ...kind, isFamily: false, isPayee: true, ids: uuidsIn([payees], UUID_BYTES) })
+    holders.push({ ...kind, ids: sql`${ids}::uuid[]` })
+    if (payees) holders.push({ ...kind, isFamily: false, isPayee: true, ids: sql`${payees}::uuid[]` })
   }
   return holders
 }

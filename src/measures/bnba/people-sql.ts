@@ -1,10 +1,11 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
+import { withPlan } from '../../platform/db/plans.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { agesSql, HAS_NIK } from '../../benefits/program/facts-sql.ts'
-import { openSealedOf } from '../../benefits/penetapan/sealed-facts.ts'
-import { type Circle, inCircle } from './circle.ts'
+import { BIRTH_YEAR, openSealedOf, SEALED_ROW } from '../../benefits/penetapan/sealed-facts.ts'
+import { type Circle, findAround, findIds, inCircle } from './circle.ts'
 import {
   findLeaving,
   findPassed,
@@ -36,7 +37,7 @@ export interface Wanted {
 export const ADDRESS_PARTS = ['dusun', 'rw', 'rt'] as const
 
 /** The columns for which nobody's family is looked up. */
-export const OF_ONESELF = [
+const OF_ONESELF = [
   ...SEALED_FACTS,
   ...ADDRESS_PARTS,
   'umur',
@@ -46,46 +47,86 @@ export const OF_ONESELF = [
   'terdaftar_sejak',
   'pernah_terdaftar',
   'ber_nik',
+  'isi',
+  'lahir',
 ]
 
+/** What is read before the statement that answers, and the circle that is left to read. */
+export interface Read {
+  circle: Circle
+  held: Held
+  sealed: { joins: Sql; ids: Sql } | null
+}
+
+/** Looking a person up costs about as much as reading ten in whole tables. */
+const MOST_LOOKED_UP_SHARE = 0.1
+
+/** Reads and opens only what the wanted columns need. Where an encrypted fact leaves few people, only their aid is read. */
+export async function readAhead(act: Act, whole: Circle, wanted: Wanted): Promise<Read> {
+  const { columns, among, opened, sieve } = wanted
+  const opening = { periode: periodeOf(act.now), ignoresSchool: !columns.has('jenjang_sekolah') }
+  const sealed = SEALED_FACTS.some((name) => columns.has(name))
+    ? await openSealedOf(act, opening, sql`${livingSql(whole)} and ${among} and ${opened}`, sieve.matters)
+    : null
+  if (
+    !sealed ||
+    !sieve.isDecisive ||
+    sealed.share > MOST_LOOKED_UP_SHARE ||
+    whole.ids ||
+    isOfOneself(columns)
+  )
+    return { circle: whole, sealed, held: await findHeld(act, whole, wanted) }
+  return withPlan(act, 'list', async () => {
+    const ids = await findIds(act, sql`select unnest(${sealed.ids}) as id`)
+    const circle = await findAround(act, whole.kode_kabkota, ids, { hasRelatives: false })
+    return { circle, sealed, held: await findHeld(act, circle, wanted) }
+  })
+}
+
+export function isOfOneself(columns: Iterable<string>): boolean {
+  return [...columns].every((name) => OF_ONESELF.includes(name))
+}
+
+/** Record `i` is a person of the circle who counts, unless a record merged into it is dead. */
+export function livingSql(circle: Circle): Sql {
+  return sql`${inCircle(circle, 'i', 'individu_id')} and i.status_hidup = 'hidup' and i.digabung_ke is null
+    and i.dihapus_pada is null and i.protection_level = ${circle.dilindungi ? 'tersegel' : 'biasa'}`
+}
+
 /**
- * A `select` with a row for each living person of the circle, once however many records they have. It reads and opens only what the
- * wanted columns need. `programs`: the codes that its lists can hold.
+ * A `select` with a row for each living person of the circle, once however many records they have. `programs`: the codes that its
+ * lists can hold.
  */
 export async function peopleSql(
   act: Act,
-  circle: Circle,
-  wanted: Wanted,
+  { circle, held, sealed }: Read,
+  { columns, among, sieve }: Wanted,
 ): Promise<{ rows: Sql; programs: string[] }> {
-  const { columns, among, opened, sieve } = wanted
-  const { merged, dilindungi } = circle
-  const periode = periodeOf(act.now)
-  const needs = (names: readonly string[]): boolean => names.some((name) => columns.has(name))
-  const held = await findHeld(act, circle, wanted)
+  const { merged } = circle
   const all = { ...ownColumns(circle), ...heldColumns(circle, held) }
   const chosen = Object.entries(all).flatMap(([name, value]) =>
     columns.has(name) ? sql`${value} as ${sql.ref(name)}` : [],
   )
-  if (columns.has('umur')) chosen.push(agesSql(periode))
-  const living = sql`${inCircle(circle, 'i', 'individu_id')} and ${among} and i.status_hidup = 'hidup'
-    and i.digabung_ke is null and i.dihapus_pada is null and i.protection_level = ${dilindungi ? 'tersegel' : 'biasa'}`
+  if (columns.has('umur')) chosen.push(agesSql(periodeOf(act.now)))
   const joins: Sql[] = merged ? [sql`left join ${merged} on g.catatan_id = i.individu_id`] : []
-  if ([...columns].some((name) => !OF_ONESELF.includes(name)))
+  if (!isOfOneself(columns))
     joins.push(sql`left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
       and ${inCircle(circle, 'a', 'individu_id')} and a.sampai is null`)
-  const sealed =
-    needs(SEALED_FACTS) && (await openSealedOf(act, { periode }, sql`${living} and ${opened}`, sieve.matters))
   if (sealed) joins.push(sealed.joins)
-  const sifted = sealed && sieve.isDecisive ? sql`and i.individu_id = any (${sealed.ids})` : sql``
-  if (needs(ADDRESS_PARTS)) joins.push(await openAddresses(act, circle))
+  const sifted =
+    sealed && sieve.isDecisive && !circle.keys ? sql`and i.individu_id = any (${sealed.ids})` : sql``
+  if (ADDRESS_PARTS.some((name) => columns.has(name))) joins.push(await openAddresses(act, circle))
   // With an offset each column is worked out once, however often the rules name it; as a bigint it leaves the plan parallel.
   const rows = sql`select ${sql.join([sql`i.individu_id, i.kode_desa`, ...chosen])}
     from individu i ${sql.join(joins, sql` `)}
-    where ${living} ${sifted} ${merged ? sql`and g.meninggal is not true` : sql``} offset '0'::bigint`
+    where ${livingSql(circle)} and ${among} ${sifted} ${merged ? sql`and g.meninggal is not true` : sql``} offset '0'::bigint`
   return { rows, programs: [...new Set([...held.receiving, ...held.refusing].map(({ program }) => program))] }
 }
 
-type Held = Record<'receiving' | 'refusing' | 'passed' | 'leaving' | 'unpaid' | 'visited', readonly Holders[]>
+export type Held = Record<
+  'receiving' | 'refusing' | 'passed' | 'leaving' | 'unpaid' | 'visited',
+  readonly Holders[]
+>
 
 async function findHeld(act: Act, circle: Circle, { columns, program, since }: Wanted): Promise<Held> {
   const periode = periodeOf(act.now)
@@ -103,7 +144,7 @@ async function findHeld(act: Act, circle: Circle, { columns, program, since }: W
 }
 
 /** Somebody without a family is a family of one, under their own id. */
-function familySql({ merged }: Circle): Sql {
+export function familySql({ merged }: Circle): Sql {
   return sql`coalesce(a.keluarga_id, ${merged ? sql`g.keluarga_id,` : sql``} i.individu_id)`
 }
 
@@ -128,6 +169,8 @@ function ownColumns(circle: Circle): Record<string, Sql> {
     ...Object.fromEntries(ADDRESS_PARTS.map((name) => [name, sql.ref(`t.${name}`)])),
     hamil: sql`coalesce(r.hamil, false)`,
     sakit_menahun: sql`coalesce(r.sakit_menahun, false)`,
+    isi: SEALED_ROW,
+    lahir: BIRTH_YEAR,
     hidup: sql`true`,
     nama: sql`${NAME} collate "C"`,
     jenis_kelamin: sql`i.jenis_kelamin`,

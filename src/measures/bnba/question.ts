@@ -7,12 +7,13 @@ import { type AskedFact, askedIn } from '../../benefits/program/facts-in.ts'
 import { readPrograms } from '../../benefits/program/published-store.ts'
 import { sqlOf } from '../../benefits/program/rule-sql.ts'
 import type { Tree } from '../../benefits/program/tree.ts'
+import { findCandidates } from './candidates.ts'
 import type { Circle } from './circle.ts'
 import { conditionOf, type Unit } from './conditions.ts'
-import { familyJoinsSql, isSummed, listReadBy, membersSql } from './families-sql.ts'
+import { familyJoinsSql, isOfHeadAndAid, isSummed, listReadBy, membersSql } from './families-sql.ts'
 import { askedBy, type Filter } from './filter.ts'
 import type { Clause } from './list-facts.ts'
-import { OF_ONESELF, peopleSql, type Wanted } from './people-sql.ts'
+import { isOfOneself, peopleSql, readAhead, type Wanted } from './people-sql.ts'
 import { SEALED_FACTS, type Sieve, sieveOf } from './sieve.ts'
 import { inStretch, type Stretch } from './stretches.ts'
 
@@ -31,6 +32,8 @@ export interface Question {
   family: ReadonlySet<string>
   /** A family's members must all be read, wherever they live. */
   hasRelatives: boolean
+  /** Everything asked stands in the person's own row. */
+  isOfOneself: boolean
   /** A sealed fact is asked of other members than the one who meets the filter. */
   opensRelatives: boolean
   sieve: Sieve
@@ -69,6 +72,7 @@ export async function compile(act: Act, filter: Filter, also: readonly AskedFact
     asked,
     family,
     hasRelatives,
+    isOfOneself: !hasRelatives && family.size === 0 && isOfOneself(asked.map(({ name }) => name)),
     sieve: sieveOf(clauses, also, hasRelatives),
     opensRelatives: ofMembers.some(({ name }) => SEALED_FACTS.includes(name)),
   }
@@ -106,34 +110,36 @@ export async function ask<R>(
   { circle, stretch }: { circle: Circle; stretch?: Stretch },
   select: (rows: Sql) => Sql,
 ): Promise<R[]> {
-  const { filter, asked, family, answers, hasRelatives, onMember } = question
+  const { filter, family, answers, hasRelatives, onMember } = question
   if (circle.ids?.records.length === 0) return []
   const periode = periodeOf(act.now)
-  const read = async (): Promise<Sql> => {
-    const { rows, programs } = await peopleSql(act, circle, wantedOf(question, periode, stretch))
-    const members = membersSql(family, answers, { periode, programs })
-    const people = hasRelatives ? sql`orang o join ${members} on m.keluarga_id = o.keluarga_id` : sql`orang o`
-    const isPerson = filter.unit === 'individu'
-    const where = question.where.map((text) => sql.raw(text))
-    if (stretch && (hasRelatives || circle.ids))
-      where.push(
-        sql`${sql.ref(`${tableOf(filter.unit)}.kode_desa`)} between ${stretch.from} and ${stretch.to}`,
-      )
-    if (onMember.length > 0)
-      where.push(
-        sql.raw(
-          `exists (select from orang o where o.keluarga_id = m.keluarga_id and ${onMember.join(' and ')})`,
-        ),
-      )
-    return sql`with orang as (${rows}) ${select(sql`
-      from ${isPerson ? people : members} ${familyJoinsSql(circle, family, isPerson ? 'o' : 'm', periode)}
-      where ${sql.join([sql`true`, ...where], sql` and `)}`)}`
-  }
-  const statement = await (circle.ids ? read() : withPlan(act, 'listParallel', read))
-  const isOneTable =
-    family.size === 0 && asked.every(({ name }) => OF_ONESELF.includes(name) && !SEALED_FACTS.includes(name))
+  const wanted = wantedOf(question, periode, stretch)
+  const read = await withPlan(act, circle.ids ? 'list' : 'listWhole', () => readAhead(act, circle, wanted))
+  const isPerson = filter.unit === 'individu'
+  const needsFew = !isPerson && answers.length + onMember.length === 0 && isOfHeadAndAid(family)
+  const candidates = needsFew && !circle.ids ? await findCandidates(act, filter, read) : null
+  const narrow = { ...read.circle, keys: candidates ?? read.circle.keys }
+  const { rows, programs } = await peopleSql(act, { ...read, circle: narrow }, wanted)
+  const members = membersSql(family, answers, { periode, programs })
+  const people = hasRelatives ? sql`orang o join ${members} on m.keluarga_id = o.keluarga_id` : sql`orang o`
+  const where = question.where.map((text) => sql.raw(text))
+  // of any other family, only some members may have been read
+  if (candidates) where.push(sql`m.keluarga_id = any (${candidates.keluarga_id})`)
+  if (stretch && (hasRelatives || circle.ids))
+    where.push(sql`${sql.ref(`${tableOf(filter.unit)}.kode_desa`)} between ${stretch.from} and ${stretch.to}`)
+  if (onMember.length > 0)
+    where.push(
+      sql.raw(
+        `exists (select from orang o where o.keluarga_id = m.keluarga_id and ${onMember.join(' and ')})`,
+      ),
+    )
+  const statement = sql<R>`with orang as (${rows}) ${select(sql`
+    from ${isPerson ? people : members} ${familyJoinsSql(narrow, family, isPerson ? 'o' : 'm', periode)}
+    where ${sql.join([sql`true`, ...where], sql` and `)}`)}`
+  // workers would copy every encrypted value to their leader
+  const isOneTable = question.isOfOneself && !read.sealed && !wanted.columns.has('isi')
   const kind = circle.ids ? 'listHashed' : isOneTable ? 'listParallel' : 'listWhole'
-  return (await withPlan(act, kind, () => sql<R>`${statement}`.execute(act.tx))).rows
+  return (await withPlan(act, kind, () => statement.execute(act.tx))).rows
 }
 
 function wantedOf(question: Question, periode: string, stretch: Stretch | undefined): Wanted {

@@ -7,15 +7,23 @@ import { comparePlaces, readPlace } from '../../core/penduduk/read-place.ts'
 import type { RunAct } from '../../benefits/pembayaran/recipients.ts'
 import { type Circle, findCircle } from './circle.ts'
 import type { ColumnKey } from './columns.ts'
+import { explainEmpty } from './contradictions.ts'
 import { type BnbaRow, describe, findCircleOf, requireColumns } from './describe.ts'
-import { type Filter, requireReadable } from './filter.ts'
+import { type Filter, requireReadable, VILLAGE_DIGITS } from './filter.ts'
 import { ask, compile, type Question, tableOf, withListed } from './question.ts'
 import { cutStretch, type Stretch, villageAfter, walkStretches } from './stretches.ts'
+import { countBnba } from './totals.ts'
 
 interface Paging {
   columns: readonly ColumnKey[]
   /** The cursor that the previous page or batch gave. It holds no name. */
   after?: string | undefined
+}
+
+export interface Page {
+  rows: BnbaRow[]
+  /** The cursor of the next page; null on the last one. */
+  next: string | null
 }
 
 interface Found {
@@ -34,21 +42,77 @@ export async function listBnba(
   act: Act,
   filter: Filter,
   { columns, after, limit }: Paging & { limit: number },
-): Promise<{ rows: BnbaRow[]; next: string | null }> {
+): Promise<Page> {
   requireReadable(filter, act.actor)
   requireColumns(act, columns)
   return withListed(act, filter, async () => {
     const found = await findPage(act, filter, after === undefined ? null : readCursor(after), limit + 1)
-    const page = found.slice(0, limit)
-    const rows: BnbaRow[][] = []
-    for (const [kode_kabkota, own] of Map.groupBy(page, ({ kode_desa }) => kode_desa.slice(0, 4))) {
-      const ids = own.map(({ individu_id }) => individu_id)
-      const circle = await findCircleOf(act, filter, kode_kabkota, ids)
-      rows.push(await describe(act, circle, ids, { unit: filter.unit, columns }))
-    }
-    const last = found.length > limit ? page.at(-1) : undefined
-    return { rows: rows.flat(), next: last ? `${last.kode_desa}.${last.individu_id}` : null }
+    return describePage(act, filter, found, { columns, limit })
   })
+}
+
+/** A page with the total of its list. A village is read once for both. Problems: those of `listBnba` and `countBnba`. */
+export async function listCounted(
+  act: Act,
+  filter: Filter,
+  paging: Paging & { limit: number },
+): Promise<Page & { total: number }> {
+  const after = paging.after === undefined ? null : readCursor(paging.after)
+  if (filter.wilayah.length !== VILLAGE_DIGITS) {
+    const { total } = await countBnba(act, filter)
+    // the search for a first name would read the whole region again
+    return { total, ...(total === 0 ? { rows: [], next: null } : await listBnba(act, filter, paging)) }
+  }
+  requireReadable(filter, act.actor)
+  requireColumns(act, paging.columns)
+  return withListed(act, filter, async () => {
+    const found = await findCounted(act, filter, after, paging.limit + 1)
+    if (found.length === 0) explainEmpty(filter)
+    const behind = found.filter(({ isBehind }) => isBehind)
+    return { total: found[0]?.total ?? 0, ...(await describePage(act, filter, behind, paging)) }
+  })
+}
+
+/** A village's rows behind the cursor come first. The others follow, so that an empty page has its total too. */
+async function findCounted(
+  act: Act,
+  filter: Filter,
+  after: Found | null,
+  most: number,
+): Promise<(Found & { total: number; isBehind: boolean })[]> {
+  const [stretch] = await Array.fromAsync(walkStretches(act, filter))
+  if (!stretch) return []
+  const question = await compileRows(act, filter)
+  const behind = after ? await behindSql(act, filter, after) : sql`true`
+  const circle = await findCircle(act, stretch, { ...question, dilindungi: filter.dilindungi })
+  const table = sql.ref(tableOf(filter.unit))
+  return ask(
+    act,
+    question,
+    { circle, stretch },
+    (
+      rows,
+    ) => sql`select ${table}.individu_id, ${table}.kode_desa, ${behind} as "isBehind", count(*) over ()::int as total
+      ${rows} order by "isBehind" desc, ${orderSql(filter)} limit ${most}::int`,
+  )
+}
+
+/** `found` has one more than the limit if another page follows. */
+async function describePage(
+  act: Act,
+  filter: Filter,
+  found: readonly Found[],
+  { columns, limit }: Paging & { limit: number },
+): Promise<Page> {
+  const page = found.slice(0, limit)
+  const rows: BnbaRow[][] = []
+  for (const [kode_kabkota, own] of Map.groupBy(page, ({ kode_desa }) => kode_desa.slice(0, 4))) {
+    const ids = own.map(({ individu_id }) => individu_id)
+    const circle = await findCircleOf(act, filter, kode_kabkota, ids)
+    rows.push(await describe(act, circle, ids, { unit: filter.unit, columns }))
+  }
+  const last = found.length > limit ? page.at(-1) : undefined
+  return { rows: rows.flat(), next: last ? `${last.kode_desa}.${last.individu_id}` : null }
 }
 
 function readCursor(text: string): Found {

@@ -3,9 +3,8 @@ import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import type { KeperluanOrang } from '../../platform/audit/keperluan.ts'
 import type { ColumnKey } from './columns.ts'
 import type { Unit } from './conditions.ts'
-import type { BnbaRow } from './describe.ts'
 import type { Filter } from './filter.ts'
-import { listBnba } from './rows.ts'
+import type { listBnba, Page } from './rows.ts'
 
 export const PAGE_ROWS = 50
 
@@ -15,19 +14,14 @@ export const SHOWN_COLUMNS: Readonly<Record<Unit, readonly ColumnKey[]>> = {
   keluarga: ['nama', 'jumlah_anggota', 'alamat', 'desa', 'terdaftar', 'desil', 'bantuan'],
 }
 
-export interface Names {
-  rows: readonly BnbaRow[]
-  /** The cursor of the next page; null on the last one. */
-  next: string | null
-}
-
-/** One page of a list. Everybody named can read that, and why, and counts toward the hour's budget: problem bukaan.habis. */
-export async function showNames(
+/** One page of a list, as `list` reads it. Everybody named can read that, and why, and counts toward the hour's budget: problem bukaan.habis. */
+export async function showNames<Names extends Page>(
   act: Act,
   filter: Filter,
   { keperluan, after }: { keperluan: KeperluanOrang; after: string | undefined },
+  list: (...asked: Parameters<typeof listBnba>) => Promise<Names>,
 ): Promise<Names> {
-  const names = await listBnba(act, filter, { columns: SHOWN_COLUMNS[filter.unit], after, limit: PAGE_ROWS })
+  const names = await list(act, filter, { columns: SHOWN_COLUMNS[filter.unit], after, limit: PAGE_ROWS })
   await recordAuditBulk(
     act,
     names.rows.map(({ individu_id: subject_id, kode_kabkota }) => {

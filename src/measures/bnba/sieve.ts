@@ -4,7 +4,7 @@ import type { Tree } from '../../benefits/program/tree.ts'
 import type { Ciri } from '../../benefits/penetapan/sealed-facts.ts'
 import type { Clause } from './list-facts.ts'
 
-const NOTHING_KNOWN: Ciri = {
+export const NOTHING_KNOWN: Ciri = {
   disabilitas: null,
   disabilitas_berat: null,
   hamil: false,
@@ -54,7 +54,7 @@ export function sieveOf(
   }
 }
 
-const isSealed = ({ name }: AskedFact): boolean => SEALED_FACTS.includes(name)
+export const isSealed = ({ name }: AskedFact): boolean => SEALED_FACTS.includes(name)
 
 /** The comparisons of sealed facts in a rule, each with the answer that helps the rule to `answer`. */
 function sealedLeaves(tree: Tree, answer: boolean | null): Clause {

@@ -1,16 +1,12 @@
-import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
-import type { AskedFact } from '../../benefits/program/facts-in.ts'
-import type { Row } from '../../benefits/program/judge.ts'
-import { findCircle } from './circle.ts'
 import { type ConditionKey, listDimensions, UNKNOWN } from './conditions.ts'
 import { explainEmpty } from './contradictions.ts'
 import { dimensionOf } from './dimension.ts'
 import { type Filter, requireReadable, VILLAGE_DIGITS } from './filter.ts'
-import { ask, compile, tableOf, withListed } from './question.ts'
-import { walkStretches } from './stretches.ts'
+import { findGroups, type Group, splitByAddress } from './groups.ts'
+import { withListed } from './question.ts'
 
 /** The places by which a total is split: the digits of their codes, and within a village the parts of an address. */
 export const LEVELS = {
@@ -57,11 +53,11 @@ export interface Totals extends Count {
   places: readonly PlaceCount[]
 }
 
-/** So many are alike in their place and in the facts that the dimension reads. */
-interface Group {
-  kode: string
-  jumlah: number
-  facts: Row
+interface Split {
+  by?: Level | undefined
+  and?: ConditionKey | undefined
+  /** If a split within a village would have to decrypt more addresses, the totals have no places. */
+  mostAddresses?: number | undefined
 }
 
 /**
@@ -71,7 +67,7 @@ interface Group {
 export async function countBnba(
   act: Act,
   filter: Filter,
-  { by, and }: { by?: Level | undefined; and?: ConditionKey | undefined } = {},
+  { by, and, mostAddresses = Infinity }: Split = {},
 ): Promise<Totals> {
   requireReadable(filter, act.actor)
   const { digits, parts } = by ? LEVELS[by] : { digits: 0, parts: [] }
@@ -82,8 +78,16 @@ export async function countBnba(
     throw new Problem(isClosed ? 'bnba.tertutup' : 'bnba.tidak_terbaca', { isian: 'menurut' })
   }
   const dimension = and && dimensionOf(and, filter.unit, act.actor)
-  const facts = [...parts.map((name) => ({ subject: filter.unit, name })), ...(dimension?.facts ?? [])]
-  const groups = await withListed(act, filter, () => findGroups(act, filter, digits, facts))
+  const { groups, placed } = await withListed(act, filter, async () => {
+    // a filter by address has them all opened already
+    const hasIds = parts.length > 0 && !LEVELS.rt.parts.some((part) => filter.conditions[part])
+    const address = hasIds ? [] : parts.map((name) => ({ subject: filter.unit, name }))
+    const facts = [...address, ...(dimension?.facts ?? [])]
+    const found = await findGroups(act, filter, { digits, facts, hasIds })
+    if (!hasIds) return { groups: found, placed: by ? found : [] }
+    const isFew = sumBy(found, ({ jumlah }) => jumlah) <= mostAddresses
+    return { groups: found, placed: isFew ? await splitByAddress(act, filter.unit, found) : [] }
+  })
   if (groups.length === 0) explainEmpty(filter)
   const count = (own: readonly Group[], within: Filter): Count & { cells: Cell[] } => ({
     total: sumBy(own, ({ jumlah }) => jumlah),
@@ -92,7 +96,7 @@ export async function countBnba(
   })
   const partsOf = (group: Group): [string, string][] =>
     parts.map((part) => [part, String(group.facts[`${filter.unit}.${part}`] ?? UNKNOWN)])
-  const places = Map.groupBy(by ? groups : [], (group) => JSON.stringify([group.kode, partsOf(group)]))
+  const places = Map.groupBy(placed, (group) => JSON.stringify([group.kode, partsOf(group)]))
   const counted = [...places.values()].flatMap((own): PlaceCount[] => {
     const [first] = own
     if (!first) return []
@@ -105,32 +109,6 @@ export async function countBnba(
     return [{ kode: first.kode, parts: Object.fromEntries(partsOf(first)), ...count(own, within) }]
   })
   return { ...count(groups, filter), places: counted.toSorted(byPlace) }
-}
-
-async function findGroups(
-  act: Act,
-  filter: Filter,
-  digits: number,
-  facts: readonly AskedFact[],
-): Promise<Group[]> {
-  const question = await compile(act, filter, facts)
-  const village = sql.ref(`${tableOf(filter.unit)}.kode_desa`)
-  const columns = facts.map(({ subject, name }) => sql.ref(`${subject === 'individu' ? 'o' : 'k'}.${name}`))
-  const named = facts.map(({ subject, name }, n) => sql`${sql.lit(`${subject}.${name}`)}, ${columns[n]}`)
-  const groups: Group[][] = []
-  for await (const stretch of walkStretches(act, filter)) {
-    const circle = await findCircle(act, stretch, { ...question, dilindungi: filter.dilindungi })
-    const found = await ask<Group>(
-      act,
-      question,
-      { circle, stretch },
-      (rows) => sql`
-        select left(${village}, ${sql.lit(digits)}) as kode, count(*)::int as jumlah, json_build_object(${sql.join(named)}) as facts
-        ${rows} group by ${sql.join([sql`1`, ...columns])}`,
-    )
-    groups.push(found)
-  }
-  return groups.flat()
 }
 
 const BY_NUMBER = new Intl.Collator('id', { numeric: true })

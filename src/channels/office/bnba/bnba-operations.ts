@@ -12,6 +12,7 @@ import {
   READERS,
 } from '../../../measures/bnba/conditions.ts'
 import { filterQuery, UNITS } from '../../../measures/bnba/filter.ts'
+import { listBnba } from '../../../measures/bnba/rows.ts'
 import { SHOWN_COLUMNS, showNames } from '../../../measures/bnba/show-names.ts'
 import { type Cell, type Count, countBnba, LEVELS } from '../../../measures/bnba/totals.ts'
 import { sayCondition, sayFilter, sayValue } from '../../../measures/bnba/words.ts'
@@ -122,7 +123,12 @@ function namesOperation(): Operation {
     async run(act, { query }) {
       const { filter, view } = readAddress(query, act.actor)
       if (!view.keperluan) throw new Problem('masukan.tidak_sah', { isian: 'keperluan' })
-      const { rows, next } = await showNames(act, filter, { keperluan: view.keperluan, after: view.sesudah })
+      const { rows, next } = await showNames(
+        act,
+        filter,
+        { keperluan: view.keperluan, after: view.sesudah },
+        listBnba,
+      )
       const baris = rows.map(({ individu_id, keluarga_id, kode_desa, values }) => {
         return { individu_id, keluarga_id, kode_desa, ...values }
       })

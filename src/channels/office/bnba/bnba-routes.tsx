@@ -7,6 +7,7 @@ import { FIGURES_ONLY } from '../../../core/petugas/petugas.ts'
 import { READERS } from '../../../measures/bnba/conditions.ts'
 import type { Filter, Query } from '../../../measures/bnba/filter.ts'
 import { findReady } from '../../../measures/bnba/ready-lists.ts'
+import { listCounted } from '../../../measures/bnba/rows.ts'
 import { showNames } from '../../../measures/bnba/show-names.ts'
 import { countBnba, LEVELS } from '../../../measures/bnba/totals.ts'
 import { findBatasBulk } from '../../../measures/peta/batas-store.ts'
@@ -78,10 +79,14 @@ async function showAnswer(act: Act, query: Query, unoffered: readonly string[]):
   return { title, body }
 }
 
+/** Each address has a key of its own, so a longer list is split by hamlet only on request. */
+const MOST_ADDRESSES = 300
+
 async function readTotals(act: Act, filter: Filter, { per, menurut }: View) {
   const levels = listOwnLevels(filter, act.actor)
   let level = per ?? levels[0] ?? 'desa'
-  let totals = await countBnba(act, filter, { by: level, and: menurut })
+  const mostAddresses = per ? undefined : MOST_ADDRESSES
+  let totals = await countBnba(act, filter, { by: level, and: menurut, mostAddresses })
   // a town has no hamlets
   if (!per && level === 'dusun' && totals.places.length === 1) {
     level = 'rt'
@@ -104,11 +109,9 @@ async function readTotals(act: Act, filter: Filter, { per, menurut }: View) {
 }
 
 async function readNames(act: Act, filter: Filter, { keperluan, sesudah }: View) {
-  const { total } = await countBnba(act, filter)
-  // the search for a first name would read the whole region again
-  if (total === 0) return { total, content: null }
-  if (!keperluan) return { total, content: <AskPurpose filter={filter} /> }
-  const names = await showNames(act, filter, { keperluan, after: sesudah })
+  if (!keperluan)
+    return { total: (await countBnba(act, filter)).total, content: <AskPurpose filter={filter} /> }
+  const { total, ...names } = await showNames(act, filter, { keperluan, after: sesudah }, listCounted)
   return {
     total,
     content: (

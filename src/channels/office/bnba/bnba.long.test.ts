@@ -13,6 +13,7 @@ import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createHunianBulk } from '../../../core/penduduk/hunian-store.ts'
+import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
 import { tickedKriteria } from '../../../core/penduduk/keluarga.ts'
 import { storeTotals } from '../../../measures/bnba/stored-totals.ts'
 
@@ -259,4 +260,24 @@ test('totals, names and a refusal are English and valid HTML', async () => {
     const { body } = await open('hendra', `${BNBA}?${query}`, 'en')
     assert.deepEqual([...findIndonesian(body, names), ...findHtmlFaults(body)], [], query)
   }
+})
+
+test('a village’s list is split by hamlet at once up to 300 people, and above that on request', async () => {
+  const kode_desa = '3201011003'
+  const people = Array.from({ length: 301 }, (_, n) =>
+    orang(`Penghuni ${n}`, {
+      nik: null,
+      kode_desa,
+      jenis_kelamin: n === 0 ? 'L' : 'P',
+      alamat: `Dusun ${n < 101 ? 'Kulon' : 'Wetan'} RT 01`,
+    }),
+  )
+  await act(regency, 'sistem', (a) => createIndividuBulk(a, people))
+  assert.match(await read('hendra', `wilayah=${kode_desa}&jenis_kelamin=P`), /Kulon 100 Wetan 200/)
+  const html = await htmlOf('hendra', `${BNBA}?wilayah=${kode_desa}&menurut=jenis_kelamin`)
+  assert.match(textOf(html, ' '), /301 orang .*laki-laki 1 perempuan 300/)
+  assert.doesNotMatch(html, /Kulon/)
+  const { href } = linksOf(html).find(({ text }) => text === 'Rinci per dusun') ?? assert.fail()
+  assert.match(textOf(await htmlOf('hendra', href), ' '), /Kulon 101 1 100 Wetan 200 0 200/)
+  assert.equal((await call('hendra', `?wilayah=${kode_desa}&per=dusun`)).json().tempat.length, 2)
 })

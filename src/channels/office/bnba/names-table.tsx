@@ -4,7 +4,8 @@ import { familyHref } from '../../../core/penduduk/family-href.ts'
 import type { ColumnKey } from '../../../measures/bnba/columns.ts'
 import type { BnbaRow } from '../../../measures/bnba/describe.ts'
 import { type Filter, VILLAGE_DIGITS } from '../../../measures/bnba/filter.ts'
-import { type Names, PAGE_ROWS, SHOWN_COLUMNS } from '../../../measures/bnba/show-names.ts'
+import type { Page } from '../../../measures/bnba/rows.ts'
+import { PAGE_ROWS, SHOWN_COLUMNS } from '../../../measures/bnba/show-names.ts'
 import { sayCell, sayColumn } from '../../../measures/bnba/words.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'
 import { TICKS_FORM } from './act/act-pages.tsx'
@@ -34,7 +35,7 @@ interface NamesProps {
   total: number
   /** The officer may take the list along. */
   hasFiles: boolean
-  names: Names
+  names: Page
   keperluan: KeperluanOrang
 }
 

@@ -48,31 +48,56 @@ export function TotalsView(props: TotalsProps) {
   return (
     <>
       <Splitter {...props} />
-      <Figures>
-        <div class="split">
-          <Bars
-            head={menurut ? sayCondition(menurut) : say(`bnba.tingkat.${level}`)}
-            totals={totals}
-            lines={lines}
-          />
-          {shapes.length > 0 && <Peta {...props} />}
-        </div>
-      </Figures>
+      {lines.length > 0 && (
+        <Figures>
+          <div class="split">
+            <Bars
+              head={menurut ? sayCondition(menurut) : say(`bnba.tingkat.${level}`)}
+              totals={totals}
+              lines={lines}
+            />
+            {shapes.length > 0 && <Peta {...props} />}
+          </div>
+        </Figures>
+      )}
       {menurut === 'menerima' && <p class="hint">{say('bnba.tumpang')}</p>}
-      {menurut && <CrossTable {...props} menurut={menurut} />}
+      {totals.places.length === 0 ? (
+        <SplitLinks {...props} />
+      ) : (
+        menurut && <CrossTable {...props} menurut={menurut} />
+      )}
     </>
   )
 }
 
-function Splitter({ reader, totals: { filter }, level, menurut }: TotalsProps) {
+function SplitLinks({ reader, totals: { filter }, menurut }: TotalsProps) {
+  return (
+    <p class="row">
+      {listOwnLevels(filter, reader).map((per) => (
+        <a class="button quiet" href={hrefOf(filter, { per, menurut })}>
+          {say(`bnba.rinci.${per === 'rt' ? 'rt' : 'dusun'}`)}
+        </a>
+      ))}
+    </p>
+  )
+}
+
+function Splitter({ reader, totals: { filter, places }, level, menurut }: TotalsProps) {
   const levels = listOwnLevels(filter, reader).map((value) => ({ value, text: say(`bnba.tingkat.${value}`) }))
   const keys = listDimensions(reader, filter.unit).map((value) => ({ value, text: sayCondition(value) }))
-  const dimensions = [{ value: '', text: '–' }, ...keys]
+  const none = { value: '', text: '–' }
+  const per =
+    places.length > 0 ? { choices: levels, chosen: level } : { choices: [none, ...levels], chosen: '' }
   return (
     <form class="row splitter" action={BNBA} aria-label={say('bnba.rinci')}>
       <HiddenFilter filter={filter} />
-      <Select name="per" label={say('bnba.isian.per')} choices={levels} chosen={level} />
-      <Select name="menurut" label={say('bnba.isian.menurut')} choices={dimensions} chosen={menurut ?? ''} />
+      <Select name="per" label={say('bnba.isian.per')} {...per} />
+      <Select
+        name="menurut"
+        label={say('bnba.isian.menurut')}
+        choices={[none, ...keys]}
+        chosen={menurut ?? ''}
+      />
       <button class="plain">{say('bnba.rinci')}</button>
     </form>
   )
