@@ -122,7 +122,7 @@ function lookGroups(
   ]
   return {
     title,
-    columns: ['Kelompok', unit, isAny ? 'Kini menerima bantuan apa pun' : 'Kini menerima program ini'],
+    columns: ['Kelompok', unit, isAny ? 'Kini dapat bantuan apa pun' : 'Kini dapat program ini'],
     rows: [
       line('Semua', () => true),
       ...GROUPS.map((group) => line(GROUP_NAMES[group], (row) => row[group])),
