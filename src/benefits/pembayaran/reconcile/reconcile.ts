@@ -9,7 +9,7 @@ import type { Book, Period } from './book.ts'
 import { findCeilings, findExpected } from './find-expected.ts'
 import type { Evidence } from './find-findings.ts'
 import { findPlaces, type Place } from './find-places.ts'
-import type { PeriodReport } from './line.ts'
+import type { Amounts, Line, PeriodReport } from './line.ts'
 import { selectReports, settlePlace } from './settle-place.ts'
 import { findUnmatched } from './unmatched.ts'
 import { writeLine, type Written } from './write-line.ts'
@@ -22,6 +22,42 @@ type Reported = Pick<Evidence, 'place' | 'reports'>
  * rows of `pembayaran_lepas`. It returns protected people's lines too: show only what `selectVisible` leaves.
  */
 export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise<Written[]> {
+  return compare(act, book, ids, async (all) => {
+    const deaths = await findNamedDeaths(act, book, all)
+    return all.map(({ place, reports }) =>
+      writeLine({ book, place, reports, deaths, amounts: settlePlace(place, reports) }),
+    )
+  })
+}
+
+/** A line's rupiah, which no finding or resolution changes. */
+export type Settled = Pick<Amounts, 'owed' | 'paid' | 'excess'> &
+  Pick<Line, 'periode' | 'holder_id' | 'isUnknown' | 'reports'>
+
+/** The same lines as `reconcile`, without the cost of their findings. */
+export function settleLines(act: Act, book: Book, ids: readonly string[]): Promise<Settled[]> {
+  return compare(act, book, ids, (all) =>
+    all.map(({ place, reports }) => {
+      const { owed, paid, excess } = settlePlace(place, reports)
+      return {
+        owed,
+        paid,
+        excess,
+        reports,
+        periode: place.period.periode,
+        holder_id: place.holder_id,
+        isUnknown: place.owed === null,
+      }
+    }),
+  )
+}
+
+function compare<T extends Settled>(
+  act: Act,
+  book: Book,
+  ids: readonly string[],
+  write: (all: readonly Reported[]) => T[] | Promise<T[]>,
+): Promise<(T | Written)[]> {
   if (ids.length === 0 || book.periods.length === 0) return Promise.resolve([])
   return withScope(act, SCOPE.reconciliation, () =>
     withPlan(act, 'byKeys', async () => {
@@ -41,12 +77,8 @@ export function reconcile(act: Act, book: Book, ids: readonly string[]): Promise
       const strays = findStrays(book, placed, ids, reports)
       const all = [...(await dropEmptied(act, book, placed)), ...strays]
       await limitUnknown(act, book, all)
-      const deaths = await findNamedDeaths(act, book, all)
-      const lines = all.map(({ place, reports: own }) =>
-        writeLine({ book, place, reports: own, deaths, amounts: settlePlace(place, own) }),
-      )
       // another regency pays a mover's period
-      const own = lines.filter(
+      const own = (await write(all)).filter(
         ({ owed, isUnknown, reports: said }) => owed > 0 || isUnknown || said.length > 0,
       )
       return [...own, ...(await findUnmatched(act, book, ids))]

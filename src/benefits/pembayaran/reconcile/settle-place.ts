@@ -41,7 +41,7 @@ export function settlePlace(place: Place, reports: readonly PeriodReport[]): Amo
 
 /** A place without arrears is one claim. */
 export function settleAlone(
-  { period, holder_id, owed }: Place,
+  { period, holder_id, owed }: Pick<Place, 'period' | 'holder_id' | 'owed'>,
   reports: readonly PeriodReport[],
 ): Pick<Amounts, 'paid' | 'returned' | 'cancelled'> {
   const shares = reports

@@ -2,15 +2,14 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { type Book, openBook, type Period } from '../../../benefits/pembayaran/reconcile/book.ts'
-import type { Line } from '../../../benefits/pembayaran/reconcile/line.ts'
-import { reconcile } from '../../../benefits/pembayaran/reconcile/reconcile.ts'
+import { type Settled, settleLines } from '../../../benefits/pembayaran/reconcile/reconcile.ts'
 import {
   findScheme,
   listPeriods,
   periodOf,
   type Scheme,
 } from '../../../benefits/pembayaran/reconcile/scheme.ts'
-import { selectReports, settlePlace } from '../../../benefits/pembayaran/reconcile/settle-place.ts'
+import { selectReports, settleAlone } from '../../../benefits/pembayaran/reconcile/settle-place.ts'
 import { BATCH } from '../../../benefits/pembayaran/reconcile/walk-lines.ts'
 import { listMonthsFrom } from '../../../benefits/penetapan/owed-months.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
@@ -43,11 +42,19 @@ export async function judgeAmounts(
     const book = await withPlan(act, 'bulk', () => findBook(act, month, program, own))
     if (!book) continue
     // a few late payments must not make every holder's earlier periods be read
-    const spans = Map.groupBy(own, (one) => listPeriods(book.scheme, monthsOf(book.scheme, one)).join())
-    for (const [span, same] of spans) {
+    const spans = Map.groupBy(own, ({ periode, months }) => `${periode} ${months}`)
+    for (const same of spans.values()) {
+      const months = same.slice(0, 1).flatMap((one) => monthsOf(book.scheme, one))
+      const span = listPeriods(book.scheme, months)
       const cut = { ...book, periods: book.periods.filter(({ periode }) => span.includes(periode)) }
       for (let at = 0; at < same.length; at += BATCH)
-        for (const [payment, isRight] of await judgeBatch(act, month, cut, same.slice(at, at + BATCH)))
+        for (const [payment, isRight] of await judgeBatch(
+          act,
+          month,
+          cut,
+          months,
+          same.slice(at, at + BATCH),
+        ))
           verdicts.set(payment, isRight)
     }
   }
@@ -72,16 +79,16 @@ async function judgeBatch(
   act: Act,
   month: Month,
   book: Book,
+  months: readonly string[],
   payments: readonly Payment[],
 ): Promise<[Payment, boolean][]> {
-  const lines = new Map<string, Line[]>()
-  for (const line of await reconcile(act, book, [...new Set(payments.map((one) => one.pemilik_id))]))
+  const lines = new Map<string, Settled[]>()
+  for (const line of await settleLines(act, book, [...new Set(payments.map((one) => one.pemilik_id))]))
     for (const id of new Set(line.reports.map(({ of }) => of.pemilik_id)))
       lines.set(id, [...(lines.get(id) ?? []), line])
   return payments.flatMap((payment): [Payment, boolean][] => {
     const own = lines.get(payment.pemilik_id) ?? []
     if (!isKnown(book, own)) return []
-    const months = monthsOf(book.scheme, payment)
     const sums = book.periods.map((period) =>
       sumMonths(
         period,
@@ -98,14 +105,19 @@ async function judgeBatch(
 }
 
 /** Where no recipient's amount is known, the payments that are not owed would be the whole figure. */
-function isKnown({ scheme, periods }: Book, lines: readonly Line[]): boolean {
+function isKnown({ scheme, periods }: Book, lines: readonly Settled[]): boolean {
   if (lines.length === 0 || lines.some(({ isUnknown }) => isUnknown)) return false
   if (lines.some(({ owed }) => owed > 0) || periods.some(({ ledger }) => ledger === 'decided')) return true
   return !SERVED.some(({ program, komponen }) => program === scheme.program && komponen.length > 0)
 }
 
 /** A holder's lines of one period, cut to some of its months, and to the reports that were known when the month was counted. */
-function sumMonths(period: Period, months: readonly string[], lines: readonly Line[], dihitung: Date): Sums {
+function sumMonths(
+  period: Period,
+  months: readonly string[],
+  lines: readonly Settled[],
+  dihitung: Date,
+): Sums {
   const [first] = lines
   const paid = sumBy(lines, (line) => line.paid)
   // what has moved to another regency is paid too much here
@@ -118,6 +130,7 @@ function sumMonths(period: Period, months: readonly string[], lines: readonly Li
   const spanned = [...new Map(known.map((of) => [of.ids[0], of])).values()].map((of) =>
     of.months === null ? { ...of, periode: period.periode, months: period.months.length } : of,
   )
-  const place = { ...first, period: { ...period, months }, ids: [first.holder_id], owed: Math.round(owed) }
-  return { owed, paid: settlePlace(place, selectReports(place.period, spanned)).paid }
+  const place = { holder_id: first.holder_id, period: { ...period, months }, owed: Math.round(owed) }
+  const settled = settleAlone(place, selectReports(place.period, spanned))
+  return { owed, paid: settled.paid - settled.returned }
 }
