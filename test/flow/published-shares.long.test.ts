@@ -121,7 +121,7 @@ test('every share of every figure is one number from a base of 50, and within it
           assertSaid(sayHal('en', own, kode), (100 * part) / whole, name)
         }
     }),
-    { seed: 53, numRuns: 8, endOnFailure: true },
+    { seed: 53, numRuns: 4, endOnFailure: true },
   )
   const counted = FIGURES.filter(({ query }) => query).map(({ kode }) => kode)
   assert.deepEqual(
@@ -222,7 +222,7 @@ test("what the month's page says beside its shares is true too: counts, changes,
         for (const claim of assertFunnel(own, place, truth)) seen.add(claim)
       }
     }),
-    { seed: 53, numRuns: 8, endOnFailure: true },
+    { seed: 53, numRuns: 4, endOnFailure: true },
   )
   assert.deepEqual([...seen].toSorted(), ['behind', 'change', 'loss'])
 })

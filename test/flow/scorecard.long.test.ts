@@ -224,7 +224,7 @@ test('a payment’s due date and months come with its file, and a wrong one is n
   await runIndikator(regency.setara, actor('sistem'))
   for (const kode of ['dibayar_penuh', 'dibayar_tepat'])
     assert.match((await csvLines(kode, '2026-11')).join(' '), /^(,,Semua orang,,(17|21),,,,sedikit) BPNT\1$/)
-  const late = (await ask('hendra', 'GET', '/petugas/indikator/dibayar_tepat?periode=2026-11&wilayah=3201'))
+  const late = (await ask('lestari', 'GET', '/petugas/indikator/dibayar_tepat?periode=2026-11&wilayah=3201'))
     .body
   assert.deepEqual(
     NAMES.filter((one) => late.includes(`>${one}<`)),

@@ -131,20 +131,16 @@ export function countPair(
   )
 }
 
-/** The quarter's rows, as the job makes them. */
+/** The quarter's rows. These figures do not count the same people, so each is published apart from the others. */
 export function publishCounts(all: readonly Counts[]): Stored[] {
   const exact = all.flatMap(({ kode: kode_wilayah, desa, months, funnel, removals }) => [
     ...MONTHS.flatMap((periode, at) => sumMonth({ periode, kode_wilayah }, months[at] ?? [], desa)),
     ...sumCorong({ periode: QUARTER, kode_wilayah, diusulkan_pada: '2026-T2' }, funnel),
     ...sumSplit({ periode: QUARTER, kode_wilayah, kode: 'dikeluarkan' }, removals),
   ])
-  return publishFigures(
-    SECRET,
-    withTotals(
-      exact,
-      all.map(({ kode }) => kode),
-    ),
-  )
+  const regencies = all.map(({ kode }) => kode)
+  const figures = Map.groupBy(exact, (one) => one.diusulkan_pada ?? `${one.periode} ${one.kode}`)
+  return [...figures.values()].flatMap((own) => publishFigures(SECRET, withTotals(own, regencies)))
 }
 
 /** A regency's rows as the last release stored them: each count the top of its villages, without bounds or health insurance. */

@@ -7,13 +7,15 @@ import {
   STEP,
   type Tally,
 } from '../../platform/lib/disclosure/cell-key.ts'
-import { ANY, findExposed, type Told } from '../../platform/lib/disclosure/find-exposed.ts'
+import { ANY, createReader, type Sum, type Told } from '../../platform/lib/disclosure/find-exposed.ts'
 import {
+  addSpans,
   boundApart,
   type Bounds,
   boundSpans,
   boundsOf,
   isPerturbed,
+  type Span,
 } from '../../platform/lib/disclosure/share.ts'
 import { ENTRANTS, type Exact, type Figure, nameOf, type Side, SIDES, tallyOf } from './exact.ts'
 import { countOf, familyOf, listSums, listTens } from './relations.ts'
@@ -28,7 +30,7 @@ export interface Stored extends Figure, Pair {
 /** The lowest number that a whole of 50 can get. The exact whole decides nothing, or the threshold would tell it. */
 const LEAST_BASE = 49
 /** So many draws are tried before a count's step is doubled. */
-const DRAWS = 60
+const DRAWS = 30
 const WIDEST_STEP = 64
 const LEVELS = [4, 2, 0]
 
@@ -102,11 +104,12 @@ function settle(noise: Noise, figures: readonly Exact[], earlier: readonly Store
   const tens = listTens(figures)
   const sums = [...listSums([...earlier, ...figures]), ...tens.sums]
   const known = [...tens.facts, ...earlier.flatMap(listTold)]
-  const already = findExposed(known, sums)
+  const findExposed = createReader(dropUntrue(sums, figures, known))
+  const already = findExposed(known)
   for (;;) {
     const drawn = new Map(figures.filter(isPublished).flatMap((one) => drawFigure(noise, one).facts))
     const redrawn = new Set<Draws>()
-    for (const [name, proof] of findExposed([...known, ...drawn.keys()], sums)) {
+    for (const [name, proof] of findExposed([...known, ...drawn.keys()])) {
       const cells = [...proof]
         .flatMap((told) => drawn.get(told) ?? [])
         .toSorted((a, b) => b.count - a.count)
@@ -119,6 +122,21 @@ function settle(noise: Noise, figures: readonly Exact[], earlier: readonly Store
     }
     if (redrawn.size === 0) return
   }
+}
+
+/** Deaths and corrections break sums between months. What follows from a broken one is not true, and would only widen steps. */
+function dropUntrue(sums: readonly Sum[], figures: readonly Exact[], known: readonly Told[]): Sum[] {
+  const spans = new Map(known.map(({ name, span }) => [name, span]))
+  for (const one of figures)
+    for (const side of SIDES) {
+      const { count } = tallyOf(one, side)
+      spans.set(countOf(one, side), [count, count])
+    }
+  const spanOf = (name: string): Span => spans.get(name) ?? [0, ANY]
+  return sums.filter(({ total, parts }) => {
+    const [own, sum] = [spanOf(total), addSpans(parts.map(spanOf))]
+    return own[0] <= sum[1] && sum[0] <= own[1]
+  })
 }
 
 function listTold(row: Stored): Told[] {

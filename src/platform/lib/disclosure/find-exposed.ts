@@ -22,9 +22,10 @@ interface End {
 }
 
 interface Count {
+  name: string
   low: End
   high: End
-  keyed?: Told
+  keyed: Told | undefined
   equations: Equation[]
 }
 
@@ -41,40 +42,53 @@ const MOST_VISITS = 50
 
 /**
  * Plays a reader who adds and subtracts intervals along the sums until nothing narrows (the shuttle algorithm of Buzzigoli and Giusti).
- * Returns each count that is then sure to lie between 1 and 9, with the facts that prove it. It sees no exact count.
+ * Given facts, it returns each count that is then sure to lie between 1 and 9, with those that prove it. It sees no exact count.
  */
-export function findExposed(facts: readonly Told[], sums: readonly Sum[]): Map<string, Set<Told>> {
-  const counts = new Map<string, Count>()
+export function createReader(sums: readonly Sum[]): (facts: readonly Told[]) => Map<string, Set<Told>> {
   const rootOf = joinEqual(sums)
+  const counts = new Map<string, Count>()
   const countOf = (any: string): Count => {
     const name = rootOf(any)
-    const count = counts.get(name) ?? { low: NONE, high: UNBOUNDED, equations: [] }
+    const count = counts.get(name) ?? { name, low: NONE, high: UNBOUNDED, keyed: undefined, equations: [] }
     counts.set(name, count)
     return count
   }
-  for (const told of facts) {
-    const count = countOf(told.name)
-    if (told.span[0] > count.low.value) count.low = { value: told.span[0], told }
-    if (told.span[1] < count.high.value) count.high = { value: told.span[1], told }
-    if (told.shown !== undefined) count.keyed = told
-  }
-  const equations = sums
+  const given = sums
     .filter(({ parts }) => parts.length !== 1)
-    .flatMap((sum) => poolHidden(sum, (name) => countOf(name).low.value === 0))
     .map(({ total, parts }) => ({ total: countOf(total), parts: parts.map(countOf) }))
+  return (facts) => {
+    for (const count of counts.values()) {
+      count.low = NONE
+      count.high = UNBOUNDED
+      count.keyed = undefined
+      count.equations = []
+    }
+    for (const told of facts) {
+      const count = countOf(told.name)
+      if (told.span[0] > count.low.value) count.low = { value: told.span[0], told }
+      if (told.span[1] < count.high.value) count.high = { value: told.span[1], told }
+      if (told.shown !== undefined) count.keyed = told
+    }
+    shuttle(given.flatMap((one) => (one.parts.length > 2 ? poolHidden(one, countOf) : one)))
+    const exposed = [...counts.values()].filter(({ low, high }) => low.value > 0 && high.value < SMALLEST)
+    return new Map(exposed.map((count) => [count.name, listProof(count)]))
+  }
+}
+
+function shuttle(equations: readonly Equation[]): void {
   for (const equation of equations) {
-    for (const count of [equation.total, ...equation.parts]) count.equations.push(equation)
+    equation.total.equations.push(equation)
+    for (const count of equation.parts) count.equations.push(equation)
     compareKeys(equation)
   }
   const waiting = new Set(equations)
   let visits = MOST_VISITS * equations.length
   for (const equation of waiting) {
     waiting.delete(equation)
-    if ((visits -= 1) < 0) break
-    for (const count of narrow(equation)) for (const other of count.equations) waiting.add(other)
+    if ((visits -= 1) < 0) return
+    narrow(equation, 'low', 'high', waiting)
+    narrow(equation, 'high', 'low', waiting)
   }
-  const exposed = [...counts].filter(([, { low, high }]) => low.value > 0 && high.value < SMALLEST)
-  return new Map(exposed.map(([name, count]) => [name, listProof(count)]))
 }
 
 /** A sum of one part is that count under another name. */
@@ -91,12 +105,12 @@ function joinEqual(sums: readonly Sum[]): (name: string) => string {
 }
 
 /** The hidden parts together are a count to protect too. */
-function poolHidden({ total, parts }: Sum, isHidden: (name: string) => boolean): Sum[] {
-  const hidden = parts.filter(isHidden)
+function poolHidden({ total, parts }: Equation, countOf: (name: string) => Count): Equation[] {
+  const hidden = parts.filter(({ low }) => low.value === 0)
   if (hidden.length < 2 || hidden.length === parts.length) return [{ total, parts }]
-  const pool = hidden.join('+')
+  const pool = countOf(hidden.map(({ name }) => name).join('+'))
   return [
-    { total, parts: [...parts.filter((name) => !isHidden(name)), pool] },
+    { total, parts: [...parts.filter(({ low }) => low.value > 0), pool] },
     { total: pool, parts: hidden },
   ]
 }
@@ -111,30 +125,30 @@ function compareKeys({ total, parts }: Equation): void {
   }
 }
 
-/** Returns the counts that it narrowed. */
-function narrow({ total, parts }: Equation): Count[] {
-  const narrowed: Count[] = []
-  const offer = (count: Count, end: 'low' | 'high', value: number, from: () => End[]): void => {
-    if (value < count.low.value || value > count.high.value || value === count[end].value) return
-    if (value > ANY / 2) return
-    count[end] = { value, from: from() }
-    narrowed.push(count)
+type Which = 'low' | 'high'
+
+/** One end of the parts bounds that end of the total, and with the total the opposite end of each part. */
+function narrow({ total, parts }: Equation, end: Which, opposite: Which, waiting: Set<Equation>): void {
+  let sum = 0
+  for (const part of parts) sum += part[end].value
+  if (isNarrower(total, end, sum)) {
+    total[end] = { value: sum, from: parts.map((part) => part[end]) }
+    for (const other of total.equations) waiting.add(other)
   }
-  for (const [end, opposite] of ENDS) {
-    const ends = parts.map((part) => part[end])
-    const sum = ends.reduce((all, { value }) => all + value, 0)
-    offer(total, end, sum, () => ends)
-    const limit = total[opposite]
-    for (const [at, part] of parts.entries())
-      offer(part, opposite, limit.value - sum + part[end].value, () => ends.with(at, limit))
+  const limit = total[opposite]
+  for (const part of parts) {
+    const value = limit.value - sum + part[end].value
+    if (!isNarrower(part, opposite, value)) continue
+    part[opposite] = { value, from: parts.map((one) => (one === part ? limit : one[end])) }
+    for (const other of part.equations) waiting.add(other)
   }
-  return narrowed
 }
 
-const ENDS = [
-  ['low', 'high'],
-  ['high', 'low'],
-] as const
+function isNarrower(count: Count, end: Which, value: number): boolean {
+  return (
+    value >= count.low.value && value <= count.high.value && value !== count[end].value && value < ANY / 2
+  )
+}
 
 function listProof({ low, high }: Count): Set<Told> {
   const ends = new Set([low, high])
