@@ -65,7 +65,7 @@ export function RancanganPage(props: { context: PageContext; drafts: Drafts } & 
       {drafts.whole.length === 0 && <p class="govuk-body">{kata.kosong}</p>}
       {drafts.whole.map((draft) => (
         <section>
-          <Proposal bahasa={bahasa} draft={draft} />
+          <Planned bahasa={bahasa} draft={draft} />
           <Outcome bahasa={bahasa} draft={draft} />
           {draft.isOpen && <CommentForm bahasa={bahasa} draft={draft} galat={galat} />}
         </section>
@@ -83,7 +83,7 @@ interface DraftProps {
   draft: Consultation
 }
 
-function Proposal({ bahasa, draft }: DraftProps & { draft: WholeDraft }) {
+function Planned({ bahasa, draft }: DraftProps & { draft: WholeDraft }) {
   const { rancangan: kata } = wordsIn(bahasa)
   return (
     <>
