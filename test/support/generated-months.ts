@@ -155,7 +155,8 @@ export function publishEarlier({
   const monthly = MONTHS.flatMap((periode, at) => {
     const round = (kode: string, program: string, count: (row: Counted) => number) => {
       const rows = (months[at] ?? []).filter((row) => row.kode === kode && row.program === program)
-      return spanOfVillages(new Map(rows.map((row) => [row.kode_desa, count(row)])), desa)[0]
+      const villages = [...Map.groupBy(rows, (row) => row.kode_desa)]
+      return spanOfVillages(new Map(villages.map(([one, own]) => [one, sumBy(own, count)])), desa)[0]
     }
     const recipients = (program: string) => round('ditinjau', program, (row) => row.dari)
     const paid = sum(listPrograms({ kode: 'dilaporkan', perProgram: true }, periode).map(recipients))

@@ -1,3 +1,4 @@
+import { sumBy } from '../sum.ts'
 import type { Span } from './share.ts'
 import { SMALLEST } from './small-cells.ts'
 
@@ -34,7 +35,7 @@ interface Equation {
   parts: Count[]
 }
 
-/** More than any count. */
+/** More than every count. */
 export const ANY = 2 ** 40
 const [NONE, UNBOUNDED]: [End, End] = [{ value: 0 }, { value: ANY }]
 /** Sums that contradict each other, as after corrected records, could narrow a count by one for a long time. */
@@ -47,8 +48,8 @@ const MOST_VISITS = 50
 export function createReader(sums: readonly Sum[]): (facts: readonly Told[]) => Map<string, Set<Told>> {
   const rootOf = joinEqual(sums)
   const counts = new Map<string, Count>()
-  const countOf = (any: string): Count => {
-    const name = rootOf(any)
+  const countOf = (alias: string): Count => {
+    const name = rootOf(alias)
     const count = counts.get(name) ?? { name, low: NONE, high: UNBOUNDED, keyed: undefined, equations: [] }
     counts.set(name, count)
     return count
@@ -129,8 +130,7 @@ type Which = 'low' | 'high'
 
 /** One end of the parts bounds that end of the total, and with the total the opposite end of each part. */
 function narrow({ total, parts }: Equation, end: Which, opposite: Which, waiting: Set<Equation>): void {
-  let sum = 0
-  for (const part of parts) sum += part[end].value
+  const sum = sumBy(parts, (part) => part[end].value)
   if (isNarrower(total, end, sum)) {
     total[end] = { value: sum, from: parts.map((part) => part[end]) }
     for (const other of total.equations) waiting.add(other)
