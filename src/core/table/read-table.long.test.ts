@@ -200,6 +200,10 @@ test('a program’s rows under a title that speaks against them are left out and
   assert.equal(await amountsOf('1', 'Meninggal', 'Desa Satu', '2', 'Desa Dua', '3'), '1')
   assert.equal(await amountsOf('Desa Satu', '1', 'Meninggal', '2', 'Desa Dua', '3'), '13')
   assert.equal(await amountsOf('A. Meninggal', 'B. Susulan', '1'), '1')
+  assert.equal(await amountsOf('1', 'B. Meninggal', '2', ',M. Yusuf', '3', ',C. Susulan', '4'), '14')
+  assert.equal(await amountsOf('1', 'B. Meninggal', '1. Lansia', '2'), '1')
+  assert.equal(await amountsOf('RT 01', '1', 'Meninggal', '2', 'RT 02', '3'), '13')
+  assert.equal(await amountsOf('1', 'Meninggal', '2', 'Dusun Dua', '3'), '1')
 })
 
 async function askPage(wanted: Columns, lines: readonly string[]): Promise<string[]> {

@@ -7,7 +7,6 @@ import {
   createAccount,
 } from '../../platform/lib/formats/table-account.ts'
 import { type Head, placesOf } from '../../platform/lib/formats/table-head.ts'
-import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
 import { readFilled } from '../../platform/lib/formats/table-walk.ts'
 import { sum } from '../../platform/lib/sum.ts'
 import type { LeftOut } from '../../platform/lib/formats/table-reading.ts'
@@ -17,7 +16,8 @@ import { listColumns, namer } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
 import { READ, SKIP, AGREEING } from './table-sheets.ts'
 import { isStruck, type SurveyedSheet } from './table-survey.ts'
-import { splitJudge } from './table-splits.ts'
+import { NO_HEAD } from './table-layout.ts'
+import { rowSifter } from './table-splits.ts'
 import { RowTally } from './table-tally.ts'
 import { sectionParameter } from './table-titles.ts'
 import { type Section, sectionFollower } from './table-sections.ts'
@@ -82,9 +82,14 @@ export function fateJudge<C extends string>(
 ): (record: FileRecord) => RowFate {
   const { answers, wanted, survey } = reading
   const names = namesOn(one, reading)
-  const head = one.head ?? { baris: 0, last: 0, headings: [], names }
-  const [judge, follow] = [rowJudge({ ...head, names }), sectionFollower(head, one.label, wanted)]
-  const isSplitOff = splitJudge(answers, names, one.places)
+  // with the survey's head, so that the sections are those that were asked about
+  const follow = sectionFollower(one.head ?? NO_HEAD, one, wanted, names)
+  const sift = rowSifter(
+    answers,
+    { readsHidden: answers['tersembunyi'] !== SKIP, isStruck },
+    names,
+    one.places,
+  )
   const readWord = wordReader(answers)
   const isOut = (column: C | '' = '', cell = ''): boolean =>
     readOptionalCell(cell) !== '' && (wanted.isOut?.(column, readWord(column, readCell(cell))) ?? false)
@@ -102,14 +107,9 @@ export function fateJudge<C extends string>(
     return true
   }
   return (record) => {
-    const kind = judge(record)
-    const section = follow(record, kind)
+    const { kind, section } = follow(record)
     if (kind !== 'isi') return kind === 'kosong' ? 'catatan' : kind
-    if (section.isAgainst && section.baris > 0 && section.rows === 0) return 'judul'
-    if (section.text !== '' && isHeld(section, record)) return 'bagian_lain'
-    if (record.isHidden && answers['tersembunyi'] === SKIP) return 'tersembunyi'
-    if (isStruck(record) && answers['dicoret'] !== READ) return 'dicoret'
-    return isSplitOff(record.cells) ? 'disaring' : 'isi'
+    return section.text !== '' && isHeld(section, record) ? 'bagian_lain' : sift(record)
   }
 }
 
@@ -191,12 +191,12 @@ function rowTaker<C extends string>(
 }
 
 function countColumns(
-  { head, sheet, places, tallies }: SurveyedSheet,
+  { head, sheet, places, tally }: SurveyedSheet,
   { columns }: Account,
   nameOf: (n: number) => string,
 ): void {
   for (const n of places.keys()) {
-    const [sebagai, filled] = [nameOf(n), tallies[n]?.filled ?? 0]
+    const [sebagai, filled] = [nameOf(n), tally.columns[n]?.filled ?? 0]
     const judul = head?.headings[n] || `kolom ke-${n + 1}`
     const isHidden = sheet.hiddenColumns.includes(n)
     const same = columns.find(

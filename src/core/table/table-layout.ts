@@ -1,9 +1,24 @@
 import { readCodeCell } from '../../platform/lib/formats/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import { findHead, HEAD_WITHIN, type Head, type NameOf } from '../../platform/lib/formats/table-head.ts'
+import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { isSixteenDigits } from '../../platform/lib/nik.ts'
 import { readCell } from '../penduduk/cell.ts'
 
+/** Where things stand on a sheet, at any door. */
+export interface LaidSheet<C extends string = string> {
+  sheet: TableSheet
+  /** Its first records that are not empty. */
+  sample: readonly FileRecord[]
+  /** Null for a sheet without a list. */
+  head: Head<C> | null
+  /** For each of its columns, the column of the file. */
+  places: readonly number[]
+}
+
+/** So many records of a sheet show how it is laid out. */
+export const SAMPLE = 1_000
+export const NO_HEAD: Head<never> = { baris: 0, last: 0, headings: [], names: [] }
 /** A title may have two texts too. */
 export const LEAST_WIDTH = 3
 

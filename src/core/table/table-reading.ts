@@ -137,7 +137,7 @@ function askKind(chosen: Chosen): TableQuestion[] {
 
 function seeOnSheets({ headings }: Survey, sheets: readonly SurveyedSheet[], place: number): SeenColumn {
   const own = sheets.filter(({ places }) => places.includes(place))
-  const tallies = own.map((one) => one.tallies[one.places.indexOf(place)])
+  const tallies = own.map((one) => one.tally.columns[one.places.indexOf(place)])
   const isSample = sheets.some((one) => one.isSample)
   return seeColumn(tallies, { judul: headings[place] ?? '', rows: sumBy(own, ({ rows }) => rows), isSample })
 }

@@ -64,8 +64,8 @@ export function isAgainst<C extends string>(one: SurveyedSheet<C>, { against }: 
 
 /** Hidden rows are read, and struck rows are not, unless the sender says otherwise. */
 export function askMarked({ sheets, answers }: Chosen): TableQuestion[] {
-  const hidden = sumBy(sheets, (one) => one.hidden)
-  const struck = sumBy(sheets, (one) => one.struck)
+  const hidden = sumBy(sheets, (one) => one.tally.hidden)
+  const struck = sumBy(sheets, (one) => one.tally.struck)
   return [...askRows('tersembunyi', hidden, READ, answers), ...askRows('dicoret', struck, SKIP, answers)]
 }
 

@@ -5,6 +5,8 @@ import {
   type TableQuestion,
 } from '../../platform/lib/formats/table-question.ts'
 import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table-reading.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
+import type { RowFate } from '../../platform/lib/formats/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
 import { oncePerCell } from '../../platform/lib/formats/cell-values.ts'
 import { looseKey, readCell } from '../penduduk/cell.ts'
@@ -118,12 +120,13 @@ function isAboutList({ judul }: SeenColumn): boolean {
   return words.length > 0 && words.every((word) => VERDICT.test(word) || ABOUT_LIST.test(word))
 }
 
-/** Returns a function that says whether the answers leave a row out. `places`: the file's column of each cell; only unread ones count. */
-export function splitJudge(
+/** Returns a function that says whether a row of data is read, or why not. `places`: the file's column of each cell. */
+export function rowSifter(
   answers: TableAnswers,
+  marks: { readsHidden: boolean; isStruck(record: FileRecord): boolean },
   names: readonly string[],
   places: readonly number[] = [...names.keys()],
-): (cells: readonly string[]) => boolean {
+): (record: FileRecord) => RowFate {
   const splits = places.flatMap((place, at) => {
     const [how, ...hashes] = answers[`saring.${place}`]?.split('.') ?? []
     const isOff = oncePerCell(
@@ -131,5 +134,9 @@ export function splitJudge(
     )
     return hashes.length > 0 && !names[at] ? [{ at, isOff }] : []
   })
-  return (cells) => splits.some(({ at, isOff }) => isOff(cells[at]))
+  return (record) => {
+    if (record.isHidden && !marks.readsHidden) return 'tersembunyi'
+    if (marks.isStruck(record) && answers['dicoret'] !== 'ya') return 'dicoret'
+    return splits.some(({ at, isOff }) => isOff(record.cells[at])) ? 'disaring' : 'isi'
+  }
 }

@@ -1,13 +1,11 @@
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
 import type { TableFile } from '../../platform/lib/formats/table-file.ts'
 import { findHead, type Head, headingKey, readFirstRecords } from '../../platform/lib/formats/table-head.ts'
-import { rowJudge } from '../../platform/lib/formats/table-rows.ts'
-import type { TableSheet } from '../../platform/lib/formats/table-sheet.ts'
 import { openTable, readFilled } from '../../platform/lib/formats/table-walk.ts'
 import { checkLimit, LIMITS } from '../../platform/lib/limits.ts'
 import { type Columns, findLacking, namer } from './table-columns.ts'
-import { ColumnTally } from './table-tally.ts'
-import { type FileColumn, guessHead, placeColumns } from './table-layout.ts'
+import { RowTally } from './table-tally.ts'
+import { type FileColumn, guessHead, type LaidSheet, placeColumns, SAMPLE } from './table-layout.ts'
 import { type Section, sectionFollower } from './table-sections.ts'
 import { textOf } from './table-titles.ts'
 
@@ -19,21 +17,14 @@ export interface Survey<C extends string = string> {
   headings: string[]
 }
 
-export interface SurveyedSheet<C extends string = string> {
-  sheet: TableSheet
-  /** Null for a sheet without a table. */
-  head: Head<C> | null
+export interface SurveyedSheet<C extends string = string> extends LaidSheet<C> {
   /** What stands above the head. */
   titles: string[]
-  /** For each of its columns, the place in the survey's `headings`. */
-  places: number[]
-  tallies: ColumnTally[]
+  tally: RowTally
   sections: Section[]
   /** Its name, if that may set its people apart from those of the other sheets. */
   label: string
   rows: number
-  hidden: number
-  struck: number
   isSample: boolean
 }
 
@@ -49,23 +40,14 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
   const sampleRows = (bytes.length > LIMITS.fileBytes && wanted.sampleRows) || Infinity
   let total = 0
   for (const sheet of file.sheets) {
-    const first = await readFirstRecords(sheet)
-    const head = findHead(first, nameOf, Math.max(1, wanted.columns.length)) ?? guessHead(first, nameOf)
-    const titles = first.filter(({ baris }) => baris < (head?.baris ?? 0)).map(textOf)
+    const sample = await readFirstRecords(sheet, SAMPLE)
+    const head = findHead(sample, nameOf, Math.max(1, wanted.columns.length)) ?? guessHead(sample, nameOf)
+    const titles = sample.filter(({ baris }) => baris < (head?.baris ?? 0)).map(textOf)
     // these names have a question of their own
     const isAsked = ARCHIVE.test(sheet.nama) || wanted.against?.test(sheet.nama)
     const label = file.sheets.length > 1 && !isAsked ? sheet.nama : ''
-    const counts = { rows: 0, hidden: 0, struck: 0, isSample: false }
-    const one: SurveyedSheet<C> = {
-      sheet,
-      head,
-      titles,
-      label,
-      places: [],
-      tallies: [],
-      sections: [],
-      ...counts,
-    }
+    const counts = { tally: new RowTally(), sections: [], rows: 0, isSample: false }
+    const one: SurveyedSheet<C> = { sheet, sample, head, titles, label, places: [], ...counts }
     const count = head && rowCounter(one, head, wanted)
     for await (const batch of readFilled(sheet)) {
       total += batch.length
@@ -80,19 +62,15 @@ export async function surveyTable<C extends string>(bytes: Buffer, wanted: Colum
 }
 
 function rowCounter(one: SurveyedSheet, head: Head, wanted: Columns): (record: FileRecord) => void {
-  const judge = rowJudge(head)
-  const follow = sectionFollower(head, one.label, wanted)
+  const follow = sectionFollower(head, one, wanted)
   return (record) => {
-    const kind = judge(record)
-    const section = follow(record, kind)
+    const { kind, section } = follow(record)
     if (section.rows === 1 && section !== one.sections.at(-1)) one.sections.push(section)
     if (kind !== 'isi') return
     one.rows += 1
-    if (record.isHidden) one.hidden += 1
-    if (isStruck(record)) one.struck += 1
-    record.cells.forEach((cell, n) => {
-      if (cell.trim() !== '') (one.tallies[n] ??= new ColumnTally()).see(cell)
-    })
+    if (record.isHidden) one.tally.hidden += 1
+    if (isStruck(record)) one.tally.struck += 1
+    one.tally.seeCells(record.cells)
   }
 }
 
@@ -104,9 +82,11 @@ export function isStruck({ cells, struck }: FileRecord): boolean {
 }
 
 /** Has it a known heading or a long number? A cover and a page of instructions have neither. */
-export function mayBeList({ head, tallies }: SurveyedSheet): boolean {
-  const hasNumber = ({ words }: ColumnTally) => [...words.keys()].some((text) => LONG_NUMBER.test(text))
-  return (head?.names.some(Boolean) ?? false) || tallies.some(hasNumber)
+export function mayBeList({ head, tally }: SurveyedSheet): boolean {
+  const hasNumber = tally.columns.some(({ words }) =>
+    [...words.keys()].some((text) => LONG_NUMBER.test(text)),
+  )
+  return hasNumber || (head?.names.some(Boolean) ?? false)
 }
 
 /** Columns of several sheets with the same heading are one. */
@@ -115,7 +95,7 @@ function joinSheets<C extends string>(sheets: readonly SurveyedSheet<C>[], wante
     findLacking(wanted, head?.names ?? []).length + (sheet.isHidden ? 100 : 0) + 1 / (rows + 2)
   const columns: FileColumn[] = []
   for (const one of sheets.toSorted((a, b) => misfit(a) - misfit(b))) {
-    const length = one.head ? Math.max(one.head.headings.length, one.tallies.length) : 0
+    const length = one.head ? Math.max(one.head.headings.length, one.tally.columns.length) : 0
     const headings = Array.from({ length }, (_, n) => one.head?.headings[n] ?? '')
     const own = headings.map((heading, n) => ({ heading, key: headingKey(heading) || `#${n}`, name: '' }))
     one.places = placeColumns(own, columns)

@@ -17,13 +17,13 @@ const MAY_BE_DATE = /^\d\d?\D/
 const CARD = /\bkk\b|kartu keluarga/i
 
 /** Counts what one column holds. */
-export class ColumnTally {
+class ColumnTally {
   filled = 0
   readonly words = new Map<string, Word>()
   readonly orders = new Set<DateOrder>()
 
-  see(cell: string, mostWords: number = MOST_WORDS): void {
-    const text = mostWords === 0 ? cell.trim() : readCell(cell)
+  see(cell: string, mostWords: number): void {
+    const text = mostWords === 0 ? cell : readCell(cell)
     if (text === '') return
     this.filled += 1
     if (mostWords === 0) return
@@ -56,12 +56,24 @@ export function seeColumn(
   }
 }
 
-/** Counts the rows of a pass by what becomes of them, and notes what is left out. */
+/** Counts a pass over a file at any door: what becomes of its rows, what their columns hold, and what is left out. */
 export class RowTally {
   readonly rows: Partial<Record<RowFate, number>> = {}
   readonly leftOut: LeftOut = { rows: [], more: 0, nik: { read: 0, inColumns: 0, inRows: 0 } }
-  /** Hidden rows that were read. */
+  readonly columns: ColumnTally[] = []
+  /** Hidden and struck rows that were read. */
   hidden = 0
+  struck = 0
+
+  /** `mostWords`: how many different cells of each column are counted, if not the usual number. */
+  seeCells(cells: readonly string[], mostWords?: readonly number[]): void {
+    for (let n = 0; n < cells.length; n += 1)
+      if (cells[n]?.trim())
+        (this.columns[n] ??= new ColumnTally()).see(
+          cells[n] ?? '',
+          mostWords ? (mostWords[n] ?? 0) : MOST_WORDS,
+        )
+  }
 
   /** `names`: what each cell is read as. */
   see(fate: RowFate, record: FileRecord, lembar: string, names: readonly string[]): void {

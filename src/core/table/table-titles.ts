@@ -1,34 +1,12 @@
 import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
-import { headingKey, type Head } from '../../platform/lib/formats/table-head.ts'
+import { headingKey } from '../../platform/lib/formats/table-head.ts'
 
 const COUNTER = /^(?:[a-z]|[ivx]{2,5}|\d{1,5})[.)]?$/i
 const SUBTOTAL = /^\(?\d+ (?:orang|jiwa|kk|kpm)\)?$/i
-export const PAGE_NOTE = /^(?:halaman|hal\b|page|dicetak|diunduh|tanggal cetak|sumber|lanjutan)/i
 
 export function textOf({ cells, merged }: FileRecord): string {
   const own = new Set(cells.filter((_, n) => !merged?.includes(n)))
   return [...own].join(' ').slice(0, 300).replace(/\s+/g, ' ').trim()
-}
-
-/** The column of the running numbers, or -1. */
-export function findRunning({ headings }: Head): number {
-  return headings.findIndex((judul) => /^(no|nomor)(urut)?$/.test(headingKey(judul)))
-}
-
-/** Words in place of a number, on a row without a name, are a title: also where a column was filled down beside them. */
-export function findTitleBeside(
-  { cells }: FileRecord,
-  names: readonly string[],
-  running: number,
-): string | undefined {
-  const isPerson = (cell: string, n: number): boolean =>
-    /\d{6}/.test(cell) || (cell.trim() !== '' && /^nama(_lengkap)?$/.test(names[n] ?? ''))
-  if (cells.some(isPerson) || cells.filter(Boolean).length > Math.max(2, names.length / 2)) return undefined
-  return cells.find((cell, n) =>
-    n === running
-      ? /^\D*\p{L}{4}/u.test(withoutCounter(cell))
-      : /^(nik|no_kk)$/.test(names[n] ?? '') && (speaksAgainst(cell) || withoutCounter(cell) !== cell),
-  )
 }
 
 /** The only text of a row, besides a counter and a subtotal. A label may have its value behind it. */

@@ -13,7 +13,6 @@ export const GUARD = {
   row: (baris: number) => `baris.${baris}`,
   column: (at: number) => `keterangan.${at}`,
   filler: (baris: number) => `pengisi.${baris}`,
-  struck: 'dicoret',
   alone: 'tanpa_kk',
   husbands: 'dua_suami',
   setAside: 'arsip',

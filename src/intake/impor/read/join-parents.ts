@@ -1,13 +1,10 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
 import { headingKey, type NameOf } from '../../../platform/lib/formats/table-head.ts'
 import type { TableSheet } from '../../../platform/lib/formats/table-sheet.ts'
+import type { LaidSheet } from '../../../core/table/table-layout.ts'
 import type { Kolom } from './column-names.ts'
 
-/** A sheet with its first records that are not empty. */
-export interface Sampled {
-  sheet: TableSheet
-  sample: readonly FileRecord[]
-}
+export type Sampled = Pick<LaidSheet, 'sheet' | 'sample'>
 
 /** A sheet whose rows belong to rows of another. */
 export interface Join {

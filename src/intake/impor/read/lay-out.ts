@@ -15,8 +15,10 @@ import {
   guessHead,
   headAt,
   isNumber,
+  type LaidSheet,
   LEAST_WIDTH,
   placeColumns,
+  SAMPLE,
 } from '../../../core/table/table-layout.ts'
 import { findLoneText, withoutCounter } from '../../../core/table/table-titles.ts'
 import { findKolom, isReadable, type Kolom } from './column-names.ts'
@@ -39,19 +41,12 @@ export interface Layout {
   names: readonly (Kolom | '')[]
 }
 
-export interface SheetLayout extends Sampled {
-  /** Null: the sheet is no list of people. */
-  head: Head<Kolom> | null
-  /** For each column of the sheet, the column of the file. */
-  places: readonly number[]
+export interface SheetLayout extends LaidSheet<Kolom> {
   /** Its rows have the cells of their rows on another sheet behind their own. */
   join?: Join
   /** Its rows are judged as before lists had sections. */
   isUnsplit?: boolean
 }
-
-/** So many records of a sheet show what its columns are. */
-const SAMPLE = 1_000
 
 /**
  * Finds the lists of people in a file, and their columns. Throws what `explainFault` explains. `nameOf` reads a heading.

@@ -1,16 +1,15 @@
 import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-file.ts'
 import { openRowsFile } from '../../../platform/lib/formats/rows-file.ts'
-import type { RowFate } from '../../../platform/lib/formats/table-account.ts'
 import { readFilled } from '../../../platform/lib/formats/table-walk.ts'
 import { readDigits } from '../../../platform/lib/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import { splitJudge } from '../../../core/table/table-splits.ts'
+import { rowSifter } from '../../../core/table/table-splits.ts'
 import { arrangeColumns, arrangeHead, cellsArranger } from './arrange-cells.ts'
 import { type Layout, layOutPlainly, layOutStored, type SheetLayout } from './lay-out.ts'
 import { remarkFinder } from './gone-remarks.ts'
-import { applyMeaning, familyStep, followsHead, GUARD, type PersonRecord } from './guard-answers.ts'
+import { applyMeaning, familyStep, followsHead, type PersonRecord } from './guard-answers.ts'
 import { isMostlyStruck, joinedFinder } from './join-parents.ts'
 import { readLabels } from './labels.ts'
 import { isFillerCard, readGoneMark } from './mark-words.ts'
@@ -149,7 +148,8 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
   const rows = new SheetRows(one, susunan.lembar === undefined)
   const n = layout.sheets.indexOf(one)
   const sections = new Sections({ ...pass, n, nama: one.sheet.nama }, titleOf(one))
-  const fateOf = fateJudge(susunan, tally)
+  const marks = marksOf(susunan)
+  const fateOf = rowSifter(susunan.jawaban ?? {}, marks, susunan.kolom)
   const findRemark = susunan.dijaga ? remarkFinder(layout.headings, kolom, susunan.jawaban) : () => -1
   const readWhole = wholeNumberStep(susunan)
   const arrangeFamily = familyStep(kolom, susunan)
@@ -173,8 +173,8 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
       const baris = after + record.baris
       pass.after = baris
       const person: PersonRecord = kind === 'isi' ? rows.place(record, susunan.kolom.length) : record
-      if (kind === 'isi' && rows.titles.length > 0 && hasSections(susunan))
-        sections.enter(rows.titles.splice(0))
+      const titles = kind === 'isi' && rows.outline.enter()
+      if (titles && hasSections(susunan)) sections.enter(titles, rows.outline.heading)
       const { current: section, place } = sections
       const fate = kind !== 'isi' ? kind : section.meaning === 'lewati' ? 'bagian_lain' : fateOf(person)
       isCounted = fate === 'isi'
@@ -188,7 +188,8 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
       if (remarkAt >= 0) person.remarkAt = remarkAt
       if (susunan.lembar && !pass.isForeign) readFormatted(person, numbered)
       readWhole?.(cells)
-      if (isCounted || fate === 'disaring') tally?.seeCells(cells)
+      if (isCounted || fate === 'disaring') tally?.seeCells(cells, tally.mostWords)
+      if (tally && isCounted && marks.isStruck(person)) tally.struck += 1
       const hadNoCard = card >= 0 && readOptionalCell(cells[card]) === ''
       // a hidden row too: it may have the card number of the rows below
       arrange(cells, pass.isForeign ? {} : place ? { ...rows.labels, ...place } : rows.labels)
@@ -205,19 +206,12 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
   }
 }
 
-/** Says whether a person's row is read, or why not. A struck address is a correction; a struck name or NIK takes the person out. */
-function fateJudge(susunan: Susunan, tally: Tally | undefined): (person: FileRecord) => RowFate {
-  const { kolom, tersembunyi, lembar, dijaga, jawaban } = susunan
-  const readsHidden = tersembunyi ?? lembar === undefined
+/** A struck address is a correction; a struck name or NIK takes the person out. */
+function marksOf({ kolom, tersembunyi, lembar, dijaga }: Susunan): Parameters<typeof rowSifter>[1] {
   const isOwn = (at: number) => kolom[at] === 'nama_lengkap' || kolom[at] === 'nik'
-  const isSplitOff = splitJudge(jawaban ?? {}, kolom)
-  return (person) => {
-    if (person.isHidden && !readsHidden) return 'tersembunyi'
-    if (isSplitOff(person.cells)) return 'disaring'
-    if (!dijaga || !person.struck || !(person.struck.some(isOwn) || isMostlyStruck(person))) return 'isi'
-    if (jawaban?.[GUARD.struck] !== 'ya') return 'dicoret'
-    if (tally) tally.struck += 1
-    return 'isi'
+  return {
+    readsHidden: tersembunyi ?? lembar === undefined,
+    isStruck: (row) => Boolean(dijaga && row.struck && (row.struck.some(isOwn) || isMostlyStruck(row))),
   }
 }
 

@@ -1,4 +1,5 @@
 import type { NamedPlace } from '../../../core/wilayah/village-by-name.ts'
+import type { Title } from '../../../core/table/table-outline.ts'
 import { findPlaceKind, sectionParameter } from '../../../core/table/table-titles.ts'
 import type { Kolom } from './column-names.ts'
 import type { Labels } from './labels.ts'
@@ -51,7 +52,7 @@ interface Sheet {
   kode_wilayah: string
 }
 
-/** Follows the titles of one sheet from top to bottom. */
+/** What the titles of one sheet mean for an import: who their people are, and where they live. */
 export class Sections {
   current: Section
   /** Where the titles say that the current people live. */
@@ -59,10 +60,6 @@ export class Sections {
   readonly #sheet: Sheet
   readonly #top: Section
   readonly #byText = new Map<string, Section>()
-  /** The kinds of places, such as `desa` or `rt`, that have had a title. */
-  readonly #kinds = new Set<string>()
-  /** Those that the current section is a part of: the next such title ends it. */
-  #outer = new Set<string>()
   #named: Labels | null = null
   #kecamatan = ''
 
@@ -76,24 +73,13 @@ export class Sections {
     this.current = this.#top
     const kode_desa = susunan.kode_desa === '' && susunan.pintu ? this.#findNamed(title) : ''
     if (kode_desa !== '') this.#named = { kode_desa }
-    // the first village of a list may stand above its head
-    if (!isGone(subject)) this.#kinds.add('desa')
-    this.enter([])
+    this.enter([], null)
   }
 
-  /** Takes the titles that stand between two people. */
-  enter(titles: readonly { baris: number; text: string }[]): void {
-    const worded = titles.filter(({ text }) => findPlaceKind(text) === null || readTitle(text) !== null)
-    for (const title of titles) {
-      const kind = findPlaceKind(title.text)
-      this.#takePlace(title.text, kind)
-      if (title === worded[0]) {
-        this.current = this.#find(title.baris, worded.map(({ text }) => text).join('; '))
-        this.#outer = new Set([...this.#kinds, kind ?? ''])
-      } else if (kind !== null && worded.length > 0) this.#outer.delete(kind)
-      else if (kind !== null && this.#outer.has(kind)) this.current = this.#top
-      if (kind !== null) this.#kinds.add(kind)
-    }
+  /** Takes the titles that stand between two people, and the `heading` that holds after them. */
+  enter(titles: readonly Title[], heading: Title | null): void {
+    for (const { text } of titles) this.#takePlace(text, findPlaceKind(text))
+    this.current = heading ? this.#find(heading.baris, heading.text) : this.#top
     const said = ({ parameter }: Section) => this.#sheet.susunan.jawaban?.[`${parameter}.desa`]
     const kode_desa = said(this.current) || (this.#named ? '' : said(this.#top))
     this.place = kode_desa ? { kode_desa, nama_desa: '' } : this.#named

@@ -3,15 +3,9 @@ import { type RowKind, rowJudge } from '../../../platform/lib/formats/table-rows
 import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { headingKey } from '../../../platform/lib/formats/table-head.ts'
-import {
-  findLoneText,
-  findPlaceKind,
-  PAGE_NOTE,
-  textOf,
-  withoutCounter,
-  findRunning,
-  findTitleBeside,
-} from '../../../core/table/table-titles.ts'
+import { NO_HEAD } from '../../../core/table/table-layout.ts'
+import { isHamlet, Outline, type Title } from '../../../core/table/table-outline.ts'
+import { findLoneText, textOf } from '../../../core/table/table-titles.ts'
 import { findKolom } from './column-names.ts'
 import { type Labels, readLabels } from './labels.ts'
 import type { SheetLayout } from './lay-out.ts'
@@ -25,7 +19,6 @@ const LEAST_NUMBERS = 4
 const LEAST_NAMED = 3
 const DIGIT = /\d/
 const CARD_IN_TEXT = /^(?!.*nik).*(?:kk|keluarga)\b\D*(\d{16})(?!\d)/i
-const MOST_TITLES = 5
 
 /** What stands above the head of a sheet. */
 export function titleOf({ sample, head }: SheetLayout): string {
@@ -37,11 +30,7 @@ export function titleOf({ sample, head }: SheetLayout): string {
 export class SheetRows {
   /** What stands above the row that was last judged. */
   labels: Labels = {}
-  /** The last titles within the list. Whoever reads them empties it. */
-  titles: { baris: number; text: string }[] = []
-  readonly #above: readonly string[]
-  /** The column of the running numbers, or -1. */
-  readonly #running: number
+  readonly outline: Outline
   /** For each column of the sheet, the column of the file; -1 for none. Null when they are the same. */
   #places: readonly number[] | null
   readonly #layout: SheetLayout
@@ -57,8 +46,10 @@ export class SheetRows {
     this.#layout = layout
     this.#places = places.every((at, n) => at === n) ? null : places
     this.#isPlain = isPlain
-    this.#above = layout.sample.filter(({ baris }) => baris <= (head?.last ?? 0)).map(textOf)
-    this.#running = head ? findRunning(head) : -1
+    this.outline = new Outline(head ?? NO_HEAD, layout.sample, {
+      isTelling: (text) => readTitle(text) !== null,
+      isName: (text) => readGoneMark(text) !== '',
+    })
     this.#lone = [head?.names.indexOf('no_kk') ?? -1, head?.names.indexOf('nama_lengkap') ?? -1]
     this.#judge = !head
       ? () => 'catatan'
@@ -75,28 +66,15 @@ export class SheetRows {
     const labels = this.#isPlain ? null : (readLabels(record.cells) ?? this.#readLoneCard(record.cells))
     if (labels) {
       const { nama_desa, nama_kecamatan = '' } = labels
-      if (nama_desa && nama_desa !== this.labels.nama_desa)
-        this.#takeTitle(
-          record.baris,
-          `Desa ${nama_desa}, Kecamatan ${nama_kecamatan || (this.labels.nama_kecamatan ?? '')}`,
-        )
+      const text = `Desa ${nama_desa}, Kecamatan ${nama_kecamatan || (this.labels.nama_kecamatan ?? '')}`
+      if (nama_desa && nama_desa !== this.labels.nama_desa) this.#takeTitle({ baris: record.baris, text })
       this.#takeLabels(record.baris, labels)
       return 'judul'
     }
     const kind = this.#judge(record)
     if (!this.#isPlain && !record.cells.some((cell) => cell.length === 16 && isSixteenDigits(cell))) {
       if ((kind === 'isi' || kind === 'judul') && this.#isHead(record)) return 'judul'
-      if (this.#isTitle(record, kind)) {
-        this.#takeTitle(record.baris, textOf(record))
-        return kind === 'isi' ? 'judul' : kind
-      }
-      const { head, isUnsplit } = this.#layout
-      const beside =
-        kind === 'isi' && head && !isUnsplit && findTitleBeside(record, head.names, this.#running)
-      if (beside) {
-        this.#takeTitle(record.baris, beside.trim())
-        return 'judul'
-      }
+      if (this.#isTitle(record, kind)) return kind === 'isi' ? 'judul' : kind
     }
     if (kind === 'isi' && this.#block.length > 0) this.#block = []
     return kind
@@ -118,36 +96,21 @@ export class SheetRows {
     }
   }
 
-  /** One text alone on its row. Where the names stand it may be a person, so more must speak for a title. */
+  /** A name is enough for a person, so a doubtful title is none. Before lists had sections, only a hamlet was one. */
   #isTitle(record: FileRecord, kind: RowKind): boolean {
-    const { head, sample, isUnsplit } = this.#layout
-    const lone = head && kind !== 'jumlah' && !record.isCut && findLoneText(record, head.names)
-    if (!lone) return false
-    if (kind === 'catatan' || kind === 'judul') return true
-    const { text, at, counter } = lone
-    const place = findPlaceKind(text)
-    if (place !== null && place !== 'desa' && place !== 'kecamatan') return !isUnsplit || counter === ''
-    // the second line of an address or a remark
-    if (isUnsplit || head.names[at] === 'alamat' || (place === null && at > Math.max(2, this.#lone[1])))
-      return false
-    const isNumbered = DIGIT.test(counter)
-    const mayBeName =
-      at === this.#lone[1] && (isNumbered || !head.names.includes('nik') || readGoneMark(text) !== '')
-    const restarts = /^1\.?$/.test(
-      sample.find(({ baris }) => baris > record.baris)?.cells[this.#running] ?? '',
-    )
-    if (place !== null || readTitle(text) !== null) return !mayBeName || restarts
-    const isAside = at === this.#running || (at < this.#lone[1] && (at === 0 || !head.names[at]))
-    const isLettered = counter !== '' && record.cells[this.#running]?.trim() === counter
-    return kind === 'isi' && !isNumbered && (isAside || restarts || isLettered || text.endsWith(':'))
+    const { head, isUnsplit } = this.#layout
+    if (isUnsplit) {
+      const lone = !record.isCut && findLoneText(record, head?.names ?? [])
+      return Boolean(lone && lone.counter === '' && isHamlet(lone.text))
+    }
+    const title = this.outline.find(record, kind)
+    if (!title || title.doubt) return false
+    this.#takeTitle(title)
+    return true
   }
 
-  #takeTitle(baris: number, text: string): void {
-    if (this.#layout.isUnsplit || baris <= (this.#layout.head?.last ?? 0) || PAGE_NOTE.test(text)) return
-    // a page begins, so what stands above it is the foot of the last
-    if (text === this.#above[0]) this.titles = []
-    if (!this.#above.includes(text) || withoutCounter(text) !== text)
-      this.titles = [...this.titles, { baris, text }].slice(-MOST_TITLES)
+  #takeTitle(title: Title): void {
+    if (title.baris > (this.#layout.head?.last ?? 0)) this.outline.take(title)
   }
 
   /** The head of another table, whose columns hold from there on. */
@@ -172,7 +135,8 @@ export class SheetRows {
   /** A card number on a row of its own is that of the people below it. */
   #readLoneCard(cells: readonly string[]): Labels | null {
     const [card, nama] = this.#lone
-    const first = this.#layout.isUnsplit || this.#running < 0 ? '' : (cells[this.#running] ?? '')
+    const first =
+      this.#layout.isUnsplit || this.outline.running < 0 ? '' : (cells[this.outline.running] ?? '')
     if (first.length >= 16 && !cells.some((cell) => cell !== first && /\d{15}/.test(cell))) {
       const number = CARD_IN_TEXT.exec(first.slice(0, 200))?.[1] ?? /^'?(\d{16})(?!\d)/.exec(first)?.[1]
       if (number && this.#layout.head?.names.includes('nik')) return { no_kk: number }

@@ -1,7 +1,7 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
 import type { RowFate } from '../../../platform/lib/formats/table-account.ts'
 import type { ChosenColumn } from '../../../platform/lib/formats/table-reading.ts'
-import { ColumnTally, RowTally, seeColumn } from '../../../core/table/table-tally.ts'
+import { RowTally, seeColumn } from '../../../core/table/table-tally.ts'
 import type { Section } from './sections.ts'
 
 const EXAMPLES = 12
@@ -13,7 +13,6 @@ export class Tally extends RowTally {
   readonly examples: Partial<Record<RowFate, number[]>> = {}
   /** For each sheet: its rows, and the number after which they are counted. A parent sheet also has its rows without members. */
   readonly sheets: { rows: number; after: number; childless?: number[] }[] = []
-  readonly columns: ColumnTally[] = []
   /** For each column, how many different cells are counted. */
   mostWords: readonly number[] = []
   /** Names of villages that were not found, with the number of their rows. */
@@ -21,8 +20,6 @@ export class Tally extends RowTally {
   /** The people by the text of their village's code. */
   readonly villages = new Map<string, number>()
   readonly sections: Section[] = []
-  /** Struck rows that were read. */
-  struck = 0
   /** People who got their card number from a row above. */
   carried = 0
 
@@ -38,11 +35,6 @@ export class Tally extends RowTally {
     if ((this.rows[fate] ?? 0) <= EXAMPLES) (this.examples[fate] ??= []).push(baris)
     const sheet = this.sheets.at(-1)
     if (sheet) sheet.rows += 1
-  }
-
-  seeCells(cells: readonly string[]): void {
-    for (let n = 0; n < cells.length; n += 1)
-      (this.columns[n] ??= new ColumnTally()).see(cells[n] ?? '', this.mostWords[n] ?? 0)
   }
 
   /** The columns under these headings, read as `kolom`. */

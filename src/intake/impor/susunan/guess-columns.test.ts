@@ -231,3 +231,14 @@ test('a programme’s title right under the head is a section, and names no colu
       assert.deepEqual([susunan.kolom[0], account.doubts?.sections?.[0]?.subject], ['', 'bpnt'], title)
     }
 })
+
+test('a title without people holds nobody back, and one at the foot of a page holds on the next', async () => {
+  const meaningsOf = async (...titles: string[]) => {
+    const { account } = await see(
+      ['DAFTAR WARGA', 'No,NIK,Nama', ...titles, '1,3201014107800001,SITI'].join('\n'),
+    )
+    return account.doubts?.sections?.map(({ meaning }) => meaning)
+  }
+  assert.deepEqual(await meaningsOf('A. Meninggal', 'B. Susulan'), ['biasa'])
+  assert.deepEqual(await meaningsOf('A. Meninggal', 'DAFTAR WARGA', 'No,NIK,Nama'), ['tunggu'])
+})
