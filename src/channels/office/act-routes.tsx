@@ -97,7 +97,7 @@ function alonePage(deps: OfficeDeps, path: string, declared: CaseAct | OfficeAct
       const about = 'about' in declared ? await declared.about?.(act, typed, declared.tindakan) : null
       const body = { ...fresh, ...(isMeeting && NEW_MEETING), ...about?.values, ...typed }
       const errors = errorsOf(again?.verdicts ?? [], fields)
-      const choices = await readChoices(act, deps, [fields], body)
+      const choices = await readChoices(act, deps, [fields], { ...body, tindakan: declared.tindakan })
       const given = { ...chooseOnly(declared.tindakan, choices), ...body }
       const form = { body: given, errors, choices, names: await readNames(act, deps, fields, body) }
       const isProposed = 'oleh' in declared && takersOf(declared, act.luar).kedua !== undefined

@@ -154,7 +154,7 @@ export type LookNoun = (act: Act, find: string) => Promise<Look>
 /**
  * The choices for a field of this name, on any page: for example the meetings of the officer's village, or the
  * current signatories. `chosen` is the value chosen before: a shortened list must still contain it. `typed` are all values of the
- * form, such as the person whose page it was opened from.
+ * form, such as the person whose page it was opened from; on an act's own page also its name, as `tindakan`.
  */
 export type FindChoices = (
   act: Act,

@@ -3,12 +3,28 @@ import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Choice } from '../../core/perkara/look.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
-import { findImpor, listImpor } from './store/impor-store.ts'
+import { findImpor, type Impor, isOpen, listImpor } from './store/impor-store.ts'
 
 const MOST = 50
 
-/** The newest finished files that the officer may see, by name and day; and `chosen`, whatever its state. */
-export async function chooseImpor(act: Act, chosen?: string): Promise<Choice[]> {
+/** The files that each act can take. */
+const TAKES: Readonly<Record<string, (file: Impor) => boolean>> = {
+  approveImpor: ({ tahap, tujuan }) => tahap === 'ditinjau' && tujuan !== 'usulan',
+  confirmImpor: ({ tahap, tujuan }) => tahap === 'ditinjau' && tujuan === 'usulan',
+  takeBackRegister: ({ tahap, tujuan }) => tahap === 'selesai' && tujuan !== 'usulan',
+  takeBackImpor: ({ tahap, tujuan }) => tahap === 'selesai' && tujuan === 'usulan',
+  handOverImpor: isOpen,
+}
+
+/** The newest files that the officer may see and the form's act can take, by name and day; and `chosen`, whatever its state. */
+export async function chooseImpor(
+  act: Act,
+  chosen?: string,
+  typed: Readonly<Record<string, unknown>> = {},
+): Promise<Choice[]> {
+  const takes =
+    TAKES[String(typed['tindakan'])] ??
+    (({ tahap, tujuan }: Impor) => tahap === (tujuan === 'usulan' ? 'selesai' : 'ditinjau'))
   const files = await listImpor(act, MOST)
   const older =
     chosen &&
@@ -16,10 +32,7 @@ export async function chooseImpor(act: Act, chosen?: string): Promise<Choice[]> 
     files.every(({ impor_id }) => impor_id !== chosen) &&
     (await findImpor(act, chosen))
   return [...files, ...(older ? [older] : [])]
-    .filter(
-      ({ impor_id, tahap, tujuan }) =>
-        impor_id === chosen || tahap === (tujuan === 'usulan' ? 'selesai' : 'ditinjau'),
-    )
+    .filter((file) => file.impor_id === chosen || takes(file))
     .map(({ impor_id, nama_berkas, created_at }) => ({
       value: impor_id,
       text: `${nama_berkas}, ${formatTanggal(dateOf(created_at))}`,

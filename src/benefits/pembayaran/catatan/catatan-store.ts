@@ -2,6 +2,8 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { insertGuarded } from '../../../platform/audit/ledger.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { isUndecidedSql, type JenisCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { ACT_KINDS, actStandsSql } from './act-notes.ts'
@@ -148,6 +150,18 @@ export async function insertPutusan(
     return { catatan_id, jenis, bundel_id, pencatat_id, peran_pencatat, kode_kabkota, ...by }
   })
   await insertGuarded(act, 'catatan_putusan', rows)
+}
+
+/** For the head: the names of the imported files among these notes, by their bundle. */
+export async function findFileNames(act: Act, notes: readonly Catatan[]): Promise<Map<string, string>> {
+  const ids = notes.flatMap(({ jenis, bundel_id }) => (jenis === 'impor' ? bundel_id : []))
+  if (ids.length === 0 || act.actor.peran !== 'kepala_opd') return new Map()
+  const homes = [...act.actor.kabkota.split(','), NASIONAL]
+  const { rows } = await withScope(act, SCOPE.notedFiles(homes.join()), () =>
+    sql<{ impor_id: string; nama_berkas: string }>`select impor_id, nama_berkas from impor
+      where impor_id = any (${ids}::uuid[]) and kode_kabkota = any (${homes}::text[])`.execute(act.tx),
+  )
+  return new Map(rows.map(({ impor_id, nama_berkas }) => [impor_id, nama_berkas]))
 }
 
 /** How many facts of a note say the same. */

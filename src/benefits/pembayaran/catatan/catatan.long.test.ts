@@ -201,6 +201,8 @@ test('one administrator takes back a file whose aid waits, and only with a secon
   assert.match(await read('hendra', PAGE), /Tidak ada catatan/)
   const row = rowOf('Wartini')
   const impor_id = await desk.store([row])
+  assert.match(await read('hendra', PAGE), /Berkas impor: usulan/)
+  assert.ok((await ask('agus', 'GET', '/petugas/impor/takeBackRegister')).body.includes(impor_id))
   await confirmNotes(regency)
   assert.match(await desk.takeBack(impor_id), /Petugas kedua/)
   assert.ok((await paid()).includes(lineOfRow(row)))

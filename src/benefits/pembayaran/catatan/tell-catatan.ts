@@ -6,7 +6,7 @@ import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { formatBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
 import { tellSource } from '../../../records/individu/tell-facts.ts'
-import { type Catatan, countSaid, type Said } from './catatan-store.ts'
+import { type Catatan, countSaid, findFileNames, type Said } from './catatan-store.ts'
 import { findEvidence } from './find-evidence.ts'
 import { isAboutAct, findActNote } from './act-notes.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
@@ -33,6 +33,7 @@ export interface Bundle {
 export async function describeBundles(act: Act, notes: readonly Catatan[]): Promise<Bundle[]> {
   const said = Map.groupBy(await countSaid(act, notes), ({ catatan_id }) => catatan_id)
   const differences = await describeDifferences(act, notes)
+  const files = await findFileNames(act, notes)
   const nameOf = await findNames(
     act,
     notes.flatMap(({ individu_id, jenis, catatan_id }) =>
@@ -71,6 +72,7 @@ export async function describeBundles(act: Act, notes: readonly Catatan[]): Prom
         first,
         nameOf(isHidden ? null : individu_id),
         own.filter((note) => note.jenis === 'ubahan').map((note) => differences.get(note.catatan_id)),
+        files.get(bundel_id),
       ),
       effects: own.flatMap(({ catatan_id }) => differences.get(catatan_id)?.rows ?? []),
       lines: [...new Set(lines)],
@@ -85,6 +87,7 @@ function formatHeading(
   { jenis, bundel_id, individu_id, kode_kabkota }: Catatan,
   nama: string,
   changes: readonly (ToldDifference | undefined)[],
+  file: string | undefined,
 ): Pick<Bundle, 'title' | 'href'> {
   const href = changes[0]?.reranked === undefined ? null : rerankedHref('kepala_opd', kode_kabkota)
   if (individu_id === null ? jenis === 'ubahan' : changes.length > 1)
@@ -95,7 +98,10 @@ function formatHeading(
   if (jenis === 'jawaban_aktif' || jenis === 'jawaban_nonaktif')
     return { title: say('catatan_bantuan.jenis.jawaban'), href: null }
   if (jenis === 'impor')
-    return { title: say('catatan_bantuan.jenis.impor'), href: `/petugas/impor/${bundel_id}/beda` }
+    return {
+      title: [say('catatan_bantuan.jenis.impor'), file].filter(Boolean).join(': '),
+      href: `/petugas/impor/${bundel_id}/beda`,
+    }
   if (individu_id === null) return { title: say([`catatan_bantuan.jenis.${jenis}`]), href }
   // a child whose birth was undone has no family, and a sealed person's page is for her case team
   if (isAboutAct(jenis))

@@ -57,4 +57,6 @@ test('a waiting file is still listed and offered after fifty newer ones', async 
     (await runAct(desk.deps, admin, (act) => chooseImpor(act))).map(({ value }) => value),
     [impor_id],
   )
+  const form = { tindakan: 'takeBackRegister' }
+  assert.deepEqual(await runAct(desk.deps, admin, (act) => chooseImpor(act, '', form)), [])
 })
