@@ -17,6 +17,8 @@ export interface MappedHead {
   others?: number
 }
 
+/** The id of every layout that an office keeps. */
+export const OFFICE_LAYOUT = 'kantor'
 const NAMED_BY = 3
 const LONGEST_NAME = 80
 /** A file with more other columns than this share of the layout's is another kind of file. */
@@ -43,7 +45,7 @@ export function draftLayout(door: Door, mapped: MappedHead): NamedLayout | null 
   const marks = columns.flatMap(({ heading, as }) => (as === '' ? [heading] : []))
   const untold = keys.filter((key) => key !== '').length - columns.length
   const layout = readLayout({
-    id: 'kantor',
+    id: OFFICE_LAYOUT,
     name: all.slice(0, NAMED_BY).join(', ').slice(0, LONGEST_NAME),
     doors: [door],
     sources: [],

@@ -11,6 +11,7 @@ import type { Cell } from '../../../core/perkara/look.ts'
 import { tellRow } from '../account/account.ts'
 import { findAccount } from '../account/account-store.ts'
 import { openNames } from '../mend/tell-ralat.ts'
+import { isFamilyAid } from '../register/aid.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { type Hal, isWork, WORK } from './beda.ts'
 import { findBeda, type StoredBeda } from './beda-store.ts'
@@ -112,6 +113,8 @@ function formatEffect({ actor }: Act, one: StoredBeda, { tahap, tujuan, impor_id
   }
   if (hal === 'bantuan' && (menjadi.status || 'hubungan_keluarga' in menjadi))
     return say('beda.akibat.bantuan_ikut')
+  if (hal === 'bantuan' && menjadi.program?.some(isFamilyAid))
+    return `${say('beda.akibat.bantuan')} ${say('beda.dibayar')}`
   if (!isWork(hal)) return say(`beda.akibat.${hal}`, { nama: one.nama_lengkap ?? '' })
   if (one.tenggat !== null && !isOpen)
     return say(one.pengganti_id ? 'beda.hasil.diganti' : 'beda.hasil.selesai')

@@ -1,12 +1,15 @@
 import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
 import type { Problem } from '../../../platform/lib/problem.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { Chooser } from '../../../platform/web/table-preview.tsx'
 import type { ChosenColumn } from '../../../platform/lib/formats/table-reading.ts'
+import { OFFICE_LAYOUT } from '../../../core/table/draft-layout.ts'
 import { withPlaces } from '../../../core/table/table-choose.ts'
 import { columnWords, type Kolom } from '../read/column-names.ts'
+import { isFamilyAid } from '../register/aid.ts'
 import type { Clue } from '../susunan/guess-columns.ts'
 import type { Stage } from '../store/impor-store.ts'
 import type { Waiting } from '../account/survey-file.ts'
@@ -73,6 +76,7 @@ export function SusunanPage(props: SusunanProps) {
         {props.tahap !== 'disusun' && <input type="hidden" name="ulang" value="ya" />}
         <Chooser reading={reading} leftOut={waiting.leftOut} isSent={galat !== null}>
           <Families families={families} asked={askedColumns} />
+          {namesFamilyAid(props) && <p class="govuk-body">{say('beda.dibayar')}</p>}
         </Chooser>
         {account.words.length >
           questions.filter(({ tentang, contoh }) => tentang === 'kata' && contoh).length && (
@@ -87,6 +91,13 @@ export function SusunanPage(props: SusunanProps) {
       </form>
     </Page>
   )
+}
+
+/** By a column, an answer or a title. */
+function namesFamilyAid({ isStoredNext, waiting: { susunan, account } }: SusunanProps): boolean {
+  const titled = account.doubts?.sections?.flatMap(({ subject, meaning }) => [subject ?? '', meaning]) ?? []
+  const isNamed = [...susunan.kolom, ...titled].some((one) => isFamilyAid(one.toUpperCase()))
+  return !isStoredNext && (isNamed || susunan.jenis === 'penerima')
 }
 
 function listColumns({ guess, columns, layout }: Waiting): ChosenColumn[] {
@@ -118,7 +129,10 @@ function Intro({ tahap, nama_berkas, waiting: { guess, account }, told }: Susuna
       <p class="govuk-body">
         {guess.named && (
           <>
-            Berkas ini tampak seperti <strong>{guess.named.layout.name}</strong>.{' '}
+            {guess.named.layout.id === OFFICE_LAYOUT
+              ? 'Dibaca menurut susunan yang disimpan kantor Anda:'
+              : 'Berkas ini tampak seperti'}{' '}
+            <strong>{guess.named.layout.name}</strong>.{' '}
           </>
         )}
         {READ_BEFORE[tahap] ?? `Belum ada yang disimpan dari ${nama_berkas}.`} Ubah yang keliru, lalu

@@ -5,6 +5,7 @@ import { readDesilCell } from '../../../core/penduduk/desil.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
 import { readOptionalCell } from '../../../core/penduduk/cell.ts'
 import { askMeaning, noteSample, quoteWords, sumRows } from '../../../core/table/table-choose.ts'
+import type { Waiting } from '../account/survey-file.ts'
 import { hasUnreadColumns } from '../account/account.ts'
 import { findKolom, HARMFUL } from '../read/column-names.ts'
 import { readDisabilitas } from '../read/disability-words.ts'
@@ -83,7 +84,7 @@ export function askColumns(asking: Asking): Question[] {
   return columns.flatMap((column, n): Question[] => {
     const { sebagai, judul, words, isSample } = column
     const kolom = HARMFUL.find((one) => one === sebagai)
-    if (!kolom || isSettled(asking, n)) return []
+    if (!kolom || isSettled(asking, n) || (!isProgram && isIdleGuess(asking, n))) return []
     const { means, acts, tell } = MEANINGS[kolom]
     const counts = words.filter(({ text }) => acts(readOptionalCell(text)))
     const isClear = (counts.length === 0 && !isSample) || guess.clues[n] === 'mirip'
@@ -94,6 +95,17 @@ export function askColumns(asking: Asking): Question[] {
     const isSafe = isProgram && (isClear || isPlain(MEANINGS[kolom], judul, counts))
     return [{ ...question, bawaan: isSafe ? kolom : null }]
   })
+}
+
+/** A column that was guessed to say who is dead or gone, and says it of nobody. A page does not ask, so it is not confirmed either. */
+export function isIdleGuess({ columns, guess, susunan }: Waiting, n: number): boolean {
+  const { sebagai, words = [], isSample } = columns[n] ?? {}
+  if (isSample || (sebagai !== 'status_dasar' && sebagai !== 'tanggal_meninggal')) return false
+  const isGuess =
+    guess.susunan.kolom[n] === sebagai &&
+    guess.clues[n] !== 'layout' &&
+    !susunan.dipastikan?.includes(`kolom.${n}`)
+  return isGuess && !words.some(({ text }) => MEANINGS[sebagai].acts(readOptionalCell(text)))
 }
 
 /** The sender, an officer of the region or a known layout has said what the column is. */

@@ -15,6 +15,7 @@ import type { Layout } from '../read/lay-out.ts'
 import type { Waiting } from '../account/survey-file.ts'
 import type { Guess } from './guess-susunan.ts'
 import type { Confirmed } from './susunan-store.ts'
+import { isIdleGuess } from './ask-columns.ts'
 import { findMeanings } from './ask-unread.ts'
 
 /** Numbers of the DTKS list, which an officer chooses with `kamus`. */
@@ -43,7 +44,8 @@ export async function keepSusunan(
   const { layout, susunan, kamus } = said
   const { baris_judul, kolom, bulan_dulu, nama_bulan, kode_desa, lembar } = susunan
   const parameters = kolom.map((one, n) => (one === 'hubungan_keluarga' ? 'kamus' : `kolom.${n}`))
-  const isOpen = (n: number) => onPage.some((one) => one.parameter === parameters[n] && isOpenQuestion(one))
+  const isOpen = (n: number) =>
+    isIdleGuess(said, n) || onPage.some((one) => one.parameter === parameters[n] && isOpenQuestion(one))
   // a file without numbers has said nothing about their list
   const isSilent = (n: number) => parameters[n] === 'kamus' && !onPage.some((one) => one.tentang === 'kamus')
   const doubted = said.columns.filter((column) => findMeanings(column, { ...said, tujuan }).length > 0)

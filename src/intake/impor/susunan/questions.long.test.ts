@@ -40,7 +40,6 @@ test('a page asks about each guessed column that can harm, with its effect, and 
   const cases: [judul: string, cells: string[], effect: RegExp][] = [
     ['Status Akhir', ['Meninggal', 'Hidup', 'WAFAT'], /"Meninggal", "WAFAT" di sini membuat 2 orang/],
     ['Keberadaan', ['1', '4', '1'], /"4" di sini membuat 1 orang dianggap meninggal atau pergi/],
-    ['X7', ['hidup', 'hidup', 'hidup'], /Tidak ada yang terbaca meninggal atau pergi/],
     ['Tgl Meninggal', ['', '2020-03-01'], /1 orang dianggap meninggal/],
     [
       'Penyandang Disabilitas',
@@ -221,4 +220,17 @@ test('the API confirms columns with other names, and names the village', async (
     (await storedOf(people)).map(({ nama_lengkap, kode_desa }) => [nama_lengkap, kode_desa]),
     people.map(({ nama_lengkap }) => [nama_lengkap, CILEUNYI_WETAN]),
   )
+})
+
+test('a status that says nobody is gone is not asked about, until a later file says it of somebody', async () => {
+  const alive = await desk.sendPage('register', familyWith('X7', ['hidup', 'hidup', 'hidup']).file)
+  assert.deepEqual([alive.asked, alive.tahap], [[], 'selesai'])
+  const next = await desk.sendPage('register', familyWith('X7', ['hidup', 'meninggal', 'hidup']).file)
+  assert.deepEqual(next.open, ['kolom.13'])
+  assert.match(next.preview, /Dibaca menurut susunan yang disimpan kantor Anda/)
+})
+
+test('a list that names the wife for PKH says who is paid', async () => {
+  const { preview } = await desk.sendPage('register', familyWith('Penerima PKH', ['', 'ya']).file)
+  assert.match(preview, /dibayarkan kepada kepala keluarga, walau berkas menyebut anggota lain/)
 })
