@@ -13,6 +13,8 @@ import { recordPenilaian } from '../../measures/indikator/penilaian.ts'
 import { chooseCast } from '../../demo/simulasi/cast.ts'
 import { createDemoRegister, DEMO_REGISTER, type Example } from '../../demo/simulasi/contoh.ts'
 import { loadPopulation } from '../../demo/simulasi/load.ts'
+import type { SyntheticKeluarga } from '../../demo/simulasi/make-family.ts'
+import { recordAdat } from '../../demo/simulasi/record-adat.ts'
 import { pickTryOuts } from '../../demo/simulasi/month/citizens.ts'
 import { firstMonthOf, scenesUntil } from '../../demo/simulasi/month/last-months.ts'
 import { type Day, playScenes, scenesOfMonth } from '../../demo/simulasi/month/month.ts'
@@ -106,7 +108,7 @@ export async function startDemo(
     if (!notes) {
       // whoever asks for an earlier day finds the people who were there when the first month began
       await startClock(setara, `${plan.periode}-01 00:00`)
-      await loadPopulation(setara, { ...SISTEM, kabkota: plan.kode_kabkota }, contoh.terdaftar)
+      await populate(setara, plan.kode_kabkota, contoh.terdaftar)
     } else if (!notes.tryOuts) await startClock(setara, stoppedAt(notes, plan.periode))
     worker = await startWorker(withRegistry)
   }
@@ -128,6 +130,15 @@ export async function startDemo(
       await dukcapil.stop()
     },
   }
+}
+
+async function populate(
+  setara: Setara,
+  kabkota: string,
+  families: readonly SyntheticKeluarga[],
+): Promise<void> {
+  await loadPopulation(setara, { ...SISTEM, kabkota }, families)
+  await runAct(setara, { ...SISTEM, kabkota }, (act) => recordAdat(act, families))
 }
 
 /** When the last finished scene was. A worker that started at the real time would count months that are not played yet. */
@@ -213,7 +224,7 @@ async function joinOthers(
 ): Promise<NonNullable<DemoNotes['others']>> {
   const teams: Record<string, DemoNotes['tokens']> = {}
   await forEachCase(others, async ({ kode_kabkota, terdaftar }) => {
-    await loadPopulation(setara, { ...SISTEM, kabkota: kode_kabkota }, terdaftar)
+    await populate(setara, kode_kabkota, terdaftar)
     const nama = nameIn(kode_kabkota, 'admin')
     const { peran } = OFFICERS.admin
     await addPetugas(setara, { nama, peran, wilayah: kode_kabkota, dasar: DASAR, mulai: `${periode}-01` })
