@@ -105,13 +105,13 @@ async function sendKeberatan(from: Browser): Promise<void> {
   await page.close()
 }
 
-/** The five T and the funnel, for the READMEs. */
+/** Coverage by group, for the READMEs. */
 async function takeFigures(from: Browser, path: string, nama: string): Promise<void> {
   const page = await from.newPage({ viewport: { width: 1280, height: 1000 } })
   await page.goto(alamat + path)
-  // the demo's own regency has the most cases, and the survey
+  // the demo's own regency has the most people
   await page.goto(`${page.url()}/3201`)
-  const { y = 0, height = 0 } = (await page.locator('#corong').boundingBox()) ?? {}
+  const { y = 0, height = 0 } = (await page.locator('#cakupan').boundingBox()) ?? {}
   await page.setViewportSize({ width: 1280, height: Math.ceil(y + height) })
   await save(page, nama)
   await page.close()

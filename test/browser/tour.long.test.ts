@@ -226,6 +226,20 @@ test('four regencies differ; payments, re-interviews, answers, outreach and a su
   assert.match(body, /Indonesia: 4 dari 514[^]*Sementara, belum selesai[^]*triwulan 4 tahun 2026/)
 })
 
+test('nine in ten shares with a base of 100 are one number, and so is the coverage of all five groups', async () => {
+  const lines: Record<string, string | number | null>[] = []
+  for (const periode of [FIRST, SECOND])
+    lines.push(...(await app.inject(`/angka/indikator/indonesia/json?periode=${periode}`)).json().nilai)
+  const large = lines.filter(({ dari }) => Number(dari) >= 100)
+  const single = large.filter(({ persen }) => persen !== null)
+  assert.ok(large.length > 100 && single.length >= 0.9 * large.length, `${single.length} of ${large.length}`)
+  for (const place of ['', '/3201']) {
+    const { body } = await app.inject(`/angka/${SECOND}${place}`)
+    assert.equal(body.match(/cakupan__nilai">[\d,]+% ±/g)?.length, 6, 'five groups and everybody else')
+    assert.match(body, /Tidak dibandingkan dengan/, 'the first month had no results to send')
+  }
+})
+
 test('the front page names these people; an officer and they themselves can open what it links to', async () => {
   for (const story of Object.keys(STORIES) as (keyof typeof STORIES)[]) {
     const { nama = '', halaman = '', tiket = '', pin = '' } = played.stories[story] ?? {}

@@ -61,6 +61,7 @@ test('the village’s proposals, the month and its progress are English', async 
     '/petugas/bulan': 'kepala_opd',
     '/petugas/bulan?langkah=2': 'pusdatin',
     '/petugas/angka': 'kepala_opd',
+    '/petugas/cakupan': 'kepala_opd',
     '/petugas/kemajuan': 'kepala_opd',
   }
   for (const [url, peran] of Object.entries(pages)) {

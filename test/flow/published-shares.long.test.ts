@@ -28,7 +28,8 @@ import {
   splitCorong,
 } from '../../src/channels/office/figures/corong.ts'
 import { tableOfCorong } from '../../src/channels/office/figures/corong-section.tsx'
-import { sayChange } from '../../src/channels/office/figures/say-nilai.ts'
+import { sayChange } from '../../src/channels/office/figures/say-change.ts'
+import { judgeChange } from '../../src/measures/indikator/change.ts'
 import { type MonthCounts, PER_KABKOTA, publishAngka } from '../../src/channels/open/angka/angka.ts'
 import { sayHal, SHARED, withRounding } from '../../src/channels/open/angka/angka-words.ts'
 import {
@@ -165,11 +166,10 @@ function assertCounts(nilai: Nilai, truth: Truth): void {
 
 /** Returns whether a direction was told. */
 function assertChange(own: readonly Nilai[], last: Nilai, truth: Truth): boolean {
-  const tren = trendOf(own, last, MONTHS.length)
-  const text = sayChange('en', tren)?.text ?? ''
+  const first = trendOf(own, last, MONTHS.length).find(rangeOf) ?? last
+  const text = sayChange('en', judgeChange(first, last, own))
   const [, way, atLeast, points] = /^(Up|Down) (by at least )?(\d+)/.exec(text) ?? []
   if (!way) return false
-  const first = tren[['October', 'November'].findIndex((month) => text.includes(month))] ?? assert.fail(text)
   const moved = (exactShare(last, truth) - exactShare(first, truth)) * (way === 'Up' ? 1 : -1)
   const isNear = atLeast
     ? moved >= Number(points) - NOISE
@@ -217,7 +217,9 @@ test("what the month's page says beside its shares is true too: counts, changes,
       const truth = countTruth(all)
       for (const [place, own] of Map.groupBy(publishCounts(all).map(nilaiOf), (one) => one.kode_wilayah)) {
         for (const nilai of own) assertCounts(nilai, truth)
-        for (const last of own.filter(({ periode, program }) => periode === LAST && program === ''))
+        for (const last of own.filter(
+          ({ periode, program, kelompok }) => periode === LAST && !program && !kelompok,
+        ))
           if (assertChange(own, last, truth)) seen.add('change')
         for (const claim of assertFunnel(own, place, truth)) seen.add(claim)
       }

@@ -252,6 +252,7 @@ const ROUTES: Readonly<Record<string, Partial<Entry>>> = {
   'POST /petugas/lapangan/api/ponsel/:ponsel_id/kiriman/:kiriman_id/foto/:sidik': { open: SENDERS },
   // the last two are led to the rounded figures; names need a purpose (bnba.long.test.ts)
   'GET /petugas/bnba': { open: [...SEARCHERS, 'provinsi', 'kemendagri'] },
+  'GET /petugas/cakupan': { open: SEARCHERS },
   'GET /api/v1/bnba': { open: SEARCHERS },
   'GET /api/v1/bnba/nama': { open: [] },
   'GET /petugas/desa': { open: ['operator_desa'], plain: ['operator_desa'] },

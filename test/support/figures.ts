@@ -1,5 +1,5 @@
 import { addPeriode } from '../../src/core/periode/periode.ts'
-import { STAGE_CODES } from '../../src/measures/indikator/indikator.ts'
+import { findIndikator, STAGE_CODES } from '../../src/measures/indikator/indikator.ts'
 import { insertIndikator } from '../../src/measures/indikator/indikator-store.ts'
 import { addUp } from '../../src/measures/indikator/add-up.ts'
 import type { Stored } from '../../src/measures/indikator/publish.ts'
@@ -29,7 +29,13 @@ export async function storeFigures(regency: Regency, last: string): Promise<void
   for (const back of [0, 1, 2]) {
     const periode = addPeriode(last, -back)
     const rows = (Object.keys(PARTS) as (keyof typeof PARTS)[]).flatMap((kode) => {
-      const row = { periode, kode, program: kode === 'dibayar_tepat' ? 'BPNT' : '', kelompok: '', dari: 1000 }
+      const row = {
+        periode,
+        kode,
+        program: findIndikator(kode)?.perProgram ? 'BPNT' : '',
+        kelompok: '',
+        dari: 1000,
+      }
       return [
         { ...row, kode_wilayah: '3201', bagian: PARTS[kode] - 50 * back },
         { ...row, kode_wilayah: '3301', bagian: PARTS[kode] / 2 },

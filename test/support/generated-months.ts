@@ -113,7 +113,11 @@ function drawMonth(periode: string, desa: readonly string[], size: number, draw:
     listPrograms(one, periode).flatMap((program) =>
       desa.flatMap((kode_desa) => {
         const [bagian, dari] = pairOf(one, program + kode_desa)
-        return countPair({ kode: one.kode, program, kode_desa }, bagian, dari)
+        const groups = one.query?.kelompok
+        const rows = countPair({ kode: one.kode, program, kode_desa }, bagian, dari)
+        return groups
+          ? rows.flatMap((row) => [row, { ...row, kelompok: groups[draw(groups.length - 1)] ?? '' }])
+          : rows
       }),
     ),
   )
@@ -160,7 +164,7 @@ export function publishEarlier({
     }
     const recipients = (program: string) => round('ditinjau', program, (row) => row.dari)
     const paid = sum(listPrograms({ kode: 'dilaporkan', perProgram: true }, periode).map(recipients))
-    return MONTHLY.flatMap((one) =>
+    return MONTHLY.filter(({ sejak }) => !sejak).flatMap((one) =>
       listPrograms(one, periode).map((program): Stored => {
         const { kode, aturan } = one
         const key = { periode, kode_wilayah, kode, program, kelompok: '' }
@@ -220,8 +224,8 @@ export function countTruth(all: readonly Counts[]): Map<string, [number, number]
         }
     }
     for (const [at, periode] of MONTHS.entries())
-      for (const { kode, program, bagian, dari } of months[at] ?? []) {
-        add(periode, kode, program, '', bagian, kode === 'potongan' ? 0 : dari)
+      for (const { kode, program, kelompok, bagian, dari } of months[at] ?? []) {
+        add(periode, kode, program, kelompok, bagian, kode === 'potongan' ? 0 : dari)
         if (kode === 'dilaporkan') add(periode, 'potongan', '', '', 0, dari)
       }
     for (const { kelompok, hasil, jumlah } of funnel)

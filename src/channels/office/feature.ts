@@ -214,6 +214,13 @@ export const feature: Feature<unknown, OfficeDoors> = {
     },
     { path: BNBA, nama: 'menu.bnba', keterangan: 'menu.bnba.petunjuk', peran: READERS },
     {
+      path: '/petugas/cakupan',
+      nama: 'menu.cakupan',
+      keterangan: 'menu.cakupan.petunjuk',
+      peran: READERS,
+      isRare: true,
+    },
+    {
       path: '/petugas/angka',
       nama: 'menu.angka',
       keterangan: 'menu.angka.petunjuk',

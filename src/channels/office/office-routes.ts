@@ -3,6 +3,7 @@ import { addLanguageChoice } from '../../platform/http/office-language.ts'
 import { acceptForms } from '../../platform/http/upload.ts'
 import { addAccountPage } from './sign-in/account-routes.tsx'
 import { addActPages } from './act-routes.tsx'
+import { addCakupanPage } from './figures/cakupan-routes.tsx'
 import { addIndikatorPage } from './lists/indikator-routes.tsx'
 import { addApiRoutes } from './api/api-routes.ts'
 import { addBatchPage } from './lists/batch-routes.tsx'
@@ -60,6 +61,7 @@ export function officeRoutes(deps: OfficeDeps): (app: FastifyInstance) => void {
       addQueuePages(scope, deps)
       addCasePage(scope, deps)
       addIndikatorPage(scope, deps)
+      addCakupanPage(scope, deps)
       addFotoRoutes(scope, deps)
       addDokumenRoutes(scope, deps)
       addExportPages(scope, deps)

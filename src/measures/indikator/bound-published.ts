@@ -60,7 +60,7 @@ export function boundEarlier(place: Place, stored: readonly Stored[], desa: read
   const cells = own
     .filter(({ kode, program }) => findIndikator(kode)?.perProgram === (program !== ''))
     .map(({ kode, program, bagian, dari }): Cell => ({ kode, program, bagian, dari, lost: [lost, lost] }))
-  const figures = FIGURES.filter(({ kala }) => kala === 'bulan')
+  const figures = FIGURES.filter(({ kala, sejak }) => kala === 'bulan' && sejak === undefined)
   return boundMonth(place, cells, { figures, lost: findUnseen(desa) })
 }
 

@@ -251,7 +251,8 @@ export function pickNilai(all: readonly Nilai[], asked: Asked): Nilai {
 }
 
 function periodeFor({ kode, periode, kelompok = '' }: Asked): string {
-  return findIndikator(kode)?.kala === 'triwulan' || kelompok !== '' ? finishedTriwulan(periode) : periode
+  const { kala, query } = findIndikator(kode) ?? {}
+  return kala === 'triwulan' || (kelompok !== '' && !query?.kelompok) ? finishedTriwulan(periode) : periode
 }
 
 /** A figure in its last `length` months or quarters, oldest first, gaps included. Of a survey: those of one programme that were made. */

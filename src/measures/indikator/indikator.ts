@@ -2,6 +2,7 @@ import type { Ukuran } from '../survei/published-store.ts'
 import {
   deductionRows,
   interviewRows,
+  KABAR_KINDS,
   kabarRows,
   keberatanRows,
   musyawarahRows,
@@ -9,6 +10,7 @@ import {
   rujukanRows,
   usulanRows,
 } from './rows/case-rows.ts'
+import { CAKUPAN_LINES, cakupanRows } from './rows/cakupan-rows.ts'
 import { corongRows } from './rows/corong-rows.ts'
 import type { Rows } from './rows/month.ts'
 import { amountRows, timeRows } from './rows/payment-rows.ts'
@@ -62,6 +64,12 @@ export interface Indikator<Kode extends string = KodeIndikator> {
   sejak?: number
   /** By the second definitions its totals were rounded once, as the files of those months say. */
   isAddedExactly?: true
+  /** The definitions that last changed what it counts. Months before and after are not compared. */
+  redefinedBy?: number
+  /** The figure that splits it into kinds whose mix moves it. */
+  kinds?: Kode
+  /** Its whole is the register's people, so it also moves when people are added or removed. */
+  isStock?: true
   /** One of the two. */
   query?: Query
   ukuran?: Ukuran
@@ -87,6 +95,21 @@ const STAGE = {
 } as const
 const ANSWER = { ...BY_PROGRAM, nomor: 12, bidang: 'kualitas', baik: 'tinggi' } as const
 
+const STOCK = { ...PLAIN, baik: 'tinggi', isStock: true } as const
+const COVERAGE = { ...STOCK, nomor: 22, bidang: 'kelompok', sejak: 3 } as const
+
+/** Its people are in the officers' lists, which guard each group (exact-cakupan.ts). */
+function covered(dari: string): Query {
+  return {
+    rows: cakupanRows,
+    dari,
+    bagian: 'is_menerima',
+    kelompok: CAKUPAN_LINES,
+    isCurrent: true,
+    listed: null,
+  }
+}
+
 function answered(column: string): Query {
   return { rows: penilaianRows, dari: `${column} is not null`, bagian: column, listed: 'sisa' }
 }
@@ -106,34 +129,35 @@ const DECLARED = [
     query: { rows: placeRows, bagian: 'is_ditinjau', listed: 'bagian' } },
   { ...BY_PROGRAM, nomor: 6, kode: 'dilaporkan', bidang: 'jumlah', baik: 'tinggi',
     query: { rows: placeRows, dari: 'is_disalurkan', bagian: 'is_dilaporkan', listed: 'sisa' } },
-  { ...BY_PROGRAM, ...EXACTLY, nomor: 7, kode: 'dibayar_penuh', bidang: 'jumlah', baik: 'tinggi',
+  { ...BY_PROGRAM, ...EXACTLY, nomor: 7, kode: 'dibayar_penuh', bidang: 'jumlah', baik: 'tinggi', redefinedBy: 2,
     query: { rows: amountRows, bagian: 'is_penuh', listed: 'sisa' } },
   { ...PLAIN, nomor: 8, kode: 'potongan', bidang: 'jumlah', baik: 'rendah', aturan: 'per_penerima',
     query: { rows: deductionRows, bagian: 'true', listed: null } },
-  { ...BY_PROGRAM, ...EXACTLY, nomor: 9, kode: 'dibayar_tepat', bidang: 'waktu', baik: 'tinggi',
+  { ...BY_PROGRAM, ...EXACTLY, nomor: 9, kode: 'dibayar_tepat', bidang: 'waktu', baik: 'tinggi', redefinedBy: 2,
     query: { rows: timeRows, bagian: 'is_tepat', listed: 'sisa' } },
   { ...PLAIN, ...EXACTLY, nomor: 10, kode: 'tanpa_putusan', bidang: 'waktu', baik: 'rendah',
     query: { rows: usulanRows, bagian: 'not is_selesai', listed: 'bagian' } },
   { ...PLAIN, ...EXACTLY, nomor: 11, kode: 'nik_terbit', bidang: 'waktu', baik: 'tinggi',
     query: { rows: rujukanRows, bagian: 'is_selesai', listed: 'sisa' } },
   { ...ANSWER, ...EXACTLY, kode: 'berguna', query: answered('berguna') },
-  { ...PLAIN, nomor: 13, kode: 'padan', bidang: 'kualitas', baik: 'tinggi',
+  { ...STOCK, nomor: 13, kode: 'padan', bidang: 'kualitas',
     query: { rows: peopleRows, bagian: `status_padan = 'padan'`, diketahui: `status_padan <> 'belum_dicek'`, isCurrent: true, listed: 'sisa' } },
   { ...PLAIN, ...EXACTLY, nomor: 14, kode: 'wawancara_sama', bidang: 'kualitas', baik: 'tinggi',
     query: { rows: interviewRows, bagian: 'is_sama', listed: 'sisa' } },
-  { ...PLAIN, ...EXACTLY, nomor: 15, kode: 'diberitahu', bidang: 'administrasi', baik: 'tinggi',
+  { ...PLAIN, ...EXACTLY, nomor: 15, kode: 'diberitahu', bidang: 'administrasi', baik: 'tinggi', kinds: 'diberitahu_jenis',
     query: { rows: kabarRows, bagian: 'is_sampai', listed: 'sisa' } },
   { ...PLAIN, ...EXACTLY, nomor: 16, kode: 'dikabulkan', bidang: 'administrasi', baik: null,
     query: { rows: keberatanRows, bagian: 'is_dikabulkan', listed: 'bagian' } },
   { ...PLAIN, ...EXACTLY, nomor: 17, kode: 'musyawarah_inklusif', bidang: 'administrasi', baik: 'tinggi',
     query: { rows: musyawarahRows, bagian: 'kuorum_inklusi', listed: 'sisa' } },
-  { ...PLAIN, nomor: 18, kode: 'diperbarui', bidang: 'pembaruan', baik: 'tinggi',
+  { ...STOCK, nomor: 18, kode: 'diperbarui', bidang: 'pembaruan',
     query: { rows: peopleRows, dari: 'is_awal', bagian: 'is_diperbarui', listed: 'bagian' } },
-  { ...PLAIN, nomor: 19, kode: 'mutakhir', bidang: 'pembaruan', baik: 'tinggi',
+  { ...STOCK, nomor: 19, kode: 'mutakhir', bidang: 'pembaruan',
     query: { rows: peopleRows, bagian: 'is_mutakhir', listed: 'sisa' } },
   { ...STAGE, kode: 'corong', query: reached(4) },
   { ...BY_PROGRAM, nomor: 21, kode: 'dikeluarkan', bidang: 'kelompok', baik: null, aturan: 'selisih',
     query: { rows: removalRows, bagian: 'is_keluar', listed: 'bagian' } },
+  { ...COVERAGE, kode: 'cakupan', query: covered('is_miskin') },
 ] as const satisfies readonly Indikator<string>[]
 
 const BESIDE = [
@@ -143,6 +167,16 @@ const BESIDE = [
   { ...STAGE, kode: 'corong_diverifikasi', query: reached(1) },
   { ...STAGE, kode: 'corong_terdaftar', query: reached(2) },
   { ...STAGE, kode: 'corong_menerima', query: reached(3) },
+  { ...COVERAGE, kode: 'cakupan_tanpa_desil', baik: null, query: covered('not is_miskin') },
+  {
+    ...PLAIN,
+    nomor: 15,
+    kode: 'diberitahu_jenis',
+    bidang: 'administrasi',
+    baik: null,
+    sejak: 3,
+    query: { rows: kabarRows, bagian: 'is_sampai', kelompok: KABAR_KINDS, listed: 'sisa' },
+  },
 ] as const satisfies readonly Indikator<string>[]
 
 /** Indicator 1 seen from the other side, so that higher is better. Files have only the indicator itself. */
@@ -150,10 +184,10 @@ export const REACHED = { ...SURVEY, nomor: 1, kode: 'terjangkau', baik: 'tinggi'
 
 export type KodeIndikator = (typeof DECLARED | typeof BESIDE)[number]['kode'] | typeof REACHED.kode
 
-/** The 21, in their order. */
+/** The 22, in their order. */
 export const INDIKATOR: readonly Indikator[] = DECLARED
 
-/** The 21, the other answers of the scorecard and the earlier stages of the funnel. */
+/** The 22, and the figures that explain them. */
 export const FIGURES: readonly Indikator[] = [...DECLARED, ...BESIDE]
 
 export function findIndikator(kode: string): Indikator | undefined {

@@ -23,6 +23,8 @@ import { removalCandidates } from './rows/place-rows.ts'
 // December 2026 and its quarter are counted twice: by the program from the tables, and here from the population's plain facts.
 const known = createPopulation(900)
 const { people, cases, places, payments } = known
+/** The demo's recount and cakupan.test.ts count the others. */
+const UNSPLIT = FIGURES.filter(({ query }) => !query?.kelompok)
 const inDecember = (day: string | null | undefined) => day?.startsWith('2026-12') === true
 const share = <T>(all: readonly T[], isPart: (one: T) => unknown) => [all.filter(isPart).length, all.length]
 const casesOf = (jenis: Case['jenis']) => cases.filter((one) => one.jenis === jenis)
@@ -241,7 +243,7 @@ for (const isRecorded of [false, true]) {
     })
     assert.deepEqual(found, truth)
     const tried = new Set(truth.filter(({ pair: [part = 0] }) => part >= 10).map(({ kode }) => kode))
-    const untried = FIGURES.filter(({ kala, kode }) => kala === 'bulan' && !tried.has(kode)).map(
+    const untried = UNSPLIT.filter(({ kala, kode }) => kala === 'bulan' && !tried.has(kode)).map(
       ({ kode }) => kode,
     )
     assert.deepEqual(untried, isRecorded ? ['di_luar_kuota'] : [])
@@ -295,7 +297,7 @@ for (const isRecorded of [false, true]) {
         )
         assert.ok(bawah * whole <= 100 * part && 100 * part <= atas * whole, `${kode} ${program}`)
       }
-    const unknown = FIGURES.filter(
+    const unknown = UNSPLIT.filter(
       ({ kode }) => pickNilai(all, { kode, periode: '2026-12' }).keadaan === 'tidak_diketahui',
     ).map(({ kode }) => kode)
     assert.deepEqual(unknown, [

@@ -1,5 +1,6 @@
 import type { Keystore } from '../../../src/platform/keys/keys.ts'
-import { NEWS } from '../../../src/core/kabar/kabar-rules.ts'
+import { ANSWERS_WITHOUT_NIK } from '../../../src/records/padan/pemadanan.ts'
+import { codesWhere, NEWS } from '../../../src/core/kabar/kabar-rules.ts'
 import { openRentan } from '../../../src/core/penduduk/rentan.ts'
 import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { bytesOf, dayOf, type Rows } from './rows.ts'
@@ -33,8 +34,8 @@ const isIn = (periode: string, time: string, later = 0) => dayOf(time, later).st
 
 /** Everything that the month's figures count in one regency. The counts of /angka have codes that begin with `angka.`. */
 export function listThings(month: Month): Thing[] {
-  return [listProposals, listPlaces, listPayments, listPeople, listOthers, listFunnel].flatMap((list) =>
-    list(month),
+  return [listProposals, listPlaces, listPayments, listPeople, listCoverage, listOthers, listFunnel].flatMap(
+    (list) => list(month),
   )
 }
 
@@ -153,6 +154,55 @@ function listPlaces({ rows, periode }: Month): Thing[] {
         ...(alasan === 'dtks.ditetapkan' ? [{ kode: 'angka.terdaftar', kode_desa, isPart: true }] : []),
       ]
     }),
+  ]
+}
+
+function listCoverage({ rows, periode, keystore }: Month): Thing[] {
+  const families = familiesOf(rows)
+  const ranks = rows.desil.toSorted((a, b) => a.tanggal.localeCompare(b.tanggal))
+  const deciles = new Map(ranks.map((one) => [one.keluarga_id, one.desil]))
+  const units = new Map(rows.anggaran.map((one) => [one.anggaran_id, one.unit]))
+  const holders = new Set([
+    ...placesOf(rows, periode).map(({ holder }) => holder),
+    ...rows.anggaran_nama.map((one) =>
+      units.get(one.anggaran_id) === 'keluarga' ? one.keluarga_id : one.individu_id,
+    ),
+  ])
+  const community = rows.kelompok.find((one) => one.jenis_kelompok === 'komunitas_adat')?.kelompok_id
+  const members = rows.anggota_kelompok.filter((one) => one.kelompok_id === community && one.sampai === null)
+  return rows.individu.flatMap((one) => {
+    const { individu_id: id, tanggal_lahir, presisi_tanggal, rentan_enc } = one
+    const { keluarga_id = id, hubungan_keluarga } = families.get(id) ?? {}
+    const desil = deciles.get(keluarga_id) ?? 0
+    if (one.status_hidup !== 'hidup' || one.protection_level !== 'biasa' || desil > 4) return []
+    const born = presisi_tanggal === 'hari' ? tanggal_lahir : tanggal_lahir?.replace(/-.*/, '-12-31')
+    const groups = Object.entries({
+      lansia: born && born <= `${addPeriode(periode, -60 * 12)}-01`,
+      disabilitas: rentan_enc && openRentan(keystore, bytesOf(id + rentan_enc))[0]?.disabilitas,
+      kepala_perempuan: one.jenis_kelamin === 'P' && hubungan_keluarga === 1,
+      adat: members.some(({ individu_id }) => individu_id === id),
+      belum_ber_nik: !one.nik_bi || ANSWERS_WITHOUT_NIK.some((answer) => answer === one.status_padan),
+    }).flatMap(([name, isMember]) => (isMember ? name : []))
+    return ['', ...(groups.length > 0 ? groups : ['lainnya'])].map((kelompok) => ({
+      kode: desil === 0 ? 'cakupan_tanpa_desil' : 'cakupan',
+      kelompok,
+      isPart: holders.has(id) || holders.has(keluarga_id),
+    }))
+  })
+}
+
+const TASKS = codesWhere(({ kind }) => kind === 'task')
+
+function listNotice({ kode, created_at, sampai_pada }: Rows['kabar'][number]): Thing[] {
+  const isPart = sampai_pada !== null && Date.parse(sampai_pada) - Date.parse(created_at) <= 14 * 86_400_000
+  const about = { penetapan: 'hasil', usulan: 'usulan', pbi: 'pbi', anggaran: 'daerah' }[
+    kode.replace(/\..*/, '')
+  ]
+  const kelompok = `kabar_${TASKS.includes(kode) ? 'tugas' : (about ?? 'lain')}`
+  return [
+    { kode: 'diberitahu', isPart },
+    { kode: 'diberitahu_jenis', isPart },
+    { kode: 'diberitahu_jenis', kelompok, isPart },
   ]
 }
 
@@ -323,10 +373,7 @@ function listOthers({ rows, periode }: Month): Thing[] {
         ({ kode, status, created_at }) =>
           status !== 'batal' && !NEWS.includes(kode) && isIn(periode, created_at, 14),
       )
-      .map(({ created_at, sampai_pada }) => ({
-        kode: 'diberitahu',
-        isPart: sampai_pada !== null && Date.parse(sampai_pada) - Date.parse(created_at) <= 14 * 86_400_000,
-      })),
+      .flatMap(listNotice),
     ...rows.musyawarah
       .filter(({ tanggal }) => tanggal.startsWith(periode))
       .map(({ kuorum_inklusi }) => ({ kode: 'musyawarah_inklusif', isPart: kuorum_inklusi })),

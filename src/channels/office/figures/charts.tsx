@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import type { Share } from '../../../platform/lib/disclosure/share.ts'
 import { sum } from '../../../platform/lib/sum.ts'
+import { pointOf } from '../../../measures/indikator/change.ts'
 
 // Positions are percentages of the chart, so that it fits any width while its text keeps its size.
 
@@ -52,7 +53,8 @@ export function Sparkline({ label, values }: Omit<LineProps, 'range'>) {
 function endsOf(value: number | Share | null): number[] {
   if (value === null) return []
   if (typeof value === 'number') return [value]
-  return value.nilai === null ? [value.bawah, value.atas] : [value.nilai]
+  const point = pointOf(value)
+  return point === null ? [value.bawah, value.atas] : [point]
 }
 
 /** A line from zero, with its scale, its first and last month, and a dashed line at `acuan`. */
@@ -156,6 +158,8 @@ export function Interval(props: { label: string; nilai: number; bawah: number; a
  */
 export function Bar(props: {
   parts: readonly { width: number; shade: number }[]
+  /** Where the truth lies. */
+  margin?: Share
   acuan?: number | undefined
 }) {
   return (
@@ -164,6 +168,15 @@ export function Bar(props: {
       {props.parts.map(({ width, shade }) => (
         <rect width={percent(Math.min(100, width))} height="100%" class={`batang__${shade}`} />
       ))}
+      {props.margin && (
+        <rect
+          x={percent(props.margin.bawah)}
+          width={percent(props.margin.atas - props.margin.bawah)}
+          y="40%"
+          height="20%"
+          class="batang__4"
+        />
+      )}
       {props.acuan !== undefined && (
         <line x1={percent(props.acuan)} x2={percent(props.acuan)} y1="-25%" y2="125%" class="acuan" />
       )}

@@ -12,7 +12,7 @@ import { sayLabel } from '../../../measures/indikator/indikator-words.ts'
 import { Bar, FigureTable } from './charts.tsx'
 import { type Baris, findBehind, findLargestLoss, shareAt, splitCorong } from './corong.ts'
 import type { FiguresProps } from './lima-t.tsx'
-import { saySum, sayTriwulan } from './say-nilai.ts'
+import { sayMargin, saySum, sayTriwulan } from './say-nilai.ts'
 
 type SectionProps = Omit<FiguresProps, 'hrefOf'> & Partial<Pick<FiguresProps, 'hrefOf'>>
 
@@ -134,7 +134,7 @@ function Group({ bahasa, one, semua }: { bahasa: Bahasa; one: Baris; semua: Bari
   if (paid === null) return <span class="redup">{sayLabel(bahasa, 'sedikit')}</span>
   return (
     <>
-      <strong>{formatShare(bahasa, paid)}</strong>
+      <strong>{formatShare(bahasa, paid) + sayMargin(paid)}</strong>
       <Bar
         parts={TAHAP.map((stage, shade) => ({ width: (tahap[stage] / tahap.diusulkan) * 100, shade }))}
         acuan={(semua.tahap.dibayar / semua.tahap.diusulkan) * 100}

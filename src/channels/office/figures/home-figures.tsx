@@ -6,6 +6,10 @@ import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findNilai, findNilaiInside, type Nilai } from '../../../measures/indikator/find-indikator.ts'
 import { CASE_READERS, casesPath, triwulanOf } from '../../../measures/indikator/indikator.ts'
 import { findCounted } from '../../../measures/indikator/indikator-store.ts'
+import { type Change, findChanges } from '../../../measures/indikator/change.ts'
+import { READERS } from '../../../measures/bnba/conditions.ts'
+import { exactPath } from './cakupan.ts'
+import { CakupanSection } from './cakupan-section.tsx'
 import { CorongSection } from './corong-section.tsx'
 import { Figures, LimaT } from './lima-t.tsx'
 import { COMPARED, nameCounted, regenciesOf, Regions } from './regions.tsx'
@@ -18,6 +22,8 @@ export interface OwnFigures {
   periode: string | null
   all: readonly Nilai[]
   inside: readonly Nilai[]
+  changes: readonly Change[]
+  hasLists: boolean
   nameOf: (kode: string) => string
 }
 
@@ -30,11 +36,13 @@ export async function findOwnFigures(act: Act, wilayah: WilayahList): Promise<Ow
   const inside =
     periode === null || kode.length === 4 ? [] : await findNilaiInside(act, periode, kode, COMPARED)
   const nama = nameCounted(bahasaShown(), wilayah, kode, regenciesOf(inside))
-  return { kode, nama, periode, all, inside, nameOf: (one) => wilayah.nama(one) }
+  const changes = periode === null ? [] : await findChanges(act, all, { periode, codes: COMPARED })
+  const hasLists = READERS.includes(act.actor.peran)
+  return { kode, nama, periode, all, inside, changes, hasLists, nameOf: (one) => wilayah.nama(one) }
 }
 
 /** The same figures as the public sees; here each one leads to the cases behind it. */
-export function HomeFigures({ kode, nama, periode, all, inside, nameOf }: OwnFigures) {
+export function HomeFigures({ kode, nama, periode, all, inside, changes, hasLists, nameOf }: OwnFigures) {
   const bahasa = bahasaShown()
   const { angka } = wordsIn(bahasa)
   if (periode === null)
@@ -52,8 +60,14 @@ export function HomeFigures({ kode, nama, periode, all, inside, nameOf }: OwnFig
   return (
     <Figures>
       <p class="ukuran__tempat">{`${nama} · ${formatPeriode(bahasa, periode)}`}</p>
-      <LimaT {...shown} />
+      <CakupanSection {...shown}>
+        {hasLists && <a href={exactPath(kode)}>{say('angka.persis')}</a>}{' '}
+        <a href={addressOf(bahasa, `/angka/${periode}/${kode || 'indonesia'}/indikator/cakupan`)}>
+          {angka.cakupan.rinci}
+        </a>
+      </CakupanSection>
       <CorongSection {...shown} />
+      <LimaT {...shown} changes={changes} />
       <Regions {...shown} kode={kode} inside={inside} nameOf={nameOf} placeHref={placeHref} />
       <p class="row">
         <a class="plain" href={placeHref(kode)}>

@@ -16,8 +16,10 @@ import {
   sayLabel,
   sayNeeded,
 } from '../../../measures/indikator/indikator-words.ts'
+import { type Change, pointOf } from '../../../measures/indikator/change.ts'
+import { sayChange } from './say-change.ts'
 import { Bar, FigureTable, Interval, Sparkline } from './charts.tsx'
-import { sayChange, sayCounts, sayNilai, sayUnknown } from './say-nilai.ts'
+import { sayCounts, sayMargin, sayNilai, sayUnknown } from './say-nilai.ts'
 
 /** The stored figures of a place, and where each one leads: to its method for the public, to its cases for officers. */
 export interface FiguresProps {
@@ -38,7 +40,13 @@ export function Figures({ children }: { children: ComponentChildren }) {
 }
 
 /** The five T as five figures with their trends, and the same as a table. */
-export function LimaT({ bahasa, periode, all, hrefOf }: FiguresProps) {
+export function LimaT({
+  bahasa,
+  periode,
+  all,
+  hrefOf,
+  changes,
+}: FiguresProps & { changes: readonly Change[] }) {
   const { t } = wordsIn(bahasa).angka
   const five = limaTOf(all, periode)
   const months = [...new Set(all.map((one) => one.periode))]
@@ -55,7 +63,7 @@ export function LimaT({ bahasa, periode, all, hrefOf }: FiguresProps) {
             <h3>{sayLabel(bahasa, tepat)}</h3>
             <a href={hrefOf(nilai)}>{sayIndikator(bahasa, nilai.kode).nama}</a>
             <Headline bahasa={bahasa} nilai={nilai} />
-            <Trend bahasa={bahasa} all={all} tepat={tepat} nilai={nilai} tren={tren} />
+            <Trend bahasa={bahasa} all={all} tepat={tepat} nilai={nilai} tren={tren} changes={changes} />
           </li>
         ))}
       </ul>
@@ -83,10 +91,14 @@ export function LimaT({ bahasa, periode, all, hrefOf }: FiguresProps) {
 /** A percentage is large; words in its place are not. */
 export function Headline({ bahasa, nilai }: { bahasa: Bahasa; nilai: Nilai }) {
   const kind = nilai.keadaan === 'di_bawah' || rangeOf(nilai) === null ? 'kata' : 'rentang'
+  const margin = sayMargin(rangeOf(nilai))
   const first = sayFirst(bahasa, nilai)
   return (
     <div>
-      <div class={nilai.keadaan === 'ada' ? 'besar' : `besar besar--${kind}`}>{sayFigure(bahasa, nilai)}</div>
+      <div class={nilai.keadaan === 'ada' ? 'besar' : `besar besar--${kind}`}>
+        {sayFigure(bahasa, nilai)}
+        {margin !== '' && <small class="redup">{margin}</small>}
+      </div>
       {first !== '' && (
         <p class="arah">
           <strong class="arah--ralat">{first}</strong>
@@ -109,7 +121,10 @@ export function CorrectionNote({ bahasa, all }: Pick<FiguresProps, 'bahasa' | 'a
   )
 }
 
-function Trend(props: Pick<FiguresProps, 'bahasa' | 'all'> & TepatNilai & { tren: readonly Nilai[] }) {
+function Trend(
+  props: Pick<FiguresProps, 'bahasa' | 'all'> &
+    TepatNilai & { tren: readonly Nilai[]; changes: readonly Change[] },
+) {
   const { bahasa, all, tepat, nilai, tren } = props
   const { t } = wordsIn(bahasa).angka
   if (nilai.keadaan === 'tidak_diketahui') {
@@ -133,10 +148,13 @@ function Trend(props: Pick<FiguresProps, 'bahasa' | 'all'> & TepatNilai & { tren
       </>
     )
   }
-  const change = sayChange(bahasa, tren)
-  if (change === null) return <p class="arah">{t.tanpaTren}</p>
-  const known = tren.slice(tren.findIndex((one) => rangeOf(one) !== null)).map(rangeOf)
-  const { text, isBetter } = change
+  const change = props.changes.find(({ now }) => now.kode === nilai.kode)
+  if (!change) return <p class="arah">{t.tanpaTren}</p>
+  const { kind, before, isBetter } = change
+  const text = sayChange(bahasa, change)
+  // a rising line would claim what the words do not
+  if (kind === 'mix' || kind === 'redefined') return <p class="arah">{text}</p>
+  const known = tren.filter(({ periode }) => periode >= before.periode).map(rangeOf)
   return (
     <>
       <Sparkline label={text} values={known} />
@@ -152,7 +170,7 @@ function Trend(props: Pick<FiguresProps, 'bahasa' | 'all'> & TepatNilai & { tren
 
 /** A figure in a table, above its bar. */
 export function NilaiCell({ bahasa, nilai, href }: { bahasa: Bahasa; nilai: Nilai; href?: string }) {
-  const [text, share] = [sayNilai(bahasa, nilai), rangeOf(nilai)]
+  const [text, share] = [sayNilai(bahasa, nilai) + sayMargin(rangeOf(nilai)), rangeOf(nilai)]
   if (nilai.keadaan === 'tidak_diketahui') return <span class="redup">{text}</span>
   return (
     <>
@@ -160,8 +178,8 @@ export function NilaiCell({ bahasa, nilai, href }: { bahasa: Bahasa; nilai: Nila
       {share !== null && (
         <Bar
           parts={[
-            ...(share.nilai === null ? [{ width: share.atas, shade: 1 }] : []),
-            { width: share.nilai ?? share.bawah, shade: 3 },
+            ...(pointOf(share) === null ? [{ width: share.atas, shade: 1 }] : []),
+            { width: pointOf(share) ?? share.bawah, shade: 3 },
           ]}
         />
       )}

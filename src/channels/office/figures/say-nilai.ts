@@ -1,6 +1,7 @@
-import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
+import { isOneSided, type Share } from '../../../platform/lib/disclosure/share.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { type Nilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
+import type { Nilai } from '../../../measures/indikator/find-indikator.ts'
 import { findIndikator } from '../../../measures/indikator/indikator.ts'
 
 export { sayCounts, sayNilai } from '../../../measures/indikator/indikator-words.ts'
@@ -29,32 +30,7 @@ export function sayTriwulan(bahasa: Bahasa, triwulan: string): string {
   return fill(wordsIn(bahasa).angka.triwulan, { nomor: triwulan.slice(-1), tahun: triwulan.slice(0, 4) })
 }
 
-/** A smaller change is about the same. */
-const LEAST_CHANGE = 2
-
-export interface Change {
-  text: string
-  /** Null: about the same, or neither way is better. */
-  isBetter: boolean | null
-}
-
-/** How the last figure differs from the first known one; null without two of them. A change is told only if rounding can't explain it. */
-export function sayChange(bahasa: Bahasa, tren: readonly Nilai[]): Change | null {
-  const { t } = wordsIn(bahasa).angka
-  const [first, last] = [tren.find((one) => rangeOf(one) !== null), tren.at(-1)]
-  if (!first || !last || first === last) return null
-  const [before, now] = [rangeOf(first), rangeOf(last)]
-  if (!before || !now) return null
-  const bulan = formatPeriode(bahasa, first.periode)
-  const isUp = now.bawah + now.atas > before.bawah + before.atas
-  const sure = isUp ? now.bawah - before.atas : before.bawah - now.atas
-  const points = before.nilai === null || now.nilai === null ? null : Math.abs(now.nilai - before.nilai)
-  if (points !== null && points < LEAST_CHANGE) return { text: fill(t.tetap, { bulan }), isBetter: null }
-  if (sure <= 0) return { text: fill(t.kabur, { bulan }), isBetter: null }
-  const [up, down] = points === null ? [t.naikRentang, t.turunRentang] : [t.naik, t.turun]
-  const baik = findIndikator(last.kode)?.baik ?? null
-  return {
-    text: fill(isUp ? up : down, { poin: Math.round(points ?? sure), bulan }),
-    isBetter: baik === null ? null : isUp === (baik === 'tinggi'),
-  }
+/** " ±3", in points, to follow a share. A range and "≤11%" have their margin in them. */
+export function sayMargin(share: Share | null): string {
+  return share?.margin && !isOneSided(share) ? ` ±${share.margin}` : ''
 }

@@ -30,6 +30,7 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   papan: 'rencana',
   pasangan: 'telaah',
   penandatangan: 'pengesahan',
+  cakupan: 'angka',
   penjangkauan: 'angka',
   penelaah: 'keberatan',
   penerima: 'pembayaran',

@@ -16,7 +16,7 @@ const ENTRIES = {
     'impor/register', 'pemadanan', 'desil'],
   bulan: ['bulan', 'penetapan', 'benih', 'musyawarah', 'pengesahan', 'izin', 'penyerahan', 'jawaban', 'perpanjangan'],
   bantuan: ['program', 'peserta', 'daftar', ...OF_PROGRAM],
-  pantau: ['bnba', 'angka', 'kemajuan', 'papan', 'rencana', 'survei', 'jumlah_penduduk', 'bukaan', 'mutu', 'salinan',
+  pantau: ['bnba', 'cakupan', 'angka', 'kemajuan', 'papan', 'rencana', 'survei', 'jumlah_penduduk', 'bukaan', 'mutu', 'salinan',
     'selisih'],
   kantor: ['kantor', 'petugas', 'pengakuan', 'admin', 'permintaan', 'mitra', 'hari_libur'],
 }

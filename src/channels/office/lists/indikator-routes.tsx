@@ -4,7 +4,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { bahasaShown, noteEnglish, say } from '../../../platform/lib/language.ts'
-import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.ts'
+import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { periodeOf, previousPeriode } from '../../../core/periode/wib.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
@@ -27,8 +27,9 @@ import {
   KELOMPOK,
   type Key,
 } from '../../../measures/indikator/indikator.ts'
-import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import { sayCounts, sayIndikator, sayLabel, sayNilai } from '../../../measures/indikator/indikator-words.ts'
 import { isTriwulan, PERIODE_PATTERN } from '../../../measures/indikator/triwulan.ts'
+import { CAKUPAN, exactPath } from '../figures/cakupan.ts'
 import type { OfficeDeps } from '../frame/office.ts'
 import { Sections } from '../../../core/perkara/sections.tsx'
 
@@ -57,13 +58,22 @@ export function addIndikatorPage(scope: FastifyInstance, deps: OfficeDeps): void
         nilai.kode_wilayah.length < KABKOTA
           ? [await lookInside(act, deps, nilai)]
           : await lookCases(act, deps, nilai, query)
+      const hasExact = PERAN_CARI.includes(act.actor.peran) && CAKUPAN.some((kode) => kode === nilai.kode)
       const body = (
         <>
           <h1>{nama}</h1>
           <p>{arti}</p>
           <Sections sections={[lookFigure(deps, nilai)]} />
           <p class="dim">{cara}</p>
-          {nilai.kode_wilayah.length === KABKOTA && <p>{say(noteOf(act, nilai))}</p>}
+          {nilai.kode_wilayah.length === KABKOTA && (
+            <p>
+              {hasExact ? (
+                <a href={exactPath(nilai.kode_wilayah)}>{say('angka.persis')}</a>
+              ) : (
+                say(noteOf(act, nilai))
+              )}
+            </p>
+          )}
           <Sections sections={behind} isAlone={behind.length > 0} />
         </>
       )
@@ -111,12 +121,9 @@ function lookFigure({ wilayah }: OfficeDeps, nilai: Nilai): Section {
   return { title: noteEnglish(`${place}, ${time}`), rows }
 }
 
-function tellNilai({ keadaan, persen, bagian, dari }: Nilai): string {
-  const bahasa = bahasaShown()
-  if (keadaan === 'tidak_diketahui') return noteEnglish(sayLabel(bahasa, keadaan))
-  const part = bagian ? formatAngka(bahasa, bagian) : sayLabel(bahasa, 'di_bawah')
-  const counts = say('label.bagian_dari', { jumlah: part, semua: formatAngka(bahasa, dari) })
-  return `${counts}${keadaan === 'ada' ? ` (${formatAngka(bahasa, persen ?? 0)}%)` : ''}`
+function tellNilai(nilai: Nilai): string {
+  const [figure, counts] = [sayNilai(bahasaShown(), nilai), sayCounts(bahasaShown(), nilai)]
+  return noteEnglish(counts === '' ? figure : `${counts} (${figure})`)
 }
 
 async function lookInside(

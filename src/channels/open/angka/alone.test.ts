@@ -45,6 +45,6 @@ test('with three people and no proposal, its first month has a page and a study,
     assert.doesNotMatch(body, />[^<]*\d%/)
   }
   const links = [...home.matchAll(/href="(\/angka[^"]*)"/g)].map(([, href = '']) => href)
-  assert.equal(links.length, 2)
+  assert.equal(links.length, 3)
   for (const href of links) assert.equal((await ask('', 'GET', href)).statusCode, 200, href)
 })

@@ -6,6 +6,9 @@ import { formatAngka, formatPeriode } from '../../../platform/lib/words/format.t
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { KANTOR_DESA } from '../../citizen/help/kantor-pages.tsx'
 import { triwulanOf } from '../../../measures/indikator/indikator.ts'
+import { pickNilai } from '../../../measures/indikator/find-indikator.ts'
+import { sayIndikator } from '../../../measures/indikator/indikator-words.ts'
+import { CakupanSection } from '../../office/figures/cakupan-section.tsx'
 import { CorongSection } from '../../office/figures/corong-section.tsx'
 import { Figures, LimaT } from '../../office/figures/lima-t.tsx'
 import { Regions } from '../../office/figures/regions.tsx'
@@ -62,7 +65,7 @@ export function UncountedPage(props: {
   )
 }
 
-/** A finished month of the nation, a province, a regency or a subdistrict: the five T, the funnel, and the places inside it. */
+/** A finished month of the nation, a province, a regency or a subdistrict: coverage, the funnel, the five T, and the places inside it. */
 export function AngkaPage(props: AngkaProps) {
   const { context, periode, kode, months, names } = props
   const { angka } = wordsIn(context.bahasa)
@@ -117,11 +120,18 @@ function Measures(props: AngkaProps) {
   const { bahasa } = context
   const shown = { bahasa, periode, all }
   const hrefOf = hrefOfNilai(props)
+  const unranked = pickNilai(all, { kode: 'cakupan_tanpa_desil', periode })
   const placeHref = (one: string) => addressOf(bahasa, pathOf(periode, one))
   return (
     <>
-      <LimaT {...shown} hrefOf={hrefOf} />
+      <CakupanSection {...shown}>
+        <a href={hrefOf(pickNilai(all, { kode: 'cakupan', periode }))}>
+          {wordsIn(bahasa).angka.cakupan.rinci}
+        </a>{' '}
+        <a href={hrefOf(unranked)}>{sayIndikator(bahasa, unranked.kode).nama}</a>
+      </CakupanSection>
       <CorongSection {...shown} />
+      <LimaT {...shown} hrefOf={hrefOf} changes={props.changes} />
       <Regions
         {...shown}
         hrefOf={hrefOf}

@@ -1,3 +1,4 @@
+import type { Change } from '../../../measures/indikator/change.ts'
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { formatShare, quotable, ROUNDING, type Share } from '../../../platform/lib/disclosure/share.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
@@ -37,6 +38,7 @@ export interface AngkaProps {
   /** All indicators of this place, and the month's of the places inside it. There are none below the regency. */
   all: readonly Nilai[]
   around: readonly Nilai[]
+  changes: readonly Change[]
   names: Names
   /** Places inside it have boundaries. */
   hasPeta: boolean

@@ -45,7 +45,7 @@ test('a month without indicators shows five unknowns and no zero', async () => {
   assert.doesNotMatch(read(page, 'lima-t') + read(page, 'indikator'), /\d%/)
 })
 
-test('the page opens with the five T and their trends, on a scale; nothing stands in for an unknown one', async () => {
+test('the page has the five T and their trends, on a scale; nothing stands in for an unknown one', async () => {
   await storeFigures(regency, '2026-10')
   const page = await open('/angka/2026-10/3201')
   const five = read(page, 'lima-t')
@@ -53,7 +53,10 @@ test('the page opens with the five T and their trends, on a scale; nothing stand
   assert.match(five, /Tepat sasaran Keluarga miskin yang terjangkau Belum diketahui [^%]*Perlu survei/)
   assert.equal(five.match(/Itu bukan nol/g)?.length, 2)
   assert.match(five, /September 2026 \D+ 85% 73% \D+ 59%/)
-  const order = ['id="lima-t"', 'id="corong"', 'id="indikator"'].map((one) => page.indexOf(one))
+  assert.match(five, /14 hari 64% Tidak dibandingkan dengan Agustus 2026/, 'its kinds are not known')
+  const order = ['id="cakupan"', 'id="corong"', 'id="lima-t"', 'id="indikator"'].map((one) =>
+    page.indexOf(one),
+  )
   assert.deepEqual(
     order,
     order.toSorted((a, b) => a - b),
@@ -114,4 +117,18 @@ test("the head, the province and the ministry see their own place's figures; a v
   assert.match(read(await home('gita'), 'daerah'), /Kabupaten Bogor \D+ 90% 78% \D+ 64% $/)
   assert.match(read(await home('lestari'), 'daerah'), /Kabupaten Cilacap/)
   assert.equal(read(await home('budi'), 'lima-t'), '')
+})
+
+test('the nation’s change is proved by its regencies, and months of other definitions are not compared', async () => {
+  const five = async (kode: string) => read(await open(`/en/angka/2026-10${kode}`), 'lima-t')
+  const countFormerly = (periode: string) =>
+    testDb.owner.query('update indikator set definisi = 1 where periode = $1', [periode])
+  assert.match(await five(''), /Paid in full [\d% ]+Better Up \d points since August/)
+  await countFormerly('2026-08')
+  assert.match(await five('/3201'), /Better Up 5 points since September/)
+  await countFormerly('2026-09')
+  assert.match(
+    await five('/3201'),
+    /Paid in full 90% Not compared with September 2026: it was counted another way/,
+  )
 })

@@ -11,11 +11,14 @@ import {
   triwulanOf,
 } from '../../../measures/indikator/indikator.ts'
 import { sayAturan, sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import { CAKUPAN, cakupanOf } from '../../office/figures/cakupan.ts'
+import { CakupanChart, CakupanTables } from '../../office/figures/cakupan-section.tsx'
 import { FigureTable, LineChart } from '../../office/figures/charts.tsx'
 import { CorongSection } from '../../office/figures/corong-section.tsx'
 import { CorrectionNote, Figures, Headline, NilaiCell } from '../../office/figures/lima-t.tsx'
 import { placesOf } from '../../office/figures/regions.tsx'
-import { sayChange, sayCounts, sayNilai, sayTriwulan, sayUnknown } from '../../office/figures/say-nilai.ts'
+import { sayChange } from '../../office/figures/say-change.ts'
+import { sayCounts, sayNilai, sayTriwulan, sayUnknown } from '../../office/figures/say-nilai.ts'
 import { UPDATED_MAY_2021 } from './angka.ts'
 import { type AngkaProps, NATION, pathOf, pathOfIndikator } from './angka-words.ts'
 import { keyOfIndikator } from './peta-measures.ts'
@@ -86,6 +89,7 @@ export function IndikatorPage(props: IndikatorProps & { definisi: number }) {
   const { nama, arti, cara } = sayIndikator(bahasa, indikator.kode, props.definisi === 1)
   const place = `${names.counted(kode)}, ${formatPeriode(bahasa, periode)}`
   const nilai = pickNilai(all, { kode: indikator.kode, periode })
+  const cakupan = CAKUPAN.find((one) => one === indikator.kode)
   return (
     <Page context={context} judul={`${nama}: ${place}`} kembali={addressOf(bahasa, pathOf(periode, kode))}>
       <Figures>
@@ -103,9 +107,13 @@ export function IndikatorPage(props: IndikatorProps & { definisi: number }) {
                 ? sayUnknown(bahasa, nilai, all)
                 : sayCounts(bahasa, nilai)}
             </p>
-            {indikator.kala === 'bulan' && <Months {...props} />}
+            {cakupan ? (
+              <Groups {...props} of={cakupan} />
+            ) : (
+              indikator.kala === 'bulan' && <Months {...props} />
+            )}
             {kode.length < KABKOTA && <PetaLink {...props} angka={keyOfIndikator(indikator.kode)} />}
-            <Parts {...props} />
+            {!cakupan && <Parts {...props} />}
           </section>
         )}
         <section>
@@ -121,7 +129,24 @@ export function IndikatorPage(props: IndikatorProps & { definisi: number }) {
   )
 }
 
-function Months({ context: { bahasa }, periode, all, indikator: { kode } }: IndikatorProps) {
+function Groups(props: IndikatorProps & { of: (typeof CAKUPAN)[number] }) {
+  const { context, periode, kode, all, around, names, of } = props
+  const { bahasa } = context
+  const cakupan = cakupanOf(all, periode, [of])
+  const byPlace = Map.groupBy(around, (one) => one.kode_wilayah)
+  const places = placesOf(kode, around).map((one) => {
+    const href = addressOf(bahasa, pathOfIndikator(periode, one, of))
+    return [<a href={href}>{names.counted(one)}</a>, byPlace.get(one) ?? []] as const
+  })
+  return (
+    <>
+      {cakupan && <CakupanChart bahasa={bahasa} cakupan={cakupan} />}
+      <CakupanTables bahasa={bahasa} periode={periode} all={all} kode={of} places={places} />
+    </>
+  )
+}
+
+function Months({ context: { bahasa }, periode, all, changes, indikator: { kode } }: IndikatorProps) {
   const { t, acuanKata } = wordsIn(bahasa).angka
   const whole = trendOf(all, { kode, periode })
   const begin = whole.findIndex(({ keadaan }) => keadaan !== 'tidak_diketahui')
@@ -131,7 +156,8 @@ function Months({ context: { bahasa }, periode, all, indikator: { kode } }: Indi
   const values = tren.map(rangeOf)
   // the national figure is cumulative, so it stands beside the share that is fresh and never beside a month's
   const acuan = kode === 'mutakhir' ? UPDATED_MAY_2021 : undefined
-  const change = sayChange(bahasa, tren)?.text
+  const found = changes.find(({ now }) => now.kode === kode)
+  const change = found && sayChange(bahasa, found)
   const isDrawn = values.some((one) => one !== null)
   return (
     <>
@@ -195,6 +221,13 @@ function Parts(props: IndikatorProps) {
         sayLabel(bahasa, kelompok),
         ...cellsOf(bahasa, pickNilai(own, { kode, periode: quarter ?? '', kelompok })),
       ]),
+    },
+    {
+      caption: t.jenis,
+      first: wordsIn(bahasa).angka.hal,
+      rows: all
+        .filter((one) => one.kode === indikator.kinds && one.periode === periode && one.kelompok !== '')
+        .map((one) => [sayLabel(bahasa, one.kelompok), ...cellsOf(bahasa, one)]),
     },
     {
       caption: t.daerah,

@@ -2,6 +2,7 @@ import type pg from 'pg'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { findChanges } from '../../../measures/indikator/change.ts'
 import { findNilai, findNilaiInside } from '../../../measures/indikator/find-indikator.ts'
 import { findPublicPlans, SILENT } from '../../../measures/rencana/find-public.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
@@ -56,6 +57,7 @@ export async function readPlace(
     penduduk: pendudukOf(kode, people, regencies),
     all,
     around,
+    changes: await findChanges(deps.publik, all, { periode, codes: compared }),
     months: new Map(
       [...counted].map(([one, figures]) => [
         one,

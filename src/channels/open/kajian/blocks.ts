@@ -20,6 +20,7 @@ export interface Mark {
 /** A line of a chart of shares, which has a scale from 0 to 100 for each column. `isOwn`: the line that the others are compared with. */
 export interface ChartRow {
   name: string
+  note?: string
   isOwn: boolean
   marks: readonly Mark[]
 }

@@ -8,10 +8,12 @@ import {
   rangeOf,
   trendOf,
 } from '../../../measures/indikator/find-indikator.ts'
+import { pointOf } from '../../../measures/indikator/change.ts'
 import { type KodeIndikator, LIMA_T, TAHAP } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel, sayNilai } from '../../../measures/indikator/indikator-words.ts'
 import type { Taksiran } from '../../../measures/survei/published-store.ts'
 import { shareAt, splitCorong } from '../../office/figures/corong.ts'
+import { sayChange } from '../../office/figures/say-change.ts'
 import { sayCohort } from '../../office/figures/corong-section.tsx'
 import {
   type Block,
@@ -23,7 +25,7 @@ import {
   subheading,
   text,
 } from './blocks.ts'
-import { COUNTED_T, findChanges, pickChanges, shareOfTaksiran } from './findings.ts'
+import { COUNTED_T, pickChanges, rankChanges, shareOfTaksiran } from './findings.ts'
 import type { Surveyed } from './kajian-store.ts'
 import { nameSurvey } from './say-findings.ts'
 
@@ -31,11 +33,11 @@ import { nameSurvey } from './say-findings.ts'
 const MOST_FUNNELS = 2
 const MOST_SURVEYS = 6
 /** More regencies than this are drawn by province. */
-const MOST_REGENCIES = 40
+export const MOST_REGENCIES = 40
 
 /** The charts that have something to show; none for a register without figures. */
 export function drawCharts(study: Study): Block[] {
-  return [drawSurveys, drawFunnels, drawTrends, drawRegencies, drawPrograms].flatMap((draw) => draw(study))
+  return [drawFunnels, drawSurveys, drawTrends, drawRegencies, drawPrograms].flatMap((draw) => draw(study))
 }
 
 function drawSurveys(study: Study): Block[] {
@@ -110,8 +112,8 @@ function drawFunnel(bahasa: Bahasa, corong: Corong): Block[] {
 }
 
 /** The counted T and the indicators whose change is a finding, over twelve months. */
-export function listTrends({ all, periode, earlier }: Study): Nilai[][] {
-  const changed = pickChanges(findChanges(all, periode, earlier)).map(({ kode }) => kode)
+export function listTrends({ all, periode, changes }: Study): Nilai[][] {
+  const changed = pickChanges(rankChanges(changes)).map(({ kode }) => kode)
   return [...new Set([...COUNTED_T, ...changed])]
     .map((kode) => trendOf(all, { kode, periode }))
     .filter((trend) => trend.filter(rangeOf).length > 1)
@@ -137,7 +139,10 @@ function drawTrends(study: Study): Block[] {
       .join('; ')
     return { title: trend[0] ? sayIndikator(bahasa, trend[0].kode).nama : '', alt, points }
   })
-  return trends.length === 0 ? [] : [heading(t.tren), { kind: 'trends', trends }]
+  const warnings = study.changes
+    .filter(({ kind, now }) => ['mix', 'redefined'].includes(kind) && found.some((one) => one.includes(now)))
+    .map((one) => note(`${sayIndikator(bahasa, one.now.kode).nama}. ${sayChange(bahasa, one)}.`))
+  return trends.length === 0 ? [] : [heading(t.tren), { kind: 'trends', trends }, ...warnings]
 }
 
 function drawRegencies(study: Study): Block[] {
@@ -189,7 +194,8 @@ function headOf({ bahasa }: Study, first: string, kinds: readonly KodeIndikator[
 }
 
 function markOfNilai({ bahasa }: Study, nilai: Nilai): Mark {
-  return { text: sayNilai(bahasa, nilai), share: rangeOf(nilai) }
+  const share = rangeOf(nilai)
+  return { text: sayNilai(bahasa, nilai), share: share && { ...share, nilai: pointOf(share) } }
 }
 
 function hasFigure({ marks }: ChartRow): boolean {

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { judgeChange } from '../../../measures/indikator/change.ts'
 import { corongOf, nilaiOf } from '../../../measures/indikator/find-indikator.ts'
 import { type KodeIndikator, STAGE_CODES } from '../../../measures/indikator/indikator.ts'
 import type { Golongan } from '../../../measures/survei/ciri.ts'
 import type { GroupResult } from '../../../measures/survei/published-store.ts'
 import {
-  findChanges,
   findGroupsBehind,
   findMissedGroups,
   findProgramGaps,
@@ -15,6 +15,7 @@ import {
   type Gap,
   gapOf,
   pickChanges,
+  rankChanges,
 } from './findings.ts'
 
 const tens = (count: number) => count - (count % 10)
@@ -28,6 +29,16 @@ const KEY = {
 /** Exact counts as they are published. */
 const figure = (bagian: number, dari: number, key: { kode?: KodeIndikator } & Record<string, string> = {}) =>
   nilaiOf({ ...KEY, ...key, bagian: tens(bagian), dari: tens(dari) })
+type Counts = [bagian: number, dari: number]
+/** A figure of one regency, and of one programme if it has any, from September to December. */
+function change(kode: KodeIndikator, before: Counts, now: Counts) {
+  const [from, to] = [figure(...before, { kode, periode: '2026-09' }), figure(...now, { kode })]
+  return judgeChange(
+    from,
+    to,
+    [from, to].flatMap((one) => [one, { ...one, program: 'PKH' }]),
+  )
+}
 const names = (gaps: readonly Gap[]) => gaps.map(({ low, high }) => `${low.nama} < ${high.nama}`)
 
 test('a gap needs two points between the ranges', () => {
@@ -44,9 +55,7 @@ test('whatever the exact counts are, a claimed gap or change is true of them, by
     fc.property(counts, counts, (one, other) => {
       const points = 100 * (other[0] / other[1] - one[0] / one[1])
       const gaps = findRegencyGaps([figure(...one), figure(...other, { kode_wilayah: '3301' })])
-      const changes = findChanges([figure(...one, { periode: '2026-09' }), figure(...other)], '2026-12', [
-        '2026-09',
-      ])
+      const changes = rankChanges([change('dibayar_tepat', one, other)])
       for (const { high, poin } of gaps) assert.ok((high.nama === '3301' ? points : -points) >= poin - 1e-9)
       for (const { isBetter, poin } of changes) assert.ok((isBetter ? points : -points) >= poin - 1e-9)
       claims += gaps.length + changes.length
@@ -81,21 +90,14 @@ test('programmes are compared in one month, and not with their own total', () =>
   assert.deepEqual(names(findProgramGaps(all, '2026-12')), ['PKH < BPNT'])
 })
 
-test('a change knows which way is better, begins at the first month with a figure, and needs the last', () => {
-  const moved = (kode: KodeIndikator, periode: string, before: number, now: number) => [
-    figure(before, 1000, { kode, periode }),
-    figure(now, 1000, { kode }),
-  ]
-  const all = [
-    ...moved('dibayar_tepat', '2026-09', 100, 900),
-    ...moved('dibayar_penuh', '2026-11', 200, 900),
-    ...moved('di_luar_kuota', '2026-09', 700, 100),
-    ...moved('tanpa_putusan', '2026-09', 100, 200),
-    ...moved('dikabulkan', '2026-09', 100, 900),
-    ...moved('padan', '2026-08', 100, 900),
-    figure(100, 1000, { kode: 'mutakhir', periode: '2026-09' }),
-  ]
-  const found = findChanges(all, '2026-12', ['2026-09', '2026-10', '2026-11'])
+test('a change knows which way is better', () => {
+  const found = rankChanges([
+    change('tanpa_putusan', [100, 1000], [200, 1000]),
+    change('dibayar_tepat', [100, 1000], [900, 1000]),
+    change('dibayar_penuh', [200, 1000], [900, 1000]),
+    change('di_luar_kuota', [700, 1000], [100, 1000]),
+    change('dikabulkan', [100, 1000], [900, 1000]),
+  ])
   const said = (list: typeof found) => list.map(({ kode, isBetter }) => `${kode} ${isBetter}`)
   const expected = ['dibayar_tepat true', 'dibayar_penuh true', 'di_luar_kuota true', 'tanpa_putusan false']
   assert.deepEqual(said(found), expected)

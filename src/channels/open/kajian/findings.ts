@@ -1,14 +1,10 @@
 import type { Share } from '../../../platform/lib/disclosure/share.ts'
-import { type Corong, type Nilai, pickNilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
-import {
-  INDIKATOR,
-  type KodeIndikator,
-  LIMA_T,
-  TAHAP,
-  type Tahap,
-} from '../../../measures/indikator/indikator.ts'
+import { type Change, LEAST_POINTS } from '../../../measures/indikator/change.ts'
+import { type Corong, type Nilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
+import { type KodeIndikator, LIMA_T, TAHAP, type Tahap } from '../../../measures/indikator/indikator.ts'
 import { PAIRS } from '../../../measures/survei/ciri.ts'
 import type { GroupResult, Taksiran } from '../../../measures/survei/published-store.ts'
+import type { Cakupan } from '../../office/figures/cakupan.ts'
 import { findLargestLoss, shareAt, splitCorong } from '../../office/figures/corong.ts'
 
 // The rules of the study's first page. docs/reference/study.md and the report itself state them.
@@ -29,8 +25,6 @@ export interface Gap {
 /** A gap in one indicator. */
 export type GapIn = Gap & { kode: KodeIndikator }
 
-/** A smaller difference is no finding, even if it is sure. */
-export const LEAST_POINTS = 2
 const MOST_CHANGES = 3
 
 /** The four T that are counted. The fifth comes from surveys, which may each mean something else by poor. */
@@ -42,6 +36,13 @@ export function gapOf(one: Side, other: Side): Gap | null {
   const [low, high] = one.share.atas <= other.share.atas ? [one, other] : [other, one]
   const poin = Math.floor(high.share.bawah - low.share.atas)
   return poin >= LEAST_POINTS ? { low, high, poin } : null
+}
+
+/** Groups of which fewer receive aid than of everybody else. Widest first. */
+export function findUncovered({ lines, others }: Cakupan): Gap[] {
+  const [rest] = sideOf(others.kelompok, others)
+  const behind = lines.flatMap(({ nilai, isBehind }) => (isBehind ? sideOf(nilai.kelompok, nilai) : []))
+  return widestFirst(behind.flatMap((one) => (rest && gapOf(one, rest)) ?? []))
 }
 
 /** For each T the two regencies that are furthest apart; with `own`, that regency and the one furthest from it. Widest first. */
@@ -119,22 +120,21 @@ export function findStops(corong: Corong): Stop[] {
   })
 }
 
-export type Change = GapIn & { isBetter: boolean }
+type Shift = GapIn & { isBetter: boolean }
 
-/** The indicators that have a better direction and moved since the first of the `earlier` months that has a figure. Widest first. */
-export function findChanges(all: readonly Nilai[], periode: string, earlier: readonly string[]): Change[] {
-  const changes = INDIKATOR.flatMap(({ kode, kala, baik }) => {
-    if (kala !== 'bulan' || baik === null) return []
-    const sideIn = (month: string) => sideOf(month, pickNilai(all, { kode, periode: month }))
-    const [[before], [now]] = [earlier.flatMap(sideIn), sideIn(periode)]
-    const gap = before && now && gapOf(before, now)
-    return gap ? [{ ...gap, kode, isBetter: (gap.high === now) === (baik === 'tinggi') }] : []
-  })
-  return widestFirst(changes)
+/** The changes for the better or the worse that are wide enough to be a finding. Widest first. */
+export function rankChanges(changes: readonly Change[]): Shift[] {
+  return widestFirst(
+    changes.flatMap(({ before, now, isBetter }) => {
+      const [from, to] = [before, now].flatMap((one) => sideOf(one.periode, one))
+      const gap = from && to && gapOf(from, to)
+      return gap && isBetter !== null ? [{ ...gap, kode: now.kode, isBetter }] : []
+    }),
+  )
 }
 
 /** The largest changes; if all of them go one way, the last gives its place to the largest that goes the other. */
-export function pickChanges(changes: readonly Change[]): Change[] {
+export function pickChanges(changes: readonly Shift[]): Shift[] {
   const largest = changes.slice(0, MOST_CHANGES)
   const contrary = changes.find(({ isBetter }) => isBetter !== largest[0]?.isBetter)
   return contrary && !largest.includes(contrary) ? [...largest.slice(0, -1), contrary] : largest

@@ -11,7 +11,8 @@ import {
   type Nilai,
   runningCorongOf,
 } from '../../../measures/indikator/find-indikator.ts'
-import { monthsOf } from '../../../measures/indikator/indikator.ts'
+import { type Change, findChanges } from '../../../measures/indikator/change.ts'
+import { INDIKATOR, monthsOf } from '../../../measures/indikator/indikator.ts'
 import {
   findTerbitan,
   type GroupResult,
@@ -43,15 +44,14 @@ export interface Kajian {
   months: ReadonlyMap<string, Figures>
   /** The last of them. */
   periode: string
-  /** The months before it with which it may be compared, the oldest first. */
-  earlier: readonly string[]
+  changes: readonly Change[]
   all: readonly Nilai[]
   /** The last finished funnel, then those so far, the largest first. The findings are about the first. */
   funnels: readonly Corong[]
   surveys: readonly Terbitan[]
   /** The newest survey of each regency and programme, the newest first. */
   surveyed: readonly Surveyed[]
-  /** The counted T of `periode` in the regencies that are compared, and in their provinces. */
+  /** Coverage and the counted T of `periode` in the regencies that are compared, and in their provinces. */
   regencies: readonly Nilai[]
   provinces: readonly Nilai[]
   /** The place's only regency, which is compared with those around it. */
@@ -74,13 +74,18 @@ export async function getKajian({ publik }: AngkaDeps, triwulan: string, kode: s
   )
   const stored = await findNilai(publik, kode)
   const all = stored.filter((one) => one.periode <= (one.periode.includes('T') ? triwulan : periode))
+  const codes = INDIKATOR.flatMap((one) => (one.baik === null ? [] : one.kode))
   return {
     triwulan,
     kode,
     tanggal: dateOf(clock[0]?.kini ?? new Date()),
     months: new Map(own.map((one) => [one, counted.get(one) ?? {}])),
     periode,
-    earlier: await findEarlier(publik, kode, periode),
+    changes: await findChanges(publik, all, {
+      periode,
+      codes,
+      earlier: await findEarlier(publik, kode, periode),
+    }),
     all,
     funnels: [corongOf(all, triwulan) ?? [], runningCorongOf(all, periode)].flat().filter(hasPeople),
     surveyed: await findSurveyed(publik, kode, periode),
@@ -129,8 +134,8 @@ async function findCompared(
   periode: string,
 ): Promise<Pick<Kajian, 'regencies' | 'provinces' | 'own'>> {
   const read = async (inside: string) => {
-    const found = (await findNilaiInside(publik, periode, inside, COUNTED_T)).filter(
-      (one) => one.program === '' && one.kelompok === '',
+    const found = (await findNilaiInside(publik, periode, inside, [...COUNTED_T, 'cakupan'])).filter(
+      (one) => one.program === '',
     )
     const regencies = found.filter((one) => one.kode_wilayah.length === KABKOTA)
     return { regencies, provinces: found.filter((one) => one.kode_wilayah.length === PROVINSI) }

@@ -122,7 +122,7 @@ test('the report is dated and has all its parts, in each language', async () => 
     'From month to month',
     'The rules for findings',
     'Who is missed',
-    'Who gets through',
+    'From being proposed',
     'Outreach',
     'What this report cannot tell',
   ])

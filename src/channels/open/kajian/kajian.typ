@@ -43,11 +43,15 @@
   let steps = if isWide { ("0", "25", "50", "75", "100%") } else { ("0", "50", "100%") }
   let beside(said, drawn) = if isWide { grid(columns: (2.3cm, 1fr), align: horizon, said, drawn) } else { stack(spacing: 2.5pt, said, drawn) }
   let cell(mark) = if mark.share == none { text(fill: redup, style: "italic", mark.text) } else { beside(mark.text, batang(mark.share)) }
+  let named(r) = {
+    if r.isOwn { strong(r.name) } else { r.name }
+    if r.at("note", default: "") != "" { linebreak(); text(size: 8pt, fill: redup, r.note) }
+  }
   table(
     columns: (if isWide { 0.7fr } else { 1.6fr },) + (1fr,) * (b.head.len() - 1), inset: (x: 5pt, y: 3.5pt),
     align: (x, y) => if y == 0 { bottom } else { horizon },
     table.header(strong(b.head.first()), ..b.head.slice(1).map(name => stack(spacing: 4pt, strong(name), if isWide { beside([], skala(steps)) } else { skala(steps) }))),
-    ..b.rows.map(r => (if r.isOwn { strong(r.name) } else { r.name }, ..r.marks.map(cell))).flatten(),
+    ..b.rows.map(r => (named(r), ..r.marks.map(cell))).flatten(),
   )
 }
 
@@ -86,7 +90,7 @@
   par(text(fill: redup, c.note))
 }
 
-// The most findings that the rules allow still fit on the first page.
+// The most findings that the rules allow still fit on one page.
 #let isFull = isi.blocks.map(b => if b.kind == "findings" { b.items.len() } else { 0 }).sum() > 12
 
 #heading(level: 1, isi.judul)

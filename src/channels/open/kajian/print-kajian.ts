@@ -3,6 +3,7 @@ import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
+import { LEAST_POINTS } from '../../../measures/indikator/change.ts'
 import { limaTOf, type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'
 import { INDIKATOR, KARTU, KELOMPOK, monthsOf } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel, sayNeeded } from '../../../measures/indikator/indikator-words.ts'
@@ -12,7 +13,7 @@ import { sayCohort, tableOfCorong } from '../../office/figures/corong-section.ts
 import { sayCounts, sayNilai, saySum, sayTriwulan } from '../../office/figures/say-nilai.ts'
 import { type Block, heading, note, type Study, text } from './blocks.ts'
 import { drawCharts } from './draw-charts.ts'
-import { LEAST_POINTS } from './findings.ts'
+import { compareCakupan, drawCakupan } from './draw-cakupan.ts'
 import { sumOf } from './kajian-store.ts'
 import { sayFindings, TOPICS } from './say-findings.ts'
 
@@ -32,10 +33,11 @@ export function printKajian(study: Study): Buffer {
   const bulan = [...months.keys()].map((one) => formatPeriode(bahasa, one)).join(', ')
   const made = fill(kajian.dibuat, { tanggal: formatTanggal(bahasa, tanggal), bulan })
   const isPart = months.size < monthsOf(triwulan).length
-  const charts = drawCharts(study)
+  const charts = [...compareCakupan(study), ...drawCharts(study)]
   const blocks: Block[] = [
     ...(study.isDemo ? [text(wordsIn(bahasa).umum.percontohanKata)] : []),
     note([made, ...(isPart ? [kajian.sebagian] : []), puluhan].join(' ')),
+    ...drawCakupan(study),
     ...tellCards(study),
     ...tellFindings(study),
     ...(charts.length === 0 ? [] : [partOf(kajian.grafik), note(kajian.caraBaca), ...charts]),

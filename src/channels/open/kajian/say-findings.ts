@@ -3,16 +3,18 @@ import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { TAHAP } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
+import { cakupanOf } from '../../office/figures/cakupan.ts'
 import type { Study } from './blocks.ts'
 import {
-  findChanges,
   findGroupsBehind,
   findMissedGroups,
   findProgramGaps,
   findRegencyGaps,
   findStops,
+  findUncovered,
   type Gap,
   pickChanges,
+  rankChanges,
   type Side,
   widestFirst,
 } from './findings.ts'
@@ -26,13 +28,13 @@ export interface Finding {
 
 export const TOPICS = ['terlewat', 'selisih', 'berhenti', 'berubah'] as const
 
-/** So many of each kind fit on the first page. */
-const MOST = { surveys: 2, missed: 2, regencies: 2, programs: 1, behind: 2 }
+/** So many of each kind fit on one page. */
+const MOST = { uncovered: 2, surveys: 2, missed: 2, regencies: 2, programs: 1, behind: 2 }
 
-/** The first page's findings by topic. A topic is empty when the figures prove nothing about it. */
+/** The findings by topic. A topic is empty when the figures prove nothing about it. */
 export function sayFindings(study: Study): Record<(typeof TOPICS)[number], Finding[]> {
   return {
-    terlewat: sayMissed(study),
+    terlewat: [...sayUncovered(study), ...sayMissed(study)],
     selisih: sayGaps(study),
     berhenti: sayStops(study),
     berubah: sayChanges(study),
@@ -41,6 +43,16 @@ export function sayFindings(study: Study): Record<(typeof TOPICS)[number], Findi
 
 export function nameSurvey({ bahasa, names }: Study, { kode_kabkota, program, periode }: Surveyed): string {
   return `${names.place(kode_kabkota)}, ${names.program(program)}, ${formatPeriode(bahasa, periode)}`
+}
+
+function sayUncovered(study: Study): Finding[] {
+  const { bahasa, all, periode } = study
+  const cakupan = cakupanOf(all, periode)
+  if (!cakupan) return []
+  const lead = sayIndikator(bahasa, cakupan.kode).nama
+  return findUncovered(cakupan)
+    .slice(0, MOST.uncovered)
+    .map((gap) => ({ lead, text: sayGap(study, gap, (nama) => sayLabel(bahasa, nama)) }))
 }
 
 function sayMissed(study: Study): Finding[] {
@@ -104,9 +116,9 @@ function sayStops(study: Study): Finding[] {
   return [...behind, ...stops]
 }
 
-function sayChanges({ bahasa, all, periode, earlier }: Study): Finding[] {
+function sayChanges({ bahasa, periode, changes }: Study): Finding[] {
   const { kajian, t } = wordsIn(bahasa).angka
-  return pickChanges(findChanges(all, periode, earlier)).map(({ kode, low, high, isBetter }) => {
+  return pickChanges(rankChanges(changes)).map(({ kode, low, high, isBetter }) => {
     const [before, now] = high.nama === periode ? [low, high] : [high, low]
     return {
       lead: `${isBetter ? t.membaik : t.memburuk}: ${sayIndikator(bahasa, kode).nama}`,

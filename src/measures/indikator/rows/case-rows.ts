@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { NEWS } from '../../../core/kabar/kabar-rules.ts'
+import { codesWhere, NEWS } from '../../../core/kabar/kabar-rules.ts'
 import { countsIn, inMonth, type Month, type Rows, STANDS, within } from './month.ts'
 
 const CASE = sql`'' as program, p.kode_desa, p.individu_id, p.keluarga_id, p.perkara_id`
@@ -48,10 +48,25 @@ export const interviewRows: Rows = (_act, month) => sql`
 
 const DAY_14 = sql`k.created_at + interval '14 days'`
 
+/** Kinds of notice, each a column of the rows. They travel differently, so their mix moves the share that arrives. */
+export const KABAR_KINDS = [
+  'kabar_tugas',
+  'kabar_hasil',
+  'kabar_usulan',
+  'kabar_pbi',
+  'kabar_daerah',
+  'kabar_lain',
+] as const
+
+const KIND = sql`case when k.kode = any (${codesWhere(({ kind }) => kind === 'task')}::text[]) then 'kabar_tugas'
+  else case split_part(k.kode, '.', 1) when 'penetapan' then 'kabar_hasil' when 'usulan' then 'kabar_usulan'
+    when 'pbi' then 'kabar_pbi' when 'anggaran' then 'kabar_daerah' else 'kabar_lain' end end`
+
 /** Decisions and tasks that become 14 days old and were not taken back. Nobody carries news, so its arrival is seldom known. */
 export const kabarRows: Rows = (_act, month) => sql`
   select '' as program, k.kode_desa, k.individu_id, null::uuid as keluarga_id, k.perkara_id,
-    coalesce(k.sampai_pada <= ${DAY_14}, false) as is_sampai
+    coalesce(k.sampai_pada <= ${DAY_14}, false) as is_sampai,
+    ${sql.join(KABAR_KINDS.map((one) => sql`${KIND} = ${sql.lit(one)} as ${sql.ref(one)}`))}
   from kabar k where k.kode_kabkota = ${month.kode_kabkota} and k.status <> 'batal' and k.kode <> all (${NEWS}::text[])
     and ${inMonth(month, DAY_14)}`
 
