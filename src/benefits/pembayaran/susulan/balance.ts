@@ -135,7 +135,7 @@ function listLines(
   const unstored = { susulan_id: '', dasar_id: '', tanda: '', tambahan: false, waktu: act.now, keluar: null }
   const lines = new Map<string, Line>()
   for (const month of months.filter((one) => missed.every(({ periode }) => periode !== one))) {
-    const entry = entryIn(history, month)
+    const entry = !lines.has(month) && entryIn(history, month)
     if (!entry) continue
     const period = listPeriod(entry.program, month)
     const nilai = entry.nilai_enc && (pricePeriod(act, history, period) ?? 0)
