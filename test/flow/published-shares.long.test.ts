@@ -51,6 +51,15 @@ import {
 const LAST = MONTHS[2]
 const NOISE = 1e-6
 
+/** Two tests read the same quarters. */
+const published = new Map<string, Stored[]>()
+function publish(all: readonly Counts[]): Stored[] {
+  const key = JSON.stringify(all)
+  const rows = published.get(key) ?? publishCounts(all)
+  published.set(key, rows)
+  return rows
+}
+
 /** A text of a page or a map against the true percentage. */
 function assertSaid(said: string, truth: number, name: string, margin = 2): void {
   const [first, last] = (said.match(/[\d.]+/g) ?? []).map(Number)
@@ -108,7 +117,7 @@ test('every share of every figure is one number from a base of 50, and within it
   const seen = new Set<string>()
   fc.assert(
     fc.property(quarters, (all) => {
-      const [rows, truth] = [publishCounts(all), countTruth(all)]
+      const [rows, truth] = [publish(all), countTruth(all)]
       assertTrue(rows, truth)
       const figures = rows.map(nilaiOf)
       for (const one of figures)
@@ -215,7 +224,7 @@ test("what the month's page says beside its shares is true too: counts, changes,
   fc.assert(
     fc.property(quarters, (all) => {
       const truth = countTruth(all)
-      for (const [place, own] of Map.groupBy(publishCounts(all).map(nilaiOf), (one) => one.kode_wilayah)) {
+      for (const [place, own] of Map.groupBy(publish(all).map(nilaiOf), (one) => one.kode_wilayah)) {
         for (const nilai of own) assertCounts(nilai, truth)
         for (const last of own.filter(
           ({ periode, program, kelompok }) => periode === LAST && !program && !kelompok,
