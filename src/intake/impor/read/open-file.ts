@@ -154,11 +154,8 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
   const readWhole = wholeNumberStep(susunan)
   const arrangeFamily = familyStep(kolom, susunan)
   let isCounted = true
-  const findDesa = (place: NamedPlace, otherwise: string) => {
-    const kode_desa = pass.findDesa(place) || otherwise
-    if (kode_desa === '' && isCounted) tally?.missPlace(placeKey(place))
-    return kode_desa
-  }
+  const findDesa = (place: NamedPlace, otherwise: string) =>
+    pass.findDesa(place) || otherwise || missPlace(place, isCounted ? tally : undefined)
   const arrange = cellsArranger(kolom, susunan, { headings: layout.headings, findDesa })
   const card = susunan.kk_turun ? kolom.indexOf('no_kk') : -1
   const desa = kolom.indexOf('kode_desa')
@@ -204,6 +201,12 @@ async function* readList(one: SheetLayout, pass: Pass): AsyncGenerator<PersonRec
     }
     if (people.length > 0) yield people
   }
+}
+
+/** Counts a village that was not found. Its rows get no code. */
+function missPlace(place: NamedPlace, tally: Tally | undefined): '' {
+  tally?.missPlace(placeKey(place))
+  return ''
 }
 
 /** A struck address is a correction; a struck name or NIK takes the person out. */
