@@ -5,7 +5,7 @@ import { pointOf } from '../../../measures/indikator/change.ts'
 import { type Nilai, pickNilai, rangeOf, trendOf } from '../../../measures/indikator/find-indikator.ts'
 import { sayIndikator, sayLabel } from '../../../measures/indikator/indikator-words.ts'
 import { CAKUPAN_LINES } from '../../../measures/indikator/rows/cakupan-rows.ts'
-import { type Cakupan, type CakupanLine, cakupanOf, sayBase, sayLine } from './cakupan.ts'
+import { type Cakupan, type CakupanLine, cakupanOf, sayBase, sayLine, sayUnranked } from './cakupan.ts'
 import { Bar, FigureTable } from './charts.tsx'
 import type { FiguresProps } from './lima-t.tsx'
 
@@ -28,6 +28,7 @@ export function CakupanSection(props: Omit<FiguresProps, 'hrefOf'> & { children:
 /** A list, so that it reads the same without its bars. */
 export function CakupanChart({ bahasa, cakupan }: { bahasa: Bahasa; cakupan: Cakupan }) {
   const { acuan, batas } = wordsIn(bahasa).angka.cakupan
+  const unranked = sayUnranked(bahasa, cakupan)
   return (
     <>
       <ul class="cakupan">
@@ -35,6 +36,11 @@ export function CakupanChart({ bahasa, cakupan }: { bahasa: Bahasa; cakupan: Cak
           <Line bahasa={bahasa} line={line} others={cakupan.others} />
         ))}
       </ul>
+      {unranked !== '' && (
+        <p>
+          <strong>{unranked}</strong>
+        </p>
+      )}
       <p class="redup">{`${acuan} ${batas}`}</p>
     </>
   )

@@ -23,6 +23,8 @@ export interface Cakupan {
   kode: Kode
   lines: CakupanLine[]
   others: Nilai
+  /** Everybody without a decile. */
+  unranked: Nilai
 }
 
 /** A month of one place. A register without deciles shows the people who have none. Null: nothing is known. */
@@ -44,7 +46,7 @@ export function cakupanOf(
       isBehind: own !== null && rest !== null && riseOf(own, rest).least >= LEAST_POINTS,
     }
   })
-  return { kode, lines, others }
+  return { kode, lines, others, unranked: pickNilai(all, { kode: 'cakupan_tanpa_desil', periode }) }
 }
 
 /** A share with its margin in points. In a counted month, a group without a figure is small, not unknown. */
@@ -59,6 +61,13 @@ export function sayBase(bahasa: Bahasa, { nilai, unranked }: CakupanLine): strin
   const sayAs = (text: string, one: Nilai | null) =>
     one?.dari ? [fill(text, { jumlah: formatAngka(bahasa, one.dari) })] : []
   return [...sayAs(dari, nilai), ...sayAs(tanpaDesil, unranked)].join(' ')
+}
+
+/** How the people fare whom a chart of the poorest leaves out. Empty where they have no share. */
+export function sayUnranked(bahasa: Bahasa, { kode, unranked }: Cakupan): string {
+  if (kode !== 'cakupan' || rangeOf(unranked) === null) return ''
+  const said = { jumlah: formatAngka(bahasa, unranked.dari), nilai: sayLine(bahasa, unranked) }
+  return fill(wordsIn(bahasa).angka.cakupan.diLuar, said)
 }
 
 /** The officers' page of exact figures; without a place, their own. */

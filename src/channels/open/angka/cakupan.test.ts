@@ -88,6 +88,7 @@ test('the page and the study open with the groups, and say how many have no deci
     chart,
     /Without a valid NIK \d+% ±\d+ About \d+ in all\. \d+ more with no decile\. Everybody else \d+%/,
   )
+  assert.match(chart, /People with no decile: about \d+\. \D+\d+% ±/)
   assert.match(chart, /adat communities Too few/)
   assert.match(
     await readChart('/en/angka/2026-11/32/indikator/cakupan'),

@@ -6,12 +6,14 @@ import { corongOf, nilaiOf } from '../../../measures/indikator/find-indikator.ts
 import { type KodeIndikator, STAGE_CODES } from '../../../measures/indikator/indikator.ts'
 import type { Golongan } from '../../../measures/survei/ciri.ts'
 import type { GroupResult } from '../../../measures/survei/published-store.ts'
+import { cakupanOf } from '../../office/figures/cakupan.ts'
 import {
   findGroupsBehind,
   findMissedGroups,
   findProgramGaps,
   findRegencyGaps,
   findStops,
+  findUncovered,
   type Gap,
   gapOf,
   pickChanges,
@@ -88,6 +90,15 @@ test('programmes are compared in one month, and not with their own total', () =>
     figure(200, 1000, { program: 'PKH', periode: '2026-11' }),
   ]
   assert.deepEqual(names(findProgramGaps(all, '2026-12')), ['PKH < BPNT'])
+})
+
+test('a group is behind in coverage only when it is surely below everybody else', () => {
+  const parts = { '': 500, lainnya: 500, lansia: 700, disabilitas: 480, adat: 400, belum_ber_nik: 100 }
+  const all = Object.entries(parts).map(([kelompok, part]) =>
+    figure(part, 1000, { kode: 'cakupan', kelompok }),
+  )
+  const cakupan = cakupanOf(all, KEY.periode) ?? assert.fail()
+  assert.deepEqual(names(findUncovered(cakupan)), ['belum_ber_nik < lainnya', 'adat < lainnya'])
 })
 
 test('a change knows which way is better', () => {
