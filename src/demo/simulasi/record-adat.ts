@@ -1,8 +1,8 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { insertRows } from '../../platform/db/insert-rows.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { moveIn } from '../../records/kelompok/acts.ts'
 import { createKelompokRow, findKelompok } from '../../records/kelompok/kelompok-store.ts'
 import type { SyntheticKeluarga } from './make-family.ts'
 
@@ -32,7 +32,7 @@ export async function recordAdat(act: Act, families: readonly SyntheticKeluarga[
     kontak: 'Ketua adat',
   })
   const people = members.flatMap(({ anggota }) =>
-    anggota.map(({ individu_id }) => ({ individu_id, kode_kabkota })),
+    anggota.map(({ individu_id }) => ({ kelompok_id, individu_id, dari: dateOf(act.now), kode_kabkota })),
   )
-  await moveIn(act, { kelompok_id, kode_kabkota }, people, dateOf(act.now))
+  await insertRows(act.tx, 'anggota_kelompok', people)
 }

@@ -178,9 +178,9 @@ async function getKelompok(act: Act, kelompok_id: string): Promise<Kelompok> {
 type Member = Pick<Person, 'individu_id' | 'kode_kabkota'>
 
 /** A person lives in one group at a time; the former one ends on the same day. An entry of that day was a mistake. */
-export async function moveIn(
+async function moveIn(
   act: Act,
-  { kelompok_id, kode_kabkota }: Pick<Kelompok, 'kelompok_id' | 'kode_kabkota'>,
+  { kelompok_id, kode_kabkota }: Kelompok,
   people: readonly Member[],
   dari: string,
 ): Promise<void> {
