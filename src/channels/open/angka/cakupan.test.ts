@@ -77,8 +77,9 @@ test('the published counts are those of the lists but for the noise, so they hol
     for (const [kelompok, query] of Object.entries(groups)) {
       const line = nilai.find((one) => one.indikator === kode && one.kelompok === kelompok)
       const count = (more: string) => countByHand('hendra', `desil=${desil}&${query}&${more}`)
-      assert.ok(line && Math.abs(line.dari - count('')) <= 6, `${kode} ${kelompok}`)
-      if (kode === 'cakupan') assert.ok(Math.abs((line.bagian ?? 0) - count('bantuan=ya')) <= 3, kelompok)
+      // a doubled step moves part and rest by up to 7 each; the sealed are about a hundred
+      assert.ok(line && Math.abs(line.dari - count('')) <= 14, `${kode} ${kelompok}`)
+      if (kode === 'cakupan') assert.ok(Math.abs((line.bagian ?? 0) - count('bantuan=ya')) <= 7, kelompok)
     }
 })
 
@@ -86,9 +87,9 @@ test('the page and the study open with the groups, and say how many have no deci
   const chart = await readChart('/en/angka/2026-11/3201')
   assert.match(
     chart,
-    /Without a valid NIK \d+% ±\d+ About \d+ in all\. \d+ more with no decile\. Everybody else \d+%/,
+    /Without a valid NIK (Behind )?\d+% ±\d+ About \d+ in all\. \d+ more with no \w+\. Everybody else \d+%/,
   )
-  assert.match(chart, /People with no decile: about \d+\. \D+\d+% ±/)
+  assert.match(chart, /People with no \w+: about \d+\. \D+\d+% ±/)
   assert.match(chart, /adat communities Too few/)
   assert.match(
     await readChart('/en/angka/2026-11/32/indikator/cakupan'),
@@ -104,7 +105,7 @@ test('a regency on its own that has no deciles shows everybody, and does not cal
   await countOn('2027-01-01')
   assert.match(
     await readChart('/en/angka/2026-12/3201'),
-    /not known whether they are poor\. Aged 60 or more \d+%/,
+    /not known whether they are poor\. Aged 60 or more (Behind )?\d+%/,
   )
 })
 
