@@ -22,7 +22,7 @@ export type Ciri = Pick<
 >
 
 /** `ignoresSchool`: `jenjang_sekolah` will not be read. Only it needs the year of birth. */
-export type Opening = Pick<Scope, 'periode'> & { ignoresSchool?: boolean }
+type Opening = Pick<Scope, 'periode'> & { ignoresSchool?: boolean }
 
 /** Some people's SEALED_ROW and BIRTH_YEAR, each joined into one value in the same order. */
 export interface Packed {

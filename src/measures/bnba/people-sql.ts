@@ -123,10 +123,7 @@ export async function peopleSql(
   return { rows, programs: [...new Set([...held.receiving, ...held.refusing].map(({ program }) => program))] }
 }
 
-export type Held = Record<
-  'receiving' | 'refusing' | 'passed' | 'leaving' | 'unpaid' | 'visited',
-  readonly Holders[]
->
+type Held = Record<'receiving' | 'refusing' | 'passed' | 'leaving' | 'unpaid' | 'visited', readonly Holders[]>
 
 async function findHeld(act: Act, circle: Circle, { columns, program, since }: Wanted): Promise<Held> {
   const periode = periodeOf(act.now)

@@ -48,7 +48,7 @@ export function TotalsView(props: TotalsProps) {
   return (
     <>
       <Splitter {...props} />
-      {lines.length > 0 && (
+      {lines.length + shapes.length > 0 && (
         <Figures>
           <div class="split">
             <Bars
