@@ -22,13 +22,13 @@ export class Agency {
     this.close = close
   }
 
-  /** `kembali`: where our program wants its officers back. */
-  static async open(kembali: string): Promise<Agency> {
+  /** `kembali`: where our program wants its officers back. `methods`: how clients may authenticate; ours is held to the first. */
+  static async open(kembali: string, methods: readonly string[] = ['client_secret_post']): Promise<Agency> {
     const server = createServer()
     await new Promise<void>((done) => server.listen(0, '127.0.0.1', done))
     const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
     const agency = new Agency(issuer, () => server.close())
-    const provider = agency.#provide(kembali)
+    const provider = agency.#provide(kembali, methods)
     const answer = provider.callback()
     server.on('request', (request, response) => {
       if (!request.url?.startsWith('/masuk/')) return answer(request, response)
@@ -38,14 +38,15 @@ export class Agency {
     return agency
   }
 
-  #provide(kembali: string): Provider {
+  #provide(kembali: string, methods: readonly string[]): Provider {
     const provider: Provider = new Provider(this.issuer, {
       clients: [
         {
           ...{ client_id: 'setara', client_secret: 'rahasia-uji', redirect_uris: [kembali] },
-          token_endpoint_auth_method: 'client_secret_post',
+          token_endpoint_auth_method: methods[0],
         },
       ],
+      clientAuthMethods: methods,
       acrValues: ['tinggi'],
       claims: { openid: ['sub', 'amr'] },
       cookies: { keys: ['uji'] },

@@ -2,9 +2,13 @@ import { sql } from 'kysely'
 import {
   allowInsecureRequests,
   authorizationCodeGrant,
+  type AuthorizationCodeGrantChecks,
   buildAuthorizationUrl,
   calculatePKCECodeChallenge,
-  type Configuration,
+  ClientSecretBasic,
+  ClientSecretJwt,
+  ClientSecretPost,
+  Configuration,
   discovery,
   enableNonRepudiationChecks,
   type IDToken,
@@ -51,7 +55,7 @@ const TIMEOUT_S = 10
 
 export function openInstansi(keystore: Keystore, settings: InstansiSettings): Instansi {
   const { nama, dua_faktor, kembali } = settings
-  let known: Promise<Configuration> | undefined
+  let known: Promise<Clients> | undefined
   const configure = () => {
     known ??= discover(settings).catch((error: unknown) => {
       known = undefined // asked again by the next officer
@@ -65,7 +69,7 @@ export function openInstansi(keystore: Keystore, settings: InstansiSettings): In
   return {
     nama,
     async ask(kirim) {
-      const config = await configure().catch(refuse)
+      const [config] = await configure().catch(refuse)
       const address = buildAuthorizationUrl(config, {
         ...{ redirect_uri: kembali, scope: 'openid', prompt: 'login', max_age: String(FRESH_S) },
         ...{ state: derive('state', kirim), nonce: derive('nonce', kirim) },
@@ -76,7 +80,7 @@ export function openInstansi(keystore: Keystore, settings: InstansiSettings): In
       return address.href
     },
     async read(kirim, address) {
-      const tokens = await authorizationCodeGrant(await configure().catch(refuse), address, {
+      const tokens = await redeem(await configure().catch(refuse), address, {
         ...{ expectedState: derive('state', kirim), expectedNonce: derive('nonce', kirim) },
         ...{ pkceCodeVerifier: derive('pkce', kirim), maxAge: FRESH_S, idTokenExpected: true },
       }).catch(refuse)
@@ -88,13 +92,48 @@ export function openInstansi(keystore: Keystore, settings: InstansiSettings): In
   }
 }
 
-function discover({ penerbit, klien, rahasia }: InstansiSettings): Promise<Configuration> {
+/** This program at the service, once for each way to show its secret, in the order to try them. */
+type Clients = readonly [Configuration, ...Configuration[]]
+
+const METHODS = Object.entries({
+  client_secret_post: ClientSecretPost,
+  client_secret_basic: ClientSecretBasic,
+  client_secret_jwt: ClientSecretJwt,
+})
+
+async function discover({ penerbit, klien, rahasia }: InstansiSettings): Promise<Clients> {
   // only a service on this machine may be asked without encryption (src/main/adapters/read-instansi.ts)
   const isHere = penerbit.protocol === 'http:'
-  return discovery(penerbit, klien, rahasia, undefined, {
-    timeout: TIMEOUT_S,
-    execute: [enableNonRepudiationChecks, ...(isHere ? [allowInsecureRequests] : [])],
+  const execute = [enableNonRepudiationChecks, ...(isHere ? [allowInsecureRequests] : [])]
+  const byPost = await discovery(penerbit, klien, rahasia, undefined, { timeout: TIMEOUT_S, execute })
+  const metadata = byPost.serverMetadata()
+  // the default of OpenID Connect Discovery 1.0, section 3
+  const offered = metadata.token_endpoint_auth_methods_supported ?? ['client_secret_basic']
+  const [first, ...others] = METHODS.filter(([name]) => offered.includes(name)).map(([, method]) => {
+    const client = new Configuration(metadata, klien, rahasia, method(rahasia))
+    client.timeout = TIMEOUT_S
+    for (const extend of execute) extend(client)
+    return client
   })
+  if (!first) return [byPost]
+  // A service may take the secret in the body without saying so, and earlier versions sent it only there.
+  return offered.includes('client_secret_post') ? [first, ...others] : [first, ...others, byPost]
+}
+
+/** A service that offers several ways may hold each client to one, and its metadata don't say which. */
+async function redeem(
+  [client, next, ...others]: Clients,
+  address: URL,
+  checks: AuthorizationCodeGrantChecks,
+): ReturnType<typeof authorizationCodeGrant> {
+  try {
+    return await authorizationCodeGrant(client, address, checks)
+  } catch (failure) {
+    const { status, error } = Object(failure)
+    const isClientRefused = status === 401 || (status === 400 && error !== 'invalid_grant')
+    if (!next || !isClientRefused) throw failure
+    return redeem([next, ...others], address, checks)
+  }
 }
 
 /** Whatever the library or the service refuses is the same for the officer. */

@@ -138,3 +138,23 @@ test('a service without encryption is refused at the start, unless it is on this
     assert.throws(() => openWith({ SETARA_OIDC_PENERBIT }), /SETARA_OIDC_PENERBIT/)
   assert.throws(() => openWith({ SETARA_OIDC_RAHASIA: '' }), /SETARA_OIDC_RAHASIA/)
 })
+
+for (const [nama, methods] of [
+  ['sri', ['client_secret_basic']],
+  ['tuti', ['client_secret_jwt', 'client_secret_basic', 'client_secret_post']],
+] as const)
+  test(`a service that holds us to ${methods[0]} lets officers in, with the right secret only`, async (t) => {
+    agency.close()
+    agency = await Agency.open(`http://localhost:8080${BACK_PATH}`, methods)
+    const path = `${await invite(nama)}/instansi`
+    for (const [secret, refresh] of [
+      ['salah', undefined],
+      ['rahasia-uji', '0; url=/petugas'],
+    ] as const) {
+      const site = openWith({ SETARA_OIDC_RAHASIA: secret })
+      t.after(() => site.close())
+      const officer = new Reader(site)
+      const back = await officer.get(await goThere(officer, path, { akun: nama, amr: MFA }))
+      assert.equal(back.headers['refresh'], refresh)
+    }
+  })
