@@ -26,6 +26,7 @@ export type PasskeyBody = RegistrationResponseJSON & Signed
 const NOBODY = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' } as const
 const ES256 = -7
 const RS256 = -257
+/** For the challenge and for the browser's dialog alike. WebAuthn recommends five minutes. */
 const VALID_S = 300
 
 /**
@@ -40,6 +41,7 @@ export async function askNewPasskey(
   const { generateRegistrationOptions } = await import('@simplewebauthn/server')
   const options = await generateRegistrationOptions({
     ...{ rpName: 'Setara', rpID, userName: nama, userDisplayName: nama, userID: new Uint8Array(id) },
+    timeout: VALID_S * 1000,
     attestationType: 'none',
     authenticatorSelection: { residentKey: 'required', userVerification: 'required' },
     supportedAlgorithmIDs: [ES256, RS256],
@@ -80,7 +82,9 @@ export async function askSignature(
 ) {
   const { generateAuthenticationOptions } = await import('@simplewebauthn/server')
   const options = await generateAuthenticationOptions({
-    ...{ rpID, userVerification: 'required' },
+    rpID,
+    userVerification: 'required',
+    timeout: VALID_S * 1000,
     ...(signed && {
       challenge: new Uint8Array(signed.challenge),
       allowCredentials: signed.kredensial.map((one) => ({ id: one.toString('base64url') })),
