@@ -6,10 +6,10 @@ import { type Breaker, type BreakerOptions, createBreaker } from './breaker.ts'
 import type { DailyCalls, Urgency } from './daily-calls.ts'
 import { type FlatContract, readFlatAnswer, writeFlatCall } from './dukcapil-flat.ts'
 import { callDukcapil } from './dukcapil-http.ts'
-import { type IsChild, readMatches, readAnswers, writeQuestion } from './dukcapil-json.ts'
+import { type IsChild, readMatches, readAnswers, readRows, writeQuestion } from './dukcapil-json.ts'
 import { createPace, type Pace } from './pace.ts'
 import { type DukcapilAnswer, isUnderKtpAge, type PersonAsked } from './pemadanan.ts'
-import type { OfficeFault } from './read-service-remarks.ts'
+import { findOfficeFault, type OfficeFault } from './read-service-remarks.ts'
 
 /** Asks the registry about people: NIK → answer. During an outage the answer is `gangguan`; it does not throw. */
 export type FindDukcapil = (
@@ -157,7 +157,8 @@ async function ask(line: Line, part: readonly PersonAsked[], urgency: Urgency): 
   if ((await line.calls?.take(urgency)) === false || !breaker.take()) return 'berhenti'
   const { address, body, read } = writeCall(line, part)
   const call = await callDukcapil(address, body, timeoutMs, agent)
-  const found = call.hasil === 'jawaban' ? await read(call.teks) : NOBODY
+  const unanswered = call.hasil === 'ditolak' && call.isLogin ? refuse(line, 'dukcapil.login') : NOBODY
+  const found = call.hasil === 'jawaban' ? await read(call.teks) : unanswered
   if (found === 'berhenti') {
     breaker.succeed()
     return found
@@ -192,7 +193,12 @@ function writeCall(line: Line, part: readonly PersonAsked[]): Call {
     return {
       address: new URL(PATH[kontrak], line.url),
       body,
-      read: async (text) => readAnswer(kontrak, text, isChild),
+      read: async (text) => {
+        const found = readAnswer(kontrak, text, isChild)
+        const fault = found.size === 0 && tryRead(() => findOfficeFault(readRows(text).rows[0] ?? {}))
+        // these contracts count no daily calls, so a spent quota is left to the breaker
+        return fault && fault !== 'dukcapil.kuota' ? refuse(line, fault) : found
+      },
     }
   }
   const [orang] = part

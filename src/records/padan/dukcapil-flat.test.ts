@@ -31,10 +31,12 @@ const SITI: PersonAsked = {
 
 // Not our simulator: it sends back the bodies that public clients of the service expect, word for word.
 let reply = ''
+let statusCode = 200
 const calls: unknown[] = []
 const service = createServer((request, response) => {
   void json(request).then((body) => {
     calls.push([request.url, request.headers.authorization, body])
+    response.statusCode = statusCode
     return response.setHeader('content-type', 'application/json').end(reply)
   })
 })
@@ -43,7 +45,7 @@ after(() => service.close())
 const PATH = '/dukcapil/get_json/dinsos/method'
 const url = `http://dinas:s%40ndi@127.0.0.1:${(service.address() as AddressInfo).port}${PATH}`
 
-async function ask(kontrak: 'call_nik' | 'verify', row: string, person = SITI) {
+async function ask(kontrak: 'call_nik' | 'verify' | 'data' | 'cocok', row: string, person = SITI) {
   reply = `{"content":[${row}],"lastPage":true,"totalElements":1,"sort":null}`
   const faults: unknown[] = []
   const onFault = (fault: unknown) => fault && faults.push(fault)
@@ -98,6 +100,36 @@ test('remarks come under HTTP 200 without a NIK; those about the office say noth
   for (const kontrak of ['call_nik', 'verify'] as const)
     for (const [RESPON, expected] of Object.entries(remarks))
       assert.equal(await ask(kontrak, JSON.stringify({ RESPON })), expected, RESPON)
+})
+
+test('a fault of the account is named under every contract, whatever code stands beside it', async (t) => {
+  const remarks = {
+    akun: [
+      'User Tidak Aktif',
+      'User ID Tidak Aktif',
+      'Instansi Tidak Aktif',
+      'AKUN DIBLOKIR',
+      'Masa berlaku user habis',
+      'Password kadaluarsa',
+    ],
+    login: ['User, password dan IP tidak boleh kosong', 'User tidak ditemukan', 'Password salah'],
+    ip: ['IP Tidak Sesuai', 'Alamat IP belum terdaftar'],
+  }
+  for (const kontrak of ['call_nik', 'verify', 'data', 'cocok'] as const)
+    for (const [fault, texts] of Object.entries(remarks))
+      for (const RESPON of texts)
+        assert.equal(
+          await ask(kontrak, JSON.stringify({ RESPON, RESPONSE_CODE: '14' })),
+          `layanan_gangguan dukcapil.${fault}`,
+          RESPON,
+        )
+  for (const RESPON of ['NIK Tidak Aktif', 'Data tidak aktif, hubungi instansi', 'Akses NIK ini diblokir'])
+    assert.doesNotMatch(await ask('verify', JSON.stringify({ RESPON })), /dukcapil/, RESPON)
+  t.after(() => {
+    statusCode = 200
+  })
+  statusCode = 401
+  assert.equal(await ask('data', ''), 'layanan_gangguan dukcapil.login')
 })
 
 const VERDICTS = { NIK: 'Sesuai', NAMA_LGKP: 'Sesuai (100)', TGL_LHR: 'Sesuai' }

@@ -6,7 +6,7 @@ import { createSecureContext, getCACertificates } from 'node:tls'
 export type Panggilan =
   | { hasil: 'jawaban'; teks: string }
   | { hasil: 'gagal'; tunda_ms: number | null }
-  | { hasil: 'ditolak' }
+  | { hasil: 'ditolak'; isLogin?: true }
 
 /** An answer for 1,000 people takes less than 1 MB. */
 const BYTES_MAX = 16_000_000
@@ -29,6 +29,7 @@ export async function callDukcapil(
     const { statusCode: status = 0, headers } = response
     if (status >= 200 && status < 300) return await readAnswer(response)
     response.destroy()
+    if (status === 401) return { hasil: 'ditolak', isLogin: true }
     if (status >= 400 && status < 500 && status !== 408 && status !== 429) return { hasil: 'ditolak' }
     return { hasil: 'gagal', tunda_ms: readRetryAfter(headers['retry-after'] ?? null, Date.now()) }
   } catch {

@@ -6,15 +6,22 @@ import { isReason, joinRemarks, type Remark, readFlag, readRemark } from './read
 export type Baris = Readonly<Record<string, string | null>>
 
 /** What the service says about this office, never about the person. */
-export type OfficeFault = 'dukcapil.login' | 'dukcapil.ip' | 'dukcapil.kuota'
+export type OfficeFault = 'dukcapil.login' | 'dukcapil.akun' | 'dukcapil.ip' | 'dukcapil.kuota'
 
 export const UNREAD: DukcapilAnswer = { keadaan: 'tidak_terbaca' }
 export const UNKNOWN: DukcapilAnswer = { keadaan: 'gangguan', isWellFormed: true }
 
+/** The account must be the subject: a remark about a person may end with "hubungi instansi". */
+const ACCOUNT =
+  '^\\W*(maaf\\W+)?(status |masa (berlaku|aktif) )?(user([ _]?(id|name))?|pengguna|akun|instansi|lembaga|(hak )?akses|password|(kata )?sandi|pks)\\b'
+const CLOSED = '(tidak|tdk|belum|non)[ -]*aktif|blokir|kunci|k[ae]dalu?w?arsa|expired|berakhir|habis'
+
 const FAULTS: readonly (readonly [RegExp, OfficeFault])[] = [
-  [/\b[kq]uota\b.*\bhabis\b/i, 'dukcapil.kuota'],
+  [/\b[kq]uota\b.*\b(habis|terlampaui)\b|\bmelebihi\b.*\b[kq]uota\b/i, 'dukcapil.kuota'],
   [/\blogin\s+gagal\b/i, 'dukcapil.login'],
-  [/^ip\b.*\btidak\b/i, 'dukcapil.ip'],
+  [/^(alamat )?ip(_user)?\b.*\b(tidak|belum|diblokir)\b/i, 'dukcapil.ip'],
+  [new RegExp(`${ACCOUNT}(?!.*\\bnik\\b).*(${CLOSED})`, 'i'), 'dukcapil.akun'],
+  [new RegExp(`${ACCOUNT}(?!.*\\bnik\\b).*\\b(tidak|tdk|belum|salah|ditolak)\\b`, 'i'), 'dukcapil.login'],
 ]
 
 /** The values of RESPONSE_CODE that clients of the service have seen beside a remark. */
