@@ -23,7 +23,7 @@ export function openMitraDoor({ db, limit }: { db: Database; limit: RequestLimit
   return async (authorization = '') => {
     const kunci = /^Bearer (\S{16,512})$/.exec(authorization)?.[1]
     const found = kunci === undefined ? undefined : await findByKunci(db, kunci)
-    if (!found) throw new Problem('mitra.kunci_salah')
+    if (!found) throw new Problem('mitra.kunci_salah', kunci === undefined ? {} : await findEnd(db, kunci))
     const { berlaku, ...mitra } = found
     if (!berlaku) throw new Problem('mitra.berakhir')
     if (!limit.take(mitra.mitra_id, Math.ceil(COST_A_MINUTE / mitra.batas_semenit)))
@@ -35,6 +35,13 @@ export function openMitraDoor({ db, limit }: { db: Database; limit: RequestLimit
 async function findByKunci(db: Database, kunci: string): Promise<Permitted | undefined> {
   const { rows } = await sql<Permitted>`
     ${PERMITTED} where k.kunci_hash = ${hashToken(kunci)} order by i.waktu desc limit 1`.execute(db.pekerja)
+  return rows[0]
+}
+
+async function findEnd(db: Database, kunci: string): Promise<{ habis_sejak: string } | undefined> {
+  const { rows } = await sql<{ habis_sejak: string }>`
+    select (kedaluwarsa at time zone 'Asia/Jakarta')::date as habis_sejak from mitra_kunci
+    where kunci_hash = ${hashToken(kunci)} and kedaluwarsa <= jam()`.execute(db.pekerja)
   return rows[0]
 }
 

@@ -1,5 +1,7 @@
 import { sql } from 'kysely'
 import type pg from 'pg'
+import type { Database } from '../../platform/db/pool.ts'
+import { inForce } from './petugas-store.ts'
 
 /** How people reach an office: a regency's social office, or that of a village. */
 export interface Kantor {
@@ -33,6 +35,15 @@ export async function findHome(publik: Pick<pg.Pool, 'query'>): Promise<string |
     'select kode_wilayah from installation',
   )
   return rows[0]?.kode_wilayah ?? null
+}
+
+/** The regencies whose social office works here, with or without contact data. */
+export async function listStaffed(db: Database): Promise<string[]> {
+  const { rows } = await sql<{ kode: string }>`select distinct left(kode_wilayah, 4) as kode from penugasan
+    where peran in ('admin_kabkota', 'verifikator', 'kepala_opd') and length(kode_wilayah) >= 4 and ${inForce()}`.execute(
+    db.pekerja,
+  )
+  return rows.map(({ kode }) => kode)
 }
 
 /** The office of a village, for everybody; null while the village has not written it down. */

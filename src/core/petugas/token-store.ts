@@ -1,12 +1,15 @@
 import { sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
+import type { Database } from '../../platform/db/pool.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { hasKunci } from './kunci-store.ts'
 import { reachOf, recordPetugas } from './petugas-store.ts'
 import { requireOwnAccount } from './require-account.ts'
 import { derivedToken, hashToken, newToken } from './token.ts'
+
+export const UNNAMED_TOKEN = 'Token masuk'
 
 export interface NewToken {
   petugas_id: string
@@ -27,7 +30,7 @@ export interface NewToken {
  * impersonated with a token.
  */
 export async function createToken(act: Act, input: NewToken): Promise<string> {
-  const { petugas_id, hari, token_id, nama = 'Token masuk', peran = null } = input
+  const { petugas_id, hari, token_id, nama = UNNAMED_TOKEN, peran = null } = input
   const { keystore, actor } = act
   await requireOwnAccount(act, petugas_id)
   if (actor.petugas_id !== null && (await hasKunci(act, petugas_id)))
@@ -48,6 +51,14 @@ export async function hasToken({ tx }: Act, petugas_id: string): Promise<boolean
   const { rows } = await sql`select from petugas_token
     where petugas_id = ${petugas_id} and dicabut is null and kedaluwarsa > jam() limit 1`.execute(tx)
   return rows.length > 0
+}
+
+/** The refusal for a token that has run out. Null for any other: whoever holds a revoked one learns nothing. */
+export async function findExpiry(db: Database, token: string): Promise<Problem | null> {
+  const { rows } = await sql<{ habis_sejak: string }>`
+    select (kedaluwarsa at time zone 'Asia/Jakarta')::date as habis_sejak from petugas_token
+    where token_hash = ${hashToken(token)} and dicabut is null and kedaluwarsa <= jam()`.execute(db.petugas)
+  return rows[0] ? new Problem('sesi.tidak_ada', rows[0]) : null
 }
 
 /** Revokes all valid tokens of an officer that the caller could have created. Returns how many. */

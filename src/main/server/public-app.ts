@@ -1,5 +1,4 @@
 import type { FastifyInstance } from 'fastify'
-import type pg from 'pg'
 import { listGaps } from '../../platform/cadangan/list-gaps.ts'
 import { PracticeDoor } from '../../demo/latihan/latihan-pages.tsx'
 import { latihanRoutes } from '../../demo/latihan/latihan-routes.tsx'
@@ -12,7 +11,7 @@ import type { SignedIn } from '../../platform/http/session.ts'
 import type { SharedCounts } from '../../platform/http/shared-count.ts'
 import { openFileStore } from '../../platform/keys/file-store.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { findHome, listKantor } from '../../core/petugas/kantor-store.ts'
+import { findHome, listStaffed, listKantor } from '../../core/petugas/kantor-store.ts'
 import { findSignedIn } from '../../core/petugas/session-store.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
 import { openRegistryDoor } from '../../records/padan/registry-door.ts'
@@ -43,6 +42,7 @@ import { createHealthCheck } from './health.ts'
 import { messageRoutes } from './message-routes.ts'
 import { metricsRoute } from './metrics.ts'
 import { type KnownOffices, ServiceWatch } from './service-watch.ts'
+import { findExpiry } from '../../core/petugas/token-store.ts'
 import { tileRoutes } from '../../platform/http/tiles.ts'
 import { nullIfWorkerLost } from '../../platform/db/outage.ts'
 import { showEnteredDanger } from '../../channels/citizen/danger/show-entered.tsx'
@@ -67,7 +67,7 @@ export function createSetaraApp(
   const { wilayah, sharedCounts } = publik
   const nomorSms = findSmsNumber(config) || (setara.purpose === 'contoh' ? DEMO_SMS : '')
   const service = new ServiceWatch(
-    async () => ({ ...(await findOffices(db.publik, wilayah)), gaps: await listGaps(db.pools.pekerja) }),
+    async () => ({ ...(await findOffices(setara, wilayah)), gaps: await listGaps(db.pools.pekerja) }),
     nomorSms,
     (err) => log.warn({ err }, 'kantor'),
   )
@@ -78,6 +78,7 @@ export function createSetaraApp(
   return createApp({
     logger: log,
     findActor: (text, peran) => findActor(setara, text, peran),
+    findExpiry: (token) => findExpiry(db, token),
     checkHealth: createHealthCheck(setara),
     isDemo: setara.purpose !== 'nyata',
     isPractice: practice !== null,
@@ -102,14 +103,17 @@ export function createSetaraApp(
 }
 
 /** Those with contact data, and whose installation this is: the only one of them, or the one that was named when it was set up. */
-async function findOffices(publik: pg.Pool, wilayah: WilayahList): Promise<KnownOffices> {
+async function findOffices({ db, purpose }: Setara, wilayah: WilayahList): Promise<KnownOffices> {
+  const { publik } = db
   const list = await listKantor(publik).catch(nullIfWorkerLost)
   const kode_kabkota = list?.[0]?.kode_kabkota ?? (await findHome(publik))
   const served = await listLayanan(publik)
   const name = (kode: string) => ({ kode_kabkota: kode, nama: wilayah.nama(kode) })
   const layanan = served.includes(WHOLE_NATION) ? undefined : served.map(name)
   const unstaffed = (await publik.query<{ kode: string }>(UNSTAFFED_SQL)).rows.map(({ kode }) => kode)
-  return { list, home: kode_kabkota === null ? null : name(kode_kabkota), layanan, unstaffed }
+  // A demo is one regency's site: its others only give figures to compare.
+  const staffed = purpose === 'nyata' ? await listStaffed(db) : []
+  return { list, home: kode_kabkota === null ? null : name(kode_kabkota), layanan, unstaffed, staffed }
 }
 
 async function findActor({ db, keystore }: Setara, text: string, peran?: string): Promise<SignedIn | null> {

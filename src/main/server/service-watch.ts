@@ -11,11 +11,13 @@ export interface KnownOffices {
   home: Service['home']
   layanan?: Service['layanan']
   unstaffed?: Service['unstaffed']
+  /** The regencies whose social office works here. */
+  staffed?: readonly string[]
   gaps?: Service['gaps']
 }
 
 /**
- * Who runs the service, for the top of every page: the only office with contact data. An installation for several
+ * Who runs the service, for the top of every page: the office of the only regency. An installation for several
  * regencies has no single office, and its pages link to all. Read again when it is older than ten seconds, without
  * letting a page wait.
  */
@@ -46,9 +48,10 @@ export class ServiceWatch {
   async #read(): Promise<void> {
     this.#read_at = performance.now()
     try {
-      const { list, home, layanan, unstaffed, gaps = [] } = await this.#find()
-      const isOne = (list?.length ?? 0) < 2
+      const { list, home, layanan, unstaffed, staffed = [], gaps = [] } = await this.#find()
       const owner = list ? { kantor: list[0] ?? null, home } : this.#known
+      const named = [owner.home ?? [], list ?? [], layanan ?? []].flat().map((one) => one.kode_kabkota)
+      const isOne = new Set([...named, ...staffed]).size < 2
       this.#known = {
         kantor: isOne ? owner.kantor : null,
         home: isOne ? owner.home : null,

@@ -9,12 +9,13 @@ import { addErrorHandler, answerBadAddress } from './error-handler.ts'
 import { addStyleRoute, addHeaders } from './headers.ts'
 import { addHealthRoute, type Health } from './health.ts'
 import { addUploadLimit, TIME_LIMITS, type UploadLimits } from './upload-limit.ts'
-import { addSession, type FindActor } from './session.ts'
+import { addSession, type FindActor, type FindExpiry } from './session.ts'
 
 export interface AppDeps {
   /** Writes only declared fields and no personal data (created in main). */
   logger: FastifyBaseLogger
   findActor: FindActor
+  findExpiry?: FindExpiry
   checkHealth: () => Promise<Health>
   /** All routes except /sehat and the style sheet. main puts this list together. */
   routes: readonly ((app: FastifyInstance) => void)[]
@@ -68,7 +69,7 @@ export function createApp(deps: AppDeps): FastifyInstance {
   addErrorHandler(app)
   addNetworkLimit(app, deps.perMinute ?? REQUESTS_A_MINUTE)
   addUploadLimit(app, BODY_LIMIT_BYTES, deps.uploads)
-  addSession(app, deps.findActor)
+  addSession(app, deps.findActor, deps.findExpiry)
   addHealthRoute(app, deps.checkHealth)
   addStyleRoute(app)
   for (const route of deps.routes) route(app)

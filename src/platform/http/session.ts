@@ -21,6 +21,9 @@ export interface SignedIn extends Actor {
  */
 export type FindActor = (credential: string, peran?: string) => Promise<SignedIn | null>
 
+/** The refusal for a token that has run out; null for any other. */
+export type FindExpiry = (token: string) => Promise<Problem | null>
+
 declare module 'fastify' {
   interface FastifyRequest {
     actor: SignedIn | null
@@ -46,16 +49,16 @@ const OFFICERS_PATH = /^(?:\/(?:en|jv|su))?\/petugas(?:\/|$|\?)/
  * every path (sesi.asal_lain): otherwise a foreign page could let its readers continue somebody else's form, or sign
  * them in as somebody else.
  */
-export function addSession(app: FastifyInstance, findActor: FindActor): void {
+export function addSession(app: FastifyInstance, findActor: FindActor, findExpiry?: FindExpiry): void {
   app.decorateRequest('actor', null)
   app.addHook('onRequest', async (request) => {
     if (request.routeOptions.config.isForMitra) return
     const { authorization, 'setara-peran': peran } = request.headers
     if (authorization !== undefined) {
       const token = BEARER.exec(authorization)?.[1]
-      request.actor =
-        token === undefined ? null : await findActor(token, typeof peran === 'string' ? peran : undefined)
-      if (request.actor === null) throw new Problem('sesi.tidak_ada')
+      if (token === undefined) throw new Problem('sesi.tidak_ada')
+      request.actor = await findActor(token, typeof peran === 'string' ? peran : undefined)
+      if (request.actor === null) throw (await findExpiry?.(token)) ?? new Problem('sesi.tidak_ada')
       return
     }
     const isOfficers = OFFICERS_PATH.test(request.url)

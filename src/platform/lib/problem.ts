@@ -42,25 +42,31 @@ export function describeProblem({
   langkah,
   data = {},
 }: ProblemTexts & { code: ProblemCode; data?: Problem['data'] }): ProblemTexts {
-  const said = readTexts(code, (key) => sayText(key, data))
+  const said = readTexts(code, (key) => sayText(key, data), data)
   return {
     pesan: pesan === formatPesan(code, data) ? said.pesan : pesan,
-    langkah: langkah === PROBLEMS[code].langkah ? said.langkah : langkah,
+    langkah: langkah === readIndonesian(code, data).langkah ? said.langkah : langkah,
   }
 }
 
 /** The Indonesian message, with the amount or number that it names. */
 function formatPesan(code: ProblemCode, data: Problem['data']): string {
-  const { pesan } = PROBLEMS[code]
+  const { pesan } = readIndonesian(code, data)
   const names = [...pesan.matchAll(/\{(\w+)/g)].map(([, name = '']) => name)
   return names.length > 0
     ? fill(pesan, Object.fromEntries(names.map((name) => [name, data[name] ?? ''])))
     : pesan
 }
 
-function readTexts(code: string, read: (key: TextKey) => string): ProblemTexts {
-  const keyOf = (part: keyof ProblemTexts) => `masalah.${RENAMED[code] ?? code}.${part}` as TextKey
-  return { pesan: read(keyOf('pesan')), langkah: read(keyOf('langkah')) }
+function readIndonesian(code: ProblemCode, data: Problem['data']): ProblemTexts {
+  return 'habis_sejak' in data ? readTexts(code, (key) => textOf('id', key), data) : PROBLEMS[code]
+}
+
+/** With `data.habis_sejak` a credential has expired. That has texts of its own, under the code that programs know. */
+function readTexts(code: string, read: (key: TextKey) => string, data: Problem['data'] = {}): ProblemTexts {
+  const [pesan, langkah] = 'habis_sejak' in data ? ['pesan_habis', 'langkah_habis'] : ['pesan', 'langkah']
+  const keyOf = (part: string) => `masalah.${RENAMED[code] ?? code}.${part}` as TextKey
+  return { pesan: read(keyOf(pesan)), langkah: read(keyOf(langkah)) }
 }
 
 /** A failure from the catalogue. `data` holds codes and counts for the caller, never personal data. */
@@ -82,7 +88,7 @@ export class Problem extends Error {
     this.name = 'Problem'
     this.code = code
     this.status = PROBLEMS[code].status
-    this.langkah = PROBLEMS[code].langkah
+    this.langkah = readIndonesian(code, data).langkah
     this.data = data
     this.fields = data.isian === undefined ? fields : { [data.isian]: `masalah.${code}` }
   }

@@ -168,8 +168,10 @@ export function PasswordFields(props: FieldsProps & { autocomplete: 'current-pas
 }
 
 /** Opening a program's token in a browser. */
-export function TokenPage({ context, isWrong }: { context: PageContext; isWrong: boolean }) {
-  const galat = say('masuk.token_salah')
+export function TokenPage(props: { context: PageContext; isWrong: boolean; expiry?: Problem | null }) {
+  const { context, isWrong, expiry } = props
+  const said = expiry && describeProblem(expiry)
+  const galat = said ? `${said.pesan} ${said.langkah}` : say('masuk.token_salah')
   return (
     <DoorPage context={context} judul={say('masuk.token')}>
       {isWrong && <ErrorSummary title={say('masuk.galat')} list={[{ text: galat, href: '#token' }]} />}

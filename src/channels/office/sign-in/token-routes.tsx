@@ -5,6 +5,7 @@ import type { ActDeps } from '../../../platform/audit/act.ts'
 import { redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { startSession } from '../../../core/petugas/session-store.ts'
+import { findExpiry } from '../../../core/petugas/token-store.ts'
 import { TokenPage } from './sign-in-pages.tsx'
 import { enter, sendDoor } from './sign-in-routes.tsx'
 
@@ -23,8 +24,14 @@ export function tokenRoutes({ db }: Pick<ActDeps, 'db'>): (app: FastifyInstance)
     )
     // No limit of its own: 256 random bits can't be guessed.
     routes.post(PATH, { schema: { body: Token } }, async (request, reply) => {
-      const begun = await startSession(db, request.body.token.trim())
-      if (begun === null) return sendDoor(reply, <TokenPage context={pageContext(request)} isWrong />, 422)
+      const token = request.body.token.trim()
+      const begun = await startSession(db, token)
+      if (begun === null)
+        return sendDoor(
+          reply,
+          <TokenPage context={pageContext(request)} isWrong expiry={await findExpiry(db, token)} />,
+          422,
+        )
       return sendAnswer(reply, redirectAnswer(await enter(db, request, reply, begun)))
     })
   }
