@@ -7,6 +7,8 @@ export interface MailServer {
   /** Messages as they were sent, with their head. */
   taken: string[]
   isDown: boolean
+  /** Refuses a sender outside this domain. */
+  domain?: string
   close(): void
 }
 
@@ -17,7 +19,9 @@ export async function createMailServer(): Promise<MailServer> {
     socket.on('error', () => {})
     say(mail.isDown ? '421 later' : '220 ready')
     createInterface({ input: socket }).on('line', (line) => {
-      if (message === null) {
+      if (mail.domain && line.startsWith('MAIL FROM') && !line.includes(`@${mail.domain}>`))
+        say('553 not ours')
+      else if (message === null) {
         if (line === 'DATA') message = []
         say(line === 'DATA' ? '354 go on' : '250 ok')
       } else if (line === '.') {

@@ -49,7 +49,7 @@ async function findUnused({ tx }: Pick<Act, 'tx'>, doubted: readonly string[]): 
 }
 
 /** An office that has written its own version of the example has made it a real programme. */
-function isExample(kode: string): boolean {
+export function isExample(kode: string): boolean {
   return kode === EXAMPLE && PROGRAMS.filter(({ program }) => program === kode).length === 1
 }
 

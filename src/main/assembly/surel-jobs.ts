@@ -11,7 +11,7 @@ import { TEST_JOB, TestInput } from '../../channels/office/kantor/sambungan-acts
 import { isSynthetic, type WithPurpose } from '../../core/kabar/testers.ts'
 import { URGENT_JOB } from '../../core/perkara/write-steps.ts'
 import { Surel, SUREL_JOB } from '../../core/petugas/surel.ts'
-import { openSurel } from '../../core/petugas/surel-link.ts'
+import { openConfiguredSurel } from '../settings/surel-sender.ts'
 import { ACTS } from './features.ts'
 import type { Job } from '../../core/perkara/declare-feature.ts'
 import { readOrigin } from '../settings/origin.ts'
@@ -24,7 +24,7 @@ type Deps = ActDeps & Pick<Setara, 'config'> & WithPurpose
 /** E-mail to officers, and trying the services that this installation calls. */
 export function createSurelJobs(setara: Deps, sistem: Actor): Readonly<Record<string, Job>> {
   const { config, db, keystore } = setara
-  const link = config.surel === '' ? null : openSurel({ alamat: config.surel, dari: config.surel_dari })
+  const link = config.surel === '' ? null : openConfiguredSurel(config)
   const kirim: Job = {
     about: 'Sends one e-mail to an officer.',
     run: async (isi) => {

@@ -4,7 +4,7 @@ import { SmppLink } from '../../channels/citizen/sms/smpp-link.ts'
 import type { Sambungan } from '../../platform/db/sambungan.ts'
 import { say } from '../../platform/lib/language.ts'
 import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
-import { openSurel } from '../../core/petugas/surel-link.ts'
+import { openConfiguredSurel } from '../settings/surel-sender.ts'
 import type { Config } from '../settings/config.ts'
 import { tryDukcapil } from '../adapters/padan-deps.ts'
 import { gatewayOf, smppOf, whatsappOf } from '../settings/carriers.ts'
@@ -25,7 +25,7 @@ export async function trySambungan(
     await tryDukcapil(config)
   } else if (sambungan === 'surel') {
     if (config.surel === '') return false
-    const surel = openSurel({ alamat: config.surel, dari: config.surel_dari })
+    const surel = openConfiguredSurel(config)
     await (ke === '' ? surel.check() : surel.send({ id, ke, ...text }))
   } else if (sambungan === 'whatsapp') {
     const whatsapp = whatsappOf(config)

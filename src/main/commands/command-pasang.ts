@@ -62,7 +62,11 @@ export async function run({ config, options }: CommandInput): Promise<void> {
       ANSWERS.alamat(typed || before),
     )
     storeAddress(config, address)
-    await askSambungan(config.data, terminal)
+    const { kontak } = await readInstallation(setara)
+    await askSambungan({ ...config, alamat: address.alamat }, terminal, {
+      kontak,
+      isHuman: process.stdin.isTTY,
+    })
     const link = await askAdmin(setara, { wilayah, alamat: address.alamat }, terminal)
     if (!hasRecipient(config.data)) await showRecoveryKey(config.data, terminal)
     console.log(tellNext(config.data, address, link, reach))

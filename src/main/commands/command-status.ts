@@ -45,9 +45,11 @@ async function readChecks(config: Config): Promise<Check[]> {
   const records = await askDatabase(url, async (client) => {
     const { rows } = await client.query<{ jenis: Purpose }>('select jenis from installation')
     purpose = rows[0]?.jenis ?? purpose
-    return readRecords(client)
+    return readRecords(client, config)
   })
-  return judgeStatus({ config: confineRegistry(config, purpose), purpose }, records, folders)
+  return judgeStatus({ config: confineRegistry(config, purpose), purpose }, records, folders, {
+    hasNames: true,
+  })
 }
 
 /** Only the command asks this: a page that is shown has a site, and a worker may run on another machine. */

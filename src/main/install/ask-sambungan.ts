@@ -1,16 +1,23 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { Sambungan } from '../../platform/db/sambungan.ts'
 import { describeError } from '../../platform/lib/describe-error.ts'
-import { readConfig } from '../settings/config.ts'
+import { type Config, readConfig } from '../settings/config.ts'
 import { readSettings, writeSettings } from '../settings/settings-file.ts'
 import type { Terminal } from '../adapters/terminal.ts'
 import { trySambungan } from '../assembly/try-sambungan.ts'
+import { askSender, trySender } from './ask-sender.ts'
 
 /**
- * Dukcapil, e-mail and SMS, now or later. Each answer is tried before it is stored: it connects and signs in, and sends
- * nothing to anybody.
+ * Dukcapil, e-mail and SMS, now or later. Each answer is tried before it is stored: it connects and signs in. Only
+ * e-mail sends a test message, by default to the address in the operator's `kontak`.
  */
-export async function askSambungan(home: string, { ask }: Terminal): Promise<void> {
+export async function askSambungan(
+  config: Config,
+  terminal: Terminal,
+  { kontak, isHuman }: { kontak: string | null; isHuman: boolean },
+): Promise<void> {
+  const { ask } = terminal
+  const home = config.data
   const isNow = await ask('Sambungkan Dukcapil, surel, dan SMS sekarang? [nanti]', (typed) =>
     /^y/i.test(typed),
   )
@@ -19,9 +26,11 @@ export async function askSambungan(home: string, { ask }: Terminal): Promise<voi
   await ask('Dukcapil, misalnya https://nama:sandi@host/dukcapil/get_json/INSTANSI/METODE:', (typed) =>
     connect(home, 'dukcapil', typed, { SETARA_DUKCAPIL_URL: typed }),
   )
-  await ask('Server surel, misalnya smtps://nama:sandi@host:', (typed) =>
-    connect(home, 'surel', typed, { SETARA_SUREL: typed }),
-  )
+  const surel = await ask('Server surel, misalnya smtps://nama:sandi@host:', async (typed) => {
+    await connect(home, 'surel', typed, { SETARA_SUREL: typed })
+    return typed
+  })
+  if (surel !== '') await (isHuman ? askSender : trySender)({ ...config, surel }, kontak, terminal)
   const nomor = await ask('Nomor yang dikirimi SMS oleh warga:', (typed) => typed)
   if (nomor === '') return
   await ask('Operator SMS (SMPP), misalnya smpp://nama:sandi@host:2775:', (typed) =>
@@ -59,5 +68,5 @@ async function connect(
     )
   }
   writeSettings(home, settings)
-  console.log('  Terhubung.')
+  if (sambungan !== 'surel') console.log('  Terhubung.')
 }

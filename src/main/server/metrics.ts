@@ -5,7 +5,7 @@ import { outageOf } from '../../platform/db/outage.ts'
 import { SAMBUNGAN } from '../../platform/db/sambungan.ts'
 import { VERSI } from '../../platform/lib/version.ts'
 import { isInner } from '../../benefits/mitra/alamat-balik.ts'
-import { watchCertificate } from '../settings/check-address.ts'
+import { findCertificateSeconds } from '../settings/check-address.ts'
 import { type Check, LEVELS } from '../status/check.ts'
 import { judgeStatus } from '../status/judge-status.ts'
 import { readFolders } from '../status/read-folders.ts'
@@ -26,7 +26,6 @@ export function metricsRoute(
 ): (app: FastifyInstance) => void {
   return (app) => {
     const answers = new Map<string, number>()
-    const certificate = watchCertificate(setara.config.alamat)
     app.addHook('onResponse', async (_request, { statusCode }) => {
       const kind = `${Math.floor(statusCode / 100)}xx`
       answers.set(kind, (answers.get(kind) ?? 0) + 1)
@@ -35,6 +34,7 @@ export function metricsRoute(
       if (!isFromInside(request)) return reply.callNotFound()
       const folders = await readFolders(setara.config)
       const work = await Promise.race([readWork(setara), sleep(LIMIT_MS, null, { ref: false })])
+      const certificate_s = await findCertificateSeconds(setara.config.alamat)
       const down = isKnownCitus() ? outageOf(setara.db.publik).down : null
       const samples: Sample[] = [
         ['setara_info', 'Version of the program.', 1, `version="${VERSI}"`],
@@ -43,7 +43,7 @@ export function metricsRoute(
           'Free space where the program keeps its data.',
           folders.home.disk?.free_bytes ?? null,
         ],
-        ['setara_certificate_seconds', 'Time until the certificate of the site ends.', certificate()],
+        ['setara_certificate_seconds', 'Time until the certificate of the site ends.', certificate_s],
         ['setara_database_up', 'Whether the database answers.', work ? 1 : 0],
         ['setara_cluster_workers_down', 'Workers of the Citus cluster that do not answer.', down],
         ...(work ? [...tellRecords(work.records), ...work.windows.flatMap(tellWindow)] : []),
@@ -72,7 +72,10 @@ async function readWork(
     // A silent worker takes longer than Prometheus waits. The next reading knows of it.
     await Promise.race([outage.look(), sleep(LIMIT_MS / 4, null, { ref: false })])
     return {
-      records: await readRecords(setara.db.pools.pekerja, { triesNodes: false }),
+      records: await readRecords(setara.db.pools.pekerja, setara.config, {
+        nodesDown: outage.down,
+        isHurried: true,
+      }),
       windows: outage.down > 0 ? [] : await readWindows(setara),
     }
   } catch (err) {

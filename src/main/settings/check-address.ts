@@ -1,4 +1,5 @@
 import { lookup } from 'node:dns/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from 'node:tls'
 import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
@@ -39,6 +40,7 @@ async function checkCertificate(host: string, port: number): Promise<string> {
 interface Certificate {
   /** Why browsers refuse it; '' when they accept it. */
   galat: string
+  mulai: Date
   sampai: Date
 }
 
@@ -52,7 +54,8 @@ function readCertificate(host: string, port: number): Promise<Certificate | null
     }
     socket.once('secureConnect', () => {
       const galat = socket.authorized ? '' : String(socket.authorizationError)
-      end({ galat, sampai: new Date(socket.getPeerCertificate().valid_to) })
+      const { valid_from, valid_to } = socket.getPeerCertificate()
+      end({ galat, mulai: new Date(valid_from), sampai: new Date(valid_to) })
     })
     socket.once('error', () => end(null))
     socket.once('timeout', () => end(null))
@@ -61,22 +64,25 @@ function readCertificate(host: string, port: number): Promise<Certificate | null
 
 const KEEP_MS = HOUR_MS
 
-/**
- * Looks once an hour how long the site's certificate is still valid, without letting anybody wait. Returns the seconds:
- * 0 when browsers refuse it; null when it is not known yet, or there is none.
- */
-export function watchCertificate(alamat: string): () => number | null {
-  const { protocol, hostname, port } = new URL(alamat)
-  let known: Certificate | null = null
-  let read_at = -Infinity
-  return () => {
-    if (protocol === 'https:' && performance.now() - read_at > KEEP_MS) {
-      read_at = performance.now()
-      void readCertificate(hostname, Number(port || 443)).then((found) => {
-        known = found
-      })
-    }
-    if (known === null) return null
-    return known.galat === '' ? Math.round((known.sampai.getTime() - Date.now()) / 1000) : 0
+let kept:
+  | { alamat: string; read_at: number; reading: Promise<Certificate | null>; before: Certificate | null }
+  | undefined
+
+/** The site's certificate, read once an hour; null without one. Who is hurried gets the last one that is known. */
+export async function findCertificate(alamat: string, isHurried: boolean): Promise<Certificate | null> {
+  const url = URL.parse(alamat)
+  if (url?.protocol !== 'https:') return null
+  if (kept?.alamat !== alamat || performance.now() - kept.read_at > KEEP_MS) {
+    const before = kept?.alamat === alamat ? await kept.reading : null
+    const reading = readCertificate(url.hostname, Number(url.port || 443)).catch(() => null)
+    kept = { alamat, read_at: performance.now(), reading, before }
   }
+  return isHurried ? Promise.race([kept.reading, sleep(0, kept.before)]) : kept.reading
+}
+
+/** Seconds for which the site's certificate is still valid: 0 when browsers refuse it; null when none is known. */
+export async function findCertificateSeconds(alamat: string): Promise<number | null> {
+  const known = await findCertificate(alamat, true)
+  if (known === null) return null
+  return known.galat === '' ? Math.round((known.sampai.getTime() - Date.now()) / 1000) : 0
 }

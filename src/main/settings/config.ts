@@ -14,6 +14,8 @@ import {
 } from './setting.ts'
 import { chooseBahasa } from './terminal-language.mjs'
 
+export const NO_SENDER = 'Setara <setara@localhost>'
+
 /** All settings. docs/operasi/konfigurasi.md is generated from this list. */
 const SETTINGS = {
   data: textSetting(
@@ -267,8 +269,8 @@ const SETTINGS = {
   ),
   surel_dari: textSetting(
     'SETARA_SUREL_DARI',
-    'Setara <setara@localhost>',
-    'Pengirim yang tertulis pada surel itu.',
+    NO_SENDER,
+    'Pengirim surel itu. Selama masih bawaan: nama pengguna di `SETARA_SUREL` bila berupa alamat surel, atau `setara@` dengan nama host `SETARA_ALAMAT`.',
   ),
   pool_petugas: numberSetting('SETARA_POOL_PETUGAS', 10, 'Sambungan basis data untuk petugas', 1, 90),
   pool_pekerja: numberSetting('SETARA_POOL_PEKERJA', 8, 'Sambungan basis data untuk pekerjaan latar', 1, 90),

@@ -5,7 +5,7 @@ import { formatPukul } from '../../platform/lib/words/format.ts'
 export const LEVELS = ['good', 'warn', 'bad'] as const
 export type Level = (typeof LEVELS)[number]
 
-/** One line of the installation's status. Its texts hold codes, times and folders: no secret, and nothing about a person. */
+/** One line of the installation's status. Its texts hold codes, times and folders: no secret, and nothing about a citizen. */
 export interface Check {
   /** The same in every language and version. */
   id: string

@@ -12,19 +12,23 @@ export async function takeTurn(client: pg.Client): Promise<boolean> {
   return rows[0]?.is_ours === true
 }
 
-/** Ids of the checks whose present fault has been mailed. */
-export async function listMailed(client: pg.Client): Promise<string[]> {
-  const { rows } = await client.query<{ nama: string }>(`select nama from gangguan where ${IS_CURRENT}`)
-  return rows.map((row) => row.nama)
+/** When each present fault was last mailed, in milliseconds since 1970. */
+export type Mailed = ReadonlyMap<string, number>
+
+export async function readMailed(client: pg.Client): Promise<Mailed> {
+  const { rows } = await client.query<{ nama: string; waktu: Date }>(
+    `select nama, coalesce(dikabarkan, terlihat) as waktu from gangguan where ${IS_CURRENT}`,
+  )
+  return new Map(rows.map(({ nama, waktu }) => [nama, waktu.getTime()]))
 }
 
 /** Notes that these mailed faults still last. */
-export async function saveMailed(client: pg.Client, ids: readonly string[]): Promise<void> {
-  for (const id of ids)
+export async function saveMailed(client: pg.Client, mailed: Mailed): Promise<void> {
+  for (const [nama, time] of mailed)
     await client.query(
-      `insert into gangguan (nama, terlihat) values ($1, now())
-     on conflict (nama) do update set terlihat = excluded.terlihat`,
-      [id],
+      `insert into gangguan (nama, terlihat, dikabarkan) values ($1, now(), $2)
+     on conflict (nama) do update set terlihat = excluded.terlihat, dikabarkan = excluded.dikabarkan`,
+      [nama, new Date(time)],
     )
   await client.query(`delete from gangguan where not (${IS_CURRENT})`)
 }

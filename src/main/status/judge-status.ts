@@ -2,6 +2,7 @@ import { say } from '../../platform/lib/language.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { type Check, createCheck, type Finding } from './check.ts'
 import { judgeBackup, judgeTrial } from './judge-backups.ts'
+import { judgeEndings } from './judge-endings.ts'
 import { judgeSambungan } from './judge-sambungan.ts'
 import type { Folders } from './read-folders.ts'
 import type { Queue, Records } from './read-records.ts'
@@ -21,6 +22,7 @@ export function judgeStatus(
   { config, purpose }: Pick<Setara, 'config' | 'purpose'>,
   records: Records | Unread,
   folders: Folders,
+  { hasNames = false } = {},
 ): Check[] {
   const check = (id: string, ...findings: Finding[]) => createCheck(id, say(`mesin.nama.${id}`), findings)
   const space = check('space', ...judgeSpace(folders))
@@ -37,6 +39,7 @@ export function judgeStatus(
     check('jobs', judgeJobs(records.queue)),
     ...(purpose === 'nyata' ? backups : []),
     space,
+    ...(purpose === 'nyata' ? [check('expiry', ...judgeEndings(records.endings, hasNames))] : []),
     // a demo starts a civil registry of its own, which the settings don't name
     ...judgeSambungan(config, records, purpose === 'nyata').filter(
       ({ isUnused }) => purpose === 'nyata' || !isUnused,

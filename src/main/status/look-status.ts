@@ -9,7 +9,7 @@ import { readRecords } from './read-records.ts'
 export async function lookStatus(setara: Pick<Setara, 'db' | 'config' | 'purpose'>): Promise<MachineLine[]> {
   const checks = judgeStatus(
     setara,
-    await readRecords(setara.db.pools.pekerja),
+    await readRecords(setara.db.pools.pekerja, setara.config, { isHurried: true }),
     await readFolders(setara.config),
   )
   return sortWorstFirst(checks).map((check) => ({

@@ -2,9 +2,12 @@ import type pg from 'pg'
 import { WORK_LOCK } from '../worker/worker-presence.ts'
 import { type NodeState, tryWorkers } from '../../platform/db/cluster-state.ts'
 import { hasCitus } from '../../platform/db/cluster-nodes.ts'
+import type { Config } from '../settings/config.ts'
+import { listAddresses } from '../settings/surel-sender.ts'
+import type { Endings } from './judge-endings.ts'
+import { readEndings } from './read-endings.ts'
 
 const TODAY = `(jam() at time zone 'Asia/Jakarta')::date`
-const ADDRESS = /[\w.+-]+@[\w-]+(?:\.[\w-]+)+/g
 
 type Reader = Pick<pg.ClientBase, 'query'>
 
@@ -20,6 +23,7 @@ export interface Records {
   recipients: string[]
   /** The workers of a Citus cluster. */
   nodes: NodeState[]
+  endings: Endings
 }
 
 export interface Queue {
@@ -52,8 +56,12 @@ export interface Service {
   gagal_sejak: Date
 }
 
-/** Reads as setara_pekerja, and writes nothing. `triesNodes` takes seconds while a Citus worker is silent. */
-export async function readRecords(pekerja: Reader, { triesNodes = true } = {}): Promise<Records> {
+/** Reads as setara_pekerja, and writes nothing. Without `nodesDown` it tries Citus's workers, and a silent one takes seconds. */
+export async function readRecords(
+  pekerja: Reader,
+  config: Config,
+  { nodesDown, isHurried = false }: { nodesDown?: number; isHurried?: boolean } = {},
+): Promise<Records> {
   const { now, ...queue } = await readQueue(pekerja)
   // a backup from a clock that was ahead would hide that backups have stopped
   const outcomes = await pekerja.query<Outcome>(
@@ -69,13 +77,16 @@ export async function readRecords(pekerja: Reader, { triesNodes = true } = {}): 
        coalesce(galat, galat_terakhir) as galat_terakhir, coalesce(gagal_sejak, waktu) as gagal_sejak
      from sambungan`,
   )
+  const nodes = nodesDown === undefined && (await hasCitus(pekerja)) ? await tryWorkers(pekerja) : []
+  const hasOutage = Boolean(nodesDown) || nodes.some(({ isUp }) => !isUp)
   return {
     now,
     queue,
     outcomes: outcomes.rows,
     services: services.rows,
     recipients: await listRecipients(pekerja),
-    nodes: triesNodes && (await hasCitus(pekerja)) ? await tryWorkers(pekerja) : [],
+    nodes,
+    endings: await readEndings(pekerja, config, { hasOutage, isHurried }),
   }
 }
 
@@ -109,7 +120,7 @@ async function listRecipients(pekerja: Reader): Promise<string[]> {
        and g.mulai <= ${TODAY} and (g.sampai is null or g.sampai > ${TODAY})`,
     [kode_wilayah ?? ''],
   )
-  return [...new Set([...(kontak?.match(ADDRESS) ?? []), ...rows.map((row) => row.surel)])]
+  return [...new Set([...listAddresses(kontak), ...rows.map((row) => row.surel)])]
 }
 
 export function findLastGood({ outcomes }: Records, jenis: Outcome['jenis']): Outcome | undefined {

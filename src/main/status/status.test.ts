@@ -12,6 +12,7 @@ import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { nameCadangan } from '../../platform/cadangan/create-cadangan.ts'
 import { recordFailure } from '../../platform/cadangan/record-outcome.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { tokenPetugas } from '../../core/petugas/petugas-command.ts'
 import { changeSurel } from '../../core/petugas/surel.ts'
 import { startDukcapil } from '../../demo/simulasi/dukcapil-server.ts'
@@ -260,6 +261,25 @@ test('a database that has gone is mailed once, without it', async () => {
   assert.match(told[0] ?? '', /\[gangguan\] Basis data\s+Tidak bisa dibaca \(3D000\)/)
   urls.setara_pekerja = whole.urls.setara_pekerja
   assert.deepEqual(await look(2, watch), [], 'the other faults are no news')
+})
+
+test('a lasting fault is mailed again each day, by one process', async (t) => {
+  const both = [new StatusWatch(whole), new StatusWatch(whole)]
+  t.mock.timers.enable({ apis: ['Date'], now: Date.now() + 23 * HOUR_MS })
+  assert.deepEqual(await look(2, ...both), [])
+  t.mock.timers.tick(HOUR_MS)
+  assert.equal((await look(3, ...both)).length, 2)
+})
+
+test('what ends soon is mailed with its next step, although it is only a warning', async () => {
+  const watch = new StatusWatch(whole)
+  await owner.query('update gangguan set dikabarkan = now()')
+  assert.deepEqual(await look(2, watch), [])
+  await owner.query(`update penugasan set sampai = '2026-12-01' where peran = 'camat'`)
+  const told = await look(3, watch)
+  assert.equal(told.length, 2)
+  assert.match(told[0] ?? '', /\[periksa\] Masa berlaku\s+1 peran petugas .*Angkat lagi/)
+  assert.doesNotMatch(told.join(), /darma/)
 })
 
 test('/log is a page, beside the log’s own files', async () => {
