@@ -6265,6 +6265,7 @@ grant insert, update (isi) on kebutuhan to setara_pekerja, setara_petugas;
 create table gangguan (
   nama text not null,
   terlihat timestamptz not null,
+  dikabarkan timestamptz,
   primary key (nama)
 );
 grant delete, insert, select, update on gangguan to setara_pekerja;

@@ -560,6 +560,7 @@ export const COLUMNS = {
   gangguan: {
     nama: 'text',
     terlihat: 'timestamp with time zone',
+    dikabarkan: 'timestamp with time zone',
   },
   hak: {
     tempat_id: 'uuid',

@@ -607,6 +607,7 @@ export interface FotoHunian {
 export interface Gangguan {
   nama: string
   terlihat: Date
+  dikabarkan: Date | null
 }
 
 export interface Hak {
