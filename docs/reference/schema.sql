@@ -7200,6 +7200,14 @@ grant insert, select on rancangan_catatan to setara_nasional, setara_pekerja, se
 grant select (catatan_id, program, urutan, jenis, rancangan_id, putusan_id, isi, versi, kode_wilayah,
     waktu) on rancangan_catatan to setara_publik;
 
+create table pesan_terkirim (
+  pesan_id uuid not null,
+  waktu timestamptz default jam() not null,
+  primary key (pesan_id)
+);
+create policy pekerja on pesan_terkirim to setara_pekerja using true;
+grant insert, select on pesan_terkirim to setara_pekerja;
+
 create or replace function sebar(tabel regclass, kolom text default null) returns void language plpgsql as $$
 begin
   if not exists (select from pg_extension where extname = 'citus') then return; end if;
@@ -8477,3 +8485,16 @@ begin
   return coalesce(anggota, '{}');
 end $$;
 -- may call it: setara_nasional, setara_petugas
+
+create or replace function hapus_sisa() returns void language plpgsql security definer set search_path to 'pg_catalog' as $$
+declare kini timestamptz := public.jam();
+begin
+  delete from public.pesan_terkirim where waktu < kini - interval '7 days';
+  delete from public.pendamping_sesi where mulai < kini - interval '1 day';
+  delete from public.tiket_gagal where terakhir < kini - interval '1 day';
+  -- The queue takes the key from a scheduled run that the next one overtakes, and keeps it for ever if it then fails.
+  delete from graphile_worker._private_jobs
+  where payload -> '_cron' is not null and key is null and attempts >= max_attempts and locked_at is null
+    and run_at < now() - interval '1 day';
+end $$;
+-- may call it: setara_pekerja

@@ -23,7 +23,7 @@ export const Surel = Type.Object({
 })
 
 /**
- * Sends it when this act is committed; without a mail server nothing is sent. The same id again before that is still one
+ * Sends it when this act is committed; without a mail server nothing is sent. The same id again within a week is still one
  * message.
  */
 export async function sendSurel(

@@ -5,7 +5,7 @@ import { NASIONAL } from '../../platform/audit/entry.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { say } from '../../platform/lib/language.ts'
-import { uuidFrom } from '../../platform/lib/uuid.ts'
+import { uuid7 } from '../../platform/lib/uuid.ts'
 import { chooseDesk, listDesks } from './find-desk.ts'
 import { KEPT_DAYS, type Pembaca, READERS } from './pertolongan.ts'
 import { reviewSilences } from './review-silences.ts'
@@ -61,7 +61,7 @@ async function notifyDesks(act: Act, desks: readonly Desk[], news: 'baru' | 'ter
     ),
   )
   for (const ke of new Set(told.map((row) => row.surel)))
-    await sendSurel(act, uuidFrom('pertolongan', news, ke), {
+    await sendSurel(act, uuid7(act.now), {
       ke,
       judul: say(`surel.pertolongan.${news}`),
       teks: say('surel.pertolongan.isi', { alamat: `${act.asal?.origin ?? ''}/petugas/pertolongan` }),

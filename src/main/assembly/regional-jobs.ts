@@ -67,6 +67,7 @@ export const COORDINATOR_JOBS: ReadonlySet<string> = new Set([
   'pertolongan.pantau',
   'pertolongan.terima',
   'sambungan.uji',
+  'sisa.hapus',
   'sms.bersih',
   'surel.kirim',
 ])

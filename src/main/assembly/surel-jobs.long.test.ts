@@ -64,6 +64,17 @@ test('three days and one day before a window ends, and when work is due, who wan
   ])
 })
 
+test('a reminder goes once, also when its job runs again, or the mail server’s state can’t be noted', async () => {
+  await testDb.setJam('2026-11-18T08:00:00+07:00')
+  await testDb.owner.query('alter table sambungan add constraint uji check (false) not valid')
+  for (const key of ['first', 'retry']) {
+    await act(regency, 'sistem', ({ tx }) => enqueue(tx, { nama: REMIND_JOB, isi: {}, key }))
+    await work()
+  }
+  await testDb.owner.query('alter table sambungan drop constraint uji')
+  assert.equal(mail.taken.splice(0).filter((message) => message.includes('To: budi@')).length, 1)
+})
+
 test('an emergency is told at once, also at night, to who can decide it, and never about whom', async () => {
   await testDb.setJam('2026-11-21T22:10:00+07:00')
   const request = async (nama: string, keperluan: 'kronis' | 'darurat') => {

@@ -1,6 +1,7 @@
 import { Value } from 'typebox/value'
 import type { ActDeps } from '../../platform/audit/act.ts'
 import { callNoted, noteSambungan } from '../../platform/db/sambungan.ts'
+import { sendOnce } from '../../platform/db/send-once.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { openJob, type SealedJob } from '../../platform/keys/sealed-job.ts'
 import { say } from '../../platform/lib/language.ts'
@@ -36,7 +37,9 @@ export function createSurelJobs(setara: Deps, sistem: Actor): Readonly<Record<st
         if (!surel.isAsked) return
         surel.judul = say('surel.buatan', { judul: surel.judul })
       }
-      await callNoted(db.pools.pekerja, 'surel', () => link.send({ ...surel, id: job.id }))
+      await sendOnce(db.pools.pekerja, job.id, () =>
+        callNoted(db.pools.pekerja, 'surel', () => link.send({ ...surel, id: job.id })),
+      )
     },
   }
   const asal = readOrigin(config)

@@ -2504,6 +2504,10 @@ export const COLUMNS = {
     pesan_bi: 'bytea',
     kedaluwarsa: 'timestamp with time zone',
   },
+  pesan_terkirim: {
+    pesan_id: 'uuid',
+    waktu: 'timestamp with time zone',
+  },
   petugas: {
     petugas_id: 'uuid',
     nama: 'text',

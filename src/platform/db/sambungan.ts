@@ -33,7 +33,8 @@ export async function noteSambungan(
 export async function callNoted<T>(pekerja: pg.Pool, nama: Sambungan, call: () => Promise<T>): Promise<T> {
   try {
     const answer = await call()
-    await noteSambungan(pekerja, nama, null)
+    // the call has worked: failing now would have it made again
+    await noteSambungan(pekerja, nama, null).catch(() => {})
     return answer
   } catch (error) {
     await noteFailure(pekerja, nama, error)

@@ -2711,6 +2711,11 @@ export interface PesanDijawab {
   kedaluwarsa: Date
 }
 
+export interface PesanTerkirim {
+  pesan_id: string
+  waktu: Generated<Date>
+}
+
 export interface Petugas {
   petugas_id: string
   nama: string
@@ -3740,6 +3745,7 @@ export interface DB {
   pertolongan: Pertolongan
   perubahan: Perubahan
   pesan_dijawab: PesanDijawab
+  pesan_terkirim: PesanTerkirim
   petugas: Petugas
   petugas_kunci: PetugasKunci
   petugas_perangkat: PetugasPerangkat

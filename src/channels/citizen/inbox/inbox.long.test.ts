@@ -114,6 +114,16 @@ test('a reply that the operator refuses, or that a newer message has overtaken, 
   assert.match(await inbox(), /balasan tidak terkirim/)
 })
 
+test('a reply that was sent but could not be recorded is not sent again', async () => {
+  await send('Kantornya di mana')
+  await take('replyPertolongan', { balasan: 'Di Cibinong.' })
+  await owner.query('alter table pertolongan add constraint uji check (false) not valid')
+  await assert.rejects(deliver())
+  await owner.query('alter table pertolongan drop constraint uji')
+  assert.deepEqual(await deliver(), ['Di Cibinong.'])
+  assert.deepEqual(await listRequests(regency), [])
+})
+
 test('silence stops a reply that waits; what she writes later is read, and for despair the officer may call', async () => {
   await send('Kantornya di mana')
   await take('replyPertolongan', { balasan: 'Di Cibinong.' })

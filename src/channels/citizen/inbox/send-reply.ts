@@ -12,7 +12,8 @@ import {
 } from '../../../intake/pertolongan/pertolongan.ts'
 import { listPertolongan, saveContent } from '../../../intake/pertolongan/pertolongan-store.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
-import { uuidBytes } from '../../../platform/lib/uuid.ts'
+import { sendOnce } from '../../../platform/db/send-once.ts'
+import { uuidBytes, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { describeProblem, Problem } from '../../../platform/lib/problem.ts'
 import { fill, findText } from '../../../platform/lib/words/words.ts'
@@ -48,13 +49,11 @@ export async function sendReply(deps: SendDeps, isi: unknown): Promise<void> {
     const open = deps.open[findNewest(content, 'kanal') === 'whatsapp' ? 'whatsapp' : 'sms']
     if (!open || nomor === null) return await record('gagal')
     const answers_ms = now_ms - Date.parse(content.pesan.at(-1)?.waktu ?? reply.waktu)
-    await runAct(deps, senderOf(null), (act) => interruptDialog(act, senderIndex(act.keystore, nomor)))
-    const carrier = await open()
-    try {
-      await carrier.send({ nomor, text, answers_ms })
-    } finally {
-      await carrier.close()
-    }
+    await sendOnce(deps.db.pools.pekerja, uuidFrom('balasan', pertolongan_id, peristiwa_id), async () => {
+      await runAct(deps, senderOf(null), (act) => interruptDialog(act, senderIndex(act.keystore, nomor)))
+      const carrier = await open()
+      await carrier.send({ nomor, text, answers_ms }).finally(() => carrier.close())
+    })
   } catch (error) {
     if (error instanceof Problem) kata = `${kata}: ${describeProblem(error).pesan}`
     const isOver =

@@ -33,10 +33,14 @@ export async function forEachMailed(
   tell: (act: Act, one: Mailed) => Promise<void>,
 ): Promise<void> {
   const chosen = (await runAct(deps, sistem, listMailed)).filter(isChosen)
+  // a failure for one officer must not keep the others from being told
+  const errors: unknown[] = []
   for (const one of new Map(chosen.map((row) => [`${row.petugas_id} ${row.peran}`, row])).values()) {
     const actor = await findActor(deps.db, one.petugas_id, one.peran)
-    if (canActAs(sistem, actor)) await runAct(deps, actor, (act) => tell(act, one))
+    if (canActAs(sistem, actor))
+      await runAct(deps, actor, (act) => tell(act, one)).catch((error: unknown) => errors.push(error))
   }
+  if (errors.length > 0) throw errors[0]
 }
 
 /**
