@@ -1,19 +1,32 @@
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statfsSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { createCadangan, type Cadangan } from '../src/platform/cadangan/create-cadangan.ts'
+import { createCadangan, type Cadangan, nameCadangan } from '../src/platform/cadangan/create-cadangan.ts'
 import { createRecoveryKey, readRecipient, readRecoveryKey } from '../src/platform/cadangan/recovery-key.ts'
 import { openPair } from '../src/platform/cadangan/restore-cadangan.ts'
 import { writeRecipient } from '../src/platform/cadangan/run-cadangan.ts'
 import { isTrialDue, tryCadangan } from '../src/platform/cadangan/try-cadangan.ts'
 import { LaunchProblem } from '../src/platform/db/launch-problem.ts'
-import { type Role, ROLES } from '../src/platform/db/roles.ts'
+import { roleUrls } from '../src/platform/db/prepare-database.ts'
+import { recordOutcome } from '../src/platform/cadangan/record-outcome.ts'
+import { DAY_MS } from '../src/platform/lib/duration.ts'
 import { openKeystore } from '../src/platform/keys/keys.ts'
 import { ownPrograms } from '../src/benefits/program/own-programs.ts'
 import { createLog } from '../src/main/adapters/log.ts'
-import { createBackupJob } from '../src/main/assembly/job-list.ts'
+import { CADANGAN_JOB, createBackupJobs } from '../src/main/assembly/backup-jobs.ts'
 import { readConfig } from '../src/main/settings/config.ts'
+import { runNight } from './support/backup-jobs.ts'
 import { createCase } from './support/cases.ts'
 import { remove } from './support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from './support/database.ts'
@@ -108,8 +121,8 @@ test('the nightly run keeps the earlier backup of its day, and logs the name of 
   const lines: string[] = []
   const log = createLog('info', { write: (line) => void lines.push(line) })
   const config = readConfig({ SETARA_DATA: old, DATABASE_URL: testDb.url('setara_migrasi') })
-  const urls = Object.fromEntries(ROLES.map((role) => [role, testDb.url(role)])) as Record<Role, string>
-  await createBackupJob({ config, urls, log }).run({}, '')
+  const urls = roleUrls(testDb.url)
+  await createBackupJobs({ config, urls, log })[CADANGAN_JOB].run({}, '')
   assert.ok(existsSync(backup.data.path) && existsSync(backup.kunci.path))
   assert.deepEqual(
     lines.map((line) => JSON.parse(line)).map(({ msg, berkas }) => [msg, berkas]),
@@ -119,4 +132,68 @@ test('the nightly run keeps the earlier backup of its day, and logs the name of 
     stale.map((name) => existsSync(join(folders.kunci, name))),
     [false, true],
   )
+})
+
+function night(env: Record<string, string>, isi?: object): Promise<string[]> {
+  const config = readConfig({ SETARA_DATA: old, DATABASE_URL: testDb.url('setara_migrasi'), ...env })
+  return runNight({ config, urls: roleUrls(testDb.url) }, isi)
+}
+
+test('the night deletes what a killed backup has left, and its retry writes no second copy', async () => {
+  const dir = join(old, 'ulang')
+  mkdirSync(dir)
+  const left = [
+    join(dir, 'setara-2020-01-01T020000Z.data.sebagian'),
+    join(folders.kunci, 'setara-2020-01-01T020000Z.kunci.sebagian'),
+    join(dir, 'surat.sebagian'),
+  ]
+  for (const path of left) writeFileSync(path, 'x')
+  const isi = { _cron: { ts: new Date(Date.now() - 60_000).toISOString() } }
+  await testDb.owner.query('alter table cadangan add constraint uji check (per is null) not valid')
+  await assert.rejects(night({ SETARA_CADANGAN: dir }, isi), /uji/)
+  await testDb.owner.query('alter table cadangan drop constraint uji')
+  assert.deepEqual(left.map(existsSync), [false, false, true])
+  assert.deepEqual(await night({ SETARA_CADANGAN: dir }, isi), ['dibuat'])
+  assert.equal(readdirSync(dir).filter((name) => name.endsWith('.data')).length, 1)
+})
+
+test('a full disk gives up its oldest backups, never a good or recent one, and none in vain', async (t) => {
+  const home = freshHome()
+  homes.push(home)
+  const { ukuran } = backup
+  if (spawnSync('mount', ['-t', 'tmpfs', '-o', `size=${ukuran * 10}`, 'tmpfs', home]).status !== 0)
+    return t.skip('this user may not mount a small disk')
+  t.after(() => spawnSync('umount', [home]))
+  cpSync(within(old).keyDir, within(home).keyDir, { recursive: true })
+  writeRecipient(home, paper.publik)
+  const [dir, keys] = [join(home, 'cadangan'), join(old, 'kunci-penuh')]
+  mkdirSync(dir)
+  const ownerUrl = testDb.url('setara_migrasi')
+  const now = Date.now()
+  const ago = (days: number) => new Date(now - days * DAY_MS).toISOString()
+  const pathOf = (days: number) => join(dir, nameCadangan(ago(days), 'data'))
+  const store = (...ages: number[]) => {
+    rmSync(join(home, 'lain'), { force: true })
+    for (const days of ages) cpSync(backup.data.path, pathOf(days))
+    const { bavail, bsize } = statfsSync(home)
+    writeFileSync(join(home, 'lain'), Buffer.alloc(bavail * bsize))
+  }
+  const listKept = () => [300, 250, 200, 150, 100, 3, 2].filter((days) => existsSync(pathOf(days)))
+  const env = { SETARA_DATA: home, SETARA_CADANGAN_KUNCI: keys }
+  await recordOutcome(ownerUrl, { jenis: 'dicoba', per: ago(300) })
+  await recordOutcome(ownerUrl, { jenis: 'dibuat', per: ago(250), ukuran })
+
+  store(300, 250, 200, 3, 2)
+  assert.match((await night(env)).join(), /^dibuat Cadangan tidak bisa ditulis \(ENOSPC\)/)
+  assert.deepEqual(listKept(), [300, 250, 200, 3, 2])
+  assert.deepEqual([readdirSync(dir).length, readdirSync(keys)], [5, []], 'nothing of the failed one stays')
+
+  store(150, 100)
+  assert.deepEqual(await night(env), ['dibuat'])
+  assert.deepEqual(listKept(), [300, 250, 100, 3, 2])
+  const { bavail, blocks } = statfsSync(home)
+  assert.ok(bavail >= blocks * 0.05, 'the register keeps room')
+
+  const server = { adminUrl: ownerUrl, database: 'penuh', keyDir: within(home).keyDir, home }
+  await assert.rejects(tryCadangan(backup, ownerUrl, server), /Ruang untuk mencoba pemulihan kurang \d+ MB/)
 })

@@ -17,7 +17,8 @@ import { openFileStore } from '../src/platform/keys/file-store.ts'
 import { eraseSubject } from '../src/platform/keys/keys-store.ts'
 import { wordsIn } from '../src/platform/lib/words/words.ts'
 import { createPublicParts } from '../src/main/assembly/citizen.ts'
-import { createBackupJob, sistemOf } from '../src/main/assembly/job-list.ts'
+import { runNight } from './support/backup-jobs.ts'
+import { sistemOf } from '../src/main/assembly/job-list.ts'
 import { openSetara, type Setara } from '../src/main/assembly/setara.ts'
 import { createSetaraApp } from '../src/main/server/public-app.ts'
 import { readConfig } from '../src/main/settings/config.ts'
@@ -362,7 +363,7 @@ async function backUp(t: TestContext): Promise<void> {
   assert.ok(
     await runAct(site.setara, sistemOf({ dasar: 'Surat 12/2026' }), (act) => eraseSubject(act, erasedId)),
   )
-  await createBackupJob(site.setara).run({}, '')
+  await runNight(site.setara)
   const outcomes = await ask<{ jenis: string; per: Date }>(
     coordinator,
     'select jenis, per from cadangan where galat is null order by waktu',

@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { openSetara } from '../src/main/assembly/setara.ts'
 import { createSetaraApp } from '../src/main/server/public-app.ts'
 import { readConfig } from '../src/main/settings/config.ts'
 import { startWorker } from '../src/main/worker/worker.ts'
+import { createRecoveryKey } from '../src/platform/cadangan/recovery-key.ts'
+import { writeRecipient } from '../src/platform/cadangan/run-cadangan.ts'
 import { startEmbedded } from '../src/platform/db/embedded.ts'
 import { initData } from '../src/platform/db/embedded-init.ts'
 import { findPlace } from '../src/platform/db/embedded-place.ts'
@@ -16,6 +18,7 @@ import { findRunUser, spawnAs } from '../src/platform/db/embedded-user.ts'
 import { findPostgres } from '../src/platform/db/find-postgres.mjs'
 import { withClient } from '../src/platform/db/prepare-database.ts'
 import { readOrCreateSecret } from '../src/platform/db/secret-file.ts'
+import { runNight } from './support/backup-jobs.ts'
 import { remove } from './support/cluster.ts'
 import { freshHome } from './support/launch.ts'
 
@@ -63,14 +66,18 @@ test('a register is made by PostgreSQL 15 or 16, and stays with it beside a newe
   })
 })
 
-async function startPgBouncer(server: { adminUrl: string; port: number }, settings: string[]) {
+async function startPgBouncer(
+  server: { adminUrl: string; port: number },
+  settings: string[],
+  databases = ['*'],
+) {
   const { username, password } = new URL(server.adminUrl)
   const home = newHome()
   const port = await findPort(0)
   writeFileSync(join(home, 'users'), `"${username}" "${password}"\n`)
   const lines = [
     '[databases]',
-    `* = host=127.0.0.1 port=${server.port}`,
+    ...databases.map((name) => `${name} = host=127.0.0.1 port=${server.port}`),
     '[pgbouncer]',
     'listen_addr = 127.0.0.1',
     `listen_port = ${port}`,
@@ -89,7 +96,7 @@ async function startPgBouncer(server: { adminUrl: string; port: number }, settin
   return { url: `postgres://${username}:${password}@127.0.0.1:${port}/setara`, stop }
 }
 
-test('behind PgBouncer the site works in session mode, and names the cause otherwise', {
+test('behind PgBouncer the site and its trial restore work in session mode, and name the cause otherwise', {
   skip: existsSync(PGBOUNCER) ? false : 'PgBouncer is not installed',
 }, async () => {
   const server = await startEmbedded({ home: newHome(), durable: false })
@@ -102,12 +109,33 @@ test('behind PgBouncer the site works in session mode, and names the cause other
       await pooler.stop()
     }
   }
+  const night = async (databases: string[]) => {
+    const pooler = await startPgBouncer(server, ['auth_user = setara_inti'], databases)
+    try {
+      const setara = await openSetara(
+        readConfig({ SETARA_DATA: home, DATABASE_URL: pooler.url, SETARA_LOG: 'silent' }),
+      )
+      return await runNight(setara).finally(() => setara.close())
+    } finally {
+      await pooler.stop()
+    }
+  }
+  const ask = (text: string) => withClient(server.adminUrl, (admin) => admin.query(text))
   try {
-    await withClient(server.adminUrl, (admin) => admin.query('create database setara'))
+    await ask('create database setara')
     const lookUp = 'auth_user = setara_inti'
     assert.equal((await behind('pool_mode = session', lookUp)).limit, '5s')
     await assert.rejects(behind('pool_mode = transaction', lookUp), /PgBouncer.*mode session/)
     await assert.rejects(behind('pool_mode = session'), /PgBouncer\) menolak/)
+
+    writeRecipient(home, createRecoveryKey().publik)
+    assert.match((await night(['setara'])).join(), /^dibuat,dicoba PgBouncer belum mengenal .* setara_coba/)
+    assert.equal(readdirSync(join(home, 'cadangan')).length, 1)
+    assert.deepEqual(await night(['setara', 'setara_coba']), ['dibuat', 'dicoba'])
+    // as a killed trial leaves it
+    await ask('create database setara_coba')
+    assert.deepEqual(await night(['*']), ['dibuat'])
+    assert.equal((await ask(`select from pg_database where datname = 'setara_coba'`)).rowCount, 0)
   } finally {
     await server.close()
   }

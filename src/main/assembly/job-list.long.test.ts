@@ -11,7 +11,7 @@ import { outageOf, WorkerDown } from '../../platform/db/outage.ts'
 import { orang } from '../../../test/support/people.ts'
 import { drainQueue } from '../../../test/support/queue.ts'
 import { appointElsewhere, act, actor, WINDOW_OPEN, WINDOW_CLOSED } from '../../../test/support/regency.ts'
-import { CADANGAN_JOB } from '../../platform/cadangan/run-cadangan.ts'
+import { CADANGAN_JOB } from './backup-jobs.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 import { roleUrls } from '../../platform/db/prepare-database.ts'
 import { findWords } from '../../platform/lib/language.ts'
@@ -161,6 +161,22 @@ function usulOf(nama: string, nik: string, kode_desa: string): UsulIndividu {
     fakta: { ...fakta, tanggal_lahir: '1990-05-05' },
   }
 }
+
+test('rows that nothing reads any more are deleted, and a failed job that no other replaces stays', async () => {
+  await testDb.owner.query(
+    `insert into tiket_gagal values ('old', 5, jam() - interval '25 hours'), ('locked', 5, jam());
+     insert into pesan_terkirim select gen_random_uuid(), jam() - days * interval '1 day' from unnest('{6,8}'::int[]) days;
+     select graphile_worker.add_job('uji', isi) from unnest(array['{"_cron": {}}', '{}']::json[]) isi;
+     update graphile_worker._private_jobs set attempts = max_attempts, run_at = now() - interval '2 days'`,
+  )
+  await jobs['sisa.hapus']?.run({}, '')
+  const read = async (text: string) => (await testDb.owner.query(text)).rows
+  assert.deepEqual(await read('delete from graphile_worker._private_jobs returning payload'), [
+    { payload: {} },
+  ])
+  assert.deepEqual(await read('select tiket from tiket_gagal'), [{ tiket: 'locked' }])
+  assert.equal((await read('select from pesan_terkirim')).length, 1)
+})
 
 test('all callers in one process share one registry client and its circuit breaker', () => {
   const [one, two] = [

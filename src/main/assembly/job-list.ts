@@ -1,8 +1,5 @@
-import { basename } from 'node:path'
 import { runAct } from '../../platform/audit/act.ts'
 import { finishStop, STOP_JOB } from '../../core/kabar/sms-target.ts'
-import { hasRecipient, runCadangan } from '../../platform/cadangan/run-cadangan.ts'
-import { isTrialDue, tryCadangan } from '../../platform/cadangan/try-cadangan.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { LETTER_JOB, sendLetters } from '../../core/kabar/send-letters.ts'
 import type { WithPurpose } from '../../core/kabar/testers.ts'
@@ -20,12 +17,11 @@ import { createPadanDeps, validityOf } from '../adapters/padan-deps.ts'
 import { CODE_CLEAN_JOB, CODE_JOB } from '../../channels/citizen/way-in/code.ts'
 import { deleteOldCodes, sendCode } from '../../channels/citizen/way-in/send-code.ts'
 import { hasSms } from '../settings/carriers.ts'
-import { keyDir, planCadangan } from '../settings/config.ts'
 import { FEATURES } from './features.ts'
 import { createImporDeps } from './impor-deps.ts'
 import { joinJobs } from './join-features.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
-import { openServer, readOwnMigrations, type Setara } from './setara.ts'
+import type { Setara } from './setara.ts'
 import { createSendDeps } from './send-deps.ts'
 import { createSurelJobs } from './surel-jobs.ts'
 import { lawAt } from '../../core/periode/law.ts'
@@ -66,32 +62,15 @@ export function createJobs(
     ...FEATURES.map((feature) => feature.jobs?.(deps, sistem) ?? {}),
     createSurelJobs(setara, sistem),
     createCodeJobs(setara, sistem),
-  ])
-}
-
-/** It needs the owner's connection, which no other job gets. */
-export function createBackupJob({ config, urls, log }: Pick<Setara, 'config' | 'urls' | 'log'>): Job {
-  return {
-    about: 'With a recovery key: makes a backup, and once a month restores it as a trial.',
-    cron: '30 20 * * *',
-    run: async () => {
-      if (!hasRecipient(config.data)) return
-      const ownerUrl = urls.setara_migrasi
-      const made = await runCadangan(planCadangan(config, ownerUrl))
-      for (const path of made.deleted) log.info({ berkas: basename(path) }, 'cadangan.dihapus')
-      if (!(await isTrialDue(ownerUrl))) return
-      const server = await openServer(config)
-      try {
-        await tryCadangan(made, ownerUrl, {
-          ...server,
-          keyDir: keyDir(config),
-          migrations: readOwnMigrations(),
-        })
-      } finally {
-        await server.close()
-      }
+    {
+      'sisa.hapus': {
+        about:
+          'Deletes companions’ ended sessions, old counts of wrong PINs, old ids of sent messages, and scheduled runs that a later one replaced.',
+        cron: '47 17 * * *',
+        run: async () => void (await setara.db.pools.pekerja.query('select hapus_sisa()')),
+      },
     },
-  }
+  ])
 }
 
 /** Without the registry's web service nobody is asked: jobs enqueued by acts do nothing, and cases go on unmatched. */

@@ -1,8 +1,8 @@
 import { pino } from 'pino'
-import { CADANGAN_JOB } from '../../platform/cadangan/run-cadangan.ts'
+import { createBackupJobs } from './backup-jobs.ts'
 import { COORDINATOR_JOBS, REGIONAL_JOBS } from './regional-jobs.ts'
 import { readConfig } from '../settings/config.ts'
-import { createBackupJob, createJobs } from './job-list.ts'
+import { createJobs } from './job-list.ts'
 import type { Setara } from './setara.ts'
 
 const HEAD = `# Jobs
@@ -22,7 +22,7 @@ export function printJobs(setara: Pick<Setara, 'db' | 'keystore' | 'urls'>): str
   const config = readConfig({})
   const jobs = {
     ...createJobs({ ...setara, config }),
-    [CADANGAN_JOB]: createBackupJob({ ...setara, config, log: pino({ enabled: false }) }),
+    ...createBackupJobs({ ...setara, config, log: pino({ enabled: false }) }),
   }
   const scheduled = Object.entries(createJobs({ ...setara, config: readConfig(WITH_SERVICES) })).filter(
     ([, { cron }]) => cron,

@@ -7,7 +7,8 @@ import { prepareEmpty } from '../../platform/db/prepare-database.ts'
 import { hasKeyFiles } from '../../platform/keys/key-file.ts'
 import type { CommandInput } from './command.ts'
 import { type Config, keyDir, planCadangan } from '../settings/config.ts'
-import { openServer, readOwnMigrations } from '../assembly/setara.ts'
+import { withTrialServer } from '../assembly/backup-jobs.ts'
+import { openServer } from '../assembly/setara.ts'
 import { openTerminal, type Terminal } from '../adapters/terminal.ts'
 
 /** Makes a backup now. It changes no table, so it is also the first step of an upgrade. */
@@ -22,17 +23,17 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
   try {
     const urls = await prepareEmpty({ ...server, keyDir: keyDir(config) })
     console.log('Mencadangkan; situs boleh tetap melayani ...')
-    const made = await runCadangan(planCadangan(config, urls.setara_migrasi))
+    const deleted: string[] = []
+    const plan = planCadangan(config, urls.setara_migrasi)
+    const made = await runCadangan({ ...plan, onDeleted: (path) => deleted.push(path) })
     const size = `${formatAngka('id', Math.ceil(made.ukuran / 1e6))} MB`
     console.log(
       `Selesai, dan sudah dibaca ulang sampai akhir (${size}):\n  ${made.data.path}\n  ${made.kunci.path}`,
     )
     console.log(
-      made.deleted.length === 0
+      deleted.length === 0
         ? 'Tidak ada cadangan lama yang dihapus.'
-        : ['Dihapus, karena sudah lebih dari seminggu dan ada yang lebih baru:', ...made.deleted].join(
-            '\n  ',
-          ),
+        : ['Dihapus, karena sudah lebih dari seminggu dan ada yang lebih baru:', ...deleted].join('\n  '),
     )
     if (made.satu_disk)
       console.log(
@@ -40,11 +41,7 @@ export async function run({ config, switches }: CommandInput): Promise<void> {
       )
     if (!switches.has('coba')) return
     console.log('Menguji pemulihannya ...')
-    await tryCadangan(made, urls.setara_migrasi, {
-      ...server,
-      keyDir: keyDir(config),
-      migrations: readOwnMigrations(),
-    })
+    await withTrialServer(config, (trial) => tryCadangan(made, urls.setara_migrasi, trial))
     console.log('Cadangan ini bisa dipulihkan.')
   } finally {
     await server.close()

@@ -1,14 +1,14 @@
 import { EventEmitter } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'graphile-worker'
-import { CADANGAN_JOB } from '../../platform/cadangan/run-cadangan.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import { describeError } from '../../platform/lib/describe-error.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { inSpan } from '../../platform/lib/span.ts'
 import type { WithPurpose } from '../../core/kabar/testers.ts'
 import type { Job } from '../../core/perkara/declare-feature.ts'
-import { createBackupJob, createJobs } from '../assembly/job-list.ts'
+import { createBackupJobs } from '../assembly/backup-jobs.ts'
+import { createJobs } from '../assembly/job-list.ts'
 import type { Log } from '../adapters/log.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 import type { Setara } from '../assembly/setara.ts'
@@ -51,7 +51,7 @@ export async function startWorker(
   const { log } = setara
   openModelIndividu()
   const connectionString = setara.urls.setara_pekerja
-  const jobs = surviveOutage(setara, { ...createJobs(setara), [CADANGAN_JOB]: createBackupJob(setara) })
+  const jobs = surviveOutage(setara, { ...createJobs(setara), ...createBackupJobs(setara) })
   const events: WorkerEvents = new EventEmitter()
   events.on('job:error', ({ job, error }) =>
     log.error({ tugas: job.task_identifier, percobaan: job.attempts, err: error }, 'tugas.gagal'),

@@ -5,15 +5,16 @@ import { join } from 'node:path'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { hasKeyFiles } from '../keys/key-file.ts'
 import { openKeystore } from '../keys/keys.ts'
-import type { FileKey } from './age.ts'
 import type { Entry } from './bundle.ts'
 import { cutChunks } from './cut-chunks.ts'
 import { DUMP, KEY_FILE, type Keterangan, packKeterangan, PROGRAM, SETTINGS_FILE } from './keterangan.ts'
+import { readFreeRoom } from './free-room.ts'
 import { holdMoment } from './moment.ts'
 import type { Dump, Moment } from './snapshot.ts'
 import { startTool } from './pg-tool.ts'
 import { type Opened, type Pair, readSealed, restoreDump, writeSealed } from './sealed-file.ts'
 import { mergeDumps, readDumps } from './side-by-side.ts'
+import { DRAFT } from './stored-files.ts'
 
 /** Everything that belongs to an installation. */
 export interface Register {
@@ -43,10 +44,11 @@ export interface Cadangan extends Pair {
 
 /** Parts of this size are held in memory. */
 const PART_BYTES = 8 * 1024 * 1024
+const ENTRIES = { kunci: keyEntries, data: dataEntries }
 
 /**
  * Writes data and keys as they are at one moment, while people work on, and reads both files again before they get
- * their names.
+ * their names. A failure leaves neither.
  */
 export async function createCadangan(
   register: Register,
@@ -58,18 +60,39 @@ export async function createCadangan(
       `Folder kunci ${register.keyDir} kosong.`,
       'Kembalikan folder itu dulu: npm run setara -- kunci pulihkan BERKAS.kunci',
     )
+  for (const dir of Object.values(folders)) mkdirSync(dir, { recursive: true, mode: 0o700 })
   return holdMoment(register, async (moment) => {
-    const write = async (isi: keyof BackupFolders, entriesOf: typeof keyEntries): Promise<Opened> => {
+    const pathOf = (isi: keyof BackupFolders): string =>
+      join(folders[isi], nameCadangan(moment.about.per, isi))
+    const write = async (isi: keyof BackupFolders): Promise<Opened> => {
       const about = await describeRegister(moment, isi, register.keyDir)
-      const dir = folders[isi]
-      mkdirSync(dir, { recursive: true, mode: 0o700 })
-      const path = join(dir, nameCadangan(about.per, isi))
-      const fileKey = await writeChecked(path, recipient, entriesOf(register, about, moment.dumps(isi)))
-      return { path, fileKey, about }
+      const entries = ENTRIES[isi](register, about, moment.dumps(isi))
+      const draft = pathOf(isi) + DRAFT
+      const fileKey = await writeSealed(draft, recipient, whileRoom(entries, folders[isi], register.keyDir))
+      await readDumps(readSealed(draft, fileKey), (dump) => restoreDump(dump, null, async () => {}))
+      return { path: pathOf(isi), fileKey, about }
     }
-    const kunci = await write('kunci', keyEntries)
-    const data = await write('data', dataEntries)
-    return { per: moment.about.per, data, kunci, ukuran: (await stat(data.path)).size }
+    try {
+      const kunci = await write('kunci')
+      const data = await write('data')
+      for (const { path } of [kunci, data]) await rename(path + DRAFT, path)
+      return { per: moment.about.per, data, kunci, ukuran: (await stat(data.path)).size }
+    } finally {
+      for (const path of [pathOf('kunci'), pathOf('data')]) await rm(path + DRAFT, { force: true })
+    }
+  })
+}
+
+/** The bytes that each file of a backup would hold now. It reads the whole register, and writes nothing. */
+export function measureCadangan(register: Register): Promise<Record<keyof BackupFolders, number>> {
+  return holdMoment(register, async (moment) => {
+    const sizes = { kunci: 0, data: 0 }
+    for (const isi of ['kunci', 'data'] as const) {
+      const about = await describeRegister(moment, isi, register.keyDir)
+      for await (const entry of ENTRIES[isi](register, about, moment.dumps(isi)))
+        sizes[isi] += entry.isi.length
+    }
+    return sizes
   })
 }
 
@@ -89,21 +112,12 @@ async function describeRegister(
   return { ...moment.about, isi, sidik_kunci, jumlah: await moment.count(isi) }
 }
 
-async function writeChecked(
-  path: string,
-  recipient: KeyObject,
-  entries: AsyncIterable<Entry>,
-): Promise<FileKey> {
-  const draft = `${path}.sebagian`
-  await rm(draft, { force: true })
-  try {
-    const fileKey = await writeSealed(draft, recipient, entries)
-    await readDumps(readSealed(draft, fileKey), (dump) => restoreDump(dump, null, async () => {}))
-    await rename(draft, path)
-    return fileKey
-  } catch (error) {
-    await rm(draft, { force: true })
-    throw error
+/** Fails as a full disk does, before the register's own disk is full. */
+async function* whileRoom(entries: AsyncIterable<Entry>, dir: string, home: string): AsyncGenerator<Entry> {
+  for await (const entry of entries) {
+    if (entry.isi.length > readFreeRoom(dir, home))
+      throw Object.assign(new Error('no room'), { code: 'ENOSPC' })
+    yield entry
   }
 }
 

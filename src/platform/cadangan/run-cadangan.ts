@@ -1,25 +1,24 @@
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { readdir, rm } from 'node:fs/promises'
+import type { KeyObject } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { isAbsolute, join, relative, resolve } from 'node:path'
 import { LaunchProblem } from '../db/launch-problem.ts'
-import {
-  type BackupFolders,
-  type Cadangan,
-  createCadangan,
-  nameCadangan,
-  type Register,
-} from './create-cadangan.ts'
+import { type BackupFolders, type Cadangan, createCadangan, type Register } from './create-cadangan.ts'
+import { findSpare } from './find-spare.ts'
+import { isSameDisk } from './free-room.ts'
 import { recordFailure, recordOutcome } from './record-outcome.ts'
 import { readRecipient } from './recovery-key.ts'
-import { DATA_PLAN, findSurplus, KEY_PLAN, type Plan } from './thin-out.ts'
-
-export const CADANGAN_JOB = 'cadangan.buat'
+import { deleteDrafts, listStored } from './stored-files.ts'
+import { takeTurn } from './take-turn.ts'
+import { DATA_PLAN, findSurplus, KEY_PLAN } from './thin-out.ts'
 
 /** An installation, and where its backups go. */
 export interface BackupPlan extends Register {
   /** SETARA_DATA. */
   home: string
   folders: BackupFolders
+  /** Hears of each older file as it is deleted. */
+  onDeleted?: (path: string) => void
 }
 
 /** The public half of the recovery key. The private half is on paper only. */
@@ -36,16 +35,14 @@ export function writeRecipient(home: string, publik: string): void {
 
 interface Made extends Cadangan {
   satu_disk: boolean
-  /** Paths of the older files that were deleted. */
-  deleted: string[]
 }
 
 /**
  * Makes a backup, deletes those that are no longer needed, and records what came of it, also a failure. Throws
  * LaunchProblem.
  */
-export async function runCadangan(plan: BackupPlan): Promise<Made> {
-  try {
+export function runCadangan(plan: BackupPlan): Promise<Made> {
+  return runRecorded(plan, async () => {
     requireApart(plan.folders)
     const recipient = readRecipient(readFileSync(recipientFile(plan.home), 'utf8'))
     if (!recipient)
@@ -53,15 +50,26 @@ export async function runCadangan(plan: BackupPlan): Promise<Made> {
         `Berkas ${recipientFile(plan.home)} rusak.`,
         'Buat kunci pemulihan baru: npm run setara -- cadangkan --kunci-baru',
       )
-    const made = await createCadangan(plan, plan.folders, recipient)
-    const now = new Date(made.per)
-    const deleted = [
-      ...(await thinOut(plan.folders.data, 'data', DATA_PLAN, now)),
-      ...(await thinOut(plan.folders.kunci, 'kunci', KEY_PLAN, now)),
-    ]
-    const satu_disk = Object.values(plan.folders).some((dir) => statSync(dir).dev === statSync(plan.home).dev)
-    await recordOutcome(plan.ownerUrl, { jenis: 'dibuat', per: made.per, ukuran: made.ukuran, satu_disk })
-    return { ...made, satu_disk, deleted }
+    for (const dir of Object.values(plan.folders)) deleteDrafts(dir)
+    const made = await createWithRoom(plan, recipient)
+    return { ...made, satu_disk: await finish(plan, made) }
+  })
+}
+
+/** Finishes a backup whose files were written since `due`, so that a retry copies nothing. False when there is none. */
+export function resumeCadangan(plan: BackupPlan, due: Date): Promise<boolean> {
+  return runRecorded(plan, async () => {
+    const written = listStored(plan.folders.data, 'data').findLast(
+      ({ per }) => Date.parse(per) >= due.getTime() && Date.parse(per) <= Date.now(),
+    )
+    if (written) await finish(plan, written)
+    return written !== undefined
+  })
+}
+
+async function runRecorded<T>(plan: BackupPlan, fn: () => Promise<T>): Promise<T> {
+  try {
+    return await takeTurn(plan.ownerUrl, fn)
   } catch (cause) {
     const error = explainDisk(cause)
     await recordFailure(plan.ownerUrl, 'dibuat', error)
@@ -92,15 +100,32 @@ function explainDisk(error: unknown): unknown {
   )
 }
 
-async function thinOut(dir: string, isi: keyof BackupFolders, plan: Plan, now: Date): Promise<string[]> {
-  const momentOf = (name: string) => {
-    const [, day, h, m, s] = /^setara-(\d{4}-\d\d-\d\d)T(\d\d)(\d\d)(\d\d)Z\.(?:data|kunci)$/.exec(name) ?? []
-    return day === undefined ? null : `${day}T${h}:${m}:${s}.000Z`
+async function createWithRoom(plan: BackupPlan, recipient: KeyObject): Promise<Cadangan> {
+  try {
+    return await createCadangan(plan, plan.folders, recipient)
+  } catch (error) {
+    const isFull = Object(error).code === 'ENOSPC' && Object.values(plan.folders).every(existsSync)
+    const spare = isFull && (await findSpare(plan, plan.folders))
+    if (!spare) throw error
+    for (const path of spare) await deleteOld(plan, path)
+    return createCadangan(plan, plan.folders, recipient)
   }
-  const moments = (await readdir(dir))
-    .filter((name) => name.endsWith(`.${isi}`))
-    .flatMap((name) => momentOf(name) ?? [])
-  const paths = findSurplus(moments, plan, now).map((moment) => join(dir, nameCadangan(moment, isi)))
-  for (const path of paths) await rm(path)
-  return paths
+}
+
+/** Thins the older backups out and records this one. Returns whether it shares the register's disk. */
+async function finish(plan: BackupPlan, { per, ukuran }: Pick<Cadangan, 'per' | 'ukuran'>): Promise<boolean> {
+  for (const isi of ['data', 'kunci'] as const) {
+    const files = listStored(plan.folders[isi], isi)
+    const moments = files.map((file) => file.per)
+    const surplus = findSurplus(moments, isi === 'data' ? DATA_PLAN : KEY_PLAN, new Date(per))
+    for (const file of files) if (surplus.includes(file.per)) await deleteOld(plan, file.path)
+  }
+  const satu_disk = Object.values(plan.folders).some((dir) => isSameDisk(dir, plan.home))
+  await recordOutcome(plan.ownerUrl, { jenis: 'dibuat', per, ukuran, satu_disk })
+  return satu_disk
+}
+
+async function deleteOld({ onDeleted }: BackupPlan, path: string): Promise<void> {
+  await rm(path)
+  onDeleted?.(path)
 }

@@ -12,7 +12,7 @@ export const DATA_PLAN: Plan = { hari: 7, minggu: 5, bulan: 12 }
 export const KEY_PLAN: Plan = { hari: 7, minggu: 0, bulan: 0 }
 
 /** A backup from before a repair or an upgrade may be the last good one, whatever was made after it. */
-const KEEP_ALL_MS = 7 * DAY_MS
+export const KEEP_ALL_MS = 7 * DAY_MS
 
 /**
  * The moments (ISO, UTC) of the backups that can go at `now`. All of the last week stay, and the newest one of each
