@@ -10,6 +10,11 @@ import { formatReport } from '../support/years/report.ts'
 
 const LOG = join(import.meta.dirname, '../../.setara/years.log')
 const SEEDS = readSeeds(process.env['SETARA_UJI_BENIH'] ?? '1')
+/** More families, to whom nothing happens but their aid: two runs then give the disk's growth for one more person. */
+const QUIET = Array.from({ length: Number(process.env['SETARA_UJI_KELUARGA'] ?? 0) }, (_, at) => ({
+  ...UNCHANGED,
+  title: `quiet family ${at}`,
+}))
 
 /** `7`, or `1-20`. */
 function readSeeds(text: string): number[] {
@@ -25,7 +30,7 @@ function log(text: string): void {
 }
 
 async function assertSound(plan: Plan): Promise<void> {
-  const stories = await playYears({ ...plan, ...(IS_FULL && { log }) })
+  const stories = await playYears({ ...plan, log })
   assert.ok(
     stories.every(({ faults }) => faults.length === 0),
     formatReport(stories),
@@ -44,7 +49,7 @@ for (const hasMinistry of [true, false]) {
       hasMinistry,
       months,
       plantsAll: true,
-      scripts: [...HARD_CASES, ...(hasMinistry ? EXCLUSIONS : []), ...drawn],
+      scripts: [...HARD_CASES, ...(hasMinistry ? [...EXCLUSIONS, ...QUIET] : []), ...drawn],
     })
   })
 

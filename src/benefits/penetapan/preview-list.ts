@@ -36,9 +36,9 @@ export async function previewList(act: Act, periode: string, kode_kabkota: strin
     await insertDtks(act, scope, 'fakta_butir')
     for (const [n, program] of programs.entries())
       await insertProgram(act, scope, program, { into: 'fakta_butir', decided: programs.slice(0, n) })
-    await sql`delete from pratinjau where periode = ${periode} and kode_kabkota = ${kode_kabkota}`.execute(
-      act.tx,
-    )
+    // nobody reads the preview of a month that has its list
+    await sql`delete from pratinjau
+      where (periode = ${periode} or periode <= ${lalu}) and kode_kabkota = ${kode_kabkota}`.execute(act.tx)
     // Read first, then written: Citus does not insert from a query into a table with row-level security.
     await insertRows(act.tx, 'pratinjau', [...(await countChanges(act, scope)), ...countHeld(scope, held)])
     if (held.length > 0) await enqueueComparison(act, kode_kabkota, 'all')

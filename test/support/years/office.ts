@@ -14,6 +14,7 @@ import { createTestDatabase } from '../database.ts'
 import { doorsOf } from '../office-client.ts'
 import { appointPenandatangan } from '../pengesahan.ts'
 import { act, actor, createRegency, type OfficerName, type Regency, runWithout } from '../regency.ts'
+import { listGrown, readSizes, type Sizes } from './growth.ts'
 import { AWAY, HOME } from './story.ts'
 
 type Role = { peran: PeranPetugas; kode_wilayah: string }
@@ -46,6 +47,7 @@ export class Office {
   readonly hasMinistry: boolean
   readonly app: FastifyInstance
   readonly #jobs: ReturnType<typeof createJobs>
+  readonly #retried = new Set<string>()
   #sent = 0
   today = ''
 
@@ -131,7 +133,25 @@ export class Office {
       )
       if (!job) return
       await this.#run(job)
+      if (!this.#retried.has(job.nama)) await this.#retry(job)
     }
+  }
+
+  /** Runs every job that has a schedule. */
+  async passNight(): Promise<void> {
+    for (const [nama, { cron }] of Object.entries(this.#jobs)) if (cron) await this.work(nama)
+  }
+
+  readSizes(): Promise<Sizes> {
+    return readSizes(this.regency.testDb.owner)
+  }
+
+  /** The first job of each kind runs again, as when its worker dies just after it. */
+  async #retry(job: Queued): Promise<void> {
+    this.#retried.add(job.nama)
+    const before = await this.readSizes()
+    await this.#run(job)
+    assert.deepEqual(listGrown(before, await this.readSizes()), [], `a retry of ${job.nama} adds rows`)
   }
 
   async #run({ nama, payload, id }: Queued): Promise<void> {

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { FINDING_KINDS } from '../../../src/benefits/pembayaran/reconcile/line.ts'
+import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { Random } from '../../../src/demo/simulasi/random.ts'
 import { admitPartners, decideMonth, decideNotes } from './authorities.ts'
 import { Bank } from './bank.ts'
+import { formatGrowth, listGrown, listUnexplained, type Sizes } from './growth.ts'
 import { judgeArrears, oweRises, oweSplits } from './judge-arrears.ts'
 import { type Judged, judgePlaces } from './judge-places.ts'
 import { createPageJudge, judgeLists } from './judge-readers.ts'
@@ -33,7 +35,7 @@ export interface Plan {
   scripts: readonly Script[]
   /** The scripts have enough families, and a death, for the bank to plant every kind of finding. */
   plantsAll?: true
-  /** Hears of each month as it ends, and of the stories that went wrong in it. */
+  /** Hears of each month as it ends, and of the stories that went wrong in it; then of the disk's growth. */
   log?: (text: string) => void
 }
 
@@ -72,19 +74,39 @@ export async function playYears({ hasMinistry, months, scripts, plantsAll, log }
   }
   try {
     await populate(office, stories)
+    let first: Sizes = new Map()
     for (let at = 0; at < months; at += 1) {
       const sound = stories.filter(({ faults }) => faults.length === 0)
       await playEvents(office, cast, at)
       await closeMonth(run, at)
+      if (at === 0) first = await office.readSizes()
       log?.(`${office.periode}: ${formatReport(sound)}`)
     }
     // `ditahan` is a local programme's
     if (plantsAll)
       assert.deepEqual(run.bank.kinds, new Set(FINDING_KINDS.filter((jenis) => jenis !== 'ditahan')))
+    await judgeGrowth(office, first, log)
   } finally {
     await office.close()
   }
   return stories
+}
+
+async function judgeGrowth(office: Office, first: Sizes, log: Plan['log']): Promise<void> {
+  await office.setDay(22)
+  await office.passNight()
+  const last = await office.readSizes()
+  log?.(formatGrowth(first, last))
+  await office.setDay(23)
+  await office.passNight()
+  assert.deepEqual(
+    { unexplained: listUnexplained(first, last), onIdleDay: listGrown(last, await office.readSizes()) },
+    { unexplained: [], onIdleDay: [] },
+  )
+  assert.deepEqual(
+    await office.query('select from pratinjau where periode < $1', addPeriode(office.periode, -2)),
+    [],
+  )
 }
 
 /** Every family's first event is on the first of the month, its second on the second. */
