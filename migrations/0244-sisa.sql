@@ -9,7 +9,7 @@ create policy pekerja on pesan_terkirim to setara_pekerja using (true);
 grant select, insert on pesan_terkirim to setara_pekerja;
 
 -- Deletes rows that nothing reads any more. The caller chooses none of them, so it can't unlock a ticket.
-create function hapus_sisa() returns void language plpgsql security definer set search_path = pg_catalog as $$
+create function hapus_sisa() returns void language plpgsql security definer set search_path = pg_catalog, public as $$
 declare kini timestamptz := public.jam();
 begin
   delete from public.pesan_terkirim where waktu < kini - interval '7 days';

@@ -8486,7 +8486,8 @@ begin
 end $$;
 -- may call it: setara_nasional, setara_petugas
 
-create or replace function hapus_sisa() returns void language plpgsql security definer set search_path to 'pg_catalog' as $$
+create or replace function hapus_sisa() returns void language plpgsql security definer set search_path to 'pg_catalog',
+    'public' as $$
 declare kini timestamptz := public.jam();
 begin
   delete from public.pesan_terkirim where waktu < kini - interval '7 days';
