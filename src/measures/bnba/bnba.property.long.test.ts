@@ -6,6 +6,7 @@ import { makePopulation, VILLAGES } from '../../../test/support/bnba/population.
 import { addressOf, secondId, storeBnba } from '../../../test/support/bnba/store.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { act, actor, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
+import { storeUnguarded } from '../../../test/support/store-population.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { listColumns } from './columns.ts'
 import { CONDITION_KEYS, type ConditionKey, conditionOf, listDimensions, type Unit } from './conditions.ts'
@@ -111,12 +112,15 @@ test('each value of each condition counts the same people and families as a coun
   assert.deepEqual(unused, [], 'the population has somebody whom each programme overlooks')
 })
 
-test('a list that aid, decile or an encrypted fact narrows beforehand loses nobody', async () => {
+test('a list that aid, decile, age or an encrypted fact narrows beforehand loses nobody', async () => {
   const aid: Query[] = [{}, { bantuan: 'ya' }, { bantuan: 'tidak' }, { tidak_menerima: 'PBI' }]
   const narrow: Query[] = [
     ...['1', '2,4', '7,6-10', '1-2', '3-6'].map((desil) => ({ unit: 'keluarga', desil })),
     ...['PKH', 'BPNT', 'PIP', 'BLT_DESA'].map((menerima) => ({ unit: 'keluarga', menerima })),
     ...['sd', 'smp'].map((sekolah) => ({ sekolah })),
+    ...UNITS.map((unit) => ({ unit, umur_dari: '60' })),
+    { umur_sampai: '6' },
+    { umur_dari: '7', umur_sampai: '12' },
   ]
   for (const query of narrow)
     for (const more of aid) {
@@ -232,4 +236,27 @@ test('a pregnancy of somebody recorded as male is listed, and where there is non
     )
   assert.ok((await count({})).total > 0)
   await assert.rejects(count({ wilayah: '3201011003' }), { code: 'bnba.bertentangan' })
+})
+
+// stands last, because the count by hand does not know the aid that it adds
+test('the old receive a family’s aid that is recorded for a younger member', async () => {
+  const filter = readFilter({ umur_dari: '60', bantuan: 'tidak' }, actor('hendra'))
+  const unaided = byHand('hendra', filter)
+  const youngerOf = ({ members }: Seen): string[] =>
+    members.filter((one) => (ageOf(one, '12-31') ?? 60) < 50).map(({ id }) => id)
+  const said = {
+    program: 'BST',
+    keluarga_id: null,
+    status: 'ikut',
+    tanggal_sumber: '2026-01-01',
+    warisan: true,
+  }
+  const kepesertaan = [...new Set(unaided.flatMap(youngerOf))].map((individu_id) => ({
+    ...said,
+    individu_id,
+  }))
+  assert.ok(kepesertaan.length > 0)
+  await storeUnguarded(testDb.owner, { kepesertaan }, '3201')
+  const { total } = await act(regency, 'hendra', (one) => countBnba(one, filter))
+  assert.equal(total, unaided.filter((seen) => youngerOf(seen).length === 0).length)
 })

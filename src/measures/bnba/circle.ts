@@ -222,3 +222,12 @@ export function inCircle(
   const parts = by.map((column) => sql`${sql.ref(`${table}.${column}`)} = any (${keys[column]})`)
   return sql`${regency} and (${sql.join(parts, sql` or `)})`
 }
+
+/**
+ * The column is null or one of `ids`, if they are given. For a scan of a whole table, where it is tested before the row policies.
+ * Outside a `case`, the planner would weigh each id, once for each partition.
+ */
+export function siftSql(column: string, ids: RawBuilder<unknown> | undefined): RawBuilder<unknown> {
+  const id = sql.ref(column)
+  return ids ? sql`case when ${id} is null then true else ${id} = any (${ids}) end` : sql`true`
+}

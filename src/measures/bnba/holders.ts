@@ -6,7 +6,7 @@ import { startOfDate } from '../../core/periode/wib.ts'
 import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
 import { hasPassedSql, WANTS_OUT } from '../../benefits/program/facts-sql.ts'
 import { CODES, KEADAAN } from '../../benefits/pembayaran/keadaan.ts'
-import { type Circle, inCircle } from './circle.ts'
+import { type Circle, inCircle, siftSql } from './circle.ts'
 import { LOCAL, listByUnit } from './programs.ts'
 import { findBarred } from '../../records/individu/barred.ts'
 import { bookedHomesSql, findFollowed } from '../../core/kepesertaan/follow-payees.ts'
@@ -29,12 +29,19 @@ export interface Holders {
 const FOR_FAMILIES = listByUnit('keluarga')
 const FOR_PEOPLE = listByUnit('individu')
 
-/** Who receives, by the query behind the payment lists. `only`: one programme is enough. */
+interface Enough {
+  /** One programme. */
+  only?: string | undefined
+  /** The own aid of these records, with that of all families. */
+  few?: RawBuilder<unknown> | undefined
+}
+
+/** Who receives, by the query behind the payment lists. */
 export async function findReceiving(
   act: Act,
   circle: Circle,
   periode: string,
-  only?: string,
+  { only, few }: Enough = {},
 ): Promise<Holders[]> {
   const asked = { ...askedOf(circle, periode), ...(only && { program: only }) }
   if (circle.ids) {
@@ -50,7 +57,8 @@ export async function findReceiving(
     act,
     circle,
     sql`select program, coalesce(individu_id, case when ${isOwn} then penerima_id end) as individu_id, keluarga_id, penerima_id
-      from (${receivesSql(asked)}) r where status = 'ikut'`,
+      from (${receivesSql(asked)}) r
+      where status = 'ikut' and (program = any (${FOR_FAMILIES}::text[]) or ${siftSql('r.individu_id', few)})`,
     sql`case when h.individu_id is null then h.penerima_id end`,
   )
   return [

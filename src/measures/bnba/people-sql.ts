@@ -5,7 +5,7 @@ import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { agesSql, HAS_NIK } from '../../benefits/program/facts-sql.ts'
 import { BIRTH_YEAR, openSealedOf, SEALED_ROW } from '../../benefits/penetapan/sealed-facts.ts'
-import { type Circle, findAround, findIds, inCircle } from './circle.ts'
+import { type Circle, findAround, findIds, inCircle, siftSql } from './circle.ts'
 import {
   findLeaving,
   findPassed,
@@ -27,6 +27,8 @@ export interface Wanted {
   /** Conditions on `i`. Only those who meet `among` have a row, and only of those who also meet `opened` are sealed facts known. */
   among: Sql
   opened: Sql
+  /** `among` is likely to leave about a tenth of the people, or fewer. */
+  isAmongFew: boolean
   sieve: Sieve
   /** The only programme whose recipients matter. */
   program?: string
@@ -35,6 +37,9 @@ export interface Wanted {
 }
 
 export const ADDRESS_PARTS = ['dusun', 'rw', 'rt'] as const
+
+/** The columns that say who receives. */
+export const AID: readonly string[] = ['program', 'menerima', 'bantuan']
 
 /** The columns for which nobody's family is looked up. */
 const OF_ONESELF = [
@@ -56,12 +61,14 @@ export interface Read {
   circle: Circle
   held: Held
   sealed: { joins: Sql; ids: Sql } | null
+  /** An array of records. Nobody else gets a row, because their aid was not read. */
+  few?: Sql | undefined
 }
 
 /** Looking a person up costs about as much as reading ten in whole tables. */
 const MOST_LOOKED_UP_SHARE = 0.1
 
-/** Reads and opens only what the wanted columns need. Where an encrypted fact leaves few people, only their aid is read. */
+/** Reads and opens only what the wanted columns need. Where an encrypted fact or an age leaves few people, only their aid is read. */
 export async function readAhead(act: Act, whole: Circle, wanted: Wanted): Promise<Read> {
   const { columns, among, opened, sieve } = wanted
   const opening = { periode: periodeOf(act.now), ignoresSchool: !columns.has('jenjang_sekolah') }
@@ -74,13 +81,31 @@ export async function readAhead(act: Act, whole: Circle, wanted: Wanted): Promis
     sealed.share > MOST_LOOKED_UP_SHARE ||
     whole.ids ||
     isOfOneself(columns)
-  )
-    return { circle: whole, sealed, held: await findHeld(act, whole, wanted) }
+  ) {
+    const few = await findFew(act, whole, wanted)
+    return { circle: whole, sealed, few, held: await findHeld(act, whole, wanted, few) }
+  }
   return withPlan(act, 'list', async () => {
     const ids = await findIds(act, sql`select unnest(${sealed.ids}) as id`)
     const circle = await findAround(act, whole.kode_kabkota, ids, { hasRelatives: false })
     return { circle, sealed, held: await findHeld(act, circle, wanted) }
   })
+}
+
+/** Who meets `among`, where that spares reading most of a regency's aid. Their aid may stand under a merged record. */
+async function findFew(
+  act: Act,
+  circle: Circle,
+  { columns, among, isAmongFew, program }: Wanted,
+): Promise<Read['few']> {
+  const readsAllAid = !circle.ids && !program && AID.some((name) => columns.has(name))
+  if (!readsAllAid || !isAmongFew) return undefined
+  const { rows } = await sql<{ ids: Buffer }>`
+    select array_send(array(select i.individu_id from individu i where ${among} and ${livingSql(circle)}
+      ${circle.merged ? sql`union all select g.catatan_id from ${circle.merged}` : sql``})) as ids`.execute(
+    act.tx,
+  )
+  return sql`${rows[0]?.ids}::uuid[]`
 }
 
 export function isOfOneself(columns: Iterable<string>): boolean {
@@ -99,7 +124,7 @@ export function livingSql(circle: Circle): Sql {
  */
 export async function peopleSql(
   act: Act,
-  { circle, held, sealed }: Read,
+  { circle, held, sealed, few }: Read,
   { columns, among, sieve }: Wanted,
 ): Promise<{ rows: Sql; programs: string[] }> {
   const { merged } = circle
@@ -111,7 +136,7 @@ export async function peopleSql(
   const joins: Sql[] = merged ? [sql`left join ${merged} on g.catatan_id = i.individu_id`] : []
   if (!isOfOneself(columns))
     joins.push(sql`left join anggota_keluarga a on a.individu_id = i.individu_id and a.kode_kabkota = i.kode_kabkota
-      and ${inCircle(circle, 'a', 'individu_id')} and a.sampai is null`)
+      and ${siftSql('a.individu_id', few)} and ${inCircle(circle, 'a', 'individu_id')} and a.sampai is null`)
   if (sealed) joins.push(sealed.joins)
   const sifted =
     sealed && sieve.isDecisive && !circle.keys ? sql`and i.individu_id = any (${sealed.ids})` : sql``
@@ -119,19 +144,23 @@ export async function peopleSql(
   // With an offset each column is worked out once, however often the rules name it; as a bigint it leaves the plan parallel.
   const rows = sql`select ${sql.join([sql`i.individu_id, i.kode_desa`, ...chosen])}
     from individu i ${sql.join(joins, sql` `)}
-    where ${livingSql(circle)} and ${among} ${sifted} ${merged ? sql`and g.meninggal is not true` : sql``} offset '0'::bigint`
+    where ${livingSql(circle)} and ${among} and ${siftSql('i.individu_id', few)} ${sifted}
+      ${merged ? sql`and g.meninggal is not true` : sql``} offset '0'::bigint`
   return { rows, programs: [...new Set([...held.receiving, ...held.refusing].map(({ program }) => program))] }
 }
 
 type Held = Record<'receiving' | 'refusing' | 'passed' | 'leaving' | 'unpaid' | 'visited', readonly Holders[]>
 
-async function findHeld(act: Act, circle: Circle, { columns, program, since }: Wanted): Promise<Held> {
+async function findHeld(
+  act: Act,
+  circle: Circle,
+  { columns, program, since }: Wanted,
+  few?: Sql,
+): Promise<Held> {
   const periode = periodeOf(act.now)
   const needs = (...names: string[]): boolean => names.some((name) => columns.has(name))
   return {
-    receiving: needs('program', 'menerima', 'bantuan')
-      ? await findReceiving(act, circle, periode, program)
-      : [],
+    receiving: needs(...AID) ? await findReceiving(act, circle, periode, { only: program, few }) : [],
     refusing: needs('menolak', 'ditolak') ? await findRefusing(act, circle, periode) : [],
     passed: needs('usulan_lolos', 'terdaftar') ? await findPassed(act, circle, periode) : [],
     leaving: needs('ingin_keluar', 'terdaftar') ? await findLeaving(act, circle) : [],

@@ -13,7 +13,7 @@ import { conditionOf, type Unit } from './conditions.ts'
 import { familyJoinsSql, isOfHeadAndAid, isSummed, listReadBy, membersSql } from './families-sql.ts'
 import { askedBy, type Filter } from './filter.ts'
 import type { Clause } from './list-facts.ts'
-import { isOfOneself, peopleSql, readAhead, type Wanted } from './people-sql.ts'
+import { AID, isOfOneself, peopleSql, readAhead, type Wanted } from './people-sql.ts'
 import { SEALED_FACTS, type Sieve, sieveOf } from './sieve.ts'
 import { inStretch, type Stretch } from './stretches.ts'
 
@@ -145,7 +145,7 @@ export async function ask<R>(
 function wantedOf(question: Question, periode: string, stretch: Stretch | undefined): Wanted {
   const { filter, asked, family, hasRelatives, opensRelatives, sieve } = question
   const own = asked.flatMap(({ subject, name }) => (subject === 'individu' ? name : []))
-  const aid = asked.filter(({ name }) => ['program', 'menerima', 'bantuan'].includes(name))
+  const aid = asked.filter(({ name }) => AID.includes(name))
   const [program, ...others] = new Set(aid.map(({ value }) => value))
   const [since] = filter.conditions.belum_dikunjungi_sejak ?? []
   const narrowed = narrowSql(filter, periode)
@@ -153,10 +153,19 @@ function wantedOf(question: Question, periode: string, stretch: Stretch | undefi
     columns: new Set([...own, ...listReadBy(family), ...(hasRelatives ? ['keluarga_id'] : [])]),
     among: hasRelatives ? sql`true` : sql`${stretch ? inStretch(stretch) : sql`true`} and ${narrowed}`,
     opened: opensRelatives || !hasRelatives ? sql`true` : narrowed,
+    isAmongFew: !hasRelatives && isOfFewAges(filter),
     sieve,
     ...(program !== undefined && others.length === 0 && { program }),
     ...(since !== undefined && { since }),
   }
+}
+
+/** About a tenth of a population is so old, or within so many years of age. Only speed depends on these. */
+const [OLD_AGE, FEW_YEARS] = [60, 7]
+
+function isOfFewAges({ conditions: { umur_dari, umur_sampai } }: Filter): boolean {
+  const from = Number(umur_dari?.[0] ?? 0)
+  return from >= OLD_AGE || Number(umur_sampai?.[0] ?? Infinity) - from < FEW_YEARS
 }
 
 /**
