@@ -290,8 +290,10 @@ test('two processes with the same file store each row once', async () => {
   await writeFile(
     path,
     bigFile(300)
+      .replaceAll('Orang', 'Warga')
+      .replaceAll('-05-15', '-06-15')
       .replaceAll('3204010101', '3204020202')
-      .replaceAll(/320401(\d\d)0590/g, '320402$10590'),
+      .replaceAll(/320401(\d\d)0590/g, '320402$10690'),
   )
   const send = () => runImpor(deps, tono, { chunks: readChunks(path), nama_berkas: 'sama.csv' })
   const results = await Promise.all([send(), send()])
@@ -305,4 +307,5 @@ test('two processes with the same file store each row once', async () => {
   const [first] = results
   const list = await rows(`select baris from usulan where impor_id = $1`, [first?.impor_id])
   assert.equal(list.length, first?.jumlah_tersimpan)
+  assert.ok(list.length > 700, `${list.length} rows`)
 })
