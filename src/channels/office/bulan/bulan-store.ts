@@ -112,6 +112,11 @@ export async function hasAnswer(act: Act, list: BatchAsk): Promise<boolean> {
   return rows.length > 0
 }
 
+export async function isPractice({ tx }: Act): Promise<boolean> {
+  const { rows } = await sql`select from installation where jenis = 'latihan'`.execute(tx)
+  return rows.length > 0
+}
+
 export interface MonthCase {
   perkara_id: string
   individu_id: string

@@ -17,7 +17,7 @@ import { findDeliveryTurns, findPrepareTurns } from '../../../benefits/penyeraha
 import type { Waiting } from '../frame/queue-store.ts'
 import { hrefOf } from '../queue/queue-address.ts'
 import type { Month, MonthStep } from './bulan.ts'
-import { findPhases, hasAnswer, type Phase, UNFINISHED } from './bulan-store.ts'
+import { findPhases, hasAnswer, isPractice, type Phase, UNFINISHED } from './bulan-store.ts'
 
 /** The place of each step of a regency's list. */
 export const STEP = { masuk: 0, verifikasi: 1, daftar: 2, surat: 3, serah: 4, jawaban: 5 } as const
@@ -90,8 +90,9 @@ async function findReached(
   batch: PengesahanRow | null,
 ): Promise<number> {
   if (phases.has('beku') || batch?.status === 'beku') return STEP.surat
-  if (phases.has('sah')) return STEP.serah
-  if (phases.has('dikirim')) return STEP.jawaban
+  // exercises endorse single cases, while the month's list is still to be frozen
+  if ((phases.has('sah') || phases.has('dikirim')) && (batch || isVillage(act) || !(await isPractice(act))))
+    return phases.has('sah') ? STEP.serah : STEP.jawaban
   if ((batch || isVillage(act)) && (await hasAnswer(act, list))) return STEP.jawaban + 1
   if (batch) return STEP.serah
   if (phases.has('siap')) return STEP.daftar
