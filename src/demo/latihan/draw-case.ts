@@ -1,30 +1,32 @@
-import { type ActDeps, runAct } from '../../platform/audit/act.ts'
-import type { Actor } from '../../platform/db/transaction.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { recordPemadanan } from '../../records/padan/record-pemadanan.ts'
 import { drawSample } from '../../benefits/penetapan/draw-sample.ts'
 import { USULAN_BATCH } from '../../benefits/pengesahan/batch-steps.ts'
+import type { Scene } from './scene.ts'
 
-/**
- * Takes an entitled case to the interviewers, without the regent's letter, the civil registry and the draw. In a real
- * month these are for the whole regency together, so they can't be repeated for each learner.
- */
-export async function drawCase(
-  deps: ActDeps,
-  { kepala, sistem }: { kepala: Actor; sistem: Actor },
+// The regent's letter, the civil registry's answer and the draw are for the whole regency, once a month. They can't be
+// repeated for each learner, so a learner's case takes their steps alone.
+
+/** Takes an entitled case to the interviewers. */
+export async function drawCase(scene: Scene, perkara_id: string): Promise<void> {
+  await endorseCase(scene, perkara_id)
+  await scene.runAs('sistem', async (act) => {
+    await USULAN_BATCH.sendBatch.take(act, stepTo(perkara_id, 'dikirim'))
+    await recordPemadanan.take(act, stepTo(perkara_id, 'padan'))
+    await drawSample.take(act, stepTo(perkara_id, 'qa'))
+  })
+}
+
+export function endorseCase({ runAs }: Scene, perkara_id: string): Promise<void> {
+  return runAs('kepala', async (act) => {
+    await USULAN_BATCH.freezeBatch.take(act, stepTo(perkara_id, 'menunggu_pengesahan'))
+    await USULAN_BATCH.recordPengesahan.take(act, stepTo(perkara_id, 'disahkan'))
+  })
+}
+
+function stepTo<K extends string>(
   perkara_id: string,
-): Promise<void> {
-  const { freezeBatch, recordPengesahan, sendBatch } = USULAN_BATCH
-  const one = <K extends string>(ke: K) => [
-    { perkara_id, peristiwa_id: uuidFrom('latihan', perkara_id, ke), ke },
-  ]
-  await runAct(deps, kepala, async (act) => {
-    await freezeBatch.take(act, one('menunggu_pengesahan'))
-    await recordPengesahan.take(act, one('disahkan'))
-  })
-  await runAct(deps, sistem, async (act) => {
-    await sendBatch.take(act, one('dikirim'))
-    await recordPemadanan.take(act, one('padan'))
-    await drawSample.take(act, one('qa'))
-  })
+  ke: K,
+): { perkara_id: string; peristiwa_id: string; ke: K }[] {
+  return [{ perkara_id, peristiwa_id: uuidFrom('latihan', perkara_id, ke), ke }]
 }

@@ -1,9 +1,10 @@
 import type { VNode } from 'preact'
+import type { Pihak } from '../../platform/db/pihak.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Shown } from '../../channels/office/frame/add-page.tsx'
 import { formatDay } from '../../channels/office/frame/clock.ts'
 import type { Frame } from '../../channels/office/frame/frame.tsx'
-import { PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
+import { listAbsentRoles, PERAN_PETUGAS, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import { type Exercise, exercisesOf } from './exercises.ts'
 import type { Attempt } from './latihan-store.ts'
 
@@ -13,7 +14,8 @@ const BY_TOKEN: readonly PeranPetugas[] = ['admin_kabkota', 'pusdatin']
 export const OPEN_ROLES = PERAN_PETUGAS.filter((peran) => !BY_TOKEN.includes(peran))
 
 /** On the front page of a practice register: a name and a role are enough. */
-export function PracticeDoor(): VNode {
+export function PracticeDoor({ luar }: { luar: readonly Pihak[] }): VNode {
+  const roles = OPEN_ROLES.filter((peran) => !listAbsentRoles(luar).includes(peran))
   return (
     <form method="post" action="/latihan" lang="id">
       <h2 class="govuk-heading-m">{say('latihan.masuk')}</h2>
@@ -29,7 +31,7 @@ export function PracticeDoor(): VNode {
           {say('latihan.peran')}
         </label>
         <select class="govuk-select" id="peran" name="peran">
-          {OPEN_ROLES.map((peran) => (
+          {roles.map((peran) => (
             <option value={peran}>{say(`peran.${peran}`)}</option>
           ))}
         </select>
@@ -42,25 +44,28 @@ export function PracticeDoor(): VNode {
 /** The officer's exercises; for the administrator also who has finished which. */
 export function showLatihan(props: {
   frame: Frame
+  luar: readonly Pihak[]
   own: readonly Attempt[]
   all: readonly Attempt[] | null
 }): Shown {
-  const { frame, own, all } = props
-  const list = exercisesOf(frame.officer.peran)
+  const { frame, luar, own, all } = props
+  const list = exercisesOf(frame.officer.peran, luar)
   const title = say('latihan.daftar')
   const body = (
     <>
       <div class="row">
         <h1>{title}</h1>
-        <span class="tag info">
-          {say('latihan.jumlah', { selesai: countDone(own, list), semua: list.length })}
-        </span>
+        {list.length > 0 && (
+          <span class="tag info">
+            {say('latihan.jumlah', { selesai: countDone(own, list), semua: list.length })}
+          </span>
+        )}
       </div>
       {list.length === 0 && <p>{say('latihan.tidak_ada')}</p>}
       {list.map((one) => (
         <ExerciseCard exercise={one} attempts={own.filter(({ kode }) => kode === one.kode)} />
       ))}
-      {all && <Finished all={all} />}
+      {all && <Finished all={all} luar={luar} />}
     </>
   )
   return { title, body }
@@ -89,8 +94,9 @@ function buttonOf(isStarted: boolean): string {
 }
 
 /** Who has finished which exercise, by name. */
-function Finished({ all }: { all: readonly Attempt[] }) {
-  const people = [...Map.groupBy(all, ({ petugas_id }) => petugas_id).values()].toSorted((a, b) =>
+function Finished({ all, luar }: { all: readonly Attempt[]; luar: readonly Pihak[] }) {
+  const current = all.filter((one) => exercisesOf(one.peran, luar).some(({ kode }) => kode === one.kode))
+  const people = [...Map.groupBy(current, ({ petugas_id }) => petugas_id).values()].toSorted((a, b) =>
     (a[0]?.nama ?? '').localeCompare(b[0]?.nama ?? '', 'id'),
   )
   return (
@@ -106,7 +112,7 @@ function Finished({ all }: { all: readonly Attempt[] }) {
         </thead>
         <tbody>
           {people.map((own) => (
-            <Person own={own} />
+            <Person own={own} luar={luar} />
           ))}
         </tbody>
       </table>
@@ -114,9 +120,9 @@ function Finished({ all }: { all: readonly Attempt[] }) {
   )
 }
 
-function Person({ own }: { own: readonly Attempt[] }) {
+function Person({ own, luar }: { own: readonly Attempt[]; luar: readonly Pihak[] }) {
   const { nama = '', peran = '' } = own[0] ?? {}
-  const list = exercisesOf(peran)
+  const list = exercisesOf(peran, luar)
   const done = list.filter(({ kode }) => own.some((one) => one.kode === kode && one.selesai !== null))
   const last = own.flatMap(({ selesai }) => selesai ?? []).toSorted((a, b) => b.getTime() - a.getTime())[0]
   return (

@@ -20,7 +20,7 @@ const Kode = Type.Object({ kode: Type.String({ maxLength: 60 }) })
 
 /**
  * Only in a practice register. POST /latihan lets anybody in who gives a name and a role. /petugas/latihan: the officer's
- * exercises; POST /petugas/latihan/:kode starts one, also again; .../baca: the officer has read what it asks for.
+ * exercises; POST /petugas/latihan/:kode starts one, also again.
  */
 export function latihanRoutes(practice: Practice, deps: OfficeDeps): (app: FastifyInstance) => void {
   return (app) => {
@@ -42,15 +42,17 @@ export function latihanRoutes(practice: Practice, deps: OfficeDeps): (app: Fasti
         const all = actor.peran === 'admin_kabkota' ? await practice.attempts(null) : null
         return { own, all }
       },
-      show: (_, { frame, prepared }) => showLatihan({ frame, ...prepared }),
+      show: (_, { frame, prepared }) => showLatihan({ frame, luar: practice.luar, ...prepared }),
     })
-    routes.post(`${LATIHAN}/:kode/baca`, { schema: { params: Kode } }, async (request, reply) => {
-      await practice.noteRead(requireActor(request), request.params.kode)
+    // a page of an earlier version may still have this button; it ticks nothing
+    routes.post(`${LATIHAN}/:kode/baca`, { schema: { params: Kode } }, async (_, reply) => {
       return sendAnswer(reply, redirectAnswer(LATIHAN))
     })
     routes.post(`${LATIHAN}/:kode`, { schema: { params: Kode } }, async (request, reply) => {
       const actor = requireActor(request)
-      const exercise = exercisesOf(actor.peran).find(({ kode }) => kode === request.params.kode)
+      const exercise = exercisesOf(actor.peran, practice.luar).find(
+        ({ kode }) => kode === request.params.kode,
+      )
       if (!exercise) throw new Problem('halaman.tidak_ada')
       return sendAnswer(reply, redirectAnswer(await practice.start(actor, exercise)))
     })

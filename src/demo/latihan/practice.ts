@@ -1,35 +1,40 @@
 import { type ActDeps, runAct } from '../../platform/audit/act.ts'
-import { recordAudit } from '../../platform/audit/audit-store.ts'
+import type { Pihak } from '../../platform/db/pihak.ts'
 import { type Actor, NATIONAL_ROLES } from '../../platform/db/transaction.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf, nextPeriode, periodeOf } from '../../core/periode/wib.ts'
-import { actorOf, type PeranPetugas } from '../../core/petugas/petugas.ts'
+import { WINDOWED_KEGIATAN } from '../../core/periode/rezim.ts'
+import { actorOf, listAbsentRoles, type PeranPetugas } from '../../core/petugas/petugas.ts'
 import { createPenugasan, createPetugas } from '../../core/petugas/petugas-store.ts'
+import { findOfficerNames } from '../../core/petugas/officer-names.ts'
 import { createToken } from '../../core/petugas/token-store.ts'
 import { MonthBroken } from '../simulasi/month/client.ts'
 import { OFFICERS, type OfficerName, signIn, type Team } from '../simulasi/month/officers.ts'
 import type { Resident } from '../simulasi/month/stage.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import type { Coach } from '../../channels/office/frame/frame.tsx'
-import { drawCase } from './draw-case.ts'
-import { EXERCISES, type Exercise, READ } from './exercises.ts'
+import { type Exercise, exercisesOf } from './exercises.ts'
 import { lookUpMany } from './look-up-many.ts'
 import {
   type Attempt,
   findAttempts,
+  findExtended,
   findNextMonth,
+  findProgramCode,
   insertFirstKuota,
   insertLatihan,
 } from './latihan-store.ts'
-import { prepareCase } from './prepare-case.ts'
+import { RECIPES } from './recipes.ts'
+import type { Scene } from './scene.ts'
 
 const DASAR = 'SK Latihan 1/2026'
 const SISTEM: Actor = {
   ...{ petugas_id: null, peran: 'sistem', tugas: [], kabkota: '*', desa: '' },
   dasar: DASAR,
 }
+const LONGEST_LABEL = 60
 const TOKEN_DAYS = 366
 /** The programme of everybody who practises as the one who answers for a programme. */
 const PROGRAM = 'BPNT'
@@ -46,20 +51,32 @@ export class Practice {
   readonly #deps: PracticeDeps
   #address = ''
   #team: Team | null = null
+  #luar: readonly Pihak[] = []
+  #lastTurn: Promise<unknown> = Promise.resolve()
 
   constructor(deps: PracticeDeps) {
     this.#deps = deps
   }
 
-  /** Appoints the colleagues, who work through the site at this address. */
+  /** The parties that are not on this register. */
+  get luar(): readonly Pihak[] {
+    return this.#luar
+  }
+
+  /** Appoints the colleagues, who work through the site at this address. The token of an absent role is ''. */
   async open(address: string): Promise<{ admin: string; pusdatin: string }> {
+    this.#luar = await runAct(this.#deps, SISTEM, async (act) => act.luar)
     const tokens = new Map<string, string>()
     for (const [name, { nama, peran }] of Object.entries(OFFICERS)) {
+      if (listAbsentRoles(this.#luar).includes(peran)) continue
       const petugas_id = uuidFrom('latihan', 'rekan', name)
       tokens.set(name, await this.#admit({ petugas_id, nama, peran, kode_wilayah: this.#wide(peran) }))
     }
     const { kode_kabkota } = this.#deps
-    await runAct(this.#deps, this.#colleague('pusdatin'), (act) => insertFirstKuota(act, kode_kabkota, DASAR))
+    if (tokens.has('pusdatin'))
+      await runAct(this.#deps, this.#colleague('pusdatin'), (act) =>
+        insertFirstKuota(act, kode_kabkota, DASAR),
+      )
     this.#address = address
     this.#team = signIn(address, Object.fromEntries(tokens) as Parameters<typeof signIn>[1])
     return { admin: tokens.get('admin') ?? '', pusdatin: tokens.get('pusdatin') ?? '' }
@@ -68,6 +85,7 @@ export class Practice {
   /** Lets somebody in who wants to practise this role. The same name in the same role goes on where it was. */
   async enter(nama: string, peran: PeranPetugas): Promise<string> {
     const petugas_id = uuidFrom('latihan', 'peserta', nama.toLowerCase(), peran)
+    await this.#inTurn((team) => this.#openWindows(team))
     return this.#admit({ petugas_id, nama, peran, kode_wilayah: this.#placeOf(petugas_id, peran) })
   }
 
@@ -118,38 +136,57 @@ export class Practice {
 
   /** Starts an exercise, or starts it again, with a case of its own; returns the page where it begins. */
   async start({ petugas_id, tugas }: Actor, exercise: Exercise): Promise<string> {
-    if (!this.#team || petugas_id === null) throw new Problem('latihan.disiapkan')
-    const now = await runAct(this.#deps, SISTEM, async (act) => act.now)
-    await this.#openWindows(this.#team, now)
-    const latihan_id = uuid7(now)
-    const kode_desa = this.#pickVillage(latihan_id, tugas[0] || this.#deps.kode_kabkota)
-    const actors = { kepala: this.#colleague('kepala'), sistem: SISTEM }
-    const resident = pick(this.#deps.residents, latihan_id)
-    const scene = {
-      ...{ team: this.#team, address: this.#address, latihan_id, resident, kode_desa },
-      ...{ today: dateOf(now), bukti: exercise.bukti },
-      draw: (id: string) => drawCase(this.#deps, actors, id),
-      raiseAlarm: () => this.#raiseAlarm(latihan_id, resident.nama_lengkap),
-      bulan: await runAct(this.#deps, SISTEM, findNextMonth),
-    }
-    const id = exercise.bahan ? await prepareCase(exercise.bahan, scene).catch(refuseEarly) : null
-    const own = exercise.apa === READ ? latihan_id : id
-    const objek = exercise.apaSaja ? null : own
-    await runAct(this.#deps, SISTEM, (act) =>
-      insertLatihan(act, { latihan_id, petugas_id, objek, kode_kabkota: this.#deps.kode_kabkota }, exercise),
-    )
-    return exercise.buka.replace('{id}', id ?? '').replace('{desa}', kode_desa)
+    if (petugas_id === null) throw new Problem('latihan.disiapkan')
+    const { kode_kabkota } = this.#deps
+    return this.#inTurn(async (team) => {
+      await this.#openWindows(team)
+      const scene = await this.#createScene(team, petugas_id, tugas[0] || kode_kabkota)
+      const { latihan_id, kode_desa } = scene
+      const id = exercise.bahan ? await RECIPES[exercise.bahan]({ ...scene, bukti: exercise.bukti }) : null
+      const objek = exercise.apaSaja ? null : id
+      const program = await runAct(this.#deps, SISTEM, async (act) => {
+        await insertLatihan(act, { latihan_id, petugas_id, objek, kode_kabkota }, exercise)
+        return findProgramCode(act, id)
+      })
+      return exercise.buka
+        .replace('{id}', id ?? '')
+        .replace('{desa}', kode_desa)
+        .replace('{program}', program)
+    })
   }
 
-  /** The officer has read what an exercise asks them to read. */
-  async noteRead(actor: Actor, kode: string): Promise<void> {
-    const last = (await this.attempts(actor.petugas_id)).findLast((one) => one.kode === kode)
-    if (!last) return
-    const isi = { latihan_id: last.latihan_id }
-    const kode_kabkota = this.#deps.kode_kabkota
-    await runAct(this.#deps, actor, (act) =>
-      recordAudit(act, { jenis: READ, kode_kabkota, subject_id: null, isi }),
-    )
+  /** The colleagues serve one learner at a time: a hand-over takes all cases that wait, a programme the next code. */
+  #inTurn<T>(work: (team: Team) => Promise<T>): Promise<T> {
+    const team = this.#team
+    if (!team) throw new Problem('latihan.disiapkan')
+    const turn = this.#lastTurn.then(() => work(team)).catch(refuseEarly)
+    this.#lastTurn = Promise.allSettled([turn])
+    return turn
+  }
+
+  #createScene(team: Team, petugas_id: string, within: string): Promise<Scene> {
+    const { residents } = this.#deps
+    const women = residents.filter((one) => one.jenis_kelamin === 'P').map((one) => one.nama_lengkap)
+    return runAct(this.#deps, SISTEM, async (act): Promise<Scene> => {
+      const latihan_id = uuid7(act.now)
+      const resident = pick(residents, latihan_id)
+      const mother = pick(women, latihan_id)
+      const others = women.filter((nama) => nama !== mother)
+      const names = await findOfficerNames(act, [petugas_id])
+      return {
+        team,
+        address: this.#address,
+        latihan_id,
+        resident,
+        women: [mother, pick(others, latihan_id)],
+        label: `Latihan ${names.get(petugas_id) ?? ''}`.slice(0, LONGEST_LABEL),
+        kode_desa: this.#pickVillage(latihan_id, within),
+        today: dateOf(act.now),
+        runAs: (who, work) => runAct(this.#deps, who === 'sistem' ? SISTEM : this.#colleague(who), work),
+        raiseAlarm: () => this.#raiseAlarm(latihan_id, resident.nama_lengkap),
+        bulan: await findNextMonth(act),
+      }
+    })
   }
 
   #colleague(name: OfficerName): Actor {
@@ -164,13 +201,24 @@ export class Practice {
   }
 
   /** Every window is open on every day, so that people can practise whenever they have time. */
-  async #openWindows({ pusdatin }: Team, now: Date): Promise<void> {
-    const periode = periodeOf(now)
-    for (const jendela of ['usulan', 'pengesahan'])
-      await pusdatin.act('perpanjangan', 'extendWindow', `${jendela} ${periode}`, {
-        ...{ nomor_surat: DASAR, jendela, periode, kode_kabkota: this.#deps.kode_kabkota },
-        ...{ hari_pertama: `${periode}-01`, hari_terakhir: addDays(`${nextPeriode(periode)}-01`, -1) },
-      })
+  async #openWindows({ pusdatin, verifikator, kepala }: Team): Promise<void> {
+    const periode = await runAct(this.#deps, SISTEM, async (act) => periodeOf(act.now))
+    const extended = await runAct(this.#deps, SISTEM, (act) => findExtended(act, periode, DASAR))
+    for (const jendela of WINDOWED_KEGIATAN.filter((one) => !extended.includes(one))) {
+      const name = `${jendela} ${periode}`
+      const days = {
+        jendela,
+        periode,
+        kode_kabkota: this.#deps.kode_kabkota,
+        hari_pertama: `${periode}-01`,
+        hari_terakhir: addDays(`${nextPeriode(periode)}-01`, -1),
+      }
+      if (this.#luar.includes('kementerian')) {
+        const decree = { ...days, nomor_dokumen: DASAR, tanggal_dokumen: days.hari_pertama }
+        await verifikator.act('perpanjangan', 'recordWindowDecree', name, decree)
+        await kepala.act('perpanjangan', 'recordWindowDecree', name, {})
+      } else await pusdatin.act('perpanjangan', 'extendWindow', name, { ...days, nomor_surat: DASAR })
+    }
   }
 
   /** The started exercises of one officer, or of everybody. */
@@ -181,9 +229,9 @@ export class Practice {
   /** The exercise that an officer started last. */
   async findCoach({ petugas_id, peran }: Actor): Promise<Coach | null> {
     const last = (await this.attempts(petugas_id)).findLast((one) => one.peran === peran)
-    const exercise = EXERCISES.find(({ kode }) => kode === last?.kode)
+    const exercise = exercisesOf(peran, this.#luar).find(({ kode }) => kode === last?.kode)
     if (!last || !exercise) return null
-    return { ...exercise, isDone: last.selesai !== null, isReading: exercise.apa === READ }
+    return { ...exercise, isDone: last.selesai !== null }
   }
 }
 

@@ -1,39 +1,16 @@
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { Team } from '../simulasi/month/officers.ts'
-import type { Resident } from '../simulasi/month/stage.ts'
 import { attendance } from '../simulasi/month/village.ts'
 import { Visitor } from '../simulasi/month/visitor.ts'
 import { dwellingOf } from '../simulasi/month/visits.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../intake/usulan/alasan.ts'
-
-/** A made-up person whose case is prepared for one exercise of one officer. */
-export interface Scene {
-  /** The officers who do everything that comes before the exercise. They use the API, like everybody. */
-  team: Team
-  address: string
-  /** Makes all ids: the same exercise is prepared once. */
-  latihan_id: string
-  resident: Resident
-  kode_desa: string
-  /** YYYY-MM-DD */
-  today: string
-  /** What the visitor writes. */
-  bukti?: string | undefined
-  /** Takes an entitled case to the university's interviewers. */
-  draw: (perkara_id: string) => Promise<void>
-  /** An officer looks up too many people; returns the hour to examine. */
-  raiseAlarm: () => Promise<string>
-  /** The month that the ministry decides next, YYYY-MM. */
-  bulan: string
-}
+import { drawCase } from './draw-case.ts'
+import type { Prepare, Scene } from './scene.ts'
 
 const REASON = { alasan: 'mampu', kata: ALASAN_TIDAK_LAYAK.mampu.kata }
 
-type Prepare = (scene: Scene) => Promise<string>
-
-/** What an exercise may need; each returns the id of the case, meeting or hour, or a patient's NIK. */
-const RECIPES = {
+export const CASE_RECIPES = {
   diajukan: propose,
   daftar_awal: list,
   dibahas: async (scene) => {
@@ -56,7 +33,7 @@ const RECIPES = {
   layak: (scene) => verify(scene, { ke: 'layak' }),
   wawancara: async (scene) => {
     const id = await verify(scene, { ke: 'layak' })
-    await scene.draw(id)
+    await drawCase(scene, id)
     return id
   },
   penetapan: proposeMonth,
@@ -72,12 +49,6 @@ const RECIPES = {
     return take(scene.team.pengawas, id, 'answerPengaduan', { ke: 'usul_tidak_terbukti', kata })
   },
 } satisfies Record<string, Prepare>
-export type Bahan = keyof typeof RECIPES
-
-/** Prepares a case or a meeting for an exercise, and returns its id. */
-export function prepareCase(bahan: Bahan, scene: Scene): Promise<string> {
-  return RECIPES[bahan](scene)
-}
 
 async function take(officer: Team['operator'], perkara_id: string, tindakan: string, input: object = {}) {
   const { masalah } = await officer.take(perkara_id, tindakan, input)

@@ -1,5 +1,7 @@
 import { dirname, join } from 'node:path'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { type Pihak, recordPihakLuar } from '../../platform/db/pihak.ts'
+import { withClient } from '../../platform/db/prepare-database.ts'
 import { openFileStore } from '../../platform/keys/file-store.ts'
 import { formatText } from '../../platform/lib/words/words.ts'
 import { Practice } from '../../demo/latihan/practice.ts'
@@ -13,6 +15,8 @@ import { createPublicParts } from '../assembly/citizen.ts'
 import type { CommandInput } from './command.ts'
 import type { Config } from '../settings/config.ts'
 import { requireDemo } from '../demo/demo.ts'
+import { findAbsentParties } from '../install/find-parties.ts'
+import { readParties } from '../install/install-parties.ts'
 import { createPadanDeps } from '../adapters/padan-deps.ts'
 import { createSetaraApp } from '../server/public-app.ts'
 import { exitOnFailure, listen, serveUntilStopped } from '../server/server.ts'
@@ -28,19 +32,31 @@ const DASAR = 'SK Latihan 1/2026'
 
 /** `setara latihan`: a register to practise in, beside the real one and apart from it. */
 export async function run({ config, options }: CommandInput): Promise<void> {
-  const { kabkota: kode_kabkota = '', keluarga = '' } = options
+  const { kabkota: kode_kabkota = '', keluarga = '', pihak } = options
   const wilayah = loadWilayah()
   if (wilayah.find(kode_kabkota)?.tingkat !== 2 || !/^[1-9]\d{0,5}$/.test(keluarga))
     throw new LaunchProblem(
       '--kabkota perlu kode kabupaten atau kota, 4 angka; --keluarga perlu angka.',
       'Lihat: npm run setara -- latihan --help',
     )
+  const luar = pihak === undefined ? await followReal(config) : readParties(pihak)
   const setara = await openSetara(besideReal(config), 'latihan')
   try {
     requireDemo(setara)
+    if (luar) await withClient(setara.urls.setara_migrasi, (owner) => recordPihakLuar(owner, luar))
     await serve(setara, { kode_kabkota, keluarga: Number(keluarga) })
   } finally {
     await setara.close()
+  }
+}
+
+/** Practice goes on while the real register is out of reach. */
+async function followReal(config: Config): Promise<Pihak[] | null> {
+  try {
+    return await findAbsentParties(config)
+  } catch {
+    console.error(formatText(config.bahasa, 'terminal.latihan.takTerbaca'))
+    return null
   }
 }
 
@@ -106,8 +122,9 @@ function tellStart(config: Config, address: string, tokens: { admin: string; pus
     `  SETARA_LATIHAN=${address}`,
     formatText(config.bahasa, 'terminal.latihan.admin', { address }),
     `  ${tokens.admin}`,
-    formatText(config.bahasa, 'terminal.latihan.pusdatin'),
-    `  ${tokens.pusdatin}`,
+    ...(tokens.pusdatin === ''
+      ? [formatText(config.bahasa, 'terminal.latihan.sendiri')]
+      : [formatText(config.bahasa, 'terminal.latihan.pusdatin'), `  ${tokens.pusdatin}`]),
   ]
   console.log(lines.join('\n'))
 }

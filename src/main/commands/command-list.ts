@@ -24,7 +24,11 @@ export const COMMANDS: readonly Command[] = [
   { nama: 'mulai', load: () => import('./command-mulai.ts') },
   {
     nama: 'latihan',
-    opsi: { kabkota: { nilai: 'KODE', fallback: '3201' }, keluarga: { nilai: 'N', fallback: '500' } },
+    opsi: {
+      kabkota: { nilai: 'KODE', fallback: '3201' },
+      keluarga: { nilai: 'N', fallback: '500' },
+      pihak: { nilai: 'DAFTAR' },
+    },
     load: () => import('./command-latihan.ts'),
   },
   ...OPERATOR_COMMANDS,

@@ -129,7 +129,7 @@ function frontRoutes(
   demo: DemoState,
   practice: Practice | null,
 ): AppDeps['routes'] {
-  if (practice) return [(app) => addFrontRoutes(app, PracticeDoor)]
+  if (practice) return [(app) => addFrontRoutes(app, () => PracticeDoor(practice))]
   if (setara.purpose !== 'contoh') return [(app) => addFrontRoutes(app)]
   return [
     (app) => addFrontRoutes(app),

@@ -9,6 +9,7 @@ import { text } from 'node:stream/consumers'
 import { after, before, test } from 'node:test'
 import { createRecoveryKey } from '../../platform/cadangan/recovery-key.ts'
 import { writeRecipient } from '../../platform/cadangan/run-cadangan.ts'
+import { PIHAK, recordPihakLuar } from '../../platform/db/pihak.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
 import { VERSI } from '../../platform/lib/version.ts'
 import { remove, root } from '../../../test/support/cluster.ts'
@@ -34,8 +35,8 @@ const collector = createHttpServer((request, response) => {
 })
 
 // Starts the real program, as `npm run setara -- server` does.
-function start(port: string, more: Readonly<Record<string, string>> = {}): ChildProcess {
-  const argv = ['server', ...(more['SETARA_OTLP'] ? ['--pekerja'] : [])]
+function start(port: string, more: Readonly<Record<string, string>> = {}, words = ['server']): ChildProcess {
+  const argv = [...words, ...(more['SETARA_OTLP'] ? ['--pekerja'] : [])]
   return spawn(process.execPath, [join(root, 'bin', 'setara.mjs'), ...argv], {
     cwd: root,
     env: { ...process.env, SETARA_DATA: home, SETARA_PORT: port, SETARA_LOG: 'info', ...more },
@@ -144,6 +145,30 @@ test('a register of real people refuses generated people and the demo’s month'
     assert.match(stderr, /dibuat untuk orang sungguhan/)
   }
 })
+
+test('a practice register has the parties of the real one, unless it is told others', async () => {
+  const real = await openSetara(readConfig({ SETARA_DATA: home }))
+  await withClient(real.urls.setara_migrasi, (owner) => recordPihakLuar(owner, PIHAK))
+  try {
+    assert.doesNotMatch(await readPracticeDoor(/Kementerian tidak bekerja di sini/), /value="menteri"/)
+    assert.match(await readPracticeDoor(/Pusdatin berlatih/, '--pihak', 'semua'), /value="menteri"/)
+  } finally {
+    await withClient(real.urls.setara_migrasi, (owner) => recordPihakLuar(owner, []))
+    await real.close()
+  }
+})
+
+async function readPracticeDoor(expected: RegExp, ...flags: string[]): Promise<string> {
+  const child = start('0', {}, ['latihan', '--keluarga', '5', ...flags])
+  const heard = listenTo(child)
+  try {
+    assert.match(await heard.says(/.*Pusdatin.*/), expected)
+    return await (await fetch(await heard.says(/http:\/\/localhost:\d+/))).text()
+  } finally {
+    child.kill()
+    await heard.exited
+  }
+}
 
 test('a command about a register does not quietly make another one where there is none', async () => {
   const elsewhere = join(home, 'salah-ketik')

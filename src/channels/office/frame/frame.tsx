@@ -27,13 +27,10 @@ export interface MenuEntry extends MenuLink {
 
 /** The exercise that an officer is doing in a practice register. */
 export interface Coach {
-  kode: string
   judul: string
   tugas: string
   petunjuk: string
   isDone: boolean
-  /** It only asks to read a page, so the officer says when it is done. */
-  isReading: boolean
 }
 
 /** Everything around the content of an officer's page. */
@@ -222,11 +219,6 @@ function CoachBar({ coach }: { coach: Coach | null }) {
           </summary>
           <p lang={langOf(coach.petunjuk)}>{coach.petunjuk}</p>
         </details>
-      )}
-      {coach?.isReading && !coach.isDone && (
-        <form method="post" action={`/petugas/latihan/${coach.kode}/baca`}>
-          <button class="plain">{say('latihan.sudah_baca')}</button>
-        </form>
       )}
     </section>
   )

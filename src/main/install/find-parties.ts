@@ -1,0 +1,30 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Pihak } from '../../platform/db/pihak.ts'
+import { roleUrl, withClient } from '../../platform/db/prepare-database.ts'
+import { rolePrefix } from '../../platform/db/roles.ts'
+import { openServer } from '../assembly/setara.ts'
+import { type Config, keyDir } from '../settings/config.ts'
+
+/** The absent parties of the register with these settings; null if there is none. It is neither created nor migrated. */
+export async function findAbsentParties(config: Config): Promise<Pihak[] | null> {
+  const secret = join(keyDir(config), 'pg-setara_pekerja')
+  if (!existsSync(secret)) return null
+  const server = await openServer(config)
+  try {
+    const { adminUrl, database } = server
+    const url = roleUrl(
+      adminUrl,
+      'setara_pekerja',
+      readFileSync(secret, 'utf8'),
+      database,
+      rolePrefix(database),
+    )
+    const { rows } = await withClient(url, (client) =>
+      client.query<{ pihak: Pihak }>('select pihak from pihak_luar'),
+    )
+    return rows.map((row) => row.pihak)
+  } finally {
+    await server.close()
+  }
+}
