@@ -20,6 +20,8 @@ export interface Consultation extends Rancangan {
   isOpen: boolean
   /** `tak_terbaca`: its regency's worker is down. */
   hasil: 'belum' | 'ditahan' | 'sesuai' | 'diubah' | 'ditarik' | 'diganti' | 'tak_terbaca'
+  /** While it was undecided, a file dropped one of its numbers or gave it another meaning. */
+  isRewritten: boolean
   /** Oldest first, as the replies are. */
   decisions: readonly Decision[]
   replies: readonly Note[]
@@ -88,11 +90,21 @@ function judge(
     ...draft,
     isOpen: now < draft.closes,
     hasil: own.length > 0 ? compare(draft, own) : undecided,
+    isRewritten: own.length === 0 && undecided === 'belum' && isRewritten(draft),
     decisions,
     replies,
     replyBy: last ? addDays(dateOf(last.waktu), AGAIN_DAYS) : addDays(draft.sampai, REPLY_DAYS),
     successor: newer?.rancangan_id ?? null,
   }
+}
+
+function isRewritten({ angka, files, mulai }: Rancangan): boolean {
+  const versi = files.at(-1)?.versi
+  const periode = mulai.slice(0, 7)
+  return (
+    versi !== undefined &&
+    angka.some(({ nama, arti }) => findNumber(versi, [], { nama, periode })?.arti !== arti)
+  )
 }
 
 function replaces(newer: Rancangan, older: Rancangan): boolean {
@@ -125,9 +137,11 @@ function listFileChanges(draft: Rancangan, published: readonly PublishedNumber[]
     const first = before ? periodeOf(waktu) : draft.mulai.slice(0, 7)
     const later = before ? [...before, ...versi].map(({ dari }) => dari).filter((dari) => dari > first) : []
     const months = [first, ...later.toSorted()].map((periode) => {
-      const angka = draft.angka.flatMap(({ nama, dari }) => {
+      const angka = draft.angka.flatMap(({ nama, arti, dari }) => {
         const is = findNumber(versi, known, { nama, periode })
         const was = before ? findNumber(before, known, { nama, periode })?.nilai : dari
+        // an amount for another period is not the drafted one, and is not held (`findKept`)
+        if (nama === 'jumlah' && is?.arti !== arti) return []
         return is && was !== undefined && is.nilai !== was ? is : []
       })
       return { putusan_id, mulai: `${periode}-01`, waktu, angka, isUndated: !before }

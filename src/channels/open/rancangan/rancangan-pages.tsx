@@ -89,10 +89,11 @@ function Planned({ bahasa, draft }: DraftProps & { draft: WholeDraft }) {
     <>
       <h2 class="govuk-heading-m">{sayProgram(bahasa, draft.program)}</h2>
       <p class="govuk-body">
-        <strong>{kata.hasil[draft.hasil]}</strong>
+        <strong>{draft.isRewritten ? kata.ditulisUlang : kata.hasil[draft.hasil]}</strong>
       </p>
       <p class="govuk-body">{fill(kata.mulai, { bulan: formatPeriode(bahasa, draft.mulai.slice(0, 7)) })}</p>
       <Numbers lines={draft.angka_baru.split('\n')} />
+      <p class="govuk-hint">{kata.hanyaAngka}</p>
       <h3 class="govuk-heading-s">{kata.sebab}</h3>
       <Paragraphs text={draft.sebab} />
       <details class="tindakan">
@@ -188,7 +189,7 @@ function Listed({ bahasa, draft }: DraftProps) {
       </h3>
       <Numbers lines={draft.angka_baru.split('\n')} />
       <p class="govuk-body">
-        <strong>{kata.hasil[draft.hasil]}.</strong>{' '}
+        <strong>{draft.isRewritten ? kata.ditulisUlang : kata.hasil[draft.hasil]}.</strong>{' '}
         {draft.replies.length > 0 ? kata.dijawab : kata.belumDijawab}
       </p>
     </section>

@@ -178,6 +178,20 @@ test('a file that changes a drafted number is held like a decree', async () => {
   assert.match(await readDraft(rancangan_id), /Terbit dengan perubahan/, 'two months sooner than drafted')
 })
 
+test('a file that rewrites a drafted amount is called neither undecided nor held', async () => {
+  const id = await open('jumlah: 250000')
+  assert.match(await readDraft(id), /Belum diputuskan.*Syarat lain bisa berubah/)
+  // as if the file had paid by the quarter when the draft was opened
+  await owner.query(`update rancangan_catatan
+    set versi = replace(replace(versi::text, 'per bulan', 'per triwulan'), '200000', '500000')::jsonb`)
+  await owner.query(`update rancangan set angka_baru = 'rupiah per triwulan: dari 500.000 menjadi 750.000'`)
+  await setDay('11-11')
+  await act(regency, 'sistem', (own) => noteFiles(own))
+  const page = await readDraft(id)
+  assert.match(page, /sudah ditulis ulang/)
+  assert.doesNotMatch(page, /Belum diputuskan|belum berlaku/)
+})
+
 test('a draft of an earlier version shows what was published, which is not held afterwards', async () => {
   const id = await open('jumlah: 1250000\ndesil_maks: 3')
   await publish('jumlah: 1250000\ndesil_maks: 3')
