@@ -5,6 +5,7 @@ import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { UNKNOWN } from '../bnba/conditions.ts'
 import { askedBy, type Filter, mayAsk } from '../bnba/filter.ts'
+import { INSURANCE, listReceivable } from '../bnba/programs.ts'
 import { walkStretches } from '../bnba/stretches.ts'
 import type { Count } from '../bnba/totals.ts'
 import { findCakupanRows, OLD, POOREST, type Rentan } from './rows/cakupan-rows.ts'
@@ -23,12 +24,15 @@ export interface ExactLine {
   kelompok: string
   ya: Count
   tidak: Count
+  /** Those of `ya` who have nothing but health insurance. */
+  onlyInsured: Count
 }
 
 interface Row {
   /** As a filter names it; null in the poorest deciles. */
   desil: string | null
   is_menerima: boolean
+  is_disalurkan: boolean
   jumlah: number[]
 }
 
@@ -42,13 +46,22 @@ export async function countExactCakupan(
   )
   const groups = lists.map(([kelompok]) => kelompok)
   const rows = await withScope(act, SCOPE.publicList, () => countRows(act, place, groups))
+  const paid = listReceivable(act.actor).filter((kode) => kode !== INSURANCE)
   const linesOf = (own: readonly Row[], desil: readonly string[]): ExactLine[] =>
     lists.map(([kelompok, conditions], at) => {
-      const count = (bantuan: 'ya' | 'tidak'): Count => ({
-        total: sumBy(own, (row) => (row.is_menerima === (bantuan === 'ya') ? (row.jumlah[at] ?? 0) : 0)),
-        filter: { ...place, conditions: { ...conditions, desil, bantuan: [bantuan] } },
+      const count = (isIn: (row: Row) => boolean, aid: Filter['conditions']): Count => ({
+        total: sumBy(own.filter(isIn), (row) => row.jumlah[at] ?? 0),
+        filter: { ...place, conditions: { ...conditions, desil, ...aid } },
       })
-      return { kelompok, ya: count('ya'), tidak: count('tidak') }
+      return {
+        kelompok,
+        ya: count((row) => row.is_menerima, { bantuan: ['ya'] }),
+        tidak: count((row) => !row.is_menerima, { bantuan: ['tidak'] }),
+        onlyInsured: count((row) => row.is_menerima && !row.is_disalurkan, {
+          bantuan: ['ya'],
+          tidak_menerima: paid,
+        }),
+      }
     })
   const { poor = [], unranked = [] } = Object.groupBy(rows, ({ desil }) => (desil ? 'unranked' : 'poor'))
   const poorest = Array.from({ length: POOREST }, (_, n) => String(n + 1))
@@ -64,9 +77,9 @@ async function countRows(act: Act, place: Filter, groups: readonly (Rentan | '')
       findCakupanRows(act, stretch, groups.includes('disabilitas')),
     )
     const query = sql<Row>`
-      select case when not is_miskin then coalesce(desil || '-' || desil_sampai, ${UNKNOWN}) end as desil, is_menerima,
+      select case when not is_miskin then coalesce(desil || '-' || desil_sampai, ${UNKNOWN}) end as desil, is_menerima, is_disalurkan,
         array[${sql.join(counts)}]::int[] as jumlah
-      from (${rows}) r group by 1, 2`
+      from (${rows}) r group by 1, 2, 3`
     found.push(
       ...(await withPlan(act, stretch.isWide ? 'listWhole' : 'listHashed', () => query.execute(act.tx))).rows,
     )

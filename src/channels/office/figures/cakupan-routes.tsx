@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
+import { roundShare } from '../../../platform/lib/disclosure/share.ts'
 import { bahasaShown, noteEnglish, say } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'
@@ -51,20 +52,25 @@ async function lookExact(act: Act, place: Filter): Promise<Section[]> {
   const counted = await countExactCakupan(act, place)
   return CAKUPAN.map((kode) => ({
     title: noteEnglish(sayIndikator(bahasaShown(), kode).nama),
-    columns: [say('indikator.siapa'), say('indikator.persis.ya'), say('indikator.persis.tidak')],
+    columns: [
+      say('indikator.siapa'),
+      say('indikator.persis.ya'),
+      say('indikator.persis.jaminan'),
+      say('indikator.persis.tidak'),
+    ],
     rows: counted[kode].map(cellsOf),
   }))
 }
 
-function cellsOf({ kelompok, ya, tidak }: ExactLine): Cell[] {
+function cellsOf({ kelompok, ya, onlyInsured, tidak }: ExactLine): Cell[] {
   const bahasa = bahasaShown()
   const cellOf = ({ total, filter }: Count): Cell => {
     if (total === 0) return '0'
-    const persen = Math.round((100 * total) / (ya.total + tidak.total))
+    const persen = formatAngka(bahasa, roundShare((100 * total) / (ya.total + tidak.total)))
     return {
       text: `${formatAngka(bahasa, total)} (${persen}%)`,
       href: `/petugas/bnba?${filterQuery(filter)}`,
     }
   }
-  return [noteEnglish(sayLabel(bahasa, kelompok)), cellOf(ya), cellOf(tidak)]
+  return [noteEnglish(sayLabel(bahasa, kelompok)), cellOf(ya), cellOf(onlyInsured), cellOf(tidak)]
 }

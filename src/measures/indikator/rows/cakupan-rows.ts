@@ -70,8 +70,16 @@ export async function findCakupanRows(
     ))
   const ofMerged = (column: string): Sql => (circle.merged ? sql.ref(`g.${column}`) : sql`null`)
   const family = sql`coalesce(a.keluarga_id, ${ofMerged('keluarga_id')}, i.individu_id)`
-  const held = holders.map(
-    ({ isFamily, ids }) => sql`${isFamily ? family : sql`i.individu_id`} = any (${ids})`,
+  const isHeld = (some: readonly Holders[]): Sql =>
+    sql.join(
+      [
+        sql`false`,
+        ...some.map(({ isFamily, ids }) => sql`${isFamily ? family : sql`i.individu_id`} = any (${ids})`),
+      ],
+      sql` or `,
+    )
+  const { insured = [], paid = [] } = Object.groupBy(holders, ({ program }) =>
+    program === INSURANCE ? 'insured' : 'paid',
   )
   const ranks = sql`(select * from desil x where ${inCircle(circle, 'x', 'keluarga_id')}) d`
   // `offset 0`: inlined into a `group by`, the arrays of ids would be searched one by one instead of hashed
@@ -79,7 +87,7 @@ export async function findCakupanRows(
     select '' as program, i.kode_desa, i.individu_id, null::uuid as keluarga_id, null::uuid as perkara_id,
       u.umur >= ${OLD} as lansia,
       d.desil, d.desil_sampai, (coalesce(d.desil_sampai, d.desil) <= ${POOREST}) is true as is_miskin,
-      ${sql.join([sql`false`, ...held], sql` or `)} as is_menerima,
+      ${isHeld(paid)} as is_disalurkan, ${isHeld(insured)} as is_dijamin,
       ${disabled ? sql`i.individu_id = any (${disabled.ids})` : sql`false`} as disabilitas,
       i.jenis_kelamin = 'P' and a.hubungan_keluarga = 1 as kepala_perempuan,
       i.individu_id in (${adatSql(circle)}) as adat, not ${HAS_NIK} and ${ofMerged('ber_nik')} is not true as belum_ber_nik
@@ -89,7 +97,7 @@ export async function findCakupanRows(
     left join (${desilSql(ranks, periode)}) d on d.keluarga_id = ${family}
     cross join lateral (select ${agesSql(periode)}) u
     where ${living} and ${ofMerged('meninggal')} is not true and (d.desil > ${POOREST}) is not true offset 0`
-  return { rows, holders }
+  return { rows: sql`select *, is_disalurkan or is_dijamin as is_menerima from (${rows}) c`, holders }
 }
 
 function adatSql(circle: Circle): Sql {
