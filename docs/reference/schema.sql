@@ -6242,7 +6242,8 @@ create table corong_berjalan (
       or (((dari - bagian) >= 10) and (((dari - bagian) % 4) = 1))))))) not valid
 );
 create index corong_berjalan_tempat on corong_berjalan (kode_wilayah, periode);
-create policy baca on corong_berjalan for select using dalam_lingkup(kode_kabkota, null);
+create policy baca on corong_berjalan for select using (dalam_lingkup(kode_kabkota, null) and ((((bagian % 10) = 0)
+    and ((dari % 10) = 0)) or (strpos(current_query(), 'batas[1:2] as part') = 0)));
 create policy buat on corong_berjalan for insert
     with check (periode < to_char((jam() at time zone 'Asia/Jakarta'), 'YYYY-MM'));
 grant insert, select on corong_berjalan to setara_pekerja;
@@ -8302,6 +8303,8 @@ end $$;
 create or replace function nilai_wilayah(wilayah text)
     returns table(periode text, kode text, kode_wilayah text, program text, kelompok text, bagian integer, dari integer,
       batas integer[], susulan boolean) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  semua constant boolean := strpos(current_query(), 'select * from nilai_wilayah(') = 0;
 begin
   return query
     select a.periode, a.kode, a.kode_wilayah, a.program, a.kelompok, a.bagian, a.dari,
@@ -8309,13 +8312,16 @@ begin
     from public.indikator a
     left join public.indikator_batas b on b.kode_kabkota = a.kode_kabkota and b.periode = a.periode
       and b.kode_wilayah = a.kode_wilayah and b.kode = a.kode and b.program = a.program and b.kelompok = a.kelompok
-    where a.kode_wilayah = wilayah and a.kode <> '' order by a.periode desc, a.kode, a.program, a.kelompok;
+    where a.kode_wilayah = wilayah and a.kode <> ''
+      and (semua or a.bagian % 10 = 0 and a.dari % 10 = 0) order by a.periode desc, a.kode, a.program, a.kelompok;
 end $$;
 -- may call it: setara_nasional, setara_pekerja, setara_petugas, setara_publik
 
 create or replace function nilai_periode(masa text, wilayah text, dipilih text[])
     returns table(periode text, kode text, kode_wilayah text, program text, kelompok text, bagian integer, dari integer,
       batas integer[], susulan boolean) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  semua constant boolean := strpos(current_query(), 'select * from nilai_periode(') = 0;
 begin
   return query
     select a.periode, a.kode, a.kode_wilayah, a.program, a.kelompok, a.bagian, a.dari,
@@ -8324,6 +8330,7 @@ begin
     left join public.indikator_batas b on b.kode_kabkota = a.kode_kabkota and b.periode = a.periode
       and b.kode_wilayah = a.kode_wilayah and b.kode = a.kode and b.program = a.program and b.kelompok = a.kelompok
     where a.periode = masa and starts_with(a.kode_wilayah, wilayah) and a.kode <> ''
+      and (semua or a.bagian % 10 = 0 and a.dari % 10 = 0)
       and (cardinality(dipilih) = 0 or a.kode = any (dipilih))
     order by a.kode_wilayah, a.kode, a.program, a.kelompok;
 end $$;
@@ -8332,15 +8339,19 @@ end $$;
 create or replace function corong_berjalan_di(masa text, wilayah text)
     returns table(periode text, diusulkan_pada text, kode text, kode_wilayah text, kelompok text, bagian integer,
       dari integer, batas integer[]) language plpgsql stable security definer set search_path to 'pg_catalog', 'public' as $$
+declare
+  semua constant boolean := strpos(current_query(), 'batas[1:2] as part') = 0;
 begin
   if masa is null then
     return query
       select a.periode, a.diusulkan_pada, a.kode, a.kode_wilayah, a.kelompok, a.bagian, a.dari, a.batas
-      from public.corong_berjalan a where a.kode_wilayah = wilayah and a.kode <> '' order by 1 desc, 2, 3, 5;
+      from public.corong_berjalan a where a.kode_wilayah = wilayah and a.kode <> ''
+      and (semua or a.bagian % 10 = 0 and a.dari % 10 = 0) order by 1 desc, 2, 3, 5;
   else
     return query
       select a.periode, a.diusulkan_pada, a.kode, a.kode_wilayah, a.kelompok, a.bagian, a.dari, a.batas
       from public.corong_berjalan a where a.periode = masa and starts_with(a.kode_wilayah, wilayah) and a.kode <> ''
+      and (semua or a.bagian % 10 = 0 and a.dari % 10 = 0)
       order by 4, 2, 3, 5;
   end if;
 end $$;

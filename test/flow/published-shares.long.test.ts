@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { isPerturbed } from '../../src/platform/lib/disclosure/share.ts'
 import { addUp } from '../../src/measures/indikator/add-up.ts'
 import { SIDES, sumMonth, withTotals } from '../../src/measures/indikator/exact.ts'
 import { boundEarlier } from '../../src/measures/indikator/bound-published.ts'
@@ -20,7 +21,8 @@ import {
 } from '../../src/measures/indikator/indikator.ts'
 import { linesOf } from '../../src/measures/indikator/indikator-files.ts'
 import { sayCounts, sayFigure } from '../../src/measures/indikator/indikator-words.ts'
-import { publishFigures, type Stored } from '../../src/measures/indikator/publish.ts'
+import type { Stored } from '../../src/measures/indikator/publish.ts'
+import { publishFigures } from '../support/publish-figures.ts'
 import {
   findBehind,
   findLargestLoss,
@@ -62,7 +64,7 @@ function publish(all: readonly Counts[]): Stored[] {
 
 /** A text of a page or a map against the true percentage. */
 function assertSaid(said: string, truth: number, name: string, margin = 2): void {
-  const [first, last] = (said.match(/[\d.]+/g) ?? []).map(Number)
+  const [first, last] = (said.replace(/ ±.*/, '').match(/[\d.]+/g) ?? []).map(Number)
   if (first === undefined) return assert.match(said, /^(Too few|not shown)/, name)
   const low = /^(below|≤)/.test(said) ? 0 : first - (last === undefined && !said.startsWith('≥') ? margin : 0)
   const high = said.startsWith('≥') ? 100 : (last ?? first + (/^\d|^about/.test(said) ? margin : 0))
@@ -86,8 +88,9 @@ function assertTrue(rows: readonly Stored[], truth: Truth): void {
       assert.ok(least === 0 || most >= 10, `${name}: ${side} is ${least}–${most}`)
     }
     const share = (100 * part) / whole
-    const { persen, bawah, atas } = lines[at] ?? assert.fail(name)
+    const { bagian, dari, persen, bawah, atas } = lines[at] ?? assert.fail(name)
     const margin = rangeOf(nilai)?.margin
+    if (isPerturbed(nilai)) assert.ok(persen !== 0 && persen !== 100 && bagian !== 0 && bagian !== dari, name)
     if (persen !== null) assertSaid(String(persen), share, name, margin)
     if (atas !== null) assertSaid(`${bawah ?? 0}–${atas}`, share, name)
     assertSaid(sayFigure('en', nilai), share, name, margin)
@@ -113,7 +116,7 @@ function countsOf(all: readonly Counts[]): Map<string, Record<string, number>> {
   )
 }
 
-test('every share of every figure is one number from a base of 50, and within its margin of the truth', () => {
+test('every share of every figure is one number or a limit from a base of 50, and within its margin of the truth', () => {
   const seen = new Set<string>()
   fc.assert(
     fc.property(quarters, (all) => {
@@ -121,7 +124,10 @@ test('every share of every figure is one number from a base of 50, and within it
       assertTrue(rows, truth)
       const figures = rows.map(nilaiOf)
       for (const one of figures)
-        assert.ok(one.persen !== null || (truth.get(nameOf(one))?.[1] ?? 0) < 50, nameOf(one))
+        assert.ok(
+          one.persen !== null || rangeOf(one)?.isOneSided || (truth.get(nameOf(one))?.[1] ?? 0) < 50,
+          nameOf(one),
+        )
       for (const { kode, keadaan } of figures) seen.add(kode).add(keadaan)
       for (const [kode_wilayah, counts] of countsOf(all))
         for (const kode of SHARED) {
@@ -261,6 +267,12 @@ test('393 of 548 in three programmes is one number', () => {
 test('141 of 149 is not said as 100 %, and looks like 149 of 149', () => {
   for (const part of [141, 149])
     assert.equal(sayTotal('dibayar_tepat', { BPNT: [part, 149] }), '≥91%: all but 0–12 of about 149')
+})
+
+test('a narrow range beside a hidden count is its middle, with a margin that reaches both ends', () => {
+  assert.match(sayTotal('berguna', { BPNT: [205, 205] }), /^97% ±3: all but 0–12/)
+  assert.match(sayTotal('berguna', { BPNT: [201, 201] }), /^≥93%/)
+  assert.match(sayTotal('berguna', { BPNT: [0, 401] }), /^2% ±2: 0–12/)
 })
 
 test('of 45 meetings only their number is told', () => {

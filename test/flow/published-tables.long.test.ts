@@ -1,8 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sumBy } from '../../src/platform/lib/sum.ts'
-import { publishFigures } from '../../src/measures/indikator/publish.ts'
-import { publishCohort, publishLists, publishShare, type World } from '../support/published-worlds.ts'
+import { publishFigures } from '../support/publish-figures.ts'
+import {
+  publishCohort,
+  publishCoverage,
+  publishLists,
+  publishPeople,
+  publishRound,
+  publishShare,
+  type World,
+} from '../support/published-worlds.ts'
 import { proveSmall } from '../support/subtracting-reader.ts'
 
 /** What a reader proves with the indicators, and could not with the counts in tens alone. */
@@ -22,9 +30,13 @@ const WORLDS = [
   ['programmes, regencies, provinces and the counts in tens', publishShare, 150],
   ['two months of recipients, reviews, removals and the villages’ counts', publishLists, 25],
   ['the stages, groups and months of a cohort', publishCohort, 20],
+  ['the groups of coverage', publishCoverage, 40],
+  ['a round’s recipients at /angka/bantuan', publishRound, 60],
+  // many regencies of these have a handful of sealed people, which costs more wide steps
+  ['the matched at /bulan, and an officer’s lists without the sealed', publishPeople, 100, 0.2],
 ] as const
 
-for (const [tables, publish, runs] of WORLDS) {
+for (const [tables, publish, runs, mostWidened = 0.04] of WORLDS) {
   const seeds = Array.from({ length: runs }, (_, seed) => seed)
 
   test(`across ${tables}, counts are near the truth, and differences prove none under ten`, () => {
@@ -41,7 +53,10 @@ for (const [tables, publish, runs] of WORLDS) {
     }
     const rows = worlds.flatMap((world) => world.rows)
     const widened = rows.filter(({ batas: { whole } = assert.fail() }) => whole[1] - whole[0] > 12)
-    assert.ok(widened.length < 0.04 * rows.length, `${widened.length} of ${rows.length} have a wider step`)
+    assert.ok(
+      widened.length < mostWidened * rows.length,
+      `${widened.length} of ${rows.length} have a wider step`,
+    )
   })
 
   test(`across ${tables}, the same reader does find small counts behind noise alone`, () => {

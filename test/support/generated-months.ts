@@ -19,7 +19,8 @@ import {
   sumSplit,
   withTotals,
 } from '../../src/measures/indikator/exact.ts'
-import { publishFigures, type Stored } from '../../src/measures/indikator/publish.ts'
+import type { Stored } from '../../src/measures/indikator/publish.ts'
+import { publishFigures } from './publish-figures.ts'
 import { spanOfVillages } from '../../src/measures/indikator/village-tree.ts'
 import { monthsOf } from '../../src/measures/indikator/triwulan.ts'
 import { publishCorong, publishRemoval } from './quarter-in-tens.ts'

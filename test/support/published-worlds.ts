@@ -2,10 +2,14 @@ import { createSecretKey, type KeyObject } from 'node:crypto'
 import { hashOf } from '../../src/platform/lib/disclosure/cell-key.ts'
 import { type CountTree, spanOfTree } from '../../src/platform/lib/disclosure/floor-tree.ts'
 import type { Span } from '../../src/platform/lib/disclosure/share.ts'
+import { SMALLEST } from '../../src/platform/lib/disclosure/small-cells.ts'
 import { sumBy } from '../../src/platform/lib/sum.ts'
 import { type Exact, sumCorong, sumMonth, withTotals } from '../../src/measures/indikator/exact.ts'
 import { type KodeIndikator, STAGE_CODES } from '../../src/measures/indikator/indikator.ts'
-import { publishFigures, type Stored } from '../../src/measures/indikator/publish.ts'
+import type { Stored } from '../../src/measures/indikator/publish.ts'
+import { publishFigures } from './publish-figures.ts'
+import { LOCAL } from '../../src/measures/indikator/rows/local-programs.ts'
+import { isUnlisted, unlistedIn } from '../../src/measures/indikator/village-tree.ts'
 
 /** People who are alike in all that is published. A world has every possible kind, most of them with nobody. */
 export interface Kind {
@@ -77,6 +81,55 @@ export function publishShare(seed: number, publish: Publish = publishFigures): W
   )
   const tens = isShared ? tests.flatMap((test) => readTens(kinds.filter(test), 4)) : []
   return { kinds, rows, facts: [...rows.flatMap((row) => readRow(row, kinds, ...tests)), ...tens] }
+}
+
+/** Payments on time, with the recipients of a local programme's round at /angka/bantuan. */
+export function publishRound(seed: number, publish: Publish = publishFigures): World {
+  const { secret, kinds } = populate(seed, REGENCIES, ['BPNT', LOCAL], [[]], [[0], [1]])
+  const tests: [Test, Test] = [() => true, ({ path }) => path[0] === 1]
+  const rows = publish(secret, countFigures('2026-10', kinds, new Map([['dibayar_tepat', tests]])))
+  const tens = REGENCIES.map((kode) =>
+    readRegency(kinds.filter(({ desa, program }) => desa === kode && program === LOCAL)),
+  )
+  return { kinds, rows, facts: [...rows.flatMap((row) => readRow(row, kinds, ...tests)), ...tens] }
+}
+
+/** Coverage of groups that overlap, and of everybody else. */
+export function publishCoverage(seed: number, publish: Publish = publishFigures): World {
+  const groupings = [['lainnya'], ['lansia'], ['adat'], ['adat', 'lansia']]
+  const { secret, kinds } = populate(seed, REGENCIES, [''], groupings, [[0], [1]])
+  const tests: [Test, Test] = [() => true, ({ path }) => path[0] === 1]
+  const rows = publish(secret, countFigures('2026-10', kinds, new Map([['cakupan', tests]])))
+  return { kinds, rows, facts: rows.flatMap((row) => readRow(row, kinds, ...tests)) }
+}
+
+/** The register's people with the matched at /bulan. In every second world the reader is an officer, whose lists have all but the sealed. */
+export function publishPeople(seed: number, publish: Publish = publishFigures): World {
+  const places = REGENCIES.flatMap((kode) => [`${kode}011001`, unlistedIn(kode)])
+  const { secret, kinds } = populate(seed, places, [''], [[]], [[0], [1]])
+  const tests: [Test, Test] = [() => true, ({ path }) => path[0] === 1]
+  const rows = publish(secret, countFigures('2026-10', kinds, new Map([['padan', tests]])))
+  const facts = [
+    ...rows.flatMap((row) => readRow(row, kinds, ...tests)),
+    ...REGENCIES.map((kode) =>
+      readRegency(kinds.filter((one) => one.desa.startsWith(kode)).filter(tests[1])),
+    ),
+    ...readTens(kinds, 10).filter((one) => one.kinds.length > 2),
+  ]
+  return { kinds, rows, facts: seed % 2 === 0 ? facts : facts.map(subtractListed) }
+}
+
+function subtractListed({ kinds, span, isTens }: Fact): Fact {
+  const listed = sumBy(kinds, ({ desa, count }) => (isUnlisted(desa) ? 0 : count))
+  return {
+    kinds: kinds.filter(({ desa }) => isUnlisted(desa)),
+    span: [span[0] - listed, span[1] - listed],
+    ...(isTens && { isTens }),
+  }
+}
+
+function readRegency(kinds: readonly Kind[]): Fact {
+  return { kinds, span: spanOfTree({ kode: '', jumlah: sumBy(kinds, ({ count }) => count) }), isTens: true }
 }
 
 /** A cohort's funnel in two months, with each month's proposals. Stage -1: not proposed yet. */
@@ -161,14 +214,14 @@ function countFigures(
     const counted = [...figures].flatMap(([kode, [whole, part]]) =>
       own
         .filter((one) => one.count > 0 && whole(one))
+        .flatMap((one) => ['', ...one.groups].map((kelompok) => ({ ...one, kelompok })))
         .map((one) => ({
           ...one,
           kode,
-          kelompok: '',
           kode_desa: one.desa,
           bagian: part(one) ? one.count : 0,
           dari: one.count,
-          diketahui: one.count,
+          diketahui: SMALLEST,
         })),
     )
     return sumMonth(

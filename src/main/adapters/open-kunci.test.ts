@@ -11,6 +11,7 @@ import { type Keystore, openKeystore } from '../../platform/keys/keys.ts'
 import { getInstallationKey } from '../../platform/keys/keys-store.ts'
 import { refuseOldKeks, rewrapNext } from '../../platform/keys/rewrap.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
+import { secretOf } from '../../measures/indikator/count-indikator.ts'
 import { openFittingKeys } from './open-kunci.ts'
 
 const testDb = await createTestDatabase()
@@ -42,6 +43,8 @@ test('after the master key was replaced, an old copy of the key folder opens no 
     keystore.blindIndex('pin', '482913'),
     keystore.sharedKey('isi berkas', 'surat').export(),
     keystore.sharedKey('sandi', '').export(),
+    // with other record keys, the same people would get new noise to average
+    secretOf({ keystore }).export(),
   ]
   assert.deepEqual(secretsOf(now), secretsOf(before), 'for us nothing has changed')
   for (const [n, secret] of secretsOf(openKeystore(stolen)).entries())

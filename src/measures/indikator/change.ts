@@ -1,4 +1,4 @@
-import { isOneSided, type Share } from '../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../platform/lib/disclosure/share.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { findDefinisi } from './definisi.ts'
 import { findNilaiInside, type Nilai, rangeOf, type Reader, trendOf } from './find-indikator.ts'
@@ -78,9 +78,9 @@ export function judgeChange(before: Nilai, now: Nilai, figures: readonly Nilai[]
   return { before, now, kind: isUp ? 'up' : 'down', isBetter: baik && isUp === (baik === 'tinggi') }
 }
 
-/** The one number of a share. "≥89%" has none, as a range has none. */
+/** The point at which a share is drawn. A one-sided share has none, as a range has none. */
 export function pointOf(share: Share): number | null {
-  return isOneSided(share) ? null : share.nilai
+  return share.isOneSided ? null : share.nilai
 }
 
 function middleOf(share: Share): number {

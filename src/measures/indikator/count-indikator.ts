@@ -3,12 +3,13 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { hashOf, KEYS } from '../../platform/lib/disclosure/cell-key.ts'
 import { nextPeriode, periodeOf } from '../../core/periode/wib.ts'
-import type { Counted, Split } from './exact.ts'
+import { BY_VILLAGE, type Counted, type Split } from './exact.ts'
 import { FIGURES, KELOMPOK } from './indikator.ts'
 import { cohortRows, corongRows, hasProposals } from './rows/corong-rows.ts'
 import { quarterRemovalRows, withKelompok } from './rows/kelompok-rows.ts'
 import { PUBLISHED_PROGRAM } from './rows/local-programs.ts'
 import type { Month } from './rows/month.ts'
+import { findVillageSql } from './rows/unlisted.ts'
 
 /** Rows that are alike. `flags` has a bit for each condition that holds of them. */
 interface Alike {
@@ -26,13 +27,15 @@ export async function countMonth(act: Act, month: Month): Promise<Counted[]> {
       ? [{ kode, dari: 'true', diketahui: 'true', kelompok: [], ...query }]
       : [],
   )
+  const village = await findVillageSql(act, month)
   const counted: Counted[] = []
   for (const [source, own] of Map.groupBy(queries, ({ rows }) => rows)) {
     const conditions = [
       ...new Set(own.flatMap((one) => [one.dari, one.bagian, one.diketahui, ...one.kelompok])),
     ]
+    const place = own.some(({ kode }) => BY_VILLAGE[kode]) ? village : sql`kode_desa`
     const { rows } = await sql<Alike & { kode_desa: string }>`
-      select ${PUBLISHED_PROGRAM} as program, kode_desa, ${tallySql(act, conditions)}
+      select ${PUBLISHED_PROGRAM} as program, ${place} as kode_desa, ${tallySql(act, conditions)}
       from (${await source(act, month)}) r group by 1, 2, 3`.execute(act.tx)
     for (const { program, kode_desa, flags, jumlah, key } of rows) {
       const count = (condition: string): number => ((flags >> conditions.indexOf(condition)) & 1) * jumlah

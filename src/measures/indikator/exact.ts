@@ -3,7 +3,8 @@ import { addSpans, type Bounds, ROUNDING, tensOf } from '../../platform/lib/disc
 import { floorTens, SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { findIndikator, type Key, type KodeIndikator, STAGE_CODES } from './indikator.ts'
-import { spanOfVillages } from './village-tree.ts'
+import { LOCAL } from './rows/local-programs.ts'
+import { isUnlisted, spanOfVillages } from './village-tree.ts'
 
 // Nothing in this file is ever published.
 
@@ -19,8 +20,10 @@ export interface Figure extends Key {
 export interface Exact extends Figure {
   part: Tally
   rest: Tally
-  /** What the counts in tens at /angka tell of the same people. */
+  /** What the counts in tens on other pages tell of the same people. */
   tens?: Partial<Bounds>
+  /** Those of them who are in no officer's list: the sealed, and who moved away. */
+  unlisted?: Pick<Exact, 'part' | 'rest'>
 }
 
 /** Some records of a figure in one village, which are all in its part or all in its rest. */
@@ -42,7 +45,7 @@ export interface Split extends Pick<Key, 'program' | 'kelompok'> {
   key: number
 }
 
-/** The counts that /angka has too, for each village or only from the regency up. */
+/** The counts that /angka has too, for each village. */
 export const BY_VILLAGE: Partial<Record<KodeIndikator, readonly Side[]>> = {
   di_luar_kuota: ['part', 'rest'],
   ditinjau: ['whole'],
@@ -51,6 +54,7 @@ export const BY_VILLAGE: Partial<Record<KodeIndikator, readonly Side[]>> = {
   padan: ['whole'],
   mutakhir: ['whole'],
 }
+/** Those whose part and whole it has from the regency up. */
 const BY_REGENCY: readonly KodeIndikator[] = ['tanpa_putusan', 'dikabulkan', 'diperbarui']
 
 export function nameOf({
@@ -77,16 +81,29 @@ export function sumMonth(place: Place, counted: readonly Counted[], desa: readon
     if (!first) return []
     const { kode, program, kelompok } = first
     if (findIndikator(kode)?.query?.diketahui && sumBy(rows, (row) => row.diketahui) < SMALLEST) return []
-    return [{ ...place, kode, program, kelompok, ...sidesOf(rows), tens: findTens(kode, rows, desa) }]
+    const unlisted = sidesOf(rows.filter(({ kode_desa }) => isUnlisted(kode_desa)))
+    return [
+      { ...place, kode, program, kelompok, ...sidesOf(rows), tens: findTens(kode, rows, desa), unlisted },
+    ]
   })
   // no complaint is a result too, so its whole is that of the month's recipients
   const wholeOf = (kode: KodeIndikator): Tally =>
     addTallies(figures.flatMap((one) => (one.kode === kode ? tallyOf(one, 'whole') : [])))
   const [complaints, paid] = [wholeOf('potongan'), wholeOf('dilaporkan')]
   const part = complaints.count < paid.count ? complaints : paid
+  const unlistedPaid = counted.filter(({ kode, kode_desa }) => kode === 'dilaporkan' && isUnlisted(kode_desa))
+  const unlisted = { part: NOBODY, rest: tallyOf(sidesOf(unlistedPaid), 'whole') }
   return [
     ...figures.filter(({ kode }) => kode !== 'potongan'),
-    { ...place, kode: 'potongan', program: '', kelompok: '', part, rest: subtractTally(paid, part) },
+    {
+      ...place,
+      kode: 'potongan',
+      program: '',
+      kelompok: '',
+      part,
+      rest: subtractTally(paid, part),
+      unlisted,
+    },
   ]
 }
 
@@ -98,13 +115,19 @@ function sidesOf(rows: readonly Counted[]): Pick<Exact, 'part' | 'rest'> {
 
 function findTens(kode: KodeIndikator, rows: readonly Counted[], desa: readonly string[]): Partial<Bounds> {
   const count = (own: readonly Counted[], side: Side): number => tallyOf(sidesOf(own), side).count
-  if (BY_REGENCY.includes(kode))
-    return { part: tensOf(floorTens(count(rows, 'part'))), whole: tensOf(floorTens(count(rows, 'whole'))) }
+  const tens = listInTens(kode, rows[0]?.program).map((side) => [side, tensOf(floorTens(count(rows, side)))])
   const spans = (BY_VILLAGE[kode] ?? []).map((side) => {
     const villages = [...Map.groupBy(rows, ({ kode_desa }) => kode_desa)]
     return [side, spanOfVillages(new Map(villages.map(([one, own]) => [one, count(own, side)])), desa)]
   })
-  return Object.fromEntries(spans)
+  return Object.fromEntries([...tens, ...spans])
+}
+
+/** The counts that a regency has in plain tens: at /angka, the matched at /bulan, and a round's lines at /angka/bantuan. */
+function listInTens(kode: KodeIndikator, program = ''): Side[] {
+  if (BY_REGENCY.includes(kode)) return ['part', 'whole']
+  if (kode === 'padan') return ['part']
+  return kode === 'dibayar_tepat' && program === LOCAL ? ['whole'] : []
 }
 
 /** In place of a group: those who joined a cohort in one month. Only /angka publishes them. */
@@ -171,20 +194,25 @@ function addBy(
   return [...Map.groupBy(figures.map(totalOf), nameOf).values()].flatMap((own): Exact[] => {
     const [first] = own
     if (!first) return []
-    const sides = {
-      part: addTallies(own.map(({ part }) => part)),
-      rest: addTallies(own.map(({ rest }) => rest)),
-    }
+    const sides = addSides(own)
     const parts = inside.get(first.kode_wilayah)?.length
     const tens: Exact['tens'] = {}
     for (const side of SIDES) {
-      if (!parts || !first.tens?.[side]) continue
+      const hasTotal =
+        BY_REGENCY.includes(first.kode) ||
+        BY_VILLAGE[first.kode]?.includes(side) ||
+        first.kelompok === ENTRANTS
+      if (!parts || !hasTotal || !first.tens?.[side]) continue
       const [least, most] = addSpans(own.map((one) => one.tens?.[side] ?? [0, 0]))
       // as in floor-tree.ts
       const limit = floorTens(least + ROUNDING * (parts - 1))
       const shown = floorTens(tallyOf(sides, side).count)
       tens[side] = shown < limit ? tensOf(shown) : [limit, most]
     }
-    return [{ ...first, ...sides, tens }]
+    return [{ ...first, ...sides, tens, unlisted: addSides(own.flatMap(({ unlisted }) => unlisted ?? [])) }]
   })
+}
+
+function addSides(all: readonly Pick<Exact, 'part' | 'rest'>[]): Pick<Exact, 'part' | 'rest'> {
+  return { part: addTallies(all.map(({ part }) => part)), rest: addTallies(all.map(({ rest }) => rest)) }
 }

@@ -4,6 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import {
   type Bounds,
   boundsOf,
+  findPersen,
   isPerturbed,
   quotable,
   ROUNDING,
@@ -36,7 +37,7 @@ import { addTriwulan, cohortOf, finishedTriwulan, isTriwulan, lastMonthIn, month
 
 /**
  * `ada`: there is a `persen`. `sedikit`: the whole is too small for one. `tidak_diketahui`: nothing was recorded, or the whole is hidden;
- * that is never 0 %. Only months in tens have `rentang`, where only a range is sure, and `di_bawah`, where the share is below `persen`.
+ * that is never 0 %. `rentang`: only a range is sure. Only months in tens have `di_bawah`, where the share is below `persen`.
  */
 export type Keadaan = 'ada' | 'rentang' | 'di_bawah' | 'sedikit' | 'tidak_diketahui'
 
@@ -64,10 +65,14 @@ export type Reader = pg.Pool | Pick<Act, 'tx'>
 /** Shares of fewer would be too rough, because both numbers are rounded. */
 const LEAST_WHOLE = 100
 const KABKOTA = 4
+/** `select *` is how the release before cell keys asks, and gets only months in tens (migrations/0239-sel-versi-lama.sql). */
+const COLUMNS = sql`periode, kode, kode_wilayah, program, kelompok, bagian, dari, batas, susulan`
 
 /** All stored figures of one place, the newest first, and the estimates of its surveys. */
 export async function findNilai(from: Reader, kode_wilayah: string): Promise<Nilai[]> {
-  const { rows } = await sql<Row>`select * from nilai_wilayah(${kode_wilayah})`.execute(executorOf(from))
+  const { rows } = await sql<Row>`select ${COLUMNS} from nilai_wilayah(${kode_wilayah})`.execute(
+    executorOf(from),
+  )
   const surveys = kode_wilayah.length === KABKOTA ? await findEstimates(from, kode_wilayah) : []
   const running = await readBerjalan(executorOf(from), kode_wilayah)
   return [...rows.map(readRow).map(nilaiOf), ...surveys, ...running.map(runningOf)]
@@ -100,7 +105,9 @@ export async function findStored(
   only: readonly KodeIndikator[] = [],
 ): Promise<Read[]> {
   const { rows } = await sql<Row>`
-    select * from nilai_periode(${periode}, ${kode_wilayah}, ${only}::text[])`.execute(executorOf(from))
+    select ${COLUMNS} from nilai_periode(${periode}, ${kode_wilayah}, ${only}::text[])`.execute(
+    executorOf(from),
+  )
   return rows.map(readRow)
 }
 
@@ -162,10 +169,12 @@ function shareIn(row: Stored): Nilai {
   const { kode, periode, kode_wilayah, program, kelompok, bagian, dari } = row
   const batas = row.batas ?? boundsOf(bagian, dari)
   const counts = { kode, periode, kode_wilayah, program, kelompok, bagian, dari, selang: null, batas }
-  if (isPerturbed(row))
-    return batas.part[0] + batas.rest[0] === 0
-      ? { ...counts, bagian: null, persen: null, keadaan: 'sedikit' }
-      : { ...counts, persen: roundShare((100 * bagian) / dari), keadaan: 'ada' }
+  if (isPerturbed(row)) {
+    if (batas.part[0] + batas.rest[0] === 0)
+      return { ...counts, bagian: null, persen: null, keadaan: 'sedikit' }
+    const persen = findPersen(bagian, dari, batas)
+    return { ...counts, persen, keadaan: persen === null ? 'rentang' : 'ada' }
+  }
   const { nilai, atas } = shareOf(bagian, dari, batas)
   if (dari < LEAST_WHOLE) return { ...counts, persen: null, keadaan: 'sedikit' }
   if (batas.part[1] < SMALLEST)
@@ -181,8 +190,10 @@ export function rangeOf({ keadaan, persen, selang, bagian, dari, batas }: Nilai)
   if (selang) return { nilai: persen, ...selang }
   if (bagian === null || batas === null) return null
   const { bawah, atas } = shareOf(bagian, dari, batas)
-  if (persen !== null && isPerturbed({ bagian, dari }))
-    return { nilai: persen, bawah, atas, margin: Math.ceil(Math.max(persen - bawah, atas - persen)) }
+  if (isPerturbed({ bagian, dari })) {
+    const share = { nilai: persen, bawah, atas, isOneSided: bagian === 0 || bagian === dari }
+    return persen === null ? share : { ...share, margin: Math.ceil(Math.max(persen - bawah, atas - persen)) }
+  }
   if (keadaan === 'di_bawah') return { nilai: null, bawah, atas: persen ?? atas }
   return quotable({ nilai: persen, bawah, atas })
 }

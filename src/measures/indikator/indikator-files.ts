@@ -5,7 +5,7 @@ import { writeXlsx, XLSX_TYPE } from '../../platform/lib/formats/xlsx-write.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
 import { cohortCells, describeRunning } from './berjalan/berjalan-files.ts'
 import { type DefinisiOf, findDefinisi } from './definisi.ts'
-import { findNilai, findNilaiInside, type Nilai, pickNilai, type Reader } from './find-indikator.ts'
+import { findNilai, findNilaiInside, type Nilai, pickNilai, rangeOf, type Reader } from './find-indikator.ts'
 import { DEFINISI, FIGURES, findIndikator, INDIKATOR, REACHED } from './indikator.ts'
 import { sayAturan, sayIndikator, sayLabel } from './indikator-words.ts'
 import { isTriwulan } from './triwulan.ts'
@@ -91,7 +91,8 @@ export function linesOf(all: readonly Nilai[], names: Names): Line[] {
         program,
         kelompok,
         nama_kelompok: sayLabel('id', kelompok),
-        bagian,
+        // 149 of 149 would be divided, and quoted as everybody
+        bagian: rangeOf(nilai)?.isOneSided ? null : bagian,
         dari: dari === 0 ? null : dari,
         // a bound is not the share
         persen: keadaan === 'ada' ? persen : null,

@@ -9,10 +9,11 @@ import { countCorong, countMonth, countRemoval, secretOf } from './count-indikat
 import { type Exact, sumCorong, sumMonth, sumSplit, withTotals } from './exact.ts'
 import { findStored } from './find-indikator.ts'
 import { findCounted, findFirstMonth, findVillages, insertIndikator } from './indikator-store.ts'
-import { publishFigures, type Stored } from './publish.ts'
+import { publishInTurns, type Stored } from './publish.ts'
 import { RECIPIENTS } from './relations.ts'
 import { type Month } from './rows/month.ts'
 import { cohortOf, lastMonthIn, triwulanOf } from './triwulan.ts'
+import { unlistedIn } from './village-tree.ts'
 
 /** Regencies that are counted at the same time, as many as the monthly decision writes. */
 const AT_ONCE = 2
@@ -59,7 +60,7 @@ async function storeMonth(
   }
   await Promise.all(Array.from({ length: AT_ONCE }, work))
   const earlier = await runAct(deps, sistem, (act) => findEarlier(act, periode))
-  const rows = publishFigures(secretOf(deps), withTotals(figures, regencies), earlier)
+  const rows = await publishInTurns(secretOf(deps), withTotals(figures, regencies), earlier)
   await runAct(deps, sistem, (act) => insertIndikator(act, periode, rows, dihitung))
   return dihitung
 }
@@ -67,7 +68,10 @@ async function storeMonth(
 async function countKabkota(act: Act, month: Month, desa: readonly string[]): Promise<Exact[]> {
   const { periode, kode_kabkota: kode_wilayah } = month
   return withPlan(act, 'figures', async () => {
-    const monthly = sumMonth({ periode, kode_wilayah }, await countMonth(act, month), desa)
+    const monthly = sumMonth({ periode, kode_wilayah }, await countMonth(act, month), [
+      ...desa,
+      unlistedIn(kode_wilayah),
+    ])
     const quarter = { periode: triwulanOf(periode), kode_wilayah }
     if (lastMonthIn(quarter.periode) !== periode) return monthly
     return [

@@ -1,4 +1,5 @@
 import type { KeyObject } from 'node:crypto'
+import { setImmediate } from 'node:timers/promises'
 import type { Pair } from '../../platform/lib/disclosure/add-shares.ts'
 import {
   MOST_HIDDEN,
@@ -49,15 +50,16 @@ interface Noise {
 
 /**
  * The figures as they may be published after `earlier`. Each count, totals too, gets the noise of its own cell key. Bounded noise can
- * fall so that sums and differences prove a count of 1 to 9; the counts of such a proof are drawn again.
+ * fall so that sums and differences prove a count of 1 to 9; the counts of such a proof are drawn again. Yields before each round,
+ * and with the rows of each family of figures.
  */
-export function publishFigures(
+export function* auditFigures(
   secret: KeyObject,
   figures: readonly Exact[],
   earlier: readonly Stored[] = [],
-): Stored[] {
+): Generator<Stored[]> {
   const before = Map.groupBy(earlier, familyOf)
-  return [...Map.groupBy(figures, familyOf)].flatMap(([family, own]) => {
+  for (const [family, own] of Map.groupBy(figures, familyOf)) {
     const noise = { secret, cells: new Map() }
     const past = withHidden(before.get(family) ?? [], own)
     // most proofs stay inside a regency, where a round is cheap
@@ -65,13 +67,20 @@ export function publishFigures(
       const placeOf = ({ kode_wilayah }: Figure): string => kode_wilayah.slice(0, length)
       const known = Map.groupBy(past, placeOf)
       for (const [place, inside] of Map.groupBy(own, placeOf))
-        if (place.length === length) settle(noise, inside, known.get(place) ?? [])
+        if (place.length === length) yield* settle(noise, inside, known.get(place) ?? [])
     }
-    return own
+    yield own
       .filter(isPublished)
       .map((one) => drawFigure(noise, one).row)
       .filter(({ dari }) => dari > 0)
-  })
+  }
+}
+
+/** All those figures. The process does its other work between two rounds. */
+export async function publishInTurns(...given: Parameters<typeof auditFigures>): Promise<Stored[]> {
+  const parts: Stored[][] = []
+  for (const rows of auditFigures(...given)) parts.push(await setImmediate(rows))
+  return parts.flat()
 }
 
 function isPublished({ kelompok }: Figure): boolean {
@@ -95,18 +104,19 @@ function withHidden(earlier: readonly Stored[], figures: readonly Exact[]): Stor
   return [...new Map([...hidden, ...earlier].map((one) => [nameOf(one), one])).values()]
 }
 
-function figureOf({ part: _part, rest: _rest, tens: _tens, ...figure }: Exact): Figure {
+function figureOf({ part: _part, rest: _rest, tens: _tens, unlisted: _unlisted, ...figure }: Exact): Figure {
   return figure
 }
 
 /** Draws again until nothing is proved that was not before. */
-function settle(noise: Noise, figures: readonly Exact[], earlier: readonly Stored[]): void {
+function* settle(noise: Noise, figures: readonly Exact[], earlier: readonly Stored[]): Generator<Stored[]> {
   const tens = listTens(figures)
   const sums = [...listSums([...earlier, ...figures]), ...tens.sums]
   const known = [...tens.facts, ...earlier.flatMap(listTold)]
-  const findExposed = createReader(dropUntrue(sums, figures, known))
+  const findExposed = withLists(createReader(dropUntrue(sums, figures, known)), figures)
   const already = findExposed(known)
   for (;;) {
+    yield []
     const drawn = new Map(figures.filter(isPublished).flatMap((one) => drawFigure(noise, one).facts))
     const redrawn = new Set<Draws>()
     for (const [name, proof] of findExposed([...known, ...drawn.keys()])) {
@@ -121,6 +131,30 @@ function settle(noise: Noise, figures: readonly Exact[], earlier: readonly Store
       for (const cell of cells) redrawn.add(Object.assign(cell, { draw: cell.draw + 1, result: undefined }))
     }
     if (redrawn.size === 0) return
+  }
+}
+
+type Reader = ReturnType<typeof createReader>
+
+/** Adds a second reader: an officer who subtracts the exact totals of her lists, which leaves counts of the sealed. The same sums hold. */
+function withLists(read: Reader, figures: readonly Exact[]): Reader {
+  if (!figures.some(({ unlisted }) => unlisted && tallyOf(unlisted, 'whole').count > 0)) return read
+  const listed = new Map<string, number>()
+  for (const one of figures)
+    for (const side of SIDES)
+      if (one.unlisted)
+        listed.set(countOf(one, side), tallyOf(one, side).count - tallyOf(one.unlisted, side).count)
+  return (facts) => {
+    const sources = new Map<Told, Told>()
+    for (const told of facts) {
+      const known = listed.get(told.name)
+      if (known !== undefined)
+        sources.set({ name: told.name, span: [told.span[0] - known, told.span[1] - known] }, told)
+    }
+    const exposed = read(facts)
+    for (const [name, proof] of read([...sources.keys()]))
+      exposed.set(`${name} unlisted`, new Set([...proof].flatMap((told) => sources.get(told) ?? [])))
+    return exposed
   }
 }
 

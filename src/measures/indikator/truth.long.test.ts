@@ -292,7 +292,9 @@ for (const isRecorded of [false, true]) {
           nilai.batas?.whole ?? [0, 12],
         ]
         assert.ok(
-          least <= whole && whole <= most && (whole < 50 || nilai.persen !== null),
+          least <= whole &&
+            whole <= most &&
+            (whole < 50 || nilai.persen !== null || rangeOf(nilai)?.isOneSided),
           `${kode} ${program}`,
         )
         assert.ok(bawah * whole <= 100 * part && 100 * part <= atas * whole, `${kode} ${program}`)

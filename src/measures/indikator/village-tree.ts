@@ -3,6 +3,15 @@ import { ROUNDING, type Span } from '../../platform/lib/disclosure/share.ts'
 
 const KECAMATAN = 6
 
+/** Stands for the village of those whom no village lists. It is a leaf of every regency's tree, and is never published. */
+export function unlistedIn(kode_kabkota: string): string {
+  return `${kode_kabkota}------`
+}
+
+export function isUnlisted(kode: string | null): boolean {
+  return kode?.endsWith('-') === true
+}
+
 /** A regency's count as the top of its tree of villages, so that it never says more about them than the tables by village do. */
 export function spanOfVillages(known: ReadonlyMap<string, number>, desa: readonly string[]): Span {
   const kecamatan = Map.groupBy(new Set([...desa, ...known.keys()]), (kode) => kode.slice(0, KECAMATAN))

@@ -1,5 +1,4 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { isOneSided } from '../../platform/lib/disclosure/share.ts'
 import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
 import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { findLimaT, findNilaiInside, type Nilai, pickNilai, rangeOf } from '../indikator/find-indikator.ts'
@@ -66,7 +65,7 @@ function quote(nilai: Nilai): BoardLimaT['sasaran'] {
   if (nilai.keadaan === 'tidak_diketahui') return null
   const range = rangeOf(nilai)
   const share = range && {
-    nilai: isOneSided(range) ? null : range.nilai,
+    nilai: range.isOneSided ? null : range.nilai,
     bawah: range.bawah,
     atas: range.atas,
   }

@@ -18,8 +18,9 @@ const OTHERS = [
   'diusulkan_pada',
   'bawah',
   'atas',
-  'keadaan',
 ] as const
+/** Estimates, which have no `bagian` and no line in the log. */
+const SURVEYS: readonly string[] = ['eksklusi', 'inklusi', 'di_luar_daftar']
 type Row = Readonly<Record<(typeof COLUMNS | typeof OTHERS)[number], string>>
 
 /** A number of a downloaded table, as the line that its part must have. */
@@ -57,10 +58,12 @@ function claimOf({ periode, kode_wilayah, ...row }: Row): Claim[] {
   if (row.angka !== '')
     return [{ nama: 'angka', periode, kode_kabkota, line: [kode_wilayah, row.angka, row.jumlah].join() }]
   const { indikator, program, kelompok, dari, persen } = row
-  // a small whole is published without its part
-  const bagian = row.bagian || (row.keadaan === 'sedikit' ? '0' : '')
+  const isCounted = !SURVEYS.includes(indikator)
+  // the log has 0 for a hidden part, and the whole for a part beside a hidden rest
+  const bagian = row.bagian || (isCounted ? (Number(row.bawah) > 0 ? dari : '0') : '')
   if (bagian === '' || dari === '') return []
-  const exact = (100 * Number(bagian)) / Number(dari)
+  const exact =
+    row.bagian === '' ? (Number(row.bawah) + Number(row.atas)) / 2 : (100 * Number(bagian)) / Number(dari)
   // a percent that does not follow from its counts makes a line that no table has
   const isOff = persen !== '' && !(Math.abs(Number(persen.replace(',', '.')) - exact) < 1)
   const isRunning = indikator.endsWith('_berjalan')

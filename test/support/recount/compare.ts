@@ -80,14 +80,14 @@ function isMedian({ regencies, periode }: Recount, place: string, published: num
   })
 }
 
-/** A count has one number from a base of 50, and its range contains the truth. A survey is within two points. */
+/** A count has a range from a base of 50, which contains the truth. A survey is within two points. */
 function checkShare(line: Line, things: readonly Thing[], recount: Recount): string | undefined {
   const { indikator, kode_wilayah, program, kelompok, bagian, dari, persen, bawah, atas } = line
   const own = things.filter((one) => (one.kelompok ?? '') === kelompok && [one.program, ''].includes(program))
   const part = own.filter(({ isPart }) => isPart).length
-  const isSurvey = bagian === null && persen !== null
+  const isSurvey = persen !== null && ['eksklusi', 'inklusi', 'di_luar_daftar'].includes(indikator)
   const truth = isSurvey ? estimate(line, recount) : (100 * part) / own.length
-  const isInside = persen === null ? own.length < 50 : (bawah ?? 101) <= truth && truth <= (atas ?? -1)
+  const isInside = bawah === null ? own.length < 50 : (bawah ?? 101) <= truth && truth <= (atas ?? -1)
   // a doubled step moves part and rest by up to 7 each
   const isWhole = Math.abs((dari ?? 0) - own.length) <= 14
   if (isSurvey ? Math.abs(persen - truth) <= 2 : isInside && isWhole) return undefined

@@ -105,6 +105,17 @@ function familiesOf({ anggota_keluarga }: Rows) {
   )
 }
 
+/** The sealed, and who moved away, count only for their regency. */
+function createPlaceOf(rows: Rows): (holder: string | null, kode_desa: string) => string {
+  const unlisted = new Set<string | null>([
+    ...rows.keluarga.flatMap((one) => (one.segel > 0 ? one.keluarga_id : [])),
+    ...rows.individu.flatMap((one) =>
+      one.protection_level !== 'biasa' || one.status_hidup === 'pindah' ? one.individu_id : [],
+    ),
+  ])
+  return (holder, kode_desa) => (unlisted.has(holder) ? kode_desa.slice(0, 4) : kode_desa)
+}
+
 function listPlaces({ rows, periode }: Month): Thing[] {
   const [places, families] = [placesOf(rows, periode), familiesOf(rows)]
   const held = new Set(places.map(({ program, holder }) => `${program} ${holder}`))
@@ -115,6 +126,7 @@ function listPlaces({ rows, periode }: Month): Thing[] {
         : [],
     ),
   )
+  const placeOf = createPlaceOf(rows)
   const reviews = rows.kelayakan.filter(({ terbuka }) => terbuka)
   const lines = rows.penetapan_butir.filter((one) => one.periode === periode)
   const complaints = rows.pengaduan.filter(
@@ -130,7 +142,7 @@ function listPlaces({ rows, periode }: Month): Thing[] {
           [one.individu_id, families.get(one.individu_id)?.keluarga_id].includes(holder ?? ''),
       )
       return [
-        { kode: `angka.penerima.${program}`, kode_desa, isPart: true },
+        { kode: `angka.penerima.${program}`, kode_desa: placeOf(holder, kode_desa), isPart: true },
         { kode: 'ditinjau', program, isPart: isReviewed },
         ...(program === 'PBI'
           ? []
@@ -145,7 +157,9 @@ function listPlaces({ rows, periode }: Month): Thing[] {
       program,
       isPart: !held.has(`${program} ${holder}`),
     })),
-    ...lines.flatMap(({ program, nomor, alasan, kode_desa }): Thing[] => {
+    ...lines.flatMap(({ program, nomor, alasan, ...line }): Thing[] => {
+      const holder = ['PIP', 'DTKS'].includes(program) ? line.individu_id : line.keluarga_id
+      const kode_desa = placeOf(holder, line.kode_desa)
       const isBeyond = alasan === 'program.di_luar_kuota'
       const isWaiting = nomor === null && (isBeyond || alasan.startsWith('program.menunggu'))
       return [

@@ -9,6 +9,7 @@ const TABLES = {
   individu: { individu_id: text, kode_desa: text, status_hidup: text, status_padan: text, terdaftar_sejak: maybe(text),
     digabung_ke: maybe(text), sumber: text, versi: number, jenis_kelamin: maybe(text), tanggal_lahir: maybe(text),
     rentan_enc: maybe(text), created_at: text, nik_bi: maybe(text), protection_level: text, presisi_tanggal: maybe(text) },
+  keluarga: { keluarga_id: text, segel: number },
   desil: { keluarga_id: text, desil: maybe(number), tanggal: text },
   anggaran_nama: { anggaran_id: text, individu_id: text, keluarga_id: text },
   individu_versi: { individu_id: text, versi: number, sumber: text, created_at: text },

@@ -1,4 +1,4 @@
-import { formatShare, formatSpan, isOneSided, type Span } from '../../../platform/lib/disclosure/share.ts'
+import { formatShare, formatSpan, type Span } from '../../../platform/lib/disclosure/share.ts'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import {
@@ -113,13 +113,12 @@ export function sayBehind(bahasa: Bahasa, semua: Baris, groups: readonly Baris[]
 }
 
 function Stages({ bahasa, semua }: { bahasa: Bahasa; semua: Baris }) {
-  const { tahap } = semua
   return (
     <ol class="baris-batang baris-batang--tebal">
       {TAHAP.map((stage, shade) => (
         <li>
           <span>{sayLabel(bahasa, stage)}</span> <strong>{sayStage(bahasa, semua, stage)}</strong>
-          <Bar parts={[{ width: (tahap[stage] / tahap.diusulkan) * 100, shade }]} />
+          <Bar parts={[{ width: widthAt(semua, stage), shade }]} />
         </li>
       ))}
     </ol>
@@ -136,11 +135,17 @@ function Group({ bahasa, one, semua }: { bahasa: Bahasa; one: Baris; semua: Bari
     <>
       <strong>{formatShare(bahasa, paid) + sayMargin(paid)}</strong>
       <Bar
-        parts={TAHAP.map((stage, shade) => ({ width: (tahap[stage] / tahap.diusulkan) * 100, shade }))}
-        acuan={(semua.tahap.dibayar / semua.tahap.diusulkan) * 100}
+        parts={TAHAP.map((stage, shade) => ({ width: widthAt(one, stage), shade }))}
+        acuan={widthAt(semua, 'dibayar')}
       />
     </>
   )
+}
+
+/** A hidden part or rest is drawn to the middle of its range: it is neither nobody nor everybody. */
+function widthAt(one: Baris, stage: (typeof TAHAP)[number]): number {
+  const share = one.nilai?.[stage] && shareAt(one, stage)
+  return share?.isOneSided ? (share.bawah + share.atas) / 2 : (one.tahap[stage] / one.tahap.diusulkan) * 100
 }
 
 /** A count without a share is given as all that it can be: "10, 10" would read as everybody. */
@@ -153,7 +158,7 @@ function sayStage(bahasa: Bahasa, one: Baris, stage: (typeof TAHAP)[number]): st
   }
   const share = shareAt(one, stage)
   if (one.nilai?.[stage]?.bagian === null) return saySum(bahasa, 0)
-  const said = sayAs(share && count > 0 && !isOneSided(share) ? undefined : one.nilai?.[stage]?.batas?.part)
+  const said = sayAs(share && count > 0 && !share.isOneSided ? undefined : one.nilai?.[stage]?.batas?.part)
   return share ? `${said} (${formatShare(bahasa, share)})` : said
 }
 

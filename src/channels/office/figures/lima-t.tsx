@@ -91,13 +91,13 @@ export function LimaT({
 /** A percentage is large; words in its place are not. */
 export function Headline({ bahasa, nilai }: { bahasa: Bahasa; nilai: Nilai }) {
   const kind = nilai.keadaan === 'di_bawah' || rangeOf(nilai) === null ? 'kata' : 'rentang'
-  const margin = sayMargin(rangeOf(nilai))
+  const [figure, margin] = (sayFigure(bahasa, nilai) + sayMargin(rangeOf(nilai))).split(/(?= ±)/)
   const first = sayFirst(bahasa, nilai)
   return (
     <div>
       <div class={nilai.keadaan === 'ada' ? 'besar' : `besar besar--${kind}`}>
-        {sayFigure(bahasa, nilai)}
-        {margin !== '' && <small class="redup">{margin}</small>}
+        {figure}
+        {margin && <small class="redup">{margin}</small>}
       </div>
       {first !== '' && (
         <p class="arah">

@@ -1,4 +1,4 @@
-import { isOneSided, type Share } from '../../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../../platform/lib/disclosure/share.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Nilai } from '../../../measures/indikator/find-indikator.ts'
@@ -30,7 +30,7 @@ export function sayTriwulan(bahasa: Bahasa, triwulan: string): string {
   return fill(wordsIn(bahasa).angka.triwulan, { nomor: triwulan.slice(-1), tahun: triwulan.slice(0, 4) })
 }
 
-/** " ±3", in points, to follow a share. A range and "≤11%" have their margin in them. */
+/** " ±3", in points, to follow a share. A range and a one-sided share have their margin in them. */
 export function sayMargin(share: Share | null): string {
-  return share?.margin && !isOneSided(share) ? ` ±${share.margin}` : ''
+  return share?.margin && !share.isOneSided ? ` ±${share.margin}` : ''
 }

@@ -8,6 +8,7 @@ import { runIndikator } from '../../../measures/indikator/indikator-jobs.ts'
 import { addKajianRoutes } from '../kajian/kajian-routes.ts'
 import { runAngka } from './angka-jobs.ts'
 import { addAngkaRoutes } from './angka-routes.tsx'
+import { findInside } from './angka-store.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)
@@ -47,4 +48,19 @@ test('with three people and no proposal, its first month has a page and a study,
   const links = [...home.matchAll(/href="(\/angka[^"]*)"/g)].map(([, href = '']) => href)
   assert.equal(links.length, 3)
   for (const href of links) assert.equal((await ask('', 'GET', href)).statusCode, 200, href)
+})
+
+test('a sealed person counts for the regency, and not for the village that can list the other nine', async () => {
+  for (let n = 0; n < 7; n += 1) await createCitizen(regency, `Orang ${n}`)
+  await testDb.owner.query(`update individu set terdaftar_sejak = '2026-11'`)
+  const listPlaces = async (day: string, periode: string): Promise<number[]> => {
+    await testDb.setJam(`${day}T09:00:00+07:00`)
+    await count()
+    const places = [...(await findInside(deps.publik, periode, '3201', 10))]
+    return places.flatMap(([kode, figures]) => (figures['terdaftar'] === 10 ? kode.length : []))
+  }
+  assert.deepEqual(await listPlaces('2027-01-01', '2026-12'), [4, 6, 10])
+  await testDb.owner.query(`update individu set protection_level = 'tersegel', nama_lengkap = null, nama_norm = null, kunci_cari = null,
+    lahir_nama_bi = null where nama_lengkap = 'Sariyem'`)
+  assert.deepEqual(await listPlaces('2027-02-01', '2027-01'), [4])
 })

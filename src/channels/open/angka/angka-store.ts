@@ -1,4 +1,4 @@
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import type pg from 'pg'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
@@ -8,6 +8,8 @@ import { keberatanRows, USULAN_ENDS, usulanRows } from '../../../measures/indika
 import { inMonth, type Month, STANDS, within } from '../../../measures/indikator/rows/month.ts'
 import { recordsSql } from '../../../measures/indikator/rows/people-rows.ts'
 import { placesSql } from '../../../measures/indikator/rows/place-rows.ts'
+import { findVillageSql } from '../../../measures/indikator/rows/unlisted.ts'
+import { unlistedIn } from '../../../measures/indikator/village-tree.ts'
 import { ALASAN, type Angka, type Figures, type MonthCounts, type Penduduk } from './angka.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'
 
@@ -17,9 +19,9 @@ export async function countAngka(act: Act, periode: string, kode_kabkota: string
   const [cases] = (await selectCases(month).execute(act.tx)).rows
   const refused = (await selectTidak(month).execute(act.tx)).rows
   const menyusul = (await selectMenyusul(month).execute(act.tx)).rows[0]?.jumlah ?? 0
-  const desa = await findDesa(act, kode_kabkota)
+  const desa = [...(await findDesa(act, kode_kabkota)), unlistedIn(kode_kabkota)]
   const { program, counted } = await withPlan(act, 'figures', async () => ({
-    program: (await selectProgram(act, month).execute(act.tx)).rows,
+    program: (await selectProgram(act, month, await findVillageSql(act, month)).execute(act.tx)).rows,
     counted: await countRows(act, month),
   }))
   if (!cases || !counted) throw new Error('counts have a row')
@@ -108,7 +110,7 @@ function selectTidak(month: Month) {
  * By village: people in the register, and by programme who receives and who waits for a place, a rank or a NIK. That is the month's
  * decision; where the ministry decides elsewhere, what held on the month's last day.
  */
-function selectProgram(act: Act, month: Month) {
+function selectProgram(act: Act, month: Month, village: RawBuilder<unknown>) {
   const { kode_kabkota, periode } = month
   const isRecorded = act.luar.includes('kementerian')
   const waits = sql`(alasan = 'program.di_luar_kuota' or starts_with(alasan, 'program.menunggu'))`
@@ -116,7 +118,7 @@ function selectProgram(act: Act, month: Month) {
   const local = sql`select program, max(periode) from daftar_daerah
     where kode_kabkota = ${kode_kabkota} and left(periode, 7) = ${periode} group by program`
   return sql<MonthCounts['program'][number]>`
-    select case when program = 'DTKS' then 'terdaftar' else 'menunggu.' || program end as hal, kode_desa as kode_wilayah,
+    select case when program = 'DTKS' then 'terdaftar' else 'menunggu.' || program end as hal, ${village} as kode_wilayah,
       count(*)::int as jumlah
     from penetapan_butir
     where kode_kabkota = ${kode_kabkota}
@@ -126,16 +128,16 @@ function selectProgram(act: Act, month: Month) {
       and program not in (select program from (${local}) l)
     group by 1, 2
     union all
-    select 'menunggu.' || program, kode_desa, count(*)::int from penetapan_butir
+    select 'menunggu.' || program, ${village}, count(*)::int from penetapan_butir
     where kode_kabkota = ${kode_kabkota} and (program, periode) in (${local}) and nomor is null and ${waits}
     group by 1, 2
     union all
-    select 'terdaftar', kode_desa, count(*)::int from individu
+    select 'terdaftar', ${village}, count(*)::int from (select *, '' as program, null::uuid as keluarga_id from individu) i
     where ${isRecorded} and kode_kabkota = ${kode_kabkota} and terdaftar_sejak < ${nextPeriode(periode)}
       and status_hidup = 'hidup' and digabung_ke is null
     group by 2
     union all
-    select 'penerima.' || program, kode_desa, count(*)::int from (${placesSql(act, month)}) r group by 1, 2`
+    select 'penerima.' || program, ${village}, count(*)::int from (${placesSql(act, month)}) r group by 1, 2`
 }
 
 /** Numbers of more than one regency belong to none. */

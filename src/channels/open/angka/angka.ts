@@ -9,6 +9,7 @@ import {
 } from '../../../platform/lib/disclosure/share.ts'
 import { floorTens } from '../../../platform/lib/disclosure/small-cells.ts'
 import { sum, sumBy } from '../../../platform/lib/sum.ts'
+import { isUnlisted } from '../../../measures/indikator/village-tree.ts'
 
 /** What is counted in a month, by regency. */
 export const PER_KABKOTA = [
@@ -66,7 +67,7 @@ export function publishAngka(months: readonly MonthCounts[]): Angka[] {
   const publish = (hal: string, tree: CountTree) => {
     for (const [kode_wilayah, jumlah] of floorTree(tree)) {
       const [kode = '', alasan] = kode_wilayah.split('/')
-      if (kode.length === DESA && jumlah === 0) continue
+      if (isUnlisted(kode) || (kode.length === DESA && jumlah === 0)) continue
       add(rows, { hal: alasan ? `${hal}.${alasan}` : hal, kode_wilayah: kode, jumlah })
     }
   }

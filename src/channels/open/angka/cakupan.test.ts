@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { sql } from 'kysely'
 import { listByHand } from '../../../../test/support/bnba/count-by-hand.ts'
 import { makePopulation } from '../../../../test/support/bnba/population.ts'
 import { storeBnba } from '../../../../test/support/bnba/store.ts'
@@ -7,11 +8,13 @@ import { createTestDatabase } from '../../../../test/support/database.ts'
 import { findHtmlFaults } from '../../../../test/support/html.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
 import { readPlainText } from '../../../../test/support/pdf-text.ts'
-import { actor, createRegency, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
+import { act, actor, createRegency, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { readFilter } from '../../../measures/bnba/filter.ts'
 import { runIndikator } from '../../../measures/indikator/indikator-jobs.ts'
 import { addIndikatorRoutes } from '../../../measures/indikator/indikator-routes.ts'
+import { insertBerjalan } from '../../../measures/indikator/berjalan/berjalan-store.ts'
+import { readTablePart } from '../../../oversight/log/table-leaves.ts'
 import { addKajianRoutes } from '../kajian/kajian-routes.ts'
 import { runAngka } from './angka-jobs.ts'
 import { addAngkaRoutes } from './angka-routes.tsx'
@@ -58,6 +61,10 @@ test('each exact figure is the length of the list that it opens; a village has n
     assert.ok(links.length >= 15, `${who}: ${links.length}`)
     for (const [, query = '', total] of links) assert.equal(Number(total), countByHand(who, query), query)
     assert.equal(body.includes('disabilitas'), who === 'hendra')
+    assert.ok(
+      links.some(([, query]) => query?.includes('tidak_menerima')),
+      'some have only insurance',
+    )
     assert.doesNotMatch(body, /Masyarakat adat/)
   }
   assert.equal((await ask('hendra', 'GET', '/petugas/cakupan?wilayah=3202')).statusCode, 403)
@@ -81,6 +88,32 @@ test('the published counts are those of the lists but for the noise, so they hol
       assert.ok(line && Math.abs(line.dari - count('')) <= 14, `${kode} ${kelompok}`)
       if (kode === 'cakupan') assert.ok(Math.abs((line.bagian ?? 0) - count('bantuan=ya')) <= 7, kelompok)
     }
+})
+
+test('after a rollback, the pages and the job find no perturbed count, and the public log all', async () => {
+  const row = { periode: '2026-10', diusulkan_pada: '2026-T4', kode_wilayah: '3201', program: '', dari: 50 }
+  await act(regency, 'sistem', (own) =>
+    insertBerjalan(own, '2026-10', [
+      { ...row, kode: 'corong', kelompok: '', bagian: 13 },
+      { ...row, kode: 'corong', kelompok: 'lansia', bagian: 20 },
+    ]),
+  )
+  const read = (text: string) =>
+    act(regency, 'sistem', async ({ tx }) => (await sql.raw(text).execute(tx)).rows.length)
+  for (const source of [`nilai_wilayah('3201')`, `nilai_periode('2026-11', '', '{}')`])
+    assert.equal(await read(`select * from ${source}`), 0)
+  for (const source of [
+    `corong_berjalan_di('2026-10', '')`,
+    `corong_berjalan where periode = '2026-10' and kode <> ''`,
+  ])
+    assert.deepEqual(
+      [await read(`select batas[1:2] as part from ${source}`), await read(`select batas from ${source}`)],
+      [1, 2],
+    )
+  assert.match(
+    await readTablePart(deps.publik, { nama: 'indikator_batas', periode: '2026-11', kode_kabkota: '3201' }),
+    /cakupan/,
+  )
 })
 
 test('the page and the study open with the groups, and say how many have no decile', async () => {

@@ -1,4 +1,4 @@
-import { isOneSided, type Share } from '../../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../../platform/lib/disclosure/share.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { pickNilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
 import type { KodeIndikator } from '../../../measures/indikator/indikator.ts'
@@ -34,7 +34,7 @@ interface Reading {
 
 function readingOf(found: number | Share | null, text: string): Reading {
   if (found === null || typeof found === 'number') return { value: found, text }
-  if (found.nilai !== null && !isOneSided(found)) return { value: found.nilai, text }
+  if (found.nilai !== null && !found.isOneSided) return { value: found.nilai, text }
   return { value: Math.round((found.bawah + found.atas) / 2), text, range: found }
 }
 

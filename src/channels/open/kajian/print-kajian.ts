@@ -4,7 +4,7 @@ import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka, formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import { LEAST_POINTS } from '../../../measures/indikator/change.ts'
-import { limaTOf, type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'
+import { limaTOf, type Nilai, pickNilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
 import { INDIKATOR, KARTU, KELOMPOK, monthsOf } from '../../../measures/indikator/indikator.ts'
 import { sayIndikator, sayLabel, sayNeeded } from '../../../measures/indikator/indikator-words.ts'
 import type { Terbitan } from '../../../measures/survei/published-store.ts'
@@ -29,14 +29,14 @@ export function titleOf({ bahasa, names, kode, triwulan, isDemo }: Study): strin
 /** The joint study as a PDF. The same figures on the same day give the same bytes. */
 export function printKajian(study: Study): Buffer {
   const { bahasa, tanggal, months, triwulan } = study
-  const { kajian, puluhan, lisensi } = wordsIn(bahasa).angka
+  const { kajian, tidakPersis, lisensi } = wordsIn(bahasa).angka
   const bulan = [...months.keys()].map((one) => formatPeriode(bahasa, one)).join(', ')
   const made = fill(kajian.dibuat, { tanggal: formatTanggal(bahasa, tanggal), bulan })
   const isPart = months.size < monthsOf(triwulan).length
   const charts = [...compareCakupan(study), ...drawCharts(study)]
   const blocks: Block[] = [
     ...(study.isDemo ? [text(wordsIn(bahasa).umum.percontohanKata)] : []),
-    note([made, ...(isPart ? [kajian.sebagian] : []), puluhan].join(' ')),
+    note([made, ...(isPart ? [kajian.sebagian] : []), tidakPersis].join(' ')),
     ...drawCakupan(study),
     ...tellCards(study),
     ...tellFindings(study),
@@ -131,7 +131,9 @@ function isNeverKnown({ all, months }: Study, kode: Nilai['kode']): boolean {
 /** The percentage with the counts that it comes from. */
 function sayBoth(bahasa: Bahasa, nilai: Nilai): string {
   const figure = sayNilai(bahasa, nilai)
-  return nilai.persen === null ? figure : `${figure} (${sayCounts(bahasa, nilai)})`
+  return nilai.persen === null && !rangeOf(nilai)?.isOneSided
+    ? figure
+    : `${figure} (${sayCounts(bahasa, nilai)})`
 }
 
 function tellErrors({ bahasa, surveys, names }: Study): Block[] {

@@ -4,7 +4,7 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { countCohorts, secretOf } from '../count-indikator.ts'
 import { type Exact, sumCorong, withTotals } from '../exact.ts'
 import { findPublished } from '../indikator-store.ts'
-import { publishFigures } from '../publish.ts'
+import { publishInTurns } from '../publish.ts'
 import { addTriwulan, cohortOf, finishedTriwulan, triwulanOf } from '../triwulan.ts'
 import { findCohorts, hasBerjalan, insertBerjalan } from './berjalan-store.ts'
 
@@ -22,7 +22,7 @@ export async function runBerjalan(deps: ActDeps, sistem: Actor, periode: string)
       ...(await runAct(deps, sistem, (act) => countKabkota(act, kode, periode, running), 'repeatable read')),
     )
   const earlier = await runAct(deps, sistem, (act) => findCohorts(act, running))
-  const rows = publishFigures(secretOf(deps), withTotals(figures, regencies), earlier)
+  const rows = await publishInTurns(secretOf(deps), withTotals(figures, regencies), earlier)
   await runAct(deps, sistem, (act) => insertBerjalan(act, periode, rows))
 }
 

@@ -20,11 +20,8 @@ export interface Share {
   atas: number
   /** Only of perturbed counts. */
   margin?: number
-}
-
-/** Its part or its rest is hidden, so its 0 is not "nobody", nor its 100 "everybody". */
-export function isOneSided({ nilai, margin }: Share): boolean {
-  return margin !== undefined && (nilai === 0 || nilai === 100)
+  /** Its part or its rest is hidden, so it may be none or all. It is drawn as its range, and never said without its margin. */
+  isOneSided?: boolean
 }
 
 /** Counts that cell keys perturbed are odd, and those of earlier months whole tens. */
@@ -69,6 +66,18 @@ export function roundShare(exact: number, per = 100): number {
   return exact >= per ? per : Math.min(per - 1, Math.round(exact))
 }
 
+/** Points by which the one number of a one-sided share may miss. */
+const ONE_SIDED_MARGIN = 3
+
+/** The percentage of perturbed counts. Beside a hidden part or rest it is the middle of a narrow range, never 0 or 100; else null. */
+export function findPersen(bagian: number, dari: number, bounds: Bounds): number | null {
+  if (bagian > 0 && bagian < dari) return roundShare((100 * bagian) / dari)
+  const { bawah, atas } = shareOf(bagian, dari, bounds)
+  if (atas - bawah > 2 * ONE_SIDED_MARGIN) return null
+  // at most 12 of a million are far less than half a percent
+  return roundShare(atas === 1 ? (100 * bounds.part[1]) / dari / 2 : (bawah + atas) / 2)
+}
+
 /** A range of more points than this says too little to be shown. */
 const WIDEST = 50
 
@@ -77,10 +86,11 @@ export function quotable(share: Share): Share | null {
   return share.atas - share.bawah > WIDEST ? null : share
 }
 
-/** "28%", "≥89%" or "76–100%"; without the unit for a share of a thousand. */
+/** "28%", "98% ±2", "≥89%" or "76–100%"; without the unit for a share of a thousand. */
 export function formatShare(bahasa: Bahasa, share: Share, unit = '%'): string {
   const { nilai, bawah, atas } = share
-  if (isOneSided(share)) return (nilai === 0 ? `≤${atas}` : `≥${bawah}`) + unit
+  if (share.isOneSided && nilai !== null) return `${formatAngka(bahasa, nilai)}${unit} ±${share.margin}`
+  if (share.isOneSided) return (bawah === 0 ? `≤${atas}` : `≥${bawah}`) + unit
   return formatSpan(bahasa, nilai === null ? [bawah, atas] : [nilai, nilai]) + unit
 }
 
