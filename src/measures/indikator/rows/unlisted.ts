@@ -14,8 +14,9 @@ export async function findVillageSql({ tx }: Act, month: Month): Promise<RawBuil
     union all
     select keluarga_id from keluarga k where ${within(month, 'k')} and segel > 0`.execute(tx)
   if (rows.length === 0) return sql`kode_desa`
-  const ids = sql`${rows.map(({ id }) => id)}::uuid[]`
+  // in a `group by` an array would be searched one by one; an object's keys are sorted
+  const ids = JSON.stringify(Object.fromEntries(rows.map(({ id }) => [id, null])))
   const isPersonal = sql`keluarga_id is null or program = any (${['DTKS', ...listByUnit('individu')]}::text[])`
-  return sql`case when (case when ${isPersonal} then individu_id else keluarga_id end) = any (${ids})
+  return sql`case when ${ids}::jsonb ? (case when ${isPersonal} then individu_id else keluarga_id end)::text
     then ${unlistedIn(month.kode_kabkota)}::text else kode_desa end`
 }
