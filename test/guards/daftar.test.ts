@@ -75,6 +75,22 @@ test('only the minister can open a village’s list, after pusdatin, at the curr
     await assert.rejects(direct(testDb, menteri, [[text]]), DENIED)
 })
 
+test('without officers a list can be closed, but not opened', async () => {
+  const bySystem = (terbuka: boolean) =>
+    direct(testDb, actor('sistem'), [
+      [
+        `insert into daftar_kebijakan (kebijakan_id, urutan, terbuka, dasar, peran, peran_kedua, kode_kabkota)
+       values ($1, 1, $2, 'x', null, null, '3201')`,
+        randomUUID(),
+        terbuka,
+      ],
+    ])
+  assert.deepEqual(await bySystem(false), [1])
+  const guard = await constraint(testDb, 'daftar_kebijakan', 'kebijakan_petugas')
+  await assertGuard(testDb, () => bySystem(true), unfit('kebijakan_petugas'), guard)
+  await assert.rejects(direct(testDb, menteri, [decide()], { role: 'setara_pekerja' }), DENIED)
+})
+
 /** The names that the public role gets for the village from the function itself, without the program's pages. */
 async function readNames(desa = DESA): Promise<string[]> {
   const client = new pg.Client({ connectionString: testDb.url('setara_publik') })
