@@ -6,9 +6,6 @@ import { RELEASES } from '../support/release.ts'
 import { nameOf, readSurface } from './read-surface.ts'
 import { readSnapshot } from './snapshot.ts'
 
-/** Page numbers of the officers' queues. A queue goes on after a case now, so such an address opens its first page. */
-const PAGE_NUMBER = /^takes GET \/petugas\/(usulan|sanggahan|sanggahan\/keberatan)\thalaman$/
-
 const routeOf = (route: string) => nameOf(...(route.split(' ') as [string, string]))
 const renamed = [...FORMER_FIELDS].flatMap(([route, names]) =>
   Object.entries(names).map(([was, is]) => ({ route: routeOf(route), was, is })),
@@ -28,7 +25,7 @@ function findBreaks(then: readonly string[], now: readonly string[]): string[] {
   const [had, has] = [new Set(then), new Set(now)]
   const wildcards = now.filter((line) => /^route .*\/\*$/.test(line)).map((line) => line.slice(0, -1))
   const isKept = (line: string) => has.has(line) || wildcards.some((start) => line.startsWith(start))
-  const gone = then.filter((line) => !line.startsWith('needs ') && !isKept(line) && !PAGE_NUMBER.test(line))
+  const gone = then.filter((line) => !line.startsWith('needs ') && !isKept(line))
   const demanded = now.filter((line) => {
     const [, of] = /^needs (.*)\t/.exec(line) ?? []
     return of && !had.has(line) && (had.has(`route ${of}`) || had.has(`command ${of}`))

@@ -19,6 +19,7 @@ import { listFoto } from '../../intake/usulan/foto-store.ts'
 import { READERS as KEBERATAN_READERS } from '../../oversight/keberatan/look-keberatan.ts'
 import { READERS as SANGGAHAN_READERS } from '../../oversight/sanggahan/look-sanggahan.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
+import { withQuery } from '../office/queue/queue-address.ts'
 import { onlyFor, openOfKind, runAdapted } from './adapt.ts'
 import { KeberatanStep, stepKeberatan, USULAN_CODES } from './keberatan-routes.ts'
 import { type AnswerReceipt, CASE_CODES, SanggahanStep, stepSanggahan } from './sanggahan-routes.ts'
@@ -41,11 +42,16 @@ export function addOfficePages(app: FastifyInstance, deps: OfficeDeps): void {
     routes.get(`/petugas/${path}/:perkara_id`, { schema: { params } }, async (request, reply) =>
       sendAnswer(reply, leadToCase(request.params.perkara_id)),
     )
-  const querystring = Type.Object({ saringan: Short })
+  const querystring = Type.Object({ saringan: Short, halaman: Short })
   routes.get('/petugas/sanggahan/keberatan', { schema: { querystring } }, async ({ query }, reply) =>
     sendAnswer(
       reply,
-      redirectAnswer(`/petugas/keberatan${query.saringan === 'semua' ? '?bagian=semua' : ''}`),
+      redirectAnswer(
+        withQuery('/petugas/keberatan', {
+          bagian: query.saringan === 'semua' ? 'semua' : '',
+          halaman: query.halaman,
+        }),
+      ),
     ),
   )
   const looking = { ...onlyFor(FOTO_READERS), schema: { params } }

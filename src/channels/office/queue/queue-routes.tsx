@@ -23,7 +23,7 @@ import {
 } from '../frame/office.ts'
 import { findOwnRegency, findTurns } from '../frame/queue-store.ts'
 import { readBundleLines } from './bundle-lines.ts'
-import { findPage, QUEUE_QUERY, type QueueQuery } from './find-cases.ts'
+import { findPage, QUEUE_QUERY, type QueueQuery, skipToPage } from './find-cases.ts'
 import { hrefOf, INBOX } from './queue-address.ts'
 import { linkOfAct, QueuePage } from './queue-page.tsx'
 
@@ -43,16 +43,16 @@ export function addQueuePages(scope: FastifyInstance, deps: OfficeDeps): void {
       showInbox(act, deps, { frame, jenis, baru, query, offered: kindsFor(act) }),
   })
   const typed = scope.withTypeProvider<TypeBoxTypeProvider>()
+  const querystring = Type.Object({ ...QUEUE_QUERY.properties, halaman: Type.Optional(Type.String()) })
   for (const of of all)
-    typed.get(
-      `/petugas/${of.kind.jenis}`,
-      { schema: { querystring: QUEUE_QUERY } },
-      async (request, reply) => {
-        const mayOpen = await runAct(deps, requireActor(request), async (act) => kindsFor(act).includes(of))
-        if (!mayOpen) throw new Problem('sesi.peran_salah')
-        return sendAnswer(reply, redirectAnswer(hrefOf(of.kind.jenis, request.query)))
-      },
-    )
+    typed.get(`/petugas/${of.kind.jenis}`, { schema: { querystring } }, async (request, reply) => {
+      const { halaman, ...asked } = request.query
+      const query = await runAct(deps, requireActor(request), async (act) => {
+        if (!kindsFor(act).includes(of)) throw new Problem('sesi.peran_salah')
+        return skipToPage(act, of, asked, Number(halaman))
+      })
+      return sendAnswer(reply, redirectAnswer(hrefOf(of.kind.jenis, query)))
+    })
 }
 
 async function showInbox(
