@@ -109,7 +109,12 @@ test('from a read-only folder the demo starts, and Ctrl+C during its months leav
   process.kill(-Number(demo.child.pid), 'SIGINT')
   assert.equal((await demo.ended)[0], 0, demo.screen())
   assert.ok(!existsSync(join(data, 'pg', 'data', 'postmaster.pid')))
-  assert.doesNotMatch(demo.screen(), /kesalahan program|terputus|"level"/)
+  assert.doesNotMatch(demo.screen(), /kesalahan program|terputus/)
+  const logged = demo.screen().match(/\{"level".*/g) ?? []
+  assert.deepEqual(
+    logged.map((line) => JSON.parse(line).msg),
+    ['server.siap', 'server.berhenti'],
+  )
   await remove(data)
 })
 

@@ -26,13 +26,13 @@ export async function run({ config }: CommandInput): Promise<void> {
   const setara = await openSetara(isQuiet ? { ...config, log: 'warn' } : config, 'contoh')
   try {
     requireDemo(setara)
-    await serve(setara)
+    await serve(setara, config.log)
   } finally {
     await setara.close()
   }
 }
 
-async function serve(setara: Setara): Promise<void> {
+async function serve(setara: Setara, level: string): Promise<void> {
   const { config } = setara
   const publik = createPublicParts(setara)
   let day: Day | null = null
@@ -54,7 +54,9 @@ async function serve(setara: Setara): Promise<void> {
   app.addHook('onResponse', async () => {
     if (isStopping()) setImmediate(() => app.server.closeIdleConnections())
   })
-  const address = await listen(setara, app)
+  // scripts wait for the events of the server's start and stop
+  const server = { config, log: setara.log.child({}, { level }) }
+  const address = await listen(server, app)
   await exitOnFailure(setara, async () => {
     const sms = startSms(setara, publik)
     tellReady(config, 'terminal.mulai.berjalan', { address })
@@ -69,7 +71,7 @@ async function serve(setara: Setara): Promise<void> {
       day = next
     })
     started = demo
-    const stopped = serveUntilStopped(setara, app, demo, sms)
+    const stopped = serveUntilStopped(server, app, demo, sms)
     // A failed start rejects both promises of the demo, and ends the program here.
     await Promise.race([demo.started, demo.played, stopped])
     void tellEnd(setara, address, demo).then((found) => {

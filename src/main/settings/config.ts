@@ -54,7 +54,7 @@ const SETTINGS = {
   log: choiceSetting(
     'SETARA_LOG',
     'info',
-    'Seberapa banyak yang dicatat; di terminal ke `SETARA_DATA/program.log`, selain itu ke keluaran. Bila tidak diisi, `npm start` hanya menulis peringatan dan galat ke keluaran',
+    'Seberapa banyak yang dicatat; di terminal ke `SETARA_DATA/program.log`, selain itu ke keluaran. Bila tidak diisi, `npm start` hanya menulis mulai dan berhentinya server, peringatan, dan galat ke keluaran',
     ['debug', 'info', 'warn', 'error', 'silent'],
   ),
   bahasa: choiceSetting(
