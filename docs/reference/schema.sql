@@ -3095,14 +3095,14 @@ create table daftar_kebijakan (
   urutan integer not null,
   terbuka boolean not null,
   dasar text not null,
-  penugasan_id uuid not null,
-  petugas_id uuid not null,
-  peran text default 'menteri' not null,
-  tugas text not null,
-  penugasan_kedua_id uuid not null,
-  petugas_kedua_id uuid not null,
-  peran_kedua text default 'pusdatin' not null,
-  tugas_kedua text not null,
+  penugasan_id uuid,
+  petugas_id uuid,
+  peran text default 'menteri',
+  tugas text,
+  penugasan_kedua_id uuid,
+  petugas_kedua_id uuid,
+  peran_kedua text default 'pusdatin',
+  tugas_kedua text,
   waktu timestamptz default jam() not null,
   kode_kabkota text not null,
   pihak_luar text,
@@ -3114,6 +3114,8 @@ create table daftar_kebijakan (
   constraint kebijakan_dua_orang check (petugas_id <> petugas_kedua_id),
   constraint kebijakan_peran check ((((peran = 'menteri') and (peran_kedua = 'pusdatin')) or ((peran = 'kepala_opd')
       and (peran_kedua = 'verifikator')))),
+  constraint kebijakan_petugas check (case num_nulls(penugasan_id, petugas_id, peran, tugas, penugasan_kedua_id,
+      petugas_kedua_id, peran_kedua, tugas_kedua) when 0 then true when 8 then (not terbuka) else false end),
   constraint kebijakan_kedua foreign key (penugasan_kedua_id, petugas_kedua_id, peran_kedua, tugas_kedua)
       references penugasan(penugasan_id, petugas_id, peran, kode_wilayah),
   constraint kebijakan_luar foreign key (pihak_luar) references pihak_luar(pihak) on delete set null,
@@ -3125,8 +3127,11 @@ create policy buat on daftar_kebijakan for insert with check (dalam_lingkup(kode
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu)
       and (((current_user = 'setara_nasional') and (peran = 'menteri')) or ((peran = 'kepala_opd')
       and (pihak_luar = 'kementerian'))));
+create policy tutup on daftar_kebijakan for insert to setara_pekerja with check dalam_lingkup(kode_kabkota, null);
 grant select on daftar_kebijakan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on daftar_kebijakan to setara_nasional, setara_petugas;
+grant insert (kebijakan_id, urutan, terbuka, dasar, peran, peran_kedua,
+    kode_kabkota) on daftar_kebijakan to setara_pekerja;
 
 create unlogged table rate_count (
   key_hash bytea not null,
@@ -3844,6 +3849,7 @@ create table pbi (
   pasangan_id uuid,
   keinginan_sendiri boolean default false not null,
   kode_kabkota text not null,
+  menunggu_daftar boolean default false not null,
   primary key (perkara_id, kode_kabkota),
   constraint pbi_keinginan unique (perkara_id, keinginan_sendiri, kode_kabkota),
   constraint pbi_pasangan_satu unique (pasangan_id, perubahan, kode_kabkota),
@@ -3855,12 +3861,16 @@ create table pbi (
       'tahanan', 'ppks']))) not valid,
   constraint pbi_perkara foreign key (perkara_id, kode_kabkota) references perkara(perkara_id, kode_kabkota)
 );
+create index pbi_menunggu_daftar on pbi (kode_kabkota) where menunggu_daftar;
 create policy baca on pbi for select using dalam_lingkup(kode_kabkota, null);
 create policy buat on pbi for insert with check dalam_lingkup(kode_kabkota, null);
+create policy lanjut on pbi for update to setara_pekerja using dalam_lingkup(kode_kabkota, null)
+    with check (not menunggu_daftar);
 create policy pasang on pbi for update using likely((dalam_lingkup(kode_kabkota, null)
     and (peran_sesi() = 'verifikator') and (perubahan = 'tambah') and (pasangan_id is null)))
       with check (pasangan_id is not null);
 grant select on pbi to setara_nasional, setara_pekerja, setara_petugas;
+grant update (menunggu_daftar) on pbi to setara_pekerja;
 grant insert on pbi to setara_pekerja, setara_petugas;
 grant update (pasangan_id) on pbi to setara_petugas;
 

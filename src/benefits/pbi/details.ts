@@ -29,6 +29,8 @@ export interface Pbi {
   pasangan_id: string | null
   /** Whether the person asked for the end of the insurance themselves. */
   isOwnWish: boolean
+  /** A removal of somebody whom only an unconfirmed list from BPJS calls insured. */
+  awaitsList: boolean
   /** The day on which the notice about the end reached the person, YYYY-MM-DD; null: not yet. */
   sampai_pada: string | null
   /** The last day of a treatment under way, YYYY-MM-DD; null: none. */
@@ -37,11 +39,16 @@ export interface Pbi {
   isDelivered: boolean
 }
 
+/** Whether this case of any kind is a removal that waits for a list. */
+export function isAwaitingList({ rinci }: { rinci?: unknown }): boolean {
+  return typeof rinci === 'object' && rinci !== null && 'awaitsList' in rinci && rinci.awaitsList === true
+}
+
 /** Reads the PBI-specific fields for several cases at once. */
 export async function readPbi(act: Act, ids: readonly string[]): Promise<ReadonlyMap<string, Pbi>> {
   const { rows } = await sql<Pbi & { perkara_id: string }>`
     select d.perkara_id, d.perubahan, d.sumber_pbi, d.pasangan_id,
-      d.keinginan_sendiri as "isOwnWish",
+      d.keinginan_sendiri as "isOwnWish", d.menunggu_daftar as "awaitsList",
       (select s.hari from diberitahu s where s.perkara_id = d.perkara_id and s.kode_kabkota = d.kode_kabkota
         and s.urutan = 1) as sampai_pada,
       (select max(w.sampai) from perawatan w where w.individu_id = p.individu_id and w.kode_kabkota = p.kode_kabkota

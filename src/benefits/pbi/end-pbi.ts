@@ -15,13 +15,14 @@ import { whyNotYet } from './end-limits.ts'
 import { pbi } from './steps.ts'
 import { isDead } from '../../core/penduduk/record-kematian.ts'
 import { beginFor, handOwnTiket, insertPbi, requireNoOther, WHO } from './subject.ts'
-import { findInsured } from './tempat.ts'
+import { findStanding, notifyRemoval } from './await-list.ts'
 import { isDisputed } from '../../core/penduduk/bantahan-kematian.ts'
 
 const Visits = { kunjungan: Type.Optional(Type.Array(KunjunganList.items, { maxItems: 12 })) }
 
 /**
- * Proposes the end of somebody's insurance. The person stays insured, and is told with the reason. `pengganti_id`: the
+ * Proposes the end of somebody's insurance. The person stays insured, and is told with the reason; if only a waiting list
+ * from BPJS names them, once that is confirmed. `pengganti_id`: the
  * case of the person who gets the place (GANTI). Problems: individu.tidak_ada; pbi.bukan_peserta; pbi.sudah_ada;
  * pbi.kematian_belum_pasti; usulan.kunjungan_kurang; pbi.sudah_berpasangan.
  */
@@ -29,14 +30,12 @@ export const proposePenghapusan = defineAct(pbi, 'proposePenghapusan', {
   correction: { by: 'stopPenghapusan' },
   ke: { penghapusan_diusulkan: { alasan: AlasanPbi, bukti: Kata, kata: Kata } },
   fields: { ...WHO, ...Visits, pengganti_id: Type.Optional(Uuid) },
-  kabar: 'pbi.akan_berakhir',
   begin: (act, input) => beginFor(act, input, 'hapus'),
   async check(act, { perkara, input: { alasan, kunjungan = [] } }) {
-    const { individu_id, kode_kabkota } = perkara
+    const { individu_id } = perkara
     await requireNoOther(act, perkara)
     requirePast(act, kunjungan)
-    const insured = await findInsured(act, kode_kabkota, [individu_id ?? ''])
-    if (!insured.get(individu_id ?? '')) throw new Problem('pbi.bukan_peserta')
+    if ((await findStanding(act, perkara)) === 'neither') throw new Problem('pbi.bukan_peserta')
     if (alasan === 'tidak_ditemukan' && !isSearchedEnough(kunjungan))
       throw new Problem('usulan.kunjungan_kurang', { isian: 'alasan' })
     if (alasan === 'meninggal' && !(await isDead(act, individu_id)))
@@ -44,11 +43,14 @@ export const proposePenghapusan = defineAct(pbi, 'proposePenghapusan', {
     if (alasan === 'meninggal' && (await isDisputed(act, individu_id))) throw new Problem('kematian.dibantah')
   },
   async write(act, cases) {
-    const rows = cases.map(({ perkara, input: { peristiwa_id, pengganti_id, alasan } }) => {
+    for (const { perkara, input } of cases) {
+      const { peristiwa_id, pengganti_id, alasan } = input
       const pasangan_id = pengganti_id === undefined ? null : peristiwa_id
-      return { perkara, rinci: { perubahan: 'hapus' as const, pasangan_id, isOwnWish: alasan === 'menolak' } }
-    })
-    await insertPbi(act, rows)
+      const awaitsList = (await findStanding(act, perkara)) !== 'insured'
+      const rinci = { perubahan: 'hapus', pasangan_id, isOwnWish: alasan === 'menolak', awaitsList } as const
+      await insertPbi(act, [{ perkara, rinci }])
+      if (!awaitsList) await notifyRemoval(act, { ...perkara, alasan })
+    }
     for (const { input } of cases)
       if (input.pengganti_id !== undefined) await pairWith(act, input.pengganti_id, input.peristiwa_id)
     await insertVerifikasi(
@@ -88,12 +90,15 @@ export const answerPbi = defineAct(pbi, 'answerPbi', {
 /**
  * The second officer confirms the end, or the person stays insured, which is possible at once. No end before the person had 14 days to
  * answer, nor while they are under treatment. Who asked for it themselves is called or visited instead. Problems:
- * pbi.kabar_belum_sampai, pbi.masih_boleh_menjawab, pbi.dalam_perawatan, pbi.belum_dikonfirmasi.
+ * pbi.daftar_menunggu, pbi.kabar_belum_sampai, pbi.masih_boleh_menjawab, pbi.dalam_perawatan, pbi.belum_dikonfirmasi.
  */
 export const confirmPenghapusan = defineAct(pbi, 'confirmPenghapusan', {
   correction: ({ ke }) => ({ by: ke === 'aktif' ? 'proposePenghapusan' : 'stopPenghapusan' }),
   ke: { diusulkan: { ...Visits, bukti: Type.Optional(Catatan) }, aktif: {} },
-  blocked: ({ rinci }, { now }, ke) => (ke === 'aktif' ? null : whyNotYet(rinci, dateOf(now))),
+  blocked({ rinci }, { now }, ke) {
+    if (ke === 'aktif') return null
+    return rinci.awaitsList ? 'pbi.daftar_menunggu' : whyNotYet(rinci, dateOf(now))
+  },
   check(act, { perkara: { rinci }, input }) {
     if (input.ke !== 'diusulkan') return
     const { kunjungan = [] } = input

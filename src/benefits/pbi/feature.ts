@@ -5,7 +5,7 @@ import { chooseBerkasBpjs, deliverBerkasBpjs } from './deliver-bpjs.ts'
 import { choosePengganti, lookPeserta, patientsWork } from './look-peserta.ts'
 import { runPindah } from './move-insured.ts'
 import { PASSED_ON_JOB } from './pass-on.ts'
-import { PLACES_JOB, runPlaces } from './pbi-jobs.ts'
+import { PLACES_JOB, runAwaiting, runPlaces } from './pbi-jobs.ts'
 import { chooseUninsured, proposePbi } from './propose-pbi.ts'
 import { recordDaftarBpjs } from './record-daftar-bpjs.ts'
 import { ANSWER_JOB, recordBerkasBpjs, runAnswers } from './record-jawaban.ts'
@@ -51,7 +51,10 @@ export const feature: Feature = {
   jobs: (deps, sistem) => ({
     [TAKE_BACK_JOB]: {
       about: 'Undoes a file from BPJS that was taken back.',
-      run: (isi) => runTakeBack(deps, sistem, isi, planBpjs),
+      async run(isi) {
+        await runTakeBack(deps, sistem, isi, planBpjs)
+        await runAwaiting(deps, sistem, isi)
+      },
     },
     [PINDAH_JOB]: {
       about: 'Carries out agreed moves between regencies, also those that waited for an open case.',
@@ -59,7 +62,8 @@ export const feature: Feature = {
       run: (isi) => runPindah(deps, sistem, isi),
     },
     [PLACES_JOB]: {
-      about: 'Fits each regency’s PBI places to its newest decree.',
+      about:
+        'Fits each regency’s PBI places to its newest decree, and moves the removals that waited for a list from BPJS.',
       cron: '6 17 * * *',
       run: (isi) => runPlaces(deps, sistem, isi),
     },

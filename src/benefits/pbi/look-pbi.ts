@@ -71,7 +71,7 @@ async function lookInsurance(act: Act, perkara: Perkara): Promise<Section> {
         tone: 'warn',
       }
   const { sumber_pbi, pasangan_id, sampai_pada, dirawat_sampai } = rinci
-  const hold = await findHold(act, perkara)
+  const hold = rinci.awaitsList ? 'daftar' : await findHold(act, perkara)
   return {
     title: say('lihat_pbi.jaminan_kesehatannya'),
     rows: [

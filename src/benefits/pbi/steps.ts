@@ -1,5 +1,5 @@
 import { defineKind } from '../../core/perkara/steps.ts'
-import { readPbi, REAKTIVASI } from './details.ts'
+import { isAwaitingList, readPbi, REAKTIVASI } from './details.ts'
 import { citizen } from './citizen.ts'
 import { recordSteps } from './jejak-store.ts'
 
@@ -39,6 +39,7 @@ export const pbi = defineKind('pbi', {
     perlu_perbaikan: 7,
   },
   kabar: { aktif: 'pbi.aktif', nonaktif: 'pbi.berakhir', ditolak: 'pbi.ditolak' },
+  isUntold: isAwaitingList,
   citizen,
   // biome-ignore format: one row of the table, one line
   table: [
@@ -85,6 +86,7 @@ export const pbi = defineKind('pbi', {
     { dari: ['calon', 'diusulkan', 'disahkan'], tindakan: 'closeDeceased', oleh: SISTEM, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['ditarik'], tindakan: 'reopenDeceased', oleh: SISTEM, ke: { calon: '', diusulkan: '', disahkan: '' }, jalur: ['tambah'], syarat: 'kembali' },
     { dari: ['penghapusan_diusulkan', 'diusulkan', 'menunggu_pengesahan', 'disahkan', 'ditetapkan', 'didaftarkan_bpjs'], tindakan: 'closeAlive', oleh: SISTEM, ke: { aktif: '' }, jalur: ['hapus'] },
+    { dari: ['penghapusan_diusulkan', 'aktif'], tindakan: 'closeUnlisted', oleh: SISTEM, ke: { ditarik: '' }, jalur: ['hapus'] },
     { dari: ['calon'], tindakan: 'withdrawPbi', oleh: { verifikator: 'pengisi' }, ke: { ditarik: '' }, jalur: ['tambah'] },
     { dari: ['reaktivasi_diusulkan'], tindakan: 'withdrawPbi', oleh: { ...MAKER, petugas_faskes: 'pengisi', verifikator: 'pengisi' }, ke: { ditarik: '' }, jalur: REAKTIVASI },
   ],

@@ -101,8 +101,16 @@ export async function insertPbi(
   }[],
 ): Promise<void> {
   const rows = cases.map(({ perkara: { perkara_id, kode_kabkota }, rinci }) => {
-    const { perubahan, sumber_pbi = null, pasangan_id = null, isOwnWish = false } = rinci
-    return { perkara_id, perubahan, sumber_pbi, pasangan_id, keinginan_sendiri: isOwnWish, kode_kabkota }
+    const { perubahan, sumber_pbi = null, pasangan_id = null, isOwnWish = false, awaitsList = false } = rinci
+    return {
+      perkara_id,
+      perubahan,
+      sumber_pbi,
+      pasangan_id,
+      keinginan_sendiri: isOwnWish,
+      menunggu_daftar: awaitsList,
+      kode_kabkota,
+    }
   })
   await insertRows(act.tx, 'pbi', rows)
 }

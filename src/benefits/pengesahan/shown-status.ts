@@ -1,4 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
+import { isAwaitingList } from '../pbi/details.ts'
 import { BATCH_KINDS } from './batch-kinds.ts'
 import { findWithheld } from './izin-store.ts'
 import { findDelivery } from './hand-over-state.ts'
@@ -20,7 +21,9 @@ const ON_ITS_WAY: readonly string[] = ['disahkan', 'dikirim', 'padan', 'qa', 'lo
 /** Nobody reads that the ministry or BPJS has their case before two officers have recorded it. `steps` are the case's own, in order. */
 export async function findShown(
   act: Act,
-  perkara: Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'status' | 'kode_kabkota' | 'tenggat'>,
+  perkara: Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'status' | 'kode_kabkota' | 'tenggat'> & {
+    rinci?: unknown
+  },
   steps: readonly { tindakan: string }[],
 ): Promise<Shown> {
   const { jenis, status, kode_kabkota, tenggat } = perkara
@@ -31,6 +34,7 @@ export async function findShown(
     ...(isUntrue('bpjs') || took('deliverBpjs') ? ['sendBpjs'] : []),
   ]
   const shown = (said: string, hasDue: boolean) => ({ status: said, hasDue, untrue })
+  if (isAwaitingList(perkara)) return shown('daftar_bpjs', false)
   if (jenis === 'pbi' && ['ditetapkan', 'didaftarkan_bpjs'].includes(status) && act.luar.includes('bpjs'))
     return shown(steps.at(-1)?.tindakan === 'deliverBpjs' ? status : 'belum_ke_bpjs', true)
   const batch = Object.values(BATCH_KINDS).find((one) => one.jenis === jenis)

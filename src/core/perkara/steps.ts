@@ -77,6 +77,8 @@ interface KindSpec<S extends StepTable, D> {
   tempo: { readonly [K in Statuses<S>]?: DueRule | Readonly<Record<string, DueRule>> }
   /** Statuses that the person is notified about, with the code of the text. */
   kabar?: { readonly [K in Statuses<S>]?: KodeKabar }
+  /** True for a case whose person has not been told of it yet, and so gets no notice of its steps. */
+  isUntold?(perkara: { rinci?: unknown }): boolean
   /**
    * For a kind that the office works on by family (bundle.ts): the branches whose cases are grouped, and the acts that a page takes
    * on the whole family. Every other act is about one person.

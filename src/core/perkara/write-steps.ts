@@ -287,7 +287,7 @@ async function tellKabar(act: Act, declared: CaseAct, taken: readonly Taken[]): 
   const told = taken.flatMap(({ perkara, input, option: { step } }) => {
     const kode = declared.kabar ?? declared.kind.kabar?.[step.ke]
     const { individu_id } = perkara
-    return kode && individu_id !== null
+    return kode && individu_id !== null && !declared.kind.isUntold?.(perkara)
       ? [{ ...perkara, individu_id, kode, pembawa: findPembawa(perkara), alasan: input.alasan ?? null }]
       : []
   })

@@ -49,6 +49,7 @@ import {
   proposePenghapusan,
   stopPenghapusan,
 } from '../../benefits/pbi/end-pbi.ts'
+import { closeUnlisted } from '../../benefits/pbi/await-list.ts'
 import {
   confirmPenolakan,
   decideReaktivasi,
@@ -165,6 +166,7 @@ const PBI = {
   answerPbi,
   confirmPenghapusan,
   stopPenghapusan,
+  closeUnlisted,
   ...PBI_BATCH,
   listBpjs,
   deliverBpjs,

@@ -1667,6 +1667,7 @@ export const COLUMNS = {
     pasangan_id: 'uuid',
     keinginan_sendiri: 'boolean',
     kode_kabkota: 'text',
+    menunggu_daftar: 'boolean',
   },
   pbi_jejak: {
     jejak_id: 'uuid',

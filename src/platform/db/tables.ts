@@ -412,14 +412,14 @@ export interface DaftarKebijakan {
   urutan: number
   terbuka: boolean
   dasar: string
-  penugasan_id: string
-  petugas_id: string
-  peran: Generated<string>
-  tugas: string
-  penugasan_kedua_id: string
-  petugas_kedua_id: string
-  peran_kedua: Generated<string>
-  tugas_kedua: string
+  penugasan_id: string | null
+  petugas_id: string | null
+  peran: Generated<string | null>
+  tugas: string | null
+  penugasan_kedua_id: string | null
+  petugas_kedua_id: string | null
+  peran_kedua: Generated<string | null>
+  tugas_kedua: string | null
   waktu: Generated<Date>
   kode_kabkota: string
   pihak_luar: string | null
@@ -1807,6 +1807,7 @@ export interface Pbi {
   pasangan_id: string | null
   keinginan_sendiri: Generated<boolean>
   kode_kabkota: string
+  menunggu_daftar: Generated<boolean>
 }
 
 export interface PbiJejak {

@@ -9,6 +9,7 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import { enqueueRecipients } from '../../../intake/impor/register/list-recipients.ts'
 import { openStops, resumeStops } from '../../kelayakan/catatan-berhenti.ts'
 import { BPJS_JOB } from '../../pbi/judge-pbi.ts'
+import { enqueueAwaiting } from '../../pbi/pbi-jobs.ts'
 import { seatPeserta } from '../../pbi/record-peserta.ts'
 import { type Catatan, findDecided, insertPutusan, withRefused } from './catatan-store.ts'
 import { findChanges, followsPeople } from './find-changes.ts'
@@ -73,6 +74,8 @@ export const refuseCatatan = defineOfficeAct('catatan_bantuan', 'refuseCatatan',
     const { peristiwa_id: putusan_id } = input
     const notes = requireNew(await lockWaiting(act, input, 'refuse'))
     await insertPutusan(act, { putusan_id, diterima: false }, notes)
+    for (const { jenis, kode_kabkota } of notes)
+      if (jenis === 'bpjs') await enqueueAwaiting(act, kode_kabkota)
     await recordAuditBulk(
       act,
       [...Map.groupBy(notes, (note) => note.kode_kabkota)].map(([kode_kabkota, own]) => {
@@ -133,7 +136,10 @@ async function followNotes(act: Act, kode_kabkota: string, notes: readonly Catat
     ubahan.map(({ catatan_id }) => catatan_id),
   )
   const lists = bpjs.map(({ catatan_id }) => catatan_id)
-  if (lists.length > 0) await seatPeserta(act, kode_kabkota, lists)
+  if (lists.length > 0) {
+    await seatPeserta(act, kode_kabkota, lists)
+    await enqueueAwaiting(act, kode_kabkota)
+  }
   for (const impor_id of new Set(impor.map(({ bundel_id }) => bundel_id)))
     await enqueueRecipients(act, impor_id, kode_kabkota)
   if (followsPeople(act, notes)) await enqueuePassing(act, kode_kabkota)

@@ -24,6 +24,7 @@ import { readDue } from '../../../core/perkara/read-due.ts'
 import { readOpenings } from './read-openings.ts'
 import { readRecorded } from './read-recorded.ts'
 import { readRujukan } from './read-rujukan.ts'
+import { isAwaitingList } from '../../../benefits/pbi/details.ts'
 import { findShown } from '../../../benefits/pengesahan/shown-status.ts'
 import { readMyAid } from './read-aid.ts'
 import { dueOf } from './read-turns.ts'
@@ -249,7 +250,7 @@ async function tellChild(
   const due = readDue(act.now, contest?.isMinistrys && status === 'diteruskan' ? null : tenggat)
   return {
     jenis,
-    status: audience.status(status, kind),
+    status: audience.status(isAwaitingList(perkara) ? 'daftar_bpjs' : status, kind),
     ...due,
     created_at,
     words: isWithheld ? null : words,
