@@ -217,8 +217,8 @@ for (const release of RELEASES.filter(({ format }) => format === 1))
       await assertFewLetters(setara, stdout)
       await assertArrived(setara, app, held)
       await assertImportKnown(setara, app, held)
-      await assertGoesOn(setara, app, held)
-      await assertPromises(t, release, setara, app, held.tokens)
+      // the client counts cases, so nothing moves one before it
+      await assertPromises(t, release, setara, app, held.tokens, () => assertGoesOn(setara, app, held))
     } finally {
       await app.close()
       await setara.close()

@@ -8,13 +8,14 @@ import { commit } from '../../src/platform/audit/entry.ts'
 import { withClient } from '../../src/platform/db/prepare-database.ts'
 import { assertLedger, assertRepeatable } from './assert-ledger.ts'
 import { compareDeclared } from './differences.ts'
+import { finishAlone } from './finish-alone.ts'
+import type { Kept } from './kept-file.ts'
 import { findOpenCases, finishCases, formatCoverage } from './finish-cases.ts'
 import { type App, withTodaysSite } from './open-site.ts'
 import { findLosses, readRecording } from './recording.ts'
 import { runClient } from './run-client.ts'
 import type { Site } from './site.ts'
 import { openCase } from '../support/browser.ts'
-import type { Release } from '../support/release.ts'
 
 export const select = <R extends object>({ urls }: Pick<Setara, 'urls'>, query: string) =>
   withClient(urls.setara_migrasi, async (owner) => (await owner.query<R>(query)).rows)
@@ -47,29 +48,38 @@ export async function assertOpens(app: App, { tiket, pin }: { tiket: string; pin
 /** The release's client gets the answers that it got then, and every case that the release left open ends. */
 export function assertPromises(
   t: TestContext,
-  release: Release,
+  release: Kept,
   setara: Setara,
   app: App,
   tokens: Site['tokens'],
+  afterClient?: () => Promise<void>,
 ): Promise<void> {
   return withTodaysSite(setara, app, tokens, async (site) => {
     const cases = await findOpenCases(site)
     t.diagnostic(formatCoverage(cases))
-    await t.test('its lists can be computed again', async () => {
-      const count = await assertRepeatable(site, setara)
-      t.diagnostic(`${count} lists computed again`)
-      if (!/^0\.[19]\./.test(release.name)) assert.ok(count > 0)
-    })
-    await t.test('its client is answered as it was, but for the declared differences', async () => {
-      const losses = findLosses(readRecording(release.commit), await runClient(site, release))
-      assert.deepEqual(compareDeclared(release, losses), { undeclared: [], outdated: [] })
-    })
+    // a regency on its own records the ministry's lists
+    const hasOwnLists = !release.isAlone
+    if (hasOwnLists)
+      await t.test('its lists can be computed again', async () => {
+        const count = await assertRepeatable(site, setara)
+        t.diagnostic(`${count} lists computed again`)
+        if (!/^0\.[19]\./.test(release.name)) assert.ok(count > 0)
+      })
+    await t.test(
+      'its client gets the answers and has the effects that it had, but for the declared differences',
+      async () => {
+        const losses = findLosses(readRecording(release), await runClient(site, release))
+        assert.deepEqual(compareDeclared(release, losses), { undeclared: [], outdated: [] })
+      },
+    )
+    await afterClient?.()
     await t.test('its open cases end', async () => {
-      assert.ok(cases.length > 20)
+      assert.ok(cases.length > (release.isAlone ? 5 : 20))
+      if (release.isAlone) return assert.deepEqual(await finishAlone(site, cases), [])
       // a converted register is a real one, where the month's letters and decision need passkeys
       await site.owner.query(`update installation set jenis = 'latihan'`)
       assert.deepEqual(await finishCases(site, setara, cases), [])
     })
-    await t.test('its ledger opens with the same places', () => assertLedger(site))
+    if (hasOwnLists) await t.test('its ledger opens with the same places', () => assertLedger(site))
   })
 }

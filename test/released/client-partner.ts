@@ -42,6 +42,22 @@ export async function callAsPartner(site: Site): Promise<void> {
   }
 }
 
+/** What the bank is told of somebody now. */
+export async function searchNik(site: Site, label: string, nik: string): Promise<void> {
+  const criteria = { query_type: 'idtype-value', query: { type: 'NIK', value: nik } }
+  await call(site, label, 'bank', '/registry/sync/search', messageOf('search', searchOf(criteria)))
+}
+
+/** The bank's list of a month, as CSV. */
+export async function takeList(site: Site, label: string, periode: string): Promise<void> {
+  await call(
+    site,
+    label,
+    'bank',
+    `/mitra/penerima/daftar.csv?program=BPNT&periode=${periode}&wilayah=${KABKOTA}`,
+  )
+}
+
 async function search(site: Site, nik: string): Promise<void> {
   const path = '/registry/sync/search'
   const byNik = { query_type: 'idtype-value', query: { type: 'NIK', value: nik } }

@@ -1,8 +1,8 @@
-import type { Release } from '../support/release.ts'
+import type { Kept } from './kept-file.ts'
 
-/** Something that a release's client is no longer told, on purpose. */
+/** Something that a release's client is no longer told, or no longer brings about, on purpose. */
 interface Difference {
-  /** Matches the names of the releases. */
+  /** Matches the names of the releases, with ` alone` for a regency on its own. */
   releases: RegExp
   /** Matches lines of `findLosses`. */
   loss: RegExp
@@ -36,12 +36,12 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     releases: FIRST,
-    loss: /^setara pemadanan laporan .* -> # \w+ padan\.\w+ \(lewat batas/,
+    loss: /^setara pemadanan laporan .* -> \d+ \w+ padan\.\w+ \(lewat batas/,
     reason: 'Every later release prints these codes without "padan.", and one line cannot have both forms.',
   },
   {
     releases: UNTIL_5A3374C4,
-    loss: /^pbi hapus: .*\/proposePenghapusan -> HTTP 200, now HTTP 409$/,
+    loss: /^stored insured after acts -> (rows=2|\S+ 2026-12-03)$/,
     reason:
       'No officer alone decides who is insured: the members of recordPeserta count after confirmCatatan.',
   },
@@ -68,17 +68,34 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     releases: /\+5a3374c4$/,
-    loss: /^setara impor usulan .* --uji -> (Keluarga \w+, KK|.*; NIK) #/,
+    loss: /^setara impor usulan .* --uji -> (Keluarga \w+, KK|.*; NIK) \d/,
     reason: 'People are printed only to a terminal, so that the log of a script holds no names.',
+  },
+  {
+    releases: /\+3a4926d1 alone$/,
+    loss: /daftar\.csv\S* -> row=tetap,BPNT,2026-12,3201011002,|^perubahan: .* -> rows=3$/,
+    reason: 'A recorded list called a family unchanged that had moved to another village.',
+  },
+  {
+    releases: FIRST,
+    loss: /^letter: .* -> jumlah=3$/,
+    reason:
+      'In every later release a won appeal puts its proposal on the letter, without a new verification.',
+  },
+  {
+    releases: /^0\.9\.[01](\+0db321e4)?$/,
+    loss: /^stored cases after acts -> (1958-09-18|1959-01-19) perubahan langsung /,
+    reason:
+      'A request about the family or "other" has its own branch, where it can be answered without a change.',
   },
 ]
 
 /** The losses that nothing declares, and the reasons of declarations that match none. */
 export function compareDeclared(
-  { name }: Release,
+  { name, isAlone }: Kept,
   losses: readonly string[],
 ): { undeclared: string[]; outdated: string[] } {
-  const own = DIFFERENCES.filter(({ releases }) => releases.test(name))
+  const own = DIFFERENCES.filter(({ releases }) => releases.test(isAlone ? `${name} alone` : name))
   return {
     undeclared: losses.filter((line) => !own.some(({ loss }) => loss.test(line))),
     outdated: own.filter(({ loss }) => !losses.some((line) => loss.test(line))).map(({ reason }) => reason),

@@ -39,7 +39,7 @@ export async function fillRegister(
   return { env, screen: played, tokens: JSON.parse(notes).tokens }
 }
 
-async function finish(...args: Parameters<typeof start>): Promise<string> {
+export async function finish(...args: Parameters<typeof start>): Promise<string> {
   const { code, stdout, stderr } = await start(...args).ended
   assert.equal(code, 0, stdout + stderr)
   return stdout

@@ -41,7 +41,11 @@ export async function withReleasedSite<T>(
         return Promise.race([once(child, 'message').then(([answer]) => answer), ended])
       },
       async settle() {
-        if (!hasWorker) child.send(['worker'])
+        if (!hasWorker) {
+          // it would catch up on the nights since the register was stored
+          await owner.query('delete from graphile_worker._private_known_crontabs')
+          child.send(['worker'])
+        }
         hasWorker = true
         while (child.connected && (await lookUp(site, UNDER_WAY)).length > 0) await sleep(200)
       },

@@ -70,3 +70,7 @@ export async function* listPeople(
     yield { ...person, individu_id: individu_id ?? assert.fail(`person ${n} is missing: raise IMPORTED`) }
   }
 }
+
+export async function getPerson(site: Site, n: number): Promise<Person & { individu_id: string }> {
+  return (await listPeople(site, n).next()).value
+}

@@ -43,5 +43,8 @@ export async function playStories(site: Site, commit: string): Promise<void> {
 
 function listStories(commit: string): Story[] {
   const acts = readSnapshot(commit).filter((line) => line.startsWith('route POST /api/v1/'))
-  return STORIES.filter(({ needs }) => !needs || acts.some((line) => line.endsWith(`/${needs}`)))
+  return STORIES.filter(
+    ({ needs, refusedBy }) =>
+      !refusedBy?.test(commit) && (!needs || acts.some((line) => line.endsWith(`/${needs}`))),
+  )
 }

@@ -1,11 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import type { Release } from '../support/release.ts'
+import { callAlone } from './client-alone.ts'
 import { runCommands } from './client-commands.ts'
 import { callFormat1 } from './client-format1.ts'
 import { importProposals, importRegister } from './client-imports.ts'
-import { callAsPartner } from './client-partner.ts'
-import { listPeople } from './people.ts'
+import { callAsPartner, takeList } from './client-partner.ts'
+import type { Kept } from './kept-file.ts'
+import { IMPORTED, listPeople } from './people.ts'
 import { playStories } from './play-stories.ts'
+import { readStored } from './read-stored.ts'
 import type { Recording } from './recording.ts'
 import { signLetters } from './sign-letter.ts'
 import { call, DESA, KABKOTA, type Site } from './site.ts'
@@ -15,8 +18,8 @@ import { bukti } from './take-move.ts'
 /** /sehat gives the database less than a second, which a busy machine may miss. */
 const HEALTH_TRIES = 60
 
-/** Does what programs that were written for a release do, and returns what they were answered. */
-export async function runClient(served: Site, release: Release): Promise<Recording> {
+/** Does what programs that were written for a release do, and returns what they were answered and what they stored. */
+export async function runClient(served: Site, release: Kept): Promise<Recording> {
   const recording: Recording = new Map()
   const site = { ...served, recording }
   for (let tries = 0; tries < HEALTH_TRIES; tries++) {
@@ -25,6 +28,7 @@ export async function runClient(served: Site, release: Release): Promise<Recordi
   }
   await call(site, 'village', '', '/desa', { cari: 'Pondok Rajeg' })
   if (release.format === 1) await callFormat1(site)
+  else if (release.isAlone) await callAlone(site)
   else {
     await readLists(site, release)
     await callAsPartner(site)
@@ -32,10 +36,14 @@ export async function runClient(served: Site, release: Release): Promise<Recordi
     await playStories(site, release.commit)
     await keepRecords(site)
     await makeMistakes(site)
+    // before any job has run, because a release's worker also follows the real clock
+    await readStored(site, 'acts', 0, BYSTANDER + 1)
+    await takeList(site, 'after acts', '2026-11')
     await importRegister(site)
   }
   await importProposals(site)
-  await runCommands(site, release)
+  if (!release.isAlone) await runCommands(site, release)
+  if (release.format === 2) await readStored(site, 'imports', IMPORTED, 10)
   return recording
 }
 

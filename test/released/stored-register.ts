@@ -8,7 +8,7 @@ import { startTool } from '../../src/platform/cadangan/pg-tool.ts'
 import { prepareEmpty, withClient } from '../../src/platform/db/prepare-database.ts'
 import { nameRoles, rolePrefix } from '../../src/platform/db/roles.ts'
 import { root } from '../support/cluster.ts'
-import type { Release } from '../support/release.ts'
+import { fileOf, type Kept } from './kept-file.ts'
 import type { OldRegister } from './old-register.ts'
 import { FIRST_DAY, setTime } from './site.ts'
 
@@ -19,13 +19,8 @@ interface Stored extends Omit<OldRegister, 'env'> {
   files: Readonly<Record<string, string>>
 }
 
-const fileOf = (commit: string) => join(import.meta.dirname, `${commit.slice(0, 8)}.register.json.br`)
-
 /** Keeps a register whose database is named `setara`, with its keys and files. */
-export async function storeRegister(
-  { commit }: Release,
-  { env, tokens, screen }: OldRegister,
-): Promise<void> {
+export async function storeRegister(kept: Kept, { env, tokens, screen }: OldRegister): Promise<void> {
   const home = env.SETARA_DATA
   const { child, ended } = await startTool('pg_dump', env.DATABASE_URL, [
     '--exclude-table-data=wilayah(|_riwayat|_edisi)',
@@ -44,15 +39,12 @@ export async function storeRegister(
     files: Object.fromEntries(files),
   } satisfies Stored)
   for (const path of [dirname(home), root]) assert.ok(!json.includes(path), `the register names ${path}`)
-  writeFileSync(fileOf(commit), brotliCompressSync(json))
+  writeFileSync(fileOf(kept, 'register.json.br'), brotliCompressSync(json))
 }
 
 /** Creates the database and the folder that `env` names, as the release left them. Nothing is migrated. */
-export async function restoreRegister(
-  { commit, format }: Release,
-  env: OldRegister['env'],
-): Promise<OldRegister> {
-  const json = String(brotliDecompressSync(readFileSync(fileOf(commit))))
+export async function restoreRegister(kept: Kept, env: OldRegister['env']): Promise<OldRegister> {
+  const json = String(brotliDecompressSync(readFileSync(fileOf(kept, 'register.json.br'))))
   const { tokens, screen, dump, files }: Stored = JSON.parse(json)
   for (const [name, content] of Object.entries(files)) {
     const path = join(env.SETARA_DATA, name)
@@ -71,7 +63,7 @@ export async function restoreRegister(
   child.stdin.end(nameRoles(dump, rolePrefix(database)))
   await ended
   // the converter of format 1 reads neither the old regions nor the old clock
-  if (format === 2)
+  if (kept.format === 2)
     await withClient(urls.setara_migrasi, async (owner) => {
       await loadWilayahTable(owner)
       await setTime(owner, FIRST_DAY, '10:00')

@@ -14,6 +14,8 @@ export interface Story {
   moves: readonly Move[]
   /** Only for releases that have this act. */
   needs?: string
+  /** Matches the commits of releases that refused it. */
+  refusedBy?: RegExp
 }
 
 const VISIT = 'lapangan recordVerifikasiLapangan'
@@ -106,7 +108,8 @@ export const STORIES: readonly Story[] = [
       'verifikator verifyPbi diusulkan',
     ],
   },
-  { name: 'pbi hapus', open: endInsurance, moves: [] },
+  { name: 'pbi hapus', open: endInsurance('waiting'), moves: [], refusedBy: /^(8eae470d|3a4926d1)/ },
+  { name: 'pbi hapus confirmed', open: endInsurance('confirmed'), moves: [], needs: 'confirmCatatan' },
   {
     name: 'pbi darurat',
     open: reactivate('darurat'),
@@ -145,7 +148,7 @@ export const STORIES: readonly Story[] = [
   },
 ]
 
-async function begin(
+export async function begin(
   site: Site,
   label: string,
   who: string,
@@ -162,7 +165,7 @@ async function findByTicket(site: Site, tiket: string | undefined): Promise<stri
   return perkara_id
 }
 
-function propose(jalur: string): Open {
+export function propose(jalur: string): Open {
   const who = { kemensos: 'pusdatin', khusus: 'verifikator_lain' }[jalur] ?? 'operator'
   const sumber_usulan = { kemensos: 'kemensos', desa: 'musdes' }[jalur] ?? 'warga'
   const input = { jalur, sumber_usulan, jenis_usulan: 'masuk_dtks', kanal: 'loket', kode_desa: DESA }
@@ -260,21 +263,21 @@ function insure(...[site, label, { individu_id }]: Parameters<Open>): Promise<st
   return begin(site, label, 'operator', 'startPbi', { individu_id, sumber_pbi: 'phk' })
 }
 
-async function endInsurance(...[site, label, { individu_id, nik }]: Parameters<Open>): Promise<string> {
-  const peristiwa_id = randomUUID()
-  const list = { peristiwa_id, kode_kabkota: KABKOTA, tanggal: site.hari, peserta_bpjs: `nik\n${nik}\n` }
-  await callAct(site, label, 'verifikator', 'peserta/recordPeserta', list)
-  const remove = () => begin(site, label, 'verifikator', 'proposePenghapusan', { individu_id, ...REFUSAL })
-  // a declared difference: the list counts only after the head has confirmed it
-  return remove().catch(async () => {
-    await callAct(site, label, 'kepala', 'catatan_bantuan/confirmCatatan', {
-      catatan_dipilih: [peristiwa_id],
-    })
-    return remove()
-  })
+/** Of somebody on a list from BPJS, which the head has confirmed or not. */
+function endInsurance(state: 'waiting' | 'confirmed'): Open {
+  return async (site, label, { individu_id, nik }) => {
+    const peristiwa_id = randomUUID()
+    const list = { peristiwa_id, kode_kabkota: KABKOTA, tanggal: site.hari, peserta_bpjs: `nik\n${nik}\n` }
+    await callAct(site, label, 'verifikator', 'peserta/recordPeserta', list)
+    if (state === 'confirmed')
+      await callAct(site, label, 'kepala', 'catatan_bantuan/confirmCatatan', {
+        catatan_dipilih: [peristiwa_id],
+      })
+    return begin(site, label, 'verifikator', 'proposePenghapusan', { individu_id, ...REFUSAL })
+  }
 }
 
-function reactivate(keperluan_reaktivasi: string): Open {
+export function reactivate(keperluan_reaktivasi: string): Open {
   return (site, label, { nik }) =>
     begin(site, label, 'faskes', 'startReaktivasi', { nik, keperluan_reaktivasi, bukti })
 }

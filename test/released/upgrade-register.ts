@@ -10,23 +10,24 @@ import { readConfig } from '../../src/main/settings/config.ts'
 import { countRows } from '../../src/platform/cadangan/count-rows.ts'
 import { withClient } from '../../src/platform/db/prepare-database.ts'
 import { assertOpens, assertPromises, assertReadable } from './assert-upgraded.ts'
+import type { Kept } from './kept-file.ts'
 import { QUIET } from './old-register.ts'
 import { withReleasedSite } from './open-site.ts'
 import type { Site } from './site.ts'
 import { restoreRegister } from './stored-register.ts'
 import { root } from '../support/cluster.ts'
-import { type Release, unpackVersion } from '../support/release.ts'
+import { unpackVersion } from '../support/release.ts'
 import { dropDatabase, openServer, within } from '../support/server.ts'
 
 /** Restores a release's register of format 2, migrates it and carries on. `isInUse`: that release serves it meanwhile. */
 export async function upgradeRegister(
   t: TestContext,
-  release: Release,
+  release: Kept,
   { isInUse = false } = {},
 ): Promise<void> {
   const place = mkdtempSync(join(tmpdir(), 'setara-rilis-'))
   const server = await openServer()
-  const name = `rilis_${process.pid}_${release.commit.slice(0, 8)}`
+  const name = `rilis_${process.pid}_${release.commit.slice(0, 8)}${release.isAlone ? '_s' : ''}`
   const env = { ...QUIET, SETARA_DATA: join(place, name), DATABASE_URL: within(server.nodes[0], name) }
   const count = () => withClient(env.DATABASE_URL, (admin) => countRows(admin, 'public'))
   let setara: Setara | undefined
