@@ -143,7 +143,7 @@ async function send<R>(
 }
 
 /** In a block, because for each `set` of a plain list Citus would send the workers the whole list. */
-function blockOf(settings: readonly (readonly [string, string])[]): string {
+export function blockOf(settings: readonly (readonly [string, string])[]): string {
   const set = settings.map(([name, value]) => `set local ${name} = ${pg.escapeLiteral(value)};`)
   // Use one connection per machine. Otherwise a transaction that has read many regions can't write to a reference
   // table.
