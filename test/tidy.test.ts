@@ -19,9 +19,9 @@ import {
   type SourceFile,
 } from './support/source.ts'
 
-// A folder imports only folders above it in the architecture's table.
-const ARCHITECTURE = readFileSync(join(root, 'docs', 'manual', 'architecture.md'), 'utf8')
-const FOLDERS = ARCHITECTURE.match(/(?<=^\| `)src\/(main|\w+\/\w+)(?=` \|)/gm) ?? []
+// A folder imports only folders above it in the manual's table.
+const MANUAL = readFileSync(join(root, 'docs', 'manual', 'reading-the-code.md'), 'utf8')
+const FOLDERS = MANUAL.match(/(?<=^\| `)src\/(main|\w+\/\w+)(?=` \|)/gm) ?? []
 const ORDER = FOLDERS.map((path) => basename(path))
 // Folders that are all HTTP and HTML.
 const EDGE = ['web', 'http', 'office', 'lapangan', 'citizen', 'open', 'released', 'latihan', 'main']
@@ -45,7 +45,7 @@ function assertNone(found: readonly string[], why: string): void {
 const NO_FILE: SourceFile = { path: '', text: '', code: '' }
 const rank = (folder: string) => ORDER.indexOf(folder)
 
-test('the table in docs/manual/architecture.md names every folder, once', () => {
+test('the table in docs/manual/reading-the-code.md names every folder, once', () => {
   const found = program.map(({ path }) => /^src\/(main(?=\/)|\w+\/\w+(?=\/))/.exec(path)?.[0] ?? path)
   assert.deepEqual(FOLDERS.toSorted(), [...new Set(found)].sort())
   assert.equal(new Set(ORDER).size, ORDER.length, 'two folders have the same name')
