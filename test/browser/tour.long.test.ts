@@ -226,13 +226,13 @@ test('four regencies differ; payments, re-interviews, answers, outreach and a su
   assert.match(body, /Indonesia: 4 dari 514[^]*Sementara, belum selesai[^]*triwulan 4 tahun 2026/)
 })
 
-test('seven in ten shares with a base of 100 are one number, the others hide a small count, and five groups have one', async () => {
+test('nine in ten shares with a base of 100 are one number, the others hide a small count, and five groups have one', async () => {
   const lines: Record<string, string | number | null>[] = []
   for (const periode of [FIRST, SECOND])
     lines.push(...(await app.inject(`/angka/indikator/indonesia/json?periode=${periode}`)).json().nilai)
   const large = lines.filter(({ dari }) => Number(dari) >= 100)
   const single = large.filter(({ persen }) => persen !== null)
-  assert.ok(large.length > 100 && single.length >= 0.7 * large.length, `${single.length} of ${large.length}`)
+  assert.ok(large.length > 100 && single.length >= 0.9 * large.length, `${single.length} of ${large.length}`)
   for (const { persen, bawah, atas } of large)
     assert.ok(persen === null ? bawah === 0 || atas === 100 : persen !== 0 && persen !== 100)
   for (const place of ['', '/3201']) {

@@ -266,12 +266,12 @@ test('393 of 548 in three programmes is one number', () => {
 
 test('141 of 149 is not said as 100 %, and looks like 149 of 149', () => {
   for (const part of [141, 149])
-    assert.equal(sayTotal('dibayar_tepat', { BPNT: [part, 149] }), '≥91%: all but 0–12 of about 149')
+    assert.equal(sayTotal('dibayar_tepat', { BPNT: [part, 149] }), '96% ±5: all but 0–12 of about 149')
 })
 
 test('a narrow range beside a hidden count is its middle, with a margin that reaches both ends', () => {
   assert.match(sayTotal('berguna', { BPNT: [205, 205] }), /^97% ±3: all but 0–12/)
-  assert.match(sayTotal('berguna', { BPNT: [201, 201] }), /^≥93%/)
+  assert.match(sayTotal('berguna', { BPNT: [109, 109] }), /^≥88%/)
   assert.match(sayTotal('berguna', { BPNT: [0, 401] }), /^2% ±2: 0–12/)
 })
 

@@ -67,7 +67,7 @@ export function roundShare(exact: number, per = 100): number {
 }
 
 /** Points by which the one number of a one-sided share may miss. */
-const ONE_SIDED_MARGIN = 3
+const ONE_SIDED_MARGIN = 5
 
 /** The percentage of perturbed counts. Beside a hidden part or rest it is the middle of a narrow range, never 0 or 100; else null. */
 export function findPersen(bagian: number, dari: number, bounds: Bounds): number | null {
