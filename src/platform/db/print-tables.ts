@@ -12,6 +12,22 @@ interface Column {
   dihitung: boolean
 }
 
+/** The tables whose row types code or tests use. Plain SQL needs none; add a table here to use Kysely's builder on it. */
+const TYPED = new Set([
+  'anomali',
+  'fakta_orang',
+  'individu',
+  'jendela_hari',
+  'penerima_berkas',
+  'penetapan_program',
+  'penilaian',
+  'perkara',
+  'sms_dialog',
+  'sms_tujuan',
+  'unduhan',
+  'usul_tindakan',
+])
+
 const TYPES: Record<string, string> = {
   bool: 'boolean',
   int2: 'number',
@@ -51,11 +67,12 @@ export async function printColumns(owner: pg.Client): Promise<string> {
 }
 
 /**
- * Generates the text of src/platform/db/tables.ts: one interface per table, with the column names of the database. int8,
- * numeric, dates and ranges are text. Partitions are left out; only their parent table is listed.
+ * Generates the text of src/platform/db/tables.ts: one interface per table of `TYPED`, with the column names of the
+ * database. int8, numeric, dates and ranges are text.
  */
 export async function printTables(owner: pg.Client): Promise<string> {
-  const tables = Map.groupBy(await readColumns(owner), (row) => row.tabel)
+  const typed = (await readColumns(owner)).filter((row) => TYPED.has(row.tabel))
+  const tables = Map.groupBy(typed, (row) => row.tabel)
   const interfaces = [...tables].map(
     ([tabel, columns]) => `export interface ${pascal(tabel)} {\n${columns.map(printColumn).join('')}}\n`,
   )
