@@ -5,6 +5,7 @@ import { readMigrations } from '../../platform/db/migrate.ts'
 import { openDatabase } from '../../platform/db/pool.ts'
 import { prepareDatabase, withClient } from '../../platform/db/prepare-database.ts'
 import { printSchema } from '../../platform/db/print-schema.ts'
+import { printTableMap } from '../../platform/db/print-table-map.ts'
 import { printColumns, printTables } from '../../platform/db/print-tables.ts'
 import type { CommandInput } from './command.ts'
 import { openFittingKeys } from '../adapters/open-kunci.ts'
@@ -29,6 +30,7 @@ export async function run({ config }: CommandInput): Promise<void> {
       writeFileSync(join(root, 'src', 'platform', 'db', 'tables.ts'), await printTables(owner))
       writeFileSync(join(root, 'src', 'platform', 'db', 'columns.ts'), await printColumns(owner))
       writeFileSync(join(root, 'docs', 'reference', 'schema.sql'), await printSchema(owner))
+      writeFileSync(join(root, 'docs', 'reference', 'schema.md'), await printTableMap(owner, root))
     })
     writeFileSync(join(root, 'docs', 'reference', 'steps.md'), printSteps())
     const db = openDatabase(urls, { petugas: 1, pekerja: 1, publik: 1 })

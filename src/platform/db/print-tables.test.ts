@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test'
 import { root } from '../../../test/support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import { printSchema } from './print-schema.ts'
+import { printTableMap } from './print-table-map.ts'
 import { printColumns, printTables } from './print-tables.ts'
 
 let testDb: TestDatabase
@@ -17,6 +18,7 @@ const PRINTED = {
   'src/platform/db/tables.ts': printTables,
   'src/platform/db/columns.ts': printColumns,
   'docs/reference/schema.sql': printSchema,
+  'docs/reference/schema.md': (owner: TestDatabase['owner']) => printTableMap(owner, root),
 }
 for (const [path, print] of Object.entries(PRINTED))
   test(`${path} matches the migrated schema (if not, run: npm run setara -- tabel)`, async () => {
