@@ -115,7 +115,11 @@ test('behind PgBouncer the site and its trial restore work in session mode, and 
       const setara = await openSetara(
         readConfig({ SETARA_DATA: home, DATABASE_URL: pooler.url, SETARA_LOG: 'silent' }),
       )
-      return await runNight(setara).finally(() => setara.close())
+      try {
+        return await runNight(setara)
+      } finally {
+        await setara.close()
+      }
     } finally {
       await pooler.stop()
     }

@@ -51,7 +51,11 @@ export async function tryCadangan(pair: Pair, ownerUrl: string, server: TrialSer
       await drop(server, workers)
       await requireRoom(owner, server)
       // dropped before anything is recorded: it may have filled the disk
-      await restore(pair, server, workers).finally(() => drop(server, workers))
+      try {
+        await restore(pair, server, workers)
+      } finally {
+        await drop(server, workers)
+      }
     })
     await recordOutcome(ownerUrl, { jenis: 'dicoba', per: pair.data.about.per })
   } catch (error) {

@@ -52,7 +52,11 @@ export async function sendReply(deps: SendDeps, isi: unknown): Promise<void> {
     await sendOnce(deps.db.pools.pekerja, uuidFrom('balasan', pertolongan_id, peristiwa_id), async () => {
       await runAct(deps, senderOf(null), (act) => interruptDialog(act, senderIndex(act.keystore, nomor)))
       const carrier = await open()
-      await carrier.send({ nomor, text, answers_ms }).finally(() => carrier.close())
+      try {
+        await carrier.send({ nomor, text, answers_ms })
+      } finally {
+        await carrier.close()
+      }
     })
   } catch (error) {
     if (error instanceof Problem) kata = `${kata}: ${describeProblem(error).pesan}`
