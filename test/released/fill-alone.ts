@@ -45,9 +45,9 @@ export async function leaveAloneOpen(site: Site): Promise<string> {
   for (const [taken, { individu_id, akar_id }] of proposals.slice(0, 3).entries()) {
     await answerByHand(site, 'DTKS', individu_id, 'ditolak')
     const input = { akar_id, kanal: 'loket', isi: 'Motor itu milik majikan.' }
-    const appeal = await begin(site, 'appeal', 'operator', 'submitKeberatan', input)
-    if (taken > 0) await takeMove(site, 'appeal', appeal, 'verifikator_lain reviewKeberatan')
-    if (taken > 1) await recordOutside(site, 'appeal', `perkara/${appeal}/forwardKeberatan`, {})
+    const id = await begin(site, 'appeal', 'operator', 'submitKeberatan', input)
+    if (taken > 0) await takeMove(site, 'appeal', id, 'verifikator_lain reviewKeberatan')
+    if (taken > 1) await recordOutside(site, 'appeal', `perkara/${id}/forwardKeberatan`, {})
   }
   const patient = await getPerson(site, FIRST_PROPOSED + proposals.length)
   const emergency = await reactivate('darurat')(site, 'emergency', patient)

@@ -31,7 +31,7 @@ test('it closes a list that two officers have opened, on record', async (t) => {
   t.after(() => setara.close())
   const query = (text: string) => withClient(setara.urls.setara_migrasi, (owner) => owner.query(text))
   for (const [nama, peran] of Object.entries({ Lestari: 'menteri', Ratna: 'pusdatin' }))
-    await addPetugas(setara, { nama, peran, wilayah: 'nasional', dasar: 'SK 1/2026' })
+    await addPetugas(setara, { nama, peran, wilayah: '', dasar: 'SK 1/2026' })
   await query(`insert into daftar_kebijakan (kebijakan_id, urutan, terbuka, dasar, penugasan_id, petugas_id, tugas,
       penugasan_kedua_id, petugas_kedua_id, tugas_kedua, kode_kabkota)
     select gen_random_uuid(), 1, true, 'Perbup 3/2026', a.penugasan_id, a.petugas_id, '', b.penugasan_id, b.petugas_id, '', '3201'
