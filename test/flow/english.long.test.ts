@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { isOffered, kindsOf, officeActsOf, rolesOf } from '../../src/channels/office/frame/office.ts'
+import { isOffered, rolesOf } from '../../src/core/perkara/act-roles.ts'
+import { kindsOf, officeActsOf } from '../../src/channels/office/frame/office.ts'
 import { countProgress } from '../../src/channels/office/progress/count-progress.ts'
 import { hrefOf, INBOX } from '../../src/channels/office/queue/queue-address.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'

@@ -1,5 +1,5 @@
 import { type TProperties, Type } from 'typebox'
-import { rolesOf } from '../../../src/channels/office/frame/office.ts'
+import { rolesOf } from '../../../src/core/perkara/act-roles.ts'
 import type { AnyAct, CaseAct } from '../../../src/core/perkara/act.ts'
 import { ACTS } from '../../../src/main/assembly/features.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'

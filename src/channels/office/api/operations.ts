@@ -16,15 +16,8 @@ import type { Verdict } from '../../../core/perkara/take.ts'
 import { indikatorOperation } from './indikator-operation.ts'
 import { bnbaOperations } from '../bnba/bnba-operations.ts'
 import { readCase } from '../case/case-store.ts'
-import {
-  hasPart,
-  type KindOfCase,
-  requirePart,
-  rolesOf,
-  kindsOf,
-  type OfficeDeps,
-  officeActsOf,
-} from '../frame/office.ts'
+import { hasPart, rolesOf } from '../../../core/perkara/act-roles.ts'
+import { type KindOfCase, requirePart, kindsOf, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { keyOf } from '../queue/queue-address.ts'
 import { findCases, QUEUE_QUERY } from '../queue/find-cases.ts'
 import { formatActCorrections } from '../forms/correction-words.ts'

@@ -2,18 +2,20 @@ import { type TSchema, Type } from 'typebox'
 import type { Act, ActDeps } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
+import { type AnyAct, type CaseAct, findAbsence, type OfficeAct } from '../../../core/perkara/act.ts'
 import {
-  type AnyAct,
-  type CaseAct,
-  findAbsence,
-  type OfficeAct,
-  takersOf,
-} from '../../../core/perkara/act.ts'
+  hasPart,
+  isCaseAct,
+  isOffered,
+  isOfficeAct,
+  isOutside,
+  rolesOf,
+} from '../../../core/perkara/act-roles.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun, Tone } from '../../../core/perkara/look.ts'
 import type { OpenModel } from '../../../records/linkage/score-online.ts'
 import type { RegistryDoor } from '../../../records/padan/registry-door.ts'
-import { isOn, type Kind, PIHAK_OF, RECORDERS, stepsOfAct } from '../../../core/perkara/steps.ts'
+import { type Kind, stepsOfAct } from '../../../core/perkara/steps.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Coach } from './frame.tsx'
@@ -75,51 +77,6 @@ export function kindsOf(acts: readonly AnyAct[]): readonly KindOfCase[] {
 
 export function officeActsOf(acts: readonly AnyAct[]): OfficeAct[] {
   return acts.filter((act) => isOfficeAct(act))
-}
-
-function isCaseAct(act: AnyAct): act is CaseAct {
-  return 'kind' in act
-}
-
-function isOfficeAct(act: AnyAct): act is OfficeAct {
-  return 'oleh' in act
-}
-
-/** Does this role take part in an act, as the first or the second officer, on any installation? */
-export function hasPart(act: AnyAct, peran: string): boolean {
-  return rolesOf(act).includes(peran)
-}
-
-/** Does this officer take part in it, given who is on this installation? */
-export function isOffered(declared: AnyAct, { actor, luar }: Pick<Act, 'actor' | 'luar'>): boolean {
-  return !isOutside(actor.peran, luar) && rolesOf(declared, luar).includes(actor.peran)
-}
-
-function isOutside(peran: string, luar: Act['luar']): boolean {
-  return luar.some((pihak) => pihak === PIHAK_OF[peran])
-}
-
-const knownRoles = createMemo<readonly string[]>()
-
-/** The roles that take part in an act: without these parties, or on any installation. */
-export function rolesOf(act: AnyAct, luar?: Act['luar']): readonly string[] {
-  return knownRoles(act, luar?.join() ?? 'any', () => listRoles(act, luar))
-}
-
-function listRoles(act: AnyAct, luar?: Act['luar']): string[] {
-  if (isOfficeAct(act)) {
-    if (luar && findAbsence(act, luar)) return []
-    const takers = luar ? [takersOf(act, luar)] : [act, act.instead ?? act]
-    return [...takers, ...(act.pairs ?? [])].flatMap(({ oleh, kedua }) => (kedua ? [kedua, ...oleh] : oleh))
-  }
-  if (!isCaseAct(act)) return []
-  return stepsOfAct(act)
-    .filter((step) => !luar || isOn(step, luar))
-    .flatMap((step) => [
-      ...(step.peran === 'luar' && !act.through ? RECORDERS : [step.peran]),
-      step.peran_kedua,
-    ])
-    .filter(Boolean)
 }
 
 /** The pages of this officer's role that have a use on this installation. */

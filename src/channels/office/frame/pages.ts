@@ -2,10 +2,10 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { INBOX } from '../queue/queue-address.ts'
 import type { MenuLink } from './frame.tsx'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
 import {
   hasOwnPage,
   isDerived,
-  isOffered,
   isTypable,
   kindsOf,
   type OfficeDeps,

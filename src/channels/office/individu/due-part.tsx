@@ -9,7 +9,8 @@ import { Problem } from '../../../platform/lib/problem.ts'
 import { KodeDesa } from '../../../core/perkara/fields.ts'
 import type { Choice } from '../../../core/perkara/look.ts'
 import { readChoices } from '../forms/choices.ts'
-import { hasPart, type OfficeDeps } from '../frame/office.ts'
+import { hasPart } from '../../../core/perkara/act-roles.ts'
+import type { OfficeDeps } from '../frame/office.ts'
 import type { Part } from '../parts/part.ts'
 
 /** Whom to visit next in a village, and for a field officer also the visits that were given to them. */

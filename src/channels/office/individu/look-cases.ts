@@ -16,7 +16,8 @@ import { PERAN_FOTO } from '../../../intake/usulan/foto.ts'
 import { type Foto, listFoto } from '../../../intake/usulan/foto-store.ts'
 import { formatDay } from '../frame/clock.ts'
 import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
-import { isOffered, kindsOf, type OfficeDeps } from '../frame/office.ts'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
+import { kindsOf, type OfficeDeps } from '../frame/office.ts'
 
 /** The oldest month with decisions in the database. */
 const FIRST_MONTH = '2022-01'

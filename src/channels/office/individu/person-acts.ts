@@ -13,7 +13,8 @@ import { mayReturn } from '../../../records/individu/look-peristiwa.ts'
 import { findAnswering } from '../../../records/individu/move-regency.ts'
 import type { Person } from '../../../records/individu/open-person.ts'
 import { findUnlisted } from '../../../records/individu/propose-person.ts'
-import { isOffered, kindsOf, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
+import { kindsOf, type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import type { Member } from '../../../records/individu/open-family.ts'
 
 /** An act that begins at a person, by its address. */

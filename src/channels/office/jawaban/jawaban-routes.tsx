@@ -8,7 +8,8 @@ import { readUsul } from '../forms/read-usul.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { showJawaban } from './jawaban-page.tsx'
 import { lookDifferences, lookSummary } from './jawaban-sections.ts'
-import { type OfficeDeps, rolesOf } from '../frame/office.ts'
+import { rolesOf } from '../../../core/perkara/act-roles.ts'
+import type { OfficeDeps } from '../frame/office.ts'
 
 const Query = Type.Object({
   efek: Type.Optional(Type.String({ maxLength: 40 })),

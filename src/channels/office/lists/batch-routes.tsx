@@ -34,7 +34,8 @@ import { Uuid } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
 import { BatchPage } from './batch-page.tsx'
 import { addPage } from '../frame/add-page.tsx'
-import { isOffered, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
+import { type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { mayConfirm } from '../../../core/perkara/approval/requests.ts'
 
 /**

@@ -15,7 +15,7 @@ import { confirmPetugas } from './confirm-petugas.ts'
 import { defineWork, type Work } from '../../../core/work/work.ts'
 import { addWorkingDays, dateOf, endOfDate } from '../../../core/periode/wib.ts'
 import { daerahOf } from '../../../core/petugas/regency-signatures.ts'
-import { isOffered } from '../frame/office.ts'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
 
 const PAGE = { path: '/petugas/pengakuan', nama: 'noun.pengakuan', isDerived: true } as const
 

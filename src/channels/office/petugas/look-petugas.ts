@@ -8,7 +8,7 @@ import { BY_MINISTRY, listAbsentRoles, PERAN_PETUGAS } from '../../../core/petug
 import { chooseKodeProgram } from '../../../benefits/program/publish-program.ts'
 import { sayProgram } from '../frame/words.ts'
 import { TEAM_PAGE } from './team-rows.ts'
-import { isOffered } from '../frame/office.ts'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
 import { invitePetugas } from './petugas-acts.ts'
 import { lookAbsences } from '../kantor/look-absences.ts'
 

@@ -9,7 +9,8 @@ import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { SUM_READERS } from '../../../benefits/program/look-program.ts'
 import type { Program } from '../../../benefits/program/program.ts'
 import { readChoices } from '../forms/choices.ts'
-import { isOffered, type OfficeDeps, officeActsOf } from '../frame/office.ts'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
+import { type OfficeDeps, officeActsOf } from '../frame/office.ts'
 import { KodeKabkota } from '../../../core/perkara/fields.ts'
 
 /** Who reads findings by name. The others read how many there are, and an auditor the names in the year's account. */

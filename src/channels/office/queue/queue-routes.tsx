@@ -13,14 +13,8 @@ import type { Choice } from '../../../core/perkara/look.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
 import type { MenuLink } from '../frame/frame.tsx'
 import type { OfficeFrame } from '../frame/frame-store.ts'
-import {
-  isOffered,
-  isTypable,
-  type KindOfCase,
-  kindsOf,
-  type OfficeDeps,
-  sectionsOf,
-} from '../frame/office.ts'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
+import { isTypable, type KindOfCase, kindsOf, type OfficeDeps, sectionsOf } from '../frame/office.ts'
 import { findOwnRegency, findTurns } from '../frame/queue-store.ts'
 import { readBundleLines } from './bundle-lines.ts'
 import { findPage, QUEUE_QUERY, type QueueQuery, skipToPage } from './find-cases.ts'

@@ -7,9 +7,9 @@ import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
 import type { MenuLink } from '../frame/frame.tsx'
 import { findGuide } from '../frame/guides.ts'
 import { pageOfNoun } from '../frame/moved.ts'
+import { isOffered } from '../../../core/perkara/act-roles.ts'
 import {
   isDerived,
-  isOffered,
   isTypable,
   isUuid,
   kindsOf,

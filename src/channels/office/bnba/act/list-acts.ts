@@ -1,5 +1,5 @@
 import type { Act } from '../../../../platform/audit/act.ts'
-import { isOffered } from '../../frame/office.ts'
+import { isOffered } from '../../../../core/perkara/act-roles.ts'
 import { addToLocal } from './add-to-local.ts'
 import type { ListAct } from './list-act.ts'
 import { proposeFamilies, putOnAgenda } from './propose-families.ts'
