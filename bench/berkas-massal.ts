@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parse } from 'csv-parse'
-import { csvLine } from '../src/platform/lib/formats/csv-write.ts'
+import { csvLine } from '../src/platform/lib/formats/csv/csv-write.ts'
 import type { WilayahList } from '../src/core/wilayah/wilayah.ts'
 
 const SAMPLE = join(import.meta.dirname, '../data/usulan/usulan-contoh.csv')

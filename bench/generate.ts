@@ -1,4 +1,4 @@
-import { generatePopulation } from '../src/demo/simulasi/generate-populasi.ts'
+import { generatePopulation } from '../src/demo/simulasi/population/generate-populasi.ts'
 import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 

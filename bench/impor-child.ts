@@ -4,7 +4,7 @@ import { openDatabase } from '../src/platform/db/pool.ts'
 import { createImporFiles } from '../src/intake/impor/store/impor-files.ts'
 import { runImpor } from '../src/intake/impor/run-impor.ts'
 import { openKeystore } from '../src/platform/keys/keys.ts'
-import { readChunks } from '../src/platform/lib/formats/csv-file.ts'
+import { readChunks } from '../src/platform/lib/formats/csv/csv-file.ts'
 import { findActor } from '../src/core/petugas/petugas-store.ts'
 import { loadWilayah } from '../src/core/wilayah/wilayah.ts'
 

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { csvLine } from '../src/platform/lib/formats/csv-write.ts'
+import { csvLine } from '../src/platform/lib/formats/csv/csv-write.ts'
 import { Random } from '../src/demo/simulasi/random.ts'
-import { generatePopulation } from '../src/demo/simulasi/generate-populasi.ts'
-import { blurIbu, blurTanggal, misspell } from '../src/demo/simulasi/typing-errors.ts'
-import type { SyntheticIndividu, SyntheticKeluarga } from '../src/demo/simulasi/make-family.ts'
-import { CULTURES } from '../src/demo/simulasi/name-cultures.ts'
+import { generatePopulation } from '../src/demo/simulasi/population/generate-populasi.ts'
+import { blurIbu, blurTanggal, misspell } from '../src/demo/simulasi/population/typing-errors.ts'
+import type { SyntheticIndividu, SyntheticKeluarga } from '../src/demo/simulasi/population/make-family.ts'
+import { CULTURES } from '../src/demo/simulasi/population/name-cultures.ts'
 
 /** Regencies where nearly everybody has the same ethnic group, so that the group of a record is known. */
 export const KABKOTA_CULTURE: Readonly<Record<string, string>> = {
@@ -50,7 +50,7 @@ export interface SyntheticSet {
 
 /**
  * Writes a set of about `jumlah` generated records, with the true answer, to a folder. Copies have the errors of
- * another clerk from src/demo/simulasi/typing-errors.ts, `kali` times as often. The name normaliser is not used.
+ * another clerk from src/demo/simulasi/population/typing-errors.ts, `kali` times as often. The name normaliser is not used.
  */
 export function writeSyntheticSet(folder: string, jumlah: number, seed: number, kali = 1.6): SyntheticSet {
   const rows = createBaris(jumlah, seed, kali)

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { splitSms } from '../src/channels/citizen/sms/gsm7.ts'
+import { splitSms } from '../src/channels/citizen/sms/gateway/gsm7.ts'
 import { type FirstReply, replyTo, talk } from '../src/channels/citizen/sms/talk-for-test.ts'
 import { findDangers } from '../src/core/bahaya/find-dangers.ts'
 import { sumBy } from '../src/platform/lib/sum.ts'

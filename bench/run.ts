@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { startEmbedded } from '../src/platform/db/embedded.ts'
+import { startEmbedded } from '../src/platform/db/embedded/embedded.ts'
 import { withClient } from '../src/platform/db/prepare-database.ts'
 import { remove, root } from '../test/support/cluster.ts'
 import { compareRows, findCommit, runAt } from './beside.ts'

@@ -61,6 +61,24 @@ test('each folder imports only folders that come before it', () => {
   assertNone(broken, 'walls')
 })
 
+test('oversight looks at benefits, never the other way', () => {
+  const broken = program
+    .filter(({ path }) => path.startsWith('src/benefits/'))
+    .filter((file) => importsOf(file).some((path) => path.startsWith('src/oversight/')))
+    .map(({ path }) => path)
+  assertNone(broken, 'imports of src/oversight')
+})
+
+test('the platform has no rule about danger, the wish for secrecy or disclosure', () => {
+  const rule = /danger(?!ously)|violen|disclos|small-?cell|\bSENSITIVE\b|protection-?(wish|question|fields)/i
+  const paths = program.filter(({ path, code }) => rule.test(`${path} ${code}`)).map(({ path }) => path)
+  for (const home of ['bahaya', 'form', 'disclosure']) assert.ok(paths.map(folderOf).includes(home), home)
+  assertNone(
+    paths.filter((path) => path.startsWith('src/platform/')),
+    'these belong in src/core',
+  )
+})
+
 test('only its command loads the converter of format 1', () => {
   const isOwn = (path: string) => path.startsWith('src/main/format1/')
   const users = sources.filter(
@@ -133,7 +151,7 @@ test('the simulation takes no act itself: it comes through the doors, like every
 })
 
 /** The programmes are known before any function runs, so nobody can tell it the folder of an office's own ones. */
-const EARLY = 'src/benefits/program/program-folder.ts'
+const EARLY = 'src/benefits/program/file/program-folder.ts'
 
 test('lib knows neither database nor network, and the environment is read in main only', () => {
   const impure = /^(node:(net|https?|tls|dgram|child_process)|pg|kysely|fastify)/
@@ -275,7 +293,7 @@ const UNCHECKED_SCRIPTS = [
   /^bin\/(help|serve|setara|setup|tsx-hook)\.mjs$/,
   /^src\/platform\/db\/(find-postgres|install-advice)\.mjs$/,
   /^src\/platform\/web\/client\/(office|offline|passkey|peta|proof-of-work|read-aloud|surat|sw|village-search)\.js$/,
-  /^src\/(channels\/lapangan\/app\/sw|oversight\/log\/check-receipt)\.js$/,
+  /^src\/(channels\/lapangan\/app\/sw|benefits\/log\/receipt\/check-receipt)\.js$/,
 ]
 
 test('new browser and launcher scripts are type-checked', () => {

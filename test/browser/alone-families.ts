@@ -1,5 +1,5 @@
-import { generatePopulation } from '../../src/demo/simulasi/generate-populasi.ts'
-import type { SyntheticKeluarga } from '../../src/demo/simulasi/make-family.ts'
+import { generatePopulation } from '../../src/demo/simulasi/population/generate-populasi.ts'
+import type { SyntheticKeluarga } from '../../src/demo/simulasi/population/make-family.ts'
 
 const MOST_MEMBERS = 5
 const COLUMNS = [

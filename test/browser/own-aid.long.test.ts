@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
-import { csvLine } from '../../src/platform/lib/formats/csv-write.ts'
+import { csvLine } from '../../src/platform/lib/formats/csv/csv-write.ts'
 import { assertFit } from '../support/axe.ts'
 import { readBoldText } from '../support/pdf-text.ts'
 import { at, confirmOffice, DESA, importRegister, invite, useLink } from './alone-office.ts'

@@ -13,8 +13,8 @@ import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../support/office-c
 import { actor, createRegency, DESA, DESA_LAIN, type OfficerName, runWithout } from '../support/regency.ts'
 import { mainOf, textOf } from '../support/visitor.ts'
 import { runRecount } from '../../src/benefits/pembayaran/reconcile/recount.ts'
-import { recordPembayaran } from '../../src/benefits/pembayaran/record-pembayaran.ts'
-import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
+import { recordPembayaran } from '../../src/benefits/pembayaran/laporan/record-pembayaran.ts'
+import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
 
 // A regency without the ministry, in November 2026. Its recorded recipients are expected from October on.
 const testDb = await createTestDatabase()

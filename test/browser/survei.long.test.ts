@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { openTableFile, sourceOf } from '../../src/platform/lib/formats/table-file.ts'
+import { openTableFile, sourceOf } from '../../src/platform/lib/formats/table/table-file.ts'
 import { startSession } from '../../src/core/petugas/session-store.ts'
 import { createToken } from '../../src/core/petugas/token-store.ts'
 import { assertFit } from '../support/axe.ts'

@@ -55,7 +55,7 @@ async function takeOffice(name: string, sent: object): Promise<string> {
   return peristiwa_id
 }
 
-/** Acts on a person's own facts. Those that change a family are in src/records/individu/undo.property.long.test.ts. */
+/** Acts on a person's own facts. Those that change a family are in src/records/individu/events/undo.property.long.test.ts. */
 const ON_FACTS = ['correctIndividu', 'recordSekolah', 'recordKehamilan', 'recordDisabilitas', 'sealIndividu']
 
 for (const [n, { tindakan, fields, correction }] of officeActsOf(ACTS).entries())

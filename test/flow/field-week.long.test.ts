@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import sharp from 'sharp'
-import { createRandom } from '../../src/records/linkage/records.ts'
+import { createRandom } from '../../src/records/linkage/columns/records.ts'
 import { createDraft, type Draft } from '../../src/channels/lapangan/app/draft.ts'
 import {
   findPonsel,
@@ -12,8 +12,8 @@ import {
 } from '../../src/channels/lapangan/app/sender.ts'
 import { type Shelf, Store } from '../../src/channels/lapangan/app/store.ts'
 import { type Bytes, fromBase64, hashOf, importKey } from '../../src/channels/lapangan/app/vault.ts'
-import type { Jawaban } from '../../src/channels/lapangan/instrumen.ts'
-import { API, type TandaTerima, type Tugas } from '../../src/channels/lapangan/protocol.ts'
+import type { Jawaban } from '../../src/fieldwork/kiriman/instrumen/instrumen.ts'
+import { API, type TandaTerima, type Tugas } from '../../src/fieldwork/kiriman/protocol.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createFieldOffice, type Family } from '../support/field-office.ts'
 

@@ -15,7 +15,7 @@ import { createNotices } from '../support/notices.ts'
 import { createRegency, DESA } from '../support/regency.ts'
 import { createSmsc, joinLast, LONGEST_REPLIES, type Smsc } from '../support/smsc.ts'
 import { createWholeApp } from '../support/whole-app.ts'
-import { openGateway } from '../../src/channels/citizen/sms/gateway.ts'
+import { openGateway } from '../../src/channels/citizen/sms/gateway/gateway.ts'
 import { gatewayOf } from '../../src/main/settings/carriers.ts'
 import type { Config } from '../../src/main/settings/config.ts'
 

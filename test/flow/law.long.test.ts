@@ -17,9 +17,9 @@ import { askAgain, createByNik, createInsured } from '../support/pbi.ts'
 import { act, createRegency, DESA, type OfficerName } from '../support/regency.ts'
 import { REZIM } from '../../src/core/periode/rezim.ts'
 import { addressOf, BAHASA, listWordKeys, textOf } from '../../src/platform/lib/words/words.ts'
-import { reaktivasiRoutes } from '../../src/benefits/pbi/reaktivasi-routes.ts'
+import { reaktivasiRoutes } from '../../src/benefits/pbi/reaktivasi/reaktivasi-routes.ts'
 import { confirmInsured } from '../../src/benefits/pbi/tempat.ts'
-import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
+import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
 import { readBoldText, readPlainText } from '../support/pdf-text.ts'
 
 const testDb = await createTestDatabase()

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { isPerturbed } from '../../src/platform/lib/disclosure/share.ts'
+import { isPerturbed } from '../../src/core/disclosure/share.ts'
 import { addUp } from '../../src/measures/indikator/add-up.ts'
 import { SIDES, sumMonth, withTotals } from '../../src/measures/indikator/exact.ts'
 import { boundEarlier } from '../../src/measures/indikator/bound-published.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { randomUUID } from 'node:crypto'
-import { storeKiriman } from '../../src/channels/lapangan/kiriman-store.ts'
+import { storeKiriman } from '../../src/fieldwork/kiriman/kiriman-store.ts'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, actor, createRegency } from '../support/regency.ts'

@@ -6,7 +6,7 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { decideMonth, playMonth, prepareMonth, send } from '../support/ministry.ts'
 import { actor, createRegency, createCitizen } from '../support/regency.ts'
-import { determineMonth } from '../../src/benefits/penetapan/determine-month.ts'
+import { determineMonth } from '../../src/benefits/penetapan/month/determine-month.ts'
 import {
   assertGuard,
   constraint,

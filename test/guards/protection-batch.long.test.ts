@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
+import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
 import { createOfficeClient } from '../support/office-client.ts'
 import { createCases, createPengesahanTest, freeze, print } from '../support/pengesahan.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { TAKE_BACK } from '../../src/core/perkara/standing.ts'
+import { TAKE_BACK } from '../../src/core/perkara/undo/standing.ts'
 import { createCase, paraf, step } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { actor, createRegency } from '../support/regency.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { runRepeat } from '../../src/benefits/penetapan/repeat-list.ts'
+import { runRepeat } from '../../src/benefits/penetapan/list/repeat-list.ts'
 import type { Setara } from '../../src/main/assembly/setara.ts'
 import { actor } from '../support/regency.ts'
 import type { Site } from './site.ts'

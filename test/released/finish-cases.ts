@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { findNoKkBulk } from '../../src/core/penduduk/keluarga-store.ts'
+import { findNoKkBulk } from '../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { addPetugas, tokenPetugas } from '../../src/core/petugas/petugas-command.ts'
 import { answerAsBpjs } from '../../src/demo/simulasi/month/insurance.ts'
 import { type OfficerName, signIn } from '../../src/demo/simulasi/month/officers.ts'

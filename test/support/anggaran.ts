@@ -7,7 +7,7 @@ import { findServed, getState } from '../../src/benefits/anggaran/own-anggaran.t
 import { recordKeputusan } from '../../src/benefits/anggaran/record-keputusan.ts'
 import { endPenerima } from '../../src/benefits/anggaran/change-penerima.ts'
 import { takeHanded } from '../../src/core/perkara/act.ts'
-import { sealIndividu } from '../../src/records/individu/seal-individu.ts'
+import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { sendOffice } from './cases.ts'
 import { createFamily } from './jawaban.ts'

@@ -1,8 +1,12 @@
 import type { ActDeps } from '../../src/platform/audit/act.ts'
 import { createCaseDesk } from '../../src/channels/citizen/case/case-desk.ts'
 import type { CaseDeps } from '../../src/channels/citizen/case/case-routes.tsx'
-import { openTicket } from '../../src/channels/citizen/case/holder.ts'
-import { TICKET_LIMITS, TicketLock, type TicketLimits } from '../../src/channels/citizen/case/ticket-lock.ts'
+import { openTicket } from '../../src/channels/citizen/case/access/holder.ts'
+import {
+  TICKET_LIMITS,
+  TicketLock,
+  type TicketLimits,
+} from '../../src/channels/citizen/case/access/ticket-lock.ts'
 import { createSharedCountsForTest } from './shared-counts.ts'
 import { CASE_ACTS } from '../../src/main/assembly/citizen.ts'
 

@@ -7,12 +7,12 @@ import { type Kind, type Peran, type Step, stepsOn } from '../../src/core/perkar
 import { takeAll } from '../../src/core/perkara/take.ts'
 import { usulan } from '../../src/intake/usulan/steps.ts'
 import { submitUsulan } from '../../src/intake/usulan/submit-usulan.ts'
-import { decideMusyawarah } from '../../src/benefits/verifikasi/decide-musyawarah.ts'
-import { recordMusyawarah } from '../../src/benefits/verifikasi/record-musyawarah.ts'
+import { decideMusyawarah } from '../../src/benefits/verifikasi/musyawarah/decide-musyawarah.ts'
+import { recordMusyawarah } from '../../src/benefits/verifikasi/musyawarah/record-musyawarah.ts'
 import { recordVerifikasiLapangan } from '../../src/benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { confirmTidakLayak, verifyUsulan } from '../../src/benefits/verifikasi/verify-usulan.ts'
 import { act, actor, createCitizen, DESA, type OfficerName, type Regency, type Citizen } from './regency.ts'
-import { issuePin } from '../../src/core/perkara/tiket.ts'
+import { issuePin } from '../../src/core/perkara/citizen/tiket.ts'
 
 export type Jalur = 'desa' | 'langsung' | 'khusus' | 'kemensos'
 export type Status = string

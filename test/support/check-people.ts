@@ -1,6 +1,6 @@
 import { createKeystoreForTest } from './keystore.ts'
 import { normalizeNama } from '../../src/platform/lib/text/name.ts'
-import { hashLahirNama } from '../../src/core/penduduk/birth-name-key.ts'
+import { hashLahirNama } from '../../src/core/penduduk/search/birth-name-key.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import type { TestDatabase } from './database.ts'
 

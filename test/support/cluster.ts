@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { startEmbedded } from '../../src/platform/db/embedded.ts'
-import { findPlace } from '../../src/platform/db/embedded-place.ts'
-import { stopPostmaster } from '../../src/platform/db/embedded-process.ts'
-import { findRunUser } from '../../src/platform/db/embedded-user.ts'
+import { startEmbedded } from '../../src/platform/db/embedded/embedded.ts'
+import { findPlace } from '../../src/platform/db/embedded/embedded-place.ts'
+import { stopPostmaster } from '../../src/platform/db/embedded/embedded-process.ts'
+import { findRunUser } from '../../src/platform/db/embedded/embedded-user.ts'
 
 /** The project folder. */
 export const root = join(import.meta.dirname, '..', '..')

@@ -1,4 +1,4 @@
-import { recordPerkawinan, reportKelahiran } from '../../src/records/individu/family-events.ts'
+import { recordPerkawinan, reportKelahiran } from '../../src/records/individu/events/family-events.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { nomorSementara } from '../../src/core/penduduk/individu.ts'
 import { findFakta } from '../../src/core/penduduk/open-individu.ts'

@@ -1,6 +1,6 @@
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
-import { HUBUNGAN } from '../../src/core/penduduk/keluarga.ts'
-import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga-store.ts'
+import { HUBUNGAN } from '../../src/core/penduduk/keluarga/keluarga.ts'
+import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { act, DESA, listCitizen, NOTHING_KNOWN, type Regency } from './regency.ts'
 

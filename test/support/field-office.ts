@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
-import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga-store.ts'
+import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { startSession } from '../../src/core/petugas/session-store.ts'
 import { tokenPetugas } from '../../src/core/petugas/petugas-command.ts'
 import { submitUsulan } from '../../src/intake/usulan/submit-usulan.ts'

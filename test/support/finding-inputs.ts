@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { reverseLaporan } from '../../src/benefits/pembayaran/laporan/reverse-laporan.ts'
-import { recordPembayaran } from '../../src/benefits/pembayaran/record-pembayaran.ts'
+import { recordPembayaran } from '../../src/benefits/pembayaran/laporan/record-pembayaran.ts'
 import { runRecount } from '../../src/benefits/pembayaran/reconcile/recount.ts'
 import { addPeriode } from '../../src/core/periode/wib.ts'
 import { sendOffice } from './cases.ts'

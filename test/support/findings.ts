@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import type { Kiriman } from '../../src/channels/lapangan/protocol.ts'
+import type { Kiriman } from '../../src/fieldwork/kiriman/protocol.ts'
 import { findHtmlFaults } from './html.ts'
 import { createFieldClient, createWaitingFamily } from './lapangan.ts'
 import type { Regency } from './regency.ts'

@@ -6,7 +6,7 @@ import { listRecipients, RECIPIENTS_JOB } from '../../src/intake/impor/register/
 import { imporRoutes } from '../../src/intake/impor/pages/impor-routes.tsx'
 import { IDLE_JOB } from '../../src/intake/impor/take-back/close-opened.ts'
 import { UNRANKED_JOB } from '../../src/core/penduduk/unranked.ts'
-import { runUnranked } from '../../src/records/individu/unranked-store.ts'
+import { runUnranked } from '../../src/records/individu/ranking/unranked-store.ts'
 import { runTakeBack, TAKE_BACK_JOB } from '../../src/intake/impor/take-back/run-take-back.ts'
 import { runIdle } from '../../src/records/padan/pemadanan-jobs.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'

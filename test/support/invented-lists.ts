@@ -1,5 +1,5 @@
 import ExcelJS from 'exceljs'
-import { csvLine } from '../../src/platform/lib/formats/csv-write.ts'
+import { csvLine } from '../../src/platform/lib/formats/csv/csv-write.ts'
 
 /** Cileunyi Wetan, in the district Cileunyi of Kabupaten Bandung. */
 export const CILEUNYI_WETAN = '3204052002'

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
-import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga-store.ts'
-import { tellKematian } from '../../src/records/padan/settle-kematian.ts'
+import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga/keluarga-store.ts'
+import { tellKematian } from '../../src/records/padan/kematian/settle-kematian.ts'
 import { sendOffice } from './cases.ts'
 import { act, DESA, NOTHING_KNOWN, type OfficerName, type Regency } from './regency.ts'
 

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { createCipheriv, hash, randomBytes, randomUUID } from 'node:crypto'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
-import { HUBUNGAN } from '../../src/core/penduduk/keluarga.ts'
-import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga-store.ts'
+import { HUBUNGAN } from '../../src/core/penduduk/keluarga/keluarga.ts'
+import { addAnggotaBulk, createKeluargaBulk } from '../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { submitUsulan } from '../../src/intake/usulan/submit-usulan.ts'
-import { insertTindakLanjut } from '../../src/benefits/verifikasi/tindak-lanjut-store.ts'
+import { insertTindakLanjut } from '../../src/benefits/verifikasi/kunjungan/tindak-lanjut-store.ts'
 import { apiRoutes } from '../../src/channels/lapangan/api-routes.ts'
-import type { Jawaban } from '../../src/channels/lapangan/instrumen.ts'
-import { storeKiriman } from '../../src/channels/lapangan/kiriman-store.ts'
+import type { Jawaban } from '../../src/fieldwork/kiriman/instrumen/instrumen.ts'
+import { storeKiriman } from '../../src/fieldwork/kiriman/kiriman-store.ts'
 import { pageRoutes } from '../../src/channels/lapangan/page-routes.ts'
 import {
   API,
@@ -17,7 +17,7 @@ import {
   type Kiriman,
   type Ponsel,
   type TandaTerima,
-} from '../../src/channels/lapangan/protocol.ts'
+} from '../../src/fieldwork/kiriman/protocol.ts'
 import { officeRoutes } from '../../src/channels/office/office-routes.ts'
 import { createOfficeDeps } from '../../src/main/assembly/office.ts'
 import { actOn } from './cases.ts'

@@ -1,5 +1,5 @@
 // Uses the embedded server until its input ends. Started by launcher.long.test.ts, also as other system users.
-import { startEmbedded } from '../../src/platform/db/embedded.ts'
+import { startEmbedded } from '../../src/platform/db/embedded/embedded.ts'
 
 const [home = '', port = '0'] = process.argv.slice(2)
 try {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Random } from '../../src/demo/simulasi/random.ts'
-import { csvLine } from '../../src/platform/lib/formats/csv-write.ts'
+import { csvLine } from '../../src/platform/lib/formats/csv/csv-write.ts'
 
 /** Generated linkage sets that are unlike the register: names in two columns, no NIK, no households. */
 type Columns = readonly (readonly [name: string, kind: string])[]

@@ -1,6 +1,6 @@
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { openBenih, promiseBenih } from '../../src/benefits/penetapan/benih.ts'
-import { determineMonth } from '../../src/benefits/penetapan/determine-month.ts'
+import { openBenih, promiseBenih } from '../../src/benefits/penetapan/sample/benih.ts'
+import { determineMonth } from '../../src/benefits/penetapan/month/determine-month.ts'
 import { runLists } from '../../src/benefits/penetapan/penetapan-jobs.ts'
 import { recordKuota } from '../../src/benefits/penetapan/record-kuota.ts'
 import type { AnyAct } from '../../src/core/perkara/act.ts'

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { judgePasangan } from '../../src/records/ganda/judge-pasangan.ts'
 import { unmergeIndividu } from '../../src/records/ganda/merge-individu.ts'
 import { type PasanganRow, putPasangan } from '../../src/records/ganda/pasangan-store.ts'
-import type { Putusan } from '../../src/records/ganda/telaah.ts'
+import type { Putusan } from '../../src/records/ganda/telaah/telaah.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { act, type OfficerName, type Regency } from './regency.ts'
 

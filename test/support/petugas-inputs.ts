@@ -1,5 +1,5 @@
 import { recordLayanan } from '../../src/platform/db/layanan.ts'
-import { requestReaktivasi } from '../../src/benefits/pbi/request-reaktivasi.ts'
+import { requestReaktivasi } from '../../src/benefits/pbi/reaktivasi/request-reaktivasi.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { askKuota } from '../../src/channels/office/kantor/permintaan-acts.ts'
 import { submitKeberatan } from '../../src/oversight/keberatan/submit-keberatan.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { createKeystoreForTest } from './keystore.ts'
-import { sealRentan } from '../../src/core/penduduk/rentan.ts'
+import { sealRentan } from '../../src/core/penduduk/protection/rentan.ts'
 import { insertRows } from '../../src/platform/db/insert-rows.ts'
 import type { Tx } from '../../src/platform/db/transaction.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'

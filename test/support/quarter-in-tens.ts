@@ -1,4 +1,4 @@
-import { floorTens } from '../../src/platform/lib/disclosure/small-cells.ts'
+import { floorTens } from '../../src/core/disclosure/small-cells.ts'
 import { sum } from '../../src/platform/lib/sum.ts'
 import { boundCorong, boundRemoval } from '../../src/measures/indikator/bound.ts'
 import type { Place, Split } from '../../src/measures/indikator/exact.ts'

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Logger, run, type Runner, type TaskList } from 'graphile-worker'
 import type { TestDatabase } from './database.ts'
-import { ALONE_JOB } from '../../src/core/penduduk/at-home.ts'
+import { ALONE_JOB } from '../../src/core/penduduk/keluarga/at-home.ts'
 import { NAME_JOB } from '../../src/core/petugas/review-officers.ts'
 import { COMPARE_JOB } from '../../src/core/penduduk/ubahan/ubahan.ts'
 import { RECOUNT_JOB } from '../../src/core/kepesertaan/enqueue-recount.ts'

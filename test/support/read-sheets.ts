@@ -1,4 +1,4 @@
-import { openTableFile, sourceOf } from '../../src/platform/lib/formats/table-file.ts'
+import { openTableFile, sourceOf } from '../../src/platform/lib/formats/table/table-file.ts'
 
 /** The cells of a workbook or CSV, by the name of the sheet. */
 export async function readSheets(bytes: Buffer): Promise<Record<string, string[][]>> {

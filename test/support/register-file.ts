@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createWriteStream } from 'node:fs'
-import { csvLine } from '../../src/platform/lib/formats/csv-write.ts'
-import { generatePopulation } from '../../src/demo/simulasi/generate-populasi.ts'
+import { csvLine } from '../../src/platform/lib/formats/csv/csv-write.ts'
+import { generatePopulation } from '../../src/demo/simulasi/population/generate-populasi.ts'
 
 const HEAD = [
   ...['no_kk', 'nik', 'nama_lengkap', 'tempat_lahir', 'tanggal_lahir', 'jenis_kelamin', 'nama_ibu_kandung'],

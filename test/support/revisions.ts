@@ -1,4 +1,4 @@
-import { renderSurat } from '../../src/benefits/pengesahan/surat.ts'
+import { renderSurat } from '../../src/benefits/pengesahan/surat/surat.ts'
 
 /** A printed letter, without a database. */
 export function renderLetter(): Promise<Buffer> {

@@ -1,7 +1,7 @@
 import { openDatabase } from '../../src/platform/db/pool.ts'
 import { openKeystore } from '../../src/platform/keys/keys.ts'
 import { uuid7 } from '../../src/platform/lib/uuid.ts'
-import { createDukcapilClient } from '../../src/records/padan/dukcapil-client.ts'
+import { createDukcapilClient } from '../../src/records/padan/dukcapil/dukcapil-client.ts'
 import { runPutaran } from '../../src/records/padan/run-round.ts'
 import { PADAN_VALIDITY } from '../../src/records/padan/tasks.ts'
 

@@ -1,4 +1,4 @@
-import { RULES } from '../../src/benefits/penetapan/saved-facts.ts'
+import { RULES } from '../../src/benefits/penetapan/facts/saved-facts.ts'
 import { requestSalinan } from '../../src/oversight/salinan/acts.ts'
 import { salinanRoutes } from '../../src/oversight/salinan/salinan-routes.ts'
 import { createRecoveryKey } from '../../src/platform/cadangan/recovery-key.ts'

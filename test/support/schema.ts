@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type pg from 'pg'
 import { readMigrations } from '../../src/platform/db/migrate.ts'
-import { splitSql } from '../../src/platform/db/split-sql.ts'
+import { splitSql } from '../../src/platform/db/statements/split-sql.ts'
 import { root } from './cluster.ts'
 
 export interface Statement {

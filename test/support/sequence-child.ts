@@ -1,4 +1,4 @@
-import { runSequencer } from '../../src/oversight/log/sequence.ts'
+import { runSequencer } from '../../src/benefits/log/sequence.ts'
 import { openDatabase } from '../../src/platform/db/pool.ts'
 import { openKeystore } from '../../src/platform/keys/keys.ts'
 

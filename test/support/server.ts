@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { startEmbedded } from '../../src/platform/db/embedded.ts'
+import { startEmbedded } from '../../src/platform/db/embedded/embedded.ts'
 import { withClient } from '../../src/platform/db/prepare-database.ts'
 import { clusterHome } from './cluster.ts'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import type { AddressInfo } from 'node:net'
 import smpp, { type PDU, type Session } from 'smpp'
-import type { SmppOptions } from '../../src/channels/citizen/sms/smpp-link.ts'
-import { countSeptets } from '../../src/channels/citizen/sms/gsm7.ts'
+import type { SmppOptions } from '../../src/channels/citizen/sms/gateway/smpp-link.ts'
+import { countSeptets } from '../../src/channels/citizen/sms/gateway/gsm7.ts'
 import { wordsIn } from '../../src/platform/lib/words/words.ts'
 
 /** A message that the operator accepted. */

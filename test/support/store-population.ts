@@ -2,7 +2,7 @@ import type pg from 'pg'
 import { sealBlock } from '../../src/platform/keys/block.ts'
 import type { Keystore } from '../../src/platform/keys/keys.ts'
 import { uuidBytes, uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { sealRentan } from '../../src/core/penduduk/rentan.ts'
+import { sealRentan } from '../../src/core/penduduk/protection/rentan.ts'
 import { monthIn2026, type Population } from './known-population.ts'
 
 type Row = Readonly<Record<string, unknown>>

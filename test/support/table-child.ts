@@ -1,6 +1,6 @@
 /** Reads the table file at the given path to its end, and prints its refusal and the processor time that it took. */
-import { explainFault } from '../../src/platform/lib/formats/table-fault.ts'
-import { openTableFile } from '../../src/platform/lib/formats/table-file.ts'
+import { explainFault } from '../../src/platform/lib/formats/table/table-fault.ts'
+import { openTableFile } from '../../src/platform/lib/formats/table/table-file.ts'
 
 const before = process.cpuUsage()
 let rows = 0

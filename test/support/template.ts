@@ -81,6 +81,6 @@ function fingerprint(): string {
 }
 
 function readCorrections(): string[] {
-  const files = globSync('src/{intake,records,benefits,oversight}/*/*.ts', { cwd: root }).toSorted()
+  const files = globSync('src/{intake,records,benefits,oversight}/**/*.ts', { cwd: root }).toSorted()
   return files.flatMap((file) => readFileSync(join(root, file), 'utf8').match(/^.*'takeBack'.*$/gm) ?? [])
 }

@@ -1,7 +1,7 @@
 import type { Act } from '../../src/platform/audit/act.ts'
 import { PIHAK, type Pihak } from '../../src/platform/db/pihak.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { defineRecordedAct, type RecordingAct } from '../../src/core/perkara/pencatatan.ts'
+import { defineRecordedAct, type RecordingAct } from '../../src/core/perkara/recorded/pencatatan.ts'
 import { isOn, type Kind, type Step } from '../../src/core/perkara/steps.ts'
 import type { PeranPetugas } from '../../src/core/petugas/petugas.ts'
 import { readCase, takeBare, WORDS } from './cases.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import type { FileRecord, FileSource } from '../../src/platform/lib/formats/csv-file.ts'
-import { openTableFile } from '../../src/platform/lib/formats/table-file.ts'
-import { zipForTest } from '../../src/platform/lib/formats/zip-for-test.ts'
+import type { FileRecord, FileSource } from '../../src/platform/lib/formats/csv/csv-file.ts'
+import { openTableFile } from '../../src/platform/lib/formats/table/table-file.ts'
+import { zipForTest } from '../../src/platform/lib/formats/spreadsheet/zip-for-test.ts'
 
 /** The first visible sheet of a workbook, in batches. */
 export async function* readXlsx(source: FileSource): AsyncGenerator<FileRecord[]> {

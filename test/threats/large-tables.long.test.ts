@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { odsForTest, xlsxForTest } from '../../src/platform/lib/formats/zip-for-test.ts'
+import { odsForTest, xlsxForTest } from '../../src/platform/lib/formats/spreadsheet/zip-for-test.ts'
 
 const dir = await mkdtemp(join(tmpdir(), 'setara-batas-'))
 after(() => rm(dir, { recursive: true }))

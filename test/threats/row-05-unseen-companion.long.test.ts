@@ -10,7 +10,7 @@ import {
   MOST_A_DAY,
   MOST_OPEN,
 } from '../../src/channels/pendamping/pendamping.ts'
-import { revokePersetujuan } from '../../src/channels/pendamping/revoke-persetujuan.ts'
+import { revokePersetujuan } from '../../src/channels/pendamping/client/revoke-persetujuan.ts'
 import { fillQuestions, openCase, Reader, receiptOf } from '../support/browser.ts'
 import { caseWeb } from '../support/case-web.ts'
 import { root } from '../support/cluster.ts'

@@ -6,7 +6,7 @@ import type { Anggaran } from '../../core/kepesertaan/anggaran.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { FAILED } from '../pembayaran/keadaan.ts'
 import type { Line } from '../pembayaran/reconcile/line.ts'
-import type { StoredReport } from '../pembayaran/stored-reports.ts'
+import type { StoredReport } from '../pembayaran/laporan/stored-reports.ts'
 
 /** A row of `anggaran_keluar`: a line went out on a bank file or a signature sheet. */
 export interface Keluar {

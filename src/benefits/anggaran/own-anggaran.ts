@@ -6,7 +6,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { type Anggaran, findTahap, listAnggaran, type Tahap } from '../../core/kepesertaan/anggaran.ts'
 import { type Decrees, getDecrees } from '../../core/kepesertaan/keputusan.ts'
 import { isUuidText } from '../../core/perkara/read-input.ts'
-import { ownKabkota } from '../../core/perkara/usul-store.ts'
+import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import { VILLAGE_PAIR } from '../pembayaran/reconcile/decide-findings.ts'
 
 /** Who may run a programme: the first two for the regency, the operator for a village. */

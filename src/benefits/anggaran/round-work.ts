@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
-import { findWaitingUsul, ownKabkota } from '../../core/perkara/usul-store.ts'
+import { findWaitingUsul, ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import { defineWork, dueAfter, type Work, type WorkItem } from '../../core/work/work.ts'
 import { PROGRAM_PAGE, programAddress } from '../program/look-program.ts'
 

@@ -2,7 +2,7 @@ import { say } from '../../platform/lib/language.ts'
 import type { Named } from '../../core/export/record-named.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import type { StoredReport } from '../pembayaran/stored-reports.ts'
+import type { StoredReport } from '../pembayaran/laporan/stored-reports.ts'
 import type { Payable } from './read-payable.ts'
 
 /** Its payer may hand it over, unless that has happened and is not reported yet. */

@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
-import { findWaitingUsul } from '../../core/perkara/usul-store.ts'
+import { findWaitingUsul } from '../../core/perkara/approval/usul-store.ts'
 import { defineWork, type Work } from '../../core/work/work.ts'
 import { defineMonthWork, type MonthTurn, turnOf } from '../pengesahan/month-turn.ts'
 import { JAWABAN_PAGE, pageOfJawaban } from './jawaban.ts'

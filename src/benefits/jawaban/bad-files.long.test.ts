@@ -9,7 +9,7 @@ import {
   nextVillage,
 } from '../../../test/support/jawaban.ts'
 import { createRegency, runWithout } from '../../../test/support/regency.ts'
-import { zipForTest } from '../../platform/lib/formats/zip-for-test.ts'
+import { zipForTest } from '../../platform/lib/formats/spreadsheet/zip-for-test.ts'
 import { say } from '../../platform/lib/language.ts'
 
 const testDb = await createTestDatabase()

@@ -10,7 +10,7 @@ import { resumePenghentian, takeBackPenghentian } from '../kelayakan/penghentian
 import { cancelPencatatan } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { openFileStore } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { withPencatatan } from '../../core/perkara/pencatatan.ts'
+import { withPencatatan } from '../../core/perkara/recorded/pencatatan.ts'
 import { followRecorded } from '../pbi/follow-recorded.ts'
 import { applyButir } from './apply-jawaban.ts'
 import { compareFile } from './compare-jawaban.ts'

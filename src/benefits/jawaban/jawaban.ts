@@ -1,5 +1,5 @@
 import type { FieldFault } from '../../platform/lib/field-fault.ts'
-import type { TableAnswers } from '../../platform/lib/formats/table-question.ts'
+import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import { kabkotaOf } from '../program/daerah.ts'
 import { pickNewest, PROGRAMS } from '../program/load-programs.ts'

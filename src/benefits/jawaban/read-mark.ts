@@ -1,4 +1,4 @@
-import { wordKey } from '../../core/penduduk/cell.ts'
+import { wordKey } from '../../core/penduduk/cells/cell.ts'
 
 /**
  * What a row says about a programme. `tidak`: does not receive, or no longer; `ditolak`: a proposal was refused;

@@ -1,24 +1,24 @@
 import type { FieldFault } from '../../platform/lib/field-fault.ts'
-import { hasLostDigits, readCodeCell } from '../../platform/lib/formats/cell-values.ts'
-import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
+import { hasLostDigits, readCodeCell } from '../../platform/lib/formats/table/cell-values.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import {
   type Account,
   countRow,
   createAccount,
   tellAccount,
-} from '../../platform/lib/formats/table-account.ts'
-import { type Head, HEAD_WITHIN, placesOf } from '../../platform/lib/formats/table-head.ts'
+} from '../../platform/lib/formats/table/table-account.ts'
+import { type Head, HEAD_WITHIN, placesOf } from '../../platform/lib/formats/table/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
 import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
-import { readFilled } from '../../platform/lib/formats/table-walk.ts'
-import { readCell, readOptionalCell } from '../../core/penduduk/cell.ts'
+import { readFilled } from '../../platform/lib/formats/table/table-walk.ts'
+import { readCell, readOptionalCell } from '../../core/penduduk/cells/cell.ts'
 import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'
 import { sayColumn, UNREAD } from '../../core/table/table-columns.ts'
 import { type WalkedSheet, walkSheets, SET_ASIDE } from '../../core/table/table-gather.ts'
 import type { Reading } from '../../core/table/table-reading.ts'
 import { wordParameter, wordReader } from '../../core/table/table-words.ts'
 import { findOrder } from '../../core/table/table-cells.ts'
-import { findKolom } from '../../intake/impor/read/column-names.ts'
+import { findKolom } from '../../intake/impor/read/layout/column-names.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import { answerTable, type Column, wrongFile, findProgram } from './answer-table.ts'
 import type { Jawaban, Layout } from './jawaban.ts'

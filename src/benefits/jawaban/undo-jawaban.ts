@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { retractKabar } from '../../core/kabar/retract-kabar.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import type { RecordingAct } from '../../core/perkara/pencatatan.ts'
+import type { RecordingAct } from '../../core/perkara/recorded/pencatatan.ts'
 import type { ANSWERABLE } from './find-stored.ts'
 import type { Jawaban } from './jawaban.ts'
 import type { StoredButir } from './jawaban-store.ts'

@@ -1,8 +1,8 @@
 import { formatTanggal } from '../../platform/lib/words/format.ts'
 import { type Bahasa, wordsIn } from '../../platform/lib/words/words.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { outsider, person, receivedOrEnded } from '../../core/perkara/audience.ts'
-import type { CitizenPage, OwnView, Paragraph } from '../../core/perkara/citizen.ts'
+import { outsider, person, receivedOrEnded } from '../../core/perkara/citizen/audience.ts'
+import type { CitizenPage, OwnView, Paragraph } from '../../core/perkara/citizen/citizen.ts'
 import { sayProgram } from '../program/program-name.ts'
 import type { Kelayakan } from './details.ts'
 

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { openRentan } from '../../core/penduduk/rentan.ts'
+import { openRentan } from '../../core/penduduk/protection/rentan.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Leaving } from './leaving.ts'
 
@@ -16,7 +16,7 @@ export interface Member extends Pick<Leaving, 'program' | 'kode_wilayah'> {
   individu_id: string
   lansia: boolean
   anak: boolean
-  /** Who has a disability or is pregnant is encrypted (src/core/penduduk/rentan.ts). */
+  /** Who has a disability or is pregnant is encrypted (src/core/penduduk/protection/rentan.ts). */
   rentan: Buffer | null
 }
 

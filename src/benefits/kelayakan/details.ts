@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { isDecidedMonthly, SERVED } from '../program/load-programs.ts'
-import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
+import { verifikasiStandsSql } from '../../core/perkara/undo/standing.ts'
 
 /** What somebody can leave: the register itself (`DTKS`), or a programme. */
 export const PROGRAM_KELAYAKAN: readonly string[] = [

@@ -12,14 +12,14 @@ import { requireOutsideReport } from '../verifikasi/verify-usulan.ts'
 import { insertVerifikasi } from '../verifikasi/verifikasi-store.ts'
 import { isAnswerTimeOver, type Kelayakan } from './details.ts'
 import { kelayakan } from './steps.ts'
-import { retractNotices } from '../../core/perkara/retract-notices.ts'
+import { retractNotices } from '../../core/perkara/undo/retract-notices.ts'
 import type { Perkara, PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { restoreAid } from './catatan-berhenti.ts'
 import { isUndecidedSql, noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
-import { PINDAH_JOB } from '../../records/individu/move-regency.ts'
+import { PINDAH_JOB } from '../../records/individu/pindah/move-regency.ts'
 
 type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>
 

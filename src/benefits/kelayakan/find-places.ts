@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { findKeluarga } from '../../records/individu/enter-keluarga.ts'
+import { findKeluarga } from '../../records/individu/keluarga/enter-keluarga.ts'
 import type { Person } from '../../records/individu/open-person.ts'
 import { receivesSql, listsSql } from '../../core/kepesertaan/receives.ts'
 import { Problem } from '../../platform/lib/problem.ts'

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { standsSql } from '../../core/perkara/standing.ts'
+import { standsSql } from '../../core/perkara/undo/standing.ts'
 
 /**
  * Notices of these cases have reached their people, by a letter or on the case's page: notes the day, once, when it

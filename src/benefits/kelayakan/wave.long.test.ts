@@ -14,7 +14,7 @@ import { act, actor } from '../../../test/support/regency.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { runFreeze } from '../pengesahan/pengesahan-jobs.ts'
 import { createPengesahanTest, freeze } from '../../../test/support/pengesahan.ts'
-import { referReviewed } from '../penetapan/refer-reviewed.ts'
+import { referReviewed } from '../penetapan/reviews/refer-reviewed.ts'
 import { lookLeaving } from './look-leaving.ts'
 
 // In June 2025 the health insurance of 7.3 million people ended in one day, because their rank had changed.

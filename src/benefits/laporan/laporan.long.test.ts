@@ -26,13 +26,13 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import type { NewIndividu } from '../../core/penduduk/individu.ts'
 import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import { getDecrees } from '../../core/kepesertaan/keputusan.ts'
-import { findUsul } from '../../core/perkara/usul-store.ts'
+import { findUsul } from '../../core/perkara/approval/usul-store.ts'
 import { actorOf } from '../../core/petugas/petugas.ts'
-import { sealIndividu } from '../../records/individu/seal-individu.ts'
+import { sealIndividu } from '../../records/individu/protection/seal-individu.ts'
 import { recordKeputusan } from '../anggaran/record-keputusan.ts'
 import { runRecount } from '../pembayaran/reconcile/recount.ts'
 import { AMOUNTS, readTotals } from '../pembayaran/reconcile/totals.ts'
-import { recordPembayaran } from '../pembayaran/record-pembayaran.ts'
+import { recordPembayaran } from '../pembayaran/laporan/record-pembayaran.ts'
 
 // A regency without the ministry. November's BPNT has a list, and December has only a report.
 const testDb = await createTestDatabase()

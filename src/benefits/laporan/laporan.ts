@@ -13,7 +13,7 @@ import { addPeriode, monthOf, periodeOf } from '../../core/periode/wib.ts'
 import { KodeKabkota } from '../../core/perkara/fields.ts'
 import { findScheme, listPeriods, type Scheme } from '../pembayaran/reconcile/scheme.ts'
 import { readTotals, type StoredTotals } from '../pembayaran/reconcile/totals.ts'
-import { listMonthsFrom, MONTHS_IN } from '../penetapan/owed-months.ts'
+import { listMonthsFrom, MONTHS_IN } from '../penetapan/owed/owed-months.ts'
 import { PROGRAM_PAGE } from '../program/look-program.ts'
 
 /** Who may have the account by name: a village for its own programme only. */

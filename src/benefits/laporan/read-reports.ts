@@ -9,7 +9,7 @@ import { tellPlaces } from '../../core/perkara/tell-table.ts'
 import { findStanding } from '../../core/kepesertaan/laporan-batal.ts'
 import { periodOf } from '../pembayaran/reconcile/scheme.ts'
 import { levelFor } from '../pembayaran/reconcile/walk-lines.ts'
-import { MONTHS_IN } from '../penetapan/owed-months.ts'
+import { MONTHS_IN } from '../penetapan/owed/owed-months.ts'
 import type { Laporan } from './laporan.ts'
 import { columnsOf, type Part } from './summary.ts'
 

@@ -11,7 +11,7 @@ import {
 import type { Cell } from '../../core/export/write-file.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { isForPupils } from '../pembayaran/pupils.ts'
+import { isForPupils } from '../pembayaran/payees/pupils.ts'
 import { FINDING_KINDS } from '../pembayaran/reconcile/line.ts'
 import { periodOf } from '../pembayaran/reconcile/scheme.ts'
 import { AMOUNTS, type Totals } from '../pembayaran/reconcile/totals.ts'

@@ -18,9 +18,13 @@ import { taskListOf } from '../../main/worker/worker.ts'
 import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individu.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
-import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
-import { addAnggotaBulk, createKeluargaBulk, moveAnggotaBulk } from '../../core/penduduk/keluarga-store.ts'
-import { recordKematian } from '../../core/penduduk/record-kematian.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
+import {
+  addAnggotaBulk,
+  createKeluargaBulk,
+  moveAnggotaBulk,
+} from '../../core/penduduk/keluarga/keluarga-store.ts'
+import { recordKematian } from '../../core/penduduk/kematian/record-kematian.ts'
 import { insureBeside } from '../pbi/tempat.ts'
 import { isAllowed, isOuter, readAddress } from './alamat-balik.ts'
 import { ANSWER_JOB, NOTIFY_JOB, runAnswer, runNotify } from './dci/dci-jobs.ts'

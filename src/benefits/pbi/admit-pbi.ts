@@ -5,10 +5,10 @@ import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import type { Pbi } from './details.ts'
 import { countVillages } from './count-villages.ts'
 import { hasKuota } from './kuota-state.ts'
-import { findHeld, type Removal } from './leaving.ts'
-import { recordRemovals } from './record-removals.ts'
+import { findHeld, type Removal } from './removal/leaving.ts'
+import { recordRemovals } from './removal/record-removals.ts'
 import { replaceInsured, takePlaces } from './tempat.ts'
-import { isDisputedSql } from '../../core/penduduk/bantahan-kematian.ts'
+import { isDisputedSql } from '../../core/penduduk/kematian/bantahan-kematian.ts'
 
 type Ready = Pick<PerkaraRow, 'perkara_id'>
 interface Candidate extends Pick<Pbi, 'perubahan' | 'pasangan_id'>, Removal {

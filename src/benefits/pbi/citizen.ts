@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
-import { outsider, person, receivedOrEnded } from '../../core/perkara/audience.ts'
-import type { CitizenPage } from '../../core/perkara/citizen.ts'
+import { outsider, person, receivedOrEnded } from '../../core/perkara/citizen/audience.ts'
+import type { CitizenPage } from '../../core/perkara/citizen/citizen.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import { REAKTIVASI, SUMBER_USULAN } from './details.ts'
 

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
-import type { Village } from './leaving.ts'
+import type { Village } from './removal/leaving.ts'
 
 const MONTHS = 6
 

@@ -1,23 +1,23 @@
 import { KELAHIRAN_JOB } from '../../core/penduduk/tell-kelahiran.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
-import { PINDAH_JOB } from '../../records/individu/move-regency.ts'
-import { chooseBerkasBpjs, deliverBerkasBpjs } from './deliver-bpjs.ts'
-import { choosePengganti, lookPeserta, patientsWork } from './look-peserta.ts'
+import { PINDAH_JOB } from '../../records/individu/pindah/move-regency.ts'
+import { chooseBerkasBpjs, deliverBerkasBpjs } from './bpjs/deliver-bpjs.ts'
+import { choosePengganti, lookPeserta, patientsWork } from './peserta/look-peserta.ts'
 import { runPindah } from './move-insured.ts'
 import { PASSED_ON_JOB } from './pass-on.ts'
 import { PLACES_JOB, runAwaiting, runPlaces } from './pbi-jobs.ts'
 import { chooseUninsured, proposePbi } from './propose-pbi.ts'
-import { recordDaftarBpjs } from './record-daftar-bpjs.ts'
-import { ANSWER_JOB, recordBerkasBpjs, runAnswers } from './record-jawaban.ts'
+import { recordDaftarBpjs } from './bpjs/record-daftar-bpjs.ts'
+import { ANSWER_JOB, recordBerkasBpjs, runAnswers } from './bpjs/record-jawaban.ts'
 import { runKelahiran } from './record-kelahiran.ts'
 import { recordPerawatan } from './record-perawatan.ts'
-import { recordPeserta } from './record-peserta.ts'
-import { chooseUnanswered, recordSuratBpjs } from './record-surat-bpjs.ts'
+import { recordPeserta } from './peserta/record-peserta.ts'
+import { chooseUnanswered, recordSuratBpjs } from './bpjs/record-surat-bpjs.ts'
 import { takePassedOn } from './take-passed-on.ts'
 import { linePbi } from './line-pbi.ts'
-import { exportBpjs } from './export-bpjs.ts'
+import { exportBpjs } from './bpjs/export-bpjs.ts'
 import { runTakeBack } from '../../core/perkara/unggahan/take-back-file.ts'
-import { planBpjs, TAKE_BACK_JOB, takeBackBpjs } from './take-back-bpjs.ts'
+import { planBpjs, TAKE_BACK_JOB, takeBackBpjs } from './bpjs/take-back-bpjs.ts'
 
 export const feature: Feature = {
   exports: [exportBpjs],
@@ -81,7 +81,7 @@ export const feature: Feature = {
     },
   }),
   routes: async () => {
-    const { reaktivasiRoutes } = await import('./reaktivasi-routes.ts')
+    const { reaktivasiRoutes } = await import('./reaktivasi/reaktivasi-routes.ts')
     return ({ db, keystore }) => [reaktivasiRoutes({ db, keystore })]
   },
 }

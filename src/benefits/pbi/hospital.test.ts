@@ -5,7 +5,7 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { askAgain } from '../../../test/support/pbi.ts'
 import { createCitizen, createRegency } from '../../../test/support/regency.ts'
-import { sealIndividu } from '../../records/individu/seal-individu.ts'
+import { sealIndividu } from '../../records/individu/protection/seal-individu.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 
 const testDb = await createTestDatabase()

@@ -15,7 +15,7 @@ export interface Jejak {
   kode_kabkota: string
 }
 
-/** Signs changes of health insurance, so that the database's owner can make none unnoticed (src/oversight/log/compare-insured.ts). */
+/** Signs changes of health insurance, so that the database's owner can make none unnoticed (src/benefits/log/compare/compare-insured.ts). */
 export async function recordJejak(act: Act, changes: readonly Jejak[]): Promise<void> {
   const rows = changes.map((change) => ({ ...change, jejak_id: uuid7(act.now) }))
   await insertGuarded(act, 'pbi_jejak', rows)

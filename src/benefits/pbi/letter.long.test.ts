@@ -21,13 +21,13 @@ import {
   upload,
 } from '../../../test/support/pengesahan.ts'
 import { recordPengesahan } from '../pengesahan/record-pengesahan.ts'
-import { rollOver } from '../pengesahan/roll-over.ts'
+import { rollOver } from '../pengesahan/batch/roll-over.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { recordKematian } from '../../core/penduduk/record-kematian.ts'
-import { stopPenghapusan } from './end-pbi.ts'
+import { recordKematian } from '../../core/penduduk/kematian/record-kematian.ts'
+import { stopPenghapusan } from './removal/end-pbi.ts'
 import { withdrawPbi } from './judge-pbi.ts'
-import { lookPeserta } from './look-peserta.ts'
-import { runBpjs } from './send-bpjs.ts'
+import { lookPeserta } from './peserta/look-peserta.ts'
+import { runBpjs } from './bpjs/send-bpjs.ts'
 import { readLedger } from './tempat.ts'
 
 const { testDb, regency } = await createPengesahanTest()

@@ -3,11 +3,11 @@ import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { carryOutPindah, endWithdrawn, type Moved } from '../../records/individu/carry-out-pindah.ts'
+import { carryOutPindah, endWithdrawn, type Moved } from '../../records/individu/pindah/carry-out-pindah.ts'
 import { followMove } from '../../records/perubahan/follow-perubahan.ts'
 import { insureBeside, type Insured, releasePlaces, takePlaces } from './tempat.ts'
 import { RestoredPerson, followRestored } from '../../records/individu/follow-restored.ts'
-import { liftExclusions } from '../../records/individu/carry-exclusions.ts'
+import { liftExclusions } from '../../records/individu/pindah/carry-exclusions.ts'
 
 const Withdrawn = Type.Object({ ditarik: Type.String() })
 

@@ -4,10 +4,10 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { type Rank, tellDesil } from '../../core/penduduk/desil.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Cell } from '../../core/perkara/look.ts'
-import { NEIGHBOURS } from '../../records/individu/case-team.ts'
+import { NEIGHBOURS } from '../../records/individu/protection/case-team.ts'
 import { findRecord, type Person } from '../../records/individu/open-person.ts'
-import { findFamilyRank, formatWaiting } from '../../records/individu/family-rank.ts'
-import type { Row } from '../program/judge.ts'
+import { findFamilyRank, formatWaiting } from '../../records/individu/ranking/family-rank.ts'
+import type { Row } from '../program/rules/judge.ts'
 import { askPrograms } from '../program/look-answers.ts'
 
 /**

@@ -7,12 +7,12 @@ import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import type { FindChoices } from '../../core/perkara/look.ts'
-import { chooseMembers, FamilyReceipt, lockFamily } from '../../records/individu/family-usulan.ts'
-import type { Family, Member } from '../../records/individu/open-family.ts'
+import { chooseMembers, FamilyReceipt, lockFamily } from '../../records/individu/keluarga/family-usulan.ts'
+import type { Family, Member } from '../../records/individu/keluarga/open-family.ts'
 import { SUMBER_USULAN } from './details.ts'
 import { startPbi } from './start-pbi.ts'
 import { findInsured } from './tempat.ts'
-import { joinTickets } from '../../core/perkara/tiket.ts'
+import { joinTickets } from '../../core/perkara/citizen/tiket.ts'
 
 /**
  * Proposes several members of a family for health insurance, all or none. `individu_id`: any member. Problems: keluarga.berubah,

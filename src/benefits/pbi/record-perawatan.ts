@@ -9,8 +9,8 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Tanggal } from '../../core/perkara/fields.ts'
 import { passOn } from './pass-on.ts'
 import { findSubject, WHO } from './subject.ts'
-import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
-import { heedWish } from '../../records/individu/offer-protection.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
+import { heedWish } from '../../records/individu/protection/offer-protection.ts'
 
 const MOST_DAYS = 366
 

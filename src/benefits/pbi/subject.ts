@@ -13,7 +13,7 @@ import {
   type Perkara,
   type PerkaraRow,
 } from '../../core/perkara/perkara-store.ts'
-import { type NewTiket, handTiket } from '../../core/perkara/tiket.ts'
+import { type NewTiket, handTiket } from '../../core/perkara/citizen/tiket.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
 import { type Pbi, REAKTIVASI } from './details.ts'
 

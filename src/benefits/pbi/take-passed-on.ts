@@ -11,7 +11,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findIndividuByNik } from '../../core/penduduk/nik-store.ts'
 import { recordPerawatan } from './record-perawatan.ts'
 import { startPbi } from './start-pbi.ts'
-import { startReaktivasi } from './start-reaktivasi.ts'
+import { startReaktivasi } from './reaktivasi/start-reaktivasi.ts'
 
 const Sealed = Type.Object({ id: Type.String(), isi: Type.String() })
 

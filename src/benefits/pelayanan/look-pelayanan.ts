@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { findNamed } from '../../core/penduduk/find-same.ts'
+import { findNamed } from '../../core/penduduk/search/find-same.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findCatatan } from '../../core/perkara/catatan.ts'

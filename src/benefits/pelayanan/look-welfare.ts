@@ -10,7 +10,7 @@ import { namePenyedia } from './penyedia-store.ts'
 import { findReferrals } from './request-store.ts'
 import { pelayanan } from './steps.ts'
 import { type Fact, findAidFacts, findListFacts, findRanks, findVisits, type Whose } from './welfare-store.ts'
-import { standsSql } from '../../core/perkara/standing.ts'
+import { standsSql } from '../../core/perkara/undo/standing.ts'
 
 const MOST_FACTS = 60
 

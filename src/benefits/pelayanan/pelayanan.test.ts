@@ -17,13 +17,13 @@ import {
   runWithout,
   WINDOW_OPEN,
 } from '../../../test/support/regency.ts'
-import { recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
+import { recordDesilBulk } from '../../core/penduduk/hunian/hunian-store.ts'
 import { nomorSementara } from '../../core/penduduk/individu.ts'
 import { changeSurel } from '../../core/petugas/surel.ts'
 import { openJob } from '../../platform/keys/sealed-job.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { joinKeluarga } from '../../records/individu/change-keluarga.ts'
-import { eraseIndividu } from '../../records/individu/erase-individu.ts'
+import { joinKeluarga } from '../../records/individu/keluarga/change-keluarga.ts'
+import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
 import { remindOfficers } from '../../channels/office/work/remind-officers.ts'
 import { createOfficeDeps } from '../../main/assembly/office.ts'

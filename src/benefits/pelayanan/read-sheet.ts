@@ -10,7 +10,7 @@ import { Problem } from '../../platform/lib/problem.ts'
 import { kodeOf } from '../../platform/lib/uuid.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
 import { findRecord } from '../../records/individu/open-person.ts'
-import { findFamilyRank } from '../../records/individu/family-rank.ts'
+import { findFamilyRank } from '../../records/individu/ranking/family-rank.ts'
 import { isAtPenyedia, sealLink } from './penyedia-link.ts'
 import { getReferral, type Referral, type Shareable } from './request-store.ts'
 

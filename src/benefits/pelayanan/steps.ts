@@ -1,5 +1,5 @@
 import { defineKind } from '../../core/perkara/steps.ts'
-import { person } from '../../core/perkara/audience.ts'
+import { person } from '../../core/perkara/citizen/audience.ts'
 
 const ASKER = { pembuat: 'pengisi' } as const
 const OWNER = { verifikator: 'pengurus' } as const

@@ -1,16 +1,16 @@
 import { sql } from 'kysely'
 import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/program-bantuan.ts'
 import { type Rank, tellDesil } from '../../core/penduduk/desil.ts'
-import { type Kriteria262 } from '../../core/penduduk/keluarga.ts'
+import { type Kriteria262 } from '../../core/penduduk/keluarga/keluarga.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Cell } from '../../core/perkara/look.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
 import { tellSource } from '../../records/individu/tell-facts.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
-import { standsSql } from '../../core/perkara/standing.ts'
+import { standsSql } from '../../core/perkara/undo/standing.ts'
 import { countedSql } from '../../core/penduduk/catatan-bantuan.ts'
-import { listKriteria } from '../../core/penduduk/readable-kriteria.ts'
+import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
 
 /** One dated fact about a family's welfare. */
 export interface Fact<Said extends Cell = Cell> {

@@ -2,10 +2,10 @@ import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { FindMitra } from '../mitra/find-mitra.ts'
 import { restoreLaporan, reverseLaporan } from './laporan/reverse-laporan.ts'
 import { lookPembayaran } from './look-pembayaran.ts'
-import { lookPenerima, untakenWork } from './look-penerima.ts'
-import { recordPembayaran } from './record-pembayaran.ts'
-import { takePenerima } from './take-penerima.ts'
-import { traceDaftar } from './trace-daftar.ts'
+import { lookPenerima, untakenWork } from './list/look-penerima.ts'
+import { recordPembayaran } from './laporan/record-pembayaran.ts'
+import { takePenerima } from './list/take-penerima.ts'
+import { traceDaftar } from './list/trace-daftar.ts'
 import { CATATAN_WORK, repairWork } from './catatan/catatan-work.ts'
 import { confirmCatatan, refuseCatatan } from './catatan/decide-catatan.ts'
 import { CATATAN_SECTION, chooseCatatan, lookCatatan } from './catatan/look-catatan.ts'
@@ -54,7 +54,7 @@ export const feature: Feature<unknown, { findMitra: FindMitra }> = {
     },
   }),
   routes: async () => {
-    const { addMitraListRoutes } = await import('./mitra-list-routes.ts')
+    const { addMitraListRoutes } = await import('./list/mitra-list-routes.ts')
     return ({ db, keystore, berkas, findMitra }) => [
       (app) => addMitraListRoutes(app, { db, keystore, berkas, findMitra }),
     ]

@@ -1,8 +1,8 @@
 import type { Handover, Kuasa } from '../../core/kepesertaan/payee/kuasa.ts'
 import { isCorrection } from '../../core/periode/wib.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { findDownloads } from './download-store.ts'
-import type { Part } from './split-list.ts'
+import { findDownloads } from './list/download-store.ts'
+import type { Part } from './list/split-list.ts'
 
 /** The columns of a payment list that say how a row is handed over. */
 export interface HandoverCells {

@@ -2,9 +2,9 @@ import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { monthOf } from '../../core/periode/wib.ts'
-import { coveredIdOf } from '../../records/individu/protect-people.ts'
+import { coveredIdOf } from '../../records/individu/protection/protect-people.ts'
 import { FOR_PEOPLE } from '../program/load-programs.ts'
-import { type Download, findDownloads } from './download-store.ts'
+import { type Download, findDownloads } from './list/download-store.ts'
 import { type RecordedList, type Whose, findRecordedLines, recordedSql } from './recorded-places.ts'
 
 /** One regency's list of a programme and month. */

@@ -8,12 +8,12 @@ import { findOfficerNames } from '../../core/petugas/officer-names.ts'
 import { regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
 import type { Cell, Link, Look, Section } from '../../core/perkara/look.ts'
 import { tellPlaces } from '../../core/perkara/tell-table.ts'
-import { ownKabkota } from '../../core/perkara/usul-store.ts'
+import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { CODES, tellKeadaan } from './keadaan.ts'
 import { type Batal, findStanding } from '../../core/kepesertaan/laporan-batal.ts'
-import { COLUMNS } from './read-payments.ts'
-import type { StoredReport } from './stored-reports.ts'
+import { COLUMNS } from './laporan/read-payments.ts'
+import type { StoredReport } from './laporan/stored-reports.ts'
 
 const MOST = 24
 /** Who may begin a reversal. */

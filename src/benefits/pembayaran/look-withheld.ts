@@ -6,7 +6,7 @@ import type { Section } from '../../core/perkara/look.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
-import { unpayableWork } from '../../records/individu/unpayable-work.ts'
+import { unpayableWork } from '../../records/individu/aid/unpayable-work.ts'
 import { nameOfProgram } from '../program/load-programs.ts'
 
 /** For who takes the lists: how many rows the downloads of this month and the last have not paid, and why. */

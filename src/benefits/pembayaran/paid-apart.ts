@@ -2,10 +2,10 @@ import { sql } from 'kysely'
 import { type Cut, type Entry, holderOf, lineIn } from '../../core/kepesertaan/hak/entries.ts'
 import { monthOf } from '../../core/periode/wib.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { listPeriod } from '../penetapan/owed-months.ts'
+import { listPeriod } from '../penetapan/owed/owed-months.ts'
 import { FOR_PEOPLE } from '../program/load-programs.ts'
-import { type Download, findDownloads } from './download-store.ts'
-import type { Part } from './split-list.ts'
+import { type Download, findDownloads } from './list/download-store.ts'
+import type { Part } from './list/split-list.ts'
 
 /**
  * Any list of a quarter or year pays all of it, and a payer knows only by the reference that it has paid. Returns the holders

@@ -8,9 +8,9 @@ import { createFamily, type Relative } from '../../../test/support/jawaban.ts'
 import { playMonth } from '../../../test/support/ministry.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { act, actor, createRegency, DESA, listCitizen, runWithout } from '../../../test/support/regency.ts'
-import { sealIndividu, unsealIndividu } from '../../records/individu/seal-individu.ts'
-import type { ListAsk } from './recipients.ts'
-import { findUntaken } from './untaken-lists.ts'
+import { sealIndividu, unsealIndividu } from '../../records/individu/protection/seal-individu.ts'
+import type { ListAsk } from './payees/recipients.ts'
+import { findUntaken } from './list/untaken-lists.ts'
 
 type Row = Record<string, string>
 

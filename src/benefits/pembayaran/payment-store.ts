@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import type { PaymentRow } from './read-payments.ts'
+import type { PaymentRow } from './laporan/read-payments.ts'
 import { type Anggaran, listAnggaran, regencyOfCode } from '../../core/kepesertaan/anggaran.ts'
 import { openTexts } from '../../core/kepesertaan/payment-texts.ts'
 

@@ -22,10 +22,10 @@ import {
 import { reviewKeberatan, decideKeberatan } from '../../oversight/keberatan/decide-keberatan.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { readXlsx } from '../../../test/support/workbook.ts'
-import { writeXlsx } from '../../platform/lib/formats/xlsx-write.ts'
+import { writeXlsx } from '../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
-import { sealIndividu } from '../../records/individu/seal-individu.ts'
-import { findWritten, isLongerThan } from './recipients.ts'
+import { sealIndividu } from '../../records/individu/protection/seal-individu.ts'
+import { findWritten, isLongerThan } from './payees/recipients.ts'
 import { CODES, KEADAAN } from './keadaan.ts'
 
 const testDb = await createTestDatabase()

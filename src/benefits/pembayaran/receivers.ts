@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { type Mark, openMark } from './mark.ts'
+import { type Mark, openMark } from './list/mark.ts'
 
 /** Who takes lists: their name for people, and the mark in each row of theirs. */
 export interface Receiver {

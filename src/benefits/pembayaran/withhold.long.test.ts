@@ -20,17 +20,17 @@ import {
   runWithout,
   appointElsewhere,
 } from '../../../test/support/regency.ts'
-import { eraseIndividu } from '../../records/individu/erase-individu.ts'
-import { sealIndividu } from '../../records/individu/seal-individu.ts'
+import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
+import { sealIndividu } from '../../records/individu/protection/seal-individu.ts'
 import { correctIndividu } from '../../records/individu/correct-individu.ts'
-import { findSplit, recordSplit } from './split-list.ts'
+import { findSplit, recordSplit } from './list/split-list.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { requestPerubahan } from '../../records/perubahan/submit-perubahan.ts'
 import { storeEarlier, confirmChanges, confirmNotes } from '../../../test/support/catatan-bantuan.ts'
-import { sendPindah, answerPindah } from '../../records/individu/move-regency.ts'
+import { sendPindah, answerPindah } from '../../records/individu/pindah/move-regency.ts'
 import { runPindah } from '../pbi/move-insured.ts'
 import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
-import { tellKematian } from '../../records/padan/settle-kematian.ts'
+import { tellKematian } from '../../records/padan/kematian/settle-kematian.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Program } from '../program/program.ts'
-import { readDecided } from '../program/published-store.ts'
+import { readDecided } from '../program/publish/published-store.ts'
 
 const ENDORSED = ['disahkan', 'dikirim', 'perlu_perbaikan', 'menunggu_nik', 'padan', 'qa', 'lolos']
 

@@ -2,8 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'
-import { findListTimes } from './reviews.ts'
-import { findFamilyChanges } from '../../records/individu/family-changes.ts'
+import { findListTimes } from './reviews/reviews.ts'
+import { findFamilyChanges } from '../../records/individu/keluarga/family-changes.ts'
 
 /** This month's letters whose household has changed since its review began. */
 export interface ChangedLeavers {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
+import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga/keluarga.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 
 /** An answer of a blind interview, and whether the visit before it had the same; null: the visit had none. */

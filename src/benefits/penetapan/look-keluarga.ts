@@ -1,13 +1,13 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
-import { lookKepesertaan } from '../../records/individu/look-kepesertaan.ts'
-import { MEMBER_COLUMNS, readMembers } from '../../records/individu/read-members.ts'
+import { lookKepesertaan } from '../../records/individu/aid/look-kepesertaan.ts'
+import { MEMBER_COLUMNS, readMembers } from '../../records/individu/keluarga/read-members.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import { findFollowed } from '../../core/kepesertaan/follow-payees.ts'
 import { findLocalAid } from '../../core/kepesertaan/local-aid.ts'
-import { formatLocalName } from '../../records/individu/look-local-aid.ts'
+import { formatLocalName } from '../../records/individu/aid/look-local-aid.ts'
 
 /** Roles that use this for a decision. */
 const READERS: readonly string[] = ['verifikator', 'kepala_opd']

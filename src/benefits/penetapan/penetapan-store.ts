@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import type { Penetapan } from './write-list.ts'
+import type { Penetapan } from './list/write-list.ts'
 
 /** A month that the ministry has decided, with the minister in whose name the lists are written. */
 export interface Decided extends Penetapan {

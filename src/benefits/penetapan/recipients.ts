@@ -1,5 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
-import { factsIn } from '../program/facts-in.ts'
+import { factsIn } from '../program/facts/facts-in.ts'
 import type { Program } from '../program/program.ts'
 import type { Scope } from './scope.ts'
 import type { Listed } from './programs.ts'

@@ -1,9 +1,9 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import type { OwnFamily } from '../program/own-family.ts'
+import type { OwnFamily } from '../program/facts/own-family.ts'
 import type { Decided } from './find-aid.ts'
-import { findFamilyChanges } from '../../records/individu/family-changes.ts'
+import { findFamilyChanges } from '../../records/individu/keluarga/family-changes.ts'
 import { findTakenOver } from '../program/daerah.ts'
 import { DTKS } from './rule.ts'
 

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { Scope } from './scope.ts'
-import type { Debt } from './owe-debt.ts'
+import type { Debt } from './owed/owe-debt.ts'
 import { isListableSql } from '../../core/penduduk/awaited.ts'
 import { previousPeriode, monthOf } from '../../core/periode/wib.ts'
 import { findEntries, holderOf } from '../../core/kepesertaan/hak/entries.ts'

@@ -1,7 +1,7 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
-import { dissolveBatch } from './dissolve-batch.ts'
+import { dissolveBatch } from './batch/dissolve-batch.ts'
 import { extendWindow, recordWindowDecree } from './extend-window.ts'
-import { freezeBatch } from './freeze-batch.ts'
+import { freezeBatch } from './batch/freeze-batch.ts'
 import {
   choosePenandatangan,
   choosePengesahan,
@@ -10,11 +10,11 @@ import {
 } from './look-pengesahan.ts'
 import { lookPerpanjangan } from './look-perpanjangan.ts'
 import { FREEZE_JOB, ROLL_OVER_JOB, runFreeze, runRollOver, runSend, SEND_JOB } from './pengesahan-jobs.ts'
-import { printSurat } from './print-surat.ts'
+import { printSurat } from './surat/print-surat.ts'
 import { endPenandatangan, recordPenandatangan } from './record-penandatangan.ts'
 import { recordPengesahan } from './record-pengesahan.ts'
 import { LETTER_WORK } from './letter-work.ts'
-import { exportLampiran } from './export-lampiran.ts'
+import { exportLampiran } from './surat/export-lampiran.ts'
 
 export const feature: Feature = {
   exports: [exportLampiran],

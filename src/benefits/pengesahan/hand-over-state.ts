@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
-import { BATCH_KINDS } from './batch-kinds.ts'
+import { BATCH_KINDS } from './batch/batch-kinds.ts'
 import { isForMinistry, lastSetuju, mayLeave } from './izin-store.ts'
 import type { PengesahanRow } from './pengesahan-store.ts'
 

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { isProtected } from '../../records/individu/case-team.ts'
+import { isProtected } from '../../records/individu/protection/case-team.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { kabkotaOf } from '../program/daerah.ts'
 import { SERVED } from '../program/load-programs.ts'

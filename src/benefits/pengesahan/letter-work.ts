@@ -4,11 +4,11 @@ import { closeOf, isOpen, type Place } from '../../core/periode/periode.ts'
 import { findPlace } from '../../core/periode/periode-store.ts'
 import { nextPeriode, periodeOf, previousPeriode, startOfDate } from '../../core/periode/wib.ts'
 import type { Work } from '../../core/work/work.ts'
-import { BATCH_KINDS } from './batch-kinds.ts'
+import { BATCH_KINDS } from './batch/batch-kinds.ts'
 import { defineMonthWork, type MonthTurn, turnOf } from './month-turn.ts'
 import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from './pengesahan.ts'
 import { type BatchAsk, findOfMonth, type PengesahanRow } from './pengesahan-store.ts'
-import { findReadyDue, findSentLetter } from './read-batch.ts'
+import { findReadyDue, findSentLetter } from './batch/read-batch.ts'
 
 const PAGE = '/petugas/pengesahan'
 

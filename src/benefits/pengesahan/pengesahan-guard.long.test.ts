@@ -29,7 +29,7 @@ import {
   upload,
 } from '../../../test/support/pengesahan.ts'
 import { recordPengesahan } from './record-pengesahan.ts'
-import { keyHashOf } from './signature-fault.ts'
+import { keyHashOf } from './signature/signature-fault.ts'
 
 // Tests the database's own guards with direct SQL, without our code. Whether a case may take a step at all is tested
 // in test/guards.

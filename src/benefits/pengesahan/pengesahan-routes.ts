@@ -8,8 +8,8 @@ import { sidikOf } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { getPengesahan } from './pengesahan-store.ts'
-import { getSurat } from './print-surat.ts'
-import { findSentLetter } from './read-batch.ts'
+import { getSurat } from './surat/print-surat.ts'
+import { findSentLetter } from './batch/read-batch.ts'
 import { LETTER_READERS } from './pengesahan.ts'
 
 /**

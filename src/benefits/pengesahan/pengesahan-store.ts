@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findProgramsOf } from '../program/daerah.ts'
-import { BATCH_KINDS, type ReadyCase } from './batch-kinds.ts'
+import { BATCH_KINDS, type ReadyCase } from './batch/batch-kinds.ts'
 import { type Butir, hashButir, type KegiatanPengesahan, type Penandatangan } from './pengesahan.ts'
 
 /** `terlambat`: the window closed before its letter was recorded. The others are a head's reasons. */

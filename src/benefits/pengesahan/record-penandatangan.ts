@@ -7,7 +7,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Dasar, FileField, KodeKabkota, Tanggal, Uuid } from '../../core/perkara/fields.ts'
-import { keyHashOf } from './signature-fault.ts'
+import { keyHashOf } from './signature/signature-fault.ts'
 
 /**
  * Records by decree who may sign for a regency, and from which day. `sampai` is the day after the last. Only

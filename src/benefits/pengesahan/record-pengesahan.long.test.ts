@@ -21,8 +21,8 @@ import {
 } from '../../../test/support/pengesahan.ts'
 import { getPengesahan } from './pengesahan-store.ts'
 import { recordPengesahan } from './record-pengesahan.ts'
-import { sendBatch } from './send-batch.ts'
-import { keyHashOf } from './signature-fault.ts'
+import { sendBatch } from './batch/send-batch.ts'
+import { keyHashOf } from './signature/signature-fault.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 

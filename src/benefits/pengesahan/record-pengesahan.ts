@@ -6,7 +6,7 @@ import { sidikOf } from '../../platform/keys/file-store.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { FileField, Uuid } from '../../core/perkara/fields.ts'
-import { takeBatchStep } from './batch-kinds.ts'
+import { takeBatchStep } from './batch/batch-kinds.ts'
 import { akarOf } from './pengesahan.ts'
 import {
   findButir,

@@ -1,11 +1,11 @@
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { Problem, type ProblemCode } from '../../platform/lib/problem.ts'
 import { isScan } from '../../platform/lib/formats/scan.ts'
-import { readSignedLetter } from './berkas-surat.ts'
+import { readSignedLetter } from './surat/berkas-surat.ts'
 import { fitsKodeCek, isTanggalSurat, type Penandatangan } from './pengesahan.ts'
 import { type PengesahanRow, requireStatus } from './pengesahan-store.ts'
-import { getSurat, requirePenandatangan } from './print-surat.ts'
-import { type VerifyFault, verifyLetter } from './verify-letter.ts'
+import { getSurat, requirePenandatangan } from './surat/print-surat.ts'
+import { type VerifyFault, verifyLetter } from './surat/verify-letter.ts'
 
 /** What was verified of a letter; both null for a scan. */
 export interface Verified {

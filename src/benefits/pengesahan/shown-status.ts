@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { isAwaitingList } from '../pbi/details.ts'
-import { BATCH_KINDS } from './batch-kinds.ts'
+import { BATCH_KINDS } from './batch/batch-kinds.ts'
 import { findWithheld } from './izin-store.ts'
 import { findDelivery } from './hand-over-state.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'

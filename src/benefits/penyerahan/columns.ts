@@ -1,6 +1,6 @@
 import { textOf } from '../../platform/lib/words/words.ts'
-import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
-import { DWELLING } from '../../core/penduduk/rumah.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga/keluarga.ts'
+import { DWELLING } from '../../core/penduduk/hunian/rumah.ts'
 
 /** The columns of a hand-over's files, in order. Programs read them by their place, so new ones go to the end. */
 export const COLUMN_NAMES = [

@@ -1,4 +1,4 @@
-import { DEATHS_JOB } from '../../core/penduduk/record-kematian.ts'
+import { DEATHS_JOB } from '../../core/penduduk/kematian/record-kematian.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { assignPenyerahan, choosePenyerah } from './assign-penyerahan.ts'
 import { followDeaths } from './follow-deaths.ts'
@@ -10,7 +10,7 @@ import { recordPenyerahan } from './record-penyerahan.ts'
 import { PENYERAHAN_SECTIONS } from './sections.ts'
 import { mapTemplat, uploadTemplat } from './templat.ts'
 import { HAND_OVER_WORK } from './hand-over-work.ts'
-import { deliveryWork } from '../pbi/deliver-bpjs.ts'
+import { deliveryWork } from '../pbi/bpjs/deliver-bpjs.ts'
 import { exportPenyerahan } from './export-penyerahan.ts'
 
 export const feature: Feature = {

@@ -15,7 +15,7 @@ import { act, actor, runWithout } from '../../../test/support/regency.ts'
 import { wordsOf } from '../../../test/support/small-office.ts'
 import { countAngka } from '../../channels/open/angka/angka-store.ts'
 import { usulanRows } from '../../measures/indikator/rows/case-rows.ts'
-import { DEATHS_JOB } from '../../core/penduduk/record-kematian.ts'
+import { DEATHS_JOB } from '../../core/penduduk/kematian/record-kematian.ts'
 import { followDeaths } from './follow-deaths.ts'
 
 const { testDb, regency } = await createPengesahanTest()

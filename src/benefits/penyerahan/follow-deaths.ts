@@ -15,7 +15,7 @@ import {
   reopenDeceasedPbi,
   reopenDeceasedUsulan,
 } from './deceased-acts.ts'
-import { hasLeft, isRemoval } from '../pbi/held-rows.ts'
+import { hasLeft, isRemoval } from '../pbi/bpjs/held-rows.ts'
 
 type Found = Pick<PerkaraRow, 'perkara_id' | 'jenis' | 'jalur' | 'status' | 'urutan' | 'kode_kabkota'> & {
   ke: string

@@ -7,7 +7,7 @@ import {
   periodeOf,
   startOfDate,
 } from '../../core/periode/wib.ts'
-import { findWaitingUsul } from '../../core/perkara/usul-store.ts'
+import { findWaitingUsul } from '../../core/perkara/approval/usul-store.ts'
 import type { Work } from '../../core/work/work.ts'
 import { defineMonthWork, type MonthTurn, turnOf } from '../pengesahan/month-turn.ts'
 import { KEGIATAN_PENGESAHAN, type KegiatanPengesahan } from '../pengesahan/pengesahan.ts'

@@ -4,7 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { findReceives } from '../../core/kepesertaan/receives.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
 import { findProgramsOf } from '../program/daerah.ts'
-import { isDisputedSql } from '../../core/penduduk/bantahan-kematian.ts'
+import { isDisputedSql } from '../../core/penduduk/kematian/bantahan-kematian.ts'
 
 // A mutasi reports that somebody died or moved away. It is a fact and no decision, so it needs no case and no letter. What is due is
 // derived from the register, whichever door changed it and whenever.

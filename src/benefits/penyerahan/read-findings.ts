@@ -4,12 +4,12 @@ import { readKelayakan } from '../kelayakan/details.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
 import type { SumberPbi } from '../pbi/details.ts'
-import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga.ts'
-import { DWELLING, tellDwelling } from '../../core/penduduk/rumah.ts'
-import { findAdvice } from '../verifikasi/temuan-store.ts'
+import { KRITERIA_262, type Kriteria262 } from '../../core/penduduk/keluarga/keluarga.ts'
+import { DWELLING, tellDwelling } from '../../core/penduduk/hunian/rumah.ts'
+import { findAdvice } from '../verifikasi/kunjungan/temuan-store.ts'
 import type { Kunjungan } from '../verifikasi/verifikasi.ts'
 import type { Column } from './columns.ts'
-import { standsSql } from '../../core/perkara/standing.ts'
+import { standsSql } from '../../core/perkara/undo/standing.ts'
 
 export interface CaseItem {
   perkara_id: string

@@ -8,12 +8,12 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { playMonth, send } from '../../../test/support/ministry.ts'
 import { act, createRegency } from '../../../test/support/regency.ts'
 import { recordKuota } from '../penetapan/record-kuota.ts'
-import { ownPrograms, SHIPPED } from './own-programs.ts'
-import { readFolders } from './program-folder.ts'
-import { hashOf } from './program-hash.ts'
+import { ownPrograms, SHIPPED } from './file/own-programs.ts'
+import { readFolders } from './file/program-folder.ts'
+import { hashOf } from './file/program-hash.ts'
 import type { Program } from './program.ts'
-import { publishProgram } from './publish-program.ts'
-import { readDecided } from './published-store.ts'
+import { publishProgram } from './publish/publish-program.ts'
+import { readDecided } from './publish/published-store.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -4,7 +4,7 @@ import { nextPeriode } from '../../core/periode/wib.ts'
 import { BY_DECREE, isDecidedMonthly, PROGRAMS, SERVED } from './load-programs.ts'
 import type { Program } from './program.ts'
 
-/** Job: moves proposals to a regency's own programmes, and writes their lists (src/benefits/penetapan/daerah-jobs.ts). */
+/** Job: moves proposals to a regency's own programmes, and writes their lists (src/benefits/penetapan/daerah/daerah-jobs.ts). */
 export const DAERAH_JOB = 'penetapan.daerah'
 
 /** The regency whose own programme this is: the file names only places in it. Null for every other programme. */

@@ -6,11 +6,11 @@ import { askEach, openFamilies } from '../../../test/support/program/ask.ts'
 import { FAMILIES } from '../../../test/support/program/examples.ts'
 import { familyId, type MadeFamily, memberId, PERIODE } from '../../../test/support/program/families.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
-import type { Answer } from './answer.ts'
-import { type AnswerRow, answersSql, priceAnswers } from './answers-sql.ts'
-import { factsSql } from './facts-sql.ts'
+import type { Answer } from './rules/answer.ts'
+import { type AnswerRow, answersSql, priceAnswers } from './rules/answers-sql.ts'
+import { factsSql } from './facts/facts-sql.ts'
 import { PROGRAMS } from './load-programs.ts'
-import { findMembers } from './members.ts'
+import { findMembers } from './facts/members.ts'
 
 const { among, close } = await openFamilies()
 after(close)

@@ -1,4 +1,4 @@
-import { headingKey } from '../../platform/lib/formats/table-head.ts'
+import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import { nameOfProgram } from './load-programs.ts'
 
 /** What lists call the national programmes, as `headingKey` writes it. */

@@ -1,7 +1,7 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { factsIn } from './facts-in.ts'
+import { factsIn } from './facts/facts-in.ts'
 import type { Program } from './program.ts'
-import { findClashes, readFolders } from './program-folder.ts'
+import { findClashes, readFolders } from './file/program-folder.ts'
 
 /** Every programme. Throws LaunchProblem with everything that is wrong. */
 function loadPrograms(): Program[] {

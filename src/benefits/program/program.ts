@@ -1,10 +1,10 @@
-import type { Component } from './amount.ts'
+import type { Component } from './rules/amount.ts'
 import { ALASAN, getAlasan } from '../../intake/usulan/alasan.ts'
-import { FACTS } from './facts.ts'
-import { askedIn } from './facts-in.ts'
-import type { Fault, ProgramFile, ReadFile } from './program-file.ts'
-import { type Parameter, readOrder, readRule, RuleFault } from './read-rule.ts'
-import type { OrderKey, Tree } from './tree.ts'
+import { FACTS } from './facts/facts.ts'
+import { askedIn } from './facts/facts-in.ts'
+import type { Fault, ProgramFile, ReadFile } from './file/program-file.ts'
+import { type Parameter, readOrder, readRule, RuleFault } from './file/read-rule.ts'
+import type { OrderKey, Tree } from './file/tree.ts'
 
 /** What a refused person reads. */
 export interface Refusal {

@@ -4,7 +4,7 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { familiesSql, familyCasesSql } from '../../core/perkara/bundle.ts'
 import { ALASAN_TIDAK_LAYAK, isFamilyReason } from '../../intake/usulan/alasan.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
-import { standsSql } from '../../core/perkara/standing.ts'
+import { standsSql } from '../../core/perkara/undo/standing.ts'
 
 /** The refusal of another proposal of the same family, for a reason that concerns the whole household. */
 export interface FamilyRefusal {

@@ -1,14 +1,19 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
-import { allowMusyawarah, recordIzinMusyawarah } from './allow-musyawarah.ts'
-import { assignVisits } from './assign-visits.ts'
+import { allowMusyawarah, recordIzinMusyawarah } from './musyawarah/allow-musyawarah.ts'
+import { assignVisits } from './kunjungan/assign-visits.ts'
 import { HOLD_JOB, runHolds } from './hold-usulan.ts'
 import { lineRujukan } from './line-orang.ts'
 import { lineUsulan } from './line-usulan.ts'
-import { choosePengunjung, chooseVisitVillages, lookKunjungan } from './look-kunjungan.ts'
-import { chooseMusyawarah, lookMusyawarah, quorumWork, quorumLetterWork } from './look-musyawarah.ts'
-import { recordBeritaAcara } from './record-berita-acara.ts'
-import { recordMusyawarah } from './record-musyawarah.ts'
-import { VISIT_OF } from './visit-people.ts'
+import { choosePengunjung, chooseVisitVillages, lookKunjungan } from './kunjungan/look-kunjungan.ts'
+import {
+  chooseMusyawarah,
+  lookMusyawarah,
+  quorumWork,
+  quorumLetterWork,
+} from './musyawarah/look-musyawarah.ts'
+import { recordBeritaAcara } from './musyawarah/record-berita-acara.ts'
+import { recordMusyawarah } from './musyawarah/record-musyawarah.ts'
+import { VISIT_OF } from './kunjungan/visit-people.ts'
 
 export const feature: Feature = {
   acts: [recordMusyawarah, allowMusyawarah, recordIzinMusyawarah, assignVisits, recordBeritaAcara],
@@ -37,7 +42,7 @@ export const feature: Feature = {
     },
   }),
   routes: async () => {
-    const { musyawarahRoutes } = await import('./musyawarah-routes.ts')
+    const { musyawarahRoutes } = await import('./musyawarah/musyawarah-routes.ts')
     return ({ db, keystore, berkas, wilayah }) => [musyawarahRoutes({ db, keystore, berkas, wilayah })]
   },
 }

@@ -7,7 +7,7 @@ import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office
 import { createPengesahanTest, dissolve, freeze } from '../../../test/support/pengesahan.ts'
 import { act, actor } from '../../../test/support/regency.ts'
 import { wordsOf } from '../../../test/support/small-office.ts'
-import { runDaerah } from '../penetapan/daerah-jobs.ts'
+import { runDaerah } from '../penetapan/daerah/daerah-jobs.ts'
 import { runFreeze } from '../pengesahan/pengesahan-jobs.ts'
 import { runHolds } from './hold-usulan.ts'
 import { findFamilyRefusals } from './family-refusals.ts'

@@ -8,11 +8,11 @@ import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { splitPrograms } from '../../intake/usulan/family-program.ts'
 import { findFamilyRefusals } from './family-refusals.ts'
 import { readLines } from './line-orang.ts'
-import { formatFinding } from './look-tindak-lanjut.ts'
-import { findAbsent } from './tindak-lanjut-store.ts'
-import { findAdvice } from './temuan-store.ts'
-import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
-import { listKriteria } from '../../core/penduduk/readable-kriteria.ts'
+import { formatFinding } from './kunjungan/look-tindak-lanjut.ts'
+import { findAbsent } from './kunjungan/tindak-lanjut-store.ts'
+import { findAdvice } from './kunjungan/temuan-store.ts'
+import { verifikasiStandsSql } from '../../core/perkara/undo/standing.ts'
+import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
 
 interface Row {
   perkara_id: string

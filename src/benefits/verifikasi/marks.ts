@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { openTold } from '../../core/penduduk/rentan.ts'
+import { openTold } from '../../core/penduduk/protection/rentan.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { DECIDERS } from '../../intake/usulan/look-usulan.ts'
 import { BLOCK } from '../../platform/keys/block.ts'

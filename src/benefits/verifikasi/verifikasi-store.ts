@@ -6,7 +6,7 @@ import type { Perkara } from '../../core/perkara/perkara-store.ts'
 import type { Kind } from '../../core/perkara/steps.ts'
 import { subjectOf } from '../../core/perkara/write-steps.ts'
 import type { Kunjungan } from './verifikasi.ts'
-import { verifikasiStandsSql } from '../../core/perkara/standing.ts'
+import { verifikasiStandsSql } from '../../core/perkara/undo/standing.ts'
 
 /** An officer's findings on a case, stored with the step that they belong to. */
 export interface NewVerifikasi {

@@ -11,15 +11,20 @@ import { LIMITS } from '../../platform/lib/limits.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { Jumlah, Uuid } from '../../core/perkara/fields.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
-import { downloadDaftar } from './find-tugas.ts'
-import { receiveFoto } from './kiriman-foto.ts'
-import { reopenKiriman } from './reopen-kiriman.ts'
-import { getKiriman, listKiriman } from './kiriman-store.ts'
-import { getOwnPonsel, openPonsel } from './ponsel-store.ts'
-import { API } from './protocol.ts'
-import { Sidik } from './read-kiriman.ts'
-import { readReceipts, receiveKiriman, reportPonsel, type Sender } from './receive-kiriman.ts'
-import { SENDERS } from './roles.ts'
+import { downloadDaftar } from '../../fieldwork/kiriman/tugas/find-tugas.ts'
+import { receiveFoto } from '../../fieldwork/kiriman/kiriman-foto.ts'
+import { reopenKiriman } from '../../fieldwork/kiriman/reopen-kiriman.ts'
+import { getKiriman, listKiriman } from '../../fieldwork/kiriman/kiriman-store.ts'
+import { getOwnPonsel, openPonsel } from '../../fieldwork/kiriman/ponsel-store.ts'
+import { API } from '../../fieldwork/kiriman/protocol.ts'
+import { Sidik } from '../../fieldwork/kiriman/read-kiriman.ts'
+import {
+  readReceipts,
+  receiveKiriman,
+  reportPonsel,
+  type Sender,
+} from '../../fieldwork/kiriman/receive-kiriman.ts'
+import { SENDERS } from '../../fieldwork/kiriman/roles.ts'
 
 const PONSEL = `${API}/ponsel/:ponsel_id`
 const OfPonsel = Type.Object({ ponsel_id: Uuid })

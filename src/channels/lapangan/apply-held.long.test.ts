@@ -8,15 +8,15 @@ import { createFindingsDesk } from '../../../test/support/findings.ts'
 import { MET, rescueOf } from '../../../test/support/lapangan.ts'
 import { act, createRegency } from '../../../test/support/regency.ts'
 import { findAuditBySubject, openAudit } from '../../platform/audit/audit-store.ts'
-import { WISH_JOB } from '../../core/perkara/pass-wish.ts'
+import { WISH_JOB } from '../../core/perkara/protection/pass-wish.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { beginCorrection } from './app/correction.ts'
 import { type Post, sendAll, takeList } from './app/sender.ts'
 import { type Shelf, Store } from './app/store.ts'
 import { createDraft } from './app/draft.ts'
 import type { Bytes } from './app/vault.ts'
-import type { Jawaban } from './instrumen.ts'
-import { API } from './protocol.ts'
+import type { Jawaban } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { API } from '../../fieldwork/kiriman/protocol.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -1,13 +1,13 @@
 import { runAct } from '../../platform/audit/act.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { OfficeDeps } from '../office/frame/office.ts'
-import { catchUpFindings } from './catch-up-findings.ts'
-import { settleTindakLanjut } from './settle-finding.ts'
-import { eraseOldKiriman } from './erase-old.ts'
-import { INBOX, lookKiriman } from './look-kiriman.ts'
-import { SENDERS, SUPERVISORS } from './roles.ts'
-import { settleKiriman } from './settle-kiriman.ts'
-import { findingsWork, heldWork, phonesWork, returnedWork } from './work.ts'
+import { catchUpFindings } from '../../fieldwork/kiriman/findings/catch-up-findings.ts'
+import { settleTindakLanjut } from '../../fieldwork/kiriman/findings/settle-finding.ts'
+import { eraseOldKiriman } from '../../fieldwork/kiriman/erase-old.ts'
+import { INBOX, lookKiriman } from '../../fieldwork/kiriman/look-kiriman.ts'
+import { SENDERS, SUPERVISORS } from '../../fieldwork/kiriman/roles.ts'
+import { settleKiriman } from '../../fieldwork/kiriman/settle-kiriman.ts'
+import { findingsWork, heldWork, phonesWork, returnedWork } from '../../fieldwork/kiriman/work.ts'
 
 export const feature: Feature<unknown, { office: OfficeDeps }> = {
   acts: [settleTindakLanjut, settleKiriman],

@@ -10,12 +10,12 @@ import { act, actor, createRegency, DESA, DESA_LAIN, runWithout } from '../../..
 import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
-import { eraseIndividu } from '../../records/individu/erase-individu.ts'
+import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { readFindings } from '../../benefits/penyerahan/read-findings.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
-import { countWaiting, findTurns, readQueue } from '../office/frame/queue-store.ts'
-import { catchUpFindings } from './catch-up-findings.ts'
-import type { Jawaban } from './instrumen.ts'
+import { countWaiting, findTurns, readQueue } from '../../core/perkara/queue-store.ts'
+import { catchUpFindings } from '../../fieldwork/kiriman/findings/catch-up-findings.ts'
+import type { Jawaban } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

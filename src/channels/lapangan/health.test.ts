@@ -5,10 +5,10 @@ import { createFieldClient, createWaitingFamily, MET } from '../../../test/suppo
 import { act, createRegency, type OfficerName } from '../../../test/support/regency.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
-import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
+import { tickedKriteria } from '../../core/penduduk/keluarga/keluarga.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
-import { recordHunian262 } from '../../core/penduduk/record-hunian.ts'
-import { INSTRUMEN, type Jawaban } from './instrumen.ts'
+import { recordHunian262 } from '../../core/penduduk/hunian/record-hunian.ts'
+import { INSTRUMEN, type Jawaban } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

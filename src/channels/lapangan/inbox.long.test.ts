@@ -13,14 +13,14 @@ import {
   WINDOW_OPEN,
 } from '../../../test/support/regency.ts'
 import { sealIndividu } from '../../core/penduduk/change-individu.ts'
-import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
+import { tickedKriteria } from '../../core/penduduk/keluarga/keluarga.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
-import { recordHunian262 } from '../../core/penduduk/record-hunian.ts'
-import { eraseIndividu } from '../../records/individu/erase-individu.ts'
-import { eraseOldKiriman } from './erase-old.ts'
-import { storeKiriman } from './kiriman-store.ts'
-import { getOwnPonsel } from './ponsel-store.ts'
-import { API, type Kiriman } from './protocol.ts'
+import { recordHunian262 } from '../../core/penduduk/hunian/record-hunian.ts'
+import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
+import { eraseOldKiriman } from '../../fieldwork/kiriman/erase-old.ts'
+import { storeKiriman } from '../../fieldwork/kiriman/kiriman-store.ts'
+import { getOwnPonsel } from '../../fieldwork/kiriman/ponsel-store.ts'
+import { API, type Kiriman } from '../../fieldwork/kiriman/protocol.ts'
 
 // The server's half of the ways in which field apps lose data, in a regency on its own.
 const testDb = await createTestDatabase()

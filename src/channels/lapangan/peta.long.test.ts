@@ -9,7 +9,7 @@ import { generateBentuk, generateTitik } from '../../demo/simulasi/generate-bata
 import { insertBatas } from '../../measures/peta/batas-store.ts'
 import { findStrays } from '../../measures/peta/find-strays.ts'
 import { formatWay } from './app/format-way.ts'
-import type { Titik } from './instrumen.ts'
+import type { Titik } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

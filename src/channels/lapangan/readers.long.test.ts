@@ -10,20 +10,32 @@ import { MET } from '../../../test/support/lapangan.ts'
 import { act, createRegency, DESA, DESA_LAIN, type OfficerName } from '../../../test/support/regency.ts'
 import { playSurvei } from '../../../test/support/survei.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga/keluarga.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
-import { DWELLING } from '../../core/penduduk/rumah.ts'
+import { DWELLING } from '../../core/penduduk/hunian/rumah.ts'
 import type { Step } from '../../core/perkara/steps.ts'
 import { kejadian } from '../../intake/kejadian/steps.ts'
 import { readFindings } from '../../benefits/penyerahan/read-findings.ts'
 import { tellLife } from '../../benefits/penyerahan/read-rows.ts'
-import { findKnown } from '../../benefits/program/known.ts'
-import { findAdvice, findPlaced } from '../../benefits/verifikasi/temuan-store.ts'
-import { blocksFor, findFaults, type Isian, keepAsked } from './check-answers.ts'
-import { type Blok, INSTRUMEN, type Jawaban, type Nilai, type Soal, type Tujuan } from './instrumen.ts'
-import { judgeKiriman } from './judge-kiriman.ts'
-import { storeKiriman } from './kiriman-store.ts'
-import type { Kiriman } from './protocol.ts'
+import { findKnown } from '../../benefits/program/facts/known.ts'
+import { findAdvice, findPlaced } from '../../benefits/verifikasi/kunjungan/temuan-store.ts'
+import {
+  blocksFor,
+  findFaults,
+  type Isian,
+  keepAsked,
+} from '../../fieldwork/kiriman/instrumen/check-answers.ts'
+import {
+  type Blok,
+  INSTRUMEN,
+  type Jawaban,
+  type Nilai,
+  type Soal,
+  type Tujuan,
+} from '../../fieldwork/kiriman/instrumen/instrumen.ts'
+import { judgeKiriman } from '../../fieldwork/kiriman/judge-kiriman.ts'
+import { storeKiriman } from '../../fieldwork/kiriman/kiriman-store.ts'
+import type { Kiriman } from '../../fieldwork/kiriman/protocol.ts'
 
 // Every answer has a reader: of two forms that differ in that answer alone, the office keeps something different.
 

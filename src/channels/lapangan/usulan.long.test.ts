@@ -10,11 +10,11 @@ import { playSurvei } from '../../../test/support/survei.ts'
 import { createTiket } from '../../platform/lib/crockford.ts'
 import { sealIndividu } from '../../core/penduduk/change-individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
-import { SECOND_HOLDER_JOB } from '../../core/penduduk/second-holder.ts'
+import { SECOND_HOLDER_JOB } from '../../core/penduduk/search/second-holder.ts'
 import { pairSecondHolders } from '../../records/ganda/pair-second-holders.ts'
 import { openModelIndividu as openModel } from '../../records/linkage/model-individu.ts'
-import { INSTRUMEN, type Jawaban } from './instrumen.ts'
-import type { Kiriman, Slip } from './protocol.ts'
+import { INSTRUMEN, type Jawaban } from '../../fieldwork/kiriman/instrumen/instrumen.ts'
+import type { Kiriman, Slip } from '../../fieldwork/kiriman/protocol.ts'
 
 const office = await createFieldOffice()
 after(() => office.close())

@@ -13,7 +13,7 @@ import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { recordMitra, renewKunciMitra, stopMitra } from '../../benefits/mitra/record-mitra.ts'
 import { decideDaftar } from '../open/daftar/decide-daftar.ts'
 import { findSignedIn, openSession } from '../../core/petugas/session-store.ts'
-import { recordMusyawarah } from '../../benefits/verifikasi/record-musyawarah.ts'
+import { recordMusyawarah } from '../../benefits/verifikasi/musyawarah/record-musyawarah.ts'
 import { appointAdmin } from './petugas/appoint-admin.ts'
 import { renewUndangan } from './petugas/petugas-acts.ts'
 

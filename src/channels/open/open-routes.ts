@@ -1,6 +1,6 @@
 import type { SharedCounts } from '../../platform/http/shared-count.ts'
 import type { RouteDeps, Routes } from '../../core/perkara/declare-feature.ts'
-import { requireLogged } from '../../oversight/log/require-logged.ts'
+import { requireLogged } from '../../benefits/log/require-logged.ts'
 import { addAngkaRoutes } from './angka/angka-routes.tsx'
 import { addBulanRoutes } from './bulan/bulan-routes.tsx'
 import { findBulan, findCurrentPeriode, findKabkotaList } from './bulan/bulan-store.ts'

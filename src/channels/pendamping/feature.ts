@@ -1,8 +1,8 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
-import { PERAN_PANGGILAN, recordPanggilan, callBacksWork } from './callback-store.ts'
+import { PERAN_PANGGILAN, recordPanggilan, callBacksWork } from './callback/callback-store.ts'
 import { CALLBACK_JOB, drawAllCallbacks } from './pendamping-jobs.ts'
 import type { PendampingDeps } from './pendamping-routes.tsx'
-import { revokeConsent } from './revoke-persetujuan.ts'
+import { revokeConsent } from './client/revoke-persetujuan.ts'
 
 export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCounts'>> = {
   acts: [revokeConsent, recordPanggilan],
@@ -29,7 +29,7 @@ export const feature: Feature<unknown, Pick<PendampingDeps, 'asal' | 'sharedCoun
     ]
   },
   officePages: async () => {
-    const { panggilanPetugasRoutes } = await import('./callback-page-routes.tsx')
+    const { panggilanPetugasRoutes } = await import('./callback/callback-page-routes.tsx')
     return ({ db, keystore, wilayah }) => [panggilanPetugasRoutes({ db, keystore, wilayah })]
   },
 }

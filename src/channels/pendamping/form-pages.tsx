@@ -9,7 +9,7 @@ import { addressOf, type Words as Catalogue, fill, wordsIn } from '../../platfor
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { type FieldErrors, type TypedForm, DURATIONS } from './form.ts'
 import { CONSENT_LANGUAGES, MOST_A_DAY, MOST_OPEN, WAYS } from './pendamping.ts'
-import { ProtectionFields } from '../../platform/web/protection-fields.tsx'
+import { ProtectionFields } from '../../core/form/protection-fields.tsx'
 
 export interface IsianProps {
   context: PageContext

@@ -1,11 +1,11 @@
 import { addDays } from '../../platform/lib/date.ts'
-import { readPerson } from '../../platform/lib/form/person-questions.ts'
-import { MAX_NAMA } from '../../platform/lib/form/read-fields.ts'
-import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
+import { readPerson } from '../../core/form/person-questions.ts'
+import { MAX_NAMA } from '../../core/form/read-fields.ts'
+import { findSensitive } from '../../core/form/sensitive-text.ts'
 import { readTypedPhone } from '../../platform/lib/phone-number.ts'
 import { WAYS, hasBukti, type Purpose, type NewPersetujuan } from './pendamping.ts'
 import type { NewClientCase } from './start-case.ts'
-import { PROTECTION_NAMES, readProtection } from '../../platform/lib/form/protection-question.ts'
+import { PROTECTION_NAMES, readProtection } from '../../core/form/protection-question.ts'
 
 /** The fields of the companion's form, as they were typed, without the file. */
 export const FORM_FIELDS = [

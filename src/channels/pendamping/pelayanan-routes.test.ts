@@ -8,7 +8,7 @@ import { createRegency } from '../../../test/support/regency.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { runTx } from '../../platform/db/transaction.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { createSesi } from './session-store.ts'
+import { createSesi } from './session/session-store.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

@@ -4,7 +4,7 @@ import { inReach } from '../../platform/db/outage.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { type ActDeps, type Act, runAct } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { commitPanggilan, drawPanggilan, isPromised, type Draw } from './draw-callbacks.ts'
+import { commitPanggilan, drawPanggilan, isPromised, type Draw } from './callback/draw-callbacks.ts'
 
 export const CALLBACK_JOB = 'pendamping.undi'
 

@@ -11,10 +11,10 @@ import { formatTanggalOf, formatTanggal } from '../../platform/lib/words/format.
 import { addressOf, fill, wordsIn } from '../../platform/lib/words/words.ts'
 import { LinkList } from '../../platform/web/link-list.tsx'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
-import { AnswerSection, sayFault, type TypedAnswer } from './answer-section.tsx'
-import type { ClientCase, OpenClientCase } from './client-store.ts'
+import { AnswerSection, sayFault, type TypedAnswer } from './client/answer-section.tsx'
+import type { ClientCase, OpenClientCase } from './client/client-store.ts'
 import { MOST_A_DAY, MOST_OPEN, type Pendamping } from './pendamping.ts'
-import { wordsOfStatus, wordsOfStep } from '../../core/perkara/citizen-texts.ts'
+import { wordsOfStatus, wordsOfStep } from '../../core/perkara/citizen/citizen-texts.ts'
 
 /** Start page of a signed-in companion. */
 export function FrontPage({ context, pendamping }: { context: PageContext; pendamping: Pendamping }) {

@@ -13,10 +13,10 @@ import { PASSKEY_SCRIPT } from '../../platform/web/client/offline.ts'
 import { addressOf, BAHASA, type Bahasa } from '../../platform/lib/words/words.ts'
 import { renderPage } from '../../platform/web/page.tsx'
 import type { WilayahList } from '../../core/wilayah/wilayah.ts'
-import { addDampinganRoutes } from './client-routes.tsx'
-import { finishDaftar, finishSignIn, startDaftar, startSignIn } from './passkey.ts'
+import { addDampinganRoutes } from './client/client-routes.tsx'
+import { finishDaftar, finishSignIn, startDaftar, startSignIn } from './session/passkey.ts'
 import { DaftarPage, FrontPage, SignInPage, NoScriptPage } from './pendamping-pages.tsx'
-import { endSesi, findSesi } from './session-store.ts'
+import { endSesi, findSesi } from './session/session-store.ts'
 
 export interface PendampingDeps extends ActDeps {
   asal: PasskeyOrigin

@@ -6,13 +6,13 @@ import {
   NotificationBanner,
 } from '../../platform/web/components/notification-banner/notification-banner.tsx'
 import { SummaryList } from '../../platform/web/components/summary-list/summary-list.tsx'
-import type { Receipt } from '../../core/perkara/tiket.ts'
+import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
 import { formatTanggal } from '../../platform/lib/words/format.ts'
 import { addressOf, fill, wordsIn } from '../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../platform/web/page.tsx'
 import { TiketPin } from '../../platform/web/ticket-pin.tsx'
 import type { Pendamping, NewPersetujuan } from './pendamping.ts'
-import { LogReceiptSection, type ShownReceipt } from '../../oversight/log/receipt-section.tsx'
+import { LogReceiptSection, type ShownReceipt } from '../../benefits/log/receipt/receipt-section.tsx'
 import { SendAgain } from '../../platform/web/send-again.tsx'
 
 /** What the client takes home: ticket, PIN, who helped, what was agreed, and how to withdraw the consent. */

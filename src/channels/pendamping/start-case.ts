@@ -9,14 +9,14 @@ import type { SubjectKey } from '../../platform/keys/keys.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { canonicalJson } from '../../platform/lib/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { findSensitive } from '../../platform/lib/text/sensitive-text.ts'
+import { findSensitive } from '../../core/form/sensitive-text.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { BAHASA } from '../../platform/lib/words/words.ts'
-import { findSameForPublic, type Same } from '../../core/penduduk/find-same.ts'
+import { findSameForPublic, type Same } from '../../core/penduduk/search/find-same.ts'
 import { NOT_ASKED, type IndividuFakta } from '../../core/penduduk/individu.ts'
-import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
+import { tickedKriteria } from '../../core/penduduk/keluarga/keluarga.ts'
 import { getRow } from '../../core/perkara/perkara-store.ts'
-import type { Receipt } from '../../core/perkara/tiket.ts'
+import type { Receipt } from '../../core/perkara/citizen/tiket.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { proposeIndividu } from '../../intake/usulan/propose-individu.ts'
 import { writeForm } from '../../intake/usulan/write-form.ts'
@@ -28,9 +28,9 @@ import {
   insertPersetujuan,
   notePendampingDay,
   type PersetujuanTersegel,
-} from './persetujuan-store.ts'
+} from './client/persetujuan-store.ts'
 import { sessionOf } from './run-pendamping.ts'
-import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
+import type { ProtectionWish } from '../../core/form/protection-question.ts'
 import { describeCover } from '../../intake/usulan/enter-individu.ts'
 
 /** What a companion states about a client. */

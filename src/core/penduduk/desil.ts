@@ -1,4 +1,4 @@
-import { saysNone, wordKey } from './cell.ts'
+import { saysNone, wordKey } from './cells/cell.ts'
 
 /**
  * A family's welfare tenth as a source tells it. For a range such as 6-10, `desil` is its lowest tenth, which is what

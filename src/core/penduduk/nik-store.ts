@@ -4,7 +4,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { IS_PUBLIC_FORM, seesProtected } from '../../platform/db/protection.ts'
 import { withoutLeavers } from './leavers.ts'
 import { findAkarBulk } from './merged-store.ts'
-import { admitSecondHolders, findHolders } from './second-holder.ts'
+import { admitSecondHolders, findHolders } from './search/second-holder.ts'
 
 export interface NikClaim {
   nik_bi: Buffer

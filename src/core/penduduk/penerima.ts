@@ -5,7 +5,7 @@ import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { countedSql, isUndecidedSql } from './catatan-bantuan.ts'
 import { isListableSql } from './awaited.ts'
 import { isShownBySql } from './ubahan/ubahan.ts'
-import { HUBUNGAN } from './keluarga.ts'
+import { HUBUNGAN } from './keluarga/keluarga.ts'
 
 /** Who is paid for a family. */
 export interface Penerima {

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'
 
-/** Job: finds who is listed without a decile (src/records/individu/unranked-store.ts). */
+/** Job: finds who is listed without a decile (src/records/individu/ranking/unranked-store.ts). */
 export const UNRANKED_JOB = 'keluarga.menunggu_desil'
 
 /** Call this in an act that imports or lists people, or takes that back. */

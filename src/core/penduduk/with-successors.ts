@@ -1,9 +1,9 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
-import { type FamilyMember, SUCCESSION } from './head-keluarga.ts'
-import { HUBUNGAN } from './keluarga.ts'
-import { relationsTo } from './new-head.ts'
+import { type FamilyMember, SUCCESSION } from './keluarga/head-keluarga.ts'
+import { HUBUNGAN } from './keluarga/keluarga.ts'
+import { relationsTo } from './keluarga/new-head.ts'
 
 interface Shown {
   individu_id: string

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { NASIONAL } from '../../platform/audit/entry.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 import type { Perpanjangan, Place } from './periode.ts'
-import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
+import { PLAN_ONCE } from '../../platform/db/statements/plan-once.ts'
 
 /** The extensions that apply in a regency (null: only those of the whole nation), as input for the pure rules. */
 export async function findPlace(tx: Tx, kode_kabkota: string | null): Promise<Place> {

@@ -1,10 +1,10 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { fence, inRegency } from '../../platform/db/citus.ts'
-import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
+import { PLAN_ONCE } from '../../platform/db/statements/plan-once.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Perkara, PerkaraRow } from './perkara-store.ts'
-import { TAKE_BACK } from './standing.ts'
+import { TAKE_BACK } from './undo/standing.ts'
 import type { Kind } from './steps.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
 

@@ -4,7 +4,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { erasureOf } from './fields.ts'
 import { STORED_NAME } from '../table/read-table.ts'
-import { ownKabkota } from './usul-store.ts'
+import { ownKabkota } from './approval/usul-store.ts'
 
 /** Records that an act has taken the uploads that its input names, so that they no longer expire. */
 export async function claimFiles(

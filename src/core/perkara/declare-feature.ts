@@ -9,8 +9,8 @@ import type { Work } from '../work/work.ts'
 import type { ActsOf, AnyAct, CaseAct } from './act.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun } from './look.ts'
 import type { Kind } from './steps.ts'
-import { deriveTakeBack } from './take-back.ts'
-import { deriveWithdrawParaf } from './withdraw-paraf.ts'
+import { deriveTakeBack } from './undo/take-back.ts'
+import { deriveWithdrawParaf } from './approval/withdraw-paraf.ts'
 
 /**
  * All that a folder adds to the program (docs/manual/adding-a-feature.md). `ForJobs` and `ForRoutes` name what its jobs

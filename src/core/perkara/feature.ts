@@ -1,7 +1,7 @@
 import { followPhone, PHONE_JOB } from '../kabar/follow-phone.ts'
 import { OFFER_JOB, takePhone } from '../kabar/offer-phone.ts'
 import type { Feature } from './declare-feature.ts'
-import { RETRACT_JOB, runRetraction } from './retract-notices.ts'
+import { RETRACT_JOB, runRetraction } from './undo/retract-notices.ts'
 import { chooseUnggahan } from './unggahan/look-unggahan.ts'
 
 /** The jobs of `kabar`, which stands before this folder and so cannot declare them. */

@@ -1,6 +1,6 @@
 import type pg from 'pg'
 import type { CaseAct } from './act.ts'
-import { correctionOf } from './correction.ts'
+import { correctionOf } from './undo/correction.ts'
 import { type Step, stepsOfAct } from './steps.ts'
 
 /** Updates the reference table `alur` to the steps of the program's acts, as the owner. */

@@ -3,7 +3,7 @@ import type { Pihak } from '../../platform/db/pihak.ts'
 import { Problem, type ProblemCode } from '../../platform/lib/problem.ts'
 import type { CaseAct } from './act.ts'
 import type { LastStep, Perkara } from './perkara-store.ts'
-import { TAKE_BACK } from './standing.ts'
+import { TAKE_BACK } from './undo/standing.ts'
 import { isOn, RECORDERS, type Step } from './steps.ts'
 import { TYPIST, isOpenToTypist } from './typist.ts'
 

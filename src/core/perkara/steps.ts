@@ -4,7 +4,7 @@ import type { Pihak } from '../../platform/db/pihak.ts'
 import type { KodeKabar } from '../kabar/kabar.ts'
 import type { WindowedKegiatan } from '../periode/periode.ts'
 import type { PeranPetugas } from '../petugas/petugas.ts'
-import type { CitizenPage } from './citizen.ts'
+import type { CitizenPage } from './citizen/citizen.ts'
 import type { DueRule } from './due.ts'
 
 /**

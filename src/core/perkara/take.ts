@@ -4,12 +4,12 @@ import { inSpan } from '../../platform/lib/span.ts'
 import type { Case, CaseAct, CaseInput } from './act.ts'
 import { findOptions, type Option } from './options.ts'
 import { beginPerkara, findTaken, lockPerkara, type Perkara } from './perkara-store.ts'
-import { watchTold } from './pass-danger.ts'
+import { watchTold } from './protection/pass-danger.ts'
 import { readInput } from './read-input.ts'
 import { Roots } from './roots.ts'
 import { stepsOfAct } from './steps.ts'
 import { writeSteps } from './write-steps.ts'
-import { keepAnswers, requireSameAnswers, type SentAct } from './same-answers.ts'
+import { keepAnswers, requireSameAnswers, type SentAct } from './approval/same-answers.ts'
 
 /** The result for one case: its status and the returned data, or the Problem that prevented it. */
 export interface Verdict<R = unknown> {

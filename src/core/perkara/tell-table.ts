@@ -1,6 +1,6 @@
 import { type Static, type TObject, Type } from 'typebox'
 import { serializeFault } from '../../platform/lib/field-fault.ts'
-import { type Account, tellAccount } from '../../platform/lib/formats/table-account.ts'
+import { type Account, tellAccount } from '../../platform/lib/formats/table/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
 import type { Section } from './look.ts'

@@ -16,7 +16,7 @@ import type { Case, CaseAct, CaseInput } from './act.ts'
 import { type DueRule, dueOf, isHourly, isInWorkingDays } from './due.ts'
 import { findOpen, findParaf, type Option, takerOf, tugasFor } from './options.ts'
 import type { Perkara } from './perkara-store.ts'
-import { TAKE_BACK } from './standing.ts'
+import { TAKE_BACK } from './undo/standing.ts'
 import { isOn, type Kind, type Stepped, tanpaOf } from './steps.ts'
 import { noteAbout } from '../../platform/db/follow-protection.ts'
 import { dasarOf } from '../../platform/db/transaction.ts'
@@ -67,7 +67,7 @@ export async function writeSteps(act: Act, declared: CaseAct, taken: readonly Ta
     })
 }
 
-/** Tells officers of a case that is due within hours (src/channels/office/queue/tell-urgent.ts). */
+/** Tells officers of a case that is due within hours (src/channels/office/work/tell-urgent.ts). */
 export const URGENT_JOB = 'surel.darurat'
 
 function isParaf({ option }: Taken): boolean {

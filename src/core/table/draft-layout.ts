@@ -1,12 +1,12 @@
-import { type LayoutColumn, readLayout } from '../../platform/lib/formats/named-layout-file.ts'
+import { type LayoutColumn, readLayout } from '../../platform/lib/formats/table/named-layout-file.ts'
 import {
   type CodeList,
   type Door,
   type FoundColumn,
   listLayouts,
   type NamedLayout,
-} from '../../platform/lib/formats/named-layout.ts'
-import { headingKey } from '../../platform/lib/formats/table-head.ts'
+} from '../../platform/lib/formats/table/named-layout.ts'
+import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 
 /** A head as an officer has mapped it. */
 export interface MappedHead {

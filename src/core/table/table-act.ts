@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
-import type { FoundColumn, NamedLayout } from '../../platform/lib/formats/named-layout.ts'
-import type { TableAnswers } from '../../platform/lib/formats/table-question.ts'
+import type { FoundColumn, NamedLayout } from '../../platform/lib/formats/table/named-layout.ts'
+import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { keepOfficeLayout, listDoorLayouts } from './office-layout.ts'
 import { refuseFile, type TableKind } from './read-table.ts'
 import { isVerdict, listColumns, UNREAD } from './table-columns.ts'

@@ -5,13 +5,13 @@ import {
   readDateCell,
   readNumberCell,
   oncePerCell,
-} from '../../platform/lib/formats/cell-values.ts'
-import type { Account } from '../../platform/lib/formats/table-account.ts'
+} from '../../platform/lib/formats/table/cell-values.ts'
+import type { Account } from '../../platform/lib/formats/table/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
 import { formatTanggal } from '../../platform/lib/words/format.ts'
-import type { ChosenColumn } from '../../platform/lib/formats/table-reading.ts'
-import { askQuestion, type TableQuestion } from '../../platform/lib/formats/table-question.ts'
-import { readCell } from '../penduduk/cell.ts'
+import type { ChosenColumn } from '../../platform/lib/formats/table/table-reading.ts'
+import { askQuestion, type TableQuestion } from '../../platform/lib/formats/table/table-question.ts'
+import { readCell } from '../penduduk/cells/cell.ts'
 import type { FoundRow } from './table-gather.ts'
 import { UNREAD, listColumns } from './table-columns.ts'
 import { tellColumn } from './table-choose.ts'

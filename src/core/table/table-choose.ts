@@ -1,5 +1,5 @@
-import type { TableAnswers, TableQuestion } from '../../platform/lib/formats/table-question.ts'
-import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table-reading.ts'
+import type { TableAnswers, TableQuestion } from '../../platform/lib/formats/table/table-question.ts'
+import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 

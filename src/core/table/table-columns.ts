@@ -1,8 +1,8 @@
-import type { Door } from '../../platform/lib/formats/named-layout.ts'
-import { headingKey } from '../../platform/lib/formats/table-head.ts'
-import type { TableChoice } from '../../platform/lib/formats/table-question.ts'
+import type { Door } from '../../platform/lib/formats/table/named-layout.ts'
+import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
+import type { TableChoice } from '../../platform/lib/formats/table/table-question.ts'
 import { findWords } from '../../platform/lib/language.ts'
-import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
+import type { SeenColumn } from '../../platform/lib/formats/table/table-reading.ts'
 import type { ListKind } from './table-titles.ts'
 
 /** What a kind of table has, in any order. The chooser, the questions and the API's parameters follow from it. */

@@ -1,17 +1,17 @@
 import type { FieldFault } from '../../platform/lib/field-fault.ts'
-import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import {
   type Account,
   countRow,
   type RowFate,
   createAccount,
-} from '../../platform/lib/formats/table-account.ts'
-import { type Head, placesOf } from '../../platform/lib/formats/table-head.ts'
-import { readFilled } from '../../platform/lib/formats/table-walk.ts'
+} from '../../platform/lib/formats/table/table-account.ts'
+import { type Head, placesOf } from '../../platform/lib/formats/table/table-head.ts'
+import { readFilled } from '../../platform/lib/formats/table/table-walk.ts'
 import { sum } from '../../platform/lib/sum.ts'
-import type { LeftOut } from '../../platform/lib/formats/table-reading.ts'
+import type { LeftOut } from '../../platform/lib/formats/table/table-reading.ts'
 import { say } from '../../platform/lib/language.ts'
-import { readCell, readOptionalCell } from '../penduduk/cell.ts'
+import { readCell, readOptionalCell } from '../penduduk/cells/cell.ts'
 import { listColumns, namer } from './table-columns.ts'
 import { lackingOn, namesOn, type Reading } from './table-reading.ts'
 import { READ, SKIP, AGREEING } from './table-sheets.ts'

@@ -1,5 +1,5 @@
-import type { SeenColumn } from '../../platform/lib/formats/table-reading.ts'
-import type { NameOf } from '../../platform/lib/formats/table-head.ts'
+import type { SeenColumn } from '../../platform/lib/formats/table/table-reading.ts'
+import type { NameOf } from '../../platform/lib/formats/table/table-head.ts'
 import { findRelatives, splitHeading } from './table-relatives.ts'
 import { type Columns, namer } from './table-columns.ts'
 import { isNumber } from './table-layout.ts'

@@ -1,6 +1,6 @@
-import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
-import { type Head, headingKey } from '../../platform/lib/formats/table-head.ts'
-import type { RowKind } from '../../platform/lib/formats/table-rows.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
+import { type Head, headingKey } from '../../platform/lib/formats/table/table-head.ts'
+import type { RowKind } from '../../platform/lib/formats/table/table-rows.ts'
 import { isSixteenDigits } from '../../platform/lib/nik.ts'
 import { findLoneText, findPlaceKind, speaksAgainst, textOf, withoutCounter } from './table-titles.ts'
 

@@ -3,15 +3,19 @@ import {
   type FoundLayout,
   type NamedLayout,
   type CodeList,
-} from '../../platform/lib/formats/named-layout.ts'
-import { headingKey } from '../../platform/lib/formats/table-head.ts'
+} from '../../platform/lib/formats/table/named-layout.ts'
+import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import {
   askQuestion,
   type TableAnswers,
   type TableQuestion,
-} from '../../platform/lib/formats/table-question.ts'
+} from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
-import type { ChosenColumn, SeenColumn, TableReading } from '../../platform/lib/formats/table-reading.ts'
+import type {
+  ChosenColumn,
+  SeenColumn,
+  TableReading,
+} from '../../platform/lib/formats/table/table-reading.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import {
   type Columns,

@@ -2,7 +2,7 @@ import {
   askQuestion,
   type TableAnswers,
   type TableQuestion,
-} from '../../platform/lib/formats/table-question.ts'
+} from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { type Columns, findLacking } from './table-columns.ts'

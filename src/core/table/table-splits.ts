@@ -3,13 +3,13 @@ import {
   type TableAnswers,
   type TableChoice,
   type TableQuestion,
-} from '../../platform/lib/formats/table-question.ts'
-import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table-reading.ts'
-import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
-import type { RowFate } from '../../platform/lib/formats/table-account.ts'
+} from '../../platform/lib/formats/table/table-question.ts'
+import type { ChosenColumn, SeenColumn, Word } from '../../platform/lib/formats/table/table-reading.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
+import type { RowFate } from '../../platform/lib/formats/table/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
-import { oncePerCell } from '../../platform/lib/formats/cell-values.ts'
-import { looseKey, readCell } from '../penduduk/cell.ts'
+import { oncePerCell } from '../../platform/lib/formats/table/cell-values.ts'
+import { looseKey, readCell } from '../penduduk/cells/cell.ts'
 import { tellColumn, noteSample, quoteWords, sumRows } from './table-choose.ts'
 import { splitHeading } from './table-relatives.ts'
 import { hashWord } from './table-words.ts'

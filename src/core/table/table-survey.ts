@@ -1,7 +1,12 @@
-import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
-import type { TableFile } from '../../platform/lib/formats/table-file.ts'
-import { findHead, type Head, headingKey, readFirstRecords } from '../../platform/lib/formats/table-head.ts'
-import { openTable, readFilled } from '../../platform/lib/formats/table-walk.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
+import type { TableFile } from '../../platform/lib/formats/table/table-file.ts'
+import {
+  findHead,
+  type Head,
+  headingKey,
+  readFirstRecords,
+} from '../../platform/lib/formats/table/table-head.ts'
+import { openTable, readFilled } from '../../platform/lib/formats/table/table-walk.ts'
 import { checkLimit, LIMITS } from '../../platform/lib/limits.ts'
 import { type Columns, findLacking, namer } from './table-columns.ts'
 import { RowTally } from './table-tally.ts'

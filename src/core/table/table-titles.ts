@@ -1,5 +1,5 @@
-import type { FileRecord } from '../../platform/lib/formats/csv-file.ts'
-import { headingKey } from '../../platform/lib/formats/table-head.ts'
+import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
+import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 
 const COUNTER = /^(?:[a-z]|[ivx]{2,5}|\d{1,5})[.)]?$/i
 const SUBTOTAL = /^\(?\d+ (?:orang|jiwa|kk|kpm)\)?$/i

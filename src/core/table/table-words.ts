@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto'
-import { codeReader } from '../../platform/lib/formats/named-layout.ts'
+import { codeReader } from '../../platform/lib/formats/table/named-layout.ts'
 import {
   askQuestion,
   type TableAnswers,
   type TableQuestion,
-} from '../../platform/lib/formats/table-question.ts'
+} from '../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../platform/lib/language.ts'
-import { oncePerCell } from '../../platform/lib/formats/cell-values.ts'
-import { wordKey } from '../penduduk/cell.ts'
+import { oncePerCell } from '../../platform/lib/formats/table/cell-values.ts'
+import { wordKey } from '../penduduk/cells/cell.ts'
 import { UNREAD } from './table-columns.ts'
 import type { Chosen } from './table-reading.ts'
 

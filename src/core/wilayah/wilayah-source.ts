@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { CsvSplitter } from '../../platform/lib/formats/csv-splitter.ts'
+import { CsvSplitter } from '../../platform/lib/formats/csv/csv-splitter.ts'
 import { kodeInduk, readKode, type Tingkat, tingkatOf } from './code.ts'
 
 export type JenisWilayah =

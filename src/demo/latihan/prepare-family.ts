@@ -2,8 +2,8 @@ import { addDays } from '../../platform/lib/date.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { type NewIndividu, NOT_ASKED } from '../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
-import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
-import { addAnggotaBulk, createKeluargaBulk } from '../../core/penduduk/keluarga-store.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
+import { addAnggotaBulk, createKeluargaBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import type { Prepare, Scene } from './scene.ts'
 
 const YEAR_DAYS = 365

@@ -1,8 +1,8 @@
 import { budgetOf } from '../../platform/audit/opening-budget.ts'
-import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
-import type { SyntheticIndividu, SyntheticKeluarga, Truth } from './make-family.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
+import type { SyntheticIndividu, SyntheticKeluarga, Truth } from './population/make-family.ts'
 import type { Resident } from './month/stage.ts'
-import { MARRIED, UNMARRIED } from './population-plan.ts'
+import { MARRIED, UNMARRIED } from './population/population-plan.ts'
 
 /** A generated person of the register. */
 export interface Known extends Resident {

@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { Resident } from './month/stage.ts'
-import { dukcapilLine } from './registry-file.ts'
-import { generatePopulation, type PopulationOptions } from './generate-populasi.ts'
-import type { SyntheticKeluarga } from './make-family.ts'
-import { createUsulanFile } from './proposal-file.ts'
+import { dukcapilLine } from './dukcapil/registry-file.ts'
+import { generatePopulation, type PopulationOptions } from './population/generate-populasi.ts'
+import type { SyntheticKeluarga } from './population/make-family.ts'
+import { createUsulanFile } from './proposals/proposal-file.ts'
 
 /**
  * A demo regency: the families already in the register, the files that villages will send, and the data of the civil

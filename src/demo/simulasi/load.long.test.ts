@@ -5,7 +5,7 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { runAct } from '../../platform/audit/act.ts'
 import { createKeystoreForTest } from '../../../test/support/keystore.ts'
 import { findFakta } from '../../core/penduduk/open-individu.ts'
-import { generatePopulation } from './generate-populasi.ts'
+import { generatePopulation } from './population/generate-populasi.ts'
 import { loadPopulation } from './load.ts'
 
 const testDb = await createTestDatabase()

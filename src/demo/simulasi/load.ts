@@ -5,10 +5,10 @@ import type { Actor } from '../../platform/db/transaction.ts'
 import { type Act, runAct } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
-import { createHunianBulk, recordDesilBulk } from '../../core/penduduk/hunian-store.ts'
+import { createHunianBulk, recordDesilBulk } from '../../core/penduduk/hunian/hunian-store.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
-import { addAnggotaBulk, createKeluargaBulk } from '../../core/penduduk/keluarga-store.ts'
-import type { SyntheticKeluarga } from './make-family.ts'
+import { addAnggotaBulk, createKeluargaBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
+import type { SyntheticKeluarga } from './population/make-family.ts'
 
 const BATCH = 600
 

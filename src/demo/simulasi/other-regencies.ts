@@ -2,10 +2,10 @@ import { appendFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate as breathe } from 'node:timers/promises'
 import { isCandidate, type Example, papersOf } from './contoh.ts'
-import { generatePopulation, type PopulationOptions } from './generate-populasi.ts'
-import type { SyntheticKeluarga } from './make-family.ts'
-import { createUsulanFile } from './proposal-file.ts'
-import { dukcapilLine } from './registry-file.ts'
+import { generatePopulation, type PopulationOptions } from './population/generate-populasi.ts'
+import type { SyntheticKeluarga } from './population/make-family.ts'
+import { createUsulanFile } from './proposals/proposal-file.ts'
+import { dukcapilLine } from './dukcapil/registry-file.ts'
 
 /** How well a regency of the demo works. All are percentages, and all are invented. */
 export interface Habits {

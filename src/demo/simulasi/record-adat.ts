@@ -4,7 +4,7 @@ import { sumBy } from '../../platform/lib/sum.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { createKelompokRow, findKelompok } from '../../records/kelompok/kelompok-store.ts'
-import type { SyntheticKeluarga } from './make-family.ts'
+import type { SyntheticKeluarga } from './population/make-family.ts'
 
 /** One family in so many lives in the community. The real share would be a handful of people in a demo's regency. */
 const ONE_IN = 40

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { openDatabase } from '../../platform/db/pool.ts'
 import { openKeystore } from '../../platform/keys/keys.ts'
-import { readChunks } from '../../platform/lib/formats/csv-file.ts'
+import { readChunks } from '../../platform/lib/formats/csv/csv-file.ts'
 import { findActor } from '../../core/petugas/petugas-store.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import { createImporFiles } from './store/impor-files.ts'

@@ -1,18 +1,14 @@
 import type { Actor } from '../../platform/db/transaction.ts'
-import { csvLine } from '../../platform/lib/formats/csv-write.ts'
-import { COLUMNS, type Column } from './read/header.ts'
+import { csvLine } from '../../platform/lib/formats/csv/csv-write.ts'
+import { COLUMNS, type Column } from './read/layout/header.ts'
 import type { ImporDeps } from './store/impor-run.ts'
 import type { Impor } from './store/impor-store.ts'
 import type { RowNow } from './findings.ts'
-import { WAITING_CODES } from './read/codes.ts'
-import { isWordColumn } from './read/word-columns.ts'
+import { WAITING_CODES } from './read/values/codes.ts'
+import { isWordColumn } from './read/values/word-columns.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { mayImport, runImpor } from './run-impor.ts'
-import {
-  hasWish,
-  PROTECTION_NAMES,
-  type ProtectionWish,
-} from '../../platform/lib/form/protection-question.ts'
+import { hasWish, PROTECTION_NAMES, type ProtectionWish } from '../../core/form/protection-question.ts'
 
 /** The corrected cells, as they were typed on the page. */
 export interface MendedRow {

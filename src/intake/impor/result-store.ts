@@ -13,7 +13,7 @@ import type { ResultInput } from './result.ts'
 import { berkasOf, fileOf, idRange, idsOf, MOST_ROWS } from './store/row-ids.ts'
 import { openKept } from './run-impor.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
-import { withoutSecret } from './read/wish.ts'
+import { withoutSecret } from './read/values/wish.ts'
 import { findWaitingRows } from './compare/beda-store.ts'
 
 /** Everybody whose name is in the file reads that it was opened. */

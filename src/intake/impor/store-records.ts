@@ -1,5 +1,5 @@
-import type { FileSource } from '../../platform/lib/formats/csv-file.ts'
-import { BIT, NOT_STORED } from './read/codes.ts'
+import type { FileSource } from '../../platform/lib/formats/csv/csv-file.ts'
+import { BIT, NOT_STORED } from './read/values/codes.ts'
 import { findEarlier, pairRows } from './mend/find-earlier.ts'
 import { isGone, settleLeft } from './mend/settle-left.ts'
 import { MOST_ROWS } from './store/row-ids.ts'

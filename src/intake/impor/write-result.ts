@@ -1,4 +1,4 @@
-import { writeXlsx } from '../../platform/lib/formats/xlsx-write.ts'
+import { writeXlsx } from '../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { type ResultInput, resultCsv, resultRows } from './result.ts'
 import { writeWhole } from './check/write-codes-csv.ts'
 

@@ -5,15 +5,15 @@ import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
+import { tickedKriteria } from '../../core/penduduk/keluarga/keluarga.ts'
 import { NOT_ASKED } from '../../core/penduduk/individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Catatan, KodeDesa, Uuid } from '../../core/perkara/fields.ts'
 import { proposeIndividu, type UsulIndividu } from '../usulan/propose-individu.ts'
 import { submitPendataan } from '../usulan/submit-pendataan.ts'
-import { PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
-import { isSecret } from '../../platform/lib/form/protection-question.ts'
+import { PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
+import { isSecret } from '../../core/form/protection-question.ts'
 
 /** A tent, a family, a page of the paper list (print-sheet.ts). */
 export const MOST_PEOPLE = 12

@@ -4,7 +4,7 @@ import { isSilenced, liftSilence, saveSilence } from '../../core/kabar/silence.t
 import { senderIndex } from '../../core/kabar/sms-target.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Kata, KodeKabkota, Uuid } from '../../core/perkara/fields.ts'
-import { ownKabkota } from '../../core/perkara/usul-store.ts'
+import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { enqueue } from '../../platform/db/enqueue.ts'

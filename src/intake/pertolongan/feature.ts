@@ -1,5 +1,5 @@
 import type { Feature } from '../../core/perkara/declare-feature.ts'
-import { DANGER_JOB } from '../../core/perkara/pass-danger.ts'
+import { DANGER_JOB } from '../../core/perkara/protection/pass-danger.ts'
 import {
   ANSWERERS,
   answerPertolongan,

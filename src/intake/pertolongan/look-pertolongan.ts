@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { lastOf } from '../../core/periode/wib.ts'
 import type { Cell, FindChoices, Look, Section } from '../../core/perkara/look.ts'
-import { ownKabkota } from '../../core/perkara/usul-store.ts'
+import { ownKabkota } from '../../core/perkara/approval/usul-store.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import { fold } from '../../platform/lib/text/everyday.ts'

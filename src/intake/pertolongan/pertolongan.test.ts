@@ -17,7 +17,7 @@ import {
 } from '../../../test/support/regency.ts'
 import { enterFamily, HUSBAND, MOTHER } from '../../../test/support/twin/people.ts'
 import { recordPhone } from '../../../test/support/way-in.ts'
-import { eraseIndividu } from '../../records/individu/erase-individu.ts'
+import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { canCallBack, MOST_CALL_BACKS, openPertolongan } from './open-pertolongan.ts'
 import { listPertolongan } from './pertolongan-store.ts'
 import { watchPertolongan } from './watch-pertolongan.ts'

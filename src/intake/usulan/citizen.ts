@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
-import { type Audience, outsider, person } from '../../core/perkara/audience.ts'
-import type { CitizenPage } from '../../core/perkara/citizen.ts'
-import { standsSql } from '../../core/perkara/standing.ts'
+import { type Audience, outsider, person } from '../../core/perkara/citizen/audience.ts'
+import type { CitizenPage } from '../../core/perkara/citizen/citizen.ts'
+import { standsSql } from '../../core/perkara/undo/standing.ts'
 
 const PERSON = person(['related', 'notes', 'reason', 'aid', 'contestAid', 'death', 'proposal', 'services'], {
   usul_tidak_layak: 'terverifikasi_lapangan',

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { PLAN_ONCE } from '../../platform/db/plan-once.ts'
+import { PLAN_ONCE } from '../../platform/db/statements/plan-once.ts'
 
 /** Data that only proposals have. */
 export interface Usulan {

@@ -2,20 +2,25 @@ import type { Act } from '../../platform/audit/act.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
-import { findChosenBulk, findSameBulk, findSameForPublic, type Same } from '../../core/penduduk/find-same.ts'
-import { createHunianBulk } from '../../core/penduduk/hunian-store.ts'
+import {
+  findChosenBulk,
+  findSameBulk,
+  findSameForPublic,
+  type Same,
+} from '../../core/penduduk/search/find-same.ts'
+import { createHunianBulk } from '../../core/penduduk/hunian/hunian-store.ts'
 import { type IndividuFakta, NOT_ASKED, type ProtectionLevel } from '../../core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../core/penduduk/individu-store.ts'
-import type { Kriteria262, NewKeluarga } from '../../core/penduduk/keluarga.ts'
+import type { Kriteria262, NewKeluarga } from '../../core/penduduk/keluarga/keluarga.ts'
 import {
   addAnggotaBulk,
   addFirstAnggota,
   createKeluargaBulk,
   findKeluargaByNoKkBulk,
-} from '../../core/penduduk/keluarga-store.ts'
+} from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { requireServed } from '../../core/wilayah/require-served.ts'
-import { isSecret, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
+import { isSecret, type ProtectionWish } from '../../core/form/protection-question.ts'
 
 /**
  * How strictly to match a proposal with a person in the register. `semua`: by all facts (the proposer is not told the

@@ -13,7 +13,7 @@ import {
 } from '../../../test/support/regency.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { NOT_ASKED } from '../../core/penduduk/individu.ts'
-import { tickedKriteria } from '../../core/penduduk/keluarga.ts'
+import { tickedKriteria } from '../../core/penduduk/keluarga/keluarga.ts'
 import { proposeIndividu, type UsulIndividu } from './propose-individu.ts'
 
 const testDb = await createTestDatabase()

@@ -1,6 +1,6 @@
 import type { CaseAct } from '../../core/perkara/act.ts'
 import { takeAll } from '../../core/perkara/take.ts'
-import { handTiket } from '../../core/perkara/tiket.ts'
+import { handTiket } from '../../core/perkara/citizen/tiket.ts'
 import { submitUsulan, tiketOf } from './submit-usulan.ts'
 
 const declared: CaseAct & { tindakan: 'submitLapangan' } = {

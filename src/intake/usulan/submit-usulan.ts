@@ -4,7 +4,7 @@ import { openedSubjectKey, openSubjectKeys } from '../../platform/keys/keys-stor
 import { requirePlain } from '../../core/penduduk/open-individu.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { KodeDesa, Uuid, CitizenText, Catatan } from '../../core/perkara/fields.ts'
-import { handTiket, TiketAndPin } from '../../core/perkara/tiket.ts'
+import { handTiket, TiketAndPin } from '../../core/perkara/citizen/tiket.ts'
 import { usulan } from './steps.ts'
 import { findTargetMonth } from './target-month.ts'
 

@@ -20,9 +20,9 @@ test('a known error has a text; an unknown one has its place but none of its con
 })
 
 test('what stops the program or a backup leads to a section for operators that explains it', () => {
-  const files = globSync('src/platform/{db,cadangan}/*.ts').concat(
+  const files = globSync('src/platform/{db,cadangan}/**/*.ts').concat(
     ['settings/setting', 'server/server', 'demo/demo'].map((name) => `src/main/${name}.ts`),
-    ['perbarui', 'cadangkan', 'pulihkan'].map((name) => `src/main/commands/command-${name}.ts`),
+    ['perbarui', 'cadangkan', 'pulihkan'].map((name) => `src/main/commands/operate/command-${name}.ts`),
   )
   const messages = files
     .filter((file) => !file.endsWith('.test.ts'))

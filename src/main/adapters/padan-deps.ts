@@ -10,11 +10,11 @@ import {
   type DukcapilOptions,
   isFlat,
   NO_NIK,
-} from '../../records/padan/dukcapil-client.ts'
-import { openDailyCalls } from '../../records/padan/daily-calls.ts'
-import { type DukcapilLine, findContract } from '../../records/padan/find-contract.ts'
-import type { OfficeFault } from '../../records/padan/read-service-remarks.ts'
-import { openAgent } from '../../records/padan/dukcapil-http.ts'
+} from '../../records/padan/dukcapil/dukcapil-client.ts'
+import { openDailyCalls } from '../../records/padan/dukcapil/daily-calls.ts'
+import { type DukcapilLine, findContract } from '../../records/padan/dukcapil/find-contract.ts'
+import type { OfficeFault } from '../../records/padan/dukcapil/read-service-remarks.ts'
+import { openAgent } from '../../records/padan/dukcapil/dukcapil-http.ts'
 import type { PadanDeps } from '../../records/padan/match-usulan.ts'
 import type { PersonAsked } from '../../records/padan/pemadanan.ts'
 import type { PadanValidity } from '../../records/padan/tasks.ts'

@@ -14,16 +14,16 @@ import { usulan } from '../../intake/usulan/steps.ts'
 import { submitLapangan } from '../../intake/usulan/submit-lapangan.ts'
 import { submitPendataan } from '../../intake/usulan/submit-pendataan.ts'
 import { submitUsulan } from '../../intake/usulan/submit-usulan.ts'
-import { acceptMatch } from '../../records/padan/accept-difference.ts'
-import { acceptWithoutNik } from '../../records/padan/accept-without-nik.ts'
-import { finishRujukan, recordNik } from '../../records/padan/record-nik.ts'
+import { acceptMatch } from '../../records/padan/perbaikan/accept-difference.ts'
+import { acceptWithoutNik } from '../../records/padan/without-nik/accept-without-nik.ts'
+import { finishRujukan, recordNik } from '../../records/padan/without-nik/record-nik.ts'
 import { recordPemadanan } from '../../records/padan/record-pemadanan.ts'
-import { repairUsulan } from '../../records/padan/repair-usulan.ts'
+import { repairUsulan } from '../../records/padan/perbaikan/repair-usulan.ts'
 import { PERUBAHAN } from '../../records/perubahan/feature.ts'
 import { perubahan } from '../../records/perubahan/steps.ts'
-import { decideMusyawarah } from '../../benefits/verifikasi/decide-musyawarah.ts'
+import { decideMusyawarah } from '../../benefits/verifikasi/musyawarah/decide-musyawarah.ts'
 import { holdUsulan, releaseUsulan } from '../../benefits/verifikasi/hold-usulan.ts'
-import { missVisit } from '../../benefits/verifikasi/miss-visit.ts'
+import { missVisit } from '../../benefits/verifikasi/kunjungan/miss-visit.ts'
 import { recordVerifikasiLapangan } from '../../benefits/verifikasi/record-verifikasi-lapangan.ts'
 import { confirmTidakLayak, verifyUsulan } from '../../benefits/verifikasi/verify-usulan.ts'
 import {
@@ -42,13 +42,13 @@ import { openKelayakan, referKelayakan, requestKelayakan } from '../../benefits/
 import { endPenghentian, recordPenghentian, undoPenghentian } from '../../benefits/kelayakan/penghentian.ts'
 import { kelayakan } from '../../benefits/kelayakan/steps.ts'
 import { determinePbi, PBI_BATCH } from '../../benefits/pbi/batch-steps.ts'
-import { deliverBpjs } from '../../benefits/pbi/deliver-bpjs.ts'
+import { deliverBpjs } from '../../benefits/pbi/bpjs/deliver-bpjs.ts'
 import {
   answerPbi,
   confirmPenghapusan,
   proposePenghapusan,
   stopPenghapusan,
-} from '../../benefits/pbi/end-pbi.ts'
+} from '../../benefits/pbi/removal/end-pbi.ts'
 import { closeUnlisted } from '../../benefits/pbi/await-list.ts'
 import {
   confirmPenolakan,
@@ -58,15 +58,15 @@ import {
   withdrawPbi,
 } from '../../benefits/pbi/judge-pbi.ts'
 import { lookPbi } from '../../benefits/pbi/look-pbi.ts'
-import { recordJawabanBpjs } from '../../benefits/pbi/record-jawaban.ts'
+import { recordJawabanBpjs } from '../../benefits/pbi/bpjs/record-jawaban.ts'
 import { recordKelahiran, undoKelahiran } from '../../benefits/pbi/record-kelahiran.ts'
 import { repairPbi } from '../../benefits/pbi/repair-pbi.ts'
-import { requestReaktivasi } from '../../benefits/pbi/request-reaktivasi.ts'
-import { listBpjs, sendBpjs } from '../../benefits/pbi/send-bpjs.ts'
+import { requestReaktivasi } from '../../benefits/pbi/reaktivasi/request-reaktivasi.ts'
+import { listBpjs, sendBpjs } from '../../benefits/pbi/bpjs/send-bpjs.ts'
 import { startPbi } from '../../benefits/pbi/start-pbi.ts'
-import { startReaktivasi } from '../../benefits/pbi/start-reaktivasi.ts'
+import { startReaktivasi } from '../../benefits/pbi/reaktivasi/start-reaktivasi.ts'
 import { pbi } from '../../benefits/pbi/steps.ts'
-import { KELAYAKAN_BATCH, USULAN_BATCH } from '../../benefits/pengesahan/batch-steps.ts'
+import { KELAYAKAN_BATCH, USULAN_BATCH } from '../../benefits/pengesahan/batch/batch-steps.ts'
 import {
   closeAlive,
   closeDeceasedPbi,
@@ -74,18 +74,22 @@ import {
   reopenDeceasedPbi,
   reopenDeceasedUsulan,
 } from '../../benefits/penyerahan/deceased-acts.ts'
-import { determineDaerah, endAidDaerah, referDaerah } from '../../benefits/penetapan/determine-daerah.ts'
-import { endAid } from '../../benefits/penetapan/determine-kelayakan.ts'
-import { determine } from '../../benefits/penetapan/determine-usulan.ts'
-import { drawSample, recordQa } from '../../benefits/penetapan/draw-sample.ts'
-import { skipPemadanan, skipSample } from '../../benefits/penetapan/skip-checks.ts'
+import {
+  determineDaerah,
+  endAidDaerah,
+  referDaerah,
+} from '../../benefits/penetapan/daerah/determine-daerah.ts'
+import { endAid } from '../../benefits/penetapan/month/determine-kelayakan.ts'
+import { determine } from '../../benefits/penetapan/month/determine-usulan.ts'
+import { drawSample, recordQa } from '../../benefits/penetapan/sample/draw-sample.ts'
+import { skipPemadanan, skipSample } from '../../benefits/penetapan/sample/skip-checks.ts'
 import { reopenKelayakan, reopenPbi, reopenUsulan } from '../../benefits/jawaban/reopen-cases.ts'
 import { grantKeberatan } from '../../oversight/keberatan/grant-keberatan.ts'
 import { lookPerubahanPage } from './look-perubahan-page.ts'
 import { lookUsulanPage } from './look-usulan-page.ts'
 import { passOnUsulan } from '../../records/perubahan/pass-on.ts'
 import { endStop, recordStop } from '../../benefits/kelayakan/catatan-berhenti.ts'
-import { takeBackAnswer } from '../../benefits/pbi/take-back-bpjs.ts'
+import { takeBackAnswer } from '../../benefits/pbi/bpjs/take-back-bpjs.ts'
 
 /** The acts on a proposal: one declaration for each act of its step table. */
 const USULAN = {

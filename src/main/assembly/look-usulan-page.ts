@@ -9,10 +9,10 @@ import { lookUsulan } from '../../intake/usulan/look-usulan.ts'
 import { usulan } from '../../intake/usulan/steps.ts'
 import { lookVerifikasi } from '../../benefits/verifikasi/look-verifikasi.ts'
 import { lookFamilyRefusal } from '../../benefits/verifikasi/look-family-refusal.ts'
-import { lookAbsence } from '../../benefits/verifikasi/look-tindak-lanjut.ts'
-import { lookTemuan } from '../../benefits/verifikasi/look-temuan.ts'
+import { lookAbsence } from '../../benefits/verifikasi/kunjungan/look-tindak-lanjut.ts'
+import { lookTemuan } from '../../benefits/verifikasi/kunjungan/look-temuan.ts'
 import { visitToday } from '../../benefits/verifikasi/verifikasi.ts'
-import { lookTugas } from '../../channels/lapangan/look-tugas.ts'
+import { lookTugas } from '../../fieldwork/kiriman/tugas/look-tugas.ts'
 import { lookRumah } from '../../measures/peta/look-houses.ts'
 
 /**

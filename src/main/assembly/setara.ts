@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { startEmbedded } from '../../platform/db/embedded.ts'
+import { startEmbedded } from '../../platform/db/embedded/embedded.ts'
 import { type Migration, readMigrations } from '../../platform/db/migrate.ts'
 import { type Database, openDatabase } from '../../platform/db/pool.ts'
 import {

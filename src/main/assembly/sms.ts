@@ -1,5 +1,5 @@
 import type { IncomingSms } from '../../channels/citizen/sms/answer-sms.ts'
-import { type SmsDoor, startSmpp } from '../../channels/citizen/sms/smpp.ts'
+import { type SmsDoor, startSmpp } from '../../channels/citizen/sms/gateway/smpp.ts'
 import { recordReport } from '../../core/kabar/record-report.ts'
 import { isSynthetic, recordTester, type WithPurpose } from '../../core/kabar/testers.ts'
 import { runAct } from '../../platform/audit/act.ts'

@@ -3,9 +3,12 @@ import { createWriteStream, mkdirSync, renameSync } from 'node:fs'
 import { access } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { dukcapilLine } from '../../demo/simulasi/registry-file.ts'
-import { type DukcapilServer, startDukcapil } from '../../demo/simulasi/dukcapil-server.ts'
-import { generatePopulation, type PopulationOptions } from '../../demo/simulasi/generate-populasi.ts'
+import { dukcapilLine } from '../../demo/simulasi/dukcapil/registry-file.ts'
+import { type DukcapilServer, startDukcapil } from '../../demo/simulasi/dukcapil/dukcapil-server.ts'
+import {
+  generatePopulation,
+  type PopulationOptions,
+} from '../../demo/simulasi/population/generate-populasi.ts'
 import type { CommandInput } from './command.ts'
 import { readNumber, readPopulation } from './option.ts'
 import { explainPort } from '../server/server.ts'

@@ -5,10 +5,13 @@ import { formatAngka } from '../../platform/lib/words/format.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { runAct } from '../../platform/audit/act.ts'
-import { createUsulanFile } from '../../demo/simulasi/proposal-file.ts'
-import { generatePopulation, type PopulationOptions } from '../../demo/simulasi/generate-populasi.ts'
+import { createUsulanFile } from '../../demo/simulasi/proposals/proposal-file.ts'
+import {
+  generatePopulation,
+  type PopulationOptions,
+} from '../../demo/simulasi/population/generate-populasi.ts'
 import { loadPopulation } from '../../demo/simulasi/load.ts'
-import { writePopulation } from '../../demo/simulasi/write-population.ts'
+import { writePopulation } from '../../demo/simulasi/population/write-population.ts'
 import type { CommandInput } from './command.ts'
 import { requireDemo } from '../demo/demo.ts'
 import { readPopulation } from './option.ts'

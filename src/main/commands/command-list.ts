@@ -21,7 +21,7 @@ const READING = {
  * a file `command-<name>.ts`, and its texts under `perintah` in the catalogue.
  */
 export const COMMANDS: readonly Command[] = [
-  { nama: 'mulai', load: () => import('./command-mulai.ts') },
+  { nama: 'mulai', load: () => import('./operate/command-mulai.ts') },
   {
     nama: 'latihan',
     opsi: {
@@ -55,7 +55,7 @@ export const COMMANDS: readonly Command[] = [
       petugas: { nilai: 'NAMA' },
       peran: { nilai: 'PERAN' },
     },
-    load: () => import('./command-impor-usulan.ts'),
+    load: () => import('./impor/command-impor-usulan.ts'),
   },
   {
     nama: 'impor register',
@@ -73,7 +73,7 @@ export const COMMANDS: readonly Command[] = [
       disetujui: { nilai: 'NAMA' },
       hasil: { nilai: 'BERKAS' },
     },
-    load: () => import('./command-impor-register.ts'),
+    load: () => import('./impor/command-impor-register.ts'),
   },
   {
     nama: 'cetak formulir',
@@ -113,21 +113,29 @@ export const COMMANDS: readonly Command[] = [
   {
     nama: 'pemadanan jalan',
     opsi: { kabkota: { nilai: 'KODE', wajib: true }, semua: {} },
-    load: () => import('./command-padan-jalan.ts'),
+    load: () => import('./padan/command-padan-jalan.ts'),
   },
   {
     nama: 'pemadanan laporan',
     opsi: { periode: { nilai: 'TTTT-BB', wajib: true }, kabkota: { nilai: 'KODE' }, desa: {} },
-    load: () => import('./command-padan-laporan.ts'),
+    load: () => import('./padan/command-padan-laporan.ts'),
   },
-  { nama: 'pemadanan impor-lama', argumen: ['BERKAS'], load: () => import('./command-padan-impor-lama.ts') },
-  { nama: 'kunci ganti', opsi: { lanjut: {}, buang: {} }, load: () => import('./command-kunci-ganti.ts') },
-  { nama: 'kunci indeks', opsi: { lanjut: {} }, load: () => import('./command-kunci-indeks.ts') },
+  {
+    nama: 'pemadanan impor-lama',
+    argumen: ['BERKAS'],
+    load: () => import('./padan/command-padan-impor-lama.ts'),
+  },
+  {
+    nama: 'kunci ganti',
+    opsi: { lanjut: {}, buang: {} },
+    load: () => import('./keys/command-kunci-ganti.ts'),
+  },
+  { nama: 'kunci indeks', opsi: { lanjut: {} }, load: () => import('./keys/command-kunci-indeks.ts') },
   {
     nama: 'kunci pulihkan',
     argumen: ['KUNCI'],
     opsi: { kunci: { nilai: 'BERKAS' } },
-    load: () => import('./command-kunci-pulihkan.ts'),
+    load: () => import('./keys/command-kunci-pulihkan.ts'),
   },
   {
     nama: 'orang hapus',
@@ -157,21 +165,21 @@ export const COMMANDS: readonly Command[] = [
       sampai: { nilai: 'TTTT-BB-HH' },
       program: { nilai: 'KODE' },
     },
-    load: () => import('./command-petugas-tambah.ts'),
+    load: () => import('./accounts/command-petugas-tambah.ts'),
   },
-  { nama: 'petugas undang', argumen: ['NAMA'], load: () => import('./command-petugas-undang.ts') },
-  { nama: 'petugas akui', argumen: ['NAMA'], load: () => import('./command-petugas-akui.ts') },
+  { nama: 'petugas undang', argumen: ['NAMA'], load: () => import('./accounts/command-petugas-undang.ts') },
+  { nama: 'petugas akui', argumen: ['NAMA'], load: () => import('./accounts/command-petugas-akui.ts') },
   {
     nama: 'petugas token',
     argumen: ['NAMA'],
     opsi: { hari: { nilai: 'N', fallback: '30' }, cabut: {} },
-    load: () => import('./command-petugas-token.ts'),
+    load: () => import('./accounts/command-petugas-token.ts'),
   },
   {
     nama: 'batas muat',
     argumen: ['BERKAS'],
     opsi: { sumber: { nilai: 'NAMA', wajib: true }, kolom: { nilai: 'NAMA' }, uji: {} },
-    load: () => import('./command-batas-muat.ts'),
+    load: () => import('./impor/command-batas-muat.ts'),
   },
   {
     nama: 'lembaga tambah',
@@ -182,13 +190,13 @@ export const COMMANDS: readonly Command[] = [
       mulai: { nilai: 'TTTT-BB-HH' },
       sampai: { nilai: 'TTTT-BB-HH' },
     },
-    load: () => import('./command-lembaga-tambah.ts'),
+    load: () => import('./accounts/command-lembaga-tambah.ts'),
   },
   {
     nama: 'lembaga akhiri',
     argumen: ['NAMA'],
     opsi: { dasar: { nilai: 'SK', wajib: true }, sampai: { nilai: 'TTTT-BB-HH', wajib: true } },
-    load: () => import('./command-lembaga-akhiri.ts'),
+    load: () => import('./accounts/command-lembaga-akhiri.ts'),
   },
   {
     nama: 'pendamping tambah',
@@ -201,19 +209,19 @@ export const COMMANDS: readonly Command[] = [
       mulai: { nilai: 'TTTT-BB-HH' },
       sampai: { nilai: 'TTTT-BB-HH' },
     },
-    load: () => import('./command-pendamping-tambah.ts'),
+    load: () => import('./accounts/command-pendamping-tambah.ts'),
   },
   {
     nama: 'pendamping tangguhkan',
     argumen: ['NAMA'],
     opsi: { kembali: {} },
-    load: () => import('./command-pendamping-tangguhkan.ts'),
+    load: () => import('./accounts/command-pendamping-tangguhkan.ts'),
   },
   {
     nama: 'mitra cabut',
     argumen: ['KODE'],
     opsi: { dasar: { nilai: 'SK', wajib: true } },
-    load: () => import('./command-mitra-cabut.ts'),
+    load: () => import('./accounts/command-mitra-cabut.ts'),
   },
   {
     nama: 'daftar',
@@ -222,7 +230,7 @@ export const COMMANDS: readonly Command[] = [
       keadaan: { nilai: 'KEADAAN', wajib: true },
       dasar: { nilai: 'DASAR', wajib: true },
     },
-    load: () => import('./command-daftar.ts'),
+    load: () => import('./audit/command-daftar.ts'),
   },
   {
     nama: 'survei hitung',

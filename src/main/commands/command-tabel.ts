@@ -1,6 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { startEmbedded } from '../../platform/db/embedded.ts'
+import { startEmbedded } from '../../platform/db/embedded/embedded.ts'
 import { readMigrations } from '../../platform/db/migrate.ts'
 import { openDatabase } from '../../platform/db/pool.ts'
 import { prepareDatabase, withClient } from '../../platform/db/prepare-database.ts'

@@ -10,7 +10,7 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
       model: { nilai: 'BERKAS' },
       memakai: { nilai: 'BERKAS' },
     },
-    load: () => import('./command-padan-ukur.ts'),
+    load: () => import('./padan/command-padan-ukur.ts'),
   },
   {
     nama: 'bench',
@@ -23,7 +23,7 @@ export const DEVELOPER_COMMANDS: readonly Command[] = [
     },
     load: () => import('./command-bench.ts'),
   },
-  { nama: 'konfigurasi', opsi: { tulis: {} }, load: () => import('./command-konfigurasi.ts') },
+  { nama: 'konfigurasi', opsi: { tulis: {} }, load: () => import('./operate/command-konfigurasi.ts') },
   { nama: 'tabel', load: () => import('./command-tabel.ts') },
   { nama: 'suara', load: () => import('./command-suara.ts') },
 ]

@@ -15,7 +15,7 @@ import { findBahasa } from '../settings/terminal-language.mjs'
 import { printCommandHelp, printHelp } from './command.ts'
 import { COMMANDS } from './command-list.ts'
 import { runCommandLine } from './run-command-line.ts'
-import { tellReady } from './start-messages.ts'
+import { tellReady } from './operate/start-messages.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'setara-bahasa-'))
 after(() => rmSync(home, { recursive: true }))

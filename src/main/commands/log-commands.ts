@@ -16,7 +16,7 @@ export const LOG_COMMANDS: readonly Command[] = [
       janji: { nilai: 'BERKAS' },
       sekali: {},
     },
-    load: () => import('./command-saksi.ts'),
+    load: () => import('./audit/command-saksi.ts'),
   },
   {
     nama: 'log periksa',
@@ -28,24 +28,30 @@ export const LOG_COMMANDS: readonly Command[] = [
       tabel: { nilai: 'BERKAS' },
       register: {},
     },
-    load: () => import('./command-log-periksa.ts'),
+    load: () => import('./audit/command-log-periksa.ts'),
   },
   {
     nama: 'auditor kunci',
     argumen: ['BERKAS'],
-    load: async () => ({ run: (await import('./command-auditor.ts')).runCreateKey }),
+    load: async () => ({ run: (await import('./audit/command-auditor.ts')).runCreateKey }),
   },
   {
     nama: 'auditor hitung',
     argumen: ['SALINAN'],
     opsi: { rahasia: { nilai: 'BERKAS', wajib: true }, situs: { nilai: 'ALAMAT' }, kunci: KEY },
-    load: async () => ({ run: (await import('./command-auditor.ts')).runCompute }),
+    load: async () => ({ run: (await import('./audit/command-auditor.ts')).runCompute }),
   },
   {
     nama: 'log susul',
     argumen: ['ALAMAT'],
-    load: async () => ({ run: (await import('./command-log-renew.ts')).runCatchUp }),
+    load: async () => ({ run: (await import('./audit/command-log-renew.ts')).runCatchUp }),
   },
-  { nama: 'log baru', load: async () => ({ run: (await import('./command-log-renew.ts')).runRestart }) },
-  { nama: 'log kunci', load: async () => ({ run: (await import('./command-log-renew.ts')).runReplaceKey }) },
+  {
+    nama: 'log baru',
+    load: async () => ({ run: (await import('./audit/command-log-renew.ts')).runRestart }),
+  },
+  {
+    nama: 'log kunci',
+    load: async () => ({ run: (await import('./audit/command-log-renew.ts')).runReplaceKey }),
+  },
 ]

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
-import { openRemoteLog } from '../../oversight/log/remote-log.ts'
-import { LogWitness } from '../../oversight/log/witness.ts'
-import { openWitnessFolder } from '../../oversight/log/witness-folder.ts'
-import { createWitnessServer } from '../../oversight/log/witness-server.ts'
+import { openRemoteLog } from '../../benefits/log/witness/remote-log.ts'
+import { LogWitness } from '../../benefits/log/witness/witness.ts'
+import { openWitnessFolder } from '../../benefits/log/witness/witness-folder.ts'
+import { createWitnessServer } from '../../benefits/log/witness/witness-server.ts'
 
 const EVERY_MS = 20_000
 

@@ -16,7 +16,7 @@ import type { Stage } from '../../demo/simulasi/month/stage.ts'
 import type { Receipt } from '../../demo/simulasi/month/visitor.ts'
 import { dwellingIn, visit } from '../../demo/simulasi/month/visits.ts'
 import { HOME_HABITS } from '../../demo/simulasi/other-regencies.ts'
-import type { DukcapilProcess } from '../../demo/simulasi/spawn-dukcapil.ts'
+import type { DukcapilProcess } from '../../demo/simulasi/dukcapil/spawn-dukcapil.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { runJobs, skipTo } from './demo-clock.ts'
 

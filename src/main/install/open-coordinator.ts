@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { hasCitus, urlInDatabase } from '../../platform/db/cluster-nodes.ts'
+import { hasCitus, urlInDatabase } from '../../platform/db/cluster/cluster-nodes.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
 import { openServer, type Server } from '../assembly/setara.ts'

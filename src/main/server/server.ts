@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import type { SmsDoor } from '../../channels/citizen/sms/smpp.ts'
+import type { SmsDoor } from '../../channels/citizen/sms/gateway/smpp.ts'
 import { openModelIndividu } from '../../records/linkage/model-individu.ts'
 import type { Setara } from '../assembly/setara.ts'
 import { endProgram, isEnding } from '../adapters/end-program.ts'

@@ -1,13 +1,13 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
-import type { GatewayOptions } from '../../channels/citizen/sms/gateway.ts'
-import { isSenderName } from '../../channels/citizen/sms/smpp-address.ts'
-import type { SmppOptions } from '../../channels/citizen/sms/smpp-link.ts'
+import type { GatewayOptions } from '../../channels/citizen/sms/gateway/gateway.ts'
+import { isSenderName } from '../../channels/citizen/sms/gateway/smpp-address.ts'
+import type { SmppOptions } from '../../channels/citizen/sms/gateway/smpp-link.ts'
 import {
   findPhoneNumberId,
   SHORTEST_SECRET,
   type WhatsappOptions,
-} from '../../channels/citizen/sms/whatsapp.ts'
+} from '../../channels/citizen/sms/whatsapp/whatsapp.ts'
 import type { Config } from './config.ts'
 
 const HEARTBEAT_MS = 30_000

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { printDocument } from '../commands/command-konfigurasi.ts'
+import { printDocument } from '../commands/operate/command-konfigurasi.ts'
 import { readConfig } from './config.ts'
 
 test('docs/operasi/konfigurasi.md is what the program prints (otherwise: npm run setara -- konfigurasi --tulis)', () => {

@@ -1,5 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
-import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga/keluarga.ts'
 
 export const HOUSE_FACTS = KRITERIA_262
 /** Answers about the house that no criterion sums up. A list asks them as a programme's rule does. */

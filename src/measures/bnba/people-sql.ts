@@ -3,8 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { periodeOf } from '../../core/periode/wib.ts'
-import { agesSql, HAS_NIK } from '../../benefits/program/facts-sql.ts'
-import { BIRTH_YEAR, openSealedOf, SEALED_ROW } from '../../benefits/penetapan/sealed-facts.ts'
+import { agesSql, HAS_NIK } from '../../benefits/program/facts/facts-sql.ts'
+import { BIRTH_YEAR, openSealedOf, SEALED_ROW } from '../../benefits/penetapan/facts/sealed-facts.ts'
 import { type Circle, findAround, findIds, inCircle, siftSql } from './circle.ts'
 import {
   findLeaving,

@@ -1,4 +1,4 @@
-import { readPlace } from '../../core/penduduk/read-place.ts'
+import { readPlace } from '../../core/penduduk/cells/read-place.ts'
 
 /** Hamlet, RW and RT of an address, spelt as a filter's values are; null where it does not say. */
 export function placeOf(alamat: string | null): Record<'dusun' | 'rw' | 'rt', string | null> {

@@ -3,9 +3,9 @@ import { isProgramBantuan, PROGRAM_BANTUAN } from '../../core/kepesertaan/progra
 import { SERVED } from '../../benefits/program/load-programs.ts'
 import type { Program } from '../../benefits/program/program.ts'
 import { allOf, anyOf, has, not } from './list-facts.ts'
-import { askedIn, isAboutHealth } from '../../benefits/program/facts-in.ts'
-import type { Tree } from '../../benefits/program/tree.ts'
-import { CONFIDED } from '../../core/penduduk/keluarga.ts'
+import { askedIn, isAboutHealth } from '../../benefits/program/facts/facts-in.ts'
+import type { Tree } from '../../benefits/program/file/tree.ts'
+import { CONFIDED } from '../../core/penduduk/keluarga/keluarga.ts'
 
 export const INSURANCE = 'PBI'
 /** Stands for all programmes made by form: a regency has hundreds. */

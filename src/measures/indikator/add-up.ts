@@ -1,5 +1,5 @@
-import { addRounded, type Rounded } from '../../platform/lib/disclosure/add-shares.ts'
-import { boundsOf } from '../../platform/lib/disclosure/share.ts'
+import { addRounded, type Rounded } from '../../core/disclosure/add-shares.ts'
+import { boundsOf } from '../../core/disclosure/share.ts'
 import type { Stored } from './publish.ts'
 
 type Bounded = Stored & Rounded

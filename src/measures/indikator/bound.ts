@@ -1,4 +1,4 @@
-import { addRounded, type Pair, type Rounded } from '../../platform/lib/disclosure/add-shares.ts'
+import { addRounded, type Pair, type Rounded } from '../../core/disclosure/add-shares.ts'
 import {
   addSpans,
   boundApart,
@@ -8,8 +8,8 @@ import {
   ROUNDING,
   type Span,
   tensOf,
-} from '../../platform/lib/disclosure/share.ts'
-import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
+} from '../../core/disclosure/share.ts'
+import { floorTens } from '../../core/disclosure/small-cells.ts'
 import { sum } from '../../platform/lib/sum.ts'
 import { isDecidedMonthly, programsOf } from '../../benefits/program/load-programs.ts'
 import type { Place } from './exact.ts'

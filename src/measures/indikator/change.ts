@@ -1,4 +1,4 @@
-import type { Share } from '../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../core/disclosure/share.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { findDefinisi } from './definisi.ts'
 import { findNilaiInside, type Nilai, rangeOf, type Reader, trendOf } from './find-indikator.ts'

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { hashOf, KEYS } from '../../platform/lib/disclosure/cell-key.ts'
+import { hashOf, KEYS } from '../../core/disclosure/cell-key.ts'
 import { nextPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { BY_VILLAGE, type Counted, type Split } from './exact.ts'
 import { FIGURES, KELOMPOK } from './indikator.ts'

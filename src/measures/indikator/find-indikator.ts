@@ -11,8 +11,8 @@ import {
   roundShare,
   type Share,
   shareOf,
-} from '../../platform/lib/disclosure/share.ts'
-import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+} from '../../core/disclosure/share.ts'
+import { SMALLEST } from '../../core/disclosure/small-cells.ts'
 import { addPeriode } from '../../core/periode/wib.ts'
 import { SERVED } from '../../benefits/program/load-programs.ts'
 import { findTerbitan } from '../survei/published-store.ts'

@@ -1,4 +1,4 @@
-import { formatShare, formatSpan, isPerturbed } from '../../platform/lib/disclosure/share.ts'
+import { formatShare, formatSpan, isPerturbed } from '../../core/disclosure/share.ts'
 import { formatAngka, formatPeriode } from '../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../platform/lib/words/words.ts'
 import { type Nilai, rangeOf } from './find-indikator.ts'

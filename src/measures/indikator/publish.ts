@@ -1,14 +1,8 @@
 import type { KeyObject } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
-import type { Pair } from '../../platform/lib/disclosure/add-shares.ts'
-import {
-  MOST_HIDDEN,
-  perturb,
-  type Perturbed,
-  STEP,
-  type Tally,
-} from '../../platform/lib/disclosure/cell-key.ts'
-import { ANY, createReader, type Sum, type Told } from '../../platform/lib/disclosure/find-exposed.ts'
+import type { Pair } from '../../core/disclosure/add-shares.ts'
+import { MOST_HIDDEN, perturb, type Perturbed, STEP, type Tally } from '../../core/disclosure/cell-key.ts'
+import { ANY, createReader, type Sum, type Told } from '../../core/disclosure/find-exposed.ts'
 import {
   addSpans,
   boundApart,
@@ -17,7 +11,7 @@ import {
   boundsOf,
   isPerturbed,
   type Span,
-} from '../../platform/lib/disclosure/share.ts'
+} from '../../core/disclosure/share.ts'
 import { ENTRANTS, type Exact, type Figure, nameOf, type Side, SIDES, tallyOf } from './exact.ts'
 import { countOf, familyOf, listSums, listTens } from './relations.ts'
 import { isTriwulan } from './triwulan.ts'

@@ -1,6 +1,6 @@
-import { addTallies } from '../../platform/lib/disclosure/cell-key.ts'
-import type { Sum, Told } from '../../platform/lib/disclosure/find-exposed.ts'
-import { ROUNDING } from '../../platform/lib/disclosure/share.ts'
+import { addTallies } from '../../core/disclosure/cell-key.ts'
+import type { Sum, Told } from '../../core/disclosure/find-exposed.ts'
+import { ROUNDING } from '../../core/disclosure/share.ts'
 import { previousPeriode } from '../../core/periode/wib.ts'
 import {
   aboveOf,

@@ -1,5 +1,5 @@
-import { spanOfTree } from '../../platform/lib/disclosure/floor-tree.ts'
-import { ROUNDING, type Span } from '../../platform/lib/disclosure/share.ts'
+import { spanOfTree } from '../../core/disclosure/floor-tree.ts'
+import { ROUNDING, type Span } from '../../core/disclosure/share.ts'
 
 const KECAMATAN = 6
 

@@ -5,7 +5,7 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { act, createRegency, DESA, DESA_LAIN } from '../../../test/support/regency.ts'
 import { sendTable } from '../../../test/support/table-form.ts'
-import { zipForTest } from '../../platform/lib/formats/zip-for-test.ts'
+import { zipForTest } from '../../platform/lib/formats/spreadsheet/zip-for-test.ts'
 import { findBatas, insertBatas } from './batas-store.ts'
 import { metresOutside, type Point } from './bentuk.ts'
 

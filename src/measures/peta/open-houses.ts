@@ -3,8 +3,8 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
 import { metresBetween, pickPosition, type Position, roundPosition } from '../../platform/lib/position.ts'
-import { readPosition } from '../../benefits/verifikasi/position-cell.ts'
-import { listTitikBulk, type TitikRumah } from '../../benefits/verifikasi/temuan-store.ts'
+import { readPosition } from '../../benefits/verifikasi/kunjungan/position-cell.ts'
+import { listTitikBulk, type TitikRumah } from '../../benefits/verifikasi/kunjungan/temuan-store.ts'
 
 /** A family's house, by one of its members. Somebody without a family has one of their own. */
 export interface House {

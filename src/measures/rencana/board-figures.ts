@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { floorTens } from '../../platform/lib/disclosure/small-cells.ts'
+import { floorTens } from '../../core/disclosure/small-cells.ts'
 import { addPeriode, periodeOf } from '../../core/periode/wib.ts'
 import { findLimaT, findNilaiInside, type Nilai, pickNilai, rangeOf } from '../indikator/find-indikator.ts'
 import type { BoardBounds, BoardFigures, BoardLimaT } from './laporan.ts'

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { SMALLEST } from '../../platform/lib/disclosure/small-cells.ts'
+import { SMALLEST } from '../../core/disclosure/small-cells.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import { findPopulatedKabkota } from '../../records/padan/round-store.ts'
 import { totalsOf } from './kebutuhan.ts'

@@ -1,4 +1,4 @@
-import { formatShare } from '../../platform/lib/disclosure/share.ts'
+import { formatShare } from '../../core/disclosure/share.ts'
 import { formatPeriode } from '../../core/periode/calendar.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { LIMA_T } from '../indikator/indikator.ts'

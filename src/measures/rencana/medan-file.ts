@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { FieldFault } from '../../platform/lib/field-fault.ts'
-import { writeXlsx } from '../../platform/lib/formats/xlsx-write.ts'
+import { writeXlsx } from '../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import {
   type Fault,
   openSentTable,

@@ -1,4 +1,4 @@
-import { headingKey } from '../../platform/lib/formats/table-head.ts'
+import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import { MEDAN, type Medan } from '../../records/individu/medan.ts'
 
 export const MEDAN_KINDS = Object.keys(MEDAN) as Medan[]

@@ -1,4 +1,4 @@
-import { writeXlsx } from '../../platform/lib/formats/xlsx-write.ts'
+import { writeXlsx } from '../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { type Basis, type Cells, cellsOf, FIRST_ROW, type Given, ORIGINS } from './basis.ts'
 import { computeRencana, type Rencana } from './compute-rencana.ts'
 import { divide, largest, roundUp, subtract, type Term } from './formula.ts'

@@ -1,5 +1,5 @@
-import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv-file.ts'
-import { CsvFault } from '../../platform/lib/formats/csv-splitter.ts'
+import { detectEncoding, type FileRecord, readCsv } from '../../platform/lib/formats/csv/csv-file.ts'
+import { CsvFault } from '../../platform/lib/formats/csv/csv-splitter.ts'
 import { type Ciri, type Question, QUESTIONS, READ_CIRI } from './ciri.ts'
 import { designOf, type SampleRow } from './estimate.ts'
 

@@ -1,5 +1,5 @@
 import { Type } from 'typebox'
-import { readNumberCell } from '../../platform/lib/formats/cell-values.ts'
+import { readNumberCell } from '../../platform/lib/formats/table/cell-values.ts'
 import { TABLE_FILES } from '../../core/perkara/fields.ts'
 import { wrongTable } from '../../core/table/read-table.ts'
 

@@ -1,5 +1,5 @@
 import { isFullTanggal, NOT_A_DATE, readTanggal, toIso } from '../../platform/lib/date.ts'
-import { readMonthName } from '../../platform/lib/formats/cell-values.ts'
+import { readMonthName } from '../../platform/lib/formats/table/cell-values.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/table/read-table.ts'
 import { type Ciri, QUESTIONS, type Question, READ_CIRI } from './ciri.ts'

@@ -3,7 +3,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../core/penduduk/change-individu.ts'
-import { eraseIndividu } from '../../records/individu/erase-individu.ts'
+import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient, doorsOf } from '../../../test/support/office-client.ts'
 import {

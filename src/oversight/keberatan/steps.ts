@@ -1,5 +1,5 @@
 import { defineKind } from '../../core/perkara/steps.ts'
-import { person } from '../../core/perkara/audience.ts'
+import { person } from '../../core/perkara/citizen/audience.ts'
 import { readKeberatan } from './details.ts'
 
 const MAKER = { pembuat: 'pengisi', subjek: 'pengisi' } as const

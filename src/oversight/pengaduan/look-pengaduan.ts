@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import { findByTicket } from '../../core/perkara/find-by-number.ts'
+import { findByTicket } from '../../core/perkara/citizen/find-by-number.ts'
 import { getSubjectKey } from '../../platform/keys/keys-store.ts'
 import { say, sayCode } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'

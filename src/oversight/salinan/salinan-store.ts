@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { type Which, REPEATABLE_RULES } from '../../benefits/penetapan/saved-facts.ts'
+import { type Which, REPEATABLE_RULES } from '../../benefits/penetapan/facts/saved-facts.ts'
 
 export const SALINAN_PAGE = '/petugas/salinan'
 /** How long a released copy can be downloaded. */

@@ -5,14 +5,14 @@ import { type Entry, packEntries } from '../../platform/cadangan/bundle.ts'
 import { readRecipient } from '../../platform/cadangan/recovery-key.ts'
 import { leafHash } from '../../platform/lib/merkle.ts'
 import { VERSI } from '../../platform/lib/version.ts'
-import { partsOf, readPieces, type Saved } from '../../benefits/penetapan/saved-facts.ts'
-import { leafOfList } from '../log/open-leaves.ts'
-import { proveLeaf } from '../log/receipt-store.ts'
+import { partsOf, readPieces, type Saved } from '../../benefits/penetapan/facts/saved-facts.ts'
+import { leafOfList } from '../../benefits/log/open-leaves.ts'
+import { proveLeaf } from '../../benefits/log/receipt/receipt-store.ts'
 import { type Computed, whichOf } from './salinan-store.ts'
 
 /** The entries of a copy, in their order: which list it is, the pieces of its facts as they were kept, the places of the list before. */
 export const [ABOUT, FACTS, BEFORE] = ['daftar.json', 'fakta/', 'lalu/']
-/** What a list reads of the one before it (penetapan/places.ts). */
+/** What a list reads of the one before it (penetapan/list/places.ts). */
 export const BEFORE_COLUMNS = [
   'keluarga_id',
   'individu_id',

@@ -5,7 +5,7 @@ import { outageOf } from '../db/outage.ts'
 import type { Pihak } from '../db/pihak.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx, type Tx } from '../db/transaction.ts'
-import { isStalePlan } from '../db/prepared-statements.ts'
+import { isStalePlan } from '../db/statements/prepared-statements.ts'
 import { withPlan } from '../db/plans.ts'
 import type { FileStore } from '../keys/file-store.ts'
 import type { Keystore } from '../keys/keys.ts'
@@ -25,7 +25,7 @@ export interface Act {
   layanan: readonly string[]
   /** The regencies in the actor's scope that have no officers, so that they take no case. */
   unstaffed: readonly string[]
-  /** The confirmed record whose party's steps this act takes (perkara/pencatatan.ts); `untuk`: the one step that it is for. */
+  /** The confirmed record whose party's steps this act takes (perkara/recorded/pencatatan.ts); `untuk`: the one step that it is for. */
   pencatatan?: { pencatatan_id: string; pihak: Pihak; untuk?: string }
   /** Two people have decided what this act changes, so no list waits for another. */
   isSeconded?: true

@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { hasCitus, urlInDatabase } from '../db/cluster-nodes.ts'
+import { hasCitus, urlInDatabase } from '../db/cluster/cluster-nodes.ts'
 import { withClient } from '../db/prepare-database.ts'
 import { holdClusterMoment } from './cluster-moment.ts'
 import { countRows } from './count-rows.ts'

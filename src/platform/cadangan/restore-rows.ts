@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import { finished } from 'node:stream/promises'
 import type pg from 'pg'
-import { urlInDatabase } from '../db/cluster-nodes.ts'
+import { urlInDatabase } from '../db/cluster/cluster-nodes.ts'
 import { installJobs } from '../db/install-jobs.ts'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { type Migration, migrate } from '../db/migrate.ts'

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Tx } from './transaction.ts'
-import { markRegency } from './route-statements.ts'
+import { markRegency } from './statements/route-statements.ts'
 
 let citus: boolean | undefined
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type pg from 'pg'
 import { LaunchProblem } from './launch-problem.ts'
 import { nameRoles } from './roles.ts'
-import { splitSql } from './split-sql.ts'
+import { splitSql } from './statements/split-sql.ts'
 
 export interface Migration {
   /** `0001-dasar` */

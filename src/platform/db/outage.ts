@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type RawBuilder, sql, type Transaction } from 'kysely'
 import pg from 'pg'
 import { isKnownCitus } from './citus.ts'
-import { findRegenciesOn, tryWorkers } from './cluster-state.ts'
+import { findRegenciesOn, tryWorkers } from './cluster/cluster-state.ts'
 import type { DB } from './tables.ts'
 import { Problem } from '../lib/problem.ts'
 

@@ -1,5 +1,5 @@
 import { isKnownCitus } from './citus.ts'
-import type { Keeps } from './plan-once.ts'
+import type { Keeps } from './statements/plan-once.ts'
 import { enterLayer, type Layer, type Settings, withLayer } from './session.ts'
 import type { Tx } from './transaction.ts'
 

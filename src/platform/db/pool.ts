@@ -1,7 +1,7 @@
 import { Socket } from 'node:net'
 import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
-import { planOnce } from './plan-once.ts'
+import { planOnce } from './statements/plan-once.ts'
 import type { RoleUrls } from './prepare-database.ts'
 import type { DB } from './tables.ts'
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { remove } from '../../../test/support/cluster.ts'
-import { type Cluster, startEmbedded } from './embedded.ts'
+import { type Cluster, startEmbedded } from './embedded/embedded.ts'
 import { LaunchProblem } from './launch-problem.ts'
 import { prepareDatabase, withClient } from './prepare-database.ts'
 

@@ -1,6 +1,13 @@
 import pg from 'pg'
 import { explainPooler, requireOwnSessions } from './check-pooler.ts'
-import { hasCitus, knowsLogins, listWorkers, storeLogins, urlInDatabase, urlOnNode } from './cluster-nodes.ts'
+import {
+  hasCitus,
+  knowsLogins,
+  listWorkers,
+  storeLogins,
+  urlInDatabase,
+  urlOnNode,
+} from './cluster/cluster-nodes.ts'
 import { LaunchProblem } from './launch-problem.ts'
 import { installJobs } from './install-jobs.ts'
 import { type Migration, migrate } from './migrate.ts'

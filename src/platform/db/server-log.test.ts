@@ -3,7 +3,7 @@ import { after, before, test } from 'node:test'
 import { withClient } from './prepare-database.ts'
 import { findOpenLogSettings } from './server-log.ts'
 import { clusterHome } from '../../../test/support/cluster.ts'
-import { type Cluster, startEmbedded } from './embedded.ts'
+import { type Cluster, startEmbedded } from './embedded/embedded.ts'
 
 let cluster: Cluster
 before(async () => {

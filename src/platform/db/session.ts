@@ -2,7 +2,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import pg from 'pg'
 import { isCitus, routeScope } from './citus.ts'
-import { type Keeps, markKeeps } from './plan-once.ts'
+import { type Keeps, markKeeps } from './statements/plan-once.ts'
 import type { Tx } from './transaction.ts'
 
 export type Settings = Readonly<Record<string, string>>

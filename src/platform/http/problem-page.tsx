@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import { serializeFault } from '../lib/field-fault.ts'
-import { TableProblem } from '../lib/formats/table-problem.ts'
+import { TableProblem } from '../lib/formats/table/table-problem.ts'
 import type { Problem } from '../lib/problem.ts'
 import { wordsIn } from '../lib/words/words.ts'
 import { Page, type PageContext, renderPage } from '../web/page.tsx'

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import pg from 'pg'
-import { hasCitus } from '../db/cluster-nodes.ts'
+import { hasCitus } from '../db/cluster/cluster-nodes.ts'
 import { nameConstraint } from '../db/constraint.ts'
 import type { WrappedKey } from './keys.ts'
 import { copyInstallationKey, type KeyAct } from './keys-store.ts'

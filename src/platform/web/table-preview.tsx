@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact'
-import { isOpenQuestion, type TableQuestion } from '../lib/formats/table-question.ts'
-import { columnName } from '../lib/formats/xlsx-write.ts'
+import { isOpenQuestion, type TableQuestion } from '../lib/formats/table/table-question.ts'
+import { columnName } from '../lib/formats/spreadsheet/xlsx-write.ts'
 import { say, sayText } from '../lib/language.ts'
 import {
   type ChosenColumn,
   type LeftOut,
   type TableReading,
   tellNikCount,
-} from '../lib/formats/table-reading.ts'
+} from '../lib/formats/table/table-reading.ts'
 import { Input } from './components/input/input.tsx'
 import { Radios } from './components/radios/radios.tsx'
 import { Select } from './components/select/select.tsx'

@@ -1,4 +1,4 @@
-import { ALONE_JOB } from '../../core/penduduk/at-home.ts'
+import { ALONE_JOB } from '../../core/penduduk/keluarga/at-home.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import { NAME_JOB } from '../../core/petugas/review-officers.ts'
 import {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
-import { findAwayBulk, lastAdultBirth } from '../../core/penduduk/at-home.ts'
-import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
+import { findAwayBulk, lastAdultBirth } from '../../core/penduduk/keluarga/at-home.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import type { Act } from '../../platform/audit/act.ts'
 import { withPlan } from '../../platform/db/plans.ts'
 

@@ -10,7 +10,7 @@ import { insertRows } from '../../platform/db/insert-rows.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
-import { familyTeamSql, hasWorkedWith } from '../individu/case-team.ts'
+import { familyTeamSql, hasWorkedWith } from '../individu/protection/case-team.ts'
 
 interface Officer {
   petugas_id: string

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
-import { lockKeluarga } from '../../core/penduduk/head-keluarga.ts'
+import { lockKeluarga } from '../../core/penduduk/keluarga/head-keluarga.ts'
 import { addWorkingDays, dateOf, endOfDate } from '../../core/periode/wib.ts'
 import { type Act, type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'

@@ -1,16 +1,16 @@
-import { SECOND_HOLDER_JOB } from '../../core/penduduk/second-holder.ts'
+import { SECOND_HOLDER_JOB } from '../../core/penduduk/search/second-holder.ts'
 import type { Feature } from '../../core/perkara/declare-feature.ts'
 import type { FindTasks } from '../../core/petugas/home.ts'
 import { PEMADANAN_KLAIM } from '../../intake/usulan/record-nik-elsewhere.ts'
 import type { OpenModel } from '../linkage/score-online.ts'
 import { GANDA_JOB, runGanda } from './ganda-jobs.ts'
 import { judgePasangan } from './judge-pasangan.ts'
-import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from './lintas-jobs.ts'
-import { PERAN_LINTAS, tellLintas, lintasWork } from './lintas-tasks.ts'
+import { cariKlaim, cariLintas, PEMADANAN_LINTAS } from './lintas/lintas-jobs.ts'
+import { PERAN_LINTAS, tellLintas, lintasWork } from './lintas/lintas-tasks.ts'
 import { unmergeIndividu } from './merge-individu.ts'
 import { pairSecondHolders } from './pair-second-holders.ts'
 import { PERAN_CARI } from '../../core/petugas/petugas.ts'
-import { PERAN_TELAAH } from './telaah.ts'
+import { PERAN_TELAAH } from './telaah/telaah.ts'
 import { pairsWork } from './list-pasangan.ts'
 
 type WithModel = { openModel: () => OpenModel }
@@ -61,8 +61,8 @@ export const feature: Feature<WithModel, WithModel & { findTasks: FindTasks }> =
   }),
   officePages: async () => {
     const { cariRoutes } = await import('./search/search-routes.tsx')
-    const { telaahRoutes } = await import('./telaah-routes.tsx')
-    const { lintasRoutes } = await import('./lintas-routes.tsx')
+    const { telaahRoutes } = await import('./telaah/telaah-routes.tsx')
+    const { lintasRoutes } = await import('./lintas/lintas-routes.tsx')
     return ({ db, keystore, wilayah, openModel, findTasks }) => [
       cariRoutes({ db, keystore, wilayah, padan: openModel, findTasks }),
       telaahRoutes({ db, keystore, wilayah, padan: openModel }),

@@ -6,8 +6,8 @@ import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Uuid } from '../../core/perkara/fields.ts'
 import { mergeIndividu } from './merge-individu.ts'
 import { lockPasangan } from './pasangan-store.ts'
-import { confirmOf, PERAN_TELAAH, PUTUSAN, STATUS_PASANGAN, type StatusPasangan } from './telaah.ts'
-import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah-store.ts'
+import { confirmOf, PERAN_TELAAH, PUTUSAN, STATUS_PASANGAN, type StatusPasangan } from './telaah/telaah.ts'
+import { insertTelaah, isMerged, movePasangan, recordBoth } from './telaah/telaah-store.ts'
 
 /**
  * An officer judges whether two records are one person. "The same" needs two officers: after the first judgement the

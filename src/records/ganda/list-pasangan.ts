@@ -4,7 +4,7 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { seesProtected } from '../../platform/db/protection.ts'
 import type { PasanganRow } from './pasangan-store.ts'
 import { type Work, defineWork, dueAfterSql } from '../../core/work/work.ts'
-import { PERAN_TELAAH } from './telaah.ts'
+import { PERAN_TELAAH } from './telaah/telaah.ts'
 
 export const FILTERS = ['terbuka', 'kedua', 'ragu', 'contoh', 'pindah', 'beda', 'digabung'] as const
 /**

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
-import { PERAN_TELAAH } from './telaah.ts'
+import { PERAN_TELAAH } from './telaah/telaah.ts'
 
 /**
  * Records that may be the same person as in this case, for officers who judge pairs. Each links to its comparison.

@@ -3,7 +3,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import type { ProtectionLevel } from '../../core/penduduk/individu.ts'
-import type { LinkedRecord, StatusPasangan, Telaah } from './telaah.ts'
+import type { LinkedRecord, StatusPasangan, Telaah } from './telaah/telaah.ts'
 
 export interface PasanganRow {
   pasangan_id: string

@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
-import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 
 /** The cells that the model compares, by column name. */

@@ -2,8 +2,8 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { receivesSql } from '../../core/kepesertaan/receives.ts'
-import { type Exclusion, type ExclusionQuery, findExclusions } from './exclusions.ts'
-import { findEverMembers } from './family-changes.ts'
+import { type Exclusion, type ExclusionQuery, findExclusions } from './aid/exclusions.ts'
+import { findEverMembers } from './keluarga/family-changes.ts'
 
 /** An exclusion as it bars one person or one family. */
 export interface Barred extends Exclusion {

@@ -5,12 +5,12 @@ import { inRegency } from '../../platform/db/citus.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
-import { DWELLING } from '../../core/penduduk/rumah.ts'
+import { DWELLING } from '../../core/penduduk/hunian/rumah.ts'
 import { findVersionsBulk } from '../../core/penduduk/open-individu.ts'
 import { type Mark, type RuleFact, hasNik, listChangedFacts } from '../../core/penduduk/ubahan/ubahan.ts'
 import { FACT_NAMES, tellFact } from './tell-facts.ts'
 import { NO_SCHOOL } from './sekolah.ts'
-import { listKriteria } from '../../core/penduduk/readable-kriteria.ts'
+import { listKriteria } from '../../core/penduduk/protection/readable-kriteria.ts'
 
 type Change = Pick<Mark, 'ubahan_id' | 'individu_id' | 'keluarga_id' | 'versi'>
 type Value = string | number | boolean | string[] | null | undefined

@@ -1,6 +1,6 @@
 import { sayCode } from '../../platform/lib/language.ts'
-import { CODE_WORDS } from '../../core/penduduk/code-tables.ts'
-import { HUBUNGAN } from '../../core/penduduk/keluarga.ts'
+import { CODE_WORDS } from '../../core/penduduk/cells/code-tables.ts'
+import { HUBUNGAN } from '../../core/penduduk/keluarga/keluarga.ts'
 import type { FindChoices } from '../../core/perkara/look.ts'
 
 /** The SIAK codes of a column, as words to choose from. */

@@ -8,13 +8,13 @@ import type { IndividuFakta, Sumber } from '../../core/penduduk/individu.ts'
 import { findFakta, findFaktaRiwayat, lockIndividu } from '../../core/penduduk/open-individu.ts'
 import { defineOfficeAct } from '../../core/perkara/act.ts'
 import { Kata, Tanggal, Uuid } from '../../core/perkara/fields.ts'
-import { NEIGHBOURS } from './case-team.ts'
+import { NEIGHBOURS } from './protection/case-team.ts'
 import { findPerson } from './open-person.ts'
-import { recordPeristiwa } from './peristiwa-penting.ts'
-import { requirePast } from './require-past.ts'
+import { recordPeristiwa } from './events/peristiwa-penting.ts'
+import { requirePast } from './events/require-past.ts'
 import { isMissing } from './tell-facts.ts'
-import { PROTECTION_FIELDS, Tersegel } from '../../core/perkara/protection-wish.ts'
-import { requireOffered, storeProtected } from './offer-protection.ts'
+import { PROTECTION_FIELDS, Tersegel } from '../../core/perkara/protection/protection-wish.ts'
+import { requireOffered, storeProtected } from './protection/offer-protection.ts'
 
 const Text = Type.String({ minLength: 1, maxLength: 200, pattern: '\\S' })
 const codes = (maximum: number) => Type.Integer({ minimum: 1, maximum })

@@ -2,9 +2,9 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { expectedBirth } from '../../core/penduduk/kehamilan.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
-import { findKematian } from '../../core/penduduk/record-kematian.ts'
+import { findKematian } from '../../core/penduduk/kematian/record-kematian.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { findAway, findPeristiwa, type Peristiwa } from './peristiwa-penting.ts'
+import { findAway, findPeristiwa, type Peristiwa } from './events/peristiwa-penting.ts'
 import { shownName } from '../../core/penduduk/individu.ts'
 
 interface Member {

@@ -2,7 +2,7 @@ import { type Static, Type } from 'typebox'
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { findSeorangBulk } from '../../core/penduduk/merged-store.ts'
-import { carryOwed } from './carry-places.ts'
+import { carryOwed } from './pindah/carry-places.ts'
 import { arrivedIdOf } from '../../core/penduduk/leavers.ts'
 
 /** What the job of moves gets when somebody is restored: the regency, the person, and the family that was examined. */

@@ -5,7 +5,7 @@ import { findFakta } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Cell, Section } from '../../core/perkara/look.ts'
 import { correctIndividu } from './correct-individu.ts'
-import { recordDisabilitas, recordKehamilan } from './life-events.ts'
+import { recordDisabilitas, recordKehamilan } from './events/life-events.ts'
 import { findRecord } from './open-person.ts'
 import { findMissing } from './tell-facts.ts'
 

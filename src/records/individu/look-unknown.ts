@@ -2,7 +2,7 @@ import type { Act } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../platform/audit/keperluan.ts'
 import { say } from '../../platform/lib/language.ts'
-import { findAlike } from '../../core/penduduk/find-alike.ts'
+import { findAlike } from '../../core/penduduk/search/find-alike.ts'
 import type { Choice, Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
 

@@ -1,4 +1,4 @@
-import { CODE_WORDS } from '../../core/penduduk/code-tables.ts'
+import { CODE_WORDS } from '../../core/penduduk/cells/code-tables.ts'
 import { findWords, say, sayCode } from '../../platform/lib/language.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'

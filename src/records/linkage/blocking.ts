@@ -1,6 +1,6 @@
 import { type Aturan, aturanKey, slotsOf } from './features.ts'
-import type { DataPadan } from './records.ts'
-import { toShared } from './vocabulary.ts'
+import type { DataPadan } from './columns/records.ts'
+import { toShared } from './columns/vocabulary.ts'
 
 /**
  * Records sorted by a rule's key. A block (blok) contains the records with the same key. A record may be in several

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { chooseAmbang, findPrior, scoreAll, scoreOf } from './threshold.ts'
+import { chooseAmbang, findPrior, scoreAll, scoreOf } from './training/threshold.ts'
 import { assignLinks, clusterDuplicates } from './clusters.ts'
 
 const tautan = (edges: readonly (readonly [number, number, number])[]) => ({

@@ -1,6 +1,6 @@
 import { type Ciri, keyOf } from './features.ts'
-import type { DataPadan } from './records.ts'
-import { mixKeys } from './vocabulary.ts'
+import type { DataPadan } from './columns/records.ts'
+import { mixKeys } from './columns/vocabulary.ts'
 
 const BITS = 19
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import { parquetWriteBuffer } from 'hyparquet-writer'
-import { collect } from './column-for-test.ts'
+import { collect } from './columns/column-for-test.ts'
 import { readBaris, readSetPadan, SetFault } from './data-set.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'setara-set-'))

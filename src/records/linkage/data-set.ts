@@ -2,9 +2,9 @@ import { createReadStream, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { createGunzip } from 'node:zlib'
 import { parquetReadObjects } from 'hyparquet'
-import { detectEncoding } from '../../platform/lib/formats/csv-file.ts'
-import { CsvSplitter } from '../../platform/lib/formats/csv-splitter.ts'
-import { JENIS, type Jenis, type Column } from './field-kinds.ts'
+import { detectEncoding } from '../../platform/lib/formats/csv/csv-file.ts'
+import { CsvSplitter } from '../../platform/lib/formats/csv/csv-splitter.ts'
+import { JENIS, type Jenis, type Column } from './columns/field-kinds.ts'
 
 /** Files to link, and where the true matches are given (data/README.md, "Linkage sets"). */
 export interface SetPadan {

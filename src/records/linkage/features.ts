@@ -1,8 +1,8 @@
-import { type DataPadan, dictionaryOf } from './records.ts'
-import type { Jenis } from './field-kinds.ts'
-import type { DictionaryView } from './value-dictionary.ts'
-import { hashBytes, mixKeys } from './vocabulary.ts'
-import type { Pasangan } from './comparators.ts'
+import { type DataPadan, dictionaryOf } from './columns/records.ts'
+import type { Jenis } from './columns/field-kinds.ts'
+import type { DictionaryView } from './columns/value-dictionary.ts'
+import { hashBytes, mixKeys } from './columns/vocabulary.ts'
+import type { Pasangan } from './compare/comparators.ts'
 
 /**
  * A feature (ciri) that two records of one person probably share: a whole value or a part of it. Records are compared

@@ -1,6 +1,6 @@
-import { createRandom, type DataPadan } from './records.ts'
-import type { Pasangan } from './comparators.ts'
-import type { TrainingPairs } from './sample.ts'
+import { createRandom, type DataPadan } from './columns/records.ts'
+import type { Pasangan } from './compare/comparators.ts'
+import type { TrainingPairs } from './training/sample.ts'
 
 /** With a smaller share of swapped pairs, two columns count as separate things. */
 const LEAST_SHARE = 0.002

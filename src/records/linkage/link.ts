@@ -1,15 +1,15 @@
 import { availableParallelism } from 'node:os'
 import { sum, sumBy } from '../../platform/lib/sum.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
-import { type Bukti, chooseAmbang, findPrior, type Prior, scoreAll } from './threshold.ts'
-import { countAllPairs, type DataPadan } from './records.ts'
-import { kelompokOf, type NumberColumn } from './encode.ts'
+import { type Bukti, chooseAmbang, findPrior, type Prior, scoreAll } from './training/threshold.ts'
+import { countAllPairs, type DataPadan } from './columns/records.ts'
+import { kelompokOf, type NumberColumn } from './columns/encode.ts'
 import { assignLinks, clusterDuplicates, type Links } from './clusters.ts'
-import { WorkerPool } from './worker-pool.ts'
-import { concat, preparedOf, trainModel } from './train-model.ts'
+import { WorkerPool } from './workers/worker-pool.ts'
+import { concat, preparedOf, trainModel } from './training/train-model.ts'
 import { ModelFault, type ModelPadan } from './model.ts'
 import type { SetPadan } from './data-set.ts'
-import type { Prepared } from './task.ts'
+import type { Prepared } from './workers/task.ts'
 
 /** The result of a run. If the true persons were read, they are included unchanged. */
 export interface LinkResult extends Links {

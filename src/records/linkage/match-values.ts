@@ -1,4 +1,4 @@
-import { Vocabulary, type VocabularyView } from './vocabulary.ts'
+import { Vocabulary, type VocabularyView } from './columns/vocabulary.ts'
 
 /** The numbers of texts in a vocabulary. Unknown texts are left out. */
 export function findValues(view: VocabularyView, texts: readonly string[]): ReadonlyMap<string, number> {

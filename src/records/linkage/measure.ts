@@ -1,5 +1,5 @@
 import { aturanKey, createCiriList, slotsOf, type Aturan } from './features.ts'
-import type { DataPadan } from './records.ts'
+import type { DataPadan } from './columns/records.ts'
 import type { LinkResult } from './link.ts'
 
 /** Quality of a run, measured against the true persons. Shares are not rounded; `threshold` is in bits. */

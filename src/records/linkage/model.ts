@@ -1,10 +1,10 @@
-import type { Prior } from './threshold.ts'
-import type { WeightTable } from './em.ts'
-import { createBobot, type Parameter } from './em.ts'
-import type { Frequencies } from './frequency.ts'
-import { JENIS, type Jenis, type Column } from './field-kinds.ts'
-import type { Pasangan } from './comparators.ts'
-import { TARAF, tarafName } from './levels.ts'
+import type { Prior } from './training/threshold.ts'
+import type { WeightTable } from './training/em.ts'
+import { createBobot, type Parameter } from './training/em.ts'
+import type { Frequencies } from './columns/frequency.ts'
+import { JENIS, type Jenis, type Column } from './columns/field-kinds.ts'
+import type { Pasangan } from './compare/comparators.ts'
+import { TARAF, tarafName } from './compare/levels.ts'
 
 export const VERSI_MODEL = 2
 

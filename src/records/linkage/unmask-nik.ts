@@ -3,9 +3,9 @@ import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
 import { fitsMask, isMasked } from '../../platform/lib/nik.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
-import { findKeluargaOfCards } from '../../core/penduduk/keluarga-store.ts'
+import { findKeluargaOfCards } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
-import { findMeant } from './judge-name.ts'
+import { findMeant } from './compare/judge-name.ts'
 
 interface Written {
   nik: string

@@ -1,19 +1,19 @@
 import { type Feature, withActs } from '../../core/perkara/declare-feature.ts'
 import { IDLE_JOB } from '../../intake/impor/take-back/close-opened.ts'
-import { acceptDifference } from './accept-difference.ts'
-import { takeDaftarPadan } from './daftar-padan.ts'
-import { lookBerkasPadan } from './look-berkas-padan.ts'
-import { lookPerbaikan } from './look-perbaikan.ts'
-import { closePerbaikan, openPerbaikan } from './open-perbaikan.ts'
+import { acceptDifference } from './perbaikan/accept-difference.ts'
+import { takeDaftarPadan } from './berkas/daftar-padan.ts'
+import { lookBerkasPadan } from './berkas/look-berkas-padan.ts'
+import { lookPerbaikan } from './perbaikan/look-perbaikan.ts'
+import { closePerbaikan, openPerbaikan } from './perbaikan/open-perbaikan.ts'
 import { runIdle } from './pemadanan-jobs.ts'
-import { referDesa } from './refer-desa.ts'
-import { recordBerkasPadan } from './record-berkas-padan.ts'
-import { recordJawabanDukcapil, repairIndividu } from './repair-individu.ts'
-import { settleKematian, tellKematian } from './settle-kematian.ts'
+import { referDesa } from './without-nik/refer-desa.ts'
+import { recordBerkasPadan } from './berkas/record-berkas-padan.ts'
+import { recordJawabanDukcapil, repairIndividu } from './perbaikan/repair-individu.ts'
+import { settleKematian, tellKematian } from './kematian/settle-kematian.ts'
 import { perbaikan } from './steps.ts'
-import { exportDaftarPadan } from './export-padan.ts'
+import { exportDaftarPadan } from './berkas/export-padan.ts'
 import { runTakeBack } from '../../core/perkara/unggahan/take-back-file.ts'
-import { planPadan, TAKE_BACK_JOB, takeBackPadan } from './take-back-padan.ts'
+import { planPadan, TAKE_BACK_JOB, takeBackPadan } from './berkas/take-back-padan.ts'
 
 /** The acts on a difference between the register and the civil registry. */
 const PERBAIKAN = {
@@ -41,7 +41,7 @@ export const feature: Feature = {
     },
   }),
   routes: async () => {
-    const { dukcapilRoutes } = await import('./dukcapil-routes.ts')
+    const { dukcapilRoutes } = await import('./dukcapil/dukcapil-routes.ts')
     return ({ db, keystore }) => [dukcapilRoutes({ db, keystore })]
   },
 }

@@ -4,9 +4,9 @@ import { say } from '../../platform/lib/language.ts'
 import { findAkar } from '../../core/penduduk/merged-store.ts'
 import type { Section } from '../../core/perkara/look.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
-import { OLD_SOURCE } from './old-codes.ts'
+import { OLD_SOURCE } from './berkas/old-codes.ts'
 import type { PadanColumn, StatusPadan } from './pemadanan.ts'
-import { tellKematian } from './settle-kematian.ts'
+import { tellKematian } from './kematian/settle-kematian.ts'
 
 /**
  * Roles that need the answer for a repair or a decision. People who visit or interview must not be influenced by it.

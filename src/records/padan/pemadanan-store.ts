@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { isWellFormed } from '../../platform/lib/nik.ts'
-import { findNoKkBulk } from '../../core/penduduk/keluarga-store.ts'
+import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import type { OrangPadan } from './pemadanan.ts'

@@ -2,10 +2,10 @@ import type { Act } from '../../platform/audit/act.ts'
 import { uuid7, uuidFrom } from '../../platform/lib/uuid.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
-import { followKematian } from './follow-kematian.ts'
+import { followKematian } from './kematian/follow-kematian.ts'
 import { openRujukan, referUsulan } from '../../intake/rujukan/open-rujukan.ts'
 import { findProtected } from '../../intake/impor/take-back/find-kept.ts'
-import { closePerbaikan, openPerbaikan } from './open-perbaikan.ts'
+import { closePerbaikan, openPerbaikan } from './perbaikan/open-perbaikan.ts'
 import {
   closeAnomali,
   insertPemadanan,
@@ -22,8 +22,8 @@ import {
   findUnattended,
   findUnreferred,
   lockPerbaikan,
-} from './perbaikan-store.ts'
-import { endRujukan } from './record-nik.ts'
+} from './perbaikan/perbaikan-store.ts'
+import { endRujukan } from './without-nik/record-nik.ts'
 import { DIFFERING_ANSWERS } from './tasks.ts'
 import { hasKeptIdentity } from '../../core/penduduk/identitas-penerima.ts'
 

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { OLD_SOURCE } from './old-codes.ts'
+import { OLD_SOURCE } from './berkas/old-codes.ts'
 import type { Counts } from './round-store.ts'
 import type { DifferingAnswer } from './tasks.ts'
 

@@ -1,5 +1,5 @@
 import { defineKind } from '../../core/perkara/steps.ts'
-import { readPerbaikan } from './perbaikan-store.ts'
+import { readPerbaikan } from './perbaikan/perbaikan-store.ts'
 import { DIFFERING_ANSWERS, TUGAS_PADAN } from './tasks.ts'
 
 const SISTEM = { sistem: 'sistem' } as const

@@ -1,5 +1,5 @@
 import { isFakta, isSmall, type KolomPerubahan } from './kolom.ts'
-import { hasWish, type ProtectionWish } from '../../platform/lib/form/protection-question.ts'
+import { hasWish, type ProtectionWish } from '../../core/form/protection-question.ts'
 
 /** One fact of a person: settled in the village, by the Dinas Sosial, or unseen by the village. */
 export const FACT_BRANCHES = ['desa', 'langsung', 'khusus'] as const

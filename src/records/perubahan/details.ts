@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import { type Static, Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
 import { getSubjectKey, openedSubjectKey } from '../../platform/keys/keys-store.ts'
-import { KRITERIA_262 } from '../../core/penduduk/keluarga.ts'
+import { KRITERIA_262 } from '../../core/penduduk/keluarga/keluarga.ts'
 import { KodeDesa } from '../../core/perkara/fields.ts'
 import type { KolomPerubahan } from './kolom.ts'
 

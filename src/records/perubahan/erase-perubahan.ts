@@ -7,7 +7,7 @@ import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { Kata } from '../../core/perkara/fields.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { findLosses } from '../individu/erasure/find-losses.ts'
-import { eraseIndividu } from '../individu/erase-individu.ts'
+import { eraseIndividu } from '../individu/erasure/erase-individu.ts'
 import { FOLLOW_JOB, perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
 

@@ -14,7 +14,7 @@ import { checkPerubahan, grantPerubahan, settlePerubahan } from './settle-peruba
 import { FOLLOW_JOB } from './steps.ts'
 import { startPerubahan, submitPerubahan } from './submit-perubahan.ts'
 import { PASS_JOB, passOnPerubahan, runPassOn } from './pass-on.ts'
-import { WISH_JOB } from '../../core/perkara/pass-wish.ts'
+import { WISH_JOB } from '../../core/perkara/protection/pass-wish.ts'
 import { openWishCase } from './open-wish.ts'
 
 /** The acts on a correction of somebody's data. */

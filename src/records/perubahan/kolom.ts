@@ -1,4 +1,4 @@
-import { wordKey } from '../../core/penduduk/cell.ts'
+import { wordKey } from '../../core/penduduk/cells/cell.ts'
 import {
   CODE_WORDS,
   educationReader,
@@ -6,7 +6,7 @@ import {
   marriageReader,
   occupationReader,
   type Reader,
-} from '../../core/penduduk/code-tables.ts'
+} from '../../core/penduduk/cells/code-tables.ts'
 import { readTypedPhone } from '../../platform/lib/phone-number.ts'
 import { readBirth } from '../../platform/lib/text/typed-birth.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'

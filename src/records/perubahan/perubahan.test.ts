@@ -11,9 +11,9 @@ import {
   type OfficerName,
 } from '../../../test/support/regency.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
-import { joinKeluarga } from '../individu/change-keluarga.ts'
+import { joinKeluarga } from '../individu/keluarga/change-keluarga.ts'
 import { correctIndividu } from '../individu/correct-individu.ts'
-import { sealIndividu } from '../individu/seal-individu.ts'
+import { sealIndividu } from '../individu/protection/seal-individu.ts'
 import { decideKeberatan, reviewKeberatan } from '../../oversight/keberatan/decide-keberatan.ts'
 import { submitKeberatan } from '../../oversight/keberatan/submit-keberatan.ts'
 import { followPhone, PHONE_JOB } from '../../core/kabar/follow-phone.ts'

@@ -15,10 +15,10 @@ import { isFakta, isSmall, readNilai } from './kolom.ts'
 import { readAddress, readChanges } from './read-back.ts'
 import { perubahan } from './steps.ts'
 import { admitChosen, getSubject, WHO } from './subject.ts'
-import { findWish, PROTECTION_FIELDS } from '../../core/perkara/protection-wish.ts'
-import { requireOffered } from '../individu/offer-protection.ts'
+import { findWish, PROTECTION_FIELDS } from '../../core/perkara/protection/protection-wish.ts'
+import { requireOffered } from '../individu/protection/offer-protection.ts'
 import { storeAsked } from './store-asked.ts'
-import type { ProtectionWish } from '../../platform/lib/form/protection-question.ts'
+import type { ProtectionWish } from '../../core/form/protection-question.ts'
 
 /** How the officer made sure, and what is stored. Without `nilai` it is what the person asked for. */
 const CHANGE = {

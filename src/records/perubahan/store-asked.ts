@@ -1,11 +1,11 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { isSecret } from '../../platform/lib/form/protection-question.ts'
+import { isSecret } from '../../core/form/protection-question.ts'
 import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'
 import type { Perkara } from '../../core/perkara/perkara-store.ts'
-import { type Answered, storeProtected } from '../individu/offer-protection.ts'
+import { type Answered, storeProtected } from '../individu/protection/offer-protection.ts'
 import type { Person } from '../individu/open-person.ts'
 import { openWish, type Perubahan, saveResult } from './details.ts'
 

@@ -24,7 +24,7 @@ const TARGET_DESIL = 4
 
 /**
  * Calculates the decision of a month for one regency and a few people, as described in docs/panduan/penetapan.md. It is an
- * independent implementation to check the SQL for millions of people (src/benefits/penetapan/facts.ts, lines.ts).
+ * independent implementation to check the SQL for millions of people (src/benefits/penetapan/facts/facts.ts, lines.ts).
  */
 export function determine(populasi: Populasi, condition: Condition): Butir[] {
   const { people, personOf } = foldRecords(populasi)

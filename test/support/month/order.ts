@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { MAX_WAIT } from '../../../src/benefits/program/facts-sql.ts'
+import { MAX_WAIT } from '../../../src/benefits/program/facts/facts-sql.ts'
 import { addPeriode, nextPeriode } from '../../../src/core/periode/periode.ts'
 import { compareText, type Desil, type Hunian, type Orang } from './facts.ts'
 

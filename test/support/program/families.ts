@@ -2,7 +2,7 @@ import { insertRows } from '../../../src/platform/db/insert-rows.ts'
 import type { Tx } from '../../../src/platform/db/transaction.ts'
 import type { Keystore } from '../../../src/platform/keys/keys.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
-import { sealRentan } from '../../../src/core/penduduk/rentan.ts'
+import { sealRentan } from '../../../src/core/penduduk/protection/rentan.ts'
 
 /** The month in which the families are asked about. */
 export const PERIODE = '2026-11'

@@ -1,7 +1,7 @@
 // Plays a month with the programmes of its own folder and prints what came out. Started by test/flow/new-program.long.test.ts.
 import { lookPenetapan } from '../../../src/benefits/penetapan/look-penetapan.ts'
 import { runAngka } from '../../../src/channels/open/angka/angka-jobs.ts'
-import { runPreview } from '../../../src/benefits/penetapan/preview-month.ts'
+import { runPreview } from '../../../src/benefits/penetapan/preview/preview-month.ts'
 import { openCase } from '../browser.ts'
 import { caseWeb } from '../case-web.ts'
 import { createCase, handAtOffice } from '../cases.ts'

@@ -1,7 +1,7 @@
 import type { Keystore } from '../../../src/platform/keys/keys.ts'
 import { ANSWERS_WITHOUT_NIK } from '../../../src/records/padan/pemadanan.ts'
 import { codesWhere, NEWS } from '../../../src/core/kabar/kabar-rules.ts'
-import { openRentan } from '../../../src/core/penduduk/rentan.ts'
+import { openRentan } from '../../../src/core/penduduk/protection/rentan.ts'
 import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { bytesOf, dayOf, type Rows } from './rows.ts'
 import { openAmounts } from '../../../src/core/kepesertaan/hak/sealed-amount.ts'

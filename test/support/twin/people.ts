@@ -1,13 +1,13 @@
-import { HUBUNGAN } from '../../../src/core/penduduk/keluarga.ts'
+import { HUBUNGAN } from '../../../src/core/penduduk/keluarga/keluarga.ts'
 import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts'
-import { addAnggotaBulk, createKeluargaBulk } from '../../../src/core/penduduk/keluarga-store.ts'
+import { addAnggotaBulk, createKeluargaBulk } from '../../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
-import { sealIndividu } from '../../../src/records/individu/seal-individu.ts'
+import { sealIndividu } from '../../../src/records/individu/protection/seal-individu.ts'
 import { sendOffice } from '../cases.ts'
 import { orang } from '../people.ts'
 import { act, actor, DESA, type Regency } from '../regency.ts'
 import { runPindah } from '../../../src/benefits/pbi/move-insured.ts'
-import { answerPindah, sendPindah } from '../../../src/records/individu/move-regency.ts'
+import { answerPindah, sendPindah } from '../../../src/records/individu/pindah/move-regency.ts'
 
 /** What somebody who looks for a person can know of her. */
 export interface Sought {

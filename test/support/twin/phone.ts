@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { API, type Daftar, type Ponsel } from '../../../src/channels/lapangan/protocol.ts'
+import { API, type Daftar, type Ponsel } from '../../../src/fieldwork/kiriman/protocol.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { DESA } from '../regency.ts'
 import type { Twins } from './twins.ts'

@@ -1,5 +1,5 @@
 import type { InjectOptions, LightMyRequestResponse } from 'fastify'
-import { openTableFile, sourceOf } from '../../../src/platform/lib/formats/table-file.ts'
+import { openTableFile, sourceOf } from '../../../src/platform/lib/formats/table/table-file.ts'
 import { createKeystoreForTest } from '../keystore.ts'
 import { readBoldText, readPlainText } from '../pdf-text.ts'
 import { liveAndVanish, liveHistory, TODAY } from './history.ts'

@@ -1,6 +1,6 @@
 import { findBundles } from '../../../src/benefits/pembayaran/catatan/catatan-store.ts'
 import { addDays } from '../../../src/platform/lib/date.ts'
-import { PINDAH_JOB } from '../../../src/records/individu/move-regency.ts'
+import { PINDAH_JOB } from '../../../src/records/individu/pindah/move-regency.ts'
 import { IZIN } from '../mitra.ts'
 import { act } from '../regency.ts'
 import { type Office, officersOf, signIn } from './office.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { HUBUNGAN } from '../../../src/core/penduduk/keluarga.ts'
+import { HUBUNGAN } from '../../../src/core/penduduk/keluarga/keluarga.ts'
 import { addPeriode } from '../../../src/core/periode/wib.ts'
 import { WELL_OFF } from '../cases.ts'
 import { handLetter, signLetter } from '../kelayakan.ts'

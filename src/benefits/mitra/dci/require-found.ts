@@ -1,5 +1,5 @@
 import type { ActDeps } from '../../../platform/audit/act.ts'
-import { requireLogged } from '../../../oversight/log/require-logged.ts'
+import { requireLogged } from '../../log/require-logged.ts'
 import type { Found } from './find-people.ts'
 
 /** Before a message leaves: the places in the villages of those whom it names must match the public log. Problem log.selisih. */

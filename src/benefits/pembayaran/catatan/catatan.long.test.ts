@@ -18,7 +18,7 @@ import { act, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../tes
 import { createRegisterDesk } from '../../../../test/support/register-files.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { findSurat } from '../../../channels/office/kabar/surat.ts'
-import { handTiket } from '../../../core/perkara/tiket.ts'
+import { handTiket } from '../../../core/perkara/citizen/tiket.ts'
 import { findInsured } from '../../pbi/tempat.ts'
 import { reportDeath } from '../../../../test/support/kematian.ts'
 import { insertCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'

@@ -10,7 +10,7 @@ import { enqueueRecipients } from '../../../intake/impor/register/list-recipient
 import { openStops, resumeStops } from '../../kelayakan/catatan-berhenti.ts'
 import { BPJS_JOB } from '../../pbi/judge-pbi.ts'
 import { enqueueAwaiting } from '../../pbi/pbi-jobs.ts'
-import { seatPeserta } from '../../pbi/record-peserta.ts'
+import { seatPeserta } from '../../pbi/peserta/record-peserta.ts'
 import { type Catatan, findDecided, insertPutusan, withRefused } from './catatan-store.ts'
 import { findChanges, followsPeople } from './find-changes.ts'
 import { findChosen } from './find-chosen.ts'

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findListed } from '../../../core/penduduk/list-individu.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { isUnderAge } from '../../../core/penduduk/penerima.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { inRegency } from '../../../platform/db/citus.ts'

@@ -1,10 +1,10 @@
-import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
 import { tellPlaces } from '../../../core/perkara/tell-table.ts'
 import { FAILED } from '../keadaan.ts'
-import type { PaymentRow } from '../read-payments.ts'
+import type { PaymentRow } from './read-payments.ts'
 import { askAboutCells, CONTRADICTION, REPLACEMENT } from './ask-rows.ts'
 import type { Named } from './read-remarks.ts'
 

@@ -2,7 +2,7 @@ import {
   askQuestion,
   type TableAnswers,
   type TableQuestion,
-} from '../../../platform/lib/formats/table-question.ts'
+} from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'

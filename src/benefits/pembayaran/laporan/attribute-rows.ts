@@ -1,9 +1,15 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import { regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
-import { choosePayees } from '../choose-payee.ts'
-import { findListedHomes, findRecipients, findServed, type Recipient, whoseOf } from '../find-recipients.ts'
-import type { PaymentRow } from '../read-payments.ts'
+import { choosePayees } from '../payees/choose-payee.ts'
+import {
+  findListedHomes,
+  findRecipients,
+  findServed,
+  type Recipient,
+  whoseOf,
+} from '../payees/find-recipients.ts'
+import type { PaymentRow } from './read-payments.ts'
 import { findFormer } from './find-former.ts'
 import { findSigned } from './find-signed.ts'
 import { findStrangers } from './find-strangers.ts'

@@ -3,9 +3,9 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { findMonthsLines } from '../../../core/kepesertaan/hak/entries.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
 import { addPeriode } from '../../../core/periode/wib.ts'
-import { findPeople, type Recipient } from '../find-recipients.ts'
-import type { PaymentRow } from '../read-payments.ts'
-import { listRowMonths } from '../row-months.ts'
+import { findPeople, type Recipient } from '../payees/find-recipients.ts'
+import type { PaymentRow } from './read-payments.ts'
+import { listRowMonths } from '../list/row-months.ts'
 
 type Holders = ReadonlyMap<string, readonly Recipient[]>
 

@@ -1,9 +1,9 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
-import type { Recipient } from '../find-recipients.ts'
-import type { PaymentRow } from '../read-payments.ts'
+import type { Recipient } from '../payees/find-recipients.ts'
+import type { PaymentRow } from './read-payments.ts'
 
 interface Collected {
   row: Pick<PaymentRow, 'pengambil' | 'tanggal'>

@@ -21,17 +21,17 @@ import {
 } from '../../../../test/support/regency.ts'
 import { sendTable } from '../../../../test/support/table-form.ts'
 import { moveAway } from '../../../../test/support/twin/people.ts'
-import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
+import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
-import { compareWhole, reportsOf } from '../../../oversight/log/require-logged.ts'
-import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { compareWhole, reportsOf } from '../../log/require-logged.ts'
+import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 import { findPayments, findReplaced } from '../payment-store.ts'
 import { getOwnScheme } from '../reconcile/decide-findings.ts'
 import { unkeyedIdOf } from './match-stored.ts'
 import { findCollectors, recordCash, type Tick } from './record-cash.ts'
 import { findStanding } from '../../../core/kepesertaan/laporan-batal.ts'
 import { encryptStored } from '../../../records/individu/encrypt-stored.ts'
-import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
+import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

@@ -1,10 +1,10 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
-import type { TableChoice } from '../../../platform/lib/formats/table-question.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import type { TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
 import { type Anggaran, listAnggaran, listRounds, regencyOfCode } from '../../../core/kepesertaan/anggaran.ts'
 import { programFinder } from '../../program/find-program.ts'
 import { FOR_PEOPLE, nameOfProgram, SERVED } from '../../program/load-programs.ts'
-import { type Period, readPeriod } from '../read-period.ts'
+import { type Period, readPeriod } from './read-period.ts'
 
 /** The programmes that a sender's file may name. */
 export interface Programs {

@@ -5,7 +5,7 @@ import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { seesProtected } from '../../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
-import type { TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import type { TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { refuseRows, wrongTable } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
 import type { RowPlace } from '../../../core/table/table-gather.ts'
@@ -17,7 +17,7 @@ import {
   paymentTable,
   readPayments,
   type ReadPayments,
-} from '../read-payments.ts'
+} from './read-payments.ts'
 import { listImplied } from './apply-remarks.ts'
 import {
   askCorrection,

@@ -1,4 +1,4 @@
-import type { StoredReport } from '../stored-reports.ts'
+import type { StoredReport } from '../laporan/stored-reports.ts'
 
 /** In rupiah, for a line or a sum of lines: owed + excess = paid + outstanding + cancelled. */
 export interface Amounts {

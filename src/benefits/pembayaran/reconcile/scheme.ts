@@ -6,8 +6,8 @@ import {
   listRounds,
   regencyOfCode,
 } from '../../../core/kepesertaan/anggaran.ts'
-import { ownKabkota } from '../../../core/perkara/usul-store.ts'
-import { listPeriod } from '../../penetapan/owed-months.ts'
+import { ownKabkota } from '../../../core/perkara/approval/usul-store.ts'
+import { listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { isDecidedMonthly, SERVED } from '../../program/load-programs.ts'
 
 /** A programme in one regency, whether a file or a form declares it. */

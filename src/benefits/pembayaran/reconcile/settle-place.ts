@@ -1,6 +1,6 @@
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { listMonthsFrom } from '../../penetapan/owed-months.ts'
-import { byTime, shareOf, type StoredReport } from '../stored-reports.ts'
+import { listMonthsFrom } from '../../penetapan/owed/owed-months.ts'
+import { byTime, shareOf, type StoredReport } from '../laporan/stored-reports.ts'
 import { movesMoney, partOf, settle, takeRefunds } from '../susulan/settle.ts'
 import type { Period } from './book.ts'
 import type { Place } from './find-places.ts'

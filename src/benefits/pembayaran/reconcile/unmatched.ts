@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { StoredReport } from '../stored-reports.ts'
+import type { StoredReport } from '../laporan/stored-reports.ts'
 import type { Book } from './book.ts'
 import type { Place } from './find-places.ts'
 import { settlePlace } from './settle-place.ts'

@@ -1,8 +1,8 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { sql } from 'kysely'
 import type { Cut, Entry } from '../../../core/kepesertaan/hak/entries.ts'
-import type { ListAsk } from '../recipients.ts'
-import { findDownloads } from '../download-store.ts'
+import type { ListAsk } from '../payees/recipients.ts'
+import { findDownloads } from '../list/download-store.ts'
 import { findPlaces } from '../held-places.ts'
 
 /** A round of recorded aid that a download has read, or is reading. */

@@ -13,11 +13,11 @@ import { readSheets } from '../../../../test/support/sheets.ts'
 import { textOf } from '../../../../test/support/visitor.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { determineMonth } from '../../penetapan/determine-month.ts'
+import { determineMonth } from '../../penetapan/month/determine-month.ts'
 import { recordKuota } from '../../penetapan/record-kuota.ts'
-import { recordPembayaran } from '../record-pembayaran.ts'
+import { recordPembayaran } from '../laporan/record-pembayaran.ts'
 import { findBalances } from './balance.ts'
-import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

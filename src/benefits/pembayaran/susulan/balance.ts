@@ -4,12 +4,12 @@ import { byIdsSql } from '../../../platform/db/by-ids.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { heldSql, type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'
-import { listOwedMonths, listPeriod } from '../../penetapan/owed-months.ts'
+import { listOwedMonths, listPeriod } from '../../penetapan/owed/owed-months.ts'
 import { findLastRound } from './arrears-list.ts'
 import { type Claim, settleClaims } from './claims.ts'
 import type { Priced } from './settle.ts'
 import { type StoredArrear, findArrears } from './susulan-store.ts'
-import { entryIn, markTopUps, pricePeriod } from '../../penetapan/period-price.ts'
+import { entryIn, markTopUps, pricePeriod } from '../../penetapan/owed/period-price.ts'
 
 /**
  * One place in one period of its programme, in rupiah: owed + excess = paid − returned + outstanding + cancelled.

@@ -3,9 +3,9 @@ import { worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
 import { type Cut, type Entry, holderOf, newestEntriesSql } from '../../../core/kepesertaan/hak/entries.ts'
 import type { Program } from '../../program/program.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
-import { readPrograms } from '../../program/published-store.ts'
-import { listMonthsFrom, MONTHS_IN, listPeriod } from '../../penetapan/owed-months.ts'
-import { byTime, readReports, shareOf, type StoredReport } from '../stored-reports.ts'
+import { readPrograms } from '../../program/publish/published-store.ts'
+import { listMonthsFrom, MONTHS_IN, listPeriod } from '../../penetapan/owed/owed-months.ts'
+import { byTime, readReports, shareOf, type StoredReport } from '../laporan/stored-reports.ts'
 import type { Payee } from './susulan-store.ts'
 import { findPeriodStates } from './whole-period.ts'
 import {
@@ -19,7 +19,7 @@ import {
   partOf,
   takeRefunds,
 } from './settle.ts'
-import { findHistories, pricePeriod } from '../../penetapan/period-price.ts'
+import { findHistories, pricePeriod } from '../../penetapan/owed/period-price.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 
 /** A month that a place is owed, with what was reported about its payment. */

@@ -6,7 +6,7 @@ import type { ArrearsList, StoredArrear } from './susulan-store.ts'
 import { type Claim, settleClaims } from './claims.ts'
 import { findGuardians } from '../../../core/kepesertaan/payee/guardians.ts'
 import type { Kuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
-import { isForPupils } from '../pupils.ts'
+import { isForPupils } from '../payees/pupils.ts'
 import { type Present, findPresent } from '../../../core/kepesertaan/payee/present-records.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 

@@ -3,11 +3,11 @@ import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { holderOf } from '../../../core/kepesertaan/hak/entries.ts'
 import { findFaktaPenerima } from '../../../core/penduduk/identitas-penerima.ts'
-import { findCards } from '../place-cards.ts'
-import { runAsSystem, requireLogged, SISTEM } from '../../../oversight/log/require-logged.ts'
-import type { ListAsk, Written, Recipient } from '../recipients.ts'
-import type { Mark } from '../mark.ts'
-import type { Sending } from '../send-list.ts'
+import { findCards } from '../payees/place-cards.ts'
+import { runAsSystem, requireLogged, SISTEM } from '../../log/require-logged.ts'
+import type { ListAsk, Written, Recipient } from '../payees/recipients.ts'
+import type { Mark } from '../list/mark.ts'
+import type { Sending } from '../list/send-list.ts'
 import {
   ARREARS_LISTS,
   type ArrearsList,

@@ -1,7 +1,7 @@
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { FAILED } from '../keadaan.ts'
-import { type StoredReport, wasMadeGood } from '../stored-reports.ts'
+import { type StoredReport, wasMadeGood } from '../laporan/stored-reports.ts'
 import type { StoredArrear } from './susulan-store.ts'
 
 /** One month's part of a payment report. */

@@ -22,22 +22,22 @@ import {
   runWithout,
   DESA,
 } from '../../../../test/support/regency.ts'
-import { answerPindah, sendPindah } from '../../../records/individu/move-regency.ts'
+import { answerPindah, sendPindah } from '../../../records/individu/pindah/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
-import { oweAlive } from '../../penetapan/owe-alive.ts'
+import { oweAlive } from '../../penetapan/owed/owe-alive.ts'
 import { recordKuota } from '../../penetapan/record-kuota.ts'
 import { runArrears } from './follow-arrears.ts'
 import { textOf } from '../../../../test/support/visitor.ts'
-import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 import { createFamily } from '../../../../test/support/jawaban.ts'
-import { recordPembayaran } from '../record-pembayaran.ts'
+import { recordPembayaran } from '../laporan/record-pembayaran.ts'
 import { arrivedIdOf } from '../../../core/penduduk/leavers.ts'
-import { tellKematian } from '../../../records/padan/settle-kematian.ts'
-import { joinKeluarga } from '../../../records/individu/change-keluarga.ts'
+import { tellKematian } from '../../../records/padan/kematian/settle-kematian.ts'
+import { joinKeluarga } from '../../../records/individu/keluarga/change-keluarga.ts'
 import { openAkses } from '../../../records/individu/akses.ts'
-import { issueKartu } from '../../../records/individu/kartu.ts'
+import { issueKartu } from '../../../records/individu/keluarga/kartu.ts'
 import { nomorSementara } from '../../../core/penduduk/individu.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { monthOf, nextPeriode, periodeOf } from '../../../core/periode/wib.ts'
 import { type Entry, type Cut, lineIn } from '../../../core/kepesertaan/hak/entries.ts'
 import type { StoredArrear } from './susulan-store.ts'
-import { listPeriod } from '../../penetapan/owed-months.ts'
+import { listPeriod } from '../../penetapan/owed/owed-months.ts'
 
 /** Another list of its quarter or year has paid an owed month, or a later one still may. */
 type PeriodState = 'paid' | 'open'

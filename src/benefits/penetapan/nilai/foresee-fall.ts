@@ -1,6 +1,6 @@
 import type { Program } from '../../program/program.ts'
-import type { Row } from '../../program/judge.ts'
-import { answerOf } from '../../program/answer.ts'
+import type { Row } from '../../program/rules/judge.ts'
+import { answerOf } from '../../program/rules/answer.ts'
 import type { HoldCause } from './settle-amount.ts'
 import { type MemberRow, priceMembers, isUnanswered, pickSealed, isSealed } from './members.ts'
 import type { Ended } from './ended-components.ts'

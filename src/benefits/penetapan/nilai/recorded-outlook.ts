@@ -6,7 +6,7 @@ import { periodeOf, addPeriode } from '../../../core/periode/wib.ts'
 import type { Outlook } from './foresee-fall.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { type Penerima, findPenerima } from '../../../core/penduduk/penerima.ts'
-import { readPrograms } from '../../program/published-store.ts'
+import { readPrograms } from '../../program/publish/published-store.ts'
 
 /** The national programmes that pay by components, and that none of these lists decides. */
 export function listRecorded({ luar, now }: Act, kode_kabkota: string, decided: readonly Cut[]): Cut[] {

@@ -3,10 +3,10 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { type Scope, peopleSql } from '../scope.ts'
 import type { Program } from '../../program/program.ts'
 import type { Receives } from '../../../core/kepesertaan/receives.ts'
-import { obstacleSql, countedSql, priceAnswers } from '../../program/answers-sql.ts'
-import { orderSql } from '../../program/rule-sql.ts'
+import { obstacleSql, countedSql, priceAnswers } from '../../program/rules/answers-sql.ts'
+import { orderSql } from '../../program/rules/rule-sql.ts'
 import { type Asker, askedPrograms } from '../recipients.ts'
-import { MAX_WAIT } from '../../program/facts-sql.ts'
+import { MAX_WAIT } from '../../program/facts/facts-sql.ts'
 import { FOR_PEOPLE } from '../../program/load-programs.ts'
 
 /** What a programme's rule says about a family or a person. */

@@ -8,7 +8,7 @@ import type { MonthRules, Listed } from '../programs.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { type Answer, findAnswers } from './answers.ts'
-import { readRegister } from '../read-register.ts'
+import { readRegister } from '../facts/read-register.ts'
 import { findHeldHeirs } from './held-heirs.ts'
 import { DTKS } from '../rule.ts'
 

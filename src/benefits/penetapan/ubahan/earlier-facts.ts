@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { type Mark, listChangedFacts, hasNik } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
-import { sealRentan } from '../../../core/penduduk/rentan.ts'
+import { sealRentan } from '../../../core/penduduk/protection/rentan.ts'
 import { periodeOf } from '../../../core/periode/wib.ts'
 
 /** A living person as they would stand without the open changes. */

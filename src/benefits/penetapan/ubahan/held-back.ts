@@ -10,9 +10,15 @@ import type { Shown } from './shown-store.ts'
 import { type Cut, type Entry, lineIn } from '../../../core/kepesertaan/hak/entries.ts'
 import { findRounds } from '../../../core/kepesertaan/hak/rounds.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import { findHistories, findTopUps, isFirstMonth, type PricedEntry, pricePeriod } from '../period-price.ts'
+import {
+  findHistories,
+  findTopUps,
+  isFirstMonth,
+  type PricedEntry,
+  pricePeriod,
+} from '../owed/period-price.ts'
 import { type Owed, oweArrears, worthOf } from '../../../core/kepesertaan/hak/arrears.ts'
-import { listOwedMonths, listMonths, listPeriod } from '../owed-months.ts'
+import { listOwedMonths, listMonths, listPeriod } from '../owed/owed-months.ts'
 import { monthOf } from '../../../core/periode/wib.ts'
 
 /** Keeps what this list does not give because these differences wait, and has them shown to a second officer. */

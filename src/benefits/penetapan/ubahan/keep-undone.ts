@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { isUndecidedSql } from '../../../core/penduduk/catatan-bantuan.ts'
-import { findSelfDeclared } from '../../../core/penduduk/bantahan-kematian.ts'
+import { findSelfDeclared } from '../../../core/penduduk/kematian/bantahan-kematian.ts'
 
 /**
  * A death or a merge that one officer has undone still holds in the facts, until a second confirms it. Not for whoever

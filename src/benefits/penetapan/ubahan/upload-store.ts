@@ -4,7 +4,7 @@ import { NASIONAL } from '../../../platform/audit/entry.ts'
 import { isUndecidedSql } from '../../../core/penduduk/catatan-bantuan.ts'
 import type { Mark } from '../../../core/penduduk/ubahan/ubahan.ts'
 import { findDeciles } from '../../../core/penduduk/ubahan/uploads.ts'
-import { findUsul } from '../../../core/perkara/usul-store.ts'
+import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
 
 /** A condition on `ubahan`: deciles that wait for the minister, or for the head. */
 export function waitsForSql({ luar }: Act, second: 'menteri' | 'kepala_opd'): RawBuilder<unknown> {

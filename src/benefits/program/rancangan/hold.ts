@@ -1,4 +1,4 @@
-import { type Numbers, numbersOf } from '../numbers.ts'
+import { type Numbers, numbersOf } from '../publish/numbers.ts'
 import type { Program } from '../program.ts'
 import { findNumber, type PublishedNumber } from './file-numbers.ts'
 import type { Note, Rancangan } from './rancangan-store.ts'

@@ -3,7 +3,7 @@ import { hasOutage } from '../../../platform/db/outage.ts'
 import { endOfDate } from '../../../core/periode/wib.ts'
 import { defineWork, dueAfter, type WorkItem } from '../../../core/work/work.ts'
 import { PROGRAM_PAGE } from '../look-program.ts'
-import { hasTanggapanAfter } from '../tanggapan-store.ts'
+import { hasTanggapanAfter } from './tanggapan-store.ts'
 import { linkAct, readOwnDrafts } from './look-rancangan.ts'
 import { type Consultation, listUnexplained } from './outcome.ts'
 

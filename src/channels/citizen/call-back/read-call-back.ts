@@ -1,7 +1,7 @@
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { readPhoneNumber, splitPhone } from '../../../platform/lib/phone-number.ts'
-import { splitRemark } from '../../../platform/lib/text/name-remarks.ts'
-import { readNama, readTyped } from '../../../platform/lib/form/read-fields.ts'
+import { splitRemark } from '../../../core/form/name-remarks.ts'
+import { readNama, readTyped } from '../../../core/form/read-fields.ts'
 
 /** The fields of the page, as they were typed. */
 export interface TypedCallBack {

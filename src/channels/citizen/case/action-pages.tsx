@@ -6,13 +6,13 @@ import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx
 import type { PageContext } from '../../../platform/web/page.tsx'
 import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Voice } from '../help/voice.tsx'
-import { wordsOfAct } from './act-words.ts'
+import { wordsOfAct } from './words/act-words.ts'
 import type { HolderForm } from './own-case.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
-import { readOutActs } from './read-out-case.ts'
-import { TicketOpenings } from './ticket-section.tsx'
-import type { TicketUse } from './ticket-use.ts'
-import { ProtectionFields } from '../../../platform/web/protection-fields.tsx'
+import { readOutActs } from './read/read-out-case.ts'
+import { TicketOpenings } from './sections/ticket-section.tsx'
+import type { TicketUse } from './access/ticket-use.ts'
+import { ProtectionFields } from '../../../core/form/protection-fields.tsx'
 
 /** The result of a form of this page: done, or what to correct, with what was typed. */
 export interface FormOutcome {

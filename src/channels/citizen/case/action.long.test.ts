@@ -12,7 +12,7 @@ import { findCatatan } from '../../../core/perkara/catatan.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { requestCompletion } from '../../../intake/usulan/small-acts.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
-import { CaseSession } from './case-session.ts'
+import { CaseSession } from './access/case-session.ts'
 
 let testDb: TestDatabase
 let regency: Regency

@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { readTiket } from '../../../platform/lib/crockford.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
-import type { TicketPin } from './case-session.ts'
+import type { TicketPin } from './access/case-session.ts'
 import { CARA_SURAT } from './surat-pages.tsx'
 import { ROUND_FIELD } from '../../../platform/http/round.ts'
 

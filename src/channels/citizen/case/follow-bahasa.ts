@@ -4,7 +4,7 @@ import { recordBahasa } from '../../../core/penduduk/bahasa-store.ts'
 import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { newIndividuOf } from '../../../intake/usulan/enter-individu.ts'
-import type { Holder } from './holder.ts'
+import type { Holder } from './access/holder.ts'
 import { isAskerKnown } from './own-surat.ts'
 
 /**

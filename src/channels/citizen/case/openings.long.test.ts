@@ -12,10 +12,10 @@ import { mitraActor } from '../../../benefits/mitra/mitra.ts'
 import { recordSight } from '../../../benefits/mitra/record-sight.ts'
 import { sealIndividu, unsealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { openAkses } from '../../../records/individu/akses.ts'
-import { tellKematian } from '../../../records/padan/settle-kematian.ts'
+import { tellKematian } from '../../../records/padan/kematian/settle-kematian.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { holderActor } from './holder.ts'
-import { readOpenings } from './read-openings.ts'
+import { holderActor } from './access/holder.ts'
+import { readOpenings } from './read/read-openings.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

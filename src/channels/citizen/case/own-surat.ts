@@ -1,11 +1,11 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { findListed, giveSurat, type Surat } from '../../../records/individu/surat-terdaftar.ts'
+import { findListed, giveSurat, type Surat } from '../../../records/individu/surat/surat-terdaftar.ts'
 import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
-import { audienceOf } from '../../../core/perkara/audience.ts'
-import { isHandedOutside } from '../../../core/perkara/handed-outside.ts'
+import { audienceOf } from '../../../core/perkara/citizen/audience.ts'
+import { isHandedOutside } from '../../../core/perkara/recorded/handed-outside.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { findRecordBulk } from '../../../records/individu/open-person.ts'
-import type { Holder } from './holder.ts'
+import type { Holder } from './access/holder.ts'
 
 type Asked = Pick<PerkaraRow, 'perkara_id' | 'individu_id' | 'jenis' | 'status' | 'kode_kabkota'>
 

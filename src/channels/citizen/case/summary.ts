@@ -4,10 +4,10 @@ import { namesProgram } from '../../../intake/usulan/family-program.ts'
 import type { StillOwed } from '../../../benefits/pembayaran/susulan/still-owed.ts'
 import { endOfDate, lastOf } from '../../../core/periode/wib.ts'
 import type { Due } from '../../../core/perkara/read-due.ts'
-import { type Account, isCashPayment, openAccount, openLocalAccount } from './account.ts'
+import { type Account, isCashPayment, openAccount, openLocalAccount } from './aid/account.ts'
 import type { AidPart, OwnCase, Party, ShownAid, Stop, Turn } from './own-case.ts'
-import type { ShownLocal } from './read-local-aid.ts'
-import { isHeld } from '../../../benefits/pembayaran/book-rows.ts'
+import type { ShownLocal } from './aid/read-local-aid.ts'
+import { isHeld } from '../../../benefits/pembayaran/list/book-rows.ts'
 
 /** The first screen of "Bantuan saya", and its SMS. */
 export interface Summary {

@@ -9,11 +9,11 @@ import { createTestDatabase } from '../../../../test/support/database.ts'
 import { giveOwnTicket } from '../../../../test/support/pelayanan.ts'
 import { act, createRegency, listCitizen } from '../../../../test/support/regency.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
-import { suratRoutes } from '../../../records/individu/surat-routes.ts'
+import { suratRoutes } from '../../../records/individu/surat/surat-routes.ts'
 import { createOfficeClient, doorsOf } from '../../../../test/support/office-client.ts'
 import { readBoldText } from '../../../../test/support/pdf-text.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { issueKartu } from '../../../records/individu/kartu.ts'
+import { issueKartu } from '../../../records/individu/keluarga/kartu.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type pg from 'pg'
 import { isKnownCitus } from '../../../platform/db/citus.ts'
-import { Machines } from '../../../platform/db/machines.ts'
+import { Machines } from '../../../platform/db/cluster/machines.ts'
 import { outageOf } from '../../../platform/db/outage.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
-import { hashLahirNama } from '../../../core/penduduk/birth-name-key.ts'
+import { hashLahirNama } from '../../../core/penduduk/search/birth-name-key.ts'
 import type { CheckQuestion } from './check.ts'
 
 const IN_FLIGHT = 2

@@ -1,4 +1,4 @@
-import { MAX_NAMA } from '../../../platform/lib/form/read-fields.ts'
+import { MAX_NAMA } from '../../../core/form/read-fields.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { readBirthBoxes } from '../../../platform/lib/text/typed-birth.ts'
 

@@ -1,8 +1,8 @@
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { JENIS_PENGADUAN } from '../../../oversight/pengaduan/details.ts'
 import type { submitPengaduan } from '../../../oversight/pengaduan/submit-pengaduan.ts'
-import type { Answers, Question } from '../../../platform/lib/form/journey.ts'
-import { readPicked, readTyped, readVillage } from '../../../platform/lib/form/read-fields.ts'
+import type { Answers, Question } from '../../../core/form/journey.ts'
+import { readPicked, readTyped, readVillage } from '../../../core/form/read-fields.ts'
 
 const always = () => true
 const MOST_CHARACTERS = 8_000

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { VNode } from 'preact'
 import { type Danger, HARMS } from '../../../core/bahaya/danger.ts'
-import { listenForDanger } from '../../../core/perkara/pass-danger.ts'
+import { listenForDanger } from '../../../core/perkara/protection/pass-danger.ts'
 import { readCookie, setCookie } from '../../../platform/http/cookie.ts'
 import { chosenBahasa, isOfficeAddress } from '../../../platform/http/office-language.ts'
 import { pageContext, showNotice } from '../../../platform/http/page-context.ts'

@@ -6,7 +6,7 @@ import { Radios } from '../../../platform/web/components/radios/radios.tsx'
 import { Textarea } from '../../../platform/web/components/textarea/textarea.tsx'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { type FormWords, type QuestionWords, sayFault } from './question-words.ts'
-import type { GivenAnswer, FieldControl } from '../../../platform/lib/form/journey.ts'
+import type { GivenAnswer, FieldControl } from '../../../core/form/journey.ts'
 import { PICTURES } from './pictures.ts'
 
 export interface ControlProps {

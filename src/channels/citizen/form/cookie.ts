@@ -1,7 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { readCookie, setCookie } from '../../../platform/http/cookie.ts'
 import { readCode } from '../../../platform/lib/crockford.ts'
-import type { Answers } from '../../../platform/lib/form/journey.ts'
+import type { Answers } from '../../../core/form/journey.ts'
 import { isSecretForm, SECRET_MINUTES } from './secret-form.ts'
 
 /** A cookie with the resume code of the form that this browser is filling in. It is deleted when the browser closes. */

@@ -25,7 +25,7 @@ import {
 import type { Draft } from './draft-store.ts'
 import { wordsOfQuestion } from './question-words.ts'
 import { readFormCookie, setFormCookie } from './cookie.ts'
-import { PROTECTION_CONTROLS, splitProtection } from '../../../platform/lib/form/protection-question.ts'
+import { PROTECTION_CONTROLS, splitProtection } from '../../../core/form/protection-question.ts'
 import {
   appliedOf,
   besideOf,
@@ -38,7 +38,7 @@ import {
   stepOf,
   typedOn,
   walkQuestions,
-} from '../../../platform/lib/form/journey.ts'
+} from '../../../core/form/journey.ts'
 import type { ReadOut } from '../help/voice.tsx'
 import { readOut } from './read-out.ts'
 import { sayAnswer } from './say-answer.ts'

@@ -4,8 +4,8 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { enterScope, SCOPE } from '../../../platform/db/scopes.ts'
 import type { Keystore, SubjectKey } from '../../../platform/keys/keys.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
-import type { Receipt } from '../../../core/perkara/tiket.ts'
-import type { Answers } from '../../../platform/lib/form/journey.ts'
+import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
+import type { Answers } from '../../../core/form/journey.ts'
 import { isSecretForm } from './secret-form.ts'
 
 export const FORM_KINDS = ['usul', 'sanggah', 'aduan', 'berhenti'] as const

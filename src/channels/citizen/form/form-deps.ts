@@ -7,7 +7,7 @@ import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import type { Wilayah } from '../../../core/wilayah/wilayah.ts'
 import type { PlaceChooser } from '../place/choose-place.tsx'
 import type { Form } from './form.ts'
-import type { Answers } from '../../../platform/lib/form/journey.ts'
+import type { Answers } from '../../../core/form/journey.ts'
 import type { FormWords } from './question-words.ts'
 
 /** Settings of a form on the web. */

@@ -5,7 +5,7 @@ import { addressOf, BAHASA } from '../../../platform/lib/words/words.ts'
 import { SearchBody } from '../place/choose-place.tsx'
 import { FormPages } from './draft-session.tsx'
 import type { FormDeps } from './form-deps.ts'
-import type { GivenAnswer } from '../../../platform/lib/form/journey.ts'
+import type { GivenAnswer } from '../../../core/form/journey.ts'
 import { turnAway, turnCheckAway, turnDraftAway } from './turn-away.ts'
 import { isBeforeExit, ROUND_FIELD } from '../../../platform/http/round.ts'
 

@@ -6,8 +6,8 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { enterScope, SCOPE } from '../../../platform/db/scopes.ts'
 import { createCode } from '../../../platform/lib/crockford.ts'
-import type { Receipt } from '../../../core/perkara/tiket.ts'
-import { type LogReceipt, promiseTicket } from '../../../oversight/log/receipt-store.ts'
+import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
+import { type LogReceipt, promiseTicket } from '../../../benefits/log/receipt/receipt-store.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import {
   createDraft,
@@ -20,7 +20,7 @@ import {
 import type { SharedCounts } from '../../../platform/http/shared-count.ts'
 import { DraftWatch, keepSilence } from '../danger/watch-draft.ts'
 import { BatchSender } from './batch-sender.ts'
-import { appliedOf, type Answers, type Question, walkQuestions } from '../../../platform/lib/form/journey.ts'
+import { appliedOf, type Answers, type Question, walkQuestions } from '../../../core/form/journey.ts'
 
 /** A complete form that will become a case. `perkara_id` stays the same when the form is sent again. */
 export interface FilledForm {

@@ -6,7 +6,7 @@ import type { PickedPlace, PlaceChooser, TypedSearch } from '../place/choose-pla
 import type { PlaceAsker } from '../place/place-pages.tsx'
 import type { FormContext } from './question-pages.tsx'
 import { wordsOfQuestion } from './question-words.ts'
-import type { GivenAnswer } from '../../../platform/lib/form/journey.ts'
+import type { GivenAnswer } from '../../../core/form/journey.ts'
 
 /**
  * The question where somebody lives: first the village, one level at a time or by name, then the address as far as it

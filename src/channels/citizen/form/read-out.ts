@@ -1,4 +1,4 @@
-import type { FieldControl } from '../../../platform/lib/form/journey.ts'
+import type { FieldControl } from '../../../core/form/journey.ts'
 import type { QuestionWords } from './question-words.ts'
 
 /** What a voice reads of a question, in the order of the page: its title, and each field with its answers. */

@@ -4,7 +4,7 @@ import { WarningText } from '../../../platform/web/components/warning-text/warni
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page } from '../../../platform/web/page.tsx'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
-import { LogReceiptSection, type ShownReceipt } from '../../../oversight/log/receipt-section.tsx'
+import { LogReceiptSection, type ShownReceipt } from '../../../benefits/log/receipt/receipt-section.tsx'
 import { KantorDesaSection } from '../help/kantor-pages.tsx'
 import { MessageWay } from '../front/front-pages.tsx'
 import { type FormContext, LargeCode } from './question-pages.tsx'

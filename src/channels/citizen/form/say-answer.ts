@@ -1,8 +1,8 @@
 import { formatPeriode, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { remarkOf } from '../../../platform/lib/form/read-fields.ts'
+import { remarkOf } from '../../../core/form/read-fields.ts'
 import type { QuestionWords } from './question-words.ts'
-import type { GivenAnswer, FieldControl, Question } from '../../../platform/lib/form/journey.ts'
+import type { GivenAnswer, FieldControl, Question } from '../../../core/form/journey.ts'
 
 interface SayInput {
   bahasa: Bahasa

@@ -1,5 +1,5 @@
-import type { Answers } from '../../../platform/lib/form/journey.ts'
-import { isSecret } from '../../../platform/lib/form/protection-question.ts'
+import type { Answers } from '../../../core/form/journey.ts'
+import { isSecret } from '../../../core/form/protection-question.ts'
 
 /** A browser keeps a secret form for so long after its last answer. The resume code still opens it afterwards. */
 export const SECRET_MINUTES = 30

@@ -22,7 +22,7 @@ import { createJobs } from '../../../main/assembly/job-list.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { showEnteredDanger } from '../danger/show-entered.tsx'
-import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
+import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 
 const { testDb, regency, whole, smsc } = await openSiteWithSms()
 const { owner } = testDb

@@ -1,7 +1,7 @@
 import { PROGRAM_KELAYAKAN } from '../../../benefits/kelayakan/details.ts'
 import type { requestKelayakan } from '../../../benefits/kelayakan/open-kelayakan.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import type { Answers, Question } from '../../../platform/lib/form/journey.ts'
+import type { Answers, Question } from '../../../core/form/journey.ts'
 import {
   lahirOf,
   readLahir,
@@ -9,7 +9,7 @@ import {
   readPhone,
   readPicked,
   readVillage,
-} from '../../../platform/lib/form/read-fields.ts'
+} from '../../../core/form/read-fields.ts'
 
 const always = () => true
 /** The smaller step first. */

@@ -9,9 +9,9 @@ import {
   readPicked,
   readTyped,
   readVillage,
-} from '../../../platform/lib/form/read-fields.ts'
-import type { Reading, Answers, GivenAnswer, Question } from '../../../platform/lib/form/journey.ts'
-import { ASK_NAMA } from '../../../platform/lib/form/person-questions.ts'
+} from '../../../core/form/read-fields.ts'
+import type { Reading, Answers, GivenAnswer, Question } from '../../../core/form/journey.ts'
+import { ASK_NAMA } from '../../../core/form/person-questions.ts'
 
 const MAX_STORY = 2_000
 const always = () => true

@@ -21,7 +21,7 @@ import {
   readSanggahanForm,
   SANGGAHAN_FIELDS,
 } from '../../../oversight/sanggahan/typed-sanggahan.ts'
-import { DECISION } from '../../pendamping/contest-client.ts'
+import { DECISION } from '../../pendamping/client/contest-client.ts'
 import {
   KeberatanReceipt,
   ContestPage,
@@ -31,11 +31,11 @@ import {
   SanggahanFields,
   sayRefusal,
   saySanggahanFaults,
-} from '../../pendamping/contest-form.tsx'
+} from '../../pendamping/client/contest-form.tsx'
 import { enterKeberatan, enterSanggahan, KNOWN } from './enter-contest.ts'
 import { type EntryDeps, receiptAnswer, CLERKS } from './entry-routes.tsx'
 import { readNomorFormulir } from './form-words.ts'
-import { readProtection } from '../../../platform/lib/form/protection-question.ts'
+import { readProtection } from '../../../core/form/protection-question.ts'
 
 const Short = Type.Optional(Type.String({ maxLength: 200 }))
 const SanggahanBody = Type.Object({ nomor: Short, ...SANGGAHAN_FIELDS })

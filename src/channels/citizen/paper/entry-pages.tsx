@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
-import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { KOLOM_PERUBAHAN } from '../../../records/perubahan/kolom.ts'
 import type { FoundVillage } from '../../../core/wilayah/village-search.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
@@ -19,7 +19,7 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import { type EntryFaults, type TypedSheet, isScanned, YA } from './entry.ts'
 import { optionsOf, WAYS, FOR_WHOM } from '../propose/questions.ts'
 import { OutsideSection } from '../place/outside-pages.tsx'
-import { ProtectionFields } from '../../../platform/web/protection-fields.tsx'
+import { ProtectionFields } from '../../../core/form/protection-fields.tsx'
 
 interface EntryProps {
   context: PageContext

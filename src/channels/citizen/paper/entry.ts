@@ -1,9 +1,9 @@
-import { readPerson } from '../../../platform/lib/form/person-questions.ts'
-import { readMonth } from '../../../platform/lib/form/read-fields.ts'
+import { readPerson } from '../../../core/form/person-questions.ts'
+import { readMonth } from '../../../core/form/read-fields.ts'
 import { readDigits } from '../../../platform/lib/nik.ts'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { NOT_ASKED } from '../../../core/penduduk/individu.ts'
-import { KRITERIA_262, type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
+import { KRITERIA_262, type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import { KOLOM_PERUBAHAN, type KolomPerubahan } from '../../../records/perubahan/kolom.ts'
 import type { Koreksi } from '../../../records/perubahan/submit-perubahan.ts'
@@ -12,7 +12,7 @@ import { tellHealth } from '../propose/read-answers.ts'
 import { readNomorFormulir, caseOfFormulir } from './form-words.ts'
 import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
 import { WAYS, FOR_WHOM } from '../propose/questions.ts'
-import { PROTECTION_NAMES, readProtection } from '../../../platform/lib/form/protection-question.ts'
+import { PROTECTION_NAMES, readProtection } from '../../../core/form/protection-question.ts'
 
 /** The fields of the page in the order of the paper; a tick is 'ya'. */
 export const SHEET_FIELDS = [

@@ -5,7 +5,7 @@ import { readTiket } from '../../../platform/lib/crockford.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
-import { issuePin, type Receipt } from '../../../core/perkara/tiket.ts'
+import { issuePin, type Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { findKind } from '../../../core/perkara/steps.ts'
 
 const NOBODY = '00000000-0000-0000-0000-000000000000'

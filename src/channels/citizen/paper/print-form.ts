@@ -3,12 +3,12 @@ import qrcode from 'qrcode'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { FoundVillage } from '../../../core/wilayah/village-search.ts'
-import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { createNomorFormulir, qrFormulir, writeNomorFormulir } from './form-words.ts'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
 import { KOLOM_PERUBAHAN } from '../../../records/perubahan/kolom.ts'
 import { optionsOf, WAYS, FOR_WHOM } from '../propose/questions.ts'
-import { COVERS, isSecret } from '../../../platform/lib/form/protection-question.ts'
+import { COVERS, isSecret } from '../../../core/form/protection-question.ts'
 
 /** Options for printing a form. */
 export interface PrintForm {

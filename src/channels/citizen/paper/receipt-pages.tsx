@@ -2,7 +2,7 @@ import { Button } from '../../../platform/web/components/button/button.tsx'
 import { WarningText } from '../../../platform/web/components/warning-text/warning-text.tsx'
 import { addressOf, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { LogReceiptSection, type ShownReceipt } from '../../../oversight/log/receipt-section.tsx'
+import { LogReceiptSection, type ShownReceipt } from '../../../benefits/log/receipt/receipt-section.tsx'
 
 interface ReceiptProps {
   context: PageContext

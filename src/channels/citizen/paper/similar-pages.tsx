@@ -1,5 +1,5 @@
 import type { Similar } from '../../../records/ganda/search/find-similar.ts'
-import { FIELD_WORDS, sayLevel } from '../../../records/ganda/telaah-words.ts'
+import { FIELD_WORDS, sayLevel } from '../../../records/ganda/telaah/telaah-words.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'

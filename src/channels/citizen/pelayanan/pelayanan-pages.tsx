@@ -1,5 +1,5 @@
 import { type AskProps, faultOf } from '../../../benefits/pelayanan/ask-form.tsx'
-import type { Receipt } from '../../../core/perkara/tiket.ts'
+import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'

@@ -9,7 +9,7 @@ import { addressOf, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { OwnCase } from '../case/own-case.ts'
 import { Deadline } from '../../../platform/web/deadline.tsx'
 import { isWaiting } from '../../../core/perkara/read-due.ts'
-import { wordsOfStatus } from '../../../core/perkara/citizen-texts.ts'
+import { wordsOfStatus } from '../../../core/perkara/citizen/citizen-texts.ts'
 import type { OwnReferral } from './read-own.ts'
 
 /** On a case's page: the person's referrals, and the way to ask for a service. */

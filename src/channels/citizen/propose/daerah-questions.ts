@@ -1,8 +1,8 @@
 import { isOfVillage, kabkotaOf } from '../../../benefits/program/daerah.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import type { Program } from '../../../benefits/program/program.ts'
-import type { Answers, Question } from '../../../platform/lib/form/journey.ts'
-import { readPicked } from '../../../platform/lib/form/read-fields.ts'
+import type { Answers, Question } from '../../../core/form/journey.ts'
+import { readPicked } from '../../../core/form/read-fields.ts'
 
 /** The regencies' own programmes that people can ask for by name, in any month. */
 export const DAERAH_PROGRAMS: readonly Program[] = SERVED.filter(

@@ -1,10 +1,10 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { type IndividuFakta, NOT_ASKED } from '../../../core/penduduk/individu.ts'
-import { type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarga.ts'
-import type { Receipt } from '../../../core/perkara/tiket.ts'
+import { type Kriteria262, tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
+import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { proposeIndividu } from '../../../intake/usulan/propose-individu.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
-import type { ProtectionWish } from '../../../platform/lib/form/protection-question.ts'
+import type { ProtectionWish } from '../../../core/form/protection-question.ts'
 import { describeCover } from '../../../intake/usulan/enter-individu.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { readPerson } from '../../../platform/lib/form/person-questions.ts'
+import { readPerson } from '../../../core/form/person-questions.ts'
 import type { Identity } from '../../../core/perkara/look.ts'
 import type { TypedSheet } from '../paper/entry.ts'
 import { identityOf } from './read-answers.ts'

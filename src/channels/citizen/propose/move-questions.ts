@@ -1,8 +1,8 @@
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { WHO_MOVED, type Matter } from '../../../records/perubahan/details.ts'
-import type { Answers, GivenAnswer, Question, Reading } from '../../../platform/lib/form/journey.ts'
-import { readPicked, readTyped } from '../../../platform/lib/form/read-fields.ts'
+import type { Answers, GivenAnswer, Question, Reading } from '../../../core/form/journey.ts'
+import { readPicked, readTyped } from '../../../core/form/read-fields.ts'
 
 const MAX_LINE = 200
 const MOST_NAMED = 3

@@ -1,7 +1,7 @@
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
-import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { BUKTI } from '../../../intake/rujukan/bukti.ts'
-import { findSensitive } from '../../../platform/lib/text/sensitive-text.ts'
+import { findSensitive } from '../../../core/form/sensitive-text.ts'
 import { REAKTIVASI } from '../../../benefits/pbi/details.ts'
 import { KOLOM_PERUBAHAN, type KolomPerubahan } from '../../../records/perubahan/kolom.ts'
 import { isDecidedMonthly, programsOf, SERVED } from '../../../benefits/program/load-programs.ts'
@@ -14,20 +14,20 @@ import {
   readTicks,
   readTyped,
   readVillage,
-} from '../../../platform/lib/form/read-fields.ts'
+} from '../../../core/form/read-fields.ts'
 import {
   besideIf,
   type Reading,
   type Answers,
   type GivenAnswer,
   type Question,
-} from '../../../platform/lib/form/journey.ts'
-import { ASK_LAHIR, ASK_NAMA, ASK_PHONE } from '../../../platform/lib/form/person-questions.ts'
+} from '../../../core/form/journey.ts'
+import { ASK_LAHIR, ASK_NAMA, ASK_PHONE } from '../../../core/form/person-questions.ts'
 import { askDaerah, DAERAH_PROGRAMS } from './daerah-questions.ts'
 import { MOVE_QUESTIONS } from './move-questions.ts'
 import { readAnggotaLines } from './read-anggota.ts'
 import { sayAnggota } from './say-anggota.ts'
-import { withProtection } from '../../../platform/lib/form/protection-question.ts'
+import { withProtection } from '../../../core/form/protection-question.ts'
 
 export const FOR_WHOM = ['diri', 'keluarga', 'lain'] as const
 /** The programmes that people can ask for by name. A village chooses who gets its own aid in its meeting. */

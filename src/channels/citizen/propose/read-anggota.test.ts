@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
+import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { readAnggota, readAnggotaLines } from './read-anggota.ts'
 import { sayAnggota } from './say-anggota.ts'
 

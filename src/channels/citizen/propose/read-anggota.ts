@@ -1,5 +1,5 @@
 import { NOT, splitWords, wordSet } from '../../../platform/lib/text/everyday.ts'
-import { isState, markRemarks, splitRemark } from '../../../platform/lib/text/name-remarks.ts'
+import { isState, markRemarks, splitRemark } from '../../../core/form/name-remarks.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import {
   type Birth,
@@ -9,9 +9,9 @@ import {
   isSameBirth,
 } from '../../../platform/lib/text/typed-birth.ts'
 import { checkAge } from '../../../platform/lib/text/typed-age.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import type { Anggota } from '../../../intake/usulan/enter-individu.ts'
-import { MAX_NAMA } from '../../../platform/lib/form/read-fields.ts'
+import { MAX_NAMA } from '../../../core/form/read-fields.ts'
 import { type NamedRelation, splitRelation } from './relation-words.ts'
 
 /** What a line leaves open: whether the person lives, how old they are, or who is meant. */

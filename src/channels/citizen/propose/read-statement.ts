@@ -1,4 +1,4 @@
-import type { Answers } from '../../../platform/lib/form/journey.ts'
+import type { Answers } from '../../../core/form/journey.ts'
 import type { TypedSheet } from '../paper/entry.ts'
 
 /** A form as it was sent: the questions of the site, or the sheet of paper. */

@@ -1,6 +1,6 @@
 import { fold, wordSet } from '../../../platform/lib/text/everyday.ts'
-import { isState } from '../../../platform/lib/text/name-remarks.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import { isState } from '../../../core/form/name-remarks.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 
 /** How families name their members. A space in a phrase is written as `_`. */
 const WORDS: Readonly<Record<keyof typeof HUBUNGAN, string>> = {

@@ -1,4 +1,4 @@
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { sayBirth } from '../../../platform/lib/words/say-birth.ts'
 import { type AnggotaLine, readAnggotaLines } from './read-anggota.ts'

@@ -1,6 +1,6 @@
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { type Bahasa, findText, type Words, wordsIn } from '../../../platform/lib/words/words.ts'
-import type { Answers } from '../../../platform/lib/form/journey.ts'
+import type { Answers } from '../../../core/form/journey.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'
 import { type FormWords, type QuestionWords, wordsOfQuestion } from '../form/question-words.ts'
 import { DAERAH_PROGRAMS } from './daerah-questions.ts'

@@ -1,16 +1,16 @@
 import { bahasaShown, noteEnglish, say } from '../../../platform/lib/language.ts'
 import { RANAH } from '../../../core/penduduk/disabilitas.ts'
-import { KRITERIA_262 } from '../../../core/penduduk/keluarga.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { type SHEET_FIELDS, type TypedSheet, YA } from '../paper/entry.ts'
 import { wordsOfQuestion } from '../form/question-words.ts'
-import { type Answers, walkQuestions } from '../../../platform/lib/form/journey.ts'
+import { type Answers, walkQuestions } from '../../../core/form/journey.ts'
 import { sayAnswer } from '../form/say-answer.ts'
 import { optionsOf, WAYS, USUL, FOR_WHOM } from './questions.ts'
 import { readStatement } from './read-statement.ts'
 import { sayWishes } from './say-usul.ts'
-import { readProtection } from '../../../platform/lib/form/protection-question.ts'
+import { readProtection } from '../../../core/form/protection-question.ts'
 
 /** The question, and the answer. */
 export interface StatementLine {

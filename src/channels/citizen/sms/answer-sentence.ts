@@ -1,7 +1,7 @@
 import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
-import { sayWhyUnpaid } from '../case/aid-sms.ts'
+import { sayWhyUnpaid } from '../case/aid/aid-sms.ts'
 import type { CheckQuestion } from '../check/check.ts'
 import { openByPhone } from '../way-in/open-by-phone.ts'
 import type { IncomingSms, SmsDeps } from './answer-sms.ts'

@@ -12,7 +12,7 @@ import { dateOf } from '../../../core/periode/wib.ts'
 import { findCatatan } from '../../../core/perkara/catatan.ts'
 import { findFaktaRiwayat } from '../../../core/penduduk/open-individu.ts'
 import { getRow, type PerkaraRow } from '../../../core/perkara/perkara-store.ts'
-import { recordRoute, issuePin } from '../../../core/perkara/tiket.ts'
+import { recordRoute, issuePin } from '../../../core/perkara/citizen/tiket.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { CariDesa } from '../../../core/wilayah/village-search.ts'
@@ -21,16 +21,16 @@ import type { CheckLimits } from '../check/check-limits.ts'
 import type { StatusCheck } from '../check/check-store.ts'
 import { declareUsulan } from '../propose/declare-usulan.ts'
 import { readStatement } from '../propose/read-statement.ts'
-import { sayAid } from '../case/aid-sms.ts'
+import { sayAid } from '../case/aid/aid-sms.ts'
 import type { CaseDesk } from '../case/case-desk.ts'
-import type { TicketLock } from '../case/ticket-lock.ts'
+import type { TicketLock } from '../case/access/ticket-lock.ts'
 import { answerAboutAid, answerRequest, answerSentence } from './answer-sentence.ts'
 import { answerOfficer, markUnread } from './pass-to-officer.ts'
 import { countMisses } from './call-back-sms.ts'
 import { converseContest } from './contest-sms.ts'
 import { DangerDesk } from './danger-sms.ts'
 import { converseRating } from './penilaian-sms.ts'
-import { namesBahasa } from './read-sms.ts'
+import { namesBahasa } from './read/read-sms.ts'
 import {
   converse,
   MOST_CHARACTERS,
@@ -43,11 +43,11 @@ import {
   type SmsTask,
 } from './sms.ts'
 import { findDialog, saveDialog, type SmsAnswered, type SmsRecord } from './sms-store.ts'
-import { grantWish, readWish, sayOnWhatsapp } from './whatsapp-talk.ts'
+import { grantWish, readWish, sayOnWhatsapp } from './whatsapp/whatsapp-talk.ts'
 import { phoneOf, senderOf } from './sender.ts'
 import { sayUnopened } from './say-unopened.ts'
 import { findPhoneRoute } from '../way-in/phone-route.ts'
-import { readIssued } from '../case/read-issued.ts'
+import { readIssued } from '../case/read/read-issued.ts'
 
 export interface SmsDeps extends ActDeps {
   desa: CariDesa

@@ -12,9 +12,9 @@ import {
   type SanggahanDraft,
   startSanggahan,
 } from './sanggahan-sms.ts'
-import { readIntent } from './read-intent.ts'
-import { readCommand } from './read-sms.ts'
-import { readAside } from './read-talk.ts'
+import { readIntent } from './read/read-intent.ts'
+import { readCommand } from './read/read-sms.ts'
+import { readAside } from './read/read-talk.ts'
 import type { SmsContext, SmsDialog, SmsStep } from './sms.ts'
 
 /** An objection or an appeal under way. */

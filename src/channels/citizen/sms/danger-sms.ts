@@ -12,13 +12,13 @@ import { BAHASA, type Bahasa, wordsIn } from '../../../platform/lib/words/words.
 import { NOWHERE } from '../form/form.ts'
 import type { IncomingSms } from './answer-sms.ts'
 import { placeOf, hidePin } from './call-back-sms.ts'
-import { readIntent } from './read-intent.ts'
+import { readIntent } from './read/read-intent.ts'
 import { isUserId, describeSender } from './sender.ts'
 import { isAsking, type SmsDialog } from './sms.ts'
 import { findDialog } from './sms-store.ts'
 import type { Danger } from '../../../core/bahaya/danger.ts'
 import { asksForCall, findSilenceWish } from '../../../core/bahaya/silence-rules.ts'
-import { findStatus, readCommand } from './read-sms.ts'
+import { findStatus, readCommand } from './read/read-sms.ts'
 
 interface DangerDeps extends ActDeps {
   desa: CariDesa

@@ -5,9 +5,9 @@ import type { PDU } from 'smpp'
 import { withCheck } from '../../../platform/lib/crockford.ts'
 import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { CHECK_ANSWERS } from '../check/check.ts'
-import { countSeptets, SMS_SEPTETS } from './gsm7.ts'
+import { countSeptets, SMS_SEPTETS } from './gateway/gsm7.ts'
 import { sayAnswer } from './sms.ts'
-import { SmsParts } from './sms-parts.ts'
+import { SmsParts } from './gateway/sms-parts.ts'
 import { answerTo, talk } from './talk-for-test.ts'
 
 const { sms } = wordsIn('id')

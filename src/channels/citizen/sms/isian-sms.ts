@@ -5,7 +5,7 @@ import type { Birth } from '../../../platform/lib/text/typed-birth.ts'
 import { sayBirth } from '../../../platform/lib/words/say-birth.ts'
 import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { askForPerson } from './call-back-sms.ts'
-import { readIntent } from './read-intent.ts'
+import { readIntent } from './read/read-intent.ts'
 import {
   type Field,
   readBirthOfNik,
@@ -13,10 +13,10 @@ import {
   readCorrection,
   readNameReply,
   splitNik,
-} from './read-replies.ts'
-import { readIsian, readPin } from './read-sms.ts'
-import { isDenial, isTalk, readAside } from './read-talk.ts'
-import { readVillageReply, sayVillage, type VillageDoubt, type VillageFault } from './read-village.ts'
+} from './read/read-replies.ts'
+import { readIsian, readPin } from './read/read-sms.ts'
+import { isDenial, isTalk, readAside } from './read/read-talk.ts'
+import { readVillageReply, sayVillage, type VillageDoubt, type VillageFault } from './read/read-village.ts'
 import { readBack, say, type Saying } from './say-sms.ts'
 import type { SmsContext, SmsDialog, SmsStep } from './sms.ts'
 

@@ -1,5 +1,5 @@
 import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
-import { countSeptets, SMS_SEPTETS, toGsm7 } from './gsm7.ts'
+import { countSeptets, SMS_SEPTETS, toGsm7 } from './gateway/gsm7.ts'
 import type { SmsAnswer, SmsDialog } from './sms.ts'
 
 type SmsWords = ReturnType<typeof wordsIn>['sms']

@@ -1,5 +1,5 @@
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
-import { PROTECTION_CONTROLS } from '../../../platform/lib/form/protection-question.ts'
+import { PROTECTION_CONTROLS } from '../../../core/form/protection-question.ts'
 import { readOut } from '../form/read-out.ts'
 import { ASKED_DANGERS } from './read-visit.ts'
 

@@ -1,10 +1,10 @@
 import type { FoundVillage, VillageSearch } from '../../../core/wilayah/village-search.ts'
-import { type Answers, leaveRest, type Question } from '../../../platform/lib/form/journey.ts'
-import { readNama, readPhone, readTyped } from '../../../platform/lib/form/read-fields.ts'
+import { type Answers, leaveRest, type Question } from '../../../core/form/journey.ts'
+import { readNama, readPhone, readTyped } from '../../../core/form/read-fields.ts'
 import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
 import type { Danger } from '../../../core/bahaya/danger.ts'
 import { FOR_WHOM } from '../propose/questions.ts'
-import { readProtection } from '../../../platform/lib/form/protection-question.ts'
+import { readProtection } from '../../../core/form/protection-question.ts'
 import { formatText } from '../../../platform/lib/words/words.ts'
 
 /** The fields of the page, as they were typed. */

@@ -13,7 +13,7 @@ import { OutsideSection, ServedNote } from '../place/outside-pages.tsx'
 import { FOR_WHOM } from '../propose/questions.ts'
 import { readOutVisit } from './read-out-visit.ts'
 import { ASKED_DANGERS, readTicked, type TypedVisit, type VisitFaults } from './read-visit.ts'
-import { ProtectionFields } from '../../../platform/web/protection-fields.tsx'
+import { ProtectionFields } from '../../../core/form/protection-fields.tsx'
 import { RoundField } from '../../../platform/web/exit-this-page.tsx'
 
 /** In the order of the page. */

@@ -10,7 +10,7 @@ import { WAY_IN } from '../../../records/individu/akses.ts'
 import { CODE_MINUTES, type CodeRequest, MOST_CODES } from './code.ts'
 import { CODE_PATH } from './offer.tsx'
 import { Voice } from '../help/voice.tsx'
-import { readOutTicket } from '../case/read-out-case.ts'
+import { readOutTicket } from '../case/read/read-out-case.ts'
 import { SendAgain } from '../../../platform/web/send-again.tsx'
 import { LinkList } from '../../../platform/web/link-list.tsx'
 

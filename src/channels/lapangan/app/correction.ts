@@ -1,4 +1,4 @@
-import type { Kiriman, Reopened, Tugas } from '../protocol.ts'
+import type { Kiriman, Reopened, Tugas } from '../../../fieldwork/kiriman/protocol.ts'
 import { createDraft, type Draft } from './draft.ts'
 import { askReopened, type Post, type Trouble } from './sender.ts'
 import type { Note, Overview, Store, WorkList } from './store.ts'

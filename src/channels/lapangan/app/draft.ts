@@ -1,7 +1,18 @@
 import { roundPosition } from '../../../platform/lib/position.ts'
-import { blocksFor, type Isian, isAsked, isTitik, keepAsked } from '../check-answers.ts'
-import { type Blok, INSTRUMEN, type Jawaban, type Nilai } from '../instrumen.ts'
-import type { Kiriman, Tugas } from '../protocol.ts'
+import {
+  blocksFor,
+  type Isian,
+  isAsked,
+  isTitik,
+  keepAsked,
+} from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import {
+  type Blok,
+  INSTRUMEN,
+  type Jawaban,
+  type Nilai,
+} from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
+import type { Kiriman, Tugas } from '../../../fieldwork/kiriman/protocol.ts'
 import { guessToday, isWithin, type ListDays } from './days.ts'
 
 /** A form that is being filled. It has its own task and questions, so it outlives the list and an upgrade. */

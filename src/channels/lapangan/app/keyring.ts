@@ -1,4 +1,4 @@
-import type { Ponsel } from '../protocol.ts'
+import type { Ponsel } from '../../../fieldwork/kiriman/protocol.ts'
 import { createId } from './draft.ts'
 import { eraseExpired, listUnsent, type Shelf, Store } from './store.ts'
 import { decode, encode, fromBase64, importKey, unwrapKey, type Wrapped, wrapKey } from './vault.ts'

@@ -1,4 +1,4 @@
-import type { RescueHead, RescueLine } from '../protocol.ts'
+import type { RescueHead, RescueLine } from '../../../fieldwork/kiriman/protocol.ts'
 import { toKiriman } from './draft.ts'
 import type { Store } from './store.ts'
 import { type Bytes, encode, toBase64 } from './vault.ts'

@@ -1,4 +1,10 @@
-import type { Daftar, Ponsel, Reopened, TandaTerima, TandaTerimaFoto } from '../protocol.ts'
+import type {
+  Daftar,
+  Ponsel,
+  Reopened,
+  TandaTerima,
+  TandaTerimaFoto,
+} from '../../../fieldwork/kiriman/protocol.ts'
 import type { Note, Store, Unsent } from './store.ts'
 import { type Bytes, hashOf } from './vault.ts'
 

@@ -1,4 +1,11 @@
-import type { Daftar, Kiriman, Reopened, Slip, TandaTerima, Tugas } from '../protocol.ts'
+import type {
+  Daftar,
+  Kiriman,
+  Reopened,
+  Slip,
+  TandaTerima,
+  Tugas,
+} from '../../../fieldwork/kiriman/protocol.ts'
 import { dayOf, guessToday, type ListDays } from './days.ts'
 import { type Draft, isUsulan, titleOf, toKiriman } from './draft.ts'
 import { type Bytes, decode, encode, hashOf, type Key, seal, unseal } from './vault.ts'

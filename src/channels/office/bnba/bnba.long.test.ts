@@ -12,9 +12,9 @@ import { act, createRegency, DESA, type OfficerName, actor } from '../../../../t
 import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { createHunianBulk } from '../../../core/penduduk/hunian-store.ts'
+import { createHunianBulk } from '../../../core/penduduk/hunian/hunian-store.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
-import { tickedKriteria } from '../../../core/penduduk/keluarga.ts'
+import { tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { storeTotals } from '../../../measures/bnba/stored-totals.ts'
 
 const testDb = await createTestDatabase()

@@ -1,6 +1,6 @@
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { familyHref } from '../../../core/penduduk/family-href.ts'
+import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { ColumnKey } from '../../../measures/bnba/columns.ts'
 import type { BnbaRow } from '../../../measures/bnba/describe.ts'
 import { type Filter, VILLAGE_DIGITS } from '../../../measures/bnba/filter.ts'

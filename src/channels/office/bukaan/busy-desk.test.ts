@@ -10,7 +10,7 @@ import { ALARM_NAMES, MOST_NAMES } from '../../../platform/audit/opening-budget.
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
-import { giveCards } from '../../../core/penduduk/keluarga-store.ts'
+import { giveCards } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { cariRoutes } from '../../../records/ganda/search/search-routes.tsx'
 import { openModel } from '../../../records/linkage/score-online.ts'

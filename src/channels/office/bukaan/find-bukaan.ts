@@ -5,7 +5,7 @@ import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
-import { findByNumber, findByTicket } from '../../../core/perkara/find-by-number.ts'
+import { findByNumber, findByTicket } from '../../../core/perkara/citizen/find-by-number.ts'
 import { findRecord } from '../../../records/individu/open-person.ts'
 
 const JENIS = 'bukaan.find_orang'

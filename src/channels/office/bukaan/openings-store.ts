@@ -5,7 +5,7 @@ import { type AuditRow, findAuditBySubject, openAudit } from '../../../platform/
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { fileOf } from '../../../intake/impor/store/row-ids.ts'
 import type { RecordedList } from '../../../benefits/pembayaran/recorded-places.ts'
-import { findFamily } from '../../../benefits/program/known.ts'
+import { findFamily } from '../../../benefits/program/facts/known.ts'
 import { previousPeriode } from '../../../core/periode/wib.ts'
 import type { PeranPetugas } from '../../../core/petugas/petugas.ts'
 import { type Entry, findEntries } from '../../../core/kepesertaan/hak/entries.ts'

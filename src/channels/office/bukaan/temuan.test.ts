@@ -7,7 +7,7 @@ import { fillBudget } from '../../../../test/support/occasion.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, actor, createCitizen, createRegency } from '../../../../test/support/regency.ts'
 import { nomorSementara } from '../../../core/penduduk/individu.ts'
-import { handTiket } from '../../../core/perkara/tiket.ts'
+import { handTiket } from '../../../core/perkara/citizen/tiket.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 

@@ -14,7 +14,7 @@ import {
 } from '../../../../test/support/regency.ts'
 import { mainOf, textOf } from '../../../../test/support/visitor.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { DECISION_WORK } from '../../../benefits/penetapan/decision-work.ts'
+import { DECISION_WORK } from '../../../benefits/penetapan/month/decision-work.ts'
 import { recordPengesahan } from '../../../benefits/pengesahan/record-pengesahan.ts'
 
 const { testDb, regency } = await createPengesahanTest()

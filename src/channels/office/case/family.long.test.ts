@@ -7,8 +7,8 @@ import { reportDeath } from '../../../../test/support/kematian.ts'
 import { createFieldClient, createWaitingFamily, MET } from '../../../../test/support/lapangan.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createCitizen, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
-import { moveAnggotaBulk } from '../../../core/penduduk/keluarga-store.ts'
-import { BIT } from '../../../intake/impor/read/codes.ts'
+import { moveAnggotaBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
+import { BIT } from '../../../intake/impor/read/values/codes.ts'
 import { recordAnomaliBulk } from '../../../intake/impor/check/record-anomali.ts'
 
 const testDb = await createTestDatabase()

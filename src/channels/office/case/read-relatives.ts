@@ -4,7 +4,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import { findBundles, isFamilyAct } from '../../../core/perkara/bundle.ts'
 import { findOptions } from '../../../core/perkara/options.ts'
 import { type Perkara, readPerkara } from '../../../core/perkara/perkara-store.ts'
-import { standsSql } from '../../../core/perkara/standing.ts'
+import { standsSql } from '../../../core/perkara/undo/standing.ts'
 import type { KindOfCase } from '../frame/office.ts'
 
 /**

@@ -9,7 +9,7 @@ import {
   recordShown,
 } from '../../../benefits/verifikasi/families.ts'
 import type { Kantor } from '../../../core/petugas/kantor-store.ts'
-import { isWithin } from '../frame/queue-store.ts'
+import { isWithin } from '../../../core/perkara/queue-store.ts'
 
 /** Families per page. */
 const PAGE = 25

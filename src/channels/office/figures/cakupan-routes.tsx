@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { roundShare } from '../../../platform/lib/disclosure/share.ts'
+import { roundShare } from '../../../core/disclosure/share.ts'
 import { bahasaShown, noteEnglish, say } from '../../../platform/lib/language.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import type { Cell, Section } from '../../../core/perkara/look.ts'

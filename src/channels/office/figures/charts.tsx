@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import type { Share } from '../../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../../core/disclosure/share.ts'
 import { sum } from '../../../platform/lib/sum.ts'
 import { pointOf } from '../../../measures/indikator/change.ts'
 

@@ -1,4 +1,4 @@
-import { formatShare, formatSpan, type Span } from '../../../platform/lib/disclosure/share.ts'
+import { formatShare, formatSpan, type Span } from '../../../core/disclosure/share.ts'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import {

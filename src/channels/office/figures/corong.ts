@@ -1,4 +1,4 @@
-import { boundApart, quotable, type Share, shareOf, tensOf } from '../../../platform/lib/disclosure/share.ts'
+import { boundApart, quotable, type Share, shareOf, tensOf } from '../../../core/disclosure/share.ts'
 import { type Corong, rangeOf } from '../../../measures/indikator/find-indikator.ts'
 import { KELOMPOK, TAHAP } from '../../../measures/indikator/indikator.ts'
 

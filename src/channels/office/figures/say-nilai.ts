@@ -1,4 +1,4 @@
-import type { Share } from '../../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../../core/disclosure/share.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Nilai } from '../../../measures/indikator/find-indikator.ts'

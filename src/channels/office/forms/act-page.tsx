@@ -1,4 +1,4 @@
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { showIn, findWords, say } from '../../../platform/lib/language.ts'
 import type { Shown } from '../frame/add-page.tsx'
 import { Marked } from '../../../platform/web/in-language.tsx'

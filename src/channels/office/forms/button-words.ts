@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { type AnyAct, type OfficeAct, takersOf } from '../../../core/perkara/act.ts'
-import { findUsul } from '../../../core/perkara/usul-store.ts'
+import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 
 /** What the button of an act says: its own `<act>.tombol`, or its name, which is then an order such as "Cetak surat". */

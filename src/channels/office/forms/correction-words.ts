@@ -1,6 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
 import type { AnyAct, CaseAct } from '../../../core/perkara/act.ts'
-import { type Correction, correctionOf } from '../../../core/perkara/correction.ts'
+import { type Correction, correctionOf } from '../../../core/perkara/undo/correction.ts'
 import type { Option } from '../../../core/perkara/options.ts'
 import { stepsOfAct } from '../../../core/perkara/steps.ts'
 

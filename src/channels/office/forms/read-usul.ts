@@ -14,7 +14,7 @@ import {
   type OpenRequest,
 } from '../../../core/perkara/approval/requests.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
-import { findRefusedUsul } from '../../../core/perkara/usul-store.ts'
+import { findRefusedUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { findOfficerNames } from '../../../core/petugas/officer-names.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'

@@ -1,4 +1,4 @@
-import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { TABLE_PARAMETER } from '../../../core/perkara/fields.ts'
 import { formatRecord, readRecord } from '../../../core/perkara/read-input.ts'
 import { SKIP_WRONG } from '../../../core/table/read-table.ts'

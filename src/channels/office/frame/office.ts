@@ -14,7 +14,7 @@ import {
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { FindChoices, LookCase, LookLines, LookNoun, Tone } from '../../../core/perkara/look.ts'
 import type { OpenModel } from '../../../records/linkage/score-online.ts'
-import type { RegistryDoor } from '../../../records/padan/registry-door.ts'
+import type { RegistryDoor } from '../../../records/padan/dukcapil/registry-door.ts'
 import { type Kind, stepsOfAct } from '../../../core/perkara/steps.ts'
 import type { OfficeSection } from '../../../core/petugas/home.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'

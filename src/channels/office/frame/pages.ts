@@ -13,7 +13,7 @@ import {
   sectionsOf,
 } from './office.ts'
 import { isOfProgram } from './moved.ts'
-import { findTurns } from './queue-store.ts'
+import { findTurns } from '../../../core/perkara/queue-store.ts'
 import { createMemo } from '../../../platform/lib/memoize.ts'
 
 /** The pages that an officer's role works on, each once. It asks no database. */

@@ -10,7 +10,7 @@ import { listAbsentRoles, PERAN_PETUGAS } from '../../../core/petugas/petugas.ts
 import { ACTS } from '../../../main/assembly/features.ts'
 import { PIHAK } from '../../../platform/db/pihak.ts'
 import { kindsOf } from '../frame/office.ts'
-import { findTurns } from '../frame/queue-store.ts'
+import { findTurns } from '../../../core/perkara/queue-store.ts'
 import { findWorkName } from '../work/name-work.ts'
 
 const { regency } = await createPengesahanTest()

@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
 import type { WorkRow } from '../work/own-work.ts'
 import type { LateRow } from '../work/late-work.ts'
-import { formatWaiting } from '../frame/queue-store.ts'
+import { formatWaiting } from '../../../core/perkara/queue-store.ts'
 import { isLate } from '../work/read-work.ts'
 import { Due } from '../queue/queue-rows.tsx'
 

@@ -21,8 +21,8 @@ import { readRequests } from '../../../benefits/penyerahan/read-findings.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { readUsulan } from '../../../intake/usulan/details.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import type { FamilyTickets } from '../../../records/individu/family-usulan.ts'
-import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import type { FamilyTickets } from '../../../records/individu/keluarga/family-usulan.ts'
+import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

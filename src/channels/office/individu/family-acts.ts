@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import type { Family, Member } from '../../../records/individu/open-family.ts'
+import type { Family, Member } from '../../../records/individu/keluarga/open-family.ts'
 import { POOR_AND_LISTED } from '../../../benefits/pbi/details.ts'
 import { findUninsured, proposePbi } from '../../../benefits/pbi/propose-pbi.ts'
 import { isOffered } from '../../../core/perkara/act-roles.ts'

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { markSilenced } from '../../../core/perkara/mark-silenced.ts'
+import { markSilenced } from '../../../core/perkara/protection/mark-silenced.ts'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
@@ -7,7 +7,12 @@ import { enterPlan } from '../../../platform/db/plans.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
-import { type Family, getFamily, peopleOf, recordOpened } from '../../../records/individu/open-family.ts'
+import {
+  type Family,
+  getFamily,
+  peopleOf,
+  recordOpened,
+} from '../../../records/individu/keluarga/open-family.ts'
 import { findRecordBulk } from '../../../records/individu/open-person.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
 import type { OfficeDeps } from '../frame/office.ts'
@@ -20,9 +25,9 @@ import { findPersonActs } from './person-acts.ts'
 import { askPurpose, offerEmergency } from './person-page.tsx'
 import { isSealedFrom } from './person-routes.tsx'
 import { shownName } from '../../../core/penduduk/individu.ts'
-import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
-import { lookFamilyFindings } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
-import { lookKuasa } from '../../../records/individu/look-kuasa.ts'
+import { lookCatatanBantuan } from '../../../records/individu/aid/look-catatan-bantuan.ts'
+import { lookFamilyFindings } from '../../../benefits/verifikasi/kunjungan/look-tindak-lanjut.ts'
+import { lookKuasa } from '../../../records/individu/aid/look-kuasa.ts'
 import { lookAmounts } from './family-amounts.ts'
 import { lookBalance, lookLocalBalance } from './family-balance.ts'
 

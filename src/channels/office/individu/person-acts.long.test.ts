@@ -16,7 +16,7 @@ import { changeIndividu, sealIndividu } from '../../../core/penduduk/change-indi
 import { type IndividuFakta, nomorSementara } from '../../../core/penduduk/individu.ts'
 import { findAuditBySubject } from '../../../platform/audit/audit-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { joinKeluarga } from '../../../records/individu/change-keluarga.ts'
+import { joinKeluarga } from '../../../records/individu/keluarga/change-keluarga.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

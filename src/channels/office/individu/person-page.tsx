@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { familyHref } from '../../../core/penduduk/family-href.ts'
+import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { Look } from '../../../core/perkara/look.ts'
 import { FotoForm } from '../case/foto-form.tsx'
 import type { Shown } from '../frame/add-page.tsx'

@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify'
-import { markSilenced } from '../../../core/perkara/mark-silenced.ts'
+import { markSilenced } from '../../../core/perkara/protection/mark-silenced.ts'
 import { type Static, Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
 import { KEPERLUAN_ORANG, type KeperluanOrang } from '../../../platform/audit/keperluan.ts'
 import { enterPlan } from '../../../platform/db/plans.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { PERAN_CARI } from '../../../core/petugas/petugas.ts'
-import { lookLembar } from '../../../records/individu/lembar-pindah.ts'
+import { lookLembar } from '../../../records/individu/pindah/lembar-pindah.ts'
 import { lookPerson } from '../../../records/individu/look-person.ts'
 import {
   findPerson,
@@ -15,16 +15,16 @@ import {
   type Person,
   requireKept,
 } from '../../../records/individu/open-person.ts'
-import { createSuratTerdaftar, lookSurat } from '../../../records/individu/surat-terdaftar.ts'
+import { createSuratTerdaftar, lookSurat } from '../../../records/individu/surat/surat-terdaftar.ts'
 import { lookOwnKelompok } from '../../../records/kelompok/look-kelompok.ts'
 import { formatPeriode } from '../../../core/periode/calendar.ts'
 import { dateOf, endOfDate } from '../../../core/periode/wib.ts'
 import { lookOwnServices } from '../../../benefits/pelayanan/look-welfare.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import { lookAbsence } from '../../../benefits/verifikasi/look-tindak-lanjut.ts'
-import { lookTemuan } from '../../../benefits/verifikasi/look-temuan.ts'
-import { findKeluarga } from '../../../records/individu/enter-keluarga.ts'
+import { lookAbsence } from '../../../benefits/verifikasi/kunjungan/look-tindak-lanjut.ts'
+import { lookTemuan } from '../../../benefits/verifikasi/kunjungan/look-temuan.ts'
+import { findKeluarga } from '../../../records/individu/keluarga/enter-keluarga.ts'
 import { lookAnswers } from '../../../benefits/program/look-answers.ts'
 import { PHOTOGRAPHERS } from '../case/foto-routes.ts'
 import { addPage, type Shown } from '../frame/add-page.tsx'
@@ -33,8 +33,8 @@ import type { OfficeDeps } from '../frame/office.ts'
 import { lookCases } from './look-cases.ts'
 import { findPersonActs, GONE } from './person-acts.ts'
 import { askPurpose, offerEmergency, PersonPage } from './person-page.tsx'
-import { lookCatatanBantuan } from '../../../records/individu/look-catatan-bantuan.ts'
-import { lookKuasa } from '../../../records/individu/look-kuasa.ts'
+import { lookCatatanBantuan } from '../../../records/individu/aid/look-catatan-bantuan.ts'
+import { lookKuasa } from '../../../records/individu/aid/look-kuasa.ts'
 
 const Query = Type.Object({
   keperluan: Type.Optional(Type.Enum([...KEPERLUAN_ORANG])),

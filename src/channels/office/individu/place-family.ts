@@ -1,11 +1,11 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { findSameBulk, type Same } from '../../../core/penduduk/find-same.ts'
-import { lockKeluarga } from '../../../core/penduduk/head-keluarga.ts'
+import { findSameBulk, type Same } from '../../../core/penduduk/search/find-same.ts'
+import { lockKeluarga } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
-import type { NewKeluarga } from '../../../core/penduduk/keluarga.ts'
-import { createKeluargaBulk, findKeluargaByNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
-import { findShownMembers } from '../../../records/individu/open-family.ts'
+import type { NewKeluarga } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { createKeluargaBulk, findKeluargaByNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
+import { findShownMembers } from '../../../records/individu/keluarga/open-family.ts'
 import { findRecordBulk } from '../../../records/individu/open-person.ts'
 
 interface Placed {

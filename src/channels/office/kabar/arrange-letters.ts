@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { comparePlaces, type Place, readPlace } from '../../../core/penduduk/read-place.ts'
+import { comparePlaces, type Place, readPlace } from '../../../core/penduduk/cells/read-place.ts'
 import type { Surat } from './surat.ts'
 
 /** One piece of paper. */

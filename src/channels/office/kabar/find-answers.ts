@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { findDangers } from '../../../core/bahaya/find-dangers.ts'
 import { readPerkara } from '../../../core/perkara/perkara-store.ts'
-import { findWish } from '../../../core/perkara/protection-wish.ts'
+import { findWish } from '../../../core/perkara/protection/protection-wish.ts'
 import { isErasedCase } from '../../../core/perkara/read-steps.ts'
 import { openWish } from '../../../records/perubahan/details.ts'
 import { perubahan } from '../../../records/perubahan/steps.ts'

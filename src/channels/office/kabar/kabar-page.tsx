@@ -1,7 +1,7 @@
 import type { VNode } from 'preact'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { langOf, say } from '../../../platform/lib/language.ts'
-import { familyHref } from '../../../core/penduduk/family-href.ts'
+import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { daysUntil, formatDay, formatMinute } from '../frame/clock.ts'
 import { CellText, Sections } from '../../../core/perkara/sections.tsx'

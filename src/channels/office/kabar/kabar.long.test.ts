@@ -12,9 +12,9 @@ import {
   createRegency,
   type OfficerName,
 } from '../../../../test/support/regency.ts'
-import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
-import { handTiket, pinIndex } from '../../../core/perkara/tiket.ts'
+import { handTiket, pinIndex } from '../../../core/perkara/citizen/tiket.ts'
 import { submitUsulan } from '../../../intake/usulan/submit-usulan.ts'
 import { findSurat } from './surat.ts'
 

@@ -9,7 +9,7 @@ import {
   markSeen,
   pinIndex,
   type Receipt,
-} from '../../../core/perkara/tiket.ts'
+} from '../../../core/perkara/citizen/tiket.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import type { Letter } from './arrange-letters.ts'

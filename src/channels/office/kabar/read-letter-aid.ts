@@ -8,13 +8,13 @@ import { findWrittenOff } from '../../../benefits/pembayaran/local-payments.ts'
 import { findPassbook, type LedgerRow } from '../../../benefits/pembayaran/passbook.ts'
 import { type Aid, findAid } from '../../../benefits/penetapan/find-aid.ts'
 import { type AmountNote, findAmountNotes } from '../../../benefits/penetapan/nilai/show-amounts.ts'
-import { findOwnFamily } from '../../../benefits/program/own-family.ts'
+import { findOwnFamily } from '../../../benefits/program/facts/own-family.ts'
 import { findLastDay, isRefused } from '../../../oversight/keberatan/contest-aid.ts'
 import type { Letter } from './arrange-letters.ts'
 import type { Outcome } from './read-outcome.ts'
 import type { Surat } from './surat.ts'
 import { findPayments } from '../../../benefits/pembayaran/payment-store.ts'
-import { findHeld, listBookRows } from '../../../benefits/pembayaran/book-rows.ts'
+import { findHeld, listBookRows } from '../../../benefits/pembayaran/list/book-rows.ts'
 
 /** A programme in a letter, read as the family's own page reads it. */
 export interface LetterAid extends Aid {

@@ -3,8 +3,8 @@ import { DAY_MS } from '../../../platform/lib/duration.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { codesWhere, NEWS } from '../../../core/kabar/kabar-rules.ts'
 import { isOvertakenSql } from '../../../core/kabar/overtaken.ts'
-import { caresFor, NEIGHBOURS } from '../../../records/individu/case-team.ts'
-import { isWithin } from '../frame/queue-store.ts'
+import { caresFor, NEIGHBOURS } from '../../../records/individu/protection/case-team.ts'
+import { isWithin } from '../../../core/perkara/queue-store.ts'
 
 // Which notices wait on paper, for whom, and in which letter. In all conditions `k` is the notice and `i` its person.
 

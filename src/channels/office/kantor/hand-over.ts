@@ -7,7 +7,7 @@ import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { Tanggal, Uuid } from '../../../core/perkara/fields.ts'
 import { endPenugasan, inForce } from '../../../core/petugas/petugas-store.ts'
 import { requireOwnAccount } from '../../../core/petugas/require-account.ts'
-import { handOverVisits } from '../../../benefits/verifikasi/assign-visits.ts'
+import { handOverVisits } from '../../../benefits/verifikasi/kunjungan/assign-visits.ts'
 import { requirePresent } from '../../../core/petugas/absence.ts'
 
 /**

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { groupFamilies, type Member } from '../../../benefits/verifikasi/families.ts'
 import { shownName } from '../../../core/penduduk/individu.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
-import { comparePlaces, type Place, readPlace } from '../../../core/penduduk/read-place.ts'
+import { comparePlaces, type Place, readPlace } from '../../../core/penduduk/cells/read-place.ts'
 
 /** A family of the village with a listed member, under its head or its oldest member. */
 export interface CardFamily extends Member {

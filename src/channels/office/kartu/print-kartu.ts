@@ -8,9 +8,9 @@ import { formatTanggalOf } from '../../../platform/lib/words/format.ts'
 import { addressOf, type Bahasa, fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { recordShown } from '../../../benefits/verifikasi/families.ts'
 import { findBahasaBulk } from '../../../core/penduduk/bahasa-store.ts'
-import type { Receipt } from '../../../core/perkara/tiket.ts'
+import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
 import { WAY_IN } from '../../../records/individu/akses.ts'
-import { issueKartu } from '../../../records/individu/kartu.ts'
+import { issueKartu } from '../../../records/individu/keluarga/kartu.ts'
 import { type CardFamily, listCardFamilies } from './card-families.ts'
 
 const TEMPLATE = readFileSync(new URL('kartu.typ', import.meta.url), 'utf8')

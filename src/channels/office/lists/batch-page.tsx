@@ -1,16 +1,16 @@
 import type { ComponentChildren } from 'preact'
 import { say } from '../../../platform/lib/language.ts'
 import type { Problem } from '../../../platform/lib/problem.ts'
-import { BATCH_KINDS } from '../../../benefits/pengesahan/batch-kinds.ts'
+import { BATCH_KINDS } from '../../../benefits/pengesahan/batch/batch-kinds.ts'
 import type { HandOver } from '../../../benefits/pengesahan/hand-over-state.ts'
 import type { PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
-import { findAnnexParts } from '../../../benefits/pengesahan/print-lampiran.ts'
+import { findAnnexParts } from '../../../benefits/pengesahan/surat/print-lampiran.ts'
 import type {
   BatchCase,
   BatchPeople,
   SentLetter,
   SomeFamilies,
-} from '../../../benefits/pengesahan/read-batch.ts'
+} from '../../../benefits/pengesahan/batch/read-batch.ts'
 import { countNamed, type Listed, withoutProtected } from '../../../benefits/pengesahan/read-listed.ts'
 import { countFamilies, linkFamily } from '../../../benefits/verifikasi/families.ts'
 import { formatPeriode, formatTanggal } from '../../../core/periode/calendar.ts'

@@ -4,9 +4,9 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { lookFrozen } from '../../../benefits/kelayakan/look-leaving.ts'
 import { warnKuota } from '../../../benefits/pbi/kuota-state.ts'
-import { formatDissolved } from '../../../benefits/pengesahan/dissolved.ts'
+import { formatDissolved } from '../../../benefits/pengesahan/batch/dissolved.ts'
 import { findHandOver } from '../../../benefits/pengesahan/hand-over-state.ts'
-import { lookRefusedSince } from '../../../benefits/pengesahan/look-held.ts'
+import { lookRefusedSince } from '../../../benefits/pengesahan/batch/look-held.ts'
 import { LETTER_READERS } from '../../../benefits/pengesahan/pengesahan.ts'
 import { getPengesahan, type PengesahanRow } from '../../../benefits/pengesahan/pengesahan-store.ts'
 import {
@@ -15,7 +15,7 @@ import {
   findLeftOut,
   findSentLetter,
   noteLook,
-} from '../../../benefits/pengesahan/read-batch.ts'
+} from '../../../benefits/pengesahan/batch/read-batch.ts'
 import { countNamed, isSignatory, type Listed, readListed } from '../../../benefits/pengesahan/read-listed.ts'
 import { findSignedProblem } from '../../../benefits/pengesahan/require-signed.ts'
 import { isPenyerah } from '../../../benefits/penyerahan/assign-penyerahan.ts'

@@ -11,10 +11,10 @@ import { createPengesahanTest, freeze, print } from '../../../../test/support/pe
 import { act, actor, runWithout, WINDOW_CLOSED } from '../../../../test/support/regency.ts'
 import { signIn } from '../../../../test/support/accounts.ts'
 import { openOffice, wordsOf } from '../../../../test/support/small-office.ts'
-import { dissolveBatch } from '../../../benefits/pengesahan/dissolve-batch.ts'
+import { dissolveBatch } from '../../../benefits/pengesahan/batch/dissolve-batch.ts'
 import { runRollOver } from '../../../benefits/pengesahan/pengesahan-jobs.ts'
 import { getPengesahan } from '../../../benefits/pengesahan/pengesahan-store.ts'
-import { readLampiran } from '../../../benefits/pengesahan/print-lampiran.ts'
+import { readLampiran } from '../../../benefits/pengesahan/surat/print-lampiran.ts'
 import { getPenyerahan } from '../../../benefits/penyerahan/penyerahan-store.ts'
 import { writeFile } from '../../../benefits/penyerahan/write-files.ts'
 

@@ -1,7 +1,7 @@
 import { Value } from 'typebox/value'
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
-import type { Account } from '../../../platform/lib/formats/table-account.ts'
+import type { Account } from '../../../platform/lib/formats/table/table-account.ts'
 import { readRows, type TableKind, wrongTable } from '../../../core/table/read-table.ts'
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
 import { isPeranPetugas, type PeranPetugas } from '../../../core/petugas/petugas.ts'

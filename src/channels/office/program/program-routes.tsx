@@ -19,13 +19,18 @@ import {
   programAddress,
   SUM_READERS,
 } from '../../../benefits/program/look-program.ts'
-import { lookSimulation } from '../../../benefits/program/look-simulation.ts'
-import { numbersOf, readNumbers, withNumbers, writeNumbers } from '../../../benefits/program/numbers.ts'
+import { lookSimulation } from '../../../benefits/program/publish/look-simulation.ts'
+import {
+  numbersOf,
+  readNumbers,
+  withNumbers,
+  writeNumbers,
+} from '../../../benefits/program/publish/numbers.ts'
 import type { Program } from '../../../benefits/program/program.ts'
-import { publishDaerah, recordAngkaDaerah } from '../../../benefits/program/publish-daerah.ts'
-import { findLastDecided, publishProgram } from '../../../benefits/program/publish-program.ts'
-import { findPublished, readPrograms } from '../../../benefits/program/published-store.ts'
-import { simulate } from '../../../benefits/program/simulate.ts'
+import { publishDaerah, recordAngkaDaerah } from '../../../benefits/program/publish/publish-daerah.ts'
+import { findLastDecided, publishProgram } from '../../../benefits/program/publish/publish-program.ts'
+import { findPublished, readPrograms } from '../../../benefits/program/publish/published-store.ts'
+import { simulate } from '../../../benefits/program/publish/simulate.ts'
 import { lookDrafts } from '../../../benefits/program/rancangan/look-rancangan.ts'
 import { addPage } from '../frame/add-page.tsx'
 import { hasPart } from '../../../core/perkara/act-roles.ts'

@@ -13,11 +13,11 @@ import {
   WINDOW_OPEN,
 } from '../../../../test/support/regency.ts'
 import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
-import { recordKepesertaan } from '../../../records/individu/record-kepesertaan.ts'
+import { recordKepesertaan } from '../../../records/individu/aid/record-kepesertaan.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addRancanganRoutes } from '../../open/rancangan/rancangan-routes.tsx'
-import { openRancangan } from '../../../benefits/program/open-rancangan.ts'
-import { publishProgram } from '../../../benefits/program/publish-program.ts'
+import { openRancangan } from '../../../benefits/program/rancangan/open-rancangan.ts'
+import { publishProgram } from '../../../benefits/program/publish/publish-program.ts'
 import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()

@@ -1,5 +1,5 @@
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
-import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
+import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
+import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { say } from '../../../platform/lib/language.ts'
 import type { Progress } from './progress-store.ts'
 import { showStation, type Station } from './progress.ts'

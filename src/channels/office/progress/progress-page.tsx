@@ -1,4 +1,4 @@
-import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { SMALLEST } from '../../../core/disclosure/small-cells.ts'
 import { bahasaShown, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'

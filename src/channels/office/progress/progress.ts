@@ -1,4 +1,4 @@
-import { floorTens, SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { floorTens, SMALLEST } from '../../../core/disclosure/small-cells.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 

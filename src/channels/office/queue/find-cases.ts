@@ -17,7 +17,7 @@ import {
   readQueue,
   type Turn,
   type Waiting,
-} from '../frame/queue-store.ts'
+} from '../../../core/perkara/queue-store.ts'
 
 /** The filters of a queue: the same query for its page and the API. */
 export const QUEUE_QUERY = Type.Object({

@@ -1,4 +1,4 @@
-import type { QueueRow } from '../frame/queue-store.ts'
+import type { QueueRow } from '../../../core/perkara/queue-store.ts'
 
 /** The filters of a queue, as in its URL. */
 export interface QueueQuery {

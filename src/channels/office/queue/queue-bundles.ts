@@ -6,7 +6,7 @@ import {
   type QueueRow,
   readQueue,
   type Turn,
-} from '../frame/queue-store.ts'
+} from '../../../core/perkara/queue-store.ts'
 import { READ } from './queue-marks.ts'
 
 /** One row of a queue: the cases of a family that wait there at the same step. */

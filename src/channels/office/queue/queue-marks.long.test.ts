@@ -6,9 +6,9 @@ import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createRegency } from '../../../../test/support/regency.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { changeIndividu, sealIndividu } from '../../../core/penduduk/change-individu.ts'
-import { createHunianBulk } from '../../../core/penduduk/hunian-store.ts'
+import { createHunianBulk } from '../../../core/penduduk/hunian/hunian-store.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
-import { tickedKriteria } from '../../../core/penduduk/keluarga.ts'
+import { tickedKriteria } from '../../../core/penduduk/keluarga/keluarga.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

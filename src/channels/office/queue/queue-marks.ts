@@ -1,6 +1,12 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { findQueueMarks, MARKS, type Mark } from '../../../benefits/verifikasi/marks.ts'
-import { PAGE, type QueuePlace, type QueueRow, readQueue, type Turn } from '../frame/queue-store.ts'
+import {
+  PAGE,
+  type QueuePlace,
+  type QueueRow,
+  readQueue,
+  type Turn,
+} from '../../../core/perkara/queue-store.ts'
 
 /**
  * How many of the most urgent cases are read for a filter by person. What it looks for is partly encrypted, and changes

@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { Mark } from '../../../benefits/verifikasi/marks.ts'
 import { type Bundle, type BundlePage, groupRows, pickBundles, readBundles } from './queue-bundles.ts'
 import { pickMarked, type QueuePart, READ, readMarked } from './queue-marks.ts'
-import { countBefore, PAGE, type QueueRow, readQueue, type Turn } from '../frame/queue-store.ts'
+import { countBefore, PAGE, type QueueRow, readQueue, type Turn } from '../../../core/perkara/queue-store.ts'
 
 /**
  * Other orders of a queue than by due date, in which the index has it. They apply to the most urgent cases (READ): more

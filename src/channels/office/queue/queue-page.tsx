@@ -8,7 +8,7 @@ import { Saved } from './bundle-parts.tsx'
 import type { MarkCounts } from './queue-marks.ts'
 import { ORDER_NAMES } from './queue-order.ts'
 import { Rows, type RowsProps } from './queue-rows.tsx'
-import { formatWaiting, type QueueRow, type Waiting } from '../frame/queue-store.ts'
+import { formatWaiting, type QueueRow, type Waiting } from '../../../core/perkara/queue-store.ts'
 import type { MenuLink } from '../frame/frame.tsx'
 import { rowOf } from '../work/own-work.ts'
 

@@ -18,7 +18,7 @@ import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { ACTS } from '../../../main/assembly/features.ts'
 import { submitUsulan } from '../../../intake/usulan/submit-usulan.ts'
 import { kindsOf } from '../frame/office.ts'
-import { countWaiting, findTurns, PAGE } from '../frame/queue-store.ts'
+import { countWaiting, findTurns, PAGE } from '../../../core/perkara/queue-store.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

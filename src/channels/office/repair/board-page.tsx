@@ -1,6 +1,6 @@
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
-import type { UnreferredDesa } from '../../../records/padan/refer-desa.ts'
+import type { UnreferredDesa } from '../../../records/padan/without-nik/refer-desa.ts'
 import { daysUntil } from '../frame/clock.ts'
 import { tellCount } from '../frame/frame.tsx'
 import { keyOf } from '../queue/queue-address.ts'

@@ -6,7 +6,7 @@ import { findRepairs, type Repair } from '../../../records/individu/mend-individ
 import { findPerson, openPerson } from '../../../records/individu/open-person.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
-import { compareSides, type Side } from '../../../records/padan/compare-sides.ts'
+import { compareSides, type Side } from '../../../records/padan/perbaikan/compare-sides.ts'
 import { findLastAnswer } from '../../../records/padan/last-answer.ts'
 import { findOrangById } from '../../../records/padan/pemadanan-store.ts'
 import type { DukcapilAnswer } from '../../../records/padan/pemadanan.ts'

@@ -5,7 +5,7 @@ import { fillForm } from '../../../../test/support/forms.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
 import { act, actor, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../test/support/regency.ts'
 import { createRegisterDesk } from '../../../../test/support/register-files.ts'
-import { runUnmatched } from '../../../benefits/penetapan/skip-checks.ts'
+import { runUnmatched } from '../../../benefits/penetapan/sample/skip-checks.ts'
 import { changeIndividu, sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { runRegisterAnomali } from '../../../intake/impor/register/register-anomali.ts'
 

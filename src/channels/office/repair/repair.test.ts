@@ -12,7 +12,7 @@ import {
   listCitizen,
 } from '../../../../test/support/regency.ts'
 import { createRegistryApp } from '../../../../test/support/registry.ts'
-import { BIT } from '../../../intake/impor/read/codes.ts'
+import { BIT } from '../../../intake/impor/read/values/codes.ts'
 import { recordAnomaliBulk } from '../../../intake/impor/check/record-anomali.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { openRujukan } from '../../../intake/rujukan/open-rujukan.ts'

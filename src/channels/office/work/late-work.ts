@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { type OfficeDeps, sectionsOf } from '../frame/office.ts'
 import { readWork, byDue, isLate } from './read-work.ts'
-import { findOwnRegency, formatWaiting } from '../frame/queue-store.ts'
+import { findOwnRegency, formatWaiting } from '../../../core/perkara/queue-store.ts'
 import { findAppointed } from '../stuck/stuck-store.ts'
 import { listPages } from '../frame/pages.ts'
 import { rowOf } from './own-work.ts'

@@ -1,5 +1,5 @@
 import { findWords } from '../../../platform/lib/language.ts'
-import type { Turn } from '../frame/queue-store.ts'
+import type { Turn } from '../../../core/perkara/queue-store.ts'
 
 /**
  * What the work on the cases of a kind and status is called, for a role with these turns. The name is the first that

@@ -13,7 +13,7 @@ import { NAMA_KEGIATAN, WINDOWED_KEGIATAN } from '../../../core/periode/rezim.ts
 import { dateOf, periodeOf, addWorkingDays } from '../../../core/periode/wib.ts'
 import { findActor } from '../../../core/petugas/petugas-store.ts'
 import { sendSurel, type Mailed, listMailed } from '../../../core/petugas/surel.ts'
-import { countWaiting, type Waiting, formatWaiting } from '../frame/queue-store.ts'
+import { countWaiting, type Waiting, formatWaiting } from '../../../core/perkara/queue-store.ts'
 import { type OfficeDeps, kindsOf } from '../frame/office.ts'
 import { findAllTurns, listOwnWork } from './own-work.ts'
 import { readWork, isLate } from './read-work.ts'

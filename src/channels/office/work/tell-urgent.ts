@@ -6,7 +6,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { CaseAct } from '../../../core/perkara/act.ts'
 import { sendSurel, type Mailed } from '../../../core/petugas/surel.ts'
 import { formatPukul } from '../../../platform/lib/words/format.ts'
-import { findTurns, readQueue } from '../frame/queue-store.ts'
+import { findTurns, readQueue } from '../../../core/perkara/queue-store.ts'
 import { forEachMailed } from './remind-officers.ts'
 
 interface Urgent {

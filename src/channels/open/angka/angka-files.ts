@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
-import { writeXlsx, XLSX_TYPE } from '../../../platform/lib/formats/xlsx-write.ts'
+import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
+import { writeXlsx, XLSX_TYPE } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { Figures } from './angka.ts'
 import { type Names, nameHal } from './angka-words.ts'

@@ -1,6 +1,6 @@
 import type { Change } from '../../../measures/indikator/change.ts'
 import type { PageContext } from '../../../platform/web/page.tsx'
-import { formatShare, quotable, ROUNDING, type Share } from '../../../platform/lib/disclosure/share.ts'
+import { formatShare, quotable, ROUNDING, type Share } from '../../../core/disclosure/share.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, fill, findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import { type Nilai, pickNilai } from '../../../measures/indikator/find-indikator.ts'

@@ -1,13 +1,7 @@
-import { addExactly, floorPair, type Summand } from '../../../platform/lib/disclosure/add-shares.ts'
-import { type CountTree, floorTree } from '../../../platform/lib/disclosure/floor-tree.ts'
-import {
-  boundSpans,
-  ROUNDING,
-  type Share,
-  shareOf,
-  type Span,
-} from '../../../platform/lib/disclosure/share.ts'
-import { floorTens } from '../../../platform/lib/disclosure/small-cells.ts'
+import { addExactly, floorPair, type Summand } from '../../../core/disclosure/add-shares.ts'
+import { type CountTree, floorTree } from '../../../core/disclosure/floor-tree.ts'
+import { boundSpans, ROUNDING, type Share, shareOf, type Span } from '../../../core/disclosure/share.ts'
+import { floorTens } from '../../../core/disclosure/small-cells.ts'
 import { sum, sumBy } from '../../../platform/lib/sum.ts'
 import { isUnlisted } from '../../../measures/indikator/village-tree.ts'
 
@@ -59,7 +53,7 @@ export interface Angka {
 
 /**
  * A month as it may be published. A place without a number has less than ten, or nobody. Each thing that is counted is one tree of
- * places (src/platform/lib/disclosure/floor-tree.ts). The reasons of a refusal are parts of a regency's refusals; above it their published numbers are
+ * places (src/core/disclosure/floor-tree.ts). The reasons of a refusal are parts of a regency's refusals; above it their published numbers are
  * added up, because the same refusals would otherwise stand in two sums.
  */
 export function publishAngka(months: readonly MonthCounts[]): Angka[] {

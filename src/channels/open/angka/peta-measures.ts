@@ -1,4 +1,4 @@
-import type { Share } from '../../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../../core/disclosure/share.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import { pickNilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
 import type { KodeIndikator } from '../../../measures/indikator/indikator.ts'

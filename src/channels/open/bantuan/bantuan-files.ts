@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
-import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
+import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
+import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { wordsIn } from '../../../platform/lib/words/words.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { sayProgram } from '../../../benefits/program/program-name.ts'

@@ -1,9 +1,9 @@
 import type pg from 'pg'
 import { dateOf } from '../../../core/periode/wib.ts'
 import { sum } from '../../../platform/lib/sum.ts'
-import { floorTens, SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { floorTens, SMALLEST } from '../../../core/disclosure/small-cells.ts'
 import type { Amounts } from '../../../benefits/pembayaran/reconcile/line.ts'
-import { MONTHS_IN } from '../../../benefits/penetapan/owed-months.ts'
+import { MONTHS_IN } from '../../../benefits/penetapan/owed/owed-months.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 
 /** A programme's year as anybody may read it. */

@@ -13,7 +13,7 @@ import { act, actor, createRegency, DESA, DESA_LAIN, runWithout } from '../../..
 import { storeUnguarded } from '../../../../test/support/store-population.ts'
 import { textOf } from '../../../../test/support/visitor.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { sealIndividu } from '../../../records/individu/seal-individu.ts'
+import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 import { runRecount } from '../../../benefits/pembayaran/reconcile/recount.ts'
 import { countMonth } from '../../../measures/indikator/count-indikator.ts'
 import { runIndikator } from '../../../measures/indikator/indikator-jobs.ts'

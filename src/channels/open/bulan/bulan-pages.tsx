@@ -7,7 +7,7 @@ import { Page, type PageContext } from '../../../platform/web/page.tsx'
 import type { BulanSummary } from './bulan.ts'
 import { BarChart } from './chart.tsx'
 import { ScheduleSection } from '../../citizen/front/schedule-pages.tsx'
-import { wordsOfStatus, wordsOfStep } from '../../../core/perkara/citizen-texts.ts'
+import { wordsOfStatus, wordsOfStep } from '../../../core/perkara/citizen/citizen-texts.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 
 interface BulanProps {

@@ -1,4 +1,4 @@
-import { floorTens } from '../../../platform/lib/disclosure/small-cells.ts'
+import { floorTens } from '../../../core/disclosure/small-cells.ts'
 import type { KelompokPadan } from '../../../records/padan/report.ts'
 import type { CalendarRow } from '../../../core/periode/calendar.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'

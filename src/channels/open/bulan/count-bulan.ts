@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { SMALLEST } from '../../../platform/lib/disclosure/small-cells.ts'
+import { SMALLEST } from '../../../core/disclosure/small-cells.ts'
 import { groupPadan, KELOMPOK_PADAN } from '../../../records/padan/report.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
 import { periodeOf, startOfDate } from '../../../core/periode/wib.ts'

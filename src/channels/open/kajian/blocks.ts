@@ -1,4 +1,4 @@
-import type { Share } from '../../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../../core/disclosure/share.ts'
 import type { Bahasa } from '../../../platform/lib/words/words.ts'
 import type { Names } from '../angka/angka-words.ts'
 import type { Kajian } from './kajian-store.ts'

@@ -1,4 +1,4 @@
-import { formatShare, type Share } from '../../../platform/lib/disclosure/share.ts'
+import { formatShare, type Share } from '../../../core/disclosure/share.ts'
 import { formatMoment, formatPeriode } from '../../../platform/lib/words/format.ts'
 import { type Bahasa, wordsIn } from '../../../platform/lib/words/words.ts'
 import {

@@ -1,4 +1,4 @@
-import type { Share } from '../../../platform/lib/disclosure/share.ts'
+import type { Share } from '../../../core/disclosure/share.ts'
 import { type Change, LEAST_POINTS } from '../../../measures/indikator/change.ts'
 import { type Corong, type Nilai, rangeOf } from '../../../measures/indikator/find-indikator.ts'
 import { type KodeIndikator, LIMA_T, TAHAP, type Tahap } from '../../../measures/indikator/indikator.ts'

@@ -1,6 +1,6 @@
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { markTable } from '../../../platform/lib/formats/demo-mark.ts'
-import type { ZipEntry } from '../../../platform/lib/formats/zip-write.ts'
+import type { ZipEntry } from '../../../platform/lib/formats/spreadsheet/zip-write.ts'
 import { findText, wordsIn } from '../../../platform/lib/words/words.ts'
 import { findIndikator } from '../../../measures/indikator/indikator.ts'
 import { describeAll, HEADER, linesOf, withUnknown } from '../../../measures/indikator/indikator-files.ts'

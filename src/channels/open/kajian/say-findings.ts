@@ -1,4 +1,4 @@
-import { formatShare } from '../../../platform/lib/disclosure/share.ts'
+import { formatShare } from '../../../core/disclosure/share.ts'
 import { formatPeriode } from '../../../platform/lib/words/format.ts'
 import { fill, wordsIn } from '../../../platform/lib/words/words.ts'
 import { TAHAP } from '../../../measures/indikator/indikator.ts'

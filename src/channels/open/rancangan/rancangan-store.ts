@@ -2,7 +2,7 @@ import type pg from 'pg'
 import { outageOf } from '../../../platform/db/outage.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { Section } from '../../../core/perkara/look.ts'
-import { roundEarlier } from '../../../benefits/program/look-simulation.ts'
+import { roundEarlier } from '../../../benefits/program/publish/look-simulation.ts'
 import { type Consultation, readConsultations } from '../../../benefits/program/rancangan/outcome.ts'
 import type { Source } from '../../../benefits/program/rancangan/rancangan-store.ts'
 

@@ -13,7 +13,7 @@ import {
 import { createPenerima } from '../../../../test/support/recipients.ts'
 import { act, createCitizen, createRegency, DESA } from '../../../../test/support/regency.ts'
 import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
-import { readDecided } from '../../../benefits/program/published-store.ts'
+import { readDecided } from '../../../benefits/program/publish/published-store.ts'
 import { noteFiles } from '../../../benefits/program/rancangan/note-files.ts'
 import { addRancanganRoutes } from './rancangan-routes.tsx'
 

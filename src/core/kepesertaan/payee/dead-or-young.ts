@@ -1,6 +1,6 @@
 import { sql, type RawBuilder } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { findDisputed, findSelfDeclared } from '../../penduduk/bantahan-kematian.ts'
+import { findDisputed, findSelfDeclared } from '../../penduduk/kematian/bantahan-kematian.ts'
 import { isUndecidedSql } from '../../penduduk/catatan-bantuan.ts'
 import { findKeptVersions } from '../../penduduk/identitas-penerima.ts'
 import { findAkarBulk } from '../../penduduk/merged-store.ts'

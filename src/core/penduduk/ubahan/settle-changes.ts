@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { isUndecidedSql } from '../catatan-bantuan.ts'
 import { enqueueComparison, type Mark, isShownBySql } from './ubahan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { PLAN_ONCE } from '../../../platform/db/plan-once.ts'
+import { PLAN_ONCE } from '../../../platform/db/statements/plan-once.ts'
 
 type Verified = Record<'perkara_id' | 'kode_kabkota', string> & { keluarga_id: string | null }
 

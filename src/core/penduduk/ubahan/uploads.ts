@@ -4,7 +4,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { withScope, SCOPE } from '../../../platform/db/scopes.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'
 import { type Rank, tellDesil } from '../desil.ts'
-import type { NewDesil } from '../keluarga.ts'
+import type { NewDesil } from '../keluarga/keluarga.ts'
 import { isAlone, markChanges } from './mark-changes.ts'
 import { type Mark, enqueueComparison } from './ubahan.ts'
 

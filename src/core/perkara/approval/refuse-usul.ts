@@ -4,7 +4,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { type AnyAct, defineOfficeAct, takersOf } from '../act.ts'
 import { Uuid } from '../fields.ts'
-import { endUsul, findUsul, lockUsul, proposeAct, type Usul } from '../usul-store.ts'
+import { endUsul, findUsul, lockUsul, proposeAct, type Usul } from './usul-store.ts'
 import { findRequests, listApprovals, mayConfirm, type Approval } from './requests.ts'
 
 export const Refusal = Type.String({ minLength: 3, maxLength: 500, pattern: '\\S' })

@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { NATIONAL_ROLES } from '../../../platform/db/transaction.ts'
 import { type AnyAct, findAbsence, type OfficeAct, takersOf } from '../act.ts'
 import type { Peran } from '../steps.ts'
-import { findWaitingUsul } from '../usul-store.ts'
+import { findWaitingUsul } from './usul-store.ts'
 import type { ApprovalRequest } from './approval.ts'
 
 /** An office act that needs two officers, with the roles of each. */

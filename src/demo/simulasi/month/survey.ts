@@ -1,9 +1,9 @@
 import { fromIso, yearsBetween } from '../../../platform/lib/date.ts'
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addPeriode } from '../../../core/periode/periode.ts'
 import { readTable } from '../../../core/table/read-table.ts'
-import type { SyntheticKeluarga } from '../make-family.ts'
+import type { SyntheticKeluarga } from '../population/make-family.ts'
 import { isAmong, type Stage } from './stage.ts'
 
 /** Families in a block, and how many of a hundred blocks are drawn. */

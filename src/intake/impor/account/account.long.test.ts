@@ -12,9 +12,9 @@ import {
   tableOf,
   xlsxOf,
 } from '../../../../test/support/invented-lists.ts'
-import { readSaid, withVillage } from '../../../main/commands/impor-options.ts'
+import { readSaid, withVillage } from '../../../main/commands/impor/impor-options.ts'
 import { checkUsulan, imporUsulan } from '../impor-usulan.ts'
-import { COLUMNS } from '../read/header.ts'
+import { COLUMNS } from '../read/layout/header.ts'
 import { IS_FULL } from '../../../../test/support/pairwise.ts'
 
 const desk = await createDesk()

@@ -1,14 +1,14 @@
-import type { Account as TableAccount, RowFate } from '../../../platform/lib/formats/table-account.ts'
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import type { Account as TableAccount, RowFate } from '../../../platform/lib/formats/table/table-account.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { readDigits } from '../../../platform/lib/nik.ts'
-import type { LeftOut } from '../../../platform/lib/formats/table-reading.ts'
-import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import type { LeftOut } from '../../../platform/lib/formats/table/table-reading.ts'
+import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { countRows, type Doubts, type Rows } from '../check/guard.ts'
-import { findKolom, type Kolom, PLACES, columnWords } from '../read/column-names.ts'
-import type { Layout } from '../read/lay-out.ts'
-import type { Susunan } from '../read/susunan.ts'
+import { findKolom, type Kolom, PLACES, columnWords } from '../read/layout/column-names.ts'
+import type { Layout } from '../read/layout/lay-out.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 import type { Tally } from '../read/tally.ts'
-import type { UnknownWord } from '../read/words.ts'
+import type { UnknownWord } from '../read/values/words.ts'
 
 /** What a file has, and what became of it. Every sheet, filled column, row and word is read or is named here. */
 export interface Account extends Pick<TableAccount, 'format' | 'rows' | 'hidden'> {

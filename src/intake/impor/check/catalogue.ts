@@ -1,6 +1,6 @@
-import type { Kode } from '../read/codes.ts'
-import type { Kolom } from '../read/column-names.ts'
-import { CODED, type WordColumn } from '../read/word-columns.ts'
+import type { Kode } from '../read/values/codes.ts'
+import type { Kolom } from '../read/layout/column-names.ts'
+import { CODED, type WordColumn } from '../read/values/word-columns.ts'
 
 /**
  * The explanation of a finding for a village clerk: the column, what was expected, and what to do. It never blames

@@ -13,7 +13,7 @@ import {
   IS_STORED_HEAD,
 } from './file-keys.ts'
 import { groupRows } from './group-rows.ts'
-import { BIT } from '../read/codes.ts'
+import { BIT } from '../read/values/codes.ts'
 import { NOTHING_STORED, type Stored, type StoredHead } from './stored.ts'
 
 const BATCH = 2_000

@@ -1,4 +1,4 @@
-import { BIT, wordBitOf } from '../read/codes.ts'
+import { BIT, wordBitOf } from '../read/values/codes.ts'
 import { type FileKeys, HAS_NAMA, HAS_NIK, IS_NAMELESS } from './file-keys.ts'
 import { groupRows } from './group-rows.ts'
 import type { Stored, StoredIndividu } from './stored.ts'

@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { barisReader } from '../read/row.ts'
 import { checkBaris, desaReader } from './check-row.ts'
-import { COLUMNS, type Column, readHeader } from '../read/header.ts'
-import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
-import { kodeOf } from '../read/codes.ts'
+import { COLUMNS, type Column, readHeader } from '../read/layout/header.ts'
+import type { RelationCodes } from '../../../core/penduduk/cells/code-tables.ts'
+import { kodeOf } from '../read/values/codes.ts'
 
 const TODAY = 20261121
 const header = readHeader(COLUMNS)

@@ -16,9 +16,9 @@ import {
   HUSBAND,
   SPOUSE,
   UNKNOWN,
-} from '../../../core/penduduk/code-tables.ts'
-import { BIT } from '../read/codes.ts'
-import { isMotherUnknown } from '../read/mother-name.ts'
+} from '../../../core/penduduk/cells/code-tables.ts'
+import { BIT } from '../read/values/codes.ts'
+import { isMotherUnknown } from '../read/values/mother-name.ts'
 
 /** The lookups that the rules need, in existing and former regions (wilayah/wilayah.ts). */
 export type WilayahLookup = Pick<WilayahList, 'isDesa' | 'findRiwayat' | 'read'>

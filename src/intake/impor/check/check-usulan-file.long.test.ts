@@ -3,7 +3,7 @@ import { access, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
+import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { checkUsulanFile } from '../../../../test/support/check-usulan-file.ts'
 

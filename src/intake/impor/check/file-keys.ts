@@ -2,8 +2,8 @@ import { numberAt } from '../../../platform/lib/nik.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import { type Baris, isNameless } from '../read/row.ts'
 import { isGoodTanggal } from './check-row.ts'
-import { CHILD, KEPALA_KELUARGA } from '../../../core/penduduk/code-tables.ts'
-import { BIT, joinMask } from '../read/codes.ts'
+import { CHILD, KEPALA_KELUARGA } from '../../../core/penduduk/cells/code-tables.ts'
+import { BIT, joinMask } from '../read/values/codes.ts'
 import type { StoredIndividu } from './stored.ts'
 
 /** nik is well formed (not A01). */

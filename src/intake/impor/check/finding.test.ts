@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { barisReader } from '../read/row.ts'
 import { describeFinding, placeColumns } from './finding.ts'
-import { readHeader } from '../read/header.ts'
+import { readHeader } from '../read/layout/header.ts'
 import { CATALOGUE } from './catalogue.ts'
-import { BIT, DESIL, PERSON_CODES } from '../read/codes.ts'
+import { BIT, DESIL, PERSON_CODES } from '../read/values/codes.ts'
 
 const columns = ['nik', 'nama_lengkap', 'kode_desa', 'hubungan_keluarga', 'tanggal_lahir']
 const header = readHeader(columns)

@@ -1,11 +1,11 @@
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Baris } from '../read/row.ts'
-import type { Header } from '../read/header.ts'
-import { readExtraColumns } from '../read/extra-columns.ts'
-import type { Kolom } from '../read/column-names.ts'
-import { CHILD } from '../../../core/penduduk/code-tables.ts'
+import type { Header } from '../read/layout/header.ts'
+import { readExtraColumns } from '../read/layout/extra-columns.ts'
+import type { Kolom } from '../read/layout/column-names.ts'
+import { CHILD } from '../../../core/penduduk/cells/code-tables.ts'
 import { CATALOGUE } from './catalogue.ts'
-import { isHard, type Kode, readMask } from '../read/codes.ts'
+import { isHard, type Kode, readMask } from '../read/values/codes.ts'
 
 /** One finding about one record, as text. `terbaca` may contain personal data. */
 export interface Galat {

@@ -14,7 +14,7 @@ import {
 } from '../../../../test/support/invented-lists.ts'
 import { actor } from '../../../../test/support/regency.ts'
 import { runAct } from '../../../platform/audit/act.ts'
-import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
+import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 
 const desk = await createDesk()
 after(() => desk.close())

@@ -1,6 +1,6 @@
-import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { numberAt } from '../../../platform/lib/nik.ts'
-import { readCell } from '../../../core/penduduk/cell.ts'
+import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import {
   CHILD,
   HUSBAND,
@@ -8,14 +8,14 @@ import {
   type RelationCodes,
   SPOUSE,
   WIFE,
-} from '../../../core/penduduk/code-tables.ts'
-import { isResident, readExtraColumns } from '../read/extra-columns.ts'
-import { FamilyNumbers } from '../read/family-numbers.ts'
+} from '../../../core/penduduk/cells/code-tables.ts'
+import { isResident, readExtraColumns } from '../read/layout/extra-columns.ts'
+import { FamilyNumbers } from '../read/values/family-numbers.ts'
 import { type PersonRecord, type RemarkFate, remarkFate } from '../read/guard-answers.ts'
-import { readHeader } from '../read/header.ts'
+import { readHeader } from '../read/layout/header.ts'
 import { type Baris, barisReader } from '../read/row.ts'
-import type { Section } from '../read/sections.ts'
-import type { Susunan } from '../read/susunan.ts'
+import type { Section } from '../read/layout/sections.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 import type { Tujuan } from './check-types.ts'
 
 /** So many rows, and the first of them. */

@@ -4,7 +4,7 @@ import { isSixteenDigits, isWellFormed, nikBirth } from '../../../platform/lib/n
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { CATALOGUE, type CatalogueError } from './catalogue.ts'
 import { checkBaris } from './check-row.ts'
-import { type Kode, kodeOf } from '../read/codes.ts'
+import { type Kode, kodeOf } from '../read/values/codes.ts'
 import type { Baris } from '../read/row.ts'
 
 /** Codes that follow from the facts about one person. The others need the whole file or the family. */

@@ -4,7 +4,7 @@ import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { CATALOGUE } from './catalogue.ts'
-import { BIT, changeMask, isHard, kodeOf } from '../read/codes.ts'
+import { BIT, changeMask, isHard, kodeOf } from '../read/values/codes.ts'
 
 export interface Marked {
   perkara_id: string

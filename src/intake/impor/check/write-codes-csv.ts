@@ -1,6 +1,6 @@
 import { open, rename, rm } from 'node:fs/promises'
 import type { FileKeys } from './file-keys.ts'
-import { kodeCells, kodeOf } from '../read/codes.ts'
+import { kodeCells, kodeOf } from '../read/values/codes.ts'
 
 const FLUSH_CHARS = 256 * 1024
 

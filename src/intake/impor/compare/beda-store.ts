@@ -8,7 +8,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { dueAfter } from '../../../core/work/work.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { type Beda, type Hal, WORK } from './beda.ts'
-import { isSecretRow } from '../read/wish.ts'
+import { isSecretRow } from '../read/values/wish.ts'
 import { type Placed, readPrograms } from '../register/aid.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 

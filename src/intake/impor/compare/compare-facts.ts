@@ -1,6 +1,6 @@
 import { isWellFormed } from '../../../platform/lib/nik.ts'
 import type { IndividuFakta, IndividuVersi } from '../../../core/penduduk/individu.ts'
-import { splitAddress } from '../../../core/penduduk/split-address.ts'
+import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
 import { weighFacts } from '../mend/mend-facts.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { newFacts } from '../store/new-facts.ts'
@@ -8,7 +8,7 @@ import type { BatchContext } from '../store/store-batch.ts'
 import type { Beda, Values } from './beda.ts'
 import { isAlike } from './judge-person.ts'
 import type { Registered } from './registered.ts'
-import { AID_COLUMNS } from '../read/mark-words.ts'
+import { AID_COLUMNS } from '../read/values/mark-words.ts'
 import { NEIGHBOURS } from '../../../platform/db/protection.ts'
 
 type Name = keyof IndividuFakta

@@ -1,9 +1,9 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { fitsMask, isMasked } from '../../../platform/lib/nik.ts'
-import { HUBUNGAN, MARITAL } from '../../../core/penduduk/keluarga.ts'
-import { findFamilyCards, findKeluargaByNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { HUBUNGAN, MARITAL } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { findFamilyCards, findKeluargaByNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { hubunganOf, type RowToStore } from '../read/facts.ts'
-import { isSecretRow } from '../read/wish.ts'
+import { isSecretRow } from '../read/values/wish.ts'
 import type { Beda } from './beda.ts'
 import { hashCard, type Registered } from './registered.ts'
 

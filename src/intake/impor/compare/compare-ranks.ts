@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
-import { SUCCESSION } from '../../../core/penduduk/head-keluarga.ts'
+import { SUCCESSION } from '../../../core/penduduk/keluarga/head-keluarga.ts'
 import type { Family } from '../register/store-desil.ts'
 import type { Impor } from '../store/impor-store.ts'
 import type { Beda } from './beda.ts'

@@ -24,10 +24,10 @@ import {
   runWithout,
 } from '../../../../test/support/regency.ts'
 import { moveAway } from '../../../../test/support/twin/people.ts'
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
-import { DESIL_JOB, runDesil } from '../../../records/individu/copy-desil.ts'
-import { eraseIndividu } from '../../../records/individu/erase-individu.ts'
+import { DESIL_JOB, runDesil } from '../../../records/individu/ranking/copy-desil.ts'
+import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'
 import { eraseUnrecorded } from '../../../records/individu/files/erase-files.ts'
 
 const testDb = await createTestDatabase()

@@ -1,5 +1,5 @@
 import { say } from '../../../platform/lib/language.ts'
-import { isSecret } from '../../../platform/lib/form/protection-question.ts'
+import { isSecret } from '../../../core/form/protection-question.ts'
 import { lookDifferences } from '../../../core/perkara/differences.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 import { tellRow } from '../account/account.ts'

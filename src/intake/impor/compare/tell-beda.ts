@@ -1,6 +1,6 @@
 import { findWords, say, sayCode } from '../../../platform/lib/language.ts'
-import { CODE_WORDS } from '../../../core/penduduk/code-tables.ts'
-import { tellHubungan } from '../../../core/penduduk/keluarga.ts'
+import { CODE_WORDS } from '../../../core/penduduk/cells/code-tables.ts'
+import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import type { Values } from './beda.ts'

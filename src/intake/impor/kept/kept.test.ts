@@ -14,7 +14,7 @@ import { createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/offi
 import { act, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
 import { draftLayout } from '../../../core/table/draft-layout.ts'
 import { keepOfficeLayout, listDoorLayouts } from '../../../core/table/office-layout.ts'
-import { findLayout } from '../../../platform/lib/formats/named-layout.ts'
+import { findLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import { layoutRoutes } from './layout-routes.tsx'
 
 const testDb = await createTestDatabase()

@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import type { ActDeps } from '../../../platform/audit/act.ts'
 import { addFeaturePage, addOfficerRoute } from '../../../platform/http/officer-route.ts'
-import { type Door, listLayouts, type NamedLayout } from '../../../platform/lib/formats/named-layout.ts'
+import { type Door, listLayouts, type NamedLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { Page } from '../../../platform/web/page.tsx'

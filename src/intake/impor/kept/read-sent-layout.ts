@@ -1,6 +1,6 @@
 import type { FieldFault } from '../../../platform/lib/field-fault.ts'
-import type { Door, FoundColumn, NamedLayout } from '../../../platform/lib/formats/named-layout.ts'
-import { type LayoutColumn, readLayout } from '../../../platform/lib/formats/named-layout-file.ts'
+import type { Door, FoundColumn, NamedLayout } from '../../../platform/lib/formats/table/named-layout.ts'
+import { type LayoutColumn, readLayout } from '../../../platform/lib/formats/table/named-layout-file.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { draftLayout, hasNumber, type MappedHead } from '../../../core/table/draft-layout.ts'
 import { isSender, wrongField } from './own-layouts.ts'

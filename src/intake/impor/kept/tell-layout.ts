@@ -1,11 +1,11 @@
-import type { Door, NamedLayout } from '../../../platform/lib/formats/named-layout.ts'
-import type { LayoutColumn } from '../../../platform/lib/formats/named-layout-file.ts'
+import type { Door, NamedLayout } from '../../../platform/lib/formats/table/named-layout.ts'
+import type { LayoutColumn } from '../../../platform/lib/formats/table/named-layout-file.ts'
 import { bahasaShown, findWords, say } from '../../../platform/lib/language.ts'
 import { formatTanggal } from '../../../platform/lib/words/format.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 import type { OfficeLayout } from '../../../core/table/office-layout.ts'
-import { columnWords, kolomOf } from '../read/column-names.ts'
-import { isAid } from '../read/mark-words.ts'
+import { columnWords, kolomOf } from '../read/layout/column-names.ts'
+import { isAid } from '../read/values/mark-words.ts'
 
 /** At the ministry's answer, a column's name ends with the programme that it was mapped for. */
 const SCOPED =

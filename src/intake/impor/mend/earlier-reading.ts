@@ -1,7 +1,7 @@
-import { wordKey } from '../../../core/penduduk/cell.ts'
-import type { DwellingColumn } from '../read/dwelling-words.ts'
-import type { WordColumn } from '../read/word-columns.ts'
-import type { Susunan } from '../read/susunan.ts'
+import { wordKey } from '../../../core/penduduk/cells/cell.ts'
+import type { DwellingColumn } from '../read/values/dwelling-words.ts'
+import type { WordColumn } from '../read/values/word-columns.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 
 /**
  * Part of every file's hash. Under another name the same bytes are a new import, which mends what the one before stored;

@@ -1,13 +1,13 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { toldSql } from '../../../core/kepesertaan/receives.ts'
-import { HUBUNGAN, type NewAnggota } from '../../../core/penduduk/keluarga.ts'
+import { HUBUNGAN, type NewAnggota } from '../../../core/penduduk/keluarga/keluarga.ts'
 import {
   findKeluargaOfCards,
   giveCards,
   type KeluargaOfCard,
   moveAnggotaBulk,
-} from '../../../core/penduduk/keluarga-store.ts'
+} from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { hubunganOf, type RowToStore } from '../read/facts.ts'
 import { recordJejak } from '../register/jejak-store.ts'
 import type { Impor } from '../store/impor-store.ts'

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
-import { readOptionalCell, saysNone } from '../../../core/penduduk/cell.ts'
+import { readOptionalCell, saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { faktaOf, type IndividuFakta, type IndividuVersi } from '../../../core/penduduk/individu.ts'
-import { hasWordCode } from '../read/codes.ts'
+import { hasWordCode } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
-import { isNoNikMark } from '../read/mark-words.ts'
+import { isNoNikMark } from '../read/values/mark-words.ts'
 import { newFacts } from '../store/new-facts.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 

@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { changeIndividuBulk } from '../../../core/penduduk/change-individu.ts'
 import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
-import { BIT } from '../read/codes.ts'
+import { BIT } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { hasNik } from '../store/match-rows.ts'
 import type { BatchContext } from '../store/store-batch.ts'

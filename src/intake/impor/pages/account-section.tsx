@@ -2,8 +2,8 @@ import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { RowTable } from '../../../platform/web/table-preview.tsx'
 import type { Account } from '../account/account.ts'
 import { type Family, tellFamily, tellPerson } from '../account/preview-families.ts'
-import { columnWords } from '../read/column-names.ts'
-import { DWELLING_WORDS } from '../read/dwelling-words.ts'
+import { columnWords } from '../read/layout/column-names.ts'
+import { DWELLING_WORDS } from '../read/values/dwelling-words.ts'
 
 /** What the file has, and what becomes of it. */
 export function AccountSection({ told, columns }: { told: readonly string[]; columns: Account['columns'] }) {

@@ -1,7 +1,7 @@
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { type Account, tellRow } from '../account/account.ts'
-import { WAITING_CODES } from '../read/codes.ts'
-import { columnWords } from '../read/column-names.ts'
+import { WAITING_CODES } from '../read/values/codes.ts'
+import { columnWords } from '../read/layout/column-names.ts'
 import { isUnstored, type FindingGroup } from '../findings.ts'
 
 interface FindingsProps {

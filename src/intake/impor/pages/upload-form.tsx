@@ -2,7 +2,7 @@ import type { Actor } from '../../../platform/db/transaction.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'
 import { Radios } from '../../../platform/web/components/radios/radios.tsx'
-import type { TableChoice } from '../../../platform/lib/formats/table-question.ts'
+import type { TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
 import { mayTake } from '../lead-impor.ts'
 import { KINDS } from '../list-kinds.ts'
 

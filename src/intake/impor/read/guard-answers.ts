@@ -1,12 +1,12 @@
-import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
-import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
+import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { readDigits } from '../../../platform/lib/nik.ts'
-import { readOptionalCell } from '../../../core/penduduk/cell.ts'
-import { hubunganReader, HUSBAND, KEPALA_KELUARGA } from '../../../core/penduduk/code-tables.ts'
-import { readGoneText } from './gone-remarks.ts'
-import { isFillerCard } from './mark-words.ts'
-import { cellOfMeaning } from './sections.ts'
-import type { Susunan } from './susunan.ts'
+import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import { hubunganReader, HUSBAND, KEPALA_KELUARGA } from '../../../core/penduduk/cells/code-tables.ts'
+import { readGoneText } from './values/gone-remarks.ts'
+import { isFillerCard } from './values/mark-words.ts'
+import { cellOfMeaning } from './layout/sections.ts'
+import type { Susunan } from './layout/susunan.ts'
 
 /** The parameters that answer the guards' questions. */
 export const GUARD = {

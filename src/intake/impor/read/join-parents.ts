@@ -1,8 +1,8 @@
-import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
-import { headingKey, type NameOf } from '../../../platform/lib/formats/table-head.ts'
-import type { TableSheet } from '../../../platform/lib/formats/table-sheet.ts'
+import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
+import { headingKey, type NameOf } from '../../../platform/lib/formats/table/table-head.ts'
+import type { TableSheet } from '../../../platform/lib/formats/table/table-sheet.ts'
 import type { LaidSheet } from '../../../core/table/table-layout.ts'
-import type { Kolom } from './column-names.ts'
+import type { Kolom } from './layout/column-names.ts'
 
 export type Sampled = Pick<LaidSheet, 'sheet' | 'sample'>
 

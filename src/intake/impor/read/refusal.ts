@@ -1,4 +1,4 @@
-import type { TableRefusal } from '../../../platform/lib/formats/table-fault.ts'
+import type { TableRefusal } from '../../../platform/lib/formats/table/table-fault.ts'
 
 /** The reason for refusing a whole file, as text for the uploader. Nothing of such a file is stored. */
 export interface Refusal {

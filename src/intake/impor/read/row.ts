@@ -7,8 +7,8 @@ import {
   readDigits,
 } from '../../../platform/lib/nik.ts'
 import { readTanggal } from '../../../platform/lib/date.ts'
-import { oncePerCell } from '../../../platform/lib/formats/cell-values.ts'
-import { readCell, readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { oncePerCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import { readCell, readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import {
   pregnancyReader,
   hubunganReader,
@@ -17,9 +17,9 @@ import {
   marriageReader,
   occupationReader,
   educationReader,
-} from '../../../core/penduduk/code-tables.ts'
-import type { Header } from './header.ts'
-import { isNoCardMark, isNoNikMark } from './mark-words.ts'
+} from '../../../core/penduduk/cells/code-tables.ts'
+import type { Header } from './layout/header.ts'
+import { isNoCardMark, isNoNikMark } from './values/mark-words.ts'
 
 /** One record as the rules see it; numbers as in `code-tables.ts`, dates as in `lib/tanggal.ts`. */
 export interface Baris {

@@ -1,8 +1,8 @@
-import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
-import type { RowFate } from '../../../platform/lib/formats/table-account.ts'
-import type { ChosenColumn } from '../../../platform/lib/formats/table-reading.ts'
+import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
+import type { RowFate } from '../../../platform/lib/formats/table/table-account.ts'
+import type { ChosenColumn } from '../../../platform/lib/formats/table/table-reading.ts'
 import { RowTally, seeColumn } from '../../../core/table/table-tally.ts'
-import type { Section } from './sections.ts'
+import type { Section } from './layout/sections.ts'
 
 const EXAMPLES = 12
 const MOST_PLACES = 100

@@ -1,6 +1,6 @@
-import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
-import { COLUMNS } from './header.ts'
-import { PROTECTION_NAMES } from '../../../platform/lib/form/protection-question.ts'
+import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
+import { COLUMNS } from './layout/header.ts'
+import { PROTECTION_NAMES } from '../../../core/form/protection-question.ts'
 
 const ROWS = 1_000
 const HEAD = [...COLUMNS, ...PROTECTION_NAMES]

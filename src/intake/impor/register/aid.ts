@@ -3,9 +3,9 @@ import { isProgramBantuan, PROGRAM_BANTUAN } from '../../../core/kepesertaan/pro
 import { mappedWords, wasYes } from '../mend/earlier-reading.ts'
 import { findSaid, firstIdOf, idOf, takeBack, type Told } from '../mend/mend-aid.ts'
 import { noteColumns, recordRalat } from '../mend/ralat-store.ts'
-import { type ExtraColumns, readExtra } from '../read/extra-columns.ts'
+import { type ExtraColumns, readExtra } from '../read/layout/extra-columns.ts'
 import type { RowToStore } from '../read/facts.ts'
-import { AID_COLUMNS, type AidColumn, readAidMark } from '../read/mark-words.ts'
+import { AID_COLUMNS, type AidColumn, readAidMark } from '../read/values/mark-words.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { noteAid } from './note-aid.ts'
 

@@ -1,6 +1,6 @@
-import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { type Rank, tellDesil } from '../../../core/penduduk/desil.ts'
-import { type DesilCode, maskOf } from '../read/codes.ts'
+import { type DesilCode, maskOf } from '../read/values/codes.ts'
 import type { FileKeys } from '../check/file-keys.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import type { Impor } from '../store/impor-store.ts'

@@ -9,7 +9,7 @@ import { findRegistered, type Registered } from '../compare/registered.ts'
 import { joinFamilies } from '../mend/join-families.ts'
 import { type About, mendPeople } from '../mend/mend-people.ts'
 import type { RowToStore } from '../read/facts.ts'
-import { isSecretRow } from '../read/wish.ts'
+import { isSecretRow } from '../read/values/wish.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 
 type Entry = readonly [RowToStore, Registered]

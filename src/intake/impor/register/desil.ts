@@ -1,10 +1,10 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { type Rank, readDesilCell } from '../../../core/penduduk/desil.ts'
-import { recordDesilBulk } from '../../../core/penduduk/hunian-store.ts'
-import type { NewDesil } from '../../../core/penduduk/keluarga.ts'
+import { recordDesilBulk } from '../../../core/penduduk/hunian/hunian-store.ts'
+import type { NewDesil } from '../../../core/penduduk/keluarga/keluarga.ts'
 import type { Impor } from '../store/impor-store.ts'
-import { type ExtraColumns, readExtra } from '../read/extra-columns.ts'
+import { type ExtraColumns, readExtra } from '../read/layout/extra-columns.ts'
 
 /** The welfare tenth in a row: 1 to 10, a range, or null for a family without a rank. Null when the file has no such column, or something else stands there. */
 export function readDesil(

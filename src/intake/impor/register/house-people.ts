@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { HUBUNGAN, type NewAnggota } from '../../../core/penduduk/keluarga.ts'
-import { addAnggotaBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { HUBUNGAN, type NewAnggota } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { addAnggotaBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import type { Beda } from '../compare/beda.ts'
 import type { Placement } from '../compare/compare-families.ts'
 import { toFamilyChange } from '../compare/find-changes.ts'

@@ -1,6 +1,6 @@
 import { say } from '../../../platform/lib/language.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
-import { splitAddress } from '../../../core/penduduk/split-address.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
 import type { Person } from './read-people.ts'
 
 /** OpenSID refuses such a row, or stores it wrongly. */

@@ -5,7 +5,7 @@ import { createImporClient, fileForm } from '../../../../test/support/impor.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createRegency, DESA } from '../../../../test/support/regency.ts'
 import { readSheets } from '../../../../test/support/read-sheets.ts'
-import { csvLine } from '../../../platform/lib/formats/csv-write.ts'
+import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { approveImpor } from './approve-impor.ts'
 

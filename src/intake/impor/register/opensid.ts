@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
-import { writeXlsx } from '../../../platform/lib/formats/xlsx-write.ts'
+import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { splitAddress } from '../../../core/penduduk/split-address.ts'
+import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
 import { OpensidNotes } from './opensid-notes.ts'
 import type { Batches, Columns, Person } from './read-people.ts'
 

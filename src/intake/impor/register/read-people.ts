@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { type Asked, findReceives } from '../../../core/kepesertaan/receives.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'
-import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
 

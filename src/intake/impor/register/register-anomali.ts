@@ -5,7 +5,7 @@ import { insertRows } from '../../../platform/db/insert-rows.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { CATALOGUE } from '../check/catalogue.ts'
 import { recheckPeople } from '../check/recheck-people.ts'
-import { isHard, type Kode, kodeOf, maskOf } from '../read/codes.ts'
+import { isHard, type Kode, kodeOf, maskOf } from '../read/values/codes.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { idsOf } from '../store/row-ids.ts'
 

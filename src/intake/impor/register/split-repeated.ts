@@ -1,5 +1,5 @@
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
-import { BIT } from '../read/codes.ts'
+import { BIT } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { hasNik } from '../store/match-rows.ts'
 

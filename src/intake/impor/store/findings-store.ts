@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { type Kode, WAITING_CODES } from '../read/codes.ts'
+import { type Kode, WAITING_CODES } from '../read/values/codes.ts'
 import type { Impor } from './impor-store.ts'
 import { type OpenUsulan, findOpenAmong } from './known-store.ts'
 import { findConverted } from './find-converted.ts'

@@ -1,11 +1,11 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
-import { BIT, changeMask } from '../read/codes.ts'
+import { BIT, changeMask } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import type { Impor } from './impor-store.ts'
 import { findOpenUsulan, type OpenUsulan } from './known-store.ts'
 import { idsOf, type RowIds } from './row-ids.ts'
-import { isSecretRow } from '../read/wish.ts'
+import { isSecretRow } from '../read/values/wish.ts'
 import { type Holders, matchPeople } from '../compare/match-people.ts'
 import type { Registered } from '../compare/registered.ts'
 

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { BIT, changeMask } from '../read/codes.ts'
+import { BIT, changeMask } from '../read/values/codes.ts'
 import type { RowToStore } from '../read/facts.ts'
 import { isNameless } from '../read/row.ts'
 import { findKnown } from './known-store.ts'

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { passWish } from '../../../core/perkara/pass-wish.ts'
+import { passWish } from '../../../core/perkara/protection/pass-wish.ts'
 import type { Fresh, MatchContext } from './match-rows.ts'
 
 /**

@@ -1,17 +1,17 @@
 import { findFileKey } from '../../../platform/keys/file-content.ts'
-import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
+import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { desaOfToday, individuOf, type CardlessFamily, type RowToStore } from '../read/facts.ts'
-import { type Header, readHeader } from '../read/header.ts'
+import { type Header, readHeader } from '../read/layout/header.ts'
 import type { ImporRun } from './impor-run.ts'
 import { MENDED_ROW } from './findings-store.ts'
 import { fileKeyIdOf, findImpor, type Impor } from './impor-store.ts'
 import { readNumberedFamilies } from './numbered-families.ts'
-import { FamilyNumbers } from '../read/family-numbers.ts'
+import { FamilyNumbers } from '../read/values/family-numbers.ts'
 import { openUsulanFile } from '../read/open-file.ts'
-import { type ExtraColumns, readExtraColumns } from '../read/extra-columns.ts'
+import { type ExtraColumns, readExtraColumns } from '../read/layout/extra-columns.ts'
 import { barisReader } from '../read/row.ts'
-import { findKolom } from '../read/column-names.ts'
-import { withWishes } from '../read/wish.ts'
+import { findKolom } from '../read/layout/column-names.ts'
+import { withWishes } from '../read/values/wish.ts'
 
 const BATCH = 2_000
 const BATCH_MAX = 3_000

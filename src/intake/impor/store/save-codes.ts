@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { readMask } from '../read/codes.ts'
+import { readMask } from '../read/values/codes.ts'
 import type { FileKeys } from '../check/file-keys.ts'
 import type { Impor } from './impor-store.ts'
 

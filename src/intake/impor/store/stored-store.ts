@@ -6,8 +6,8 @@ import { findSeorangBulk } from '../../../core/penduduk/merged-store.ts'
 import { findClaims } from '../../../core/penduduk/nik-store.ts'
 import type { Stored, StoredIndividu, StoredHead } from '../check/stored.ts'
 import { withSuccessors } from '../../../core/penduduk/with-successors.ts'
-import type { Membership } from '../../../core/penduduk/head-keluarga.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import type { Membership } from '../../../core/penduduk/keluarga/head-keluarga.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 
 /** Runs one read-only transaction for the officer who imports. */
 export type ReadAct = <T>(fn: (act: Act) => Promise<T>) => Promise<T>

@@ -4,7 +4,7 @@ import {
   isOpenQuestion,
   type TableQuestion,
   TableQuestionSchema,
-} from '../../../platform/lib/formats/table-question.ts'
+} from '../../../platform/lib/formats/table/table-question.ts'
 import type { ImporRun } from '../store/impor-run.ts'
 import { getImpor, type Impor } from '../store/impor-store.ts'
 import type { Waiting } from '../account/survey-file.ts'

@@ -1,11 +1,11 @@
-import type { TableAnswers } from '../../../platform/lib/formats/table-question.ts'
-import { wordKey } from '../../../core/penduduk/cell.ts'
+import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
+import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { chooseColumns } from '../../../core/table/table-choose.ts'
-import { KOLOM } from '../read/column-names.ts'
-import type { Layout } from '../read/lay-out.ts'
-import { hasPlace, type Susunan } from '../read/susunan.ts'
-import { isWordColumn } from '../read/word-columns.ts'
-import { choicesOf, type WordMap } from '../read/words.ts'
+import { KOLOM } from '../read/layout/column-names.ts'
+import type { Layout } from '../read/layout/lay-out.ts'
+import { hasPlace, type Susunan } from '../read/layout/susunan.ts'
+import { isWordColumn } from '../read/values/word-columns.ts'
+import { choicesOf, type WordMap } from '../read/values/words.ts'
 import type { Confirmed } from './susunan-store.ts'
 
 /** The parameters of all questions. A request's others are ignored, so they never make a file another import. */

@@ -1,12 +1,12 @@
-import { askQuestion, isOpenQuestion } from '../../../platform/lib/formats/table-question.ts'
+import { askQuestion, isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import { type Account, tellRow } from '../account/account.ts'
 import { tellRows } from '../account/tell-account.ts'
 import type { Doubts } from '../check/guard.ts'
 import { GUARD } from '../read/guard-answers.ts'
-import { isGone } from '../read/titles.ts'
-import type { Susunan } from '../read/susunan.ts'
+import { isGone } from '../read/layout/titles.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 import type { Question } from './ask-impor.ts'
 
 interface Read {

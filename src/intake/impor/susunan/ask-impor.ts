@@ -2,7 +2,7 @@ import {
   askQuestion,
   isOpenQuestion,
   type TableQuestion,
-} from '../../../platform/lib/formats/table-question.ts'
+} from '../../../platform/lib/formats/table/table-question.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { GUARD } from '../read/guard-answers.ts'
 import type { Waiting } from '../account/survey-file.ts'

@@ -1,7 +1,7 @@
-import type { TableChoice, TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import type { TableChoice, TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { UNREAD } from '../../../core/table/table-columns.ts'
-import { columnWords, isReadable, JOINED, kolomOf } from '../read/column-names.ts'
-import { isWordColumn } from '../read/word-columns.ts'
+import { columnWords, isReadable, JOINED, kolomOf } from '../read/layout/column-names.ts'
+import { isWordColumn } from '../read/values/word-columns.ts'
 import { findSheets } from './apply-answers.ts'
 import type { Asking } from './ask-impor.ts'
 

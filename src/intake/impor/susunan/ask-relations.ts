@@ -1,11 +1,15 @@
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
-import type { TableChoice } from '../../../platform/lib/formats/table-question.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import type { TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
 import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/nik.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import { hubunganReader, jenisKelaminReader, type RelationCodes } from '../../../core/penduduk/code-tables.ts'
-import { HUBUNGAN, tellHubungan } from '../../../core/penduduk/keluarga.ts'
-import { readBirth } from '../read/birth-cell.ts'
-import type { Kolom } from '../read/column-names.ts'
+import {
+  hubunganReader,
+  jenisKelaminReader,
+  type RelationCodes,
+} from '../../../core/penduduk/cells/code-tables.ts'
+import { HUBUNGAN, tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { readBirth } from '../read/values/birth-cell.ts'
+import type { Kolom } from '../read/layout/column-names.ts'
 import { hubunganOf } from '../read/facts.ts'
 import { isKnownColumn } from './ask-columns.ts'
 import type { Asking, Question } from './ask-impor.ts'

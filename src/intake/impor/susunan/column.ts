@@ -1,12 +1,16 @@
 import { isFullTanggal } from '../../../platform/lib/date.ts'
 import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/nik.ts'
-import { readOptionalCell } from '../../../core/penduduk/cell.ts'
-import { hubunganReader, jenisKelaminReader, marriageReader } from '../../../core/penduduk/code-tables.ts'
-import { readBirth, splitBirth } from '../read/birth-cell.ts'
-import type { Kolom } from '../read/column-names.ts'
-import { isStatusWord } from '../read/words.ts'
-import { readPresence } from '../read/mark-words.ts'
-import { dropPoint } from '../read/layout-cells.ts'
+import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import {
+  hubunganReader,
+  jenisKelaminReader,
+  marriageReader,
+} from '../../../core/penduduk/cells/code-tables.ts'
+import { readBirth, splitBirth } from '../read/values/birth-cell.ts'
+import type { Kolom } from '../read/layout/column-names.ts'
+import { isStatusWord } from '../read/values/words.ts'
+import { readPresence } from '../read/values/mark-words.ts'
+import { dropPoint } from '../read/layout/layout-cells.ts'
 
 export interface ColumnContext {
   isDesa(kode_desa: string): boolean

@@ -1,6 +1,6 @@
 import { isFullTanggal } from '../../../platform/lib/date.ts'
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
-import { joinBirth, readBirth } from '../read/birth-cell.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import { joinBirth, readBirth } from '../read/values/birth-cell.ts'
 import { birthIn, type Column, MOST_OF } from './column.ts'
 
 /** Where day, month and year stand among three neighbours. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { sourceOf } from '../../../platform/lib/formats/table-file.ts'
-import { layOutStored } from '../read/lay-out.ts'
+import { sourceOf } from '../../../platform/lib/formats/table/table-file.ts'
+import { layOutStored } from '../read/layout/lay-out.ts'
 import { proposeSusunan } from './propose-susunan.ts'
 import { askUnread } from './ask-unread.ts'
 

@@ -1,6 +1,6 @@
-import type { FoundLayout } from '../../../platform/lib/formats/named-layout.ts'
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
-import { wordKey } from '../../../core/penduduk/cell.ts'
+import type { FoundLayout } from '../../../platform/lib/formats/table/named-layout.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import { wordKey } from '../../../core/penduduk/cells/cell.ts'
 import { isPersonal } from '../../../core/table/table-relatives.ts'
 import {
   ADDED_UP,
@@ -11,12 +11,12 @@ import {
   type Kolom,
   PART_COLUMNS,
   PLACES,
-} from '../read/column-names.ts'
-import { nameColumns } from '../read/header.ts'
+} from '../read/layout/column-names.ts'
+import { nameColumns } from '../read/layout/header.ts'
 import { ON_PARENT } from '../read/join-parents.ts'
-import type { Layout } from '../read/lay-out.ts'
-import { hasPlace } from '../read/susunan.ts'
-import { isStatusWord } from '../read/words.ts'
+import type { Layout } from '../read/layout/lay-out.ts'
+import { hasPlace } from '../read/layout/susunan.ts'
+import { isStatusWord } from '../read/values/words.ts'
 import type { Column, ColumnContext } from './column.ts'
 import { findBirthParts } from './guess-birth-parts.ts'
 import { nameInGroups } from './guess-layout.ts'

@@ -1,6 +1,6 @@
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
-import { hubunganReader, KEPALA_KELUARGA } from '../../../core/penduduk/code-tables.ts'
-import type { Kolom } from '../read/column-names.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import { hubunganReader, KEPALA_KELUARGA } from '../../../core/penduduk/cells/code-tables.ts'
+import type { Kolom } from '../read/layout/column-names.ts'
 import type { Column } from './column.ts'
 
 const LEAST_FAMILIES = 2

@@ -5,18 +5,18 @@ import {
   type FoundColumn,
   type FoundLayout,
   type NamedLayout,
-} from '../../../platform/lib/formats/named-layout.ts'
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+} from '../../../platform/lib/formats/table/named-layout.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import {
   HUSBAND,
   hubunganReader,
   jenisKelaminReader,
   UNKNOWN,
   WIFE,
-} from '../../../core/penduduk/code-tables.ts'
+} from '../../../core/penduduk/cells/code-tables.ts'
 import type { Tujuan } from '../check/check-types.ts'
-import { findKolom, type Kolom, kolomOf } from '../read/column-names.ts'
-import type { Susunan } from '../read/susunan.ts'
+import { findKolom, type Kolom, kolomOf } from '../read/layout/column-names.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 import type { Column } from './column.ts'
 
 /** A list of relations is the wrong one when so many of the people other than heads can't be what it says. */

@@ -1,11 +1,11 @@
 import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
-import { saysNone } from '../../../core/penduduk/cell.ts'
+import { saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { splitHeading } from '../../../core/table/table-relatives.ts'
 import { findNames } from '../../../core/table/table-likeness.ts'
-import { findKolom, type Kolom } from '../read/column-names.ts'
-import { readDisabilitas } from '../read/disability-words.ts'
-import { AID_COLUMNS, readAidMark, saysEnded, isAid } from '../read/mark-words.ts'
-import { CODED, isWordColumn } from '../read/word-columns.ts'
+import { findKolom, type Kolom } from '../read/layout/column-names.ts'
+import { readDisabilitas } from '../read/values/disability-words.ts'
+import { AID_COLUMNS, readAidMark, saysEnded, isAid } from '../read/values/mark-words.ts'
+import { CODED, isWordColumn } from '../read/values/word-columns.ts'
 import { type Column, MOST_OF } from './column.ts'
 
 /** What a column without a known heading may be. `isPlain`: nothing in its heading or cells leaves a doubt. */

@@ -1,22 +1,22 @@
-import { readMonthFirst } from '../../../platform/lib/formats/cell-values.ts'
-import type { FoundLayout, NamedLayout } from '../../../platform/lib/formats/named-layout.ts'
+import { readMonthFirst } from '../../../platform/lib/formats/table/cell-values.ts'
+import type { FoundLayout, NamedLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import { isFullTanggal, readTanggal } from '../../../platform/lib/date.ts'
 import {
   hubunganReader,
   jenisKelaminReader,
   KEPALA_KELUARGA,
   type RelationCodes,
-} from '../../../core/penduduk/code-tables.ts'
+} from '../../../core/penduduk/cells/code-tables.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { findRelatives } from '../../../core/table/table-relatives.ts'
 import { isSetAside } from '../../../core/table/table-titles.ts'
 import type { Tujuan } from '../check/check-types.ts'
-import { spellOutBirth, splitBirth } from '../read/birth-cell.ts'
-import { isReadable, type Kolom, kolomOf } from '../read/column-names.ts'
+import { spellOutBirth, splitBirth } from '../read/values/birth-cell.ts'
+import { isReadable, type Kolom, kolomOf } from '../read/layout/column-names.ts'
 import { desaOfToday } from '../read/facts.ts'
-import type { Layout } from '../read/lay-out.ts'
-import { SheetRows } from '../read/sheet-rows.ts'
-import { hasPlace, type Susunan, villageOf } from '../read/susunan.ts'
+import type { Layout } from '../read/layout/lay-out.ts'
+import { SheetRows } from '../read/layout/sheet-rows.ts'
+import { hasPlace, type Susunan, villageOf } from '../read/layout/susunan.ts'
 import { birthIn, Column, LEAST_CELLS, MOST_OF } from './column.ts'
 import { type Clue, guessColumns } from './guess-columns.ts'
 import { withFamilyNumber } from './guess-family-number.ts'

@@ -1,7 +1,7 @@
-import { headingKey } from '../../../platform/lib/formats/table-head.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import { placeWords } from '../../../core/wilayah/place-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import type { Kolom } from '../read/column-names.ts'
+import type { Kolom } from '../read/layout/column-names.ts'
 import type { Column } from './column.ts'
 
 /** What in the regency has this name. `own`: the sender's one village. */

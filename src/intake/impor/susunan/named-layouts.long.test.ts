@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { berkas, createDesk } from '../../../../test/support/berkas.ts'
 import { csvOf } from '../../../../test/support/invented-lists.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 
 const desk = await createDesk()
 after(() => desk.close())

@@ -9,7 +9,7 @@ import {
   tableOf,
   xlsxOf,
 } from '../../../../test/support/invented-lists.ts'
-import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/formats/table-question.ts'
+import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 
 const desk = await createDesk()
 after(() => desk.close())

@@ -1,5 +1,5 @@
-import type { FileSource } from '../../../platform/lib/formats/csv-file.ts'
-import { isOpenQuestion } from '../../../platform/lib/formats/table-question.ts'
+import type { FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
+import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { listDoorLayouts } from '../../../core/table/office-layout.ts'
 import { hasOpenRows, hasUnreadColumns } from '../account/account.ts'
 import type { ImporRun } from '../store/impor-run.ts'

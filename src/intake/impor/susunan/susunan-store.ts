@@ -1,8 +1,8 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { RelationCodes } from '../../../core/penduduk/code-tables.ts'
+import type { RelationCodes } from '../../../core/penduduk/cells/code-tables.ts'
 import type { Impor } from '../store/impor-store.ts'
-import type { Susunan } from '../read/susunan.ts'
+import type { Susunan } from '../read/layout/susunan.ts'
 
 /** An arrangement with the list by which bare numbers are read. */
 export interface Confirmed {

@@ -2,7 +2,7 @@ import {
   formatQuestion,
   isOpenQuestion,
   type TableQuestion,
-} from '../../../platform/lib/formats/table-question.ts'
+} from '../../../platform/lib/formats/table/table-question.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Account } from '../account/account.ts'
 import { type Family, tellFamily, tellPerson } from '../account/preview-families.ts'

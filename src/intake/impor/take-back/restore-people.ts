@@ -7,7 +7,7 @@ import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
 import { findFaktaBulk, findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import type { Impor } from '../store/impor-store.ts'
 import { findIds, type Stored, uuids } from './find-reach.ts'
-import { findNoKkBulk, moveAnggotaBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { findNoKkBulk, moveAnggotaBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findBeda } from '../compare/beda-store.ts'
 import { findOpenUsulan } from '../store/known-store.ts'
 

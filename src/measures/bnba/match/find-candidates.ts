@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { findByNikBulk } from '../../../core/penduduk/nik-store.ts'
-import { kunciCari, readWords } from '../../../core/penduduk/search-keys.ts'
+import { kunciCari, readWords } from '../../../core/penduduk/search/search-keys.ts'
 import { followAkar, lookUpCandidates } from '../../../records/ganda/search/search-candidates.ts'
 import type { Wanted } from './read-wanted.ts'
 

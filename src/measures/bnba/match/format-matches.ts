@@ -1,7 +1,7 @@
-import { tellAccount } from '../../../platform/lib/formats/table-account.ts'
+import { tellAccount } from '../../../platform/lib/formats/table/table-account.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { tellNikCount } from '../../../platform/lib/formats/table-reading.ts'
+import { tellNikCount } from '../../../platform/lib/formats/table/table-reading.ts'
 import { sayCell } from '../words.ts'
 import { ANSWERED, type Checked, type ListToCheck, type Meant, type Standing } from './check-list.ts'
 

@@ -1,11 +1,11 @@
 import { isFullTanggal, readTanggal, toIso } from '../../../platform/lib/date.ts'
-import { hasLostDigits, readCodeCell } from '../../../platform/lib/formats/cell-values.ts'
-import type { FileRecord } from '../../../platform/lib/formats/csv-file.ts'
+import { hasLostDigits, readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { isSixteenDigits, isWellFormed, nikBirth } from '../../../platform/lib/nik.ts'
 import { readBirth } from '../../../platform/lib/text/typed-birth.ts'
-import { readOptionalCell } from '../../../core/penduduk/cell.ts'
+import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
-import type { Kolom } from '../../../intake/impor/read/column-names.ts'
+import type { Kolom } from '../../../intake/impor/read/layout/column-names.ts'
 import { desaOfToday } from '../../../intake/impor/read/facts.ts'
 
 /** What a row has that could not be used as it stands. */

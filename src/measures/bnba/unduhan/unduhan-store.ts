@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { ownKabkota } from '../../../core/perkara/usul-store.ts'
+import { ownKabkota } from '../../../core/perkara/approval/usul-store.ts'
 import { type Asked, OPEN_DAYS } from './unduhan.ts'
 
 /** A list that an officer takes as a file. */

@@ -1,7 +1,7 @@
 import { type QueryExecutorProvider, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { boundSpans, boundsOf, type Span } from '../../../platform/lib/disclosure/share.ts'
+import { boundSpans, boundsOf, type Span } from '../../../core/disclosure/share.ts'
 import type { Stored } from '../publish.ts'
 
 /** Figures of more than one regency belong to none. */

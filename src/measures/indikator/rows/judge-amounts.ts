@@ -11,7 +11,7 @@ import {
 } from '../../../benefits/pembayaran/reconcile/scheme.ts'
 import { selectReports, settleAlone } from '../../../benefits/pembayaran/reconcile/settle-place.ts'
 import { BATCH } from '../../../benefits/pembayaran/reconcile/walk-lines.ts'
-import { listMonthsFrom } from '../../../benefits/penetapan/owed-months.ts'
+import { listMonthsFrom } from '../../../benefits/penetapan/owed/owed-months.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import type { Month } from './month.ts'
 

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { openRentan } from '../../../core/penduduk/rentan.ts'
+import { openRentan } from '../../../core/penduduk/protection/rentan.ts'
 import { monthsOf, triwulanOf } from '../triwulan.ts'
 import { endOf, type Month, within } from './month.ts'
 import { removalRows } from './place-rows.ts'

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { dateOf, lastOf, nextPeriode, startOfDate } from '../../../core/periode/wib.ts'
-import { standsSql } from '../../../core/perkara/standing.ts'
+import { standsSql } from '../../../core/perkara/undo/standing.ts'
 
 /** A finished month of one regency, as it is counted. */
 export interface Month {

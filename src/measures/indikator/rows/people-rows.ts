@@ -1,8 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
 import { addPeriode, dateOf, nextPeriode } from '../../../core/periode/wib.ts'
-import { MACHINES } from '../../../records/individu/due-families.ts'
+import { MACHINES } from '../../../records/individu/ranking/due-families.ts'
 import { endOf, mergedSql, type Month, type Rows, startOf, within } from './month.ts'
-import { standsSql } from '../../../core/perkara/standing.ts'
+import { standsSql } from '../../../core/perkara/undo/standing.ts'
 
 const FRESH_MONTHS = 24
 

@@ -8,7 +8,7 @@ import {
   receivesSql,
 } from '../../../core/kepesertaan/receives.ts'
 import { addPeriode, previousPeriode } from '../../../core/periode/wib.ts'
-import { listPeriod } from '../../../benefits/penetapan/owed-months.ts'
+import { listPeriod } from '../../../benefits/penetapan/owed/owed-months.ts'
 import { SERVED } from '../../../benefits/program/load-programs.ts'
 import { type Candidates, endOf, holdersSql, lastDayOf, type Month, ofHolders, type Rows } from './month.ts'
 

@@ -4,7 +4,7 @@ import { withPlan } from '../../../platform/db/plans.ts'
 import { type Anggaran, listAnggaran, roundLinesSql, type Tahap } from '../../../core/kepesertaan/anggaran.ts'
 import type { Terms } from '../../../core/kepesertaan/hak/entries.ts'
 import { periodOf, schemeOf } from '../../../benefits/pembayaran/reconcile/scheme.ts'
-import { listMonthsFrom } from '../../../benefits/penetapan/owed-months.ts'
+import { listMonthsFrom } from '../../../benefits/penetapan/owed/owed-months.ts'
 import { countsIn, type Month } from './month.ts'
 
 /** A line of a round of a programme made by form. */

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { Readable } from 'node:stream'
-import type { ZipEntry } from './zip-write.ts'
+import type { ZipEntry } from './spreadsheet/zip-write.ts'
 
 // A file of a demo or a practice register names real regencies, and travels without the site's banner. So it says what it is. The
 // writers of PDF, XLSX and Parquet mark a file as they make it, before anybody signs or hashes it.

@@ -1,8 +1,8 @@
 import { constants, inflateSync } from 'node:zlib'
 import { LIMITS } from '../limits.ts'
-import { readChunks } from './csv-file.ts'
-import { sourceOf } from './table-file.ts'
-import { openXlsx, unpackPart } from './xlsx-package.ts'
+import { readChunks } from './csv/csv-file.ts'
+import { sourceOf } from './table/table-file.ts'
+import { openXlsx, unpackPart } from './spreadsheet/xlsx-package.ts'
 
 /** So much of a piece is read again with the next, so that a name is found across their border. */
 const OVERLAP = 2_000

@@ -1,5 +1,5 @@
 import { daysInMonth } from '../date.ts'
-import { findMonth } from '../formats/cell-values.ts'
+import { findMonth } from '../formats/table/cell-values.ts'
 import { AGE, type Age, ageOf, bornOn, readRoughAge } from './typed-age.ts'
 
 /** A birth date as far as somebody knows it. What is not known is the first day or month. */

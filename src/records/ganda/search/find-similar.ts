@@ -2,7 +2,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { withTimeout } from '../../../platform/db/plans.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
-import { kunciCari, readWords } from '../../../core/penduduk/search-keys.ts'
+import { kunciCari, readWords } from '../../../core/penduduk/search/search-keys.ts'
 import {
   type SearchCandidate,
   followAkar,

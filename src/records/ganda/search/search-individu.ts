@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { Keperluan } from '../../../platform/audit/keperluan.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
-import { kunciCari, readWords } from '../../../core/penduduk/search-keys.ts'
+import { kunciCari, readWords } from '../../../core/penduduk/search/search-keys.ts'
 import {
   type SearchCandidate,
   followAkar,
@@ -9,7 +9,7 @@ import {
   rankCandidates,
   recordShown,
 } from './search-candidates.ts'
-import { SEBUTAN_NAMA } from '../../linkage/nickname-tables.ts'
+import { SEBUTAN_NAMA } from '../../linkage/compare/nickname-tables.ts'
 import type { OpenModel, LinkRecord } from '../../linkage/score-online.ts'
 
 /** A search within one regency of the session's scope. */

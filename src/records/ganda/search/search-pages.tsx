@@ -6,7 +6,7 @@ import { InsetText } from '../../../platform/web/components/inset-text/inset-tex
 import { Select } from '../../../platform/web/components/select/select.tsx'
 import { Table } from '../../../platform/web/components/table/table.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'
-import { familyHref } from '../../../core/penduduk/family-href.ts'
+import { familyHref } from '../../../core/penduduk/keluarga/family-href.ts'
 import type { FoundTask } from '../../../core/petugas/home.ts'
 import type { SearchResult, Found } from './search-individu.ts'
 import type { SearchErrors, CariIsian } from './search-fields.ts'

@@ -1,14 +1,18 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { findMembers, makeHead, passHead } from '../../../core/penduduk/head-keluarga.ts'
-import { HUBUNGAN } from '../../../core/penduduk/keluarga.ts'
-import { findKeluargaOfCards, moveAnggotaBulk, replaceCard } from '../../../core/penduduk/keluarga-store.ts'
+import { findMembers, makeHead, passHead } from '../../../core/penduduk/keluarga/head-keluarga.ts'
+import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
+import {
+  findKeluargaOfCards,
+  moveAnggotaBulk,
+  replaceCard,
+} from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import type { StoredBeda } from '../../../intake/impor/compare/beda-store.ts'
-import { enterKeluarga, findKeluarga } from '../enter-keluarga.ts'
+import { enterKeluarga, findKeluarga } from '../keluarga/enter-keluarga.ts'
 import { findPerson, findRecordBulk, type Person } from '../open-person.ts'
-import { recordPeristiwa } from '../peristiwa-penting.ts'
-import { findFamily, splitKeluarga } from '../split-keluarga.ts'
+import { recordPeristiwa } from '../events/peristiwa-penting.ts'
+import { findFamily, splitKeluarga } from '../keluarga/split-keluarga.ts'
 import type { EventRows } from './look-beda.ts'
 
 export interface Decision {

@@ -11,7 +11,7 @@ import { findBeda, IS_OPEN, type StoredBeda, WITH_PEOPLE } from '../../../intake
 import { formatAfter } from '../../../intake/impor/compare/read-differences.ts'
 import { formatValues } from '../../../intake/impor/compare/tell-beda.ts'
 import { openNames } from '../../../intake/impor/mend/tell-ralat.ts'
-import { caresFor } from '../case-team.ts'
+import { caresFor } from '../protection/case-team.ts'
 
 /** The rows of a file that tell one event. */
 export type EventRows = readonly [StoredBeda, ...StoredBeda[]]

@@ -7,7 +7,7 @@ import { isUuidText } from '../../../core/perkara/read-input.ts'
 import { ERASED, isAmong } from './declare.ts'
 import type { Traces } from './find-traces.ts'
 import { blankMarks } from './marks.ts'
-import { decryptUsul, rewriteUsul, type Secrets } from '../../../core/perkara/usul-secrets.ts'
+import { decryptUsul, rewriteUsul, type Secrets } from '../../../core/perkara/approval/usul-secrets.ts'
 
 /** The fields of audit entries without a subject that hold what an officer typed. No leaf of the log shows them. */
 const TYPED = ['sebab', 'keterangan', 'penegasan', 'dasar_jawaban', 'nomor']

@@ -1,13 +1,13 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { findKeluarga } from '../enter-keluarga.ts'
+import { findKeluarga } from '../keluarga/enter-keluarga.ts'
 import type { Person } from '../open-person.ts'
-import { findFamily } from '../split-keluarga.ts'
+import { findFamily } from '../keluarga/split-keluarga.ts'
 import { isAmong } from './declare.ts'
 import { findFollowed } from '../../../core/kepesertaan/follow-payees.ts'
 import { findLocalAid } from '../../../core/kepesertaan/local-aid.ts'
-import { formatLocalName } from '../look-local-aid.ts'
+import { formatLocalName } from '../aid/look-local-aid.ts'
 
 /** What a person would lose by an erasure. */
 interface Losses {

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { findNoKkBulk } from '../../../core/penduduk/keluarga-store.ts'
+import { findNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findVersionsBulk } from '../../../core/penduduk/open-individu.ts'
 import type { Person } from '../open-person.ts'
 import { inRegencies, isAmong, ofPerson } from './declare.ts'

@@ -1,4 +1,4 @@
-import type { Erased } from '../erase-individu.ts'
+import type { Erased } from './erase-individu.ts'
 import { formatErasedFiles } from '../files/erased-files.ts'
 import { ERASURE } from './columns.ts'
 import { KEPT_DAYS } from '../../../intake/pertolongan/pertolongan.ts'

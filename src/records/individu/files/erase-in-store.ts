@@ -8,10 +8,10 @@ import {
   type StoredFile,
 } from '../../../platform/keys/file-content.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
-import { writeRowsFile } from '../../../platform/lib/formats/rows-file.ts'
+import { writeRowsFile } from '../../../platform/lib/formats/table/rows-file.ts'
 import { scanType } from '../../../platform/lib/formats/scan.ts'
 import { searchBytes } from '../../../platform/lib/formats/search-bytes.ts'
-import { sourceOf } from '../../../platform/lib/formats/table-file.ts'
+import { sourceOf } from '../../../platform/lib/formats/table/table-file.ts'
 import { eraseInTable } from './erase-in-table.ts'
 import type { ErasedFiles } from './erased-files.ts'
 import { findScans, findUses } from './find-scans.ts'

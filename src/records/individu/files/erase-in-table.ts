@@ -1,8 +1,8 @@
-import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv-file.ts'
-import { openTableFile, type TableFile } from '../../../platform/lib/formats/table-file.ts'
-import { findHead, readFirstRecords } from '../../../platform/lib/formats/table-head.ts'
-import type { TableSheet } from '../../../platform/lib/formats/table-sheet.ts'
-import { findKolom } from '../../../intake/impor/read/column-names.ts'
+import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
+import { openTableFile, type TableFile } from '../../../platform/lib/formats/table/table-file.ts'
+import { findHead, readFirstRecords } from '../../../platform/lib/formats/table/table-head.ts'
+import type { TableSheet } from '../../../platform/lib/formats/table/table-sheet.ts'
+import { findKolom } from '../../../intake/impor/read/layout/column-names.ts'
 import { type Columns, eraseInRow, eraseInText } from './judge-row.ts'
 import type { Marks } from './marks.ts'
 

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { preparedCell } from '../../../core/perkara/prepared-store.ts'
+import { preparedCell } from '../../../core/perkara/approval/prepared-store.ts'
 import { findRelatives, type Sought } from './marks.ts'
 
 /** The scans that are about a person, by their names in the file store. */

@@ -1,7 +1,7 @@
 import { readTanggal } from '../../../platform/lib/date.ts'
 import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
-import { readOptionalCell } from '../../../core/penduduk/cell.ts'
-import type { Kolom } from '../../../intake/impor/read/column-names.ts'
+import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
+import type { Kolom } from '../../../intake/impor/read/layout/column-names.ts'
 import { ERASED } from '../erasure/declare.ts'
 import { type Marks, nameKey, type Spelling } from './marks.ts'
 

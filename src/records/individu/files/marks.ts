@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { isSixteenDigits } from '../../../platform/lib/nik.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
-import { noKkCell } from '../../../core/penduduk/keluarga-store.ts'
+import { noKkCell } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'
 
 /** The person who is erased, by the ids of their records and cases. Both are empty for somebody who stands only in files. */

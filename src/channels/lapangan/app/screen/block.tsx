@@ -1,6 +1,11 @@
 import { useRef, useState } from 'preact/hooks'
-import { type Fault, isAsked, keepAsked, tellAnswer } from '../../check-answers.ts'
-import type { Blok, Jawaban, Nilai, Soal } from '../../instrumen.ts'
+import {
+  type Fault,
+  isAsked,
+  keepAsked,
+  tellAnswer,
+} from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import type { Blok, Jawaban, Nilai, Soal } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { type Draft, withAnswer } from '../draft.ts'
 import { FotoQuestion } from './foto-question.tsx'
 import { Question } from './question.tsx'

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Soal } from '../../instrumen.ts'
+import type { Soal } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { drawPreview, shrinkFoto } from './camera.ts'
 import type { Editor } from './use-draft.ts'
 

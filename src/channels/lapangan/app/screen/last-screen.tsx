@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { findFaults, isFaultOf, isTitik } from '../../check-answers.ts'
+import { findFaults, isFaultOf, isTitik } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import { guessToday, isDay, isWithin, tellDay } from '../days.ts'
 import { askedBlocks, type Draft, toKiriman } from '../draft.ts'
 import { MishapNote } from './frame.tsx'

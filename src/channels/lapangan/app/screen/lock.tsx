@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Ponsel } from '../../protocol.ts'
+import type { Ponsel } from '../../../../fieldwork/kiriman/protocol.ts'
 import { listOwners, type Owner, setPin, unlock } from '../keyring.ts'
 import { findPonsel, type Line, type Trouble } from '../sender.ts'
 import type { Shelf, Store } from '../store.ts'

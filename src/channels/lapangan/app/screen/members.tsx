@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { isAsked, MOST_MEMBERS } from '../../check-answers.ts'
-import type { Jawaban } from '../../instrumen.ts'
+import { isAsked, MOST_MEMBERS } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import type { Jawaban } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { withAnswer } from '../draft.ts'
 import { Answers, type BlockProps } from './block.tsx'
 import { Question } from './question.tsx'

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { GOOD_M, isPoor, pickPosition, type Position } from '../../../../platform/lib/position.ts'
-import { isTitik, tellTitik } from '../../check-answers.ts'
-import type { Nilai } from '../../instrumen.ts'
+import { isTitik, tellTitik } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import type { Nilai } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 
 interface PlaceProps {
   nilai: Nilai | undefined

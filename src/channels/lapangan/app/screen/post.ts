@@ -1,4 +1,4 @@
-import { API } from '../../protocol.ts'
+import { API } from '../../../../fieldwork/kiriman/protocol.ts'
 import type { Post } from '../sender.ts'
 
 /** Enough for a photo on a slow line. */

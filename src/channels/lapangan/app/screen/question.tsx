@@ -1,5 +1,5 @@
-import type { Fault } from '../../check-answers.ts'
-import type { Nilai, Soal } from '../../instrumen.ts'
+import type { Fault } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import type { Nilai, Soal } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { Place } from './place.tsx'
 
 interface InputProps {

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import type { Slip, StatusKiriman } from '../../protocol.ts'
+import type { Slip, StatusKiriman } from '../../../../fieldwork/kiriman/protocol.ts'
 import { isDay, tellDay } from '../days.ts'
 import type { Trouble } from '../sender.ts'
 import type { Note, Overview } from '../store.ts'

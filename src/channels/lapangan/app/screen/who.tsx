@@ -1,5 +1,10 @@
-import { isAsked, keepAsked, listAsked, tellAnswer } from '../../check-answers.ts'
-import type { Jawaban } from '../../instrumen.ts'
+import {
+  isAsked,
+  keepAsked,
+  listAsked,
+  tellAnswer,
+} from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import type { Jawaban } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import { withAnswer } from '../draft.ts'
 import type { BlockProps } from './block.tsx'
 import { Question } from './question.tsx'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Tugas } from '../../protocol.ts'
+import type { Tugas } from '../../../../fieldwork/kiriman/protocol.ts'
 import { beginCorrection } from '../correction.ts'
 import { createDraft, type Draft } from '../draft.ts'
 import type { Line } from '../sender.ts'

@@ -1,6 +1,6 @@
 import { say } from '../../../../platform/lib/language.ts'
 import { describeProblem } from '../../../../platform/lib/problem.ts'
-import { familyHref } from '../../../../core/penduduk/family-href.ts'
+import { familyHref } from '../../../../core/penduduk/keluarga/family-href.ts'
 import { formatFamilies } from '../../../../core/perkara/bundle.ts'
 import type { Cell, Section } from '../../../../core/perkara/look.ts'
 import { loadWilayah } from '../../../../core/wilayah/wilayah.ts'

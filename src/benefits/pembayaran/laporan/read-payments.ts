@@ -1,0 +1,393 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { isDate } from '../../../platform/lib/date.ts'
+import { readMonthCell, readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
+import type { Account } from '../../../platform/lib/formats/table/table-account.ts'
+import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
+import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { isMasked } from '../../../platform/lib/nik.ts'
+import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
+import {
+  type Fault,
+  type RowRules,
+  visitRows,
+  type TableKind,
+  type TableRow,
+  type WrongRow,
+} from '../../../core/table/read-table.ts'
+import type { RowPlace } from '../../../core/table/table-gather.ts'
+import type { Reading } from '../../../core/table/table-reading.ts'
+import { FIRST_ROWS } from '../../../core/perkara/tell-table.ts'
+import { applyRemark, askAboutRemarks, type Remarked } from './apply-remarks.ts'
+import { chooseProgram, namesRound, type Programs, readRound } from './programs.ts'
+import { type Named, readNamed, tellNameColumns, remarkReader, saysUnpaid } from './read-remarks.ts'
+import { RowBatches } from './row-batches.ts'
+import { CARD_KEPT, CODES, FAILED, findKeadaan, type KodeKeadaan, saysPaid, tellKeadaan } from '../keadaan.ts'
+import { findPeriodUnit, isPeriod, type Period, readPeriod } from './read-period.ts'
+import { isAcuan } from '../receivers.ts'
+
+/** The form's field with the file. */
+export const FILE_FIELD = 'berkas_pembayaran'
+export const COLUMNS = [
+  'nik',
+  'program',
+  'periode',
+  'keadaan',
+  'tanggal',
+  'jumlah',
+  'lewat',
+  'jatuh_tempo',
+  'jumlah_bulan',
+] as const
+/** Who was paid, who instead, and who collected it. They are read only under a whole known heading. */
+const PEOPLE = ['nama_lengkap', 'nik_pengganti', 'nama_pengganti', 'nik_pengambil', 'nama_pengambil'] as const
+/** `tahap`: the number of a stage, in a file without the month. `tahun`: the year of a period that names none. */
+export type Column = (typeof COLUMNS)[number] | (typeof PEOPLE)[number] | 'tahap' | 'tahun' | 'no_kk'
+export const WAYS = ['bank', 'pos', 'desa', 'bpjs'] as const
+const MOST_RUPIAH = 100_000_000
+const LONGEST_STATUS = 100
+
+/** How banks and programmes head the same columns. */
+const HEADINGS = {
+  program:
+    'kodeprogram namaprogram bansos jenisbansos jenisbantuan programbansos namabansos namabantuan jenisprogram',
+  periode:
+    'bulan periodesalur periodepenyaluran periodebantuan bulanbantuan bulansalur bulanpenyaluran periodebayar alokasi alokasibulan bulanalokasi',
+  keadaan:
+    'status statuspembayaran statusbayar statuspenyaluran statussalur statustransaksi statuscair statuspencairan',
+  tanggal:
+    'tgl tanggalbayar tglbayar tanggalpembayaran tanggalsalur tglsalur tanggalpenyaluran tanggaltransaksi tgltransaksi tglpenyaluran tglpembayaran tanggalcair tglcair tanggalpencairan tglpencairan',
+  jumlah:
+    'jml nominal nilai jumlahbantuan nominalbantuan nilaibantuan jumlahrp nominalrp nominalcair nominalsalur nominalbayar nominaltransaksi jumlahcair jumlahsalur besaruang besarbantuan',
+  lewat: 'melalui penyalur lembagapenyalur bankpenyalur',
+  jatuh_tempo:
+    'tanggaljatuhtempo tgljatuhtempo batasbayar bataspembayaran bataspenyaluran batassalur duedate',
+  jumlah_bulan: 'jmlbulan jmlbln banyakbulan lamabulan months',
+  tahap: 'tahapsalur tahappenyaluran tahapke',
+  tahun: 'tahunanggaran tahunsalur',
+  nama_lengkap:
+    'nama namapenerima namapenerimamanfaat namapenerimabantuan namakpm namapm namapeserta namasiswa namanasabah namapengurus namasesuaiktp namaktp namawarga atasnama namapemilikrekening',
+}
+
+const OF_PERSON = /^(nama|(?:no|nomor)?(?:nik|ktp))?(?:lengkap)?(?:kpm|penerima|yang|yg)?(.*?)(nama|nik)?$/
+const REPLACES = /^(pengganti(kpm|penerima)?|diganti(kan)?(oleh|dengan)?|dialihkan(ke|kepada)?|baru)$/
+const COLLECTS =
+  /^(pengambil(dana|bantuan)?|mengambil|mewakili|kuasa|perwakilan|ahliwaris|(diambil|diterima|dicairkan)oleh|(diwakilkan|diwakili|dikuasakan)(oleh|ke|kepada)?)$/
+
+function findPersonColumn(heading: string): Column | '' {
+  const key = headingKey(heading)
+  const [, before, role = '', after] = OF_PERSON.exec(key) ?? []
+  const part = /nik|ktp/.test(before ?? after ?? '') ? 'nik' : 'nama'
+  // a new NIK or name alone may be the same person's
+  if (REPLACES.test(role) && (role !== 'baru' || /kpm|penerima/.test(key))) return `${part}_pengganti`
+  return COLLECTS.test(role) ? `${part}_pengambil` : ''
+}
+
+/** The banks and the post that pay aid, by the names that their own lists use. */
+const PAYERS: readonly (readonly [RegExp, (typeof WAYS)[number]])[] = [
+  [/^(pt)?bank|^(himbara|bri|bni|btn|bsi|mandiri)$/, 'bank'],
+  [/^(pt|kantor)?pos(indonesia)?$/, 'pos'],
+  [/^(kantor)?desa$/, 'desa'],
+  [/^bpjs(kesehatan)?$/, 'bpjs'],
+]
+
+/** One row of a programme's file: what it says about a recipient's aid. */
+export interface PaymentRow extends RowPlace {
+  /** 16 digits, or the reference of our list. */
+  nik: string
+  program: string
+  periode: string
+  keadaan: KodeKeadaan
+  /** The status as the sender wrote it, when `keadaan` is `lain`. */
+  kata_pengirim: string | null
+  tanggal: string
+  jumlah: number | null
+  lewat: (typeof WAYS)[number] | null
+  /** The last day on which it is paid on time. */
+  jatuh_tempo: string | null
+  /** How many months it is for, from `periode` on. */
+  jumlah_bulan: number | null
+  nama?: string
+  /** Its NIK is masked: the card on which to look, and the row in error messages. */
+  masked?: { no_kk: string; at: string }
+  pengambil?: Named
+  /** Of a row that names a replacement: whom it was meant for. `nik` and `nama` are then the replacement's, or ''. */
+  asal?: string
+  /** What a replacement's row says of the first recipient. It is stored only in place of a payment to them. */
+  isImplied?: true
+}
+
+/** Who sends the file. `byNik`: may they name people by NIK? */
+interface Speaker {
+  programs: Programs
+  byNik: boolean
+  /** A masked NIK is looked up on the row's card. */
+  mayUnmask?: boolean
+  answers: TableAnswers
+}
+
+export function paymentTable({ choices: programs, find, local }: Programs): TableKind<Column> {
+  const states = [
+    ...CODES.map((nilai) => ({ nilai, label: tellKeadaan(nilai) })),
+    { nilai: CARD_KEPT, label: CARD_KEPT },
+  ]
+  const ways = WAYS.map((nilai) => ({ nilai, label: nilai }))
+  const isStatusKnown = (word: string): boolean =>
+    findKeadaan(word) !== undefined || saysPaid(word) || word === CARD_KEPT
+  return {
+    field: FILE_FIELD,
+    door: 'pembayaran',
+    columns: ['nik', 'program', 'periode', 'keadaan', 'tanggal'],
+    others: ['jumlah', 'lewat', 'jatuh_tempo', 'jumlah_bulan', 'tahap', 'tahun', 'no_kk', ...PEOPLE],
+    headings: HEADINGS,
+    nameOf: findPersonColumn,
+    takesFirst: ['nama_lengkap', 'no_kk'],
+    instead: { periode: ['tahap'] },
+    forAll: { program: programs, periode: [], keadaan: states, tanggal: [] },
+    words: {
+      program: { choices: programs, isKnown: (word) => find(word).length > 0 },
+      periode: { choices: [], isKnown: (word) => isPeriod(word) || (local.size > 0 && namesRound(word)) },
+      keadaan: { choices: states, isKnown: isStatusKnown },
+      lewat: { choices: ways, isKnown: (word) => headingKey(word) === '' || findWay(word) !== null },
+    },
+    verdict: {
+      columns: [],
+      others: PEOPLE,
+      tellOut: (counted) => say('tabel.pembayaran.akibat', counted),
+      doubt: (column, { names }) => (!names.includes('keadaan') && saysUnpaid(column) ? ['keadaan'] : []),
+    },
+    isOut: (column, cell) => column === 'keadaan' && findKeadaan(cell) !== 'dibayar' && !saysPaid(cell),
+    dates: ['tanggal', 'jatuh_tempo'],
+    mistakenFor: ['usulan', 'penduduk', 'pergi'],
+    missing: 'galat.kolom_pembayaran',
+  }
+}
+
+/** What is known of a file's sound rows as a whole. */
+interface Summary {
+  count: number
+  /** One more than a page shows, so that it can say that there are more. */
+  first: PaymentRow[]
+  programs: Set<string>
+  lastDay: string
+  undated: number
+  /** How many rows have each status that is not known. */
+  words: Map<string, number>
+}
+
+export interface ReadPayments {
+  /** The sound rows. They can be gone through once. */
+  batches: Iterable<PaymentRow[]>
+  summary: Summary
+  wrong: WrongRow[]
+  account: Account
+  questions: TableQuestion[]
+}
+
+/** Reads the file. Each error has its row and column; unless wrong rows are to be skipped, it is Problem masukan.tidak_sah. */
+export async function readPayments(
+  { now }: Pick<Act, 'now'>,
+  reading: Reading<Column>,
+  speaker: Speaker,
+): Promise<ReadPayments> {
+  const unitOf = (name: Column): string | undefined =>
+    findPeriodUnit(reading.columns.find(({ sebagai }) => sebagai === name)?.judul ?? '')
+  const units = { periode: unitOf('periode') ?? '', tahap: unitOf('tahap') ?? 'Tahap' }
+  const known: Known = { ...speaker, units, today: dateOf(now), month: periodeOf(now), periods: new Map() }
+  const rows = new RowBatches<PaymentRow>()
+  const summary: Summary = {
+    count: 0,
+    first: [],
+    programs: new Set(),
+    lastDay: '',
+    undated: 0,
+    words: new Map(),
+  }
+  const periods = new Map<string, string>()
+  const remarked: Remarked = { failed: [], replaced: [] }
+  const remarkOf = remarkReader(reading)
+  const rules: RowRules<Column> = {
+    kinds: KINDS,
+    skips: 'onRequest',
+    check: (row, fault) => checkRow(row, fault, known),
+  }
+  const kind = paymentTable(speaker.programs)
+  const { wrong, account } = await visitRows(reading, kind, rules, (cells, found) => {
+    const row = readRow(cells, known)
+    if (hasMasked(cells, known)) row.masked = { no_kk: readCodeCell(cells.no_kk), at: cells.at }
+    const remark = found && remarkOf(found)
+    // beside the recipient's own name, the account's holder is who got the money
+    const holder = row.nama && !remark?.holder?.includes('*') ? remark?.holder : undefined
+    row.nama ||= remark?.holder ?? ''
+    const said = {
+      failure: remark?.failure,
+      replacement: readNamed(cells.nik_pengganti, cells.nama_pengganti) ?? readNamed(remark?.replacement),
+      collector:
+        readNamed(cells.nik_pengambil, cells.nama_pengambil) ?? readNamed(remark?.collector ?? holder),
+    }
+    applyRemark(row, said, speaker, remarked)
+    notePeriod(periods, writtenPeriod(cells, known), row)
+    addToSummary(summary, row)
+    rows.add(row)
+  })
+  const hari = summary.lastDay || known.today
+  for (const row of summary.first) row.tanggal ||= hari
+  if (summary.undated > 0)
+    account.notes.push(say('tabel.pembayaran.tanpa_tanggal', { jumlah: summary.undated, hari }))
+  for (const [kata, count] of summary.words) account.words.push({ kolom: 'keadaan', kata, rows: count })
+  if (account.words.length > 0) account.notes.push(KEPT)
+  if (account.words.some(({ kata }) => saysPaid(kata))) account.notes.push(NO_AMOUNT)
+  account.notes.push(...periods.values(), ...tellNameColumns(reading))
+  const questions = askAboutRemarks(remarked, speaker.answers, account.notes)
+  return { batches: fillDays(rows.read(), hari), summary, wrong, account, questions }
+}
+
+const KINDS = {
+  nik: 'code',
+  nik_pengganti: 'code',
+  nik_pengambil: 'code',
+  tanggal: 'date',
+  jumlah: 'number',
+  jatuh_tempo: 'date',
+} as const
+
+function addToSummary(summary: Summary, row: PaymentRow): void {
+  const { program, tanggal, kata_pengirim: kata } = row
+  summary.count += 1
+  if (summary.first.length <= FIRST_ROWS) summary.first.push(row)
+  summary.programs.add(program)
+  if (tanggal > summary.lastDay) summary.lastDay = tanggal
+  if (tanggal === '') summary.undated += 1
+  if (kata !== null && kata !== CARD_KEPT) summary.words.set(kata, (summary.words.get(kata) ?? 0) + 1)
+}
+
+/** Gives the rows without a day the list's last one. */
+function* fillDays(batches: Iterable<PaymentRow[]>, hari: string): Generator<PaymentRow[]> {
+  for (const batch of batches) {
+    for (const row of batch) row.tanggal ||= hari
+    yield batch
+  }
+}
+
+interface Known extends Speaker {
+  today: string
+  month: string
+  /** What a bare number in these columns counts, by their headings. */
+  units: Record<'periode' | 'tahap', string>
+  /** A file has few ways to write its programmes and periods. */
+  periods: Map<string, { program: string; period: Period | null }>
+}
+
+function isBlank(cell: string): boolean {
+  return /^[-–\s]*$/.test(cell)
+}
+
+function hasMasked({ nik, no_kk }: TableRow<Column>, { mayUnmask = false }: Speaker): boolean {
+  return mayUnmask && no_kk !== '' && isMasked(nik)
+}
+
+function checkRow(row: TableRow<Column>, fault: Fault<Column>, known: Known): void {
+  const { nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
+  const kode = findKeadaan(keadaan)
+  const { program, period } = periodOf(row, known)
+  if (!/^[0-9]{16}$/.test(nik) && !isAcuan(nik) && !hasMasked(row, known)) fault('nik', 'galat.nik_acuan')
+  else if (!known.byNik && !isAcuan(nik)) fault('nik', 'galat.tanpa_nik')
+  if (program === '') fault('program', 'galat.kode_program')
+  else if (!known.programs.own.includes(program)) fault('program', 'galat.program_lain')
+  if (!period) fault('periode', 'galat.bulan')
+  // a programme made by form may pay a round ahead
+  else if (period.periode > known.month && !known.programs.local.has(program))
+    fault('periode', 'galat.belum_terjadi')
+  if (!kode && !isStatus(keadaan)) fault('keadaan', 'galat.keadaan')
+  // who has not been paid has no day of payment
+  const mayLackDay = kode !== 'dibayar' && !saysPaid(keadaan)
+  if (!isDate(tanggal)) {
+    if (!(mayLackDay && isBlank(tanggal))) fault('tanggal', 'galat.hari')
+  } else if (tanggal > known.today) fault('tanggal', 'galat.belum_terjadi')
+  const isAmount = /^\d+$/.test(jumlah) && Number(jumlah) <= MOST_RUPIAH
+  if ((jumlah !== '' && !isAmount) || (kode === 'dibayar' && !Number(jumlah))) fault('jumlah', 'galat.rupiah')
+  if (headingKey(lewat) !== '' && findWay(lewat) === null) fault('lewat', 'galat.lewat')
+  if (headingKey(jatuh_tempo) !== '' && !isDate(jatuh_tempo)) fault('jatuh_tempo', 'galat.hari')
+  const months = readMonths(jumlah_bulan)
+  if (headingKey(jumlah_bulan) !== '' && months === null) fault('jumlah_bulan', 'galat.jumlah_bulan')
+  else if (months !== null && (period?.months ?? months) !== months)
+    fault('jumlah_bulan', 'galat.jumlah_bulan_lain')
+}
+
+/** The period as the row writes it, with the stage and the year of their own columns. */
+function writtenPeriod({ periode, tahap, tahun }: TableRow<Column>, { units }: Known): string {
+  const [cell, unit] = periode ? [periode, units.periode] : [tahap, units.tahap]
+  const text = unit && /^(\d\d?|[ivx]+)\b(\W+\d{4})?$/i.test(cell) ? `${unit} ${cell}` : cell
+  return /\d{4}|\p{L}\W*[2-9]\d$/u.test(text) ? text : `${text} ${tahun}`.trim()
+}
+
+function periodOf(row: TableRow<Column>, known: Known): { program: string; period: Period | null } {
+  const { programs, periods, today } = known
+  const hasMonths = readMonths(row.jumlah_bulan) !== null
+  const key = [row.program, row.periode, row.tahap, row.tahun, row.tanggal, hasMonths].join('\n')
+  const found = periods.get(key)
+  if (found) return found
+  const text = writtenPeriod(row, known)
+  const tanggal = isDate(row.tanggal) ? row.tanggal : isBlank(row.tanggal) ? today : ''
+  const program = chooseProgram(programs, row.program, /20\d\d/.exec(text)?.[0] ?? tanggal.slice(0, 4))
+  const anggaran = programs.local.get(program)
+  const period = anggaran
+    ? readRound(anggaran, text, { tanggal, hasMonths })
+    : readPeriod(text, { program, tanggal })
+  periods.set(key, { program, period })
+  return { program, period }
+}
+
+const PERIODS_TOLD = 5
+
+/** Notes how a stage, a range or a month without a year was read. */
+function notePeriod(told: Map<string, string>, kata: string, { periode, jumlah_bulan }: PaymentRow): void {
+  const key = `${kata} ${periode}`
+  if (told.has(key) || told.size === PERIODS_TOLD || readMonthCell(kata)) return
+  told.set(key, say('tabel.pembayaran.dibaca', { kata, mulai: periode, jumlah: jumlah_bulan ?? 1 }))
+}
+
+function readRow(row: RowPlace & TableRow<Column>, known: Known): PaymentRow {
+  const { baris, lembar, nik, keadaan, tanggal, jumlah, lewat, jatuh_tempo, jumlah_bulan } = row
+  const kode = findKeadaan(keadaan) ?? (saysPaid(keadaan) && Number(jumlah) ? 'dibayar' : undefined)
+  const { program, period } = periodOf(row, known)
+  const isUndated = isBlank(tanggal)
+  // beside no day, the amount is what was due
+  const hasAmount = !isUndated || (kode !== undefined && FAILED.includes(kode))
+  return {
+    baris,
+    lembar,
+    nik,
+    periode: period?.periode ?? '',
+    nama: row.nama_lengkap,
+    tanggal: isUndated ? '' : tanggal,
+    program,
+    keadaan: kode ?? 'lain',
+    kata_pengirim: kode ? null : keadaan.replace(/\s+/g, ' '),
+    // a bank writes 0 where nothing was paid
+    jumlah: (hasAmount && Number(jumlah)) || null,
+    lewat: findWay(lewat),
+    jatuh_tempo: isDate(jatuh_tempo) ? jatuh_tempo : null,
+    jumlah_bulan: readMonths(jumlah_bulan) ?? period?.months ?? null,
+  }
+}
+
+/** 1 to 12, also as `3 bulan`. */
+function readMonths(text: string): number | null {
+  const [, count] = /^(0?[1-9]|1[0-2])(?:[.,]0)?\s*(?:bulan|bln)?$/i.exec(text) ?? []
+  return count === undefined ? null : Number(count)
+}
+
+const KEPT =
+  'Keadaan yang tidak dikenal disimpan seperti tertulis, dan dibaca begitu oleh orangnya. Itu tidak dihitung sebagai dibayar, dan tidak menghentikan bantuan.'
+const NO_AMOUNT = 'Tanpa jumlah uangnya, baris yang menyebut sudah disalurkan tidak dicatat sebagai dibayar.'
+
+/** Words that can be shown as a status. A spreadsheet's error, a shifted cell or a remark with somebody's number are none. */
+function isStatus(text: string): boolean {
+  return text.length <= LONGEST_STATUS && /\p{L}{2}/u.test(text) && !/^#|\d{6}/.test(text)
+}
+
+function findWay(text: string): PaymentRow['lewat'] {
+  const key = headingKey(text)
+  return PAYERS.find(([pattern]) => pattern.test(key))?.[1] ?? null
+}

@@ -1,0 +1,227 @@
+import { type Static, type TObject, Type } from 'typebox'
+import type { Act } from '../../../platform/audit/act.ts'
+import { seesProtected } from '../../../platform/db/protection.ts'
+import { withSavepoint } from '../../../platform/db/session.ts'
+import { TableProblem } from '../../../platform/lib/formats/table/table-problem.ts'
+import { isOpenQuestion } from '../../../platform/lib/formats/table/table-question.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { answerWaiting, MENUNGGU } from '../../../core/kepesertaan/note-kepesertaan.ts'
+import { formatPeriode } from '../../../core/periode/calendar.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { FileField, TABLE_FILES } from '../../../core/perkara/fields.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import type { Answered } from '../../../core/table/table-act.ts'
+import type { Reading } from '../../../core/table/table-reading.ts'
+import {
+  accountSection,
+  firstRowsSection,
+  handAccount,
+  handWrong,
+  RINCIAN,
+  tellPlaces,
+  WRONG_ROWS,
+  wrongSections,
+} from '../../../core/perkara/tell-table.ts'
+import { tellKeadaan } from '../keadaan.ts'
+import { openPrograms, type Programs, tellProgram } from './programs.ts'
+import { openFile, type SentFile, type StoredFile, storeFile } from './store-file.ts'
+import { FileFindings } from './sum-findings.ts'
+import { FILE_FIELD } from './read-payments.ts'
+import { lookDifferences } from '../../../core/perkara/differences.ts'
+
+/** What every sender's answer may have besides its counts. */
+export const FILE_RESULT = {
+  baris_diralat: Type.Optional(Type.Integer({ description: 'New rows that replaced a stored one.' })),
+  sudah_dibatalkan: Type.Optional(
+    Type.Integer({
+      description: 'Known rows of this very file that were reversed or corrected, and stay so.',
+    }),
+  ),
+  daftar_temuan: Type.Optional(FileFindings),
+  ...WRONG_ROWS,
+  ...RINCIAN,
+}
+
+type Input = Answered & { peristiwa_id: string; [FILE_FIELD]: string }
+
+/**
+ * Stores what a programme says about its payments: a table with the columns of `COLUMNS`. Each error has its row and column; unless
+ * wrong rows are to be skipped, nothing is then stored. Rows that are known already change nothing; rows about unknown people are named, and are read again
+ * when the file is sent again. Problem masukan.tidak_sah.
+ */
+export const recordPembayaran = defineOfficeAct('pembayaran', 'recordPembayaran', {
+  correction: { by: 'reverseLaporan', text: 'laporan' },
+  oleh: ['admin_kabkota', 'kepala_opd', 'pusdatin', 'pemilik_program'],
+  fields: { [FILE_FIELD]: FileField(TABLE_FILES, 'rewritten') },
+  hands: Type.Object({
+    pembayaran_dicatat: Type.Integer(),
+    sudah_tercatat: Type.Integer(),
+    tanpa_orang: Type.Optional(Type.String()),
+    baris_nama_lain: Type.Optional(Type.String()),
+    temuan_berkas: Type.Optional(Type.String()),
+    ...MENUNGGU,
+    ...FILE_RESULT,
+  }),
+  table: { field: FILE_FIELD, open: openAsking },
+  async preview(act, input) {
+    const tried = await tryFile(act, input)
+    // only a page asks: a program that does not answer has sent an addition
+    if (tried.questions.some(isOpenQuestion))
+      throw new TableProblem({ [FILE_FIELD]: 'galat.tabel_bertanya' }, tried.questions)
+    return formatTrial(tried, await openPrograms(act))
+  },
+  async run(act, input) {
+    const stored = await storeFile(act, fileOf(input))
+    results.set(act.tx, { key: JSON.stringify(input), stored })
+    const { dicatat, unknown, misnamed, findings } = stored
+    // the only note may be about a protected person
+    const waiting = seesProtected(act.actor) ? await answerWaiting(act, input.peristiwa_id) : {}
+    return {
+      pembayaran_dicatat: dicatat,
+      sudah_tercatat: countKnown(stored),
+      ...waiting,
+      ...(unknown.length > 0 && { tanpa_orang: tellPlaces(unknown) }),
+      ...(misnamed.length > 0 && { baris_nama_lain: tellPlaces(misnamed) }),
+      ...(findings.length > 0 && { temuan_berkas: findings.map(formatFinding).join('; ') }),
+      ...handResult(stored),
+    }
+  },
+})
+
+interface ReadNews extends Static<TObject<typeof FILE_RESULT>> {
+  dicatat: number
+  sudah_tercatat: number
+  tanpa_orang: number[]
+  nama_lain?: number[]
+}
+
+/** Reads a partner's stored file and stores its news. Problem masukan.tidak_sah. */
+export async function readNews(act: Act, file: SentFile): Promise<ReadNews> {
+  const stored = await storeFile(act, file)
+  const { dicatat, unknown, misnamed } = stored
+  return {
+    dicatat,
+    sudah_tercatat: countKnown(stored),
+    tanpa_orang: unknown.map(({ baris }) => baris),
+    ...(misnamed.length > 0 && { nama_lain: misnamed.map(({ baris }) => baris) }),
+    ...handResult(stored),
+  }
+}
+
+function countKnown({ summary, dicatat, unknown, misnamed }: StoredFile): number {
+  return summary.count - dicatat - unknown.length - misnamed.length
+}
+
+function handResult(stored: StoredFile): Static<TObject<typeof FILE_RESULT>> {
+  const { diralat, dibatalkan, findings, wrong, account } = stored
+  return {
+    ...(diralat > 0 && { baris_diralat: diralat }),
+    ...(dibatalkan > 0 && { sudah_dibatalkan: dibatalkan }),
+    ...(findings.length > 0 && { daftar_temuan: findings }),
+    ...handWrong(wrong),
+    ...handAccount(account),
+  }
+}
+
+function fileOf(input: Input): SentFile {
+  return { ...input, berkas_id: input.peristiwa_id, nama_berkas: input[FILE_FIELD] }
+}
+
+/** One act asks about its file and shows it, or stores it and keeps its reading: the rows are gone through once. */
+const results = new WeakMap<Act['tx'], { key: string; stored: StoredFile }>()
+
+/** Stores the file, and takes that back. */
+async function tryFile(act: Act, input: Input): Promise<StoredFile> {
+  const key = JSON.stringify(input)
+  const known = results.get(act.tx)
+  if (known?.key === key) return known.stored
+  const undo = new Error('a trial is rolled back')
+  await withSavepoint(act.tx, async () => {
+    results.set(act.tx, { key, stored: await storeFile(act, fileOf(input), true) })
+    throw undo
+  }).catch((error: unknown) => {
+    if (error !== undo) throw error
+  })
+  return tryFile(act, input)
+}
+
+/** How the table is read, with the questions that its rows raise once they can be read. */
+async function openAsking(act: Act, input: Input): Promise<Reading> {
+  const reading = await openFile(act, fileOf(input))
+  const asked = await tryFile(act, input).then(
+    ({ questions }) => questions,
+    (error: unknown) => {
+      if (error instanceof Problem) return []
+      throw error
+    },
+  )
+  const held = asked.flatMap(({ parameter, jawaban, bawaan }) => {
+    const value = jawaban ?? bawaan
+    return value === null ? [] : [[parameter, value] as const]
+  })
+  const answers = { ...reading.answers, ...Object.fromEntries(held) }
+  return { ...reading, answers, questions: [...reading.questions, ...asked] }
+}
+
+function formatRupiah(rupiah: number | null | undefined): string {
+  return rupiah ? `Rp${formatAngka('id', rupiah)}` : ''
+}
+
+function listCells({ jenis, jumlah, rupiah, baris }: FileFindings[number]): string[] {
+  const places = tellPlaces(baris.map((one) => ({ baris: one, lembar: '' })))
+  return [say(`jenis_temuan.${jenis}`), formatAngka('id', jumlah), formatRupiah(rupiah), places]
+}
+
+function formatFinding(finding: FileFindings[number]): string {
+  const [kind, count, rupiah, places] = listCells(finding)
+  return `${kind}: ${[count, rupiah, places && `baris ${places}`].filter(Boolean).join(', ')}`
+}
+
+const READ_AS = ['NIK atau acuan', 'Program', 'Bulan', 'Keadaan', 'Tanggal', 'Jumlah', 'Lewat', 'Jatuh tempo']
+
+function formatTrial(tried: StoredFile, programs: Programs): Section[] {
+  const { summary, wrong, account, findings, unknown, misnamed, dicatat, diralat, dibatalkan } = tried
+  const counts = {
+    baru: Math.max(0, dicatat - diralat),
+    sama: countKnown(tried),
+    mungkin: tried.unmasked,
+    ragu: misnamed.length,
+    berubah: diralat,
+    tak_ada: unknown.length,
+  }
+  const sentences = [
+    dibatalkan > 0 && say('lihat_laporan.tetap_batal', { jumlah: dibatalkan }),
+    unknown.length > 0 &&
+      say('lihat_laporan.tanpa_orang', {
+        baris: tellPlaces(unknown),
+        rupiah: formatAngka('id', tried.unknownPaid),
+      }),
+    misnamed.length > 0 && say('lihat_laporan.nama_lain', { baris: tellPlaces(misnamed) }),
+  ]
+  const found: Section = {
+    title: say('lihat_laporan.temuan'),
+    columns: [say('jenis_temuan'), say('lihat_laporan.banyaknya'), say('lihat_laporan.rupiah'), say('baris')],
+    rows: findings.map(listCells),
+  }
+  return [
+    ...wrongSections(wrong),
+    ...lookDifferences({ counts, lines: [] }),
+    ...(findings.length > 0 ? [found] : []),
+    accountSection(
+      account,
+      sentences.filter((one) => one !== false),
+    ),
+    firstRowsSection(READ_AS, summary.first, (row) => [
+      row.nik,
+      tellProgram(programs, row.program),
+      formatPeriode(row.periode) + (row.jumlah_bulan === null ? '' : `, ${row.jumlah_bulan} bulan`),
+      row.kata_pengirim ?? tellKeadaan(row.keadaan),
+      row.tanggal,
+      formatRupiah(row.jumlah),
+      row.lewat ?? '',
+      row.jatuh_tempo ?? '',
+    ]),
+  ]
+}

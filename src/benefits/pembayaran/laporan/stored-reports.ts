@@ -1,0 +1,115 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
+import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
+import { addPeriode, readPeriode } from '../../../core/periode/wib.ts'
+import { MONTHS_IN } from '../../penetapan/owed/owed-months.ts'
+import type { KodeKeadaan } from '../keadaan.ts'
+import { openTexts } from '../../../core/kepesertaan/payment-texts.ts'
+
+/** One thing that a programme said about a family or person. News that was sent again with more columns is one. */
+export interface StoredReport {
+  /** Its rows in `pembayaran`. */
+  ids: string[]
+  pemilik_id: string
+  /** The person whom the row named. */
+  disebut_id: string | null
+  periode: string
+  /** How many months it is for, if it says so. */
+  months: number | null
+  keadaan: KodeKeadaan
+  kata_pengirim: string | null
+  jumlah: number | null
+  tanggal: string
+  waktu: Date
+  berkas_id: string
+  /** Null: an earlier release stored it. */
+  baris: number | null
+  ditandai: 'pengambil_lain' | 'pengganti' | 'ralat' | 'nama_lain' | null
+  /** Of a failure: what the head has said. Null: it is older than the ledger. */
+  putusan: 'menunggu' | 'terutang' | 'dibayar' | null
+  diputus_pada?: Date | null
+}
+
+type Row = StoredReport & { pembayaran_id: string; ulangan: number; lewat: string | null }
+
+/** By holder: at least the reports that touch these months, in the order of the events. */
+export async function readReports(
+  { tx, keystore }: Pick<Act, 'tx' | 'keystore'>,
+  { kode_kabkota, program }: Omit<Cut, 'periode'>,
+  ids: readonly string[],
+  months: readonly string[],
+): Promise<Map<string, StoredReport[]>> {
+  const sorted = months.toSorted()
+  const [first, last] = [sorted[0], sorted.at(-1)]
+  if (ids.length === 0 || first === undefined) return new Map()
+  const of = (column: string): unknown => byIdsSql('pembayaran', column, uuidArray(ids), kode_kabkota)
+  const { rows } = await sql<Row>`
+    select pembayaran_id, coalesce(individu_id, keluarga_id) as pemilik_id, disebut_id, periode, jumlah_bulan as months,
+      keadaan, kata_pengirim, jumlah, tanggal, waktu, berkas_id, baris, ulangan, lewat, ditandai, putusan_susulan as putusan,
+      diputus_pada, kata_pengirim_enc
+    from (${of('keluarga_id')} union all ${of('individu_id')}) b
+    where program = ${program} and periode between ${addPeriode(first, 1 - MONTHS_IN.tahun)} and ${last}
+      and (periode >= ${first} or jumlah_bulan > 1 or keadaan <> 'dibayar')`.execute(tx)
+  for (const row of openTexts({ keystore }, 'pembayaran', rows)) row.ids = [row.pembayaran_id]
+  const reports = new Map<string, StoredReport[]>()
+  for (const [id, own] of Map.groupBy(rows, ({ pemilik_id }) => pemilik_id))
+    reports.set(id, own.length === 1 ? own : groupSame(own).flatMap(joinRows).toSorted(byTime))
+  return reports
+}
+
+type News = Pick<
+  Row,
+  'pemilik_id' | 'periode' | 'keadaan' | 'kata_pengirim' | 'jumlah' | 'tanggal' | 'ulangan' | 'lewat'
+>
+
+/** The rows of each report of a programme. An earlier release kept two payments apart only by their payers. */
+export function groupSame<T extends News>(rows: readonly T[]): T[][] {
+  if (rows.length === 1) return [[...rows]]
+  return [...Map.groupBy(rows, keyOf).values()].flatMap((same) => {
+    const [first] = same.flatMap(({ lewat }) => lewat ?? []).toSorted()
+    return [...Map.groupBy(same, ({ lewat }) => lewat ?? first).values()]
+  })
+}
+
+function keyOf({ pemilik_id, periode, keadaan, kata_pengirim, jumlah, tanggal, ulangan }: News): string {
+  return `${pemilik_id} ${periode} ${keadaan} ${jumlah} ${tanggal} ${ulangan} ${kata_pengirim}`
+}
+
+function joinRows(same: readonly Row[]): StoredReport[] {
+  const [first] = same.toSorted((a, b) => a.waktu.getTime() - b.waktu.getTime())
+  if (!first) return []
+  const said = same.flatMap(({ putusan }) => putusan ?? []).toSorted()
+  return [
+    {
+      ...first,
+      ids: same.flatMap(({ ids }) => ids).toSorted(),
+      ditandai: same.find(({ ditandai }) => ditandai !== null)?.ditandai ?? null,
+      months: Math.max(...same.map(({ months }) => months ?? 0)) || null,
+      putusan: said.findLast((one) => one !== 'menunggu') ?? said[0] ?? null,
+    },
+  ]
+}
+
+type Timed = Pick<StoredReport, 'tanggal' | 'waktu' | 'keadaan'>
+
+/** On one day and in one file, money goes out before it comes back, and after it was announced. */
+export function byTime(a: Timed, b: Timed): number {
+  if (a.tanggal !== b.tanggal) return a.tanggal < b.tanggal ? -1 : 1
+  return a.waktu.getTime() - b.waktu.getTime() || IN_TURN.indexOf(a.keadaan) - IN_TURN.indexOf(b.keadaan)
+}
+
+const IN_TURN: readonly KodeKeadaan[] = ['dibayar', 'dikembalikan', 'gagal_omspan']
+
+/** One month's part of an amount for so many months, rounded so that the months add up to it. */
+export function shareOf(amount: number, months: number, periode: string): number {
+  if (amount % months === 0) return amount / months
+  const { tahun, bulan } = readPeriode(periode)
+  const before = (tahun * MONTHS_IN.tahun + bulan - 1) % months
+  return Math.round((amount * (before + 1)) / months) - Math.round((amount * before) / months)
+}
+
+/** Two officers had called this failure paid in another way before that payment was stored. */
+export function wasMadeGood(failure: StoredReport, payment: StoredReport): boolean {
+  return failure.putusan === 'dibayar' && (failure.diputus_pada ?? Infinity) <= payment.waktu
+}

@@ -1,0 +1,55 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { monthOf } from '../../../core/periode/wib.ts'
+import { recordDownload } from './download-store.ts'
+import { findEarlier, formatCarrier } from './earlier-lists.ts'
+import { findHeld } from '../held-places.ts'
+import { findPaidApart } from '../paid-apart.ts'
+import type { ListAsk, Split, Written } from '../payees/recipients.ts'
+import { findKuasa } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { findRearranged } from '../handover.ts'
+import { findResumed, requireNoneOwedSince, withhold, findDoubts } from '../withhold.ts'
+import { findTempat } from '../susulan/earlier-release.ts'
+
+/** One regency's part of a list that somebody took. */
+export type Part = Written & ListAsk & { berkas_id: string }
+
+/** How a list that is about to be read is divided between the bank and the head. The system asks: it sees who is protected. */
+export async function findSplit(act: Act, part: Part): Promise<Split> {
+  const isHeads = part.isi_daftar === 'dilindungi'
+  const found = await findHeld(act, part, isHeads ? '' : monthOf(part.periode_lalu ?? part.periode))
+  const before = found.downloads.filter(({ periode }) => monthOf(periode) < monthOf(part.periode))
+  const kuasa = await findKuasa(act, part)
+  const doubts = await findDoubts(act, part)
+  for (const [id, guardian] of doubts.guardians) if (guardian) kuasa.set(id, guardian)
+  // also those on record whose month another list has, or the head would be asked for this list again and again
+  const onRecord = isHeads && part.isRecorded ? (await findHeld(act, { ...part, urutan: null })).places : []
+  const held = [...new Set([...found.places, ...onRecord].map(({ id }) => id))]
+  const apart = await findPaidApart(act, part, held)
+  return {
+    held,
+    returned: new Set(
+      isHeads ? [] : [...before.flatMap(({ tempat }) => tempat), ...(await findResumed(act, part))],
+    ),
+    earlier: isHeads ? await findEarlier(act, part, found) : new Map(),
+    apart: new Map([...apart].map(([id, download]) => [id, formatCarrier(download)])),
+    withheld: await withhold(act, part, doubts),
+    kuasa,
+    rearranged: await findRearranged(act, part, kuasa),
+  }
+}
+
+/** Remembers how a list was divided, once its rows have gone out. */
+export async function recordSplit(act: Act, part: Part, { held, withheld }: Split): Promise<void> {
+  await requireNoneOwedSince(act, part, withheld)
+  const known = new Set(held)
+  const { places } = await findHeld(act, part)
+  const { berkas_id, kode_kabkota } = part
+  await recordDownload(act, {
+    berkas_id,
+    kode_kabkota,
+    tempat: await findTempat(act, part, held),
+    dilindungi: held,
+    urutan: part.urutan ?? null,
+    pasti: places.every(({ id }) => known.has(id)),
+  })
+}

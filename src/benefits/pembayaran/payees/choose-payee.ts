@@ -1,0 +1,85 @@
+import { findReceives, type Receives } from '../../../core/kepesertaan/receives.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { seesProtected } from '../../../platform/db/protection.ts'
+import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
+import { familyOn, type Recipient } from './find-recipients.ts'
+import type { PaymentRow } from '../laporan/read-payments.ts'
+import { listRowMonths } from '../list/row-months.ts'
+
+type Holders = ReadonlyMap<string, readonly Recipient[]>
+
+export interface Payee {
+  /** Whose news the row is. */
+  meant: Recipient | undefined
+  /** Whose it would be if no protected record had the NIK. An outside sender's answer depends only on this. */
+  apparent: Recipient | undefined
+}
+
+/**
+ * Picks the record that each payment row is about. Several records can share a NIK until officers resolve it: the one
+ * that receives the programme is picked, and none if two do. If none receives it, the first of `holders` is picked.
+ */
+export async function choosePayees(
+  act: Act,
+  rows: readonly PaymentRow[],
+  holders: Holders,
+): Promise<(row: PaymentRow) => Payee> {
+  const places = await findPlaces(act, rows, holders)
+  return (row) => {
+    const all = holders.get(row.nik) ?? []
+    const months = all.length > 1 ? listRowMonths(row) : []
+    const placedAmong = (records: readonly Recipient[]): Recipient[][] =>
+      months.map((month) => findPlaced(records, row, places.get(month) ?? [])).filter((own) => own.length > 0)
+    const open = all.filter(({ isSealed }) => !isSealed)
+    const apparent = pick(open, placedAmong(open)[0] ?? [])
+    const placed = placedAmong(all)
+    const isHidden =
+      open.length === 0 || (placed.length > 0 && placed.flat().every(({ isSealed }) => isSealed))
+    // no outside sender's list names a protected person, so its row is hers only when nobody else can be meant
+    return { meant: isHidden || seesProtected(act.actor) ? pick(all, placed[0] ?? []) : apparent, apparent }
+  }
+}
+
+/** By month, what the records that share a NIK receive. */
+async function findPlaces(
+  act: Act,
+  rows: readonly PaymentRow[],
+  holders: Holders,
+): Promise<Map<string, Receives[]>> {
+  const shared = rows.filter(({ nik }) => (holders.get(nik) ?? []).length > 1)
+  const places = new Map<string, Receives[]>()
+  const monthly = shared.flatMap((row) => listRowMonths(row).map((periode) => ({ nik: row.nik, periode })))
+  for (const [periode, own] of Map.groupBy(monthly, (row) => row.periode)) {
+    const people = own.flatMap(({ nik }) => holders.get(nik) ?? [])
+    const asked = {
+      periode,
+      kode_kabkota: [...new Set(people.map((one) => one.kode_kabkota))],
+      individuIds: people.flatMap((one) => one.individu_id ?? []),
+      keluargaIds: people.flatMap(({ families }) => families.map((one) => one.keluarga_id)),
+    }
+    places.set(periode, await withScope(act, SCOPE.protected, () => findReceives(act, asked)))
+  }
+  return places
+}
+
+/** The records that a place names, or else one for each family that has a place. */
+function findPlaced(
+  records: readonly Recipient[],
+  { program, tanggal }: PaymentRow,
+  places: readonly Receives[],
+): Recipient[] {
+  const own = places.filter((one) => one.program === program && one.status === 'ikut')
+  const named = records.filter((one) =>
+    own.some((place) => (place.penerima_id ?? place.individu_id) === one.individu_id),
+  )
+  if (named.length > 0) return named
+  const members = records.filter((one) =>
+    own.some(({ keluarga_id }) => keluarga_id !== null && keluarga_id === familyOn(one, tanggal)),
+  )
+  const families = Map.groupBy(members, (one) => familyOn(one, tanggal))
+  return [...families.values()].flatMap(([first]) => first ?? [])
+}
+
+function pick(records: readonly Recipient[], placed: readonly Recipient[]): Recipient | undefined {
+  return placed.length > 1 ? undefined : (placed[0] ?? records[0])
+}

@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createCase } from '../../../../test/support/cases.ts'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { decideMonth, prepareMonth, writeLists } from '../../../../test/support/ministry.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { act, actor, createRegency, DESA, DESA_LAIN } from '../../../../test/support/regency.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { changeIndividuBulk } from '../../../core/penduduk/change-individu.ts'
+import { lookPenetapan } from '../look-penetapan.ts'
+import { runPreview } from './preview-month.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const NOVEMBER = { periode: '2026-11', benih: 'padi menguning', dasar: 'Kepmensos 1/2026', kuota: 10 }
+
+/** Runs the job that the act enqueues. */
+const count = (periode: string) =>
+  runPreview(regency.setara, actor('sistem'), { periode, kode_kabkota: '3201' })
+
+/** The lines of the real decision, counted by reason. */
+async function countLines(): Promise<Record<string, number>> {
+  const { rows } = await testDb.owner.query<{ alasan: string; jumlah: number }>(
+    "select alasan, count(*)::int as jumlah from penetapan_butir where program <> 'BLT_DESA' group by alasan order by alasan",
+  )
+  return Object.fromEntries(rows.map(({ alasan, jumlah }) => [alasan, jumlah]))
+}
+
+test('a preview changes nothing, and gives the same numbers as the decision afterwards', async () => {
+  const names = Array.from({ length: 14 }, (_, n) => `Warga ${String.fromCodePoint(65 + n)}`)
+  for (const [n, name] of names.entries()) {
+    await createCase(regency, name, 'lolos', 'desa', n < 12 ? DESA : DESA_LAIN)
+    await testDb.owner.query(
+      `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota)
+       values ($1, 'DTSEN', '2026-1', '2026-10-01', 1, '3201')`,
+      [uuidFrom('keluarga', name)],
+    )
+  }
+  await act(regency, 'sistem', async (a) => {
+    const said = { sumber: 'verifikasi', tanggal_sumber: '2026-11-09', fakta: { disabilitas: ['melihat'] } }
+    const ids = names.map((name) => uuidFrom('individu', name))
+    await changeIndividuBulk(
+      a,
+      ids.map((individu_id) => ({ individu_id, ...said })),
+    )
+  })
+  await testDb.owner.query('update individu set nik_bi = sha256(individu_id::text::bytea)')
+  await prepareMonth(regency, NOVEMBER)
+  await count(NOVEMBER.periode)
+  assert.deepEqual(await countLines(), {}, 'nothing is decided')
+  const sections = (await act(regency, 'lestari', lookPenetapan)).sections
+  const [all, groups, regions] = sections
+  const villages = sections.find(({ title }) => title.startsWith('Desa yang'))
+  assert.match(all?.title ?? '', /^Bila November 2026 ditetapkan sekarang \(dihitung 20 November 2026/)
+  assert.deepEqual(all?.rows, [
+    ['Data Terpadu Kesejahteraan Sosial', '14', '0', '0', '0', '0'],
+    ['Bantuan Langsung Tunai Desa', '12', '0', '0', '0', '0'],
+    ['Program Sembako (BPNT)', '10', '0', '0', 'ditutup', '0'],
+  ])
+  assert.deepEqual(groups?.rows[0], ['Data Terpadu Kesejahteraan Sosial', 'masuk', '14', '0', '0', '0'])
+  assert.deepEqual(regions?.rows.at(-1), ['Semua', '14', '0'])
+  assert.deepEqual(
+    villages?.rows.filter(([, program]) => program === 'Data Terpadu Kesejahteraan Sosial'),
+    [
+      ['Pondok Rajeg, Kabupaten Bogor', 'Data Terpadu Kesejahteraan Sosial', '12', '0'],
+      ['Karadenan, Kabupaten Bogor', 'Data Terpadu Kesejahteraan Sosial', 'ditutup', '0'],
+    ],
+  )
+  await decideMonth(regency, NOVEMBER)
+  await writeLists(regency)
+  const done = { 'dtks.ditetapkan': 14, 'program.di_luar_kuota': 4, 'program.masuk_kuota': 10 }
+  assert.deepEqual(await countLines(), done)
+})
+
+test('the month after: who stays, and who has died or left', async () => {
+  await testDb.setJam('2026-12-10T09:00:00+07:00')
+  await testDb.owner.query('delete from anggota_keluarga where individu_id = $1', [
+    uuidFrom('individu', 'Warga A'),
+  ])
+  await count('2026-12')
+  const [all] = (await act(regency, 'lestari', lookPenetapan)).sections
+  assert.deepEqual(all?.rows[0], ['Data Terpadu Kesejahteraan Sosial', '0', '0', '14', '0', '0'])
+})
+
+test('only the ministry can start a preview, on the page where it decides', async () => {
+  const ask = createOfficeClient(regency)
+  const sent = { peristiwa_id: uuidFrom('hitung'), periode: '2026-12' }
+  assert.equal((await ask('hendra', 'POST', '/petugas/penetapan/previewMonth', sent)).statusCode, 403)
+  assert.equal((await ask('ratna', 'POST', '/petugas/penetapan/previewMonth', sent)).statusCode, 303)
+  assert.match(
+    (await ask('ratna', 'GET', '/petugas/penetapan')).body,
+    /Bila Desember 2026 ditetapkan sekarang/,
+  )
+})

@@ -1,0 +1,138 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import type { Values } from '../../../platform/lib/words/message.ts'
+import { fill } from '../../../platform/lib/words/words.ts'
+import { KRITERIA_262, type Kriteria262 } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { ASSETS, DWELLING_CODES } from '../../../core/penduduk/hunian/rumah.ts'
+import type { Program } from '../program.ts'
+import { readDecided } from '../publish/published-store.ts'
+import { mergeRange } from './say-rule.ts'
+import type { Constant, FactRef, Tree } from '../file/tree.ts'
+import { listKriteria } from '../../../core/penduduk/protection/readable-kriteria.ts'
+
+/** What a refusal found not met: conditions of a programme, or the criteria of poverty (Kepmensos 262/HUK/2022). */
+export type Criterion =
+  | { trees: readonly Tree[] }
+  | { kriteria: readonly (keyof Kriteria262)[]; isVisited: boolean }
+
+/** The conditions for which a programme gives this reason; null when the reason is no refusal by a condition. */
+export function criterionOf(program: Program, alasan: string): Criterion | null {
+  const trees = program.syarat
+    .filter(({ tidak }) => tidak !== null && `program.${tidak.alasan}` === alasan)
+    // these two reasons say more in their own words
+    .filter(({ kode }) => kode !== 'dikecualikan' && !(kode === 'komponen' && program.isPersonal))
+    .map(({ written }) => written)
+  return trees.length > 0 ? { trees } : null
+}
+
+interface Refused {
+  perkara_id: string
+  kode_kabkota: string
+  alasan: string
+  /** The month whose numbers decided. */
+  periode: string
+}
+
+/** The criterion behind the refusal of a case. */
+export async function findCriterion(act: Act, refused: Refused): Promise<Criterion | null> {
+  const { perkara_id, kode_kabkota, alasan } = refused
+  if (alasan === 'mampu' || alasan === 'dtks.dikeluarkan_mampu') return findVisited(act, refused)
+  if (!alasan.startsWith('program.')) return null
+  const { rows } = await sql<{ program: string | null }>`
+    select program from usulan where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}
+    union all select program from kelayakan where perkara_id = ${perkara_id} and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+  const program = (await readDecided(act, refused)).find((one) => one.program === rows[0]?.program)
+  return program ? criterionOf(program, alasan) : null
+}
+
+/** Only what the visit of this very case saw: its ticket gives no right to what else the register holds. */
+async function findVisited({ tx, actor }: Act, { perkara_id, kode_kabkota }: Refused): Promise<Criterion> {
+  const { rows } = await sql<Partial<Kriteria262>>`
+    select h.* from verifikasi v join hunian h on h.hunian_id = v.hunian_id and h.kode_kabkota = v.kode_kabkota
+    where v.perkara_id = ${perkara_id} and v.kode_kabkota = ${kode_kabkota} and v.jenis = 'lapangan'
+    order by h.versi desc limit 1`.execute(tx)
+  const unmet = listKriteria(actor).filter((kode) => rows[0]?.[kode] === false)
+  return { kriteria: unmet.length > 0 ? unmet : KRITERIA_262, isVisited: unmet.length > 0 }
+}
+
+/** A text of the citizens' catalogue in the reader's language. */
+type Phrases = (key: string) => string | undefined
+
+/** One sentence that names a criterion. */
+export function sayCriterion(criterion: Criterion, phrases: Phrases): string {
+  if ('kriteria' in criterion) {
+    const list = criterion.kriteria.map((kode) => sayPoverty(kode, phrases))
+    return `${say(phrases, criterion.isVisited ? 'takDitemukan' : 'dinilai')}: ${list.join('; ')}.`
+  }
+  const list = criterion.trees.map((tree) => sayTree(tree, phrases))
+  return `${say(phrases, list.length > 1 ? 'beberapa' : 'satu')}: ${list.join('; ')}.`
+}
+
+function sayTree(tree: Tree, phrases: Phrases): string {
+  switch (tree.kind) {
+    case 'and':
+    case 'or': {
+      const parts = mergeRange(tree).map((part) => sayPart(part, phrases))
+      return [...new Set(parts)].join(
+        tree.kind === 'and' ? ` ${say(phrases, 'dan')} ` : `, ${say(phrases, 'atau')} `,
+      )
+    }
+    case 'not':
+      return say(phrases, 'bukan', { apa: sayPart(tree.part, phrases) })
+    case 'exists':
+    case 'all':
+      return say(phrases, tree.kind === 'all' ? 'semua' : 'ada', { apa: sayTree(tree.part, phrases) })
+    case 'has':
+      return sayFact(tree.ref, tree.value.replaceAll('_', ' '), phrases)
+    case 'in': {
+      const or = ` ${say(phrases, 'atau')} `
+      if (tree.ref.fact.type === 'int')
+        return sayFact(tree.ref, tree.said ?? tree.values.join(or), phrases, Number(tree.values.at(-1)))
+      return tree.values.map((value) => sayFact(tree.ref, value, phrases)).join(or)
+    }
+    case 'compare':
+      return sayComparison(tree, phrases)
+  }
+}
+
+function sayPart(tree: Tree, phrases: Phrases): string {
+  const isJoined = (tree.kind === 'and' || tree.kind === 'or') && mergeRange(tree).length > 1
+  return isJoined ? `(${sayTree(tree, phrases)})` : sayTree(tree, phrases)
+}
+
+function sayComparison({ ref, op, value }: Extract<Tree, { kind: 'compare' }>, phrases: Phrases): string {
+  if (op === '==' || op === '!=') {
+    const apa = sayFact(ref, value, phrases)
+    return (op === '==') === (value !== false) ? apa : say(phrases, 'bukan', { apa })
+  }
+  const n = Number(value) + (op === '>' ? 1 : 0) - (op === '<' ? 1 : 0)
+  if (op.startsWith('>')) return sayFact(ref, say(phrases, 'lebih', { n }), phrases, n)
+  const dari = ref.fact.type === 'int' ? ref.fact.least : 0
+  return sayFact(ref, n === dari ? n : say(phrases, 'sampai', { dari, n }), phrases, n)
+}
+
+/** `akhir` is the last number that `n` names, which decides the plural: "1 to 3 members", "at least 1 member". */
+function sayFact({ subject, name, fact }: FactRef, n: Constant, phrases: Phrases, akhir = Number(n)): string {
+  if (subject === 'hunian' && fact.type === 'bool') return sayPoverty(name, phrases)
+  // an answer about the house stands in the words of the visit's questions
+  if (subject === 'hunian') return say(phrases, `hunian.${name}`, { n: tellWord(name, String(n)) })
+  return say(phrases, `${subject}.${name}${fact.type === 'text' ? `.${n}` : ''}`, { n: String(n), akhir })
+}
+
+function tellWord(name: string, word: string): string {
+  const all: Readonly<Record<string, Readonly<Record<string, string>>>> = { ...DWELLING_CODES, aset: ASSETS }
+  return all[name]?.[word.replaceAll(' ', '_')] ?? word.replaceAll('_', ' ')
+}
+
+function sayPoverty(kode: string, phrases: Phrases): string {
+  const text = phrases(`usul.pertanyaan.keadaan.pilihan.${kode}.teks`) ?? kode
+  return text.charAt(0).toLowerCase() + text.slice(1)
+}
+
+function say(phrases: Phrases, key: string, values: Values = {}): string {
+  const text = phrases(`syarat.${key}`)
+  if (text === undefined) throw new RangeError(`no words for syarat.${key}`)
+  return fill(text, values)
+}

@@ -1,0 +1,38 @@
+import { Type } from 'typebox'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { defineAct } from '../../../core/perkara/act.ts'
+import { Kata, Uuid } from '../../../core/perkara/fields.ts'
+import { usulan } from '../../../intake/usulan/steps.ts'
+import { insertDissent, DissentList } from './dissent.ts'
+import { enqueueHolds, recheckHolds } from '../hold-usulan.ts'
+import { getMusyawarah } from './musyawarah-store.ts'
+import { Alasan } from '../verifikasi.ts'
+import { findVillageCodes } from '../../../core/wilayah/former-villages.ts'
+
+/**
+ * Records a meeting's decision on a proposal from the first list, and who disagreed with it. A person who was not agreed on is told the reason,
+ * and how to object. Problems: musyawarah.tidak_ada, musyawarah.desa_lain, musyawarah.tanpa_kuorum (the camat has not
+ * allowed the list to continue).
+ */
+export const decideMusyawarah = defineAct(usulan, 'decideMusyawarah', {
+  correction: 'takeBack',
+  restore: recheckHolds,
+  fields: { musyawarah_id: Uuid },
+  ke: {
+    daftar_akhir: { tidak_setuju: Type.Optional(DissentList) },
+    tidak_disepakati: { alasan: Alasan, kata: Kata, tidak_setuju: Type.Optional(DissentList) },
+  },
+  bulk: ['daftar_akhir'],
+  refer: (_, { musyawarah_id }) => musyawarah_id,
+  async write(act, cases) {
+    for (const [musyawarah_id, list] of Map.groupBy(cases, ({ input }) => input.musyawarah_id)) {
+      const musyawarah = await getMusyawarah(act, musyawarah_id)
+      if (!musyawarah.isValid) throw new Problem('musyawarah.tanpa_kuorum', { isian: 'musyawarah_id' })
+      const codes = await findVillageCodes(act, musyawarah.kode_desa)
+      if (list.some(({ perkara }) => !codes.includes(perkara.kode_desa)))
+        throw new Problem('musyawarah.desa_lain', { isian: 'musyawarah_id' })
+    }
+    await insertDissent(act, cases)
+    await enqueueHolds(act, cases)
+  },
+})

@@ -1,0 +1,127 @@
+import { wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
+import { formatTanggal } from '../../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
+import { countSeptets, SMS_SEPTETS, toGsm7 } from '../../sms/gateway/gsm7.ts'
+import type { OwnCase } from '../own-case.ts'
+import { sayPaymentStatus } from '../words/payment-words.ts'
+import { type Summary, summarise } from '../summary.ts'
+import { sayNext } from '../sections/summary-section.tsx'
+import {
+  formatRupiah,
+  sayArrear,
+  sayName,
+  sayWorth,
+  sayOwed,
+  sayShortProgram,
+  sayStop,
+  sayStopped,
+} from '../words/summary-words.ts'
+
+/**
+ * The reply to STATUS with the first screen of "Bantuan saya": all of it on WhatsApp, and by SMS what fits into one.
+ * `status` is the reply about the ticket's own case. A protected person gets that alone, because messages stay on a telephone.
+ */
+export function sayAid(bahasa: Bahasa, own: OwnCase | null, status: string, isWhatsapp = false): string {
+  if (!own || own.saya?.isProtected || own.outside) return status
+  if (!own.saya) {
+    const led = `${status} ${wordsIn(bahasa).saya.sms.tiketLain}`
+    const hasPayments = own.bantuan?.list.some(({ isPlaceOnly }) => !isPlaceOnly)
+    const isGranted = own.usulan !== null && own.status.startsWith('ditetapkan')
+    return isGranted && !hasPayments && (isWhatsapp || fits(led)) ? toGsm7(led) : status
+  }
+  const summary = summarise(own)
+  const { next } = summary
+  const isAboutCase =
+    (next.about === 'appeal' && own.contestUntil !== null) || (next.about === 'case' && next.isHere)
+  const flags = listFlags(bahasa, summary)
+  const facts = listFacts(bahasa, summary)
+  if (isWhatsapp) {
+    const ahead = summary.gets === null && next.about === 'nothing' ? [] : [sayNext(bahasa, summary)]
+    return [status, ...[...flags, ...facts].map(([whole]) => whole), ...ahead].join('\n')
+  }
+  // the way to answer or to appeal must not give way to anything
+  const isEssential =
+    (isAboutCase && (next.about === 'appeal' || next.party === 'anda')) || own.related !== null
+  const name = own.audience.shows.includes('notes') ? `${wordsOfStatus(bahasa, own).nama}.` : ''
+  const owed = isAboutCase && isEssential ? [] : [listTurn(bahasa, summary)].filter((one) => one.length > 0)
+  const rest = [...flags, ...facts.slice(0, 1), ...owed, ...facts.slice(1)]
+  const whole = [status, ...rest.map(([first]) => first)].join(' ')
+  return fits(whole) ? toGsm7(whole) : pack(isEssential ? status : name, rest)
+}
+
+/** Why aid has not come, as far as the register knows. No reason is left out to save an SMS. */
+export function sayWhyUnpaid(bahasa: Bahasa, own: OwnCase): string | null {
+  if (!own.saya || own.saya.isProtected || own.outside) return null
+  const summary = summarise(own)
+  const said = [...listFlags(bahasa, summary), ...listFacts(bahasa, summary)].map(([whole]) => whole)
+  const { next, paid, held, stops } = summary
+  const isExplained = held.length + stops.length > 0
+  if ('party' in next) said.push(isExplained ? sayOwed(bahasa, next) : sayNext(bahasa, summary))
+  else if (next.about === 'guardian') said.push(sayNext(bahasa, summary))
+  else if (!isExplained && paid !== null && paid !== 'unknown') said.push(wordsIn(bahasa).sms.cairBerikut)
+  return said.length === 0 ? null : toGsm7([...said, wordsIn(bahasa).sms.cairLagi].join(' '))
+}
+
+/** Whose turn it is, the longest wording first. A late rank is named, or it would be read as a late payment. */
+function listTurn(bahasa: Bahasa, summary: Summary): string[] {
+  const { next } = summary
+  if (!('party' in next)) return []
+  const owed = sayOwed(bahasa, next)
+  const { peringkat } = wordsIn(bahasa).saya
+  return next.about === 'rank' ? [sayNext(bahasa, summary).trim(), `${peringkat} ${owed}`, peringkat] : [owed]
+}
+
+/** Each flag with its reason, and without. */
+function listFlags(bahasa: Bahasa, { held, stops, local }: Summary): string[][] {
+  const { sms } = wordsIn(bahasa).saya
+  const named = (program: string) => ({ program: sayShortProgram(bahasa, program, local) })
+  return [
+    ...held.map((one) => [
+      `${named(one.program).program}: ${sayPaymentStatus(bahasa, one)}`,
+      fill(sms.tanda, named(one.program)),
+    ]),
+    ...stops.map((one) => {
+      const { kata, quoted } = sayStop(bahasa, one)
+      const stopped = sayStopped(bahasa, one)
+      return [`${stopped} ${quoted ?? kata}`, stopped]
+    }),
+  ]
+}
+
+/** Each fact in its wordings, the longest first. */
+function listFacts(bahasa: Bahasa, { gets, local, paid, held, stops, arrears }: Summary): string[][] {
+  const { sms } = wordsIn(bahasa).saya
+  if (gets === null) return []
+  const given = (['whole', 'isi', null] as const).map((part) => {
+    const named = gets.map((one) =>
+      `${sayName(bahasa, one)} ${(part && sayWorth(bahasa, one)?.[part]) ?? ''}`.trim(),
+    )
+    return fill(sms.dapat, { program: named.join(', ') })
+  })
+  const none = held.length + stops.length > 0 ? [] : [[sms.belumAda]]
+  const facts = [
+    ...(gets.length > 0 ? [given] : none),
+    ...arrears.map((one) => [`${sayShortProgram(bahasa, one.program)}: ${sayArrear(bahasa, one)}`]),
+  ]
+  if (paid === null) return facts
+  if (paid === 'unknown') return [...facts, [sms.tanpaKabar]]
+  const what = [
+    sayShortProgram(bahasa, paid.program, local),
+    paid.jumlah === null ? '' : formatRupiah(paid.jumlah),
+  ]
+  return [
+    ...facts,
+    [fill(sms.terakhir, { apa: what.join(' ').trim(), tanggal: formatTanggal(bahasa, paid.tanggal) })],
+  ]
+}
+
+/** Adds the longest wording of each part that still fits. */
+function pack(first: string, parts: readonly (readonly string[])[]): string {
+  let text = first
+  for (const wordings of parts) text = wordings.map((one) => `${text} ${one}`.trim()).find(fits) ?? text
+  return toGsm7(text)
+}
+
+function fits(text: string): boolean {
+  return (countSeptets(toGsm7(text)) ?? Infinity) <= SMS_SEPTETS
+}

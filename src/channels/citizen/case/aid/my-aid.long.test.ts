@@ -1,0 +1,473 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { after, test } from 'node:test'
+import { openCase } from '../../../../../test/support/browser.ts'
+import { caseWeb } from '../../../../../test/support/case-web.ts'
+import { createCase, handAtOffice } from '../../../../../test/support/cases.ts'
+import { createSampleApp } from '../../../../../test/support/citizen-app.ts'
+import { createTestDatabase } from '../../../../../test/support/database.ts'
+import { storeEarlier } from '../../../../../test/support/catatan-bantuan.ts'
+import {
+  createRecipient,
+  examine,
+  giveAid,
+  individuOf,
+  propose,
+} from '../../../../../test/support/kelayakan.ts'
+import { playMonth, send } from '../../../../../test/support/ministry.ts'
+import { createOfficeClient } from '../../../../../test/support/office-client.ts'
+import {
+  act,
+  createCitizen,
+  createRegency,
+  listCitizen,
+  runWithout,
+} from '../../../../../test/support/regency.ts'
+import { readPaymentList } from '../../../../../test/support/payment-list.ts'
+import { mainOf, textOf } from '../../../../../test/support/visitor.ts'
+import { recordKuota } from '../../../../benefits/penetapan/record-kuota.ts'
+import { changeIndividu } from '../../../../core/penduduk/change-individu.ts'
+import { uuidFrom } from '../../../../platform/lib/uuid.ts'
+import { openAkses } from '../../../../records/individu/akses.ts'
+import { issueKartu } from '../../../../records/individu/keluarga/kartu.ts'
+import { sealIndividu } from '../../../../records/individu/protection/seal-individu.ts'
+import { countSeptets, SMS_SEPTETS } from '../../sms/gateway/gsm7.ts'
+import type { Talk } from '../../sms/contest-sms.ts'
+import { startKeberatan } from '../../sms/keberatan-sms.ts'
+import { sayStatus } from '../../sms/sms.ts'
+import { sayAid } from './aid-sms.ts'
+import { openTicket } from '../access/holder.ts'
+
+const testDb = await createTestDatabase()
+const regency = await createRegency(testDb)
+const { owner } = testDb
+const cases = caseWeb(regency.setara)
+const app = createSampleApp({ cases })
+const ask = createOfficeClient(regency)
+after(async () => {
+  await app.close()
+  await testDb.close()
+})
+
+interface Ticket {
+  tiket: string
+  pin: string
+}
+
+/** A verifikator knows this person, and hands them a ticket. */
+async function ticketOf(nama: string, at = regency): Promise<Ticket> {
+  const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id: individuOf(nama) }
+  const [made] = await act(at, 'budi', (a) =>
+    openAkses.take(a, [{ ...ids, ke: 'diserahkan', dikenal: 'KTP-nya dilihat.' }]),
+  )
+  return { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
+}
+
+const plain = (html: string) => textOf(html, ' ').replaceAll(/\s+/g, ' ').trim()
+const summaryOf = (body: string) => plain(/<section id="saya".*?<\/section>/s.exec(body)?.[0] ?? '')
+const summary = async (ticket: Ticket) => summaryOf((await openCase(app, ticket)).body)
+const cardOf = (body: string, program: string) =>
+  body.split(`id="bantuan-${program}"`)[1]?.split('</details>')[0] ?? assert.fail(program)
+
+async function text({ tiket, pin }: Ticket, isWhatsapp = false): Promise<string> {
+  const own = await cases.desk.read((await openTicket(regency.setara, tiket, pin)) ?? assert.fail())
+  const reply = sayAid('id', own, sayStatus('id', own), isWhatsapp)
+  assert.ok(isWhatsapp || (countSeptets(reply) ?? Infinity) <= SMS_SEPTETS, reply)
+  return reply
+}
+
+async function join(nama: string, head: string, tanggal_lahir: string): Promise<void> {
+  const { individu_id } = await createCitizen(regency, nama)
+  await owner.query(
+    'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = null where individu_id = $2',
+    [uuidFrom('keluarga', head), individu_id],
+  )
+  await change(nama, { tanggal_lahir })
+}
+
+function change(nama: string, fakta: { nik: string } | { tanggal_lahir: string }) {
+  const said = { individu_id: individuOf(nama), fakta, sumber: 'dukcapil', tanggal_sumber: '2026-11-01' }
+  return act(regency, 'sistem', (a) => changeIndividu(a, said))
+}
+
+function insure(nama: string) {
+  const fact = { program: 'PBI', status: 'ikut', sumber: 'siks', tanggal_sumber: '2026-10-01' } as const
+  const whose = { individu_id: individuOf(nama), keluarga_id: null, kode_kabkota: '3201' }
+  return storeEarlier(regency, [{ ...fact, ...whose, kepesertaan_id: uuidFrom('PBI', nama) }])
+}
+
+const NIK = '3201015708610001'
+async function report(row: string, nik = NIK): Promise<void> {
+  const table = `nik;program;periode;keadaan;tanggal;jumlah;lewat\n${nik};${row}`
+  const berkas_pembayaran = await regency.setara.berkas.put(Buffer.from(table), 'expires')
+  const sent = { peristiwa_id: randomUUID(), berkas_pembayaran }
+  assert.equal((await ask('agus', 'POST', '/api/v1/pembayaran/recordPembayaran', sent)).statusCode, 200)
+}
+
+// Bu Sariyem came with an imported list, and has never proposed
+await createRecipient(regency, 'Bu Sariyem')
+await change('Bu Sariyem', { nik: NIK })
+await insure('Bu Sariyem')
+const sariyem = await ticketOf('Bu Sariyem')
+// she has no decile
+const flooded = await createCase(regency, 'Mbah Banjir', 'lolos')
+
+test('before any month is decided here, a recipient reads her aid, and that no payment is known', async () => {
+  const { body } = await openCase(app, sariyem)
+  assert.match(body, /<h1[^>]*>Bantuan saya</)
+  assert.match(summaryOf(body), /Sembako Rp200\.000 per bulan/)
+  assert.match(summaryOf(body), /Tanggalnya belum kami ketahui/)
+  assert.match(plain(cardOf(body, 'BPNT')), /Untuk Dibayar November 2026 Belum ada kabar Lapor/)
+  assert.ok(body.indexOf('Program lain') < body.indexOf('id="bantuan-PIP"'), 'school money is folded')
+  assert.ok(body.indexOf('Program lain') > body.indexOf('id="bantuan-PBI"'))
+  assert.match(await text(sariyem), /Sembako.*Belum ada kabar pembayaran/)
+})
+
+test('a premium has no amount, and nobody is asked whether it arrived', async () => {
+  await report('PBI;2026-10;dibayar;2026-10-05;42000;')
+  const { body } = await openCase(app, sariyem)
+  assert.match(plain(cardOf(body, 'PBI')), /Menerima Negara membayar iurannya/)
+  assert.doesNotMatch(plain(cardOf(body, 'PBI')), /Rp|sampai|Uangnya|Lapor/)
+  assert.doesNotMatch(summaryOf(body), /Pembayaran terakhir/)
+})
+
+test('a payment from before her ticket, and the flag that came after it, stand on the first screen and in the SMS', async () => {
+  await report('BPNT;2026-07;dibayar;2026-07-21;600000;pos')
+  assert.match(await text(sariyem), /Dibayar: Sembako Rp600\.000, 21 Juli 2026\./)
+  await report('BPNT;2026-10;EXCLUDE PEKERJAAN;2026-10-20;;')
+  assert.match(
+    await summary(sariyem),
+    /^Sembako: Tidak dibayar: tercatat ada ASN.*Ini keliru.*Giliran Anda.*Rp600\.000 untuk Juli 2026, lewat kantor pos/,
+  )
+  const { body } = await openCase(app, sariyem)
+  assert.match(plain(cardOf(body, 'BPNT')), /\(BPNT\) Ada kendala/)
+  assert.doesNotMatch(plain(body) + (await text(sariyem, true)), /Rp200\.000/)
+  assert.match(await text(sariyem), /Sembako: Tidak dibayar: tercatat ada ASN/)
+  assert.match(await text(sariyem, true), /ada ASN.*Rp600\.000.*Minta data pekerjaan diperbaiki/s)
+})
+
+test('"this is wrong" reaches the Dinas Sosial unseen by the village, and stands under her key', async () => {
+  const ticket = await ticketOf('Bu Sariyem')
+  const { body, reader, press } = await openCase(app, ticket)
+  const hidden = cardOf(body, 'PBI').matchAll(/type="hidden" name="([^"]+)" value="([^"]*)"/g)
+  const form = Object.fromEntries([...hidden].map(([, name = '', value = '']) => [name, value]))
+  const empty = await reader.post('/kasus/lapor', { ...form, isi: ' ' })
+  assert.equal(empty.statusCode, 422)
+  assert.match(empty.body, /href="#keliru-PBI".*id="keliru-PBI"/s)
+  assert.equal((await reader.post('/kasus/lapor', { ...form, program: 'XYZ', isi: 'Apa.' })).statusCode, 409)
+  await reader.post('/kasus/lapor', { ...form, isi: 'Ditolak di puskesmas.' })
+  assert.deepEqual((await owner.query("select jalur from perkara where jenis = 'perubahan'")).rows, [
+    { jalur: 'laporan_khusus' },
+  ])
+  assert.match(
+    await summary(ticket),
+    /Perbaikan data.*Giliran Dinas Sosial, paling lambat 1\d November 2026.*Rp600\.000/,
+  )
+  await press('changePin', { pin: '820461' })
+  assert.match(await summary({ ...ticket, pin: '820461' }), /Perbaikan data/)
+})
+
+test('a report stands on the page that it was sent from when the PIN is her own', async () => {
+  const ticket = await ticketOf('Bu Sariyem')
+  await (await openCase(app, ticket)).press('changePin', { pin: '730158' })
+  const { reader, sesi } = await openCase(app, { ...ticket, pin: '730158' })
+  const sent = await reader.post('/kasus/lapor', {
+    sesi,
+    id: randomUUID(),
+    kolom: 'ditandai',
+    isi: 'Bukan ASN.',
+  })
+  assert.match(summaryOf(sent.body), /Perbaikan data – Sudah sampai di petugas\. Giliran Dinas Sosial/)
+  assert.doesNotMatch(await summary(sariyem), /Perbaikan data/)
+})
+
+test('a ticket that nobody has tied to the person shows its own case alone, and contests no aid', async () => {
+  const kasus = await createCase(regency, 'Pak Ujang', 'diajukan', 'langsung')
+  await giveAid(regency, 'Pak Ujang', 'PKH')
+  const { body, reader, sesi } = await openCase(app, kasus)
+  assert.doesNotMatch(mainOf(body), /id="saya"|PKH/)
+  assert.match(mainOf(body), /href="\/bantuan-saya"/)
+  const probe = { sesi, id: randomUUID(), perkara_id: kasus.perkara_id, tindakan: 'contestAid', ke: '' }
+  const sent = await reader.post('/kasus/tindakan', {
+    ...probe,
+    'isi.program': 'BPNT',
+    'isi.isi': 'Coba saja.',
+  })
+  assert.equal(sent.statusCode, 409)
+  assert.match(
+    await summary(await ticketOf('Pak Ujang')),
+    /PKH.*Usulan Anda – Sudah sampai di petugas\. Giliran Dinas Sosial, paling lambat/,
+  )
+})
+
+test('her review stands on her other tickets, and on no other adult’s', async () => {
+  await createRecipient(regency, 'Bu Painem')
+  await join('Pak Painem', 'Bu Painem', '1958-01-01')
+  await propose(regency, await examine(regency, 'Bu Painem'))
+  assert.match(await summary(await ticketOf('Bu Painem')), /Menunggu jawaban Anda\. Giliran Anda/)
+  const { body } = await openCase(app, await ticketOf('Pak Painem'))
+  assert.match(summaryOf(body), /Sembako/)
+  assert.doesNotMatch(body, /berlanjut|Menunggu jawaban/)
+})
+
+test('her husband reads the page of a family that she has left; she reads her own household, and no aid by SMS', async () => {
+  for (const head of ['Pak Dedi', 'Pak Karto']) {
+    await createRecipient(regency, head)
+    await insure(head)
+  }
+  await createCase(regency, 'Bu Dedi', 'diajukan', 'langsung')
+  await owner.query(
+    'update anggota_keluarga set keluarga_id = $1, hubungan_keluarga = null where individu_id = $2',
+    [uuidFrom('keluarga', 'Pak Dedi'), individuOf('Bu Dedi')],
+  )
+  await join('Ani', 'Pak Dedi', '2016-03-01')
+  await insure('Ani')
+  const dedi = await ticketOf('Pak Dedi')
+  assert.match(await summary(dedi), /2 dari 3 orang.*Usulan di keluarga Anda/)
+  const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Dedi'), diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  const aidOf = async (ticket: Ticket) =>
+    plain(mainOf((await openCase(app, ticket)).body).split('Ada yang keliru')[0] ?? '')
+  assert.equal(await aidOf(dedi), await aidOf(await ticketOf('Pak Karto')))
+  const hers = await ticketOf('Bu Dedi')
+  assert.match(await summary(hers), /1 dari 2 orang/)
+  assert.doesNotMatch(await text(hers), /Sembako/)
+})
+
+test('a checked proposal that anybody could have sent reads the same for a recipient, a sealed woman and a newcomer', async () => {
+  const names = ['Bu Lama', 'Bu Sembunyi', 'Bu Baru']
+  const sent: Ticket[] = []
+  for (const nama of names) {
+    const kasus = await createCase(regency, nama, 'layak', 'langsung')
+    await owner.query(`update tiket set pengusul = 'diri' where perkara_id = $1`, [kasus.perkara_id])
+    sent.push(kasus)
+  }
+  await listCitizen(regency, individuOf('Bu Lama'), '2026-01')
+  await giveAid(regency, 'Bu Lama', 'BPNT')
+  await change('Bu Lama', { nik: '3201015708610003' })
+  await report('BPNT;2026-07;dibayar;2026-07-21;600000;pos', '3201015708610003')
+  await propose(regency, await examine(regency, 'Bu Lama'))
+  await ask('budi', 'GET', `/petugas/individu/${individuOf('Bu Lama')}?keperluan=dilayani`)
+  const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Sembunyi'), diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  const [known, hiding, fresh] = await Promise.all(
+    sent.map(async (one) => `${plain(mainOf((await openCase(app, one)).body))} ${await text(one, true)}`),
+  )
+  assert.equal(known, fresh)
+  assert.equal(hiding, fresh)
+  assert.match(known ?? '', /^(?!.*(Sembako|Rp600)).*minta kartu di kantor desa.*Lihat bantuan saya/)
+  const { reader, sesi } = await openCase(app, sent[0] ?? assert.fail())
+  assert.equal((await reader.post('/kasus/surat', { sesi, cara: 'lihat' })).statusCode, 409)
+  assert.match(await summary(await ticketOf('Bu Lama')), /Sembako.*Menunggu jawaban Anda.*Rp600\.000/)
+})
+
+test('a granted proposal shows the payments, rank and letter that came of it, and none of earlier aid', async () => {
+  const kasus = await handAtOffice(regency, await createCase(regency, 'Bu Halimah', 'lolos'))
+  const known = await handAtOffice(regency, await createCase(regency, 'Bu Dahulu', 'lolos'))
+  const counter = await handAtOffice(regency, await createCase(regency, 'Bu Loket', 'lolos'))
+  await owner.query(`update perkara set kanal = 'loket' where perkara_id = $1`, [counter.perkara_id])
+  const niks = {
+    'Bu Halimah': '3201015708610002',
+    'Bu Dahulu': '3201015708610004',
+    'Bu Loket': '3201015708610005',
+  }
+  for (const { warga } of [kasus, known, counter])
+    await owner.query(
+      `insert into desil (keluarga_id, sumber, versi, tanggal, desil, kode_kabkota) values ($1, 'DTSEN', '1', '2026-10-01', 1, '3201')`,
+      [warga.keluarga_id],
+    )
+  for (const [nama, nik] of Object.entries(niks)) {
+    await change(nama, { nik })
+    await change(nama, { tanggal_lahir: '1950-08-17' })
+  }
+  for (const nama of ['Bu Dahulu', 'Bu Loket'] as const) {
+    await listCitizen(regency, individuOf(nama), '2026-01')
+    await giveAid(regency, nama, 'PKH')
+    await giveAid(regency, nama, 'BPNT')
+  }
+  const pkh = { program: 'PKH', kode_kabkota: '3201', periode: '2026-11', jumlah: 9, dasar: 'SK 9/2026' }
+  await send(regency, 'ratna', recordKuota, pkh)
+  await playMonth(regency, { periode: '2026-11', benih: 'padi menguning', dasar: 'SK 1/2026', kuota: 19 })
+  for (const nik of Object.values(niks)) await report('PKH;2026-11;dibayar;2026-11-20;600000;pos', nik)
+  const { body } = await openCase(app, kasus)
+  assert.match(
+    plain(cardOf(body, 'PKH')),
+    /Menerima Rp2\.400\.000 per tahun.*Oktober–Desember 2026 Rp600\.000/,
+  )
+  assert.match(mainOf(body), /Surat keterangan terdaftar.*1 dari 10/s)
+  assert.doesNotMatch(mainOf(body), /id="saya"/)
+  assert.doesNotMatch(await text(kasus), /PKH|Rp|minta kartu/)
+
+  const stranger = await openCase(app, known)
+  assert.doesNotMatch(
+    mainOf(stranger.body),
+    /id="saya"|Rp600|memberi kabar|dari 10|Belum menerima|contestAid|Surat keterangan/,
+  )
+  assert.match(await text(known), /^(?!.*(PKH|Rp)).*minta kartu di kantor desa/)
+  const probe = {
+    sesi: stranger.sesi,
+    id: randomUUID(),
+    perkara_id: known.perkara_id,
+    tindakan: 'contestAid',
+    ke: '',
+  }
+  const sent = await stranger.reader.post('/kasus/tindakan', {
+    ...probe,
+    'isi.program': 'PIP',
+    'isi.isi': 'Coba.',
+  })
+  assert.equal(sent.statusCode, 409)
+
+  assert.match(await summary(counter), /PKH.*Rp600\.000/, 'an officer handed this ticket to her')
+  const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Loket'), diminta_oleh: 'diri' }
+  await (await openCase(app, counter)).press('changePin', { pin: '640273' })
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  assert.doesNotMatch((await openCase(app, { ...counter, pin: '640273' })).body, /id="saya"|Rp600/)
+
+  const own = await ticketOf('Bu Halimah')
+  assert.match(await summary(own), /PKH Rp600\.000 per tiga bulan\. Tahap berikutnya: Januari–Maret 2027/)
+  const letterOf = async (ticket: Ticket) => {
+    const { reader, sesi } = await openCase(app, ticket)
+    return plain(mainOf((await reader.post('/kasus/surat', { sesi, cara: 'lihat' })).body))
+  }
+  for (const ticket of [own, kasus]) assert.match(await letterOf(ticket), /Terdaftar sejak November 2026/)
+  assert.match(await letterOf(own), /Cantumkan desil/)
+  assert.doesNotMatch(await letterOf(kasus), /Cantumkan desil/, 'anybody could have sent that form')
+  assert.match(await letterOf(sariyem), /Lahir 17 Agustus 1961 Diterbitkan/)
+})
+
+test('each period says what is owed and paid, net of what came back, and the SMS agrees', async () => {
+  const own = await ticketOf('Bu Halimah')
+  const read = async () => plain(cardOf((await openCase(app, own)).body, 'BPNT'))
+  assert.match(await read(), /Untuk Hak Dibayar November 2026 Rp200\.000 Belum ada kabar/)
+  for (const said of [await summary(own), await text(own)])
+    assert.match(said, /Sembako Rp200\.000 untuk November/)
+  await report('BPNT;2026-11;dibayar;2026-11-17;150000;pos', '3201015708610002')
+  assert.match(await read(), /Rp200\.000 Rp150\.000 17 November 2026, lewat kantor pos/)
+  for (const said of [await summary(own), await text(own)])
+    assert.match(said, /Sembako Rp50\.000 untuk November/)
+  await report('BPNT;2026-11;dibayar;2026-11-18;80000;pos', '3201015708610002')
+  await report('BPNT;2026-11;dikembalikan;2026-11-19;30000;pos', '3201015708610002')
+  assert.match(
+    await read(),
+    /Menerima .*Rp200\.000 Rp200\.000 18 November/,
+    'the refund of an excess is no failure',
+  )
+})
+
+test('"I did not get this" reaches a verifier with its programme and period, once for each', async () => {
+  await report('BPNT;2026-09;dibayar;2026-09-17;200000;pos', '3201015708610002')
+  const { body, reader } = await openCase(app, await ticketOf('Bu Halimah'))
+  const [book = ''] = cardOf(body, 'BPNT').split('</form>')
+  const fields = [...book.matchAll(/name="([^"]+)" value="([^"]*)"/g)].map(([, name = '', value = '']) => [
+    name,
+    value,
+  ])
+  const buttons = fields.filter(([name]) => name === 'isi')
+  for (const button of [...buttons, ...buttons])
+    await reader.post('/kasus/lapor', Object.fromEntries([...fields, button]))
+  const { rows } = await owner.query(
+    "select perkara_id from perkara where jalur = 'laporan_khusus' and individu_id = $1",
+    [individuOf('Bu Halimah')],
+  )
+  const pages = await Promise.all(rows.map((one) => ask('budi', 'GET', `/petugas/kasus/${one.perkara_id}`)))
+  const months = pages.map((page) => /tidak menerima Sembako untuk (\w+)/.exec(page.body)?.[1] ?? '')
+  assert.deepEqual(months.toSorted(), ['November', 'September'])
+})
+
+test('after a decided month a card gives no reason, no sum of PKH and no appeal, also by SMS', async () => {
+  const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah') }
+  const [made] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
+  const card = { tiket: made?.hasil?.tiket ?? '', pin: made?.hasil?.pin ?? '' }
+  const { body, reader, sesi } = await openCase(app, card)
+  assert.match(summaryOf(body), /PKH : Jumlahnya belum/)
+  assert.match(plain(cardOf(body, 'PIP')), /Belum menerima Ini keliru/)
+  const keberatan = { sesi, id: randomUUID(), perkara_id: ids.perkara_id, tindakan: 'contestAid', ke: '' }
+  const sent = await reader.post('/kasus/tindakan', {
+    ...keberatan,
+    'isi.program': 'PIP',
+    'isi.isi': 'Coba.',
+  })
+  assert.equal(sent.statusCode, 409)
+  const talk = { bahasa: 'id', nomor: '6280000000001', asal: 'uji' } as Talk
+  const { jawab } = await startKeberatan(cases, talk, 'alasan', `${card.tiket} ${card.pin}`)
+  assert.match(jawab, /^Desa mungkin tahu PIN ini/)
+})
+
+test('an amount that only a sealed member explains is not told to those who stay', async () => {
+  await join('Mas Halim', 'Bu Halimah', '1990-01-01')
+  const halim = await ticketOf('Mas Halim')
+  assert.match(await summary(halim), /PKH Rp600\.000/)
+  const sealing = { peristiwa_id: randomUUID(), individu_id: individuOf('Bu Halimah'), diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  assert.match(await summary(halim), /PKH : Jumlahnya belum/)
+})
+
+test('she reads who collects her aid, or that it is brought; no other member, no card, and no sealed name', async () => {
+  await createRecipient(regency, 'Mbah Uti')
+  await join('Mas Cucu', 'Mbah Uti', '1995-01-01')
+  await change('Mas Cucu', { nik: '3201015708610009' })
+  const [individu_id, wakil_id] = [individuOf('Mbah Uti'), individuOf('Mas Cucu')]
+  const arrange = async (input: object): Promise<void> => {
+    const [url, peristiwa_id] = ['/api/v1/individu/recordKuasa', randomUUID()]
+    await ask('budi', 'POST', url, { peristiwa_id, individu_id, ...input })
+    assert.equal((await ask('hendra', 'POST', url, { peristiwa_id })).statusCode, 200)
+  }
+  const own = await ticketOf('Mbah Uti')
+  await arrange({ cara_terima: 'diantar' })
+  assert.match(await summary(own), /diantar ke rumah/)
+  await arrange({ cara_terima: 'diambilkan', wakil_id })
+  assert.match(await summary(own), /Mas Cucu ditunjuk/)
+  const ids = { perkara_id: randomUUID(), peristiwa_id: randomUUID(), individu_id }
+  const [card] = await act(regency, 'rina', (a) => issueKartu.take(a, [{ ...ids, ke: 'diserahkan' }]))
+  for (const other of [
+    { tiket: card?.hasil?.tiket ?? '', pin: card?.hasil?.pin ?? '' },
+    await ticketOf('Mas Cucu'),
+  ])
+    assert.match(await summary(other), /^(?!.*ditunjuk).*Berikutnya/)
+  const sealing = { peristiwa_id: randomUUID(), individu_id: wakil_id, diminta_oleh: 'diri' }
+  await act(regency, 'budi', (a) => sealIndividu.call(a, sealing))
+  assert.doesNotMatch(await summary(own), /Cucu|ditunjuk|diantar/)
+})
+
+test('who is listed without PKH reads no approval, and first of all that her decile is late', async () => {
+  await owner.query(`update usulan set jenis_usulan = 'bansos', program = 'PKH' where perkara_id = $1`, [
+    flooded.perkara_id,
+  ])
+  const { body } = await openCase(app, flooded)
+  assert.match(plain(body), /\(PKH\) Belum menerima.*Status sekarang Baru masuk daftar/)
+  assert.match(body, /<summary>Usulan Anda: Baru masuk daftar.*<summary>Riwayat tiket ini/s)
+  assert.match(await text(flooded), /^Baru masuk daftar/)
+  await testDb.setJam('2027-01-04T09:00:00+07:00')
+  const own = await ticketOf('Mbah Banjir')
+  for (const said of [await summary(own), await text(own)])
+    assert.match(said, /^(?!.*keberatan).*Peringkat \(desil\).*sudah terlambat/)
+  const { body: page } = await openCase(app, own)
+  assert.match(plain(page), /Peringkat kesejahteraan keluarga Anda belum ada.*Alasannya sama dengan/)
+  assert.match(plain(page), /Juga dengan tiket ini .*\(PKH\): Baru masuk daftar/)
+  assert.doesNotMatch(page, /Tanyakan di kantor desa dengan tiket/)
+})
+
+test('a regency on its own tells the same of a recorded recipient', async () => {
+  await runWithout(regency)
+  assert.match(await summary(sariyem), /ada ASN.*Jaminan kesehatan.*Rp600\.000 untuk Juli 2026/)
+})
+
+test('the month before the first recorded list is owed to nobody, and an unknown amount is not stated', async () => {
+  const alone = await createRegency(await createTestDatabase())
+  const site = createSampleApp({ cases: caseWeb(alone.setara) })
+  try {
+    await runWithout(alone)
+    await createRecipient(alone, 'Bu Catat')
+    await giveAid(alone, 'Bu Catat', 'PKH')
+    await alone.testDb.setJam('2027-01-10T09:00:00+07:00')
+    for (const program of ['BPNT', 'PKH'])
+      await readPaymentList(createOfficeClient(alone), program, '2027-01')
+    const { body } = await openCase(site, await ticketOf('Bu Catat', alone))
+    assert.match(plain(cardOf(body, 'BPNT')), /^(?!.*2026).*Januari 2027 Rp200\.000 Belum ada kabar/)
+    assert.match(plain(cardOf(body, 'PKH')), /^(?!.*(2026|Rp)).*Januari–Maret 2027 Belum ada kabar/)
+  } finally {
+    await site.close()
+    await alone.testDb.close()
+  }
+})

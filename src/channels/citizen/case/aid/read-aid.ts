@@ -1,0 +1,246 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../../platform/audit/act.ts'
+import type { Audience } from '../../../../core/perkara/citizen/audience.ts'
+import type { Perkara } from '../../../../core/perkara/perkara-store.ts'
+import { readSteps } from '../../../../core/perkara/read-steps.ts'
+import { dateOf, periodeOf } from '../../../../core/periode/wib.ts'
+import { namesProgram } from '../../../../intake/usulan/family-program.ts'
+import { readKelayakan } from '../../../../benefits/kelayakan/details.ts'
+import { kelayakan } from '../../../../benefits/kelayakan/steps.ts'
+import { findPayments, type Payment } from '../../../../benefits/pembayaran/payment-store.ts'
+import { type Aid, type FamilyAid, findAid } from '../../../../benefits/penetapan/find-aid.ts'
+import { DTKS } from '../../../../benefits/penetapan/rule.ts'
+import { findContested, findLastDay, isRefused } from '../../../../oversight/keberatan/contest-aid.ts'
+import type { Holder } from '../access/holder.ts'
+import { limitList, limitToCard } from '../access/limit-to-card.ts'
+import type { AidPart, MyAid, Stop } from '../own-case.ts'
+import { readGranted } from './read-granted.ts'
+import { isCash } from './account.ts'
+import { readTurns } from '../read/read-turns.ts'
+import { listOwnCases, readTie, type Tie, withTie } from '../access/tie.ts'
+import { findAmountNotes } from '../../../../benefits/penetapan/nilai/show-amounts.ts'
+import { findPassbook } from '../../../../benefits/pembayaran/passbook.ts'
+import { findKuasaOfRecords } from '../../../../core/kepesertaan/payee/kuasa.ts'
+import { isAwaitingGuardian } from '../../../../core/kepesertaan/payee/unpayable.ts'
+import { shownName } from '../../../../core/penduduk/individu.ts'
+import { regencyOfCode } from '../../../../core/kepesertaan/anggaran.ts'
+import { readLocalAid } from './read-local-aid.ts'
+import type { Access } from '../access/access.ts'
+
+interface Read {
+  saya: MyAid | null
+  bantuan: AidPart | null
+  /** The programmes that the newest month did not give them, and that they can still contest. */
+  contestable: readonly string[]
+}
+
+const NOTHING: Read = { saya: null, bantuan: null, contestable: [] }
+
+/** "Bantuan saya": what a ticket that is tied to a person opens besides its own case. */
+export async function readMyAid(
+  act: Act,
+  perkara: Perkara,
+  holder: Holder,
+  { shows }: Audience,
+  access: Access,
+): Promise<Read> {
+  const tie = await readTie(act, perkara, holder, access)
+  if (!tie) return shows.includes('aid') && !access.isGone ? readResult(act, perkara, access) : NOTHING
+  return withTie(act, tie, async () => {
+    const { reach, person, family } = tie
+    // who proposed a member reads what came of it
+    const mayReadPersonal = reach === 'person' || shows.includes('aid')
+    const found = await findAid(act, person)
+    const aid = found && { ...found, list: found.list.filter((one) => mayReadPersonal || isOfFamily(one)) }
+    const own = mayReadPersonal ? person.records : []
+    const ids = [family.keluarga_id, ...own, ...(aid?.list.flatMap(({ whose }) => whose) ?? [])]
+    const said = await findPayments(act, { ids, kode_kabkota: person.kode_kabkota })
+    const bantuan = aid && (await completeAid(act, tie, aid, said))
+    const saya = {
+      reach,
+      isCard: access.isCard,
+      isProtected: person.isSealed || perkara.jalur === 'khusus',
+      today: dateOf(act.now),
+      payments: bantuan
+        ? said.filter((one) => bantuan.list.some(({ payments }) => payments.includes(one)))
+        : said.filter(({ program }) => regencyOfCode(program) === null),
+      local: await readLocalAid(act, tie, {
+        mayReadPersonal,
+        card: access.isCard ? perkara : null,
+      }),
+      stops: await findStops(act, tie, holder, bantuan),
+      turns: await readTurns(act, tie, holder),
+    }
+    if (saya.isCard) return { ...(await limitToCard(act, tie, { saya, bantuan })), contestable: [] }
+    const roots = listOwnCases(tie, holder).map(({ akar_id }) => akar_id)
+    const mayContest = bantuan !== null && shows.includes('contestAid')
+    const contestable = mayContest ? await findContestable(act, roots, person.kode_kabkota, bantuan) : []
+    const handover = reach === 'person' ? await findHandover(act, tie) : undefined
+    const child = { kode_kabkota: person.kode_kabkota, individuIds: person.records }
+    const isWaiting = reach === 'person' && (await isAwaitingGuardian(act, child))
+    return {
+      saya: { ...saya, handover, isAwaitingGuardian: isWaiting },
+      bantuan: bantuan && (await addLedger(act, tie, bantuan)),
+      contestable,
+    }
+  })
+}
+
+/** An arrangement may tell of an illness, so it is the recipient's own matter. One that has lapsed is not told, whatever the cause. */
+async function findHandover(act: Act, { person }: Tie): Promise<MyAid['handover']> {
+  if (person.status_hidup !== 'hidup') return undefined
+  const kuasa = (await findKuasaOfRecords(act, person.kode_kabkota, person.records)).get(person.individu_id)
+  if (kuasa?.wakil) return { nama: shownName(kuasa.wakil) }
+  return kuasa?.cara_terima === 'diantar' ? { nama: null } : undefined
+}
+
+async function addLedger(act: Act, { family, person }: Tie, aid: AidPart): Promise<AidPart> {
+  const { ledger, arrears } = await findPassbook(act, family, aid.list, person.records)
+  const list = aid.list.map((one) => {
+    const isOwn = ({ program }: { program: string }): boolean => program === one.program.program
+    return {
+      ...one,
+      ledger: isCash(one.program.program) ? ledger.filter(isOwn) : [],
+      arrears: arrears.filter(isOwn),
+    }
+  })
+  return { ...aid, list }
+}
+
+/** What an untied proposal's ticket reads: its own result, with the payments since it was sent. */
+async function readResult(act: Act, perkara: Perkara, { isCard }: Access): Promise<Read> {
+  const granted = await readGranted(act, perkara)
+  if (!granted || granted.aid.list.length + granted.places.length === 0) return NOTHING
+  const { person, aid, places, isNewcomer } = granted
+  const { kode_kabkota, records } = person
+  const ids = [...records, ...aid.list.flatMap(({ whose }) => whose)]
+  const said = await findPayments(act, { ids, kode_kabkota }, periodeOf(perkara.created_at))
+  const own = await completeAid(act, { person, cases: [perkara] }, aid, said)
+  if (isCard) return { ...NOTHING, bantuan: limitList({ ...own, isNewcomer }, [...places, ...own.list]) }
+  const contestable = await findContestable(act, [perkara.akar_id], kode_kabkota, own)
+  return { saya: null, bantuan: { ...own, list: [...places, ...own.list], isNewcomer }, contestable }
+}
+
+/** Another programme for one adult may tell of their health or disability. */
+function isOfFamily({ program }: Aid): boolean {
+  return program.unit !== 'individu' || program.file.bentuk === 'iuran'
+}
+
+async function completeAid(
+  act: Act,
+  tie: Pick<Tie, 'person' | 'cases'>,
+  aid: FamilyAid,
+  said: readonly Payment[],
+): Promise<AidPart> {
+  const { records, kode_kabkota } = tie.person
+  const proposed = await findProposed(act, tie)
+  const notesOf = await findAmountNotes(
+    act,
+    tie.person,
+    aid.list.filter(({ isReceiving }) => isReceiving),
+  )
+  const list = aid.list.map((one) => {
+    const whose = [...records, ...one.whose]
+    const name = one.program.program
+    const isOwn = ({ program, individu_id, keluarga_id }: Payment) =>
+      program === name && whose.includes(individu_id ?? keluarga_id ?? '')
+    const asked = proposed.filter(
+      ({ program, individu_id }) =>
+        namesProgram(program, name) && (!one.program.isPersonal || whose.includes(individu_id)),
+    )
+    const isUnlisted = UNLISTED.includes(one.alasan) && proposed.some(({ isOpen }) => isOpen)
+    return {
+      ...one,
+      payments: said.filter(isOwn),
+      notes: notesOf(one),
+      isAsked: asked.length > 0,
+      isProposed: !one.isReceiving && (isUnlisted || asked.some(({ isOpen }) => isOpen)),
+    }
+  })
+  const days: string[] = []
+  for (const waktu of new Set(aid.list.flatMap(({ decided }) => decided?.waktu.getTime() ?? [])))
+    days.push(await findLastDay(act, kode_kabkota, new Date(waktu)))
+  const today = dateOf(act.now)
+  return { ...aid, list, contestUntil: days.toSorted().find((day) => day >= today) ?? today }
+}
+
+/** Reasons that any proposal answers. */
+const UNLISTED: readonly string[] = ['program.belum_terdaftar', 'program.belum_diusulkan']
+
+interface Proposed {
+  program: string | null
+  individu_id: string
+  isOpen: boolean
+}
+
+async function findProposed(
+  { tx }: Act,
+  { cases, person }: Pick<Tie, 'person' | 'cases'>,
+): Promise<Proposed[]> {
+  const { rows } = await sql<Proposed>`
+    select u.program, p.individu_id, p.tenggat is not null as "isOpen"
+    from usulan u join perkara p on p.perkara_id = u.perkara_id and p.kode_kabkota = u.kode_kabkota
+    where u.perkara_id = any (${cases.map(({ perkara_id }) => perkara_id)}::uuid[])
+      and u.kode_kabkota = ${person.kode_kabkota}`.execute(tx)
+  return rows
+}
+
+/** Statuses of a review in which the aid has ended, and has not come back. */
+const STOPPED: readonly string[] = ['dikecualikan', 'dihentikan', 'dicatat_berhenti', 'menunggu_daftar']
+/** Reasons of a programme that say no more than that it was stopped. */
+const ENDED: readonly string[] = ['kementerian.dihentikan', 'catatan.berhenti']
+
+/** Why aid has stopped. The reason of a review is its person's alone; the others read that it has stopped. */
+async function findStops(act: Act, tie: Tie, holder: Holder, aid: AidPart | null): Promise<Stop[]> {
+  const { kode_kabkota, terdaftar_sejak } = tie.person
+  const missing = (aid?.list ?? []).filter(({ isReceiving }) => !isReceiving)
+  const programs = [
+    ...missing.map(({ program }) => program.program),
+    ...(terdaftar_sejak === null ? [DTKS] : []),
+  ]
+  const own = listOwnCases(tie, holder)
+  const ended = [...new Set([...own, ...tie.cases])].filter(({ status }) => STOPPED.includes(status))
+  const reviews = await readKelayakan(
+    act,
+    ended.map(({ perkara_id }) => perkara_id),
+  )
+  const stops = new Map<string, Stop>()
+  for (const one of ended) {
+    const program = reviews.get(one.perkara_id)?.program
+    if (program === undefined || stops.has(program) || !programs.includes(program)) continue
+    if (own.includes(one)) {
+      const steps = await readSteps(act, kelayakan, { ...one, kode_kabkota })
+      const step = steps.findLast(({ alasan, ke }) => alasan !== null && STOPPED.includes(ke))
+      stops.set(program, {
+        program,
+        alasan: step?.alasan ?? null,
+        words: step?.kata ?? null,
+        waktu: step?.waktu ?? null,
+      })
+    } else if (missing.some((each) => each.program.program === program && !each.program.isPersonal))
+      stops.set(program, { program, alasan: null, words: null, waktu: null })
+  }
+  for (const { program, alasan } of missing)
+    if (ENDED.includes(alasan) && !stops.has(program.program))
+      stops.set(program.program, { program: program.program, alasan, words: null, waktu: null })
+  return [...stops.values()]
+}
+
+async function findContestable(
+  act: Act,
+  akarIds: readonly string[],
+  kode_kabkota: string,
+  aid: AidPart,
+): Promise<string[]> {
+  const refused = aid.list.flatMap((one) => (isRefused(one) && one.decided) || [])
+  if (refused.length === 0) return []
+  const before = await findContested(act, akarIds)
+  const open: string[] = []
+  for (const { program, periode, waktu } of refused)
+    if (
+      !before.has(`${program} ${periode}`) &&
+      dateOf(act.now) <= (await findLastDay(act, kode_kabkota, waktu))
+    )
+      open.push(program)
+  return open
+}

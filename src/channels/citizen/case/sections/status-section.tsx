@@ -1,0 +1,143 @@
+import type { ComponentChildren } from 'preact'
+import { InsetText } from '../../../../platform/web/components/inset-text/inset-text.tsx'
+import { SummaryList } from '../../../../platform/web/components/summary-list/summary-list.tsx'
+import { Tag } from '../../../../platform/web/components/tag/tag.tsx'
+import type { PageContext } from '../../../../platform/web/page.tsx'
+import { formatTanggalOf, formatPeriode } from '../../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, textOf, wordsIn } from '../../../../platform/lib/words/words.ts'
+import { splitPrograms } from '../../../../intake/usulan/family-program.ts'
+import { Deadline } from '../../../../platform/web/deadline.tsx'
+import { isWaiting } from '../../../../core/perkara/read-due.ts'
+import { pageOf, wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
+import { sayProgram } from '../../../../benefits/program/program-name.ts'
+import { BEFORE_LETTER, type OwnCase, type Related } from '../own-case.ts'
+import { listOwnRows, OwnParagraphs } from './own-part.tsx'
+import { isOnlyListed } from '../summary.ts'
+import { toneOf } from '../words/status-tone.ts'
+
+/** The status of the case, the next step with its due date, and what the reader has to do. Its details come last. */
+export function StatusSection({
+  context,
+  own,
+  children,
+}: {
+  context: PageContext
+  own: OwnCase
+  children?: ComponentChildren
+}) {
+  const { bahasa } = context
+  const { kasus: kata } = wordsIn(bahasa)
+  const status = wordsOfStatus(bahasa, own)
+  const { usulan } = own
+  const documents: Readonly<Record<string, string>> = kata.tindakan.rujukanKata
+  const rujukan = documents[usulan?.rujukan?.status ?? '']
+  return (
+    <>
+      <SummaryList
+        rows={[
+          {
+            key: kata.status,
+            value: <Tag classes={isOnlyListed(own) ? undefined : toneOf(own.status)}>{status.nama}</Tag>,
+          },
+        ]}
+      />
+      <h2 class="govuk-heading-m">{kata.berikutnya}</h2>
+      <p class="govuk-body">{own.isBrief ? kata.tindakan.ringkas : sayNext(bahasa, own)}</p>
+      <Deadline
+        bahasa={bahasa}
+        of={own}
+        label={BEFORE_LETTER.includes(own.status) ? kata.tindakan.batas : undefined}
+      />
+      <Deadline bahasa={bahasa} of={{ due: own.end ?? null, isLate: false }} label={kata.perkara.selesai} />
+      <OwnParagraphs bahasa={bahasa} own={own} />
+      {own.status === 'perlu_dilengkapi' && own.words !== null && (
+        <InsetText>
+          <strong>{kata.diminta}:</strong> <span lang="id">{own.words}</span>
+        </InsetText>
+      )}
+      {children}
+      <SummaryList
+        rows={[
+          ...(usulan
+            ? [
+                {
+                  key: kata.jenis,
+                  value: usulan.program
+                    ? formatAsked(bahasa, usulan.program)
+                    : kata.jenisKata[usulan.jenis_usulan],
+                },
+              ]
+            : []),
+          usulan && !own.isPastMonth
+            ? { key: kata.periode, value: formatPeriode(bahasa, own.periode) }
+            : { key: kata.perkara.keberatanDikirim, value: formatTanggalOf(bahasa, own.created_at) },
+          ...listOwnRows(bahasa, own),
+          ...(rujukan ? [{ key: kata.tindakan.rujukan, value: rujukan }] : []),
+        ]}
+      />
+    </>
+  )
+}
+
+/** PKH and BPNT go to a family, also when a child's proposal names them. */
+function formatAsked(bahasa: Bahasa, asked: string): string {
+  const program = sayProgram(bahasa, asked)
+  const { family, own } = splitPrograms(asked)
+  return family.length > 0 && own.length === 0
+    ? fill(wordsIn(bahasa).kasus.untukKeluarga, { program })
+    : program
+}
+
+/** Their next step is an appeal. */
+const REFUSED = [
+  'tidak_disepakati',
+  'tidak_layak',
+  'tidak_ditetapkan',
+  'dihentikan',
+  'dicatat_berhenti',
+  'ditolak',
+]
+
+function sayNext(bahasa: Bahasa, own: OwnCase): string {
+  const { masukDtks } = wordsIn(bahasa).kasus
+  if (own.isPastContest && REFUSED.includes(own.status)) {
+    const { pesan, langkah } = wordsIn(bahasa).masalah.keberatan.lewat_waktu
+    return `${pesan} ${langkah}`
+  }
+  if (own.status === 'ditetapkan' && own.usulan?.jenis_usulan === 'masuk_dtks') return masukDtks
+  if (own.related?.isMoot) return wordsOfStatus(bahasa, own).berikutnya
+  // while an appeal is in progress, the next step is the answer to it
+  const waits =
+    own.related && (isWaiting(own.related) || own.related.status === 'diteruskan') ? own.related : own
+  return wordsOfStatus(bahasa, waits).berikutnya
+}
+
+/** An appeal on the page of its case: its status, and when it will be decided. */
+export function RelatedSection({ context, related }: { context: PageContext; related: Related }) {
+  const { perkara } = wordsIn(context.bahasa).kasus
+  const status = wordsOfStatus(context.bahasa, related)
+  const title = textOf(context.bahasa, pageOf(related.jenis).title)
+  return (
+    <section class="kartu">
+      <h2 class="govuk-heading-m">{title}</h2>
+      <SummaryList
+        rows={[
+          {
+            key: wordsIn(context.bahasa).kasus.status,
+            value: <Tag classes={toneOf(related.status)}>{status.nama}</Tag>,
+          },
+          { key: perkara.keberatanDikirim, value: formatTanggalOf(context.bahasa, related.created_at) },
+        ]}
+      />
+      <p class="govuk-body">{related.isMoot ? perkara.keberatanDitarikKembali : status.berikutnya}</p>
+      <Deadline bahasa={context.bahasa} of={related} />
+      {related.isReasonClosed && <p class="govuk-body">{wordsIn(context.bahasa).kasus.alasanTertutup}</p>}
+      {related.words !== null && (
+        <p class="govuk-body">
+          <strong>{related.isMinistrys ? perkara.jawabanKementerian : perkara.penjelasan}:</strong>{' '}
+          <span lang="id">{related.words}</span>
+        </p>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,224 @@
+import type { ComponentChildren } from 'preact'
+import { wordsOfStatus } from '../../../../core/perkara/citizen/citizen-texts.ts'
+import { findAlasan } from '../../../../benefits/program/alasan.ts'
+import { formatMonths, formatTanggal, formatTanggalOf } from '../../../../platform/lib/words/format.ts'
+import { addressOf, type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
+import type { Account } from '../aid/account.ts'
+import { anchorOfAid } from './aid-section.tsx'
+import type { MyAid, OwnCase, Stop } from '../own-case.ts'
+import { findPaymentWords, sayPayment, sayPaymentStatus } from '../words/payment-words.ts'
+import { sayAlasan } from '../words/reason-words.ts'
+import { REPORT } from './report-section.tsx'
+import { type Summary, summarise } from '../summary.ts'
+import {
+  sayAdvice,
+  sayArrear,
+  sayName,
+  sayOwed,
+  sayShortProgram,
+  sayStop,
+  sayStopped,
+  sayTitle,
+  sayWorth,
+} from '../words/summary-words.ts'
+
+interface Props {
+  bahasa: Bahasa
+  own: OwnCase
+  saya: MyAid
+}
+
+/** The first screen: what holds aid back, what the family gets and when, and the next step. */
+export function SummarySection({ bahasa, own }: Omit<Props, 'saya'>) {
+  const { saya: kata } = wordsIn(bahasa)
+  const { saya } = own
+  const summary = summarise(own)
+  const { gets, local, held, stops, paid, arrears } = summary
+  const wrong = (name: string) => {
+    const hasCard =
+      own.bantuan?.list.some(({ program }) => program.program === name) ||
+      local.some(({ program }) => program === name)
+    return (
+      <a class="govuk-link" href={hasCard ? `#${anchorOfAid(name)}` : REPORT}>
+        {kata.keliru}
+      </a>
+    )
+  }
+  return (
+    <section id={saya ? 'saya' : 'hasil'} class="saya">
+      {held.map((one) => (
+        <p class="saya__tanda">
+          <strong>{sayShortProgram(bahasa, one.program, local)}:</strong> {sayPaymentStatus(bahasa, one)}{' '}
+          {wrong(one.program)}
+        </p>
+      ))}
+      {stops.map((one) => (
+        <p class="saya__tanda">
+          <strong>{sayStopped(bahasa, one)}</strong> <StopReason bahasa={bahasa} stop={one} />{' '}
+          {wrong(one.program)}
+        </p>
+      ))}
+      {gets?.length === 0 && held.length + stops.length === 0 && (
+        <h2>{saya ? kata.sms.belumAda : kata.belumAda}</h2>
+      )}
+      {gets?.map((account) => (
+        <Given bahasa={bahasa} account={account} today={saya?.today ?? ''} />
+      ))}
+      <NextStep bahasa={bahasa} summary={summary} />
+      {arrears.map((one) => (
+        <p>
+          <strong>{sayShortProgram(bahasa, one.program)}:</strong> {sayArrear(bahasa, one)}
+        </p>
+      ))}
+      {saya?.handover && (
+        <p>{saya.handover.nama === null ? kata.diantar : fill(kata.wakil, { nama: saya.handover.nama })}</p>
+      )}
+      {saya?.isAwaitingGuardian && summary.next.about !== 'guardian' && <p>{kata.tungguWali}</p>}
+      {paid && paid !== 'unknown' && (
+        <p>
+          <strong>{kata.terakhir}</strong> {sayShortProgram(bahasa, paid.program, local)},{' '}
+          {sayPayment(bahasa, paid)}
+        </p>
+      )}
+    </section>
+  )
+}
+
+function Given({ bahasa, account, today }: { bahasa: Bahasa; account: Account; today: string }) {
+  const { saya: kata, kasus } = wordsIn(bahasa)
+  const { aid, isCash, held, coming } = account
+  const worth = sayWorth(bahasa, account)
+  const [before, ...after] = worth?.whole.split(worth.isi) ?? []
+  const period = coming && formatMonths(bahasa, coming.months)
+  const insured = aid?.insured && aid.insured.dari > 1 && fill(kata.dijamin, aid.insured)
+  return (
+    <p>
+      <strong>{sayName(bahasa, account)}</strong>
+      {worth ? (
+        <strong>
+          {' '}
+          {before}
+          <b>{worth.isi}</b>
+          {enlarge(`${after.join(worth.isi)}.`, period)}
+        </strong>
+      ) : (
+        `: ${isCash ? `${kata.tanpaJumlah} ${kata.tanyaDinas}` : `${insured || kasus.bantuan[account.state]}.`}`
+      )}{' '}
+      {isCash && !held && enlarge(sayWhen(bahasa, account, today), period)}
+    </p>
+  )
+}
+
+/** The text with the period that ends one of its sentences in large type. */
+function enlarge(text: string, period: string | null): ComponentChildren {
+  // a day's date ends with a month too
+  const [, before, after] = (period && new RegExp(`^(.*?\\D )${period}\\.(.*)$`).exec(text)) || []
+  return before === undefined ? text : [before, <b class="saya__tahap">{period}.</b>, after]
+}
+
+/** For which period the next payment is, where, and by when. */
+function sayWhen(bahasa: Bahasa, { aid, local, coming }: Account, today: string): string {
+  const { saya, kasus } = wordsIn(bahasa)
+  const { bayar } = saya
+  if (local && !coming) return local.ahead.length > 0 ? bayar.terakhir : ''
+  const ways = local?.lewat ? [local.lewat] : (aid?.program.file.penyaluran?.lewat ?? [])
+  const lewat = ways.map((way) => kasus.bantuan.lewat[way]).join(` ${kasus.bantuan.atau} `)
+  const due = coming?.due
+  return [
+    coming?.jumlah === null && fill(bayar.tahap, { bulan: formatMonths(bahasa, coming.months) }),
+    lewat && fill(bayar.lewat, { lewat }),
+    due
+      ? fill(due < today ? bayar.terlambat : bayar.sampai, { tanggal: formatTanggal(bahasa, due) })
+      : bayar.tanpaTanggal,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+function StopReason({ bahasa, stop }: { bahasa: Bahasa; stop: Stop }) {
+  const { kata, quoted } = sayStop(bahasa, stop)
+  const { kabar } = wordsIn(bahasa).saya
+  return (
+    <>
+      {kata} {quoted !== null && <q lang="id">{quoted}</q>}{' '}
+      {stop.waktu && fill(kabar, { tanggal: formatTanggalOf(bahasa, stop.waktu) })}
+    </>
+  )
+}
+
+function NextStep({ bahasa, summary }: { bahasa: Bahasa; summary: Summary }) {
+  const { saya: kata, umum } = wordsIn(bahasa)
+  if (summary.gets === null && summary.next.about === 'nothing') return null
+  const mayPropose = summary.next.about === 'nothing' && summary.gets?.length === 0
+  return (
+    <p class="saya__langkah">
+      <strong>{kata.berikutnya}</strong> {sayNext(bahasa, summary)}{' '}
+      {mayPropose && (
+        <a class="govuk-link" href={addressOf(bahasa, '/usul')}>
+          {umum.usulKaki}
+        </a>
+      )}
+    </p>
+  )
+}
+
+export function sayNext(bahasa: Bahasa, { next, gets, stops }: Summary): string {
+  const { saya: kata } = wordsIn(bahasa)
+  switch (next.about) {
+    case 'case': {
+      const { nama, berikutnya } = wordsOfStatus(bahasa, next)
+      // another case's text may point to an explanation that only its own page has
+      return `${sayTitle(bahasa, next)} – ${next.isHere ? berikutnya : `${nama}.`} ${sayOwed(bahasa, next)}`
+    }
+    case 'payment': {
+      const { payment, party } = next
+      const { langkah } = findPaymentWords(bahasa, payment)
+      if (party === 'anda') return `${sayOwed(bahasa, next)} ${langkah}`
+      return `${sayShortProgram(bahasa, payment.program)} – ${sayPaymentStatus(bahasa, payment)} ${sayOwed(bahasa, next)}`
+    }
+    case 'appeal':
+      return fill(kata.keberatan, { tanggal: formatTanggal(bahasa, next.until) })
+    case 'rank':
+      return `${kata.peringkat} ${sayOwed(bahasa, next)} ${next.isLate ? kata.tanyaDinas : ''}`
+    case 'program': {
+      const { aid, until } = next
+      const { program } = aid.program
+      // a stop's reason stands above
+      const isTold = stops.some((one) => one.program === program)
+      const lack = gets?.length ? [`${wordsIn(bahasa).kasus.bantuan.belum}.`] : []
+      const why = isTold ? [] : [...lack, sayAlasan(bahasa, findAlasan(aid.alasan, program)).kata]
+      const step = until
+        ? fill(kata.keberatan, { tanggal: formatTanggal(bahasa, until) })
+        : sayAdvice(bahasa, aid)
+      return [`${sayShortProgram(bahasa, program)} –`, ...why, step].join(' ')
+    }
+    case 'collect':
+      return kata.ambil
+    case 'reason':
+      return kata.tanyaSebab
+    case 'guardian':
+      return kata.tungguWali
+    case 'nothing':
+      return gets?.length ? kata.tanpaTugas : kata.bolehUsul
+  }
+}
+
+/** The open cases that have tickets of their own. */
+export function TurnsSection({ bahasa, saya }: Omit<Props, 'own'>) {
+  const { urusan } = wordsIn(bahasa).saya
+  const others = saya.turns.filter(({ isHere }) => !isHere)
+  if (others.length === 0) return null
+  return (
+    <section id="urusan">
+      <h2 class="govuk-heading-m">{urusan.judul}</h2>
+      <ul class="govuk-list govuk-list--bullet">
+        {others.map((one) => (
+          <li>
+            {sayTitle(bahasa, one)} – {wordsOfStatus(bahasa, one).nama}. {sayOwed(bahasa, one)}
+          </li>
+        ))}
+      </ul>
+      <p class="govuk-body">{urusan.kata}</p>
+    </section>
+  )
+}

@@ -1,0 +1,34 @@
+import { saysCardKept } from '../../../../benefits/pembayaran/keadaan.ts'
+import type { Payment } from '../../../../benefits/pembayaran/payment-store.ts'
+import { listMonthsFrom } from '../../../../benefits/penetapan/owed/owed-months.ts'
+import { formatAngka, formatMonths, formatTanggal } from '../../../../platform/lib/words/format.ts'
+import { type Bahasa, fill, wordsIn } from '../../../../platform/lib/words/words.ts'
+import { isCashPayment } from '../aid/account.ts'
+
+export function sayPaymentStatus(bahasa: Bahasa, payment: Payment): string {
+  const { keadaan, kata_pengirim } = payment
+  const { saya } = wordsIn(bahasa)
+  if (keadaan === 'dibayar' && !isCashPayment(payment)) return saya.bentuk.disalurkan
+  return fill(findPaymentWords(bahasa, payment).nama, { kata: kata_pengirim ?? '' })
+}
+
+export function findPaymentWords(
+  bahasa: Bahasa,
+  { keadaan, kata_pengirim }: Payment,
+): { nama: string; langkah: string } {
+  const { pembayaran } = wordsIn(bahasa).kasus
+  return saysCardKept(kata_pengirim ?? '') ? pembayaran.kartu : pembayaran.keadaan[keadaan]
+}
+
+/** `Rp600.000 untuk Oktober 2026, lewat bank, 21 Oktober 2026.`; without an amount `bantuan Oktober 2026, kabar 19 November 2026.` */
+export function sayPayment(bahasa: Bahasa, payment: Payment): string {
+  const { jumlah, periode, lewat, tanggal } = payment
+  const { pembayaran: kata, bantuan } = wordsIn(bahasa).kasus
+  return fill(jumlah === null || !isCashPayment(payment) ? kata.kabar : kata.untuk, {
+    jumlah: `Rp${formatAngka('id', jumlah ?? 0)}`,
+    bulan: formatMonths(bahasa, listMonthsFrom(periode, payment.jumlah_bulan ?? 1)),
+    cara: lewat ?? 'tanpa',
+    lewat: lewat ? bantuan.lewat[lewat] : '',
+    tanggal: formatTanggal(bahasa, tanggal),
+  })
+}

@@ -1,0 +1,86 @@
+import { createHash, timingSafeEqual } from 'node:crypto'
+import type { KabarKey } from '../../../../core/kabar/record-report.ts'
+
+/** Whatever takes a text to a telephone: an operator by SMPP, an HTTP gateway, or WhatsApp. */
+export interface Carrier {
+  /**
+   * Hands a message over, which is not yet delivery. Resolves to the carrier's id for it, or ''. Throws Refused; after any
+   * other error it is unknown whether the carrier has it.
+   */
+  send(message: Message): Promise<string>
+  close(): Promise<void>
+}
+
+export interface Message {
+  /** Digits, starting with the country code. */
+  nomor: string
+  text: string
+  /** The notice that it carries. The carrier is asked to report its delivery. */
+  kabar?: KabarKey
+  /** It may replace an earlier try that still waits for the telephone. */
+  isReplacing?: boolean
+  /** It answers a message that is this old. */
+  answers_ms?: number
+}
+
+/** The carrier said no. `code` is its own reason, such as `smpp.88` or `whatsapp.131026`. */
+export class Refused extends Error {
+  readonly code: string
+  /** This message will never be taken, however often it is tried. */
+  readonly isPermanent: boolean
+  constructor(code: string, isPermanent = false) {
+    super('the carrier said no')
+    this.code = code
+    this.isPermanent = isPermanent
+  }
+}
+
+export function isRefusedForGood(error: unknown): boolean {
+  return error instanceof Refused && error.isPermanent
+}
+
+/** A carrier over HTTP could not be reached, or did not answer in time. */
+class Unreachable extends Error {
+  readonly code: string
+  constructor(name: string, cause: unknown) {
+    super('no answer from the carrier', { cause })
+    this.code = `${name}.putus`
+  }
+}
+
+/** One request, with its whole answer. No redirect is followed: the request has credentials. */
+export async function callCarrier(
+  name: string,
+  url: string | URL,
+  request: RequestInit,
+  limit_ms: number,
+): Promise<{ status: number; body: string }> {
+  try {
+    const answer = await fetch(url, { ...request, redirect: 'manual', signal: AbortSignal.timeout(limit_ms) })
+    return { status: answer.status, body: await answer.text() }
+  } catch (error) {
+    throw new Unreachable(name, error)
+  }
+}
+
+/** A notice's name, which a carrier gives back in its report. */
+export function nameKabar({ kode_kabkota, kabar_id }: KabarKey): string {
+  return `${kode_kabkota}.${kabar_id}`
+}
+
+export function readKabarName(text: string): KabarKey | null {
+  const [, kode_kabkota, kabar_id] = /^(\d{4})\.([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})$/.exec(text) ?? []
+  return kode_kabkota && kabar_id ? { kode_kabkota, kabar_id } : null
+}
+
+/** The password of HTTP Basic; the name does not matter. */
+export function readPassword(authorization = ''): string | undefined {
+  const encoded = /^Basic (\S+)/i.exec(authorization)?.[1] ?? ''
+  return /:(.*)$/s.exec(Buffer.from(encoded, 'base64').toString())?.[1]
+}
+
+/** Compares in a time that tells nothing about the secret. */
+export function isSecret(given: unknown, secret: string): boolean {
+  const hash = (text: string) => createHash('sha256').update(text).digest()
+  return typeof given === 'string' && timingSafeEqual(hash(given), hash(secret))
+}

@@ -1,0 +1,224 @@
+import { compilePhrases } from '../../../../platform/lib/text/phrases.ts'
+import { respell } from './intent-spellings.ts'
+
+/** "Mohon bantuannya" asks for help of any kind. */
+const AID = '(?:bansos|(?<!(?:minta|atas) )bantuannya)'
+const OFFICIAL =
+  '(?:pendamping|rt|rw|kades|lurah|kadus|dukuh|perangkat|pamong|aparat|oknum|agen|ketua|kuwu|pengurus)\\w*'
+const HOLDS_CARD = `^kartu(?!.*(?:bukan penerima|tidak mampu))|(?<!(?:tidak|bukan) )(?:pemegang|punya|mempunyai?|memiliki|penerima|penerimaan) kartu
+  |(?:saya|sudah) dapat kartu|kartu yang saya (?:punya|miliki)|(?<!tidak )terdaftar (?:sebagai |sbg )?penerima`
+const ADDRESS = 'pak|bu|bapak|ibu|min|admin|mas|mbak|kak|ya|yah|dong|semua'
+const GREETING = `h[ae]l+o|hai|hi|as+alam\\w*|alaikum|wr|wb|warah\\w+|wabar\\w+|permisi|punten|sampurasun|shalom|salam|selamat|sugeng
+  |wilujeng|good|morning|pagi|siang|sore|malam|enjing|tes|test|ping|p`
+const THANKS =
+  'dapat ?kasih|te?rimakasih|makasih?|mksh|trims|tks|thx|thanks?|nuhun|nuwun|suwun|maturnuwun|ok|oke|siap|sip'
+const WITH_THANKS = `${THANKS}|${ADDRESS}|matur|hatur|banyak|sanget|pisan|you|baik|alhamdulillah|atas|info\\w*|bantuannya|bansos|sudah|cair|dapat
+  |semoga|sehat|selalu|berkah|amin|nggih|muhun|sangat|membantu|jawabannya|paham|mengerti|saya`
+
+/** About a website or an account. Words such as "daftar" and "data salah" then mean something else. */
+const TECHNICAL = compilePhrases(
+  'a?pl?ikasi\\w*|apk\\w*|app|situs\\w*|web\\w*|akun\\w*|log ?in|er+or+|server\\w*|e?mail\\w*|user\\w*|pas+word|json|ribet|gagal|(?:susah|sulit) (?:banget|bgt|amat|daftar)|daftar ~(?:susah|sulit)',
+)
+
+/** A text means `intent` when it has a phrase of each list. */
+function rule<T extends string>(intent: T, ...lists: string[]): { intent: T; patterns: RegExp[] } {
+  return { intent, patterns: lists.map(compilePhrases) }
+}
+
+/** The first rule that fits decides. */
+const RULES = [
+  rule(
+    'keTipu',
+    '(?:meng|ng)aku\\w*|penipu\\w*|nipu|tipu|ho[a]?(?:x|ks)|asli|palsu|scam|fraud|ada ~(?:[tn]ele?po?n|telp|wa|sms|chat)|ditele?po?n|called|caller',
+    `(?:minta|meminta|dimintai?|nanya\\w*|tanya|menanyakan|di?suruh|sebut\\w*|dijaluki|menta|ask\\w*|wants?) ~~(?:kode\\w*|otp|pin|code|6 angka|transfer)
+    (?:link|tautan) ~${AID}|klik (?:link|tautan)`,
+  ),
+  rule(
+    'keTipu',
+    `(?:orang|penele?pon|petugas|${OFFICIAL}|someone) ~(?:minta|meminta|asked) ~(?:kode|otp|pin|code)
+    (?:terlanjur|telanjur|sudah|boleh) ~(?:kasih|ngasih|berikan|sebut\\w*) (?:kode|otp|pin)\\w* ke`,
+  ),
+  rule(
+    'petugas',
+    `(?:bicara|berbicara|ngomong|ngobrol|nyarios|matur|sambungkan|disambungkan|speak|talk) ~(?:petugas\\w*|orang\\w*|manusia|admin|cs|person|human|officer|someone)
+    minta (?:saya )?dihubungi|minta hubungi saya`,
+  ),
+  rule(
+    'keSurat',
+    '(?:minta|mau|cara|buat|bikin) ~(?:surat keterangan|suket|surat bukti) (?:desil|dtks|terdaftar)',
+  ),
+  rule('keWakil', 'diwakil\\w+|mewakil\\w+|surat kuasa|diambilkan', `${AID}|kartu|bank`),
+  rule(
+    'keMundur',
+    `(?<!tidak ~)(?:mundur|(?:meng)?undur\\w* diri|graduasi|withdraw) ~(?:${AID}|dtks|penerima)
+    (?<!tidak ~)mau (?:mundur|mengundurkan|graduasi|dicabut dapat|cair (?:dari|dr) ${AID})`,
+  ),
+  rule('keAduan', '^(?:mau )?(?:lapor|ngadu|mengadu|wadul)$|^ada pungli'),
+  rule(
+    'keAduan',
+    `(?<!(?:tidak|tanpa) (?:ada )?)(?:dipotong|di potong|pungli|pungutan|dipungut)|(?:di|pe)(?:s|ny)eleweng\\w+|penyimpangan|digelapkan|dikorupsi|ditil[ae]p
+    dijaluki|(?:dimintai?n?|ditarik|dipenta|nebus|setor|di?suruh bayar) ~(?:\\d+|uang|duit|biaya)|${OFFICIAL} pilih kasih|potong ~rp
+    kartu ~(?:dipegang|ditahan|dibawa|dicekel|dicepeng|diambil) ~${OFFICIAL}|${AID} ~(?:kurang \\d+|cuma dikasih|busuk|bau|apek|berkutu|kutuan)`,
+    `${AID}|kartu|cair|${OFFICIAL}`,
+  ),
+  rule(
+    'keKeberatan',
+    `(?:usulan|${AID}) ~(?:ditolak|di tolak|rejected)|(?:saya|mau|daftar) (?:keberatan|banding)|tidak (?:setuju|dapat) ~keputusan`,
+  ),
+  rule(
+    'keSanggah',
+    `(?:salah|(?:tidak|kurang) (?:tepat|sesuai)) sasaran|(?<!saya )tidak (?:layak|pantas|berhak) ~dapat(?! bintang)|(?:mau|daftar|cara) (?:sanggah|menyanggah)$
+    (?:(?:orang|yang|tetangga) (?:2 |saya |sudah |lebih )?(?:kaya|mampu)|(?<!tidak )(?:punya|duwe|boga) mobil|pns) (?:(?!tidak)\\w+ ){0,5}dapat`,
+  ),
+  rule(
+    'keJaminan',
+    `bpjs ~~(?:mati|pareum|dicabut|inactive|(?:di)?non ?akti\\w+|(?:tidak|ra) ~(?:aktif|berlaku|dipak[ae]i?|digunakan|dinggo|ditanggung))
+    (?:(?:meng|ng)?akti[fp](?:kan|in|keun)|reaktivasi) ~bpjs|^cek bpjs$|tidak aktif ~~bpjs`,
+  ),
+  rule(
+    'keKartu',
+    `kartu (?:(?:saya|ibu|bansos|nya|bank|is|was) ){0,3}(?:hilang|rusak|patah|(?:ke|ter)tel[ae]n|kateleg|(?:ke|ter|di)blokir|blocked)
+    (?:hilang|kehilangan|pe(?:r|ng)gantian) kartu(?! keluarga| bpjs)|lupa pin ~kartu|kartu ~lupa pin|pin kartu ~lupa`,
+  ),
+  rule('keData', 'meninggal', `ubah data|lapor|di data|atas nama|diteruskan|dialihkan|ahli waris\\w*`),
+  rule(
+    'keTerhenti',
+    `(?:${AID}|kartu|uang\\w*) ~~(?<!jangan |bisa ~)(?:dicabut|di (?:cabut|hapus|coret|putus)|tidak ~cair|segera cair|telat|terlambat)
+    ${AID} ~~tidak (?:juga )?(?:masuk|sampai|datang|come)(?! dtks)|(?:tidak|kapan) (?:ada |pernah )?cair ~${AID}|${AID} ~kapan ~cair|cair kapan|kapan ~dapat ${AID} lagi
+    ^dicabut ${AID}|^(?:saya |nama saya )?dicabut (?:katanya|karena|dari|kenapa)|saldo\\w* ~(?:kosong|nol|0|zonk)|tidak cair (?:2|cair)
+    ^(?:kenapa |saya )*(?:tidak|kapan) cair|tidak (?:pernah )?dapat (?:${AID} ){0,2}lagi|(?:bulan|tahun|tahap) (?:ini |\\d )?(?:saya )?tidak dapat ${AID}
+    (?:biasanya|dulu|dulunya|tadinya|sebelumnya) ~(?:dapat|penerima) ~~(?:sekarang|skrg|skrng|kini) ~(?:tidak|bukan|hilang)`,
+  ),
+  rule('keTerhenti', HOLDS_CARD, `tidak ~dapat ~(?:${AID}|manfaat\\w*)`),
+  rule('usul', `tidak pernah ~dapat ~${AID}|never ~${AID}`),
+]
+
+/** These count only in a text that is not `TECHNICAL`. */
+const PLAIN_RULES = [
+  rule(
+    'lupa',
+    '(?:lupa|hilang) ~(?:pin|tiket|ticket)\\w*|(?:pin|tiket|ticket)(?:nya|ku|e|na)? ~(?:lupa|hilang)',
+    '^(?!.*(?:kartu|bank))',
+  ),
+  rule(
+    'statusCara',
+    `(?:usulan|keberatan|banding) ~~(?:(?:sampai|sampe|smp|tekan|dugi) (?:di ?|ka )?(?:mana|endi|pundi)|gimana|disetujui|diproses|acc)
+    (?:usulan|keberatan|banding) saya (?:sudah )?dapat|(?:status|kabar|hasil|perkembangan|kelanjutan|cek) ~usulan|daftar ~statusnya`,
+  ),
+  rule(
+    'keData',
+    `(?:nama|nik|alamat|lahir|data) (?:(?:saya|anak|ibu|istri|suami|di|kartu|dtks|is) ){0,3}salah|salah (?:tulis |ketik )?(?:nama|nik|alamat)
+    ubah (?:data|nama|nik|alamat|desil|nomor)|saya (?:sudah |mau )?pindah(?! faskes| kelas)|pindah (?:alamat|rumah|domisili)
+    desil ~~(?:cair|turunkan|ketinggian|terlalu tinggi)|tambah anggota`,
+  ),
+  rule(
+    'cek',
+    `cek ~(?:${AID}|nama|nik|desil|penerima|dtks|terdaftar)|apakah ~(?:terdaftar|(?<!bi?sa? )(?:masuk|termasuk) (?:penerima|dtks|daftar))
+    (?:terdaftar|dapat ${AID}|(?:aya|ada) ~daftar ${AID}) (?:apakah |atau )?tidak(?: (?:${ADDRESS}))*$|desil ~(?:berapa|brp)|apakah saya dapat ${AID}`,
+  ),
+  rule(
+    'usul',
+    `(?<!(?:sudah|dari|di|dalam) )daftar ~(?:${AID}|dtks|bpjs gratis)|(?:minta|mau|cara) daftar(?:$| (?:ibu|bapak|nenek|saya|tetangga|keluarga))
+    (?:cara|mau|(?<!tidak )(?:bisa|bs)|agar|supaya) ~(?:dapat|ikut|masuk) (?:program )?(?:${AID}|dtks)|minta bansos bansos|^(?:saya )?(?:mau )?minta bansos$
+    saya (?:orang |keluarga )?(?:(?:tidak|kurang) mampu|miskin)|${AID} (?:untuk|buat) (?:janda|lansia|disabilitas)|saya tidak dapat ${AID}`,
+  ),
+  rule('terimaKasih', THANKS, `^(?:(?:${WITH_THANKS})\\b ?){1,10}$`),
+  rule('bantuan', `^(?:(?:${GREETING}|${ADDRESS})\\b ?){1,8}$`, GREETING),
+  rule('bantuan', '^(?:(?:minta )?info bansos|ini (?:nomor|layanan) apakah|maksudnya gimana)$'),
+]
+
+/** Words that only suggest a matter. Their answer is given, and a person reads the message too. */
+const LOOSE_RULES = [
+  rule('keTipu', '(?:kode|otp|pin) ~diminta|(?:harus|di?suruh) transfer dulu'),
+  rule(
+    'keMundur',
+    AID,
+    '(?:sudah|suami) ~(?:mampu|cukup|mandiri|kerja tetap)',
+    'cabut|lepas\\w*|dilepas|yang lebih|orang lain|gantian|mundur',
+  ),
+  rule(
+    'keAduan',
+    `${AID}|kartu|cair|undangan|tabungan|duit\\w*`,
+    `(?:di)?potong\\w*|sunat|korupsi|curang|menyetor|(?:wajib|diwajibk\\w+|harus|kudu|dipaksa) ~(?:(?:mem)?bayar|(?:me)?nyumbang|be?lanja|beli)
+    dibagi rata|di ?(?:tahan|pegang|jual|timbang)|minta jatah|tidak sesuai ~(?:ketentuan|aturan)|(?:hanya|cuma|cm) (?:di ?kasih|diberi|dapat) (?:rp )?\\d+`,
+  ),
+  rule(
+    'keData',
+    '(?:data|nama|nik|alamat|penerima) ~~(?:tidak sesuai|salah|seharusnya)|ketulis|ejaan|nurunin desil',
+    `${AID}|bpjs|dtks|desil|di? data`,
+  ),
+  rule(
+    'keJaminan',
+    'bpjs|jaminan kesehatan',
+    '(?:di)?(?:non)?aktif\\w*|mati|pejah|maot|(?:di)?cabut|ditolak|gratis|(?:tidak|kurang) (?:mampu|kuat|sanggup)',
+    '^(?!.*(?:bansos|ketenagakerjaan|jht))',
+  ),
+  rule(
+    'keKartu',
+    'kartu(?! keluarga| bpjs)',
+    'rusak|patah|\\w*blokir|\\w*tel[ae]n|pin|kartu ~hilang|kad?aluw?arsa|expired|dorman|mesin|pengganti',
+  ),
+  rule(
+    'keKeberatan',
+    'k[ae]beratan|banding|ditolak|penolakan|menolak|tinjau ulang|tidak (?:lolos|setuju)|protes',
+    `${AID}|usulan|desil|keputusan|layak|mampu`,
+  ),
+  rule(
+    'keSanggah',
+    `${AID}|penerima`,
+    `tidak (?:merata|adil)|pilih kasih|kaya|juragan|pns|pensiunan|umroh|sanggah|(?<!tidak )(?:punya|gaduh|duwe) ~(?:mobil|sawah|toko|ruko)
+    (?:tergolong|padahal|pdhl|yang) mampu|(?:saudara|keluarga|kerabat)\\w* (?:pak )?${OFFICIAL}`,
+  ),
+  rule(
+    'statusCara',
+    'usulan|sudah ~daftar|disurv[ea][iy]',
+    'tidak ~(?:kabar\\w*|wartos|(?:di)?respon|hasil\\w*|(?:di)?proses|dicek)|status\\w*|progres|nyangkut|(?:sampai|sampe|nyampe) mana',
+  ),
+  rule(
+    'keTerhenti',
+    `${AID}|kartu|penerima`,
+    `saldo\\w* ~~kosong|(?:kapan|jadwal) ~(?:cair|penarikan|pembagian|dibagi\\w*)|tidak ~(?:cair|realisasi\\w*|panggilan|undangan|dipanggil)
+    nama ~hilang|dibekukan|dicabut|(?:cara|gimana|dimana|mana) ~~(?:mencairkan|(?:meng|ng)?ambil\\w*)`,
+  ),
+  rule(
+    'keTerhenti',
+    'tidak ~(?:dapat|cair|di ?beri\\w*)',
+    `${HOLDS_CARD}|(?:bulan|tahun) ini|tahap|biasa(?:nya)? dapat|yang berhak`,
+    `${AID}|cair`,
+  ),
+  rule(
+    'keTerhenti',
+    'tidak cair|cair ~kapan|kapan ~cair|cair saya tidak|bansos ~tidak ditransfer|bansos saya mana',
+  ),
+  rule(
+    'cek',
+    '(?:termasuk|masuk|mlebet|lebet|ada di|terdaftar) ~(?:penerima|dtks)|(?:tau|tahu|lihat|liat) desil',
+    'apakah|tau|tahu|lihat|liat|tidak(?: ya)?$',
+  ),
+  rule(
+    'usul',
+    `${AID}|dtks|kartu`,
+    `(?:mau|cara|minta|gimana|bisa|bs|kapan) ~daftar|tidak (?:pernah |juga )?(?:dapat|di? data)|(?:tidak|kurang) mampu|janda|serabutan|phk|berhak dapat`,
+    '^(?!.*(?:listrik|pln|bpjs (?:kesehatan|ketenagakerjaan)))',
+  ),
+  rule('keData', 'meninggal|pindah|cerai|baru lahir\\w*', `${AID}|dtks|penerima\\w*`),
+]
+
+/** What a sentence asks for. Each starts a dialogue, or names the text that says where to go. */
+export type Intent = (typeof RULES | typeof PLAIN_RULES)[number]['intent']
+
+export function isTechnical(text: string): boolean {
+  return TECHNICAL.test(respell(text))
+}
+
+export function matchIntent(text: string): Intent | null {
+  const plain = respell(text)
+  const rules = TECHNICAL.test(plain) ? RULES : [...RULES, ...PLAIN_RULES]
+  return rules.find(({ patterns }) => patterns.every((one) => one.test(plain)))?.intent ?? null
+}
+
+export function guessIntent(text: string): Intent | null {
+  const plain = respell(text)
+  if (TECHNICAL.test(plain)) return null
+  return LOOSE_RULES.find(({ patterns }) => patterns.every((one) => one.test(plain)))?.intent ?? null
+}

@@ -1,0 +1,56 @@
+import { sql } from 'kysely'
+import { DAY_MS } from '../../../../platform/lib/duration.ts'
+import { type Act, type ActDeps, runAct } from '../../../../platform/audit/act.ts'
+import type { Actor } from '../../../../platform/db/transaction.ts'
+import type { IncomingSms } from '../answer-sms.ts'
+import { isRefusedForGood } from '../gateway/carrier.ts'
+import type { WhatsappMessage } from './read-webhook.ts'
+
+interface Deps extends ActDeps {
+  sistem: Actor
+  answer(masuk: IncomingSms): Promise<string | null>
+  reply(nomor: string, text: string): Promise<void>
+  onRefused(error: unknown): void
+}
+
+/** WhatsApp repeats a call for up to seven days. */
+const REMEMBERED_MS = 8 * DAY_MS
+
+/**
+ * Answers each message once, however often it is delivered. It counts as answered when WhatsApp has taken the answer, or
+ * refused it for good; until then a repeat gets the same answer from the conversation.
+ */
+export function createWhatsappDesk(deps: Deps): (message: WhatsappMessage) => Promise<void> {
+  const busy = new Map<string, Promise<void>>()
+  return (message) => {
+    const work = busy.get(message.id) ?? answerOnce(deps, message).finally(() => busy.delete(message.id))
+    busy.set(message.id, work)
+    return work
+  }
+}
+
+async function answerOnce(deps: Deps, { id, nomor, user_id, text, sent_ms }: WhatsappMessage): Promise<void> {
+  const pesan_bi = deps.keystore.blindIndex('telepon', `whatsapp-pesan/${id}`)
+  const { isAnswered, age_ms } = await runAct(deps, deps.sistem, async (act) => {
+    const { rows } = await sql`select from pesan_dijawab where pesan_bi = ${pesan_bi}`.execute(act.tx)
+    return { isAnswered: rows.length > 0, age_ms: act.now.getTime() - sent_ms }
+  })
+  if (isAnswered || age_ms > REMEMBERED_MS) return
+  const jawab = await deps.answer({ nomor, user_id, text, pesan_id: id, isWhatsapp: true })
+  // after 24 hours a STOP still counts, but WhatsApp carries no free text
+  if (jawab !== null && age_ms < DAY_MS)
+    await deps.reply(nomor, jawab).catch((error: unknown) => {
+      if (!isRefusedForGood(error)) throw error
+      deps.onRefused(error)
+    })
+  await runAct(deps, deps.sistem, async ({ tx, now }) => {
+    const kedaluwarsa = new Date(now.getTime() + REMEMBERED_MS)
+    await sql`insert into pesan_dijawab (pesan_bi, kedaluwarsa) values (${pesan_bi}, ${kedaluwarsa})
+      on conflict do nothing`.execute(tx)
+  })
+}
+
+/** Forgets the ids that can't come again. */
+export async function deleteOldAnswered({ tx, now }: Act): Promise<void> {
+  await sql`delete from pesan_dijawab where kedaluwarsa <= ${now}`.execute(tx)
+}

@@ -1,0 +1,131 @@
+import { kodeOf } from '../../../platform/lib/uuid.ts'
+import { blocksFor } from '../../../fieldwork/kiriman/instrumen/check-answers.ts'
+import type { NewTugas } from '../../../fieldwork/kiriman/tugas/describe-families.ts'
+import {
+  type Blok,
+  INSTRUMEN,
+  type Pilihan,
+  type Soal,
+} from '../../../fieldwork/kiriman/instrumen/instrumen.ts'
+
+/** More options than these are written out by hand. */
+const MOST_BOXES = 25
+/** Empty rows for people whom the register does not know. */
+const NEW_PEOPLE = { kunjungan: 2, bencana: 12, wawancara: 0, cacah: 0, usulan: 8, tawaran: 8 }
+/** A listing has many dwellings on one sheet. */
+const DWELLINGS = 20
+
+export const YES_NO: readonly Pilihan[] = [
+  ['true', 'Ya'],
+  ['false', 'Tidak'],
+]
+
+/** The instrument's questions for one task, with room for a pen, in the order of the page that they are typed into. */
+export function Sheet({ tugas }: { tugas: NewTugas }) {
+  const { tujuan } = tugas.sasaran
+  const kode = kodeOf(tugas.tugas_id)
+  const names = [
+    ...tugas.anggota.map(({ nama }) => nama),
+    ...Array.from({ length: NEW_PEOPLE[tujuan] }, () => ''),
+  ]
+  return (
+    <>
+      <p>Tanggal: ____________ (pertanyaan versi {INSTRUMEN.versi})</p>
+      {blocksFor(INSTRUMEN, tujuan).map((blok) => {
+        if (blok.siapa) return <Who blok={blok} />
+        if (blok.tiap_anggota) return <Rows kode={kode} blok={blok} names={names} />
+        if (tujuan === 'cacah')
+          return <Rows kode={kode} blok={blok} names={Array.from({ length: DWELLINGS }, () => '')} />
+        return <Questions blok={blok} />
+      })}
+    </>
+  )
+}
+
+function Questions({ blok }: { blok: Blok }) {
+  return (
+    <table>
+      <caption>{blok.judul}</caption>
+      <tbody>
+        {blok.soal.map((soal) => (
+          <tr>
+            <th scope="row">{soal.teks}</th>
+            <td class={soal.jenis === 'teks' ? 'line' : undefined}>
+              <Boxes soal={soal} />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+/** A line for the names under each thing that the family named. */
+function Who({ blok }: { blok: Blok }) {
+  const degrees = blok.soal[0]?.pilihan?.map(([, teks]) => teks).join('; ')
+  return (
+    <table>
+      <caption>{`${blok.judul}: tulis nama dan jawabannya (${degrees})`}</caption>
+      <tbody>
+        {blok.soal.map(({ teks }) => (
+          <tr>
+            <th scope="row">{teks}</th>
+            <td class="line" />
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Boxes({ soal: { jenis, pilihan = [] } }: { soal: Soal }) {
+  if (jenis === 'foto') return <Box teks="Sudah difoto" />
+  const options = jenis === 'ya_tidak' ? YES_NO : pilihan
+  return (
+    <>
+      {options.map(([, teks]) => (
+        <Box teks={teks} />
+      ))}
+      {jenis === 'banyak' && <Box teks="Tidak ada satu pun" />}
+    </>
+  )
+}
+
+function Box({ teks }: { teks: string }) {
+  return (
+    <span class="option">
+      <span class="box" /> {teks}
+    </span>
+  )
+}
+
+/** One row for each person or dwelling. The options stand once, below the table. */
+function Rows({ blok, names, kode }: { blok: Blok; names: readonly string[]; kode: string }) {
+  const listed = blok.soal.filter(({ pilihan }) => pilihan && pilihan.length <= MOST_BOXES)
+  return (
+    <div class="slide" tabIndex={0} role="region" aria-label={`${blok.judul} ${kode}`}>
+      <table class="grid">
+        <caption>{blok.judul}</caption>
+        <thead>
+          <tr>
+            {blok.soal.map(({ teks }) => (
+              <th scope="col">{teks}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {names.map((nama) => (
+            <tr>
+              {blok.soal.map((soal) => (
+                <td>{soal.nama === 'nama_lengkap' && nama}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {listed.map(({ teks, pilihan = [] }) => (
+        <p class="hint">{`${teks}: ${pilihan.map(([, one]) => one).join('; ')}.`}</p>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,83 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { createTestDatabase } from '../../../../test/support/database.ts'
+import { createOfficeClient } from '../../../../test/support/office-client.ts'
+import { act, createRegency } from '../../../../test/support/regency.ts'
+import { createPendampingForTest, dampingi, dampinganOf } from '../../../../test/support/pendamping.ts'
+import { openTicket } from '../../citizen/case/access/holder.ts'
+import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
+import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'
+import { panggilanPetugasRoutes } from './callback-page-routes.tsx'
+import { callBacksWork } from './callback-store.ts'
+import { readItems } from '../../office/work/read-work.ts'
+
+const testDb = await createTestDatabase()
+after(() => testDb.close())
+const regency = await createRegency(testDb)
+const ask = createOfficeClient(regency, panggilanPetugasRoutes({ ...regency.setara, wilayah: loadWilayah() }))
+const ningsih = await createPendampingForTest(regency, 'Bu Ningsih')
+const { berkas } = regency.setara
+const satu = await dampingi(regency, berkas, ningsih, dampinganOf('Bu Sariyem'))
+const dua = await dampingi(regency, berkas, ningsih, dampinganOf('Pak Made'))
+const undian = { kode_kabkota: '3201', hari: '2026-11-10', benih: 'x' }
+await act(regency, 'sistem', (a) => commitPanggilan(a, undian))
+await testDb.setJam('2026-11-10T17:10:00Z')
+await act(regency, 'sistem', (a) => drawPanggilan(a, undian))
+
+const PANGGILAN = '/petugas/panggilan'
+const url = (kasus: { perkara_id: string }) => `${PANGGILAN}/${kasus.perkara_id}`
+const waiting = () => act(regency, 'budi', async (a) => (await readItems(a, callBacksWork)).length)
+
+test('only a verifikator can see who was drawn, or that a case came through a companion', async () => {
+  for (const nama of ['rina', 'asep', 'hendra', 'ratna'] as const)
+    for (const path of [PANGGILAN, url(satu)])
+      assert.equal((await ask(nama, 'GET', path)).statusCode, 403, `${nama} ${path}`)
+  assert.equal((await ask('', 'GET', PANGGILAN)).statusCode, 401)
+  const { body } = await ask('budi', 'GET', PANGGILAN)
+  assert.match(body, /Menunggu panggilan \(2\)[\s\S]*Dua usulan terlalu berdekatan/)
+  assert.doesNotMatch(body, /Sariyem|Made/, 'a list opens nobody')
+})
+
+test("opening the client's data for a call is logged, and the client can see it", async () => {
+  const { body } = await ask('budi', 'GET', url(satu))
+  assert.match(body, /Bu Sariyem/)
+  const { rows } = await testDb.owner.query(
+    "select count(*)::int as n from audit where jenis = 'individu.open'",
+  )
+  assert.equal(rows[0].n, 1)
+})
+
+test('a client who was not reached is called again; an incomplete form keeps the fields that were filled in', async () => {
+  const half = await ask('budi', 'POST', url(satu), { cara: 'telepon' })
+  assert.equal(half.statusCode, 422)
+  assert.match(half.body, /value="telepon"[^>]*checked/)
+  assert.match(half.body, /href="#hasil"/)
+  const nobody = { cara: 'telepon', hasil: 'tidak_terhubung' }
+  assert.equal((await ask('budi', 'POST', url(satu), nobody)).statusCode, 303)
+  assert.equal(await waiting(), 2)
+  assert.match((await ask('sri', 'GET', PANGGILAN)).body, /Belum terhubung/)
+  const said = { cara: 'kunjungan', hasil: 'sesuai' }
+  assert.equal((await ask('sri', 'POST', url(satu), said)).statusCode, 303)
+  assert.equal(await waiting(), 1)
+  assert.equal((await ask('budi', 'POST', url(satu), nobody)).statusCode, 404, 'what was said stands')
+})
+
+test('a contradiction stays on the list for follow-up, and the client can withdraw the consent there', async () => {
+  await ask('budi', 'POST', url(dua), { cara: 'telepon', hasil: 'tidak_sesuai' })
+  assert.match((await ask('budi', 'GET', PANGGILAN)).body, /perlu tindak lanjut \(1\)/)
+  assert.match(
+    (await ask('budi', 'GET', url(dua))).body,
+    /Laporkan kepada kepala dinas[\s\S]*Cabut persetujuan/,
+  )
+  const taken = await ask('budi', 'POST', `${url(dua)}/cabut`)
+  assert.equal(taken.statusCode, 200)
+  assert.equal(taken.headers['cache-control'], 'no-store')
+  const [, tiket = '', pin = ''] = /kode">([^<]+)<[\s\S]*kode">([^<]+)</.exec(taken.body) ?? []
+  assert.ok(await openTicket(regency.setara, tiket, pin))
+  assert.equal(
+    await openTicket(regency.setara, dua.tiket, dua.pin),
+    null,
+    'the PIN that the companion saw is over',
+  )
+  assert.doesNotMatch((await ask('budi', 'GET', url(dua))).body, /Cabut persetujuan/)
+})

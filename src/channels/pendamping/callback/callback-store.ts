@@ -1,0 +1,101 @@
+import { sql } from 'kysely'
+import { Type } from 'typebox'
+import { type Act, requireDuty } from '../../../platform/audit/act.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { defineOfficeAct } from '../../../core/perkara/act.ts'
+import { Uuid } from '../../../core/perkara/fields.ts'
+import { tugasFor } from '../../../core/perkara/options.ts'
+import { type Work, defineWork, dueAfterSql } from '../../../core/work/work.ts'
+
+export interface Panggilan {
+  perkara_id: string
+  tiket: string
+  kode_desa: string
+  sebab: string[]
+  created_at: Date
+}
+
+/** What an officer needs to know before calling, and earlier results. */
+export interface ReadableCall extends Panggilan {
+  individu_id: string
+  hasil: (typeof CALL_RESULTS)[number] | null
+  cara: (typeof CALL_WAYS)[number] | null
+  /** When the result was recorded. */
+  waktu: Date | null
+  /** The client has withdrawn the consent. */
+  isDicabut: boolean
+}
+
+const COLUMNS = sql`b.perkara_id, p.individu_id, t.tiket, p.kode_desa, b.sebab, b.created_at, b.hasil, b.cara, b.waktu,
+  p.dicabut_pada is not null as "isDicabut"
+  from panggilan_balik b
+  join persetujuan p on p.perkara_id = b.perkara_id and p.kode_kabkota = b.kode_kabkota
+  join tiket t on t.perkara_id = b.perkara_id and t.kode_kabkota = b.kode_kabkota and t.sebagai = 'pembuat'`
+/** Clients who were not reached are called again. */
+const WAITS = sql`(b.hasil is null or b.hasil = 'tidak_terhubung')`
+
+/** Open call-backs for the Dinas Sosial, oldest first. Problem sesi.peran_salah for other officers. */
+export async function listPanggilan(act: Act): Promise<ReadableCall[]> {
+  requireCaller(act)
+  const { rows } = await sql<ReadableCall>`select ${COLUMNS}
+    where ${WAITS} order by b.created_at, b.perkara_id limit 200`.execute(act.tx)
+  return rows
+}
+
+/** Call-backs where the client contradicted the companion, newest first, for an officer to follow up. */
+export async function listContradicted(act: Act): Promise<ReadableCall[]> {
+  requireCaller(act)
+  const { rows } = await sql<ReadableCall>`select ${COLUMNS}
+    where b.hasil = 'tidak_sesuai' order by b.waktu desc, b.perkara_id limit 200`.execute(act.tx)
+  return rows
+}
+
+/** One call-back, open or finished. Problems: sesi.peran_salah, panggilan.tidak_ada. */
+export async function getPanggilan(act: Act, perkara_id: string): Promise<ReadableCall> {
+  requireCaller(act)
+  const { rows } = await sql<ReadableCall>`select ${COLUMNS} where b.perkara_id = ${perkara_id}`.execute(
+    act.tx,
+  )
+  if (!rows[0]) throw new Problem('panggilan.tidak_ada')
+  return rows[0]
+}
+
+/** The role that calls back. Other officers can't see that a case came through a companion. */
+export const PERAN_PANGGILAN = 'verifikator'
+
+function requireCaller({ actor }: Act): void {
+  if (actor.peran !== PERAN_PANGGILAN) throw new Problem('sesi.peran_salah')
+}
+
+export const CALL_RESULTS = ['sesuai', 'tidak_sesuai', 'tidak_terhubung'] as const
+export const CALL_WAYS = ['telepon', 'kunjungan'] as const
+
+/**
+ * Records the client's answer, or that the client was not reached; then another call is due. The case itself does not
+ * change: an officer follows up a contradiction. Problem panggilan.tidak_ada.
+ */
+export const recordPanggilan = defineOfficeAct('panggilan', 'recordPanggilan', {
+  correction: { final: 'tugas' },
+  oleh: [PERAN_PANGGILAN],
+  fields: { perkara_id: Uuid, cara: Type.Enum([...CALL_WAYS]), hasil: Type.Enum([...CALL_RESULTS]) },
+  async run(act, { perkara_id, cara, hasil }) {
+    const { individu_id: subject_id, kode_desa } = await getPanggilan(act, perkara_id)
+    const kode_kabkota = kode_desa.slice(0, 4)
+    requireDuty(act, kode_kabkota)
+    const { numAffectedRows } = await sql`
+      update panggilan_balik b set cara = ${cara}, hasil = ${hasil}, petugas_id = ${act.actor.petugas_id},
+        tugas = ${tugasFor(act, { kode_desa }, { syarat: '' })}, waktu = ${act.now}
+      where b.perkara_id = ${perkara_id} and b.kode_kabkota = ${kode_kabkota} and ${WAITS}`.execute(act.tx)
+    if (numAffectedRows !== 1n) throw new Problem('panggilan.tidak_ada')
+    const jenis = 'usulan.record_panggilan'
+    await recordAudit(act, { jenis, kode_kabkota, subject_id, perkara_id, isi: { cara, hasil } })
+  },
+})
+
+export const callBacksWork: Work = defineWork('panggilan', {
+  owners: [PERAN_PANGGILAN],
+  whenLate: ['kepala_opd'],
+  href: '/petugas/panggilan',
+  waiting: () => sql`select ${dueAfterSql('b.created_at', 14)} as due from panggilan_balik b where ${WAITS}`,
+})

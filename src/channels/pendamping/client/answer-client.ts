@@ -1,0 +1,29 @@
+import type { ActDeps } from '../../../platform/audit/act.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { getPerkara } from '../../../core/perkara/perkara-store.ts'
+import { completeUsulan } from '../../../intake/usulan/small-acts.ts'
+import { getClientCase } from './client-store.ts'
+import type { Pendamping } from '../pendamping.ts'
+import { runPendamping } from '../run-pendamping.ts'
+
+/**
+ * A companion answers for a client what an officer asked; the case goes on where it was. `id` was created with the form, so that
+ * sending it twice gives one answer. Problem perkara.tidak_ada when nothing is asked, or the consent doesn't include it.
+ */
+export function answerClient(
+  deps: ActDeps,
+  pendamping: Pendamping,
+  tiket: string,
+  { id, jawaban }: { id: string; jawaban: string },
+): Promise<void> {
+  return runPendamping(deps, pendamping, async (act) => {
+    const { diminta, perkara_id } = await getClientCase(act, tiket)
+    if (diminta === null) throw new Problem('perkara.tidak_ada')
+    const { perkara } = await getPerkara(act, [completeUsulan], perkara_id)
+    const ke = completeUsulan.follow?.(perkara) ?? ''
+    const [verdict] = await completeUsulan.call(act, {
+      perkara: [{ perkara_id, peristiwa_id: id, ke, ...{ jawaban } }],
+    })
+    if (verdict?.masalah) throw verdict.masalah
+  })
+}

@@ -1,0 +1,91 @@
+import { sql } from 'kysely'
+import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import { enterScope, SCOPE } from '../../../platform/db/scopes.ts'
+import { Problem } from '../../../platform/lib/problem.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { getRow } from '../../../core/perkara/perkara-store.ts'
+import type { Receipt } from '../../../core/perkara/citizen/tiket.ts'
+import { findRemedy } from '../../../oversight/keberatan/grant-keberatan.ts'
+import { programsToContest, submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
+import { submitSanggahan } from '../../../oversight/sanggahan/submit-sanggahan.ts'
+import type { ToldSanggahan } from '../../../oversight/sanggahan/typed-sanggahan.ts'
+import { getClientCase } from './client-store.ts'
+import type { Pendamping } from '../pendamping.ts'
+import { notePendampingDay, takeCorrectionPlace } from './persetujuan-store.ts'
+import { runPendamping, sessionOf } from '../run-pendamping.ts'
+import { caseOf } from '../start-case.ts'
+import { readProtection, type TypedProtection } from '../../../core/form/protection-question.ts'
+import { keepOffered } from '../../../benefits/program/offered.ts'
+
+/** An appeal is about the decision of its case, or about a programme. */
+export const DECISION = 'keputusan'
+
+/**
+ * A companion submits somebody's objection. It looks like the objector's own, and counts among the companion's requests of the
+ * day. Problems: sanggahan.terlalu_banyak, pendamping.belum_masuk, pendamping.sehari.
+ */
+export async function objectFor(
+  deps: ActDeps,
+  pendamping: Pendamping,
+  id: string,
+  told: ToldSanggahan,
+): Promise<Receipt> {
+  const { pendamping_id, petugas_id, kode_kabkota } = pendamping
+  // the same form sent twice is one case; with other words it is another
+  const perkara_id = caseOf(pendamping, uuidFrom(id, JSON.stringify(told)))
+  const peristiwa_id = uuidFrom(perkara_id, 'submitSanggahan')
+  await notePendampingDay(deps.db, sessionOf(pendamping), pendamping_id)
+  return runAct(deps, { ...sessionOf(pendamping), perkara: [perkara_id] }, async (act) => {
+    const [made] = await submitSanggahan.take(act, [
+      { ...told, perkara_id, peristiwa_id, ke: 'diajukan', kanal: 'web' },
+    ])
+    if (!made?.hasil) throw new Error('an objection without a receipt')
+    await enterScope(act, SCOPE.pendamping(pendamping_id))
+    await takeCorrectionPlace(act, {
+      perkara_id,
+      pendamping_id,
+      kode_desa: told.sasaran.kode_desa,
+      kode_kabkota,
+    })
+    // a companion who is also an officer takes no other part in it
+    const maker = { akar_id: perkara_id, petugas_id, kelas: 'pengisi', kode_kabkota }
+    if (petugas_id !== null) await insertRows(act.tx, 'pelaku', [maker], sql`do nothing`)
+    return { perkara_id, ...made.hasil }
+  })
+}
+
+/** The client's name, and what a companion who may complete their case can appeal for them. Problem perkara.tidak_ada. */
+export async function findContestable(act: Act, tiket: string): Promise<{ nama: string; choices: string[] }> {
+  const { mayComplete, perkara_id, nama } = await getClientCase(act, tiket)
+  if (!mayComplete) throw new Problem('perkara.tidak_ada')
+  const perkara = await getRow(act, perkara_id)
+  // every programme is offered: the list would tell the companion what the family gets
+  const programs = perkara.status.startsWith('ditetapkan') ? programsToContest(perkara.kode_kabkota) : []
+  return {
+    nama,
+    choices: (await findRemedy(act, perkara)) ? [DECISION] : await keepOffered(act, programs, (kode) => kode),
+  }
+}
+
+/** A companion appeals for a client, as the client would. Problems: perkara.tidak_ada, and those of `submitKeberatan`. */
+export async function contestFor(
+  deps: ActDeps,
+  pendamping: Pendamping,
+  tiket: string,
+  { id, tentang, isi, ...typed }: { id: string; tentang: string; isi: string } & TypedProtection,
+): Promise<void> {
+  const akar_id = await runPendamping(deps, pendamping, async (act) => {
+    if (!(await findContestable(act, tiket)).choices.includes(tentang))
+      throw new Problem('perkara.langkah_salah')
+    return (await getClientCase(act, tiket)).perkara_id
+  })
+  const peristiwa_id = caseOf(pendamping, uuidFrom(id, akar_id, tentang, isi))
+  const ids = { perkara_id: uuidFrom(peristiwa_id, 'keberatan'), peristiwa_id, akar_id }
+  const about = tentang === DECISION ? {} : { program: tentang }
+  await runAct(deps, { ...sessionOf(pendamping), desa: '', perkara: [akar_id] }, (act) =>
+    submitKeberatan.take(act, [
+      { ...ids, ...about, ...readProtection(typed), ke: 'diajukan', kanal: 'web', isi },
+    ]),
+  )
+}

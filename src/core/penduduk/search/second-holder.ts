@@ -1,0 +1,64 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { inRegency } from '../../../platform/db/citus.ts'
+import { enqueue } from '../../../platform/db/enqueue.ts'
+import { IS_PUBLIC_FORM } from '../../../platform/db/protection.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import type { NikClaim } from '../nik-store.ts'
+
+// An outside role does not see the claim of a protected person to her NIK, and must not learn that it is taken. So a
+// record that such a role gives that NIK is stored without a claim, and counts as the NIK's owner for outside roles.
+// The same holds for a public form, and in a village for those who have moved away from it (leavers.ts).
+
+/** Job for records that have the NIK of somebody whom their maker can't see. */
+export const SECOND_HOLDER_JOB = 'pemadanan.nik_dilindungi'
+
+/** Puts a new record before the verifiers beside that of the protected person who it may be, also without a NIK. */
+export async function pairWithHidden(
+  { tx }: Pick<Act, 'tx'>,
+  isi: { individu: string; dilindungi: string; kode_kabkota: string },
+): Promise<void> {
+  await enqueue(tx, { nama: SECOND_HOLDER_JOB, isi, key: uuidFrom(isi.individu, isi.dilindungi) })
+}
+
+/** The oldest record with each of these hashes that the session sees, other than those of `except`. */
+export async function findHolders(
+  { tx }: Pick<Act, 'tx'>,
+  hashes: readonly Buffer[],
+  except: readonly string[] = [],
+): Promise<NikClaim[]> {
+  const { rows } = await sql<NikClaim>`
+    select nik_bi, individu_id, kode_kabkota from individu
+    where nik_bi = any (${hashes}::bytea[]) and individu_id <> all (${except}::uuid[]) and ${inRegency(tx)}
+      and dalam_kolom('nik') and not (protection_level = 'tersegel' and ${IS_PUBLIC_FORM})
+    order by created_at desc, individu_id desc`.execute(tx)
+  return [...new Map(rows.map((row) => [row.nik_bi.toString('hex'), row])).values()]
+}
+
+/**
+ * For claims that met one which the session can't see: the first record with each NIK passes, and a job tells the
+ * officers. Returns the others, each with the record that came first.
+ */
+export async function admitSecondHolders(
+  act: Pick<Act, 'tx'>,
+  claims: readonly NikClaim[],
+): Promise<Map<string, string>> {
+  if (claims.length === 0) return new Map()
+  const ids = claims.map(({ individu_id }) => individu_id)
+  const earlier = await findHolders(
+    act,
+    claims.map(({ nik_bi }) => nik_bi),
+    ids,
+  )
+  const firstOf = new Map(
+    [...claims.toReversed(), ...earlier].map((one) => [one.nik_bi.toString('hex'), one.individu_id]),
+  )
+  const individu = ids.join()
+  await enqueue(act.tx, { nama: SECOND_HOLDER_JOB, isi: { individu }, key: uuidFrom(individu) })
+  return new Map(
+    claims.flatMap(({ nik_bi, individu_id }) => {
+      const first = firstOf.get(nik_bi.toString('hex')) ?? individu_id
+      return first === individu_id ? [] : [[individu_id, first]]
+    }),
+  )
+}

@@ -1,0 +1,77 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { formatText } from '../../../platform/lib/words/words.ts'
+import { KRITERIA_262 } from '../../../core/penduduk/keluarga/keluarga.ts'
+import {
+  insertTemuan,
+  type TemuanContent,
+  type TitikRumah,
+} from '../../../benefits/verifikasi/kunjungan/temuan-store.ts'
+import { isTitik, tellAnswer } from '../instrumen/check-answers.ts'
+import type { About } from '../find-about.ts'
+import type { Jawaban, Soal } from '../instrumen/instrumen.ts'
+import type { KirimanRow } from '../kiriman-store.ts'
+import { type Read, textOf } from '../read-kiriman.ts'
+
+/** Rows that say who applied held work, and what they changed in it. */
+export type Released = TemuanContent['rincian']
+
+/** These have rows of their own. Health is told only of the member who has it. */
+const APART = ['rekomendasi', 'setuju_titik', 'titik', 'kesehatan']
+
+/** Keeps what a visit found for who decides, after the inbox's copy is gone. `lampiran`: why held work is attached. */
+export async function recordTemuan(
+  act: Act,
+  { terima_id, petugas_id, waktu }: KirimanRow,
+  { kiriman, blocks }: Read,
+  { about, lampiran, released = [] }: { about: About; lampiran: string | null; released?: Released },
+): Promise<void> {
+  const { sasaran, jawaban, anggota, foto } = kiriman
+  const questions = (isMember: boolean) =>
+    blocks.filter(({ tiap_anggota = false }) => tiap_anggota === isMember).flatMap(({ soal }) => soal)
+  // the criteria of work that was taken stand in the register, or are compared blindly
+  const hidden: readonly string[] = lampiran === null ? [...APART, ...KRITERIA_262, 'setuju'] : APART
+  const shown = questions(false).filter(({ nama }) => !hidden.includes(nama))
+  const members = anggota.flatMap((one) => {
+    const individu_id = textOf(one, 'individu_id')
+    return individu_id === undefined ? [] : [[individu_id, tellAll(questions(true), one)] as const]
+  })
+  const isi = {
+    judul: formatText('id', `kantor.tujuan_kiriman.${sasaran.tujuan}`),
+    rekomendasi: textOf(jawaban, 'rekomendasi') ?? null,
+    titik: about.isSpecial ? null : titikOf(jawaban),
+    rincian: [
+      ...released,
+      ...tellAll(
+        shown.toSorted((a, b) => Number(b.jenis === 'teks') - Number(a.jenis === 'teks')),
+        jawaban,
+      ),
+    ],
+    anggota: Object.fromEntries(members),
+    foto: foto.length,
+    lampiran,
+  }
+  const arrived = waktu.toISOString().slice(0, 10)
+  await insertTemuan(act, {
+    terima_id,
+    keluarga_id: about.isSpecial ? null : about.keluarga_id,
+    perkara: about.cases.map((one) => one.perkara_id),
+    petugas_id,
+    // attached work from a phone whose clock was ahead must not stay the newest for a year
+    tanggal: lampiran !== null && kiriman.tanggal > arrived ? arrived : kiriman.tanggal,
+    kode_desa: about.kode_desa,
+    isi,
+  })
+}
+
+export function titikOf({ titik, setuju_titik }: Jawaban): TitikRumah | null {
+  if (!isTitik(titik)) return null
+  const { lintang, bujur, akurasi_m } = titik
+  return { lintang, bujur, ...(akurasi_m !== undefined && { akurasi_m }), isTepat: setuju_titik === true }
+}
+
+function tellAll(questions: readonly Soal[], jawaban: Jawaban): [string, string][] {
+  return questions.flatMap((soal): [string, string][] => {
+    const nilai = jawaban[soal.nama]
+    return nilai === undefined ? [] : [[soal.teks, tellAnswer(soal, nilai)]]
+  })
+}

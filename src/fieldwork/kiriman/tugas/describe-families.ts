@@ -1,0 +1,167 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { findSilenced } from '../../../core/kabar/silence.ts'
+import { fromIso, yearsBetween } from '../../../platform/lib/date.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { type IndividuVersi, shownName } from '../../../core/penduduk/individu.ts'
+import { mayBeMother } from '../../../core/penduduk/kehamilan.ts'
+import { tellHubungan } from '../../../core/penduduk/keluarga/keluarga.ts'
+import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
+import { formatTanggal } from '../../../core/periode/calendar.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
+import { findQuestions } from '../../../records/individu/find-questions.ts'
+import { findMissing } from '../../../records/individu/tell-facts.ts'
+import { compareAddress } from '../../../benefits/verifikasi/kunjungan/address-order.ts'
+import { findTitikBulk } from '../../../benefits/verifikasi/kunjungan/temuan-store.ts'
+import { findTries } from '../../../benefits/verifikasi/kunjungan/visit-people.ts'
+import { blocksFor, findFaults } from '../instrumen/check-answers.ts'
+import type { Family } from './find-families.ts'
+import { answersOf, findHomes, findMembers } from '../find-known.ts'
+import { INSTRUMEN, type Jawaban, type Titik } from '../instrumen/instrumen.ts'
+import type { Tugas } from '../protocol.ts'
+import { hasTujuan } from '../roles.ts'
+
+export type NewTugas = Omit<Tugas, 'cap'>
+
+/**
+ * Families as tasks, in the order of a route. No NIK is in them. A second interview is blind: it gets only the drawn
+ * people and their address. Writes no audit entry.
+ */
+export async function describeFamilies(
+  act: Act,
+  wilayah: WilayahList,
+  families: readonly Family[],
+): Promise<NewTugas[]> {
+  const known = await readKnown(act, families)
+  const tasks = families.flatMap(
+    (family) => describeFamily(family, known, wilayah.nama(family.kode_desa)) ?? [],
+  )
+  const silent = await findSilenced(
+    act,
+    tasks.flatMap(({ telepon }) => telepon ?? []),
+  )
+  return tasks
+    .map((one) => (silent.has(one.telepon ?? '') ? { ...one, telepon: null } : one))
+    .toSorted(
+      (a, b) =>
+        a.sasaran.kode_wilayah.localeCompare(b.sasaran.kode_wilayah) || compareAddress(a.alamat, b.alamat),
+    )
+}
+
+type Known = Awaited<ReturnType<typeof readKnown>>
+
+async function readKnown(act: Act, families: readonly Family[]) {
+  const isVisit = hasTujuan(act, 'kunjungan')
+  const seen = isVisit ? families : []
+  const keluargaIds = seen.flatMap(({ keluarga_id }) => keluarga_id ?? [])
+  const members = await findMembers(act, keluargaIds)
+  const people = [...members, ...families.flatMap(({ cases }) => cases)].map((one) => one.individu_id)
+  const questions = new Map<string, readonly { text: string }[]>()
+  const given = seen.filter(({ kunjungan_id }) => kunjungan_id !== undefined)
+  for (const [kode_kabkota, own] of Map.groupBy(given, ({ kode_desa }) => kode_desa.slice(0, 4))) {
+    const ids = own.map(({ tugas_id }) => tugas_id)
+    for (const [id, list] of await findQuestions(act, ids, kode_kabkota)) questions.set(id, list)
+  }
+  return {
+    isVisit,
+    hari: dateOf(act.now),
+    members: Map.groupBy(members, (one) => one.keluarga_id),
+    facts: await findFaktaBulk(act, [...new Set(people)]),
+    homes: await findHomes(act, keluargaIds),
+    places: await findTitikBulk(act, keluargaIds),
+    tries: await findTries(
+      act,
+      seen.flatMap(({ cases }) => cases),
+    ),
+    questions,
+  }
+}
+
+function describeFamily(family: Family, known: Known, wilayah: string): NewTugas | null {
+  const { tugas_id, keluarga_id, kunjungan_id, kode_desa, cases } = family
+  const { isVisit, facts, hari } = known
+  const members = (known.members.get(tugas_id) ?? []).filter(
+    (one) => !family.absent?.includes(one.individu_id),
+  )
+  const people = [...new Set([...members, ...cases].map((one) => one.individu_id))].flatMap(
+    (id) => facts.get(id) ?? [],
+  )
+  const [head] = people
+  if (!head) return null
+  const proposed = people.filter(({ individu_id }) => cases.some((one) => one.individu_id === individu_id))
+  const reached = [...proposed, ...people]
+  const place = known.places.get(tugas_id)
+  return {
+    tugas_id,
+    sasaran: {
+      tujuan: isVisit ? 'kunjungan' : 'wawancara',
+      kode_wilayah: kode_desa,
+      ...(keluarga_id !== null && { keluarga_id }),
+      perkara: cases.map(({ perkara_id, urutan }) => ({ perkara_id, urutan })),
+      ...(kunjungan_id !== undefined && { kunjungan_id }),
+    },
+    judul: shownName(head),
+    wilayah,
+    alamat: reached.find((one) => one.alamat)?.alamat ?? null,
+    telepon: reached.find((one) => one.telepon)?.telepon ?? null,
+    pesan: isVisit ? [...tellVisitor(family, known, proposed), ...remindOfHealth(people)] : [],
+    titik: place ? positionOf(place) : null,
+    awal: keepSound(known.homes.get(tugas_id)?.jawaban ?? {}),
+    anggota: people.map((fakta) => {
+      const { individu_id, tanggal_lahir } = fakta
+      const hubungan = members.find((one) => one.individu_id === individu_id)?.hubungan_keluarga ?? null
+      const age = tanggal_lahir && `${yearsBetween(fromIso(tanggal_lahir), fromIso(hari))} tahun`
+      const keterangan = [tellHubungan(hubungan), age].filter(Boolean).join(', ')
+      const awal = isVisit ? answersOf(fakta, hari) : {}
+      const lewati = isVisit && !mayBeMother(fakta, hari) ? ['hamil_bulan'] : []
+      return { individu_id, nama: shownName(fakta), keterangan, awal, lewati }
+    }),
+    desa: [],
+  }
+}
+
+/** It names neither who nor what: a list lies on a phone, or on paper. */
+function remindOfHealth(people: readonly IndividuVersi[]): string[] {
+  const isRecorded = people.some(({ disabilitas, sakit_menahun }) => disabilitas?.length || sakit_menahun)
+  return isRecorded ? [say('rute.kesehatan')] : []
+}
+
+function positionOf({ lintang, bujur, akurasi_m }: Titik): Titik {
+  return { lintang, bujur, ...(akurasi_m !== undefined && { akurasi_m }) }
+}
+
+function tellVisitor(
+  { tugas_id, cases }: Family,
+  known: Known,
+  proposed: readonly IndividuVersi[],
+): string[] {
+  const tries = cases.flatMap(({ perkara_id }) => known.tries.get(perkara_id) ?? [])
+  const missed = new Set(
+    tries.map(({ tanggal, cara }) => `${formatTanggal(tanggal)} (${say(`cara.${cara}`)})`),
+  )
+  const askedOf = (fakta: IndividuVersi) =>
+    findMissing(fakta)
+      .map((name) => say(name))
+      .join(', ')
+  const missing = [...Map.groupBy(proposed, askedOf)].flatMap(([isian, people]) => {
+    const whose = proposed.length > 1 ? ` (${people.map((one) => shownName(one)).join(', ')})` : ''
+    return isian === '' ? [] : [say('rute.tanyakan', { isian }) + whose]
+  })
+  return [
+    ...(missed.size > 0 ? [say('rute.belum_ditemui', { kapan: [...missed].join(', ') })] : []),
+    ...missing,
+    ...(known.questions.get(tugas_id) ?? []).map(({ text }) => text),
+  ]
+}
+
+const VISIT = blocksFor(INSTRUMEN, 'kunjungan')
+
+/** An imported value that is no option of its question can't be confirmed, so it is asked anew. A contradiction stays, to be asked back. */
+function keepSound(jawaban: Jawaban): Jawaban {
+  const faults = findFaults(VISIT, { jawaban: { ...jawaban, hasil: 'ditemui', setuju: true }, anggota: [] })
+  return Object.fromEntries(
+    Object.entries(jawaban).filter(
+      ([nama]) => !faults.some(({ tempat, lawan }) => tempat === nama && !lawan),
+    ),
+  )
+}

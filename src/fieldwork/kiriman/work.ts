@@ -1,0 +1,53 @@
+import { sql } from 'kysely'
+import { findPhones, SILENT_DAYS, INBOX } from './look-kiriman.ts'
+import { listConfirmable } from '../../records/individu/events/waiting-kematian.ts'
+import { type Work, defineWork, dueAfter } from '../../core/work/work.ts'
+import { SETTLERS, SENDERS } from './roles.ts'
+import { supervisedSql } from './settle-kiriman.ts'
+import { findWaitingFindings } from './findings/look-findings.ts'
+
+/** Without the deaths that already wait as reported ones. */
+export const findingsWork: Work = defineWork('temuan', {
+  owners: ['verifikator'],
+  whenLate: ['kepala_opd'],
+  href: INBOX,
+  async waiting(act, reader) {
+    const findings = await findWaitingFindings(act)
+    const deaths = findings.some(({ jenis }) => jenis === 'meninggal')
+      ? await listConfirmable(act, reader)
+      : []
+    return findings
+      .filter(
+        ({ jenis, individu_id }) =>
+          jenis !== 'meninggal' || !deaths.some((one) => one.individu_id === individu_id),
+      )
+      .map(({ tenggat }) => ({ due: tenggat }))
+  },
+})
+
+export const heldWork: Work = defineWork('kiriman', {
+  owners: SETTLERS,
+  whenLate: ['kepala_opd'],
+  href: INBOX,
+  waiting: (act) =>
+    sql`select k.tenggat as due from kiriman k where k.tenggat is not null and ${supervisedSql(act)}`,
+})
+
+export const phonesWork: Work = defineWork('ponsel', {
+  owners: SETTLERS,
+  whenLate: ['kepala_opd'],
+  href: INBOX,
+  waiting: async (act) =>
+    (await findPhones(act))
+      .filter(({ isSilent }) => isSilent)
+      .map(({ days }) => ({ due: dueAfter(act.now, SILENT_DAYS + 3 - days) })),
+})
+
+export const returnedWork: Work = defineWork('dikembalikan', {
+  owners: SENDERS,
+  whenLate: [],
+  href: INBOX,
+  undated: 'It is news for a week. The visit keeps the deadline of its case.',
+  waiting: ({ actor }) => sql`select null::timestamptz as due from kiriman k
+    where k.petugas_id = ${actor.petugas_id} and k.status = 'dikembalikan' and k.selesai_pada > jam() - interval '7 days'`,
+})

@@ -1,0 +1,304 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { textOf } from '../../../../../test/support/berkas-doors.ts'
+import { createDesk } from '../../../../../test/support/berkas.ts'
+import {
+  CILEUNYI_WETAN,
+  csvOf,
+  inventFamilies,
+  type Member,
+  tableOf,
+  xlsxOf,
+} from '../../../../../test/support/invented-lists.ts'
+import { runAct } from '../../../../platform/audit/act.ts'
+import { findAccount } from '../../account/account-store.ts'
+import { getImpor } from '../../store/impor-store.ts'
+
+const desk = await createDesk()
+after(() => desk.close())
+
+const HEAD = ['No', 'Nama', 'NIK', 'No KK']
+const VILLAGE = { kode_desa: CILEUNYI_WETAN }
+const OPERATOR = { wilayah: CILEUNYI_WETAN }
+const rowsOf = (people: readonly Member[]): string[][] =>
+  people.map((one, n) => [`${n + 1}`, one.nama_lengkap, one.nik, one.no_kk])
+
+async function storedOf(people: readonly Member[]) {
+  const all = await desk.stored()
+  return people.map((one) => all.find(({ nik }) => nik === one.nik))
+}
+
+/** A list with one family under each title. `heads` gives the stored head of each. */
+function listUnder(titles: readonly string[][], above: string[][] = []) {
+  const families = inventFamilies(titles.length)
+  const rows = titles.flatMap((title, n) => [title, ...rowsOf(families[n] ?? [])])
+  return {
+    file: csvOf([...above, HEAD, ...rows]),
+    heads: () => storedOf(families.flatMap((one) => one.slice(0, 1))),
+  }
+}
+
+test('people under a title that takes them out are not proposed, by page or by command', async () => {
+  const titles = [
+    ['II. WAFAT'],
+    ['B', 'Pindah domisili'],
+    ['', 'Yang dicoret'],
+    ['Tidak layak', '3 orang'],
+    ['Keterangan: sudah meninggal'],
+    ['2', '', 'Data kematian'],
+  ]
+  for (const [n, title] of titles.entries()) {
+    const { file, heads } = listUnder([[], title, ['RT 02'], ['C. Usulan tambahan']])
+    const { text } = await (n % 2 ? desk.send : desk.sendPage)('usulan', file, OPERATOR)
+    assert.deepEqual((await heads()).map(Boolean), [true, false, false, true], `${title}: ${text}`)
+    assert.match(text, /6 orang di bawah baris 6: Menunggu/)
+  }
+})
+
+const htmlOf = (people: readonly Member[]): string =>
+  `<table>${[HEAD, ...rowsOf(people)].map((row) => `<tr><td>${row.join('<td>')}`).join('')}</table>`
+
+test('a title between the tables of a web page takes its people out too', async () => {
+  for (const send of [desk.send, desk.sendPage]) {
+    const [living = [], dead = []] = inventFamilies(2)
+    const page = `<h2>Usulan</h2>${htmlOf(living)}<h3>Data kematian</h3>${htmlOf(dead)}`
+    await send('usulan', { name: 'daftar.xls', bytes: page }, OPERATOR)
+    assert.deepEqual(
+      [(await storedOf(living)).every(Boolean), (await storedOf(dead)).some(Boolean)],
+      [true, false],
+    )
+  }
+})
+
+test('a first title above the head is about its own people only', async () => {
+  for (const send of [desk.send, desk.sendPage]) {
+    const { file, heads } = listUnder([[], ['B. Usulan baru']], [['A. Meninggal']])
+    await send('usulan', file, { ...OPERATOR, jawaban: send === desk.send ? {} : { daftar: 'usulan' } })
+    assert.deepEqual((await heads()).map(Boolean), [false, true])
+  }
+})
+
+test('a title of unknown meaning is asked, and is not kept after the check', async () => {
+  const { file, heads } = listUnder([['Janda (suami meninggal)'], ['', 'Kata Pak Dulhamid punya mobil']])
+  assert.deepEqual((await desk.sendPage('usulan', file, OPERATOR)).open, ['bagian.6'])
+  const { impor_id } = await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { 'bagian.6': 'lewati' } })
+  assert.deepEqual((await heads()).map(Boolean), [true, false])
+  const kept = await runAct(desk.deps, await desk.officer('admin_kabkota'), async (act) =>
+    findAccount(act, await getImpor(act, impor_id)),
+  )
+  assert.equal(kept?.rows.bagian_lain, 3)
+  assert.doesNotMatch(JSON.stringify(kept), /Dulhamid/)
+})
+
+test('a programme holds for a file, a section or a sheet, and only once it is confirmed', async () => {
+  const { file, heads } = listUnder(
+    [[], ['Program Sembako'], ['Calon pengganti'], ['Graduasi']],
+    [['KPM Program Keluarga Harapan']],
+  )
+  const aid = async () => (await heads()).map((one) => one?.bantuan.join())
+  assert.match((await desk.send('register', file, { jawaban: VILLAGE })).text, /judulnya menyebut PKH/)
+  assert.deepEqual(await aid(), ['', '', '', undefined])
+  await desk.send('register', file, { jawaban: { ...VILLAGE, daftar: 'pkh', 'bagian.7': 'bpnt' } })
+  assert.deepEqual(await aid(), ['PKH', 'BPNT', '', undefined])
+  const [one = [], two = []] = inventFamilies()
+  const book = await xlsxOf({ Warga: [HEAD, ...rowsOf(one)], 'BLT DD': [HEAD, ...rowsOf(two)] })
+  const { asked } = await desk.sendPage('register', book, {
+    jawaban: { ...VILLAGE, 'bagian.0.1': 'blt_desa' },
+  })
+  assert.deepEqual(asked, ['bagian.0.1'])
+  assert.deepEqual(
+    (await storedOf([...one, ...two])).map((own) => own?.bantuan.length),
+    [0, 0, 0, 1, 1, 1],
+  )
+})
+
+test('a list of the dead makes nobody a resident, and a row’s own remark stands above its title', async () => {
+  const people = inventFamilies(1).flat()
+  const file = csvOf([
+    ['Laporan kematian'],
+    [...HEAD, 'Ket'],
+    ...rowsOf(people).map((row, n) => [...row, n === 1 ? 'pindah ke Garut' : '']),
+  ])
+  await desk.send('register', file, { jawaban: VILLAGE })
+  const { answer } = await desk.sendApi('register', file, {
+    jawaban: { ...VILLAGE, daftar: 'meninggal', kolom_benar: 'ya' },
+  })
+  assert.deepEqual((await storedOf(people)).filter(Boolean), [])
+  const { body } = await desk.doors.request(
+    await desk.officer('admin_kabkota'),
+    `/impor/${answer.impor_id}/hasil.csv`,
+  )
+  assert.deepEqual(body.match(/\w+(?="?\r?$)/gm)?.slice(1), ['meninggal', 'pindah', 'meninggal'])
+})
+
+test('a title gives its village; one that is not found takes nobody into the village above', async () => {
+  for (const [titles, right] of [
+    [
+      ['1. DESA CIPAGALO', 'Dusun 2', 'Ds. Cileunyi Wetan Kec. Cileunyi', 'Desa Entahlah'],
+      'Cipagalo,Cipagalo,Cileunyi Wetan,',
+    ],
+    [['CIPAGALO', 'II. Cileunyi Wetan'], 'Cipagalo,Cileunyi Wetan'],
+    [['Desa : Cipagalo', 'Dihapus', 'Desa : Cileunyi Wetan'], 'Cipagalo,,Cileunyi Wetan'],
+  ] as const) {
+    const { file, heads } = listUnder(titles.map((title) => [title]))
+    const { text } = await desk.sendPage('register', file)
+    assert.equal(
+      (await heads()).map((one) => one && desk.deps.wilayah.nama(one.kode_desa)).join(),
+      right,
+      text,
+    )
+  }
+})
+
+const FORMS: Record<string, (people: Member[]) => string[][]> = {
+  'three strips': (people) => [
+    ['Daftar warga'],
+    [...HEAD, ...HEAD, ...HEAD],
+    ...[0, 3].map((n) =>
+      rowsOf(people)
+        .slice(n, n + 3)
+        .flat(),
+    ),
+  ],
+  'NIK before the name': (people) => [
+    ['NIK - Nama', 'No KK'],
+    ...people.map((one) => [`${one.nik} - ${one.nama_lengkap}`, one.no_kk]),
+  ],
+  'NIK in brackets': (people) => [
+    ['Nama', 'No KK'],
+    ...people.map((one) => [`${one.nama_lengkap} (NIK: ${one.nik})`, one.no_kk]),
+  ],
+  'three in a cell': (people) => [
+    ['No', 'Nama/KK/NIK'],
+    ...people.map((one, n) => [`${n + 1}`, `${one.nama_lengkap}\n${one.no_kk}\n${one.nik}`]),
+  ],
+  'two numbers in a cell': (people) => [
+    ['Nama', 'NIK / No. KK'],
+    ...people.map((one) => [one.nama_lengkap, `${one.nik} / ${one.no_kk}`]),
+  ],
+  'a card without a label': (people) => [
+    HEAD.slice(0, 3),
+    ...rowsOf(people).flatMap((row, n) => [n % 3 ? [] : [row[3] ?? '', row[1] ?? ''], row.slice(0, 3)]),
+  ],
+  'a card in a sentence': (people) => [
+    HEAD.slice(0, 3),
+    ...rowsOf(people).flatMap((row, n) => [n % 3 ? [] : [`Keluarga ${row[1]} (${row[3]})`], row.slice(0, 3)]),
+  ],
+}
+
+for (const [name, write] of Object.entries(FORMS))
+  test(`${name}: everybody has their name, NIK and card`, async () => {
+    const people = inventFamilies().flat()
+    const { text } = await desk.sendPage('register', csvOf(write(people)), { jawaban: VILLAGE })
+    assert.deepEqual(
+      (await storedOf(people)).map((one) => [one?.nama_lengkap, one?.no_kk]),
+      people.map((one) => [one.nama_lengkap, one.no_kk]),
+      text,
+    )
+  })
+
+test('names alone are no titles, and a parent’s NIK in a shared cell is not the child’s', async () => {
+  const names = ['A. Rahman', 'Susulawati', 'Wafat Hidayat']
+  await desk.send('usulan', csvOf([['nama_lengkap', 'alamat'], ...names.map((nama) => [nama, ''])]), OPERATOR)
+  await desk.send(
+    'usulan',
+    csvOf([
+      ['Nama Anak', 'Nama Ayah / NIK', 'Alamat'],
+      ['Zaki', 'Karta / 3204050101600001', 'Gang 1'],
+    ]),
+    { ...OPERATOR, jawaban: { 'kolom.0': 'nama_lengkap' } },
+  )
+  const withoutNik = (await desk.stored()).filter(({ nik }) => nik === null)
+  assert.deepEqual(
+    withoutNik.map((one) => one.nama_lengkap),
+    [...names, 'Zaki'],
+  )
+})
+
+test('a second column of NIKs that is no strip holds the file', async () => {
+  const [one = [], two = []] = rowsOf(inventFamilies(1).flat())
+  const { open, text } = await desk.sendPage(
+    'usulan',
+    csvOf([
+      [...HEAD, 'Nama', 'NIK'],
+      [...one, ...two.slice(1, 3)],
+    ]),
+    OPERATOR,
+  )
+  assert.ok(open.includes('nik_lain'), text)
+})
+
+test('labels that stand once under the head give each family its card and address', async () => {
+  const families = inventFamilies()
+  const rows = families.flatMap((family, n) => [
+    [family[0]?.no_kk ?? '', '', 'Ujang', '', `GANG ${n} RT/RW : 002/001 DUSUN : -`],
+    ...rowsOf(family).map((row) => row.slice(0, 3)),
+  ])
+  const labels = ['No. KK :', '', 'Nama Kepala Keluarga :', 'Tgl Cetak :', 'Alamat :']
+  await desk.sendPage('register', csvOf([[...HEAD.slice(0, 3), 'JK', 'Agama'], labels, ...rows]), {
+    jawaban: VILLAGE,
+  })
+  assert.deepEqual(
+    (await storedOf(families.flat())).map((one) => [one?.no_kk, one?.alamat]),
+    families.flatMap((family, n) => family.map((one) => [one.no_kk, `GANG ${n} RT 002 RW 001`])),
+  )
+})
+
+test('a filler joins no families, and any card with many heads is asked about', async () => {
+  for (const [no_kk, asked] of [
+    ['3204059999999999', []],
+    ['1234567890123456', []],
+    ['3204050101010001', ['pengisi.2']],
+  ] as const) {
+    const people = inventFamilies(3)
+      .flat()
+      .map((one) => ({ ...one, no_kk, nama_ibu_kandung: '' }))
+    const sent = await desk.sendPage('register', csvOf(tableOf(people)), {
+      jawaban: Object.fromEntries(asked.map((one) => [one, 'ya'])),
+    })
+    assert.deepEqual(sent.asked, asked)
+    assert.deepEqual(
+      (await storedOf(people)).map((one) => [one?.no_kk, one?.keluarga.length]),
+      people.map(() => [null, 3]),
+    )
+  }
+})
+
+test('a NIK turns only its own date', async () => {
+  const people = inventFamilies().flat()
+  const dates = ['02/21/1978', '05/07/1983', '03/11/2004', '02/21/1978', '06/08/1983', '25/12/2004']
+  const { text } = await desk.sendPage(
+    'register',
+    csvOf([[...HEAD, 'Tgl Lahir'], ...rowsOf(people).map((row, n) => [...row, dates[n] ?? ''])]),
+    { jawaban: VILLAGE },
+  )
+  assert.deepEqual(
+    (await storedOf(people)).map((one) => one?.tanggal_lahir),
+    ['1978-02-21', '1983-05-07', '2004-11-03', '1978-02-21', '1983-06-08', null],
+  )
+  assert.match(text, /25\/12\/2004/)
+})
+
+test('a village’s list of recipients waits for the administrator, who goes on without the file being sent again', async () => {
+  const { file, heads } = listUnder([[]], [['Daftar penerima PKH']])
+  const sent = await desk.sendPage('usulan', file, { ...OPERATOR, jawaban: { daftar: 'penerima' } })
+  assert.deepEqual([sent.asked, sent.tahap, await heads()], [['daftar'], 'disusun', [undefined]])
+  assert.match(sent.text, /menunggu admin/)
+  const [admin, at] = [await desk.officer('admin_kabkota'), `/petugas/impor/${sent.impor_id}`]
+  const post = (url: string, payload = 'a=1', who = admin) =>
+    desk.doors.request(who, url, { type: 'application/x-www-form-urlencoded', payload })
+  assert.match(textOf((await desk.doors.request(admin, at)).body), /Lanjutkan berkas ini/)
+  const next = String((await post(`${at}/teruskan`)).headers.location)
+  assert.equal((await post(next)).statusCode, 422, 'the programme is still to be said')
+  await desk.doors.finish(admin, String((await post(next, 'daftar=pkh')).headers.location).slice(-36))
+  assert.deepEqual(
+    (await heads()).map((one) => [one?.kode_desa, one?.bantuan, one?.usulan]),
+    [[CILEUNYI_WETAN, ['PKH'], []]],
+  )
+  const own = await desk.sendPage('usulan', listUnder([[]], [['Daftar penerima PKH']]).file, OPERATOR)
+  assert.equal(
+    (await post(`/petugas/impor/${own.impor_id}/teruskan`)).statusCode,
+    404,
+    'only its sender passes a file on',
+  )
+})

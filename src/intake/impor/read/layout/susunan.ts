@@ -1,0 +1,65 @@
+import type { CodeList } from '../../../../platform/lib/formats/table/named-layout.ts'
+import type { TableAnswers } from '../../../../platform/lib/formats/table/table-question.ts'
+import type { Tujuan } from '../../check/check-types.ts'
+import type { Kolom } from './column-names.ts'
+import type { WordMap } from '../values/words.ts'
+
+/** How a file is to be read: what its columns are, and what it writes in its own way. */
+export interface Susunan {
+  /** The record with the names of the columns, in the first sheet that is read. */
+  baris_judul: number
+  /** What each column of the file is for us; '' for one that is ignored. Only those of `JOINED` may stand twice. */
+  kolom: readonly (Kolom | '')[]
+  /** The code lists of its layout, by the number of the column. A list holds while the column is read as `kolom`. */
+  kode?: Readonly<Record<number, { kolom: Kolom; daftar: CodeList }>>
+  /** Dates are written month first. */
+  bulan_dulu: boolean
+  /** Dates may have the name of the month. */
+  nama_bulan: boolean
+  /** The year in which the file came. Without it a date needs separators and a year of four digits. */
+  tahun?: number
+  /** The village of the rows that name none; else ''. */
+  kode_desa: string
+  /** The sheets that are read, counted from 0. Without it the file is read plainly: see `layOutPlainly`. */
+  lembar?: readonly number[]
+  /** Hidden rows are read too. */
+  tersembunyi?: boolean
+  /** Struck rows are left out, and remarks hold a row back. A file that was checked without this keeps its rows. */
+  dijaga?: boolean
+  /** The door that took it. A file that was checked without this has no sections and no strips, and keeps its rows. */
+  pintu?: Tujuan
+  /** The kind that its sender has named, if that leaves a question or belongs to another door. */
+  jenis?: string
+  /** Every list of the file is named as an archive or the like, and the sender has chosen none. */
+  hanya_arsip?: boolean
+  /** A row without a card number belongs to the card above it, unless it is a head's. */
+  kk_turun?: boolean
+  /** Each family has its card number and address above its rows. */
+  blok?: boolean
+  /** What the officer said that unknown words mean. */
+  kata?: WordMap
+  /** The same for names of villages: their codes, by `placeKey`. */
+  desa?: Readonly<Record<string, string>>
+  /** What the sender has answered about this file. */
+  jawaban?: TableAnswers
+  /** The parameters that an officer of the region has answered for an earlier file with this head. */
+  dipastikan?: readonly string[]
+  /** The questions about unread columns that a program has not answered. */
+  terlewat?: readonly string[]
+  /** The check found nobody to store without names, so a program is asked for their column too. */
+  tanpa_nama?: boolean
+  /** False: the file waits for its open questions only, and a program need not confirm its columns. */
+  ragu?: boolean
+  /** The officer has seen only the beginning of a long file, and is asked about what the check finds further down. */
+  tanya?: boolean
+}
+
+/** Does a column say where each person lives? */
+export function hasPlace(kolom: Susunan['kolom']): boolean {
+  return kolom.includes('kode_desa') || kolom.includes('nama_desa')
+}
+
+/** The region itself if it is a village, else ''. */
+export function villageOf(kode_wilayah: string): string {
+  return kode_wilayah.length === 10 ? kode_wilayah : ''
+}

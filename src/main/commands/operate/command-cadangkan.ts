@@ -1,0 +1,80 @@
+import { formatAngka } from '../../../platform/lib/words/format.ts'
+import { createRecoveryKey } from '../../../platform/cadangan/recovery-key.ts'
+import { hasRecipient, runCadangan, writeRecipient } from '../../../platform/cadangan/run-cadangan.ts'
+import { tryCadangan } from '../../../platform/cadangan/try-cadangan.ts'
+import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
+import { prepareEmpty } from '../../../platform/db/prepare-database.ts'
+import { hasKeyFiles } from '../../../platform/keys/key-file.ts'
+import type { CommandInput } from '../command.ts'
+import { type Config, keyDir, planCadangan } from '../../settings/config.ts'
+import { withTrialServer } from '../../assembly/backup-jobs.ts'
+import { openServer } from '../../assembly/setara.ts'
+import { openTerminal, type Terminal } from '../../adapters/terminal.ts'
+
+/** Makes a backup now. It changes no table, so it is also the first step of an upgrade. */
+export async function run({ config, switches }: CommandInput): Promise<void> {
+  if (!hasKeyFiles(keyDir(config)) && !hasRecipient(config.data))
+    throw new LaunchProblem(
+      `Di ${config.data} belum ada register yang bisa dicadangkan.`,
+      'Periksa SETARA_DATA, atau mulai dengan: npm run setara -- pasang',
+    )
+  if (switches.has('kunci-baru') || !hasRecipient(config.data)) await handOutRecoveryKey(config)
+  const server = await openServer(config)
+  try {
+    const urls = await prepareEmpty({ ...server, keyDir: keyDir(config) })
+    console.log('Mencadangkan; situs boleh tetap melayani ...')
+    const deleted: string[] = []
+    const plan = planCadangan(config, urls.setara_migrasi)
+    const made = await runCadangan({ ...plan, onDeleted: (path) => deleted.push(path) })
+    const size = `${formatAngka('id', Math.ceil(made.ukuran / 1e6))} MB`
+    console.log(
+      `Selesai, dan sudah dibaca ulang sampai akhir (${size}):\n  ${made.data.path}\n  ${made.kunci.path}`,
+    )
+    console.log(
+      deleted.length === 0
+        ? 'Tidak ada cadangan lama yang dihapus.'
+        : ['Dihapus, karena sudah lebih dari seminggu dan ada yang lebih baru:', ...deleted].join('\n  '),
+    )
+    if (made.satu_disk)
+      console.log(
+        'Cadangan ini masih di disk yang sama dengan registernya. Salin kedua berkas ke dua tempat lain yang berbeda.',
+      )
+    if (!switches.has('coba')) return
+    console.log('Menguji pemulihannya ...')
+    await withTrialServer(config, (trial) => tryCadangan(made, urls.setara_migrasi, trial))
+    console.log('Cadangan ini bisa dipulihkan.')
+  } finally {
+    await server.close()
+  }
+}
+
+async function handOutRecoveryKey(config: Config): Promise<void> {
+  const terminal = openTerminal()
+  try {
+    await showRecoveryKey(config.data, terminal)
+  } finally {
+    terminal.close()
+  }
+}
+
+/** Shows a new recovery key once, and goes on when somebody has written it down. */
+export async function showRecoveryKey(home: string, { ask }: Terminal): Promise<void> {
+  const { rahasia, publik } = createRecoveryKey()
+  const [, name = '', letters = ''] = /^(.*-1)(.*)$/.exec(rahasia) ?? []
+  const groups = letters.match(/.{1,6}/g) ?? []
+  console.log(
+    [
+      'KUNCI PEMULIHAN. Hanya kunci ini yang membuka cadangan. Mesin ini tidak menyimpannya.',
+      '',
+      `  ${name} ${groups.join(' ')}`,
+      '',
+      'Tulis atau cetak dua lembar. Simpan di dua tempat terkunci, jangan di komputer ini.',
+      'Tanpa kunci ini tidak ada yang bisa membaca cadangan, juga pembuat program.',
+    ].join('\n'),
+  )
+  await ask('Sudah ditulis? Ketik kelompok huruf terakhirnya:', (answer) => {
+    if (answer.toUpperCase() !== groups.at(-1))
+      throw new LaunchProblem('Belum sama.', 'Lihat ujung kunci di atas.')
+  })
+  writeRecipient(home, publik)
+}

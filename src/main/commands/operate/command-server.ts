@@ -1,0 +1,57 @@
+import { formatText } from '../../../platform/lib/words/words.ts'
+import type { CommandInput } from '../command.ts'
+import { createSetaraApp } from '../../server/public-app.ts'
+import { createPublicParts } from '../../assembly/citizen.ts'
+import { FIRST_START, openFirstStart } from '../../install/first-start.tsx'
+import { openModelIndividu } from '../../../records/linkage/model-individu.ts'
+import { exitOnFailure, listen, serveUntilStopped } from '../../server/server.ts'
+import { openSetara, type Setara } from '../../assembly/setara.ts'
+import { startSms } from '../../assembly/sms.ts'
+import { untilNeeded } from '../../adapters/until-stopped.ts'
+import { watchStatus } from '../../status/status-watch.ts'
+import { startWorker } from '../../worker/worker.ts'
+import { tellReady } from './start-messages.ts'
+
+export async function run({ config, switches }: CommandInput): Promise<void> {
+  const setara = await openSetara(config)
+  try {
+    const publik = createPublicParts(setara)
+    const app = createSetaraApp(setara, publik)
+    const code = await openFirstStart(setara, app)
+    if (switches.has('pengganti')) {
+      openModelIndividu()
+      await app.ready()
+      if (!(await untilNeeded())) return await app.close()
+    }
+    const address = await listen(setara, app)
+    await exitOnFailure(setara, async () => {
+      const sms = startSms(setara, publik)
+      const worker = switches.has('pekerja') ? await startWorker(setara) : null
+      void watchStatus(setara)
+      await tellStart(setara, address)
+      if (code) tellReady(config, 'terminal.server.belumDipasang', { address: address + FIRST_START }, code)
+      else process.send?.('melayani')
+      await serveUntilStopped(setara, app, worker, sms)
+    })
+  } finally {
+    await setara.close()
+  }
+}
+
+async function tellStart(setara: Setara, address: string): Promise<void> {
+  tellReady(setara.config, 'terminal.server.menyala', { purpose: setara.purpose, address })
+  if (await isClockBack(setara)) console.log(formatText(setara.config.bahasa, 'terminal.server.jamMundur'))
+}
+
+/**
+ * Is it earlier than the last migration? After a power cut a machine may wake up years ago, and every deadline would be
+ * wrong. The site serves all the same: the clock may have been wrong on that day.
+ */
+async function isClockBack({ db, log, purpose }: Setara): Promise<boolean> {
+  const { rows } = await db.pools.pekerja.query<{ mundur: boolean }>(
+    'select max(diterapkan_at) > now() as mundur from migrasi',
+  )
+  const isBack = purpose === 'nyata' && rows[0]?.mundur === true
+  if (isBack) log.warn('jam.mundur')
+  return isBack
+}

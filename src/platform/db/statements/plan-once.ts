@@ -1,0 +1,88 @@
+import {
+  type PostgresCursor,
+  type PostgresPool,
+  type PostgresPoolClient,
+  type PostgresQueryResult,
+  type RawBuilder,
+  sql,
+} from 'kysely'
+import type pg from 'pg'
+import { copyOut, isCopy } from '../copy-out.ts'
+import { forgetStatements, isStalePlan, nameStatement } from './prepared-statements.ts'
+import { createRouter } from './route-statements.ts'
+
+/** Which statements a connection prepares. `marked`: those that begin with `PLAN_ONCE`. `small`: also those without a long array or a range. */
+export type Keeps = 'all' | 'small' | 'marked' | 'none'
+
+const ONCE = '/* plan once */'
+/** Begins a statement that always reads few rows, so that its plan is kept in jobs and imports too, and with any values. */
+export const PLAN_ONCE = sql.raw(ONCE)
+
+const KEEPS = /^\/\* keeps (all|small|marked|none)? \*\//
+/** A kept plan expects ten items in an array. More than a page's people make a statement bulk work. */
+const MOST_ITEMS = 200
+const MOST_PACKED = 8_000
+/** A kept plan expects one row in 200 within a range, which may be a village or a whole regency. */
+const RANGE = / between \$\d/
+
+/** Begins a statement that tells its connection what to prepare from now on. Undefined: what its pool usually does. Alone, it costs no round trip. */
+export function markKeeps(keeps: Keeps | undefined): RawBuilder<unknown> {
+  return sql.raw(`/* keeps ${keeps ?? ''} */`)
+}
+
+/**
+ * Wraps a pool so that statements are named (prepared): PostgreSQL parses each one once per connection. From its sixth
+ * run it also reuses the plan, unless that looks costlier than those made for the values.
+ */
+export function planOnce(pool: pg.Pool, usual: Keeps): PostgresPool {
+  return {
+    options: pool.options,
+    connect: async () => nameStatements(await pool.connect(), usual),
+    end: () => pool.end(),
+  }
+}
+
+function nameStatements(client: pg.PoolClient, usual: Keeps): PostgresPoolClient {
+  const route = createRouter()
+  let keeps: string = usual
+  // The buffers of temporary tables are freed only when their connection ends.
+  let hasTemporary = false
+  function query<R>(text: string, values: readonly unknown[]): Promise<PostgresQueryResult<R>>
+  function query<R>(cursor: PostgresCursor<R>): PostgresCursor<R>
+  function query(written: unknown, given: readonly unknown[] = []): unknown {
+    if (typeof written !== 'string') throw new TypeError('rows of these acts are few: no cursor')
+    const mark = KEEPS.exec(written)
+    if (mark) keeps = mark[1] ?? usual
+    const [text, values] = route(written.slice(mark?.[0].length), given)
+    if (text === '') return Promise.resolve({ command: 'SELECT', rowCount: 0, rows: [] })
+    if (isCopy(text)) return copyOut(client, text)
+    hasTemporary ||= text.startsWith('create temp ')
+    // A text without parameters may hold several statements, of which the last one answers.
+    if (values.length === 0 && !isOneQuery(text))
+      return client.query(text).then((answers) => [answers].flat().at(-1))
+    const name = mark || isKept(keeps, text, values) ? nameStatement(client, text) : undefined
+    return client.query({ text, values: [...values], ...(name !== undefined && { name }) }).catch(noteStale)
+  }
+  return { query, release: (destroy) => client.release(destroy || hasTemporary) }
+}
+
+function isOneQuery(text: string): boolean {
+  return /^\s*(select|with)\b[^;]*$/.test(text)
+}
+
+function isKept(keeps: string, text: string, values: readonly unknown[]): boolean {
+  if (keeps === 'none') return false
+  if (keeps === 'all' || text.startsWith(ONCE)) return true
+  return keeps === 'small' && !RANGE.test(text) && !values.some(isMany)
+}
+
+function isMany(value: unknown): boolean {
+  if (Array.isArray(value)) return value.length > MOST_ITEMS
+  // bulk writers pack an array into a text or bytes
+  return (typeof value === 'string' || Buffer.isBuffer(value)) && value.length > MOST_PACKED
+}
+
+function noteStale(error: unknown): never {
+  if (isStalePlan(error)) forgetStatements()
+  throw error
+}

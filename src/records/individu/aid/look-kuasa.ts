@@ -1,0 +1,41 @@
+import { type Kuasa, findKuasaOfRecords } from '../../../core/kepesertaan/payee/kuasa.ts'
+import { findFakta } from '../../../core/penduduk/open-individu.ts'
+import { shownName } from '../../../core/penduduk/individu.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import type { Cell, Section } from '../../../core/perkara/look.ts'
+import type { Act } from '../../../platform/audit/act.ts'
+import { NEIGHBOURS } from '../../../platform/db/protection.ts'
+import { say } from '../../../platform/lib/language.ts'
+import { findRecord, mayOpen, type Person } from '../open-person.ts'
+
+/** How the aid of these people is handed over, where they don't collect it themselves. Not for the village. */
+export async function lookKuasa(act: Act, people: readonly Person[]): Promise<Section[]> {
+  const [first] = people
+  if (!first || NEIGHBOURS.includes(act.actor.peran)) return []
+  const individuIds = people.map(({ individu_id }) => individu_id)
+  const found = await findKuasaOfRecords(
+    act,
+    first.kode_kabkota,
+    people.flatMap(({ records }) => records),
+  )
+  const rows: Cell[][] = []
+  for (const id of new Set(individuIds)) {
+    const kuasa = found.get(id)
+    if (!kuasa || kuasa.cara_terima === 'sendiri') continue
+    const text = say(`cara_terima.${kuasa.cara_terima}`)
+    rows.push([
+      shownName(await findFakta(act, id)),
+      kuasa.isLapsed ? { text, tag: say('kuasa.gugur'), tone: 'warn' } : text,
+      await formatWakil(act, kuasa),
+      dateOf(kuasa.waktu),
+    ])
+  }
+  const columns = [say('nama'), say('cara_terima'), say('wakil_id'), say('label.pada')]
+  return rows.length === 0 ? [] : [{ title: say('kuasa.judul'), columns, rows }]
+}
+
+async function formatWakil(act: Act, { wakil }: Kuasa): Promise<string> {
+  if (!wakil) return ''
+  const isOpen = await mayOpen(act, await findRecord(act, wakil.individu_id))
+  return isOpen ? shownName(wakil) : say('catatan_bantuan.tanpa_nama')
+}

@@ -1,0 +1,48 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { say } from '../../../platform/lib/language.ts'
+import type { Kriteria262 } from '../../../core/penduduk/keluarga/keluarga.ts'
+import type { Section } from '../../../core/perkara/look.ts'
+import { listKriteria } from '../../../core/penduduk/protection/readable-kriteria.ts'
+
+interface Home {
+  keluarga_id: string | null
+  kode_kabkota: string
+}
+
+/**
+ * A family's dwelling as the register had it before an instant, by default as it is: "6 dari 9", and the criteria by what was seen.
+ * There is no number that decides.
+ */
+export async function lookHunian(
+  act: Act,
+  { keluarga_id, kode_kabkota }: Home,
+  before: Date | null = null,
+): Promise<Section[]> {
+  const readable = listKriteria(act.actor)
+  const { rows } = await sql<Kriteria262 & { tanggal_sumber: string }>`
+    select tanggal_sumber, ${sql.join(readable.map((kode) => sql.ref(kode)))} from hunian
+    where keluarga_id = ${keluarga_id} and kode_kabkota = ${kode_kabkota}
+      and (${before}::timestamptz is null or created_at < ${before}::timestamptz)
+    order by versi desc limit 1`.execute(act.tx)
+  const [seen] = rows
+  if (!seen) return []
+  const tell = (answer: boolean | null) =>
+    readable.filter((kode) => seen[kode] === answer).map((kode) => say(`isi_kolom.${kode}`))
+  const met = tell(true)
+  const answers = [
+    [say('lihat_individu.ya'), met.join('\n')],
+    [say('lihat_individu.tidak'), tell(false).join('\n')],
+    [say('lihat_individu.belum_ditanyakan'), tell(null).join('\n')],
+    [say('lihat_individu.dilihat'), seen.tanggal_sumber],
+  ]
+  return [
+    {
+      title: say('lihat_individu.kriteria', {
+        jumlah: met.length,
+        semua: readable.length,
+      }),
+      rows: answers.filter(([, words]) => words !== ''),
+    },
+  ]
+}

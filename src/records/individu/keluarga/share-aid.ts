@@ -1,0 +1,50 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { FROM_SPLIT } from '../../../core/kepesertaan/passed-on.ts'
+import { sql } from 'kysely'
+import { candidatesSql } from '../../../core/penduduk/penerima.ts'
+import { findAidWords } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { dateOf } from '../../../core/periode/wib.ts'
+import { noteKepesertaan } from '../../../core/kepesertaan/note-kepesertaan.ts'
+
+interface Split {
+  /** Who left, and is the head of the new family. */
+  individu_id: string
+  asal_id: string
+  keluarga_id: string
+  kode_kabkota: string
+}
+
+/**
+ * A monthly decision gives a place to both parts of a family that has split. Aid that is only recorded has no such decision,
+ * so the head is asked whether the new family receives too. The note is in the old family's bundle: whether somebody else
+ * is paid for that one is decided with it, so that nobody stands on a list twice.
+ */
+export async function shareAid(act: Act, split: Split): Promise<void> {
+  const { individu_id, asal_id, keluarga_id, kode_kabkota } = split
+  // an unconfirmed account is not the first of two humans
+  if (!act.luar.includes('kementerian') || act.actor.petugas_id === null || act.actor.isUnconfirmed) return
+  // while an earlier change waits, the aid stands under the family before that
+  const { rows: held } = await sql<Pick<Split, 'keluarga_id'>>`
+    select keluarga_id from ${candidatesSql([], kode_kabkota)} a where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}`.execute(
+    act.tx,
+  )
+  const words = await findAidWords(act, { kode_kabkota }, [asal_id, ...held.map((one) => one.keluarga_id)])
+  const received = new Map(
+    words.filter(({ status }) => status === 'ikut').map((word) => [word.program, word]),
+  )
+  for (const [bundel_id, own] of Map.groupBy(received.values(), ({ id }) => id)) {
+    const facts = own.map(({ program, status, pencatatan_asal }) => ({
+      kepesertaan_id: uuidFrom(FROM_SPLIT, keluarga_id, program),
+      program,
+      status,
+      individu_id: null,
+      keluarga_id,
+      sumber: FROM_SPLIT,
+      tanggal_sumber: dateOf(act.now),
+      pencatatan_asal,
+      kode_kabkota,
+    }))
+    await noteKepesertaan(act, { jenis: 'petugas', bundel_id, individu_id }, facts)
+  }
+}

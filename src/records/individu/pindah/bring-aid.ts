@@ -1,0 +1,52 @@
+import type { Act } from '../../../platform/audit/act.ts'
+import { findKepesertaan, recordKepesertaanBulk } from '../../../core/kepesertaan/kepesertaan-store.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { findMembers } from '../../../core/penduduk/keluarga/head-keluarga.ts'
+import type { Moved } from './carry-out-pindah.ts'
+import { carryPlaces, carryOwed } from './carry-places.ts'
+
+/**
+ * What people receive goes with them to another regency: the aid that is on record, and their places in programmes, which the
+ * next decision gives there. What the family receives goes along only when nobody of it stays.
+ */
+export async function bringAid(
+  act: Act,
+  moved: Moved,
+  old: string | null,
+  keluarga_id: string,
+): Promise<void> {
+  const stays = old === null ? [] : await findMembers(act, old, moved.from)
+  const left = old !== null && stays.length === 0 ? [old] : []
+  await copyKepesertaan(act, moved, left, keluarga_id)
+  await carryPlaces(act, moved, { whole: left[0] ?? null, keluarga_id })
+  await carryOwed(act, moved, old)
+}
+
+async function copyKepesertaan(
+  act: Act,
+  { pindah_id, from, to: kode_kabkota, people }: Moved,
+  keluargaIds: readonly string[],
+  newFamily: string,
+): Promise<void> {
+  const newOf = new Map(
+    people.flatMap(({ records, individu_id }) => records.map((old) => [old, individu_id])),
+  )
+  const known = await findKepesertaan(act, { kode_kabkota: from }, [...newOf.keys(), ...keluargaIds])
+  await recordKepesertaanBulk(
+    act,
+    known.map(({ id: alih_id, tegas: _tegas, ...fact }) => {
+      const individu_id = fact.individu_id === null ? null : (newOf.get(fact.individu_id) ?? null)
+      const keluarga_id = fact.keluarga_id === null ? null : newFamily
+      const kepesertaan_id = uuidFrom('pindah', fact.program, fact.tanggal_sumber, individu_id ?? newFamily)
+      return {
+        ...fact,
+        alih_id: fact.status === 'ikut' ? alih_id : null,
+        kepesertaan_id,
+        individu_id,
+        keluarga_id,
+        pindah_id,
+        kode_kabkota,
+      }
+    }),
+  )
+}

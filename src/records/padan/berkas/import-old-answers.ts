@@ -1,0 +1,143 @@
+import { sql } from 'kysely'
+import { insertRows } from '../../../platform/db/insert-rows.ts'
+import type { Database } from '../../../platform/db/pool.ts'
+import type { Actor } from '../../../platform/db/transaction.ts'
+import { type Act, runAct } from '../../../platform/audit/act.ts'
+import { NASIONAL } from '../../../platform/audit/entry.ts'
+import { recordAudit } from '../../../platform/audit/audit-store.ts'
+import type { Keystore } from '../../../platform/keys/keys.ts'
+import { CsvFault } from '../../../platform/lib/formats/csv/csv-splitter.ts'
+import { detectEncoding, type FileRecord, readCsv } from '../../../platform/lib/formats/csv/csv-file.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { findByNikBulk } from '../../../core/penduduk/nik-store.ts'
+import { OLD_CODES, readOldCode, OLD_SOURCE } from './old-codes.ts'
+
+/**
+ * An error in a cell, with the row number as in a spreadsheet. The content is not repeated, because it may be a NIK.
+ */
+export interface OldAnswerError {
+  baris: number
+  kolom: 'nik' | 'kode' | 'berkas'
+  pesan: string
+}
+
+export interface OldAnswersResult {
+  /** Old answers that were stored now. */
+  tersimpan: number
+  /** Stored by an earlier run of the same file. */
+  sudah_ada: number
+  /** NIKs that nobody in the register has. */
+  tidak_dikenal: number
+  galat: OldAnswerError[]
+}
+
+const BATCH = 1_000
+const COLUMNS = ['nik', 'kode'] as const
+
+interface Baris {
+  nik: string
+  kode: string
+}
+
+/**
+ * Imports codes of the ministry's tool of 2021 (columns nik and kode) as historical answers. They are added to a
+ * person's history, but never replace a newer answer of the registry or a new question to it. Importing the same file
+ * again changes nothing. Invalid rows are reported by row and column, and the others are stored.
+ */
+export async function importOldAnswers(
+  setara: { db: Database; keystore: Keystore },
+  sistem: Actor,
+  path: string,
+): Promise<OldAnswersResult> {
+  const hasil: OldAnswersResult = { tersimpan: 0, sudah_ada: 0, tidak_dikenal: 0, galat: [] }
+  const state: { at: Record<string, number> | null; waiting: Baris[] } = { at: null, waiting: [] }
+  const flush = async (least: number) => {
+    while (state.waiting.length > least) {
+      const part = state.waiting.splice(0, BATCH)
+      await runAct(setara, sistem, (act) => storeOldAnswers(act, part, hasil))
+    }
+  }
+  try {
+    for await (const records of readCsv(path, await detectEncoding(path), countKnown)) {
+      for (const record of records) {
+        if (state.at) readRecord(record, state.at, state.waiting, hasil.galat)
+        else state.at = readHeader(record, hasil.galat)
+        if (state.at === null) return hasil
+      }
+      await flush(BATCH - 1)
+    }
+  } catch (error) {
+    if (!(error instanceof CsvFault)) throw error
+    hasil.galat.push({ baris: error.baris, kolom: 'berkas', pesan: 'Tanda kutip tidak ditutup.' })
+  }
+  await flush(0)
+  if (state.at === null) hasil.galat.push({ baris: 1, kolom: 'berkas', pesan: 'Berkas kosong.' })
+  return hasil
+}
+
+function countKnown(cells: readonly string[]): number {
+  return cells.filter((cell) => nameOf(cell) !== undefined).length
+}
+
+function nameOf(cell: string) {
+  return COLUMNS.find((name) => name === cell.trim().toLowerCase())
+}
+
+function readHeader({ baris, cells }: FileRecord, galat: OldAnswerError[]): Record<string, number> | null {
+  const at = Object.fromEntries(cells.flatMap((cell, i) => (nameOf(cell) ? [[nameOf(cell), i]] : [])))
+  const missing = COLUMNS.filter((name) => at[name] === undefined)
+  for (const kolom of missing) galat.push({ baris, kolom, pesan: `Kolom ${kolom} tidak ada.` })
+  return missing.length > 0 ? null : at
+}
+
+function readRecord(
+  { baris, cells }: FileRecord,
+  at: Record<string, number>,
+  waiting: Baris[],
+  galat: OldAnswerError[],
+): void {
+  if (cells.every((cell) => cell.trim() === '')) return
+  const nik = (cells[at['nik'] ?? 0] ?? '').replace(/^['‘’]/, '').replace(/[\s.-]/g, '')
+  const kode = readOldCode(cells[at['kode'] ?? 0] ?? '')
+  const isNik = /^\d{16}$/.test(nik)
+  if (!isNik) galat.push({ baris, kolom: 'nik', pesan: sayNik(nik) })
+  if (!kode) galat.push({ baris, kolom: 'kode', pesan: `Kode tidak dikenal. Yang dikenal: ${KNOWN}.` })
+  if (isNik && kode) waiting.push({ nik, kode })
+}
+
+const KNOWN = Object.keys(OLD_CODES).join(', ')
+
+function sayNik(nik: string): string {
+  if (nik === '') return 'NIK kosong.'
+  if (/e\+?\d+$/i.test(nik)) return 'NIK rusak oleh lembar kerja. Ekspor lagi dengan NIK sebagai teks.'
+  return 'NIK bukan 16 angka.'
+}
+
+async function storeOldAnswers(act: Act, rows: readonly Baris[], hasil: OldAnswersResult): Promise<void> {
+  const owners = await findByNikBulk(
+    act,
+    rows.map(({ nik }) => nik),
+  )
+  const known = rows.flatMap(({ nik, kode }) => {
+    const owner = owners.get(nik)
+    const status = OLD_CODES[kode]?.status
+    return owner && status
+      ? [
+          {
+            ...owner,
+            status,
+            pemadanan_id: uuidFrom(OLD_SOURCE, owner.individu_id, kode),
+            sumber: OLD_SOURCE,
+          },
+        ]
+      : []
+  })
+  const unique = [...new Map(known.map((row) => [row.pemadanan_id, row])).values()]
+  const fresh = await insertRows(act.tx, 'pemadanan', unique, sql`do nothing`)
+  hasil.tersimpan += fresh
+  hasil.sudah_ada += known.length - fresh
+  hasil.tidak_dikenal += rows.length - known.length
+  if (fresh === 0) return
+  const isi = { sumber: OLD_SOURCE, jumlah: fresh }
+  await recordAudit(act, { jenis: 'pemadanan.impor_lama', kode_kabkota: NASIONAL, subject_id: null, isi })
+}

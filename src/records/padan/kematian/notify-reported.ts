@@ -1,0 +1,41 @@
+import { sql } from 'kysely'
+import type { Act } from '../../../platform/audit/act.ts'
+import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { uuidFrom } from '../../../platform/lib/uuid.ts'
+import { TO_PHONE_ON_RECORD } from '../../../core/kabar/kabar-rules.ts'
+import { insertKabar } from '../../../core/kabar/kabar-store.ts'
+import { savePhoneOnRecord } from '../../../core/kabar/sms-target.ts'
+import { findFakta, type IndividuRow } from '../../../core/penduduk/open-individu.ts'
+import { periodeOf } from '../../../core/periode/wib.ts'
+
+/**
+ * Tells somebody on their own telephone that they are said to have died: a letter would reach the family, who may have said it. A
+ * sealed person is told only on the number that they chose, because the one on record may be in other hands.
+ */
+export async function notifyReported(
+  act: Act,
+  { individu_id, kode_desa, kode_kabkota, protection_level }: IndividuRow,
+  { keterangan_id, isDead }: { keterangan_id: string; isDead: boolean },
+): Promise<void> {
+  const telepon = protection_level === 'biasa' ? (await findFakta(act, individu_id)).telepon : null
+  const nomor = readPhoneNumber(telepon ?? '')
+  const isToRecord = nomor !== null && (await savePhoneOnRecord(act, { individu_id, kode_kabkota, nomor }))
+  await insertKabar(act, [
+    {
+      kabar_id: uuidFrom('dikabarkan', keterangan_id),
+      kode: isDead ? 'individu.tercatat_meninggal' : 'individu.dikabarkan_meninggal',
+      pembawa: 'desa',
+      periode: periodeOf(act.now),
+      individu_id,
+      kode_desa,
+      kode_kabkota,
+      isToRecord,
+    },
+  ])
+}
+
+/** The report no longer holds, or the death has taken effect: what has not left yet is not sent. */
+export async function cancelReported({ tx }: Act, { individu_id, kode_kabkota }: IndividuRow): Promise<void> {
+  await sql`update kabar set status = 'batal' where individu_id = ${individu_id} and kode_kabkota = ${kode_kabkota}
+    and kode = any (${TO_PHONE_ON_RECORD}::text[]) and status = 'antre'`.execute(tx)
+}
