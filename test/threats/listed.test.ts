@@ -4,33 +4,33 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { root } from '../support/cluster.ts'
 
-/** The rows of the threat model in SECURITY.md, with their test files. */
-function readThreats(): { baris: number; testDb: string[] }[] {
-  const text = readFileSync(join(root, 'SECURITY.md'), 'utf8')
-  return [...text.matchAll(/^\| (\d+) \|.*\| ([^|]+) \|$/gm)].map(([, baris, testDb = '']) => ({
-    baris: Number(baris),
-    testDb: [...testDb.matchAll(/`([^`]+)`/g)].map(([, path = '']) => path),
-  }))
+const read = (page: string): string => readFileSync(join(root, page), 'utf8')
+
+function findFiles(text: string): string[] {
+  return [...text.matchAll(/`((?:src|test)\/[\w/.-]+\.tsx?)`/g)].map(([, path = '']) => path)
 }
 
-test('each threat to the public pages has a row in SECURITY.md, and each file named there exists', () => {
-  const list = readThreats()
-  for (const baris of [1, 5, 6, 15, 16, 17])
-    assert.ok(
-      list.some((row) => row.baris === baris),
-      `threat ${baris}`,
-    )
-  for (const { baris, testDb } of list) {
-    assert.ok(testDb.length > 0, `threat ${baris} has no test`)
-    for (const path of testDb) assert.ok(existsSync(join(root, path)), `${path} of threat ${baris}`)
+/** The sections of SECURITY.md that each make one promise. */
+function readPromises(): string[] {
+  return read('SECURITY.md')
+    .split(/^(?=#)/m)
+    .filter((section) => section.startsWith('### '))
+}
+
+test('each promise of SECURITY.md has its limits and its tests beside it', () => {
+  const promises = readPromises()
+  assert.ok(promises.length >= 12)
+  for (const promise of promises) {
+    assert.match(promise, /^\*\*Limits\.\*\*\s+[^\s*]/m)
+    assert.match(promise, /^\*\*Tests\.\*\* `\S+\.test\.ts`/m)
   }
 })
 
-test('each file that SECURITY.md and docs/reference/asvs.md name as a test exists', () => {
-  for (const page of ['SECURITY.md', join('docs', 'reference', 'asvs.md')]) {
-    const text = readFileSync(join(root, page), 'utf8')
-    const named = [...text.matchAll(/`((?:src|test)\/[\w/.-]+\.tsx?)`/g)].map(([, path = '']) => path)
-    assert.ok(named.length > 20, page)
+test('each file that the pages on security name as a test exists', () => {
+  const least = { 'SECURITY.md': 20, 'docs/reference/asvs.md': 20, 'docs/reference/privacy.md': 10 }
+  for (const [page, count] of Object.entries(least)) {
+    const named = findFiles(read(page))
+    assert.ok(named.length > count, page)
     assert.deepEqual(
       named.filter((path) => !existsSync(join(root, path))),
       [],
@@ -39,12 +39,9 @@ test('each file that SECURITY.md and docs/reference/asvs.md name as a test exist
   }
 })
 
-test('each test of a threat is named in its row', () => {
-  const list = readThreats()
-  for (const name of readdirSync(join(root, 'test', 'threats'))) {
-    const baris = /^row-(\d+)-/.exec(name)?.[1]
-    if (baris === undefined) continue
-    const row = list.find((one) => one.baris === Number(baris))
-    assert.ok(row?.testDb.includes(`test/threats/${name}`), `${name} is not in row ${baris}`)
-  }
+test('each test of a threat is named under a promise', () => {
+  const named = readPromises().flatMap(findFiles)
+  const threats = readdirSync(import.meta.dirname).filter((name) => name !== 'listed.test.ts')
+  assert.ok(threats.length >= 8)
+  for (const name of threats) assert.ok(named.includes(`test/threats/${name}`), name)
 })

@@ -10,7 +10,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { objectTo } from '../support/sanggahan.ts'
 import { act, actor, createRegency, createCitizen } from '../support/regency.ts'
 
-// Threat 1 (SECURITY.md): powerful people in a village exclude opponents with many objections.
+// A threat of SECURITY.md: powerful people in a village exclude opponents with many objections.
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)

@@ -16,7 +16,7 @@ import { act, createRegency, DESA } from '../support/regency.ts'
 import { createPendampingForTest, dampingi, dampinganOf } from '../support/pendamping.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
 
-// Threat 6 (SECURITY.md): a false companion collects identity numbers.
+// A threat of SECURITY.md: a false companion collects identity numbers.
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)

@@ -11,7 +11,7 @@ import { createTestDatabase } from '../support/database.ts'
 import { createCase } from '../support/cases.ts'
 import { createRegency } from '../support/regency.ts'
 
-// Threat 17 (SECURITY.md): guessing a ticket's PIN, or reading a paper over somebody's shoulder.
+// A threat of SECURITY.md: guessing a ticket's PIN, or reading a paper over somebody's shoulder.
 const testDb = await createTestDatabase()
 after(() => testDb.close())
 const regency = await createRegency(testDb)
