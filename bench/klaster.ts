@@ -26,7 +26,7 @@ const PATHS: readonly { path: Path; nama: string; unit: string; counted: string 
 export async function bench(jumlah = 100_000): Promise<BenchRow[]> {
   const [coordinator] = (process.env['SETARA_CITUS_URL'] ?? '').split(/\s+/).filter(Boolean)
   if (coordinator === undefined) {
-    console.log('Nothing is measured: SETARA_CITUS_URL names no cluster (docs/manual/database.md).')
+    console.log('Nothing is measured: SETARA_CITUS_URL names no cluster (docs/manual/cluster.md).')
     return []
   }
   const { plain, cluster } = await measureInTurns(jumlah, coordinator)

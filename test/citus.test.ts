@@ -4,7 +4,7 @@ import { createTestDatabase } from './support/database.ts'
 import { readKeys, readSpread, readStatements, readTables } from './support/schema.ts'
 import { listFiles, readSource } from './support/source.ts'
 
-// What a Citus cluster refuses, held without one: each of these was refused by a real one (docs/manual/database.md).
+// What a Citus cluster refuses, held without one: each of these was refused by a real one (docs/manual/cluster.md).
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -67,7 +67,7 @@ async function findCheckNow(testDb: TestDatabase, role: Role): Promise<string[]>
   return [CHECK_NOW, `select check_now(), count(*) from perkara where kode_kabkota = '${DESA.slice(0, 4)}'`]
 }
 
-/** Rights that only a Citus cluster gives to roles that serve requests (docs/manual/database.md). */
+/** Rights that only a Citus cluster gives to roles that serve requests (docs/manual/cluster.md). */
 export const CITUS_RIGHTS: readonly string[] = process.env['SETARA_CITUS_URL'] ? ['delete nik_indeks'] : []
 
 function roleOf({ peran }: Actor): Role {

@@ -7,7 +7,7 @@ import type { Setara } from './setara.ts'
 
 const HEAD = `# Jobs
 
-Generated from the declared jobs by \`npm run setara -- tabel\`: do not edit. Times are in WIB (UTC+7). Acts and other jobs also enqueue jobs; those *on demand* have no schedule. A job marked *at start* also runs whenever a worker starts. While a machine of a [cluster](../manual/database.md#one-regency-one-worker) is down, a job marked *all regions* waits for it; the others go on for the remaining regencies.
+Generated from the declared jobs by \`npm run setara -- tabel\`: do not edit. Times are in WIB (UTC+7). Acts and other jobs also enqueue jobs; those *on demand* have no schedule. A job marked *at start* also runs whenever a worker starts. While a machine of a [cluster](../manual/cluster.md#one-regency-one-worker) is down, a job marked *all regions* waits for it; the others go on for the remaining regencies.
 
 | Job | When | At start | All regions | What it does |
 |---|---|---|---|---|`
