@@ -3127,10 +3127,11 @@ create policy buat on daftar_kebijakan for insert with check (dalam_lingkup(kode
     and (petugas_id = petugas_sesi()) and (peran = peran_sesi()) and baru_saja(waktu)
       and (((current_user = 'setara_nasional') and (peran = 'menteri')) or ((peran = 'kepala_opd')
       and (pihak_luar = 'kementerian'))));
-create policy tutup on daftar_kebijakan for insert to setara_pekerja with check dalam_lingkup(kode_kabkota, null);
+create policy tutup on daftar_kebijakan for insert to setara_pekerja with check (dalam_lingkup(kode_kabkota, null)
+    and baru_saja(waktu));
 grant select on daftar_kebijakan to setara_nasional, setara_pekerja, setara_petugas;
 grant insert on daftar_kebijakan to setara_nasional, setara_petugas;
-grant insert (kebijakan_id, urutan, terbuka, dasar, peran, peran_kedua,
+grant insert (kebijakan_id, urutan, terbuka, dasar, peran, peran_kedua, waktu,
     kode_kabkota) on daftar_kebijakan to setara_pekerja;
 
 create unlogged table rate_count (
