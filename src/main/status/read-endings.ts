@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import type pg from 'pg'
-import { blockOf } from '../../platform/db/session.ts'
+import { readRegional } from '../../platform/db/read-regional.ts'
 import { HOLIDAY_DECREES } from '../../core/periode/holiday-decrees.ts'
 import { NATION } from '../../core/periode/holidays.ts'
 import { addPeriode, dateOf } from '../../core/periode/wib.ts'
@@ -128,13 +128,6 @@ async function listSigners(pekerja: Reader, today: string): Promise<Ending[]> {
       )
       .map(({ nama, sampai }): Ending => ({ kind: 'penandatangan', nama, sampai })),
   )
-}
-
-/** Statements that are sent together share a transaction, and the scope ends with it. */
-async function readRegional<Row>(pekerja: Reader, query: string): Promise<Row[]> {
-  const scope = blockOf(Object.entries({ 'app.kabkota': '*', 'app.peran': 'sistem' }))
-  const results = await pekerja.query(`do $$${scope}$$; ${query}`)
-  return [results].flat().at(-1)?.rows ?? []
 }
 
 /** The shipped example counts only where a month has decided it. */

@@ -145,9 +145,9 @@ async function findFamilies(
     with a as (select individu_id, keluarga_id, sampai from ${byIdsSql('anggota_keluarga', 'individu_id', asked, kode_kabkota)} m)
     select string_agg(id::text, ',') filter (where is_now) as present, string_agg(id::text, ',') filter (where not is_now) as other
     from (select distinct keluarga_id as id, sampai is null as is_now from a
-      union all (select unnest(${asked}), false except select individu_id, false from a where sampai is null)) f`.execute(
-    tx,
-  )
+      union all select id, false
+      from (select unnest(${asked}) as id, false as is_member union all select individu_id, sampai is null from a) p
+      group by id having not bool_or(is_member)) f`.execute(tx)
   return { present: splitIds(rows[0]?.present), other: splitIds(rows[0]?.other) }
 }
 
