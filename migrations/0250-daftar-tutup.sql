@@ -1,9 +1,13 @@
 -- squawk-ignore-file ban-drop-not-null, constraint-missing-not-valid
 -- `setara daftar` closes the public lists without officers. Opening them still takes two.
-alter table daftar_kebijakan
-  alter penugasan_id drop not null, alter petugas_id drop not null, alter peran drop not null, alter tugas drop not null,
-  alter penugasan_kedua_id drop not null, alter petugas_kedua_id drop not null, alter peran_kedua drop not null,
-  alter tugas_kedua drop not null;
+alter table daftar_kebijakan alter column penugasan_id drop not null;
+alter table daftar_kebijakan alter column petugas_id drop not null;
+alter table daftar_kebijakan alter column peran drop not null;
+alter table daftar_kebijakan alter column tugas drop not null;
+alter table daftar_kebijakan alter column penugasan_kedua_id drop not null;
+alter table daftar_kebijakan alter column petugas_kedua_id drop not null;
+alter table daftar_kebijakan alter column peran_kedua drop not null;
+alter table daftar_kebijakan alter column tugas_kedua drop not null;
 alter table daftar_kebijakan add constraint kebijakan_petugas check (
   case num_nulls(penugasan_id, petugas_id, peran, tugas, penugasan_kedua_id, petugas_kedua_id, peran_kedua, tugas_kedua)
     when 0 then true when 8 then not terbuka else false end);
