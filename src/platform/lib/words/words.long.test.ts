@@ -28,7 +28,7 @@ const ID = read('id')
 const JV = read('jv')
 const PUBLIC = Object.entries(ID).filter(([key]) => key in JV)
 const isOfficersProblem = (key: string) =>
-  /^masalah\..+\.(pesan|langkah)$/.test(key) && !(key.replace(/langkah$/, 'pesan') in JV)
+  /^masalah\..+\.(pesan|langkah)(_habis)?$/.test(key) && !(key.replace(/\w+$/, 'pesan') in JV)
 const firstPartOf = (key: string) => key.split('.')[0]
 
 type Elements = ReturnType<IntlMessageFormat['getAst']>
