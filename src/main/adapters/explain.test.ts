@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { globSync, readFileSync } from 'node:fs'
+import { constants } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { getSystemErrorName } from 'node:util'
 import pg from 'pg'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { Problem } from '../../platform/lib/problem.ts'
@@ -49,6 +51,8 @@ test('what stops the program or a backup leads to a section for operators that e
 test('a full disk, and a folder of another user, are no faults of the program', () => {
   const refused = (code: string) => Object.assign(new Error('Kenari'), { code, path: '/srv/register' })
   assert.match(explain(refused('ENOSPC')), /^Disk .* penuh\.\n.*tetap utuh\.\nPenjelasannya: .*gangguan\.md/)
+  const errno = -constants.errno.EDQUOT
+  assert.match(explain(Object.assign(refused(getSystemErrorName(errno)), { errno })), /^Disk .* penuh/)
   assert.match(explain(refused('EACCES')), /tidak boleh membuka \/srv\/register\.\n.*sudo.*\nPenjelasannya: /)
 })
 

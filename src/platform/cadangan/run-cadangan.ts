@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { isAbsolute, join, relative, resolve } from 'node:path'
 import { LaunchProblem } from '../db/launch-problem.ts'
+import { systemCodeOf } from '../lib/describe-error.ts'
 import { type BackupFolders, type Cadangan, createCadangan, type Register } from './create-cadangan.ts'
 import { findSpare } from './find-spare.ts'
 import { isSameDisk } from './free-room.ts'
@@ -91,7 +92,7 @@ function requireApart({ data, kunci }: BackupFolders): void {
 
 /** The disk of a backup is often full or not connected; that is no fault of the program. */
 function explainDisk(error: unknown): unknown {
-  const code = error instanceof Error && 'code' in error ? String(error.code) : ''
+  const code = systemCodeOf(error)
   if (!['ENOSPC', 'EDQUOT', 'EFBIG', 'EACCES', 'EROFS', 'EIO', 'ENOTDIR'].includes(code)) return error
   return new LaunchProblem(
     `Cadangan tidak bisa ditulis (${code}): tempatnya penuh, terkunci, atau tidak tersambung.`,
@@ -104,7 +105,8 @@ async function createWithRoom(plan: BackupPlan, recipient: KeyObject): Promise<C
   try {
     return await createCadangan(plan, plan.folders, recipient)
   } catch (error) {
-    const isFull = Object(error).code === 'ENOSPC' && Object.values(plan.folders).every(existsSync)
+    const isFull =
+      ['ENOSPC', 'EDQUOT'].includes(systemCodeOf(error)) && Object.values(plan.folders).every(existsSync)
     const spare = isFull && (await findSpare(plan, plan.folders))
     if (!spare) throw error
     for (const path of spare) await deleteOld(plan, path)

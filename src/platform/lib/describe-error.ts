@@ -1,3 +1,5 @@
+import { constants } from 'node:os'
+
 const CODE = /^[\w.:-]{1,80}$/
 const FRAME = /^\s+at .+:\d+:\d+\)?$/
 const FRAMES_KEPT = 8
@@ -44,7 +46,13 @@ export function describeError(error: unknown): ErrorDescription {
 export function isDiskFull(error: unknown): boolean {
   const { code, message, hint } = Object(error)
   if (code === INTERNAL) return FULL_TEXTS.some((text) => `${message} ${hint}`.includes(text))
-  return FULL_CODES.includes(code)
+  return FULL_CODES.includes(systemCodeOf(error))
+}
+
+/** An error's code, or ''. Node has no name for a full quota, and gives only its number. */
+export function systemCodeOf(error: unknown): string {
+  const { code = '', errno } = Object(error)
+  return errno === -constants.errno.EDQUOT ? 'EDQUOT' : String(code)
 }
 
 function readCode(error: Error, key: string): string {
