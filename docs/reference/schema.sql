@@ -2794,7 +2794,7 @@ create table pendamping (
   foreign key (lembaga_id, kode_kabkota) references lembaga(lembaga_id, kode_kabkota),
   foreign key (petugas_id) references petugas(petugas_id)
 );
-grant insert, update (ditangguhkan) on pendamping to setara_pekerja;
+grant insert, update (sampai, ditangguhkan) on pendamping to setara_pekerja;
 grant select on pendamping to setara_pekerja, setara_petugas;
 
 create table pendamping_hari (

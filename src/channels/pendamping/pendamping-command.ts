@@ -9,6 +9,7 @@ import {
   createPendamping,
   findLembaga,
   endLembaga,
+  endPendamping,
   findPendamping,
   revokeKunci,
   suspendPendamping,
@@ -63,8 +64,8 @@ export interface AddPendamping {
 
 /**
  * `setara pendamping tambah`: adds a companion to an organisation and creates a one-time code for a passkey. An
- * existing companion gets a new code, for a second or lost device. Problems: `pendamping.tidak_ada` for an unknown
- * organisation, `petugas.tidak_ada`.
+ * existing companion gets a new code, for a second or lost device, and with `sampai` a new end. Problems:
+ * `pendamping.tidak_ada` for an unknown organisation, `petugas.tidak_ada`.
  */
 export async function addPendamping(
   setara: ActDeps,
@@ -79,6 +80,7 @@ export async function addPendamping(
     const days = { mulai: input.mulai ?? dateOf(act.now), sampai: input.sampai ?? null }
     const pendamping_id =
       known?.pendamping_id ?? (await createPendamping(act, { ...input, ...days, ...lembaga, petugas_id }))
+    if (known && input.sampai) await endPendamping(act, pendamping_id, input.sampai)
     if (input.ganti) await revokeKunci(act, pendamping_id)
     return { pendamping_id, kode: await createKode(act, { pendamping_id, hari: KODE_HARI }) }
   })

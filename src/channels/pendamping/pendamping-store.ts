@@ -79,6 +79,15 @@ export async function suspendPendamping(act: Act, pendamping_id: string, kembali
   await recordPendamping(act, kembali ? 'pendamping.restore' : 'pendamping.suspend', pendamping_id, {})
 }
 
+/** Moves the end of a companion's term; `sampai` is the first day without it. */
+export async function endPendamping(act: Act, pendamping_id: string, sampai: string): Promise<void> {
+  requireAllCopies(act.tx)
+  await sql`update pendamping set sampai = ${sampai}::date where pendamping_id = ${pendamping_id}`.execute(
+    act.tx,
+  )
+  await recordPendamping(act, 'pendamping.end', pendamping_id, { sampai })
+}
+
 /** Deletes a companion's passkeys and sessions, when a device was lost. */
 export async function revokeKunci(act: Act, pendamping_id: string): Promise<void> {
   await sql`update pendamping_kunci set dicabut = jam() where pendamping_id = ${pendamping_id} and dicabut is null`.execute(

@@ -9,9 +9,11 @@ import { createTestDatabase } from '../../../test/support/database.ts'
 import { createMitra } from '../../../test/support/mitra.ts'
 import { act, createRegency } from '../../../test/support/regency.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
-import { tokenPetugas } from '../../core/petugas/petugas-command.ts'
+import { addLembaga, addPendamping } from '../../channels/pendamping/pendamping-command.ts'
+import { addPetugas, tokenPetugas } from '../../core/petugas/petugas-command.ts'
 import { createPenugasan } from '../../core/petugas/petugas-store.ts'
 import { certificateOf, keyOf, type Party } from '../../demo/simulasi/example-signer.ts'
+import { explain } from '../adapters/explain.ts'
 import type { Config } from '../settings/config.ts'
 import { formatChecks } from './check.ts'
 import { judgeStatus } from './judge-status.ts'
@@ -89,6 +91,47 @@ test('permits, appointments and accreditations are announced until they are rene
     }),
   )
   assert.doesNotMatch(await readOn('2027-05-31'), /bank-contoh|intan/)
+})
+
+test('a companion is announced until the command that the warning names has extended her term', async () => {
+  const lembaga = await addLembaga(whole, { nama: 'Rumah Melati', dasar: 'SK 3', kecamatan: ['320101'] })
+  const rina = { nama: 'Rina', lembaga, tanggal_kode_etik: '2026-01-01' }
+  const { pendamping_id } = await addPendamping(whole, { ...rina, sampai: '2027-09-01' })
+  await addPendamping(whole, rina)
+  assert.match(await readOn('2027-08-15'), /setara pendamping tambah.*\s+2027-09-01 Rina/)
+  await addPendamping(whole, { ...rina, sampai: '2028-09-01' })
+  assert.doesNotMatch(await readOn('2027-08-15'), /Rina/)
+  await testDb.setJam('2027-09-02T10:00:00+07:00')
+  assert.deepEqual((await owner.query('select pendamping_id from pendamping_kini')).rows, [{ pendamping_id }])
+})
+
+test('a term that would end before its start is refused with a next step', async () => {
+  const term = { nama: 'Wati', dasar: 'SK 4', mulai: '2027-02-01', sampai: '2027-01-01' }
+  for (const add of [
+    () => addLembaga(whole, { ...term, kecamatan: ['320101'] }),
+    () => addPendamping(whole, { ...term, lembaga: 'Rumah Melati', tanggal_kode_etik: '2026-01-01' }),
+    () => addPetugas(whole, { ...term, peran: 'verifikator', wilayah: '3201' }),
+  ])
+    assert.match(await add().then(String, explain), /sesudah tanggal mulai\.\nPeriksa/)
+})
+
+test('the last year of a programme made by form is announced until its owner drafts the next', async () => {
+  const make = (desa: string, tahun: number, nomor: number, nama: string, state = 'draf') =>
+    owner.query(
+      `insert into anggaran (anggaran_id, program, nama, kode_desa, unit, nilai, pagu, mulai, bulan_tahap, jumlah_tahap,
+         ditetapkan, dibuang, kode_kabkota)
+       values (gen_random_uuid(), $1, $2, $3, 'keluarga', 1, 12, $4, 1, 12, $5, $6, '3201')`,
+      [`D${desa}_${tahun}_${nomor}`, nama, desa, `${tahun}-01`, state === 'ditetapkan', state === 'dibuang'],
+    )
+  await make('3201011003', 2026, 1, 'BLT Dana Desa 2026', 'ditetapkan')
+  await make('3201011003', 2026, 2, 'Beasiswa')
+  await make('3201011003', 2027, 1, 'BLT Dana Desa 2027', 'dibuang')
+  await make('3201011003', 2027, 2, 'Bantuan lansia')
+  await make('3201011004', 2027, 1, 'BLT Dana Desa 2027')
+  assert.match(await readOn('2026-11-30'), /\[baik\]/)
+  assert.match(await readOn('2026-12-01'), /1 program daerah .*\s+2027-01-01 D3201011003_2026_1: BLT/)
+  await make('3201011003', 2027, 3, 'BLT dana desa 2027')
+  assert.match(await readOn('2026-12-01'), /\[baik\]/)
 })
 
 test('the last file of a programme is announced, but not the unused example', async () => {

@@ -14,6 +14,7 @@ const KINDS = {
   pendamping: null,
   penandatangan: null,
   program: null,
+  anggaran: null,
   psre: null,
   dukcapil: 'warn',
   libur: 'warn',

@@ -23,6 +23,7 @@ export function judgeSambungan(
   const check = (id: string, title: string): Check => {
     const service = services.find(({ nama, galat }) => nama === id && galat !== 'belum_diatur')
     const findings = judgeCalls(service, now)
+    if (!service && id in isSetUp) findings.push(['warn', say('mesin.layanan.uji')])
     if (id === 'surel' && !isReal) findings.push(['good', say('surel.ditahan')])
     else if (id === 'surel' && recipients.length === 0)
       findings.push(['warn', say('mesin.layanan.tanpa_penerima')])

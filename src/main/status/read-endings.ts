@@ -32,7 +32,12 @@ export async function readEndings(
     )
     for (const row of rows) list.push({ kind, ...row })
   }
-  if (!hasOutage) list.push(...(await listSigners(pekerja, today)), ...(await listPrograms(pekerja)))
+  if (!hasOutage)
+    list.push(
+      ...(await listSigners(pekerja, today)),
+      ...(await listPrograms(pekerja)),
+      ...(await listBudgets(pekerja)),
+    )
   list.push(
     ...(await listCertificates('dukcapil', config.dukcapil_url && config.dukcapil_sertifikat)),
     ...(await listCertificates('psre', config.akar_psre)),
@@ -144,6 +149,17 @@ async function listPrograms(pekerja: Reader): Promise<Ending[]> {
     const isLast = programsOf(sampai).includes(one) && !programsOf(next).some(isSame)
     return isLast ? [{ kind: 'program', nama: one.program, sampai: `${next}-01` }] : []
   })
+}
+
+/** A programme made by form lasts one year. Its successor, a draft too, has the same owner and name, apart from a year. */
+function listBudgets(pekerja: Reader): Promise<Ending[]> {
+  return readRegional<Ending>(
+    pekerja,
+    `select 'anggaran' as kind, max(program || ': ' || nama) as nama, (max(left(mulai, 4))::int + 1) || '-01-01' as sampai
+     from anggaran where not dibuang
+     group by kode_kabkota, kode_desa, regexp_replace(lower(nama), '20[0-9]{2}|[^[:alnum:]]', '', 'g')
+     having max(left(mulai, 4)) filter (where ditetapkan) = max(left(mulai, 4))`,
+  )
 }
 
 async function listCertificates(kind: Ending['kind'], path: string): Promise<Ending[]> {

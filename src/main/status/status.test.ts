@@ -163,6 +163,7 @@ test('an operator that keeps refusing for an hour is a fault, and its last error
     await notices.send()
     return readHome()
   }
+  assert.match(await readHome(), /SMS periksa Belum tercatat berhasil\. Administrator .* Uji layanan/)
   await send('tolak')
   assert.match(await send('tolak'), /SMS periksa Belum tercatat berhasil\. Terakhir gagal [^:]+: smpp\.69/)
   await owner.query(`update sambungan set gagal_sejak = gagal_sejak - interval '1 hour'`)

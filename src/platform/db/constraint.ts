@@ -12,6 +12,7 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   kematian_sekali: 'masukan.tidak_sah', // the id already belongs to another statement about a death
   kunci_berkode: 'pendamping.kode_salah',
   kunci_satu: 'pendamping.kode_salah', // a code can register only one passkey
+  lembaga_check: 'masa.terbalik',
   mitra_kode: 'mitra.kode_dipakai',
   musyawarah_izin_diakui: 'petugas.belum_diakui',
   musyawarah_nomor: 'masukan.tidak_sah', // the number already belongs to another meeting
@@ -26,6 +27,7 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   pbi_terbuka: 'pbi.sudah_ada',
   pencatatan_untuk: 'perkara.usul_ditolak',
   pencatatan_diakui: 'petugas.belum_diakui',
+  pendamping_check: 'masa.terbalik',
   penetapan_daerah_satu: 'penetapan.sudah_ada',
   penetapan_satu: 'penetapan.sudah_ada',
   pengesahan_berkas: 'pengesahan.nomor_dipakai',
@@ -35,6 +37,7 @@ export const CONSTRAINTS: Readonly<Record<string, ProblemCode>> = {
   pengesahan_pkey: 'masukan.tidak_sah', // the id already belongs to another batch
   pengesahan_satu: 'pengesahan.sudah_ada',
   penggabungan_satu: 'penggabungan.lain_dulu',
+  penugasan_check: 'masa.terbalik',
   usul_daerah_satu: 'daerah.sudah_diusulkan',
   peristiwa_alur: 'perkara.langkah_salah',
   peristiwa_beralasan: 'perkara.alasan_kosong',

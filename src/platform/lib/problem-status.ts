@@ -217,6 +217,7 @@ export const STATUS = {
   'pendamping.penuh': 409,
   'pendamping.sehari': 409,
   'pendamping.di_luar_wilayah': 422,
+  'masa.terbalik': 422,
   'pendamping.tidak_ada': 404,
   'persetujuan.bukti_kosong': 422,
   'persetujuan.sampai_salah': 422,
