@@ -26,7 +26,7 @@ const GROWING: Readonly<Record<string, RegExp>> = {
     /^job (log\.bandingkan|keluarga\.menunggu_desil|impor\.anomali|bnba\.hitung|keluarga\.pengasuhan|penetapan\.ramalan)$/,
   'lists of people that are nearly empty, so no village fills their page':
     /\/indikator\/(padan|mutakhir|diperbarui)\?.*sisi/,
-  'totals of everybody': / \/petugas\/bnba$/,
+  'totals of everybody': / \/petugas\/(bnba|cakupan(\?wilayah)?)$/,
   'searches among all recipients':
     /\/indikator\/(di_luar_kuota|ditinjau|dilaporkan|dikeluarkan|dibayar_\w+)\?/,
 }
