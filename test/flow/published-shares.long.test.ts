@@ -271,7 +271,7 @@ test('141 of 149 is not said as 100 %, and looks like 149 of 149', () => {
 
 test('a narrow range beside a hidden count is its middle, with a margin that reaches both ends', () => {
   assert.match(sayTotal('berguna', { BPNT: [205, 205] }), /^97% ±3: all but 0–12/)
-  assert.match(sayTotal('berguna', { BPNT: [109, 109] }), /^≥88%/)
+  assert.match(sayTotal('berguna', { BPNT: [61, 61] }), /^≥79%/)
   assert.match(sayTotal('berguna', { BPNT: [0, 401] }), /^2% ±2: 0–12/)
 })
 

@@ -66,8 +66,8 @@ export function roundShare(exact: number, per = 100): number {
   return exact >= per ? per : Math.min(per - 1, Math.round(exact))
 }
 
-/** Points by which the one number of a one-sided share may miss. */
-const ONE_SIDED_MARGIN = 5
+/** Points by which the one number of a one-sided share may miss: enough for 12 hidden people in a base of 100. */
+const ONE_SIDED_MARGIN = 7
 
 /** The percentage of perturbed counts. Beside a hidden part or rest it is the middle of a narrow range, never 0 or 100; else null. */
 export function findPersen(bagian: number, dari: number, bounds: Bounds): number | null {
@@ -86,7 +86,7 @@ export function quotable(share: Share): Share | null {
   return share.atas - share.bawah > WIDEST ? null : share
 }
 
-/** "28%", "98% ±2", "≥89%" or "76–100%"; without the unit for a share of a thousand. */
+/** "28%", "98% ±2", "≥79%" or "76–100%"; without the unit for a share of a thousand. */
 export function formatShare(bahasa: Bahasa, share: Share, unit = '%'): string {
   const { nilai, bawah, atas } = share
   if (share.isOneSided && nilai !== null) return `${formatAngka(bahasa, nilai)}${unit} ±${share.margin}`
