@@ -32,15 +32,15 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
     ...fill('kop catatan', row(1)),
   }),
   'laporan/laporan': () => ({ tabel, sementara: true, tentang: [row(2)], ...fill('kop catatan', row(1)) }),
-  'pbi/reaktivasi': () => ({ fakta: [row(2)] }),
-  'pengesahan/lampiran': (of) => ({ keterangan: row(1), desa: [{ ...of('desa'), keluarga: [row(4)] }] }),
-  'pengesahan/surat': () => ({ akar: row(5), jabatan: row(1) }),
+  'reaktivasi/reaktivasi': () => ({ fakta: [row(2)] }),
+  'surat/lampiran': (of) => ({ keterangan: row(1), desa: [{ ...of('desa'), keluarga: [row(4)] }] }),
+  'surat/surat': () => ({ akar: row(5), jabatan: row(1) }),
   'penyerahan/lampiran': (of) => ({
     groups: [{ ...of('group'), keluarga: [{ ...of('k'), alamat: row(1), orang: [row(3)] }] }],
     mutasi: [row(5)],
   }),
-  'verifikasi/agenda': () => ({ orang: people, kelompok: row(1) }),
-  'verifikasi/berita-acara': (of) => ({
+  'musyawarah/agenda': () => ({ orang: people, kelompok: row(1) }),
+  'musyawarah/berita-acara': (of) => ({
     kehadiran: [{ ...of('k'), hadir: true }],
     ...fill('sptjm kuorum', false),
     ...fill('sepakat tidak', people),
@@ -71,8 +71,8 @@ const SHAPES: Record<string, (of: (variable: string) => object) => object> = {
   }),
   'survei/cacah': (of) => ({ lembar: [of('lembar')] }),
   'survei/wawancara': (of) => ({ lembar: [of('lembar')] }),
-  'individu/pindah': () => ({ orang: [row(4)] }),
-  'individu/surat-terdaftar': () => ({ fakta: [row(2)] }),
+  'pindah/pindah': () => ({ orang: [row(4)] }),
+  'surat/surat-terdaftar': () => ({ fakta: [row(2)] }),
 }
 
 for (const path of listFiles().filter((one) => one.endsWith('.typ')))

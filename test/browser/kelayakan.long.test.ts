@@ -114,7 +114,7 @@ test('Ratna tries another limit and another quota, the minister publishes, and t
   await ratna.press('Coba angka lain')
   await ratna.type(/^Peringkat tertinggi/, '5')
   await ratna.press('Hitung dampaknya')
-  assert.match(await ratna.read(), /Kabupaten Bogor\s+25\s+0/)
+  assert.match(await ratna.read(), /Kabupaten Bogor\s+30\s+<15/)
   await ratna.press('Usulkan kepada Menteri')
   await ratna.type('Dasar', 'SK 12/2026')
   await ratna.send()
