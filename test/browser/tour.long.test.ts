@@ -12,6 +12,7 @@ import { STORIES } from '../../src/main/demo/stories.ts'
 import type { StoryName } from '../../src/demo/simulasi/month/stage.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../src/intake/usulan/alasan.ts'
 import { API, type Daftar, type Ponsel } from '../../src/fieldwork/kiriman/protocol.ts'
+import { findNilaiInside } from '../../src/measures/indikator/find-indikator.ts'
 import { crawl } from '../support/crawl.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
 import { compareMonth } from '../support/recount/compare.ts'
@@ -226,7 +227,7 @@ test('four regencies differ; payments, re-interviews, answers, outreach and a su
   assert.match(body, /Indonesia: 4 dari 514[^]*Sementara, belum selesai[^]*triwulan 4 tahun 2026/)
 })
 
-test('nine in ten shares with a base of 100 are one number, the others hide a small count, and five groups have one', async () => {
+test('nine in ten shares with a base of 100 are one number, and the others hide a small count', async () => {
   const lines: Record<string, string | number | null>[] = []
   for (const periode of [FIRST, SECOND])
     lines.push(...(await app.inject(`/angka/indikator/indonesia/json?periode=${periode}`)).json().nilai)
@@ -235,10 +236,23 @@ test('nine in ten shares with a base of 100 are one number, the others hide a sm
   assert.ok(large.length > 100 && single.length >= 0.9 * large.length, `${single.length} of ${large.length}`)
   for (const { persen, bawah, atas } of large)
     assert.ok(persen === null ? bawah === 0 || atas === 100 : persen !== 0 && persen !== 100)
-  for (const place of ['', '/3201']) {
+})
+
+test('five groups and everybody else have the figure that their size allows, and unlike months are not compared', async () => {
+  // Under 100 people a hidden rest leaves only a bound. With so few families, three of the regency's groups have about 30.
+  const [one, share, few] = [/^\d+% ±\d+$/, /^(\d+% ±\d+|≥\d+%)$/, /^Terlalu sedikit/]
+  for (const [place, expected] of Object.entries({
+    '': [one, one, share, share, share, one],
+    '/3201': [share, share, few, few, few, one],
+  })) {
     const { body } = await app.inject(`/angka/${SECOND}${place}`)
-    assert.equal(body.match(/cakupan__nilai">[\d,]+% ±/g)?.length, 6, 'five groups and everybody else')
-    assert.match(body, /Tidak dibandingkan dengan/, 'the first month had no results to send')
+    const said = [...body.matchAll(/cakupan__(?:nilai|kosong redup)">([^<]*)/g)].map(([, text]) => text)
+    for (const [at, form] of expected.entries()) assert.match(said[at] ?? '', form)
+    assert.match(
+      body,
+      /Tidak dibandingkan dengan Oktober 2026: susunan/,
+      'the first month had no results to send',
+    )
   }
 })
 
@@ -315,7 +329,9 @@ test('an independent count of the rows gives every published figure, within the 
   const shared = { last: await copyRows(testDb.owner), keystore: register.setara.keystore, read }
   assert.deepEqual([...ended.keys()], [FIRST, SECOND])
   for (const [periode, regencies] of ended) {
-    const { wrong, compared } = await compareMonth({ ...shared, periode, regencies })
+    const stored = await findNilaiInside(testDb.db.publik, periode, '')
+    const month = { periode, before: ended.get(previousPeriode(periode)), regencies, stored }
+    const { wrong, compared } = await compareMonth({ ...shared, ...month })
     assert.deepEqual(wrong, [], periode)
     for (const kode of ['terdaftar', 'masuk', 'dibayar_tepat', 'mutakhir', 'corong_berjalan'])
       assert.ok(compared.has(kode), kode)

@@ -1,15 +1,20 @@
 import type { Keystore } from '../../../src/platform/keys/keys.ts'
 import { addPeriode } from '../../../src/core/periode/wib.ts'
+import type { Span } from '../../../src/core/disclosure/share.ts'
+import type { Nilai } from '../../../src/measures/indikator/find-indikator.ts'
 import { listEnds, listThings, placesOf, type Thing } from './count-month.ts'
 import type { Rows } from './rows.ts'
 
 type Regencies = ReadonlyMap<string, Rows>
 
-/** A finished month of the demo: its rows when it ended, those at the demo's end, and the site's public JSON. */
+/** A finished month of the demo: its rows when it began and ended, those at the demo's end, and the site's public JSON. */
 export interface Recount {
   periode: string
+  before: Regencies | undefined
   regencies: Regencies
   last: Regencies
+  /** For the bounds of each count, which the JSON lacks. They depend on how often the audit doubled its step. */
+  stored: readonly Nilai[]
   keystore: Keystore
   read: <T>(url: string) => Promise<T>
 }
@@ -29,9 +34,15 @@ interface Line {
 
 /** The published figures that an independent count does not give within the rule, and the codes of all that were compared, also with their programme. */
 export async function compareMonth(recount: Recount): Promise<{ wrong: string[]; compared: Set<string> }> {
-  const { periode, regencies, keystore, read } = recount
+  const { periode, before, regencies, stored, keystore, read } = recount
+  // noise would hide a difference of one in most runs
+  if ([...regencies.values()].some(({ individu }) => individu.some((one) => one.digabung_ke !== null)))
+    throw new Error('The demo has merged a record. Make count-month.ts count its person once.')
   const things = [...regencies].flatMap(([kode, rows]) =>
-    listThings({ rows, periode, keystore }).map((one) => ({ kode_desa: kode, ...one })),
+    listThings({ rows, before: before?.get(kode), periode, keystore }).map((one) => ({
+      kode_desa: kode,
+      ...one,
+    })),
   )
   const byCode = Map.groupBy(things, ({ kode }) => kode)
   const inside = (kode: string, place: string) =>
@@ -41,6 +52,9 @@ export async function compareMonth(recount: Recount): Promise<{ wrong: string[];
   const wrong = shares.flatMap(
     (line) => checkShare(line, inside(line.indikator, line.kode_wilayah), recount) ?? [],
   )
+  // by the usual step, part and rest are each within 3
+  const wide = stored.filter(({ batas }) => batas !== null && batas.whole[1] - batas.whole[0] > 12)
+  if (wide.length * 5 > shares.length) wrong.push(`${wide.length} of ${shares.length} have a wider step`)
   const compared = new Set(shares.flatMap(({ indikator, program }) => [indikator, `${indikator} ${program}`]))
   const counted = new Set(shares.map(({ kode_wilayah }) => kode_wilayah).filter((one) => one.length === 4))
   for (const place of ['indonesia', ...counted]) {
@@ -80,18 +94,35 @@ function isMedian({ regencies, periode }: Recount, place: string, published: num
   })
 }
 
-/** A count has a range from a base of 50, which contains the truth. A survey is within two points. */
+/** A count has a range from a base of 50 before and after noise, which contains the truth. A survey is within two points. */
 function checkShare(line: Line, things: readonly Thing[], recount: Recount): string | undefined {
   const { indikator, kode_wilayah, program, kelompok, bagian, dari, persen, bawah, atas } = line
   const own = things.filter((one) => (one.kelompok ?? '') === kelompok && [one.program, ''].includes(program))
   const part = own.filter(({ isPart }) => isPart).length
   const isSurvey = persen !== null && ['eksklusi', 'inklusi', 'di_luar_daftar'].includes(indikator)
   const truth = isSurvey ? estimate(line, recount) : (100 * part) / own.length
-  const isInside = bawah === null ? own.length < 50 : (bawah ?? 101) <= truth && truth <= (atas ?? -1)
-  // a doubled step moves part and rest by up to 7 each
-  const isWhole = Math.abs((dari ?? 0) - own.length) <= 14
-  if (isSurvey ? Math.abs(persen - truth) <= 2 : isInside && isWhole) return undefined
+  const isInside =
+    bawah === null ? Math.min(own.length, dari ?? 0) < 50 : bawah <= truth && truth <= (atas ?? -1)
+  if (isSurvey ? Math.abs(persen - truth) <= 2 : isInside && isBounded(line, part, own.length, recount))
+    return undefined
   return `${indikator} ${kode_wilayah} ${program}${kelompok}: ${bagian}/${dari} ${persen ?? `${bawah}-${atas}`}, counted ${part}/${own.length} ${truth}`
+}
+
+/** The counted and the published numbers lie within the figure's stored bounds. */
+function isBounded(line: Line, part: number, whole: number, { stored }: Recount): boolean {
+  const batas = stored.find(
+    (one) =>
+      one.kode === line.indikator.replace('_berjalan', '') &&
+      one.kode_wilayah === line.kode_wilayah &&
+      one.program === line.program &&
+      one.kelompok === line.kelompok,
+  )?.batas
+  if (!batas) return false
+  const has = ([least, most]: Span, ...counts: (number | null)[]): boolean =>
+    counts.every((one) => one === null || (least <= one && one <= most))
+  return (
+    has(batas.part, part, line.bagian) && has(batas.rest, whole - part) && has(batas.whole, whole, line.dari)
+  )
 }
 
 /** A survey's weighted share, of the families that were linked to the register. */

@@ -20,6 +20,8 @@ export interface Thing {
 
 export interface Month {
   rows: Rows
+  /** As the month before ended. */
+  before?: Rows | undefined
   periode: string
   keystore: Keystore
 }
@@ -30,6 +32,8 @@ const ENDS = {
   ditarik: ['ditarik', 'duplikat'],
 }
 const BPNT_A_MONTH = 200_000
+/** With fewer recipients a regency's coverage is unknown, and with fewer checked people its matching. It is then in no total. */
+const LEAST_KNOWN = 10
 const isIn = (periode: string, time: string, later = 0) => dayOf(time, later).startsWith(periode)
 
 /** Everything that the month's figures count in one regency. The counts of /angka have codes that begin with `angka.`. */
@@ -99,6 +103,11 @@ export function placesOf(rows: Rows, periode: string) {
   ]
 }
 
+/** A place in health insurance forgets who held it. */
+function placesBefore({ rows, before = rows, periode }: Month): ReturnType<typeof placesOf> {
+  return placesOf({ ...rows, pbi_tempat: before.pbi_tempat }, addPeriode(periode, -1))
+}
+
 function familiesOf({ anggota_keluarga }: Rows) {
   return new Map(
     anggota_keluarga.filter(({ sampai }) => sampai === null).map((one) => [one.individu_id, one]),
@@ -116,7 +125,8 @@ function createPlaceOf(rows: Rows): (holder: string | null, kode_desa: string) =
   return (holder, kode_desa) => (unlisted.has(holder) ? kode_desa.slice(0, 4) : kode_desa)
 }
 
-function listPlaces({ rows, periode }: Month): Thing[] {
+function listPlaces(month: Month): Thing[] {
+  const { rows, periode } = month
   const [places, families] = [placesOf(rows, periode), familiesOf(rows)]
   const held = new Set(places.map(({ program, holder }) => `${program} ${holder}`))
   const news = new Set(
@@ -152,7 +162,7 @@ function listPlaces({ rows, periode }: Month): Thing[] {
     ...places
       .filter(({ program }) => program !== 'PBI')
       .map((_, at) => ({ kode: 'potongan', isPart: at < complaints.length })),
-    ...placesOf(rows, addPeriode(periode, -1)).map(({ program, holder }) => ({
+    ...placesBefore(month).map(({ program, holder }) => ({
       kode: 'dikeluarkan',
       program,
       isPart: !held.has(`${program} ${holder}`),
@@ -172,12 +182,13 @@ function listPlaces({ rows, periode }: Month): Thing[] {
 }
 
 function listCoverage({ rows, periode, keystore }: Month): Thing[] {
-  const families = familiesOf(rows)
+  const [places, families] = [placesOf(rows, periode), familiesOf(rows)]
+  if (places.filter(({ program }) => program !== 'PBI').length < LEAST_KNOWN) return []
   const ranks = rows.desil.toSorted((a, b) => a.tanggal.localeCompare(b.tanggal))
   const deciles = new Map(ranks.map((one) => [one.keluarga_id, one.desil]))
   const units = new Map(rows.anggaran.map((one) => [one.anggaran_id, one.unit]))
   const holders = new Set([
-    ...placesOf(rows, periode).map(({ holder }) => holder),
+    ...places.map(({ holder }) => holder),
     ...rows.anggaran_nama.map((one) =>
       units.get(one.anggaran_id) === 'keluarga' ? one.keluarga_id : one.individu_id,
     ),
@@ -276,8 +287,10 @@ function listPayments(month: Month): Thing[] {
     const once = new Map(
       news.map((one) => [`${one.keadaan} ${one.tanggal} ${one.jumlah} ${one.ulangan}`, one]),
     )
+    // a transfer that came back before any was paid takes nothing from a later one
+    const counted = [...once.values()].filter(({ tanggal }) => isPaidBy(news, tanggal))
     const sumOf = (keadaan: string) =>
-      [...once.values()].reduce((sum, one) => sum + (one.keadaan === keadaan ? (one.jumlah ?? 0) : 0), 0)
+      counted.reduce((sum, one) => sum + (one.keadaan === keadaan ? (one.jumlah ?? 0) : 0), 0)
     const paid = news.find(({ keadaan, tanggal }) => keadaan === 'dibayar' && tanggal.startsWith(periode))
     const owed = paid ? owedFor(paid) : 0
     const isRight = owed > 0 && Math.abs(sumOf('dibayar') - sumOf('dikembalikan') - owed) < 1
@@ -341,20 +354,23 @@ function listPeople({ rows, periode }: Month): Thing[] {
     (checks.get(id) ?? []).some(
       ({ day }) => day >= addPeriode(periode, 1 - months) && day < addPeriode(periode, 1),
     )
-  return rows.individu.flatMap(
-    ({ individu_id: id, status_hidup, status_padan, terdaftar_sejak, created_at }) => {
-      const wasThere = dayOf(created_at) < periode && status_hidup !== 'batal'
-      const isListed = status_hidup === 'hidup' && (terdaftar_sejak ?? '9') < addPeriode(periode, 1)
-      const all = [
-        [wasThere, 'angka.individu_awal', true],
-        [wasThere && isChecked(id, 1), 'angka.diperbarui', true],
-        [isListed && wasThere && (terdaftar_sejak ?? '9') < periode, 'diperbarui', isChecked(id, 1)],
-        [isListed, 'mutakhir', isChecked(id, 24)],
-        [isListed, 'padan', status_padan === 'padan'],
-      ] as const
-      return all.flatMap(([isCounted, kode, isPart]) => (isCounted ? [{ kode, isPart }] : []))
-    },
+  const listed = rows.individu.filter(
+    (one) => one.status_hidup === 'hidup' && (one.terdaftar_sejak ?? '9') < addPeriode(periode, 1),
   )
+  const isMatched = listed.filter((one) => one.status_padan !== 'belum_dicek').length >= LEAST_KNOWN
+  return rows.individu.flatMap((one) => {
+    const { individu_id: id, status_hidup, status_padan, terdaftar_sejak, created_at } = one
+    const wasThere = dayOf(created_at) < periode && status_hidup !== 'batal'
+    const isListed = listed.includes(one)
+    const all = [
+      [wasThere, 'angka.individu_awal', true],
+      [wasThere && isChecked(id, 1), 'angka.diperbarui', true],
+      [isListed && wasThere && (terdaftar_sejak ?? '9') < periode, 'diperbarui', isChecked(id, 1)],
+      [isListed, 'mutakhir', isChecked(id, 24)],
+      [isListed && isMatched, 'padan', status_padan === 'padan'],
+    ] as const
+    return all.flatMap(([isCounted, kode, isPart]) => (isCounted ? [{ kode, isPart }] : []))
+  })
 }
 
 const ANSWERS = {
@@ -413,9 +429,10 @@ function listFunnel(month: Month): Thing[] {
     ({ perkara_id }) => perkara_id,
   )
   const [people, families] = [new Map(rows.individu.map((one) => [one.individu_id, one])), familiesOf(rows)]
-  const held = new Map(
-    [0, -1].map((back) => addPeriode(periode, back)).map((one) => [one, placesOf(rows, one)]),
-  )
+  const held = new Map([
+    [periode, placesOf(rows, periode)],
+    [addPeriode(periode, -1), placesBefore(month)],
+  ])
   return [...Map.groupBy(proposals, (one) => one.individu_id ?? one.perkara_id)].flatMap(([id, own]) => {
     const [day = ''] = own.map(({ created_at }) => dayOf(created_at)).toSorted()
     const reached = own.flatMap(({ perkara_id }) => steps.get(perkara_id) ?? []).map(({ ke }) => ke)
