@@ -117,26 +117,13 @@ async function openBoth(path: string, headers: Readonly<Record<string, string>>)
   )
 }
 
-const DRAWS = 20
-
-/**
- * A page's random session compresses to a few bytes more or less, which at the edge of a size class changes the class.
- * A size that gave the companion away would differ in every draw.
- */
-async function openAlike(path: string, headers: Readonly<Record<string, string>>) {
-  for (let draw = 1; ; draw += 1) {
-    const both = await openBoth(path, headers)
-    if (draw === DRAWS || both[0]?.rawPayload.length === both[1]?.rawPayload.length) return both
-  }
-}
-
 const PATHS = ['/kasus', '/en/kasus', '/jv/kasus', '/su/kasus']
 const FOLDED = /<details class="tindakan"><summary>[^<]*<\/summary>(?:(?!<\/details>)[\s\S])*<\/details>/
 
 test('the case page by ticket and PIN has the same size for both, plain and gzip, in every language', async () => {
   for (const path of PATHS)
     for (const headers of [{}, { 'accept-encoding': 'gzip' }] as const) {
-      const [one, other] = await openAlike(path, headers)
+      const [one, other] = await openBoth(path, headers)
       assert.deepEqual([one?.statusCode, other?.statusCode], [200, 200])
       assert.equal(one?.rawPayload.length, other?.rawPayload.length, path)
       assert.deepEqual(Object.keys(one?.headers ?? {}), Object.keys(other?.headers ?? {}))
@@ -167,7 +154,7 @@ test('the longest names of companion and organisation fit into the fixed page si
   await testDb.owner.query('update lembaga set nama = $1', [name(7)])
   for (const path of PATHS)
     for (const headers of [{}, { 'accept-encoding': 'gzip' }] as const) {
-      const [one, other] = await openAlike(path, headers)
+      const [one, other] = await openBoth(path, headers)
       assert.equal(one?.rawPayload.length, other?.rawPayload.length, path)
     }
   await testDb.owner.query('update pendamping set nama = $1', ['Bu Ningsih'])

@@ -6,6 +6,8 @@ import { VARY } from './headers.ts'
 const CLASS_BYTES = 256
 /** The most bytes that the secret part may add to a page. A test checks the pages against it. */
 const RESERVE_BYTES = { plain: 6656, gzip: 2304 }
+const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g
+const FIXED_UUID = '01234567-89ab-cdef-fedc-ba9876543210'
 
 /**
  * Hides from a network observer whether a page has a secret part. The response, plain or gzip, is padded to a size
@@ -18,7 +20,9 @@ export function equalAnswer(
   { status, isGzip }: { status: number; isGzip: boolean },
 ): Answer {
   const pack = packPage(page, isGzip)
-  const room = packPage(bare, isGzip).least + RESERVE_BYTES[isGzip ? 'gzip' : 'plain']
+  // random ids compress unevenly, and would decide the size at the edge of a class
+  const neutral = bare.replaceAll(UUID, FIXED_UUID)
+  const room = packPage(neutral, isGzip).least + RESERVE_BYTES[isGzip ? 'gzip' : 'plain']
   const size = Math.ceil(Math.max(room, pack.least) / CLASS_BYTES) * CLASS_BYTES
   const headers = {
     'content-type': 'text/html; charset=utf-8',
