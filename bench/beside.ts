@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, unlinkSync } from 'node:f
 import { join } from 'node:path'
 import { LaunchProblem } from '../src/platform/db/launch-problem.ts'
 import { root } from '../test/support/cluster.ts'
-import { unpackVersion } from '../test/support/release.ts'
+import { unpackVersion } from '../test/support/repository/release.ts'
 import { type BenchRow, printCount } from './row.ts'
 
 /** Results of earlier commits had Indonesian names. Each pair: how today's name begins, and the earlier name. */

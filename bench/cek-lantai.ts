@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { findPostgres } from '../src/platform/db/find-postgres.mjs'
+import { findPostgres } from '../src/platform/db/embedded/find-postgres.mjs'
 
 const CLIENTS = 8
 /** pgbench makes this many rows for each unit of its scale. */

@@ -1,8 +1,8 @@
 import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
 import { isCitus } from '../src/platform/db/citus.ts'
-import type { DB } from '../src/platform/db/tables.ts'
-import { createSampleApp } from '../test/support/citizen-app.ts'
+import type { DB } from '../src/platform/db/schema/tables.ts'
+import { createSampleApp } from '../test/support/citizen/citizen-app.ts'
 
 // One server process of the benchmark: gets the database URL from its parent, and sends back its own address.
 process.once('message', (publicUrl: string) => {

@@ -1,5 +1,12 @@
-import { createSampleApp } from '../test/support/citizen-app.ts'
-import { CHECK_KEYSTORE, form, insertChecked, MELATI, NOBODY, SARIYEM } from '../test/support/check-people.ts'
+import { createSampleApp } from '../test/support/citizen/citizen-app.ts'
+import {
+  CHECK_KEYSTORE,
+  form,
+  insertChecked,
+  MELATI,
+  NOBODY,
+  SARIYEM,
+} from '../test/support/citizen/check-people.ts'
 import { createTestDatabase } from '../test/support/database.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 

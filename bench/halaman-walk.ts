@@ -4,9 +4,9 @@ import { PERAN_PETUGAS } from '../src/core/petugas/petugas.ts'
 import { startSession } from '../src/core/petugas/session-store.ts'
 import { createJobs } from '../src/main/assembly/job-list.ts'
 import { FIGURES } from '../src/measures/indikator/indikator.ts'
-import { openBufferCounter } from '../test/support/count-work.ts'
-import { crawl, shapeOf, type Visit } from '../test/support/crawl.ts'
-import { placeOfRole } from '../test/support/menu.ts'
+import { openBufferCounter } from '../test/support/operation/count-work.ts'
+import { crawl, shapeOf, type Visit } from '../test/support/pages/crawl.ts'
+import { placeOfRole } from '../test/support/pages/menu.ts'
 import { listScheduledJobs, PERIODE, REGENCY, type Site } from './halaman-register.ts'
 
 export interface Cost {

@@ -1,6 +1,6 @@
 import { type ActDeps, runAct } from '../src/platform/audit/act.ts'
 import { createDraft, findDrafts, saveAnswers } from '../src/channels/citizen/form/draft-store.ts'
-import { createCode } from '../src/platform/lib/crockford.ts'
+import { createCode } from '../src/platform/lib/codes/crockford.ts'
 
 const AT_ONCE = 8
 const CITIZEN = { petugas_id: null, peran: 'pembuat', tugas: [], kabkota: '', desa: '' }

@@ -47,7 +47,7 @@ async function measure(people: number): Promise<Run> {
     const path = join(dir, 'berkas.csv')
     await writeUsulanFile(path, people, loadWilayah())
     const importing = await storeFiles(testDb, dir, [path])
-    const script = join(root, 'test', 'support', 'sequence-child.ts')
+    const script = join(root, 'test', 'support', 'aid', 'sequence-child.ts')
     const args = [script, join(dir, 'kunci'), JSON.stringify(roleUrls(testDb.url))]
     const { stdout } = await promisify(execFile)(process.execPath, args)
     const { rows } = await testDb.owner.query<{ entries: number }>(

@@ -1,6 +1,6 @@
 import fastify from 'fastify'
 import { LaunchProblem } from '../src/platform/db/launch-problem.ts'
-import { crawl } from '../test/support/crawl.ts'
+import { crawl } from '../test/support/pages/crawl.ts'
 
 /** The answers with status 200, and how many of them were files. */
 export interface Walked {

@@ -1,5 +1,5 @@
 import { createKeystoreForTest } from '../test/support/keystore.ts'
-import { recordLayanan } from '../src/platform/db/layanan.ts'
+import { recordLayanan } from '../src/platform/db/installation/layanan.ts'
 import { nextPeriode } from '../src/core/periode/periode.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
 import { appoint, countIndikator, decideMonth, payAll, sealFor } from './bulan-massal.ts'

@@ -6,8 +6,8 @@ import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
 import { promisify } from 'node:util'
 import { remove, root } from '../test/support/cluster.ts'
-import { freshHome } from '../test/support/launch.ts'
-import { writeRegister } from '../test/support/register-file.ts'
+import { freshHome } from '../test/support/operation/launch.ts'
+import { writeRegister } from '../test/support/files/register-file.ts'
 
 const PEOPLE_PER_FAMILY = 3.2
 

@@ -8,7 +8,7 @@ import { roleUrls } from '../src/platform/db/prepare-database.ts'
 import { openKeystore } from '../src/platform/keys/keys.ts'
 import { addPetugas } from '../src/core/petugas/petugas-command.ts'
 import { createTestDatabase, type TestDatabase } from '../test/support/database.ts'
-import { writeRegister } from '../test/support/register-file.ts'
+import { writeRegister } from '../test/support/files/register-file.ts'
 import { type BenchRow, printCount, printTarget } from './row.ts'
 
 const PEOPLE = 30_000

@@ -15,8 +15,8 @@ import {
 import { homedir } from 'node:os'
 import { dirname, join, resolve as resolvePath, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { findPostgres, OLDEST, readDataVersion } from '../src/platform/db/find-postgres.mjs'
-import { adviseInstall } from '../src/platform/db/install-advice.mjs'
+import { findPostgres, OLDEST, readDataVersion } from '../src/platform/db/embedded/find-postgres.mjs'
+import { adviseInstall } from '../src/platform/db/embedded/install-advice.mjs'
 import { findBahasa } from '../src/main/settings/terminal-language.mjs'
 
 const WORDS = `../src/platform/lib/words/${findBahasa(process.env)}.json`

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from './support/database.ts'
-import { readKeys, readSpread, readStatements, readTables } from './support/schema.ts'
-import { listFiles, readSource } from './support/source.ts'
+import { readKeys, readSpread, readStatements, readTables } from './support/repository/schema.ts'
+import { listFiles, readSource } from './support/repository/source.ts'
 
 // What a Citus cluster refuses, held without one: each of these was refused by a real one (docs/manual/cluster.md).
 

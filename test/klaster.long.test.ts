@@ -17,7 +17,7 @@ import { openFileStore } from '../src/platform/keys/file-store.ts'
 import { eraseSubject } from '../src/platform/keys/keys-store.ts'
 import { wordsIn } from '../src/platform/lib/words/words.ts'
 import { createPublicParts } from '../src/main/assembly/citizen.ts'
-import { runNight } from './support/backup-jobs.ts'
+import { runNight } from './support/operation/backup-jobs.ts'
 import { sistemOf } from '../src/main/assembly/job-list.ts'
 import { openSetara, type Setara } from '../src/main/assembly/setara.ts'
 import { createSetaraApp } from '../src/main/server/public-app.ts'
@@ -27,7 +27,7 @@ import { createOpener } from '../src/benefits/log/receipt/receipt.ts'
 import { findProof } from '../src/benefits/log/receipt/receipt-store.ts'
 import { compareRegister } from '../src/benefits/log/compare/compare-register.ts'
 import { openCase, type Reader } from './support/browser.ts'
-import { CITUS_BIN, CitusNode } from './support/citus-nodes.ts'
+import { CITUS_BIN, CitusNode } from './support/operation/citus-nodes.ts'
 import { remove, root } from './support/cluster.ts'
 import {
   check,
@@ -38,12 +38,12 @@ import {
   type Served,
   servedOf,
   type Visit,
-} from './support/crowd.ts'
-import { freshHome } from './support/launch.ts'
-import { leaveSms, runSweeps } from './support/outage-jobs.ts'
-import { createSmsc, type Smsc } from './support/smsc.ts'
-import { type Office, openOffice, walkOffice } from './support/outage-office.ts'
-import { admitPendamping, admitMitra } from './support/outage-access.ts'
+} from './support/citizen/crowd.ts'
+import { freshHome } from './support/operation/launch.ts'
+import { leaveSms, runSweeps } from './support/operation/outage-jobs.ts'
+import { createSmsc, type Smsc } from './support/outside/smsc.ts'
+import { type Office, openOffice, walkOffice } from './support/operation/outage-office.ts'
+import { admitPendamping, admitMitra } from './support/operation/outage-access.ts'
 
 // The drill of docs/operasi/klaster.md, on server processes of this machine. Each test goes on where the last one ended.
 

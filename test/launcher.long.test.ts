@@ -21,7 +21,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { findRunUser } from '../src/platform/db/embedded/embedded-user.ts'
 import { withClient } from '../src/platform/db/prepare-database.ts'
 import { remove, root } from './support/cluster.ts'
-import { freshHome, killLeftovers, type Launched, launch, type User } from './support/launch.ts'
+import { freshHome, killLeftovers, type Launched, launch, type User } from './support/operation/launch.ts'
 
 const homes: string[] = []
 const isRoot = process.getuid?.() === 0

@@ -20,11 +20,11 @@ import {
 import { createServer } from 'node:http'
 import { dirname, join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { adviseInstall } from '../src/platform/db/install-advice.mjs'
+import { adviseInstall } from '../src/platform/db/embedded/install-advice.mjs'
 import { findPort } from '../src/platform/db/embedded/embedded-process.ts'
-import { VERSI } from '../src/platform/lib/version.ts'
+import { VERSI } from '../src/platform/lib/installation/version.ts'
 import { remove, root } from './support/cluster.ts'
-import { freshHome } from './support/launch.ts'
+import { freshHome } from './support/operation/launch.ts'
 
 const place = realpathSync(freshHome())
 const installed = join(place, 'lib', 'node_modules', 'setara')

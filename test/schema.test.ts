@@ -3,13 +3,19 @@ import { hash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { isSame, type Migration, readMigrations } from '../src/platform/db/migrate.ts'
-import { ROLES } from '../src/platform/db/roles.ts'
+import { isSame, type Migration, readMigrations } from '../src/platform/db/schema/migrate.ts'
+import { ROLES } from '../src/platform/db/schema/roles.ts'
 import { root } from './support/cluster.ts'
 import { createTestDatabase, type TestDatabase } from './support/database.ts'
-import { bannedIn, readGlossary } from './support/glossary.ts'
-import { listMigrations, NO_HISTORY, readReleased, RELEASES } from './support/release.ts'
-import { type Key, readIndexedColumns, readKeys, readTables, type Table } from './support/schema.ts'
+import { bannedIn, readGlossary } from './support/repository/glossary.ts'
+import { listMigrations, NO_HISTORY, readReleased, RELEASES } from './support/repository/release.ts'
+import {
+  type Key,
+  readIndexedColumns,
+  readKeys,
+  readTables,
+  type Table,
+} from './support/repository/schema.ts'
 
 const REGION = 'kode_kabkota'
 
@@ -280,6 +286,8 @@ test('migrations: no SQL that opens the scope or waits for ever', () => {
   })
   assertNone(found, 'migrations')
   assert.ok(
-    readFileSync(join(root, 'src', 'platform', 'db', 'migrate.ts'), 'utf8').includes(`lock_timeout = '4s'`),
+    readFileSync(join(root, 'src', 'platform', 'db', 'schema', 'migrate.ts'), 'utf8').includes(
+      `lock_timeout = '4s'`,
+    ),
   )
 })

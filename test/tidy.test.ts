@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { type Bahasa, listWordKeys, textOf } from '../src/platform/lib/words/words.ts'
 import { root } from './support/cluster.ts'
-import { bannedIn, readGlossary, wordsOf } from './support/glossary.ts'
+import { bannedIn, readGlossary, wordsOf } from './support/repository/glossary.ts'
 import { needsBrowser } from './support/plan-run.ts'
 import {
   findCycles,
@@ -17,7 +17,7 @@ import {
   packagesOf,
   readSource,
   type SourceFile,
-} from './support/source.ts'
+} from './support/repository/source.ts'
 
 // A folder imports only folders above it in the manual's table.
 const MANUAL = readFileSync(join(root, 'docs', 'manual', 'reading-the-code.md'), 'utf8')

@@ -19,7 +19,7 @@ import { restoreRegister } from './released/stored-register.ts'
 import { openCase } from './support/browser.ts'
 import { root } from './support/cluster.ts'
 import { runCommand } from './support/command.ts'
-import { type Release, RELEASES } from './support/release.ts'
+import { type Release, RELEASES } from './support/repository/release.ts'
 import { within } from './support/server.ts'
 
 const place = mkdtempSync(join(tmpdir(), 'setara-rilis-'))

@@ -1,7 +1,7 @@
 import { test } from 'node:test'
 import { ALONE } from './released/kept-file.ts'
 import { upgradeRegister } from './released/upgrade-register.ts'
-import { NO_HISTORY, RELEASES } from './support/release.ts'
+import { NO_HISTORY, RELEASES } from './support/repository/release.ts'
 
 // Two, because just after a release no migration is newer than the latest.
 for (const release of RELEASES.slice(-2))

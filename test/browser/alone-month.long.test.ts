@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, test, type TestContext } from 'node:test'
 import { parse } from 'csv-parse/sync'
-import { readBoldText, readPlainText } from '../support/pdf-text.ts'
+import { readBoldText, readPlainText } from '../support/files/pdf-text.ts'
 import { formatVillageFile, generateFamilies } from './alone-families.ts'
 import {
   agree,

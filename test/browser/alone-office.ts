@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { readBoldText } from '../support/pdf-text.ts'
+import { readBoldText } from '../support/files/pdf-text.ts'
 import type { Site } from './alone-site.ts'
 import type { Clerk } from './clerk.ts'
 

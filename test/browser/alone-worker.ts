@@ -2,13 +2,13 @@
 // programmes once. Started by alone-site.ts, which says when to work; nothing here runs by a timer.
 import { once } from 'node:events'
 import pg from 'pg'
-import { setClock } from '../../src/platform/db/clock.ts'
+import { setClock } from '../../src/platform/db/schema/clock.ts'
 import { readConfig } from '../../src/main/settings/config.ts'
 import { createJobs } from '../../src/main/assembly/job-list.ts'
 import { openSetara } from '../../src/main/assembly/setara.ts'
 import { readSettings } from '../../src/main/settings/settings-file.ts'
 import { taskListOf } from '../../src/main/worker/worker.ts'
-import { drainQueue } from '../support/queue.ts'
+import { drainQueue } from '../support/operation/queue.ts'
 
 export interface Order {
   /** The clock goes to nine o'clock of this day, and runs on from there. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { BrowserContextOptions } from 'playwright-core'
-import { createAskedFamilies } from '../support/asked-families.ts'
+import { createAskedFamilies } from '../support/records/asked-families.ts'
 import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import type { Browser, Locator, Page } from 'playwright-core'
-import { addAuthenticator } from '../support/authenticator.ts'
+import { addAuthenticator } from '../support/outside/authenticator.ts'
 
 /** What no reader should meet: the key of a sentence, a name from the program, a value that was not filled in. */
 const RAW = /(?<![\w/@.-])(?:[a-z]{3,}\.[a-z]+[_A-Z.]\w+|[a-z]{3,}[A-Z][a-z]{3,}\w*|undefined|NaN)\b|\{\w+\}/

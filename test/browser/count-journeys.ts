@@ -5,7 +5,7 @@ import type { FastifyInstance } from 'fastify'
 import type { Page, Request } from 'playwright-core'
 import { root } from '../support/cluster.ts'
 import type { Regency } from '../support/regency.ts'
-import { Visitor } from '../support/visitor.ts'
+import { Visitor } from '../support/pages/visitor.ts'
 import { JOURNEYS, type Person } from './other-journeys.ts'
 
 /** What a journey took. The bytes are those of compressed pages and style sheets, without headers. */

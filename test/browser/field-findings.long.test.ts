@@ -7,10 +7,10 @@ import { findFakta } from '../../src/core/penduduk/open-individu.ts'
 import { assertFit } from '../support/axe.ts'
 import { verify } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
-import { createFieldOffice } from '../support/field-office.ts'
-import { createFieldClient } from '../support/lapangan.ts'
+import { createFieldOffice } from '../support/field/field-office.ts'
+import { createFieldClient } from '../support/field/lapangan.ts'
 import { act, runWithout } from '../support/regency.ts'
-import { openOffice } from '../support/small-office.ts'
+import { openOffice } from '../support/pages/small-office.ts'
 import { Phone } from './field-phone.ts'
 
 // One day without a signal in a regency on its own, and what the office makes of it.

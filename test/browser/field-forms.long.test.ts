@@ -8,9 +8,9 @@ import { openKejadian } from '../../src/intake/kejadian/acts.ts'
 import { assertFit } from '../support/axe.ts'
 import { createCase, readCase, step } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
-import { createFieldOffice, type Family } from '../support/field-office.ts'
+import { createFieldOffice, type Family } from '../support/field/field-office.ts'
 import { act, DESA, type OfficerName } from '../support/regency.ts'
-import { playSurvei } from '../support/survei.ts'
+import { playSurvei } from '../support/measures/survei.ts'
 import { Phone } from './field-phone.ts'
 
 const MOST_TAPS = 20

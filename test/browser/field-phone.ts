@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { openChromiumWithProfile } from '../support/chromium.ts'
-import { type FieldLine, openFieldLine } from '../support/field-line.ts'
+import { type FieldLine, openFieldLine } from '../support/field/field-line.ts'
 
 export const PIN = '246810'
 export const SCREEN = {

@@ -9,7 +9,7 @@ import { addPublicRoutes } from '../../src/measures/survei/public-routes.tsx'
 import { assertFit, overflowPx } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { storeCounts, storeFigures } from '../support/figures.ts'
+import { storeCounts, storeFigures } from '../support/measures/figures.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { createRegency } from '../support/regency.ts'
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
-import { openEveryRole } from '../support/menu.ts'
+import { openEveryRole } from '../support/pages/menu.ts'
 import { runWithout } from '../support/regency.ts'
 
 const browser = await openChromium()

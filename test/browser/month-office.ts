@@ -13,7 +13,7 @@ import { addPetugas, confirmAccount, tokenPetugas } from '../../src/core/petugas
 import { startDukcapil } from '../../src/demo/simulasi/dukcapil/dukcapil-server.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { drainQueue } from '../support/queue.ts'
+import { drainQueue } from '../support/operation/queue.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 import { Typist } from './keyboard.ts'
 

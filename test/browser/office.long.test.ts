@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
-import { PIHAK } from '../../src/platform/db/pihak.ts'
+import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
 import { MOVED } from '../../src/channels/office/frame/moved.ts'
 import { continueImpor } from '../../src/intake/impor/impor-jobs.ts'
 import { stepsOn } from '../../src/core/perkara/steps.ts'
@@ -11,8 +11,8 @@ import { latihanRoutes } from '../../src/demo/latihan/latihan-routes.tsx'
 import { Practice } from '../../src/demo/latihan/practice.ts'
 import { createOfficeDeps } from '../../src/main/assembly/office.ts'
 import { inBench } from '../../src/channels/office/forms/bench.tsx'
-import { createImporClient, fileForm } from '../support/impor.ts'
-import { createSharedCountsForTest } from '../support/shared-counts.ts'
+import { createImporClient, fileForm } from '../support/files/impor.ts'
+import { createSharedCountsForTest } from '../support/citizen/shared-counts.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { ACTS, KINDS, OFFICE_SECTIONS } from '../../src/main/assembly/features.ts'
 import { countProgress } from '../../src/channels/office/progress/count-progress.ts'
@@ -26,10 +26,10 @@ import { assertFit, overflowPx } from '../support/axe.ts'
 import { createCase } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
-import { beginCase } from '../support/first-case.ts'
-import { findHtmlFaults, structureOf } from '../support/html.ts'
+import { beginCase } from '../support/acts/first-case.ts'
+import { findHtmlFaults, structureOf } from '../support/pages/html.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
-import { OFFICE_INPUTS } from '../support/office-inputs.ts'
+import { OFFICE_INPUTS } from '../support/acts/office-inputs.ts'
 import {
   actor,
   createRegency,
@@ -39,8 +39,8 @@ import {
   runWithout,
   WINDOW_OPEN,
 } from '../support/regency.ts'
-import { objectTo } from '../support/sanggahan.ts'
-import { isOfficer, officerFor, playerOf } from '../support/walk.ts'
+import { objectTo } from '../support/citizen/sanggahan.ts'
+import { isOfficer, officerFor, playerOf } from '../support/acts/walk.ts'
 
 type Who = Parameters<typeof tokenOf>[0]
 /** The user, the URL, the button that shows the state to check, and whether the session has ended by then. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { type Bahasa, type Words, wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createCase } from '../support/cases.ts'
 import { createCitizen, listCitizen, type Regency } from '../support/regency.ts'
-import { fieldsOf, type Hands, mainOf, type SeenPage, textOf } from '../support/visitor.ts'
+import { fieldsOf, type Hands, mainOf, type SeenPage, textOf } from '../support/pages/visitor.ts'
 
 // The eight people of docs/reference/accessibility.md check a status, object to somebody's data, and appeal against a refusal.
 

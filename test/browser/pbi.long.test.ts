@@ -8,7 +8,7 @@ import { openChromium } from '../support/chromium.ts'
 import { createCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
-import { createByNik, createInsured, payFor } from '../support/pbi.ts'
+import { createByNik, createInsured, payFor } from '../support/aid/pbi.ts'
 import { actor, createRegency, type OfficerName } from '../support/regency.ts'
 
 const testDb = await createTestDatabase()

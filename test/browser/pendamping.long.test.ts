@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { createSharedCountsForTest } from '../support/shared-counts.ts'
+import { createSharedCountsForTest } from '../support/citizen/shared-counts.ts'
 import type { FastifyInstance } from 'fastify'
 import { pino } from 'pino'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
@@ -17,12 +17,12 @@ import { usulan } from '../../src/intake/usulan/steps.ts'
 import { BAHASA, addressOf } from '../../src/platform/lib/words/words.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { assertFit } from '../support/axe.ts'
-import { caseWeb } from '../support/case-web.ts'
-import { addAuthenticator, findPort } from '../support/authenticator.ts'
+import { caseWeb } from '../support/citizen/case-web.ts'
+import { addAuthenticator, findPort } from '../support/outside/authenticator.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, WINDOW_OPEN } from '../support/regency.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../support/pendamping.ts'
+import { createPendampingForTest, dampingi, dampinganOf } from '../support/citizen/pendamping.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

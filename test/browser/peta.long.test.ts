@@ -11,7 +11,7 @@ import { GENERATED, generateBatas, generateTitik } from '../../src/demo/simulasi
 import { createOfficeDeps } from '../../src/main/assembly/office.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createWaitingFamily } from '../support/lapangan.ts'
+import { createWaitingFamily } from '../support/field/lapangan.ts'
 import { createOfficeApp, createOfficeClient, tokenOf } from '../support/office-client.ts'
 import { act, createRegency, DESA } from '../support/regency.ts'
 import { assertFit } from '../support/axe.ts'

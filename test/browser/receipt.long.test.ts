@@ -8,7 +8,7 @@ import { openCase } from '../support/browser.ts'
 import { createCase } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { openPublicLog, writeEntries } from '../support/public-log.ts'
+import { openPublicLog, writeEntries } from '../support/aid/public-log.ts'
 import { createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 

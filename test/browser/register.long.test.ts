@@ -15,12 +15,12 @@ import { assertFit } from '../support/axe.ts'
 import { visit } from '../support/cases.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createImporClient } from '../support/impor.ts'
-import { NOVEMBER } from '../support/kelayakan.ts'
-import { playMonth } from '../support/ministry.ts'
+import { createImporClient } from '../support/files/impor.ts'
+import { NOVEMBER } from '../support/aid/kelayakan.ts'
+import { playMonth } from '../support/aid/ministry.ts'
 import { createOfficeApp, tokenOf } from '../support/office-client.ts'
 import { actor, createRegency, DESA, type OfficerName } from '../support/regency.ts'
-import { walk, wayTo } from '../support/walk.ts'
+import { walk, wayTo } from '../support/acts/walk.ts'
 
 // People come into the register in two other ways than by proposals of a village: all at once, from the file of an older
 // register, and in a tent after a flood.

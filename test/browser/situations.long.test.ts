@@ -7,7 +7,7 @@ import { tickedKriteria } from '../../src/core/penduduk/keluarga/keluarga.ts'
 import { findFakta } from '../../src/core/penduduk/open-individu.ts'
 import { recordHunian262 } from '../../src/core/penduduk/hunian/record-hunian.ts'
 import { recordKunjungan } from '../../src/benefits/kelayakan/record-kunjungan.ts'
-import { PIHAK } from '../../src/platform/db/pihak.ts'
+import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { openAkses } from '../../src/records/individu/akses.ts'
 import { joinKeluarga } from '../../src/records/individu/keluarga/change-keluarga.ts'
@@ -16,11 +16,11 @@ import { answerPindah, findOpenPindah } from '../../src/records/individu/pindah/
 import { recordPindahKeluar } from '../../src/records/individu/pindah/record-pindah.ts'
 import { followWaiting } from '../../src/records/perubahan/follow-perubahan.ts'
 import { assertFit } from '../support/axe.ts'
-import { caseWeb } from '../support/case-web.ts'
+import { caseWeb } from '../support/citizen/case-web.ts'
 import { openChromium } from '../support/chromium.ts'
-import { createSampleApp } from '../support/citizen-app.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { send } from '../support/ministry.ts'
+import { send } from '../support/aid/ministry.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import {
   act,
@@ -34,7 +34,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../support/regency.ts'
-import { DOKUMEN_SAMPLE } from '../support/without.ts'
+import { DOKUMEN_SAMPLE } from '../support/acts/without.ts'
 import { Clerk } from './clerk.ts'
 
 // What people report most, from the front page or their own case to the changed record.

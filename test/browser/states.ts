@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import type { BrowserContext, Page } from 'playwright-core'
 import { fillQuestions, type FormAnswers, Reader } from '../support/browser.ts'
-import { storeFigures } from '../support/figures.ts'
+import { storeFigures } from '../support/measures/figures.ts'
 import { DESA, type Regency } from '../support/regency.ts'
 import { createTickets, type Tickets } from './tickets.ts'
 

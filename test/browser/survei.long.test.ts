@@ -8,7 +8,7 @@ import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, DESA, type OfficerName } from '../support/regency.ts'
-import { ANNOUNCEMENT, ANSWER_HEAD, csvOf, FRAME_HEAD, registerFamilies } from '../support/survei.ts'
+import { ANNOUNCEMENT, ANSWER_HEAD, csvOf, FRAME_HEAD, registerFamilies } from '../support/measures/survei.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 
 const testDb = await createTestDatabase()

@@ -26,7 +26,7 @@ import {
   type OfficerName,
   type Regency,
 } from '../support/regency.ts'
-import { createPasangan } from '../support/pasangan.ts'
+import { createPasangan } from '../support/records/pasangan.ts'
 
 const TOKEN = 'token-petugas-'
 

@@ -5,8 +5,8 @@ import { askAnswer } from '../../src/oversight/sanggahan/answer-sanggahan.ts'
 import { screenSanggahan } from '../../src/oversight/sanggahan/screen-sanggahan.ts'
 import { requestCompletion } from '../../src/intake/usulan/small-acts.ts'
 import { createCase, holderOf } from '../support/cases.ts'
-import { objectTo } from '../support/sanggahan.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../support/pendamping.ts'
+import { objectTo } from '../support/citizen/sanggahan.ts'
+import { createPendampingForTest, dampingi, dampinganOf } from '../support/citizen/pendamping.ts'
 import { act, createCitizen, DESA, listCitizen, type Regency } from '../support/regency.ts'
 
 interface Ticket {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
 import type { Browser, Page, Route } from 'playwright-core'
-import { createSampleApp } from '../support/citizen-app.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
 import { assertFit } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
 

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core'
 import { assertHtmlFits, overflowPx } from '../support/axe.ts'
 import { openChromium } from '../support/chromium.ts'
 import { createOfficeClient } from '../support/office-client.ts'
-import { createPaid, openSiteWithSms } from '../support/way-in.ts'
+import { createPaid, openSiteWithSms } from '../support/citizen/way-in.ts'
 
 const browser = await openChromium()
 after(() => browser.close())

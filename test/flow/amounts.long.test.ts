@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
-import { createPengesahanTest } from '../support/pengesahan.ts'
-import { createSampleApp } from '../support/citizen-app.ts'
-import { caseWeb } from '../support/case-web.ts'
+import { createPengesahanTest } from '../support/aid/pengesahan.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
+import { caseWeb } from '../support/citizen/case-web.ts'
 import { createOfficeClient } from '../support/office-client.ts'
 import { orang } from '../support/people.ts'
 import { openCase } from '../support/browser.ts'
@@ -38,11 +38,11 @@ import {
   handLetter,
   confirm,
   signLetter,
-} from '../support/kelayakan.ts'
+} from '../support/aid/kelayakan.ts'
 import { act, actor, DESA, appointElsewhere } from '../support/regency.ts'
-import { send, playMonth, writeLists } from '../support/ministry.ts'
+import { send, playMonth, writeLists } from '../support/aid/ministry.ts'
 import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
-import { confirmChanges, noteChanges } from '../support/catatan-bantuan.ts'
+import { confirmChanges, noteChanges } from '../support/aid/catatan-bantuan.ts'
 import { correctIndividu } from '../../src/records/individu/correct-individu.ts'
 import { nomorSementara } from '../../src/core/penduduk/individu.ts'
 import { reportKelahiran } from '../../src/records/individu/events/family-events.ts'
@@ -54,7 +54,7 @@ import { correctMonth } from '../../src/benefits/penetapan/month/correct-month.t
 import { findBalances } from '../../src/benefits/pembayaran/susulan/balance.ts'
 import { decideKeberatan } from '../../src/oversight/keberatan/decide-keberatan.ts'
 import { arrivedIdOf } from '../../src/core/penduduk/leavers.ts'
-import { textOf } from '../support/visitor.ts'
+import { textOf } from '../support/pages/visitor.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const { owner } = testDb

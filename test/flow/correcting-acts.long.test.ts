@@ -5,13 +5,13 @@ import { officeActsOf } from '../../src/channels/office/frame/office.ts'
 import { findFakta } from '../../src/core/penduduk/open-individu.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { createCase } from '../support/cases.ts'
-import { compareFacts, readFacts } from '../support/facts.ts'
-import { sampleOf } from '../support/forms.ts'
+import { compareFacts, readFacts } from '../support/acts/facts.ts'
+import { sampleOf } from '../support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
-import { OFFICE_INPUTS } from '../support/office-inputs.ts'
-import { createPengesahanTest, dissolve, freeze } from '../support/pengesahan.ts'
+import { OFFICE_INPUTS } from '../support/acts/office-inputs.ts'
+import { createPengesahanTest, dissolve, freeze } from '../support/aid/pengesahan.ts'
 import { act } from '../support/regency.ts'
-import { playerOf } from '../support/walk.ts'
+import { playerOf } from '../support/acts/walk.ts'
 
 // Acts that are corrected by another act. take-back.property.long.test.ts takes back the steps of cases.
 const { regency } = await createPengesahanTest()

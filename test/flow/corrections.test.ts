@@ -7,7 +7,7 @@ import { type Correction, correctionOf } from '../../src/core/perkara/undo/corre
 import { TAKE_BACK } from '../../src/core/perkara/undo/standing.ts'
 import { type Step, stepsOfAct } from '../../src/core/perkara/steps.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
-import { isOfficer } from '../support/walk.ts'
+import { isOfficer } from '../support/acts/walk.ts'
 
 const onCases = kindsOf(ACTS).flatMap(({ acts }) => acts)
 const office = officeActsOf(ACTS)

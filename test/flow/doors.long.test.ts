@@ -9,13 +9,13 @@ import { officeActsOf } from '../../src/channels/office/frame/office.ts'
 import type { CaseAct } from '../../src/core/perkara/act.ts'
 import { type Kind, type Step, tanpaOf } from '../../src/core/perkara/steps.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { beginCase, samplesFor } from '../support/first-case.ts'
-import { fillForm, flatten, sampleOf } from '../support/forms.ts'
+import { beginCase, samplesFor } from '../support/acts/first-case.ts'
+import { fillForm, flatten, sampleOf } from '../support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { readCase } from '../support/cases.ts'
 import { createRegency, runWithout } from '../support/regency.ts'
-import { isOfficer, officerFor, walk, wayTo } from '../support/walk.ts'
-import { DOKUMEN_SAMPLE, findFree, walkWithout } from '../support/without.ts'
+import { isOfficer, officerFor, walk, wayTo } from '../support/acts/walk.ts'
+import { DOKUMEN_SAMPLE, findFree, walkWithout } from '../support/acts/without.ts'
 
 // For every act that an officer has in a step table, each of its results is tested through its page and through the
 // API. The list comes from the step tables, so an act without a page or API fails here.

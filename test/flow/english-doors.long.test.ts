@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findIndonesian } from '../support/indonesian.ts'
-import { linksOf, openEveryRole } from '../support/menu.ts'
+import { findIndonesian } from '../support/pages/indonesian.ts'
+import { linksOf, openEveryRole } from '../support/pages/menu.ts'
 
 const { app, ask } = await openEveryRole()
 const ENGLISH = 'bahasa=en'

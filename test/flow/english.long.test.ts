@@ -8,13 +8,13 @@ import { ACTS } from '../../src/main/assembly/features.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { storeFigures } from '../support/figures.ts'
-import { beginCase } from '../support/first-case.ts'
-import { findHtmlFaults } from '../support/html.ts'
-import { findIndonesian, readTexts } from '../support/indonesian.ts'
+import { storeFigures } from '../support/measures/figures.ts'
+import { beginCase } from '../support/acts/first-case.ts'
+import { findHtmlFaults } from '../support/pages/html.ts'
+import { findIndonesian, readTexts } from '../support/pages/indonesian.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../support/office-client.ts'
 import { actor, createRegency } from '../support/regency.ts'
-import { isOfficer, OFFICERS, playerOf } from '../support/walk.ts'
+import { isOfficer, OFFICERS, playerOf } from '../support/acts/walk.ts'
 
 // The pages come from the declarations, so a new kind, act or role is read here without a change.
 const testDb = await createTestDatabase()

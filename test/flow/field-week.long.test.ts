@@ -15,7 +15,7 @@ import { type Bytes, fromBase64, hashOf, importKey } from '../../src/channels/la
 import type { Jawaban } from '../../src/fieldwork/kiriman/instrumen/instrumen.ts'
 import { API, type TandaTerima, type Tugas } from '../../src/fieldwork/kiriman/protocol.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { createFieldOffice, type Family } from '../support/field-office.ts'
+import { createFieldOffice, type Family } from '../support/field/field-office.ts'
 
 // The app's own store and sender against the whole server. Only the screen, the disk and the network are played.
 const FAMILIES = 200

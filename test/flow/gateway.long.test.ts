@@ -7,9 +7,9 @@ import { createJobs } from '../../src/main/assembly/job-list.ts'
 import { trySambungan } from '../../src/main/assembly/try-sambungan.ts'
 import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createNotices } from '../support/notices.ts'
+import { createNotices } from '../support/citizen/notices.ts'
 import { createRegency, runWithout } from '../support/regency.ts'
-import { createPaid } from '../support/way-in.ts'
+import { createPaid } from '../support/citizen/way-in.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 
 // The guards of the gateway's routes. kannel.long.test.ts has the real gateway.

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { writeOrang } from '../../bench/orang-massal.ts'
-import { countWork, settle, type Work } from '../support/count-work.ts'
+import { countWork, settle, type Work } from '../support/operation/count-work.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createHotPaths } from '../support/hot-paths.ts'
+import { createHotPaths } from '../support/operation/hot-paths.ts'
 import { createRegency } from '../support/regency.ts'
 
 // The pages that most people use, held by what the database does for them. A change that needs more raises a limit

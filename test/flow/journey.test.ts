@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { fillQuestions, openCase, Reader, receiptOf } from '../support/browser.ts'
 import { advanceCase } from '../support/cases.ts'
-import { createAnswerDesk } from '../support/jawaban.ts'
-import { createPengesahanTest, upload } from '../support/pengesahan.ts'
+import { createAnswerDesk } from '../support/aid/jawaban.ts'
+import { createPengesahanTest, upload } from '../support/aid/pengesahan.ts'
 import { DESA, runWithout } from '../support/regency.ts'
-import { openOffice, wordsOf } from '../support/small-office.ts'
+import { openOffice, wordsOf } from '../support/pages/small-office.ts'
 
 // Bu Sariyem, from her proposal to her payment, in an office on its own. The tests follow each other.
 const { testDb, regency } = await createPengesahanTest()

@@ -19,7 +19,12 @@ test('the manual has the same limits as the program', () => {
 })
 
 test('JSON and YAML beyond a limit are refused by its name, in a small heap and with little work', async () => {
-  const argv = ['--max-old-space-size=160', '--import', './bin/tsx-hook.mjs', 'test/support/limits-child.ts']
+  const argv = [
+    '--max-old-space-size=160',
+    '--import',
+    './bin/tsx-hook.mjs',
+    'test/support/files/limits-child.ts',
+  ]
   const { stdout } = await promisify(execFile)(process.execPath, argv)
   const results: Record<string, { said: string; cpu_ms: number }> = JSON.parse(stdout)
   const expected = {

@@ -5,9 +5,9 @@ import { listTasks } from '../../src/channels/office/tasks/list-tasks.ts'
 import { actorOf, PERAN_PETUGAS, type PeranPetugas } from '../../src/core/petugas/petugas.ts'
 import { loadWilayah } from '../../src/core/wilayah/wilayah.ts'
 import { createOfficeDeps } from '../../src/main/assembly/office.ts'
-import { PIHAK } from '../../src/platform/db/pihak.ts'
+import { PIHAK } from '../../src/platform/db/installation/pihak.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { linksOf, openEveryRole, placeOfRole } from '../support/menu.ts'
+import { linksOf, openEveryRole, placeOfRole } from '../support/pages/menu.ts'
 import { act, programOf, runWithout } from '../support/regency.ts'
 /** What the menu and the home page linked to while the menu listed every page. */
 import FORMER from './former-menu.json' with { type: 'json' }

@@ -21,17 +21,17 @@ import {
   Reader,
   receiptOf,
 } from '../support/browser.ts'
-import { caseWeb } from '../support/case-web.ts'
+import { caseWeb } from '../support/citizen/case-web.ts'
 import { createCase } from '../support/cases.ts'
-import { createSampleApp } from '../support/citizen-app.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createFamily } from '../support/jawaban.ts'
+import { createFamily } from '../support/aid/jawaban.ts'
 import { findClient } from '../../src/records/ganda/search/find-exact.ts'
 import { createOfficeClient, doorsOf } from '../support/office-client.ts'
-import { readBoldText } from '../support/pdf-text.ts'
-import { createPendampingForTest, dampinganOf, dampingi } from '../support/pendamping.ts'
+import { readBoldText } from '../support/files/pdf-text.ts'
+import { createPendampingForTest, dampinganOf, dampingi } from '../support/citizen/pendamping.ts'
 import { act, createRegency, DESA, DESA_LAIN, type OfficerName } from '../support/regency.ts'
-import { createSharedCountsForTest } from '../support/shared-counts.ts'
+import { createSharedCountsForTest } from '../support/citizen/shared-counts.ts'
 import { getFileStore } from '../../src/platform/audit/act.ts'
 
 // The one question about secrecy and a chosen name, through every door, and what a shared telephone keeps of it.

@@ -22,7 +22,7 @@ import {
 import { linesOf } from '../../src/measures/indikator/indikator-files.ts'
 import { sayCounts, sayFigure } from '../../src/measures/indikator/indikator-words.ts'
 import type { Stored } from '../../src/measures/indikator/publish.ts'
-import { publishFigures } from '../support/publish-figures.ts'
+import { publishFigures } from '../support/measures/publish-figures.ts'
 import {
   findBehind,
   findLargestLoss,
@@ -45,7 +45,7 @@ import {
   QUARTER,
   quarters,
   SECRET,
-} from '../support/generated-months.ts'
+} from '../support/measures/generated-months.ts'
 
 // Every declared figure, with all its totals, is near the truth and hides counts of 1 to 9. published-tables.long.test.ts adds the overlaps
 // between figures that count the same people.

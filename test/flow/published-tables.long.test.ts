@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sumBy } from '../../src/platform/lib/sum.ts'
-import { publishFigures } from '../support/publish-figures.ts'
+import { publishFigures } from '../support/measures/publish-figures.ts'
 import {
   publishCohort,
   publishCoverage,
@@ -10,8 +10,8 @@ import {
   publishRound,
   publishShare,
   type World,
-} from '../support/published-worlds.ts'
-import { proveSmall } from '../support/subtracting-reader.ts'
+} from '../support/measures/published-worlds.ts'
+import { proveSmall } from '../support/measures/subtracting-reader.ts'
 
 /** What a reader proves with the indicators, and could not with the counts in tens alone. */
 function listProved(world: World): string[] {

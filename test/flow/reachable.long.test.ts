@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Act } from '../../src/platform/audit/act.ts'
-import { PIHAK, type Pihak } from '../../src/platform/db/pihak.ts'
+import { PIHAK, type Pihak } from '../../src/platform/db/installation/pihak.ts'
 import { KINDS } from '../../src/main/assembly/features.ts'
 import { findTurns } from '../../src/core/perkara/queue-store.ts'
 import { findAwaited, findMissing } from '../../src/channels/office/stuck/find-missing.ts'

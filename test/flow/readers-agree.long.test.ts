@@ -21,16 +21,16 @@ import { findPerson } from '../../src/records/individu/open-person.ts'
 import { tellKematian } from '../../src/records/padan/kematian/settle-kematian.ts'
 import { openAkses } from '../../src/records/individu/akses.ts'
 import { openCase } from '../support/browser.ts'
-import { caseWeb } from '../support/case-web.ts'
+import { caseWeb } from '../support/citizen/case-web.ts'
 import { sendOffice, type Who } from '../support/cases.ts'
-import { createSampleApp } from '../support/citizen-app.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createFive, type Five, payFive } from '../support/family-of-five.ts'
-import { NOVEMBER } from '../support/kelayakan.ts'
-import { playMonth, send } from '../support/ministry.ts'
-import { createMitra, createMitraApp, messageOf, searchOf } from '../support/mitra.ts'
+import { createFive, type Five, payFive } from '../support/records/family-of-five.ts'
+import { NOVEMBER } from '../support/aid/kelayakan.ts'
+import { playMonth, send } from '../support/aid/ministry.ts'
+import { createMitra, createMitraApp, messageOf, searchOf } from '../support/aid/mitra.ts'
 import { createOfficeClient } from '../support/office-client.ts'
-import { readPaymentList } from '../support/payment-list.ts'
+import { readPaymentList } from '../support/aid/payment-list.ts'
 import {
   act,
   actor,
@@ -40,7 +40,7 @@ import {
   runWithout,
   type OfficerName,
 } from '../support/regency.ts'
-import { textOf } from '../support/visitor.ts'
+import { textOf } from '../support/pages/visitor.ts'
 import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
 
 const testDb = await createTestDatabase()

@@ -14,14 +14,14 @@ import { StatusCheck } from '../../src/channels/citizen/check/check-store.ts'
 import { SmsDesk } from '../../src/channels/citizen/sms/answer-sms.ts'
 import { countSeptets, SMS_SEPTETS } from '../../src/channels/citizen/sms/gateway/gsm7.ts'
 import { openCase } from '../support/browser.ts'
-import { caseWeb } from '../support/case-web.ts'
+import { caseWeb } from '../support/citizen/case-web.ts'
 import { createCase, handAtOffice, type TestCase } from '../support/cases.ts'
-import { createSampleApp } from '../support/citizen-app.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { playMonth } from '../support/ministry.ts'
+import { playMonth } from '../support/aid/ministry.ts'
 import { createOfficeClient, doorsOf } from '../support/office-client.ts'
 import { act, actor, createCitizen, createRegency, listCitizen } from '../support/regency.ts'
-import { createSharedCountsForTest } from '../support/shared-counts.ts'
+import { createSharedCountsForTest } from '../support/citizen/shared-counts.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

@@ -1,5 +1,5 @@
 import type { Act } from '../../src/platform/audit/act.ts'
-import { PIHAK, type Pihak } from '../../src/platform/db/pihak.ts'
+import { PIHAK, type Pihak } from '../../src/platform/db/installation/pihak.ts'
 import { type Appointed, maySee, type Standing } from '../../src/channels/office/stuck/find-missing.ts'
 import { WINDOWED_KEGIATAN } from '../../src/core/periode/rezim.ts'
 import type { CaseAct } from '../../src/core/perkara/act.ts'

@@ -4,9 +4,9 @@ import { createPublicParts } from '../../src/main/assembly/citizen.ts'
 import { startSms } from '../../src/main/assembly/sms.ts'
 import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createNotices } from '../support/notices.ts'
+import { createNotices } from '../support/citizen/notices.ts'
 import { createRegency, WINDOW_OPEN } from '../support/regency.ts'
-import { createSmsc } from '../support/smsc.ts'
+import { createSmsc } from '../support/outside/smsc.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 
 const testDb = await createTestDatabase()

@@ -9,11 +9,11 @@ import { hashWord } from '../../src/core/table/table-words.ts'
 import { ACTS } from '../../src/main/assembly/features.ts'
 import { runAct } from '../../src/platform/audit/act.ts'
 import type { TableQuestion } from '../../src/platform/lib/formats/table/table-question.ts'
-import { BANYUMAS, createDoorDesk, sampleFile } from '../support/door-desk.ts'
-import { sendTable } from '../support/table-form.ts'
-import { workbookOf } from '../support/workbook.ts'
-import { fileForm } from '../support/impor.ts'
-import { termsOf } from '../support/anggaran.ts'
+import { BANYUMAS, createDoorDesk, sampleFile } from '../support/files/door-desk.ts'
+import { sendTable } from '../support/files/table-form.ts'
+import { workbookOf } from '../support/files/workbook.ts'
+import { fileForm } from '../support/files/impor.ts'
+import { termsOf } from '../support/aid/anggaran.ts'
 
 const desk = await createDoorDesk(['01', '02', '03', '04', '19'])
 after(() => desk.close())

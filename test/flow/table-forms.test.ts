@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
-import { berkas, createDesk } from '../support/berkas.ts'
+import { berkas, createDesk } from '../support/files/berkas.ts'
 import { createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { createRegency } from '../support/regency.ts'
-import { sendTable } from '../support/table-form.ts'
+import { sendTable } from '../support/files/table-form.ts'
 
 // a real register without the other parties, which has the two families of 21a
 const desk = await createDesk()

@@ -5,7 +5,7 @@ import { runHolds } from '../../src/benefits/verifikasi/hold-usulan.ts'
 import { runRetraction } from '../../src/core/perkara/undo/retract-notices.ts'
 import { submitKeberatan } from '../../src/oversight/keberatan/submit-keberatan.ts'
 import { openCase } from '../support/browser.ts'
-import { caseWeb } from '../support/case-web.ts'
+import { caseWeb } from '../support/citizen/case-web.ts'
 import {
   createCase,
   handAtOffice,
@@ -16,17 +16,17 @@ import {
   WELL_OFF,
   WORDS,
 } from '../support/cases.ts'
-import { createSampleApp } from '../support/citizen-app.ts'
-import { beginCase } from '../support/first-case.ts'
-import { fillForm } from '../support/forms.ts'
-import { createVisitedFamily } from '../support/visited-family.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
+import { beginCase } from '../support/acts/first-case.ts'
+import { fillForm } from '../support/acts/forms.ts'
+import { createVisitedFamily } from '../support/field/visited-family.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
-import { createPengesahanTest, dissolve, freeze } from '../support/pengesahan.ts'
-import { drainQueue } from '../support/queue.ts'
+import { createPengesahanTest, dissolve, freeze } from '../support/aid/pengesahan.ts'
+import { drainQueue } from '../support/operation/queue.ts'
 import { act, actor, createCitizen, DESA } from '../support/regency.ts'
-import { objectTo } from '../support/sanggahan.ts'
-import { wordsOf } from '../support/small-office.ts'
-import { UNDOABLE } from '../support/take-back.ts'
+import { objectTo } from '../support/citizen/sanggahan.ts'
+import { wordsOf } from '../support/pages/small-office.ts'
+import { UNDOABLE } from '../support/acts/take-back.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const app = createOfficeApp(doorsOf(regency))

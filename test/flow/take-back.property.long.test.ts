@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { createTestDatabase } from '../support/database.ts'
 import { createOfficeApp, doorsOf } from '../support/office-client.ts'
 import { createRegency } from '../support/regency.ts'
-import { assertRestores, CIRCUMSTANCES, UNDOABLE } from '../support/take-back.ts'
+import { assertRestores, CIRCUMSTANCES, UNDOABLE } from '../support/acts/take-back.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

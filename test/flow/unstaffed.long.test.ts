@@ -13,7 +13,7 @@ import { wordsIn } from '../../src/platform/lib/words/words.ts'
 import { fillQuestions, type FormAnswers, openCase, Reader, receiptOf } from '../support/browser.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../support/office-client.ts'
-import { createPendampingForTest, dampinganOf, dampingi } from '../support/pendamping.ts'
+import { createPendampingForTest, dampinganOf, dampingi } from '../support/citizen/pendamping.ts'
 import { appointElsewhere, createRegency } from '../support/regency.ts'
 import { createWholeApp } from '../support/whole-app.ts'
 

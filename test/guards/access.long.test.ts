@@ -17,10 +17,10 @@ import { recordRencana } from '../../src/measures/rencana/record-rencana.ts'
 import { MOVED } from '../../src/channels/office/frame/moved.ts'
 import { INBOX } from '../../src/channels/office/queue/queue-address.ts'
 import { APP_PATH, SHELL } from '../../src/channels/lapangan/app/bundle.ts'
-import { WORKED } from '../support/board.ts'
+import { WORKED } from '../support/measures/board.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
 import { createTestDatabase, type TestDatabase } from '../support/database.ts'
-import { createPasangan } from '../support/pasangan.ts'
+import { createPasangan } from '../support/records/pasangan.ts'
 import {
   act,
   actor,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import type { Role } from '../../src/platform/db/roles.ts'
+import type { Role } from '../../src/platform/db/schema/roles.ts'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { changeIndividu } from '../../src/core/penduduk/change-individu.ts'

@@ -4,12 +4,12 @@ import { after, test } from 'node:test'
 import pg from 'pg'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
-import { askForShelter } from '../support/pelayanan.ts'
+import { askForShelter } from '../support/aid/pelayanan.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createCase } from '../support/cases.ts'
 import { act, actor, createRegency, createCitizen, DESA } from '../support/regency.ts'
-import { createPasangan, mergePasangan } from '../support/pasangan.ts'
-import { createPenerima } from '../support/recipients.ts'
+import { createPasangan, mergePasangan } from '../support/records/pasangan.ts'
+import { createPenerima } from '../support/aid/recipients.ts'
 import {
   assertGuard,
   constraint,

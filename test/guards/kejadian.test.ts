@@ -5,7 +5,7 @@ import { kejadian } from '../../src/intake/kejadian/steps.ts'
 import type { Step } from '../../src/core/perkara/steps.ts'
 import { createCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { beginCase } from '../support/first-case.ts'
+import { beginCase } from '../support/acts/first-case.ts'
 import { act, actor, createRegency, DESA } from '../support/regency.ts'
 import {
   assertGuard,

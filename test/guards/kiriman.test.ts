@@ -5,7 +5,7 @@ import { storeKiriman } from '../../src/fieldwork/kiriman/kiriman-store.ts'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, actor, createRegency } from '../support/regency.ts'
-import { LAPANGAN_INPUTS } from '../support/lapangan.ts'
+import { LAPANGAN_INPUTS } from '../support/field/lapangan.ts'
 import { assertGuard, constraint, DENIED, direct, unfit } from './guard.ts'
 
 const testDb = await createTestDatabase()

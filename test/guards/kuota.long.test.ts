@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { decideMonth, playMonth, prepareMonth, send } from '../support/ministry.ts'
+import { decideMonth, playMonth, prepareMonth, send } from '../support/aid/ministry.ts'
 import { actor, createRegency, createCitizen } from '../support/regency.ts'
 import { determineMonth } from '../../src/benefits/penetapan/month/determine-month.ts'
 import {

@@ -6,7 +6,7 @@ import type { Actor } from '../../src/platform/db/transaction.ts'
 import { sealIndividu, unsealIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { createPenugasan, createPetugas, findActor } from '../../src/core/petugas/petugas-store.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { modelOf, putModel } from '../support/pasangan.ts'
+import { modelOf, putModel } from '../support/records/pasangan.ts'
 import { act, actor, createRegency, createCitizen } from '../support/regency.ts'
 import {
   assertGuard,

@@ -7,7 +7,7 @@ import { mitraActor } from '../../src/benefits/mitra/mitra.ts'
 import { sealIndividu } from '../../src/core/penduduk/change-individu.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { createCase } from '../support/cases.ts'
-import { createMitra, IZIN } from '../support/mitra.ts'
+import { createMitra, IZIN } from '../support/aid/mitra.ts'
 import { act, actor, createCitizen, createRegency, DESA } from '../support/regency.ts'
 import {
   assertGuard,

@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { holderOf } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { askFor, offer } from '../support/pelayanan.ts'
+import { askFor, offer } from '../support/aid/pelayanan.ts'
 import { actor, createCitizen, createRegency } from '../support/regency.ts'
 import { direct, policyPart, type Sql } from './guard.ts'
 

@@ -6,7 +6,7 @@ import type { Pendamping } from '../../src/channels/pendamping/pendamping.ts'
 import { sessionOf } from '../../src/channels/pendamping/run-pendamping.ts'
 import { createCase } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../support/pendamping.ts'
+import { createPendampingForTest, dampingi, dampinganOf } from '../support/citizen/pendamping.ts'
 import { actor, createRegency, DESA } from '../support/regency.ts'
 import {
   assertGuard,

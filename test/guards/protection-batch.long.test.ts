@@ -4,7 +4,7 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { sealIndividu } from '../../src/records/individu/protection/seal-individu.ts'
 import { createCase, sendOffice } from '../support/cases.ts'
 import { createOfficeClient } from '../support/office-client.ts'
-import { createCases, createPengesahanTest, freeze, print } from '../support/pengesahan.ts'
+import { createCases, createPengesahanTest, freeze, print } from '../support/aid/pengesahan.ts'
 import type { OfficerName } from '../support/regency.ts'
 
 /** A printed batch of these people, and perhaps two protected ones. Returns a reader of the pages about it. */

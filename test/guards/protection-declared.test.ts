@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import { PERAN_PETUGAS } from '../../src/core/petugas/petugas.ts'
 import { INSIDE } from '../../src/platform/db/protection.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { listFiles, readSource } from '../support/source.ts'
+import { listFiles, readSource } from '../support/repository/source.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -12,7 +12,7 @@ import { screenSanggahan } from '../../src/oversight/sanggahan/screen-sanggahan.
 import { sanggahan } from '../../src/oversight/sanggahan/steps.ts'
 import { createCase, holderOf } from '../support/cases.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { objectTo } from '../support/sanggahan.ts'
+import { objectTo } from '../support/citizen/sanggahan.ts'
 import { act, actor, WINDOW_OPEN, createRegency, createCitizen, DESA } from '../support/regency.ts'
 import {
   assertGuard,

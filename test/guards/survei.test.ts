@@ -4,7 +4,7 @@ import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { cacahIdOf } from '../../src/measures/survei/survei-store.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { actor, createRegency } from '../support/regency.ts'
-import { playSurvei } from '../support/survei.ts'
+import { playSurvei } from '../support/measures/survei.ts'
 import {
   assertGuard,
   constraint,

@@ -4,7 +4,7 @@ import { after, test } from 'node:test'
 import { requireDuty } from '../../src/platform/audit/act.ts'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { createPasangan, modelOf } from '../support/pasangan.ts'
+import { createPasangan, modelOf } from '../support/records/pasangan.ts'
 import { act, actor, createRegency, createCitizen } from '../support/regency.ts'
 import {
   assertGuard,

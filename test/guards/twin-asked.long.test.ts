@@ -18,8 +18,8 @@ import type { Register } from '../support/twin/registers.ts'
 import { Twins } from '../support/twin/twins.ts'
 import { renewPin } from '../../src/channels/citizen/paper/give-pin.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
-import { readText } from '../support/pdf-text.ts'
-import { mainOf, textOf } from '../support/visitor.ts'
+import { readText } from '../support/files/pdf-text.ts'
+import { mainOf, textOf } from '../support/pages/visitor.ts'
 
 // In one register two women have asked for a safe house, reported and complained, and one has told of hunger. Nobody is
 // sealed yet. Neither the village nor whoever holds her telephone can tell the registers apart.

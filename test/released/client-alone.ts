@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { IZIN } from '../support/mitra.ts'
+import { IZIN } from '../support/aid/mitra.ts'
 import { searchNik, takeList } from './client-partner.ts'
 import { FIRST_PROPOSED, proposeVerified, RECIPIENTS } from './fill-alone.ts'
 import { answerByFile, answerByHand, handOver } from './outside-parties.ts'

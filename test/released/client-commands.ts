@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { OFFICERS } from '../../src/demo/simulasi/month/officers.ts'
-import type { Release } from '../support/release.ts'
+import type { Release } from '../support/repository/release.ts'
 import { IMPORTED, writePeople } from './people.ts'
 import { call, callCommand, DESA, KABKOTA, type Site } from './site.ts'
 

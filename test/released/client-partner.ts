@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { IZIN, messageOf, searchOf } from '../support/mitra.ts'
+import { IZIN, messageOf, searchOf } from '../support/aid/mitra.ts'
 import { call, callAct, KABKOTA, type Site } from './site.ts'
 
 /** A bank gets its key, searches, takes a list and reports a payment. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Release, RELEASES } from '../support/release.ts'
+import { type Release, RELEASES } from '../support/repository/release.ts'
 
 /** One of a release's registers: with all parties, or of a regency on its own. */
 export interface Kept extends Release {

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { root } from '../support/cluster.ts'
-import type { Release } from '../support/release.ts'
+import type { Release } from '../support/repository/release.ts'
 
 export const QUIET = { SETARA_PORT: '0', SETARA_LOG: 'silent', DATABASE_URL: '' }
 
@@ -30,7 +30,7 @@ export async function fillRegister(
     env,
   )
   if (format === 1) {
-    const script = join(root, 'test', 'support', 'fill-format1.mjs')
+    const script = join(root, 'test', 'support', 'repository', 'fill-format1.mjs')
     const printed = await finish(folder, ['--import', './bin/tsx-hook.mjs', script], env)
     const screen = printed.slice(printed.indexOf('{"tokens"'))
     return { env, screen, tokens: JSON.parse(screen).tokens }

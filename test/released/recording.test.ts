@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { RELEASES } from '../support/release.ts'
+import { RELEASES } from '../support/repository/release.ts'
 import { ALONE } from './kept-file.ts'
 import { describeAnswer, describeOutput, findLosses, readRecording } from './recording.ts'
 

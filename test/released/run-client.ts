@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { Release } from '../support/release.ts'
+import type { Release } from '../support/repository/release.ts'
 import { callAlone } from './client-alone.ts'
 import { runCommands } from './client-commands.ts'
 import { callFormat1 } from './client-format1.ts'

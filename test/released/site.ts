@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import type pg from 'pg'
-import { setClock } from '../../src/platform/db/clock.ts'
+import { setClock } from '../../src/platform/db/schema/clock.ts'
 import type { Ended } from '../support/command.ts'
 import { describeAnswer, describeOutput, type Recording } from './recording.ts'
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FORMER_FIELDS, WITHOUT_ID } from '../../src/channels/released/former-fields.ts'
 import { root } from '../support/cluster.ts'
-import { RELEASES } from '../support/release.ts'
+import { RELEASES } from '../support/repository/release.ts'
 import { nameOf, readSurface } from './read-surface.ts'
 import { readSnapshot } from './snapshot.ts'
 

@@ -16,7 +16,7 @@ import { withReleasedSite } from './open-site.ts'
 import type { Site } from './site.ts'
 import { restoreRegister } from './stored-register.ts'
 import { root } from '../support/cluster.ts'
-import { unpackVersion } from '../support/release.ts'
+import { unpackVersion } from '../support/repository/release.ts'
 import { dropDatabase, openServer, within } from '../support/server.ts'
 
 /** Restores a release's register of format 2, migrates it and carries on. `isInUse`: that release serves it meanwhile. */

@@ -4,7 +4,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { unpackVersion } from '../support/release.ts'
+import { unpackVersion } from '../support/repository/release.ts'
 import { readSurface } from './read-surface.ts'
 import { writeSnapshot } from './snapshot.ts'
 

@@ -1,5 +1,5 @@
 import pg from 'pg'
-import { setClock } from '../../src/platform/db/clock.ts'
+import { setClock } from '../../src/platform/db/schema/clock.ts'
 
 /** Until then a database has the schema of a real one, which tests of backups and of the schema need. */
 const PLAIN_TURNS = 3

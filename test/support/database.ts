@@ -1,10 +1,10 @@
 import pg from 'pg'
 import { type Database, openDatabase } from '../../src/platform/db/pool.ts'
 import { prepareDatabase, roleUrl, roleUrls } from '../../src/platform/db/prepare-database.ts'
-import { type Role, readRolePasswords } from '../../src/platform/db/roles.ts'
+import { type Role, readRolePasswords } from '../../src/platform/db/schema/roles.ts'
 import { createEmpty, dropDatabase, onDatabase, openServer, type TestServer, within } from './server.ts'
 import { ensureTemplate } from './template.ts'
-import type { Migration } from '../../src/platform/db/migrate.ts'
+import type { Migration } from '../../src/platform/db/schema/migrate.ts'
 import { createClock } from './clock.ts'
 import { isLane } from './lane.ts'
 

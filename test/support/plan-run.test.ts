@@ -6,7 +6,7 @@ import { after, test } from 'node:test'
 import { root } from './cluster.ts'
 import { findChromium, type Machine } from './find-chromium.ts'
 import { isLong, LONGEST, needsBrowser, planRun } from './plan-run.ts'
-import { listFiles } from './source.ts'
+import { listFiles } from './repository/source.ts'
 import { listPairwise } from './pairwise.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'setara-mesin-'))

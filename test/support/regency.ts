@@ -1,5 +1,5 @@
 import { insertRows } from '../../src/platform/db/insert-rows.ts'
-import { PIHAK, type Pihak, recordPihakLuar } from '../../src/platform/db/pihak.ts'
+import { PIHAK, type Pihak, recordPihakLuar } from '../../src/platform/db/installation/pihak.ts'
 import type { Actor } from '../../src/platform/db/transaction.ts'
 import { type Act, type ActDeps, runAct } from '../../src/platform/audit/act.ts'
 import { createKeystoreForTest } from './keystore.ts'

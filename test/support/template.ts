@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type pg from 'pg'
-import { readMigrations } from '../../src/platform/db/migrate.ts'
+import { readMigrations } from '../../src/platform/db/schema/migrate.ts'
 import { prepareDatabase, withClient } from '../../src/platform/db/prepare-database.ts'
 import { root } from './cluster.ts'
 import { createEmpty, dropDatabase, onDatabase, SHARDS, type TestServer, within } from './server.ts'
@@ -69,7 +69,7 @@ function fingerprint(): string {
     'src/main/assembly/kinds.ts',
     'data/wilayah-riwayat.csv',
     'src/core/wilayah/wilayah-store.ts',
-    'src/platform/db/install-jobs.ts',
+    'src/platform/db/jobs/install-jobs.ts',
     'src/core/periode/rezim.ts',
     'package.json',
   ]) {

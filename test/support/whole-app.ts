@@ -8,7 +8,7 @@ import type { ActDeps } from '../../src/platform/audit/act.ts'
 import { readConfig } from '../../src/main/settings/config.ts'
 import { createSetaraApp } from '../../src/main/server/public-app.ts'
 import type { DemoState } from '../../src/main/demo/demo-door.ts'
-import { ROLES } from '../../src/platform/db/roles.ts'
+import { ROLES } from '../../src/platform/db/schema/roles.ts'
 import type { Setara } from '../../src/main/assembly/setara.ts'
 import type { TestDatabase } from './database.ts'
 

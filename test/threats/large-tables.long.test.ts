@@ -10,7 +10,7 @@ import { odsForTest, xlsxForTest } from '../../src/platform/lib/formats/spreadsh
 
 const dir = await mkdtemp(join(tmpdir(), 'setara-batas-'))
 after(() => rm(dir, { recursive: true }))
-const CHILD = fileURLToPath(new URL('../support/table-child.ts', import.meta.url))
+const CHILD = fileURLToPath(new URL('../support/files/table-child.ts', import.meta.url))
 const HEAP_MB = 160
 /** Processor time, which other programs on the machine hardly change. */
 const MOST_MS = 2_000

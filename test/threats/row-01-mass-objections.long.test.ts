@@ -7,7 +7,7 @@ import { continueSanggahan } from '../../src/oversight/sanggahan/sanggahan-jobs.
 import { sanggahan } from '../../src/oversight/sanggahan/steps.ts'
 import { uuidFrom } from '../../src/platform/lib/uuid.ts'
 import { createTestDatabase } from '../support/database.ts'
-import { objectTo } from '../support/sanggahan.ts'
+import { objectTo } from '../support/citizen/sanggahan.ts'
 import { act, actor, createRegency, createCitizen } from '../support/regency.ts'
 
 // A threat of SECURITY.md: powerful people in a village exclude opponents with many objections.

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
-import { createSampleApp } from '../support/citizen-app.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
 import {
   CALLED_PER_10000,
   GAP_MINUTES,
@@ -12,11 +12,11 @@ import {
 } from '../../src/channels/pendamping/pendamping.ts'
 import { revokePersetujuan } from '../../src/channels/pendamping/client/revoke-persetujuan.ts'
 import { fillQuestions, openCase, Reader, receiptOf } from '../support/browser.ts'
-import { caseWeb } from '../support/case-web.ts'
+import { caseWeb } from '../support/citizen/case-web.ts'
 import { root } from '../support/cluster.ts'
 import { createTestDatabase } from '../support/database.ts'
 import { act, createRegency, DESA } from '../support/regency.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../support/pendamping.ts'
+import { createPendampingForTest, dampingi, dampinganOf } from '../support/citizen/pendamping.ts'
 
 // For outsiders, and in the officers' lists, a case through a companion looks like any
 // other.

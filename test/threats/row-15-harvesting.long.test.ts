@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { SharedCounts } from '../../src/platform/http/shared-count.ts'
-import { createSharedCountsForTest } from '../support/shared-counts.ts'
+import { createSharedCountsForTest } from '../support/citizen/shared-counts.ts'
 import { createCountExchange } from '../../src/platform/http/shared-count-store.ts'
 import { CHECK_LIMITS, CheckLimits } from '../../src/channels/citizen/check/check-limits.ts'
 import { phoneticTokens, sortedNama } from '../../src/platform/lib/text/name.ts'

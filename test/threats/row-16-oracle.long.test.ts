@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { createSampleApp } from '../support/citizen-app.ts'
+import { createSampleApp } from '../support/citizen/citizen-app.ts'
 import { orang } from '../support/people.ts'
 import { createIndividuBulk } from '../../src/core/penduduk/individu-store.ts'
 import { createTestDatabase } from '../support/database.ts'

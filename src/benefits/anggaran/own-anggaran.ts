@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { type Act, requireTugas } from '../../platform/audit/act.ts'
 import { recordAudit } from '../../platform/audit/audit-store.ts'
-import type { JsonObject } from '../../platform/lib/jcs.ts'
+import type { JsonObject } from '../../platform/lib/codes/jcs.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { type Anggaran, findTahap, listAnggaran, type Tahap } from '../../core/kepesertaan/anggaran.ts'
 import { type Decrees, getDecrees } from '../../core/kepesertaan/keputusan.ts'

@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import { sql } from 'kysely'
-import { termsOf } from '../../../test/support/anggaran.ts'
+import { termsOf } from '../../../test/support/aid/anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createFamily } from '../../../test/support/jawaban.ts'
+import { createFamily } from '../../../test/support/aid/jawaban.ts'
 import { createOfficeApp, clientOf, doorsOf, postForm } from '../../../test/support/office-client.ts'
-import { createPasangan, mergePasangan } from '../../../test/support/pasangan.ts'
-import { readBoldText } from '../../../test/support/pdf-text.ts'
+import { createPasangan, mergePasangan } from '../../../test/support/records/pasangan.ts'
+import { readBoldText } from '../../../test/support/files/pdf-text.ts'
 import {
   act,
   createRegency,
@@ -17,7 +17,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../test/support/regency.ts'
-import { mainOf, textOf } from '../../../test/support/visitor.ts'
+import { mainOf, textOf } from '../../../test/support/pages/visitor.ts'
 import { findAnggaran } from '../../core/kepesertaan/anggaran.ts'
 import { getDecrees } from '../../core/kepesertaan/keputusan.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'

@@ -36,7 +36,7 @@ import { type ComparedRow, lookComparison, summarizeRows } from '../../core/perk
 import { findUnggahan, insertUnggahan } from '../../core/perkara/unggahan/unggahan-store.ts'
 import { FAMILY_NAME_HEADINGS, findMeant } from '../../records/linkage/compare/judge-name.ts'
 import { formatRupiah } from '../pembayaran/reconcile/tell-findings.ts'
-import { isMasked } from '../../platform/lib/nik.ts'
+import { isMasked } from '../../platform/lib/fields/nik.ts'
 import { findUnmasked } from '../../records/linkage/unmask-nik.ts'
 
 type Column = 'nik' | 'no_kk' | 'nama' | 'jumlah' | 'nama_bank' | 'nomor_rekening'

@@ -1,6 +1,6 @@
 import { type Act, getFileStore } from '../../platform/audit/act.ts'
 import { isErasedFile } from '../../platform/keys/file-store.ts'
-import type { FieldFault } from '../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import { CsvFault } from '../../platform/lib/formats/csv/csv-splitter.ts'
 import { headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import { say } from '../../platform/lib/language.ts'

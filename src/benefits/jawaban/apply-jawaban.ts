@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { openPenghentian } from '../kelayakan/penghentian.ts'
 import { recordKepesertaanBulk } from '../../core/kepesertaan/kepesertaan-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'

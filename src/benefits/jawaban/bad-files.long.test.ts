@@ -7,7 +7,7 @@ import {
   type Family,
   listOf,
   nextVillage,
-} from '../../../test/support/jawaban.ts'
+} from '../../../test/support/aid/jawaban.ts'
 import { createRegency, runWithout } from '../../../test/support/regency.ts'
 import { zipForTest } from '../../platform/lib/formats/spreadsheet/zip-for-test.ts'
 import { say } from '../../platform/lib/language.ts'

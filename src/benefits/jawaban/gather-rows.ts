@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { isLikeNama } from '../../platform/lib/text/name-similarity.ts'
-import { UuidMap } from '../../platform/lib/uuid-map.ts'
+import { UuidMap } from '../../platform/lib/memory/uuid-map.ts'
 import { readDesilCell, tellDesil } from '../../core/penduduk/desil.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import type { Butir, Efek } from './efek.ts'

@@ -3,17 +3,17 @@ import { after, beforeEach, test } from 'node:test'
 import { sql } from 'kysely'
 import { createCase, readCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { beginCase } from '../../../test/support/first-case.ts'
-import { fillForm } from '../../../test/support/forms.ts'
+import { beginCase } from '../../../test/support/acts/first-case.ts'
+import { fillForm } from '../../../test/support/acts/forms.ts'
 import {
   createAnswerDesk,
   createFamily,
   listOf,
   nextNik,
   nextVillage,
-} from '../../../test/support/jawaban.ts'
+} from '../../../test/support/aid/jawaban.ts'
 import { act, createRegency, listCitizen, runWithout } from '../../../test/support/regency.ts'
-import { walk, wayTo } from '../../../test/support/walk.ts'
+import { walk, wayTo } from '../../../test/support/acts/walk.ts'
 import { kelayakan } from '../kelayakan/steps.ts'
 import { pbi } from '../pbi/steps.ts'
 import { changeIndividu, sealIndividu } from '../../core/penduduk/change-individu.ts'

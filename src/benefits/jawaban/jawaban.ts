@@ -1,4 +1,4 @@
-import type { FieldFault } from '../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import type { TableAnswers } from '../../platform/lib/formats/table/table-question.ts'
 import { DTKS } from '../penetapan/rule.ts'
 import { kabkotaOf } from '../program/daerah.ts'

@@ -1,6 +1,6 @@
 import { isFullTanggal, readTanggal, toIso } from '../../platform/lib/date.ts'
 import { normalizeNama, phoneticTokens, sortedNama } from '../../platform/lib/text/name.ts'
-import { nikBirth } from '../../platform/lib/nik.ts'
+import { nikBirth } from '../../platform/lib/fields/nik.ts'
 import type { Member } from './find-people.ts'
 import type { Row } from './read-rows.ts'
 

@@ -1,4 +1,4 @@
-import type { FieldFault } from '../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import { hasLostDigits, readCodeCell } from '../../platform/lib/formats/table/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import {
@@ -9,7 +9,7 @@ import {
 } from '../../platform/lib/formats/table/table-account.ts'
 import { type Head, HEAD_WITHIN, placesOf } from '../../platform/lib/formats/table/table-head.ts'
 import { say } from '../../platform/lib/language.ts'
-import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import { isWellFormed, readDigits } from '../../platform/lib/fields/nik.ts'
 import { readFilled } from '../../platform/lib/formats/table/table-walk.ts'
 import { readCell, readOptionalCell } from '../../core/penduduk/cells/cell.ts'
 import { refuseFile, requireAnswered } from '../../core/table/read-table.ts'

@@ -18,7 +18,7 @@ import { restoreAid } from './catatan-berhenti.ts'
 import { isUndecidedSql, noteTindakan } from '../../core/penduduk/catatan-bantuan.ts'
 import { holdLists } from '../../core/kepesertaan/lock-lists.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { PINDAH_JOB } from '../../records/individu/pindah/move-regency.ts'
 
 type Ended = Case<Case['perkara'] & { rinci: Kelayakan }>

@@ -13,15 +13,15 @@ import {
   propose,
   signLetter,
   take,
-} from '../../../test/support/kelayakan.ts'
-import { playMonth } from '../../../test/support/ministry.ts'
+} from '../../../test/support/aid/kelayakan.ts'
+import { playMonth } from '../../../test/support/aid/ministry.ts'
 import { act, createCitizen, DESA, listCitizen, type OfficerName } from '../../../test/support/regency.ts'
 import { formatPeople } from '../../intake/impor/register/export-register.ts'
 import { readPeople } from '../../intake/impor/register/read-people.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { findLeaving } from '../penetapan/month/determine-kelayakan.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'
-import { createPengesahanTest, freeze } from '../../../test/support/pengesahan.ts'
+import { createPengesahanTest, freeze } from '../../../test/support/aid/pengesahan.ts'
 import { rollOver } from '../pengesahan/batch/roll-over.ts'
 import { assessKelayakan } from './assess-kelayakan.ts'
 import { countLeaving } from './count-leaving.ts'
@@ -30,7 +30,7 @@ import { restoreKelayakan, stopKelayakan } from './end-kelayakan.ts'
 import { lookKelayakan } from './look-kelayakan.ts'
 import { openKelayakan, requestKelayakan } from './open-kelayakan.ts'
 import { kelayakan } from './steps.ts'
-import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../test/support/aid/catatan-bantuan.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 const NAMES = ['Bu Sariyem', 'Pak Karto', 'Bu Marni', 'Pak Tukiman', 'Bu Ngatinem', 'Pak Wagiman'] as const

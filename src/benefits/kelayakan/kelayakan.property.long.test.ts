@@ -11,12 +11,12 @@ import {
   propose,
   signLetter,
   take,
-} from '../../../test/support/kelayakan.ts'
-import { playMonth } from '../../../test/support/ministry.ts'
+} from '../../../test/support/aid/kelayakan.ts'
+import { playMonth } from '../../../test/support/aid/ministry.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { createPengesahanTest } from '../../../test/support/pengesahan.ts'
+import { createPengesahanTest } from '../../../test/support/aid/pengesahan.ts'
 import { nextPeriode } from '../../core/periode/wib.ts'
 import { restoreKelayakan, stopKelayakan } from './end-kelayakan.ts'
 

@@ -8,12 +8,12 @@ import {
   NOVEMBER,
   propose,
   signLetter,
-} from '../../../test/support/kelayakan.ts'
-import { playMonth } from '../../../test/support/ministry.ts'
+} from '../../../test/support/aid/kelayakan.ts'
+import { playMonth } from '../../../test/support/aid/ministry.ts'
 import { act, actor } from '../../../test/support/regency.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { runFreeze } from '../pengesahan/pengesahan-jobs.ts'
-import { createPengesahanTest, freeze } from '../../../test/support/pengesahan.ts'
+import { createPengesahanTest, freeze } from '../../../test/support/aid/pengesahan.ts'
 import { referReviewed } from '../penetapan/reviews/refer-reviewed.ts'
 import { lookLeaving } from './look-leaving.ts'
 

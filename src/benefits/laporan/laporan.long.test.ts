@@ -3,14 +3,14 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
 import { signIn } from '../../../test/support/accounts.ts'
-import { termsOf } from '../../../test/support/anggaran.ts'
+import { termsOf } from '../../../test/support/aid/anggaran.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createFamily, type Family, nextNik } from '../../../test/support/jawaban.ts'
-import { reportDeath } from '../../../test/support/kematian.ts'
-import { send } from '../../../test/support/ministry.ts'
+import { createFamily, type Family, nextNik } from '../../../test/support/aid/jawaban.ts'
+import { reportDeath } from '../../../test/support/records/kematian.ts'
+import { send } from '../../../test/support/aid/ministry.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
-import { readPaymentList } from '../../../test/support/payment-list.ts'
-import { readAnyText } from '../../../test/support/pdf-text.ts'
+import { readPaymentList } from '../../../test/support/aid/payment-list.ts'
+import { readAnyText } from '../../../test/support/files/pdf-text.ts'
 import {
   act,
   actor,
@@ -20,7 +20,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../test/support/regency.ts'
-import { readSheets, type Sheets } from '../../../test/support/sheets.ts'
+import { readSheets, type Sheets } from '../../../test/support/files/sheets.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import type { NewIndividu } from '../../core/penduduk/individu.ts'

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { payStranger } from '../../../test/support/finding-inputs.ts'
+import { payStranger } from '../../../test/support/acts/finding-inputs.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { createRegency } from '../../../test/support/regency.ts'
-import { textOf } from '../../../test/support/visitor.ts'
+import { textOf } from '../../../test/support/pages/visitor.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

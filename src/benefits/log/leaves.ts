@@ -1,6 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import type { Keystore } from '../../platform/keys/keys.ts'
-import { canonicalJson, type JsonObject } from '../../platform/lib/jcs.ts'
+import { canonicalJson, type JsonObject } from '../../platform/lib/codes/jcs.ts'
 
 /** What the log needs of an audit entry. `isi` is null when the entry is about a person. */
 export interface Logged {

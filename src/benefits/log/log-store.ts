@@ -3,7 +3,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { signatureKeys } from '../../platform/keys/signature.ts'
-import { leafHash } from '../../platform/lib/merkle.ts'
+import { leafHash } from '../../platform/lib/codes/merkle.ts'
 import {
   type Checkpoint,
   createSigner,

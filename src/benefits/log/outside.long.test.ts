@@ -8,7 +8,7 @@ import { after, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { root } from '../../../test/support/cluster.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { openPublicLog, writeEntries } from '../../../test/support/public-log.ts'
+import { openPublicLog, writeEntries } from '../../../test/support/aid/public-log.ts'
 import { createRegency } from '../../../test/support/regency.ts'
 import { roleUrls } from '../../platform/db/prepare-database.ts'
 import { openKeystore } from '../../platform/keys/keys.ts'
@@ -39,7 +39,7 @@ const older = await head()
 test('kill -9 between the tiles and the checkpoint loses and doubles nothing', async () => {
   await writeEntries(regency, 66_000)
   await testDb.owner.query('begin; lock table log_checkpoint in share mode')
-  const script = join(root, 'test', 'support', 'sequence-child.ts')
+  const script = join(root, 'test', 'support', 'aid', 'sequence-child.ts')
   const child = spawn(process.execPath, [script, home, JSON.stringify(roleUrls(testDb.url))], {
     stdio: 'inherit',
   })

@@ -1,4 +1,4 @@
-import { leafHash, merkleRoot } from '../../platform/lib/merkle.ts'
+import { leafHash, merkleRoot } from '../../platform/lib/codes/merkle.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 
 /** Hashes or entries in a full tile (c2sp.org/tlog-tiles). */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { leafHash, merkleRoot } from '../../platform/lib/merkle.ts'
+import { leafHash, merkleRoot } from '../../platform/lib/codes/merkle.ts'
 import { appendEntries, cutTile, pathOf, readPath, type ReadTile } from './tiles.ts'
 import { isConsistent, isIncluded, openTree } from './tree.ts'
 

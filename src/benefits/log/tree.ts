@@ -1,4 +1,4 @@
-import { merkleRoot } from '../../platform/lib/merkle.ts'
+import { merkleRoot } from '../../platform/lib/codes/merkle.ts'
 import { hashesIn, pathOf, type ReadTile, WIDTH, widthAt } from './tiles.ts'
 
 /** The Merkle tree of RFC 9162 over the first `size` leaves, read from tiles. */

@@ -5,13 +5,20 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { assertDescribed, schemaAt } from '../../../test/support/described.ts'
-import { playMonth, send } from '../../../test/support/ministry.ts'
-import { createMitra, createMitraApp, IZIN, keyIn, messageOf, searchOf } from '../../../test/support/mitra.ts'
-import { drainQueue } from '../../../test/support/queue.ts'
+import { assertDescribed, schemaAt } from '../../../test/support/pages/described.ts'
+import { playMonth, send } from '../../../test/support/aid/ministry.ts'
+import {
+  createMitra,
+  createMitraApp,
+  IZIN,
+  keyIn,
+  messageOf,
+  searchOf,
+} from '../../../test/support/aid/mitra.ts'
+import { drainQueue } from '../../../test/support/operation/queue.ts'
 import { act, actor, createRegency, DESA, DESA_LAIN } from '../../../test/support/regency.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
-import { canonicalJson } from '../../platform/lib/jcs.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
+import { canonicalJson } from '../../platform/lib/codes/jcs.ts'
 import { pythonJson } from './dci/python-json.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { taskListOf } from '../../main/worker/worker.ts'
@@ -33,7 +40,7 @@ import { ANSWERED_LATER } from './dci/paths.ts'
 import { postAnswer } from './dci/post-answer.ts'
 import { lookMitra } from './look-mitra.ts'
 import { recordMitra, renewKunciMitra, stopMitra } from './record-mitra.ts'
-import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
+import { storeEarlier } from '../../../test/support/aid/catatan-bantuan.ts'
 import { outageOf } from '../../platform/db/outage.ts'
 import { findMitra } from './find-mitra.ts'
 import { revokeMitraKeys } from './revoke-keys.ts'

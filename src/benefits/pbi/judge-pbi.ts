@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { type Case, defineAct } from '../../core/perkara/act.ts'
 import { Catatan, Kata } from '../../core/perkara/fields.ts'
 import { requireOutsideReport } from '../verifikasi/verify-usulan.ts'

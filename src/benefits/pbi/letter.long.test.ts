@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readCase, sendOffice, WORDS } from '../../../test/support/cases.ts'
-import { playMonth } from '../../../test/support/ministry.ts'
+import { playMonth } from '../../../test/support/aid/ministry.ts'
 import {
   confirmEnd,
   createAddition,
@@ -10,7 +10,7 @@ import {
   proposeEnd,
   reach,
   step,
-} from '../../../test/support/pbi.ts'
+} from '../../../test/support/aid/pbi.ts'
 import { act, actor, WINDOW_OPEN } from '../../../test/support/regency.ts'
 import {
   createPengesahanTest,
@@ -19,7 +19,7 @@ import {
   print,
   scan,
   upload,
-} from '../../../test/support/pengesahan.ts'
+} from '../../../test/support/aid/pengesahan.ts'
 import { recordPengesahan } from '../pengesahan/record-pengesahan.ts'
 import { rollOver } from '../pengesahan/batch/roll-over.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'

@@ -12,7 +12,7 @@ import {
   REASON,
   reach,
   step,
-} from '../../../test/support/pbi.ts'
+} from '../../../test/support/aid/pbi.ts'
 import {
   act,
   actor,

@@ -1,4 +1,4 @@
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { defineAct } from '../../core/perkara/act.ts'
 import { BPJS_JOB } from './judge-pbi.ts'
 import { pbi } from './steps.ts'

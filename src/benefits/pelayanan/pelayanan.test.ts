@@ -3,9 +3,15 @@ import { after, test } from 'node:test'
 import { actsOn, openCase, Reader, receiptOf } from '../../../test/support/browser.ts'
 import { createCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { playMonth, send } from '../../../test/support/ministry.ts'
+import { playMonth, send } from '../../../test/support/aid/ministry.ts'
 import { clientOf } from '../../../test/support/office-client.ts'
-import { askFor, CONTACT, createReferralApps, giveOwnTicket, offer } from '../../../test/support/pelayanan.ts'
+import {
+  askFor,
+  CONTACT,
+  createReferralApps,
+  giveOwnTicket,
+  offer,
+} from '../../../test/support/aid/pelayanan.ts'
 import {
   act,
   actor,
@@ -24,7 +30,7 @@ import { openJob } from '../../platform/keys/sealed-job.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { joinKeluarga } from '../../records/individu/keluarga/change-keluarga.ts'
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
-import { storeEarlier } from '../../../test/support/catatan-bantuan.ts'
+import { storeEarlier } from '../../../test/support/aid/catatan-bantuan.ts'
 import { remindOfficers } from '../../channels/office/work/remind-officers.ts'
 import { createOfficeDeps } from '../../main/assembly/office.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'

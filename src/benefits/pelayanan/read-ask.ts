@@ -1,6 +1,6 @@
 import { type Static, Type } from 'typebox'
 import { Uuid } from '../../core/perkara/fields.ts'
-import { readTypedPhone } from '../../platform/lib/phone-number.ts'
+import { readTypedPhone } from '../../platform/lib/fields/phone-number.ts'
 import { type Asked, MAX_NEED } from './ask-pelayanan.ts'
 import { JENIS_PELAYANAN, type Penyedia } from './penyedia-store.ts'
 import { SHAREABLE } from './request-store.ts'

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { decreeFor, type Made, signDraft } from '../../../test/support/anggaran.ts'
+import { decreeFor, type Made, signDraft } from '../../../test/support/aid/anggaran.ts'
 import { openCase } from '../../../test/support/browser.ts'
-import { caseWeb } from '../../../test/support/case-web.ts'
+import { caseWeb } from '../../../test/support/citizen/case-web.ts'
 import { sendOffice } from '../../../test/support/cases.ts'
-import { createSampleApp } from '../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createFamily } from '../../../test/support/jawaban.ts'
+import { createFamily } from '../../../test/support/aid/jawaban.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
-import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
+import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/records/pasangan.ts'
 import {
   act,
   actor,
@@ -20,7 +20,7 @@ import {
   type OfficerName,
 } from '../../../test/support/regency.ts'
 import { moveAway, seal } from '../../../test/support/twin/people.ts'
-import { textOf } from '../../../test/support/visitor.ts'
+import { textOf } from '../../../test/support/pages/visitor.ts'
 import { sayAid } from '../../channels/citizen/case/aid/aid-sms.ts'
 import { openTicket } from '../../channels/citizen/case/access/holder.ts'
 import { sayStatus } from '../../channels/citizen/sms/sms.ts'

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import type { Act } from '../../platform/audit/act.ts'
-import { uuidArray } from '../../platform/db/by-ids.ts'
+import { uuidArray } from '../../platform/db/statements/by-ids.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import type { KodeKabar } from '../../core/kabar/kabar.ts'
 import { insertKabar, type NewKabar } from '../../core/kabar/kabar-store.ts'

@@ -3,13 +3,13 @@ import { after, test } from 'node:test'
 import { sql } from 'kysely'
 import { createCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
+import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/records/pasangan.ts'
 import { act, createRegency, createCitizen } from '../../../test/support/regency.ts'
 import { enterValues } from '../../platform/db/session.ts'
 import { readFacts } from './facts/facts.ts'
 import { insertDtks } from './list/lines.ts'
 import { findRules } from './programs.ts'
-import { confirmNotes } from '../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../test/support/aid/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

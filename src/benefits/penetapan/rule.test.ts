@@ -12,7 +12,7 @@ import {
   latestDesil,
   waitOf,
 } from '../../../test/support/month/order.ts'
-import { anyCondition, anyPopulation } from '../../../test/support/population.ts'
+import { anyCondition, anyPopulation } from '../../../test/support/measures/population.ts'
 import { ALASAN } from '../../intake/usulan/alasan.ts'
 import { type Passed, putusanOf } from './rule.ts'
 

@@ -27,7 +27,7 @@ import {
   print,
   sign,
   upload,
-} from '../../../test/support/pengesahan.ts'
+} from '../../../test/support/aid/pengesahan.ts'
 import { recordPengesahan } from './record-pengesahan.ts'
 import { keyHashOf } from './signature/signature-fault.ts'
 

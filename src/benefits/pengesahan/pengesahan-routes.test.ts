@@ -4,7 +4,7 @@ import { pino } from 'pino'
 import { actor } from '../../../test/support/regency.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { createApp } from '../../platform/http/app.ts'
-import { createCases, createPengesahanTest, freeze, print } from '../../../test/support/pengesahan.ts'
+import { createCases, createPengesahanTest, freeze, print } from '../../../test/support/aid/pengesahan.ts'
 import { pengesahanRoutes } from './pengesahan-routes.ts'
 
 const { regency } = await createPengesahanTest()

@@ -18,7 +18,7 @@ import {
   scan,
   sign,
   upload,
-} from '../../../test/support/pengesahan.ts'
+} from '../../../test/support/aid/pengesahan.ts'
 import { getPengesahan } from './pengesahan-store.ts'
 import { recordPengesahan } from './record-pengesahan.ts'
 import { sendBatch } from './batch/send-batch.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
-import { KEYSTORE } from '../../../test/support/population.ts'
+import { KEYSTORE } from '../../../test/support/measures/population.ts'
 import { askEach, openFamilies } from '../../../test/support/program/ask.ts'
 import { FAMILIES } from '../../../test/support/program/examples.ts'
 import { familyId, type MadeFamily, memberId, PERIODE } from '../../../test/support/program/families.ts'

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { Reader } from '../../../test/support/browser.ts'
-import { caseWeb } from '../../../test/support/case-web.ts'
-import { createSampleApp } from '../../../test/support/citizen-app.ts'
+import { caseWeb } from '../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createRegency } from '../../../test/support/regency.ts'
-import { fieldsOf, mainOf, textOf } from '../../../test/support/visitor.ts'
+import { fieldsOf, mainOf, textOf } from '../../../test/support/pages/visitor.ts'
 import { sum } from '../../platform/lib/sum.ts'
 
 const testDb = await createTestDatabase()

@@ -5,7 +5,7 @@ import type { FastifyInstance } from 'fastify'
 import { STYLE } from '../../platform/web/css/stylesheet.ts'
 import { OFFLINE, SURAT_SCRIPT } from '../../platform/web/client/offline.ts'
 import { addressOf, BAHASA } from '../../platform/lib/words/words.ts'
-import { createSampleApp } from '../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
 
 const PAGES = [
   '/',

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import fc from 'fast-check'
 import type { FastifyInstance } from 'fastify'
-import { createSampleApp } from '../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
 
 const CANARY = '"><b id=bocor>\''
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createFieldClient, createWaitingFamily, MET } from '../../../test/support/lapangan.ts'
+import { createFieldClient, createWaitingFamily, MET } from '../../../test/support/field/lapangan.ts'
 import { act, createRegency, type OfficerName } from '../../../test/support/regency.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'

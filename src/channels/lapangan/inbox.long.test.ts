@@ -4,7 +4,12 @@ import { after, afterEach, test } from 'node:test'
 import sharp from 'sharp'
 import { readCase, step } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createFieldClient, createWaitingFamily, MET, rescueOf } from '../../../test/support/lapangan.ts'
+import {
+  createFieldClient,
+  createWaitingFamily,
+  MET,
+  rescueOf,
+} from '../../../test/support/field/lapangan.ts'
 import {
   act,
   createRegency,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createFieldClient, createWaitingFamily, MET } from '../../../test/support/lapangan.ts'
+import { createFieldClient, createWaitingFamily, MET } from '../../../test/support/field/lapangan.ts'
 import { act, createRegency, DESA } from '../../../test/support/regency.ts'
 import { sealIndividu } from '../../core/penduduk/change-individu.ts'
 import type { PetaView } from '../../core/perkara/look.ts'

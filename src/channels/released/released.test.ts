@@ -3,11 +3,11 @@ import assert from 'node:assert/strict'
 import { createHash, randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { createCase, readCase } from '../../../test/support/cases.ts'
-import { assertDescribed, schemaAt } from '../../../test/support/described.ts'
-import { createMitra } from '../../../test/support/mitra.ts'
-import { createPasangan } from '../../../test/support/pasangan.ts'
-import { createByNik, REASON } from '../../../test/support/pbi.ts'
-import { createPendampingForTest, dampinganOf, dampingi } from '../../../test/support/pendamping.ts'
+import { assertDescribed, schemaAt } from '../../../test/support/pages/described.ts'
+import { createMitra } from '../../../test/support/aid/mitra.ts'
+import { createPasangan } from '../../../test/support/records/pasangan.ts'
+import { createByNik, REASON } from '../../../test/support/aid/pbi.ts'
+import { createPendampingForTest, dampinganOf, dampingi } from '../../../test/support/citizen/pendamping.ts'
 import {
   BUPATI,
   createCases,
@@ -15,7 +15,7 @@ import {
   readStatusList,
   scan,
   sign,
-} from '../../../test/support/pengesahan.ts'
+} from '../../../test/support/aid/pengesahan.ts'
 import {
   act,
   appointElsewhere,
@@ -24,7 +24,7 @@ import {
   type OfficerName,
   WINDOW_OPEN,
 } from '../../../test/support/regency.ts'
-import { objectTo } from '../../../test/support/sanggahan.ts'
+import { objectTo } from '../../../test/support/citizen/sanggahan.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { createToken } from '../../core/petugas/token-store.ts'

@@ -1,4 +1,4 @@
-import type { FieldFaults } from '../../platform/lib/field-fault.ts'
+import type { FieldFaults } from '../../platform/lib/fields/field-fault.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 
 /** The answers to one question, by field, in parsed form. */

@@ -1,4 +1,4 @@
-import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import { isWellFormed, readDigits } from '../../platform/lib/fields/nik.ts'
 import { type Birth, readBirthBoxes } from '../../platform/lib/text/typed-birth.ts'
 import { type GivenAnswer, type Question, readPage } from './journey.ts'
 import { readLahir, readNama, readPhone, squeeze } from './read-fields.ts'

@@ -1,7 +1,7 @@
 import { normalizeNama } from '../../platform/lib/text/name.ts'
-import { readDigits } from '../../platform/lib/nik.ts'
+import { readDigits } from '../../platform/lib/fields/nik.ts'
 import { splitRemark } from './name-remarks.ts'
-import { readTypedPhone, splitPhone } from '../../platform/lib/phone-number.ts'
+import { readTypedPhone, splitPhone } from '../../platform/lib/fields/phone-number.ts'
 import { checkAge } from '../../platform/lib/text/typed-age.ts'
 import {
   type Birth,

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { readPhoneNumber, readSenderNumber } from '../../platform/lib/phone-number.ts'
+import { readPhoneNumber, readSenderNumber } from '../../platform/lib/fields/phone-number.ts'
 import { senderIndex } from './sms-target.ts'
 
 type Reader = Pick<Act, 'tx' | 'keystore'>

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { IS_IN_FILE } from './hak/entries.ts'
 
 /** Job: compares what is owed with what was reported paid (src/benefits/pembayaran/reconcile). */

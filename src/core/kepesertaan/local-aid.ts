@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { uuidArray } from '../../platform/db/by-ids.ts'
+import { uuidArray } from '../../platform/db/statements/by-ids.ts'
 import { NEIGHBOURS } from '../../platform/db/protection.ts'
 import { SCOPE, withScope } from '../../platform/db/scopes.ts'
 import { findSeorangBulk } from '../penduduk/merged-store.ts'

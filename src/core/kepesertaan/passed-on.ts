@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 
 /** The source of a fact that a new family has from the one that it left, which keeps its own aid. */
 export const FROM_SPLIT = 'keluarga_asal'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { isSixteenDigits } from '../../platform/lib/nik.ts'
+import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { nomorSementara, readNomorSementara } from './individu.ts'
 

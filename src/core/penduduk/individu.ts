@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { checkCharacter, crockford } from '../../platform/lib/crockford.ts'
-import type { JsonObject } from '../../platform/lib/jcs.ts'
+import { checkCharacter, crockford } from '../../platform/lib/codes/crockford.ts'
+import type { JsonObject } from '../../platform/lib/codes/jcs.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 
 export type PresisiTanggal = 'hari' | 'bulan' | 'tahun' | 'perkiraan'

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 
 /** Job: insures a newborn whose mother is insured by the state (src/benefits/pbi). */
 export const KELAHIRAN_JOB = 'pbi.kelahiran'

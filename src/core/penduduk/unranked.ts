@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 
 /** Job: finds who is listed without a decile (src/records/individu/ranking/unranked-store.ts). */
 export const UNRANKED_JOB = 'keluarga.menunggu_desil'

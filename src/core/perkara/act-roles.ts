@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { createMemo } from '../../platform/lib/memoize.ts'
+import { createMemo } from '../../platform/lib/memory/memoize.ts'
 import { type AnyAct, type CaseAct, findAbsence, type OfficeAct, takersOf } from './act.ts'
 import { isOn, PIHAK_OF, RECORDERS, stepsOfAct } from './steps.ts'
 

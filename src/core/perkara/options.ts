@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import type { Pihak } from '../../platform/db/pihak.ts'
+import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import { Problem, type ProblemCode } from '../../platform/lib/problem.ts'
 import type { CaseAct } from './act.ts'
 import type { LastStep, Perkara } from './perkara-store.ts'

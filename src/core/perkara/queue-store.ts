@@ -9,7 +9,7 @@ import { hasWaitingSql } from './approval/prepared-store.ts'
 import { type Kind, type Step, stepsOn } from './steps.ts'
 import { standsSql } from './undo/standing.ts'
 import { MOST_COUNTED } from '../petugas/home.ts'
-import { createMemo } from '../../platform/lib/memoize.ts'
+import { createMemo } from '../../platform/lib/memory/memoize.ts'
 import { classSql, isOpenToTypist, TYPIST } from './typist.ts'
 
 /** Rows per page. */

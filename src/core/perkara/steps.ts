@@ -1,6 +1,6 @@
 import type { TProperties, TSchema } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import type { Pihak } from '../../platform/db/pihak.ts'
+import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import type { KodeKabar } from '../kabar/kabar.ts'
 import type { WindowedKegiatan } from '../periode/periode.ts'
 import type { PeranPetugas } from '../petugas/petugas.ts'

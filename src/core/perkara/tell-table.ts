@@ -1,5 +1,5 @@
 import { type Static, type TObject, Type } from 'typebox'
-import { serializeFault } from '../../platform/lib/field-fault.ts'
+import { serializeFault } from '../../platform/lib/fields/field-fault.ts'
 import { type Account, tellAccount } from '../../platform/lib/formats/table/table-account.ts'
 import { say } from '../../platform/lib/language.ts'
 import { formatAngka } from '../../platform/lib/words/format.ts'
@@ -9,7 +9,7 @@ import { sayColumn } from '../table/table-columns.ts'
 import type { RowPlace } from '../table/table-gather.ts'
 import type { Reading } from '../table/table-reading.ts'
 import { tellColumn } from '../table/table-choose.ts'
-import { isMasked } from '../../platform/lib/nik.ts'
+import { isMasked } from '../../platform/lib/fields/nik.ts'
 
 export const FIRST_ROWS = 10
 const MOST_TOLD = 100

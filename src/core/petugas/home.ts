@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import type { Pihak } from '../../platform/db/pihak.ts'
+import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import type { OfficeKey } from '../../platform/lib/language.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import { insertRows } from '../../platform/db/insert-rows.ts'
-import { isServed } from '../../platform/db/layanan.ts'
+import { isServed } from '../../platform/db/installation/layanan.ts'
 import type { Database } from '../../platform/db/pool.ts'
 import { type Actor, NATIONAL_ROLES } from '../../platform/db/transaction.ts'
 import type { Act } from '../../platform/audit/act.ts'

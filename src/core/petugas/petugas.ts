@@ -1,4 +1,4 @@
-import type { Pihak } from '../../platform/db/pihak.ts'
+import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 
 /**

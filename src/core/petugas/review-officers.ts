@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 
 export const NAME_JOB = 'perlindungan.penanggung'
 

@@ -14,7 +14,7 @@ import {
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { takeRandom } from '../../platform/keys/random.ts'
 import { Problem } from '../../platform/lib/problem.ts'
-import { findStep } from '../../platform/lib/totp.ts'
+import { findStep } from '../../platform/lib/codes/totp.ts'
 import { findPasskey, insertKunci, replacePassword, setPenghitung } from './kunci-store.ts'
 import { hashSandi, isGoodSandi, isSandi } from './sandi.ts'
 import { type Begun, type Device, openSession } from './session-store.ts'

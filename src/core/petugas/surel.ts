@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { sealJob } from '../../platform/keys/sealed-job.ts'
 import { recordPetugas, inForce } from './petugas-store.ts'
 import { isAwaySql } from './absence.ts'

@@ -1,4 +1,4 @@
-import type { FieldFault } from '../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import {
   type Account,

@@ -2,7 +2,7 @@ import { readCodeCell } from '../../platform/lib/formats/table/cell-values.ts'
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { findHead, HEAD_WITHIN, type Head, type NameOf } from '../../platform/lib/formats/table/table-head.ts'
 import type { TableSheet } from '../../platform/lib/formats/table/table-sheet.ts'
-import { isSixteenDigits } from '../../platform/lib/nik.ts'
+import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
 import { readCell } from '../penduduk/cells/cell.ts'
 
 /** Where things stand on a sheet, at any door. */

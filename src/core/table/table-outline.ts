@@ -1,7 +1,7 @@
 import type { FileRecord } from '../../platform/lib/formats/csv/csv-file.ts'
 import { type Head, headingKey } from '../../platform/lib/formats/table/table-head.ts'
 import type { RowKind } from '../../platform/lib/formats/table/table-rows.ts'
-import { isSixteenDigits } from '../../platform/lib/nik.ts'
+import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
 import { findLoneText, findPlaceKind, speaksAgainst, textOf, withoutCounter } from './table-titles.ts'
 
 /** A text within a list that may be about the rows below it. */

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { takesCases } from '../../platform/db/layanan.ts'
+import { takesCases } from '../../platform/db/installation/layanan.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 
 /** Refuses a place that this installation does not serve, or that has no officers. The system goes on with what is stored there. */

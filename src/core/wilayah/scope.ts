@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { takesCases } from '../../platform/db/layanan.ts'
+import { takesCases } from '../../platform/db/installation/layanan.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import type { Wilayah, WilayahList } from './wilayah.ts'
 

@@ -1,5 +1,5 @@
 import LIST from './exercises.json' with { type: 'json' }
-import type { Pihak } from '../../platform/db/pihak.ts'
+import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import { listAbsentRoles } from '../../core/petugas/petugas.ts'
 import type { Bahan } from './recipes.ts'
 

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact'
-import type { Pihak } from '../../platform/db/pihak.ts'
+import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import { say } from '../../platform/lib/language.ts'
 import type { Shown } from '../../channels/office/frame/add-page.tsx'
 import { formatDay } from '../../channels/office/frame/clock.ts'

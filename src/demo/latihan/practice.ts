@@ -1,5 +1,5 @@
 import { type ActDeps, runAct } from '../../platform/audit/act.ts'
-import type { Pihak } from '../../platform/db/pihak.ts'
+import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import { type Actor, NATIONAL_ROLES } from '../../platform/db/transaction.ts'
 import { addDays } from '../../platform/lib/date.ts'
 import { Problem } from '../../platform/lib/problem.ts'

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
-import { roundPosition } from '../../platform/lib/position.ts'
+import { roundPosition } from '../../platform/lib/fields/position.ts'
 import { Tanggal, Uuid } from '../../core/perkara/fields.ts'
 import { blocksFor, type Fault, findFaults, isTitik, keepAsked } from './instrumen/check-answers.ts'
 import { type Blok, findInstrumen, type Jawaban } from './instrumen/instrumen.ts'

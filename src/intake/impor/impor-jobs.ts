@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, runAct } from '../../platform/audit/act.ts'
-import { enqueue, isEnqueued } from '../../platform/db/enqueue.ts'
+import { enqueue, isEnqueued } from '../../platform/db/jobs/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { findActor } from '../../core/petugas/petugas-store.ts'

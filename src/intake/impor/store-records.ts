@@ -22,7 +22,7 @@ import { storeDesil } from './register/store-desil.ts'
 import { storePeople } from './register/store-people.ts'
 import { storeBatch } from './store/store-batch.ts'
 import { isNameless } from './read/row.ts'
-import { deferJobs } from '../../platform/db/enqueue.ts'
+import { deferJobs } from '../../platform/db/jobs/enqueue.ts'
 import { noteGone } from './compare/note-work.ts'
 
 const LANES = 2

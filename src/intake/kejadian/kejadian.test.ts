@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { actOn, sendOffice } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { beginCase } from '../../../test/support/first-case.ts'
+import { beginCase } from '../../../test/support/acts/first-case.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import {
   act,

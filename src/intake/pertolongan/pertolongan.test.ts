@@ -5,7 +5,12 @@ import { sql } from 'kysely'
 import { assertGuard, DENIED, direct, policyPart } from '../../../test/guards/guard.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
-import { askForHelp, findRequest, listRequests, readInbox } from '../../../test/support/pertolongan.ts'
+import {
+  askForHelp,
+  findRequest,
+  listRequests,
+  readInbox,
+} from '../../../test/support/citizen/pertolongan.ts'
 import {
   act,
   actor,
@@ -16,7 +21,7 @@ import {
   WINDOW_OPEN,
 } from '../../../test/support/regency.ts'
 import { enterFamily, HUSBAND, MOTHER } from '../../../test/support/twin/people.ts'
-import { recordPhone } from '../../../test/support/way-in.ts'
+import { recordPhone } from '../../../test/support/citizen/way-in.ts'
 import { eraseIndividu } from '../../records/individu/erasure/erase-individu.ts'
 import { canCallBack, MOST_CALL_BACKS, openPertolongan } from './open-pertolongan.ts'
 import { listPertolongan } from './pertolongan-store.ts'

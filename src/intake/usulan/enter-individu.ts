@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { isWellFormed } from '../../platform/lib/nik.ts'
+import { isWellFormed } from '../../platform/lib/fields/nik.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import type { Bahasa } from '../../platform/lib/words/words.ts'
 import {

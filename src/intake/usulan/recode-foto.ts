@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { constants, setPriority } from 'node:os'
-import { TYPESCRIPT_FLAGS } from '../../platform/lib/package-install.ts'
+import { TYPESCRIPT_FLAGS } from '../../platform/lib/installation/package-install.ts'
 import { beginsAsFoto, FOTO_SMALL_PX, FOTO_SISI_PX } from './foto.ts'
 
 /** When this many pictures are waiting, the next sender is asked to try again later. */

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Agent } from 'node:https'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import type { Database } from '../../platform/db/pool.ts'
-import { noteSambungan } from '../../platform/db/sambungan.ts'
+import { noteSambungan } from '../../platform/db/installation/sambungan.ts'
 import type { Log } from './log.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import {

@@ -7,7 +7,7 @@ import { BatchSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { describeError } from '../../platform/lib/describe-error.ts'
 import { traceWith } from '../../platform/lib/span.ts'
-import { VERSI } from '../../platform/lib/version.ts'
+import { VERSI } from '../../platform/lib/installation/version.ts'
 
 /** A collector that is away must not delay the end of the program. */
 const LIMIT_MS = 3_000

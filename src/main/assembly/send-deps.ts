@@ -4,7 +4,7 @@ import type { SendDeps } from '../../channels/citizen/sms/gateway/send-sms.ts'
 import { SmppLink } from '../../channels/citizen/sms/gateway/smpp-link.ts'
 import { openWhatsapp } from '../../channels/citizen/sms/whatsapp/whatsapp.ts'
 import type { WithPurpose } from '../../core/kabar/testers.ts'
-import { callNoted, noteFailure, type Sambungan } from '../../platform/db/sambungan.ts'
+import { callNoted, noteFailure, type Sambungan } from '../../platform/db/installation/sambungan.ts'
 import { gatewayOf, smppOf, whatsappOf } from '../settings/carriers.ts'
 import type { Setara } from './setara.ts'
 

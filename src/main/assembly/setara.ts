@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { startEmbedded } from '../../platform/db/embedded/embedded.ts'
-import { type Migration, readMigrations } from '../../platform/db/migrate.ts'
+import { type Migration, readMigrations } from '../../platform/db/schema/migrate.ts'
 import { type Database, openDatabase } from '../../platform/db/pool.ts'
 import {
   prepareDatabase,
@@ -8,7 +8,7 @@ import {
   type RoleUrls,
   withClient,
 } from '../../platform/db/prepare-database.ts'
-import { findOpenLogSettings } from '../../platform/db/server-log.ts'
+import { findOpenLogSettings } from '../../platform/db/installation/server-log.ts'
 import type { Keystore } from '../../platform/keys/keys.ts'
 import { type Config, keyDir } from '../settings/config.ts'
 import { confineRegistry } from '../settings/confine-registry.ts'

@@ -3,7 +3,7 @@ import { type SmsDoor, startSmpp } from '../../channels/citizen/sms/gateway/smpp
 import { recordReport } from '../../core/kabar/record-report.ts'
 import { isSynthetic, recordTester, type WithPurpose } from '../../core/kabar/testers.ts'
 import { runAct } from '../../platform/audit/act.ts'
-import { noteFailure, noteSambungan } from '../../platform/db/sambungan.ts'
+import { noteFailure, noteSambungan } from '../../platform/db/installation/sambungan.ts'
 import { smppOf } from '../settings/carriers.ts'
 import type { PublicParts } from './citizen.ts'
 import type { Setara } from './setara.ts'

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { IS_PACKAGE } from '../../platform/lib/package-install.ts'
+import { IS_PACKAGE } from '../../platform/lib/installation/package-install.ts'
 import type { CommandInput } from './command.ts'
 import { readNumber } from './option.ts'
 

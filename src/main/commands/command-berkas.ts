@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import { isSixteenDigits } from '../../platform/lib/nik.ts'
+import { isSixteenDigits } from '../../platform/lib/fields/nik.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { eraseUnrecorded } from '../../records/individu/files/erase-files.ts'
 import { formatErasedFiles } from '../../records/individu/files/erased-files.ts'

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { type Pihak, recordPihakLuar } from '../../platform/db/pihak.ts'
+import { type Pihak, recordPihakLuar } from '../../platform/db/installation/pihak.ts'
 import { withClient } from '../../platform/db/prepare-database.ts'
 import { openFileStore } from '../../platform/keys/file-store.ts'
 import { formatText } from '../../platform/lib/words/words.ts'

@@ -1,12 +1,12 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { startEmbedded } from '../../platform/db/embedded/embedded.ts'
-import { readMigrations } from '../../platform/db/migrate.ts'
+import { readMigrations } from '../../platform/db/schema/migrate.ts'
 import { openDatabase } from '../../platform/db/pool.ts'
 import { prepareDatabase, withClient } from '../../platform/db/prepare-database.ts'
-import { printSchema } from '../../platform/db/print-schema.ts'
-import { printTableMap } from '../../platform/db/print-table-map.ts'
-import { printColumns, printTables } from '../../platform/db/print-tables.ts'
+import { printSchema } from '../../platform/db/schema/print-schema.ts'
+import { printTableMap } from '../../platform/db/schema/print-table-map.ts'
+import { printColumns, printTables } from '../../platform/db/schema/print-tables.ts'
 import type { CommandInput } from './command.ts'
 import { openFittingKeys } from '../adapters/open-kunci.ts'
 import { printJobs } from '../assembly/print-jobs.ts'
@@ -27,8 +27,8 @@ export async function run({ config }: CommandInput): Promise<void> {
       migrations: readMigrations(join(root, 'migrations')),
     })
     await withClient(urls.setara_migrasi, async (owner) => {
-      writeFileSync(join(root, 'src', 'platform', 'db', 'tables.ts'), await printTables(owner))
-      writeFileSync(join(root, 'src', 'platform', 'db', 'columns.ts'), await printColumns(owner))
+      writeFileSync(join(root, 'src', 'platform', 'db', 'schema', 'tables.ts'), await printTables(owner))
+      writeFileSync(join(root, 'src', 'platform', 'db', 'schema', 'columns.ts'), await printColumns(owner))
       writeFileSync(join(root, 'docs', 'reference', 'schema.sql'), await printSchema(owner))
       writeFileSync(join(root, 'docs', 'reference', 'schema.md'), await printTableMap(owner, root))
     })

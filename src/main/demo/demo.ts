@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { runAct } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
 import { GANDA_JOB } from '../../records/ganda/ganda-jobs.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'

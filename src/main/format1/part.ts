@@ -1,7 +1,7 @@
 // oxlint-disable no-underscore-dangle -- such a column of an old row is read, and not written (part.ts)
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import type { COLUMNS } from '../../platform/db/columns.ts'
+import type { COLUMNS } from '../../platform/db/schema/columns.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'
 import { type BothKeys, openBothKeys } from './both-keys.ts'
 import { type Appointment, type Signed, signRows } from './duties.ts'

@@ -1,6 +1,6 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { WHOLE_NATION } from '../../platform/db/layanan.ts'
-import { PIHAK } from '../../platform/db/pihak.ts'
+import { WHOLE_NATION } from '../../platform/db/installation/layanan.ts'
+import { PIHAK } from '../../platform/db/installation/pihak.ts'
 import { isAlone, type Reach, type ReachWish, readParties, readRegencies } from './install-parties.ts'
 import type { Terminal } from '../adapters/terminal.ts'
 

@@ -1,5 +1,5 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import type { Sambungan } from '../../platform/db/sambungan.ts'
+import type { Sambungan } from '../../platform/db/installation/sambungan.ts'
 import { describeError } from '../../platform/lib/describe-error.ts'
 import { type Config, readConfig } from '../settings/config.ts'
 import { readSettings, writeSettings } from '../settings/settings-file.ts'

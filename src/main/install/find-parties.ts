@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Pihak } from '../../platform/db/pihak.ts'
+import type { Pihak } from '../../platform/db/installation/pihak.ts'
 import { roleUrl, withClient } from '../../platform/db/prepare-database.ts'
-import { rolePrefix } from '../../platform/db/roles.ts'
+import { rolePrefix } from '../../platform/db/schema/roles.ts'
 import { openServer } from '../assembly/setara.ts'
 import { type Config, keyDir } from '../settings/config.ts'
 

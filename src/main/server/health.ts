@@ -1,6 +1,6 @@
 import { statfs } from 'node:fs/promises'
 import { join } from 'node:path'
-import { readMigrations } from '../../platform/db/migrate.ts'
+import { readMigrations } from '../../platform/db/schema/migrate.ts'
 import type { Health } from '../../platform/http/health.ts'
 import { isDiskFull } from '../../platform/lib/describe-error.ts'
 import { root, type Setara } from '../assembly/setara.ts'

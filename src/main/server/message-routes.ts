@@ -1,5 +1,5 @@
 import { runAct } from '../../platform/audit/act.ts'
-import { callNoted, noteSambungan } from '../../platform/db/sambungan.ts'
+import { callNoted, noteSambungan } from '../../platform/db/installation/sambungan.ts'
 import type { AppDeps } from '../../platform/http/app.ts'
 import { recordReport, type Report } from '../../core/kabar/record-report.ts'
 import type { IncomingSms } from '../../channels/citizen/sms/answer-sms.ts'

@@ -1,5 +1,5 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
+import { readPhoneNumber } from '../../platform/lib/fields/phone-number.ts'
 import type { GatewayOptions } from '../../channels/citizen/sms/gateway/gateway.ts'
 import { isSenderName } from '../../channels/citizen/sms/gateway/smpp-address.ts'
 import type { SmppOptions } from '../../channels/citizen/sms/gateway/smpp-link.ts'

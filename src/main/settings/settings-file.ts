@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { join } from 'node:path'
 import { parseEnv } from 'node:util'
 import { SETTINGS_FILE } from '../../platform/cadangan/keterangan.ts'
-import { dataFolder } from '../../platform/lib/data-folder.ts'
+import { dataFolder } from '../../platform/lib/installation/data-folder.ts'
 
 type Env = Readonly<Record<string, string | undefined>>
 

@@ -1,5 +1,5 @@
 import { LaunchProblem } from '../../platform/db/launch-problem.ts'
-import { SAMBUNGAN, type Sambungan } from '../../platform/db/sambungan.ts'
+import { SAMBUNGAN, type Sambungan } from '../../platform/db/installation/sambungan.ts'
 import { HOUR_MS } from '../../platform/lib/duration.ts'
 import { findWords, say } from '../../platform/lib/language.ts'
 import { nameWitness, readWitnesses } from '../../benefits/log/witness/ask-witnesses.ts'

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type pg from 'pg'
-import { noteSambungan } from '../../platform/db/sambungan.ts'
+import { noteSambungan } from '../../platform/db/installation/sambungan.ts'
 import { describeError } from '../../platform/lib/describe-error.ts'
 import { DAY_MS } from '../../platform/lib/duration.ts'
 import { say } from '../../platform/lib/language.ts'

@@ -96,7 +96,7 @@ const family = (i: number) => {
 test('a worker is killed in the middle of an import: the next one continues, nothing is lost or done twice', async () => {
   const text = `nik,${HEADER}${Array.from({ length: FAMILIES }, (_, i) => family(i)).join('')}`
   const impor_id = await begin('besar.csv', text)
-  const script = join(root, 'test', 'support', 'worker-child.ts')
+  const script = join(root, 'test', 'support', 'operation', 'worker-child.ts')
   const child = spawn(
     process.execPath,
     [script, home, setara.urls.setara_petugas, setara.urls.setara_pekerja],

@@ -6,7 +6,7 @@ import { makePopulation, VILLAGES } from '../../../test/support/bnba/population.
 import { addressOf, secondId, storeBnba } from '../../../test/support/bnba/store.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { act, actor, createRegency, DESA, type OfficerName } from '../../../test/support/regency.ts'
-import { storeUnguarded } from '../../../test/support/store-population.ts'
+import { storeUnguarded } from '../../../test/support/measures/store-population.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { listColumns } from './columns.ts'
 import { CONDITION_KEYS, type ConditionKey, conditionOf, listDimensions, type Unit } from './conditions.ts'

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { arrayOf } from '../../platform/db/insert-rows.ts'
-import { byIdsSql } from '../../platform/db/by-ids.ts'
+import { byIdsSql } from '../../platform/db/statements/by-ids.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { caresFor } from '../../records/individu/protection/case-team.ts'
 import { HAS_NIK } from '../../benefits/program/facts/facts-sql.ts'

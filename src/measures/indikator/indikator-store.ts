@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { SERVED_SQL } from '../../platform/db/layanan.ts'
+import { SERVED_SQL } from '../../platform/db/installation/layanan.ts'
 import { type Bounds, boundsOf } from '../../core/disclosure/share.ts'
 import { SMALLEST } from '../../core/disclosure/small-cells.ts'
 import { insertRows } from '../../platform/db/insert-rows.ts'

@@ -10,9 +10,9 @@ import {
   type Payment,
   type Person,
   type Place,
-} from '../../../test/support/known-population.ts'
+} from '../../../test/support/measures/known-population.ts'
 import { act, actor, createRegency, runWithout } from '../../../test/support/regency.ts'
-import { storePopulation } from '../../../test/support/store-population.ts'
+import { storePopulation } from '../../../test/support/measures/store-population.ts'
 import { countCohorts, countCorong, countMonth, countRemoval } from './count-indikator.ts'
 import { findNilai, pickNilai, rangeOf } from './find-indikator.ts'
 import { FIGURES, triwulanOf } from './indikator.ts'

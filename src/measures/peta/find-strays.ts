@@ -1,4 +1,4 @@
-import { metresBetween, type Position } from '../../platform/lib/position.ts'
+import { metresBetween, type Position } from '../../platform/lib/fields/position.ts'
 import { sumBy } from '../../platform/lib/sum.ts'
 import { type Bentuk, boxOf, metresOutside } from './bentuk.ts'
 

@@ -2,7 +2,12 @@ import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { recordAuditBulk } from '../../platform/audit/audit-store.ts'
 import { openSubjectKeys } from '../../platform/keys/keys-store.ts'
-import { metresBetween, pickPosition, type Position, roundPosition } from '../../platform/lib/position.ts'
+import {
+  metresBetween,
+  pickPosition,
+  type Position,
+  roundPosition,
+} from '../../platform/lib/fields/position.ts'
 import { readPosition } from '../../benefits/verifikasi/kunjungan/position-cell.ts'
 import { listTitikBulk, type TitikRumah } from '../../benefits/verifikasi/kunjungan/temuan-store.ts'
 

@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { fileFromElsewhere, kebijakanOf, OBSTACLES, rowsOf, WORKED } from '../../../test/support/board.ts'
+import {
+  fileFromElsewhere,
+  kebijakanOf,
+  OBSTACLES,
+  rowsOf,
+  WORKED,
+} from '../../../test/support/measures/board.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../../../test/support/office-client.ts'
 import { createRegency, type OfficerName, runWithout } from '../../../test/support/regency.ts'

@@ -4,7 +4,7 @@ import { type Static, Type } from 'typebox'
 import { Value } from 'typebox/value'
 import type { Act } from '../../platform/audit/act.ts'
 import { signatureKeys } from '../../platform/keys/signature.ts'
-import { canonicalJson, type JsonValue } from '../../platform/lib/jcs.ts'
+import { canonicalJson, type JsonValue } from '../../platform/lib/codes/jcs.ts'
 import { Problem, type ProblemCode } from '../../platform/lib/problem.ts'
 import { KodeKabkota } from '../../core/perkara/fields.ts'
 import {

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import type { FieldFault } from '../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../platform/lib/fields/field-fault.ts'
 import { writeXlsx } from '../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import {
   type Fault,

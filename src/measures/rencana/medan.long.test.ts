@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
-import { rowsOf } from '../../../test/support/board.ts'
+import { rowsOf } from '../../../test/support/measures/board.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { fillForm } from '../../../test/support/forms.ts'
+import { fillForm } from '../../../test/support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { createRegency, DESA, DESA_LAIN } from '../../../test/support/regency.ts'
-import { sendTable } from '../../../test/support/table-form.ts'
+import { sendTable } from '../../../test/support/files/table-form.ts'
 import { loadWilayah } from '../../core/wilayah/wilayah.ts'
 
 const testDb = await createTestDatabase()

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { fillForm } from '../../../test/support/forms.ts'
+import { fillForm } from '../../../test/support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import {
   createCitizen,
@@ -12,9 +12,9 @@ import {
   listCitizen,
   runWithout,
 } from '../../../test/support/regency.ts'
-import { readAnyText, readBoldText } from '../../../test/support/pdf-text.ts'
+import { readAnyText, readBoldText } from '../../../test/support/files/pdf-text.ts'
 import { createCase } from '../../../test/support/cases.ts'
-import { rowsOf, WORKED } from '../../../test/support/board.ts'
+import { rowsOf, WORKED } from '../../../test/support/measures/board.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

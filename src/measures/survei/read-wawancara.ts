@@ -1,6 +1,6 @@
 import { isFullTanggal, NOT_A_DATE, readTanggal, toIso } from '../../platform/lib/date.ts'
 import { readMonthName } from '../../platform/lib/formats/table/cell-values.ts'
-import { isWellFormed } from '../../platform/lib/nik.ts'
+import { isWellFormed } from '../../platform/lib/fields/nik.ts'
 import { type Fault, type ReadRow, readTable, type TableRow } from '../../core/table/read-table.ts'
 import { type Ciri, QUESTIONS, type Question, READ_CIRI } from './ciri.ts'
 import { readCount, requireSound, type Wrong } from './read-upload.ts'

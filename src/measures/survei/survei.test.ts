@@ -21,7 +21,7 @@ import {
   playSurvei,
   registerFamilies,
   uploadOf,
-} from '../../../test/support/survei.ts'
+} from '../../../test/support/measures/survei.ts'
 import { eraseNames } from './erase-names.ts'
 import { addPublicRoutes } from './public-routes.tsx'
 import { findNilai, pickNilai } from '../indikator/find-indikator.ts'

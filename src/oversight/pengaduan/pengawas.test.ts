@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { fillQuestions, openCase, Reader, receiptOf } from '../../../test/support/browser.ts'
-import { caseWeb } from '../../../test/support/case-web.ts'
-import { createSampleApp } from '../../../test/support/citizen-app.ts'
+import { caseWeb } from '../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import { createRegency, DESA, type OfficerName, runWithout } from '../../../test/support/regency.ts'
-import { objectTo } from '../../../test/support/sanggahan.ts'
+import { objectTo } from '../../../test/support/citizen/sanggahan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

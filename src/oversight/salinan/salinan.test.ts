@@ -3,10 +3,10 @@ import { after, test } from 'node:test'
 import { DENIED, direct } from '../../../test/guards/guard.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { actor, createRegency, runWithout } from '../../../test/support/regency.ts'
-import { openSalinanDoors } from '../../../test/support/salinan.ts'
+import { openSalinanDoors } from '../../../test/support/acts/salinan.ts'
 import { createRecoveryKey } from '../../platform/cadangan/recovery-key.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
-import { playList } from '../../../test/support/daerah.ts'
+import { playList } from '../../../test/support/aid/daerah.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

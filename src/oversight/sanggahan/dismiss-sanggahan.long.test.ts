@@ -5,8 +5,8 @@ import { Reader } from '../../../test/support/browser.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { createOfficeClient } from '../../../test/support/office-client.ts'
 import { createCitizen, createRegency, type OfficerName } from '../../../test/support/regency.ts'
-import { objectTo } from '../../../test/support/sanggahan.ts'
-import { mainOf, textOf } from '../../../test/support/visitor.ts'
+import { objectTo } from '../../../test/support/citizen/sanggahan.ts'
+import { mainOf, textOf } from '../../../test/support/pages/visitor.ts'
 import { createWholeApp } from '../../../test/support/whole-app.ts'
 
 const testDb = await createTestDatabase()

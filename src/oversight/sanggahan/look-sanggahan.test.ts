@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createNamesakes, type SanggahanTest, objectTo } from '../../../test/support/sanggahan.ts'
+import { createNamesakes, type SanggahanTest, objectTo } from '../../../test/support/citizen/sanggahan.ts'
 import { act, createRegency, createCitizen, type OfficerName } from '../../../test/support/regency.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'
 import { readPerkara } from '../../core/perkara/perkara-store.ts'

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import type { PerkaraRow } from '../../core/perkara/perkara-store.ts'
 import { type OpenSanggahan, placeAgain } from './limits.ts'
 

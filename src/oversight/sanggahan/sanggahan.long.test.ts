@@ -11,7 +11,7 @@ import {
   type OfficerName,
   type Regency,
 } from '../../../test/support/regency.ts'
-import { createNamesakes, type SanggahanTest, objectTo } from '../../../test/support/sanggahan.ts'
+import { createNamesakes, type SanggahanTest, objectTo } from '../../../test/support/citizen/sanggahan.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { reachKabar } from '../../core/kabar/kabar-store.ts'
 import { uuidFrom } from '../../platform/lib/uuid.ts'

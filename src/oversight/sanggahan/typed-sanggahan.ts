@@ -1,5 +1,5 @@
 import { Type } from 'typebox'
-import { readTypedPhone } from '../../platform/lib/phone-number.ts'
+import { readTypedPhone } from '../../platform/lib/fields/phone-number.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { KODE_SANGGAHAN } from './alasan.ts'
 import type { submitSanggahan } from './submit-sanggahan.ts'

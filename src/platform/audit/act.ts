@@ -1,8 +1,8 @@
 import type { X509Certificate } from 'node:crypto'
 import type { IsolationLevel } from 'kysely'
-import { enqueue, type NewJob } from '../db/enqueue.ts'
+import { enqueue, type NewJob } from '../db/jobs/enqueue.ts'
 import { outageOf } from '../db/outage.ts'
-import type { Pihak } from '../db/pihak.ts'
+import type { Pihak } from '../db/installation/pihak.ts'
 import type { Database } from '../db/pool.ts'
 import { type Actor, runTx, type Tx } from '../db/transaction.ts'
 import { isStalePlan } from '../db/statements/prepared-statements.ts'
@@ -21,7 +21,7 @@ export interface Act {
   keystore: Keystore
   /** The parties that are not on this installation. */
   luar: readonly Pihak[]
-  /** The regencies that it serves (db/layanan.ts). */
+  /** The regencies that it serves (db/installation/layanan.ts). */
   layanan: readonly string[]
   /** The regencies in the actor's scope that have no officers, so that they take no case. */
   unstaffed: readonly string[]

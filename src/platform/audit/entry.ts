@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto'
-import { canonicalJson, type JsonObject } from '../lib/jcs.ts'
+import { canonicalJson, type JsonObject } from '../lib/codes/jcs.ts'
 
 /** Region code for acts of the whole nation, which belong to no regency. */
 export const NASIONAL = '0000'

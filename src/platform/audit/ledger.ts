@@ -1,6 +1,6 @@
 import { createHmac, hash } from 'node:crypto'
 import { type RawBuilder, sql } from 'kysely'
-import { COLUMNS } from '../db/columns.ts'
+import { COLUMNS } from '../db/schema/columns.ts'
 import { insertRows } from '../db/insert-rows.ts'
 import type { Keystore } from '../keys/keys.ts'
 import type { Act } from './act.ts'

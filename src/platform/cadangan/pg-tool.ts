@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findPostgres } from '../db/find-postgres.mjs'
+import { findPostgres } from '../db/embedded/find-postgres.mjs'
 import { LaunchProblem } from '../db/launch-problem.ts'
 import { withClient } from '../db/prepare-database.ts'
 

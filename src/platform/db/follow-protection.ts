@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { COLUMNS } from './columns.ts'
+import { COLUMNS } from './schema/columns.ts'
 import type { Tx } from './transaction.ts'
 import { runUnscoped } from './scopes.ts'
 

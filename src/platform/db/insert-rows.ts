@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { sumBy } from '../lib/sum.ts'
 import { isCitus } from './citus.ts'
-import { type ColumnType, COLUMNS } from './columns.ts'
+import { type ColumnType, COLUMNS } from './schema/columns.ts'
 import type { Tx } from './transaction.ts'
 import { noteRows } from './follow-protection.ts'
 

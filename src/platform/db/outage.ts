@@ -3,7 +3,7 @@ import { type RawBuilder, sql, type Transaction } from 'kysely'
 import pg from 'pg'
 import { isKnownCitus } from './citus.ts'
 import { findRegenciesOn, tryWorkers } from './cluster/cluster-state.ts'
-import type { DB } from './tables.ts'
+import type { DB } from './schema/tables.ts'
 import { Problem } from '../lib/problem.ts'
 
 const AGAIN_MS = 1_000

@@ -3,7 +3,7 @@ import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
 import { planOnce } from './statements/plan-once.ts'
 import type { RoleUrls } from './prepare-database.ts'
-import type { DB } from './tables.ts'
+import type { DB } from './schema/tables.ts'
 
 /** Connections for the roles that serve requests. None of these roles owns a table. */
 export interface Database {

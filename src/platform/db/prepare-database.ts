@@ -1,5 +1,5 @@
 import pg from 'pg'
-import { explainPooler, requireOwnSessions } from './check-pooler.ts'
+import { explainPooler, requireOwnSessions } from './installation/check-pooler.ts'
 import {
   hasCitus,
   knowsLogins,
@@ -9,10 +9,10 @@ import {
   urlOnNode,
 } from './cluster/cluster-nodes.ts'
 import { LaunchProblem } from './launch-problem.ts'
-import { installJobs } from './install-jobs.ts'
-import { type Migration, migrate } from './migrate.ts'
-import { refuseFormat1 } from './old-format.ts'
-import { ensureRoles, nameRoles, type Role, type RolePasswords, rolePrefix, ROLES } from './roles.ts'
+import { installJobs } from './jobs/install-jobs.ts'
+import { type Migration, migrate } from './schema/migrate.ts'
+import { refuseFormat1 } from './schema/old-format.ts'
+import { ensureRoles, nameRoles, type Role, type RolePasswords, rolePrefix, ROLES } from './schema/roles.ts'
 
 export interface PrepareOptions {
   /** URL of a role that may create roles and databases, or of the database's owner when the roles already exist. */

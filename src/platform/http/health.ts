@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance } from 'fastify'
 import { describeError } from '../lib/describe-error.ts'
-import { VERSI } from '../lib/version.ts'
+import { VERSI } from '../lib/installation/version.ts'
 import { jsonAnswer, sendAnswer } from './answer.ts'
 
 /** Whether the database answers and can write, has every migration of this program, and the disk has room. */

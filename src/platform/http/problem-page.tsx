@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify'
-import { serializeFault } from '../lib/field-fault.ts'
+import { serializeFault } from '../lib/fields/field-fault.ts'
 import { TableProblem } from '../lib/formats/table/table-problem.ts'
 import type { Problem } from '../lib/problem.ts'
 import { wordsIn } from '../lib/words/words.ts'

@@ -1,5 +1,5 @@
 import { createHmac, createSecretKey, type KeyObject } from 'node:crypto'
-import { crockford } from '../lib/crockford.ts'
+import { crockford } from '../lib/codes/crockford.ts'
 import { type BlindField, BlindIndexes, hashValue, type SearchField } from './blind-index.ts'
 import { seal, unseal } from './cipher.ts'
 import { derive, remember } from './derive.ts'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { crockford, readChecked, withCheck } from '../lib/crockford.ts'
+import { crockford, readChecked, withCheck } from '../lib/codes/crockford.ts'
 import type { Keystore } from './keys.ts'
 import { takeRandom } from './random.ts'
 

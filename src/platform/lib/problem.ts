@@ -1,4 +1,4 @@
-import type { FieldFaults } from './field-fault.ts'
+import type { FieldFaults } from './fields/field-fault.ts'
 import { sayText } from './language.ts'
 import { RENAMED, STATUS } from './problem-status.ts'
 import { fill, listTextKeys, textOf, type TextKey } from './words/words.ts'

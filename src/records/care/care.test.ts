@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
-import { NEW_DESA, OLD_DESA } from '../../../test/support/care.ts'
+import { NEW_DESA, OLD_DESA } from '../../../test/support/records/care.ts'
 import { meeting, sendOffice, submitCase } from '../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../test/support/database.ts'
-import { createFamilies } from '../../../test/support/families.ts'
+import { createFamilies } from '../../../test/support/records/families.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../test/support/office-client.ts'
 import {
   DESA,

@@ -1,7 +1,7 @@
 import { Value } from 'typebox/value'
 import { Type } from 'typebox'
 import { DAY_MS } from '../../platform/lib/duration.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { runAct } from '../../platform/audit/act.ts'
 import { dateOf } from '../../core/periode/wib.ts'

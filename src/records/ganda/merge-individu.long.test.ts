@@ -15,7 +15,12 @@ import { submitUsulan } from '../../intake/usulan/submit-usulan.ts'
 import { createTestDatabase, type TestDatabase } from '../../../test/support/database.ts'
 import { orang } from '../../../test/support/people.ts'
 import { act, createRegency, DESA, type OfficerName, type Regency } from '../../../test/support/regency.ts'
-import { createPasangan, judge, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
+import {
+  createPasangan,
+  judge,
+  mergePasangan,
+  unmergePasangan,
+} from '../../../test/support/records/pasangan.ts'
 import type { Putusan } from './telaah/telaah.ts'
 import { findRecord } from '../individu/open-person.ts'
 

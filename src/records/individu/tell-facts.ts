@@ -1,6 +1,6 @@
 import { CODE_WORDS } from '../../core/penduduk/cells/code-tables.ts'
 import { findWords, say, sayCode } from '../../platform/lib/language.ts'
-import { isWellFormed } from '../../platform/lib/nik.ts'
+import { isWellFormed } from '../../platform/lib/fields/nik.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 import { expectedBirth } from '../../core/penduduk/kehamilan.ts'
 import { formatTanggal } from '../../core/periode/calendar.ts'

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
 import { inRegency } from '../../platform/db/citus.ts'
-import { fitsMask, isMasked } from '../../platform/lib/nik.ts'
+import { fitsMask, isMasked } from '../../platform/lib/fields/nik.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
 import { findKeluargaOfCards } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'

@@ -1,4 +1,4 @@
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import type { Tx } from '../../platform/db/transaction.ts'
 
 /** Names of the matching jobs in the queue (pemadanan-jobs.ts). */

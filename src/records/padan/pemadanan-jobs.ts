@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import type { Actor } from '../../platform/db/transaction.ts'
 import { type ActDeps, runAct } from '../../platform/audit/act.ts'
 import { Problem } from '../../platform/lib/problem.ts'

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../platform/audit/act.ts'
-import { isWellFormed } from '../../platform/lib/nik.ts'
+import { isWellFormed } from '../../platform/lib/fields/nik.ts'
 import { findNoKkBulk } from '../../core/penduduk/keluarga/keluarga-store.ts'
 import { findAkarBulk } from '../../core/penduduk/merged-store.ts'
 import { findFaktaBulk } from '../../core/penduduk/open-individu.ts'

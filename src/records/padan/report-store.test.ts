@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../test/support/database.ts'
 import { act, createRegency, createCitizen } from '../../../test/support/regency.ts'
-import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/pasangan.ts'
+import { createPasangan, mergePasangan, unmergePasangan } from '../../../test/support/records/pasangan.ts'
 import { countPadan, addUp } from './report-store.ts'
 
 const testDb = await createTestDatabase()

@@ -94,7 +94,7 @@ test('when the registry is down, the round stops, no person is affected, and not
 test('killed in the middle with kill -9: the next process continues at the cursor; nothing is lost or done twice', async () => {
   await dukcapil.setControl({ mode: 'hidup', lambat_ms: 30 })
   const urls = roleUrls(testDb.url)
-  const script = join(root, 'test', 'support', 'round-child.ts')
+  const script = join(root, 'test', 'support', 'records', 'round-child.ts')
   const child = spawn(process.execPath, [script, home, urls.setara_pekerja, dukcapil.url, '9501'], {
     stdio: ['ignore', 'ignore', 'inherit'],
   })

@@ -1,5 +1,5 @@
 import type { Act } from '../../platform/audit/act.ts'
-import { enqueue } from '../../platform/db/enqueue.ts'
+import { enqueue } from '../../platform/db/jobs/enqueue.ts'
 import { say } from '../../platform/lib/language.ts'
 import { Problem } from '../../platform/lib/problem.ts'
 import { defineAct } from '../../core/perkara/act.ts'

@@ -7,10 +7,10 @@ import {
   occupationReader,
   type Reader,
 } from '../../core/penduduk/cells/code-tables.ts'
-import { readTypedPhone } from '../../platform/lib/phone-number.ts'
+import { readTypedPhone } from '../../platform/lib/fields/phone-number.ts'
 import { readBirth } from '../../platform/lib/text/typed-birth.ts'
 import { normalizeNama } from '../../platform/lib/text/name.ts'
-import { isWellFormed, readDigits } from '../../platform/lib/nik.ts'
+import { isWellFormed, readDigits } from '../../platform/lib/fields/nik.ts'
 import type { IndividuFakta } from '../../core/penduduk/individu.ts'
 
 /** The facts of the register that a person can have corrected. */

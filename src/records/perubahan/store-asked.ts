@@ -1,6 +1,6 @@
 import type { Act } from '../../platform/audit/act.ts'
 import { isSecret } from '../../core/form/protection-question.ts'
-import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
+import { readPhoneNumber } from '../../platform/lib/fields/phone-number.ts'
 import { textOf } from '../../platform/lib/words/words.ts'
 import { changeIndividu } from '../../core/penduduk/change-individu.ts'
 import { dateOf } from '../../core/periode/wib.ts'

@@ -19,7 +19,7 @@ import { noteWish, PROTECTION_FIELDS } from '../../core/perkara/protection/prote
 import { recordCatatan } from '../../core/perkara/catatan.ts'
 import { isSecret } from '../../core/form/protection-question.ts'
 import { withholdCase } from '../../core/kabar/withheld.ts'
-import { readPhoneNumber } from '../../platform/lib/phone-number.ts'
+import { readPhoneNumber } from '../../platform/lib/fields/phone-number.ts'
 
 const Text = CitizenText(Type.String({ maxLength: 2000 }))
 /** What is wrong, what is right, what shows it. Only the first is needed: nothing right means that nothing should stand there. */

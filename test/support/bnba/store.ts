@@ -4,7 +4,7 @@ import type { NewIndividu } from '../../../src/core/penduduk/individu.ts'
 import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts'
 import { orang } from '../people.ts'
 import { act, type Regency } from '../regency.ts'
-import { storeUnguarded } from '../store-population.ts'
+import { storeUnguarded } from '../measures/store-population.ts'
 import { goodsOf, isIll, type Family, type Person } from './population.ts'
 
 type Rows = Readonly<Record<string, unknown>>[]

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { Kysely, PostgresDialect } from 'kysely'
 import pg from 'pg'
-import type { DB } from '../../../src/platform/db/tables.ts'
+import type { DB } from '../../../src/platform/db/schema/tables.ts'
 import type { Tx } from '../../../src/platform/db/transaction.ts'
 import { type Answer, answerOf } from '../../../src/benefits/program/rules/answer.ts'
 import { findKnown } from '../../../src/benefits/program/facts/known.ts'
 import { PROGRAMS } from '../../../src/benefits/program/load-programs.ts'
 import { createTestDatabase } from '../database.ts'
-import { DROP_PROOFS, KEYSTORE } from '../population.ts'
+import { DROP_PROOFS, KEYSTORE } from '../measures/population.ts'
 import { familyId, type MadeFamily, PERIODE, writeFamilies } from './families.ts'
 
 /** A database in which made-up families exist for the length of one question. */

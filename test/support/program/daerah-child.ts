@@ -22,19 +22,19 @@ import { addTanggapan } from '../../../src/benefits/program/rancangan/tanggapan-
 import { readDecided } from '../../../src/benefits/program/publish/published-store.ts'
 import { publishProgram } from '../../../src/benefits/program/publish/publish-program.ts'
 import { fillQuestions, type FormAnswers, openCase, Reader, receiptOf } from '../browser.ts'
-import { caseWeb } from '../case-web.ts'
+import { caseWeb } from '../citizen/case-web.ts'
 import { readCase, verify, visit, WORDS } from '../cases.ts'
-import { createSampleApp } from '../citizen-app.ts'
-import { readBoldText } from '../pdf-text.ts'
-import { playList, proposeList, writeOwnLists } from '../daerah.ts'
+import { createSampleApp } from '../citizen/citizen-app.ts'
+import { readBoldText } from '../files/pdf-text.ts'
+import { playList, proposeList, writeOwnLists } from '../aid/daerah.ts'
 import { createTestDatabase } from '../database.ts'
-import { fillForm } from '../forms.ts'
-import { findHtmlFaults } from '../html.ts'
-import { confirm, handLetter, propose as proposeLeaving, signLetter } from '../kelayakan.ts'
-import { appointPenandatangan } from '../pengesahan.ts'
-import { playMonth, send } from '../ministry.ts'
-import { createMitra, createMitraApp, searchNames } from '../mitra.ts'
-import { decideLists } from '../recipients.ts'
+import { fillForm } from '../acts/forms.ts'
+import { findHtmlFaults } from '../pages/html.ts'
+import { confirm, handLetter, propose as proposeLeaving, signLetter } from '../aid/kelayakan.ts'
+import { appointPenandatangan } from '../aid/pengesahan.ts'
+import { playMonth, send } from '../aid/ministry.ts'
+import { createMitra, createMitraApp, searchNames } from '../aid/mitra.ts'
+import { decideLists } from '../aid/recipients.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../office-client.ts'
 import {
   act,
@@ -46,7 +46,7 @@ import {
   type Regency,
   runWithout,
 } from '../regency.ts'
-import { confirmChanges } from '../catatan-bantuan.ts'
+import { confirmChanges } from '../aid/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 const nationDb = await createTestDatabase()

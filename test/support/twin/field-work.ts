@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { createFieldClient, createWaitingFamily, MET } from '../lapangan.ts'
+import { createFieldClient, createWaitingFamily, MET } from '../field/lapangan.ts'
 import type { AnyAct } from '../../../src/core/perkara/act.ts'
 import { openKejadian } from '../../../src/intake/kejadian/acts.ts'
 import { addPeople } from '../../../src/intake/kejadian/add-people.ts'
@@ -9,9 +9,9 @@ import { addCacah, drawKeluarga } from '../../../src/measures/survei/record-caca
 import { addWawancara } from '../../../src/measures/survei/record-wawancara.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { sendOffice } from '../cases.ts'
-import { take } from '../kelayakan.ts'
+import { take } from '../aid/kelayakan.ts'
 import { act, DESA } from '../regency.ts'
-import { ANNOUNCEMENT, FRAME_HEAD, uploadOf } from '../survei.ts'
+import { ANNOUNCEMENT, FRAME_HEAD, uploadOf } from '../measures/survei.ts'
 import { MOTHER, NEIGHBOUR, seal } from './people.ts'
 import type { Register } from './registers.ts'
 

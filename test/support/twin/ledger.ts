@@ -7,7 +7,7 @@ import { oweArrears } from '../../../src/core/kepesertaan/hak/arrears.ts'
 import { sendOffice } from '../cases.ts'
 import { recordKuasa } from '../../../src/records/individu/aid/record-kuasa.ts'
 import { correctIndividu } from '../../../src/records/individu/correct-individu.ts'
-import { decreeFor } from '../anggaran.ts'
+import { decreeFor } from '../aid/anggaran.ts'
 import { openTahap, openTahapDesa } from '../../../src/benefits/anggaran/open-tahap.ts'
 
 /** Gives every place an owed month, and each of these people a change by one officer and delivery at home. */

@@ -3,7 +3,7 @@ import { createNomorFormulir } from '../../../src/channels/citizen/paper/form-wo
 import { createPublicParts } from '../../../src/main/assembly/citizen.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
 import { type FormAnswers, fillQuestions, openCase, Reader, receiptOf } from '../browser.ts'
-import { messageOf, searchOf } from '../mitra.ts'
+import { messageOf, searchOf } from '../aid/mitra.ts'
 import { act, DESA, type Regency } from '../regency.ts'
 import { DOORS, isOf, meetAnother, nameOf } from './acts.ts'
 import { paymentsOf, TODAY } from './history.ts'

@@ -7,7 +7,7 @@ import { HUSBAND, MOTHER } from './people.ts'
 import type { Register } from './registers.ts'
 import type { Twins } from './twins.ts'
 import { KEJADIAN } from './field-work.ts'
-import { traitsOf } from '../crawl.ts'
+import { traitsOf } from '../pages/crawl.ts'
 
 /** The values of each parameter of a route. */
 export type Params = ReadonlyMap<string, readonly string[]>

@@ -7,7 +7,7 @@ import { openFileStore } from '../../../src/platform/keys/file-store.ts'
 import type { Keystore } from '../../../src/platform/keys/keys.ts'
 import { createTestDatabase } from '../database.ts'
 import { act, createRegency, type Regency } from '../regency.ts'
-import { playerOf } from '../walk.ts'
+import { playerOf } from '../acts/walk.ts'
 import { createWholeApp } from '../whole-app.ts'
 
 /** One of two registers, with the whole program before it. */

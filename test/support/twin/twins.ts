@@ -1,7 +1,7 @@
 import type { InjectOptions, LightMyRequestResponse } from 'fastify'
 import { openTableFile, sourceOf } from '../../../src/platform/lib/formats/table/table-file.ts'
 import { createKeystoreForTest } from '../keystore.ts'
-import { readBoldText, readPlainText } from '../pdf-text.ts'
+import { readBoldText, readPlainText } from '../files/pdf-text.ts'
 import { liveAndVanish, liveHistory, TODAY } from './history.ts'
 import type { Sought } from './people.ts'
 import { openRegister, type Register } from './registers.ts'

@@ -1,7 +1,7 @@
 import { findBundles } from '../../../src/benefits/pembayaran/catatan/catatan-store.ts'
 import { addDays } from '../../../src/platform/lib/date.ts'
 import { PINDAH_JOB } from '../../../src/records/individu/pindah/move-regency.ts'
-import { IZIN } from '../mitra.ts'
+import { IZIN } from '../aid/mitra.ts'
 import { act } from '../regency.ts'
 import { type Office, officersOf, signIn } from './office.ts'
 import type { Partner } from './read-month.ts'

@@ -3,7 +3,7 @@ import { createIndividuBulk } from '../../../src/core/penduduk/individu-store.ts
 import { addAnggotaBulk, createKeluargaBulk } from '../../../src/core/penduduk/keluarga/keluarga-store.ts'
 import { HUBUNGAN } from '../../../src/core/penduduk/keluarga/keluarga.ts'
 import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
-import { storeEarlier } from '../catatan-bantuan.ts'
+import { storeEarlier } from '../aid/catatan-bantuan.ts'
 import { orang } from '../people.ts'
 import { act, DESA } from '../regency.ts'
 import type { Office } from './office.ts'

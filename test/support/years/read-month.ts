@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { openAmount, type Valued } from '../../../src/core/kepesertaan/hak/sealed-amount.ts'
-import { createMitraApp, messageOf, searchOf } from '../mitra.ts'
+import { createMitraApp, messageOf, searchOf } from '../aid/mitra.ts'
 import { type Office, officersOf } from './office.ts'
 import { type Program, PROGRAMS, REGENCIES, familiesOf, hasSealed, regencyOf, type Story } from './story.ts'
 

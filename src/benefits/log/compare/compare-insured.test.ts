@@ -10,9 +10,9 @@ import {
   createInsured,
   payFor,
   step,
-} from '../../../../test/support/pbi.ts'
+} from '../../../../test/support/aid/pbi.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { openPublicLog } from '../../../../test/support/public-log.ts'
+import { openPublicLog } from '../../../../test/support/aid/public-log.ts'
 import { act, actor, createRegency, DESA } from '../../../../test/support/regency.ts'
 import { listBpjsFiles, openBpjsFile } from '../../pbi/bpjs/bpjs-store.ts'
 import { decideReaktivasi } from '../../pbi/judge-pbi.ts'

@@ -3,7 +3,7 @@ import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { createSign } from '../../../platform/audit/ledger.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { leafHash } from '../../../platform/lib/merkle.ts'
+import { leafHash } from '../../../platform/lib/codes/merkle.ts'
 import { rootSql, villagesSql } from '../../penetapan/list/close-list.ts'
 import { RECEIVES } from '../../penetapan/rule.ts'
 import {

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { createSign, type Sign } from '../../../platform/audit/ledger.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { canonicalJson } from '../../../platform/lib/jcs.ts'
+import { canonicalJson } from '../../../platform/lib/codes/jcs.ts'
 import { dateOf } from '../../../core/periode/wib.ts'
 
 /** What was compared. `catatan`: the recorded facts about aid. `log`: the check's own state. */

@@ -6,15 +6,15 @@ import { after, test } from 'node:test'
 import { direct } from '../../../../test/guards/guard.ts'
 import { openCase } from '../../../../test/support/browser.ts'
 import { createCase, handAtOffice, type TestCase } from '../../../../test/support/cases.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { runCommand } from '../../../../test/support/command.ts'
-import { playList } from '../../../../test/support/daerah.ts'
+import { playList } from '../../../../test/support/aid/daerah.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createAnswerDesk, createFamily } from '../../../../test/support/jawaban.ts'
-import { playMonth } from '../../../../test/support/ministry.ts'
-import { createMitra, createMitraApp, messageOf, searchOf } from '../../../../test/support/mitra.ts'
-import { openPublicLog, writeEntries } from '../../../../test/support/public-log.ts'
-import { decideLists } from '../../../../test/support/recipients.ts'
+import { createAnswerDesk, createFamily } from '../../../../test/support/aid/jawaban.ts'
+import { playMonth } from '../../../../test/support/aid/ministry.ts'
+import { createMitra, createMitraApp, messageOf, searchOf } from '../../../../test/support/aid/mitra.ts'
+import { openPublicLog, writeEntries } from '../../../../test/support/aid/public-log.ts'
+import { decideLists } from '../../../../test/support/aid/recipients.ts'
 import {
   act,
   actor,
@@ -23,7 +23,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { openSalinanDoors } from '../../../../test/support/salinan.ts'
+import { openSalinanDoors } from '../../../../test/support/acts/salinan.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { createRecoveryKey } from '../../../platform/cadangan/recovery-key.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'

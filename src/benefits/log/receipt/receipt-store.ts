@@ -1,7 +1,7 @@
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
-import { leafHash } from '../../../platform/lib/merkle.ts'
+import { leafHash } from '../../../platform/lib/codes/merkle.ts'
 import { findCheckpoint, findIndex, findSequencer, signersOf, tilesOf } from '../log-store.ts'
 import { type Signer, signNote } from '../note.ts'
 import { createOpener, leafOfTicket, writeProof, writePromise } from './receipt.ts'

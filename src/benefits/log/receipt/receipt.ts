@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto'
 import type { Keystore } from '../../../platform/keys/keys.ts'
-import { leafHash } from '../../../platform/lib/merkle.ts'
+import { leafHash } from '../../../platform/lib/codes/merkle.ts'
 import { writeCommitment } from '../leaves.ts'
 import { type Checkpoint, findSignature, openCheckpoint, splitNote, type Verifier } from '../note.ts'
 import { isIncluded } from '../tree.ts'

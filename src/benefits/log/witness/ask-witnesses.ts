@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
 import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
-import { noteSambungan } from '../../../platform/db/sambungan.ts'
+import { noteSambungan } from '../../../platform/db/installation/sambungan.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { findCheckpoint, tilesOf } from '../log-store.ts'
 import {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { findMitra } from '../find-mitra.ts'
 import { isAllowed } from '../alamat-balik.ts'

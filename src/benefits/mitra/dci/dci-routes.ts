@@ -1,7 +1,7 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { LIMITS } from '../../../platform/lib/limits.ts'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { withTimeout } from '../../../platform/db/plans.ts'
 import { jsonAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { nameSize, toProblem } from '../../../platform/http/error-handler.ts'

@@ -1,7 +1,7 @@
 import { createHash, createPublicKey, sign, verify } from 'node:crypto'
 import type { Keystore } from '../../../platform/keys/keys.ts'
 import { signatureKeys } from '../../../platform/keys/signature.ts'
-import { canonicalJson, type JsonObject } from '../../../platform/lib/jcs.ts'
+import { canonicalJson, type JsonObject } from '../../../platform/lib/codes/jcs.ts'
 import { pythonJson } from './python-json.ts'
 import type { CaraTanda, Mitra } from '../mitra.ts'
 

@@ -15,7 +15,7 @@ import {
 import { type Answered, openReading } from '../../../core/table/table-act.ts'
 import type { Reading } from '../../../core/table/table-reading.ts'
 import { NAME_HEADINGS } from '../../../records/linkage/compare/judge-name.ts'
-import { isMasked } from '../../../platform/lib/nik.ts'
+import { isMasked } from '../../../platform/lib/fields/nik.ts'
 
 export const PESERTA_FIELD = 'peserta_bpjs'
 

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { isMasked } from '../../../platform/lib/nik.ts'
+import { isMasked } from '../../../platform/lib/fields/nik.ts'
 import { findUnmasked } from '../../../records/linkage/unmask-nik.ts'
 import type { readPeserta } from './read-peserta.ts'
 

@@ -1,5 +1,5 @@
 import { type RawBuilder, sql } from 'kysely'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import type { JenisCatatanBantuan, JenisTindakan } from '../../../core/penduduk/catatan-bantuan.ts'
 import { ALIVE_JOB } from '../../../core/penduduk/kematian/record-kematian.ts'
 import { oweRestored } from '../../kelayakan/end-kelayakan.ts'

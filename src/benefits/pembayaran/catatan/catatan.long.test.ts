@@ -8,19 +8,19 @@ import {
   confirmNotes,
   secondTakeBack,
   noteChanges,
-} from '../../../../test/support/catatan-bantuan.ts'
+} from '../../../../test/support/aid/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFamily, nextNik, type Relative } from '../../../../test/support/jawaban.ts'
-import { createMitra, createMitraApp, searchNames } from '../../../../test/support/mitra.ts'
+import { createFamily, nextNik, type Relative } from '../../../../test/support/aid/jawaban.ts'
+import { createMitra, createMitraApp, searchNames } from '../../../../test/support/aid/mitra.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
-import { readPaymentList } from '../../../../test/support/payment-list.ts'
+import { readPaymentList } from '../../../../test/support/aid/payment-list.ts'
 import { act, createRegency, DESA, DESA_LAIN, runWithout } from '../../../../test/support/regency.ts'
-import { createRegisterDesk } from '../../../../test/support/register-files.ts'
+import { createRegisterDesk } from '../../../../test/support/files/register-files.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { findSurat } from '../../../channels/office/kabar/surat.ts'
 import { handTiket } from '../../../core/perkara/citizen/tiket.ts'
 import { findInsured } from '../../pbi/tempat.ts'
-import { reportDeath } from '../../../../test/support/kematian.ts'
+import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import { insertCatatanBantuan } from '../../../core/penduduk/catatan-bantuan.ts'
 
 // A regency on its own, whose payment lists are made from what it has recorded.

@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { type Act, requireDuty } from '../../../platform/audit/act.ts'
 import { recordAudit, recordAuditBulk } from '../../../platform/audit/audit-store.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { holdLists } from '../../../core/kepesertaan/lock-lists.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { root } from '../../../../test/support/cluster.ts'
 import { createEarlierDatabase } from '../../../../test/support/database.ts'
-import { createFamily } from '../../../../test/support/jawaban.ts'
+import { createFamily } from '../../../../test/support/aid/jawaban.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { readPaymentList } from '../../../../test/support/payment-list.ts'
+import { readPaymentList } from '../../../../test/support/aid/payment-list.ts'
 import { createRegency, DESA, runWithout } from '../../../../test/support/regency.ts'
-import { migrate, readMigrations } from '../../../platform/db/migrate.ts'
+import { migrate, readMigrations } from '../../../platform/db/schema/migrate.ts'
 
 const migrations = readMigrations(join(root, 'migrations'))
 const testDb = await createEarlierDatabase(

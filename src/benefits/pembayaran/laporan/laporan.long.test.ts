@@ -5,10 +5,10 @@ import { buffer } from 'node:stream/consumers'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFamily, type Relative } from '../../../../test/support/jawaban.ts'
-import { reportDeath } from '../../../../test/support/kematian.ts'
-import { send } from '../../../../test/support/ministry.ts'
-import { createMitra, createMitraApp } from '../../../../test/support/mitra.ts'
+import { createFamily, type Relative } from '../../../../test/support/aid/jawaban.ts'
+import { reportDeath } from '../../../../test/support/records/kematian.ts'
+import { send } from '../../../../test/support/aid/ministry.ts'
+import { createMitra, createMitraApp } from '../../../../test/support/aid/mitra.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
 import {
   act,
@@ -19,7 +19,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { sendTable } from '../../../../test/support/table-form.ts'
+import { sendTable } from '../../../../test/support/files/table-form.ts'
 import { moveAway } from '../../../../test/support/twin/people.ts'
 import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import { withPlan } from '../../../platform/db/plans.ts'
 import { SCOPE, withScope } from '../../../platform/db/scopes.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'

@@ -5,7 +5,7 @@ import type { Account } from '../../../platform/lib/formats/table/table-account.
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import type { TableAnswers, TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
-import { isMasked } from '../../../platform/lib/nik.ts'
+import { isMasked } from '../../../platform/lib/fields/nik.ts'
 import { dateOf, periodeOf } from '../../../core/periode/wib.ts'
 import {
   type Fault,

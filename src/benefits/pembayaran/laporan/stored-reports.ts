@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
 import type { Cut } from '../../../core/kepesertaan/hak/entries.ts'
 import { addPeriode, readPeriode } from '../../../core/periode/wib.ts'
 import { MONTHS_IN } from '../../penetapan/owed/owed-months.ts'

@@ -1,5 +1,5 @@
 import type { Keystore } from '../../../platform/keys/keys.ts'
-import { crockford } from '../../../platform/lib/crockford.ts'
+import { crockford } from '../../../platform/lib/codes/crockford.ts'
 import { fromPseudonym, toPseudonym } from '../../mitra/pseudonym.ts'
 
 const CODE_BITS = 40

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFamily, type Relative } from '../../../../test/support/jawaban.ts'
-import { playMonth } from '../../../../test/support/ministry.ts'
+import { createFamily, type Relative } from '../../../../test/support/aid/jawaban.ts'
+import { playMonth } from '../../../../test/support/aid/ministry.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { readPaymentList } from '../../../../test/support/payment-list.ts'
+import { readPaymentList } from '../../../../test/support/aid/payment-list.ts'
 import {
   createRegency,
   DESA,

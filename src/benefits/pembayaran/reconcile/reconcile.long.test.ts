@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFamily, type Family } from '../../../../test/support/jawaban.ts'
-import { reportDeath } from '../../../../test/support/kematian.ts'
-import { send } from '../../../../test/support/ministry.ts'
+import { createFamily, type Family } from '../../../../test/support/aid/jawaban.ts'
+import { reportDeath } from '../../../../test/support/records/kematian.ts'
+import { send } from '../../../../test/support/aid/ministry.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { readPaymentList } from '../../../../test/support/payment-list.ts'
+import { readPaymentList } from '../../../../test/support/aid/payment-list.ts'
 import {
   act,
   actor,

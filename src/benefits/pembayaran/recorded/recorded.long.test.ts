@@ -13,21 +13,21 @@ import {
   actor,
   type OfficerName,
 } from '../../../../test/support/regency.ts'
-import { createMitraApp, createMitra } from '../../../../test/support/mitra.ts'
+import { createMitraApp, createMitra } from '../../../../test/support/aid/mitra.ts'
 import {
   createAnswerDesk,
   createFamily,
   type Family,
   type Relative,
-} from '../../../../test/support/jawaban.ts'
-import { confirmNotes, noteChanges } from '../../../../test/support/catatan-bantuan.ts'
+} from '../../../../test/support/aid/jawaban.ts'
+import { confirmNotes, noteChanges } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { nextPeriode, addPeriode, readPeriode } from '../../../core/periode/wib.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { answerPindah, sendPindah } from '../../../records/individu/pindah/move-regency.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
-import { reportDeath, reportAlive } from '../../../../test/support/kematian.ts'
+import { reportDeath, reportAlive } from '../../../../test/support/records/kematian.ts'
 import { findTaken } from '../../../channels/office/bukaan/openings-store.ts'
-import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/pasangan.ts'
+import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/records/pasangan.ts'
 import { runPassing } from './pass-aid.ts'
 import { recordPerkawinan } from '../../../records/individu/events/family-events.ts'
 import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { byIdsSql } from '../../../platform/db/by-ids.ts'
+import { byIdsSql } from '../../../platform/db/statements/by-ids.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { heldSql, type Entry, IS_IN_FILE } from '../../../core/kepesertaan/hak/entries.ts'
 import { sealAmount } from '../../../core/kepesertaan/hak/sealed-amount.ts'

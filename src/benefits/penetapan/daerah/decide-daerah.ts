@@ -1,6 +1,6 @@
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { arrayOf, uuidsIn } from '../../../platform/db/insert-rows.ts'
-import type { FaktaOrang } from '../../../platform/db/tables.ts'
+import type { FaktaOrang } from '../../../platform/db/schema/tables.ts'
 import { BLOCK } from '../../../platform/keys/block.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { monthOf } from '../../../core/periode/periode.ts'

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import type { Tx } from '../../../platform/db/transaction.ts'
-import { canonicalJson, type JsonObject } from '../../../platform/lib/jcs.ts'
+import { canonicalJson, type JsonObject } from '../../../platform/lib/codes/jcs.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'
 import { isCorrection } from '../../../core/periode/periode.ts'
 import { hashOf } from '../../program/file/program-hash.ts'

@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import fc from 'fast-check'
 import { Kysely, PostgresDialect, sql } from 'kysely'
 import pg from 'pg'
-import type { DB } from '../../../platform/db/tables.ts'
+import type { DB } from '../../../platform/db/schema/tables.ts'
 import type { Tx } from '../../../platform/db/transaction.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
@@ -24,7 +24,7 @@ import {
   PERIODE,
   PERIODE_LALU,
   writePopulation,
-} from '../../../../test/support/population.ts'
+} from '../../../../test/support/measures/population.ts'
 import { readFacts } from '../facts/facts.ts'
 import { programsOf } from '../../program/load-programs.ts'
 import { insertDtks, insertProgram } from './lines.ts'

@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sendOffice } from '../../../../test/support/cases.ts'
-import { createRecipients, individuOf, NOVEMBER } from '../../../../test/support/kelayakan.ts'
-import { decideMonth, playMonth, prepareMonth, send, writeLists } from '../../../../test/support/ministry.ts'
+import { createRecipients, individuOf, NOVEMBER } from '../../../../test/support/aid/kelayakan.ts'
+import {
+  decideMonth,
+  playMonth,
+  prepareMonth,
+  send,
+  writeLists,
+} from '../../../../test/support/aid/ministry.ts'
 import { act, actor, appointElsewhere, createCitizen, listCitizen } from '../../../../test/support/regency.ts'
 import { joinKeluarga, leaveKeluarga } from '../../../records/individu/keluarga/change-keluarga.ts'
 import { runDesil } from '../../../records/individu/ranking/copy-desil.ts'
@@ -15,15 +21,15 @@ import { tellKematian } from '../../../records/padan/kematian/settle-kematian.ts
 import { nomorSementara } from '../../../core/penduduk/individu.ts'
 import { readPerkara } from '../../../core/perkara/perkara-store.ts'
 import { runPindah } from '../../pbi/move-insured.ts'
-import { createPengesahanTest } from '../../../../test/support/pengesahan.ts'
+import { createPengesahanTest } from '../../../../test/support/aid/pengesahan.ts'
 import { findLines } from './find-lines.ts'
 import { oweAlive } from '../owed/owe-alive.ts'
 import { runLists } from '../penetapan-jobs.ts'
 import { recordKuota } from '../record-kuota.ts'
 import { referReviewed } from '../reviews/refer-reviewed.ts'
-import { confirmNotes, confirmChanges } from '../../../../test/support/catatan-bantuan.ts'
-import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/pasangan.ts'
-import { createFive } from '../../../../test/support/family-of-five.ts'
+import { confirmNotes, confirmChanges } from '../../../../test/support/aid/catatan-bantuan.ts'
+import { createPasangan, mergePasangan, unmergePasangan } from '../../../../test/support/records/pasangan.ts'
+import { createFive } from '../../../../test/support/records/family-of-five.ts'
 
 const { testDb, regency } = await createPengesahanTest()
 await createRecipients(regency, ['Bu Lastri', 'Pak Karto', 'Pak Arif', 'Bu Elsa', 'Bu Tuti', 'Bu Sri'])

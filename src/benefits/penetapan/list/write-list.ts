@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { enterScope, SCOPE } from '../../../platform/db/scopes.ts'
 import { withPlan } from '../../../platform/db/plans.ts'

@@ -10,7 +10,7 @@ import {
   prepareMonth,
   send,
   writeLists,
-} from '../../../../test/support/ministry.ts'
+} from '../../../../test/support/aid/ministry.ts'
 import { act, actor, createRegency, DESA, type Regency } from '../../../../test/support/regency.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { ALASAN } from '../../../intake/usulan/alasan.ts'

@@ -1,4 +1,4 @@
-import { createMemo } from '../../../platform/lib/memoize.ts'
+import { createMemo } from '../../../platform/lib/memory/memoize.ts'
 import { monthOf, nextPeriode, addPeriode, readPeriode } from '../../../core/periode/wib.ts'
 import type { Program } from '../../program/program.ts'
 import { PROGRAMS, programsOf } from '../../program/load-programs.ts'

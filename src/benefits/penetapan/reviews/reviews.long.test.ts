@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sendOffice, WELL_OFF } from '../../../../test/support/cases.ts'
-import { confirmChanges } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmChanges } from '../../../../test/support/aid/catatan-bantuan.ts'
 import {
   createRecipients,
   examine,
@@ -11,9 +11,9 @@ import {
   propose,
   signLetter,
   take,
-} from '../../../../test/support/kelayakan.ts'
-import { playMonth } from '../../../../test/support/ministry.ts'
-import { createPengesahanTest } from '../../../../test/support/pengesahan.ts'
+} from '../../../../test/support/aid/kelayakan.ts'
+import { playMonth } from '../../../../test/support/aid/ministry.ts'
+import { createPengesahanTest } from '../../../../test/support/aid/pengesahan.ts'
 import { act, actor, appointElsewhere, createCitizen } from '../../../../test/support/regency.ts'
 import { nomorSementara } from '../../../core/penduduk/individu.ts'
 import { runAct } from '../../../platform/audit/act.ts'

@@ -11,7 +11,7 @@ import {
   freeze,
   print,
   readStatusList,
-} from '../../../../test/support/pengesahan.ts'
+} from '../../../../test/support/aid/pengesahan.ts'
 import { runFreeze } from '../pengesahan-jobs.ts'
 import { findButir } from '../pengesahan-store.ts'
 

@@ -5,7 +5,7 @@ import { createTestDatabase } from '../../../../test/support/database.ts'
 import { act, WINDOW_OPEN, createRegency } from '../../../../test/support/regency.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { extendWindow } from '../extend-window.ts'
-import { createCases, freeze, readStatusList } from '../../../../test/support/pengesahan.ts'
+import { createCases, freeze, readStatusList } from '../../../../test/support/aid/pengesahan.ts'
 import { rollOver } from './roll-over.ts'
 
 const testDb = await createTestDatabase()

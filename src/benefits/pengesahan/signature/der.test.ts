@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { LILIS } from '../../../../test/support/pengesahan.ts'
+import { LILIS } from '../../../../test/support/aid/pengesahan.ts'
 import { certificateOf, EXAMPLE_ROOT, signBytes } from '../../../demo/simulasi/example-signer.ts'
 import { writeDer } from './write-der.ts'
 import { readDer, readDerList } from './der.ts'

@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { renderLetter } from '../../../../test/support/revisions.ts'
+import { renderLetter } from '../../../../test/support/citizen/revisions.ts'
 import { readSignedLetter } from '../surat/berkas-surat.ts'
 import { overlaps } from '../pdf/find-ink.ts'
 import { keyHashOf } from './signature-fault.ts'

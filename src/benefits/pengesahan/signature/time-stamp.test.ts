@@ -7,7 +7,7 @@ import {
   signBytes,
   type Stamp,
 } from '../../../demo/simulasi/example-signer.ts'
-import { LILIS } from '../../../../test/support/pengesahan.ts'
+import { LILIS } from '../../../../test/support/aid/pengesahan.ts'
 import { readSignature } from './read-signature.ts'
 import { findStampTime } from './time-stamp.ts'
 

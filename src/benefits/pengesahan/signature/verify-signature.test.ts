@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { generateKeyPairSync } from 'node:crypto'
 import { test } from 'node:test'
 import { certificateOf, EXAMPLE_ROOT, type Party, signBytes } from '../../../demo/simulasi/example-signer.ts'
-import { LILIS } from '../../../../test/support/pengesahan.ts'
+import { LILIS } from '../../../../test/support/aid/pengesahan.ts'
 import { findSignatureFault, keyHashOf, type SignatureFault, type Trust } from './signature-fault.ts'
 import { isTrueToPkijs, verifySignature } from './verify-signature.ts'
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { readSignedLetter } from './berkas-surat.ts'
-import { scan, sign } from '../../../../test/support/pengesahan.ts'
-import { renderLetter } from '../../../../test/support/revisions.ts'
+import { scan, sign } from '../../../../test/support/aid/pengesahan.ts'
+import { renderLetter } from '../../../../test/support/citizen/revisions.ts'
 
 const original = await renderLetter()
 const signed = sign(original)

@@ -19,8 +19,8 @@ import {
   print,
   sign,
   upload,
-} from '../../../../test/support/pengesahan.ts'
-import { appendField, appendList } from '../../../../test/support/revisions.ts'
+} from '../../../../test/support/aid/pengesahan.ts'
+import { appendField, appendList } from '../../../../test/support/citizen/revisions.ts'
 import { recordPenandatangan } from '../record-penandatangan.ts'
 import { recordPengesahan } from '../record-pengesahan.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import qrcode from 'qrcode'
-import { canonicalJson } from '../../../platform/lib/jcs.ts'
+import { canonicalJson } from '../../../platform/lib/codes/jcs.ts'
 import { renderPdf } from '../../../platform/lib/formats/render-pdf.ts'
 import { formatPeriode, formatPukul, formatTanggal } from '../../../platform/lib/words/format.ts'
 import { startOfDate } from '../../../core/periode/wib.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { LILIS } from '../../../../test/support/pengesahan.ts'
+import { LILIS } from '../../../../test/support/aid/pengesahan.ts'
 import {
   appendField,
   appendList,
@@ -13,7 +13,7 @@ import {
   renderLetter,
   streamOf,
   withEntry,
-} from '../../../../test/support/revisions.ts'
+} from '../../../../test/support/citizen/revisions.ts'
 import {
   certificateOf,
   EXAMPLE_ROOT,

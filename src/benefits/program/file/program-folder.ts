@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { dataFolder } from '../../../platform/lib/data-folder.ts'
+import { dataFolder } from '../../../platform/lib/installation/data-folder.ts'
 import { factsIn } from '../facts/facts-in.ts'
 import { listPrograms, ownPrograms, SHIPPED } from './own-programs.ts'
 import type { Program } from '../program.ts'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { canonicalJson } from '../../../platform/lib/jcs.ts'
+import { canonicalJson } from '../../../platform/lib/codes/jcs.ts'
 import type { Program } from '../program.ts'
 
 /** Names a programme's rules with the numbers that are in force. */

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { say, sayCode } from '../../../platform/lib/language.ts'
-import { isPoor } from '../../../platform/lib/position.ts'
+import { isPoor } from '../../../platform/lib/fields/position.ts'
 import { textOf } from '../../../platform/lib/words/words.ts'
 import { formatTanggal } from '../../../core/periode/calendar.ts'
 import type { Cell, Section, Tone } from '../../../core/perkara/look.ts'

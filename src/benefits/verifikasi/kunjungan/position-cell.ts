@@ -1,5 +1,5 @@
 import { say } from '../../../platform/lib/language.ts'
-import { isPoor, isRounded, metresOff, type Position } from '../../../platform/lib/position.ts'
+import { isPoor, isRounded, metresOff, type Position } from '../../../platform/lib/fields/position.ts'
 import type { Cell } from '../../../core/perkara/look.ts'
 
 /** A position as a link to the phone's map, always with how far off it may be. `doubt`: a warning that goes before that of a poor one. */

@@ -3,7 +3,7 @@ import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
 import { getSubjectKey, openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { pickPosition } from '../../../platform/lib/position.ts'
+import { pickPosition } from '../../../platform/lib/fields/position.ts'
 
 /** A house's place. It is exact only with the family's consent, and otherwise rounded to about 100 m. */
 export interface TitikRumah {

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { Reader } from '../../../../test/support/browser.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { findRequest, listRequests } from '../../../../test/support/pertolongan.ts'
+import { findRequest, listRequests } from '../../../../test/support/citizen/pertolongan.ts'
 import { createRegency } from '../../../../test/support/regency.ts'
-import { KANTOR, KANTOR_DESA } from '../../../../test/support/sample-cases.ts'
-import { Visitor } from '../../../../test/support/visitor.ts'
+import { KANTOR, KANTOR_DESA } from '../../../../test/support/citizen/sample-cases.ts'
+import { Visitor } from '../../../../test/support/pages/visitor.ts'
 
 const testDb = await createTestDatabase()
 const regency = await createRegency(testDb)

@@ -1,5 +1,5 @@
-import type { FieldFault } from '../../../platform/lib/field-fault.ts'
-import { readPhoneNumber, splitPhone } from '../../../platform/lib/phone-number.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
+import { readPhoneNumber, splitPhone } from '../../../platform/lib/fields/phone-number.ts'
 import { splitRemark } from '../../../core/form/name-remarks.ts'
 import { readNama, readTyped } from '../../../core/form/read-fields.ts'
 

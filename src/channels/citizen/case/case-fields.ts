@@ -1,5 +1,5 @@
 import { Type } from 'typebox'
-import { readTiket } from '../../../platform/lib/crockford.ts'
+import { readTiket } from '../../../platform/lib/codes/crockford.ts'
 import { Uuid } from '../../../core/perkara/fields.ts'
 import type { TicketPin } from './access/case-session.ts'
 import { CARA_SURAT } from './surat-pages.tsx'

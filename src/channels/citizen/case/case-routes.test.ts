@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
-import { withCheck } from '../../../platform/lib/crockford.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { withCheck } from '../../../platform/lib/codes/crockford.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import {
   SAMPLE_PIN,
   LISTED_TICKET,
   REFUSED_TICKET,
   INCOMPLETE_TICKET,
-} from '../../../../test/support/sample-cases.ts'
+} from '../../../../test/support/citizen/sample-cases.ts'
 
 const TIKET_LAIN = withCheck('00000000001')
 

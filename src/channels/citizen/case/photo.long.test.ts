@@ -5,7 +5,7 @@ import { pino } from 'pino'
 import sharp from 'sharp'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { openCase } from '../../../../test/support/browser.ts'
-import { caseWeb } from '../../../../test/support/case-web.ts'
+import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
 import { createCase, step } from '../../../../test/support/cases.ts'
 import {
   act,
@@ -19,7 +19,7 @@ import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-sto
 import { deleteOldFoto } from '../../../intake/usulan/foto-jobs.ts'
 import { fotoRoutes } from '../../../intake/usulan/foto-routes.ts'
 import { listFoto } from '../../../intake/usulan/foto-store.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 
 let testDb: TestDatabase
 let regency: Regency

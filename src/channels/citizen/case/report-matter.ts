@@ -1,6 +1,6 @@
 import { type Static, Type } from 'typebox'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { takesCases } from '../../../platform/db/layanan.ts'
+import { takesCases } from '../../../platform/db/installation/layanan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { findDeathState, type DeathState } from '../../../core/penduduk/kematian/kematian.ts'

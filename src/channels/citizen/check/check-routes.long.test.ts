@@ -14,11 +14,11 @@ import {
   NOBODY,
   type Orang,
   SARIYEM,
-} from '../../../../test/support/check-people.ts'
+} from '../../../../test/support/citizen/check-people.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { CHECK_LIMITS } from './check-limits.ts'
-import { mainOf } from '../../../../test/support/visitor.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { mainOf } from '../../../../test/support/pages/visitor.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 
 let testDb: TestDatabase
 let app: FastifyInstance

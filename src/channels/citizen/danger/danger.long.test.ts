@@ -2,12 +2,16 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { actsOn, hiddenOf, openCase, Reader, receiptOf } from '../../../../test/support/browser.ts'
-import { caseWeb } from '../../../../test/support/case-web.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { createPendampingForTest, dampinganOf, dampingi } from '../../../../test/support/pendamping.ts'
-import { findRequest, listRequests, readInbox } from '../../../../test/support/pertolongan.ts'
+import {
+  createPendampingForTest,
+  dampinganOf,
+  dampingi,
+} from '../../../../test/support/citizen/pendamping.ts'
+import { findRequest, listRequests, readInbox } from '../../../../test/support/citizen/pertolongan.ts'
 import {
   act,
   actor,
@@ -16,8 +20,8 @@ import {
   DESA,
   type OfficerName,
 } from '../../../../test/support/regency.ts'
-import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
-import { createSmsc } from '../../../../test/support/smsc.ts'
+import { createSharedCountsForTest } from '../../../../test/support/citizen/shared-counts.ts'
+import { createSmsc } from '../../../../test/support/outside/smsc.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { isSilenced } from '../../../core/kabar/silence.ts'
 import { saveTarget } from '../../../core/kabar/sms-target.ts'
@@ -28,7 +32,7 @@ import { takeDanger } from '../../../intake/pertolongan/take-danger.ts'
 import { KINDS } from '../../../main/assembly/features.ts'
 import { correctClient } from '../../pendamping/client/correct-client.ts'
 import { enterSanggahan } from '../paper/enter-contest.ts'
-import { createCode } from '../../../platform/lib/crockford.ts'
+import { createCode } from '../../../platform/lib/codes/crockford.ts'
 import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'
 import { CheckLimits } from '../check/check-limits.ts'
 import { StatusCheck } from '../check/check-store.ts'

@@ -6,7 +6,7 @@ import { createTestDatabase, type TestDatabase } from '../../../../test/support/
 import { createRegency } from '../../../../test/support/regency.ts'
 import { Reader } from '../../../../test/support/browser.ts'
 import { USUL_UJI } from '../../../../test/browser/states.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 
 let testDb: TestDatabase
 let app: FastifyInstance

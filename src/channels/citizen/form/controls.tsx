@@ -1,4 +1,4 @@
-import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
+import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
 import { Checkboxes } from '../../../platform/web/components/checkboxes/checkboxes.tsx'
 import { DateInput } from '../../../platform/web/components/date-input/date-input.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'

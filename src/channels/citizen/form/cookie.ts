@@ -1,6 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { readCookie, setCookie } from '../../../platform/http/cookie.ts'
-import { readCode } from '../../../platform/lib/crockford.ts'
+import { readCode } from '../../../platform/lib/codes/crockford.ts'
 import type { Answers } from '../../../core/form/journey.ts'
 import { isSecretForm, SECRET_MINUTES } from './secret-form.ts'
 

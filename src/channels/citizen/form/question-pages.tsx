@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
+import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { ErrorSummary } from '../../../platform/web/components/error-summary/error-summary.tsx'
 import { Input } from '../../../platform/web/components/input/input.tsx'

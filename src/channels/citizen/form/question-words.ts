@@ -1,4 +1,4 @@
-import type { FieldFault } from '../../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 
 /** The texts of one question: its page, its fields and its options. */
 export interface QuestionWords {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createSampleApp, NOWHERE } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp, NOWHERE } from '../../../../test/support/citizen/citizen-app.ts'
 import { readOpusPackets } from './ogg-opus.ts'
 import { readOutVisit } from '../visit/read-out-visit.ts'
 import { AUDIO_LANGUAGES, listAudio, readSidik, readAudio } from './audio.ts'

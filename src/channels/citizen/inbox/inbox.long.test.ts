@@ -2,7 +2,12 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { beforeEach, test } from 'node:test'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
-import { askForHelp, findRequest, listRequests, readInbox } from '../../../../test/support/pertolongan.ts'
+import {
+  askForHelp,
+  findRequest,
+  listRequests,
+  readInbox,
+} from '../../../../test/support/citizen/pertolongan.ts'
 import {
   act,
   actor,
@@ -11,7 +16,7 @@ import {
   WINDOW_OPEN,
   createCitizen,
 } from '../../../../test/support/regency.ts'
-import { createPaid, openSiteWithSms, recordPhone } from '../../../../test/support/way-in.ts'
+import { createPaid, openSiteWithSms, recordPhone } from '../../../../test/support/citizen/way-in.ts'
 import { saveSilence } from '../../../core/kabar/silence.ts'
 import { saveTarget } from '../../../core/kabar/sms-target.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'

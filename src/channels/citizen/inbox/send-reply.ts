@@ -12,7 +12,7 @@ import {
 } from '../../../intake/pertolongan/pertolongan.ts'
 import { listPertolongan, saveContent } from '../../../intake/pertolongan/pertolongan-store.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
-import { sendOnce } from '../../../platform/db/send-once.ts'
+import { sendOnce } from '../../../platform/db/jobs/send-once.ts'
 import { uuidBytes, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { describeProblem, Problem } from '../../../platform/lib/problem.ts'

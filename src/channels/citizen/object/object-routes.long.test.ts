@@ -9,11 +9,11 @@ import {
   Reader,
   receiptOf,
 } from '../../../../test/support/browser.ts'
-import { caseWeb } from '../../../../test/support/case-web.ts'
+import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { act, createRegency, createCitizen, DESA, type Regency } from '../../../../test/support/regency.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { askAnswer, recordTold } from '../../../oversight/sanggahan/answer-sanggahan.ts'
 import { screenSanggahan } from '../../../oversight/sanggahan/screen-sanggahan.ts'
 import { concludeSanggahan, verifySanggahan } from '../../../oversight/sanggahan/verify-sanggahan.ts'

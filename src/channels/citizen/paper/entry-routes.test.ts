@@ -15,7 +15,7 @@ import {
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { openModel } from '../../../records/linkage/score-online.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { openTicket } from '../case/access/holder.ts'
 import { declareUsulan } from '../propose/declare-usulan.ts'
 import { type TypedSheet, SHEET_FIELDS, readEntry } from './entry.ts'

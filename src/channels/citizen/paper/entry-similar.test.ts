@@ -14,7 +14,7 @@ import { findCatatan } from '../../../core/perkara/catatan.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { addEntryRoutes } from './entry-routes.tsx'
 import { createNomorFormulir, caseOfFormulir } from './form-words.ts'
 

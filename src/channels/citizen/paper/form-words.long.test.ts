@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
+import { createSharedCountsForTest } from '../../../../test/support/citizen/shared-counts.ts'
 import { inflateSync } from 'node:zlib'
 import fc from 'fast-check'
 import { BAHASA } from '../../../platform/lib/words/words.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import {
   createNomorFormulir,
   qrFormulir,

@@ -1,4 +1,4 @@
-import { createCode, readCode } from '../../../platform/lib/crockford.ts'
+import { createCode, readCode } from '../../../platform/lib/codes/crockford.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 
 const QR_HEAD = 'SETARA-F'

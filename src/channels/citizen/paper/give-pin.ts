@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { Type } from 'typebox'
 import type { Act } from '../../../platform/audit/act.ts'
-import { readTiket } from '../../../platform/lib/crockford.ts'
+import { readTiket } from '../../../platform/lib/codes/crockford.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { defineOfficeAct } from '../../../core/perkara/act.ts'
 import { getRow } from '../../../core/perkara/perkara-store.ts'

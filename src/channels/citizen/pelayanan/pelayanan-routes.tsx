@@ -33,7 +33,7 @@ import type { PlaceAsker } from '../place/place-pages.tsx'
 import { TicketPage, type TypedWho, WhoFields } from './pelayanan-pages.tsx'
 import { readRound } from '../../../platform/http/round.ts'
 import { openPertolongan } from '../../../intake/pertolongan/open-pertolongan.ts'
-import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
 import { watchBody } from '../danger/watch-form.tsx'
 
 export interface PelayananDeps {

@@ -1,4 +1,4 @@
-import { isServed } from '../../../platform/db/layanan.ts'
+import { isServed } from '../../../platform/db/installation/layanan.ts'
 import { Button } from '../../../platform/web/components/button/button.tsx'
 import { InsetText } from '../../../platform/web/components/inset-text/inset-text.tsx'
 import { Page, type PageContext } from '../../../platform/web/page.tsx'

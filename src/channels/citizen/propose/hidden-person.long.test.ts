@@ -7,12 +7,12 @@ import {
   Reader,
   receiptOf,
 } from '../../../../test/support/browser.ts'
-import { caseWeb } from '../../../../test/support/case-web.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { createRegency, DESA } from '../../../../test/support/regency.ts'
-import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
+import { createSharedCountsForTest } from '../../../../test/support/citizen/shared-counts.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { CariDesa } from '../../../core/wilayah/village-search.ts'
 import { CheckLimits } from '../check/check-limits.ts'

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { takesCases } from '../../../platform/db/layanan.ts'
+import { takesCases } from '../../../platform/db/installation/layanan.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { splitWords } from '../../../platform/lib/text/everyday.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { withCheck } from '../../../platform/lib/crockford.ts'
+import { withCheck } from '../../../platform/lib/codes/crockford.ts'
 import { countSeptets, SMS_SEPTETS } from './gateway/gsm7.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
 import { BAHASA, wordsIn } from '../../../platform/lib/words/words.ts'

@@ -1,4 +1,4 @@
-import { takesCases } from '../../../platform/db/layanan.ts'
+import { takesCases } from '../../../platform/db/installation/layanan.ts'
 import { isNone } from '../../../platform/lib/text/everyday.ts'
 import { countSeptets, SMS_SEPTETS, toGsm7 } from './gateway/gsm7.ts'
 import type { Birth } from '../../../platform/lib/text/typed-birth.ts'

@@ -1,7 +1,7 @@
 import type { FoundVillage, VillageSearch } from '../../../core/wilayah/village-search.ts'
 import { type Answers, leaveRest, type Question } from '../../../core/form/journey.ts'
 import { readNama, readPhone, readTyped } from '../../../core/form/read-fields.ts'
-import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
+import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
 import type { Danger } from '../../../core/bahaya/danger.ts'
 import { FOR_WHOM } from '../propose/questions.ts'
 import { readProtection } from '../../../core/form/protection-question.ts'

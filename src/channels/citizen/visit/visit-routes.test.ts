@@ -4,7 +4,7 @@ import type { FastifyInstance } from 'fastify'
 import { Reader, receiptOf } from '../../../../test/support/browser.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { createRegency, type Regency } from '../../../../test/support/regency.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 
 let testDb: TestDatabase

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
 import { isSilenced } from '../../../core/kabar/silence.ts'
 import { senderIndex } from '../../../core/kabar/sms-target.ts'
 import type { IndividuVersi } from '../../../core/penduduk/individu.ts'

@@ -1,4 +1,4 @@
-import { roundPosition } from '../../../platform/lib/position.ts'
+import { roundPosition } from '../../../platform/lib/fields/position.ts'
 import {
   blocksFor,
   type Isian,

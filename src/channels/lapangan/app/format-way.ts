@@ -1,4 +1,10 @@
-import { bearingOf, isPoor, metresBetween, metresOff, type Position } from '../../../platform/lib/position.ts'
+import {
+  bearingOf,
+  isPoor,
+  metresBetween,
+  metresOff,
+  type Position,
+} from '../../../platform/lib/fields/position.ts'
 
 const WINDS = ['utara', 'timur laut', 'timur', 'tenggara', 'selatan', 'barat daya', 'barat', 'barat laut']
 

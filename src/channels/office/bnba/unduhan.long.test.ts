@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { seal } from '../../../../test/support/penyerahan.ts'
+import { seal } from '../../../../test/support/aid/penyerahan.ts'
 import { orang } from '../../../../test/support/people.ts'
-import { drainQueue } from '../../../../test/support/queue.ts'
-import { readSheets } from '../../../../test/support/read-sheets.ts'
+import { drainQueue } from '../../../../test/support/operation/queue.ts'
+import { readSheets } from '../../../../test/support/files/read-sheets.ts'
 import {
   act,
   actor,

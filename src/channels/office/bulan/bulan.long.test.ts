@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createCase, sendOffice } from '../../../../test/support/cases.ts'
-import { fillForm } from '../../../../test/support/forms.ts'
-import { linksOf } from '../../../../test/support/menu.ts'
+import { fillForm } from '../../../../test/support/acts/forms.ts'
+import { linksOf } from '../../../../test/support/pages/menu.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
-import { createPengesahanTest, freeze, print, scan, upload } from '../../../../test/support/pengesahan.ts'
+import { createPengesahanTest, freeze, print, scan, upload } from '../../../../test/support/aid/pengesahan.ts'
 import {
   act,
   type OfficerName,
@@ -12,7 +12,7 @@ import {
   WINDOW_CLOSED,
   WINDOW_OPEN,
 } from '../../../../test/support/regency.ts'
-import { mainOf, textOf } from '../../../../test/support/visitor.ts'
+import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { DECISION_WORK } from '../../../benefits/penetapan/month/decision-work.ts'
 import { recordPengesahan } from '../../../benefits/pengesahan/record-pengesahan.ts'

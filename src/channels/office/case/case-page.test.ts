@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import { createCase, readCase, step, WORDS, WELL_OFF } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { createPasangan, mergePasangan } from '../../../../test/support/pasangan.ts'
+import { createPasangan, mergePasangan } from '../../../../test/support/records/pasangan.ts'
 import { act, createRegency, createCitizen, listCitizen } from '../../../../test/support/regency.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
@@ -14,7 +14,7 @@ import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { ALASAN_TIDAK_LAYAK } from '../../../intake/usulan/alasan.ts'
 import { addFoto } from '../../../intake/usulan/foto-store.ts'
 import { usulan } from '../../../intake/usulan/steps.ts'
-import { storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
+import { storeEarlier } from '../../../../test/support/aid/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

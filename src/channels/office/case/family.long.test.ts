@@ -2,9 +2,13 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { readCase, verify, visit, WELL_OFF } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createVisitedFamily, type Member, sealMember } from '../../../../test/support/visited-family.ts'
-import { reportDeath } from '../../../../test/support/kematian.ts'
-import { createFieldClient, createWaitingFamily, MET } from '../../../../test/support/lapangan.ts'
+import {
+  createVisitedFamily,
+  type Member,
+  sealMember,
+} from '../../../../test/support/field/visited-family.ts'
+import { reportDeath } from '../../../../test/support/records/kematian.ts'
+import { createFieldClient, createWaitingFamily, MET } from '../../../../test/support/field/lapangan.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createCitizen, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
 import { moveAnggotaBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'

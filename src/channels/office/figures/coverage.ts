@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { SERVED_SQL } from '../../../platform/db/layanan.ts'
+import { SERVED_SQL } from '../../../platform/db/installation/layanan.ts'
 import { loadWilayah, type WilayahList } from '../../../core/wilayah/wilayah.ts'
 import { type Batas, findBatasBulk } from '../../../measures/peta/batas-store.ts'
 import type { Bentuk } from '../../../measures/peta/bentuk.ts'

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { type TProperties, Type } from 'typebox'
-import type { FieldFault } from '../../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { describeProblem } from '../../../platform/lib/problem.ts'
 import { Marked } from '../../../platform/web/in-language.tsx'

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { type TObject, type TProperties, type TSchema, Type } from 'typebox'
 import { Value } from 'typebox/value'
-import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
+import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
 import { SHAPE_FILES, SHAPE_TYPE, TABLE_FILES } from '../../../core/perkara/fields.ts'
 import { kodeOf } from '../../../platform/lib/uuid.ts'
 import { findWords, langOf, say } from '../../../platform/lib/language.ts'

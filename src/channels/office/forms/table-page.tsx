@@ -1,4 +1,4 @@
-import type { FieldFaults } from '../../../platform/lib/field-fault.ts'
+import type { FieldFaults } from '../../../platform/lib/fields/field-fault.ts'
 import { isOpenQuestion, type TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
 import { say } from '../../../platform/lib/language.ts'
 import { Chooser } from '../../../platform/web/table-preview.tsx'

@@ -21,7 +21,7 @@ import type { WilayahList } from '../../../core/wilayah/wilayah.ts'
 import type { Coach } from './frame.tsx'
 import { MOVED } from './moved.ts'
 import type { Operation } from '../api/operations.ts'
-import { createMemo } from '../../../platform/lib/memoize.ts'
+import { createMemo } from '../../../platform/lib/memory/memoize.ts'
 import type { Export } from '../../../core/export/define-export.ts'
 import type { Work } from '../../../core/work/work.ts'
 

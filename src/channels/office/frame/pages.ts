@@ -14,7 +14,7 @@ import {
 } from './office.ts'
 import { isOfProgram } from './moved.ts'
 import { findTurns } from '../../../core/perkara/queue-store.ts'
-import { createMemo } from '../../../platform/lib/memoize.ts'
+import { createMemo } from '../../../platform/lib/memory/memoize.ts'
 
 /** The pages that an officer's role works on, each once. It asks no database. */
 export function listPages(act: Act, deps: OfficeDeps): MenuLink[] {

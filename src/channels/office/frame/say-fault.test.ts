@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readStoredFault } from '../../../benefits/jawaban/jawaban.ts'
 import { problemBody } from '../../../platform/http/problem-page.tsx'
-import { serializeFault } from '../../../platform/lib/field-fault.ts'
+import { serializeFault } from '../../../platform/lib/fields/field-fault.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { sayFault } from './words.ts'
 

@@ -1,4 +1,4 @@
-import type { FieldFault } from '../../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import { findWords, say } from '../../../platform/lib/language.ts'
 import { describeProblem, isProblemCode, Problem } from '../../../platform/lib/problem.ts'
 import { PROGRAMS } from '../../../benefits/program/load-programs.ts'

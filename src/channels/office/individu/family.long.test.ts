@@ -3,9 +3,14 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { createCase, sendOffice, visit } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFive, type Five, payFive, type Relative } from '../../../../test/support/family-of-five.ts'
+import {
+  createFive,
+  type Five,
+  payFive,
+  type Relative,
+} from '../../../../test/support/records/family-of-five.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { askAgain } from '../../../../test/support/pbi.ts'
+import { askAgain } from '../../../../test/support/aid/pbi.ts'
 import { act, createRegency, DESA, type OfficerName, runWithout } from '../../../../test/support/regency.ts'
 import { orang } from '../../../../test/support/people.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
@@ -15,7 +20,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../records/individu/protection/seal-individu.ts'
 import type { CaseRow } from './look-cases.ts'
 import { formatNextActor } from './next-actor.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

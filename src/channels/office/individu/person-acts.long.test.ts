@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCase, sendOffice } from '../../../../test/support/cases.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {

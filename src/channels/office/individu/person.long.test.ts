@@ -21,7 +21,7 @@ import { getRow } from '../../../core/perkara/perkara-store.ts'
 import { fotoRoutes } from '../../../intake/usulan/foto-routes.ts'
 import { addFoto } from '../../../intake/usulan/foto-store.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { createCase, sendOffice, step } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { fillForm } from '../../../../test/support/forms.ts'
+import { fillForm } from '../../../../test/support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf } from '../../../../test/support/office-client.ts'
 import {
   act,

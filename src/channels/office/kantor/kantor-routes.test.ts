@@ -4,7 +4,7 @@ import sharp from 'sharp'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { actor, createRegency, DESA, DESA_LAIN, type Regency } from '../../../../test/support/regency.ts'
-import { failJob } from '../../../../test/support/occasion.ts'
+import { failJob } from '../../../../test/support/acts/occasion.ts'
 import { kantorFrom, listKantor } from '../../../core/petugas/kantor-store.ts'
 import { findActor } from '../../../core/petugas/petugas-store.ts'
 

@@ -3,13 +3,13 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { direct } from '../../../../test/guards/guard.ts'
 import { openCase, Reader } from '../../../../test/support/browser.ts'
-import { storeEarlier } from '../../../../test/support/catatan-bantuan.ts'
+import { storeEarlier } from '../../../../test/support/aid/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFive, type Five, payFive } from '../../../../test/support/family-of-five.ts'
-import { findHtmlFaults } from '../../../../test/support/html.ts'
-import { reportDeath } from '../../../../test/support/kematian.ts'
+import { createFive, type Five, payFive } from '../../../../test/support/records/family-of-five.ts'
+import { findHtmlFaults } from '../../../../test/support/pages/html.ts'
+import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { readBoldText } from '../../../../test/support/pdf-text.ts'
+import { readBoldText } from '../../../../test/support/files/pdf-text.ts'
 import {
   act,
   actor,
@@ -19,8 +19,8 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { mainOf, textOf } from '../../../../test/support/visitor.ts'
-import { createPaid } from '../../../../test/support/way-in.ts'
+import { mainOf, textOf } from '../../../../test/support/pages/visitor.ts'
+import { createPaid } from '../../../../test/support/citizen/way-in.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
 import { listCardFamilies } from './card-families.ts'
 

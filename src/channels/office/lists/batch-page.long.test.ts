@@ -11,7 +11,7 @@ import {
   print,
   sign,
   upload,
-} from '../../../../test/support/pengesahan.ts'
+} from '../../../../test/support/aid/pengesahan.ts'
 import { findAuditBySubject } from '../../../platform/audit/audit-store.ts'
 import { pengesahanRoutes } from '../../../benefits/pengesahan/pengesahan-routes.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'

@@ -1,5 +1,5 @@
 import { Value } from 'typebox/value'
-import type { FieldFault } from '../../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import { type Act, getFileStore } from '../../../platform/audit/act.ts'
 import type { Account } from '../../../platform/lib/formats/table/table-account.ts'
 import { readRows, type TableKind, wrongTable } from '../../../core/table/read-table.ts'

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { findRequest } from '../../../../test/support/pertolongan.ts'
+import { findRequest } from '../../../../test/support/citizen/pertolongan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { findHtmlFaults } from '../../../../test/support/html.ts'
-import { playMonth, send } from '../../../../test/support/ministry.ts'
+import { findHtmlFaults } from '../../../../test/support/pages/html.ts'
+import { playMonth, send } from '../../../../test/support/aid/ministry.ts'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createOfficeApp, createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
@@ -12,13 +12,13 @@ import {
   type OfficerName,
   WINDOW_OPEN,
 } from '../../../../test/support/regency.ts'
-import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
+import { createSharedCountsForTest } from '../../../../test/support/citizen/shared-counts.ts'
 import { recordKepesertaan } from '../../../records/individu/aid/record-kepesertaan.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { addRancanganRoutes } from '../../open/rancangan/rancangan-routes.tsx'
 import { openRancangan } from '../../../benefits/program/rancangan/open-rancangan.ts'
 import { publishProgram } from '../../../benefits/program/publish/publish-program.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

@@ -14,7 +14,7 @@ import {
   type OfficerName,
   type Regency,
 } from '../../../../test/support/regency.ts'
-import { readXlsx } from '../../../../test/support/workbook.ts'
+import { readXlsx } from '../../../../test/support/files/workbook.ts'
 import { countProgress } from './count-progress.ts'
 import { findWorst, showStation, type Station } from './progress.ts'
 

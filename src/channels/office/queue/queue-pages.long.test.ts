@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import { createCase, holderOf, paraf } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { createPasangan } from '../../../../test/support/pasangan.ts'
+import { createPasangan } from '../../../../test/support/records/pasangan.ts'
 import {
   act,
   actor,
@@ -11,7 +11,7 @@ import {
   createCitizen,
   type OfficerName,
 } from '../../../../test/support/regency.ts'
-import { objectTo } from '../../../../test/support/sanggahan.ts'
+import { objectTo } from '../../../../test/support/citizen/sanggahan.ts'
 import { submitKeberatan } from '../../../oversight/keberatan/submit-keberatan.ts'
 import { kodeOf, uuidFrom } from '../../../platform/lib/uuid.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'

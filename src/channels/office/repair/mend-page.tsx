@@ -1,5 +1,5 @@
 import { say } from '../../../platform/lib/language.ts'
-import type { FieldFault } from '../../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import { Again, errorsOf } from '../forms/again.tsx'
 import type { Shown } from '../frame/add-page.tsx'
 import { Due } from '../queue/queue-rows.tsx'

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, beforeEach, test } from 'node:test'
 import { createCase, readCase } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { fillForm } from '../../../../test/support/forms.ts'
+import { fillForm } from '../../../../test/support/acts/forms.ts'
 import { tokenOf } from '../../../../test/support/office-client.ts'
 import {
   act,
@@ -11,7 +11,7 @@ import {
   DESA_LAIN,
   listCitizen,
 } from '../../../../test/support/regency.ts'
-import { createRegistryApp } from '../../../../test/support/registry.ts'
+import { createRegistryApp } from '../../../../test/support/records/registry.ts'
 import { BIT } from '../../../intake/impor/read/values/codes.ts'
 import { recordAnomaliBulk } from '../../../intake/impor/check/record-anomali.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'

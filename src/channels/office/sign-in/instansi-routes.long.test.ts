@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { FastifyInstance } from 'fastify'
-import { Agency, type AgencyLogin } from '../../../../test/support/agency.ts'
+import { Agency, type AgencyLogin } from '../../../../test/support/outside/agency.ts'
 import { Reader } from '../../../../test/support/browser.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { act, createRegency, type OfficerName, type Regency } from '../../../../test/support/regency.ts'

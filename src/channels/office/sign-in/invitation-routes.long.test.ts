@@ -5,7 +5,7 @@ import { Reader } from '../../../../test/support/browser.ts'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { act, createRegency, type OfficerName, type Regency } from '../../../../test/support/regency.ts'
 import { createWholeApp } from '../../../../test/support/whole-app.ts'
-import { codeAt } from '../../../platform/lib/totp.ts'
+import { codeAt } from '../../../platform/lib/codes/totp.ts'
 import {
   addPetugas,
   confirmAccount,

@@ -7,7 +7,7 @@ import { jsonAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/a
 import { pageContext } from '../../../platform/http/page-context.ts'
 import { addressForPasskeys, readPasskeyBody } from '../../../platform/keys/passkey.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
-import { base32, totpAddress } from '../../../platform/lib/totp.ts'
+import { base32, totpAddress } from '../../../platform/lib/codes/totp.ts'
 import {
   appSecret,
   finishPasskey,

@@ -1,7 +1,7 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox'
 import type { FastifyInstance } from 'fastify'
 import { Type } from 'typebox'
-import { SERVED_SQL } from '../../../platform/db/layanan.ts'
+import { SERVED_SQL } from '../../../platform/db/installation/layanan.ts'
 import { htmlAnswer, redirectAnswer, sendAnswer } from '../../../platform/http/answer.ts'
 import { sendDownload } from '../../../platform/http/download.ts'
 import { pageContext } from '../../../platform/http/page-context.ts'

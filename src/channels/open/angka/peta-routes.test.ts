@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { act, createRegency } from '../../../../test/support/regency.ts'
 import { GENERATED, generateBatas } from '../../../demo/simulasi/generate-batas.ts'

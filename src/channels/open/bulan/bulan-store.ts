@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { SERVED_SQL } from '../../../platform/db/layanan.ts'
+import { SERVED_SQL } from '../../../platform/db/installation/layanan.ts'
 import { calendarOf } from '../../../core/periode/calendar.ts'
 import type { Perpanjangan } from '../../../core/periode/periode.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'

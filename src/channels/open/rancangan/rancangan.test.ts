@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, beforeEach, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { findHtmlFaults } from '../../../../test/support/html.ts'
+import { findHtmlFaults } from '../../../../test/support/pages/html.ts'
 import {
   clientOf,
   createOfficeApp,
@@ -10,9 +10,9 @@ import {
   postForm,
   type Signed,
 } from '../../../../test/support/office-client.ts'
-import { createPenerima } from '../../../../test/support/recipients.ts'
+import { createPenerima } from '../../../../test/support/aid/recipients.ts'
 import { act, createCitizen, createRegency, DESA } from '../../../../test/support/regency.ts'
-import { createSharedCountsForTest } from '../../../../test/support/shared-counts.ts'
+import { createSharedCountsForTest } from '../../../../test/support/citizen/shared-counts.ts'
 import { readDecided } from '../../../benefits/program/publish/published-store.ts'
 import { noteFiles } from '../../../benefits/program/rancangan/note-files.ts'
 import { addRancanganRoutes } from './rancangan-routes.tsx'

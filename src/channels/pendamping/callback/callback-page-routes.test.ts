@@ -3,7 +3,11 @@ import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createRegency } from '../../../../test/support/regency.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../../../../test/support/pendamping.ts'
+import {
+  createPendampingForTest,
+  dampingi,
+  dampinganOf,
+} from '../../../../test/support/citizen/pendamping.ts'
 import { openTicket } from '../../citizen/case/access/holder.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'

@@ -3,7 +3,11 @@ import { after, before, test } from 'node:test'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { act, actor, WINDOW_OPEN, createRegency } from '../../../../test/support/regency.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../../../../test/support/pendamping.ts'
+import {
+  createPendampingForTest,
+  dampingi,
+  dampinganOf,
+} from '../../../../test/support/citizen/pendamping.ts'
 import { isDrawn } from '../../../benefits/penetapan/sample/sampel.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { commitPanggilan, drawPanggilan } from './draw-callbacks.ts'

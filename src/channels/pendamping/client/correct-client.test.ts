@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createPendampingForTest, dampingi, dampinganOf } from '../../../../test/support/pendamping.ts'
+import {
+  createPendampingForTest,
+  dampingi,
+  dampinganOf,
+} from '../../../../test/support/citizen/pendamping.ts'
 import { createRegency } from '../../../../test/support/regency.ts'
 import { openTicket } from '../../citizen/case/access/holder.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'

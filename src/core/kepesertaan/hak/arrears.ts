@@ -6,7 +6,7 @@ import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { monthOf } from '../../periode/wib.ts'
 import type { Terms } from './entries.ts'
 import { sealAmount, openAmount, type Valued } from './sealed-amount.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 
 /** Why a month is owed. */
 export type ArrearCause =

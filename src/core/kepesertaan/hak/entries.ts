@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { byIdsSql, uuidArray } from '../../../platform/db/by-ids.ts'
+import { byIdsSql, uuidArray } from '../../../platform/db/statements/by-ids.ts'
 
 export type StartCause = 'dibuka' | 'ditetapkan' | 'kembali' | 'datang' | 'pecah'
 export type ChangeCause = 'beralih' | 'penerima' | 'alamat' | 'nilai'

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { ADULT_YEARS } from './find-children.ts'

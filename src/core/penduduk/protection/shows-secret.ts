@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
 import type { IndividuFakta } from '../individu.ts'
 import { findSeorangBulk } from '../merged-store.ts'
 import { findVersionsBulk } from '../open-individu.ts'

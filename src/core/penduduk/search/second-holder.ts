@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { IS_PUBLIC_FORM } from '../../../platform/db/protection.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import type { NikClaim } from '../nik-store.ts'

@@ -1,7 +1,7 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import type { IndividuFakta } from '../individu.ts'
-import { isWellFormed } from '../../../platform/lib/nik.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { sql, type RawBuilder } from 'kysely'
 
 /** Job: finds the differences that open changes make (src/benefits/penetapan/ubahan). */

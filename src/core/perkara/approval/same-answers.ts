@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { insertRows } from '../../../platform/db/insert-rows.ts'
-import { canonicalJson, type JsonValue } from '../../../platform/lib/jcs.ts'
+import { canonicalJson, type JsonValue } from '../../../platform/lib/codes/jcs.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { isFormerTiket, readTiket } from '../../../platform/lib/crockford.ts'
+import { isFormerTiket, readTiket } from '../../../platform/lib/codes/crockford.ts'
 import { readNomorSementara } from '../../penduduk/individu.ts'
 import { findIndividuByNik } from '../../penduduk/nik-store.ts'
 

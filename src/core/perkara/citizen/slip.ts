@@ -1,7 +1,7 @@
 import { timingSafeEqual } from 'node:crypto'
 import type { ActDeps } from '../../../platform/audit/act.ts'
 import type { Keystore } from '../../../platform/keys/keys.ts'
-import { createTiket } from '../../../platform/lib/crockford.ts'
+import { createTiket } from '../../../platform/lib/codes/crockford.ts'
 import { drawPin } from './tiket.ts'
 
 /**

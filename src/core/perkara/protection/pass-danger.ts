@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { Act } from '../../../platform/audit/act.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { sealJob } from '../../../platform/keys/sealed-job.ts'
 import { findDangers } from '../../bahaya/find-dangers.ts'
 import { uuid7 } from '../../../platform/lib/uuid.ts'

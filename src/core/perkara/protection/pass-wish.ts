@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import { sealJob } from '../../../platform/keys/sealed-job.ts'
 import { hasWish, readProtection, type TypedProtection } from '../../form/protection-question.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'

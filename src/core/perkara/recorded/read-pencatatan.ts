@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import type { Pihak } from '../../../platform/db/pihak.ts'
+import type { Pihak } from '../../../platform/db/installation/pihak.ts'
 
 /** A confirmed record: who decided, by which document, and which two officers recorded it. */
 export interface Pencatatan {

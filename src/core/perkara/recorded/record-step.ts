@@ -1,6 +1,6 @@
 import type { Act } from '../../../platform/audit/act.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
-import { PIHAK, type Pihak } from '../../../platform/db/pihak.ts'
+import { PIHAK, type Pihak } from '../../../platform/db/installation/pihak.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import type { CaseAct, CaseInput } from '../act.ts'
 import { claimFiles } from '../claim-files.ts'

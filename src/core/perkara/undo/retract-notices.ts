@@ -1,7 +1,7 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
 import { type Act, type ActDeps, runAct } from '../../../platform/audit/act.ts'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import type { KodeKabar } from '../../kabar/kabar.ts'
 import { KABAR_RULES } from '../../kabar/kabar-rules.ts'

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
-import { TYPESCRIPT_FLAGS } from '../../../platform/lib/package-install.ts'
+import { TYPESCRIPT_FLAGS } from '../../../platform/lib/installation/package-install.ts'
 import type { DukcapilRow } from './dukcapil-compare.ts'
 import type { ModeDukcapil } from './dukcapil-server.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { createFieldOffice } from '../../../../test/support/field-office.ts'
+import { createFieldOffice } from '../../../../test/support/field/field-office.ts'
 import { DESA } from '../../../../test/support/regency.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
 import { drawFoto } from '../draw-foto.ts'

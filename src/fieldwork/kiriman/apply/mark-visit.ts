@@ -1,5 +1,5 @@
 import { formatAngka } from '../../../platform/lib/words/format.ts'
-import { metresBetween } from '../../../platform/lib/position.ts'
+import { metresBetween } from '../../../platform/lib/fields/position.ts'
 import type { Act } from '../../../platform/audit/act.ts'
 import { findPlaced, findTitikBulk } from '../../../benefits/verifikasi/kunjungan/temuan-store.ts'
 import { isTitik } from '../instrumen/check-answers.ts'

@@ -1,5 +1,5 @@
-import { isWellFormed } from '../../../platform/lib/nik.ts'
-import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
+import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { isSecret, readProtection } from '../../../core/form/protection-question.ts'
 import { type IndividuFakta, NOT_ASKED } from '../../../core/penduduk/individu.ts'

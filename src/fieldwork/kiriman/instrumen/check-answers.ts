@@ -1,5 +1,5 @@
 // The phone's bundle imports this file: phone, plain page and server skip and check by the same rules.
-import { metresOff } from '../../../platform/lib/position.ts'
+import { metresOff } from '../../../platform/lib/fields/position.ts'
 import type { Blok, Instrumen, Jawaban, Nilai, Soal, Syarat, Titik, Tujuan, Wanted } from './instrumen.ts'
 
 /** The answers about a family, and about each of its members. */

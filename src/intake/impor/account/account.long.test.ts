@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import fc from 'fast-check'
-import { berkas, createDesk } from '../../../../test/support/berkas.ts'
+import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
   csvOf,
   inventFamilies,
   tableOf,
   xlsxOf,
-} from '../../../../test/support/invented-lists.ts'
+} from '../../../../test/support/aid/invented-lists.ts'
 import { readSaid, withVillage } from '../../../main/commands/impor/impor-options.ts'
 import { checkUsulan, imporUsulan } from '../impor-usulan.ts'
 import { COLUMNS } from '../read/layout/header.ts'

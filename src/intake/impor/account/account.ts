@@ -1,6 +1,6 @@
 import type { Account as TableAccount, RowFate } from '../../../platform/lib/formats/table/table-account.ts'
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
-import { readDigits } from '../../../platform/lib/nik.ts'
+import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import type { LeftOut } from '../../../platform/lib/formats/table/table-reading.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { countRows, type Doubts, type Rows } from '../check/guard.ts'

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { writeXlsx } from '../../../platform/lib/formats/spreadsheet/xlsx-write.ts'
 import { loadWilayah } from '../../../core/wilayah/wilayah.ts'
-import { checkUsulanFile } from '../../../../test/support/check-usulan-file.ts'
+import { checkUsulanFile } from '../../../../test/support/files/check-usulan-file.ts'
 
 const SAMPLES = join(import.meta.dirname, '../../../../data/usulan')
 const dir = await mkdtemp(join(tmpdir(), 'setara-impor-'))

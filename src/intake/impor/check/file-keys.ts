@@ -1,4 +1,4 @@
-import { numberAt } from '../../../platform/lib/nik.ts'
+import { numberAt } from '../../../platform/lib/fields/nik.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'
 import { type Baris, isNameless } from '../read/row.ts'
 import { isGoodTanggal } from './check-row.ts'

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
-import { berkas, createDesk } from '../../../../test/support/berkas.ts'
-import { textOf } from '../../../../test/support/berkas-doors.ts'
-import { fieldsOf } from '../../../../test/support/impor.ts'
+import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
+import { textOf } from '../../../../test/support/files/berkas-doors.ts'
+import { fieldsOf } from '../../../../test/support/files/impor.ts'
 import {
   CILEUNYI_WETAN,
   csvOf,
@@ -11,7 +11,7 @@ import {
   type Member,
   tableOf,
   xlsxOf,
-} from '../../../../test/support/invented-lists.ts'
+} from '../../../../test/support/aid/invented-lists.ts'
 import { actor } from '../../../../test/support/regency.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { eraseIndividu } from '../../../records/individu/erasure/erase-individu.ts'

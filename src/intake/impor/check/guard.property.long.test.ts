@@ -1,8 +1,13 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import fc from 'fast-check'
-import { createDesk } from '../../../../test/support/berkas.ts'
-import { CILEUNYI_WETAN, csvOf, inventFamilies, tableOf } from '../../../../test/support/invented-lists.ts'
+import { createDesk } from '../../../../test/support/files/berkas.ts'
+import {
+  CILEUNYI_WETAN,
+  csvOf,
+  inventFamilies,
+  tableOf,
+} from '../../../../test/support/aid/invented-lists.ts'
 
 const desk = await createDesk()
 after(() => desk.close())

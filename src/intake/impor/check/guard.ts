@@ -1,5 +1,5 @@
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
-import { numberAt } from '../../../platform/lib/nik.ts'
+import { numberAt } from '../../../platform/lib/fields/nik.ts'
 import { readCell } from '../../../core/penduduk/cells/cell.ts'
 import {
   CHILD,

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { isSixteenDigits, isWellFormed, nikBirth } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits, isWellFormed, nikBirth } from '../../../platform/lib/fields/nik.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { CATALOGUE, type CatalogueError } from './catalogue.ts'
 import { checkBaris } from './check-row.ts'

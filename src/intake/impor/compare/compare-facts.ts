@@ -1,4 +1,4 @@
-import { isWellFormed } from '../../../platform/lib/nik.ts'
+import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
 import type { IndividuFakta, IndividuVersi } from '../../../core/penduduk/individu.ts'
 import { splitAddress } from '../../../core/penduduk/cells/split-address.ts'
 import { weighFacts } from '../mend/mend-facts.ts'

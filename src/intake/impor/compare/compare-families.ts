@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import { fitsMask, isMasked } from '../../../platform/lib/nik.ts'
+import { fitsMask, isMasked } from '../../../platform/lib/fields/nik.ts'
 import { HUBUNGAN, MARITAL } from '../../../core/penduduk/keluarga/keluarga.ts'
 import { findFamilyCards, findKeluargaByNoKkBulk } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { hubunganOf, type RowToStore } from '../read/facts.ts'

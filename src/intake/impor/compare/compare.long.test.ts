@@ -3,16 +3,16 @@ import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
-import { textOf } from '../../../../test/support/berkas-doors.ts'
+import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 import {
   appointSecondAdmin,
   confirmChanges,
   confirmNotes,
   secondTakeBack,
-} from '../../../../test/support/catatan-bantuan.ts'
+} from '../../../../test/support/aid/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/impor.ts'
-import { reportDeath } from '../../../../test/support/kematian.ts'
+import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/files/impor.ts'
+import { reportDeath } from '../../../../test/support/records/kematian.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
   act,

@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { inRegency } from '../../../platform/db/citus.ts'
-import { isMasked } from '../../../platform/lib/nik.ts'
+import { isMasked } from '../../../platform/lib/fields/nik.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { isOneSlip, isSwap } from '../../../platform/lib/text/name-similarity.ts'
 import { hashLahirNama } from '../../../core/penduduk/search/birth-name-key.ts'

@@ -1,4 +1,4 @@
-import { fitsMask, isMasked, isWellFormed, nikBirth } from '../../../platform/lib/nik.ts'
+import { fitsMask, isMasked, isWellFormed, nikBirth } from '../../../platform/lib/fields/nik.ts'
 import { normalizeNama, phoneticTokens, sortedNama } from '../../../platform/lib/text/name.ts'
 import { isLikeNama, isOneSlip, isSwap } from '../../../platform/lib/text/name-similarity.ts'
 import { strictNama } from '../../../platform/lib/text/strict-name.ts'

@@ -9,7 +9,7 @@ import {
   fileForm,
   findUnanswered,
   part,
-} from '../../../../test/support/impor.ts'
+} from '../../../../test/support/files/impor.ts'
 import { createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
 import { act, createRegency, type OfficerName } from '../../../../test/support/regency.ts'
 import { draftLayout } from '../../../core/table/draft-layout.ts'

@@ -1,5 +1,5 @@
 import type { Act } from '../../../platform/audit/act.ts'
-import type { FieldFault } from '../../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import type { Door } from '../../../platform/lib/formats/table/named-layout.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { listOfficeLayouts, type OfficeLayout } from '../../../core/table/office-layout.ts'

@@ -1,4 +1,4 @@
-import type { FieldFault } from '../../../platform/lib/field-fault.ts'
+import type { FieldFault } from '../../../platform/lib/fields/field-fault.ts'
 import type { Door, FoundColumn, NamedLayout } from '../../../platform/lib/formats/table/named-layout.ts'
 import { type LayoutColumn, readLayout } from '../../../platform/lib/formats/table/named-layout-file.ts'
 import { sumBy } from '../../../platform/lib/sum.ts'

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { after, test } from 'node:test'
-import { createDesk } from '../../../../test/support/berkas.ts'
+import { createDesk } from '../../../../test/support/files/berkas.ts'
 import { type Act, runAct } from '../../../platform/audit/act.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
@@ -14,7 +14,7 @@ import { settleSusunan } from '../susunan/settle-susunan.ts'
 import { openKept, resumeImpor, startImpor } from '../run-impor.ts'
 import { getImpor } from '../store/impor-store.ts'
 import { firstIdOf } from './mend-aid.ts'
-import { textOf } from '../../../../test/support/berkas-doors.ts'
+import { textOf } from '../../../../test/support/files/berkas-doors.ts'
 
 const desk = await createDesk()
 after(() => desk.close())

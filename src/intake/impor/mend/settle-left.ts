@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { isWellFormed } from '../../../platform/lib/nik.ts'
+import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
 import { findFaktaBulk } from '../../../core/penduduk/open-individu.ts'
 import { findVoidable, voidMisread } from '../../../core/penduduk/kematian/void-misread.ts'
 import { dateOf } from '../../../core/periode/wib.ts'

@@ -1,6 +1,6 @@
 import { hasLostDigits } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
-import { isSixteenDigits } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
 import type { Baris } from './row.ts'
 import type { Header } from './layout/header.ts'
 import { type Refusal, refuse } from './refusal.ts'

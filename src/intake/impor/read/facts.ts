@@ -12,7 +12,7 @@ import { readDisabilitas } from './values/disability-words.ts'
 import type { NumberedFamily } from './values/family-numbers.ts'
 import { readSumberUsulan } from './values/mark-words.ts'
 import type { ProtectionWish } from '../../../core/form/protection-question.ts'
-import { isMasked } from '../../../platform/lib/nik.ts'
+import { isMasked } from '../../../platform/lib/fields/nik.ts'
 
 /** A family of a file that a number holds together. */
 export interface CardlessFamily {

@@ -1,6 +1,6 @@
 import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
 import type { TableAnswers } from '../../../platform/lib/formats/table/table-question.ts'
-import { readDigits } from '../../../platform/lib/nik.ts'
+import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { hubunganReader, HUSBAND, KEPALA_KELUARGA } from '../../../core/penduduk/cells/code-tables.ts'
 import { readGoneText } from './values/gone-remarks.ts'

@@ -1,7 +1,7 @@
 import type { FileRecord, FileSource } from '../../../platform/lib/formats/csv/csv-file.ts'
 import { openRowsFile } from '../../../platform/lib/formats/table/rows-file.ts'
 import { readFilled } from '../../../platform/lib/formats/table/table-walk.ts'
-import { readDigits } from '../../../platform/lib/nik.ts'
+import { readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import { type NamedPlace, villageFinder } from '../../../core/wilayah/village-by-name.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'

@@ -5,7 +5,7 @@ import {
   nikBirth,
   type NikBirth,
   readDigits,
-} from '../../../platform/lib/nik.ts'
+} from '../../../platform/lib/fields/nik.ts'
 import { readTanggal } from '../../../platform/lib/date.ts'
 import { oncePerCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import { readCell, readOptionalCell } from '../../../core/penduduk/cells/cell.ts'

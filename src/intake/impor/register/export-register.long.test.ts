@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import fc from 'fast-check'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/impor.ts'
+import { createImporClient, fieldsOf, fileForm } from '../../../../test/support/files/impor.ts'
 import { act, createRegency, DESA } from '../../../../test/support/regency.ts'
 import { csvLine } from '../../../platform/lib/formats/csv/csv-write.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { approveImpor } from './approve-impor.ts'
 import { EXPORTS, formatPeople } from './export-register.ts'
 import { readPeople } from './read-people.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
 
 const ends: (() => Promise<void>)[] = []
 after(async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createImporClient, fileForm } from '../../../../test/support/impor.ts'
+import { createImporClient, fileForm } from '../../../../test/support/files/impor.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { act, createRegency, DESA, type OfficerName } from '../../../../test/support/regency.ts'
 import { holderActor } from '../../../channels/citizen/case/access/holder.ts'

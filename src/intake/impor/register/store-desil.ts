@@ -7,7 +7,7 @@ import type { RowToStore } from '../read/facts.ts'
 import type { Impor, Stored } from '../store/impor-store.ts'
 import type { BatchContext } from '../store/store-batch.ts'
 import { readDesil, recordRanks } from './desil.ts'
-import { isMasked } from '../../../platform/lib/nik.ts'
+import { isMasked } from '../../../platform/lib/fields/nik.ts'
 import { matchPeople } from '../compare/match-people.ts'
 
 export interface Family {

@@ -4,7 +4,7 @@ import { DAY_MS } from '../../../platform/lib/duration.ts'
 import { seal, unseal } from '../../../platform/keys/cipher.ts'
 import type { SubjectKey } from '../../../platform/keys/keys.ts'
 import { type FileDb, readPieces, writePiece } from '../../../platform/keys/piece-store.ts'
-import { readOnce } from '../../../platform/lib/read-once.ts'
+import { readOnce } from '../../../platform/lib/memory/read-once.ts'
 
 const PIECE = 256 * 1024
 const HEAD = Buffer.alloc(0)

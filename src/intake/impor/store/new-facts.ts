@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { isWellFormed } from '../../../platform/lib/nik.ts'
+import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
 import { faktaOf, type IndividuFakta } from '../../../core/penduduk/individu.ts'
 
 /**

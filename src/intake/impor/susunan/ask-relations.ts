@@ -1,6 +1,6 @@
 import { headingKey } from '../../../platform/lib/formats/table/table-head.ts'
 import type { TableChoice } from '../../../platform/lib/formats/table/table-question.ts'
-import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/fields/nik.ts'
 import { formatAngka } from '../../../platform/lib/words/format.ts'
 import {
   hubunganReader,

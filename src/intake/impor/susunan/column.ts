@@ -1,5 +1,5 @@
 import { isFullTanggal } from '../../../platform/lib/date.ts'
-import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits, nikBirth, readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import {
   hubunganReader,

@@ -1,4 +1,4 @@
-import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits, readDigits } from '../../../platform/lib/fields/nik.ts'
 import { saysNone } from '../../../core/penduduk/cells/cell.ts'
 import { splitHeading } from '../../../core/table/table-relatives.ts'
 import { findNames } from '../../../core/table/table-likeness.ts'

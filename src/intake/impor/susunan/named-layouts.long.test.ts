@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { berkas, createDesk } from '../../../../test/support/berkas.ts'
-import { csvOf } from '../../../../test/support/invented-lists.ts'
+import { berkas, createDesk } from '../../../../test/support/files/berkas.ts'
+import { csvOf } from '../../../../test/support/aid/invented-lists.ts'
 import { HUBUNGAN } from '../../../core/penduduk/keluarga/keluarga.ts'
 
 const desk = await createDesk()

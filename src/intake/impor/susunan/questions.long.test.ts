@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { createDesk } from '../../../../test/support/berkas.ts'
+import { createDesk } from '../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
   csvOf,
@@ -8,7 +8,7 @@ import {
   type Member,
   tableOf,
   xlsxOf,
-} from '../../../../test/support/invented-lists.ts'
+} from '../../../../test/support/aid/invented-lists.ts'
 import { isOpenQuestion, type TableQuestion } from '../../../platform/lib/formats/table/table-question.ts'
 
 const desk = await createDesk()

@@ -4,10 +4,10 @@ import { after, test } from 'node:test'
 import fc from 'fast-check'
 import { sql } from 'kysely'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { fillForm } from '../../../../test/support/forms.ts'
-import { playMonth, send as sendOffice } from '../../../../test/support/ministry.ts'
+import { fillForm } from '../../../../test/support/acts/forms.ts'
+import { playMonth, send as sendOffice } from '../../../../test/support/aid/ministry.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
-import { createPasangan, judge, modelOf, putModel } from '../../../../test/support/pasangan.ts'
+import { createPasangan, judge, modelOf, putModel } from '../../../../test/support/records/pasangan.ts'
 import {
   act,
   createCitizen,
@@ -16,7 +16,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { createRegisterDesk, type RegisterRow } from '../../../../test/support/register-files.ts'
+import { createRegisterDesk, type RegisterRow } from '../../../../test/support/files/register-files.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'
 import { findReceives } from '../../../core/kepesertaan/receives.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
@@ -27,9 +27,9 @@ import {
   confirmNotes,
   secondTakeBack,
   noteChanges,
-} from '../../../../test/support/catatan-bantuan.ts'
-import { decreeFor } from '../../../../test/support/anggaran.ts'
-import { assertMatchesLog } from '../../../../test/support/public-log.ts'
+} from '../../../../test/support/aid/catatan-bantuan.ts'
+import { decreeFor } from '../../../../test/support/aid/anggaran.ts'
+import { assertMatchesLog } from '../../../../test/support/aid/public-log.ts'
 import { WAITING_PAGE } from '../../../core/perkara/approval/approval-work.ts'
 import { confirmCatatan } from '../../../benefits/pembayaran/catatan/decide-catatan.ts'
 

@@ -18,7 +18,7 @@ import { isStatementFile, openStatements } from '../../../benefits/log/statement
 import { findLeaf, isConsistent, openTree } from '../../../benefits/log/tree.ts'
 import { LaunchProblem } from '../../../platform/db/launch-problem.ts'
 import { sidikOf } from '../../../platform/keys/file-store.ts'
-import { readChecked } from '../../../platform/lib/crockford.ts'
+import { readChecked } from '../../../platform/lib/codes/crockford.ts'
 import type { CommandInput } from '../command.ts'
 
 type OpenLeaf = Readonly<Record<string, unknown>> & { index: number }

@@ -12,7 +12,7 @@ import {
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { remove, root } from '../../../../test/support/cluster.ts'
-import { freshHome } from '../../../../test/support/launch.ts'
+import { freshHome } from '../../../../test/support/operation/launch.ts'
 
 const place = freshHome()
 after(() => remove(place))

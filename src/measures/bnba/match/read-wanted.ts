@@ -1,7 +1,7 @@
 import { isFullTanggal, readTanggal, toIso } from '../../../platform/lib/date.ts'
 import { hasLostDigits, readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
 import type { FileRecord } from '../../../platform/lib/formats/csv/csv-file.ts'
-import { isSixteenDigits, isWellFormed, nikBirth } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits, isWellFormed, nikBirth } from '../../../platform/lib/fields/nik.ts'
 import { readBirth } from '../../../platform/lib/text/typed-birth.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import type { WilayahList } from '../../../core/wilayah/wilayah.ts'

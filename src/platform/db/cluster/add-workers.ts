@@ -2,7 +2,7 @@ import pg from 'pg'
 import { hasCitus, listWorkers, nameNode, type Node, urlInDatabase, urlOnNode } from './cluster-nodes.ts'
 import { LaunchProblem } from '../launch-problem.ts'
 import { type EmptyOptions, ensureDatabase, prepareEmpty, withClient } from '../prepare-database.ts'
-import { ensureRoles, rolePrefix } from '../roles.ts'
+import { ensureRoles, rolePrefix } from '../schema/roles.ts'
 
 const UNCHANGED = 'Belum ada yang diubah.'
 const LOOPBACK = /^(localhost|127\.[\d.]+|\[::1\])$/

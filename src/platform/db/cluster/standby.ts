@@ -14,10 +14,10 @@ import {
 } from '../embedded/embedded-process.ts'
 import { serverSettings } from '../embedded/embedded-settings.ts'
 import { findRunUser, giveTo, type RunUser, spawnAs } from '../embedded/embedded-user.ts'
-import { findPostgres, readDataVersion } from '../find-postgres.mjs'
+import { findPostgres, readDataVersion } from '../embedded/find-postgres.mjs'
 import { LaunchProblem } from '../launch-problem.ts'
 import { withClient } from '../prepare-database.ts'
-import { readOrCreateSecret } from '../secret-file.ts'
+import { readOrCreateSecret } from '../embedded/secret-file.ts'
 
 /** By this name the main server knows its standby. */
 const NAME = 'setara_siaga'

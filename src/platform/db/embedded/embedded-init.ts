@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { giveTo, type RunUser, spawnAs } from './embedded-user.ts'
-import { readDataVersion } from '../find-postgres.mjs'
+import { readDataVersion } from './find-postgres.mjs'
 import { LaunchProblem } from '../launch-problem.ts'
 
 /**

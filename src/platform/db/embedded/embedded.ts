@@ -16,10 +16,10 @@ import {
 import { serverSettings } from './embedded-settings.ts'
 import { findSocketFolder, hostOf } from './embedded-socket.ts'
 import { findRunUser, type RunUser } from './embedded-user.ts'
-import { findPostgres, OLDEST, readDataVersion } from '../find-postgres.mjs'
-import { adviseInstall } from '../install-advice.mjs'
+import { findPostgres, OLDEST, readDataVersion } from './find-postgres.mjs'
+import { adviseInstall } from './install-advice.mjs'
 import { LaunchProblem } from '../launch-problem.ts'
-import { readOrCreateSecret } from '../secret-file.ts'
+import { readOrCreateSecret } from './secret-file.ts'
 import { isStandby } from '../cluster/standby.ts'
 
 export interface EmbeddedOptions {

@@ -1,4 +1,4 @@
-import { COLUMNS } from '../columns.ts'
+import { COLUMNS } from '../schema/columns.ts'
 import { readTokens, type Token } from './sql-tokens.ts'
 
 /** Tables with a regency that are on no worker of their own, or of which a session sees more than its regency. */

@@ -7,7 +7,7 @@ import {
   sql,
 } from 'kysely'
 import type pg from 'pg'
-import { copyOut, isCopy } from '../copy-out.ts'
+import { copyOut, isCopy } from './copy-out.ts'
 import { forgetStatements, isStalePlan, nameStatement } from './prepared-statements.ts'
 import { createRouter } from './route-statements.ts'
 

@@ -120,7 +120,7 @@ async function load(link) {
 // The place of a visit, rounded before it is typed in. A form that asks for consent gets it to about a metre.
 const DECIMALS = 3
 const EXACT_DECIMALS = 5
-/** As GOOD_M in src/platform/lib/position.ts. */
+/** As GOOD_M in src/platform/lib/fields/position.ts. */
 const GOOD_M = 50
 for (const button of document.querySelectorAll('[data-titik]')) {
   button.hidden = !navigator.geolocation

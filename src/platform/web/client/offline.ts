@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { VERSI } from '../../lib/version.ts'
+import { VERSI } from '../../lib/installation/version.ts'
 import { minify } from '../bundler.ts'
 import { STYLE } from '../css/stylesheet.ts'
 

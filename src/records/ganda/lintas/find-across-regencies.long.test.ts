@@ -3,7 +3,12 @@ import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { createTestDatabase, type TestDatabase } from '../../../../test/support/database.ts'
 import { orang } from '../../../../test/support/people.ts'
-import { createPasangan, judge, mergePasangan, partsOfKeys } from '../../../../test/support/pasangan.ts'
+import {
+  createPasangan,
+  judge,
+  mergePasangan,
+  partsOfKeys,
+} from '../../../../test/support/records/pasangan.ts'
 import { act, actor, createRegency, type Regency } from '../../../../test/support/regency.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import type { NewIndividu } from '../../../core/penduduk/individu.ts'

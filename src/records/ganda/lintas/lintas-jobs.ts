@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
-import { enqueue } from '../../../platform/db/enqueue.ts'
+import { enqueue } from '../../../platform/db/jobs/enqueue.ts'
 import type { Actor } from '../../../platform/db/transaction.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import type { GandaDeps } from '../find-ganda.ts'

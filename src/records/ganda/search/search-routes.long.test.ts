@@ -15,7 +15,7 @@ import {
   type OfficerName,
   type Regency,
 } from '../../../../test/support/regency.ts'
-import { createPasangan, mergePasangan } from '../../../../test/support/pasangan.ts'
+import { createPasangan, mergePasangan } from '../../../../test/support/records/pasangan.ts'
 import { createApp } from '../../../platform/http/app.ts'
 import { runAct } from '../../../platform/audit/act.ts'
 import { findAuditBySubject, openAudit } from '../../../platform/audit/audit-store.ts'

@@ -14,7 +14,7 @@ import {
   type OfficerName,
   type Regency,
 } from '../../../../test/support/regency.ts'
-import { createPasangan } from '../../../../test/support/pasangan.ts'
+import { createPasangan } from '../../../../test/support/records/pasangan.ts'
 import { createApp } from '../../../platform/http/app.ts'
 import { findAuditBySubject } from '../../../platform/audit/audit-store.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'

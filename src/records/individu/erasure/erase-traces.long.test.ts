@@ -4,7 +4,7 @@ import { after, test } from 'node:test'
 import { sql } from 'kysely'
 import { createCase, meeting, sendOffice, step } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createWaitingFamily } from '../../../../test/support/lapangan.ts'
+import { createWaitingFamily } from '../../../../test/support/field/lapangan.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { orang } from '../../../../test/support/people.ts'
 import {
@@ -17,7 +17,7 @@ import {
   listCitizen,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { DOKUMEN_SAMPLE } from '../../../../test/support/without.ts'
+import { DOKUMEN_SAMPLE } from '../../../../test/support/acts/without.ts'
 import { recordAudit } from '../../../platform/audit/audit-store.ts'
 import { findRedacted, type PlainEntry } from '../../../platform/audit/redact.ts'
 import { eraseSubject } from '../../../platform/keys/keys-store.ts'
@@ -32,7 +32,7 @@ import { recordPindahKeluar } from '../pindah/record-pindah.ts'
 import { encryptStored } from '../encrypt-stored.ts'
 import { findUsul } from '../../../core/perkara/approval/usul-store.ts'
 import { requestPelayanan } from '../../../benefits/pelayanan/ask-pelayanan.ts'
-import { Markers } from '../../../../test/support/markers.ts'
+import { Markers } from '../../../../test/support/records/markers.ts'
 import { formatErased } from './format-erased.ts'
 
 const testDb = await createTestDatabase()

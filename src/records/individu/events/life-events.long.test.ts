@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFamilies } from '../../../../test/support/families.ts'
+import { createFamilies } from '../../../../test/support/records/families.ts'
 import {
   act,
   createCitizen,

@@ -3,8 +3,13 @@ import { after, test } from 'node:test'
 import fc from 'fast-check'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFamilies } from '../../../../test/support/families.ts'
-import { createFamily, type Member, reportAlive, reportDeath } from '../../../../test/support/kematian.ts'
+import { createFamilies } from '../../../../test/support/records/families.ts'
+import {
+  createFamily,
+  type Member,
+  reportAlive,
+  reportDeath,
+} from '../../../../test/support/records/kematian.ts'
 import { act, createRegency, DESA_LAIN } from '../../../../test/support/regency.ts'
 import { changeIndividu } from '../../../core/penduduk/change-individu.ts'
 import { nomorSementara } from '../../../core/penduduk/individu.ts'

@@ -4,12 +4,12 @@ import { after, test } from 'node:test'
 import { deflateSync } from 'node:zlib'
 import { createCase, readCase, sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { beginCase } from '../../../../test/support/first-case.ts'
-import { createImporClient } from '../../../../test/support/impor.ts'
-import { createFamily, listOf, nextNik } from '../../../../test/support/jawaban.ts'
+import { beginCase } from '../../../../test/support/acts/first-case.ts'
+import { createImporClient } from '../../../../test/support/files/impor.ts'
+import { createFamily, listOf, nextNik } from '../../../../test/support/aid/jawaban.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
-import { askAgain, createByNik, payFor, step } from '../../../../test/support/pbi.ts'
-import { scan } from '../../../../test/support/pengesahan.ts'
+import { askAgain, createByNik, payFor, step } from '../../../../test/support/aid/pbi.ts'
+import { scan } from '../../../../test/support/aid/pengesahan.ts'
 import {
   act,
   actor,
@@ -19,9 +19,9 @@ import {
   runWithout,
   WINDOW_OPEN,
 } from '../../../../test/support/regency.ts'
-import { readStoredFiles, storeAsBefore, textOf } from '../../../../test/support/stored-files.ts'
-import { DOKUMEN_SAMPLE, walkWithout } from '../../../../test/support/without.ts'
-import { workbookOf } from '../../../../test/support/workbook.ts'
+import { readStoredFiles, storeAsBefore, textOf } from '../../../../test/support/records/stored-files.ts'
+import { DOKUMEN_SAMPLE, walkWithout } from '../../../../test/support/acts/without.ts'
+import { workbookOf } from '../../../../test/support/files/workbook.ts'
 import { decideReaktivasi } from '../../../benefits/pbi/judge-pbi.ts'
 import { runAnswers } from '../../../benefits/pbi/bpjs/record-jawaban.ts'
 import { runBpjs } from '../../../benefits/pbi/bpjs/send-bpjs.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createByNik } from '../../../../test/support/pbi.ts'
+import { createByNik } from '../../../../test/support/aid/pbi.ts'
 import { act, createRegency } from '../../../../test/support/regency.ts'
 import { createOfficeDeps } from '../../../main/assembly/office.ts'
 import { erasureOf } from '../../../core/perkara/fields.ts'

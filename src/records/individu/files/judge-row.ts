@@ -1,5 +1,5 @@
 import { readTanggal } from '../../../platform/lib/date.ts'
-import { isSixteenDigits, readDigits } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits, readDigits } from '../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../core/penduduk/cells/cell.ts'
 import type { Kolom } from '../../../intake/impor/read/layout/column-names.ts'
 import { ERASED } from '../erasure/declare.ts'

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { openSubjectKeys } from '../../../platform/keys/keys-store.ts'
-import { isSixteenDigits } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
 import type { IndividuFakta } from '../../../core/penduduk/individu.ts'
 import { noKkCell } from '../../../core/penduduk/keluarga/keluarga-store.ts'
 import { findNikOwners } from '../../../core/penduduk/nik-store.ts'

@@ -1,7 +1,7 @@
 import { type Static, Type } from 'typebox'
 import { type Act, requireTugas } from '../../../platform/audit/act.ts'
 import { isSecret } from '../../../core/form/protection-question.ts'
-import { isWellFormed } from '../../../platform/lib/nik.ts'
+import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
 import { Problem } from '../../../platform/lib/problem.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { lockKeluarga } from '../../../core/penduduk/keluarga/head-keluarga.ts'

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { sql } from 'kysely'
-import { rowsOf } from '../../../../test/support/board.ts'
-import { appointSecondAdmin, confirmNotes, secondTakeBack } from '../../../../test/support/catatan-bantuan.ts'
+import { rowsOf } from '../../../../test/support/measures/board.ts'
+import {
+  appointSecondAdmin,
+  confirmNotes,
+  secondTakeBack,
+} from '../../../../test/support/aid/catatan-bantuan.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { clientOf } from '../../../../test/support/office-client.ts'
 import {
@@ -15,7 +19,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { createRegisterDesk } from '../../../../test/support/register-files.ts'
+import { createRegisterDesk } from '../../../../test/support/files/register-files.ts'
 import { sealIndividu } from '../../../core/penduduk/change-individu.ts'
 import { runUnranked } from '../ranking/unranked-store.ts'
 

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
 import { addDays } from '../../../platform/lib/date.ts'
-import { isWellFormed } from '../../../platform/lib/nik.ts'
+import { isWellFormed } from '../../../platform/lib/fields/nik.ts'
 import { normalizeNama } from '../../../platform/lib/text/name.ts'
 import { isLikeNama } from '../../../platform/lib/text/name-similarity.ts'
 import { hashLahirNama } from '../../../core/penduduk/search/birth-name-key.ts'

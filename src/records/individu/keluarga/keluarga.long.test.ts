@@ -3,7 +3,7 @@ import { after, test } from 'node:test'
 import fc from 'fast-check'
 import { sendOffice } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createFamilies } from '../../../../test/support/families.ts'
+import { createFamilies } from '../../../../test/support/records/families.ts'
 import {
   act,
   type Citizen,

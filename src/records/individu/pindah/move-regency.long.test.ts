@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { createCase, sendOffice, step } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
-import { payFor } from '../../../../test/support/pbi.ts'
+import { payFor } from '../../../../test/support/aid/pbi.ts'
 import { orang } from '../../../../test/support/people.ts'
 import {
   act,
@@ -25,7 +25,7 @@ import { joinKeluarga } from '../keluarga/change-keluarga.ts'
 import { recordSekolah } from '../events/life-events.ts'
 import { findPeristiwa } from '../events/peristiwa-penting.ts'
 import { answerPindah, askPindah, sendPindah, withdrawPindah } from './move-regency.ts'
-import { assertMatchesLog } from '../../../../test/support/public-log.ts'
+import { assertMatchesLog } from '../../../../test/support/aid/public-log.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

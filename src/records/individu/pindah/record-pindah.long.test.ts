@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createCase, sendOffice, step } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { send } from '../../../../test/support/ministry.ts'
+import { send } from '../../../../test/support/aid/ministry.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import {
   act,
@@ -13,9 +13,9 @@ import {
   listCitizen,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { scan, upload } from '../../../../test/support/pengesahan.ts'
-import { seal } from '../../../../test/support/penyerahan.ts'
-import { DOKUMEN_SAMPLE } from '../../../../test/support/without.ts'
+import { scan, upload } from '../../../../test/support/aid/pengesahan.ts'
+import { seal } from '../../../../test/support/aid/penyerahan.ts'
+import { DOKUMEN_SAMPLE } from '../../../../test/support/acts/without.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { runPindah } from '../../../benefits/pbi/move-insured.ts'
 import { insureBeside } from '../../../benefits/pbi/tempat.ts'
@@ -25,7 +25,7 @@ import { answerPindah, sendPindah, withdrawPindah } from './move-regency.ts'
 import { readLembarWords } from './print-pindah.ts'
 import { recordKepesertaan } from '../aid/record-kepesertaan.ts'
 import { recordPindahKeluar, recordPindahMasuk } from './record-pindah.ts'
-import { confirmNotes } from '../../../../test/support/catatan-bantuan.ts'
+import { confirmNotes } from '../../../../test/support/aid/catatan-bantuan.ts'
 
 const testDb = await createTestDatabase()
 after(() => testDb.close())

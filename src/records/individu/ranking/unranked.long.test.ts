@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { openCase } from '../../../../test/support/browser.ts'
-import { caseWeb } from '../../../../test/support/case-web.ts'
-import { createSampleApp } from '../../../../test/support/citizen-app.ts'
+import { caseWeb } from '../../../../test/support/citizen/case-web.ts'
+import { createSampleApp } from '../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { createRecipients, individuOf } from '../../../../test/support/kelayakan.ts'
-import { createFamily } from '../../../../test/support/kematian.ts'
+import { createRecipients, individuOf } from '../../../../test/support/aid/kelayakan.ts'
+import { createFamily } from '../../../../test/support/records/kematian.ts'
 import { createOfficeClient } from '../../../../test/support/office-client.ts'
 import { orang } from '../../../../test/support/people.ts'
-import { seal } from '../../../../test/support/penyerahan.ts'
+import { seal } from '../../../../test/support/aid/penyerahan.ts'
 import {
   act,
   actor,
@@ -18,7 +18,7 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { wordsOf } from '../../../../test/support/small-office.ts'
+import { wordsOf } from '../../../../test/support/pages/small-office.ts'
 import { renewPin } from '../../../channels/citizen/paper/give-pin.ts'
 import { createIndividuBulk } from '../../../core/penduduk/individu-store.ts'
 import { UNRANKED_JOB } from '../../../core/penduduk/unranked.ts'

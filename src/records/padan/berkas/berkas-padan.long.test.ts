@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { after, test } from 'node:test'
 import { createCase, type Jalur, readCase, sendOffice, step } from '../../../../test/support/cases.ts'
 import { createTestDatabase } from '../../../../test/support/database.ts'
-import { fillForm } from '../../../../test/support/forms.ts'
+import { fillForm } from '../../../../test/support/acts/forms.ts'
 import { clientOf, createOfficeApp, doorsOf, tokenOf } from '../../../../test/support/office-client.ts'
 import {
   act,
@@ -13,12 +13,12 @@ import {
   type OfficerName,
   runWithout,
 } from '../../../../test/support/regency.ts'
-import { workbookOf } from '../../../../test/support/workbook.ts'
+import { workbookOf } from '../../../../test/support/files/workbook.ts'
 import { sealIndividu } from '../../individu/protection/seal-individu.ts'
 import { readConfig } from '../../../main/settings/config.ts'
 import { createJobs } from '../../../main/assembly/job-list.ts'
 import { correctIndividu } from '../perbaikan/correct-individu.ts'
-import { readPadanFile } from '../../../../test/support/padan-file.ts'
+import { readPadanFile } from '../../../../test/support/files/padan-file.ts'
 
 // A regency without the registry's web service.
 const testDb = await createTestDatabase()

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { workbookOf } from '../../../../test/support/workbook.ts'
-import { readPadanFile } from '../../../../test/support/padan-file.ts'
+import { workbookOf } from '../../../../test/support/files/workbook.ts'
+import { readPadanFile } from '../../../../test/support/files/padan-file.ts'
 
 const NIK = '3201015708610001'
 

@@ -1,5 +1,5 @@
 import { readCodeCell } from '../../../platform/lib/formats/table/cell-values.ts'
-import { isSixteenDigits } from '../../../platform/lib/nik.ts'
+import { isSixteenDigits } from '../../../platform/lib/fields/nik.ts'
 import type { ColumnRole } from './answer-columns.ts'
 import { type Comparison, type Flags, judgeDifference, PADAN_COLUMNS } from '../pemadanan.ts'
 import { isReason, joinRemarks, type Remark, readFlag, readRemark } from './read-remark.ts'

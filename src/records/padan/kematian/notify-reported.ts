@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { Act } from '../../../platform/audit/act.ts'
-import { readPhoneNumber } from '../../../platform/lib/phone-number.ts'
+import { readPhoneNumber } from '../../../platform/lib/fields/phone-number.ts'
 import { uuidFrom } from '../../../platform/lib/uuid.ts'
 import { TO_PHONE_ON_RECORD } from '../../../core/kabar/kabar-rules.ts'
 import { insertKabar } from '../../../core/kabar/kabar-store.ts'

@@ -2,19 +2,19 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { after, test } from 'node:test'
 import { openCase } from '../../../../../test/support/browser.ts'
-import { caseWeb } from '../../../../../test/support/case-web.ts'
+import { caseWeb } from '../../../../../test/support/citizen/case-web.ts'
 import { createCase, handAtOffice } from '../../../../../test/support/cases.ts'
-import { createSampleApp } from '../../../../../test/support/citizen-app.ts'
+import { createSampleApp } from '../../../../../test/support/citizen/citizen-app.ts'
 import { createTestDatabase } from '../../../../../test/support/database.ts'
-import { storeEarlier } from '../../../../../test/support/catatan-bantuan.ts'
+import { storeEarlier } from '../../../../../test/support/aid/catatan-bantuan.ts'
 import {
   createRecipient,
   examine,
   giveAid,
   individuOf,
   propose,
-} from '../../../../../test/support/kelayakan.ts'
-import { playMonth, send } from '../../../../../test/support/ministry.ts'
+} from '../../../../../test/support/aid/kelayakan.ts'
+import { playMonth, send } from '../../../../../test/support/aid/ministry.ts'
 import { createOfficeClient } from '../../../../../test/support/office-client.ts'
 import {
   act,
@@ -23,8 +23,8 @@ import {
   listCitizen,
   runWithout,
 } from '../../../../../test/support/regency.ts'
-import { readPaymentList } from '../../../../../test/support/payment-list.ts'
-import { mainOf, textOf } from '../../../../../test/support/visitor.ts'
+import { readPaymentList } from '../../../../../test/support/aid/payment-list.ts'
+import { mainOf, textOf } from '../../../../../test/support/pages/visitor.ts'
 import { recordKuota } from '../../../../benefits/penetapan/record-kuota.ts'
 import { changeIndividu } from '../../../../core/penduduk/change-individu.ts'
 import { uuidFrom } from '../../../../platform/lib/uuid.ts'

@@ -1,5 +1,5 @@
 import type { Act } from '../../../../platform/audit/act.ts'
-import { takesCases } from '../../../../platform/db/layanan.ts'
+import { takesCases } from '../../../../platform/db/installation/layanan.ts'
 import { closeOf, periodeTujuan } from '../../../../core/periode/periode.ts'
 import { dateOf, endOfDate } from '../../../../core/periode/wib.ts'
 import { type Perkara, readPerkara } from '../../../../core/perkara/perkara-store.ts'

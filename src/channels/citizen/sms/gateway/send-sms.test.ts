@@ -9,7 +9,7 @@ import {
   DESA,
   type Regency,
 } from '../../../../../test/support/regency.ts'
-import { createSmsc, type Smsc } from '../../../../../test/support/smsc.ts'
+import { createSmsc, type Smsc } from '../../../../../test/support/outside/smsc.ts'
 import { type KodeKabar, sayKabar } from '../../../../core/kabar/kabar.ts'
 import { insertKabar } from '../../../../core/kabar/kabar-store.ts'
 import { senderIndex, saveTarget, stopTarget } from '../../../../core/kabar/sms-target.ts'

@@ -1,4 +1,4 @@
-import { readSenderNumber } from '../../../../platform/lib/phone-number.ts'
+import { readSenderNumber } from '../../../../platform/lib/fields/phone-number.ts'
 
 /** Types of number, SMPP 3.4 section 5.2.5. */
 const TON = { unknown: 0, international: 1, national: 2, name: 5 } as const

@@ -1,5 +1,5 @@
 import { readNama } from '../../../../core/form/read-fields.ts'
-import { isWellFormed, nikBirth } from '../../../../platform/lib/nik.ts'
+import { isWellFormed, nikBirth } from '../../../../platform/lib/fields/nik.ts'
 import { isNone, isUnknown } from '../../../../platform/lib/text/everyday.ts'
 import { splitRemark } from '../../../../core/form/name-remarks.ts'
 import { shareOfEveryday } from '../../../../platform/lib/text/vocabulary.ts'

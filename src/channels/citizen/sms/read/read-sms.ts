@@ -1,4 +1,4 @@
-import { readTiket } from '../../../../platform/lib/crockford.ts'
+import { readTiket } from '../../../../platform/lib/codes/crockford.ts'
 import { fold, splitWords, wordSet } from '../../../../platform/lib/text/everyday.ts'
 import { isPin } from '../../../../core/perkara/citizen/tiket.ts'
 import type { Bahasa } from '../../../../platform/lib/words/words.ts'

@@ -1,6 +1,6 @@
 import { Type } from 'typebox'
 import { Value } from 'typebox/value'
-import { readSenderNumber } from '../../../../platform/lib/phone-number.ts'
+import { readSenderNumber } from '../../../../platform/lib/fields/phone-number.ts'
 import type { Report } from '../../../../core/kabar/record-report.ts'
 import { readKabarName } from '../gateway/carrier.ts'
 import { isUserId } from '../sender.ts'

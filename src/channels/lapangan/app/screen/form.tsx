@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { isPoor, metresOff } from '../../../../platform/lib/position.ts'
+import { isPoor, metresOff } from '../../../../platform/lib/fields/position.ts'
 import { type Fault, findFaults, isFaultOf } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { Blok } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import type { Tugas } from '../../../../fieldwork/kiriman/protocol.ts'

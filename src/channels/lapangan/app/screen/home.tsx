@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { metresBetween, type Position } from '../../../../platform/lib/position.ts'
+import { metresBetween, type Position } from '../../../../platform/lib/fields/position.ts'
 import type { Tujuan } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 import type { Tugas } from '../../../../fieldwork/kiriman/protocol.ts'
 import { guessToday, isWithin, tellDay } from '../days.ts'

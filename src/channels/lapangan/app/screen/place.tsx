@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { GOOD_M, isPoor, pickPosition, type Position } from '../../../../platform/lib/position.ts'
+import { GOOD_M, isPoor, pickPosition, type Position } from '../../../../platform/lib/fields/position.ts'
 import { isTitik, tellTitik } from '../../../../fieldwork/kiriman/instrumen/check-answers.ts'
 import type { Nilai } from '../../../../fieldwork/kiriman/instrumen/instrumen.ts'
 

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import type { Position } from '../../../../platform/lib/position.ts'
+import type { Position } from '../../../../platform/lib/fields/position.ts'
 import { useWatch } from './place.tsx'
 
 /** Where the officer stands. It is neither stored nor sent. */

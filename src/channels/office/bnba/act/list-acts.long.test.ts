@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createTestDatabase } from '../../../../../test/support/database.ts'
-import { createFive, payFive } from '../../../../../test/support/family-of-five.ts'
+import { createFive, payFive } from '../../../../../test/support/records/family-of-five.ts'
 import { createOfficeClient } from '../../../../../test/support/office-client.ts'
 import { orang } from '../../../../../test/support/people.ts'
 import {

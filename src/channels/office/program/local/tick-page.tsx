@@ -1,6 +1,6 @@
 import type { VNode } from 'preact'
 import type { Act } from '../../../../platform/audit/act.ts'
-import type { FieldFaults } from '../../../../platform/lib/field-fault.ts'
+import type { FieldFaults } from '../../../../platform/lib/fields/field-fault.ts'
 import { say } from '../../../../platform/lib/language.ts'
 import { Problem } from '../../../../platform/lib/problem.ts'
 import { uuid7 } from '../../../../platform/lib/uuid.ts'

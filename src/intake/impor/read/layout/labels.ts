@@ -1,5 +1,5 @@
 import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
-import { isSixteenDigits, readDigits } from '../../../../platform/lib/nik.ts'
+import { isSixteenDigits, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import { readCell, readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
 import { findKolom, type Kolom } from './column-names.ts'
 

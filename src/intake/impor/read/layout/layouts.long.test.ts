@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { berkas, createDesk } from '../../../../../test/support/berkas.ts'
+import { berkas, createDesk } from '../../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
   csvOf,
@@ -9,7 +9,7 @@ import {
   restartFamilies,
   tableOf,
   xlsxOf,
-} from '../../../../../test/support/invented-lists.ts'
+} from '../../../../../test/support/aid/invented-lists.ts'
 
 restartFamilies()
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { textOf } from '../../../../../test/support/berkas-doors.ts'
-import { createDesk } from '../../../../../test/support/berkas.ts'
+import { textOf } from '../../../../../test/support/files/berkas-doors.ts'
+import { createDesk } from '../../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
   csvOf,
@@ -9,7 +9,7 @@ import {
   type Member,
   tableOf,
   xlsxOf,
-} from '../../../../../test/support/invented-lists.ts'
+} from '../../../../../test/support/aid/invented-lists.ts'
 import { runAct } from '../../../../platform/audit/act.ts'
 import { findAccount } from '../../account/account-store.ts'
 import { getImpor } from '../../store/impor-store.ts'

@@ -1,6 +1,6 @@
 import type { FileRecord } from '../../../../platform/lib/formats/csv/csv-file.ts'
 import { type RowKind, rowJudge } from '../../../../platform/lib/formats/table/table-rows.ts'
-import { isSixteenDigits, readDigits } from '../../../../platform/lib/nik.ts'
+import { isSixteenDigits, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
 import { headingKey } from '../../../../platform/lib/formats/table/table-head.ts'
 import { NO_HEAD } from '../../../../core/table/table-layout.ts'

@@ -1,6 +1,6 @@
 import type { FileRecord } from '../../../../platform/lib/formats/csv/csv-file.ts'
 import type { TableSheet } from '../../../../platform/lib/formats/table/table-sheet.ts'
-import { isSixteenDigits, readDigits } from '../../../../platform/lib/nik.ts'
+import { isSixteenDigits, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import { readCell } from '../../../../core/penduduk/cells/cell.ts'
 import { findKolom } from './column-names.ts'
 import { findCardLabel, isLabel } from './labels.ts'

@@ -1,6 +1,6 @@
 import { readMonthFirst, readMonthName } from '../../../../platform/lib/formats/table/cell-values.ts'
 import { isFullTanggal, readTanggal } from '../../../../platform/lib/date.ts'
-import { isSixteenDigits, nikBirth, readDigits } from '../../../../platform/lib/nik.ts'
+import { isSixteenDigits, nikBirth, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import { readOptionalCell } from '../../../../core/penduduk/cells/cell.ts'
 
 const DIGIT = /\d/

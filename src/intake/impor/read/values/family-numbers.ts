@@ -1,4 +1,4 @@
-import { isWellFormed, readDigits } from '../../../../platform/lib/nik.ts'
+import { isWellFormed, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import { strictNama } from '../../../../platform/lib/text/strict-name.ts'
 import { readOptionalCell, saysNone } from '../../../../core/penduduk/cells/cell.ts'
 import { KEPALA_KELUARGA } from '../../../../core/penduduk/cells/code-tables.ts'

@@ -12,7 +12,7 @@ import type { RowToStore } from '../facts.ts'
 import { readAidMark } from './mark-words.ts'
 import type { ReadRecords } from '../open-file.ts'
 import { readHeader } from '../layout/header.ts'
-import { isWellFormed, readDigits } from '../../../../platform/lib/nik.ts'
+import { isWellFormed, readDigits } from '../../../../platform/lib/fields/nik.ts'
 import type { Baris } from '../row.ts'
 
 const ADULT_YEARS = 18

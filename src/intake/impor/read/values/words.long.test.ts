@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { assertAsTwin, berkas, createDesk } from '../../../../../test/support/berkas.ts'
+import { assertAsTwin, berkas, createDesk } from '../../../../../test/support/files/berkas.ts'
 import { occupationReader } from '../../../../core/penduduk/cells/code-tables.ts'
 import { readDesilCell, tellDesil } from '../../../../core/penduduk/desil.ts'
 import { JOBS_ON_CARD } from '../../../../core/penduduk/cells/jobs-on-card.ts'

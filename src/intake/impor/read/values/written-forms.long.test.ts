@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { berkas, createDesk } from '../../../../../test/support/berkas.ts'
+import { berkas, createDesk } from '../../../../../test/support/files/berkas.ts'
 import {
   CILEUNYI_WETAN,
   csvOf,
   inventFamilies,
   tableOf,
   xlsxOf,
-} from '../../../../../test/support/invented-lists.ts'
+} from '../../../../../test/support/aid/invented-lists.ts'
 
 const desk = await createDesk()
 after(() => desk.close())

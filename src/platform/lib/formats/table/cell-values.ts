@@ -1,6 +1,6 @@
 /** Dates and numbers as offices, banks and spreadsheets write them into cells. */
 import { isFullTanggal, readTanggal, toIso } from '../../date.ts'
-import { readDigits } from '../../nik.ts'
+import { readDigits } from '../../fields/nik.ts'
 import type { FileRecord } from '../csv/csv-file.ts'
 
 /** Each month: its names, of which three letters or more stand for it, and other short forms. */

@@ -1,4 +1,4 @@
-import type { FieldFaults } from '../../field-fault.ts'
+import type { FieldFaults } from '../../fields/field-fault.ts'
 import { Problem } from '../../problem.ts'
 import type { TableQuestion } from './table-question.ts'
 

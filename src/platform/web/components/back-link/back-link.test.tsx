@@ -1,4 +1,4 @@
-import { base, conform, content, string } from '../../../../../test/support/conformance.tsx'
+import { base, conform, content, string } from '../../../../../test/support/pages/conformance.tsx'
 import { BackLink } from './back-link.tsx'
 
 conform('back-link', (o) => (

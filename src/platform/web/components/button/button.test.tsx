@@ -1,4 +1,10 @@
-import { base, conform, content, type Options, string } from '../../../../../test/support/conformance.tsx'
+import {
+  base,
+  conform,
+  content,
+  type Options,
+  string,
+} from '../../../../../test/support/pages/conformance.tsx'
 import { Button } from './button.tsx'
 
 const NO_SCRIPT = 'a promise that needs JavaScript: a submission sent twice is one submission by its id'

@@ -6,8 +6,8 @@ import {
   record,
   records,
   string,
-} from '../../../../../test/support/conformance.tsx'
-import { field, fieldset } from '../../../../../test/support/fixture-field.tsx'
+} from '../../../../../test/support/pages/conformance.tsx'
+import { field, fieldset } from '../../../../../test/support/pages/fixture-field.tsx'
 import { DateInput, type DatePart } from './date-input.tsx'
 
 const MODE = 'the digits keyboard is the only one a date needs'

@@ -1,4 +1,4 @@
-import { base, conform, content, string } from '../../../../../test/support/conformance.tsx'
+import { base, conform, content, string } from '../../../../../test/support/pages/conformance.tsx'
 import { ErrorMessage } from './error-message.tsx'
 
 conform('error-message', (o) => (

@@ -5,7 +5,7 @@ import {
   content,
   records,
   string,
-} from '../../../../../test/support/conformance.tsx'
+} from '../../../../../test/support/pages/conformance.tsx'
 import { ErrorSummary } from './error-summary.tsx'
 
 const SCRIPT = 'where the focus goes is up to JavaScript; ours has none'

@@ -1,5 +1,5 @@
-import { conform, content } from '../../../../../test/support/conformance.tsx'
-import { fieldset } from '../../../../../test/support/fixture-field.tsx'
+import { conform, content } from '../../../../../test/support/pages/conformance.tsx'
+import { fieldset } from '../../../../../test/support/pages/fixture-field.tsx'
 import { Fieldset } from './fieldset.tsx'
 
 conform('fieldset', (o) => <Fieldset {...fieldset(o)}>{content({ html: o['html'] })}</Fieldset>, {

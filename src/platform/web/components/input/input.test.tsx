@@ -5,8 +5,8 @@ import {
   type Options,
   record,
   string,
-} from '../../../../../test/support/conformance.tsx'
-import { field } from '../../../../../test/support/fixture-field.tsx'
+} from '../../../../../test/support/pages/conformance.tsx'
+import { field } from '../../../../../test/support/pages/fixture-field.tsx'
 import { Input, type InputProps } from './input.tsx'
 
 const NUMBER = 'number boxes drop leading zeros and turn with the mouse wheel'

@@ -6,7 +6,7 @@ import {
   type Options,
   records,
   string,
-} from '../../../../../test/support/conformance.tsx'
+} from '../../../../../test/support/pages/conformance.tsx'
 import { LanguageNavigation } from './language-navigation.tsx'
 
 conform('language-navigation', (o) => (

@@ -1,4 +1,10 @@
-import { base, conform, content, type Options, string } from '../../../../../test/support/conformance.tsx'
+import {
+  base,
+  conform,
+  content,
+  type Options,
+  string,
+} from '../../../../../test/support/pages/conformance.tsx'
 import { BannerHeading, NotificationBanner } from './notification-banner.tsx'
 
 const SCRIPT = 'where the focus goes is up to JavaScript; ours has none'

@@ -1,4 +1,4 @@
-import { base, conform, content, record, string } from '../../../../../test/support/conformance.tsx'
+import { base, conform, content, record, string } from '../../../../../test/support/pages/conformance.tsx'
 import { PhaseBanner } from './phase-banner.tsx'
 
 conform('phase-banner', (o) => (

@@ -5,8 +5,8 @@ import {
   record,
   records,
   string,
-} from '../../../../../test/support/conformance.tsx'
-import { choice, field, fieldset } from '../../../../../test/support/fixture-field.tsx'
+} from '../../../../../test/support/pages/conformance.tsx'
+import { choice, field, fieldset } from '../../../../../test/support/pages/fixture-field.tsx'
 import { Radios } from './radios.tsx'
 
 const SCRIPT = 'a question that opens by JavaScript: ours comes on the next page'

@@ -5,8 +5,8 @@ import {
   type Options,
   records,
   string,
-} from '../../../../../test/support/conformance.tsx'
-import { field } from '../../../../../test/support/fixture-field.tsx'
+} from '../../../../../test/support/pages/conformance.tsx'
+import { field } from '../../../../../test/support/pages/fixture-field.tsx'
 import { Select, type SelectItem } from './select.tsx'
 
 conform('select', select, { 'with falsy values': 'a value is a text' })

@@ -7,7 +7,7 @@ import {
   record,
   records,
   string,
-} from '../../../../../test/support/conformance.tsx'
+} from '../../../../../test/support/pages/conformance.tsx'
 import { SummaryList, type SummaryRow } from './summary-list.tsx'
 
 const CARD = 'a card around the list: one heading above it does here'

@@ -6,7 +6,7 @@ import {
   type Options,
   records,
   string,
-} from '../../../../../test/support/conformance.tsx'
+} from '../../../../../test/support/pages/conformance.tsx'
 import { type Cell, Table } from './table.tsx'
 
 conform('table', (o) => (

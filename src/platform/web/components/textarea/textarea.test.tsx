@@ -1,5 +1,11 @@
-import { base, conform, type Options, record, string } from '../../../../../test/support/conformance.tsx'
-import { field, label } from '../../../../../test/support/fixture-field.tsx'
+import {
+  base,
+  conform,
+  type Options,
+  record,
+  string,
+} from '../../../../../test/support/pages/conformance.tsx'
+import { field, label } from '../../../../../test/support/pages/fixture-field.tsx'
 import { Textarea } from './textarea.tsx'
 
 conform('textarea', textarea)

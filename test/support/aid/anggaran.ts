@@ -1,0 +1,207 @@
+import assert from 'node:assert/strict'
+import { addPenerima } from '../../../src/benefits/anggaran/add-penerima.ts'
+import { createAnggaran, createMendadak } from '../../../src/benefits/anggaran/create-anggaran.ts'
+import { freezeKeputusan } from '../../../src/benefits/anggaran/freeze-keputusan.ts'
+import { openTahap, openTahapDesa } from '../../../src/benefits/anggaran/open-tahap.ts'
+import { findServed, getState } from '../../../src/benefits/anggaran/own-anggaran.ts'
+import { recordKeputusan } from '../../../src/benefits/anggaran/record-keputusan.ts'
+import { endPenerima } from '../../../src/benefits/anggaran/change-penerima.ts'
+import { takeHanded } from '../../../src/core/perkara/act.ts'
+import { sealIndividu } from '../../../src/records/individu/protection/seal-individu.ts'
+import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
+import { sendOffice } from '../cases.ts'
+import { createFamily } from './jawaban.ts'
+import { reportDeath } from '../records/kematian.ts'
+import type { Occasion, Prepare } from '../acts/occasion.ts'
+import { act, DESA, type OfficerName, type Regency } from '../regency.ts'
+import { createPasangan, mergePasangan } from '../records/pasangan.ts'
+import { dateOf } from '../../../src/core/periode/wib.ts'
+
+/** The form of a programme that pays each family Rp300,000 a month. */
+export function termsOf(tahun_anggaran: number) {
+  return {
+    nama_program: 'Bantuan Uji',
+    tahun_anggaran,
+    untuk_siapa: 'keluarga',
+    nilai_tahap: 300_000,
+    bulan_pertama: 1,
+    bulan_tahap: 1,
+    jumlah_tahap: 12,
+    pagu_program: 36_000_000,
+    disalurkan: 'tunai',
+    sumber_dana: 'Anggaran sendiri',
+  }
+}
+
+const STAGES = ['kosong', 'draf', 'beku', 'sah'] as const
+
+const yearOf = ({ periode }: Occasion): number => Number(periode.slice(0, 4))
+
+/** A programme with one family, at a stage. Rina's is her village's. */
+export async function prepareAnggaran(
+  at: Occasion,
+  stage: (typeof STAGES)[number],
+  owner: OfficerName = 'budi',
+) {
+  const { regency, periode, hari } = at
+  const anggaran_id = uuidFrom('anggaran', owner, periode)
+  const idOf = (step: string) => ({ anggaran_id, peristiwa_id: uuidFrom(anggaran_id, step) })
+  const { individu_id, nik } = await createFamily(regency, `Penerima ${owner} ${periode}`, DESA)
+  const reached = STAGES.indexOf(stage)
+  await sendOffice(regency, owner, createAnggaran, { ...termsOf(yearOf(at)), peristiwa_id: anggaran_id })
+  if (reached >= 1)
+    await sendOffice(regency, owner, addPenerima, { ...idOf('nama'), calon_dipilih: [individu_id] })
+  if (reached >= 2) await sendOffice(regency, owner, freezeKeputusan, idOf('beku'))
+  const { frozen, anggaran } = await act(regency, owner, async (own) =>
+    getState(own, (await findServed(own, anggaran_id)) ?? assert.fail()),
+  )
+  const paper = { draf_id: frozen?.sidik, nomor_sk: 'SK 1/uji', tanggal_sk: hari, tanggal_musdes: hari }
+  if (reached >= 3)
+    for (const officer of [owner, owner === 'rina' ? 'darma' : 'hendra'] as const)
+      await sendOffice(regency, officer, recordKeputusan, { ...idOf('sah'), ...paper })
+  return { anggaran_id, program: anggaran.program, sk_id: frozen?.sk_id, individu_id, nik, paper }
+}
+
+export interface Made {
+  anggaran_id: string
+  program: string
+}
+
+type Owner = 'budi' | 'rina'
+
+/** A programme of 2026, unless `terms` say otherwise, whose first decree names these people. Rina's is her village's. */
+export async function decreeFor(
+  regency: Regency,
+  owner: Owner,
+  people: readonly { individu_id: string }[],
+  terms: object = {},
+): Promise<Made> {
+  const anggaran_id = uuidFrom('anggaran', owner, JSON.stringify(terms))
+  await sendOffice(regency, owner, createAnggaran, { ...termsOf(2026), ...terms, peristiwa_id: anggaran_id })
+  const calon_dipilih = people.map(({ individu_id }) => individu_id)
+  await sendOffice(regency, owner, addPenerima, {
+    anggaran_id,
+    peristiwa_id: uuidFrom(anggaran_id, 'nama'),
+    calon_dipilih,
+  })
+  return signDraft(regency, owner, { anggaran_id })
+}
+
+/** Freezes a programme's draft, and has two officers record its decree. */
+export async function signDraft(
+  regency: Regency,
+  owner: Owner,
+  { anggaran_id }: Pick<Made, 'anggaran_id'>,
+): Promise<Made> {
+  const { anggaran, signed, hari } = await act(regency, owner, async (own) => ({
+    ...(await getState(own, (await findServed(own, anggaran_id)) ?? assert.fail())),
+    hari: dateOf(own.now),
+  }))
+  const nomor_sk = `SK ${signed.length + 1}/uji`
+  const idOf = (step: string) => ({ anggaran_id, peristiwa_id: uuidFrom(anggaran_id, nomor_sk, step) })
+  const { draf_id } = await act(regency, owner, (own) => takeHanded(own, freezeKeputusan, idOf('beku')))
+  const paper = { ...idOf('sah'), draf_id, nomor_sk, tanggal_sk: hari, tanggal_musdes: hari }
+  for (const officer of [owner, owner === 'rina' ? 'darma' : 'hendra'] as const)
+    await sendOffice(regency, officer, recordKeputusan, paper)
+  return { anggaran_id, program: anggaran.program }
+}
+
+/** Two records in one decree turn out to be one person. */
+export async function listTwice(at: Occasion): Promise<void> {
+  const { regency, periode } = at
+  const one = await createFamily(regency, `Ganda ${periode}`, DESA)
+  const other = await createFamily(regency, `Gandha ${periode}`, DESA, { head: { nik: null } })
+  await decreeFor(regency, 'budi', [one, other], {
+    tahun_anggaran: yearOf(at),
+    nama_program: `Ganda ${periode}`,
+  })
+  await mergePasangan(regency, await createPasangan(regency, one.individu_id, other.individu_id))
+}
+
+/** A village's decree waits for its second officer. */
+export async function recordForVillage(at: Occasion): Promise<void> {
+  const { anggaran_id, paper } = await prepareAnggaran(at, 'beku', 'rina')
+  await sendOffice(at.regency, 'rina', recordKeputusan, {
+    ...paper,
+    anggaran_id,
+    peristiwa_id: uuidFrom(anggaran_id, 'sah'),
+  })
+}
+
+/** A village opens a round whose recipient has died. */
+export async function openForDead(at: Occasion): Promise<void> {
+  const { anggaran_id, individu_id } = await prepareAnggaran(at, 'sah', 'rina')
+  await reportDeath(at.regency, individu_id)
+  await sendOffice(at.regency, 'rina', openTahapDesa, {
+    anggaran_id,
+    peristiwa_id: uuidFrom(anggaran_id, 'tahap'),
+    nomor_tahap: 1,
+  })
+}
+
+/** A village ends the aid of somebody who has been sealed. */
+export async function dropSealed(at: Occasion): Promise<void> {
+  const { regency } = at
+  const { anggaran_id, individu_id, paper } = await prepareAnggaran(at, 'sah', 'rina')
+  const idOf = (step: string) => ({ anggaran_id, peristiwa_id: uuidFrom(anggaran_id, 'dicoret', step) })
+  await sendOffice(regency, 'budi', sealIndividu, {
+    peristiwa_id: individu_id,
+    individu_id,
+    diminta_oleh: 'diri',
+  })
+  await sendOffice(regency, 'rina', endPenerima, { ...idOf('nama'), tercantum_id: individu_id })
+  const { draf_id } = await act(regency, 'rina', (own) => takeHanded(own, freezeKeputusan, idOf('beku')))
+  for (const officer of ['rina', 'darma'] as const)
+    await sendOffice(regency, officer, recordKeputusan, {
+      ...idOf('sah'),
+      ...paper,
+      draf_id,
+      nomor_sk: 'SK 2/uji',
+    })
+}
+
+type Prepared = Awaited<ReturnType<typeof prepareAnggaran>>
+
+function inputAt(
+  stage: (typeof STAGES)[number],
+  more: (made: Prepared, at: Occasion) => object = () => ({}),
+  owner?: OfficerName,
+): Prepare {
+  return async (at) => {
+    const made = await prepareAnggaran(at, stage, owner)
+    return { anggaran_id: made.anggaran_id, tercantum_id: made.individu_id, ...more(made, at) }
+  }
+}
+
+/** What the acts of programmes made by form need (office-inputs.ts). */
+export const ANGGARAN_INPUTS: Readonly<Record<string, Prepare>> = {
+  createAnggaran: async (at) => termsOf(yearOf(at)),
+  createMendadak: async (at) => termsOf(yearOf(at)),
+  updateAnggaran: inputAt('kosong', (_, at) => termsOf(yearOf(at))),
+  discardAnggaran: inputAt('draf'),
+  addPenerima: inputAt('kosong', ({ individu_id }) => ({ calon_dipilih: [individu_id] })),
+  uploadPenerima: inputAt('kosong', ({ nik }) => ({ tabel: `nik\n${nik}\n` })),
+  changePenerima: inputAt('sah', () => ({ nilai_penerima: 200_000 })),
+  endPenerima: inputAt('sah'),
+  dropPenerima: inputAt('draf'),
+  freezeKeputusan: inputAt('draf'),
+  reopenKeputusan: inputAt('beku'),
+  recordKeputusan: inputAt('beku', ({ paper }) => paper),
+  openTahap: inputAt('sah', () => ({ nomor_tahap: 1 })),
+  openTahapDesa: inputAt('sah', () => ({ nomor_tahap: 1 }), 'rina'),
+  async recordTunai(at) {
+    const { anggaran_id, individu_id } = await prepareAnggaran(at, 'sah')
+    const round = { anggaran_id, peristiwa_id: uuidFrom(anggaran_id, 'tahap'), nomor_tahap: 1 }
+    for (const officer of ['budi', 'hendra'] as const) await sendOffice(at.regency, officer, openTahap, round)
+    const penerima_tunai = [{ tercantum_id: individu_id, hasil_tunai: 'diserahkan' }]
+    return { anggaran_id, periode: `${yearOf(at)}-01`, tanggal_serah: at.hari, penerima_tunai }
+  },
+  async grantBantuan(at) {
+    const anggaran_id = uuidFrom('mendadak', at.periode)
+    const { nama_program, tahun_anggaran, pagu_program, sumber_dana } = termsOf(yearOf(at))
+    const form = { nama_program, tahun_anggaran, pagu_program, sumber_dana }
+    await sendOffice(at.regency, 'budi', createMendadak, { ...form, peristiwa_id: anggaran_id })
+    const { individu_id } = await createFamily(at.regency, `Terbakar ${at.periode}`, DESA)
+    return { anggaran_id, individu_id, nilai_bantuan: 500_000, nomor_permohonan: '470/1' }
+  },
+}

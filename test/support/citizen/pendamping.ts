@@ -1,0 +1,68 @@
+import type { FileStore } from '../../../src/platform/keys/file-store.ts'
+import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
+import type { Pendamping } from '../../../src/channels/pendamping/pendamping.ts'
+import type { ActDeps } from '../../../src/platform/audit/act.ts'
+import type { Receipt } from '../../../src/core/perkara/citizen/tiket.ts'
+import { addLembaga, addPendamping } from '../../../src/channels/pendamping/pendamping-command.ts'
+import { findLembaga } from '../../../src/channels/pendamping/pendamping-store.ts'
+import { type NewClientCase, startDampingan } from '../../../src/channels/pendamping/start-case.ts'
+import { DESA, type Regency } from '../regency.ts'
+
+/** A companion from an organisation that is accredited in the district of Pondok Rajeg. */
+export async function createPendampingForTest(
+  { setara }: Pick<Regency, 'setara'>,
+  nama: string,
+  lembaga = 'Rumah Singgah Melati',
+  petugas?: string,
+): Promise<Pendamping & { kode: string }> {
+  const kecamatan = [DESA.slice(0, 6)]
+  const [known] = await findLembaga(setara.db, lembaga)
+  if (!known) await addLembaga(setara, { nama: lembaga, dasar: 'SK Dinsos 3/2026', kecamatan })
+  const added = await addPendamping(setara, {
+    nama,
+    lembaga,
+    tanggal_kode_etik: '2026-01-05',
+    ...(petugas && { petugas }),
+  })
+  const petugas_id = petugas === undefined ? null : uuidFrom('petugas', petugas)
+  return { ...added, nama, lembaga, petugas_id, kode_kabkota: '3201', kecamatan }
+}
+
+/** The case that Bu Ningsih submits for a client: two witnesses, and no value that another case shares. */
+export function dampinganOf(nama: string, change: Partial<NewClientCase> = {}): NewClientCase {
+  return {
+    id: uuidFrom('dampingan', nama),
+    jalur: 'langsung',
+    klien: {
+      nama_lengkap: nama,
+      nik: null,
+      tanggal_lahir: '1961-08-17',
+      presisi_tanggal: 'hari',
+      jenis_kelamin: null,
+      telepon: null,
+      alamat: null,
+      kode_desa: DESA,
+    },
+    persetujuan: {
+      keperluan: ['mengusulkan', 'melengkapi'],
+      sampai: '2027-05-10',
+      bahasa: 'su',
+      cara: 'dua_saksi',
+      saksi: ['Pak Udin', 'Bu Iis'],
+      bukti: null,
+    },
+    ...change,
+  }
+}
+
+/** A companion submits a client's case. Returns the client's receipt. */
+export async function dampingi(
+  { setara }: { setara: ActDeps },
+  berkas: FileStore,
+  pendamping: Pendamping,
+  input: NewClientCase,
+): Promise<Receipt & { pin: string }> {
+  const receipt = await startDampingan(setara, { berkas, pendamping }, input)
+  if (!receipt?.pin) throw new Error('a case without a receipt')
+  return { ...receipt, pin: receipt.pin }
+}

@@ -1,0 +1,59 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Logger, run, type Runner, type TaskList } from 'graphile-worker'
+import type { TestDatabase } from '../database.ts'
+import { ALONE_JOB } from '../../../src/core/penduduk/keluarga/at-home.ts'
+import { NAME_JOB } from '../../../src/core/petugas/review-officers.ts'
+import { COMPARE_JOB } from '../../../src/core/penduduk/ubahan/ubahan.ts'
+import { RECOUNT_JOB } from '../../../src/core/kepesertaan/enqueue-recount.ts'
+import { PASS_JOB } from '../../../src/core/kepesertaan/passed-on.ts'
+
+const PATIENCE_MS = 60_000
+
+/**
+ * Runs these tasks until the queue is empty. Throws the error of the first failed job. (The package's own runOnce may
+ * return while its last job is still running.)
+ */
+export async function drainQueue(
+  testDb: Pick<TestDatabase, 'owner' | 'url'>,
+  taskList: TaskList,
+): Promise<void> {
+  // any change of a family, an appointment or a payment list asks for these, also in a test of other jobs
+  const runner = await startQueue(testDb, {
+    [ALONE_JOB]: () => {},
+    [NAME_JOB]: () => {},
+    [COMPARE_JOB]: () => {},
+    [PASS_JOB]: () => {},
+    [RECOUNT_JOB]: () => {},
+    ...taskList,
+  })
+  try {
+    await emptied(testDb)
+  } finally {
+    await runner.stop()
+  }
+}
+
+/** A worker without a schedule: it runs only what is enqueued. */
+export function startQueue(testDb: Pick<TestDatabase, 'url'>, taskList: TaskList): Promise<Runner> {
+  return run({
+    connectionString: testDb.url('setara_pekerja'),
+    logger: new Logger(() => () => {}),
+    noHandleSignals: true,
+    pollInterval: 50,
+    parsedCronItems: [],
+    taskList,
+  })
+}
+
+async function emptied(testDb: Pick<TestDatabase, 'owner'>): Promise<void> {
+  const end = Date.now() + PATIENCE_MS
+  while (Date.now() < end) {
+    const { rows } = await testDb.owner.query<{ last_error: string | null }>(
+      'select last_error from graphile_worker._private_jobs order by last_error nulls last',
+    )
+    if (rows.length === 0) return
+    if (rows[0]?.last_error) throw new Error(`a job failed: ${rows[0].last_error}`)
+    await sleep(20)
+  }
+  throw new Error('the queue was never empty')
+}

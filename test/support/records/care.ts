@@ -1,0 +1,74 @@
+import { insertRows } from '../../../src/platform/db/insert-rows.ts'
+import { DAY_MS } from '../../../src/platform/lib/duration.ts'
+import { uuidFrom } from '../../../src/platform/lib/uuid.ts'
+import { watchChildren } from '../../../src/records/care/watch-children.ts'
+import { reportKelahiran } from '../../../src/records/individu/events/family-events.ts'
+import { recordKepergian } from '../../../src/records/individu/events/life-events.ts'
+import { protectPeople } from '../../../src/records/individu/protection/protect-people.ts'
+import { sendOffice } from '../cases.ts'
+import type { Prepare } from '../acts/occasion.ts'
+import { type Citizen, type Regency, act, actor, createCitizen } from '../regency.ts'
+
+/** Abolished in Kabupaten Bogor, and its successor. */
+export const OLD_DESA = '3201132007'
+export const NEW_DESA = '3201131007'
+
+const SINCE = { mulai: '2026-11-05', bukti: 'Kata ketua RT.' }
+
+/** Work `pengasuhan`: a mother has gone abroad. Returns her child. */
+export async function leaveChildAlone(regency: Regency, nama: string): Promise<string> {
+  const { individu_id } = await createCitizen(regency, `Ibu ${nama}`)
+  const peristiwa_id = uuidFrom('lahir', nama)
+  const born = { ...SINCE, peristiwa_id, individu_id, nama_lengkap: `Anak ${nama}`, jenis_kelamin: 'L' }
+  await sendOffice(regency, 'rina', reportKelahiran, born)
+  const child = uuidFrom('kelahiran', peristiwa_id)
+  // a sweep's clock may be decades ahead
+  await regency.testDb.owner.query(
+    'update individu set tanggal_lahir = jam()::date - 9 where individu_id = $1',
+    [child],
+  )
+  const gone = { ...SINCE, peristiwa_id: uuidFrom('pergi', nama), individu_id, kepergian: 'pekerja_migran' }
+  await sendOffice(regency, 'rina', recordKepergian, gone)
+  await watchChildren(regency.setara, actor('sistem'), {})
+  return child
+}
+
+/** Work `penanggung` for Budi; with null, work `tanpa_penanggung`, until the job that names officers runs. */
+export async function handOverSealed(
+  regency: Regency,
+  nama: string,
+  to: 'budi' | null = 'budi',
+): Promise<string> {
+  const { individu_id } = await createCitizen(regency, nama)
+  await act(regency, 'sistem', async (sistem) => {
+    await protectPeople(sistem, [individu_id], { perlindungan_id: individu_id, diminta_oleh: 'diri' })
+    const tenggat = new Date(sistem.now.getTime() + DAY_MS)
+    await insertRows(sistem.tx, 'penanggung', [
+      { individu_id, petugas_id: to && regency.petugas[to], tenggat, kode_kabkota: '3201' },
+    ])
+  })
+  return individu_id
+}
+
+/** Work `desa_lama`. Bogor has no village that was split, so `OLD_DESA` counts as one until the job `wilayah.ikuti` runs. */
+export async function leaveWithoutVillage(regency: Regency, nama: string): Promise<Citizen> {
+  await regency.testDb.owner.query(
+    `insert into desa_lama values ($1, '{}', false, jam() + interval '14 days') on conflict do nothing`,
+    [OLD_DESA],
+  )
+  return createCitizen(regency, nama, OLD_DESA)
+}
+
+export const CARE_INPUTS: Readonly<Record<string, Prepare>> = {
+  async acceptProtected({ regency, periode }) {
+    await handOverSealed(regency, `Diserahkan ${periode}`)
+    return {}
+  },
+  recordPengasuhan: async ({ regency, periode }) => ({
+    individu_id: await leaveChildAlone(regency, `Ditinggal ${periode}`),
+  }),
+  async assignVillage({ regency, periode }) {
+    await leaveWithoutVillage(regency, `Tanpa desa ${periode}`)
+    return { kode_lama: OLD_DESA, kode_desa: NEW_DESA, semua_sisanya: true }
+  },
+}
