@@ -16,12 +16,15 @@ export function readGlossary(): Glossary {
     .split('\n')
     .filter((line) => line.startsWith('| `'))
     .map((line) => line.split('|').map((cell) => cell.trim()))
-  const words = (column: number) =>
-    rows.flatMap((cells) => (cells[column] ?? '').split(',')).flatMap((word) => word.trim() || [])
+  const banned = rows.flatMap((cells) => (cells[3] ?? '').split(',')).flatMap((word) => word.trim() || [])
   const terms = rows.flatMap((cells) =>
     [...(cells[1] ?? '').matchAll(/`([a-z_]+)`/g)].flatMap((found) => found[1] ?? []),
   )
-  return { bannedAnywhere: words(5), bannedInData: words(6), terms }
+  return {
+    bannedAnywhere: banned.flatMap((word) => /^\*\*(\w+)\*\*$/.exec(word)?.[1] ?? []),
+    bannedInData: banned.filter((word) => !word.startsWith('**')),
+    terms,
+  }
 }
 
 /** Splits `findUsulanByNik` and `usulan_peristiwa` into words. */
