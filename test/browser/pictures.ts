@@ -9,49 +9,30 @@ import { root } from '../support/cluster.ts'
 
 const [alamat = 'http://127.0.0.1:8080', tiket, pin] = process.argv.slice(2)
 
-/** What somebody has typed into the form for a partner. */
-const IZIN = new URLSearchParams([
-  ['nama_mitra', 'Bank Contoh'],
-  ['kode_mitra', 'bank-contoh'],
-  ['tujuan_data', 'Menyalurkan bantuan sembako'],
-  ['dasar', 'PKS 7/2026'],
-  ['program_mitra', 'BPNT'],
-  ['wilayah_mitra', 'Kabupaten Bogor'],
-])
-
 /** A page of each duty as its officer sees it in the demo; with a selector, what it leads to on that page. */
 const DUTIES = [
   ['antrean-1366', 'verifikator', '/petugas/tugas?jenis=usulan', ''],
   ['bnba-1366', 'kepala_opd', '/petugas/bnba?unit=keluarga&bantuan=tidak', ''],
   ['bukaan-1366', 'dpo', '/petugas/bukaan', ''],
-  ['cari-1366', 'verifikator', '/petugas/cari', '[name=nama]#siti'],
   ['desa-1366', 'operator_desa', '/petugas/desa', ''],
-  ['giliran-1366', 'operator_desa', '/petugas/giliran', ''],
   ['impor-temuan-1366', 'operator_desa', '/petugas/impor', 'td a'],
   ['kantor-1366', 'admin_kabkota', '/petugas/kantor', ''],
   ['keberatan-1366', 'pusdatin', '/petugas/tugas?jenis=keberatan', 'td a'],
   ['kejadian-1366', 'pusdatin', '/petugas/tugas?jenis=kejadian&bagian=semua&wilayah=3201', 'td a'],
   ['kelayakan-1366', 'verifikator', '/petugas/tugas?jenis=kelayakan', 'td a'],
-  ['kelompok-1366', 'verifikator', '/petugas/kelompok', 'td a'],
   ['kemajuan-kabupaten', 'kepala_opd', '/petugas/kemajuan', ''],
-  ['kemajuan-provinsi', 'provinsi', '/petugas/kemajuan', ''],
   ['kertas-1366', 'operator_desa', '/petugas/formulir', ''],
   ['kunjungan-320', 'petugas_lapangan', '/petugas/rute', ''],
-  ['lintas-1366', 'verifikator', '/petugas/lintas', 'table a'],
-  ['mitra-1366', 'pusdatin', `/petugas/mitra/recordMitra?${IZIN}`, ''],
   ['musyawarah-1366', 'operator_desa', '/petugas/musyawarah', ''],
   ['orang-1366', 'verifikator', '/petugas/tugas?jenis=usulan', 'td a|a[href*="/petugas/keluarga/"]'],
   ['pbi-1366', 'verifikator', '/petugas/tugas?jenis=pbi', 'td a'],
   ['pemadanan-1366', 'verifikator', '/petugas/tugas?jenis=usulan&status=perlu_perbaikan', 'td a'],
   ['penetapan-1366', 'menteri', '/petugas/penetapan', ''],
-  ['pengaduan-1366', 'pengawas', '/petugas/tugas?jenis=pengaduan', 'td a'],
   ['pengesahan-1366', 'kepala_opd', '/petugas/pengesahan', 'td a'],
   ['perbaiki-orang', 'operator_desa', '/petugas/perbaiki', 'td a[href*="/perbaiki/"]'],
-  ['perbaiki-papan', 'operator_desa', '/petugas/perbaiki', ''],
   ['perubahan-1366', 'verifikator', '/petugas/tugas?jenis=perubahan', 'td a'],
   ['program-lansia-1366', 'kepala_opd', '/petugas/program', 'td a[href*="/D3201_"]'],
   ['program-1366', 'verifikator', '/petugas/program/PKH/aturan', ''],
-  ['rujukan', 'operator_desa', '/petugas/tugas?jenis=rujukan', 'td a'],
   ['sanggahan-1366', 'verifikator', '/petugas/tugas?jenis=sanggahan', 'td a'],
   ['telaah-1366', 'verifikator', '/petugas/telaah', 'table a'],
   ['verifikasi-1366', 'verifikator', '/petugas/tugas?jenis=usulan&status=terverifikasi_lapangan', 'td a'],
@@ -77,8 +58,6 @@ await browser.close()
 
 async function takeCitizen(from: Browser): Promise<void> {
   const page = await from.newPage({ viewport: { width: 320, height: 640 } })
-  await page.goto(`${alamat}/usul`)
-  await save(page, 'usul-320')
   if (await openCase(page)) await save(page, 'kasus-320')
   await page.close()
 }
@@ -164,16 +143,12 @@ async function takeInvitation(from: Browser): Promise<void> {
   await page.close()
 }
 
-/** Follows these links, one on each page; an input is a choice to show, `field#text` is typed and sent. False when one is missing. */
+/** Follows these links, one on each page; an input is a choice to show. False when one is missing. */
 async function follow(page: Page, selectors: readonly string[]): Promise<boolean> {
   for (const selector of selectors.filter(Boolean)) {
-    const [found = '', text] = selector.split('#')
-    const link = page.locator(`main ${found}`).first()
+    const link = page.locator(`main ${selector}`).first()
     if ((await link.count()) === 0) return false
-    if (text) {
-      await link.fill(text)
-      await Promise.all([page.waitForEvent('framenavigated'), link.press('Enter')])
-    } else if (selector.startsWith('input')) await link.check()
+    if (selector.startsWith('input')) await link.check()
     else await Promise.all([page.waitForEvent('framenavigated'), link.click()])
     // what a page loads after it is shown
     await page.waitForLoadState('networkidle')
@@ -181,7 +156,7 @@ async function follow(page: Page, selectors: readonly string[]): Promise<boolean
   return true
 }
 
-/** A verifier practises: the exercises, and a case with what to do above it. */
+/** A verifier practises: the exercises, with one of them done. */
 async function takePractice(from: Browser): Promise<void> {
   const page = await from.newPage({ viewport: { width: 1366, height: 768 } })
   const press = (selector: string) =>
@@ -191,10 +166,6 @@ async function takePractice(from: Browser): Promise<void> {
   await page.selectOption('#peran', 'verifikator')
   await press('form[action="/latihan"] button')
   const list = page.url()
-  await press('form[action*="verifikator.tidak"] button')
-  await page.locator('.demo summary').click()
-  await save(page, 'latihan-kasus-1366')
-  await page.goto(list)
   await press('form[action*="verifikator.layak"] button')
   await page.locator('input[type=radio]').first().check()
   await press('button.send')

@@ -6,7 +6,7 @@ const DUKCAPIL = { dukcapil: 'dukcapil' } as const
 const OPEN = ['dibuka', 'diproses'] as const
 
 /**
- * Help for a person without a usable NIK to get one (docs/panduan/rujukan.md). It belongs to the
+ * Help for a person without a usable NIK to get one (docs/panduan/perbaiki.md). It belongs to the
  * person's proposal, if there is one, and never delays it. Village officers can't see those of the branch `khusus`.
  */
 export const rujukan = defineKind('rujukan', {

@@ -5,7 +5,7 @@ import sharp from 'sharp'
 import { beginsAsFoto, FOTO_KEPT_BYTES, FOTO_SISI_PX } from './foto.ts'
 import { FotoRecoder, recodeFoto } from './recode-foto.ts'
 
-// Malicious uploads (docs/panduan/foto.md).
+// Malicious uploads (docs/panduan/kunjungan.md).
 
 /** A picture that compresses as badly as a real photo. */
 function noise(width: number, height: number) {

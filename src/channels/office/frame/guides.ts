@@ -10,8 +10,20 @@ export const GUIDES: readonly string[] = readdirSync(ALUR)
   .filter((file) => file.endsWith('.md') && file !== 'README.md')
   .map((file) => file.slice(0, -'.md'.length))
 
+/** Procedures that are now part of another. Their addresses still open it. */
+const MERGED: Readonly<Record<string, string>> = {
+  'aturan-program': 'daerah',
+  cari: 'orang',
+  foto: 'kunjungan',
+  kartu: 'bantuan-saya',
+  kunci: 'bukaan',
+  lintas: 'telaah',
+  rujukan: 'perbaiki',
+}
+
 /** Pages whose procedure has another name than the page. */
 const OF_PAGE: Readonly<Record<string, string>> = {
+  ...MERGED,
   admin: 'kantor',
   anggaran: 'program-sendiri',
   anomali: 'perbaiki',
@@ -21,7 +33,6 @@ const OF_PAGE: Readonly<Record<string, string>> = {
   formulir: 'sms-dan-kertas',
   individu: 'orang',
   kabar: 'desa',
-  kartu: 'kartu',
   keluarga: 'orang',
   izin: 'penyerahan',
   kuota: 'penetapan',
@@ -90,8 +101,9 @@ export const INDEX: readonly Block[] = readMarkdown(readFileSync(new URL('README
 
 /** A procedure; null when there is none with this name. */
 export function readGuide(name: string): Block[] | null {
-  if (!GUIDES.includes(name)) return null
-  return readMarkdown(readFileSync(new URL(`${name}.md`, ALUR), 'utf8'))
+  const current = MERGED[name] ?? name
+  if (!GUIDES.includes(current)) return null
+  return readMarkdown(readFileSync(new URL(`${current}.md`, ALUR), 'utf8'))
 }
 
 /** The procedure that a link names, with or without a heading; null for a file outside the handbook. */

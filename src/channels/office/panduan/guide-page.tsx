@@ -5,6 +5,9 @@ import { findLinkedGuide, INDEX } from '../frame/guides.ts'
 
 export const PANDUAN = '/petugas/panduan'
 
+/** Keeps the ids of headings apart from those of the frame. */
+const SECTION = 'bagian-'
+
 /** A procedure, to read beside the work, and to print. */
 export function showGuide(name: string, blocks: readonly Block[]): Shown {
   const title = blocks.find((one) => one.kind === 'heading')
@@ -31,7 +34,7 @@ function Blocks({ blocks }: { blocks: readonly Block[] }) {
       case 'heading': {
         const Heading = `h${Math.min(block.level, 4)}` as 'h1'
         return (
-          <Heading>
+          <Heading id={SECTION + slugOf(tellText(block.parts))}>
             <Parts parts={block.parts} />
           </Heading>
         )
@@ -98,7 +101,9 @@ function Parts({ parts }: { parts: readonly Inline[] }) {
     const inner = <Parts parts={part.parts} />
     if (part.kind !== 'link') return part.kind === 'em' ? <em>{inner}</em> : <strong>{inner}</strong>
     const name = findLinkedGuide(part.href)
-    return name ? <a href={`${PANDUAN}/${name}`}>{inner}</a> : inner
+    const section = part.href.replace(/^[^#]*/, '').replace('#', `#${SECTION}`)
+    if (part.href.startsWith('#')) return <a href={section}>{inner}</a>
+    return name ? <a href={`${PANDUAN}/${name}${section}`}>{inner}</a> : inner
   })
 }
 
@@ -106,6 +111,14 @@ function Parts({ parts }: { parts: readonly Inline[] }) {
 function Code({ text }: { text: string }) {
   if (/^\/petugas(\/[a-z]+)?$/.test(text)) return <a href={text}>{text}</a>
   return <code>{text}</code>
+}
+
+/** A heading as Markdown links name it. */
+function slugOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\w -]/g, '')
+    .replaceAll(' ', '-')
 }
 
 function tellText(parts: readonly Inline[]): string {

@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { Fragment, h } from 'preact'
+import { renderToString } from 'preact-render-to-string'
 import { say } from '../../../platform/lib/language.ts'
 import { ACTS, OFFICE_SECTIONS } from '../../../main/assembly/features.ts'
 import { PERAN_PETUGAS } from '../../../core/petugas/petugas.ts'
 import { kindsOf, officeActsOf } from '../frame/office.ts'
 import { findGuide, findLinkedGuide, GUIDES, INDEX, readGuide, readPicture } from '../frame/guides.ts'
+import { showGuide } from './guide-page.tsx'
 import { printGuide } from './print-guide.ts'
 
 const PATHS = [
@@ -86,6 +89,26 @@ test('a link to another procedure opens it, also when it names a heading; other 
   ])
   assert.ok(links.length > 0)
   for (const [, href = ''] of links) assert.ok(findLinkedGuide(href), href)
+})
+
+test('a link to a section arrives at its heading', () => {
+  const render = (name: string) =>
+    renderToString(h(Fragment, null, showGuide(name, readGuide(name) ?? []).body))
+  const pages = new Map(GUIDES.map((name) => [name, render(name)]))
+  assert.match(pages.get('keberatan') ?? '', /href="\/petugas\/panduan\/pembayaran#bagian-susulan"/)
+  for (const [name, page] of pages)
+    for (const [link, target = name, id] of page.matchAll(
+      /href="(?:\/petugas\/panduan\/([\w-]+))?#([^"]+)"/g,
+    ))
+      assert.equal(pages.get(target)?.split(` id="${id}"`).length, 2, `${name}: ${link}`)
+})
+
+test('the address of a merged procedure opens the one that has its text', () => {
+  for (const name of ['aturan-program', 'cari', 'foto', 'kartu', 'kunci', 'lintas', 'rujukan'])
+    assert.ok(readGuide(name), name)
+  assert.deepEqual(readGuide('kartu'), readGuide('bantuan-saya'))
+  assert.equal(findGuide('/petugas/lintas', 'verifikator'), 'telaah')
+  assert.equal(readGuide('constructor'), null)
 })
 
 test('every procedure is printed, with its lists, tables and pictures; other files are out of reach', () => {
