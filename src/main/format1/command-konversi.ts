@@ -81,12 +81,13 @@ function tellReport({ sama, berubah, tertinggal }: Report): string[] {
 function tellNext(old: Config, { data }: Config): string[] {
   return [
     `Register baru ada di ${data}. Yang lama tidak diubah; jangan jalankan lagi.`,
-    'Tiket dan PIN warga tetap berlaku. Petugas masuk dengan token lamanya.',
+    'Tiket dan PIN warga tetap berlaku. Token lama petugas hanya berlaku untuk API.',
     'Langkah berikut:',
     ...(old.database_url === ''
       ? []
       : ['0. Hapus DATABASE_URL lama dari lingkungan: alamat yang baru sudah disimpan di folder itu.']),
     `1. Tunjuk admin dan buat kunci pemulihan: ${writeCommand('pasang', data)}`,
     `2. Jalankan situsnya: ${writeCommand('server --pekerja', data)}`,
+    `3. Undang tiap petugas untuk masuk: ${writeCommand('petugas undang "NAMA"', data)}`,
   ]
 }
