@@ -75,7 +75,8 @@ export async function runBenches(
       const measured = await bench(jumlah, sets, commit)
       if (commit !== null) measured.push(...compareRows(measured, printed, commit))
       console.log(printRows(measured))
-      await writeReport(cluster.adminUrl, measured)
+      // the page compares with no commit, and these rows have one as their floor
+      if (commit === null || !SELF_COMPARING.has(name)) await writeReport(cluster.adminUrl, measured)
     }
   } finally {
     await cluster.close()
